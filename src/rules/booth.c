@@ -33,81 +33,83 @@ static bool booth_is_held_elsewhere(const struct node_tools *tools, const struct
 
 /* The holder of a ticket renews it with all peers when half of its term is over, so each has responded more recently than the ticket
  * will last. Other sites hear only from the holder. */
-static void booth_check_peer(struct rule_context *j, const struct booth_ticket *ticket,
+static void booth_check_peer(struct rule_context *ctx, const struct booth_ticket *ticket,
 			     const struct booth_peer *peer, int64_t at_ms)
 {
 	if (peer->heard.ms == CLOCK_UNKNOWN ||
 	    at_ms - peer->heard.ms <= ticket->expires.ms - at_ms + SLACK_MS)
 		return;
 	struct problem *p = rules_add_about(
-		j, peer->address, (struct thing){ .kind = THING_TICKET, .name = ticket->name });
+		ctx, peer->address, (struct thing){ .kind = THING_TICKET, .name = ticket->name });
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .kind = rules_words(j, "booth ", peer->kind),
+	p->said = (struct statement){ .kind = rules_words(ctx, "booth ", peer->kind),
 				      .name = peer->address,
 				      .verb = VERB_IS_NOT,
 				      .state = "responding",
-				      .why = rules_words(j, "ticket ", ticket->name,
+				      .why = rules_words(ctx, "ticket ", ticket->name,
 							 " may not fail over") };
-	p->evidence = rules_text(j, "booth: %s last recv %s", peer->address, peer->heard.text);
-	p->command = rules_command(j, "ssh", peer->address, "booth", "status");
+	p->evidence = rules_text(ctx, "booth: %s last recv %s", peer->address, peer->heard.text);
+	p->command = rules_command(ctx, "ssh", peer->address, "booth", "status");
 	p->command_looks = true;
 	p->otherwise = "start booth there, or restore the network, then verify";
 	p->otherwise_command = "booth peers";
 }
 
-void rule_booth_peer_lost(struct rule_context *j)
+void rule_booth_peer_lost(struct rule_context *ctx)
 {
-	const struct section *section = booth_find_section(j->cluster->snapshot);
+	const struct section *section = booth_find_section(ctx->cluster->snapshot);
 	const struct node_tools *tools = section == NULL ? NULL : section->data.tools;
-	for (size_t i = 0; tools != NULL && j->pacemaker != NULL && i < tools->ticket_count; i++) {
+	for (size_t i = 0; tools != NULL && ctx->pacemaker != NULL && i < tools->ticket_count;
+	     i++) {
 		const struct booth_ticket *ticket = &tools->tickets[i];
 		if (ticket->leader == NULL || ticket->expires.ms == CLOCK_UNKNOWN ||
 		    booth_is_held_elsewhere(tools, ticket) ||
-		    !pcmk_is_granted(j->pacemaker, ticket->name))
+		    !pcmk_is_granted(ctx->pacemaker, ticket->name))
 			continue;
 		for (size_t k = 0; k < tools->site_count; k++)
-			booth_check_peer(j, ticket, &tools->sites[k], section->taken_wall_ms);
+			booth_check_peer(ctx, ticket, &tools->sites[k], section->taken_wall_ms);
 	}
 }
 
-static bool booth_is_effect(const struct rule_context *j, size_t problem, size_t ticket)
+static bool booth_is_effect(const struct rule_context *ctx, size_t problem, size_t ticket)
 {
-	return problem != ticket && rules_root(j, problem) == ticket;
+	return problem != ticket && rules_root(ctx, problem) == ticket;
 }
 
 /* At the passive site it is normal that resources wait for the ticket. Any other effect, such as a frozen resource, is not. */
-static void booth_mark_passive(struct rule_context *j, size_t ticket)
+static void booth_mark_passive(struct rule_context *ctx, size_t ticket)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		if (booth_is_effect(j, i, ticket) && j->items[i].id != PROBLEM_RESOURCE_STOPPED &&
-		    j->items[i].id != PROBLEM_RESOURCE_NOT_PROMOTED)
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (booth_is_effect(ctx, i, ticket) &&
+		    ctx->items[i].id != PROBLEM_RESOURCE_STOPPED &&
+		    ctx->items[i].id != PROBLEM_RESOURCE_NOT_PROMOTED)
 			return;
 	}
-	for (size_t i = 0; i < j->count; i++) {
-		if (i == ticket || booth_is_effect(j, i, ticket))
-			j->items[i].severity = SEVERITY_INFO;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (i == ticket || booth_is_effect(ctx, i, ticket))
+			ctx->items[i].severity = SEVERITY_INFO;
 	}
 }
 
-static void booth_explain_ticket(struct rule_context *j, size_t problem,
+static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 				 const struct node_tools *tools)
 {
-	struct problem *p = &j->items[problem];
+	struct problem *p = &ctx->items[problem];
 	const struct booth_ticket *ticket =
 		FIND_BY(tools->tickets, tools->ticket_count, name, p->about.name);
 	const struct pcmk_ticket *here =
-		FIND_BY(j->pacemaker->tickets, j->pacemaker->ticket_count, id, p->about.name);
+		FIND_BY(ctx->pacemaker->tickets, ctx->pacemaker->ticket_count, id, p->about.name);
 	/* A ticket in standby keeps this site from taking over. */
 	if (ticket == NULL || here == NULL || here->standby == TRI_TRUE)
 		return;
-	p->evidence = rules_text(j, "%s; booth: leader %s", p->evidence,
+	p->evidence = rules_text(ctx, "%s; booth: leader %s", p->evidence,
 				 ticket->leader == NULL ? "NONE" : ticket->leader);
 	if (booth_is_held_elsewhere(tools, ticket)) {
-		p->said.state = rules_words(j, "granted to site ", ticket->leader);
+		p->said.state = rules_words(ctx, "granted to site ", ticket->leader);
 		p->said.why = "this site is passive";
 		p->command = "booth list";
-		booth_mark_passive(j, problem);
+		booth_mark_passive(ctx, problem);
 	} else if (ticket->leader == NULL && ticket->manual) {
 		/* booth would grant it here even while a site that is cut off has it. */
 		p->command = "booth peers";
@@ -117,7 +119,7 @@ static void booth_explain_ticket(struct rule_context *j, size_t problem,
 			       "other site that it is revoked there";
 		p->otherwise_command = NULL;
 	} else if (ticket->leader == NULL) {
-		p->command = rules_command(j, "booth", "grant", ticket->name);
+		p->command = rules_command(ctx, "booth", "grant", ticket->name);
 		p->command_does = "grants it to this site if a majority agrees";
 		p->command_looks = false;
 		p->otherwise = "if that fails, check whether this site is cut off";
@@ -125,11 +127,11 @@ static void booth_explain_ticket(struct rule_context *j, size_t problem,
 	}
 }
 
-void rules_explain_tickets(struct rule_context *j)
+void rules_explain_tickets(struct rule_context *ctx)
 {
-	const struct section *section = booth_find_section(j->cluster->snapshot);
-	for (size_t i = 0; section != NULL && i < j->count; i++) {
-		if (j->items[i].id == PROBLEM_TICKET_NOT_GRANTED)
-			booth_explain_ticket(j, i, section->data.tools);
+	const struct section *section = booth_find_section(ctx->cluster->snapshot);
+	for (size_t i = 0; section != NULL && i < ctx->count; i++) {
+		if (ctx->items[i].id == PROBLEM_TICKET_NOT_GRANTED)
+			booth_explain_ticket(ctx, i, section->data.tools);
 	}
 }

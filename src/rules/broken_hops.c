@@ -22,117 +22,119 @@ struct broken_route {
 };
 
 /* Calls `report` for each route on which the hop of a kind has this fault. */
-static void broken_hops_find(struct rule_context *j, enum hop_kind kind, enum hop_fault fault,
+static void broken_hops_find(struct rule_context *ctx, enum hop_kind kind, enum hop_fault fault,
 			     void (*report)(struct rule_context *, const struct broken_route *))
 {
-	if (j->pacemaker != NULL && !j->pacemaker_now)
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
 		return;
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		if (path_hop(j->path, *service)->state < HOP_DEGRADED)
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		if (path_hop(ctx->path, *service)->state < HOP_DEGRADED)
 			continue;
-		PATH_FOREACH_LINK (link, j->path, *service) {
+		PATH_FOREACH_LINK (link, ctx->path, *service) {
 			const struct broken_route route = {
 				.service = *service,
-				.vip = path_needed(j->path, link->to, HOP_VIP),
-				.hop = path_needed(j->path, link->to, kind),
+				.vip = path_needed(ctx->path, link->to, HOP_VIP),
+				.hop = path_needed(ctx->path, link->to, kind),
 			};
 			if (route.vip != PATH_NONE && route.hop != PATH_NONE &&
-			    path_hop(j->path, route.hop)->fault == fault)
-				report(j, &route);
+			    path_hop(ctx->path, route.hop)->fault == fault)
+				report(ctx, &route);
 		}
 	}
 }
 
 /* The command that moves a VIP away from its node; NULL if Pacemaker does not manage it. */
-static const char *broken_hops_move_command(struct rule_context *j, uint32_t vip)
+static const char *broken_hops_move_command(struct rule_context *ctx, uint32_t vip)
 {
-	const uint32_t managed = path_needed(j->path, vip, HOP_RESOURCE);
+	const uint32_t managed = path_needed(ctx->path, vip, HOP_RESOURCE);
 	if (managed == PATH_NONE)
 		return NULL;
-	const struct pcmk_resource *r = &j->pacemaker->resources[path_hop(j->path, managed)->at];
+	const struct pcmk_resource *r =
+		&ctx->pacemaker->resources[path_hop(ctx->path, managed)->at];
 	if (r->parent >= 0)
-		r = &j->pacemaker->resources[r->parent];
-	return rules_command(j, "holter", "do", "move", rules_id(r));
+		r = &ctx->pacemaker->resources[r->parent];
+	return rules_command(ctx, "holter", "do", "move", rules_id(r));
 }
 
-static void broken_hops_report_haproxy(struct rule_context *j, const struct broken_route *route)
+static void broken_hops_report_haproxy(struct rule_context *ctx, const struct broken_route *route)
 {
-	const struct hop *hop = path_hop(j->path, route->hop);
+	const struct hop *hop = path_hop(ctx->path, route->hop);
 	/* vip_holders.c reports the HAProxy behind a VIP of keepalived. */
-	if (hop->at == PATH_NONE || path_needed(j->path, route->vip, HOP_RESOURCE) == PATH_NONE)
+	if (hop->at == PATH_NONE || path_needed(ctx->path, route->vip, HOP_RESOURCE) == PATH_NONE)
 		return;
-	const struct snapshot_source *source = &j->cluster->snapshot->sources[hop->at];
-	const char *node = path_node_name(j->path, route->hop);
-	struct problem *p = rules_add_balancer(j, text_or(source->instance, source->name));
+	const struct snapshot_source *source = &ctx->cluster->snapshot->sources[hop->at];
+	const char *node = path_node_name(ctx->path, route->hop);
+	struct problem *p = rules_add_balancer(ctx, text_or(source->instance, source->name));
 	if (p == NULL)
 		return;
-	p->said = path_statement(j->path, route->hop);
-	p->said.why = rules_words(j, "it holds VIP ", path_hop(j->path, route->vip)->name);
+	p->said = path_statement(ctx->path, route->hop);
+	p->said.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
 	p->about.node = node;
 	p->evidence =
-		rules_words(j, source->name, ": state=", fetch_state_name(source->status.state),
+		rules_words(ctx, source->name, ": state=", fetch_state_name(source->status.state),
 			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
 	if (source->status.state == FETCH_OK)
-		p->evidence = rules_words(j, node, ": the haproxy process is suspended");
+		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
 	if (hop->suspected) {
 		/* It may be only holter's connection, and a move would interrupt working services. */
-		p->said.why = rules_words(j, p->said.why, ", and holter cannot reach the host");
+		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
 		p->otherwise = "try a service from a client; if it fails, move the VIP";
-		p->otherwise_command = broken_hops_move_command(j, route->vip);
+		p->otherwise_command = broken_hops_move_command(ctx, route->vip);
 	} else {
-		p->command = broken_hops_move_command(j, route->vip);
-		p->otherwise = rules_words(j, "then restart HAProxy on ", node);
+		p->command = broken_hops_move_command(ctx, route->vip);
+		p->otherwise = rules_words(ctx, "then restart HAProxy on ", node);
 	}
-	rules_set_hop_problem(j, route->hop);
-	for (size_t i = 0; i < j->count; i++) {
-		if ((j->items[i].id == PROBLEM_SOURCE_FAILED ||
-		     j->items[i].id == PROBLEM_SOURCE_STALE) &&
-		    same_text(j->items[i].subject, source->name))
-			rules_set_cause_to_last(j, i);
+	rules_set_hop_problem(ctx, route->hop);
+	for (size_t i = 0; i < ctx->count; i++) {
+		if ((ctx->items[i].id == PROBLEM_SOURCE_FAILED ||
+		     ctx->items[i].id == PROBLEM_SOURCE_STALE) &&
+		    same_text(ctx->items[i].subject, source->name))
+			rules_set_cause_to_last(ctx, i);
 	}
 }
 
-void rule_haproxy_not_responding(struct rule_context *j)
+void rule_haproxy_not_responding(struct rule_context *ctx)
 {
-	broken_hops_find(j, HOP_HAPROXY, FAULT_NOT_RESPONDING, broken_hops_report_haproxy);
+	broken_hops_find(ctx, HOP_HAPROXY, FAULT_NOT_RESPONDING, broken_hops_report_haproxy);
 }
 
-static void broken_hops_report_missing(struct rule_context *j, const struct broken_route *route)
+static void broken_hops_report_missing(struct rule_context *ctx, const struct broken_route *route)
 {
-	const char *name = path_hop(j->path, route->hop)->name;
-	const char *vip = path_hop(j->path, route->vip)->name;
-	const char *node = path_node_name(j->path, route->hop);
+	const char *name = path_hop(ctx->path, route->hop)->name;
+	const char *vip = path_hop(ctx->path, route->vip)->name;
+	const char *node = path_node_name(ctx->path, route->hop);
 	const struct thing about = { THING_BACKEND, name, node, name };
 	/* HAProxys are reloaded one after the other. */
-	struct problem *p = rules_settles(j, name, j->limits->reload_ms)
-				    ? rules_add_about(j, name, about)
+	struct problem *p = rules_settles(ctx, name, ctx->limits->reload_ms)
+				    ? rules_add_about(ctx, name, about)
 				    : NULL;
 	if (p == NULL)
 		return;
-	if (path_hop(j->path, route->service)->state != HOP_DOWN ||
-	    path_hop(j->path, route->hop)->suspected)
+	if (path_hop(ctx->path, route->service)->state != HOP_DOWN ||
+	    path_hop(ctx->path, route->hop)->suspected)
 		p->severity = SEVERITY_WARNING;
-	p->said = path_statement(j->path, route->hop);
-	p->said.why = rules_words(j, "VIP ", vip, " is there, and its HAProxy lacks it");
-	p->said.whys = rules_words(j, "VIP ", vip, " is there, and its HAProxy lacks them");
-	p->evidence = rules_text(
-		j, "haproxy:%s has backend %s, the HAProxy on %s does not",
-		j->cluster->services[path_hop(j->path, route->service)->at].instance, name, node);
-	p->command = broken_hops_move_command(j, route->vip);
-	p->otherwise = rules_words(j, "then update haproxy.cfg on ", node, " and reload it");
-	rules_set_hop_problem(j, route->hop);
+	p->said = path_statement(ctx->path, route->hop);
+	p->said.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
+	p->said.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
+	p->evidence =
+		rules_text(ctx, "haproxy:%s has backend %s, the HAProxy on %s does not",
+			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
+			   name, node);
+	p->command = broken_hops_move_command(ctx, route->vip);
+	p->otherwise = rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it");
+	rules_set_hop_problem(ctx, route->hop);
 }
 
-void rule_backend_missing(struct rule_context *j)
+void rule_backend_missing(struct rule_context *ctx)
 {
-	broken_hops_find(j, HOP_BACKEND, FAULT_MISSING, broken_hops_report_missing);
+	broken_hops_find(ctx, HOP_BACKEND, FAULT_MISSING, broken_hops_report_missing);
 }
 
 /* The colocation that keeps a VIP with the replicas of a clone, or NULL. */
 static const struct cib_constraint *
-broken_hops_find_misplacement(const struct rule_context *j, const char *vip, const char *clone)
+broken_hops_find_misplacement(const struct rule_context *ctx, const char *vip, const char *clone)
 {
-	const struct cib *cib = rules_cib(j);
+	const struct cib *cib = rules_cib(ctx);
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (c->kind == CIB_COLOCATION && c->id != NULL && same_text(c->resource, vip) &&
@@ -144,92 +146,93 @@ broken_hops_find_misplacement(const struct rule_context *j, const char *vip, con
 }
 
 /* No move overrides such a colocation. */
-static void broken_hops_blame_colocation(struct rule_context *j, struct problem *p,
+static void broken_hops_blame_colocation(struct rule_context *ctx, struct problem *p,
 					 const struct cib_constraint *c)
 {
 	const char *role = same_text(c->with_role, "Slave") ? "Master" : "Promoted";
 	struct remedy_step step = remedy_manual(
 		MANUAL_RUN_COMMAND, NULL, NULL,
-		rules_words(j, "colocate ", c->resource, " with the promoted ", c->with));
-	step.command = rules_command(j, "cibadmin", "--modify", "--xml-text",
-				     rules_words(j, "<rsc_colocation id=\"", c->id,
+		rules_words(ctx, "colocate ", c->resource, " with the promoted ", c->with));
+	step.command = rules_command(ctx, "cibadmin", "--modify", "--xml-text",
+				     rules_words(ctx, "<rsc_colocation id=\"", c->id,
 						 "\" with-rsc-role=\"", role, "\"/>"));
 	step.risk = REMEDY_RISK_STOPS;
 	step.goal = GOAL_PROBLEM_GONE;
-	remedy_add(&p->steps, j->arena, step);
-	p->said.then = rules_words(j, "colocation ", c->id, " keeps it there");
-	p->evidence = rules_words(j, "cib: ", c->id, " with-rsc-role=", c->with_role);
+	remedy_add(&p->steps, ctx->arena, step);
+	p->said.then = rules_words(ctx, "colocation ", c->id, " keeps it there");
+	p->evidence = rules_words(ctx, "cib: ", c->id, " with-rsc-role=", c->with_role);
 }
 
-void rule_vip_on_replica(struct rule_context *j)
+void rule_vip_on_replica(struct rule_context *ctx)
 {
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		const uint32_t vip = path_needed(j->path, *service, HOP_VIP);
-		if (!j->pacemaker_now || vip == PATH_NONE ||
-		    path_hop(j->path, vip)->fault != FAULT_WRONG_NODE)
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
+		if (!ctx->pacemaker_now || vip == PATH_NONE ||
+		    path_hop(ctx->path, vip)->fault != FAULT_WRONG_NODE)
 			continue;
-		const char *id = j->cluster->vips[path_hop(j->path, vip)->at].id;
+		const char *id = ctx->cluster->vips[path_hop(ctx->path, vip)->at].id;
 		/* Its first link is to its own resource. */
 		const struct path_link *last =
-			path_link_at(j->path, path_hop(j->path, vip)->last_link);
+			path_link_at(ctx->path, path_hop(ctx->path, vip)->last_link);
 		if (last == NULL)
 			continue;
 		const uint32_t primary = last->to;
-		struct problem *p = rules_settles(j, id, j->limits->reload_ms)
-					    ? rules_add(j, THING_RESOURCE, id)
+		struct problem *p = rules_settles(ctx, id, ctx->limits->reload_ms)
+					    ? rules_add(ctx, THING_RESOURCE, id)
 					    : NULL;
 		if (p == NULL)
 			continue;
-		const char *clone = path_hop(j->path, primary)->name;
-		const char *node = path_node_name(j->path, primary);
+		const char *clone = path_hop(ctx->path, primary)->name;
+		const char *node = path_node_name(ctx->path, primary);
 		p->said = (struct statement){
 			.name = id,
 			.verb = VERB_IS,
 			.state = "on a replica",
-			.place = path_node_name(j->path, vip),
-			.why = rules_words(j, "writes to ", path_hop(j->path, vip)->name, " fail"),
+			.place = path_node_name(ctx->path, vip),
+			.why = rules_words(ctx, "writes to ", path_hop(ctx->path, vip)->name,
+					   " fail"),
 		};
 		p->evidence =
-			rules_text(j,
+			rules_text(ctx,
 				   "pacemaker: %s is promoted on %s; cib: %s is meant for the "
 				   "primary, and no colocation keeps it there",
 				   clone, text_or(node, "other nodes"), id);
-		rules_concern(j, p, THING_RESOURCE, clone);
-		rules_set_hop_problem(j, vip);
-		const struct cib_constraint *wrong = broken_hops_find_misplacement(j, id, clone);
+		rules_concern(ctx, p, THING_RESOURCE, clone);
+		rules_set_hop_problem(ctx, vip);
+		const struct cib_constraint *wrong = broken_hops_find_misplacement(ctx, id, clone);
 		if (wrong != NULL) {
-			broken_hops_blame_colocation(j, p, wrong);
+			broken_hops_blame_colocation(ctx, p, wrong);
 			continue;
 		}
-		p->command = rules_command(j, "holter", "do", "move", id, text_or(node, "NODE"));
-		p->otherwise = rules_words(j, "then colocate ", id, " with the promoted ", clone);
+		p->command = rules_command(ctx, "holter", "do", "move", id, text_or(node, "NODE"));
+		p->otherwise = rules_words(ctx, "then colocate ", id, " with the promoted ", clone);
 	}
 }
 
-static void broken_hops_ask(struct rule_context *j, struct problem *p, enum remedy_task task,
+static void broken_hops_ask(struct rule_context *ctx, struct problem *p, enum remedy_task task,
 			    const char *text)
 {
 	struct remedy_step step = remedy_manual(task, p->subject, p->said.place, text);
 	step.goal = GOAL_PROBLEM_GONE;
-	remedy_add(&p->steps, j->arena, step);
+	remedy_add(&p->steps, ctx->arena, step);
 }
 
-static void broken_hops_ask_unblock(struct rule_context *j, struct problem *p, const char *node)
+static void broken_hops_ask_unblock(struct rule_context *ctx, struct problem *p, const char *node)
 {
 	broken_hops_ask(
-		j, p, MANUAL_UNBLOCK,
-		rules_words(j, "check the firewalls, routes and ARP entries between clients and ",
+		ctx, p, MANUAL_UNBLOCK,
+		rules_words(ctx, "check the firewalls, routes and ARP entries between clients and ",
 			    node));
 }
 
-static void broken_hops_report_unreached(struct rule_context *j, uint32_t vip, uint32_t probe)
+static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip, uint32_t probe)
 {
 	const struct network_probe *failed =
-		&network_of(j->cluster)->probes[path_hop(j->path, probe)->at];
-	const struct cluster_vip *own = &j->cluster->vips[path_hop(j->path, vip)->at];
-	const char *node = path_node_name(j->path, vip);
-	const char *probed = network_probe_address(failed, j->scratch);
-	struct problem *p = rules_add(j, THING_RESOURCE, own->id);
+		&network_of(ctx->cluster)->probes[path_hop(ctx->path, probe)->at];
+	const struct cluster_vip *own = &ctx->cluster->vips[path_hop(ctx->path, vip)->at];
+	const char *node = path_node_name(ctx->path, vip);
+	const char *probed = network_probe_address(failed, ctx->scratch);
+	struct problem *p = rules_add(ctx, THING_RESOURCE, own->id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .kind = "VIP",
@@ -239,60 +242,60 @@ static void broken_hops_report_unreached(struct rule_context *j, uint32_t vip, u
 				      .place = node,
 				      .reason = failed->reason,
 				      .why = "connections are neither accepted nor refused" };
-	p->evidence = rules_words(j, "pacemaker: ", own->id, " is started on ", node,
+	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
 				  "; probe: ", failed->url, ": no TCP connection");
-	rules_set_cause_to_last(j, service_path_problem_of(j, probe));
+	rules_set_cause_to_last(ctx, service_path_problem_of(ctx, probe));
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
-		p->said.name = arena_strdup(j->arena, probed);
+		p->said.name = arena_strdup(ctx->arena, probed);
 		p->said.place = NULL;
-		p->said.why = rules_words(j, own->id, " has the address ", own->address);
-		broken_hops_ask(j, p, MANUAL_OTHER,
-				rules_words(j, "check the ip parameter of ", own->id));
+		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
+		broken_hops_ask(ctx, p, MANUAL_OTHER,
+				rules_words(ctx, "check the ip parameter of ", own->id));
 	}
-	broken_hops_ask_unblock(j, p, node);
+	broken_hops_ask_unblock(ctx, p, node);
 }
 
 /* A probe that has timed out twice would have arrived within this time. */
 #define UNREACHED_S 2
 
 /* Whether a HAProxy has neither new nor open connections for a route. */
-static bool broken_hops_is_unreached(const struct rule_context *j, uint32_t route)
+static bool broken_hops_is_unreached(const struct rule_context *ctx, uint32_t route)
 {
-	const struct cluster *c = j->cluster;
-	const uint32_t frontend = path_needed(j->path, route, HOP_FRONTEND);
-	const uint32_t backend = path_needed(j->path, route, HOP_BACKEND);
-	if (path_hop(j->path, route)->state != HOP_OK || frontend == PATH_NONE ||
+	const struct cluster *c = ctx->cluster;
+	const uint32_t frontend = path_needed(ctx->path, route, HOP_FRONTEND);
+	const uint32_t backend = path_needed(ctx->path, route, HOP_BACKEND);
+	if (path_hop(ctx->path, route)->state != HOP_OK || frontend == PATH_NONE ||
 	    backend == PATH_NONE)
 		return false;
-	const int64_t *front = c->proxies[path_hop(j->path, frontend)->at].row->numbers;
+	const int64_t *front = c->proxies[path_hop(ctx->path, frontend)->at].row->numbers;
 	const int64_t *back =
-		c->proxies[c->services[path_hop(j->path, backend)->at].backend_row].row->numbers;
+		c->proxies[c->services[path_hop(ctx->path, backend)->at].backend_row].row->numbers;
 	return front[HAP_SCUR] == 0 && front[HAP_RATE] == 0 &&
 	       (back[HAP_STOT] == 0 || back[HAP_LASTSESS] >= UNREACHED_S);
 }
 
 /* The first route of a service, if each has a VIP and none is reached; else PATH_NONE. */
-static uint32_t broken_hops_find_unreached(const struct rule_context *j, uint32_t service)
+static uint32_t broken_hops_find_unreached(const struct rule_context *ctx, uint32_t service)
 {
-	PATH_FOREACH_LINK (link, j->path, service) {
-		if (path_hop(j->path, link->to)->kind == HOP_ROUTE &&
-		    (link->inferred || path_needed(j->path, link->to, HOP_VIP) == PATH_NONE ||
-		     path_node_name(j->path, link->to) == NULL ||
-		     !broken_hops_is_unreached(j, link->to)))
+	PATH_FOREACH_LINK (link, ctx->path, service) {
+		if (path_hop(ctx->path, link->to)->kind == HOP_ROUTE &&
+		    (link->inferred || path_needed(ctx->path, link->to, HOP_VIP) == PATH_NONE ||
+		     path_node_name(ctx->path, link->to) == NULL ||
+		     !broken_hops_is_unreached(ctx, link->to)))
 			return PATH_NONE;
 	}
-	return path_needed(j->path, service, HOP_ROUTE);
+	return path_needed(ctx->path, service, HOP_ROUTE);
 }
 
-static void broken_hops_report_blocked(struct rule_context *j, uint32_t service, uint32_t route,
+static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t service, uint32_t route,
 				       size_t probe)
 {
-	const char *name = path_hop(j->path, service)->name;
-	const uint32_t vip = path_needed(j->path, route, HOP_VIP);
-	const char *address = path_hop(j->path, vip)->name;
-	const char *node = path_node_name(j->path, vip);
-	struct problem *p = rules_add(j, THING_VIP, address);
+	const char *name = path_hop(ctx->path, service)->name;
+	const uint32_t vip = path_needed(ctx->path, route, HOP_VIP);
+	const char *address = path_hop(ctx->path, vip)->name;
+	const char *node = path_node_name(ctx->path, vip);
+	struct problem *p = rules_add(ctx, THING_VIP, address);
 	if (p != NULL) {
 		p->said = (struct statement){
 			.kind = "VIP",
@@ -300,46 +303,47 @@ static void broken_hops_report_blocked(struct rule_context *j, uint32_t service,
 			.verb = VERB_IS,
 			.state = "unreachable",
 			.place = node,
-			.why = rules_words(j, "requests for ", name,
+			.why = rules_words(ctx, "requests for ", name,
 					   " time out before they reach HAProxy"),
 		};
-		p->evidence = rules_words(j, j->items[probe].evidence, "; haproxy on ", node, ": ",
-					  name, " scur=0 rate=0");
-		broken_hops_ask_unblock(j, p, node);
+		p->evidence = rules_words(ctx, ctx->items[probe].evidence, "; haproxy on ", node,
+					  ": ", name, " scur=0 rate=0");
+		broken_hops_ask_unblock(ctx, p, node);
 	} else {
-		p = rules_added(j, address);
+		p = rules_added(ctx, address);
 	}
 	if (p == NULL)
 		return;
-	rules_concern(j, p, THING_BACKEND, name);
-	service_path_set_cause(j, probe, (size_t)(p - j->items));
+	rules_concern(ctx, p, THING_BACKEND, name);
+	service_path_set_cause(ctx, probe, (size_t)(p - ctx->items));
 }
 
-static void broken_hops_check_proxied(struct rule_context *j)
+static void broken_hops_check_proxied(struct rule_context *ctx)
 {
-	const struct network *network = network_of(j->cluster);
+	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < network->probe_count; i++) {
 		const struct network_probe *probe = &network->probes[i];
-		const uint32_t service = path_service(j->path, probe->service);
+		const uint32_t service = path_service(ctx->path, probe->service);
 		if (!probe->has_timed_out || service == PATH_NONE)
 			continue;
-		const uint32_t route = broken_hops_find_unreached(j, service);
-		const size_t problem = service_path_find(j, PROBLEM_PROBE_FAILED, probe->service);
+		const uint32_t route = broken_hops_find_unreached(ctx, service);
+		const size_t problem = service_path_find(ctx, PROBLEM_PROBE_FAILED, probe->service);
 		if (route != PATH_NONE && problem != PROBLEM_NO_CAUSE &&
-		    j->items[problem].cause == PROBLEM_NO_CAUSE)
-			broken_hops_report_blocked(j, service, route, problem);
+		    ctx->items[problem].cause == PROBLEM_NO_CAUSE)
+			broken_hops_report_blocked(ctx, service, route, problem);
 	}
 }
 
-void rule_vip_unreachable(struct rule_context *j)
+void rule_vip_unreachable(struct rule_context *ctx)
 {
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		const uint32_t root = path_root_cause(j->path, *service);
-		const uint32_t vip = path_needed(j->path, *service, HOP_VIP);
-		if (j->pacemaker_now && vip != PATH_NONE && path_node_name(j->path, vip) != NULL &&
-		    path_hop(j->path, root)->kind == HOP_PROBE &&
-		    network_of(j->cluster)->probes[path_hop(j->path, root)->at].is_unreached)
-			broken_hops_report_unreached(j, vip, root);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const uint32_t root = path_root_cause(ctx->path, *service);
+		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
+		if (ctx->pacemaker_now && vip != PATH_NONE &&
+		    path_node_name(ctx->path, vip) != NULL &&
+		    path_hop(ctx->path, root)->kind == HOP_PROBE &&
+		    network_of(ctx->cluster)->probes[path_hop(ctx->path, root)->at].is_unreached)
+			broken_hops_report_unreached(ctx, vip, root);
 	}
-	broken_hops_check_proxied(j);
+	broken_hops_check_proxied(ctx);
 }

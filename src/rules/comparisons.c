@@ -30,12 +30,13 @@
 /* One server against its peers. */
 
 /* NULL if the server has a problem already. */
-static struct problem *comparisons_add_server(struct rule_context *j, size_t row, const char *state)
+static struct problem *comparisons_add_server(struct rule_context *ctx, size_t row,
+					      const char *state)
 {
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
-	const char *subject = rules_server_subject(j, server->row);
-	struct problem *p = rules_find(&j->server_problems, subject) == PROBLEM_NO_CAUSE
-				    ? rules_add_row(j, row)
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	const char *subject = rules_server_subject(ctx, server->row);
+	struct problem *p = rules_find(&ctx->server_problems, subject) == PROBLEM_NO_CAUSE
+				    ? rules_add_row(ctx, row)
 				    : NULL;
 	if (p == NULL)
 		return NULL;
@@ -43,20 +44,20 @@ static struct problem *comparisons_add_server(struct rule_context *j, size_t row
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
 	p->evidence =
-		rules_text(j, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
-			   rules_error_counters(j, server), server->row->numbers[HAP_HRSP_4XX],
+		rules_text(ctx, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
+			   rules_error_counters(ctx, server), server->row->numbers[HAP_HRSP_4XX],
 			   server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
-	p->command = rules_command(j, "holter", "do", "server-drain", p->subject);
+	p->command = rules_command(ctx, "holter", "do", "server-drain", p->subject);
 	p->command_does = "sends new requests to its peers";
 	p->otherwise = "then check the server's own log";
-	rules_set_cause(j, p, rules_node_cause(j, row));
+	rules_set_cause(ctx, p, rules_node_cause(ctx, row));
 	if (server->node != CLUSTER_NONE)
-		rules_set_cause(j, p, j->node_servers[server->node]);
-	map_add(&j->server_problems, p->subject, rules_last(j));
+		rules_set_cause(ctx, p, ctx->node_servers[server->node]);
+	map_add(&ctx->server_problems, p->subject, rules_last(ctx));
 	return p;
 }
 
-static void comparisons_add_outlier(struct rule_context *j, size_t row, int64_t slow_ms,
+static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_t slow_ms,
 				    const struct peer_finding *f)
 {
 	static const char *const states[PEER_FAULT_COUNT] = {
@@ -65,52 +66,52 @@ static void comparisons_add_outlier(struct rule_context *j, size_t row, int64_t 
 		[PEER_REJECTED] = "returning far more 4xx than its peers",
 		[PEER_ABORTED] = "losing far more clients than its peers",
 	};
-	struct problem *p = comparisons_add_server(j, row, states[f->fault]);
+	struct problem *p = comparisons_add_server(ctx, row, states[f->fault]);
 	if (p == NULL)
 		return;
 	p->said.why = f->fault == PEER_SLOW
-			      ? rules_words(j, "its responses take ", CLOCK_DURATION(slow_ms))
-			      : rules_text(j,
+			      ? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
+			      : rules_text(ctx,
 					   "%" PRId64 " of %" PRId64 " requests, against %" PRId64
 					   " of %" PRId64,
 					   f->bad, f->requests, f->peers_bad, f->peers_requests);
 }
 
-static const char *comparisons_lapse_evidence(struct rule_context *j, size_t row)
+static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)
 {
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const int64_t *numbers = server->row->numbers;
-	return rules_text(j,
+	return rules_text(ctx,
 			  "%s wretr=%" PRId64 " chkfail=%" PRId64 " chkdown=%" PRId64
 			  " check_duration=%" PRId64,
-			  rules_error_counters(j, server), numbers[HAP_WRETR], numbers[HAP_CHKFAIL],
-			  numbers[HAP_CHKDOWN], numbers[HAP_CHECK_DURATION]);
+			  rules_error_counters(ctx, server), numbers[HAP_WRETR],
+			  numbers[HAP_CHKFAIL], numbers[HAP_CHKDOWN], numbers[HAP_CHECK_DURATION]);
 }
 
 /* One that keeps going down is left to the rule on flapping. */
-static void comparisons_check_stability(struct rule_context *j, size_t row)
+static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 {
-	const struct cluster *c = j->cluster;
-	const struct history_row *kept = history_proxy(j->acks, c, row);
+	const struct cluster *c = ctx->cluster;
+	const struct history_row *kept = history_proxy(ctx->acks, c, row);
 	if (kept == NULL || kept->stability.downs > 0 ||
-	    unstable_judge(j->acks, c, row) != STABILITY_UNSTABLE ||
+	    unstable_judge(ctx->acks, c, row) != STABILITY_UNSTABLE ||
 	    !hap_gets_clients(c->proxies[row].row))
 		return;
-	struct problem *p = comparisons_add_server(j, row, "failing intermittently");
+	struct problem *p = comparisons_add_server(ctx, row, "failing intermittently");
 	if (p == NULL)
 		return;
-	p->said.why = rules_text(j, "checks or connections failed or stalled %u times in %s",
+	p->said.why = rules_text(ctx, "checks or connections failed or stalled %u times in %s",
 				 kept->stability.lapses, CLOCK_DURATION(kept->stability.series_ms));
-	p->evidence = comparisons_lapse_evidence(j, row);
+	p->evidence = comparisons_lapse_evidence(ctx, row);
 	p->otherwise = "then check its network and load";
 }
 
-static void comparisons_add_lagging(struct rule_context *j, size_t row)
+static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
 {
-	const int64_t waiting = history_proxy(j->acks, j->cluster, row)->stability.waiting;
-	struct problem *p = comparisons_add_server(j, row, "far slower than its peers");
+	const int64_t waiting = history_proxy(ctx->acks, ctx->cluster, row)->stability.waiting;
+	struct problem *p = comparisons_add_server(ctx, row, "far slower than its peers");
 	if (p != NULL)
-		p->said.why = rules_text(j, "%" PRId64 " requests are waiting for it", waiting);
+		p->said.why = rules_text(ctx, "%" PRId64 " requests are waiting for it", waiting);
 }
 
 /* So many requests that wait for one server, and so many times as many as for any other, are no coincidence. */
@@ -119,14 +120,15 @@ static void comparisons_add_lagging(struct rule_context *j, size_t row)
 
 /* Whether a server leaves its share of the requests unanswered, while its peers have answered theirs. HAProxy counts a slow response only
  * when it arrives. If so, sets for how long. */
-static bool comparisons_is_backed_up(const struct rule_context *j, const struct cluster_service *s,
-				     size_t row, int64_t *waited_ms)
+static bool comparisons_is_backed_up(const struct rule_context *ctx,
+				     const struct cluster_service *s, size_t row,
+				     int64_t *waited_ms)
 {
-	const struct cluster_proxy *all = j->cluster->proxies;
+	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const int64_t *own = all[row].row->numbers;
 	if (own[HAP_SCUR] < WAITING_LEAST)
 		return false;
-	const struct history_row *kept = history_proxy(j->acks, j->cluster, row);
+	const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
 	*waited_ms = kept == NULL || kept->silence.ms < 0 ? 0 : kept->read_ms - kept->silence.ms;
 	size_t peers = 0;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
@@ -140,65 +142,65 @@ static bool comparisons_is_backed_up(const struct rule_context *j, const struct 
 	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS && own[HAP_LASTSESS] > *waited_ms / 4000;
 }
 
-void rule_server_outlier(struct rule_context *j)
+void rule_server_outlier(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	for (size_t i; slices_next(&j->slices, j->acks == NULL ? 0 : c->service_count, &i);) {
+	const struct cluster *c = ctx->cluster;
+	for (size_t i; slices_next(&ctx->slices, ctx->acks == NULL ? 0 : c->service_count, &i);) {
 		struct peer_readings *readings[PEERS_MAX];
 		const struct peer_group group =
-			history_peers(j->acks, c, &c->services[i], readings);
+			history_peers(ctx->acks, c, &c->services[i], readings);
 		for (size_t k = 0; k < group.count; k++) {
 			const struct peer_finding finding = peers_judge(&group, k);
 			const size_t row = c->services[i].first_server + k;
 			int64_t waited_ms;
 			if (finding.verdict == PEER_OUTLIER)
-				comparisons_add_outlier(j, row, readings[k]->recent_ms, &finding);
-			else if (comparisons_is_backed_up(j, &c->services[i], row, &waited_ms))
+				comparisons_add_outlier(ctx, row, readings[k]->recent_ms, &finding);
+			else if (comparisons_is_backed_up(ctx, &c->services[i], row, &waited_ms))
 				comparisons_add_outlier(
-					j, row, waited_ms,
+					ctx, row, waited_ms,
 					&(struct peer_finding){ .fault = PEER_SLOW });
-			else if (unstable_lags(j->acks, c, row) &&
+			else if (unstable_lags(ctx->acks, c, row) &&
 				 !peers_has_own_clients(&group, k))
-				comparisons_add_lagging(j, row);
+				comparisons_add_lagging(ctx, row);
 		}
 		for (size_t k = 0; k < c->services[i].servers_total; k++)
-			comparisons_check_stability(j, c->services[i].first_server + k);
+			comparisons_check_stability(ctx, c->services[i].first_server + k);
 	}
 }
 
 /* The servers of one node against their peers. */
 
 /* Whether most of the servers that one HAProxy uses on a node have lapses, and several do. */
-static bool comparisons_is_node_unstable(const struct rule_context *j,
+static bool comparisons_is_node_unstable(const struct rule_context *ctx,
 					 const struct cluster_node *node, const char *instance)
 {
 	size_t used = 0;
 	size_t suspects = 0;
 	for (size_t i = 0; i < node->server_count; i++) {
-		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
+		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
 		if (server->instance != instance || server->spare ||
 		    (!hap_gets_clients(server->row) && server->row->state != HAP_STATE_DOWN))
 			continue;
 		used++;
-		suspects +=
-			unstable_judge(j->acks, j->cluster, node->servers[i]) >= STABILITY_SUSPECT;
+		suspects += unstable_judge(ctx->acks, ctx->cluster, node->servers[i]) >=
+			    STABILITY_SUSPECT;
 	}
 	return suspects >= 2 && suspects * 2 > used;
 }
 
-static void comparisons_check_node(struct rule_context *j, size_t n)
+static void comparisons_check_node(struct rule_context *ctx, size_t n)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	const struct cluster_node *node = &c->nodes[n];
 	const char *checked = NULL; /* the rows of one HAProxy follow each other */
 	for (size_t i = 0; i < node->server_count; i++) {
 		const size_t row = node->servers[i];
 		if (c->proxies[row].instance == checked ||
-		    unstable_judge(j->acks, c, row) != STABILITY_UNSTABLE)
+		    unstable_judge(ctx->acks, c, row) != STABILITY_UNSTABLE)
 			continue;
 		checked = c->proxies[row].instance;
-		struct problem *p = comparisons_is_node_unstable(j, node, checked)
-					    ? rules_add(j, THING_NODE, node->name)
+		struct problem *p = comparisons_is_node_unstable(ctx, node, checked)
+					    ? rules_add(ctx, THING_NODE, node->name)
 					    : NULL;
 		if (p == NULL)
 			continue;
@@ -209,22 +211,23 @@ static void comparisons_check_node(struct rule_context *j, size_t n)
 			.why = "its servers keep failing checks or connections, unlike their peers",
 			.whys = "their servers keep failing checks or connections",
 		};
-		p->evidence = comparisons_lapse_evidence(j, row);
+		p->evidence = comparisons_lapse_evidence(ctx, row);
 		p->haproxy = checked;
-		p->command = rules_command(j, "ssh", node->name, "uptime");
+		p->command = rules_command(ctx, "ssh", node->name, "uptime");
 		p->command_looks = true;
 		p->otherwise = "if its load is normal, check its network link";
-		rules_set_cause(j, p, rules_node_cause(j, row));
-		j->node_servers[n] = rules_last(j);
+		rules_set_cause(ctx, p, rules_node_cause(ctx, row));
+		ctx->node_servers[n] = rules_last(ctx);
 		return;
 	}
 }
 
-void rule_node_unstable(struct rule_context *j)
+void rule_node_unstable(struct rule_context *ctx)
 {
-	for (size_t n; slices_next(&j->slices, j->acks == NULL ? 0 : j->cluster->node_count, &n);) {
-		if (j->node_servers[n] == PROBLEM_NO_CAUSE)
-			comparisons_check_node(j, n);
+	for (size_t n;
+	     slices_next(&ctx->slices, ctx->acks == NULL ? 0 : ctx->cluster->node_count, &n);) {
+		if (ctx->node_servers[n] == PROBLEM_NO_CAUSE)
+			comparisons_check_node(ctx, n);
 	}
 }
 
@@ -233,9 +236,9 @@ void rule_node_unstable(struct rule_context *j)
 /* HAProxys run their checks at different moments: one may be this far ahead of the others. */
 #define CHECKS_APART_S 3
 
-static bool comparisons_is_current(const struct rule_context *j, const char *instance)
+static bool comparisons_is_current(const struct rule_context *ctx, const char *instance)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const struct snapshot_source *source =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
 	return source != NULL && source->status.state == FETCH_OK;
@@ -248,17 +251,17 @@ struct other_view {
 	size_t elsewhere; /* a row of those that has another address, plus 1; 0: none */
 };
 
-static struct other_view *comparisons_find_views(struct rule_context *j)
+static struct other_view *comparisons_find_views(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	struct other_view *views = arena_array(j->scratch, j->down.count, sizeof(*views));
+	const struct cluster *c = ctx->cluster;
+	struct other_view *views = arena_array(ctx->scratch, ctx->down.count, sizeof(*views));
 	struct map backends = { 0 };
-	for (size_t i = 0; i < j->down.count; i++)
-		map_add(&backends, c->proxies[j->down.items[i].row].row->proxy, i);
+	for (size_t i = 0; i < ctx->down.count; i++)
+		map_add(&backends, c->proxies[ctx->down.items[i].row].row->proxy, i);
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		if (map_get(&backends, s->backend) == MAP_NONE ||
-		    !comparisons_is_current(j, s->instance))
+		    !comparisons_is_current(ctx, s->instance))
 			continue;
 		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
 		     row++) {
@@ -267,17 +270,18 @@ static struct other_view *comparisons_find_views(struct rule_context *j)
 			if (server->row->state != HAP_STATE_UP || server->failing ||
 			    (up_s >= 0 && up_s < CHECKS_APART_S))
 				continue;
-			size_t down =
-				map_get(&j->down.subjects, rules_server_subject(j, server->row));
+			size_t down = map_get(&ctx->down.subjects,
+					      rules_server_subject(ctx, server->row));
 			if (down == MAP_NONE)
 				continue;
 			struct other_view *view = &views[down];
 			if (view->up == NULL)
-				view->up = arena_array(j->arena, NAMED_MAX, sizeof(*view->up));
+				view->up = arena_array(ctx->arena, NAMED_MAX, sizeof(*view->up));
 			if (view->up_count < NAMED_MAX)
 				view->up[view->up_count++] = server->instance;
-			if (!same_or_none(server->row->texts[HAP_ADDR],
-					  c->proxies[j->down.items[down].row].row->texts[HAP_ADDR]))
+			if (!same_or_none(
+				    server->row->texts[HAP_ADDR],
+				    c->proxies[ctx->down.items[down].row].row->texts[HAP_ADDR]))
 				view->elsewhere = row + 1;
 		}
 	}
@@ -286,10 +290,10 @@ static struct other_view *comparisons_find_views(struct rule_context *j)
 }
 
 /* Whether each HAProxy that responds was read after a server went down. */
-static bool comparisons_is_read_since(const struct rule_context *j,
+static bool comparisons_is_read_since(const struct rule_context *ctx,
 				      const struct cluster_proxy *down)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const struct snapshot_source *own =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, down->instance);
 	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]);
@@ -303,28 +307,28 @@ static bool comparisons_is_read_since(const struct rule_context *j,
 }
 
 /* It takes several checks to mark a server down. If a HAProxy has lost a whole backend, the others have at least failed one by then. */
-static int64_t comparisons_checks_apart_s(const struct rule_context *j, size_t row)
+static int64_t comparisons_checks_apart_s(const struct rule_context *ctx, size_t row)
 {
-	const size_t service = rules_service(j, row);
-	if (service == CLUSTER_NONE || !comparisons_is_read_since(j, &j->cluster->proxies[row]))
+	const size_t service = rules_service(ctx, row);
+	if (service == CLUSTER_NONE || !comparisons_is_read_since(ctx, &ctx->cluster->proxies[row]))
 		return CHECKS_APART_S;
-	const struct cluster_service *own = &j->cluster->services[service];
+	const struct cluster_service *own = &ctx->cluster->services[service];
 	if (own->servers_total < 2 || own->servers_total > PEERS_MAX || own->servers_up > 0)
 		return CHECKS_APART_S;
 	for (size_t i = own->first_server; i < own->first_server + own->servers_total; i++) {
-		const size_t down =
-			map_get(&j->down.subjects, arena_printf(j->scratch, "%s/%s", own->backend,
-								j->cluster->proxies[i].row->name));
-		if (down == MAP_NONE || j->down.items[down].count > 1)
+		const size_t down = map_get(&ctx->down.subjects,
+					    arena_printf(ctx->scratch, "%s/%s", own->backend,
+							 ctx->cluster->proxies[i].row->name));
+		if (down == MAP_NONE || ctx->down.items[down].count > 1)
 			return CHECKS_APART_S;
 	}
 	return 1;
 }
 
 /* Whether a row is of a server that all HAProxys share, and has been down for long enough that the others would have noticed. */
-static bool comparisons_is_shared_and_down(const struct rule_context *j, size_t row)
+static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_t row)
 {
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const char *status = text_or(server->row->texts[HAP_CHECK_STATUS], "");
 	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
@@ -332,15 +336,15 @@ static bool comparisons_is_shared_and_down(const struct rule_context *j, size_t 
 	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
 	       strstr(status, "OK") == NULL &&
 	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||
-		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(j, row)) &&
-	       comparisons_is_current(j, server->instance) &&
-	       rules_node_cause(j, row) == PROBLEM_NO_CAUSE;
+		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(ctx, row)) &&
+	       comparisons_is_current(ctx, server->instance) &&
+	       rules_node_cause(ctx, row) == PROBLEM_NO_CAUSE;
 }
 
 /* The command that connects to a server from the node of its HAProxy. */
-static const char *comparisons_connect_command(struct rule_context *j, size_t row)
+static const char *comparisons_connect_command(struct rule_context *ctx, size_t row)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	const struct cluster_proxy *server = &c->proxies[row];
 	const struct cluster_instance *instance =
 		FIND_BY(c->instances, c->instance_count, name, server->instance);
@@ -349,12 +353,12 @@ static const char *comparisons_connect_command(struct rule_context *j, size_t ro
 	struct network_endpoint to;
 	if (instance != NULL && instance->node != CLUSTER_NONE)
 		login = c->nodes[instance->node].name;
-	if (login == NULL || !facts_read_endpoint(server->row->texts[HAP_ADDR], j->scratch, &to))
+	if (login == NULL || !facts_read_endpoint(server->row->texts[HAP_ADDR], ctx->scratch, &to))
 		return NULL;
 	if (server->state != NULL && server->state->check_port > 0)
 		to.port = server->state->check_port;
-	return rules_command(j, "ssh", login, "nc", "-zv", to.address,
-			     rules_text(j, "%" PRId64, to.port));
+	return rules_command(ctx, "ssh", login, "nc", "-zv", to.address,
+			     rules_text(ctx, "%" PRId64, to.port));
 }
 
 /* The servers that are down from one HAProxy only. */
@@ -365,74 +369,74 @@ struct unreachable {
 	bool is_outage; /* it has lost a whole backend that its clients need */
 };
 
-static bool comparisons_is_outage(const struct rule_context *j, size_t row)
+static bool comparisons_is_outage(const struct rule_context *ctx, size_t row)
 {
-	const size_t service = rules_service(j, row);
-	const struct cluster *c = j->cluster;
+	const size_t service = rules_service(ctx, row);
+	const struct cluster *c = ctx->cluster;
 	return service != CLUSTER_NONE &&
 	       c->proxies[c->services[service].backend_row].row->state == HAP_STATE_DOWN &&
-	       !service_path_is_served(j, c->services[service].backend);
+	       !service_path_is_served(ctx, c->services[service].backend);
 }
 
-static void comparisons_add_unreachable(struct rule_context *j, const struct unreachable *all,
+static void comparisons_add_unreachable(struct rule_context *ctx, const struct unreachable *all,
 					const struct other_view *view)
 {
-	const size_t row = j->down.items[all->first].row;
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
-	struct problem *p = rules_add_balancer(j, server->instance);
+	const size_t row = ctx->down.items[all->first].row;
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	struct problem *p = rules_add_balancer(ctx, server->instance);
 	if (p == NULL)
 		return;
 	const char *servers = sentence_names_words(&(struct names){ all->names, all->count },
-						   NAMED_MAX, j->arena);
+						   NAMED_MAX, ctx->arena);
 	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
-						  NAMED_MAX, j->arena);
+						  NAMED_MAX, ctx->arena);
 	p->severity = all->is_outage ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 	p->said = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,
 		.verb = VERB_CANNOT,
-		.state = rules_words(j, "reach ", servers),
-		.reason = rules_check_words(j, server->row),
-		.why = rules_words(j, "check ", server->instance, "'s firewall and routes"),
-		.then = rules_words(j, "up from ", others),
+		.state = rules_words(ctx, "reach ", servers),
+		.reason = rules_check_words(ctx, server->row),
+		.why = rules_words(ctx, "check ", server->instance, "'s firewall and routes"),
+		.then = rules_words(ctx, "up from ", others),
 	};
 	p->evidence =
-		rules_words(j, "haproxy:", server->instance, ": ", all->names[0],
+		rules_words(ctx, "haproxy:", server->instance, ": ", all->names[0],
 			    " addr=", server->row->texts[HAP_ADDR], " is DOWN; ", others, ": UP");
-	p->command = comparisons_connect_command(j, row);
+	p->command = comparisons_connect_command(ctx, row);
 	if (view->elsewhere > 0) {
-		const struct hap_row *other = j->cluster->proxies[view->elsewhere - 1].row;
-		p->said.why = rules_words(j, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
+		const struct hap_row *other = ctx->cluster->proxies[view->elsewhere - 1].row;
+		p->said.why = rules_words(ctx, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
 					  " instead of ",
 					  text_or(other->texts[HAP_ADDR], "another address"));
-		p->command = rules_command(j, "holter", "review");
+		p->command = rules_command(ctx, "holter", "review");
 	}
-	rules_concern_server(j, p, row);
+	rules_concern_server(ctx, p, row);
 	for (size_t i = 0; i < all->count; i++)
-		map_add(&j->unreachable_servers, all->names[i], rules_last(j));
+		map_add(&ctx->unreachable_servers, all->names[i], rules_last(ctx));
 }
 
 /* The sightings of one HAProxy follow each other. */
-void rule_server_unreachable(struct rule_context *j)
+void rule_server_unreachable(struct rule_context *ctx)
 {
-	const struct cluster_proxy *rows = j->cluster->proxies;
-	if (j->cluster->instance_count < 2 || j->down.count == 0)
+	const struct cluster_proxy *rows = ctx->cluster->proxies;
+	if (ctx->cluster->instance_count < 2 || ctx->down.count == 0)
 		return;
-	const struct other_view *views = comparisons_find_views(j);
-	struct unreachable all = { .names =
-					   arena_array(j->scratch, j->down.count, sizeof(char *)) };
-	for (size_t i = 0; i < j->down.count; i++) {
-		const struct sighting *down = &j->down.items[i];
+	const struct other_view *views = comparisons_find_views(ctx);
+	struct unreachable all = { .names = arena_array(ctx->scratch, ctx->down.count,
+							sizeof(char *)) };
+	for (size_t i = 0; i < ctx->down.count; i++) {
+		const struct sighting *down = &ctx->down.items[i];
 		if (down->count == 1 && views[i].up_count > 0 &&
-		    comparisons_is_shared_and_down(j, down->row)) {
+		    comparisons_is_shared_and_down(ctx, down->row)) {
 			all.first = all.count == 0 ? i : all.first;
 			all.names[all.count++] = down->subject;
-			all.is_outage = all.is_outage || comparisons_is_outage(j, down->row);
+			all.is_outage = all.is_outage || comparisons_is_outage(ctx, down->row);
 		}
-		if (all.count == 0 || (i + 1 < j->down.count &&
+		if (all.count == 0 || (i + 1 < ctx->down.count &&
 				       rows[down[1].row].instance == rows[down->row].instance))
 			continue;
-		comparisons_add_unreachable(j, &all, &views[all.first]);
+		comparisons_add_unreachable(ctx, &all, &views[all.first]);
 		all = (struct unreachable){ .names = all.names };
 	}
 }
@@ -460,14 +464,16 @@ static bool comparisons_is_database(const struct cluster_service *s, const struc
 }
 
 /* Whether only a primary passes a backend's check: by haproxy.cfg, or by the words in which it fails for a replica of Redis. */
-static bool comparisons_wants_primary(const struct rule_context *j, const struct cluster_service *s)
+static bool comparisons_wants_primary(const struct rule_context *ctx,
+				      const struct cluster_service *s)
 {
-	const struct network_proxy *proxy = network_find_proxy(j->cluster, s->instance, s->backend);
+	const struct network_proxy *proxy =
+		network_find_proxy(ctx->cluster, s->instance, s->backend);
 	if (proxy != NULL)
 		return (proxy->check & CHECK_WANTS_PRIMARY) != 0;
 	for (size_t i = 0; i < s->servers_total; i++) {
 		const char *check =
-			j->cluster->proxies[s->first_server + i].row->texts[HAP_LAST_CHK];
+			ctx->cluster->proxies[s->first_server + i].row->texts[HAP_LAST_CHK];
 		if (check != NULL && strstr(check, "role:master") != NULL &&
 		    strstr(check, "unwanted") == NULL)
 			return true;
@@ -476,13 +482,14 @@ static bool comparisons_wants_primary(const struct rule_context *j, const struct
 }
 
 /* Whether a backend sends all clients to one server at a time. With "option allbackups" it has the weight of all its backups. */
-static bool comparisons_uses_one(const struct rule_context *j, const struct cluster_service *s)
+static bool comparisons_uses_one(const struct rule_context *ctx, const struct cluster_service *s)
 {
 	int64_t most = 0;
 	for (size_t i = 0; i < s->servers_total; i++)
-		most = MAX(most, j->cluster->proxies[s->first_server + i].row->numbers[HAP_WEIGHT]);
+		most = MAX(most,
+			   ctx->cluster->proxies[s->first_server + i].row->numbers[HAP_WEIGHT]);
 	return s->backups > 0 && s->servers_total - s->backups <= 1 &&
-	       j->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
+	       ctx->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
 }
 
 static bool comparisons_is_primary(const struct cluster_proxy *server)
@@ -496,37 +503,37 @@ static bool comparisons_has_sessions(const struct cluster_proxy *server)
 }
 
 /* The names of the servers for which this is true, unless one has only just changed its state. */
-static struct names comparisons_select(struct rule_context *j, const struct cluster_service *s,
+static struct names comparisons_select(struct rule_context *ctx, const struct cluster_service *s,
 				       bool (*is_wanted)(const struct cluster_proxy *server),
 				       int64_t settled_s)
 {
-	const char **names = arena_array(j->arena, s->servers_total, sizeof(*names));
+	const char **names = arena_array(ctx->arena, s->servers_total, sizeof(*names));
 	size_t count = 0;
 	for (size_t i = 0; i < s->servers_total; i++) {
-		const struct cluster_proxy *server = &j->cluster->proxies[s->first_server + i];
+		const struct cluster_proxy *server = &ctx->cluster->proxies[s->first_server + i];
 		if (is_wanted(server) && server->row->numbers[HAP_LASTCHG] >= settled_s)
 			names[count++] = server->row->name;
 	}
 	return (struct names){ names, count };
 }
 
-static void comparisons_add_writers(struct rule_context *j, const struct cluster_service *s,
+static void comparisons_add_writers(struct rule_context *ctx, const struct cluster_service *s,
 				    const struct names *writers, bool primaries)
 {
-	struct problem *p = writers->count < 2 ? NULL : rules_add_row(j, s->backend_row);
+	struct problem *p = writers->count < 2 ? NULL : rules_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return;
-	const char *names = sentence_names_words(writers, NAMED_MAX, j->arena);
+	const char *names = sentence_names_words(writers, NAMED_MAX, ctx->arena);
 	p->said = (struct statement){
 		.kind = "backend",
 		.name = s->backend,
 		.verb = VERB_IS,
-		.state = rules_words(j, "sending writes to ", names),
+		.state = rules_words(ctx, "sending writes to ", names),
 		.why = primaries ? "each passes the health check for the primary, so their data "
 				   "will diverge"
 				 : "sessions stayed open when HAProxy switched servers",
 	};
-	p->evidence = rules_words(j, "haproxy:", s->instance, ": ", s->backend, ": ", names,
+	p->evidence = rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names,
 				  primaries ? " are UP" : " have scur>0");
 	p->otherwise = "decide which server has the right data, and make the other its replica";
 	if (!primaries) {
@@ -538,22 +545,23 @@ static void comparisons_add_writers(struct rule_context *j, const struct cluster
 	}
 }
 
-void rule_two_writers(struct rule_context *j)
+void rule_two_writers(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	for (size_t i; slices_next(&j->slices, c->service_count, &i);) {
+	const struct cluster *c = ctx->cluster;
+	for (size_t i; slices_next(&ctx->slices, c->service_count, &i);) {
 		const struct cluster_service *s = &c->services[i];
 		if (s->servers_total < 2 ||
 		    c->proxies[s->backend_row].row->numbers[HAP_HRSP_5XX] >= 0)
 			continue;
-		if (s->servers_up > 1 && comparisons_wants_primary(j, s)) {
-			const struct names up = comparisons_select(j, s, comparisons_is_primary, 1);
-			comparisons_add_writers(j, s, &up, true);
-		} else if (comparisons_uses_one(j, s) &&
+		if (s->servers_up > 1 && comparisons_wants_primary(ctx, s)) {
+			const struct names up =
+				comparisons_select(ctx, s, comparisons_is_primary, 1);
+			comparisons_add_writers(ctx, s, &up, true);
+		} else if (comparisons_uses_one(ctx, s) &&
 			   comparisons_is_database(s, c->proxies[s->first_server].row)) {
 			const struct names used =
-				comparisons_select(j, s, comparisons_has_sessions, SWITCH_S);
-			comparisons_add_writers(j, s, &used, false);
+				comparisons_select(ctx, s, comparisons_has_sessions, SWITCH_S);
+			comparisons_add_writers(ctx, s, &used, false);
 		}
 	}
 }
@@ -581,18 +589,18 @@ struct silence {
 	int64_t uptime_s; /* of the HAProxy that had the last session */
 };
 
-static void comparisons_add_silence(const struct rule_context *j, size_t service,
+static void comparisons_add_silence(const struct rule_context *ctx, size_t service,
 				    struct silence *all)
 {
-	const struct cluster_service *s = &j->cluster->services[service];
-	const int64_t *numbers = j->cluster->proxies[s->backend_row].row->numbers;
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	const int64_t *numbers = ctx->cluster->proxies[s->backend_row].row->numbers;
 	const struct snapshot_source *source =
-		FIND_BY(j->cluster->snapshot->sources, j->cluster->snapshot->source_count, instance,
-			s->instance);
+		FIND_BY(ctx->cluster->snapshot->sources, ctx->cluster->snapshot->source_count,
+			instance, s->instance);
 	const struct hap_info *info = source == NULL ? NULL : source->section->data.haproxy->info;
 	if (info == NULL || info->uptime_s < 0 || numbers[HAP_SCUR] != 0 ||
 	    (numbers[HAP_STOT] != 0 && numbers[HAP_LASTSESS] < SILENCE_LEAST_S) ||
-	    fetch_age_ms(&source->status, j->now_ms) > CLOCK_MINUTE_MS) {
+	    fetch_age_ms(&source->status, ctx->now_ms) > CLOCK_MINUTE_MS) {
 		all->busy = true;
 		return;
 	}
@@ -605,7 +613,7 @@ static void comparisons_add_silence(const struct rule_context *j, size_t service
 		return;
 	}
 	const struct history_row *kept =
-		j->acks == NULL ? NULL : history_proxy(j->acks, j->cluster, s->backend_row);
+		ctx->acks == NULL ? NULL : history_proxy(ctx->acks, ctx->cluster, s->backend_row);
 	int64_t usual = kept == NULL || kept->served == NULL
 				? -1
 				: kept->served->last.of[SERVED_USUAL_GOOD];
@@ -620,10 +628,10 @@ static void comparisons_add_silence(const struct rule_context *j, size_t service
 }
 
 /* The VIP that was started at about this time, on a node whose HAProxy is monitored; else NULL. */
-static const struct cluster_vip *comparisons_find_restarted(const struct rule_context *j,
+static const struct cluster_vip *comparisons_find_restarted(const struct rule_context *ctx,
 							    int64_t at_ms)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	for (size_t v = 0; v < c->vip_count; v++) {
 		const struct cluster_vip *vip = &c->vips[v];
 		int64_t since_ms =
@@ -639,25 +647,25 @@ static const struct cluster_vip *comparisons_find_restarted(const struct rule_co
 	return NULL;
 }
 
-static struct problem *comparisons_add_stopped(struct rule_context *j,
+static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 					       const struct silence *silence)
 {
-	const struct cluster_service *s = &j->cluster->services[silence->service];
+	const struct cluster_service *s = &ctx->cluster->services[silence->service];
 	if (silence->idle_s < SILENCE_LEAST_S ||
 	    silence->rate * (double)MIN(silence->idle_s, SILENCE_MOST_S) < MISSED_LEAST ||
-	    rules_find(&j->backend_problems, s->backend) != PROBLEM_NO_CAUSE)
+	    rules_find(&ctx->backend_problems, s->backend) != PROBLEM_NO_CAUSE)
 		return NULL;
-	struct problem *p = rules_add_row(j, s->backend_row);
+	struct problem *p = rules_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){ .kind = "backend",
 				      .name = s->backend,
 				      .verb = VERB_IS_NO_LONGER,
 				      .state = "getting requests" };
-	p->evidence = rules_text(j, "haproxy:%s: %s had %.1f sessions per second, and none for %s",
-				 s->instance, s->backend, silence->rate,
-				 CLOCK_DURATION(clock_span_ms(silence->idle_s)));
-	p->since_ms = j->now_ms - clock_span_ms(silence->idle_s);
+	p->evidence = rules_text(
+		ctx, "haproxy:%s: %s had %.1f sessions per second, and none for %s", s->instance,
+		s->backend, silence->rate, CLOCK_DURATION(clock_span_ms(silence->idle_s)));
+	p->since_ms = ctx->now_ms - clock_span_ms(silence->idle_s);
 	return p;
 }
 
@@ -670,14 +678,14 @@ static bool comparisons_has_followed(const struct silence *silence)
 }
 
 /* Whether a probe of the backend succeeds, or the clients of another one have reached the only VIP since the traffic stopped. */
-static bool comparisons_is_reached(const struct rule_context *j, const struct silence *silence)
+static bool comparisons_is_reached(const struct rule_context *ctx, const struct silence *silence)
 {
-	const struct cluster *c = j->cluster;
-	const uint32_t service = path_service(j->path, c->services[silence->service].backend);
-	const uint32_t probe = path_needed(j->path, service, HOP_PROBE);
+	const struct cluster *c = ctx->cluster;
+	const uint32_t service = path_service(ctx->path, c->services[silence->service].backend);
+	const uint32_t probe = path_needed(ctx->path, service, HOP_PROBE);
 	if (probe != PATH_NONE)
-		return path_hop(j->path, probe)->state == HOP_OK;
-	for (size_t i = 0; j->path->entries.count == 1 && i < c->service_count; i++) {
+		return path_hop(ctx->path, probe)->state == HOP_OK;
+	for (size_t i = 0; ctx->path->entries.count == 1 && i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		const int64_t last_s = c->proxies[s->backend_row].row->numbers[HAP_LASTSESS];
 		if (s->servers_total > 0 && last_s >= 0 &&
@@ -687,76 +695,76 @@ static bool comparisons_is_reached(const struct rule_context *j, const struct si
 	return false;
 }
 
-static void comparisons_check_vip(struct rule_context *j, const struct silence *silence)
+static void comparisons_check_vip(struct rule_context *ctx, const struct silence *silence)
 {
 	const struct cluster_vip *vip =
-		comparisons_find_restarted(j, j->now_ms - clock_span_ms(silence->idle_s));
+		comparisons_find_restarted(ctx, ctx->now_ms - clock_span_ms(silence->idle_s));
 	if (vip == NULL)
 		return;
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	const struct cluster_instance *last = FIND_BY(c->instances, c->instance_count, name,
 						      c->services[silence->service].instance);
 	const bool is_same_node = last != NULL && last->node == vip->node;
-	if (is_same_node ? comparisons_has_followed(silence) : comparisons_is_reached(j, silence))
+	if (is_same_node ? comparisons_has_followed(silence) : comparisons_is_reached(ctx, silence))
 		return;
-	struct problem *p = comparisons_add_stopped(j, silence);
+	struct problem *p = comparisons_add_stopped(ctx, silence);
 	if (p == NULL)
 		return;
 	/* Clients that give up at a failover look like those that cannot reach the new node. */
 	if (!is_same_node)
 		p->severity = SEVERITY_WARNING;
-	p->said.why = rules_words(j, "traffic stopped when ", vip->id, " started on ",
-				  j->cluster->nodes[vip->node].name, " with address ",
+	p->said.why = rules_words(ctx, "traffic stopped when ", vip->id, " started on ",
+				  ctx->cluster->nodes[vip->node].name, " with address ",
 				  text_or(vip->address, "?"), ", which is probably the cause");
-	p->command = rules_command(j, "crm_resource", "--query-xml", "--resource", vip->id);
+	p->command = rules_command(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
 	p->otherwise = "check that clients use this address and can reach that node";
-	rules_concern(j, p, THING_RESOURCE, vip->id);
+	rules_concern(ctx, p, THING_RESOURCE, vip->id);
 }
 
 /* A reload resets the counters, so only the history has the rate before it. */
-static void comparisons_check_reload(struct rule_context *j, size_t service,
+static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 				     const struct silence *all)
 {
-	const struct cluster_service *s = &j->cluster->services[service];
+	const struct cluster_service *s = &ctx->cluster->services[service];
 	const struct history_row *kept =
-		j->acks == NULL ? NULL : history_proxy(j->acks, j->cluster, s->backend_row);
+		ctx->acks == NULL ? NULL : history_proxy(ctx->acks, ctx->cluster, s->backend_row);
 	const struct history_instance *process =
-		kept == NULL ? NULL : history_instance(j->acks, s->instance);
+		kept == NULL ? NULL : history_instance(ctx->acks, s->instance);
 	if (process == NULL || kept->sessions_total != 0 || kept->rate_before_reload <= 0 ||
 	    (all->idle_s >= 0 && all->idle_s < process->uptime_s))
 		return;
 	const struct silence own = { .service = service,
 				     .idle_s = process->uptime_s,
 				     .rate = (double)kept->rate_before_reload / 1000 };
-	struct problem *p = comparisons_add_stopped(j, &own);
+	struct problem *p = comparisons_add_stopped(ctx, &own);
 	if (p == NULL)
 		return;
-	p->said.why = rules_words(j, "traffic stopped when HAProxy ", s->instance,
+	p->said.why = rules_words(ctx, "traffic stopped when HAProxy ", s->instance,
 				  " was reloaded, which is probably the cause");
 	p->otherwise = "check the frontend's bind and use_backend lines in haproxy.cfg";
 }
 
-void rule_traffic_stopped(struct rule_context *j)
+void rule_traffic_stopped(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	/* The clients may have moved to a HAProxy that is not monitored. */
-	if (!j->haproxy_now || snapshot_instances(c->snapshot) > c->instance_count ||
+	if (!ctx->haproxy_now || snapshot_instances(c->snapshot) > c->instance_count ||
 	    unchecked_count_haproxies(c) > 0)
 		return;
-	struct silence *silences = arena_array(j->scratch, c->service_count, sizeof(*silences));
-	size_t *firsts = arena_array(j->scratch, c->service_count, sizeof(*firsts));
+	struct silence *silences = arena_array(ctx->scratch, c->service_count, sizeof(*silences));
+	size_t *firsts = arena_array(ctx->scratch, c->service_count, sizeof(*firsts));
 	for (size_t i = 0; i < c->service_count; i++) {
 		silences[i].idle_s = silences[i].others_idle_s = -1;
-		firsts[i] = map_add_or_get(&j->rule_servers, c->services[i].backend, i);
-		comparisons_add_silence(j, i, &silences[firsts[i]]);
+		firsts[i] = map_add_or_get(&ctx->rule_servers, c->services[i].backend, i);
+		comparisons_add_silence(ctx, i, &silences[firsts[i]]);
 	}
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct silence *all = &silences[firsts[i]];
 		if (all->busy)
 			continue;
-		comparisons_check_reload(j, i, all);
-		if (firsts[i] == i && all->idle_s >= 0 && j->pacemaker_now)
-			comparisons_check_vip(j, all);
+		comparisons_check_reload(ctx, i, all);
+		if (firsts[i] == i && all->idle_s >= 0 && ctx->pacemaker_now)
+			comparisons_check_vip(ctx, all);
 	}
 }
 
@@ -764,10 +772,10 @@ void rule_traffic_stopped(struct rule_context *j)
 
 #define CUT_LEAST 10
 
-void rule_idle_timeout(struct rule_context *j)
+void rule_idle_timeout(struct rule_context *ctx)
 {
-	for (size_t i = 0; network_of(j->cluster)->host_count > 0 && i < j->side_count; i++) {
-		const struct served_side *side = &j->sides[i];
+	for (size_t i = 0; network_of(ctx->cluster)->host_count > 0 && i < ctx->side_count; i++) {
+		const struct served_side *side = &ctx->sides[i];
 		const struct hap_row *row = side->proxy->row;
 		if (row->type != HAP_BACKEND || row->numbers[HAP_HRSP_5XX] >= 0 ||
 		    side->readings == NULL)
@@ -778,24 +786,25 @@ void rule_idle_timeout(struct rule_context *j)
 		const struct network_proxy *proxy =
 			cut < CUT_LEAST || cut * 2 < all
 				? NULL
-				: network_find_proxy(j->cluster, side->proxy->instance, row->proxy);
+				: network_find_proxy(ctx->cluster, side->proxy->instance,
+						     row->proxy);
 		/* Sessions that last as long as the timeout have probably ended by it. */
 		if (proxy == NULL || proxy->idle_ms <= 0 ||
 		    row->numbers[HAP_TTIME] < proxy->idle_ms - proxy->idle_ms / 10)
 			continue;
-		struct problem *p = rules_add_proxy(j, side->proxy);
+		struct problem *p = rules_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
 		p->said = (struct statement){
 			.name = row->proxy,
 			.verb = VERB_COLON,
-			.state = rules_text(j, "%" PRId64 " idle connections were closed", cut),
-			.why = rules_words(j, "HAProxy's timeout is ",
+			.state = rules_text(ctx, "%" PRId64 " idle connections were closed", cut),
+			.why = rules_words(ctx, "HAProxy's timeout is ",
 					   CLOCK_DURATION(proxy->idle_ms)),
 		};
 		p->evidence = rules_text(
-			j,
+			ctx,
 			"haproxy:%s: %s cli_abrt=%" PRId64 " srv_abrt=%" PRId64 " ttime=%" PRId64,
 			side->proxy->instance, row->proxy, row->numbers[HAP_CLI_ABRT],
 			row->numbers[HAP_SRV_ABRT], row->numbers[HAP_TTIME]);

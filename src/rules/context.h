@@ -168,70 +168,70 @@ struct rule_context {
 
 /* Adds a problem of the current rule about a thing, with its severity and nothing else; NULL if the rule has reached its limit,
  * or has one on this subject. Valid until the next call. */
-struct problem *rules_add(struct rule_context *j, enum thing_kind kind, const char *name);
+struct problem *rules_add(struct rule_context *ctx, enum thing_kind kind, const char *name);
 
 /* The same, if the subject in reports is not just the name of the thing. */
-struct problem *rules_add_about(struct rule_context *j, const char *subject, struct thing about);
+struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about);
 
 /* The same about a resource on a node, which may be unknown (NULL): "galera@node2". */
-struct problem *rules_add_on_node(struct rule_context *j, const char *resource, const char *node);
+struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource, const char *node);
 
 /* The same about a source, and about a HAProxy process. */
-struct problem *rules_add_source(struct rule_context *j, const struct snapshot_source *source);
-struct problem *rules_add_haproxy(struct rule_context *j, const char *instance);
+struct problem *rules_add_source(struct rule_context *ctx, const struct snapshot_source *source);
+struct problem *rules_add_haproxy(struct rule_context *ctx, const char *instance);
 
 /* The same with the subject "haproxy:node1", which cannot be mistaken for the node. */
-struct problem *rules_add_balancer(struct rule_context *j, const char *instance);
+struct problem *rules_add_balancer(struct rule_context *ctx, const char *instance);
 
 /* Notes another thing that a problem concerns: the thing's page lists the problem, and the web page links its name. A NULL name
  * is ignored. */
-void rules_concern(struct rule_context *j, struct problem *p, enum thing_kind kind,
+void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
 		   const char *name);
 
 /* The same for the thing that another problem, which may be PROBLEM_NO_CAUSE, is about. */
-void rules_concern_subject_of(struct rule_context *j, struct problem *p, size_t other);
+void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_t other);
 
 /* The current rule's problem on this subject, or NULL. Valid until the next rules_add(). */
-struct problem *rules_added(struct rule_context *j, const char *subject);
+struct problem *rules_added(struct rule_context *ctx, const char *subject);
 
 /* Notes that the current rule has no data to check: a source could not report it. */
-void rules_skip(struct rule_context *j);
+void rules_skip(struct rule_context *ctx);
 
 /* The index of the problem that rules_add() returned last. */
-size_t rules_last(const struct rule_context *j);
+size_t rules_last(const struct rule_context *ctx);
 
 /* Sets the cause of a problem, unless it has one or `cause` is less grave. */
-void rules_set_cause(struct rule_context *j, struct problem *problem, size_t cause);
+void rules_set_cause(struct rule_context *ctx, struct problem *problem, size_t cause);
 
 /* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
-void rules_set_cause_to_last(struct rule_context *j, size_t effect);
+void rules_set_cause_to_last(struct rule_context *ctx, size_t effect);
 
 /* Notes that the last problem reports the fault of a hop, so that the path can arrange it. */
-void rules_set_hop_problem(struct rule_context *j, uint32_t hop);
+void rules_set_hop_problem(struct rule_context *ctx, uint32_t hop);
 
 /* Problems of a higher rank are listed first. With the same severity, a fault ranks above a lack of data, and that above what is over. */
 unsigned rules_rank(const struct problem *problem);
 #define RULES_RANK_COUNT (3 * SEVERITY_COUNT)
 
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
-size_t rules_root(const struct rule_context *j, size_t problem);
+size_t rules_root(const struct rule_context *ctx, size_t problem);
 
 /* Whether a problem, which may be PROBLEM_NO_CAUSE, comes from the rule with this code. */
-bool rules_has_code(const struct rule_context *j, size_t problem, enum problem_code code);
+bool rules_has_code(const struct rule_context *ctx, size_t problem, enum problem_code code);
 
 /* Formats a text in the arena of the problems. */
-const char *rules_text(struct rule_context *j, const char *fmt, ...) PRINTF_LIKE(2, 3);
+const char *rules_text(struct rule_context *ctx, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* Joins strings to such a text: with thousands of problems printf takes most of the time. */
-const char *rules_join(struct rule_context *j, const char *const *words, size_t count);
-#define rules_words(j, ...) \
-	rules_join((j), (const char *const[]){ __VA_ARGS__ }, \
+const char *rules_join(struct rule_context *ctx, const char *const *words, size_t count);
+#define rules_words(ctx, ...) \
+	rules_join((ctx), (const char *const[]){ __VA_ARGS__ }, \
 		   ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
 
 /* A number for rules_words(). */
-const char *rules_count(struct rule_context *j, size_t count);
+const char *rules_count(struct rule_context *ctx, size_t count);
 
-#define rules_command(j, ...) SHELL_COMMAND((j)->arena, __VA_ARGS__)
+#define rules_command(ctx, ...) SHELL_COMMAND((ctx)->arena, __VA_ARGS__)
 
 /* Sets two next steps that are both needed; only the first if `second` is NULL. */
 void rules_in_turn(struct problem *p, const char *first, const char *second);
@@ -244,94 +244,95 @@ void rules_copy_steps(struct problem *p, const struct problem *from);
 
 /* The command that finds lines with these words in Pacemaker's log on a node, or in the journal if it has none. `resource`: the lines that
  * its agent logs, and with `words` also those that this operation prints; NULL: no resource's. */
-const char *rules_log_command(struct rule_context *j, const char *node, const char *resource,
+const char *rules_log_command(struct rule_context *ctx, const char *node, const char *resource,
 			      const char *words);
 
 /* The CIB if it is current, else NULL. */
-const struct cib *rules_cib(const struct rule_context *j);
+const struct cib *rules_cib(const struct rule_context *ctx);
 
 /* The problem of a key in one of the maps above, or PROBLEM_NO_CAUSE. */
 size_t rules_find(const struct map *map, const char *key);
 
 /* The problem of a node, by its name (NULL: none), in one of the arrays above; or PROBLEM_NO_CAUSE. */
-size_t rules_of_node(const struct rule_context *j, const size_t *problems, const char *node);
+size_t rules_of_node(const struct rule_context *ctx, const size_t *problems, const char *node);
 
 /* When a problem began, according to the history; or CLOCK_UNKNOWN. */
-int64_t rules_since_ms(const struct rule_context *j, enum problem_code code, const char *subject);
+int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject);
 
 /* When the current rule first had this finding, and whether the last run reported a problem. Both need a history. */
-int64_t rules_seen_ms(const struct rule_context *j, const char *subject);
-bool rules_was_reported(const struct rule_context *j, enum problem_code code, const char *subject);
+int64_t rules_seen_ms(const struct rule_context *ctx, const char *subject);
+bool rules_was_reported(const struct rule_context *ctx, enum problem_code code,
+			const char *subject);
 
 /* Whether a finding has lasted for `limit_ms`. If not, it is held back, so that the history notes it. Without a history
  * nothing is held back. */
-bool rules_lasts(struct rule_context *j, const char *subject, int64_t limit_ms);
+bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms);
 
 /* The same for a finding of this rule that may be a moment of a change: if the next check comes soon, the rule waits for its
  * end; a single check reports what it sees. */
-bool rules_settles(struct rule_context *j, const char *subject, int64_t limit_ms);
+bool rules_settles(struct rule_context *ctx, const char *subject, int64_t limit_ms);
 
 /* Holds a finding back whatever its age, so that the history notes it though it is not the subject of a problem. */
-void rules_hold_problem(struct rule_context *j, const char *subject);
+void rules_hold_problem(struct rule_context *ctx, const char *subject);
 
 /* Notes the resource that the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
-void rules_hold_for_resource(struct rule_context *j, const char *resource);
+void rules_hold_for_resource(struct rule_context *ctx, const char *resource);
 
 /* Whether a node is only the remnant of a removed remote node. */
-bool rules_is_trace(const struct rule_context *j, size_t i);
+bool rules_is_trace(const struct rule_context *ctx, size_t i);
 
 /* jobs.c: whether an unfinished job of holter works on a node. */
-bool rule_job_is_on(const struct rule_context *j, const char *node);
+bool rule_job_is_on(const struct rule_context *ctx, const char *node);
 
-bool rules_is_joining(const struct rule_context *j, const struct cluster_node *node);
+bool rules_is_joining(const struct rule_context *ctx, const struct cluster_node *node);
 
 /* Whether Pacemaker neither runs nor starts on a node. */
-bool rules_is_without_pacemaker(const struct rule_context *j, const struct cluster_node *node);
+bool rules_is_without_pacemaker(const struct rule_context *ctx, const struct cluster_node *node);
 
 /* quorum.c: the node that was queried, according to corosync, or CLUSTER_NONE. */
-size_t rules_node_here(const struct rule_context *j);
+size_t rules_node_here(const struct rule_context *ctx);
 
 /* quorum.c: its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
-const char *rules_here(const struct rule_context *j);
+const char *rules_here(const struct rule_context *ctx);
 
 /* quorum.c: notes that a problem concerns that node. */
-void rules_concern_here(struct rule_context *j, struct problem *p);
+void rules_concern_here(struct rule_context *ctx, struct problem *p);
 
 /* nodes.c: makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
-void rules_set_guest_causes(struct rule_context *j);
+void rules_set_guest_causes(struct rule_context *ctx);
 
 /* nodes.c: adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
-void rules_mark_unfenceable(struct rule_context *j, const char *node, const char *why,
+void rules_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
 			    size_t cause);
 
 /* sbd.c: reports an online node that SBD cannot fence, or that has lost a device. A node that is off needs nothing. */
-void rules_check_sbd(struct rule_context *j, const struct fencing *fencing, const char *node);
+void rules_check_sbd(struct rule_context *ctx, const struct fencing *fencing, const char *node);
 
 /* sbd.c: adds a fencing message in a node's slot, and the command that clears it, to the problem that Pacemaker is not running there. Runs
  * after all rules. */
-void rules_explain_sbd_slots(struct rule_context *j);
+void rules_explain_sbd_slots(struct rule_context *ctx);
 
 /* booth.c: adds which site holds a ticket to the problem that it is not granted here. Runs after all rules. */
-void rules_explain_tickets(struct rule_context *j);
+void rules_explain_tickets(struct rule_context *ctx);
 
 /* kept_stopped.c: adds resources that are down, and that Pacemaker does not start because it does not manage them. */
-void rules_find_left_down(struct rule_context *j);
+void rules_find_left_down(struct rule_context *ctx);
 
 /* resources.c: makes the problem that a resource is down the cause of its failure. */
-void rules_set_failure_causes(struct rule_context *j);
+void rules_set_failure_causes(struct rule_context *ctx);
 
 /* listeners.c: makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
-void rules_set_listener_causes(struct rule_context *j);
+void rules_set_listener_causes(struct rule_context *ctx);
 
 /* transitions.c: makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
-void rules_explain_moves(struct rule_context *j);
+void rules_explain_moves(struct rule_context *ctx);
 
 /* sources.c: if a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
-void rules_set_source_causes(struct rule_context *j);
+void rules_set_source_causes(struct rule_context *ctx);
 
 /* impact.c: adds the names of resources that are down to their root cause. */
-void rules_name_missed(struct rule_context *j);
+void rules_name_missed(struct rule_context *ctx);
 
 /* lost_requests.c: finds frontends and backends, with their counters; before the rules. */
-void rules_prepare_served(struct rule_context *j);
+void rules_prepare_served(struct rule_context *ctx);

@@ -32,15 +32,15 @@ struct dependencies {
 	const char **reached; /* buffer for a walk through them */
 };
 
-const char *rules_promoted_key(const struct rule_context *j, const char *id)
+const char *rules_promoted_key(const struct rule_context *ctx, const char *id)
 {
-	return cluster_promoted_key(j->scratch, id);
+	return cluster_promoted_key(ctx->scratch, id);
 }
 
-static void dependencies_add_need(struct rule_context *j, struct dependencies *needs,
+static void dependencies_add_need(struct rule_context *ctx, struct dependencies *needs,
 				  const char *needing, const char *needed)
 {
-	needs->items = arena_grow(j->scratch, needs->items, needs->count, &needs->cap,
+	needs->items = arena_grow(ctx->scratch, needs->items, needs->count, &needs->cap,
 				  sizeof(*needs->items));
 	needs->items[needs->count] = (struct dependency){ .needing = needing,
 							  .needed = needed,
@@ -49,48 +49,49 @@ static void dependencies_add_need(struct rule_context *j, struct dependencies *n
 }
 
 /* A promoted resource needs its own start. */
-static void dependencies_add_start(struct rule_context *j, struct dependencies *needs,
+static void dependencies_add_start(struct rule_context *ctx, struct dependencies *needs,
 				   const char *key)
 {
 	const char *end = strchr(key, '\n');
 	if (end != NULL && map_add(&needs->known, key, 0))
-		dependencies_add_need(j, needs, key,
-				      arena_strndup(j->scratch, key, (size_t)(end - key)));
+		dependencies_add_need(ctx, needs, key,
+				      arena_strndup(ctx->scratch, key, (size_t)(end - key)));
 }
 
 /* The key of a resource in a role: promoted, or just running. */
-static const char *dependencies_key(struct rule_context *j, struct dependencies *needs,
+static const char *dependencies_key(struct rule_context *ctx, struct dependencies *needs,
 				    const char *id, enum pcmk_role role)
 {
-	const char *key = role == PCMK_ROLE_PROMOTED ? rules_promoted_key(j, id) : id;
-	dependencies_add_start(j, needs, key);
+	const char *key = role == PCMK_ROLE_PROMOTED ? rules_promoted_key(ctx, id) : id;
+	dependencies_add_start(ctx, needs, key);
 	return key;
 }
 
 /* The only resource that a tie names, or a key that stands for all of them, since other ties name the same ones. */
-static const char *dependencies_needed_key(struct rule_context *j, struct dependencies *needs,
+static const char *dependencies_needed_key(struct rule_context *ctx, struct dependencies *needs,
 					   const struct cluster_tie *tie)
 {
 	if (tie->with_count == 1)
-		return dependencies_key(j, needs, tie->with[0], tie->role);
-	const char *all = arena_printf(j->scratch, "\n%p %d", (const void *)tie->with, tie->role);
+		return dependencies_key(ctx, needs, tie->with[0], tie->role);
+	const char *all = arena_printf(ctx->scratch, "\n%p %d", (const void *)tie->with, tie->role);
 	bool is_new = map_add(&needs->known, all, 0);
 	for (size_t i = 0; is_new && i < tie->with_count; i++)
-		dependencies_add_need(j, needs, all,
-				      dependencies_key(j, needs, tie->with[i], tie->role));
+		dependencies_add_need(ctx, needs, all,
+				      dependencies_key(ctx, needs, tie->with[i], tie->role));
 	return all;
 }
 
-static void dependencies_find_needs(struct rule_context *j, struct dependencies *needs)
+static void dependencies_find_needs(struct rule_context *ctx, struct dependencies *needs)
 {
-	for (size_t i = 0; i < j->cluster->tie_count; i++) {
-		const struct cluster_tie *tie = &j->cluster->ties[i];
+	for (size_t i = 0; i < ctx->cluster->tie_count; i++) {
+		const struct cluster_tie *tie = &ctx->cluster->ties[i];
 		if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
 			continue;
-		dependencies_add_start(j, needs, tie->of);
-		dependencies_add_need(j, needs, tie->of, dependencies_needed_key(j, needs, tie));
+		dependencies_add_start(ctx, needs, tie->of);
+		dependencies_add_need(ctx, needs, tie->of,
+				      dependencies_needed_key(ctx, needs, tie));
 	}
-	needs->reached = arena_array(j->scratch, needs->count + 1, sizeof(*needs->reached));
+	needs->reached = arena_array(ctx->scratch, needs->count + 1, sizeof(*needs->reached));
 }
 
 static void dependencies_free(struct dependencies *needs)
@@ -100,7 +101,7 @@ static void dependencies_free(struct dependencies *needs)
 }
 
 /* Resources that need `id` wait for the same reason, and so do those that need them. */
-static void dependencies_spread(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_spread(struct rule_context *ctx, const struct dependencies *needs,
 				const char *id, size_t cause)
 {
 	const char **reached = needs->reached;
@@ -110,33 +111,33 @@ static void dependencies_spread(struct rule_context *j, const struct dependencie
 		const char *needed = reached[--count];
 		for (size_t n = map_get(&needs->first, needed); n != MAP_NONE;
 		     n = needs->items[n].next) {
-			if (map_add(&j->waiting, needs->items[n].needing, cause))
+			if (map_add(&ctx->waiting, needs->items[n].needing, cause))
 				reached[count++] = needs->items[n].needing;
 		}
 	}
 }
 
-static void dependencies_wait_for(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_wait_for(struct rule_context *ctx, const struct dependencies *needs,
 				  const char *id, size_t cause)
 {
-	if (map_add(&j->waiting, id, cause) && needs->count > 0)
-		dependencies_spread(j, needs, id, cause);
+	if (map_add(&ctx->waiting, id, cause) && needs->count > 0)
+		dependencies_spread(ctx, needs, id, cause);
 }
 
 /* Whether an unmanaged leaf keeps running, or stays promoted, though it should not: resources that need it can start. */
-static bool dependencies_keeps_running(const struct rule_context *j, size_t leaf,
+static bool dependencies_keeps_running(const struct rule_context *ctx, size_t leaf,
 				       const struct map *kept)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[leaf];
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 	return r->managed == TRI_FALSE &&
-	       (kept == &j->unpromoted ? r->role == PCMK_ROLE_PROMOTED : pcmk_is_running(r));
+	       (kept == &ctx->unpromoted ? r->role == PCMK_ROLE_PROMOTED : pcmk_is_running(r));
 }
 
 /* Notes a leaf that is kept stopped or unpromoted, and the resources around it: they do not run as a whole either. */
-static void dependencies_note_kept(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_note_kept(struct rule_context *ctx, const struct dependencies *needs,
 				   size_t leaf, const struct map *kept)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	size_t cause = PROBLEM_NO_CAUSE;
 	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
 		size_t own = rules_find(kept, all[up].id);
@@ -144,38 +145,39 @@ static void dependencies_note_kept(struct rule_context *j, const struct dependen
 	}
 	for (int32_t up = (int32_t)leaf; up >= 0 && cause != PROBLEM_NO_CAUSE;
 	     up = all[up].parent) {
-		const char *id = rules_base(j, all[up].id);
+		const char *id = rules_base(ctx, all[up].id);
 		if (id == NULL)
 			continue;
-		if (kept == &j->unpromoted)
-			dependencies_wait_for(j, needs, rules_promoted_key(j, id), cause);
-		else if (map_add(&j->kept_down, id, cause) && needs->count > 0)
-			dependencies_spread(j, needs, id, cause);
+		if (kept == &ctx->unpromoted)
+			dependencies_wait_for(ctx, needs, rules_promoted_key(ctx, id), cause);
+		else if (map_add(&ctx->kept_down, id, cause) && needs->count > 0)
+			dependencies_spread(ctx, needs, id, cause);
 	}
 }
 
 /* With loss-policy=stop a resource does not even run without a ticket that it needs only to be promoted. */
-static void dependencies_wait_for_ticket(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_wait_for_ticket(struct rule_context *ctx, const struct dependencies *needs,
 					 const struct cib_constraint *c, const char *id,
 					 const char *role, size_t cause)
 {
 	enum pcmk_role wanted =
 		value_same(c->loss_policy, "stop") ? PCMK_ROLE_STARTED : value_role_named(role);
 	if (wanted == PCMK_ROLE_STARTED)
-		dependencies_wait_for(j, needs, id, cause);
+		dependencies_wait_for(ctx, needs, id, cause);
 	else if (wanted == PCMK_ROLE_PROMOTED)
-		dependencies_wait_for(j, needs, rules_promoted_key(j, id), cause);
+		dependencies_wait_for(ctx, needs, rules_promoted_key(ctx, id), cause);
 }
 
 /* Whether a resource was still running long after a ticket was seen to be missing: it does not need that ticket, whose loss
  * would have stopped it at once. */
-static bool dependencies_ran_without(const struct rule_context *j, size_t leaf, const char *ticket)
+static bool dependencies_ran_without(const struct rule_context *ctx, size_t leaf,
+				     const char *ticket)
 {
-	int64_t since_ms = rules_since_ms(j, PROBLEM_TICKET_NOT_GRANTED, ticket);
-	for (size_t h = cluster_history_first(j->cluster, leaf);
+	int64_t since_ms = rules_since_ms(ctx, PROBLEM_TICKET_NOT_GRANTED, ticket);
+	for (size_t h = cluster_history_first(ctx->cluster, leaf);
 	     since_ms != CLOCK_UNKNOWN && h != CLUSTER_NONE;
-	     h = cluster_history_next(j->cluster, h)) {
-		const struct pcmk_history *history = &j->pacemaker->history[h];
+	     h = cluster_history_next(ctx->cluster, h)) {
+		const struct pcmk_history *history = &ctx->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *o = &history->operations[i];
 			if (same_text(o->task, "stop") && o->last_change.ms != CLOCK_UNKNOWN &&
@@ -186,51 +188,52 @@ static bool dependencies_ran_without(const struct rule_context *j, size_t leaf, 
 	return false;
 }
 
-size_t rules_possible_ticket(const struct rule_context *j, size_t leaf, enum place_kind kind)
+size_t rules_possible_ticket(const struct rule_context *ctx, size_t leaf, enum place_kind kind)
 {
 	struct no_place why;
-	if (rules_cib(j) != NULL || j->tickets.used == 0 || j->no_quorum != PROBLEM_NO_CAUSE ||
-	    j->node_unclean != PROBLEM_NO_CAUSE || rules_lacks_node(j, leaf, kind, &why))
+	if (rules_cib(ctx) != NULL || ctx->tickets.used == 0 ||
+	    ctx->no_quorum != PROBLEM_NO_CAUSE || ctx->node_unclean != PROBLEM_NO_CAUSE ||
+	    rules_lacks_node(ctx, leaf, kind, &why))
 		return PROBLEM_NO_CAUSE;
-	for (size_t i = 0; i < j->pacemaker->ticket_count; i++) {
-		const char *ticket = j->pacemaker->tickets[i].id;
-		size_t cause = rules_find(&j->tickets, ticket);
-		if (cause != PROBLEM_NO_CAUSE && !dependencies_ran_without(j, leaf, ticket))
+	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
+		const char *ticket = ctx->pacemaker->tickets[i].id;
+		size_t cause = rules_find(&ctx->tickets, ticket);
+		if (cause != PROBLEM_NO_CAUSE && !dependencies_ran_without(ctx, leaf, ticket))
 			return cause;
 	}
 	return PROBLEM_NO_CAUSE;
 }
 
-static void dependencies_note_ticket(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_note_ticket(struct rule_context *ctx, const struct dependencies *needs,
 				     const struct cib_constraint *c)
 {
-	size_t cause = rules_find(&j->tickets, c->ticket);
+	size_t cause = rules_find(&ctx->tickets, c->ticket);
 	if (c->kind != CIB_TICKET || cause == PROBLEM_NO_CAUSE)
 		return;
 	if (c->resource != NULL)
-		dependencies_wait_for_ticket(j, needs, c, c->resource, c->role, cause);
+		dependencies_wait_for_ticket(ctx, needs, c, c->resource, c->role, cause);
 	for (size_t s = 0; s < c->set_count; s++) {
 		for (size_t i = 0; i < c->sets[s].resource_count; i++)
-			dependencies_wait_for_ticket(j, needs, c, c->sets[s].resources[i],
+			dependencies_wait_for_ticket(ctx, needs, c, c->sets[s].resources[i],
 						     c->sets[s].role, cause);
 	}
 }
 
-void rules_prepare_waiting(struct rule_context *j)
+void rules_prepare_waiting(struct rule_context *ctx)
 {
-	const struct cib *cib = rules_cib(j);
-	const struct map *const kept[] = { &j->disabled, &j->unpromoted };
+	const struct cib *cib = rules_cib(ctx);
+	const struct map *const kept[] = { &ctx->disabled, &ctx->unpromoted };
 	struct dependencies needs = { 0 };
-	if (cib != NULL && j->disabled.used + j->unpromoted.used + j->tickets.used > 0)
-		dependencies_find_needs(j, &needs);
+	if (cib != NULL && ctx->disabled.used + ctx->unpromoted.used + ctx->tickets.used > 0)
+		dependencies_find_needs(ctx, &needs);
 	for (size_t m = 0; m < ARRAY_SIZE(kept); m++) {
-		for (size_t k = 0; k < j->abnormal_count && kept[m]->used > 0; k++) {
-			if (!dependencies_keeps_running(j, j->abnormal[k], kept[m]))
-				dependencies_note_kept(j, &needs, j->abnormal[k], kept[m]);
+		for (size_t k = 0; k < ctx->abnormal_count && kept[m]->used > 0; k++) {
+			if (!dependencies_keeps_running(ctx, ctx->abnormal[k], kept[m]))
+				dependencies_note_kept(ctx, &needs, ctx->abnormal[k], kept[m]);
 		}
 	}
-	for (size_t i = 0; cib != NULL && j->tickets.used > 0 && i < cib->constraint_count; i++)
-		dependencies_note_ticket(j, &needs, &cib->constraints[i]);
+	for (size_t i = 0; cib != NULL && ctx->tickets.used > 0 && i < cib->constraint_count; i++)
+		dependencies_note_ticket(ctx, &needs, &cib->constraints[i]);
 	dependencies_free(&needs);
 }
 
@@ -242,23 +245,23 @@ static bool dependencies_is_in_order(const struct cluster *cluster, size_t group
 	       value_tri(cib_value(&cib->meta, "collocated")) != TRI_FALSE;
 }
 
-static void dependencies_add_groups(struct rule_context *j, struct dependencies *needs)
+static void dependencies_add_groups(struct rule_context *ctx, struct dependencies *needs)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t i = 0; i + 1 < j->pacemaker->resource_count; i++) {
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t i = 0; i + 1 < ctx->pacemaker->resource_count; i++) {
 		int32_t group = all[i].parent;
 		if (group >= 0 && all[group].kind == PCMK_GROUP && all[i + 1].parent == group &&
-		    dependencies_is_in_order(j->cluster, (size_t)group))
-			dependencies_add_need(j, needs, rules_base(j, all[i + 1].id),
-					      rules_base(j, all[i].id));
+		    dependencies_is_in_order(ctx->cluster, (size_t)group))
+			dependencies_add_need(ctx, needs, rules_base(ctx, all[i + 1].id),
+					      rules_base(ctx, all[i].id));
 	}
 }
 
 /* Whether an instance is promoted and has not failed. */
-static bool dependencies_is_promoted(const struct rule_context *j, size_t unit)
+static bool dependencies_is_promoted(const struct rule_context *ctx, size_t unit)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t i = unit; i < pcmk_subtree_end(j->pacemaker, unit); i++) {
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
 		if (pcmk_is_leaf(&all[i]) && all[i].role == PCMK_ROLE_PROMOTED &&
 		    all[i].failed != TRI_TRUE)
 			return true;
@@ -267,87 +270,89 @@ static bool dependencies_is_promoted(const struct rule_context *j, size_t unit)
 }
 
 /* The problem that no instance is promoted, or that the resource does not run. */
-static size_t dependencies_problem(const struct rule_context *j, const char *key)
+static size_t dependencies_problem(const struct rule_context *ctx, const char *key)
 {
 	const char *end = strchr(key, '\n');
 	if (end == NULL || end == key)
-		return rules_find(&j->resource_problems, key);
-	const char *id = arena_strndup(j->scratch, key, (size_t)(end - key));
-	size_t problem = rules_find(&j->not_promoted, id);
-	size_t resource = map_get(&j->cluster->resource_ids, id);
+		return rules_find(&ctx->resource_problems, key);
+	const char *id = arena_strndup(ctx->scratch, key, (size_t)(end - key));
+	size_t problem = rules_find(&ctx->not_promoted, id);
+	size_t resource = map_get(&ctx->cluster->resource_ids, id);
 	return problem == PROBLEM_NO_CAUSE && resource != MAP_NONE &&
-			       !dependencies_is_promoted(j, resource)
-		       ? rules_find(&j->resource_problems, id)
+			       !dependencies_is_promoted(ctx, resource)
+		       ? rules_find(&ctx->resource_problems, id)
 		       : problem;
 }
 
 /* The failure after which a needed resource was restarted. A resource that was stopped before that still waits for it. */
-static size_t dependencies_restarted_by(const struct rule_context *j, const char *needing,
+static size_t dependencies_restarted_by(const struct rule_context *ctx, const char *needing,
 					const char *needed)
 {
-	size_t waits = cluster_resource_first(j->cluster, needing);
-	size_t runs = cluster_resource_first(j->cluster, needed);
-	if (j->action_problems.used == 0 || waits == CLUSTER_NONE || runs == CLUSTER_NONE)
+	size_t waits = cluster_resource_first(ctx->cluster, needing);
+	size_t runs = cluster_resource_first(ctx->cluster, needed);
+	if (ctx->action_problems.used == 0 || waits == CLUSTER_NONE || runs == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
-	const struct cluster_resource *first = &j->cluster->resources[runs];
-	int64_t stopped_ms = j->cluster->resources[waits].since_ms;
+	const struct cluster_resource *first = &ctx->cluster->resources[runs];
+	int64_t stopped_ms = ctx->cluster->resources[waits].since_ms;
 	return first->pcmk->node_count == 0 || stopped_ms < 0 || first->since_ms < stopped_ms
 		       ? PROBLEM_NO_CAUSE
-		       : rules_find(&j->action_problems, arena_printf(j->scratch, "%s@%s", needed,
-								      first->pcmk->nodes[0]));
+		       : rules_find(&ctx->action_problems,
+				    arena_printf(ctx->scratch, "%s@%s", needed,
+						 first->pcmk->nodes[0]));
 }
 
 /* The problem of an unmanaged or restarted resource is as grave as those that it causes. */
-static void dependencies_explain_by(struct rule_context *j, size_t stopped,
+static void dependencies_explain_by(struct rule_context *ctx, size_t stopped,
 				    const struct dependency *need)
 {
-	size_t cause = rules_find(&j->unattended, need->needed);
+	size_t cause = rules_find(&ctx->unattended, need->needed);
 	bool holds = cause != PROBLEM_NO_CAUSE;
 	if (cause == PROBLEM_NO_CAUSE)
-		cause = dependencies_problem(j, need->needed);
+		cause = dependencies_problem(ctx, need->needed);
 	if (cause == PROBLEM_NO_CAUSE) {
-		cause = dependencies_restarted_by(j, need->needing, need->needed);
+		cause = dependencies_restarted_by(ctx, need->needing, need->needed);
 		holds = cause != PROBLEM_NO_CAUSE;
 	}
 	if (cause == stopped)
 		return;
 	if (holds) {
-		j->items[cause].severity =
-			severity_worse(j->items[cause].severity, j->items[stopped].severity);
-		j->items[cause].over = false;
+		ctx->items[cause].severity =
+			severity_worse(ctx->items[cause].severity, ctx->items[stopped].severity);
+		ctx->items[cause].over = false;
 	}
-	rules_set_cause(j, &j->items[stopped], cause);
+	rules_set_cause(ctx, &ctx->items[stopped], cause);
 	/* The resource runs again only when the cause is fixed. */
-	if (cause != PROBLEM_NO_CAUSE && j->items[stopped].cause == cause)
-		rules_copy_steps(&j->items[stopped], &j->items[cause]);
+	if (cause != PROBLEM_NO_CAUSE && ctx->items[stopped].cause == cause)
+		rules_copy_steps(&ctx->items[stopped], &ctx->items[cause]);
 }
 
 /* Does the same for a key that stands for all members of a set: each of them may be the cause. */
-static void dependencies_explain_by_each(struct rule_context *j, const struct dependencies *needs,
+static void dependencies_explain_by_each(struct rule_context *ctx, const struct dependencies *needs,
 					 size_t stopped, const struct dependency *need)
 {
 	/* No resource id begins with a newline. */
 	if (need->needed[0] != '\n') {
-		dependencies_explain_by(j, stopped, need);
+		dependencies_explain_by(ctx, stopped, need);
 		return;
 	}
 	for (size_t i = 0; i < needs->count; i++) {
 		if (strcmp(needs->items[i].needing, need->needed) == 0)
 			dependencies_explain_by(
-				j, stopped,
+				ctx, stopped,
 				&(struct dependency){ .needing = need->needing,
 						      .needed = needs->items[i].needed });
 	}
 }
 
 /* The application of a resource, if it starts or is taken over; NULL: none. */
-static const struct application *dependencies_changing(const struct rule_context *j, const char *id)
+static const struct application *dependencies_changing(const struct rule_context *ctx,
+						       const char *id)
 {
-	size_t resource = cluster_resource_first(j->cluster, id);
-	for (size_t i = 0; resource != CLUSTER_NONE && i < j->cluster->application_count; i++) {
-		const struct application *a = &j->cluster->applications[i];
+	size_t resource = cluster_resource_first(ctx->cluster, id);
+	for (size_t i = 0; resource != CLUSTER_NONE && i < ctx->cluster->application_count; i++) {
+		const struct application *a = &ctx->cluster->applications[i];
 		if (a->class == APPLICATION_TRANSITIONAL &&
-		    a->unit == pcmk_unit(j->pacemaker, resource))
+		    a->unit == pcmk_unit(ctx->pacemaker, resource))
 			return a;
 	}
 	return NULL;
@@ -355,104 +360,105 @@ static const struct application *dependencies_changing(const struct rule_context
 
 /* An address or a service that waits for a takeover has no fault of its own: its cause is the problem that began the
  * takeover, or that it lasts too long. */
-static void dependencies_follow_change(struct rule_context *j, size_t stopped,
+static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 				       const struct application *a)
 {
-	struct problem *p = &j->items[stopped];
+	struct problem *p = &ctx->items[stopped];
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS_NOT,
 				      .state = "running yet",
-				      .why = rules_words(j, a->title, " must be available first"),
+				      .why = rules_words(ctx, a->title, " must be available first"),
 				      .then = a->text };
-	rules_concern(j, p, THING_APPLICATION, a->resource);
-	rules_set_cause(
-		j, p,
-		rules_find(&j->application_problems, rules_id(&j->pacemaker->resources[a->unit])));
+	rules_concern(ctx, p, THING_APPLICATION, a->resource);
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->application_problems,
+				   rules_id(&ctx->pacemaker->resources[a->unit])));
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
-			rules_set_cause(j, p, rules_of_node(j, j->node_lost, a->nodes[i].node));
+			rules_set_cause(ctx, p,
+					rules_of_node(ctx, ctx->node_lost, a->nodes[i].node));
 	}
 }
 
 /* An address follows its promoted database by a score that is seldom INFINITY: SUSE's is 2000. */
-static void dependencies_follow_changes(struct rule_context *j, const struct cib *cib)
+static void dependencies_follow_changes(struct rule_context *ctx, const struct cib *cib)
 {
-	for (size_t i = 0; i < cib->constraint_count && j->resource_problems.used > 0; i++) {
+	for (size_t i = 0; i < cib->constraint_count && ctx->resource_problems.used > 0; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (c->kind != CIB_COLOCATION || c->resource == NULL || c->with == NULL ||
 		    c->score == NULL || c->score[0] == '-' || strcmp(c->score, "0") == 0)
 			continue;
-		size_t stopped = rules_find(&j->resource_problems, c->resource);
-		const struct application *a = dependencies_changing(j, c->with);
-		if (a != NULL && rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) &&
-		    j->items[stopped].cause == PROBLEM_NO_CAUSE &&
-		    rules_failure(j, c->resource, NULL) == NULL)
-			dependencies_follow_change(j, stopped, a);
+		size_t stopped = rules_find(&ctx->resource_problems, c->resource);
+		const struct application *a = dependencies_changing(ctx, c->with);
+		if (a != NULL && rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) &&
+		    ctx->items[stopped].cause == PROBLEM_NO_CAUSE &&
+		    rules_failure(ctx, c->resource, NULL) == NULL)
+			dependencies_follow_change(ctx, stopped, a);
 	}
 }
 
-void rules_set_dependency_causes(struct rule_context *j)
+void rules_set_dependency_causes(struct rule_context *ctx)
 {
-	const struct cib *cib = rules_cib(j);
+	const struct cib *cib = rules_cib(ctx);
 	struct dependencies needs = { 0 };
 	if (cib == NULL)
 		return;
-	dependencies_follow_changes(j, cib);
-	size_t others = j->unattended.used + j->action_problems.used;
-	if (j->resource_problems.used + j->not_promoted.used + others < 2)
+	dependencies_follow_changes(ctx, cib);
+	size_t others = ctx->unattended.used + ctx->action_problems.used;
+	if (ctx->resource_problems.used + ctx->not_promoted.used + others < 2)
 		return;
-	dependencies_find_needs(j, &needs);
+	dependencies_find_needs(ctx, &needs);
 	if (others > 0)
-		dependencies_add_groups(j, &needs);
+		dependencies_add_groups(ctx, &needs);
 	for (size_t i = 0; i < needs.count; i++) {
 		const char *needing = needs.items[i].needing;
-		size_t stopped = dependencies_problem(j, needing);
-		if ((rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) ||
-		     rules_has_code(j, stopped, PROBLEM_RESOURCE_NOT_PROMOTED)) &&
-		    rules_failure(j, needing, NULL) == NULL)
-			dependencies_explain_by_each(j, &needs, stopped, &needs.items[i]);
+		size_t stopped = dependencies_problem(ctx, needing);
+		if ((rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
+		     rules_has_code(ctx, stopped, PROBLEM_RESOURCE_NOT_PROMOTED)) &&
+		    rules_failure(ctx, needing, NULL) == NULL)
+			dependencies_explain_by_each(ctx, &needs, stopped, &needs.items[i]);
 	}
 	dependencies_free(&needs);
 }
 
 /* The problem of an earlier group member that this one waits for, or PROBLEM_NO_CAUSE. */
-static size_t dependencies_find_before(struct rule_context *j, size_t i)
+static size_t dependencies_find_before(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	size_t first = rules_first_member(j, i);
-	if (first == i || !dependencies_is_in_order(j->cluster, (size_t)all[i].parent))
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t first = rules_first_member(ctx, i);
+	if (first == i || !dependencies_is_in_order(ctx->cluster, (size_t)all[i].parent))
 		return PROBLEM_NO_CAUSE;
 	for (size_t before = first; before < i; before++) {
-		const char *id = rules_base(j, all[before].id);
-		size_t cause = rules_find(&j->kept_down, id);
-		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&j->waiting, id) : cause;
+		const char *id = rules_base(ctx, all[before].id);
+		size_t cause = rules_find(&ctx->kept_down, id);
+		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&ctx->waiting, id) : cause;
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
 	return PROBLEM_NO_CAUSE;
 }
 
-size_t rules_waits_for(struct rule_context *j, size_t i)
+size_t rules_waits_for(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
-		size_t cause = rules_find(&j->waiting, rules_base(j, all[up].id));
+		size_t cause = rules_find(&ctx->waiting, rules_base(ctx, all[up].id));
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
-	size_t cause = dependencies_find_before(j, i);
-	size_t machine = rules_configured(j, i);
+	size_t cause = dependencies_find_before(ctx, i);
+	size_t machine = rules_configured(ctx, i);
 	return cause != PROBLEM_NO_CAUSE || machine == i
 		       ? cause
-		       : rules_find(&j->kept_down, rules_base(j, all[machine].id));
+		       : rules_find(&ctx->kept_down, rules_base(ctx, all[machine].id));
 }
 
 /* The missing step for a ticket: one that is granted to this site may be in standby. */
-static const char *dependencies_ticket_words(const struct rule_context *j, const char *id)
+static const char *dependencies_ticket_words(const struct rule_context *ctx, const char *id)
 {
-	for (size_t i = 0; i < j->pacemaker->ticket_count; i++) {
-		const struct pcmk_ticket *ticket = &j->pacemaker->tickets[i];
+	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
+		const struct pcmk_ticket *ticket = &ctx->pacemaker->tickets[i];
 		if (ticket->standby == TRI_TRUE && same_text(ticket->id, id) &&
 		    same_text(ticket->status, "granted"))
 			return " must be activated first";
@@ -460,20 +466,20 @@ static const char *dependencies_ticket_words(const struct rule_context *j, const
 	return " must be granted first";
 }
 
-bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const char *node)
+bool rules_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node)
 {
-	size_t cause = rules_waits_for(j, leaf);
+	size_t cause = rules_waits_for(ctx, leaf);
 	bool guessed = cause == PROBLEM_NO_CAUSE &&
-		       rules_failure(j, j->pacemaker->resources[leaf].id, NULL) == NULL;
+		       rules_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL) == NULL;
 	if (guessed)
-		cause = rules_possible_ticket(j, leaf, PLACE_RUNNING);
+		cause = rules_possible_ticket(ctx, leaf, PLACE_RUNNING);
 	if (cause == PROBLEM_NO_CAUSE)
 		return false;
-	const char *id = rules_id(&j->pacemaker->resources[unit]);
-	struct problem *p = rules_add(j, THING_RESOURCE, id);
+	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
+	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return true;
-	const struct problem *why = &j->items[cause];
+	const struct problem *why = &ctx->items[cause];
 	bool ticket = why->id == PROBLEM_TICKET_NOT_GRANTED;
 	bool unpromoted = why->id == PROBLEM_TARGET_ROLE_UNPROMOTED;
 	p->severity = SEVERITY_WARNING;
@@ -482,18 +488,19 @@ bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const c
 		.verb = VERB_IS_NOT,
 		.state = "running",
 		.place = node,
-		.why = guessed ? rules_words(j, "possibly because of ticket ", why->subject,
+		.why = guessed ? rules_words(ctx, "possibly because of ticket ", why->subject,
 					     " (unknown without the CIB)")
-			       : rules_words(j, ticket ? "ticket " : "", why->subject,
-					     ticket ? dependencies_ticket_words(j, why->subject)
+			       : rules_words(ctx, ticket ? "ticket " : "", why->subject,
+					     ticket ? dependencies_ticket_words(ctx, why->subject)
 					     : unpromoted ? " must be promoted first"
 							  : " must start first"),
 	};
-	rules_concern_subject_of(j, p, cause);
-	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", id);
-	p->command = rules_command(j, "crm_resource", "--constraints", "-r",
-				   rules_id(&j->pacemaker->resources[rules_configured(j, unit)]));
-	rules_set_cause(j, p, cause);
-	rules_note_resource(j, leaf);
+	rules_concern_subject_of(ctx, p, cause);
+	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", id);
+	p->command =
+		rules_command(ctx, "crm_resource", "--constraints", "-r",
+			      rules_id(&ctx->pacemaker->resources[rules_configured(ctx, unit)]));
+	rules_set_cause(ctx, p, cause);
+	rules_note_resource(ctx, leaf);
 	return true;
 }

@@ -20,116 +20,116 @@ struct naming {
 	struct things *things; /* gets the named resources, or NULL */
 };
 
-const char *rules_address(const struct rule_context *j, size_t i)
+const char *rules_address(const struct rule_context *ctx, size_t i)
 {
-	const struct cib_resource *r = j->cluster->resources[i].cib;
+	const struct cib_resource *r = ctx->cluster->resources[i].cib;
 	return r == NULL ? NULL : r->address;
 }
 
-void rules_note_down(struct rule_context *j, size_t i)
+void rules_note_down(struct rule_context *ctx, size_t i)
 {
-	const char *address = rules_address(j, i);
-	if (address == NULL && !cib_is_address_agent(j->pacemaker->resources[i].agent))
+	const char *address = rules_address(ctx, i);
+	if (address == NULL && !cib_is_address_agent(ctx->pacemaker->resources[i].agent))
 		return;
-	const char *last = j->addresses_down == 0 ? NULL : rules_address(j, j->address);
-	if (j->addresses_down == 0 || (j->address != i && !same_text(address, last)))
-		j->addresses_down++;
-	j->address = i;
+	const char *last = ctx->addresses_down == 0 ? NULL : rules_address(ctx, ctx->address);
+	if (ctx->addresses_down == 0 || (ctx->address != i && !same_text(address, last)))
+		ctx->addresses_down++;
+	ctx->address = i;
 }
 
 /* Adds "web-ip 10.77.0.100", or the id alone if it has the address: "ip-192.0.2.10". */
-static void down_addresses_add_name(struct rule_context *j, struct naming *naming, size_t i,
+static void down_addresses_add_name(struct rule_context *ctx, struct naming *naming, size_t i,
 				    const char *id)
 {
-	const char *address = rules_address(j, i);
+	const char *address = rules_address(ctx, i);
 	bool named = address == NULL || strstr(id, address) != NULL;
-	rules_note_down(j, i);
-	map_add(&j->named_down, id, i);
+	rules_note_down(ctx, i);
+	map_add(&ctx->named_down, id, i);
 	if (naming->things != NULL)
 		subject_add_thing(naming->things,
-				  (struct thing){ .kind = THING_RESOURCE, .name = id }, j->arena);
-	naming->items = arena_grow(j->arena, naming->items, naming->count, &naming->cap,
+				  (struct thing){ .kind = THING_RESOURCE, .name = id }, ctx->arena);
+	naming->items = arena_grow(ctx->arena, naming->items, naming->count, &naming->cap,
 				   sizeof(*naming->items));
-	naming->items[naming->count++] = named ? id : rules_words(j, id, " ", address);
+	naming->items[naming->count++] = named ? id : rules_words(ctx, id, " ", address);
 }
 
 /* Names the resources that ran only on a lost node: those with an address, or those without. */
-static void down_addresses_name_lost(struct rule_context *j, const struct cluster_node *node,
+static void down_addresses_name_lost(struct rule_context *ctx, const struct cluster_node *node,
 				     struct naming *naming, bool addresses)
 {
 	for (size_t k = 0; k < node->instances; k++) {
-		size_t i = j->cluster->placed[node->first_placed + k];
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
-		bool alone = pcmk_unit(j->pacemaker, i) == i;
-		if ((rules_address(j, i) != NULL) == addresses && alone &&
+		size_t i = ctx->cluster->placed[node->first_placed + k];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		bool alone = pcmk_unit(ctx->pacemaker, i) == i;
+		if ((rules_address(ctx, i) != NULL) == addresses && alone &&
 		    !pacemaker_is_fence_device(r) && r->node_count <= 1 &&
-		    !rules_is_connection(j, rules_id(r)))
-			down_addresses_add_name(j, naming, i, rules_id(r));
+		    !rules_is_connection(ctx, rules_id(r)))
+			down_addresses_add_name(ctx, naming, i, rules_id(r));
 	}
 }
 
 /* Names the other resources that run nowhere: Pacemaker starts nothing before the first lost node is fenced. Those that have
  * failed, or are banned from the other nodes, have another reason. */
-static void down_addresses_name_held_up(struct rule_context *j, const struct cluster_node *node,
+static void down_addresses_name_held_up(struct rule_context *ctx, const struct cluster_node *node,
 					struct naming *naming)
 {
-	size_t first = j->node_unclean;
+	size_t first = ctx->node_unclean;
 	if (node->pcmk->unclean != TRI_TRUE ||
 	    (first != PROBLEM_NO_CAUSE &&
-	     !subject_thing_is(&j->items[first].about, THING_NODE, node->name)))
+	     !subject_thing_is(&ctx->items[first].about, THING_NODE, node->name)))
 		return;
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		struct no_place why = { .ban = NULL };
-		if (pcmk_unit(j->pacemaker, i) == i && rules_is_wanted(j, i) &&
-		    rules_failure(j, r->id, NULL) == NULL &&
-		    (!rules_lacks_node(j, i, PLACE_RUNNING, &why) || why.ban == NULL))
-			down_addresses_add_name(j, naming, i, rules_id(r));
+		if (pcmk_unit(ctx->pacemaker, i) == i && rules_is_wanted(ctx, i) &&
+		    rules_failure(ctx, r->id, NULL) == NULL &&
+		    (!rules_lacks_node(ctx, i, PLACE_RUNNING, &why) || why.ban == NULL))
+			down_addresses_add_name(ctx, naming, i, rules_id(r));
 	}
 }
 
-struct names rules_down_with(struct rule_context *j, const struct cluster_node *node,
+struct names rules_down_with(struct rule_context *ctx, const struct cluster_node *node,
 			     struct things *things)
 {
 	struct naming naming = { .things = things };
 	/* If an unclean node is online, resources that could be stopped are elsewhere, and all others keep running. */
 	if (node->pcmk->online != TRI_TRUE) {
-		down_addresses_name_lost(j, node, &naming, true);
-		down_addresses_name_lost(j, node, &naming, false);
+		down_addresses_name_lost(ctx, node, &naming, true);
+		down_addresses_name_lost(ctx, node, &naming, false);
 	}
-	down_addresses_name_held_up(j, node, &naming);
+	down_addresses_name_held_up(ctx, node, &naming);
 	return (struct names){ naming.items, naming.count };
 }
 
 /* Whether an instance of `unit` is promoted on another node. */
-static bool down_addresses_is_promoted_elsewhere(const struct rule_context *j, size_t unit,
+static bool down_addresses_is_promoted_elsewhere(const struct rule_context *ctx, size_t unit,
 						 const struct cluster_node *node)
 {
-	for (size_t n = 0; n < j->cluster->node_count; n++) {
-		const struct cluster_node *other = &j->cluster->nodes[n];
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		const struct cluster_node *other = &ctx->cluster->nodes[n];
 		if (other != node &&
-		    placement_role(j->cluster, unit, other->name) == PCMK_ROLE_PROMOTED)
+		    placement_role(ctx->cluster, unit, other->name) == PCMK_ROLE_PROMOTED)
 			return true;
 	}
 	return false;
 }
 
-struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node,
+struct names rules_unled_with(struct rule_context *ctx, const struct cluster_node *node,
 			      struct things *things)
 {
 	struct naming naming = { .things = things };
 	for (size_t k = 0; k < node->instances; k++) {
-		size_t i = j->cluster->placed[node->first_placed + k];
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
+		size_t i = ctx->cluster->placed[node->first_placed + k];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (r->role == PCMK_ROLE_PROMOTED &&
-		    !down_addresses_is_promoted_elsewhere(j, pcmk_unit(j->pacemaker, i), node))
-			down_addresses_add_name(j, &naming, i, rules_id(r));
+		    !down_addresses_is_promoted_elsewhere(ctx, pcmk_unit(ctx->pacemaker, i), node))
+			down_addresses_add_name(ctx, &naming, i, rules_id(r));
 	}
 	return (struct names){ naming.items, naming.count };
 }
 
-const char *rules_unwritable(struct rule_context *j, const struct names *names)
+const char *rules_unwritable(struct rule_context *ctx, const struct names *names)
 {
 	if (names->count == 0)
 		return NULL;
@@ -137,76 +137,76 @@ const char *rules_unwritable(struct rule_context *j, const struct names *names)
 					      .also = { names->items + 1, names->count - 1 },
 					      .verb = VERB_IS_NOT,
 					      .state = "accepting writes" };
-	return sentence_head(&unwritable, j->arena);
+	return sentence_head(&unwritable, ctx->arena);
 }
 
 /* Whether leaf `i` is moving between nodes: it should run, runs nowhere, and no problem reports that yet. */
-static bool down_addresses_is_moving(const struct rule_context *j, size_t i, size_t unit)
+static bool down_addresses_is_moving(const struct rule_context *ctx, size_t i, size_t unit)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
-	return rules_is_wanted(j, i) && !placement_serves(j->cluster, unit) &&
-	       rules_failure(j, r->id, NULL) == NULL &&
-	       !rules_was_down(j, rules_id(&j->pacemaker->resources[unit]));
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+	return rules_is_wanted(ctx, i) && !placement_serves(ctx->cluster, unit) &&
+	       rules_failure(ctx, r->id, NULL) == NULL &&
+	       !rules_was_down(ctx, rules_id(&ctx->pacemaker->resources[unit]));
 }
 
 /* Names the moving resources: those with an address, or those without. */
-static void down_addresses_name_moving(struct rule_context *j, struct naming *naming,
+static void down_addresses_name_moving(struct rule_context *ctx, struct naming *naming,
 				       bool addresses)
 {
 	size_t last = CLUSTER_NONE; /* a clone is named once */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		size_t unit = pcmk_unit(j->pacemaker, i);
-		if ((rules_address(j, i) != NULL) != addresses || unit == last ||
-		    !down_addresses_is_moving(j, i, unit))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		size_t unit = pcmk_unit(ctx->pacemaker, i);
+		if ((rules_address(ctx, i) != NULL) != addresses || unit == last ||
+		    !down_addresses_is_moving(ctx, i, unit))
 			continue;
-		down_addresses_add_name(j, naming, i, rules_id(&j->pacemaker->resources[unit]));
+		down_addresses_add_name(ctx, naming, i, rules_id(&ctx->pacemaker->resources[unit]));
 		last = unit;
 	}
 }
 
 /* Without a history there is no next check, and each of them is reported as a problem. */
-struct names rules_moving(struct rule_context *j, struct things *things)
+struct names rules_moving(struct rule_context *ctx, struct things *things)
 {
 	struct naming naming = { .things = things };
-	if (j->history != NULL) {
-		down_addresses_name_moving(j, &naming, true);
-		down_addresses_name_moving(j, &naming, false);
+	if (ctx->history != NULL) {
+		down_addresses_name_moving(ctx, &naming, true);
+		down_addresses_name_moving(ctx, &naming, false);
 	}
 	return (struct names){ naming.items, naming.count };
 }
 
-bool rules_is_unled(const struct rule_context *j, size_t resource)
+bool rules_is_unled(const struct rule_context *ctx, size_t resource)
 {
-	size_t unit = resource == CLUSTER_NONE ? CLUSTER_NONE : pcmk_unit(j->pacemaker, resource);
-	if (unit == CLUSTER_NONE || j->pacemaker->resources[unit].promotable != TRI_TRUE)
+	size_t unit = resource == CLUSTER_NONE ? CLUSTER_NONE : pcmk_unit(ctx->pacemaker, resource);
+	if (unit == CLUSTER_NONE || ctx->pacemaker->resources[unit].promotable != TRI_TRUE)
 		return false;
-	for (size_t n = 0; n < j->cluster->node_count; n++) {
-		if (j->node_lost[n] == PROBLEM_NO_CAUSE &&
-		    placement_role(j->cluster, unit, j->cluster->nodes[n].name) ==
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		if (ctx->node_lost[n] == PROBLEM_NO_CAUSE &&
+		    placement_role(ctx->cluster, unit, ctx->cluster->nodes[n].name) ==
 			    PCMK_ROLE_PROMOTED)
 			return false;
 	}
 	return true;
 }
 
-bool rules_all_run(const struct rule_context *j)
+bool rules_all_run(const struct rule_context *ctx)
 {
-	if (j->pacemaker->resource_count == 0)
+	if (ctx->pacemaker->resource_count == 0)
 		return false;
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		if (j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING)
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		if (ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING)
 			return false;
-		if (!pcmk_is_running(&j->pacemaker->resources[i]) &&
-		    !pcmk_is_kept_stopped(j->pacemaker, i) &&
-		    !placement_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
+		if (!pcmk_is_running(&ctx->pacemaker->resources[i]) &&
+		    !pcmk_is_kept_stopped(ctx->pacemaker, i) &&
+		    !placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
 			return false;
 	}
-	for (size_t k = 0; k < j->unit_count; k++) {
-		size_t unit = j->units[k];
-		if (j->pacemaker->resources[unit].promotable == TRI_TRUE &&
-		    placement_role(j->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
+	for (size_t k = 0; k < ctx->unit_count; k++) {
+		size_t unit = ctx->units[k];
+		if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE &&
+		    placement_role(ctx->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
 			return false;
 	}
 	return true;

@@ -8,29 +8,29 @@
 #include "rules/context.h"
 
 /* The configured address of a resource, or NULL. */
-const char *rules_address(const struct rule_context *j, size_t resource);
+const char *rules_address(const struct rule_context *ctx, size_t resource);
 
 /* Notes that a resource is down, if it is an address. */
-void rules_note_down(struct rule_context *j, size_t resource);
+void rules_note_down(struct rule_context *ctx, size_t resource);
 
 /* Those that return names also add the resources to `things`, unless that is NULL. */
 
 /* The resources that ran only on a lost node: "web-ip 10.77.0.100", "web-cache". */
-struct names rules_down_with(struct rule_context *j, const struct cluster_node *node,
+struct names rules_down_with(struct rule_context *ctx, const struct cluster_node *node,
 			     struct things *things);
 
 /* The resources that were promoted only there: "database". */
-struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node,
+struct names rules_unled_with(struct rule_context *ctx, const struct cluster_node *node,
 			      struct things *things);
 
 /* "galera takes no writes" for such names; NULL if there are none. */
-const char *rules_unwritable(struct rule_context *j, const struct names *names);
+const char *rules_unwritable(struct rule_context *ctx, const struct names *names);
 
 /* The resources that are moving now: "web-ip 10.77.0.100". */
-struct names rules_moving(struct rule_context *j, struct things *things);
+struct names rules_moving(struct rule_context *ctx, struct things *things);
 
 /* Whether a promotable resource has no promoted instance but on a lost node. False for CLUSTER_NONE. */
-bool rules_is_unled(const struct rule_context *j, size_t resource);
+bool rules_is_unled(const struct rule_context *ctx, size_t resource);
 
 /* Whether all resources run that nobody keeps stopped. */
-bool rules_all_run(const struct rule_context *j);
+bool rules_all_run(const struct rule_context *ctx);

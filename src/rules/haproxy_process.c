@@ -23,27 +23,27 @@ static const struct hap_info *haproxy_process_info(const struct snapshot_source 
 		       : source->section->data.haproxy->info;
 }
 
-void rule_process_full(struct rule_context *j)
+void rule_process_full(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		const struct hap_info *info = haproxy_process_info(source);
 		if (info == NULL || !hap_is_full(info))
 			continue;
-		struct problem *p = rules_add_source(j, source);
+		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_IS_NOT,
 			.state = "accepting new connections",
-			.why = rules_text(j, "%" PRId64 " open, maxconn is %" PRId64,
+			.why = rules_text(ctx, "%" PRId64 " open, maxconn is %" PRId64,
 					  info->connections, info->max_connections),
 		};
-		p->evidence = rules_text(j, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
+		p->evidence = rules_text(ctx, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
 					 source->name, info->connections, info->max_connections);
-		p->command = rules_clients_command(j, source->instance);
+		p->command = rules_clients_command(ctx, source->instance);
 		p->command_does = p->command == NULL
 					  ? NULL
 					  : "shows which clients are holding the connections";
@@ -75,14 +75,14 @@ static int64_t haproxy_process_rate(const struct hap_info *info, enum hap_proces
 						   : info->numbers[number];
 }
 
-static void haproxy_process_check_limit(struct rule_context *j,
+static void haproxy_process_check_limit(struct rule_context *ctx,
 					const struct snapshot_source *source,
 					const struct process_limit *limit)
 {
 	const struct hap_info *info = haproxy_process_info(source);
 	int64_t now = haproxy_process_rate(info, limit->now);
 	int64_t most = info->numbers[limit->limit];
-	struct problem *p = most <= 0 || now < most ? NULL : rules_add_source(j, source);
+	struct problem *p = most <= 0 || now < most ? NULL : rules_add_source(ctx, source);
 	if (p == NULL)
 		return;
 	p->of_clients = true;
@@ -91,24 +91,24 @@ static void haproxy_process_check_limit(struct rule_context *j,
 		.name = source->name,
 		.verb = VERB_COLON,
 		.state = "new clients are waiting",
-		.why = rules_text(j, "limit of %" PRId64 " %s (%s)", most, limit->of,
+		.why = rules_text(ctx, "limit of %" PRId64 " %s (%s)", most, limit->of,
 				  limit->setting),
 	};
-	p->evidence = rules_text(j, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
+	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
-	p->command = rules_clients_command(j, source->instance);
-	p->otherwise = rules_words(j, "if the traffic is legitimate, raise ", limit->setting,
+	p->command = rules_clients_command(ctx, source->instance);
+	p->otherwise = rules_words(ctx, "if the traffic is legitimate, raise ", limit->setting,
 				   " in the global section");
 }
 
-void rule_process_limited(struct rule_context *j)
+void rule_process_limited(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (haproxy_process_info(&snapshot->sources[i]) == NULL)
 			continue;
 		for (size_t k = 0; k < ARRAY_SIZE(process_limits); k++)
-			haproxy_process_check_limit(j, &snapshot->sources[i], &process_limits[k]);
+			haproxy_process_check_limit(ctx, &snapshot->sources[i], &process_limits[k]);
 	}
 }
 
@@ -116,17 +116,18 @@ void rule_process_limited(struct rule_context *j)
 #define PASSED_MS ((int64_t)300000)
 
 /* Whether a counter of a process has grown in the last minutes. */
-static bool haproxy_process_has_grown(const struct rule_context *j,
+static bool haproxy_process_has_grown(const struct rule_context *ctx,
 				      const struct history_tally *tally)
 {
-	return tally->grown_ms >= 0 && j->now_ms - tally->grown_ms < PASSED_MS;
+	return tally->grown_ms >= 0 && ctx->now_ms - tally->grown_ms < PASSED_MS;
 }
 
-static const struct history_instance *haproxy_process_history(const struct rule_context *j,
+static const struct history_instance *haproxy_process_history(const struct rule_context *ctx,
 							      size_t instance)
 {
-	return j->acks == NULL ? NULL
-			       : history_instance(j->acks, j->cluster->instances[instance].name);
+	return ctx->acks == NULL
+		       ? NULL
+		       : history_instance(ctx->acks, ctx->cluster->instances[instance].name);
 }
 
 /* Resources that a process has lacked in the last minutes. */
@@ -147,20 +148,21 @@ static const struct process_want {
 	  "HAProxy's -m option" },
 };
 
-void rule_process_lacked(struct rule_context *j)
+void rule_process_lacked(struct rule_context *ctx)
 {
 	const struct process_want *want = process_wants;
-	while (want->code != j->rule->id)
+	while (want->code != ctx->rule->id)
 		want++;
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
 		if (kept == NULL)
 			continue;
 		const struct history_tally *tally =
 			(const void *)((const char *)kept + want->tally);
-		struct problem *p = haproxy_process_has_grown(j, tally)
-					    ? rules_add_haproxy(j, j->cluster->instances[i].name)
-					    : NULL;
+		struct problem *p =
+			haproxy_process_has_grown(ctx, tally)
+				? rules_add_haproxy(ctx, ctx->cluster->instances[i].name)
+				: NULL;
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "HAProxy",
@@ -169,7 +171,7 @@ void rule_process_lacked(struct rule_context *j)
 					      .verb = VERB_COLON,
 					      .state = want->state,
 					      .why = want->why };
-		p->evidence = rules_text(j, "haproxy:%s: %s=%" PRId64, kept->name, want->key,
+		p->evidence = rules_text(ctx, "haproxy:%s: %s=%" PRId64, kept->name, want->key,
 					 tally->count);
 		p->otherwise = want->step;
 		p->since_ms = tally->grown_ms;
@@ -177,23 +179,24 @@ void rule_process_lacked(struct rule_context *j)
 }
 
 /* Whether something was found for this long, until now. */
-static bool haproxy_process_lasts(const struct rule_context *j, const struct history_spell *spell,
+static bool haproxy_process_lasts(const struct rule_context *ctx, const struct history_spell *spell,
 				  int64_t least_ms)
 {
 	return spell->from_ms >= 0 && spell->to_ms - spell->from_ms >= least_ms &&
-	       j->now_ms - spell->to_ms < PASSED_MS;
+	       ctx->now_ms - spell->to_ms < PASSED_MS;
 }
 
 /* A second without rest may be a burst, or a large page of statistics. */
 #define BUSY_MS 10000
 
-void rule_process_busy(struct rule_context *j)
+void rule_process_busy(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
-		struct problem *p = kept == NULL || !haproxy_process_lasts(j, &kept->busy, BUSY_MS)
-					    ? NULL
-					    : rules_add_haproxy(j, j->cluster->instances[i].name);
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p =
+			kept == NULL || !haproxy_process_lasts(ctx, &kept->busy, BUSY_MS)
+				? NULL
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "HAProxy",
@@ -202,7 +205,7 @@ void rule_process_busy(struct rule_context *j)
 					      .verb = VERB_COLON,
 					      .state = "all clients are delayed",
 					      .why = "not enough CPU" };
-		p->evidence = rules_text(j, "haproxy:%s: Idle_pct is below 10", kept->name);
+		p->evidence = rules_text(ctx, "haproxy:%s: Idle_pct is below 10", kept->name);
 		p->otherwise = "check with top -H which process is using the CPU; give HAProxy "
 			       "more threads (nbthread) or fewer regular expressions";
 		p->since_ms = kept->busy.from_ms;
@@ -212,14 +215,14 @@ void rule_process_busy(struct rule_context *j)
 /* After a reload, peers need some seconds. */
 #define PEERS_APART_MS 60000
 
-void rule_peers_apart(struct rule_context *j)
+void rule_peers_apart(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
 		struct problem *p =
-			kept == NULL || !haproxy_process_lasts(j, &kept->apart, PEERS_APART_MS)
+			kept == NULL || !haproxy_process_lasts(ctx, &kept->apart, PEERS_APART_MS)
 				? NULL
-				: rules_add_haproxy(j, j->cluster->instances[i].name);
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -229,7 +232,7 @@ void rule_peers_apart(struct rule_context *j)
 			.state = "reach one of its peers",
 			.why = "clients lose stickiness if another HAProxy takes over",
 		};
-		p->evidence = rules_text(j, "haproxy:%s: ConnectedPeers is below ActivePeers",
+		p->evidence = rules_text(ctx, "haproxy:%s: ConnectedPeers is below ActivePeers",
 					 kept->name);
 		p->otherwise = "find the peer with \"show peers\" on the HAProxy socket, then: nc "
 			       "-zv PEER PORT";
@@ -237,14 +240,14 @@ void rule_peers_apart(struct rule_context *j)
 	}
 }
 
-void rule_certificate_ended(struct rule_context *j)
+void rule_certificate_ended(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
-		struct problem *p =
-			kept == NULL || kept->ended == NULL
-				? NULL
-				: rules_add(j, THING_CERTIFICATE, rules_text(j, "%s", kept->ended));
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p = kept == NULL || kept->ended == NULL
+					    ? NULL
+					    : rules_add(ctx, THING_CERTIFICATE,
+							rules_text(ctx, "%s", kept->ended));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -253,23 +256,24 @@ void rule_certificate_ended(struct rule_context *j)
 			.verb = VERB_HAS,
 			.state = "expired",
 			.why = "clients refuse to connect",
-			.then = rules_words(j, "seen in ", j->cluster->instances[i].name),
+			.then = rules_words(ctx, "seen in ", ctx->cluster->instances[i].name),
 		};
-		p->evidence = rules_text(j, "haproxy:%s: show ssl cert %s",
-					 j->cluster->instances[i].name, p->subject);
+		p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s",
+					 ctx->cluster->instances[i].name, p->subject);
 		p->otherwise = "renew it on all load balancers, then reload HAProxy";
-		p->haproxy = j->cluster->instances[i].name;
+		p->haproxy = ctx->cluster->instances[i].name;
 		p->since_ms = kept->ended_ms;
 	}
 }
 
-void rule_port_shared(struct rule_context *j)
+void rule_port_shared(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
-		struct problem *p = kept == NULL || kept->rival < 0
-					    ? NULL
-					    : rules_add_haproxy(j, j->cluster->instances[i].name);
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p =
+			kept == NULL || kept->rival < 0
+				? NULL
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -278,13 +282,13 @@ void rule_port_shared(struct rule_context *j)
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = "some clients reach another HAProxy",
-			.why = rules_text(j, "process %" PRId64 " is also listening on port %d",
+			.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
 					  kept->rival, kept->rival_port),
 		};
-		p->evidence =
-			rules_text(j, "/proc/%" PRId64 ": port %d", kept->rival, kept->rival_port);
-		p->command = rules_command(j, "ss", "-ltnp",
-					   rules_text(j, "sport = :%d", kept->rival_port));
+		p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival,
+					 kept->rival_port);
+		p->command = rules_command(ctx, "ss", "-ltnp",
+					   rules_text(ctx, "sport = :%d", kept->rival_port));
 		p->otherwise = "stop the process that does not belong to the unit (systemctl "
 			       "status haproxy)";
 	}
@@ -293,15 +297,15 @@ void rule_port_shared(struct rule_context *j)
 /* One name may be missing for a moment. */
 #define UNRESOLVED_MS ((int64_t)60000)
 
-void rule_names_unresolved(struct rule_context *j)
+void rule_names_unresolved(struct rule_context *ctx)
 {
 	/* Free slots of a template are looked up again and again. */
-	for (size_t i = 0; j->free_slot_count == 0 && i < j->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(j, i);
-		if (kept == NULL || !haproxy_process_has_grown(j, &kept->unresolved) ||
-		    !rules_lasts(j, kept->name, UNRESOLVED_MS))
+	for (size_t i = 0; ctx->free_slot_count == 0 && i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		if (kept == NULL || !haproxy_process_has_grown(ctx, &kept->unresolved) ||
+		    !rules_lasts(ctx, kept->name, UNRESOLVED_MS))
 			continue;
-		struct problem *p = rules_add_haproxy(j, j->cluster->instances[i].name);
+		struct problem *p = rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -311,7 +315,7 @@ void rule_names_unresolved(struct rule_context *j)
 			.state = "resolve server names",
 			.why = "servers without an address get no requests",
 		};
-		p->evidence = rules_text(j, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
+		p->evidence = rules_text(ctx, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
 					 kept->unresolved.count);
 		p->otherwise = HAPROXY_ASK_NAMES;
 	}
@@ -327,11 +331,11 @@ struct tried {
 };
 
 /* Counts the last minutes if they had enough requests, else the time since HAProxy's start. */
-static struct tried haproxy_process_count_tried(const struct rule_context *j, size_t server)
+static struct tried haproxy_process_count_tried(const struct rule_context *ctx, size_t server)
 {
-	const struct hap_row *row = j->cluster->proxies[server].row;
+	const struct hap_row *row = ctx->cluster->proxies[server].row;
 	const struct history_row *kept =
-		j->history == NULL ? NULL : history_proxy(j->history, j->cluster, server);
+		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
 	struct tried tried;
 	if (kept != NULL && history_answers(kept, row, &tried.all, &tried.failed) > 0 &&
 	    tried.all >= TRIED_LEAST)
@@ -353,20 +357,20 @@ static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 }
 
 /* Whether HAProxy keeps sending requests to a server that fails them. */
-static bool haproxy_process_is_failing_server(const struct rule_context *j, size_t at)
+static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
 {
-	const struct hap_row *row = j->cluster->proxies[at].row;
+	const struct hap_row *row = ctx->cluster->proxies[at].row;
 	if (row->type != HAP_SERVER || !hap_gets_clients(row) || requests_queue_was_full(row))
 		return false;
-	const struct tried tried = haproxy_process_count_tried(j, at);
+	const struct tried tried = haproxy_process_count_tried(ctx, at);
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
 }
 
-static void haproxy_process_add_failing_server(struct rule_context *j, size_t at)
+static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t at)
 {
-	const struct hap_row *row = j->cluster->proxies[at].row;
+	const struct hap_row *row = ctx->cluster->proxies[at].row;
 	bool checked = row->state != HAP_STATE_NO_CHECK;
-	struct problem *p = rules_add_row(j, at);
+	struct problem *p = rules_add_row(ctx, at);
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
@@ -380,27 +384,27 @@ static void haproxy_process_add_failing_server(struct rule_context *j, size_t at
 		.whys = checked ? "their health checks pass, so they stay in rotation"
 				: "they have no health check, so they stay in rotation",
 	};
-	p->evidence = rules_error_counters(j, &j->cluster->proxies[at]);
+	p->evidence = rules_error_counters(ctx, &ctx->cluster->proxies[at]);
 	p->otherwise = checked ? "check the server's own log; \"option httpchk\" on a URL that "
 				 "exercises the application would detect this"
 			       : "add \"check\" to the server line so that HAProxy detects this";
-	const size_t node = j->cluster->proxies[at].node;
-	rules_set_cause(j, p, node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : j->node_lost[node]);
-	map_add(&j->server_problems, p->subject, rules_last(j));
+	const size_t node = ctx->cluster->proxies[at].node;
+	rules_set_cause(ctx, p, node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->node_lost[node]);
+	map_add(&ctx->server_problems, p->subject, rules_last(ctx));
 }
 
 /* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were
  * too few requests, as for a backend that only announces that all is closed. */
-static const char *haproxy_process_unnoticed(const struct rule_context *j, size_t first,
+static const char *haproxy_process_unnoticed(const struct rule_context *ctx, size_t first,
 					     size_t backend)
 {
 	int64_t all = 0;
 	bool checked = false;
 	for (size_t i = first; i < backend; i++) {
-		const struct hap_row *server = j->cluster->proxies[i].row;
+		const struct hap_row *server = ctx->cluster->proxies[i].row;
 		if (!hap_gets_clients(server))
 			continue;
-		const struct tried tried = haproxy_process_count_tried(j, i);
+		const struct tried tried = haproxy_process_count_tried(ctx, i);
 		if (requests_queue_was_full(server) ||
 		    (tried.all > 0 && !haproxy_process_nearly_all_failed(&tried)))
 			return NULL;
@@ -413,39 +417,39 @@ static const char *haproxy_process_unnoticed(const struct rule_context *j, size_
 }
 
 /* A backend's row follows those of its servers. */
-static void haproxy_process_check_backend(struct rule_context *j, size_t backend)
+static void haproxy_process_check_backend(struct rule_context *ctx, size_t backend)
 {
-	const struct cluster_proxy *all = j->cluster->proxies;
+	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const struct hap_row *row = all[backend].row;
 	size_t first = backend;
 	while (first > 0 && all[first - 1].row->type == HAP_SERVER &&
 	       strcmp(all[first - 1].row->proxy, row->proxy) == 0)
 		first--;
-	const char *why = haproxy_process_unnoticed(j, first, backend);
-	struct problem *p = why == NULL ? NULL : rules_add_row(j, backend);
+	const char *why = haproxy_process_unnoticed(ctx, first, backend);
+	struct problem *p = why == NULL ? NULL : rules_add_row(ctx, backend);
 	if (p == NULL)
 		return;
-	size_t cause = rules_last(j);
+	size_t cause = rules_last(ctx);
 	p->said = (struct statement){ .kind = "backend",
 				      .name = row->proxy,
 				      .verb = VERB_IS,
 				      .state = "failing nearly every request",
 				      .why = why };
-	p->evidence = rules_error_counters(j, &all[backend]);
+	p->evidence = rules_error_counters(ctx, &all[backend]);
 	for (size_t i = first; i < backend; i++) {
-		struct problem *server = rules_added(j, rules_server_subject(j, all[i].row));
+		struct problem *server = rules_added(ctx, rules_server_subject(ctx, all[i].row));
 		if (server != NULL)
-			rules_set_cause(j, server, cause);
+			rules_set_cause(ctx, server, cause);
 	}
 }
 
-void rule_server_fails(struct rule_context *j)
+void rule_server_fails(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	for (size_t i; slices_next(&j->slices, c->proxy_count, &i);) {
+	const struct cluster *c = ctx->cluster;
+	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
 		if (c->proxies[i].row->type == HAP_BACKEND)
-			haproxy_process_check_backend(j, i);
-		else if (haproxy_process_is_failing_server(j, i))
-			haproxy_process_add_failing_server(j, i);
+			haproxy_process_check_backend(ctx, i);
+		else if (haproxy_process_is_failing_server(ctx, i))
+			haproxy_process_add_failing_server(ctx, i);
 	}
 }

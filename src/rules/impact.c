@@ -10,7 +10,7 @@
 #include "rules/resource_facts.h"
 
 /* Whether a problem reports that its subject is down everywhere. */
-static bool impact_is_down(const struct rule_context *j, const struct problem *p)
+static bool impact_is_down(const struct rule_context *ctx, const struct problem *p)
 {
 	if (p->severity != SEVERITY_CRITICAL || p->about.kind == THING_CLUSTER)
 		return false;
@@ -22,51 +22,51 @@ static bool impact_is_down(const struct rule_context *j, const struct problem *p
 		return true;
 	const bool is_stopped = p->id == PROBLEM_RESOURCE_STOPPED ||
 				p->id == PROBLEM_SHUTDOWN_LOCK || p->id == PROBLEM_STORAGE_WAITS;
-	return is_stopped && !p->still_runs && !rules_is_connection(j, p->about.name);
+	return is_stopped && !p->still_runs && !rules_is_connection(ctx, p->about.name);
 }
 
 /* The root cause of a problem, if it does not name the problem's subject yet; or PROBLEM_NO_CAUSE. */
-static size_t impact_unnamed_cause(const struct rule_context *j, size_t i)
+static size_t impact_unnamed_cause(const struct rule_context *ctx, size_t i)
 {
-	const struct problem *p = &j->items[i];
-	if (p->cause == PROBLEM_NO_CAUSE || !impact_is_down(j, p) ||
-	    map_get(&j->named_down, p->subject) != MAP_NONE)
+	const struct problem *p = &ctx->items[i];
+	if (p->cause == PROBLEM_NO_CAUSE || !impact_is_down(ctx, p) ||
+	    map_get(&ctx->named_down, p->subject) != MAP_NONE)
 		return PROBLEM_NO_CAUSE;
-	size_t root = rules_root(j, i);
-	return strcmp(j->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;
+	size_t root = rules_root(ctx, i);
+	return strcmp(ctx->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;
 }
 
 /* Copies the names to an array with room for `more`. */
-static const char **impact_grow_names(struct rule_context *j, const struct names *names,
+static const char **impact_grow_names(struct rule_context *ctx, const struct names *names,
 				      size_t more)
 {
-	const char **items = arena_array(j->arena, names->count + more, sizeof(const char *));
+	const char **items = arena_array(ctx->arena, names->count + more, sizeof(const char *));
 	for (size_t i = 0; i < names->count; i++)
 		items[i] = names->items[i];
 	return items;
 }
 
-void rules_name_missed(struct rule_context *j)
+void rules_name_missed(struct rule_context *ctx)
 {
-	size_t *more = arena_array(j->scratch, j->count, sizeof(*more));
-	const char ***lists = arena_array(j->scratch, j->count, sizeof(const char **));
-	for (size_t i = 0; i < j->count; i++) {
-		size_t cause = impact_unnamed_cause(j, i);
+	size_t *more = arena_array(ctx->scratch, ctx->count, sizeof(*more));
+	const char ***lists = arena_array(ctx->scratch, ctx->count, sizeof(const char **));
+	for (size_t i = 0; i < ctx->count; i++) {
+		size_t cause = impact_unnamed_cause(ctx, i);
 		if (cause != PROBLEM_NO_CAUSE)
 			more[cause]++;
 	}
-	for (size_t i = 0; i < j->count; i++) {
-		size_t cause = impact_unnamed_cause(j, i);
+	for (size_t i = 0; i < ctx->count; i++) {
+		size_t cause = impact_unnamed_cause(ctx, i);
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
-		struct names *missed = &j->items[cause].said.missed;
+		struct names *missed = &ctx->items[cause].said.missed;
 		if (lists[cause] == NULL)
-			missed->items = lists[cause] = impact_grow_names(j, missed, more[cause]);
+			missed->items = lists[cause] = impact_grow_names(ctx, missed, more[cause]);
 		/* Users know a file system or backend by another name than its resource. */
-		const struct problem *p = &j->items[i];
+		const struct problem *p = &ctx->items[i];
 		lists[cause][missed->count++] =
 			p->said.kind == NULL ? p->subject
-					     : rules_words(j, p->said.kind, " ", p->said.name);
-		subject_add_thing(&j->items[cause].down, p->about, j->arena);
+					     : rules_words(ctx, p->said.kind, " ", p->said.name);
+		subject_add_thing(&ctx->items[cause].down, p->about, ctx->arena);
 	}
 }

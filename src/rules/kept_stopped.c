@@ -23,13 +23,13 @@ static bool kept_stopped_is_disabled_leaf(const struct pcmk_resource *leaf)
 
 /* The outermost resource that a person has stopped with this leaf. A stopped group is reported as one, even if a member has
  * a target-role of its own: that does not run without the others. */
-static size_t kept_stopped_disabled_whole(const struct rule_context *j, size_t leaf)
+static size_t kept_stopped_disabled_whole(const struct rule_context *ctx, size_t leaf)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	size_t whole = rules_whole(j->pacemaker, leaf, kept_stopped_is_disabled_leaf);
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t whole = rules_whole(ctx->pacemaker, leaf, kept_stopped_is_disabled_leaf);
 	for (int32_t up = all[whole].parent; up >= 0; up = all[up].parent) {
 		if (all[up].disabled == TRI_TRUE &&
-		    placement_role(j->cluster, (size_t)up, NULL) == PCMK_ROLE_STOPPED)
+		    placement_role(ctx->cluster, (size_t)up, NULL) == PCMK_ROLE_STOPPED)
 			whole = (size_t)up;
 	}
 	return whole;
@@ -37,91 +37,92 @@ static size_t kept_stopped_disabled_whole(const struct rule_context *j, size_t l
 
 /* Adds the evidence of the target-role of a leaf, with the place in the CIB where it is set, and the command that changes
  * it there. Started allows promotion, too. */
-static void kept_stopped_offer_start(struct rule_context *j, struct problem *p, size_t whole,
+static void kept_stopped_offer_start(struct rule_context *ctx, struct problem *p, size_t whole,
 				     size_t leaf)
 {
-	const struct cib_resource *r = j->cluster->resources[leaf].cib;
-	const char *id = j->pacemaker->resources[whole].id;
+	const struct cib_resource *r = ctx->cluster->resources[leaf].cib;
+	const char *id = ctx->pacemaker->resources[whole].id;
 	const char *place = "";
 	if (r != NULL && cib_pair_find(&r->meta, "target-role") != NULL) {
 		const struct cib_resource *from =
-			cib_meta_set_on(j->cluster->cib, r, "target-role");
+			cib_meta_set_on(ctx->cluster->cib, r, "target-role");
 		place = from == NULL ? "; cib: set in rsc_defaults"
-				     : rules_text(j, "; cib: set on %s %s",
+				     : rules_text(ctx, "; cib: set on %s %s",
 						  cib_kind_name(from->kind), from->id);
 		if (from != NULL && from->kind != CIB_TEMPLATE)
 			id = from->id;
 	}
-	p->evidence = rules_text(j, "pacemaker: %s target_role=%s%s", p->subject,
-				 j->pacemaker->resources[leaf].target_role, place);
-	p->command = rules_command(j, "crm_resource", "--meta", "-r", id, "-p", "target-role", "-v",
-				   "Started");
+	p->evidence = rules_text(ctx, "pacemaker: %s target_role=%s%s", p->subject,
+				 ctx->pacemaker->resources[leaf].target_role, place);
+	p->command = rules_command(ctx, "crm_resource", "--meta", "-r", id, "-p", "target-role",
+				   "-v", "Started");
 }
 
 /* Notes which leaves are down. Returns the first known address of these, which users miss, or NULL. */
-static const char *kept_stopped_missed_address(struct rule_context *j, size_t whole, size_t end)
+static const char *kept_stopped_missed_address(struct rule_context *ctx, size_t whole, size_t end)
 {
 	const char *first = NULL;
 	for (size_t i = whole; i < end; i++) {
-		if (pcmk_is_running(&j->pacemaker->resources[i]))
+		if (pcmk_is_running(&ctx->pacemaker->resources[i]))
 			continue;
-		rules_note_down(j, i);
+		rules_note_down(ctx, i);
 		if (first == NULL)
-			first = rules_address(j, i);
+			first = rules_address(ctx, i);
 	}
 	return first;
 }
 
 /* A running resource with the target-role Stopped is being stopped, unless Pacemaker does not act on it. */
-static struct statement kept_stopped_describe_running(struct rule_context *j, size_t whole,
+static struct statement kept_stopped_describe_running(struct rule_context *ctx, size_t whole,
 						      size_t end)
 {
-	const char *id = rules_id(&j->pacemaker->resources[whole]);
+	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
 	const char *address = NULL;
-	bool managed = j->maintenance_mode == PROBLEM_NO_CAUSE && j->no_quorum == PROBLEM_NO_CAUSE;
+	bool managed =
+		ctx->maintenance_mode == PROBLEM_NO_CAUSE && ctx->no_quorum == PROBLEM_NO_CAUSE;
 	for (size_t i = whole; i < end; i++) {
-		managed = managed && j->pacemaker->resources[i].managed != TRI_FALSE;
-		address = text_or(address, rules_address(j, i));
+		managed = managed && ctx->pacemaker->resources[i].managed != TRI_FALSE;
+		address = text_or(address, rules_address(ctx, i));
 	}
 	if (!managed)
 		return (struct statement){ .name = id,
 					   .verb = VERB_IS,
 					   .state = "still running despite target-role=Stopped" };
-	return (struct statement){ .name = id,
-				   .verb = VERB_IS,
-				   .state = "being stopped",
-				   .why = "target-role=Stopped",
-				   .then = address == NULL
-						   ? NULL
-						   : rules_words(j, "users will lose ", address) };
+	return (struct statement){
+		.name = id,
+		.verb = VERB_IS,
+		.state = "being stopped",
+		.why = "target-role=Stopped",
+		.then = address == NULL ? NULL : rules_words(ctx, "users will lose ", address)
+	};
 }
 
 /* A connection has the name of its remote node. Users miss the node, so the node's problem gets the command. */
-static void kept_stopped_explain_connection(struct rule_context *j, struct problem *p)
+static void kept_stopped_explain_connection(struct rule_context *ctx, struct problem *p)
 {
-	size_t lost = rules_of_node(j, j->node_lost, p->subject);
+	size_t lost = rules_of_node(ctx, ctx->node_lost, p->subject);
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
-	j->items[lost].command = p->command;
-	rules_set_cause(j, p, lost);
+	ctx->items[lost].command = p->command;
+	rules_set_cause(ctx, p, lost);
 }
 
-void rule_target_role_stopped(struct rule_context *j)
+void rule_target_role_stopped(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		if (i < done || !kept_stopped_is_disabled_leaf(&j->pacemaker->resources[i]))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		if (i < done || !kept_stopped_is_disabled_leaf(&ctx->pacemaker->resources[i]))
 			continue;
-		size_t whole = kept_stopped_disabled_whole(j, i);
-		done = pcmk_subtree_end(j->pacemaker, whole);
-		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
-		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
+		size_t whole = kept_stopped_disabled_whole(ctx, i);
+		done = pcmk_subtree_end(ctx->pacemaker, whole);
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
+		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
-		const char *address = kept_stopped_missed_address(j, whole, done);
-		if (placement_role(j->cluster, whole, NULL) != PCMK_ROLE_STOPPED)
-			p->said = kept_stopped_describe_running(j, whole, done);
+		const char *address = kept_stopped_missed_address(ctx, whole, done);
+		if (placement_role(ctx->cluster, whole, NULL) != PCMK_ROLE_STOPPED)
+			p->said = kept_stopped_describe_running(ctx, whole, done);
 		else if (address != NULL)
 			p->said = (struct statement){
 				.kind = "VIP",
@@ -129,7 +130,7 @@ void rule_target_role_stopped(struct rule_context *j)
 				.verb = VERB_IS,
 				.state = "down",
 				.is_down = true,
-				.why = rules_words(j,
+				.why = rules_words(ctx,
 						   r->kind == PCMK_GROUP ? "group " : "resource ",
 						   rules_id(r), " is disabled (target-role)"),
 			};
@@ -137,9 +138,9 @@ void rule_target_role_stopped(struct rule_context *j)
 			p->said = (struct statement){ .name = rules_id(r),
 						      .verb = VERB_IS,
 						      .state = "disabled (target-role=Stopped)" };
-		kept_stopped_offer_start(j, p, whole, i);
-		map_add(&j->disabled, rules_id(r), rules_last(j));
-		kept_stopped_explain_connection(j, p);
+		kept_stopped_offer_start(ctx, p, whole, i);
+		map_add(&ctx->disabled, rules_id(r), rules_last(ctx));
+		kept_stopped_explain_connection(ctx, p);
 	}
 }
 
@@ -151,29 +152,29 @@ static bool kept_stopped_is_in_promotable(const struct pacemaker *pacemaker, siz
 	       role == PCMK_ROLE_UNPROMOTED || role == PCMK_ROLE_PROMOTED;
 }
 
-void rule_target_role_unpromoted(struct rule_context *j)
+void rule_target_role_unpromoted(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		if (i < done || !pcmk_is_told_to_follow(&j->pacemaker->resources[i]) ||
-		    !kept_stopped_is_in_promotable(j->pacemaker, i))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		if (i < done || !pcmk_is_told_to_follow(&ctx->pacemaker->resources[i]) ||
+		    !kept_stopped_is_in_promotable(ctx->pacemaker, i))
 			continue;
-		size_t whole = rules_whole(j->pacemaker, i, pcmk_is_told_to_follow);
-		done = pcmk_subtree_end(j->pacemaker, whole);
-		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
-		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
+		size_t whole = rules_whole(ctx->pacemaker, i, pcmk_is_told_to_follow);
+		done = pcmk_subtree_end(ctx->pacemaker, whole);
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
+		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
-		bool leads = placement_role(j->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
+		bool leads = placement_role(ctx->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
 		p->said = (struct statement){
 			.name = rules_id(r),
 			.verb = VERB_IS,
 			.state = leads ? "still promoted despite target-role=Unpromoted"
 				       : "kept unpromoted by target-role",
 		};
-		kept_stopped_offer_start(j, p, whole, i);
-		map_add(&j->unpromoted, rules_id(r), rules_last(j));
+		kept_stopped_offer_start(ctx, p, whole, i);
+		map_add(&ctx->unpromoted, rules_id(r), rules_last(ctx));
 	}
 }
 
@@ -186,35 +187,35 @@ static bool kept_stopped_is_left_down(const struct pcmk_resource *leaf)
 }
 
 /* Adds that no node could run an unmanaged resource, even if Pacemaker managed it. */
-static void kept_stopped_add_no_place(struct rule_context *j, struct problem *p, size_t leaf)
+static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
 	struct no_place nowhere;
-	if (!rules_lacks_node(j, leaf, PLACE_RUNNING, &nowhere))
+	if (!rules_lacks_node(ctx, leaf, PLACE_RUNNING, &nowhere))
 		return;
-	p->said.why = rules_words(j, p->said.why, " and no node can run it: ",
-				  rules_no_place_words(j, p, leaf, &nowhere, "it"));
-	p->said.whys = rules_words(j, p->said.whys, " and no node can run them: ",
-				   rules_no_place_words(j, NULL, leaf, &nowhere, "each"));
-	const char *shown = rules_no_place_command(j, &nowhere, p->subject);
+	p->said.why = rules_words(ctx, p->said.why, " and no node can run it: ",
+				  rules_no_place_words(ctx, p, leaf, &nowhere, "it"));
+	p->said.whys = rules_words(ctx, p->said.whys, " and no node can run them: ",
+				   rules_no_place_words(ctx, NULL, leaf, &nowhere, "each"));
+	const char *shown = rules_no_place_command(ctx, &nowhere, p->subject);
 	if (nowhere.by_person)
-		rules_in_turn(p, p->command, j->items[nowhere.easiest].command);
+		rules_in_turn(p, p->command, ctx->items[nowhere.easiest].command);
 	else if (nowhere.cause != PROBLEM_NO_CAUSE)
-		p->command = j->items[nowhere.cause].command;
+		p->command = ctx->items[nowhere.cause].command;
 	else if (shown != NULL)
 		p->command = shown;
-	rules_set_cause(j, p, nowhere.cause);
+	rules_set_cause(ctx, p, nowhere.cause);
 }
 
 /* Whether a failed monitor keeps a leaf stopped until it is cleaned up. Pacemaker lists no such failure for unmanaged
  * resources. */
-static bool kept_stopped_needs_cleanup(const struct rule_context *j, size_t leaf)
+static bool kept_stopped_needs_cleanup(const struct rule_context *ctx, size_t leaf)
 {
-	const struct cib_resource *r = rules_cib_resource(j, leaf);
+	const struct cib_resource *r = rules_cib_resource(ctx, leaf);
 	if (!rules_calls_for(r, NULL, "stop") && !rules_calls_for(r, NULL, "block"))
 		return false;
-	for (size_t h = cluster_history_first(j->cluster, leaf); h != CLUSTER_NONE;
-	     h = cluster_history_next(j->cluster, h)) {
-		const struct pcmk_history *history = &j->pacemaker->history[h];
+	for (size_t h = cluster_history_first(ctx->cluster, leaf); h != CLUSTER_NONE;
+	     h = cluster_history_next(ctx->cluster, h)) {
+		const struct pcmk_history *history = &ctx->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *o = &history->operations[i];
 			if (same_text(o->task, "monitor") && o->rc != 0 && o->rc != 8)
@@ -225,23 +226,23 @@ static bool kept_stopped_needs_cleanup(const struct rule_context *j, size_t leaf
 }
 
 /* Whether failures that Pacemaker remembers keep a leaf from a node. */
-static bool kept_stopped_has_failed_too_often(const struct rule_context *j, size_t leaf)
+static bool kept_stopped_has_failed_too_often(const struct rule_context *ctx, size_t leaf)
 {
-	for (size_t n = 0; n < j->cluster->node_count; n++) {
-		if (place_judge_after(j->cluster, leaf, n, PLACE_RUNNING, PLACE_UNABLE).reason ==
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		if (place_judge_after(ctx->cluster, leaf, n, PLACE_RUNNING, PLACE_UNABLE).reason ==
 		    PLACE_FAILED)
 			return true;
 	}
 	return false;
 }
 
-static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, size_t leaf)
+static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, size_t leaf)
 {
-	const char *id = rules_id(&j->pacemaker->resources[whole]);
-	const char *failed = rules_base(j, j->pacemaker->resources[leaf].id);
-	const struct pcmk_failure *failure = rules_failure(j, failed, NULL);
-	bool all = j->maintenance_mode != PROBLEM_NO_CAUSE;
-	struct problem *p = rules_add(j, THING_RESOURCE, id);
+	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
+	const char *failed = rules_base(ctx, ctx->pacemaker->resources[leaf].id);
+	const struct pcmk_failure *failure = rules_failure(ctx, failed, NULL);
+	bool all = ctx->maintenance_mode != PROBLEM_NO_CAUSE;
+	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -249,46 +250,47 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 		.verb = VERB_IS,
 		.state = "down",
 		.is_down = true,
-		.reason = rules_failure_reason(j, failure),
+		.reason = rules_failure_reason(ctx, failure),
 		.why = all ? "Pacemaker will not start it in maintenance mode" : "it is unmanaged",
 		.whys = all ? "Pacemaker will not start them in maintenance mode"
 			    : "they are unmanaged",
 	};
-	p->evidence = rules_text(j, "pacemaker: %s role=Stopped managed=false", id);
-	p->command = all ? j->items[j->maintenance_mode].command : rules_manage_command(j, whole);
-	const char *cleanup = rules_next_command(j, failed, true);
-	if (failure != NULL || kept_stopped_has_failed_too_often(j, leaf) ||
-	    kept_stopped_needs_cleanup(j, leaf))
+	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
+	p->command =
+		all ? ctx->items[ctx->maintenance_mode].command : rules_manage_command(ctx, whole);
+	const char *cleanup = rules_next_command(ctx, failed, true);
+	if (failure != NULL || kept_stopped_has_failed_too_often(ctx, leaf) ||
+	    kept_stopped_needs_cleanup(ctx, leaf))
 		rules_in_turn(p, p->command, cleanup);
 	else if (!all)
-		kept_stopped_add_no_place(j, p, leaf);
+		kept_stopped_add_no_place(ctx, p, leaf);
 	if (!all && p->otherwise_command != NULL)
-		p->manages_first = rules_manage_target(j, whole);
+		p->manages_first = rules_manage_target(ctx, whole);
 }
 
 /* Failed resources have a problem already. */
-void rules_find_left_down(struct rule_context *j)
+void rules_find_left_down(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		if (i < done || !kept_stopped_is_left_down(&j->pacemaker->resources[i]) ||
-		    pcmk_is_kept_stopped(j->pacemaker, i) ||
-		    placement_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		if (i < done || !kept_stopped_is_left_down(&ctx->pacemaker->resources[i]) ||
+		    pcmk_is_kept_stopped(ctx->pacemaker, i) ||
+		    placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
 			continue;
-		size_t whole = rules_whole(j->pacemaker, i, kept_stopped_is_left_down);
-		done = pcmk_subtree_end(j->pacemaker, whole);
-		if (rules_find(&j->resource_problems, j->pacemaker->resources[whole].id) !=
+		size_t whole = rules_whole(ctx->pacemaker, i, kept_stopped_is_left_down);
+		done = pcmk_subtree_end(ctx->pacemaker, whole);
+		if (rules_find(&ctx->resource_problems, ctx->pacemaker->resources[whole].id) !=
 		    PROBLEM_NO_CAUSE)
 			continue;
 		/* Pacemaker would not start it even if it managed it. */
-		if (rules_waits_for(j, i) != PROBLEM_NO_CAUSE) {
-			rules_add_waiting(j, i, whole, NULL);
+		if (rules_waits_for(ctx, i) != PROBLEM_NO_CAUSE) {
+			rules_add_waiting(ctx, i, whole, NULL);
 			continue;
 		}
-		kept_stopped_add_left_down(j, whole, i);
-		rules_note_down(j, i);
-		rules_note_resource(j, i);
+		kept_stopped_add_left_down(ctx, whole, i);
+		rules_note_down(ctx, i);
+		rules_note_resource(ctx, i);
 	}
 }
 
@@ -297,18 +299,18 @@ static bool kept_stopped_is_locked(const struct pcmk_resource *leaf)
 	return leaf->locked_to != NULL;
 }
 
-void rule_shutdown_lock(struct rule_context *j)
+void rule_shutdown_lock(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		const struct pcmk_resource *leaf = &j->pacemaker->resources[i];
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[i];
 		if (i < done || !kept_stopped_is_locked(leaf) || pcmk_is_running(leaf))
 			continue;
-		size_t whole = rules_whole(j->pacemaker, i, kept_stopped_is_locked);
-		done = pcmk_subtree_end(j->pacemaker, whole);
-		const char *id = rules_id(&j->pacemaker->resources[whole]);
-		struct problem *p = rules_add(j, THING_RESOURCE, id);
+		size_t whole = rules_whole(ctx->pacemaker, i, kept_stopped_is_locked);
+		done = pcmk_subtree_end(ctx->pacemaker, whole);
+		const char *id = rules_id(&ctx->pacemaker->resources[whole]);
+		struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -316,37 +318,37 @@ void rule_shutdown_lock(struct rule_context *j)
 			.verb = VERB_IS,
 			.state = "down",
 			.is_down = true,
-			.why = rules_words(j, "a shutdown lock ties it to ", leaf->locked_to,
+			.why = rules_words(ctx, "a shutdown lock ties it to ", leaf->locked_to,
 					   ", which was shut down"),
-			.whys = rules_words(j, "a shutdown lock ties them to ", leaf->locked_to,
+			.whys = rules_words(ctx, "a shutdown lock ties them to ", leaf->locked_to,
 					    ", which was shut down")
 		};
-		p->evidence = rules_text(j, "pacemaker: %s role=Stopped locked_to=%s",
+		p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped locked_to=%s",
 					 rules_id(leaf), leaf->locked_to);
-		p->command = rules_command(j, "crm_resource", "--refresh", "-r", leaf->id, "-N",
+		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
-		rules_concern(j, p, THING_NODE, leaf->locked_to);
-		rules_set_cause(j, p, rules_of_node(j, j->node_lost, leaf->locked_to));
-		rules_note_resource(j, i);
+		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
+		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, leaf->locked_to));
+		rules_note_resource(ctx, i);
 	}
 }
 
-void rule_resource_disabled(struct rule_context *j)
+void rule_resource_disabled(struct rule_context *ctx)
 {
 	size_t done = 0;
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		if (i < done || !kept_stopped_is_disabled_leaf(&j->pacemaker->resources[i]))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		if (i < done || !kept_stopped_is_disabled_leaf(&ctx->pacemaker->resources[i]))
 			continue;
-		size_t whole = kept_stopped_disabled_whole(j, i);
-		done = pcmk_subtree_end(j->pacemaker, whole);
+		size_t whole = kept_stopped_disabled_whole(ctx, i);
+		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		size_t count = 0;
 		for (size_t l = whole; l < done; l++)
-			count += pcmk_is_leaf(&j->pacemaker->resources[l]) &&
-				 !pcmk_is_running(&j->pacemaker->resources[l]);
-		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
+			count += pcmk_is_leaf(&ctx->pacemaker->resources[l]) &&
+				 !pcmk_is_running(&ctx->pacemaker->resources[l]);
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
 		const char *id = rules_id(r);
-		struct problem *p = count == 0 ? NULL : rules_add(j, THING_RESOURCE, id);
+		struct problem *p = count == 0 ? NULL : rules_add(ctx, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		/* A backend often has the name of the group that serves it, and is up. */
@@ -355,11 +357,11 @@ void rule_resource_disabled(struct rule_context *j)
 			.name = id,
 			.verb = VERB_IS,
 			.state = "disabled",
-			.why = rules_text(j, "%zu instance%s stopped", count,
+			.why = rules_text(ctx, "%zu instance%s stopped", count,
 					  count == 1 ? " is" : "s are"),
 		};
-		p->evidence = rules_text(j, "pacemaker: %s target_role=%s", id,
-					 j->pacemaker->resources[i].target_role);
-		rules_set_cause(j, p, rules_find(&j->disabled, id));
+		p->evidence = rules_text(ctx, "pacemaker: %s target_role=%s", id,
+					 ctx->pacemaker->resources[i].target_role);
+		rules_set_cause(ctx, p, rules_find(&ctx->disabled, id));
 	}
 }

@@ -531,7 +531,7 @@
 	  "If this node fails, some resources cannot fail over, or a clone is left without a " \
 	  "promoted instance. Pacemaker's scheduler computes this.")
 
-#define X(function, code, severity, kind, brief, help, ...) void function(struct rule_context *j);
+#define X(function, code, severity, kind, brief, help, ...) void function(struct rule_context *ctx);
 PROBLEM_RULES(X)
 PROBLEM_HISTORY_RULES(X)
 PROBLEM_SCHEDULER_RULES(X)

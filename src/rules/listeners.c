@@ -30,11 +30,11 @@
 /* The reports of two hosts can be this far apart. */
 #define REPORT_MS 1500
 
-static const char *listeners_name(struct rule_context *j, const struct path_listener *broken)
+static const char *listeners_name(struct rule_context *ctx, const struct path_listener *broken)
 {
 	if (broken->resource != CLUSTER_NONE)
-		return rules_base(j, j->pacemaker->resources[broken->resource].id);
-	return service_name(&(struct node_service){ .unit = broken->listener->name }, j->arena);
+		return rules_base(ctx, ctx->pacemaker->resources[broken->resource].id);
+	return service_name(&(struct node_service){ .unit = broken->listener->name }, ctx->arena);
 }
 
 static bool listeners_are_alike(const struct path_listener *a, const struct path_listener *b)
@@ -45,11 +45,12 @@ static bool listeners_are_alike(const struct path_listener *a, const struct path
 }
 
 /* The hosts on which the same is wrong. */
-static struct names listeners_find_hosts(struct rule_context *j, const struct path_listener *first)
+static struct names listeners_find_hosts(struct rule_context *ctx,
+					 const struct path_listener *first)
 {
-	const char **hosts = arena_array(j->arena, j->path->listeners.count, sizeof(*hosts));
+	const char **hosts = arena_array(ctx->arena, ctx->path->listeners.count, sizeof(*hosts));
 	size_t count = 0;
-	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if (listeners_are_alike(broken, first))
 			hosts[count++] = broken->host->name;
 	}
@@ -57,35 +58,36 @@ static struct names listeners_find_hosts(struct rule_context *j, const struct pa
 }
 
 /* The problem is about what an operator knows the program as: a server or its backend, a resource, or a unit. */
-static struct problem *listeners_add_problem(struct rule_context *j,
+static struct problem *listeners_add_problem(struct rule_context *ctx,
 					     const struct path_listener *first, bool is_alone)
 {
-	const char *name = listeners_name(j, first);
+	const char *name = listeners_name(ctx, first);
 	const char *host = first->host->name;
 	if (first->server != CLUSTER_NONE) {
 		const size_t backend =
-			j->cluster->services[rules_service(j, first->server)].backend_row;
-		return rules_add_row(j, is_alone ? first->server : backend);
+			ctx->cluster->services[rules_service(ctx, first->server)].backend_row;
+		return rules_add_row(ctx, is_alone ? first->server : backend);
 	}
 	if (first->resource != CLUSTER_NONE)
-		return is_alone ? rules_add_on_node(j, name, host)
-				: rules_add(j, THING_RESOURCE, name);
-	const char *subject = is_alone ? rules_words(j, name, "@", host) : name;
-	if (first->listener->state != LISTENER_SUSPENDED && !rules_settles(j, subject, RESTART_MS))
+		return is_alone ? rules_add_on_node(ctx, name, host)
+				: rules_add(ctx, THING_RESOURCE, name);
+	const char *subject = is_alone ? rules_words(ctx, name, "@", host) : name;
+	if (first->listener->state != LISTENER_SUSPENDED &&
+	    !rules_settles(ctx, subject, RESTART_MS))
 		return NULL;
-	return rules_add_about(j, subject, (struct thing){ .kind = THING_NODE, .name = host });
+	return rules_add_about(ctx, subject, (struct thing){ .kind = THING_NODE, .name = host });
 }
 
 /* The services that have connections to a listener. */
-static struct names listeners_find_callers(struct rule_context *j, uint32_t hop)
+static struct names listeners_find_callers(struct rule_context *ctx, uint32_t hop)
 {
-	const char **names = arena_array(j->arena, j->path->services.count, sizeof(*names));
+	const char **names = arena_array(ctx->arena, ctx->path->services.count, sizeof(*names));
 	size_t count = 0;
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		PATH_FOREACH_LINK (link, j->path, *service) {
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		PATH_FOREACH_LINK (link, ctx->path, *service) {
 			if (link->to != hop)
 				continue;
-			names[count++] = path_hop(j->path, *service)->name;
+			names[count++] = path_hop(ctx->path, *service)->name;
 			break;
 		}
 	}
@@ -93,7 +95,7 @@ static struct names listeners_find_callers(struct rule_context *j, uint32_t hop)
 }
 
 /* A suspended process is resumed: a restart would lose what it has in memory, and fail a database over. */
-static void listeners_add_step(struct rule_context *j, struct problem *p,
+static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 			       const struct path_listener *broken)
 {
 	const struct network_listener *listener = broken->listener;
@@ -103,88 +105,89 @@ static void listeners_add_step(struct rule_context *j, struct problem *p,
 	const bool is_risky = !is_suspended && strstr(listener->name, "memcached") == NULL;
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
-					       : j->cluster->nodes[broken->host->node].pcmk;
+					       : ctx->cluster->nodes[broken->host->node].pcmk;
 	struct remedy_step step =
-		REMEDY_DO(j->arena, is_risky ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
-			  rules_words(j, is_suspended ? "resume " : "start ",
-				      listeners_name(j, broken), " on ", host),
+		REMEDY_DO(ctx->arena, is_risky ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
+			  rules_words(ctx, is_suspended ? "resume " : "start ",
+				      listeners_name(ctx, broken), " on ", host),
 			  is_suspended ? "unit-resume" : "unit-start", host, listener->name);
 	step.node = host;
 	step.overrules =
 		listener->state != LISTENER_FAILED ||
 		(node != NULL && (node->standby == TRI_TRUE || node->maintenance == TRI_TRUE));
-	remedy_add(&p->steps, j->arena, step);
+	remedy_add(&p->steps, ctx->arena, step);
 }
 
-static void listeners_report(struct rule_context *j, const struct path_listener *first)
+static void listeners_report(struct rule_context *ctx, const struct path_listener *first)
 {
-	const struct names hosts = listeners_find_hosts(j, first);
+	const struct names hosts = listeners_find_hosts(ctx, first);
 	const enum listener_state state = first->listener->state;
-	struct problem *p = listeners_add_problem(j, first, hosts.count == 1);
+	struct problem *p = listeners_add_problem(ctx, first, hosts.count == 1);
 	if (p == NULL)
 		return;
-	const struct names callers = listeners_find_callers(j, first->hop);
+	const struct names callers = listeners_find_callers(ctx, first->hop);
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
-		.name = listeners_name(j, first),
+		.name = listeners_name(ctx, first),
 		.verb = state == LISTENER_FAILED ? VERB_HAS : VERB_IS,
 		.state = facts_listener_word(state),
 		.place = hosts.items[0],
 		.also_on = { hosts.items + 1, hosts.count - 1 },
 	};
 	if (callers.count > 0)
-		p->said.why = rules_words(j, "it is used by ",
-					  sentence_names_words(&callers, NAMED_MAX, j->arena));
+		p->said.why = rules_words(ctx, "it is used by ",
+					  sentence_names_words(&callers, NAMED_MAX, ctx->arena));
 	else
 		p->said.why = "connections are accepted but get no response";
 	p->evidence =
-		rules_words(j, first->host->name, ": ", first->listener->name,
+		rules_words(ctx, first->host->name, ": ", first->listener->name,
 			    state == LISTENER_SUSPENDED ? " process state=T" : " has no process");
 	for (size_t i = 0; i < callers.count; i++)
-		rules_concern(j, p, THING_BACKEND, callers.items[i]);
-	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+		rules_concern(ctx, p, THING_BACKEND, callers.items[i]);
+	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if (!listeners_are_alike(broken, first))
 			continue;
-		listeners_add_step(j, p, broken);
+		listeners_add_step(ctx, p, broken);
 		if (broken->hop != PATH_NONE)
-			rules_set_hop_problem(j, broken->hop);
+			rules_set_hop_problem(ctx, broken->hop);
 	}
 	if (state == LISTENER_FAILED)
-		remedy_add(&p->steps, j->arena,
-			   remedy_manual(MANUAL_FIX_FILE, p->said.name,
-					 hosts.count == 1 ? hosts.items[0] : NULL,
-					 rules_words(j, "fix what makes ", p->said.name, " fail")));
+		remedy_add(
+			&p->steps, ctx->arena,
+			remedy_manual(MANUAL_FIX_FILE, p->said.name,
+				      hosts.count == 1 ? hosts.items[0] : NULL,
+				      rules_words(ctx, "fix what makes ", p->said.name, " fail")));
 }
 
-void rule_listener_broken(struct rule_context *j)
+void rule_listener_broken(struct rule_context *ctx)
 {
 	struct map seen = { 0 };
-	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if ((broken->listener->state == LISTENER_SUSPENDED) ==
-			    (j->rule->id == PROBLEM_PROCESS_SUSPENDED) &&
+			    (ctx->rule->id == PROBLEM_PROCESS_SUSPENDED) &&
 		    map_add(&seen, broken->listener->name, 0))
-			listeners_report(j, broken);
+			listeners_report(ctx, broken);
 	}
 	map_done(&seen);
 }
 
-static bool listeners_is_own(const struct rule_context *j, size_t problem)
+static bool listeners_is_own(const struct rule_context *ctx, size_t problem)
 {
-	return rules_has_code(j, problem, PROBLEM_PROCESS_SUSPENDED) ||
-	       rules_has_code(j, problem, PROBLEM_UNIT_DOWN);
+	return rules_has_code(ctx, problem, PROBLEM_PROCESS_SUSPENDED) ||
+	       rules_has_code(ctx, problem, PROBLEM_UNIT_DOWN);
 }
 
 /* The problem of the listener at which a service breaks, or PROBLEM_NO_CAUSE. A backend that has lost all servers is its own root cause on
  * the path, since each server has another one. */
-static size_t listeners_find_cause(const struct rule_context *j, uint32_t service)
+static size_t listeners_find_cause(const struct rule_context *ctx, uint32_t service)
 {
-	uint32_t root = path_root_cause(j->path, service);
-	if (path_hop(j->path, root)->kind == HOP_BACKEND &&
-	    path_needed(j->path, root, HOP_SERVER) != PATH_NONE)
-		root = path_root_cause(j->path, path_needed(j->path, root, HOP_SERVER));
-	const size_t problem = service_path_problem_of(j, root);
-	return listeners_is_own(j, problem) ? problem : PROBLEM_NO_CAUSE;
+	uint32_t root = path_root_cause(ctx->path, service);
+	if (path_hop(ctx->path, root)->kind == HOP_BACKEND &&
+	    path_needed(ctx->path, root, HOP_SERVER) != PATH_NONE)
+		root = path_root_cause(ctx->path, path_needed(ctx->path, root, HOP_SERVER));
+	const size_t problem = service_path_problem_of(ctx, root);
+	return listeners_is_own(ctx, problem) ? problem : PROBLEM_NO_CAUSE;
 }
 
 /* Whether a problem says that a service fails, and not why. */
@@ -200,45 +203,45 @@ static bool listeners_is_symptom(const struct problem *p)
 	}
 }
 
-static void listeners_explain_service(struct rule_context *j, uint32_t service)
+static void listeners_explain_service(struct rule_context *ctx, uint32_t service)
 {
-	const struct hop *hop = path_hop(j->path, service);
-	const size_t cause = listeners_find_cause(j, service);
+	const struct hop *hop = path_hop(ctx->path, service);
+	const size_t cause = listeners_find_cause(ctx, service);
 	if (cause == PROBLEM_NO_CAUSE)
 		return;
 	if (hop->state == HOP_DOWN && !hop->probable)
-		j->items[cause].severity = SEVERITY_CRITICAL;
-	for (size_t i = 0; i < j->count; i++) {
-		if (same_text(j->items[i].about.proxy, hop->name) &&
-		    listeners_is_symptom(&j->items[i]))
-			service_path_set_cause(j, i, cause);
+		ctx->items[cause].severity = SEVERITY_CRITICAL;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (same_text(ctx->items[i].about.proxy, hop->name) &&
+		    listeners_is_symptom(&ctx->items[i]))
+			service_path_set_cause(ctx, i, cause);
 	}
 }
 
 /* Replication breaks off and the monitor fails while an instance is suspended. */
-static void listeners_explain_resource(struct rule_context *j, size_t cause)
+static void listeners_explain_resource(struct rule_context *ctx, size_t cause)
 {
-	const struct thing *about = &j->items[cause].about;
-	for (size_t i = 0; about->kind == THING_RESOURCE && i < j->count; i++) {
-		const struct problem *p = &j->items[i];
+	const struct thing *about = &ctx->items[cause].about;
+	for (size_t i = 0; about->kind == THING_RESOURCE && i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
 		if ((p->id == PROBLEM_DATA_UNPROTECTED || p->id == PROBLEM_REPLICATION_DEGRADED ||
 		     p->id == PROBLEM_RESOURCE_FAILED) &&
 		    same_text(p->about.name, about->name) &&
 		    (p->about.node == NULL || about->node == NULL ||
 		     same_text(p->about.node, about->node)))
-			service_path_set_cause(j, i, cause);
+			service_path_set_cause(ctx, i, cause);
 	}
 }
 
-void rules_set_listener_causes(struct rule_context *j)
+void rules_set_listener_causes(struct rule_context *ctx)
 {
-	if (j->path->listeners.count == 0)
+	if (ctx->path->listeners.count == 0)
 		return;
-	VEC_FOREACH (const uint32_t, service, &j->path->services)
-		listeners_explain_service(j, *service);
-	for (size_t i = 0; i < j->count; i++) {
-		if (listeners_is_own(j, i))
-			listeners_explain_resource(j, i);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
+		listeners_explain_service(ctx, *service);
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (listeners_is_own(ctx, i))
+			listeners_explain_resource(ctx, i);
 	}
 }
 
@@ -269,11 +272,11 @@ static bool listeners_was_refused(const struct node_service *unit)
 }
 
 /* A server of a service whose unit has logged a refusal, or NULL. */
-static const struct cluster_proxy *listeners_find_refused(const struct rule_context *j,
+static const struct cluster_proxy *listeners_find_refused(const struct rule_context *ctx,
 							  uint32_t service)
 {
-	const struct cluster *c = j->cluster;
-	const uint32_t at = path_hop(j->path, service)->at;
+	const struct cluster *c = ctx->cluster;
+	const uint32_t at = path_hop(ctx->path, service)->at;
 	for (size_t i = 0; at != PATH_NONE && i < c->services[at].servers_total; i++) {
 		const struct cluster_proxy *server = &c->proxies[c->services[at].first_server + i];
 		if (listeners_was_refused(service_behind(c, server)))
@@ -282,66 +285,66 @@ static const struct cluster_proxy *listeners_find_refused(const struct rule_cont
 	return NULL;
 }
 
-static struct problem *listeners_add_refusal(struct rule_context *j, uint32_t database,
+static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t database,
 					     const struct cluster_proxy *server)
 {
-	const struct hop *hop = path_hop(j->path, database);
-	const struct node_service *unit = service_behind(j->cluster, server);
-	const char *client = text_or(service_name(unit, j->arena), server->row->proxy);
-	struct problem *p = rules_add_row(j, j->cluster->services[hop->at].backend_row);
+	const struct hop *hop = path_hop(ctx->path, database);
+	const struct node_service *unit = service_behind(ctx->cluster, server);
+	const char *client = text_or(service_name(unit, ctx->arena), server->row->proxy);
+	struct problem *p = rules_add_row(ctx, ctx->cluster->services[hop->at].backend_row);
 	if (p == NULL)
 		return NULL;
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = hop->name,
 				      .verb = VERB_IS,
 				      .state = "refusing logins",
-				      .reason = service_reason(unit, j->arena) };
-	p->evidence = rules_words(j, j->cluster->nodes[server->node].name, ": ",
+				      .reason = service_reason(unit, ctx->arena) };
+	p->evidence = rules_words(ctx, ctx->cluster->nodes[server->node].name, ": ",
 				  service_owner_name(unit), " logged \"", unit->log_reason, "\"");
 	struct remedy_step step =
 		remedy_manual(MANUAL_REPAIR_DATABASE, hop->name, NULL,
-			      rules_words(j, "check the account and connection limit of ", client,
+			      rules_words(ctx, "check the account and connection limit of ", client,
 					  " in ", hop->name));
 	step.goal = GOAL_PROBLEM_GONE;
-	remedy_add(&p->steps, j->arena, step);
-	remedy_add(&p->steps, j->arena,
+	remedy_add(&p->steps, ctx->arena, step);
+	remedy_add(&p->steps, ctx->arena,
 		   remedy_manual(MANUAL_FIX_FILE, client, NULL,
-				 rules_words(j, "fix the database login in the configuration of ",
+				 rules_words(ctx, "fix the database login in the configuration of ",
 					     client)));
-	rules_set_hop_problem(j, database);
+	rules_set_hop_problem(ctx, database);
 	return p;
 }
 
 /* One service may have a wrong password. If a second one is refused, the database is taken for down. */
-static void listeners_blame_database(struct rule_context *j, size_t effect)
+static void listeners_blame_database(struct rule_context *ctx, size_t effect)
 {
-	const uint32_t service = path_service(j->path, j->items[effect].about.proxy);
+	const uint32_t service = path_service(ctx->path, ctx->items[effect].about.proxy);
 	const uint32_t database =
-		service == PATH_NONE ? PATH_NONE : path_needed_database(j->path, service);
+		service == PATH_NONE ? PATH_NONE : path_needed_database(ctx->path, service);
 	const struct cluster_proxy *server =
-		database == PATH_NONE ? NULL : listeners_find_refused(j, service);
-	if (server == NULL || path_hop(j->path, database)->state == HOP_DOWN)
+		database == PATH_NONE ? NULL : listeners_find_refused(ctx, service);
+	if (server == NULL || path_hop(ctx->path, database)->state == HOP_DOWN)
 		return;
-	struct hop *hop = path_hop(j->path, database);
-	const struct problem *p = rules_added(j, hop->name);
+	struct hop *hop = path_hop(ctx->path, database);
+	const struct problem *p = rules_added(ctx, hop->name);
 	if (p == NULL)
-		p = listeners_add_refusal(j, database, server);
+		p = listeners_add_refusal(ctx, database, server);
 	if (p == NULL)
 		return;
-	if (map_add(&j->rule_servers, server->row->proxy, 0))
+	if (map_add(&ctx->rule_servers, server->row->proxy, 0))
 		hop->fault = hop->fault == FAULT_NONE ? FAULT_SOME_ERRORS : FAULT_ERRORS;
-	service_path_set_cause(j, effect, (size_t)(p - j->items));
+	service_path_set_cause(ctx, effect, (size_t)(p - ctx->items));
 }
 
-void rule_database_refuses(struct rule_context *j)
+void rule_database_refuses(struct rule_context *ctx)
 {
-	const size_t count = j->count;
+	const size_t count = ctx->count;
 	for (size_t i = 0; i < count; i++) {
-		if (causes_wants_log(&j->items[i]) || j->items[i].id == PROBLEM_BACKEND_DOWN)
-			listeners_blame_database(j, i);
+		if (causes_wants_log(&ctx->items[i]) || ctx->items[i].id == PROBLEM_BACKEND_DOWN)
+			listeners_blame_database(ctx, i);
 	}
-	if (j->count > count)
-		path_solve(j->path);
+	if (ctx->count > count)
+		path_solve(ctx->path);
 }
 
 /* Keystone's servers validate each other's tokens. HAProxy's counters cannot show which one is wrong: it issues tokens that a healthy one rejects. */
@@ -368,27 +371,28 @@ static const struct network_host *listeners_find_key_host(const struct cluster *
 }
 
 /* A rotation stages each key before it becomes the primary one, so a host that is one rotation behind still matches. */
-static void listeners_compare_keys(struct rule_context *j, const struct cluster_service *s,
+static void listeners_compare_keys(struct rule_context *ctx, const struct cluster_service *s,
 				   size_t row)
 {
-	const struct network_host *host = listeners_find_key_host(j->cluster, row);
+	const struct network_host *host = listeners_find_key_host(ctx->cluster, row);
 	size_t peers = 0;
 	size_t unlike = 0;
 	for (size_t i = s->first_server; host != NULL && i < s->first_server + s->servers_total;
 	     i++) {
-		const struct network_host *peer = listeners_find_key_host(j->cluster, i);
-		if (peer == NULL || peer == host || !hap_gets_clients(j->cluster->proxies[i].row))
+		const struct network_host *peer = listeners_find_key_host(ctx->cluster, i);
+		if (peer == NULL || peer == host || !hap_gets_clients(ctx->cluster->proxies[i].row))
 			continue;
 		peers++;
 		unlike += !listeners_has_key(&peer->facts->keys, host->facts->keys.primary) ||
 			  !listeners_has_key(&host->facts->keys, peer->facts->keys.primary);
 	}
-	if (2 * unlike <= peers || !map_add(&j->rule_servers, host->name, 0))
+	if (2 * unlike <= peers || !map_add(&ctx->rule_servers, host->name, 0))
 		return;
-	const char *directory = arena_strdup(j->arena, host->facts->keys.directory);
+	const char *directory = arena_strdup(ctx->arena, host->facts->keys.directory);
 	struct problem *p =
-		rules_settles(j, rules_server_subject(j, j->cluster->proxies[row].row), REPORT_MS)
-			? rules_add_row(j, row)
+		rules_settles(ctx, rules_server_subject(ctx, ctx->cluster->proxies[row].row),
+			      REPORT_MS)
+			? rules_add_row(ctx, row)
 			: NULL;
 	if (p == NULL)
 		return;
@@ -397,20 +401,20 @@ static void listeners_compare_keys(struct rule_context *j, const struct cluster_
 				      .verb = VERB_HAS,
 				      .state = "different Fernet keys",
 				      .why = "tokens are rejected by the other servers" };
-	p->evidence = rules_text(j, "%s: %s does not match that of %zu of %zu peers", host->name,
+	p->evidence = rules_text(ctx, "%s: %s does not match that of %zu of %zu peers", host->name,
 				 directory, unlike, peers);
 	struct remedy_step step =
 		remedy_manual(MANUAL_FIX_FILE, directory, host->name,
-			      rules_words(j, "sync ", directory,
+			      rules_words(ctx, "sync ", directory,
 					  " on all servers from the host that rotates the keys"));
 	step.risk = REMEDY_RISK_STOPS;
 	step.goal = GOAL_PROBLEM_GONE;
-	remedy_add(&p->steps, j->arena, step);
+	remedy_add(&p->steps, ctx->arena, step);
 }
 
-void rule_keys_differ(struct rule_context *j)
+void rule_keys_differ(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	for (size_t i = 0; network_of(c)->host_count > 1 && i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		if (strstr(s->backend, "keystone") == NULL)
@@ -418,7 +422,7 @@ void rule_keys_differ(struct rule_context *j)
 		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
 		     row++) {
 			if (hap_gets_clients(c->proxies[row].row))
-				listeners_compare_keys(j, s, row);
+				listeners_compare_keys(ctx, s, row);
 		}
 	}
 }

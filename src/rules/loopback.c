@@ -27,27 +27,27 @@ static bool loopback_is_alone(const struct corosync *c)
 	return members < 2 && (c->node_count > 1 || c->expected_votes > 1);
 }
 
-void rule_corosync_loopback(struct rule_context *j)
+void rule_corosync_loopback(struct rule_context *ctx)
 {
 	const struct coro_node *here =
-		j->corosync == NULL ? NULL : corosync_local_node(j->corosync);
+		ctx->corosync == NULL ? NULL : corosync_local_node(ctx->corosync);
 	const char *address = here == NULL ? NULL : loopback_address(here);
-	struct problem *p = address != NULL && loopback_is_alone(j->corosync)
-				    ? rules_add(j, THING_CLUSTER, "")
+	struct problem *p = address != NULL && loopback_is_alone(ctx->corosync)
+				    ? rules_add(ctx, THING_CLUSTER, "")
 				    : NULL;
 	if (p == NULL)
 		return;
-	const char *name = rules_here(j);
-	rules_concern_here(j, p);
-	p->said = (struct statement){ .name = rules_words(j, "corosync on ", name),
+	const char *name = rules_here(ctx);
+	rules_concern_here(ctx, p);
+	p->said = (struct statement){ .name = rules_words(ctx, "corosync on ", name),
 				      .verb = VERB_CANNOT,
 				      .state = "reach other nodes",
-				      .why = rules_words(j, "it is using the loopback address ",
+				      .why = rules_words(ctx, "it is using the loopback address ",
 							 address) };
 	p->evidence =
-		rules_text(j, "corosync: node %lld has address %s", (long long)here->id, address);
-	p->command = rules_command(j, "grep", "-n", "^127", "/etc/hosts");
+		rules_text(ctx, "corosync: node %lld has address %s", (long long)here->id, address);
+	p->command = rules_command(ctx, "grep", "-n", "^127", "/etc/hosts");
 	p->otherwise = "remove this node's name from that line, then";
 	p->otherwise_command = "systemctl restart corosync pacemaker";
-	j->loopback = rules_last(j);
+	ctx->loopback = rules_last(ctx);
 }

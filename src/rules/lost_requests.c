@@ -19,45 +19,45 @@
 #include "rules/server_units.h"
 
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
-static void lost_requests_count_astray(struct rule_context *j)
+static void lost_requests_count_astray(struct rule_context *ctx)
 {
-	for (size_t first = 0, end = 0; first < j->side_count; first = end) {
-		while (end < j->side_count &&
-		       j->sides[end].proxy->instance == j->sides[first].proxy->instance)
+	for (size_t first = 0, end = 0; first < ctx->side_count; first = end) {
+		while (end < ctx->side_count &&
+		       ctx->sides[end].proxy->instance == ctx->sides[first].proxy->instance)
 			end++;
-		int64_t astray = requests_astray(&j->sides[first], end - first);
+		int64_t astray = requests_astray(&ctx->sides[first], end - first);
 		for (size_t i = first; i < end; i++)
-			j->sides[i].astray = astray;
+			ctx->sides[i].astray = astray;
 	}
 }
 
-void rules_prepare_served(struct rule_context *j)
+void rules_prepare_served(struct rule_context *ctx)
 {
-	for (size_t i; slices_next(&j->slices, j->cluster->proxy_count, &i);) {
-		enum hap_type type = j->cluster->proxies[i].row->type;
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		enum hap_type type = ctx->cluster->proxies[i].row->type;
 		if (type != HAP_FRONTEND && type != HAP_BACKEND)
 			continue;
-		j->sides = arena_grow(j->scratch, j->sides, j->side_count, &j->side_cap,
-				      sizeof(*j->sides));
-		j->sides[j->side_count++] = history_side(j->acks, j->cluster, i);
+		ctx->sides = arena_grow(ctx->scratch, ctx->sides, ctx->side_count, &ctx->side_cap,
+					sizeof(*ctx->sides));
+		ctx->sides[ctx->side_count++] = history_side(ctx->acks, ctx->cluster, i);
 	}
-	if (j->slices.at == 0)
-		lost_requests_count_astray(j);
+	if (ctx->slices.at == 0)
+		lost_requests_count_astray(ctx);
 }
 
 /* "minute", "12 s"; "second" if the readings follow each other at once. */
-static const char *lost_requests_span_words(struct rule_context *j, int64_t span_ms)
+static const char *lost_requests_span_words(struct rule_context *ctx, int64_t span_ms)
 {
 	int64_t ago_ms = clock_ago_ms(span_ms);
 	return ago_ms == 60000 ? "minute"
 	       : ago_ms < 2000 ? "second"
-			       : rules_words(j, CLOCK_AGO(span_ms));
+			       : rules_words(ctx, CLOCK_AGO(span_ms));
 }
 
 /* The node that has the log of a HAProxy; CLUSTER_NONE: this machine has it, or the node is not known. */
-static size_t lost_requests_node(const struct rule_context *j, const char *instance)
+static size_t lost_requests_node(const struct rule_context *ctx, const char *instance)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
 		    same_text(snapshot->sources[i].instance, instance) &&
@@ -65,100 +65,100 @@ static size_t lost_requests_node(const struct rule_context *j, const char *insta
 			return CLUSTER_NONE;
 	}
 	const struct cluster_instance *found =
-		FIND_BY(j->cluster->instances, j->cluster->instance_count, name, instance);
+		FIND_BY(ctx->cluster->instances, ctx->cluster->instance_count, name, instance);
 	return found == NULL ? CLUSTER_NONE : found->node;
 }
 
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
-static const char *lost_requests_log_command(struct rule_context *j, const struct served_way *way,
+static const char *lost_requests_log_command(struct rule_context *ctx, const struct served_way *way,
 					     const struct served_side *side)
 {
 	const char *status =
 		way->fate == SERVED_BLAMED_CLIENT ? "/[^ ]+ [^ ]+ 4" : "/[^ ]+ [^ ]+ 5";
 	const struct hap_row *row = side->proxy->row;
 	const char *pattern =
-		rules_words(j, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
-	size_t node = lost_requests_node(j, side->proxy->instance);
+		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
+	size_t node = lost_requests_node(ctx, side->proxy->instance);
 	const char *const words[] = {
-		"ssh",         node == CLUSTER_NONE ? NULL : j->cluster->nodes[node].name,
+		"ssh",         node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
 		"journalctl",  "--identifier=haproxy",
-		"--since=-1h", rules_words(j, "--grep=", pattern)
+		"--since=-1h", rules_words(ctx, "--grep=", pattern)
 	};
 	size_t here = node == CLUSTER_NONE ? 2 : 0;
-	return shell_command(j->arena, words + here, ARRAY_SIZE(words) - here);
+	return shell_command(ctx->arena, words + here, ARRAY_SIZE(words) - here);
 }
 
-static struct problem *lost_requests_add_problem(struct rule_context *j,
+static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 						 const struct served_way *way,
 						 const struct served_side *side, const char *state)
 {
 	const struct hap_row *row = side->proxy->row;
-	struct problem *p = rules_add_proxy(j, side->proxy);
+	struct problem *p = rules_add_proxy(ctx, side->proxy);
 	if (p == NULL)
 		return NULL;
 	p->of_clients = true;
 	p->said = (struct statement){
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
 	};
-	j->clients_lose = j->clients_lose || j->rule->severity > SEVERITY_INFO;
+	ctx->clients_lose = ctx->clients_lose || ctx->rule->severity > SEVERITY_INFO;
 	p->otherwise = way->step;
 	if (way->step == NULL)
-		p->command = lost_requests_log_command(j, way, side);
-	rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
+		p->command = lost_requests_log_command(ctx, way, side);
+	rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
 	return p;
 }
 
 /* Names the server that is silent, or says how many are. */
-static void lost_requests_add_silent(struct rule_context *j, const struct served_side *side,
+static void lost_requests_add_silent(struct rule_context *ctx, const struct served_side *side,
 				     struct problem *p)
 {
 	size_t silent = 0;
 	size_t last = 0;
 	size_t others = 0; /* that can answer */
 	for (size_t i = 1; i <= side->servers; i++) {
-		size_t row = (size_t)(side->proxy - j->cluster->proxies) - i;
-		const struct history_row *kept = history_proxy(j->acks, j->cluster, row);
+		size_t row = (size_t)(side->proxy - ctx->cluster->proxies) - i;
+		const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
 		if (kept == NULL || kept->silence.ms < 0 ||
 		    kept->read_ms - kept->silence.ms < SERVED_PAUSE_MS) {
-			others += hap_gets_clients(j->cluster->proxies[row].row);
+			others += hap_gets_clients(ctx->cluster->proxies[row].row);
 			continue;
 		}
 		silent++;
 		last = row;
 	}
 	if (silent > 1 && others > 0)
-		p->said.why =
-			rules_text(j, "%zu of %zu servers accept them but have stopped responding",
-				   silent, side->servers);
+		p->said.why = rules_text(
+			ctx, "%zu of %zu servers accept them but have stopped responding", silent,
+			side->servers);
 	if (silent != 1)
 		return;
-	const struct hap_row *server = j->cluster->proxies[last].row;
-	rules_concern_server(j, p, last);
-	p->said.why =
-		rules_words(j, "server ", server->name, " accepts them but has stopped responding");
+	const struct hap_row *server = ctx->cluster->proxies[last].row;
+	rules_concern_server(ctx, p, last);
+	p->said.why = rules_words(ctx, "server ", server->name,
+				  " accepts them but has stopped responding");
 	if (others > 0)
-		p->command = rules_command(j, "holter", "do", "server-maint",
-					   rules_server_subject(j, server));
-	rules_add_service(j, p, last);
+		p->command = rules_command(ctx, "holter", "do", "server-maint",
+					   rules_server_subject(ctx, server));
+	rules_add_service(ctx, p, last);
 }
 
 /* `ended_ms`: when the last request failed, if the service has recovered in every HAProxy; else CLOCK_UNKNOWN. */
-static void lost_requests_add_loss(struct rule_context *j, const struct served_way *way,
+static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
 				   const struct served_side *side, const struct served_loss *loss,
 				   int64_t ended_ms)
 {
-	const bool clients_lost = j->clients_lose;
+	const bool clients_lost = ctx->clients_lose;
 	enum severity severity = requests_loss_severity(loss);
-	if (severity > j->rule->severity && !loss->is_total)
-		severity = j->rule->severity;
+	if (severity > ctx->rule->severity && !loss->is_total)
+		severity = ctx->rule->severity;
 	if (severity == SEVERITY_OK)
 		return;
 	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
 	struct problem *p = lost_requests_add_problem(
-		j, way, side,
-		rules_text(j, "%s %s in the last %s", tcp ? "connections" : "requests",
+		ctx, way, side,
+		rules_text(ctx, "%s %s in the last %s", tcp ? "connections" : "requests",
 			   requests_fate_words(way->fate),
-			   lost_requests_span_words(j, loss->span_ms)));
+			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
 		return;
 	p->said.some = loss->lost;
@@ -166,34 +166,34 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	p->severity = severity;
 	if (loss->is_total) {
 		p->kind = PROBLEM_LOSS;
-		j->clients_lose = true;
+		ctx->clients_lose = true;
 	} else if (ended_ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		p->severity = MIN(severity, SEVERITY_WARNING);
 		p->since_ms = ended_ms;
 		p->said.then = "requests are succeeding again";
-		j->clients_lose = clients_lost;
+		ctx->clients_lose = clients_lost;
 	}
 	/* A lost node is the cause if clients lose requests to its servers. */
-	size_t row = (size_t)(side->proxy - j->cluster->proxies);
+	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
-		rules_set_cause(j, p, rules_node_cause(j, row - i));
-	rules_set_cause(j, p, rules_find(&j->backend_problems, side->proxy->row->proxy));
-	p->evidence = rules_error_counters(j, side->proxy);
+		rules_set_cause(ctx, p, rules_node_cause(ctx, row - i));
+	rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, side->proxy->row->proxy));
+	p->evidence = rules_error_counters(ctx, side->proxy);
 	if (way->of == SERVED_HANGING)
-		lost_requests_add_silent(j, side, p);
+		lost_requests_add_silent(ctx, side, p);
 	/* The problem of a server that fails its requests is listed below that of its clients. */
 	for (size_t i = 1; i <= side->servers; i++) {
-		const char *server = rules_server_subject(j, j->cluster->proxies[row - i].row);
-		rules_set_cause_to_last(j, rules_find(&j->server_problems, server));
+		const char *server = rules_server_subject(ctx, ctx->cluster->proxies[row - i].row);
+		rules_set_cause_to_last(ctx, rules_find(&ctx->server_problems, server));
 	}
 }
 
 /* The frontend was full between two readings, and is not full now. */
-void rule_frontend_was_full(struct rule_context *j)
+void rule_frontend_was_full(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->side_count; i++) {
-		const struct served_side *side = &j->sides[i];
+	for (size_t i = 0; i < ctx->side_count; i++) {
+		const struct served_side *side = &ctx->sides[i];
 		const int64_t *numbers = side->proxy->row->numbers;
 		int64_t limit = numbers[HAP_SLIM];
 		if (side->proxy->row->type != HAP_FRONTEND || side->readings == NULL ||
@@ -201,7 +201,7 @@ void rule_frontend_was_full(struct rule_context *j)
 		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
 		    requests_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
 			continue;
-		struct problem *p = rules_add_proxy(j, side->proxy);
+		struct problem *p = rules_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
@@ -210,14 +210,14 @@ void rule_frontend_was_full(struct rule_context *j)
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_words(
-				j, "new clients had to wait in the last ",
-				lost_requests_span_words(j, requests_span_ms(side->readings))),
-			.why = rules_text(j, "all %" PRId64 " sessions were in use", limit),
+				ctx, "new clients had to wait in the last ",
+				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
+			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
 		};
 		p->evidence =
-			rules_text(j, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
+			rules_text(ctx, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
 				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
-		p->command = rules_clients_command(j, side->proxy->instance);
+		p->command = rules_clients_command(ctx, side->proxy->instance);
 		p->otherwise = "if the traffic is legitimate, raise this frontend's maxconn";
 	}
 }
@@ -228,13 +228,13 @@ void rule_frontend_was_full(struct rule_context *j)
 /* … and a problem has this many times as many. Another balancer that only checks the port causes the usual ones. */
 #define TLS_TIMES 5
 
-static bool lost_requests_tls_fails_anew(const struct rule_context *j,
+static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
 					 const struct served_side *side)
 {
 	const struct history_instance *kept =
-		side->readings == NULL || j->acks == NULL
+		side->readings == NULL || ctx->acks == NULL
 			? NULL
-			: history_instance(j->acks, side->proxy->instance);
+			: history_instance(ctx->acks, side->proxy->instance);
 	int64_t span_ms = kept == NULL ? -1 : requests_span_ms(side->readings);
 	int64_t before_ms = span_ms < 0 ? -1 : kept->uptime_s * 1000 - span_ms;
 	if (before_ms < TLS_BEFORE_MS)
@@ -247,19 +247,19 @@ static bool lost_requests_tls_fails_anew(const struct rule_context *j,
 	       (double)failed >= TLS_TIMES * usual;
 }
 
-void rule_tls_refused(struct rule_context *j)
+void rule_tls_refused(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->side_count; i++) {
-		const struct served_side *side = &j->sides[i];
+	for (size_t i = 0; i < ctx->side_count; i++) {
+		const struct served_side *side = &ctx->sides[i];
 		if (side->proxy->row->type != HAP_FRONTEND ||
-		    !lost_requests_tls_fails_anew(j, side))
+		    !lost_requests_tls_fails_anew(ctx, side))
 			continue;
-		struct problem *p = rules_add_proxy(j, side->proxy);
+		struct problem *p = rules_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = requests_more(side->readings, SERVED_TLS);
-		j->clients_lose = true;
+		ctx->clients_lose = true;
 		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 		p->of_clients = true;
 		p->said = (struct statement){
@@ -267,52 +267,54 @@ void rule_tls_refused(struct rule_context *j)
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_text(
-				j,
+				ctx,
 				"%" PRId64 " of %" PRId64 " TLS handshakes failed in the last %s",
 				failed, failed + good,
-				lost_requests_span_words(j, requests_span_ms(side->readings))),
+				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
 			.why = "certificate rejected, or no common TLS version",
 		};
-		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
-					 side->proxy->instance, p->subject,
-					 side->proxy->row->numbers[HAP_TLS_FAILURES]);
+		p->evidence =
+			rules_text(ctx, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
+				   side->proxy->instance, p->subject,
+				   side->proxy->row->numbers[HAP_TLS_FAILURES]);
 		p->otherwise =
 			"to find out which: openssl s_client -connect ADDRESS:443 -servername NAME";
 	}
 }
 
 /* Whether there were requests, and no HAProxy was read twice: what became of them is not known. */
-static bool lost_requests_is_uncounted(const struct rule_context *j)
+static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 {
 	bool any = false;
-	for (size_t i = 0; i < j->side_count; i++) {
-		if (j->sides[i].readings != NULL && requests_span_ms(j->sides[i].readings) >= 0)
+	for (size_t i = 0; i < ctx->side_count; i++) {
+		if (ctx->sides[i].readings != NULL && requests_span_ms(ctx->sides[i].readings) >= 0)
 			return false;
-		any = any || j->sides[i].proxy->row->numbers[HAP_STOT] != 0;
+		any = any || ctx->sides[i].proxy->row->numbers[HAP_STOT] != 0;
 	}
 	return any;
 }
 
 /* Adds up the losses of a name in all HAProxys that serve it. */
-void rule_requests_lost(struct rule_context *j)
+void rule_requests_lost(struct rule_context *ctx)
 {
-	const struct served_way *way = requests_way_find(j->rule->id);
-	if (lost_requests_is_uncounted(j)) {
-		j->uncounted_first = j->uncounted++ == 0 ? j->skipped_count : j->uncounted_first;
-		rules_skip(j);
+	const struct served_way *way = requests_way_find(ctx->rule->id);
+	if (lost_requests_is_uncounted(ctx)) {
+		ctx->uncounted_first =
+			ctx->uncounted++ == 0 ? ctx->skipped_count : ctx->uncounted_first;
+		rules_skip(ctx);
 		return;
 	}
-	struct served_loss *losses = arena_array(j->scratch, j->side_count, sizeof(*losses));
-	int64_t *ended_ms = arena_array(j->scratch, j->side_count, sizeof(*ended_ms));
+	struct served_loss *losses = arena_array(ctx->scratch, ctx->side_count, sizeof(*losses));
+	int64_t *ended_ms = arena_array(ctx->scratch, ctx->side_count, sizeof(*ended_ms));
 	/* Only failures have an end that the counters show. */
-	const bool can_end = j->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
-	for (size_t i = 0; i < j->side_count; i++) {
-		const struct served_side *side = &j->sides[i];
+	const bool can_end = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
+	for (size_t i = 0; i < ctx->side_count; i++) {
+		const struct served_side *side = &ctx->sides[i];
 		if (side->proxy->row->type != way->type)
 			continue;
 		const struct served_loss loss = requests_count_loss(way, side);
 		size_t first = loss.all == 0 ? i
-					     : map_add_or_get(&j->rule_servers,
+					     : map_add_or_get(&ctx->rule_servers,
 							      side->proxy->row->proxy, i);
 		requests_loss_add(&losses[first], &loss);
 		if (loss.lost == 0 || ended_ms[first] == CLOCK_UNKNOWN)
@@ -321,15 +323,16 @@ void rule_requests_lost(struct rule_context *j)
 					  ? MAX(ended_ms[first], side->readings->calm_ms)
 					  : CLOCK_UNKNOWN;
 	}
-	for (size_t i = 0; i < j->side_count; i++)
-		lost_requests_add_loss(j, way, &j->sides[i], &losses[i], ended_ms[i]);
+	for (size_t i = 0; i < ctx->side_count; i++)
+		lost_requests_add_loss(ctx, way, &ctx->sides[i], &losses[i], ended_ms[i]);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
-static int64_t lost_requests_too_slow_ms(const struct rule_context *j, const struct served_way *way,
+static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
+					 const struct served_way *way,
 					 const struct served_side *side)
 {
-	const struct network *network = network_of(j->cluster);
+	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; way->level == HAP_RTIME && i < network->probe_count; i++) {
 		if (network->probes[i].has_timed_out && side->proxy->row->type == way->type &&
 		    same_text(network->probes[i].service, side->proxy->row->proxy))
@@ -338,24 +341,24 @@ static int64_t lost_requests_too_slow_ms(const struct rule_context *j, const str
 	return -1;
 }
 
-void rule_clients_wait(struct rule_context *j)
+void rule_clients_wait(struct rule_context *ctx)
 {
-	const struct served_way *way = requests_way_find(j->rule->id);
-	for (size_t i = 0; i < j->side_count; i++) {
-		const struct hap_row *row = j->sides[i].proxy->row;
-		int64_t level = requests_level(way, &j->sides[i]);
+	const struct served_way *way = requests_way_find(ctx->rule->id);
+	for (size_t i = 0; i < ctx->side_count; i++) {
+		const struct hap_row *row = ctx->sides[i].proxy->row;
+		int64_t level = requests_level(way, &ctx->sides[i]);
 		if (level < 0)
-			level = lost_requests_too_slow_ms(j, way, &j->sides[i]);
+			level = lost_requests_too_slow_ms(ctx, way, &ctx->sides[i]);
 		if (level < 0)
 			continue;
-		const char *value =
-			way->limit == 0 ? CLOCK_DURATION(level) : rules_text(j, "%" PRId64, level);
+		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
+						    : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
-			j, way, &j->sides[i],
-			rules_words(j, way->around[0], value, way->around[1]));
+			ctx, way, &ctx->sides[i],
+			rules_words(ctx, way->around[0], value, way->around[1]));
 		if (p != NULL)
-			p->evidence = rules_text(j, "haproxy:%s: %s/%s %s=%" PRId64,
-						 j->sides[i].proxy->instance, row->proxy, row->name,
-						 hap_number_column(way->level), level);
+			p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
+						 ctx->sides[i].proxy->instance, row->proxy,
+						 row->name, hap_number_column(way->level), level);
 	}
 }

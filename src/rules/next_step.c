@@ -17,7 +17,7 @@
 #include "rules/resource_facts.h"
 
 struct step_names {
-	struct rule_context *j;
+	struct rule_context *ctx;
 	const struct pcmk_failure *failure;
 	size_t resource; /* the failed one, or CLUSTER_NONE */
 	const char *reason; /* that its agent gave, or else has logged; NULL: none is known */
@@ -27,7 +27,7 @@ struct step_names {
 /* The resource in the current CIB, or NULL. */
 static const struct cib_resource *next_step_cib(const struct step_names *names)
 {
-	return rules_cib_resource(names->j, names->resource);
+	return rules_cib_resource(names->ctx, names->resource);
 }
 
 /* The parameter whose value is a path in the reason, or NULL. */
@@ -49,11 +49,11 @@ static const char *next_step_parameter_with_path(const struct step_names *names)
 static const char *next_step_find_name(void *user, const char *name)
 {
 	const struct step_names *names = user;
-	const struct pacemaker *pacemaker = names->j->pacemaker;
+	const struct pacemaker *pacemaker = names->ctx->pacemaker;
 	const struct pcmk_resource *r = &pacemaker->resources[names->resource];
 	size_t unit = pcmk_unit(pacemaker, names->resource);
 	if (strcmp(name, "resource") == 0)
-		return rules_base(names->j, r->id);
+		return rules_base(names->ctx, r->id);
 	if (strcmp(name, "node") == 0)
 		return names->failure->node;
 	if (strcmp(name, "clone") == 0)
@@ -72,12 +72,12 @@ static const char *next_step_find_name(void *user, const char *name)
 }
 
 /* Whether holter can set or delete the parameter that a step names: "set-parameter RESOURCE NAME [VALUE]". */
-static bool next_step_is_settable(const struct rule_context *j, const char *const *words,
+static bool next_step_is_settable(const struct rule_context *ctx, const char *const *words,
 				  size_t count)
 {
-	const struct cib_resource *r = rules_cib(j) == NULL || count < 3
+	const struct cib_resource *r = rules_cib(ctx) == NULL || count < 3
 					       ? NULL
-					       : cib_resource_find(j->cluster->cib, words[1]);
+					       : cib_resource_find(ctx->cluster->cib, words[1]);
 	if (r == NULL || !cib_is_setting(r, words[2]))
 		return false;
 	const struct cib_pair *pair = cib_pair_find(cib_settings(r), words[2]);
@@ -89,15 +89,15 @@ static bool next_step_is_settable(const struct rule_context *j, const char *cons
 }
 
 /* The command line of a step, or NULL if a name in it is not known. */
-static const char *next_step_command(struct rule_context *j, const struct catalogue_step *step,
+static const char *next_step_command(struct rule_context *ctx, const struct catalogue_step *step,
 				     const struct catalogue_names *names)
 {
 	const struct step_names *known = names->user;
 	size_t count;
-	const char *const *words = catalogue_fill_command(step->words, names, j->scratch, &count);
+	const char *const *words = catalogue_fill_command(step->words, names, ctx->scratch, &count);
 	if (words == NULL || count == 0 ||
 	    (text_has_prefix_of("set-parameter|delete-parameter", words[0]) &&
-	     !next_step_is_settable(j, words, count)))
+	     !next_step_is_settable(ctx, words, count)))
 		return NULL;
 	const char *const on_node[] = { "ssh", known->failure->node };
 	const char *const change[] = { "holter", "do" };
@@ -106,29 +106,29 @@ static const char *next_step_command(struct rule_context *j, const struct catalo
 	bool is_anywhere =
 		text_has_prefix(words[0], "crm") || strcmp(words[0], "stonith_admin") == 0;
 	size_t before = is_change || !is_anywhere ? 2 : 0;
-	const char **line = arena_array(j->scratch, count + before, sizeof(*line));
+	const char **line = arena_array(ctx->scratch, count + before, sizeof(*line));
 	memcpy(line, is_change ? change : on_node, before * sizeof(*line));
 	memcpy(line + before, words, count * sizeof(*line));
-	return shell_command(j->arena, line, count + before);
+	return shell_command(ctx->arena, line, count + before);
 }
 
 /* Finds the reason of a failure in the catalogue. */
-static bool next_step_find(struct rule_context *j, const struct pcmk_failure *failure,
+static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *failure,
 			   struct step_names *names)
 {
-	*names = (struct step_names){ .j = j, .failure = failure, .resource = CLUSTER_NONE };
+	*names = (struct step_names){ .ctx = ctx, .failure = failure, .resource = CLUSTER_NONE };
 	if (failure == NULL)
 		return false;
-	names->resource = cluster_resource_first(j->cluster, failure->resource);
+	names->resource = cluster_resource_first(ctx->cluster, failure->resource);
 	names->reason = rules_exit_reason(failure);
-	if (names->reason == NULL && j->acks != NULL)
-		names->reason = recalled_reason(j->acks, rules_base(j, failure->resource),
+	if (names->reason == NULL && ctx->acks != NULL)
+		names->reason = recalled_reason(ctx->acks, rules_base(ctx, failure->resource),
 						failure->node, failure->last_change.ms);
 	if (names->resource == CLUSTER_NONE || names->reason == NULL ||
-	    j->pacemaker->resources[names->resource].agent == NULL)
+	    ctx->pacemaker->resources[names->resource].agent == NULL)
 		return false;
 	const struct catalogue_said message = {
-		.agent = j->pacemaker->resources[names->resource].agent,
+		.agent = ctx->pacemaker->resources[names->resource].agent,
 		.operation = failure->task,
 		.code = failure->rc,
 		.text = names->reason,
@@ -138,7 +138,7 @@ static bool next_step_find(struct rule_context *j, const struct pcmk_failure *fa
 }
 
 /* Puts the first step whose names are all known before the problem's command. `is_over`: only a step that changes nothing. */
-static void next_step_offer(struct rule_context *j, struct problem *p,
+static void next_step_offer(struct rule_context *ctx, struct problem *p,
 			    const struct catalogue_names *names, bool is_over)
 {
 	const struct catalogue_row *row = names->found->row;
@@ -148,27 +148,27 @@ static void next_step_offer(struct rule_context *j, struct problem *p,
 	for (size_t i = 0; i < row->step_count; i++) {
 		const struct catalogue_step *step = &row->steps[i];
 		if (step->kind == CATALOGUE_ADVICE && advice == NULL)
-			advice = catalogue_fill(step->words, names, j->scratch);
+			advice = catalogue_fill(step->words, names, ctx->scratch);
 		if (step->kind == CATALOGUE_ADVICE || command != NULL ||
 		    (is_over && step->kind != CATALOGUE_LOOK))
 			continue;
-		command = next_step_command(j, step, names);
+		command = next_step_command(ctx, step, names);
 		looks = step->kind == CATALOGUE_LOOK;
 	}
 	if (command == NULL && (advice == NULL || is_over))
 		return;
 	/* A single reading has read no events, and so knows no earlier value. */
-	bool is_open = j->history == NULL && names->find(names->user, "parameter") != NULL;
-	rules_put_first(
-		p, command,
-		advice == NULL ? "once the cause is fixed"
-		: is_open ? rules_words(j, advice, " (see holter events for recent changes), then")
-			  : rules_words(j, advice, ", then"));
+	bool is_open = ctx->history == NULL && names->find(names->user, "parameter") != NULL;
+	rules_put_first(p, command,
+			advice == NULL ? "once the cause is fixed"
+			: is_open      ? rules_words(ctx, advice,
+						     " (see holter events for recent changes), then")
+				       : rules_words(ctx, advice, ", then"));
 	p->command_looks = command != NULL && looks;
 }
 
 /* Puts the log before a cleanup if nothing is known of the reason: the resource would fail again. */
-static void next_step_offer_log(struct rule_context *j, struct problem *p,
+static void next_step_offer_log(struct rule_context *ctx, struct problem *p,
 				const struct step_names *names)
 {
 	const struct pcmk_failure *failure = names->failure;
@@ -176,29 +176,30 @@ static void next_step_offer_log(struct rule_context *j, struct problem *p,
 
 	    failure->key == NULL || failure->node == NULL)
 		return;
-	const char *log =
-		rules_log_command(j, failure->node, rules_base(j, failure->resource), failure->key);
+	const char *log = rules_log_command(ctx, failure->node, rules_base(ctx, failure->resource),
+					    failure->key);
 	rules_put_first(p, log,
 			names->reason == NULL ? "once you know the cause"
 					      : "once the cause is fixed");
 }
 
-void rules_offer_look(struct rule_context *j, struct problem *p, const struct pcmk_failure *failure)
+void rules_offer_look(struct rule_context *ctx, struct problem *p,
+		      const struct pcmk_failure *failure)
 {
 	struct step_names known;
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
-	if (next_step_find(j, failure, &known))
-		next_step_offer(j, p, &names, true);
+	if (next_step_find(ctx, failure, &known))
+		next_step_offer(ctx, p, &names, true);
 	else if (known.reason == NULL)
-		next_step_offer_log(j, p, &known);
+		next_step_offer_log(ctx, p, &known);
 }
 
-static void next_step_offer_any(struct rule_context *j, struct problem *p, const char *resource,
+static void next_step_offer_any(struct rule_context *ctx, struct problem *p, const char *resource,
 				const char *node, const struct pcmk_failure *failure, bool retries)
 {
-	const char *recovery = rules_recovery_command(j, resource, node);
+	const char *recovery = rules_recovery_command(ctx, resource, node);
 	struct step_names known;
-	bool is_known = next_step_find(j, failure, &known);
+	bool is_known = next_step_find(ctx, failure, &known);
 	if (recovery != NULL)
 		p->command = recovery;
 	if (known.resource == CLUSTER_NONE)
@@ -209,23 +210,23 @@ static void next_step_offer_any(struct rule_context *j, struct problem *p, const
 	 * explanation already. */
 	if (is_known && p->said.why == NULL && p->kind != PROBLEM_SIGN &&
 	    known.found.row->means != NULL)
-		p->said.why = catalogue_fill(known.found.row->means, &names, j->arena);
+		p->said.why = catalogue_fill(known.found.row->means, &names, ctx->arena);
 	if (recovery != NULL)
 		return;
 	if (is_known)
-		next_step_offer(j, p, &names, false);
+		next_step_offer(ctx, p, &names, false);
 	else if (retries)
-		next_step_offer_log(j, p, &known);
+		next_step_offer_log(ctx, p, &known);
 }
 
-void rules_offer_step(struct rule_context *j, struct problem *p, const char *resource,
+void rules_offer_step(struct rule_context *ctx, struct problem *p, const char *resource,
 		      const char *node, const struct pcmk_failure *failure)
 {
-	next_step_offer_any(j, p, resource, node, failure, true);
+	next_step_offer_any(ctx, p, resource, node, failure, true);
 }
 
-void rules_offer_known_step(struct rule_context *j, struct problem *p, const char *resource,
+void rules_offer_known_step(struct rule_context *ctx, struct problem *p, const char *resource,
 			    const char *node, const struct pcmk_failure *failure)
 {
-	next_step_offer_any(j, p, resource, node, failure, false);
+	next_step_offer_any(ctx, p, resource, node, failure, false);
 }

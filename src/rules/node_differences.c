@@ -16,42 +16,44 @@
 
 /* How far the clock of a node is ahead; negative: behind. It is ahead if an operation ends in the future. Only the history
  * knows that it is behind, from operations that it saw arrive. */
-static int64_t node_differences_clock_ms(const struct rule_context *j,
+static int64_t node_differences_clock_ms(const struct rule_context *ctx,
 					 const struct cluster_node *node)
 {
-	int64_t here_ms = j->pacemaker->summary.last_update.ms;
+	int64_t here_ms = ctx->pacemaker->summary.last_update.ms;
 	int64_t last_ms = node->done == NULL ? -1 : pcmk_done_ms(node->done);
 	if (here_ms >= 0 && last_ms - here_ms > CLOCK_OFF_MS)
 		return last_ms - here_ms;
-	return j->history == NULL
+	return ctx->history == NULL
 		       ? 0
-		       : nodes_clock_offset_ms(&j->history->nodes, node->name, j->now_ms);
+		       : nodes_clock_offset_ms(&ctx->history->nodes, node->name, ctx->now_ms);
 }
 
-static void node_differences_add_clock(struct rule_context *j, const struct cluster_node *node)
+static void node_differences_add_clock(struct rule_context *ctx, const struct cluster_node *node)
 {
 	const char *name = node->name;
 	/* On the host that is asked, an operation from the future is older than the last correction of the clock. */
-	int64_t off_ms = strcmp(name, rules_here(j)) == 0 ? 0 : node_differences_clock_ms(j, node);
+	int64_t off_ms =
+		strcmp(name, rules_here(ctx)) == 0 ? 0 : node_differences_clock_ms(ctx, node);
 	struct problem *p = off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS
-				    ? rules_add(j, THING_NODE, name)
+				    ? rules_add(ctx, THING_NODE, name)
 				    : NULL;
 	if (p == NULL)
 		return;
 	const char *span = CLOCK_DURATION(off_ms < 0 ? -off_ms : off_ms);
-	p->said = (struct statement){ .name = rules_words(j, name, "'s clock"),
+	p->said = (struct statement){ .name = rules_words(ctx, name, "'s clock"),
 				      .verb = VERB_IS,
-				      .state = rules_words(j, span,
+				      .state = rules_words(ctx, span,
 							   off_ms < 0 ? " behind" : " ahead") };
-	p->evidence = rules_text(j, "pacemaker: last-rc-change of operations on %s, last_update %s",
-				 name, text_or(j->pacemaker->summary.last_update.text, "?"));
-	p->command = rules_command(j, "ssh", name, "timedatectl");
+	p->evidence =
+		rules_text(ctx, "pacemaker: last-rc-change of operations on %s, last_update %s",
+			   name, text_or(ctx->pacemaker->summary.last_update.text, "?"));
+	p->command = rules_command(ctx, "ssh", name, "timedatectl");
 }
 
 /* A file says nothing about clocks that run now. A recording of another host follows that host's clock. */
-static bool node_differences_is_live(const struct rule_context *j)
+static bool node_differences_is_live(const struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER)
@@ -60,13 +62,13 @@ static bool node_differences_is_live(const struct rule_context *j)
 	return false;
 }
 
-void rule_clock_differs(struct rule_context *j)
+void rule_clock_differs(struct rule_context *ctx)
 {
-	if (j->pacemaker == NULL || j->starting || !node_differences_is_live(j))
+	if (ctx->pacemaker == NULL || ctx->starting || !node_differences_is_live(ctx))
 		return;
-	for (size_t i = 0; i < j->cluster->node_count; i++) {
-		if (j->cluster->nodes[i].pcmk != NULL)
-			node_differences_add_clock(j, &j->cluster->nodes[i]);
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		if (ctx->cluster->nodes[i].pcmk != NULL)
+			node_differences_add_clock(ctx, &ctx->cluster->nodes[i]);
 	}
 }
 
@@ -86,40 +88,40 @@ static bool node_differences_is_unreported(const char *set)
 	return set[0] == '<';
 }
 
-static void node_differences_add_feature_set(struct rule_context *j, const struct cluster_node *a,
+static void node_differences_add_feature_set(struct rule_context *ctx, const struct cluster_node *a,
 					     const struct cluster_node *b)
 {
 	const char *set = b->pcmk->feature_set;
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	rules_concern(j, p, THING_NODE, a->name);
-	rules_concern(j, p, THING_NODE, b->name);
+	rules_concern(ctx, p, THING_NODE, a->name);
+	rules_concern(ctx, p, THING_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
 		p->severity = SEVERITY_INFO;
 		p->said = (struct statement){ .name = b->name,
 					      .verb = VERB_HAS,
 					      .state = rules_words(
-						      j, "an older Pacemaker version than ",
+						      ctx, "an older Pacemaker version than ",
 						      a->name, " or has just joined") };
 	} else {
 		p->said = (struct statement){
 			.state = "nodes are running different Pacemaker versions",
-			.why = rules_text(j, "%s has feature set %s, %s has %s", a->name,
+			.why = rules_text(ctx, "%s has feature set %s, %s has %s", a->name,
 					  node_differences_feature_set(a), b->name,
 					  node_differences_feature_set(b)),
 		};
 	}
-	p->evidence = rules_text(j, "pacemaker: %s feature_set=%s, %s feature_set=%s", a->name,
+	p->evidence = rules_text(ctx, "pacemaker: %s feature_set=%s, %s feature_set=%s", a->name,
 				 a->pcmk->feature_set, b->name, set);
 }
 
-void rule_feature_set(struct rule_context *j)
+void rule_feature_set(struct rule_context *ctx)
 {
 	const struct cluster_node *with_set = NULL;
 	const struct cluster_node *without_set = NULL;
-	for (size_t i = 0; i < j->cluster->node_count && !j->starting; i++) {
-		const struct cluster_node *node = &j->cluster->nodes[i];
+	for (size_t i = 0; i < ctx->cluster->node_count && !ctx->starting; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		const char *set = node_differences_feature_set(node);
 		if (set == NULL) {
 			continue;
@@ -128,10 +130,10 @@ void rule_feature_set(struct rule_context *j)
 		} else if (with_set == NULL) {
 			with_set = node;
 		} else if (strcmp(with_set->pcmk->feature_set, set) != 0) {
-			node_differences_add_feature_set(j, with_set, node);
+			node_differences_add_feature_set(ctx, with_set, node);
 			return;
 		}
 	}
 	if (with_set != NULL && without_set != NULL)
-		node_differences_add_feature_set(j, with_set, without_set);
+		node_differences_add_feature_set(ctx, with_set, without_set);
 }

@@ -80,9 +80,9 @@ const struct problem_rule *problem_rule_find(const char *code)
 	return NULL;
 }
 
-static size_t *no_causes(struct rule_context *j, size_t count)
+static size_t *no_causes(struct rule_context *ctx, size_t count)
 {
-	size_t *causes = arena_array(j->scratch, count, sizeof(*causes));
+	size_t *causes = arena_array(ctx->scratch, count, sizeof(*causes));
 	for (size_t i = 0; i < count; i++)
 		causes[i] = PROBLEM_NO_CAUSE;
 	return causes;
@@ -130,8 +130,8 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 struct rule_context *problems_begin(const struct cluster *cluster, const struct history *history,
 				    int64_t now_ms, const struct problem_limits *limits)
 {
-	struct rule_context *j = xcalloc(1, sizeof(*j));
-	*j = (struct rule_context){
+	struct rule_context *ctx = xcalloc(1, sizeof(*ctx));
+	*ctx = (struct rule_context){
 		.cluster = cluster,
 		.pacemaker = cluster->pacemaker,
 		.corosync = cluster->corosync,
@@ -154,48 +154,48 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 		.qdevice_lost = PROBLEM_NO_CAUSE,
 		.node_unclean = PROBLEM_NO_CAUSE,
 	};
-	j->skipped = arena_array(j->arena, ARRAY_SIZE(rules), sizeof(*j->skipped));
-	j->node_lost = no_causes(j, cluster->node_count);
-	j->node_standby = no_causes(j, cluster->node_count);
-	j->node_maintenance = no_causes(j, cluster->node_count);
-	j->node_health = no_causes(j, cluster->node_count);
-	j->node_servers = no_causes(j, cluster->node_count);
-	j->down_by_design =
-		arena_array(j->scratch, cluster->proxy_count, sizeof(*j->down_by_design));
-	j->up_where_it_serves =
-		arena_array(j->scratch, cluster->service_count, sizeof(*j->up_where_it_serves));
-	return j;
+	ctx->skipped = arena_array(ctx->arena, ARRAY_SIZE(rules), sizeof(*ctx->skipped));
+	ctx->node_lost = no_causes(ctx, cluster->node_count);
+	ctx->node_standby = no_causes(ctx, cluster->node_count);
+	ctx->node_maintenance = no_causes(ctx, cluster->node_count);
+	ctx->node_health = no_causes(ctx, cluster->node_count);
+	ctx->node_servers = no_causes(ctx, cluster->node_count);
+	ctx->down_by_design =
+		arena_array(ctx->scratch, cluster->proxy_count, sizeof(*ctx->down_by_design));
+	ctx->up_where_it_serves =
+		arena_array(ctx->scratch, cluster->service_count, sizeof(*ctx->up_where_it_serves));
+	return ctx;
 }
 
 /* Gives back all but the problems. */
-static void judgement_free(struct rule_context *j)
+static void judgement_free(struct rule_context *ctx)
 {
-	struct sightings *sightings[] = { &j->down,          &j->maint,    &j->drain,
-					  &j->backends_down, &j->near,     &j->full,
-					  &j->closed,        &j->degraded, &j->margin };
+	struct sightings *sightings[] = { &ctx->down,          &ctx->maint,    &ctx->drain,
+					  &ctx->backends_down, &ctx->near,     &ctx->full,
+					  &ctx->closed,        &ctx->degraded, &ctx->margin };
 	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
 		map_done(&sightings[i]->subjects);
-	map_done(&j->rule_subjects);
-	map_done(&j->rule_servers);
-	map_done(&j->application_problems);
-	map_done(&j->resource_problems);
-	map_done(&j->action_problems);
-	map_done(&j->disabled);
-	map_done(&j->unpromoted);
-	map_done(&j->unattended);
-	map_done(&j->not_promoted);
-	map_done(&j->unwritable);
-	map_done(&j->tickets);
-	map_done(&j->kept_down);
-	map_done(&j->waiting);
-	map_done(&j->failures);
-	map_done(&j->named_down);
-	map_done(&j->free_slots_of);
-	map_done(&j->backend_problems);
-	map_done(&j->unreachable_servers);
-	map_done(&j->server_problems);
-	arena_free(j->scratch);
-	free(j);
+	map_done(&ctx->rule_subjects);
+	map_done(&ctx->rule_servers);
+	map_done(&ctx->application_problems);
+	map_done(&ctx->resource_problems);
+	map_done(&ctx->action_problems);
+	map_done(&ctx->disabled);
+	map_done(&ctx->unpromoted);
+	map_done(&ctx->unattended);
+	map_done(&ctx->not_promoted);
+	map_done(&ctx->unwritable);
+	map_done(&ctx->tickets);
+	map_done(&ctx->kept_down);
+	map_done(&ctx->waiting);
+	map_done(&ctx->failures);
+	map_done(&ctx->named_down);
+	map_done(&ctx->free_slots_of);
+	map_done(&ctx->backend_problems);
+	map_done(&ctx->unreachable_servers);
+	map_done(&ctx->server_problems);
+	arena_free(ctx->scratch);
+	free(ctx);
 }
 
 void problems_cancel(struct rule_context *context)
@@ -207,39 +207,39 @@ void problems_cancel(struct rule_context *context)
 	judgement_free(context);
 }
 
-static void begin_rule(struct rule_context *j)
+static void begin_rule(struct rule_context *ctx)
 {
-	j->rule_count = 0;
-	j->rule_kept = 0;
-	map_done(&j->rule_subjects);
-	map_done(&j->rule_servers);
+	ctx->rule_count = 0;
+	ctx->rule_kept = 0;
+	map_done(&ctx->rule_subjects);
+	map_done(&ctx->rule_servers);
 }
 
-static void end_rule(struct rule_context *j)
+static void end_rule(struct rule_context *ctx)
 {
-	if (j->rule_kept == 0)
+	if (ctx->rule_kept == 0)
 		return;
-	size_t kept = j->rule_kept;
-	j->rule_count = 0; /* room for one more */
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	size_t kept = ctx->rule_kept;
+	ctx->rule_count = 0; /* room for one more */
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p != NULL)
 		p->said = (struct statement){ .state = rules_text(
-						      j, "%zu more like this not listed", kept) };
+						      ctx, "%zu more like this not listed", kept) };
 }
 
-static void try_rule(struct rule_context *j, const struct problem_rule *rule)
+static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 {
-	j->rule = rule;
-	if ((rule->needs_history && j->history == NULL) ||
-	    (rule->needs_scheduler && j->cluster->snapshot->losses.count == 0)) {
-		rules_skip(j);
+	ctx->rule = rule;
+	if ((rule->needs_history && ctx->history == NULL) ||
+	    (rule->needs_scheduler && ctx->cluster->snapshot->losses.count == 0)) {
+		rules_skip(ctx);
 		return;
 	}
-	if (j->slices.at == 0)
-		begin_rule(j);
-	rule->find(j);
-	if (j->slices.at == 0)
-		end_rule(j);
+	if (ctx->slices.at == 0)
+		begin_rule(ctx);
+	rule->find(ctx);
+	if (ctx->slices.at == 0)
+		end_rule(ctx);
 }
 
 /* The problems as a forest, to write them down with consequences behind their causes. */
@@ -267,21 +267,21 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 }
 
 /* Puts grave problems first and keeps the order of the rules among equals, at each level. */
-static const struct problem *ordered(struct rule_context *j)
+static const struct problem *ordered(struct rule_context *ctx)
 {
 	struct forest forest = {
-		.items = j->items,
-		.first = no_causes(j, j->count + 1),
-		.next = no_causes(j, j->count + 1),
-		.out = arena_array(j->arena, j->count, sizeof(*forest.out)),
-		.arena = j->arena,
+		.items = ctx->items,
+		.first = no_causes(ctx, ctx->count + 1),
+		.next = no_causes(ctx, ctx->count + 1),
+		.out = arena_array(ctx->arena, ctx->count, sizeof(*forest.out)),
+		.arena = ctx->arena,
 	};
-	size_t root = j->count; /* the parent of all that nothing explains */
+	size_t root = ctx->count; /* the parent of all that nothing explains */
 	for (unsigned rank = 0; rank < RULES_RANK_COUNT; rank++) {
-		for (size_t i = j->count; i-- > 0;) {
-			if (rules_rank(&j->items[i]) != rank)
+		for (size_t i = ctx->count; i-- > 0;) {
+			if (rules_rank(&ctx->items[i]) != rank)
 				continue;
-			size_t cause = j->items[i].cause;
+			size_t cause = ctx->items[i].cause;
 			size_t parent = cause == PROBLEM_NO_CAUSE ? root : cause;
 			forest.next[i] = forest.first[parent];
 			forest.first[parent] = i;
@@ -289,85 +289,85 @@ static const struct problem *ordered(struct rule_context *j)
 	}
 	for (size_t c = forest.first[root]; c != PROBLEM_NO_CAUSE; c = forest.next[c])
 		write_down(&forest, c, PROBLEM_NO_CAUSE);
-	j->count = forest.count;
+	ctx->count = forest.count;
 	return forest.out;
 }
 
-static enum severity verdict(const struct rule_context *j)
+static enum severity verdict(const struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	bool read = false;
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		read = read || snapshot->sources[i].section != NULL;
 
 	enum severity worst = read ? SEVERITY_OK : SEVERITY_UNKNOWN;
-	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].severity != SEVERITY_INFO)
-			worst = severity_worse(worst, j->items[i].severity);
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].severity != SEVERITY_INFO)
+			worst = severity_worse(worst, ctx->items[i].severity);
 	}
 	return worst;
 }
 
 /* What is known of each problem from before. */
-static void remember(struct rule_context *j)
+static void remember(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->count && j->acks != NULL; i++) {
-		struct problem *p = &j->items[i];
-		if (p->since_ms < 0 && j->history != NULL)
-			p->since_ms = history_since_ms(j->history, p->code, p->subject);
+	for (size_t i = 0; i < ctx->count && ctx->acks != NULL; i++) {
+		struct problem *p = &ctx->items[i];
+		if (p->since_ms < 0 && ctx->history != NULL)
+			p->since_ms = history_since_ms(ctx->history, p->code, p->subject);
 		const struct history_ack *ack =
-			history_ack(j->acks, p->code, p->subject, j->now_ms);
+			history_ack(ctx->acks, p->code, p->subject, ctx->now_ms);
 		if (ack == NULL)
 			continue;
 		p->acked_until_ms = ack->until_ms;
-		p->acked_by = arena_strdup(j->arena, ack->by == NULL ? "" : ack->by);
+		p->acked_by = arena_strdup(ctx->arena, ack->by == NULL ? "" : ack->by);
 	}
 }
 
 /* A problem concerns the nodes in its statement, so no rule has to list them again. */
-static void problems_concern_places(struct rule_context *j)
+static void problems_concern_places(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		struct problem *p = &j->items[i];
-		if (cluster_node_find(j->cluster, p->said.place) != NULL)
-			rules_concern(j, p, THING_NODE, p->said.place);
+	for (size_t i = 0; i < ctx->count; i++) {
+		struct problem *p = &ctx->items[i];
+		if (cluster_node_find(ctx->cluster, p->said.place) != NULL)
+			rules_concern(ctx, p, THING_NODE, p->said.place);
 		for (size_t k = 0; k < p->said.also_on.count; k++)
-			rules_concern(j, p, THING_NODE, p->said.also_on.items[k]);
+			rules_concern(ctx, p, THING_NODE, p->said.also_on.items[k]);
 	}
 }
 
-static void problems_add_causes(struct rule_context *j)
+static void problems_add_causes(struct rule_context *ctx)
 {
 	const struct causes causes = {
-		.cluster = j->cluster,
-		.history = j->acks,
-		.problems = j->items,
-		.count = j->count,
-		.now_ms = j->now_ms,
-		.arena = j->arena,
-		.scratch = j->scratch,
+		.cluster = ctx->cluster,
+		.history = ctx->acks,
+		.problems = ctx->items,
+		.count = ctx->count,
+		.now_ms = ctx->now_ms,
+		.arena = ctx->arena,
+		.scratch = ctx->scratch,
 	};
 	causes_blame_changes(&causes);
 	causes_quote_logs(&causes);
 }
 
-static void problems_find_steps(struct rule_context *j)
+static void problems_find_steps(struct rule_context *ctx)
 {
-	if (j->remedies == NULL)
-		j->remedies = remedy_find_begin(j->items, j->count, j->path, j->now_ms, j->arena,
-						j->scratch);
-	for (size_t i; slices_next(&j->slices, j->count, &i);)
-		remedy_find_steps(j->remedies, i);
+	if (ctx->remedies == NULL)
+		ctx->remedies = remedy_find_begin(ctx->items, ctx->count, ctx->path, ctx->now_ms,
+						  ctx->arena, ctx->scratch);
+	for (size_t i; slices_next(&ctx->slices, ctx->count, &i);)
+		remedy_find_steps(ctx->remedies, i);
 }
 
 /* What comes before the rules; each is a step, as a rule is. */
-static void (*const preparations[])(struct rule_context *j) = {
+static void (*const preparations[])(struct rule_context *ctx) = {
 	rules_prepare_nodes,   rules_prepare_leaves, rules_prepare_remotes, rules_prepare_failures,
 	rules_prepare_proxies, rules_prepare_served, service_path_prepare,
 };
 
 /* What comes behind them. */
-static void (*const conclusions[])(struct rule_context *j) = {
+static void (*const conclusions[])(struct rule_context *ctx) = {
 	rules_set_failure_causes, rules_set_dependency_causes,
 	rules_set_guest_causes,   rules_explain_moves,
 	service_path_conclude,    rules_set_listener_causes,
@@ -383,18 +383,18 @@ static void (*const conclusions[])(struct rule_context *j) = {
 
 static void take_step(void *work, size_t step)
 {
-	struct rule_context *j = work;
+	struct rule_context *ctx = work;
 	if (step < ARRAY_SIZE(preparations))
-		preparations[step](j);
+		preparations[step](ctx);
 	else if (step < RULES_END)
-		try_rule(j, &rules[step - ARRAY_SIZE(preparations)]);
+		try_rule(ctx, &rules[step - ARRAY_SIZE(preparations)]);
 	else
-		conclusions[step - RULES_END](j);
+		conclusions[step - RULES_END](ctx);
 }
 
-bool problems_step(struct rule_context *j, int64_t budget_us)
+bool problems_step(struct rule_context *ctx, int64_t budget_us)
 {
-	return slices_run(&j->slices, STEPS, take_step, j, budget_us);
+	return slices_run(&ctx->slices, STEPS, take_step, ctx, budget_us);
 }
 
 void problems_find_leftovers(struct problems *problems, struct arena *arena)
@@ -412,29 +412,29 @@ void problems_find_leftovers(struct problems *problems, struct arena *arena)
 	problems->leftover_count = count;
 }
 
-struct problems *problems_end(struct rule_context *j)
+struct problems *problems_end(struct rule_context *ctx)
 {
-	assert(j->slices.step == STEPS);
+	assert(ctx->slices.step == STEPS);
 	struct problems *problems = xcalloc(1, sizeof(*problems));
-	problems->arena = j->arena;
-	problems->items = ordered(j);
-	problems->count = j->count;
-	problems->verdict = verdict(j);
-	problems->path = j->path;
-	if (j->count > 0)
-		problems->impact = user_impact_find(j, &problems->items[0]);
+	problems->arena = ctx->arena;
+	problems->items = ordered(ctx);
+	problems->count = ctx->count;
+	problems->verdict = verdict(ctx);
+	problems->path = ctx->path;
+	if (ctx->count > 0)
+		problems->impact = user_impact_find(ctx, &problems->items[0]);
 	problems->users = impact_sentence(&problems->impact, problems->arena);
-	problems->reaches = user_impact_reaches(j);
-	problems->request_losses = user_impact_request_losses(j);
+	problems->reaches = user_impact_reaches(ctx);
+	problems->request_losses = user_impact_request_losses(ctx);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);
-	problems->held = j->held;
-	problems->held_count = j->held_count;
-	problems->skipped = j->skipped;
-	problems->skipped_count = j->skipped_count;
-	problems->uncounted_first = j->uncounted_first;
-	problems->uncounted = j->uncounted;
-	judgement_free(j);
+	problems->held = ctx->held;
+	problems->held_count = ctx->held_count;
+	problems->skipped = ctx->skipped;
+	problems->skipped_count = ctx->skipped_count;
+	problems->uncounted_first = ctx->uncounted_first;
+	problems->uncounted = ctx->uncounted;
+	judgement_free(ctx);
 	return problems;
 }
 

@@ -10,49 +10,49 @@
 #include "rules/list.h"
 #include "rules/service_path.h"
 
-static void repeated_stops_describe(struct rule_context *j, struct problem *p, const char *daemon,
+static void repeated_stops_describe(struct rule_context *ctx, struct problem *p, const char *daemon,
 				    const struct network_host *host, const struct stops *stops)
 {
 	p->said = (struct statement){ .name = daemon,
 				      .verb = VERB_IS,
 				      .state = "being stopped repeatedly",
 				      .place = host->name,
-				      .reason = stops_pace_text(stops, j->arena),
+				      .reason = stops_pace_text(stops, ctx->arena),
 				      .why = "it is stopped on request and does not crash" };
-	p->evidence = rules_text(j, "%s: systemd stopped %s at %s and %s", host->name, daemon,
+	p->evidence = rules_text(ctx, "%s: systemd stopped %s at %s and %s", host->name, daemon,
 				 CLOCK_RFC3339(stops->at_ms[1]), CLOCK_RFC3339(stops->at_ms[0]));
 }
 
 /* Makes the last problem the cause of a problem with this code on the same host. */
-static void repeated_stops_explain(struct rule_context *j, enum problem_code code,
+static void repeated_stops_explain(struct rule_context *ctx, enum problem_code code,
 				   const struct network_host *host)
 {
-	for (size_t i = 0; i < rules_last(j); i++) {
-		if (j->items[i].id == code && same_text(j->items[i].said.place, host->name))
-			service_path_set_cause(j, i, rules_last(j));
+	for (size_t i = 0; i < rules_last(ctx); i++) {
+		if (ctx->items[i].id == code && same_text(ctx->items[i].said.place, host->name))
+			service_path_set_cause(ctx, i, rules_last(ctx));
 	}
 }
 
-static void repeated_stops_add_haproxy(struct rule_context *j, const struct network_host *host)
+static void repeated_stops_add_haproxy(struct rule_context *ctx, const struct network_host *host)
 {
-	struct problem *p = rules_add_balancer(j, host->haproxy->instance);
+	struct problem *p = rules_add_balancer(ctx, host->haproxy->instance);
 	if (p == NULL)
 		return;
-	repeated_stops_describe(j, p, "HAProxy", host, &host->facts->stops[EDIT_HAPROXY]);
-	repeated_stops_explain(j, PROBLEM_HAPROXY_DOWN, host);
-	repeated_stops_explain(j, PROBLEM_VRRP_FAULT, host);
+	repeated_stops_describe(ctx, p, "HAProxy", host, &host->facts->stops[EDIT_HAPROXY]);
+	repeated_stops_explain(ctx, PROBLEM_HAPROXY_DOWN, host);
+	repeated_stops_explain(ctx, PROBLEM_VRRP_FAULT, host);
 }
 
-static void repeated_stops_add_keepalived(struct rule_context *j, const struct network_vip *vip,
+static void repeated_stops_add_keepalived(struct rule_context *ctx, const struct network_vip *vip,
 					  const struct network_host *host)
 {
 	const struct thing about = { .kind = THING_VIP, .name = vip->address };
 	struct problem *p =
-		rules_add_about(j, rules_words(j, vip->address, "@", host->name), about);
+		rules_add_about(ctx, rules_words(ctx, vip->address, "@", host->name), about);
 	if (p == NULL)
 		return;
-	repeated_stops_describe(j, p, "keepalived", host, &host->facts->stops[EDIT_KEEPALIVED]);
-	repeated_stops_explain(j, PROBLEM_VRRP_FAULT, host);
+	repeated_stops_describe(ctx, p, "keepalived", host, &host->facts->stops[EDIT_KEEPALIVED]);
+	repeated_stops_explain(ctx, PROBLEM_VRRP_FAULT, host);
 }
 
 /* The first VIP that a host's keepalived manages, or NULL. */
@@ -69,20 +69,20 @@ static const struct network_vip *repeated_stops_find_vip(const struct network *n
 	return NULL;
 }
 
-void rule_stopped_repeatedly(struct rule_context *j)
+void rule_stopped_repeatedly(struct rule_context *ctx)
 {
-	const struct network *network = network_of(j->cluster);
+	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
 		const struct stops *stops = host->facts->stops;
 		/* Pacemaker requests stops itself, and other rules report why. */
-		if (host->haproxy != NULL && j->cluster->balancer_count == 0 &&
-		    stops_recur(&stops[EDIT_HAPROXY], j->now_ms))
-			repeated_stops_add_haproxy(j, host);
-		if (!stops_recur(&stops[EDIT_KEEPALIVED], j->now_ms))
+		if (host->haproxy != NULL && ctx->cluster->balancer_count == 0 &&
+		    stops_recur(&stops[EDIT_HAPROXY], ctx->now_ms))
+			repeated_stops_add_haproxy(ctx, host);
+		if (!stops_recur(&stops[EDIT_KEEPALIVED], ctx->now_ms))
 			continue;
 		const struct network_vip *vip = repeated_stops_find_vip(network, host);
 		if (vip != NULL)
-			repeated_stops_add_keepalived(j, vip, host);
+			repeated_stops_add_keepalived(ctx, vip, host);
 	}
 }

@@ -37,9 +37,9 @@ const char *rules_id(const struct pcmk_resource *resource)
 	return resource->id == NULL ? "?" : resource->id;
 }
 
-const char *rules_unit_id(const struct rule_context *j, size_t i)
+const char *rules_unit_id(const struct rule_context *ctx, size_t i)
 {
-	return rules_id(&j->pacemaker->resources[pcmk_unit(j->pacemaker, i)]);
+	return rules_id(&ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, i)]);
 }
 
 const char *rules_node_of(const struct pcmk_resource *r)
@@ -47,16 +47,16 @@ const char *rules_node_of(const struct pcmk_resource *r)
 	return r->node_count == 0 ? NULL : r->nodes[0];
 }
 
-size_t rules_first_member(const struct rule_context *j, size_t i)
+size_t rules_first_member(const struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	int32_t group = all[i].parent;
 	return group >= 0 && all[group].kind == PCMK_GROUP ? (size_t)group + 1 : i;
 }
 
-const struct cib_resource *rules_cib_resource(const struct rule_context *j, size_t i)
+const struct cib_resource *rules_cib_resource(const struct rule_context *ctx, size_t i)
 {
-	return rules_cib(j) == NULL ? NULL : j->cluster->resources[i].cib;
+	return rules_cib(ctx) == NULL ? NULL : ctx->cluster->resources[i].cib;
 }
 
 void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
@@ -67,23 +67,23 @@ void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
 	p->kind = PROBLEM_RISK;
 }
 
-const char *rules_instance(struct rule_context *j, size_t i)
+const char *rules_instance(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
-	if (pcmk_unit(j->pacemaker, i) == i || r->node_count == 0)
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+	if (pcmk_unit(ctx->pacemaker, i) == i || r->node_count == 0)
 		return rules_id(r);
-	return arena_printf(j->arena, "%s@%s", rules_id(r), r->nodes[0]);
+	return arena_printf(ctx->arena, "%s@%s", rules_id(r), r->nodes[0]);
 }
 
-struct problem *rules_add_leaf(struct rule_context *j, size_t i)
+struct problem *rules_add_leaf(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	const struct thing about = {
 		.kind = THING_RESOURCE,
 		.name = rules_id(r),
-		.node = pcmk_unit(j->pacemaker, i) == i ? NULL : rules_node_of(r),
+		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : rules_node_of(r),
 	};
-	return rules_add_about(j, rules_instance(j, i), about);
+	return rules_add_about(ctx, rules_instance(ctx, i), about);
 }
 
 static bool resource_facts_is_later(const struct pcmk_failure *a, const struct pcmk_failure *b)
@@ -94,21 +94,21 @@ static bool resource_facts_is_later(const struct pcmk_failure *a, const struct p
 	return a->call > b->call;
 }
 
-const char *rules_base(const struct rule_context *j, const char *id)
+const char *rules_base(const struct rule_context *ctx, const char *id)
 {
 	if (id == NULL)
 		return NULL;
 	size_t len = name_base_len(id);
-	return id[len] == '\0' ? id : arena_strndup(j->scratch, id, len);
+	return id[len] == '\0' ? id : arena_strndup(ctx->scratch, id, len);
 }
 
-const struct pcmk_failure *rules_failure(const struct rule_context *j, const char *resource,
+const struct pcmk_failure *rules_failure(const struct rule_context *ctx, const char *resource,
 					 const char *node)
 {
 	const struct pcmk_failure *latest = NULL;
-	for (size_t i = map_get(&j->failures, rules_base(j, resource)); i != MAP_NONE;
-	     i = j->failure_next[i]) {
-		const struct pcmk_failure *f = &j->pacemaker->failures[i];
+	for (size_t i = map_get(&ctx->failures, rules_base(ctx, resource)); i != MAP_NONE;
+	     i = ctx->failure_next[i]) {
+		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
 		if (node != NULL && (f->node == NULL || strcmp(f->node, node) != 0))
 			continue;
 		if (latest == NULL || resource_facts_is_later(f, latest))
@@ -117,35 +117,36 @@ const struct pcmk_failure *rules_failure(const struct rule_context *j, const cha
 	return latest;
 }
 
-bool rules_is_connection(const struct rule_context *j, const char *id)
+bool rules_is_connection(const struct rule_context *ctx, const char *id)
 {
-	size_t node = map_get(&j->cluster->names, id);
-	return node != MAP_NONE && (j->node_container[node] != CLUSTER_NONE ||
-				    j->node_connection[node] != CLUSTER_NONE);
+	size_t node = map_get(&ctx->cluster->names, id);
+	return node != MAP_NONE && (ctx->node_container[node] != CLUSTER_NONE ||
+				    ctx->node_connection[node] != CLUSTER_NONE);
 }
 
-bool rules_is_lost_node(const struct rule_context *j, size_t n)
+bool rules_is_lost_node(const struct rule_context *ctx, size_t n)
 {
-	const struct pcmk_node *node = j->cluster->nodes[n].pcmk;
-	size_t container = j->node_container[n];
+	const struct pcmk_node *node = ctx->cluster->nodes[n].pcmk;
+	size_t container = ctx->node_container[n];
 	if (node == NULL || node->online == TRI_TRUE)
 		return false;
 	return node->unclean == TRI_TRUE ||
 	       (container != CLUSTER_NONE && node->online == TRI_FALSE &&
-		j->pacemaker->resources[container].role == PCMK_ROLE_STOPPED &&
-		!pcmk_is_running(&j->pacemaker->resources[container]));
+		ctx->pacemaker->resources[container].role == PCMK_ROLE_STOPPED &&
+		!pcmk_is_running(&ctx->pacemaker->resources[container]));
 }
 
-bool rules_is_lost(const struct rule_context *j, const struct pcmk_resource *r)
+bool rules_is_lost(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	size_t at = r->node_count != 1 ? MAP_NONE : map_get(&j->cluster->names, r->nodes[0]);
-	return at != MAP_NONE && rules_is_lost_node(j, at);
+	size_t at = r->node_count != 1 ? MAP_NONE : map_get(&ctx->cluster->names, r->nodes[0]);
+	return at != MAP_NONE && rules_is_lost_node(ctx, at);
 }
 
-size_t rules_lost_container(const struct rule_context *j, const struct pcmk_resource *r)
+size_t rules_lost_container(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	return rules_is_lost(j, r) ? j->node_container[map_get(&j->cluster->names, r->nodes[0])]
-				   : CLUSTER_NONE;
+	return rules_is_lost(ctx, r)
+		       ? ctx->node_container[map_get(&ctx->cluster->names, r->nodes[0])]
+		       : CLUSTER_NONE;
 }
 
 bool rules_calls_for(const struct cib_resource *r, const struct pcmk_failure *failure,
@@ -163,7 +164,7 @@ bool rules_calls_for(const struct cib_resource *r, const struct pcmk_failure *fa
 	return false;
 }
 
-const char *rules_expiry_words(struct rule_context *j, const struct cib_resource *r,
+const char *rules_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
 			       const struct pcmk_failure *failure, int64_t failed_ms)
 {
 	int64_t timeout_ms = cib_failure_timeout_ms(r);
@@ -171,94 +172,95 @@ const char *rules_expiry_words(struct rule_context *j, const struct cib_resource
 	    /* With on-fail=block no failure expires. */
 	    rules_calls_for(r, failure, "block"))
 		return NULL;
-	int64_t left_ms = failed_ms + timeout_ms - j->now_ms;
+	int64_t left_ms = failed_ms + timeout_ms - ctx->now_ms;
 	if (left_ms <= 0)
 		return "the failure expires soon";
-	return rules_text(j, "the failure expires in %s", CLOCK_DURATION(left_ms));
+	return rules_text(ctx, "the failure expires in %s", CLOCK_DURATION(left_ms));
 }
 
-const char *rules_recovery_command(struct rule_context *j, const char *resource, const char *node)
+const char *rules_recovery_command(struct rule_context *ctx, const char *resource, const char *node)
 {
-	if (!j->recoveries_known)
-		j->recoveries = recovery_find(j->cluster, j->arena);
-	j->recoveries_known = true;
-	const struct recovery *due = recovery_for(&j->recoveries, rules_base(j, resource), node);
+	if (!ctx->recoveries_known)
+		ctx->recoveries = recovery_find(ctx->cluster, ctx->arena);
+	ctx->recoveries_known = true;
+	const struct recovery *due =
+		recovery_for(&ctx->recoveries, rules_base(ctx, resource), node);
 	if (due == NULL)
 		return NULL;
 	/* After a split brain a person chooses the node to recover. */
 	return due->kind == RECOVERY_DRBD
-		       ? rules_command(j, "holter", "job", "recover", due->resource)
-		       : rules_command(j, "holter", "job", "recover", due->resource, due->node);
+		       ? rules_command(ctx, "holter", "job", "recover", due->resource)
+		       : rules_command(ctx, "holter", "job", "recover", due->resource, due->node);
 }
 
-const char *rules_next_command(struct rule_context *j, const char *resource, bool failed)
+const char *rules_next_command(struct rule_context *ctx, const char *resource, bool failed)
 {
-	return failed ? rules_command(j, "crm_resource", "--cleanup", "-r", resource)
-		      : rules_command(j, "crm_simulate", "--live-check", "--show-scores");
+	return failed ? rules_command(ctx, "crm_resource", "--cleanup", "-r", resource)
+		      : rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
 }
 
 /* The configuration of a resource, with what it inherits: that of its first leaf, unless a bundle has created that. */
-static const struct cib_resource *resource_facts_configuration(const struct rule_context *j,
+static const struct cib_resource *resource_facts_configuration(const struct rule_context *ctx,
 							       size_t i)
 {
-	const struct pacemaker *pacemaker = j->pacemaker;
+	const struct pacemaker *pacemaker = ctx->pacemaker;
 	size_t leaf = i;
 	while (!pcmk_is_leaf(&pacemaker->resources[leaf]) &&
 	       leaf + 1 < pcmk_subtree_end(pacemaker, i))
 		leaf++;
-	const struct cib_resource *r = rules_cib_resource(j, leaf);
-	return r != NULL ? r : rules_cib_resource(j, i);
+	const struct cib_resource *r = rules_cib_resource(ctx, leaf);
+	return r != NULL ? r : rules_cib_resource(ctx, i);
 }
 
-bool rules_is_in_maintenance(const struct rule_context *j, size_t i)
+bool rules_is_in_maintenance(const struct rule_context *ctx, size_t i)
 {
-	const struct cib_resource *r = resource_facts_configuration(j, i);
+	const struct cib_resource *r = resource_facts_configuration(ctx, i);
 	/* The status also reports this for resources on a node in maintenance. */
 	return r != NULL ? value_true(cib_value(&r->meta, "maintenance"))
-			 : j->pacemaker->resources[i].maintenance == TRI_TRUE;
+			 : ctx->pacemaker->resources[i].maintenance == TRI_TRUE;
 }
 
-bool rules_is_left_multiple(const struct rule_context *j, size_t i)
+bool rules_is_left_multiple(const struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	return r->blocked == TRI_TRUE && r->failed != TRI_TRUE &&
-	       cluster_active_count(j->cluster, i) > 1;
+	       cluster_active_count(ctx->cluster, i) > 1;
 }
 
 /* The resource on which a meta attribute is set: itself or one around it, else one inside, which crm_resource changes along
  * with it. */
-static const char *resource_facts_meta_owner(const struct rule_context *j, size_t i,
+static const char *resource_facts_meta_owner(const struct rule_context *ctx, size_t i,
 					     const char *name)
 {
-	const struct cib_resource *const places[] = { j->cluster->resources[i].cib,
-						      resource_facts_configuration(j, i) };
-	for (size_t k = 0; k < ARRAY_SIZE(places) && rules_cib(j) != NULL; k++) {
+	const struct cib_resource *const places[] = { ctx->cluster->resources[i].cib,
+						      resource_facts_configuration(ctx, i) };
+	for (size_t k = 0; k < ARRAY_SIZE(places) && rules_cib(ctx) != NULL; k++) {
 		const struct cib_resource *from =
-			places[k] == NULL ? NULL : cib_meta_set_on(rules_cib(j), places[k], name);
+			places[k] == NULL ? NULL : cib_meta_set_on(rules_cib(ctx), places[k], name);
 		if (from != NULL && from->kind != CIB_TEMPLATE)
 			return from->id;
 	}
-	return j->pacemaker->resources[i].id;
+	return ctx->pacemaker->resources[i].id;
 }
 
-size_t rules_configured(const struct rule_context *j, size_t i)
+size_t rules_configured(const struct rule_context *ctx, size_t i)
 {
-	size_t node = map_get(&j->cluster->names, j->pacemaker->resources[i].id);
-	size_t machine = node == MAP_NONE ? CLUSTER_NONE : j->node_container[node];
+	size_t node = map_get(&ctx->cluster->names, ctx->pacemaker->resources[i].id);
+	size_t machine = node == MAP_NONE ? CLUSTER_NONE : ctx->node_container[node];
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
-const char *rules_manage_target(struct rule_context *j, size_t i)
+const char *rules_manage_target(struct rule_context *ctx, size_t i)
 {
-	i = rules_configured(j, i);
+	i = rules_configured(ctx, i);
 	return resource_facts_meta_owner(
-		j, i, rules_is_in_maintenance(j, i) ? "maintenance" : "is-managed");
+		ctx, i, rules_is_in_maintenance(ctx, i) ? "maintenance" : "is-managed");
 }
 
-const char *rules_manage_command(struct rule_context *j, size_t i)
+const char *rules_manage_command(struct rule_context *ctx, size_t i)
 {
-	bool maintenance = rules_is_in_maintenance(j, rules_configured(j, i));
-	return rules_command(j, "crm_resource", "--meta", "-r", rules_manage_target(j, i), "-p",
+	bool maintenance = rules_is_in_maintenance(ctx, rules_configured(ctx, i));
+	return rules_command(ctx, "crm_resource", "--meta", "-r", rules_manage_target(ctx, i), "-p",
 			     maintenance ? "maintenance" : "is-managed", "-v",
 			     maintenance ? "false" : "true");
 }
@@ -268,12 +270,12 @@ const char *rules_exit_reason(const struct pcmk_failure *failure)
 	return text_or(failure->exit_reason, "")[0] == '\0' ? NULL : failure->exit_reason;
 }
 
-const char *rules_failure_reason(struct rule_context *j, const struct pcmk_failure *failure)
+const char *rules_failure_reason(struct rule_context *ctx, const struct pcmk_failure *failure)
 {
 	if (failure == NULL)
 		return NULL;
 	const char *reason = rules_exit_reason(failure);
-	return rules_words(j, text_or(failure->task, "an action"), ": ",
+	return rules_words(ctx, text_or(failure->task, "an action"), ": ",
 			   pcmk_failure_result(failure), reason == NULL ? "" : ", ",
 			   text_or(reason, ""));
 }
@@ -286,35 +288,36 @@ static bool resource_facts_is_abnormal(const struct pcmk_resource *r)
 	       r->target_role != NULL;
 }
 
-void rules_prepare_leaves(struct rule_context *j)
+void rules_prepare_leaves(struct rule_context *ctx)
 {
-	const struct pacemaker *pacemaker = j->pacemaker;
+	const struct pacemaker *pacemaker = ctx->pacemaker;
 	if (pacemaker == NULL)
 		return;
-	j->abnormal = arena_array(j->scratch, pacemaker->resource_count, sizeof(*j->abnormal));
+	ctx->abnormal =
+		arena_array(ctx->scratch, pacemaker->resource_count, sizeof(*ctx->abnormal));
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {
 		const struct pcmk_resource *r = &pacemaker->resources[i];
-		j->leaf_count += pcmk_is_leaf(r) != 0;
+		ctx->leaf_count += pcmk_is_leaf(r) != 0;
 		if (pcmk_is_leaf(r) && resource_facts_is_abnormal(r))
-			j->abnormal[j->abnormal_count++] = (uint32_t)i;
+			ctx->abnormal[ctx->abnormal_count++] = (uint32_t)i;
 		/* Inside another resource, which only a broken document has, it is a part of that one. */
 		if (r->parent >= 0 || (r->kind != PCMK_CLONE && r->kind != PCMK_BUNDLE))
 			continue;
-		j->units = arena_grow(j->scratch, j->units, j->unit_count, &j->unit_cap,
-				      sizeof(*j->units));
-		j->units[j->unit_count++] = (uint32_t)i;
+		ctx->units = arena_grow(ctx->scratch, ctx->units, ctx->unit_count, &ctx->unit_cap,
+					sizeof(*ctx->units));
+		ctx->units[ctx->unit_count++] = (uint32_t)i;
 	}
 }
 
-void rules_prepare_remotes(struct rule_context *j)
+void rules_prepare_remotes(struct rule_context *ctx)
 {
-	const struct cluster *cluster = j->cluster;
+	const struct cluster *cluster = ctx->cluster;
 	struct map containers = { 0 };
 	struct map connections = { 0 };
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
-		j->node_container[i] = CLUSTER_NONE;
-		j->node_connection[i] = CLUSTER_NONE;
+		ctx->node_container[i] = CLUSTER_NONE;
+		ctx->node_connection[i] = CLUSTER_NONE;
 		if (node == NULL)
 			continue;
 		if (node->container != NULL)
@@ -324,15 +327,15 @@ void rules_prepare_remotes(struct rule_context *j)
 	}
 	for (size_t i = 0; containers.used + connections.used > 0 && i < cluster->resource_count;
 	     i++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (!pcmk_is_leaf(r))
 			continue;
 		size_t node = map_get(&containers, r->id);
 		if (node != MAP_NONE)
-			j->node_container[node] = i;
+			ctx->node_container[node] = i;
 		node = map_get(&connections, r->id);
 		if (node != MAP_NONE)
-			j->node_connection[node] = i;
+			ctx->node_connection[node] = i;
 	}
 	map_done(&containers);
 	map_done(&connections);
@@ -367,139 +370,140 @@ static bool resource_facts_has_recovered(const struct pcmk_history *h, const str
 }
 
 /* Whether a failure is older than a success of the same resource. */
-static bool resource_facts_is_old(const struct rule_context *j, const struct pcmk_failure *f,
+static bool resource_facts_is_old(const struct rule_context *ctx, const struct pcmk_failure *f,
 				  size_t resource)
 {
-	size_t unit = pcmk_unit(j->pacemaker, resource);
+	size_t unit = pcmk_unit(ctx->pacemaker, resource);
 	bool once = unit == resource;
 	/* After a failed promotion the agent starts again, but still no instance is promoted. */
 	if (f->task != NULL && strcmp(f->task, "promote") == 0 &&
-	    placement_role(j->cluster, unit, NULL) != PCMK_ROLE_PROMOTED)
+	    placement_role(ctx->cluster, unit, NULL) != PCMK_ROLE_PROMOTED)
 		return false;
-	for (size_t i = cluster_history_first(j->cluster, resource); i != CLUSTER_NONE;
-	     i = cluster_history_next(j->cluster, i)) {
-		if (resource_facts_has_recovered(&j->pacemaker->history[i], f, once))
+	for (size_t i = cluster_history_first(ctx->cluster, resource); i != CLUSTER_NONE;
+	     i = cluster_history_next(ctx->cluster, i)) {
+		if (resource_facts_has_recovered(&ctx->pacemaker->history[i], f, once))
 			return true;
 	}
 	return false;
 }
 
-static const char *resource_facts_failure_key(struct rule_context *j, const struct pcmk_failure *f)
+static const char *resource_facts_failure_key(struct rule_context *ctx,
+					      const struct pcmk_failure *f)
 {
-	return arena_printf(j->scratch, "%s\n%s\n%d\n%lld", f->key == NULL ? "" : f->key,
+	return arena_printf(ctx->scratch, "%s\n%s\n%d\n%lld", f->key == NULL ? "" : f->key,
 			    f->node == NULL ? "" : f->node, f->call, (long long)f->last_change.ms);
 }
 
 /* A history that is older than the failures proves nothing about later ones: the numbers of calls restart with Pacemaker, so
  * that a higher one in the history may be from before the failure. */
-static void resource_facts_keep_unknown(struct rule_context *j)
+static void resource_facts_keep_unknown(struct rule_context *ctx)
 {
-	const struct pacemaker *then = j->pacemaker->history_of;
+	const struct pacemaker *then = ctx->pacemaker->history_of;
 	struct map known = { 0 };
 	if (then == NULL)
 		return;
 	for (size_t i = 0; i < then->failure_count; i++)
-		map_set(&known, resource_facts_failure_key(j, &then->failures[i]), i);
-	for (size_t i = 0; i < j->pacemaker->failure_count; i++) {
-		if (map_get(&known, resource_facts_failure_key(j, &j->pacemaker->failures[i])) ==
-		    MAP_NONE)
-			j->failure_old[i] = 0;
+		map_set(&known, resource_facts_failure_key(ctx, &then->failures[i]), i);
+	for (size_t i = 0; i < ctx->pacemaker->failure_count; i++) {
+		if (map_get(&known, resource_facts_failure_key(
+					    ctx, &ctx->pacemaker->failures[i])) == MAP_NONE)
+			ctx->failure_old[i] = 0;
 	}
 	map_done(&known);
 }
 
 /* Failures of resources that the status no longer has: their history belongs to no resource. */
-static void resource_facts_check_gone(struct rule_context *j)
+static void resource_facts_check_gone(struct rule_context *ctx)
 {
-	const struct pacemaker *pacemaker = j->pacemaker;
+	const struct pacemaker *pacemaker = ctx->pacemaker;
 	for (size_t i = 0; i < pacemaker->history_count; i++) {
 		const struct pcmk_history *h = &pacemaker->history[i];
-		if (cluster_resource_first(j->cluster, h->resource) != CLUSTER_NONE)
+		if (cluster_resource_first(ctx->cluster, h->resource) != CLUSTER_NONE)
 			continue;
-		size_t f = map_get(&j->failures, rules_base(j, h->resource));
-		for (; f != MAP_NONE; f = j->failure_next[f]) {
+		size_t f = map_get(&ctx->failures, rules_base(ctx, h->resource));
+		for (; f != MAP_NONE; f = ctx->failure_next[f]) {
 			if (resource_facts_has_recovered(h, &pacemaker->failures[f], false))
-				j->failure_old[f] = 1;
+				ctx->failure_old[f] = 1;
 		}
 	}
 }
 
-void rules_prepare_failures(struct rule_context *j)
+void rules_prepare_failures(struct rule_context *ctx)
 {
-	const struct pacemaker *pacemaker = j->pacemaker;
+	const struct pacemaker *pacemaker = ctx->pacemaker;
 	size_t count = pacemaker == NULL ? 0 : pacemaker->failure_count;
 	if (count == 0)
 		return;
-	j->failure_next = arena_array(j->scratch, count, sizeof(*j->failure_next));
-	j->failure_old = arena_array(j->scratch, count, sizeof(*j->failure_old));
+	ctx->failure_next = arena_array(ctx->scratch, count, sizeof(*ctx->failure_next));
+	ctx->failure_old = arena_array(ctx->scratch, count, sizeof(*ctx->failure_old));
 	bool gone = false;
 	for (size_t i = count; i-- > 0;) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		const char *base = rules_base(j, f->resource);
-		j->failure_next[i] = map_get(&j->failures, base);
+		const char *base = rules_base(ctx, f->resource);
+		ctx->failure_next[i] = map_get(&ctx->failures, base);
 		if (base != NULL)
-			map_set(&j->failures, base, i);
-		size_t resource = cluster_resource_first(j->cluster, f->resource);
+			map_set(&ctx->failures, base, i);
+		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 		if (resource == CLUSTER_NONE)
 			gone = true;
 		else
-			j->failure_old[i] = resource_facts_is_old(j, f, resource);
+			ctx->failure_old[i] = resource_facts_is_old(ctx, f, resource);
 	}
 	if (gone)
-		resource_facts_check_gone(j);
-	resource_facts_keep_unknown(j);
+		resource_facts_check_gone(ctx);
+	resource_facts_keep_unknown(ctx);
 }
 
-void rules_prepare_nodes(struct rule_context *j)
+void rules_prepare_nodes(struct rule_context *ctx)
 {
-	size_t nodes = j->cluster->node_count;
-	j->node_container = arena_array(j->scratch, nodes, sizeof(*j->node_container));
-	j->node_connection = arena_array(j->scratch, nodes, sizeof(*j->node_connection));
-	j->starting = j->pacemaker != NULL && pcmk_is_starting(j->pacemaker);
+	size_t nodes = ctx->cluster->node_count;
+	ctx->node_container = arena_array(ctx->scratch, nodes, sizeof(*ctx->node_container));
+	ctx->node_connection = arena_array(ctx->scratch, nodes, sizeof(*ctx->node_connection));
+	ctx->starting = ctx->pacemaker != NULL && pcmk_is_starting(ctx->pacemaker);
 }
 
-bool rules_is_wanted(const struct rule_context *j, size_t i)
+bool rules_is_wanted(const struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	if (r->role != PCMK_ROLE_STOPPED || pcmk_is_running(r) || r->managed == TRI_FALSE ||
 	    r->orphaned == TRI_TRUE || r->locked_to != NULL ||
-	    pcmk_is_kept_stopped(j->pacemaker, i))
+	    pcmk_is_kept_stopped(ctx->pacemaker, i))
 		return false;
-	for (int32_t up = (int32_t)i; up >= 0; up = j->pacemaker->resources[up].parent) {
-		if (j->pacemaker->resources[up].maintenance == TRI_TRUE)
+	for (int32_t up = (int32_t)i; up >= 0; up = ctx->pacemaker->resources[up].parent) {
+		if (ctx->pacemaker->resources[up].maintenance == TRI_TRUE)
 			return false;
 	}
 	return true;
 }
 
-bool rules_was_down(const struct rule_context *j, const char *subject)
+bool rules_was_down(const struct rule_context *ctx, const char *subject)
 {
 	static const enum problem_code codes[] = { PROBLEM_RESOURCE_STOPPED,
 						   PROBLEM_RESOURCE_NOT_PROMOTED,
 						   PROBLEM_RESOURCE_FAILED,
 						   PROBLEM_RESOURCE_BLOCKED };
-	for (size_t i = 0; j->history != NULL && i < ARRAY_SIZE(codes); i++) {
-		if (rules_was_reported(j, codes[i], subject))
+	for (size_t i = 0; ctx->history != NULL && i < ARRAY_SIZE(codes); i++) {
+		if (rules_was_reported(ctx, codes[i], subject))
 			return true;
 	}
 	return false;
 }
 
-bool rules_may_be_moving(struct rule_context *j, const char *subject,
+bool rules_may_be_moving(struct rule_context *ctx, const char *subject,
 			 const struct pcmk_failure *failure)
 {
-	if (failure != NULL || rules_was_down(j, subject) ||
-	    rules_settles(j, subject, j->limits->stopped_ms))
+	if (failure != NULL || rules_was_down(ctx, subject) ||
+	    rules_settles(ctx, subject, ctx->limits->stopped_ms))
 		return false;
-	rules_hold_for_resource(j, subject);
+	rules_hold_for_resource(ctx, subject);
 	return true;
 }
 
-void rules_note_resource(struct rule_context *j, size_t i)
+void rules_note_resource(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
 		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&j->resource_problems, all[up].id, rules_last(j));
+			map_add(&ctx->resource_problems, all[up].id, rules_last(ctx));
 	}
 }

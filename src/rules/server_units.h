@@ -9,4 +9,4 @@
 
 /* Adds the unit or container of this server to a problem, with its state and last message. Does nothing if its node has not
  * reported it, or if Pacemaker manages it, whose problems have more. */
-void rules_add_service(struct rule_context *j, struct problem *problem, size_t row);
+void rules_add_service(struct rule_context *ctx, struct problem *problem, size_t row);

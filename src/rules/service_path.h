@@ -9,23 +9,23 @@
 #include "rules/context.h"
 
 /* Builds the path, before the rules. */
-void service_path_prepare(struct rule_context *j);
+void service_path_prepare(struct rule_context *ctx);
 
 /* Adds what only the rules know to the path: lost requests, servers that are down by design, and dependencies that follow from timing.
  * Then arranges the problems by it. Runs after all rules. */
-void service_path_conclude(struct rule_context *j);
+void service_path_conclude(struct rule_context *ctx);
 
 /* The problem that reports the fault of a hop, or PROBLEM_NO_CAUSE. */
-size_t service_path_problem_of(const struct rule_context *j, uint32_t hop);
+size_t service_path_problem_of(const struct rule_context *ctx, uint32_t hop);
 
 /* The first problem with this code about a thing, or PROBLEM_NO_CAUSE. */
-size_t service_path_find(const struct rule_context *j, enum problem_code code, const char *name);
+size_t service_path_find(const struct rule_context *ctx, enum problem_code code, const char *name);
 
 /* Makes one problem the cause of another that has none yet, and at least as severe. `cause` may be PROBLEM_NO_CAUSE. */
-void service_path_set_cause(struct rule_context *j, size_t effect, size_t cause);
+void service_path_set_cause(struct rule_context *ctx, size_t effect, size_t cause);
 
 /* Whether each route that clients take to a service is known, and works. A fault in another HAProxy does not affect them. */
-bool service_path_is_served(const struct rule_context *j, const char *service);
+bool service_path_is_served(const struct rule_context *ctx, const char *service);
 
 /* Whether a problem is about a part of the requests to a service that is up. */
 static inline bool service_path_loses_requests(const struct problem *problem)

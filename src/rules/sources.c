@@ -25,10 +25,10 @@ static const char *sources_reason(const struct snapshot_source *source)
 	return source->status.reason[0] == '\0' ? "reason unknown" : source->status.reason;
 }
 
-static const char *sources_state_evidence(struct rule_context *j,
+static const char *sources_state_evidence(struct rule_context *ctx,
 					  const struct snapshot_source *source)
 {
-	return rules_text(j, "%s: state=%s, %s", source->name,
+	return rules_text(ctx, "%s: state=%s, %s", source->name,
 			  fetch_state_name(source->status.state), sources_reason(source));
 }
 
@@ -83,22 +83,22 @@ static const char *sources_permission_advice(const struct snapshot_source *sourc
 	       "haclient with holter-node's sudo rules";
 }
 
-void rule_permission_denied(struct rule_context *j)
+void rule_permission_denied(struct rule_context *ctx)
 {
 	size_t failed;
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const struct snapshot_source *first = sources_all_failed(snapshot, &failed);
 	if (first == NULL || !snapshot_was_denied(&first->status))
 		return;
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .state = "permission denied",
 				      .why = sources_permission_advice(first) };
 	if (first->section_kind == SECTION_PACEMAKER)
 		p->said.then = "with ACLs enabled, the user also needs an ACL role";
-	p->evidence = sources_state_evidence(j, first);
-	j->unreachable = rules_last(j);
+	p->evidence = sources_state_evidence(ctx, first);
+	ctx->unreachable = rules_last(ctx);
 }
 
 static bool sources_is_vip_known(const struct cluster *cluster)
@@ -114,15 +114,15 @@ static bool sources_is_vip_known(const struct cluster *cluster)
 	return false;
 }
 
-void rule_cluster_unreachable(struct rule_context *j)
+void rule_cluster_unreachable(struct rule_context *ctx)
 {
 	size_t failed;
-	const struct snapshot_source *first = sources_all_failed(j->cluster->snapshot, &failed);
+	const struct snapshot_source *first = sources_all_failed(ctx->cluster->snapshot, &failed);
 	/* The hosts of a keepalived pair respond, although their HAProxys do not. */
 	if (first == NULL || snapshot_was_denied(&first->status) ||
-	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(j->cluster)))
+	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(ctx->cluster)))
 		return;
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	bool too_large = first->status.failure == FAILURE_TOO_LARGE;
@@ -131,9 +131,9 @@ void rule_cluster_unreachable(struct rule_context *j)
 				      .state = too_large ? "be read" : "be reached",
 				      .why = sources_reason(first) };
 	if (failed > 1)
-		p->said.why = rules_text(j, "none of the %zu sources is responding", failed);
-	p->evidence = sources_state_evidence(j, first);
-	j->unreachable = rules_last(j);
+		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
+	p->evidence = sources_state_evidence(ctx, first);
+	ctx->unreachable = rules_last(ctx);
 }
 
 static const char *sources_host_words(const struct snapshot_source *source)
@@ -144,82 +144,82 @@ static const char *sources_host_words(const struct snapshot_source *source)
 }
 
 /* Reports the first source of a kind whose daemon does not run. False: there is none. */
-static bool sources_add_not_running(struct rule_context *j, enum section_kind kind,
+static bool sources_add_not_running(struct rule_context *ctx, enum section_kind kind,
 				    const char *name, const char *unit)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != kind || !daemon_is_not_running(source))
 			continue;
-		struct problem *p = rules_add(j, THING_CLUSTER, "");
+		struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 		if (p == NULL)
 			return false;
 		p->said = (struct statement){ .name = name,
 					      .verb = VERB_IS_NOT,
 					      .state = "running",
 					      .place = sources_host_words(source) };
-		p->evidence = sources_state_evidence(j, source);
-		p->command = rules_command(j, "systemctl", "status", unit);
-		rules_set_cause(j, p, j->corosync_down);
-		rules_set_cause(j, p, j->unreachable);
+		p->evidence = sources_state_evidence(ctx, source);
+		p->command = rules_command(ctx, "systemctl", "status", unit);
+		rules_set_cause(ctx, p, ctx->corosync_down);
+		rules_set_cause(ctx, p, ctx->unreachable);
 		return true;
 	}
 	return false;
 }
 
-void rule_corosync_down(struct rule_context *j)
+void rule_corosync_down(struct rule_context *ctx)
 {
 	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
-	if (!j->pacemaker_now && !sources_is_pacemaker_denied(j->cluster->snapshot) &&
-	    sources_add_not_running(j, SECTION_COROSYNC, "corosync", "corosync"))
-		j->corosync_down = rules_last(j);
+	if (!ctx->pacemaker_now && !sources_is_pacemaker_denied(ctx->cluster->snapshot) &&
+	    sources_add_not_running(ctx, SECTION_COROSYNC, "corosync", "corosync"))
+		ctx->corosync_down = rules_last(ctx);
 }
 
-void rule_pacemaker_not_running(struct rule_context *j)
+void rule_pacemaker_not_running(struct rule_context *ctx)
 {
-	sources_add_not_running(j, SECTION_PACEMAKER, "Pacemaker", "pacemaker");
+	sources_add_not_running(ctx, SECTION_PACEMAKER, "Pacemaker", "pacemaker");
 }
 
 /* The command that shows why a daemon of this host does not answer; NULL: the error is another one. */
-static const char *sources_daemon_command(struct rule_context *j,
+static const char *sources_daemon_command(struct rule_context *ctx,
 					  const struct snapshot_source *source)
 {
 	if (strcmp(source->kind, "local") != 0 || source->status.failure != FAILURE_LATE)
 		return NULL;
 	return source->section_kind == SECTION_PACEMAKER
-		       ? rules_command(j, "systemctl", "status", "pacemaker")
+		       ? rules_command(ctx, "systemctl", "status", "pacemaker")
 	       : source->section_kind == SECTION_COROSYNC
-		       ? rules_command(j, "systemctl", "status", "corosync")
+		       ? rules_command(ctx, "systemctl", "status", "corosync")
 		       : NULL;
 }
 
 /* ssh reports a stopped HAProxy like a socket that it may not forward to. Its host knows better. */
-static void sources_explain_stopped(struct rule_context *j, struct problem *p,
+static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 				    const struct network_host *host)
 {
 	if (host == NULL || host->facts->haproxy != PROCESS_STOPPED)
 		return;
-	p->severity = j->rule->severity;
+	p->severity = ctx->rule->severity;
 	p->said.reason = NULL;
-	p->said.why = rules_words(j, "HAProxy is not running on ", host->name);
-	p->command = host->login == NULL ? rules_command(j, "systemctl", "status", "haproxy")
-					 : rules_command(j, "ssh", host->login, "systemctl",
+	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
+	p->command = host->login == NULL ? rules_command(ctx, "systemctl", "status", "haproxy")
+					 : rules_command(ctx, "ssh", host->login, "systemctl",
 							 "status", "haproxy");
 }
 
-void rule_source_failed(struct rule_context *j)
+void rule_source_failed(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
 		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
-		    (corosync && j->corosync_down != PROBLEM_NO_CAUSE &&
+		    (corosync && ctx->corosync_down != PROBLEM_NO_CAUSE &&
 		     daemon_is_not_running(source)))
 			continue;
-		struct problem *p = rules_add_source(j, source);
+		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -234,23 +234,23 @@ void rule_source_failed(struct rule_context *j)
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
 		}
-		p->evidence = sources_state_evidence(j, source);
-		p->command = sources_daemon_command(j, source);
-		sources_explain_stopped(j, p, network_find_host(j->cluster, source->instance));
-		rules_set_cause(j, p, j->unreachable);
+		p->evidence = sources_state_evidence(ctx, source);
+		p->command = sources_daemon_command(ctx, source);
+		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
+		rules_set_cause(ctx, p, ctx->unreachable);
 	}
 }
 
 /* The status alone shows no constraints, addresses or mistakes: without the configuration nobody can say that all is well. */
-void rule_configuration_unread(struct rule_context *j)
+void rule_configuration_unread(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const char *why = NULL;
 	for (size_t i = 0; i < snapshot->source_count && why == NULL; i++)
 		why = snapshot_cib_error(snapshot, &snapshot->sources[i]);
-	if (why == NULL || !rules_settles(j, "", j->limits->unread_ms))
+	if (why == NULL || !rules_settles(ctx, "", ctx->limits->unread_ms))
 		return;
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -259,58 +259,60 @@ void rule_configuration_unread(struct rule_context *j)
 		.state = snapshot->cib == NULL ? "be read" : "be refreshed",
 		.why = why,
 	};
-	p->evidence = rules_text(j, "cib: state=failed, %s", why);
-	p->command = rules_command(j, "cibadmin", "--query");
+	p->evidence = rules_text(ctx, "cib: state=failed, %s", why);
+	p->command = rules_command(ctx, "cibadmin", "--query");
 }
 
 /* The node of a HAProxy is known from its last answer. If it has not answered yet, its name or host has it, or it is read on
  * the host itself. */
-static size_t sources_find_node(const struct rule_context *j, const struct snapshot_source *source)
+static size_t sources_find_node(const struct rule_context *ctx,
+				const struct snapshot_source *source)
 {
-	for (size_t i = 0; i < j->cluster->instance_count && source->instance != NULL; i++) {
-		const struct cluster_instance *instance = &j->cluster->instances[i];
+	for (size_t i = 0; i < ctx->cluster->instance_count && source->instance != NULL; i++) {
+		const struct cluster_instance *instance = &ctx->cluster->instances[i];
 		if (instance->node != CLUSTER_NONE && strcmp(instance->name, source->instance) == 0)
 			return instance->node;
 	}
 	const char *const names[] = { source->instance, source->host };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		size_t node = map_get(&j->cluster->names, names[i]);
+		size_t node = map_get(&ctx->cluster->names, names[i]);
 		if (node != MAP_NONE)
 			return node;
 	}
 	bool local = source->host == NULL &&
 		     (strcmp(source->kind, "local") == 0 || strcmp(source->kind, "unix") == 0 ||
 		      strcmp(source->kind, "auto") == 0);
-	return local ? rules_node_here(j) : CLUSTER_NONE;
+	return local ? rules_node_here(ctx) : CLUSTER_NONE;
 }
 
-static void sources_explain_source(struct rule_context *j, struct problem *p)
+static void sources_explain_source(struct rule_context *ctx, struct problem *p)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	size_t node = CLUSTER_NONE;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY &&
 		    strcmp(source->name, p->subject) == 0)
-			node = sources_find_node(j, source);
+			node = sources_find_node(ctx, source);
 	}
 	/* Pacemaker has a resource for HAProxy, and it does not run on this node. */
-	if (node == CLUSTER_NONE || j->cluster->balancer_count == 0 ||
-	    rules_is_balancer_on(j->cluster, node))
+	if (node == CLUSTER_NONE || ctx->cluster->balancer_count == 0 ||
+	    rules_is_balancer_on(ctx->cluster, node))
 		return;
-	rules_set_cause(j, p, j->node_lost[node]);
-	rules_set_cause(j, p, j->node_standby[node]);
-	rules_set_cause(j, p, j->no_quorum);
-	size_t balancer = j->cluster->balancers[0];
-	rules_set_cause(j, p,
-			rules_find(&j->kept_down, rules_id(&j->pacemaker->resources[balancer])));
+	rules_set_cause(ctx, p, ctx->node_lost[node]);
+	rules_set_cause(ctx, p, ctx->node_standby[node]);
+	rules_set_cause(ctx, p, ctx->no_quorum);
+	size_t balancer = ctx->cluster->balancers[0];
+	rules_set_cause(
+		ctx, p,
+		rules_find(&ctx->kept_down, rules_id(&ctx->pacemaker->resources[balancer])));
 }
 
-void rules_set_source_causes(struct rule_context *j)
+void rules_set_source_causes(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].id == PROBLEM_SOURCE_FAILED)
-			sources_explain_source(j, &j->items[i]);
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == PROBLEM_SOURCE_FAILED)
+			sources_explain_source(ctx, &ctx->items[i]);
 	}
 }
 
@@ -348,23 +350,23 @@ static bool sources_is_empty(const struct section *section)
 }
 
 /* Whether corosync-cfgtool is the only source: connected links do not prove quorum. */
-static bool sources_has_only_links(const struct rule_context *j, const struct section *section)
+static bool sources_has_only_links(const struct rule_context *ctx, const struct section *section)
 {
-	return section->kind == SECTION_COROSYNC && j->pacemaker == NULL &&
+	return section->kind == SECTION_COROSYNC && ctx->pacemaker == NULL &&
 	       section->data.corosync->quorate == TRI_UNKNOWN;
 }
 
-void rule_source_empty(struct rule_context *j)
+void rule_source_empty(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section == NULL || sources_has_failed(source))
 			continue;
 		bool nothing = sources_is_empty(source->section);
-		if (!nothing && !sources_has_only_links(j, source->section))
+		if (!nothing && !sources_has_only_links(ctx, source->section))
 			continue;
-		struct problem *p = rules_add_source(j, source);
+		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
 		bool haproxy = source->section_kind == SECTION_HAPROXY;
@@ -377,128 +379,128 @@ void rule_source_empty(struct rule_context *j)
 			p->said.state = "only links";
 			p->said.then = "quorum state unknown";
 		}
-		p->evidence = rules_text(j, "%s: state=%s, %s", source->name,
+		p->evidence = rules_text(ctx, "%s: state=%s, %s", source->name,
 					 fetch_state_name(source->status.state),
 					 nothing ? "empty" : "no quorum state");
 	}
 }
 
-void rule_rows_malformed(struct rule_context *j)
+void rule_rows_malformed(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		const struct section *section = source->section;
 		if (section == NULL || section->kind != SECTION_HAPROXY ||
 		    section->data.haproxy->malformed_count == 0)
 			continue;
-		struct problem *p = rules_add_source(j, source);
+		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
 		const struct haproxy *haproxy = section->data.haproxy;
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_HAS,
-			.state = rules_text(j, "%zu malformed rows in its statistics",
+			.state = rules_text(ctx, "%zu malformed rows in its statistics",
 					    haproxy->malformed_count),
 			.why = "they are ignored",
 		};
-		p->evidence = rules_text(j, "%s: line %zu is malformed: %.60s", source->name,
+		p->evidence = rules_text(ctx, "%s: line %zu is malformed: %.60s", source->name,
 					 haproxy->malformed[0].line, haproxy->malformed[0].text);
 	}
 }
 
-void rule_source_stale(struct rule_context *j)
+void rule_source_stale(struct rule_context *ctx)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->status.state != FETCH_STALE)
 			continue;
 		/* On a busy node, crm_mon can take longer than three intervals. The status line shows the age meanwhile. */
 		if (source->section_kind == SECTION_PACEMAKER && snapshot_is_silent(source) &&
-		    !rules_settles(j, source->name, j->limits->unread_ms))
+		    !rules_settles(ctx, source->name, ctx->limits->unread_ms))
 			continue;
-		struct problem *p = rules_add_source(j, source);
+		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, j->now_ms));
+		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, ctx->now_ms));
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_HAS,
 			.state = strcmp(source->kind, "file") == 0
-					 ? rules_words(j, "data that is ", age, " old")
+					 ? rules_words(ctx, "data that is ", age, " old")
 					 : "not responded in time",
 			.why = "what is shown may be out of date",
 		};
-		p->evidence = rules_text(j, "%s: state=stale", source->name);
+		p->evidence = rules_text(ctx, "%s: state=stale", source->name);
 		p->since_ms = source->status.confirmed_ms;
 	}
 }
 
-void rule_cluster_starting(struct rule_context *j)
+void rule_cluster_starting(struct rule_context *ctx)
 {
-	struct problem *p = j->starting ? rules_add(j, THING_CLUSTER, "") : NULL;
+	struct problem *p = ctx->starting ? rules_add(ctx, THING_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
 				      .verb = VERB_IS,
 				      .state = "starting",
 				      .why = "no DC has been elected and no node has joined yet" };
-	p->evidence = rules_text(j,
+	p->evidence = rules_text(ctx,
 				 "pacemaker: current_dc present=false, %lld nodes unclean=true "
 				 "online=false expected_up=%s",
-				 (long long)j->cluster->counts.nodes.unclean,
-				 j->pacemaker->is_text ? "?" : "false");
-	p->command = rules_command(j, "crmadmin", "-D");
+				 (long long)ctx->cluster->counts.nodes.unclean,
+				 ctx->pacemaker->is_text ? "?" : "false");
+	p->command = rules_command(ctx, "crmadmin", "-D");
 }
 
-static void sources_add_option(struct rule_context *j, const char *option, const char *value,
+static void sources_add_option(struct rule_context *ctx, const char *option, const char *value,
 			       const struct statement *statement)
 {
-	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = *statement;
-	p->evidence = rules_text(j, "pacemaker: cluster_options %s=%s", option, value);
+	p->evidence = rules_text(ctx, "pacemaker: cluster_options %s=%s", option, value);
 	/* An option that is true here is false by default, so it is deleted. */
-	p->command = rules_command(j, "crm_attribute", "--type=crm_config",
-				   rules_text(j, "--name=%s", option),
+	p->command = rules_command(ctx, "crm_attribute", "--type=crm_config",
+				   rules_text(ctx, "--name=%s", option),
 				   strcmp(value, "true") == 0 ? "--delete" : "--update=true");
 }
 
-void rule_maintenance_mode(struct rule_context *j)
+void rule_maintenance_mode(struct rule_context *ctx)
 {
-	if (j->pacemaker == NULL || j->pacemaker->summary.maintenance_mode != TRI_TRUE)
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.maintenance_mode != TRI_TRUE)
 		return;
 	sources_add_option(
-		j, "maintenance-mode", "true",
+		ctx, "maintenance-mode", "true",
 		&(struct statement){ .name = "the cluster",
 				     .verb = VERB_IS,
 				     .state = "in maintenance mode",
 				     .why = "new failures will not be detected or recovered" });
-	j->maintenance_mode = rules_last(j);
+	ctx->maintenance_mode = rules_last(ctx);
 }
 
-void rule_stop_all(struct rule_context *j)
+void rule_stop_all(struct rule_context *ctx)
 {
-	if (j->pacemaker == NULL || j->pacemaker->summary.stop_all_resources != TRI_TRUE)
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.stop_all_resources != TRI_TRUE)
 		return;
-	sources_add_option(j, "stop-all-resources", "true",
+	sources_add_option(ctx, "stop-all-resources", "true",
 			   &(struct statement){ .state = "all resources are stopped",
 						.why = "stop-all-resources is set" });
-	j->stop_all = rules_last(j);
+	ctx->stop_all = rules_last(ctx);
 }
 
-void rule_stonith_disabled(struct rule_context *j)
+void rule_stonith_disabled(struct rule_context *ctx)
 {
-	if (j->pacemaker == NULL || j->pacemaker->summary.stonith_enabled != TRI_FALSE)
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.stonith_enabled != TRI_FALSE)
 		return;
-	sources_add_option(j, cib_option_name(j->cluster, "fencing-enabled"), "false",
+	sources_add_option(ctx, cib_option_name(ctx->cluster, "fencing-enabled"), "false",
 			   &(struct statement){ .state = "fencing is disabled",
 						.why = "a node failure can corrupt data" });
 	/* With fencing and no device, Pacemaker manages no resource. */
-	if (!cluster_can_fence(j->cluster))
-		rules_put_first(&j->items[rules_last(j)], NULL,
+	if (!cluster_can_fence(ctx->cluster))
+		rules_put_first(&ctx->items[rules_last(ctx)], NULL,
 				"configure a fence device first, then");
 }

@@ -33,54 +33,54 @@ struct partial {
 /* An operation is reported after this time, and twice its timeout. Most starts and stops take seconds. */
 #define MOVE_MS INT64_C(600000)
 
-static bool stopped_runs(const struct rule_context *j, const struct pcmk_resource *r)
+static bool stopped_runs(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	return pcmk_is_running(r) && rules_lost_container(j, r) == CLUSTER_NONE;
+	return pcmk_is_running(r) && rules_lost_container(ctx, r) == CLUSTER_NONE;
 }
 
-static bool stopped_is_torn(const struct rule_context *j, size_t part)
+static bool stopped_is_torn(const struct rule_context *ctx, size_t part)
 {
 	size_t running = 0;
 	size_t leaves = 0;
-	size_t end = pcmk_subtree_end(j->pacemaker, part);
+	size_t end = pcmk_subtree_end(ctx->pacemaker, part);
 	for (size_t i = part + 1; i < end; i++) {
-		leaves += pcmk_is_leaf(&j->pacemaker->resources[i]) != 0;
-		running += stopped_runs(j, &j->pacemaker->resources[i]);
+		leaves += pcmk_is_leaf(&ctx->pacemaker->resources[i]) != 0;
+		running += stopped_runs(ctx, &ctx->pacemaker->resources[i]);
 	}
 	return running > 0 && running < leaves;
 }
 
-static struct partial stopped_inspect_unit(const struct rule_context *j, size_t unit, size_t leaf)
+static struct partial stopped_inspect_unit(const struct rule_context *ctx, size_t unit, size_t leaf)
 {
 	struct partial partial = { .unit = unit, .leaf = leaf };
-	const size_t end = pcmk_subtree_end(j->pacemaker, unit);
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (r->kind == PCMK_GROUP || r->kind == PCMK_REPLICA)
-			partial.torn = partial.torn || stopped_is_torn(j, i);
-		partial.running +=
-			pcmk_is_leaf(r) && stopped_runs(j, r) && !placement_carries(j->cluster, i);
+			partial.torn = partial.torn || stopped_is_torn(ctx, i);
+		partial.running += pcmk_is_leaf(r) && stopped_runs(ctx, r) &&
+				   !placement_carries(ctx->cluster, i);
 	}
 	return partial;
 }
 
 /* Whether a resource has failed on a node that may run it: resources that depend on it are then reported there, too. */
-static bool stopped_has_failed_on(const struct rule_context *j, size_t resource, const char *node)
+static bool stopped_has_failed_on(const struct rule_context *ctx, size_t resource, const char *node)
 {
-	size_t end = pcmk_subtree_end(j->pacemaker, resource);
+	size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && rules_failure(j, r->id, node) != NULL)
-			return placement_ban(j->cluster, i, node, false) == NULL;
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		if (pcmk_is_leaf(r) && rules_failure(ctx, r->id, node) != NULL)
+			return placement_ban(ctx->cluster, i, node, false) == NULL;
 	}
 	return false;
 }
 
 /* The first node that takes resources and lacks an instance of a unit that runs elsewhere, or CLUSTER_NONE. */
-static size_t stopped_missing_on(const struct rule_context *j, const struct partial *partial)
+static size_t stopped_missing_on(const struct rule_context *ctx, const struct partial *partial)
 {
-	const struct cluster *cluster = j->cluster;
-	bool *homes = arena_array(j->scratch, cluster->node_count, sizeof(*homes));
+	const struct cluster *cluster = ctx->cluster;
+	bool *homes = arena_array(ctx->scratch, cluster->node_count, sizeof(*homes));
 	placement_find_homes(cluster, partial->unit, homes);
 	for (size_t n = 0; partial->running > 0 && n < cluster->node_count; n++) {
 		const struct cluster_node *node = &cluster->nodes[n];
@@ -88,7 +88,7 @@ static size_t stopped_missing_on(const struct rule_context *j, const struct part
 		if (homes[n] && placement_is_open(cluster, node->pcmk, partial->leaf) &&
 		    !placement_is_full(cluster, partial->leaf, node) &&
 		    (!placement_is_barred(cluster, partial->leaf, node->name, &needed) ||
-		     (needed != CLUSTER_NONE && stopped_has_failed_on(j, needed, node->name))))
+		     (needed != CLUSTER_NONE && stopped_has_failed_on(ctx, needed, node->name))))
 			return n;
 	}
 	return CLUSTER_NONE;
@@ -103,47 +103,47 @@ static int64_t stopped_since_ms(const struct cluster_resource *r,
 }
 
 /* Returns why a resource is down on a node (NULL: anywhere), and sets the next command. */
-static const char *stopped_find_reason(struct rule_context *j, struct problem *p, size_t i,
+static const char *stopped_find_reason(struct rule_context *ctx, struct problem *p, size_t i,
 				       const struct pcmk_failure *failure, const char *node)
 {
 	const struct cluster_bar *probe =
-		failure == NULL ? placement_refusal(j->cluster, i, node) : NULL;
-	const char *id = rules_base(j, j->pacemaker->resources[i].id);
-	p->command = rules_next_command(j, id, failure != NULL);
+		failure == NULL ? placement_refusal(ctx->cluster, i, node) : NULL;
+	const char *id = rules_base(ctx, ctx->pacemaker->resources[i].id);
+	p->command = rules_next_command(ctx, id, failure != NULL);
 	if (failure != NULL)
-		p->since_ms = stopped_since_ms(&j->cluster->resources[i], failure);
+		p->since_ms = stopped_since_ms(&ctx->cluster->resources[i], failure);
 	if (probe == NULL)
-		return rules_failure_reason(j, failure);
+		return rules_failure_reason(ctx, failure);
 	/* Pacemaker probes again after a refresh. */
-	p->command = node == NULL
-			     ? rules_command(j, "crm_resource", "--refresh", "-r", id)
-			     : rules_command(j, "crm_resource", "--refresh", "-r", id, "-N", node);
-	return rules_words(j, "probe: ", probe->result);
+	p->command = node == NULL ? rules_command(ctx, "crm_resource", "--refresh", "-r", id)
+				  : rules_command(ctx, "crm_resource", "--refresh", "-r", id, "-N",
+						  node);
+	return rules_words(ctx, "probe: ", probe->result);
 }
 
 /* Puts what helps before a cleanup, and before a refresh: Pacemaker probes again then, with the same result. */
-static void stopped_offer_step(struct rule_context *j, struct problem *p, size_t i,
+static void stopped_offer_step(struct rule_context *ctx, struct problem *p, size_t i,
 			       const struct pcmk_failure *failure, const char *node)
 {
 	const struct cluster_bar *probe =
-		failure == NULL ? placement_refusal(j->cluster, i, node) : NULL;
+		failure == NULL ? placement_refusal(ctx->cluster, i, node) : NULL;
 	struct pcmk_failure refusal = { .task = "probe" };
 	if (probe != NULL) {
 		refusal.resource = probe->history->resource;
 		refusal.node = probe->history->node;
-		refusal.key = rules_words(j, refusal.resource, "_monitor_0");
+		refusal.key = rules_words(ctx, refusal.resource, "_monitor_0");
 		refusal.rc = probe->operation->rc;
 		refusal.last_change = probe->operation->last_change;
 		refusal.exit_reason =
-			cib_refusal_reason(j->cluster->cib, refusal.resource, refusal.node);
+			cib_refusal_reason(ctx->cluster->cib, refusal.resource, refusal.node);
 		failure = &refusal;
 	}
 	if (failure != NULL)
-		rules_offer_step(j, p, failure->resource, failure->node, failure);
+		rules_offer_step(ctx, p, failure->resource, failure->node, failure);
 }
 
 /* The nodes on which a start failed: "node1", "node1 and node2", "3 nodes", "any node"; NULL: no start failed. */
-static const char *stopped_start_failed_on(struct rule_context *j, struct problem *p,
+static const char *stopped_start_failed_on(struct rule_context *ctx, struct problem *p,
 					   const struct pcmk_failure *failure)
 {
 	/* The status may lack this node, such as one inside a bundle. */
@@ -152,32 +152,32 @@ static const char *stopped_start_failed_on(struct rule_context *j, struct proble
 	bool everywhere = true;
 	if (failure == NULL || !same_text(failure->task, "start"))
 		return NULL;
-	for (size_t n = 0; n < j->cluster->node_count; n++) {
-		const struct cluster_node *node = &j->cluster->nodes[n];
-		const struct pcmk_failure *f = rules_failure(j, failure->resource, node->name);
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[n];
+		const struct pcmk_failure *f = rules_failure(ctx, failure->resource, node->name);
 		bool failed = f != NULL && same_text(f->task, "start");
 		everywhere = everywhere &&
 			     (failed || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER);
 		if (failed && count < ARRAY_SIZE(nodes))
 			nodes[count] = node->name;
 		if (failed)
-			rules_concern(j, p, THING_NODE, node->name);
+			rules_concern(ctx, p, THING_NODE, node->name);
 		count += failed;
 	}
 	if (count > ARRAY_SIZE(nodes))
-		return everywhere ? "any node" : rules_text(j, "%zu nodes", count);
-	return count == 2 ? rules_text(j, "%s and %s", nodes[0], nodes[1]) : nodes[0];
+		return everywhere ? "any node" : rules_text(ctx, "%zu nodes", count);
+	return count == 2 ? rules_text(ctx, "%s and %s", nodes[0], nodes[1]) : nodes[0];
 }
 
 /* Describes a resource that is down everywhere. After a failed start it cannot start, for the reason that the agent gave. */
-static struct statement stopped_describe_down(struct rule_context *j, struct problem *p,
+static struct statement stopped_describe_down(struct rule_context *ctx, struct problem *p,
 					      const char *id, const struct pcmk_failure *failure,
 					      const char *why)
 {
 	struct statement statement = {
 		.name = id, .verb = VERB_IS, .state = "down", .is_down = true, .reason = why
 	};
-	const char *nodes = stopped_start_failed_on(j, p, failure);
+	const char *nodes = stopped_start_failed_on(ctx, p, failure);
 	if (nodes == NULL)
 		return statement;
 	statement.verb = VERB_CANNOT;
@@ -186,7 +186,7 @@ static struct statement stopped_describe_down(struct rule_context *j, struct pro
 	statement.reason = rules_exit_reason(failure);
 	if (statement.reason == NULL)
 		statement.reason =
-			rules_words(j, pcmk_failure_result(failure), ", no reason given");
+			rules_words(ctx, pcmk_failure_result(failure), ", no reason given");
 	return statement;
 }
 
@@ -197,131 +197,133 @@ static struct statement stopped_describe_down(struct rule_context *j, struct pro
 
 /* The problem of the node that was fenced when the resource went down: Pacemaker starts it elsewhere now. Or
  * PROBLEM_NO_CAUSE. */
-static size_t stopped_lost_with(const struct rule_context *j, const char *subject)
+static size_t stopped_lost_with(const struct rule_context *ctx, const char *subject)
 {
-	int64_t since_ms = rules_since_ms(j, j->rule->id, subject);
-	for (size_t n = 0; since_ms >= 0 && n < j->cluster->node_count; n++) {
+	int64_t since_ms = rules_since_ms(ctx, ctx->rule->id, subject);
+	for (size_t n = 0; since_ms >= 0 && n < ctx->cluster->node_count; n++) {
 		const struct pcmk_fencing *f =
-			j->node_lost[n] == PROBLEM_NO_CAUSE
+			ctx->node_lost[n] == PROBLEM_NO_CAUSE
 				? NULL
-				: pcmk_last_fenced(j->pacemaker, j->cluster->nodes[n].name);
+				: pcmk_last_fenced(ctx->pacemaker, ctx->cluster->nodes[n].name);
 		if (f != NULL && f->completed.ms >= 0 && since_ms > f->completed.ms - FENCING_MS &&
 		    since_ms < f->completed.ms + RECOVERY_MS)
-			return j->node_lost[n];
+			return ctx->node_lost[n];
 	}
 	return PROBLEM_NO_CAUSE;
 }
 
 /* Adds causes outside the resource: no quorum, or an unclean or fenced node. */
-static void stopped_explain(struct rule_context *j, struct problem *p, bool failed)
+static void stopped_explain(struct rule_context *ctx, struct problem *p, bool failed)
 {
-	rules_set_cause(j, p, j->no_quorum);
+	rules_set_cause(ctx, p, ctx->no_quorum);
 	/* Pacemaker recovers nothing before the node is fenced. */
 	if (failed)
 		return;
-	rules_set_cause(j, p, j->node_unclean);
-	rules_set_cause(j, p, stopped_lost_with(j, p->subject));
+	rules_set_cause(ctx, p, ctx->node_unclean);
+	rules_set_cause(ctx, p, stopped_lost_with(ctx, p->subject));
 }
 
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
-static void stopped_describe_wait(struct rule_context *j, struct problem *p, size_t needed)
+static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, size_t needed)
 {
-	p->said.why = rules_follows_words(j, needed);
-	rules_concern(j, p, THING_RESOURCE, j->pacemaker->resources[needed].id);
+	p->said.why = rules_follows_words(ctx, needed);
+	rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->command = NULL;
 }
 
 /* Group members start in order and stop in reverse: one that is down delays those after it, one that does not stop those
  * before it. */
-static size_t stopped_problem_before(const struct rule_context *j, size_t i)
+static size_t stopped_problem_before(const struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	size_t cause = all[i].parent < 0 ? PROBLEM_NO_CAUSE
-					 : rules_find(&j->resource_problems, all[all[i].parent].id);
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t cause = all[i].parent < 0
+			       ? PROBLEM_NO_CAUSE
+			       : rules_find(&ctx->resource_problems, all[all[i].parent].id);
 	size_t member = cause == PROBLEM_NO_CAUSE
 				? CLUSTER_NONE
-				: cluster_resource_first(j->cluster, j->items[cause].subject);
+				: cluster_resource_first(ctx->cluster, ctx->items[cause].subject);
 	return member != CLUSTER_NONE && member > i && !pcmk_is_running(&all[member])
 		       ? PROBLEM_NO_CAUSE
 		       : cause;
 }
 
-static void stopped_add(struct rule_context *j, size_t i)
+static void stopped_add(struct rule_context *ctx, size_t i)
 {
-	const struct pcmk_resource *r = &j->pacemaker->resources[i];
-	if (rules_add_waiting(j, i, i, NULL))
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+	if (rules_add_waiting(ctx, i, i, NULL))
 		return;
-	const struct pcmk_failure *failure = rules_failure(j, r->id, NULL);
+	const struct pcmk_failure *failure = rules_failure(ctx, r->id, NULL);
 	struct no_place nowhere;
-	size_t needed = failure == NULL ? rules_follows(j, i) : CLUSTER_NONE;
-	bool placeless = needed == CLUSTER_NONE && rules_lacks_node(j, i, PLACE_RUNNING, &nowhere);
-	if (!placeless && rules_may_be_moving(j, rules_id(r), failure))
+	size_t needed = failure == NULL ? rules_follows(ctx, i) : CLUSTER_NONE;
+	bool placeless =
+		needed == CLUSTER_NONE && rules_lacks_node(ctx, i, PLACE_RUNNING, &nowhere);
+	if (!placeless && rules_may_be_moving(ctx, rules_id(r), failure))
 		return;
-	struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 	if (p == NULL)
 		return;
 	rules_grade_fence_device(p, r);
-	rules_note_down(j, i);
-	const char *why = stopped_find_reason(j, p, i, failure, NULL);
-	p->said = stopped_describe_down(j, p, rules_id(r), failure, why);
-	stopped_offer_step(j, p, i, failure, NULL);
-	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", rules_id(r));
+	rules_note_down(ctx, i);
+	const char *why = stopped_find_reason(ctx, p, i, failure, NULL);
+	p->said = stopped_describe_down(ctx, p, rules_id(r), failure, why);
+	stopped_offer_step(ctx, p, i, failure, NULL);
+	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", rules_id(r));
 	if (needed != CLUSTER_NONE)
-		stopped_describe_wait(j, p, needed);
+		stopped_describe_wait(ctx, p, needed);
 	else if (placeless)
-		rules_explain_no_place(j, p, i, &nowhere, failure != NULL);
+		rules_explain_no_place(ctx, p, i, &nowhere, failure != NULL);
 	else
-		rules_explain_circle(j, p, i);
-	rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
-	rules_set_cause(j, p, stopped_problem_before(j, i));
+		rules_explain_circle(ctx, p, i);
+	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, r->id));
+	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
 	/* The connection of a guest or remote node has the node's name. */
-	rules_set_cause(j, p, rules_of_node(j, j->node_lost, r->id));
-	stopped_explain(j, p, failure != NULL);
-	rules_note_resource(j, i);
+	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, r->id));
+	stopped_explain(ctx, p, failure != NULL);
+	rules_note_resource(ctx, i);
 }
 
 /* The leaf that explains why a clone or bundle is down on a node (NULL: anywhere). In a cloned group, another member may
  * have failed than the first stopped one. */
-static size_t stopped_find_failed(const struct rule_context *j, const struct partial *partial,
+static size_t stopped_find_failed(const struct rule_context *ctx, const struct partial *partial,
 				  const char *node)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	size_t end = pcmk_subtree_end(j->pacemaker, partial->unit);
-	if (rules_failure(j, all[partial->leaf].id, node) != NULL)
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t end = pcmk_subtree_end(ctx->pacemaker, partial->unit);
+	if (rules_failure(ctx, all[partial->leaf].id, node) != NULL)
 		return partial->leaf;
 	for (size_t i = partial->unit; i < end; i++) {
 		const struct pcmk_failure *failure =
 			pcmk_is_leaf(&all[i]) && all[i].role == PCMK_ROLE_STOPPED
-				? rules_failure(j, all[i].id, node)
+				? rules_failure(ctx, all[i].id, node)
 				: NULL;
-		if (failure != NULL && j->failure_old[failure - j->pacemaker->failures] == 0)
+		if (failure != NULL && ctx->failure_old[failure - ctx->pacemaker->failures] == 0)
 			return i;
 	}
 	return partial->leaf;
 }
 
 /* Pacemaker starts the instances of a clone one by one. Returns the one that is starting, or CLUSTER_NONE. */
-static size_t stopped_find_starting(const struct rule_context *j, size_t unit)
+static size_t stopped_find_starting(const struct rule_context *ctx, size_t unit)
 {
-	const size_t end = pcmk_subtree_end(j->pacemaker, unit);
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
-		if (pcmk_is_leaf(&j->pacemaker->resources[i]) &&
-		    j->pacemaker->resources[i].role == PCMK_ROLE_STARTING)
+		if (pcmk_is_leaf(&ctx->pacemaker->resources[i]) &&
+		    ctx->pacemaker->resources[i].role == PCMK_ROLE_STARTING)
 			return i;
 	}
 	return CLUSTER_NONE;
 }
 
 /* Why a member of a group stays down where the others run, and the command that shows more; else NULL. */
-static const char *stopped_find_hold(struct rule_context *j, struct problem *p, size_t leaf)
+static const char *stopped_find_hold(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t i = rules_first_member(j, leaf); i < leaf; i++) {
-		size_t n = map_get(&j->cluster->names, rules_node_of(&all[i]));
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t i = rules_first_member(ctx, leaf); i < leaf; i++) {
+		size_t n = map_get(&ctx->cluster->names, rules_node_of(&all[i]));
 		if (!pcmk_is_running(&all[i]) || n == MAP_NONE)
 			continue;
-		const char *held = rules_explain_held(j, p, leaf, n);
+		const char *held = rules_explain_held(ctx, p, leaf, n);
 		if (held != NULL)
 			return held;
 	}
@@ -330,40 +332,40 @@ static const char *stopped_find_hold(struct rule_context *j, struct problem *p, 
 
 /* Describes a unit that runs elsewhere, and lacks an instance on node `n` or a part of one. `reason`: the failure there, or
  * NULL. */
-static void stopped_describe_missing(struct rule_context *j, struct problem *p,
+static void stopped_describe_missing(struct rule_context *ctx, struct problem *p,
 				     const struct partial *partial, size_t n, const char *reason)
 {
 	p->still_runs = true;
 	if (partial->torn) {
-		const struct pcmk_resource *leaf = &j->pacemaker->resources[partial->leaf];
-		rules_concern(j, p, THING_RESOURCE, leaf->id);
-		const char *hold = reason == NULL ? stopped_find_hold(j, p, partial->leaf) : NULL;
+		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
+		rules_concern(ctx, p, THING_RESOURCE, leaf->id);
+		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
 		p->said = (struct statement){
 			.name = p->subject,
 			.verb = VERB_IS,
 			.state = "only partly running",
 			.reason = reason,
-			.why = rules_words(j, rules_id(leaf), " is down on at least one node",
+			.why = rules_words(ctx, rules_id(leaf), " is down on at least one node",
 					   hold == NULL ? "" : ": ", text_or(hold, ""))
 		};
 		return;
 	}
-	const char *held = reason == NULL ? rules_explain_held(j, p, partial->leaf, n) : NULL;
-	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(j, partial->unit)
+	const char *held = reason == NULL ? rules_explain_held(ctx, p, partial->leaf, n) : NULL;
+	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(ctx, partial->unit)
 							 : CLUSTER_NONE;
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS,
 				      .state = "down",
 				      .is_down = true,
-				      .place = j->cluster->nodes[n].name,
+				      .place = ctx->cluster->nodes[n].name,
 				      .reason = reason,
 				      .why = text_or(held, "it should be running there"),
 				      .whys = text_or(held, "they should be running there") };
 	if (starting != CLUSTER_NONE) {
 		p->said.whys = NULL;
-		stopped_describe_wait(j, p, starting);
+		stopped_describe_wait(ctx, p, starting);
 	} else if (reason == NULL && held == NULL &&
-		   pacemaker_omits(j->pacemaker, PCMK_OMITS_BANS)) {
+		   pacemaker_omits(ctx->pacemaker, PCMK_OMITS_BANS)) {
 		p->severity = SEVERITY_WARNING;
 		p->said.state = "stopped";
 		p->said.is_down = false;
@@ -371,46 +373,46 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 	}
 }
 
-static void stopped_add_unit(struct rule_context *j, const struct partial *partial, size_t n)
+static void stopped_add_unit(struct rule_context *ctx, const struct partial *partial, size_t n)
 {
-	const struct pcmk_resource *unit = &j->pacemaker->resources[partial->unit];
-	const struct pcmk_resource *leaf = &j->pacemaker->resources[partial->leaf];
+	const struct pcmk_resource *unit = &ctx->pacemaker->resources[partial->unit];
+	const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 	/* Name the node only if the unit runs elsewhere. */
 	const char *node = n == CLUSTER_NONE || partial->running == 0 || partial->torn
 				   ? NULL
-				   : j->cluster->nodes[n].name;
+				   : ctx->cluster->nodes[n].name;
 	/* Unmanaged instances keep running while the others wait. */
 	bool may_wait = partial->running == 0 ||
-			(node != NULL && rules_waits_for(j, partial->leaf) != PROBLEM_NO_CAUSE);
-	if (may_wait && rules_add_waiting(j, partial->leaf, partial->unit, node))
+			(node != NULL && rules_waits_for(ctx, partial->leaf) != PROBLEM_NO_CAUSE);
+	if (may_wait && rules_add_waiting(ctx, partial->leaf, partial->unit, node))
 		return;
-	size_t failed = stopped_find_failed(j, partial, node);
+	size_t failed = stopped_find_failed(ctx, partial, node);
 	const struct pcmk_failure *failure =
-		rules_failure(j, j->pacemaker->resources[failed].id, node);
+		rules_failure(ctx, ctx->pacemaker->resources[failed].id, node);
 	struct no_place nowhere;
 	bool placeless = partial->running == 0 &&
-			 rules_lacks_node(j, partial->leaf, PLACE_RUNNING, &nowhere);
-	if (!placeless && rules_may_be_moving(j, rules_id(unit), failure))
+			 rules_lacks_node(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
+	if (!placeless && rules_may_be_moving(ctx, rules_id(unit), failure))
 		return;
-	struct problem *p = rules_add(j, THING_RESOURCE, rules_id(unit));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(unit));
 	if (p == NULL)
 		return;
-	const char *why = stopped_find_reason(j, p, failed, failure, node);
+	const char *why = stopped_find_reason(ctx, p, failed, failure, node);
 	if (partial->running == 0)
-		p->said = stopped_describe_down(j, p, rules_id(unit), failure, why);
+		p->said = stopped_describe_down(ctx, p, rules_id(unit), failure, why);
 	else
-		stopped_describe_missing(j, p, partial, n, why);
-	stopped_offer_step(j, p, failed, failure, node);
+		stopped_describe_missing(ctx, p, partial, n, why);
+	stopped_offer_step(ctx, p, failed, failure, node);
 	p->evidence =
-		rules_text(j, "pacemaker: %s in %s role=Stopped", rules_id(leaf), rules_id(unit));
+		rules_text(ctx, "pacemaker: %s in %s role=Stopped", rules_id(leaf), rules_id(unit));
 	if (placeless)
-		rules_explain_no_place(j, p, partial->leaf, &nowhere, failure != NULL);
+		rules_explain_no_place(ctx, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
-		rules_explain_circle(j, p, partial->leaf);
-	rules_set_cause(j, p, rules_find(&j->resource_problems, unit->id));
-	stopped_explain(j, p, failure != NULL);
-	rules_note_resource(j, partial->leaf);
-	rules_note_resource(j, failed);
+		rules_explain_circle(ctx, p, partial->leaf);
+	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, unit->id));
+	stopped_explain(ctx, p, failure != NULL);
+	rules_note_resource(ctx, partial->leaf);
+	rules_note_resource(ctx, failed);
 }
 
 /* The operation in progress, by role. */
@@ -438,37 +440,40 @@ static int64_t stopped_timeout_ms(const struct cib *cib, const struct cib_resour
 }
 
 /* Reports an operation that hangs, or whose end was not recorded. False: it has only begun, or its start is not known. */
-static bool stopped_add_lasting(struct rule_context *j, size_t i)
+static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 {
-	const struct cluster_resource *r = &j->cluster->resources[i];
+	const struct cluster_resource *r = &ctx->cluster->resources[i];
 	const char *noun = moves[r->pcmk->role].noun;
-	int64_t lasts_ms = r->since_ms < 0 || j->status_ms < 0 ? -1 : j->status_ms - r->since_ms;
+	int64_t lasts_ms =
+		r->since_ms < 0 || ctx->status_ms < 0 ? -1 : ctx->status_ms - r->since_ms;
 	if (noun == NULL || lasts_ms <= MOVE_MS ||
-	    lasts_ms / 2 <= stopped_timeout_ms(j->cluster->cib, r->cib, moves[r->pcmk->role].task))
+	    lasts_ms / 2 <=
+		    stopped_timeout_ms(ctx->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
-	struct problem *p = rules_add(j, THING_RESOURCE, rules_unit_id(j, i));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_unit_id(ctx, i));
 	if (p == NULL)
 		return true;
 	p->said = (struct statement){
-		.name = rules_words(j, "the ", noun, " of ", p->subject),
+		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
-		.state = rules_words(j, "been pending for ", CLOCK_DURATION(lasts_ms)),
+		.state = rules_words(ctx, "been pending for ", CLOCK_DURATION(lasts_ms)),
 		.place = rules_node_of(r->pcmk),
 	};
-	p->evidence = rules_text(j, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
+	p->evidence = rules_text(ctx, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 rules_id(r->pcmk));
-	p->command = rules_command(j, "crm_resource", "--why", "-r", rules_base(j, r->pcmk->id));
+	p->command =
+		rules_command(ctx, "crm_resource", "--why", "-r", rules_base(ctx, r->pcmk->id));
 	p->still_runs = r->pcmk->node_count > 0;
 	p->since_ms = r->since_ms;
-	rules_note_resource(j, i);
+	rules_note_resource(ctx, i);
 	return true;
 }
 
 /* Whether a clone has an instance that is promoted and has not failed. */
-static bool stopped_has_primary(const struct rule_context *j, size_t unit)
+static bool stopped_has_primary(const struct rule_context *ctx, size_t unit)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t i = unit; i < pcmk_subtree_end(j->pacemaker, unit); i++) {
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
 		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
 			return true;
 	}
@@ -476,12 +481,12 @@ static bool stopped_has_primary(const struct rule_context *j, size_t unit)
 }
 
 /* Reports the start of a resource that was reported down: it may fail again. */
-static void stopped_add_starting(struct rule_context *j, size_t i)
+static void stopped_add_starting(struct rule_context *ctx, size_t i)
 {
-	const char *id = rules_unit_id(j, i);
-	if (j->history == NULL || !rules_was_reported(j, j->rule->id, id))
+	const char *id = rules_unit_id(ctx, i);
+	if (ctx->history == NULL || !rules_was_reported(ctx, ctx->rule->id, id))
 		return;
-	struct problem *p = rules_add(j, THING_RESOURCE, id);
+	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
@@ -490,110 +495,113 @@ static void stopped_add_starting(struct rule_context *j, size_t i)
 				      .states = "down and are starting" };
 	p->was_lost = true;
 	p->under_way = true;
-	const size_t unit = pcmk_unit(j->pacemaker, i);
-	if (unit != i && stopped_has_primary(j, unit)) {
+	const size_t unit = pcmk_unit(ctx->pacemaker, i);
+	if (unit != i && stopped_has_primary(ctx, unit)) {
 		p->severity = SEVERITY_WARNING;
-		p->said.place = rules_node_of(&j->pacemaker->resources[i]);
+		p->said.place = rules_node_of(&ctx->pacemaker->resources[i]);
 		p->still_runs = true;
 	}
-	p->evidence =
-		rules_text(j, "pacemaker: %s role=Starting", rules_id(&j->pacemaker->resources[i]));
-	rules_set_cause(j, p, rules_find(&j->resource_problems, id));
-	rules_set_cause(j, p, stopped_lost_with(j, id));
-	rules_note_resource(j, i);
+	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
+				 rules_id(&ctx->pacemaker->resources[i]));
+	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, id));
+	rules_set_cause(ctx, p, stopped_lost_with(ctx, id));
+	rules_note_resource(ctx, i);
 }
 
 /* Whether the whole unit of a leaf was on lost nodes, and should run. */
-static bool stopped_is_lost_whole(const struct rule_context *j, size_t leaf)
+static bool stopped_is_lost_whole(const struct rule_context *ctx, size_t leaf)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	size_t unit = pcmk_unit(j->pacemaker, leaf);
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t unit = pcmk_unit(ctx->pacemaker, leaf);
 	if (pacemaker_is_fence_device(&all[leaf]) || all[leaf].failed == TRI_TRUE ||
-	    rules_is_connection(j, rules_id(&all[unit])) ||
-	    pcmk_is_kept_stopped(j->pacemaker, leaf))
+	    rules_is_connection(ctx, rules_id(&all[unit])) ||
+	    pcmk_is_kept_stopped(ctx->pacemaker, leaf))
 		return false;
-	const size_t end = pcmk_subtree_end(j->pacemaker, unit);
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
-		if (pcmk_is_leaf(&all[i]) && pcmk_is_running(&all[i]) && !rules_is_lost(j, &all[i]))
+		if (pcmk_is_leaf(&all[i]) && pcmk_is_running(&all[i]) &&
+		    !rules_is_lost(ctx, &all[i]))
 			return false;
 	}
 	return true;
 }
 
 /* Adds the resources of a lost node. */
-static void stopped_add_lost(struct rule_context *j, size_t n)
+static void stopped_add_lost(struct rule_context *ctx, size_t n)
 {
-	const struct cluster_node *node = &j->cluster->nodes[n];
-	size_t cause = j->node_lost[n];
-	for (size_t k = 0; rules_is_lost_node(j, n) && k < node->instances; k++) {
-		size_t i = j->cluster->placed[node->first_placed + k];
-		const char *id = rules_unit_id(j, i);
+	const struct cluster_node *node = &ctx->cluster->nodes[n];
+	size_t cause = ctx->node_lost[n];
+	for (size_t k = 0; rules_is_lost_node(ctx, n) && k < node->instances; k++) {
+		size_t i = ctx->cluster->placed[node->first_placed + k];
+		const char *id = rules_unit_id(ctx, i);
 		struct problem *p =
-			stopped_is_lost_whole(j, i) ? rules_add(j, THING_RESOURCE, id) : NULL;
+			stopped_is_lost_whole(ctx, i) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = id,
 					      .verb = VERB_WAS,
-					      .state = rules_words(j, "lost with ", node->name) };
-		p->evidence = rules_text(j, "pacemaker: %s is on %s, which is %s", id, node->name,
+					      .state = rules_words(ctx, "lost with ", node->name) };
+		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, which is %s", id, node->name,
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
 		p->was_lost = true;
-		rules_concern(j, p, THING_NODE, node->name);
-		p->command = j->items[cause].command;
-		rules_set_cause(j, p, cause);
-		rules_note_resource(j, i);
+		rules_concern(ctx, p, THING_NODE, node->name);
+		p->command = ctx->items[cause].command;
+		rules_set_cause(ctx, p, cause);
+		rules_note_resource(ctx, i);
 	}
 }
 
 /* Lists a resource that waits for a starting one below the problem of that one. */
-static void stopped_explain_following(struct rule_context *j)
+static void stopped_explain_following(struct rule_context *ctx)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t k = 0; k < j->abnormal_count && j->cluster->under_way > 0; k++) {
-		size_t i = j->abnormal[k];
-		struct problem *p =
-			all[i].role == PCMK_ROLE_STOPPED ? rules_added(j, rules_id(&all[i])) : NULL;
-		size_t needed = p != NULL && p->under_way ? rules_follows(j, i) : CLUSTER_NONE;
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t k = 0; k < ctx->abnormal_count && ctx->cluster->under_way > 0; k++) {
+		size_t i = ctx->abnormal[k];
+		struct problem *p = all[i].role == PCMK_ROLE_STOPPED
+					    ? rules_added(ctx, rules_id(&all[i]))
+					    : NULL;
+		size_t needed = p != NULL && p->under_way ? rules_follows(ctx, i) : CLUSTER_NONE;
 		if (needed == CLUSTER_NONE)
 			continue;
-		const struct problem *cause = rules_added(j, rules_unit_id(j, needed));
+		const struct problem *cause = rules_added(ctx, rules_unit_id(ctx, needed));
 		if (cause != NULL)
-			rules_set_cause(j, p, (size_t)(cause - j->items));
+			rules_set_cause(ctx, p, (size_t)(cause - ctx->items));
 	}
 }
 
-void rule_resource_stopped(struct rule_context *j)
+void rule_resource_stopped(struct rule_context *ctx)
 {
-	if (j->pacemaker == NULL || j->starting || j->stop_all != PROBLEM_NO_CAUSE)
+	if (ctx->pacemaker == NULL || ctx->starting || ctx->stop_all != PROBLEM_NO_CAUSE)
 		return;
-	rules_prepare_waiting(j);
-	rules_find_left_down(j);
-	for (size_t n = 0; n < j->cluster->node_count && !cluster_lacks_quorum(j->cluster); n++) {
-		if (j->node_lost[n] != PROBLEM_NO_CAUSE)
-			stopped_add_lost(j, n);
+	rules_prepare_waiting(ctx);
+	rules_find_left_down(ctx);
+	for (size_t n = 0; n < ctx->cluster->node_count && !cluster_lacks_quorum(ctx->cluster);
+	     n++) {
+		if (ctx->node_lost[n] != PROBLEM_NO_CAUSE)
+			stopped_add_lost(ctx, n);
 	}
-	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
+	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE)
 		return;
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		size_t i = j->abnormal[k];
-		size_t unit = pcmk_unit(j->pacemaker, i);
-		if (i < done || !rules_is_wanted(j, i))
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		size_t i = ctx->abnormal[k];
+		size_t unit = pcmk_unit(ctx->pacemaker, i);
+		if (i < done || !rules_is_wanted(ctx, i))
 			continue;
 		if (unit == i) {
-			stopped_add(j, i);
+			stopped_add(ctx, i);
 			continue;
 		}
-		const struct partial partial = stopped_inspect_unit(j, unit, i);
-		size_t node = stopped_missing_on(j, &partial);
+		const struct partial partial = stopped_inspect_unit(ctx, unit, i);
+		size_t node = stopped_missing_on(ctx, &partial);
 		if (node != CLUSTER_NONE || partial.running == 0 || partial.torn)
-			stopped_add_unit(j, &partial, node);
-		done = pcmk_subtree_end(j->pacemaker, unit);
+			stopped_add_unit(ctx, &partial, node);
+		done = pcmk_subtree_end(ctx->pacemaker, unit);
 	}
-	for (size_t k = 0; k < j->abnormal_count; k++) {
-		if (!stopped_add_lasting(j, j->abnormal[k]) &&
-		    j->pacemaker->resources[j->abnormal[k]].role == PCMK_ROLE_STARTING)
-			stopped_add_starting(j, j->abnormal[k]);
+	for (size_t k = 0; k < ctx->abnormal_count; k++) {
+		if (!stopped_add_lasting(ctx, ctx->abnormal[k]) &&
+		    ctx->pacemaker->resources[ctx->abnormal[k]].role == PCMK_ROLE_STARTING)
+			stopped_add_starting(ctx, ctx->abnormal[k]);
 	}
-	stopped_explain_following(j);
+	stopped_explain_following(ctx);
 }

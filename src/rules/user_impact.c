@@ -21,50 +21,51 @@
 #include "wording/unchecked.h"
 
 /* The problem that is listed first. */
-static size_t user_impact_worst(const struct rule_context *j)
+static size_t user_impact_worst(const struct rule_context *ctx)
 {
 	size_t worst = PROBLEM_NO_CAUSE;
-	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].cause == PROBLEM_NO_CAUSE &&
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].cause == PROBLEM_NO_CAUSE &&
 		    (worst == PROBLEM_NO_CAUSE ||
-		     rules_rank(&j->items[i]) > rules_rank(&j->items[worst])))
+		     rules_rank(&ctx->items[i]) > rules_rank(&ctx->items[worst])))
 			worst = i;
 	}
 	return worst;
 }
 
 /* Whether a cause is listed first, alone or with others of the same fault. */
-static bool user_impact_is_read_first(const struct rule_context *j, size_t cause)
+static bool user_impact_is_read_first(const struct rule_context *ctx, size_t cause)
 {
-	size_t worst = user_impact_worst(j);
+	size_t worst = user_impact_worst(ctx);
 	return cause == worst || (cause != PROBLEM_NO_CAUSE && worst != PROBLEM_NO_CAUSE &&
-				  j->items[cause].id == j->items[worst].id);
+				  ctx->items[cause].id == ctx->items[worst].id);
 }
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
-static void user_impact_add_loss(struct rule_context *j, const char *name, size_t problem)
+static void user_impact_add_loss(struct rule_context *ctx, const char *name, size_t problem)
 {
-	if (text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), name))
+	if (text_is_among(ctx->losses, MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses)), name))
 		return;
-	if (j->loss_count < ARRAY_SIZE(j->losses))
-		j->losses[j->loss_count] = name;
-	j->loss_count++;
-	j->losses_named = j->losses_named && user_impact_is_read_first(j, rules_root(j, problem));
+	if (ctx->loss_count < ARRAY_SIZE(ctx->losses))
+		ctx->losses[ctx->loss_count] = name;
+	ctx->loss_count++;
+	ctx->losses_named =
+		ctx->losses_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
 }
 
 /* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
-static const char *user_impact_unit_name(const struct rule_context *j, const char *name)
+static const char *user_impact_unit_name(const struct rule_context *ctx, const char *name)
 {
-	size_t first = cluster_resource_first(j->cluster, name);
-	return first == CLUSTER_NONE ? name : rules_unit_id(j, first);
+	size_t first = cluster_resource_first(ctx->cluster, name);
+	return first == CLUSTER_NONE ? name : rules_unit_id(ctx, first);
 }
 
 /* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
-static const char *user_impact_lost_name(const struct rule_context *j, size_t problem)
+static const char *user_impact_lost_name(const struct rule_context *ctx, size_t problem)
 {
-	const char *subject = j->items[problem].subject;
-	const char *unit = user_impact_unit_name(j, subject);
-	return rules_find(&j->application_problems, unit) == problem ? unit : subject;
+	const char *subject = ctx->items[problem].subject;
+	const char *unit = user_impact_unit_name(ctx, subject);
+	return rules_find(&ctx->application_problems, unit) == problem ? unit : subject;
 }
 
 /* Whether a HAProxy has not given its first answer yet. */
@@ -80,76 +81,78 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 }
 
 /* Adds clones that run without a promoted instance, even if no problem reports that yet. */
-static void user_impact_find_unled(struct rule_context *j)
+static void user_impact_find_unled(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < j->unit_count; k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->units[k]];
+	for (size_t k = 0; k < ctx->unit_count; k++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->units[k]];
 		if (r->promotable == TRI_TRUE &&
-		    placement_role(j->cluster, j->units[k], NULL) == PCMK_ROLE_UNPROMOTED)
-			user_impact_add_loss(j, rules_id(r),
-					     rules_find(&j->not_promoted, rules_id(r)));
+		    placement_role(ctx->cluster, ctx->units[k], NULL) == PCMK_ROLE_UNPROMOTED)
+			user_impact_add_loss(ctx, rules_id(r),
+					     rules_find(&ctx->not_promoted, rules_id(r)));
 	}
 }
 
 /* Adds the resources that are down with a lost node: it had their promoted instance, or all of their instances. */
-static void user_impact_find_lost(struct rule_context *j)
+static void user_impact_find_lost(struct rule_context *ctx)
 {
-	for (size_t n = 0; n < j->cluster->node_count; n++) {
-		const struct cluster_node *node = &j->cluster->nodes[n];
-		size_t lost = j->node_lost[n];
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[n];
+		size_t lost = ctx->node_lost[n];
 		if (lost == PROBLEM_NO_CAUSE || node->pcmk == NULL)
 			continue;
-		const struct names down = rules_down_with(j, node, NULL);
+		const struct names down = rules_down_with(ctx, node, NULL);
 		/* The problem of a node that was stopped does not name them. */
-		size_t telling = j->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
-		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(j->losses); i++)
-			user_impact_add_loss(j, down.items[i], telling);
-		const struct names unled = rules_unled_with(j, node, NULL);
-		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(j->losses); i++)
-			user_impact_add_loss(j, user_impact_unit_name(j, unled.items[i]), lost);
+		size_t telling = ctx->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
+		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses); i++)
+			user_impact_add_loss(ctx, down.items[i], telling);
+		const struct names unled = rules_unled_with(ctx, node, NULL);
+		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(ctx->losses); i++)
+			user_impact_add_loss(ctx, user_impact_unit_name(ctx, unled.items[i]), lost);
 	}
 }
 
 /* Adds the resources that Pacemaker reports as down: they move between nodes, or are kept stopped. */
-static void user_impact_find_stopped(struct rule_context *j)
+static void user_impact_find_stopped(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < j->abnormal_count && j->loss_count <= ARRAY_SIZE(j->losses); k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
-		size_t unit = pcmk_unit(j->pacemaker, j->abnormal[k]);
-		const char *id = rules_id(&j->pacemaker->resources[unit]);
-		if (pacemaker_is_fence_device(r) || rules_is_connection(j, id) ||
+	for (size_t k = 0; k < ctx->abnormal_count && ctx->loss_count <= ARRAY_SIZE(ctx->losses);
+	     k++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->abnormal[k]];
+		size_t unit = pcmk_unit(ctx->pacemaker, ctx->abnormal[k]);
+		const char *id = rules_id(&ctx->pacemaker->resources[unit]);
+		if (pacemaker_is_fence_device(r) || rules_is_connection(ctx, id) ||
 		    pcmk_is_running(r) || r->orphaned == TRI_TRUE ||
-		    placement_serves(j->cluster, unit))
+		    placement_serves(ctx->cluster, unit))
 			continue;
-		size_t problem = rules_find(&j->resource_problems, id);
-		user_impact_add_loss(j, id,
-				     problem == PROBLEM_NO_CAUSE ? rules_find(&j->kept_down, id)
+		size_t problem = rules_find(&ctx->resource_problems, id);
+		user_impact_add_loss(ctx, id,
+				     problem == PROBLEM_NO_CAUSE ? rules_find(&ctx->kept_down, id)
 								 : problem);
 	}
 }
 
-void user_impact_find_losses(struct rule_context *j)
+void user_impact_find_losses(struct rule_context *ctx)
 {
-	j->losses_named = true;
-	j->losses_known = j->pacemaker_now && j->haproxy_now && !j->starting &&
-			  j->no_quorum == PROBLEM_NO_CAUSE && j->unreachable == PROBLEM_NO_CAUSE &&
-			  j->corosync_down == PROBLEM_NO_CAUSE && j->pacemaker != NULL &&
-			  j->pacemaker->resource_count > 0 &&
-			  !user_impact_is_balancer_awaited(j->cluster->snapshot);
-	for (size_t i = 0; i < j->count && j->losses_known; i++) {
-		const struct problem *p = &j->items[i];
-		j->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
+	ctx->losses_named = true;
+	ctx->losses_known = ctx->pacemaker_now && ctx->haproxy_now && !ctx->starting &&
+			    ctx->no_quorum == PROBLEM_NO_CAUSE &&
+			    ctx->unreachable == PROBLEM_NO_CAUSE &&
+			    ctx->corosync_down == PROBLEM_NO_CAUSE && ctx->pacemaker != NULL &&
+			    ctx->pacemaker->resource_count > 0 &&
+			    !user_impact_is_balancer_awaited(ctx->cluster->snapshot);
+	for (size_t i = 0; i < ctx->count && ctx->losses_known; i++) {
+		const struct problem *p = &ctx->items[i];
+		ctx->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
 		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING && !p->over &&
 		    !service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
-		    !rules_is_connection(j, subject_resource(&p->about)) &&
-		    j->loss_count <= ARRAY_SIZE(j->losses))
-			user_impact_add_loss(j, user_impact_lost_name(j, i), i);
+		    !rules_is_connection(ctx, subject_resource(&p->about)) &&
+		    ctx->loss_count <= ARRAY_SIZE(ctx->losses))
+			user_impact_add_loss(ctx, user_impact_lost_name(ctx, i), i);
 	}
-	if (!j->losses_known)
+	if (!ctx->losses_known)
 		return;
-	user_impact_find_lost(j);
-	user_impact_find_stopped(j);
-	user_impact_find_unled(j);
+	user_impact_find_lost(ctx);
+	user_impact_find_stopped(ctx);
+	user_impact_find_unled(ctx);
 }
 
 /* Names in the arena of the problems. */
@@ -159,9 +162,9 @@ struct name_list {
 	size_t cap;
 };
 
-static void user_impact_add_name(struct rule_context *j, struct name_list *list, const char *name)
+static void user_impact_add_name(struct rule_context *ctx, struct name_list *list, const char *name)
 {
-	list->items = arena_grow(j->arena, list->items, list->count, &list->cap, sizeof(name));
+	list->items = arena_grow(ctx->arena, list->items, list->count, &list->cap, sizeof(name));
 	list->items[list->count++] = name;
 }
 
@@ -170,18 +173,18 @@ static struct names user_impact_names(const struct name_list *list)
 	return (struct names){ list->items, list->count };
 }
 
-static struct names user_impact_losses(struct rule_context *j)
+static struct names user_impact_losses(struct rule_context *ctx)
 {
-	const size_t count = MIN(j->loss_count, ARRAY_SIZE(j->losses));
-	return (struct names){ arena_copy(j->arena, j->losses, count, sizeof(char *)), count };
+	const size_t count = MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses));
+	return (struct names){ arena_copy(ctx->arena, ctx->losses, count, sizeof(char *)), count };
 }
 
 /* The backends of a kind; each HAProxy has the same ones. */
-static struct names user_impact_find_backends(struct rule_context *j,
+static struct names user_impact_find_backends(struct rule_context *ctx,
 					      bool (*fits)(const struct cluster *,
 							   const struct cluster_service *))
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	struct name_list names = { 0 };
 	const char *instance = NULL;
 	for (size_t i = 0; i < c->service_count; i++) {
@@ -189,7 +192,7 @@ static struct names user_impact_find_backends(struct rule_context *j,
 		if ((instance != NULL && instance != s->instance) || !fits(c, s))
 			continue;
 		instance = s->instance;
-		user_impact_add_name(j, &names, s->name);
+		user_impact_add_name(ctx, &names, s->name);
 	}
 	return user_impact_names(&names);
 }
@@ -206,51 +209,51 @@ static uint32_t user_impact_find_break(const struct path *path, uint32_t service
 	return broken->kind != HOP_BACKEND || broken->fault == FAULT_MISSING ? hop : PATH_NONE;
 }
 
-static enum reach user_impact_reach(const struct rule_context *j, uint32_t service)
+static enum reach user_impact_reach(const struct rule_context *ctx, uint32_t service)
 {
-	const struct path *path = j->path;
+	const struct path *path = ctx->path;
 	const struct hop *hop = path_hop(path, service);
 	const uint32_t route = path_needed(path, service, HOP_ROUTE);
 	/* Without quorum, other nodes may run what is stopped here. */
-	if (route == PATH_NONE || (j->pacemaker != NULL && !j->pacemaker_now) ||
-	    cluster_lacks_quorum(j->cluster))
+	if (route == PATH_NONE || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
+	    cluster_lacks_quorum(ctx->cluster))
 		return REACH_WELL;
 	if (user_impact_find_break(path, service) != PATH_NONE)
 		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
 	/* If no VIP is known to lead to a HAProxy on a node, any may. */
-	if (j->addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
+	if (ctx->addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
 	    path_hop(path, route)->node != PATH_NONE)
 		return REACH_UNSURE;
 	return REACH_WELL;
 }
 
-const uint8_t *user_impact_reaches(struct rule_context *j)
+const uint8_t *user_impact_reaches(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	uint8_t *reaches = arena_array(j->arena, c->service_count, sizeof(*reaches));
+	const struct cluster *c = ctx->cluster;
+	uint8_t *reaches = arena_array(ctx->arena, c->service_count, sizeof(*reaches));
 	for (size_t i = 0; i < c->service_count; i++) {
-		const uint32_t service = path_service(j->path, c->services[i].backend);
+		const uint32_t service = path_service(ctx->path, c->services[i].backend);
 		reaches[i] = (uint8_t)(service == PATH_NONE ? REACH_WELL
-							    : user_impact_reach(j, service));
+							    : user_impact_reach(ctx, service));
 	}
 	return reaches;
 }
 
 /* The services that clients cannot reach, or else those that they may not reach; and where the path of the first one is broken. */
-static struct impact user_impact_find_unreachable(struct rule_context *j, uint32_t *broken)
+static struct impact user_impact_find_unreachable(struct rule_context *ctx, uint32_t *broken)
 {
 	struct name_list sure = { 0 };
 	struct name_list unsure = { 0 };
 	size_t all = 0;
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		const struct hop *hop = path_hop(j->path, *service);
-		const enum reach reach = user_impact_reach(j, *service);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const struct hop *hop = path_hop(ctx->path, *service);
+		const enum reach reach = user_impact_reach(ctx, *service);
 		all += hop->at != PATH_NONE;
 		if (reach == REACH_WELL)
 			continue;
 		if (sure.count == 0 && (reach == REACH_NONE || unsure.count == 0))
-			*broken = user_impact_find_break(j->path, *service);
-		user_impact_add_name(j, reach == REACH_NONE ? &sure : &unsure, hop->name);
+			*broken = user_impact_find_break(ctx->path, *service);
+		user_impact_add_name(ctx, reach == REACH_NONE ? &sure : &unsure, hop->name);
 	}
 	const struct names hit =
 		sure.count > 0 ? user_impact_names(&sure) : user_impact_names(&unsure);
@@ -260,60 +263,60 @@ static struct impact user_impact_find_unreachable(struct rule_context *j, uint32
 }
 
 /* Resources without a promoted instance, since it was on a lost node. An unclean node that is online still has its own. */
-static struct names user_impact_find_unwritten(struct rule_context *j)
+static struct names user_impact_find_unwritten(struct rule_context *ctx)
 {
 	struct names names = { .count = 0 };
-	for (size_t n = 0; n < j->cluster->node_count && names.count == 0; n++) {
-		const struct cluster_node *node = &j->cluster->nodes[n];
-		if (j->node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
+	for (size_t n = 0; n < ctx->cluster->node_count && names.count == 0; n++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[n];
+		if (ctx->node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
-			names = rules_unled_with(j, node, NULL);
+			names = rules_unled_with(ctx, node, NULL);
 	}
 	return names;
 }
 
 /* The VIPs in front of HAProxy that are down; else the only one that a problem reports; else none. */
-static struct names user_impact_find_vips(struct rule_context *j)
+static struct names user_impact_find_vips(struct rule_context *ctx)
 {
 	struct name_list vips = { 0 };
 	struct map seen = { 0 };
-	VEC_FOREACH (const uint32_t, service, &j->path->services) {
-		PATH_FOREACH_LINK (route, j->path, *service) {
-			const uint32_t vip = path_needed(j->path, route->to, HOP_VIP);
-			if (vip != PATH_NONE && path_hop(j->path, vip)->state == HOP_DOWN &&
-			    map_add(&seen, path_hop(j->path, vip)->name, 0))
-				user_impact_add_name(j, &vips, path_hop(j->path, vip)->name);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		PATH_FOREACH_LINK (route, ctx->path, *service) {
+			const uint32_t vip = path_needed(ctx->path, route->to, HOP_VIP);
+			if (vip != PATH_NONE && path_hop(ctx->path, vip)->state == HOP_DOWN &&
+			    map_add(&seen, path_hop(ctx->path, vip)->name, 0))
+				user_impact_add_name(ctx, &vips, path_hop(ctx->path, vip)->name);
 		}
 	}
 	map_done(&seen);
-	if (vips.count == 0 && j->addresses_down == 1 && j->pacemaker != NULL)
-		user_impact_add_name(j, &vips,
-				     text_or(rules_address(j, j->address),
-					     rules_id(&j->pacemaker->resources[j->address])));
+	if (vips.count == 0 && ctx->addresses_down == 1 && ctx->pacemaker != NULL)
+		user_impact_add_name(ctx, &vips,
+				     text_or(rules_address(ctx, ctx->address),
+					     rules_id(&ctx->pacemaker->resources[ctx->address])));
 	return user_impact_names(&vips);
 }
 
 /* The impact of a break in front of the backends, or IMPACT_UNKNOWN. A VIP that is moving has no problem yet, and is left out. */
-static struct impact user_impact_of_routes(struct rule_context *j)
+static struct impact user_impact_of_routes(struct rule_context *ctx)
 {
 	uint32_t broken = PATH_NONE;
-	struct impact impact = user_impact_find_unreachable(j, &broken);
-	if (broken != PATH_NONE && service_path_problem_of(j, broken) != PROBLEM_NO_CAUSE) {
+	struct impact impact = user_impact_find_unreachable(ctx, &broken);
+	if (broken != PATH_NONE && service_path_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
 		impact.kind = IMPACT_UNREACHABLE;
-		impact.cause = path_statement(j->path, broken);
-	} else if (j->addresses_down > 0 ||
-		   (broken != PATH_NONE && j->stop_all != PROBLEM_NO_CAUSE)) {
+		impact.cause = path_statement(ctx->path, broken);
+	} else if (ctx->addresses_down > 0 ||
+		   (broken != PATH_NONE && ctx->stop_all != PROBLEM_NO_CAUSE)) {
 		impact.kind = IMPACT_VIP_DOWN;
-		impact.others = user_impact_find_vips(j);
-		impact.unwritable = user_impact_find_unwritten(j);
+		impact.others = user_impact_find_vips(ctx);
+		impact.unwritable = user_impact_find_unwritten(ctx);
 	}
 	return impact;
 }
 
 /* The services that fail because one that they need is down, or IMPACT_UNKNOWN. */
-static struct impact user_impact_of_needs(struct rule_context *j)
+static struct impact user_impact_of_needs(struct rule_context *ctx)
 {
-	const struct path *path = j->path;
+	const struct path *path = ctx->path;
 	struct impact impact = { .certainty = IMPACT_CERTAIN };
 	struct name_list hit = { 0 };
 	uint32_t first = PATH_NONE;
@@ -323,7 +326,7 @@ static struct impact user_impact_of_needs(struct rule_context *j)
 		    (first != PATH_NONE && need != first))
 			continue;
 		first = need;
-		user_impact_add_name(j, &hit, path_hop(path, *service)->name);
+		user_impact_add_name(ctx, &hit, path_hop(path, *service)->name);
 		if (path_hop(path, *service)->probable)
 			impact.certainty = IMPACT_LIKELY;
 	}
@@ -355,61 +358,62 @@ static bool user_impact_is_database_down(const struct path *path)
 	return is_down && has_others;
 }
 
-static bool user_impact_has_problem(const struct rule_context *j, enum problem_code code)
+static bool user_impact_has_problem(const struct rule_context *ctx, enum problem_code code)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].id == code)
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == code)
 			return true;
 	}
 	return false;
 }
 
 /* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
-static bool user_impact_is_unwatched(const struct rule_context *j)
+static bool user_impact_is_unwatched(const struct rule_context *ctx)
 {
-	if (j->maintenance_mode != PROBLEM_NO_CAUSE ||
-	    user_impact_has_problem(j, PROBLEM_NODE_MAINTENANCE))
+	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE ||
+	    user_impact_has_problem(ctx, PROBLEM_NODE_MAINTENANCE))
 		return true;
-	for (size_t k = 0; j->pacemaker != NULL && k < j->abnormal_count; k++) {
-		if (j->pacemaker->resources[j->abnormal[k]].maintenance == TRI_TRUE)
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->abnormal_count; k++) {
+		if (ctx->pacemaker->resources[ctx->abnormal[k]].maintenance == TRI_TRUE)
 			return true;
 	}
 	return false;
 }
 
 /* The event that the cluster would not survive. */
-static enum impact_risk user_impact_find_risk(const struct rule_context *j,
+static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
 					      const struct problem *worst)
 {
 	if (worst->id == PROBLEM_MAINTENANCE_MODE)
 		return RISK_OF_NO_FAILOVER;
 	if (worst->severity < SEVERITY_CRITICAL)
 		return RISK_OF_NOTHING;
-	if (user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN))
+	if (user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN))
 		return RISK_OF_QUORUM;
-	if (user_impact_has_problem(j, PROBLEM_FENCING_FAILED))
+	if (user_impact_has_problem(ctx, PROBLEM_FENCING_FAILED))
 		return RISK_OF_FENCING;
-	return user_impact_has_problem(j, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES
-								: RISK_OF_UNKNOWN;
+	return user_impact_has_problem(ctx, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES
+								  : RISK_OF_UNKNOWN;
 }
 
 /* Resources that users may miss for a moment. Those that are being stopped on purpose do not count: users miss them for longer. */
-static struct impact user_impact_of_moves(struct rule_context *j)
+static struct impact user_impact_of_moves(struct rule_context *ctx)
 {
 	struct name_list moving = { 0 };
-	for (size_t k = 0;
-	     j->pacemaker != NULL && k < j->abnormal_count && moving.count < ARRAY_SIZE(j->losses);
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->abnormal_count &&
+			   moving.count < ARRAY_SIZE(ctx->losses);
 	     k++) {
-		size_t i = j->abnormal[k];
-		const char *id = rules_base(j, j->pacemaker->resources[i].id);
+		size_t i = ctx->abnormal[k];
+		const char *id = rules_base(ctx, ctx->pacemaker->resources[i].id);
 		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
-		if (id != NULL && !again && j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
-		    !pcmk_is_kept_stopped(j->pacemaker, i))
-			user_impact_add_name(j, &moving, id);
+		if (id != NULL && !again &&
+		    ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
+		    !pcmk_is_kept_stopped(ctx->pacemaker, i))
+			user_impact_add_name(ctx, &moving, id);
 	}
 	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
 				.hit = user_impact_names(&moving),
-				.hits_more = moving.count == ARRAY_SIZE(j->losses) };
+				.hits_more = moving.count == ARRAY_SIZE(ctx->losses) };
 }
 
 /* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
@@ -447,10 +451,10 @@ static bool user_impact_has_unchecked_node(const struct cluster *c, const struct
 }
 
 /* The services of which some requests go to a node that has gone, or IMPACT_UNKNOWN. */
-static struct impact user_impact_of_unchecked(struct rule_context *j)
+static struct impact user_impact_of_unchecked(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
-	struct impact impact = { .hit = user_impact_find_backends(j,
+	const struct cluster *c = ctx->cluster;
+	struct impact impact = { .hit = user_impact_find_backends(ctx,
 								  user_impact_has_unchecked_node) };
 	for (size_t i = 0; impact.hit.count > 0 && i < c->service_count; i++) {
 		const struct cluster_node *node = user_impact_unchecked_node(c, &c->services[i]);
@@ -476,40 +480,41 @@ static bool user_impact_lacks_checks(UNUSED const struct cluster *c,
 }
 
 /* The impact if nothing is lost. */
-static struct impact user_impact_without_losses(struct rule_context *j, const struct problem *worst)
+static struct impact user_impact_without_losses(struct rule_context *ctx,
+						const struct problem *worst)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	const struct application *a = user_impact_find_takeover(c);
 	if (a != NULL)
 		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
-	if (!rules_all_run(j))
-		return user_impact_of_moves(j);
-	const bool is_unwatched = user_impact_is_unwatched(j);
+	if (!rules_all_run(ctx))
+		return user_impact_of_moves(ctx);
+	const bool is_unwatched = user_impact_is_unwatched(ctx);
 	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
 		a = FIND_BY(c->applications, c->application_count, resource, worst->about.name);
 	if (a != NULL && a->class == APPLICATION_UNPROTECTED)
 		return (struct impact){ .kind = IMPACT_UNPROTECTED, .application = a };
-	struct impact impact = user_impact_of_unchecked(j);
+	struct impact impact = user_impact_of_unchecked(ctx);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
-	impact.others = user_impact_find_backends(j, user_impact_lacks_checks);
+	impact.others = user_impact_find_backends(ctx, user_impact_lacks_checks);
 	impact.has_backends = c->service_count > 0;
-	impact.risk = user_impact_find_risk(j, worst);
+	impact.risk = user_impact_find_risk(ctx, worst);
 	if (is_unwatched)
-		impact.hit = user_impact_find_backends(j, user_impact_passes_checks);
+		impact.hit = user_impact_find_backends(ctx, user_impact_passes_checks);
 	else
 		impact.lacks_spare_node = impact.others.count == 0 &&
 					  worst->id == PROBLEM_NODE_OFFLINE &&
-					  user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN);
+					  user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN);
 	return impact;
 }
 
-static bool user_impact_do_servers_refuse(const struct rule_context *j)
+static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].id == PROBLEM_BACKEND_DOWN &&
-		    !rules_do_servers_refuse(j, &j->items[i]))
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == PROBLEM_BACKEND_DOWN &&
+		    !rules_do_servers_refuse(ctx, &ctx->items[i]))
 			return false;
 	}
 	return true;
@@ -530,14 +535,14 @@ static const struct cluster_vip *user_impact_only_vip(const struct cluster *c)
 }
 
 /* Each HAProxy has its own view of the servers: a backend that is down in one may be up in those that are not monitored. */
-static struct impact user_impact_of_backends(struct rule_context *j, struct impact impact)
+static struct impact user_impact_of_backends(struct rule_context *ctx, struct impact impact)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	const size_t read = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
 	const struct cluster_vip *vip = read == CLUSTER_NONE ? NULL : user_impact_only_vip(c);
 	impact.kind = IMPACT_BACKEND_DOWN;
 	impact.unread = unchecked_count_haproxies(c);
-	impact.servers_refuse = user_impact_do_servers_refuse(j);
+	impact.servers_refuse = user_impact_do_servers_refuse(ctx);
 	if (vip != NULL && (vip->node == read || rules_is_balancer_on(c, vip->node))) {
 		impact.certainty = vip->node == read ? IMPACT_CERTAIN : IMPACT_POSSIBLE;
 		impact.node = c->nodes[vip->node].name;
@@ -550,33 +555,33 @@ static struct impact user_impact_of_backends(struct rule_context *j, struct impa
 }
 
 /* New clients of a full HAProxy wait until their program gives up. */
-static struct impact user_impact_of_limit(struct rule_context *j, const char *instance)
+static struct impact user_impact_of_limit(struct rule_context *ctx, const char *instance)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	struct name_list hit = { 0 };
 	for (size_t i = 0; i < c->service_count; i++) {
 		if (same_text(c->services[i].instance, instance))
-			user_impact_add_name(j, &hit, c->services[i].name);
+			user_impact_add_name(ctx, &hit, c->services[i].name);
 	}
 	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
 				.hit = user_impact_names(&hit) };
 }
 
 /* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
-static struct impact user_impact_of_instance(struct rule_context *j, struct impact impact,
+static struct impact user_impact_of_instance(struct rule_context *ctx, struct impact impact,
 					     const char *down)
 {
 	const char *id = impact.hit.items[0];
-	const size_t unit = cluster_resource_first(j->cluster, id);
+	const size_t unit = cluster_resource_first(ctx->cluster, id);
 	impact.kind = IMPACT_CLONE_UP;
-	for (size_t n = 0; unit != CLUSTER_NONE && n < j->cluster->node_count; n++) {
-		const char *node = j->cluster->nodes[n].name;
+	for (size_t n = 0; unit != CLUSTER_NONE && n < ctx->cluster->node_count; n++) {
+		const char *node = ctx->cluster->nodes[n].name;
 		if (same_text(node, down) ||
-		    placement_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
+		    placement_role(ctx->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
 		impact.kind = IMPACT_PRIMARY_UP;
 		impact.node = node;
-		if (rules_has_code(j, rules_find(&j->application_problems, id),
+		if (rules_has_code(ctx, rules_find(&ctx->application_problems, id),
 				   PROBLEM_DATA_UNPROTECTED))
 			impact.risk = RISK_OF_NO_FAILOVER;
 		break;
@@ -591,17 +596,18 @@ static const char *user_impact_service_of(const struct problem *problem)
 }
 
 /* The services that are up and lose requests. */
-static struct names user_impact_find_failing(struct rule_context *j)
+static struct names user_impact_find_failing(struct rule_context *ctx)
 {
-	const char **items = arena_array(j->arena, j->count + 1, sizeof(*items));
+	const char **items = arena_array(ctx->arena, ctx->count + 1, sizeof(*items));
 	struct names names = { items, 0 };
 	struct map seen = { 0 };
-	for (size_t i = 0; i < j->count; i++) {
-		const struct problem *p = &j->items[i];
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
 		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
 			continue;
 		const char *service = user_impact_service_of(p);
-		if (!text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), service) &&
+		if (!text_is_among(ctx->losses, MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses)),
+				   service) &&
 		    map_add(&seen, service, 0))
 			items[names.count++] = service;
 	}
@@ -609,20 +615,20 @@ static struct names user_impact_find_failing(struct rule_context *j)
 	return names;
 }
 
-const uint8_t *user_impact_request_losses(struct rule_context *j)
+const uint8_t *user_impact_request_losses(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	struct map gravest = { 0 }; /* severities by backend */
 	uint8_t *losses = NULL;
-	for (size_t i = 0; i < j->count; i++) {
-		const struct problem *p = &j->items[i];
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
 		if (!service_path_loses_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
 			continue;
 		const char *service = user_impact_service_of(p);
 		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
 			map_set(&gravest, service, p->severity);
 		if (losses == NULL)
-			losses = arena_array(j->arena, c->service_count + 1, sizeof(*losses));
+			losses = arena_array(ctx->arena, c->service_count + 1, sizeof(*losses));
 	}
 	for (size_t i = 0; losses != NULL && i < c->service_count; i++) {
 		const size_t severity = map_get(&gravest, c->services[i].backend);
@@ -645,82 +651,83 @@ static bool user_impact_is_failing_on(const struct cluster *c, const struct clus
 }
 
 /* Whether an offline node explains the lost requests of all services, and HAProxy's checks are about to notice it. */
-static bool user_impact_is_being_dropped(struct rule_context *j, const struct cluster_node *node)
+static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct cluster_node *node)
 {
 	if (node == NULL || node->pcmk == NULL || node->pcmk->online != TRI_FALSE)
 		return false;
-	const size_t lost = j->node_lost[node - j->cluster->nodes];
-	for (size_t i = 0; i < j->count; i++) {
-		const struct problem *p = &j->items[i];
+	const size_t lost = ctx->node_lost[node - ctx->cluster->nodes];
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
 		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
-		    (rules_root(j, i) != lost ||
-		     !user_impact_is_failing_on(j->cluster, node, user_impact_service_of(p))))
+		    (rules_root(ctx, i) != lost ||
+		     !user_impact_is_failing_on(ctx->cluster, node, user_impact_service_of(p))))
 			return false;
 	}
 	return true;
 }
 
 /* Services lose requests, and nothing is down. IMPACT_UNKNOWN if the first problem says so already. */
-static struct impact user_impact_of_requests(struct rule_context *j, const struct problem *worst,
+static struct impact user_impact_of_requests(struct rule_context *ctx, const struct problem *worst,
 					     const struct names *failing)
 {
 	if (failing->count == 0 || worst->of_clients)
 		return (struct impact){ .kind = IMPACT_UNKNOWN };
 	const struct cluster_node *node =
-		cluster_node_find(j->cluster, subject_node(&worst->about));
+		cluster_node_find(ctx->cluster, subject_node(&worst->about));
 	return (struct impact){ .kind = IMPACT_REQUESTS_FAIL,
 				.hit = *failing,
-				.node = user_impact_is_being_dropped(j, node) ? node->name : NULL };
+				.node = user_impact_is_being_dropped(ctx, node) ? node->name
+										: NULL };
 }
 
 /* The impact of what is down. "Only" takes a first problem that explains all of it, and no reason to suspect more. */
-static struct impact user_impact_of_losses(struct rule_context *j, const struct problem *worst,
+static struct impact user_impact_of_losses(struct rule_context *ctx, const struct problem *worst,
 					   const struct names *failing)
 {
 	/* The search for losses ends when `losses` is full. */
 	struct impact impact = { .kind = IMPACT_AT_LEAST,
-				 .hit = user_impact_losses(j),
-				 .hits_more = j->loss_count > ARRAY_SIZE(j->losses),
+				 .hit = user_impact_losses(ctx),
+				 .hits_more = ctx->loss_count > ARRAY_SIZE(ctx->losses),
 				 .others = *failing };
-	if (j->clients_lose || failing->count > 0 || !j->losses_named || impact.hits_more ||
-	    user_impact_is_unwatched(j) || user_impact_of_unchecked(j).kind != IMPACT_UNKNOWN)
+	if (ctx->clients_lose || failing->count > 0 || !ctx->losses_named || impact.hits_more ||
+	    user_impact_is_unwatched(ctx) || user_impact_of_unchecked(ctx).kind != IMPACT_UNKNOWN)
 		return impact;
-	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(j->cluster) > 0)
-		return user_impact_of_backends(j, impact);
+	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
+		return user_impact_of_backends(ctx, impact);
 	/* This problem has a place only if its clone runs elsewhere. */
-	if (j->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
-	    worst->said.place != NULL && rules_all_run(j))
-		return user_impact_of_instance(j, impact, worst->said.place);
-	if (!user_impact_is_database_down(j->path))
+	if (ctx->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
+	    worst->said.place != NULL && rules_all_run(ctx))
+		return user_impact_of_instance(ctx, impact, worst->said.place);
+	if (!user_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
 	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);
 	return impact;
 }
 
-struct impact user_impact_find(struct rule_context *j, const struct problem *worst)
+struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst)
 {
 	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
-	struct impact impact = j->partition;
+	struct impact impact = ctx->partition;
 	if (impact.kind == IMPACT_UNKNOWN && worst->id == PROBLEM_HAPROXY_FULL)
-		impact = user_impact_of_limit(j, worst->haproxy);
+		impact = user_impact_of_limit(ctx, worst->haproxy);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
-	if (worst->severity < SEVERITY_WARNING || (j->pacemaker != NULL && !j->pacemaker_now) ||
-	    j->may_run_unseen || j->no_quorum != PROBLEM_NO_CAUSE)
+	if (worst->severity < SEVERITY_WARNING || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
+	    ctx->may_run_unseen || ctx->no_quorum != PROBLEM_NO_CAUSE)
 		return unknown;
 
-	impact = user_impact_of_routes(j);
+	impact = user_impact_of_routes(ctx);
 	if (impact.kind == IMPACT_UNKNOWN)
-		impact = user_impact_of_needs(j);
+		impact = user_impact_of_needs(ctx);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 
-	if (!j->losses_known)
+	if (!ctx->losses_known)
 		return unknown;
-	const struct names failing = user_impact_find_failing(j);
-	if (j->loss_count > 0)
-		return user_impact_of_losses(j, worst, &failing);
-	if (j->clients_lose || failing.count > 0)
-		return user_impact_of_requests(j, worst, &failing);
-	return user_impact_without_losses(j, worst);
+	const struct names failing = user_impact_find_failing(ctx);
+	if (ctx->loss_count > 0)
+		return user_impact_of_losses(ctx, worst, &failing);
+	if (ctx->clients_lose || failing.count > 0)
+		return user_impact_of_requests(ctx, worst, &failing);
+	return user_impact_without_losses(ctx, worst);
 }

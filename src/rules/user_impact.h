@@ -8,11 +8,11 @@
 #include "rules/context.h"
 
 /* Finds the things that are down; after all rules, and before the problems are sorted. */
-void user_impact_find_losses(struct rule_context *j);
+void user_impact_find_losses(struct rule_context *ctx);
 
 /* `worst`: the first problem. */
-struct impact user_impact_find(struct rule_context *j, const struct problem *worst);
+struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
 
 /* See problems.reaches and problems.request_losses. */
-const uint8_t *user_impact_reaches(struct rule_context *j);
-const uint8_t *user_impact_request_losses(struct rule_context *j);
+const uint8_t *user_impact_reaches(struct rule_context *ctx);
+const uint8_t *user_impact_request_losses(struct rule_context *ctx);

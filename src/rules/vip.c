@@ -47,36 +47,36 @@ static bool ties(const struct cib_constraint *c, const struct map *vip, const st
 }
 
 /* Why an address is HAProxy's, in words; NULL where nothing says so. */
-static const char *reason(struct rule_context *j, const struct cluster_vip *vip,
+static const char *reason(struct rule_context *ctx, const struct cluster_vip *vip,
 			  const struct map *balancers)
 {
-	const struct cib *cib = j->cluster->cib;
+	const struct cib *cib = ctx->cluster->cib;
 	const struct cib_resource *r = cib_resource_find(cib, vip->id);
 	const char *words = NULL;
 	struct map chain = { 0 };
 	for (const struct cib_resource *up = r; up != NULL && words == NULL;
 	     up = up->parent < 0 ? NULL : &cib->resources[up->parent]) {
 		if (up->kind == CIB_GROUP && map_get(balancers, up->id) != MAP_NONE)
-			words = rules_text(j, "group %s", up->id);
+			words = rules_text(ctx, "group %s", up->id);
 	}
 	add_chain(cib, r, &chain);
 	for (size_t i = 0; i < cib->constraint_count && words == NULL; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (ties(c, &chain, balancers))
-			words = rules_text(j, "%s %s", cib_constraint_kind_name(c->kind),
+			words = rules_text(ctx, "%s %s", cib_constraint_kind_name(c->kind),
 					   c->id == NULL ? "?" : c->id);
 	}
 	map_done(&chain);
 	if (words == NULL && vip->proxy_count > 0)
-		words = rules_text(j, "frontend %s",
-				   j->cluster->proxies[vip->proxies[0]].row->proxy);
+		words = rules_text(ctx, "frontend %s",
+				   ctx->cluster->proxies[vip->proxies[0]].row->proxy);
 	return words;
 }
 
 /* Whether a HAProxy runs on a node by Pacemaker's word, or answers there. */
-static bool has_haproxy(const struct rule_context *j, size_t node)
+static bool has_haproxy(const struct rule_context *ctx, size_t node)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	for (size_t i = 0; i < c->balancer_count; i++) {
 		const struct pcmk_resource *r = c->resources[c->balancers[i]].pcmk;
 		if (pcmk_is_running(r) && pcmk_is_on(r, c->nodes[node].name))
@@ -90,17 +90,18 @@ static bool has_haproxy(const struct rule_context *j, size_t node)
 }
 
 /* The last problem reports the HAProxy that the path has on this node, if it has one. */
-static void vip_note_holder(struct rule_context *j, size_t node)
+static void vip_note_holder(struct rule_context *ctx, size_t node)
 {
-	VEC_FOREACH (const struct path_entry, entry, &j->path->entries) {
-		if (entry->haproxy != PATH_NONE && path_hop(j->path, entry->haproxy)->node == node)
-			rules_set_hop_problem(j, entry->haproxy);
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (entry->haproxy != PATH_NONE &&
+		    path_hop(ctx->path, entry->haproxy)->node == node)
+			rules_set_hop_problem(ctx, entry->haproxy);
 	}
 }
 
-void rule_vip_without_proxy(struct rule_context *j)
+void rule_vip_without_proxy(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	struct map balancers = { 0 };
 	if (c->balancer_count == 0 || c->snapshot->cib_status.state != FETCH_OK)
 		return;
@@ -108,10 +109,10 @@ void rule_vip_without_proxy(struct rule_context *j)
 		add_chain(c->cib, c->resources[c->balancers[i]].cib, &balancers);
 	for (size_t i = 0; i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
-		if (vip->node == CLUSTER_NONE || vip->again || has_haproxy(j, vip->node))
+		if (vip->node == CLUSTER_NONE || vip->again || has_haproxy(ctx, vip->node))
 			continue;
-		const char *why = reason(j, vip, &balancers);
-		struct problem *p = why == NULL ? NULL : rules_add(j, THING_RESOURCE, vip->id);
+		const char *why = reason(ctx, vip, &balancers);
+		struct problem *p = why == NULL ? NULL : rules_add(ctx, THING_RESOURCE, vip->id);
 		if (p == NULL)
 			continue;
 		const char *node = c->nodes[vip->node].name;
@@ -121,11 +122,11 @@ void rule_vip_without_proxy(struct rule_context *j)
 					      .verb = VERB_IS,
 					      .place = node,
 					      .why = "HAProxy is not running there" };
-		p->evidence = rules_text(j, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
+		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
 					 node, haproxy, why);
-		p->command = rules_command(j, "crm_resource", "--locate", "-r", haproxy);
-		rules_set_cause(j, p, rules_find(&j->resource_problems, haproxy));
-		vip_note_holder(j, vip->node);
+		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", haproxy);
+		rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, haproxy));
+		vip_note_holder(ctx, vip->node);
 	}
 	map_done(&balancers);
 }
@@ -139,14 +140,14 @@ static bool vip_puts_address(const struct cluster *cluster, const struct cluster
 		strcmp(r->type, "IPv6addr") == 0);
 }
 
-static void vip_add_duplicate(struct rule_context *j, const struct cluster_vip *first,
+static void vip_add_duplicate(struct rule_context *ctx, const struct cluster_vip *first,
 			      const struct cluster_vip *vip)
 {
-	const struct cluster *c = j->cluster;
-	struct problem *p = rules_add(j, THING_RESOURCE, vip->id);
+	const struct cluster *c = ctx->cluster;
+	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
 	if (p == NULL)
 		return;
-	const char **also = arena_alloc(j->arena, sizeof(*also));
+	const char **also = arena_alloc(ctx->arena, sizeof(*also));
 	*also = c->nodes[vip->node].name;
 	p->said = (struct statement){ .kind = "VIP",
 				      .name = vip->address,
@@ -155,25 +156,25 @@ static void vip_add_duplicate(struct rule_context *j, const struct cluster_vip *
 				      .place = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
 				      .why = "clients reach either node at random" };
-	p->evidence = rules_text(j, "pacemaker: %s on %s, %s on %s; cib: both have this address",
+	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",
 				 first->id, c->nodes[first->node].name, vip->id, *also);
-	p->command = rules_command(j, "crm_resource", "--query-xml", "--resource", vip->id);
+	p->command = rules_command(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
 }
 
 /* Reports an address that two resources have put on two nodes: both nodes answer for it. */
-void rule_address_twice(struct rule_context *j)
+void rule_address_twice(struct rule_context *ctx)
 {
-	const struct cluster *c = j->cluster;
+	const struct cluster *c = ctx->cluster;
 	struct map owners = { 0 };
-	for (size_t i = 0; rules_cib(j) != NULL && i < c->vip_count; i++) {
+	for (size_t i = 0; rules_cib(ctx) != NULL && i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		char key[ADDRESS_KEY_SIZE];
 		if (vip->node == CLUSTER_NONE || !vip_puts_address(c, vip) ||
 		    !address_key(vip->address, key))
 			continue;
-		size_t first = map_add_or_get(&owners, arena_strdup(j->scratch, key), i);
+		size_t first = map_add_or_get(&owners, arena_strdup(ctx->scratch, key), i);
 		if (first != i && c->vips[first].node != vip->node)
-			vip_add_duplicate(j, &c->vips[first], vip);
+			vip_add_duplicate(ctx, &c->vips[first], vip);
 	}
 	map_done(&owners);
 }
