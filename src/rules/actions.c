@@ -67,11 +67,11 @@ static void actions_explain_standby(struct rule_context *ctx, const struct pcmk_
 	size_t node = map_get(&ctx->cluster->names, f->node);
 	size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 	if (node == MAP_NONE || resource == CLUSTER_NONE ||
-	    ctx->node_standby[node] == PROBLEM_NO_CAUSE || rules_cib(ctx) == NULL ||
+	    ctx->causes.node_standby[node] == PROBLEM_NO_CAUSE || rules_cib(ctx) == NULL ||
 	    ctx->cluster->nodes[node].pcmk->standby_onfail != TRI_TRUE ||
 	    !rules_calls_for(ctx->cluster->resources[resource].cib, f, "standby"))
 		return;
-	struct problem *standby = &ctx->items[ctx->node_standby[node]];
+	struct problem *standby = &ctx->items[ctx->causes.node_standby[node]];
 	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);
 	standby->said.states = "in standby after failures";
 	rules_concern(ctx, standby, THING_RESOURCE, f->resource);
@@ -110,7 +110,7 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add_on_node(ctx, text_or(name, ""), f->node);
 	if (p == NULL)
 		return;
-	bool old = ctx->failure_old[i] != 0;
+	bool old = ctx->resources.failure_old[i] != 0;
 	bool well = old && name != NULL && actions_is_running(ctx, f->resource);
 	p->said = (struct statement){
 		.name = text_or(name, "an operation"),
@@ -134,14 +134,16 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
 		actions_describe_recovery(ctx, p, f);
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, f->resource));
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, rules_base(ctx, f->resource)));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, f->resource));
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->causes.resource_problems, rules_base(ctx, f->resource)));
 	if (same_text(f->task, "promote"))
-		rules_set_cause(ctx, p,
-				rules_find(&ctx->not_promoted, rules_base(ctx, f->resource)));
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, f->node));
+		rules_set_cause(
+			ctx, p,
+			rules_find(&ctx->causes.not_promoted, rules_base(ctx, f->resource)));
+	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->node));
 	actions_explain_standby(ctx, f);
-	map_add(&ctx->action_problems, p->subject, rules_last(ctx));
+	map_add(&ctx->causes.action_problems, p->subject, rules_last(ctx));
 }
 
 static void actions_find_failed(struct rule_context *ctx, bool old)
@@ -149,7 +151,7 @@ static void actions_find_failed(struct rule_context *ctx, bool old)
 	if (ctx->pacemaker == NULL)
 		return;
 	for (size_t i = 0; i < ctx->pacemaker->failure_count; i++) {
-		if ((ctx->failure_old[i] != 0) == old)
+		if ((ctx->resources.failure_old[i] != 0) == old)
 			actions_add_failed_action(ctx, i);
 	}
 }
@@ -207,8 +209,8 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
 				 pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag)));
 	p->since_ms = h->last_failure.ms;
-	rules_set_cause(ctx, p, rules_find(&ctx->action_problems, p->subject));
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, h->resource));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.action_problems, p->subject));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, h->resource));
 }
 
 /* Reports each fail count that has reached its threshold, or else is one below it. */
@@ -271,7 +273,7 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 			? rules_command(ctx, "stonith_admin", "--cleanup", "--history", f->target)
 			: rules_command(ctx, "stonith_admin", "--history", f->target, "--verbose");
 	p->since_ms = f->completed.ms;
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, f->target));
+	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 }
 
 /* The number of fencing events. If Pacemaker could not report them, the rule counts as skipped. */
@@ -325,7 +327,7 @@ void rule_fencing_pending(struct rule_context *ctx)
 		p->evidence = actions_fencing_evidence(ctx, f);
 		p->command =
 			rules_command(ctx, "stonith_admin", "--history", f->target, "--verbose");
-		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, f->target));
+		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 	}
 }
 
@@ -390,7 +392,7 @@ void rule_ticket(struct rule_context *ctx)
 		/* Somebody at this site has put the ticket into standby, but who may grant it is not known here. */
 		p->command = rules_command(ctx, "crm_ticket", granted ? "--activate" : "--info",
 					   "--ticket", ticket->id);
-		map_add(&ctx->tickets, ticket->id, rules_last(ctx));
+		map_add(&ctx->causes.tickets, ticket->id, rules_last(ctx));
 	}
 }
 
@@ -401,7 +403,7 @@ void rule_ticket_expired(struct rule_context *ctx)
 	for (size_t i = 0; now_ms != CLOCK_UNKNOWN && i < ctx->pacemaker->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &ctx->pacemaker->tickets[i];
 		if (ticket->id == NULL || ticket->expires_ms <= 0 || ticket->expires_ms >= now_ms ||
-		    rules_find(&ctx->tickets, ticket->id) != PROBLEM_NO_CAUSE)
+		    rules_find(&ctx->causes.tickets, ticket->id) != PROBLEM_NO_CAUSE)
 			continue;
 		struct problem *p = rules_add(ctx, THING_TICKET, ticket->id);
 		if (p == NULL)

@@ -51,8 +51,8 @@ static bool applications_needs_person(const struct application *a)
 static void applications_explain(struct rule_context *ctx, struct problem *p,
 				 const struct application *a)
 {
-	size_t failure = rules_find(&ctx->resource_problems, a->resource);
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	size_t failure = rules_find(&ctx->causes.resource_problems, a->resource);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	if (applications_needs_person(a)) {
 		rules_set_cause_to_last(ctx, failure);
 		return;
@@ -62,12 +62,12 @@ static void applications_explain(struct rule_context *ctx, struct problem *p,
 		size_t at = map_get(&ctx->cluster->names, node->node);
 		if (at == MAP_NONE || (node->copy != COPY_BAD && node->copy != COPY_PLANNED))
 			continue;
-		rules_set_cause(ctx, p, ctx->node_lost[at]);
-		rules_set_cause(ctx, p, ctx->node_standby[at]);
-		rules_set_cause(ctx, p, ctx->node_maintenance[at]);
-		rules_set_cause(ctx, p, ctx->node_health[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_lost[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_standby[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_maintenance[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_health[at]);
 		rules_set_cause(ctx, p,
-				rules_find(&ctx->action_problems,
+				rules_find(&ctx->causes.action_problems,
 					   rules_words(ctx, a->resource, "@", node->node)));
 	}
 	rules_set_cause(ctx, p, failure);
@@ -119,8 +119,8 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	p->since_ms = a->since_ms;
 	applications_explain(ctx, p, a);
 	if (a->unit != CLUSTER_NONE)
-		map_add(&ctx->application_problems, rules_id(&ctx->pacemaker->resources[a->unit]),
-			rules_last(ctx));
+		map_add(&ctx->causes.application_problems,
+			rules_id(&ctx->pacemaker->resources[a->unit]), rules_last(ctx));
 	return p;
 }
 
@@ -218,10 +218,10 @@ static bool applications_is_kept_off_by(const struct rule_context *ctx, size_t r
 static void applications_explain_kept_off(struct rule_context *ctx, const char *attribute)
 {
 	size_t cause = rules_last(ctx);
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		size_t stopped =
-			rules_find(&ctx->resource_problems, ctx->pacemaker->resources[i].id);
+			rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[i].id);
 		if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
 		    ctx->items[stopped].cause != PROBLEM_NO_CAUSE ||
 		    !applications_is_kept_off_by(ctx, i, attribute))
@@ -291,7 +291,8 @@ void rule_storage_waits(struct rule_context *ctx)
 		p->command = rules_command(ctx, "dlm_tool", "ls");
 		if (fencing)
 			rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[lost].name);
-		rules_set_cause(ctx, p, fencing ? ctx->node_lost[lost] : ctx->no_quorum);
+		rules_set_cause(ctx, p,
+				fencing ? ctx->causes.node_lost[lost] : ctx->causes.no_quorum);
 	}
 }
 

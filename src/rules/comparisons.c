@@ -35,7 +35,7 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const char *subject = rules_server_subject(ctx, server->row);
-	struct problem *p = rules_find(&ctx->server_problems, subject) == PROBLEM_NO_CAUSE
+	struct problem *p = rules_find(&ctx->haproxy.server_problems, subject) == PROBLEM_NO_CAUSE
 				    ? rules_add_row(ctx, row)
 				    : NULL;
 	if (p == NULL)
@@ -52,8 +52,8 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	p->otherwise = "then check the server's own log";
 	rules_set_cause(ctx, p, rules_node_cause(ctx, row));
 	if (server->node != CLUSTER_NONE)
-		rules_set_cause(ctx, p, ctx->node_servers[server->node]);
-	map_add(&ctx->server_problems, p->subject, rules_last(ctx));
+		rules_set_cause(ctx, p, ctx->causes.node_servers[server->node]);
+	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
 	return p;
 }
 
@@ -217,7 +217,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 		p->command_looks = true;
 		p->otherwise = "if its load is normal, check its network link";
 		rules_set_cause(ctx, p, rules_node_cause(ctx, row));
-		ctx->node_servers[n] = rules_last(ctx);
+		ctx->causes.node_servers[n] = rules_last(ctx);
 		return;
 	}
 }
@@ -226,7 +226,7 @@ void rule_node_unstable(struct rule_context *ctx)
 {
 	for (size_t n;
 	     slices_next(&ctx->slices, ctx->acks == NULL ? 0 : ctx->cluster->node_count, &n);) {
-		if (ctx->node_servers[n] == PROBLEM_NO_CAUSE)
+		if (ctx->causes.node_servers[n] == PROBLEM_NO_CAUSE)
 			comparisons_check_node(ctx, n);
 	}
 }
@@ -254,10 +254,11 @@ struct other_view {
 static struct other_view *comparisons_find_views(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
-	struct other_view *views = arena_array(ctx->scratch, ctx->down.count, sizeof(*views));
+	struct other_view *views =
+		arena_array(ctx->scratch, ctx->haproxy.down.count, sizeof(*views));
 	struct map backends = { 0 };
-	for (size_t i = 0; i < ctx->down.count; i++)
-		map_add(&backends, c->proxies[ctx->down.items[i].row].row->proxy, i);
+	for (size_t i = 0; i < ctx->haproxy.down.count; i++)
+		map_add(&backends, c->proxies[ctx->haproxy.down.items[i].row].row->proxy, i);
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		if (map_get(&backends, s->backend) == MAP_NONE ||
@@ -270,7 +271,7 @@ static struct other_view *comparisons_find_views(struct rule_context *ctx)
 			if (server->row->state != HAP_STATE_UP || server->failing ||
 			    (up_s >= 0 && up_s < CHECKS_APART_S))
 				continue;
-			size_t down = map_get(&ctx->down.subjects,
+			size_t down = map_get(&ctx->haproxy.down.subjects,
 					      rules_server_subject(ctx, server->row));
 			if (down == MAP_NONE)
 				continue;
@@ -279,9 +280,9 @@ static struct other_view *comparisons_find_views(struct rule_context *ctx)
 				view->up = arena_array(ctx->arena, NAMED_MAX, sizeof(*view->up));
 			if (view->up_count < NAMED_MAX)
 				view->up[view->up_count++] = server->instance;
-			if (!same_or_none(
-				    server->row->texts[HAP_ADDR],
-				    c->proxies[ctx->down.items[down].row].row->texts[HAP_ADDR]))
+			if (!same_or_none(server->row->texts[HAP_ADDR],
+					  c->proxies[ctx->haproxy.down.items[down].row]
+						  .row->texts[HAP_ADDR]))
 				view->elsewhere = row + 1;
 		}
 	}
@@ -316,10 +317,10 @@ static int64_t comparisons_checks_apart_s(const struct rule_context *ctx, size_t
 	if (own->servers_total < 2 || own->servers_total > PEERS_MAX || own->servers_up > 0)
 		return CHECKS_APART_S;
 	for (size_t i = own->first_server; i < own->first_server + own->servers_total; i++) {
-		const size_t down = map_get(&ctx->down.subjects,
+		const size_t down = map_get(&ctx->haproxy.down.subjects,
 					    arena_printf(ctx->scratch, "%s/%s", own->backend,
 							 ctx->cluster->proxies[i].row->name));
-		if (down == MAP_NONE || ctx->down.items[down].count > 1)
+		if (down == MAP_NONE || ctx->haproxy.down.items[down].count > 1)
 			return CHECKS_APART_S;
 	}
 	return 1;
@@ -381,7 +382,7 @@ static bool comparisons_is_outage(const struct rule_context *ctx, size_t row)
 static void comparisons_add_unreachable(struct rule_context *ctx, const struct unreachable *all,
 					const struct other_view *view)
 {
-	const size_t row = ctx->down.items[all->first].row;
+	const size_t row = ctx->haproxy.down.items[all->first].row;
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	struct problem *p = rules_add_balancer(ctx, server->instance);
 	if (p == NULL)
@@ -413,27 +414,27 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	}
 	rules_concern_server(ctx, p, row);
 	for (size_t i = 0; i < all->count; i++)
-		map_add(&ctx->unreachable_servers, all->names[i], rules_last(ctx));
+		map_add(&ctx->haproxy.unreachable_servers, all->names[i], rules_last(ctx));
 }
 
 /* The sightings of one HAProxy follow each other. */
 void rule_server_unreachable(struct rule_context *ctx)
 {
 	const struct cluster_proxy *rows = ctx->cluster->proxies;
-	if (ctx->cluster->instance_count < 2 || ctx->down.count == 0)
+	if (ctx->cluster->instance_count < 2 || ctx->haproxy.down.count == 0)
 		return;
 	const struct other_view *views = comparisons_find_views(ctx);
-	struct unreachable all = { .names = arena_array(ctx->scratch, ctx->down.count,
+	struct unreachable all = { .names = arena_array(ctx->scratch, ctx->haproxy.down.count,
 							sizeof(char *)) };
-	for (size_t i = 0; i < ctx->down.count; i++) {
-		const struct sighting *down = &ctx->down.items[i];
+	for (size_t i = 0; i < ctx->haproxy.down.count; i++) {
+		const struct sighting *down = &ctx->haproxy.down.items[i];
 		if (down->count == 1 && views[i].up_count > 0 &&
 		    comparisons_is_shared_and_down(ctx, down->row)) {
 			all.first = all.count == 0 ? i : all.first;
 			all.names[all.count++] = down->subject;
 			all.is_outage = all.is_outage || comparisons_is_outage(ctx, down->row);
 		}
-		if (all.count == 0 || (i + 1 < ctx->down.count &&
+		if (all.count == 0 || (i + 1 < ctx->haproxy.down.count &&
 				       rows[down[1].row].instance == rows[down->row].instance))
 			continue;
 		comparisons_add_unreachable(ctx, &all, &views[all.first]);
@@ -653,7 +654,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 	const struct cluster_service *s = &ctx->cluster->services[silence->service];
 	if (silence->idle_s < SILENCE_LEAST_S ||
 	    silence->rate * (double)MIN(silence->idle_s, SILENCE_MOST_S) < MISSED_LEAST ||
-	    rules_find(&ctx->backend_problems, s->backend) != PROBLEM_NO_CAUSE)
+	    rules_find(&ctx->haproxy.backend_problems, s->backend) != PROBLEM_NO_CAUSE)
 		return NULL;
 	struct problem *p = rules_add_row(ctx, s->backend_row);
 	if (p == NULL)
@@ -774,8 +775,9 @@ void rule_traffic_stopped(struct rule_context *ctx)
 
 void rule_idle_timeout(struct rule_context *ctx)
 {
-	for (size_t i = 0; network_of(ctx->cluster)->host_count > 0 && i < ctx->side_count; i++) {
-		const struct served_side *side = &ctx->sides[i];
+	for (size_t i = 0; network_of(ctx->cluster)->host_count > 0 && i < ctx->haproxy.side_count;
+	     i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
 		const struct hap_row *row = side->proxy->row;
 		if (row->type != HAP_BACKEND || row->numbers[HAP_HRSP_5XX] >= 0 ||
 		    side->readings == NULL)

@@ -99,8 +99,8 @@ static bool configuration_none_works(struct rule_context *ctx)
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.trouble);
 	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, found.device));
-	rules_set_cause(ctx, p, rules_find(&ctx->disabled, found.device));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, found.device));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, found.device));
 	if (found.failed == 0)
 		configuration_mark_lost_nodes(ctx,
 					      rules_words(ctx, found.device, " ", found.trouble));
@@ -158,10 +158,10 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 							       : "fence devices",
 				 node, cover.doubtful ? "is known to work" : "is usable");
 	p->command = rules_command(ctx, "stonith_admin", "--list", node);
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, cover.device));
-	rules_set_cause(ctx, p, rules_find(&ctx->disabled, cover.device));
-	rules_set_cause(ctx, p, ctx->no_quorum);
-	rules_set_cause(ctx, p, ctx->stop_all);
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, cover.device));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, cover.device));
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.stop_all);
 	if (!cover.doubtful)
 		rules_mark_unfenceable(ctx, node, p->said.why, p->cause);
 }
@@ -307,7 +307,7 @@ static void configuration_keep_stale_banned(struct rule_context *ctx, struct pro
 /* A replica is missing where it is banned. */
 static void configuration_explain_replica(struct rule_context *ctx, const struct pcmk_ban *ban)
 {
-	const size_t missing = rules_find(&ctx->application_problems, ban->resource);
+	const size_t missing = rules_find(&ctx->causes.application_problems, ban->resource);
 	if (!rules_has_code(ctx, missing, PROBLEM_REPLICATION_DEGRADED) ||
 	    ban->promoted_only == TRI_TRUE)
 		return;

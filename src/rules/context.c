@@ -339,7 +339,8 @@ bool rules_is_trace(const struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
 	return node != NULL && node->type == PCMK_NODE_REMOTE && node->online == TRI_FALSE &&
-	       ctx->node_connection[i] == CLUSTER_NONE && ctx->pacemaker->resource_count > 0 &&
+	       ctx->resources.node_connection[i] == CLUSTER_NONE &&
+	       ctx->pacemaker->resource_count > 0 &&
 	       !pacemaker_omits(ctx->pacemaker, PCMK_OMITS_RESOURCES | PCMK_OMITS_INACTIVE);
 }
 

@@ -52,6 +52,96 @@ struct free_slots {
 	size_t count;
 };
 
+/* Problems that explain others, or PROBLEM_NO_CAUSE. */
+struct rule_causes {
+	size_t unreachable;
+	size_t corosync_down;
+	size_t maintenance_mode;
+	size_t stop_all;
+	size_t loopback; /* corosync reaches no other node, by its own fault */
+	size_t no_quorum;
+	size_t qdevice_lost;
+	size_t node_unclean; /* the first */
+	size_t *node_lost; /* per node */
+	size_t *node_standby;
+	size_t *node_maintenance;
+	size_t *node_health; /* if it keeps resources off the node */
+	size_t *node_servers; /* most of its servers are down */
+	struct map application_problems; /* by the id of its clone, bundle or resource */
+	struct map resource_problems; /* by id: the gravest one */
+	struct map action_problems; /* by "RESOURCE@NODE" */
+	struct map disabled; /* ids that target-role keeps stopped */
+	struct map unpromoted; /* ids that target-role keeps from being promoted */
+	struct map not_promoted; /* by id: the problem that no instance is promoted */
+	struct map unattended; /* ids of unmanaged resources that are down or not promoted */
+	struct map unwritable; /* by id: the problem that its file system is full or read-only */
+	struct map tickets; /* that are not granted */
+	struct map kept_down; /* by id: the problem that keeps it, or a part, stopped */
+	struct map waiting; /* by id: the problem that keeps a needed resource stopped */
+};
+
+/* What rules have found out about the impact on users. */
+struct rule_impact {
+	struct impact partition; /* if only other nodes know the impact; else IMPACT_UNKNOWN */
+	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
+	struct map named_down; /* ids of resources that a node's problem names as down */
+	bool moving_named; /* a node's problem names the resources that are moving */
+	size_t addresses_down; /* services behind one may reach nobody */
+	size_t address; /* the resource of the last one */
+	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
+};
+
+/* What is down: the state of user_impact.c. */
+struct rule_losses {
+	const char *names[8]; /* of what is down */
+	size_t count; /* includes those beyond `names` */
+	bool are_known;
+	bool are_named; /* the first problem names all of them */
+};
+
+/* Indexes of Pacemaker's resources, from resource_facts.c. */
+struct rule_resources {
+	size_t *node_container; /* per node: the resource that a guest or bundle node runs in */
+	size_t *node_connection; /* per node: the resource that connects a remote node */
+	uint32_t *abnormal; /* leaves that are not simply running, in order */
+	size_t abnormal_count;
+	size_t leaf_count;
+	uint32_t *units; /* clones and bundles that are in no other resource, in order */
+	size_t unit_count;
+	size_t unit_cap;
+	struct recoveries recoveries; /* that the state calls for, found on demand */
+	bool recoveries_known;
+	struct map failures; /* by resource: its first failed action */
+	size_t *failure_next; /* the next of the same resource, or MAP_NONE */
+	uint8_t *failure_old; /* per failed action: the resource has succeeded since */
+};
+
+/* What the HAProxy instances report, and the problems about it. */
+struct rule_haproxy {
+	uint8_t *down_by_design; /* per proxy: rules_down_by_design(); 0: not asked yet */
+	uint8_t *up_where_it_serves; /* the same per service, for all of its servers */
+	struct node_servers *servers_of; /* per node: the counts of rule_node_servers() */
+	struct sightings down; /* servers */
+	struct sightings maint;
+	struct sightings drain;
+	struct sightings backends_down;
+	struct sightings near; /* their limit of sessions */
+	struct sightings full;
+	struct sightings closed; /* frontends */
+	struct sightings degraded; /* backends, by the instances that have lost the most servers */
+	struct sightings margin; /* the same, with all servers but one out of use */
+	struct free_slots *free_slots;
+	size_t free_slot_count;
+	size_t free_slot_cap;
+	struct map free_slots_of; /* by backend */
+	struct served_side *sides; /* frontends and backends */
+	size_t side_count;
+	size_t side_cap;
+	struct map backend_problems; /* by backend: down, degraded or with one server in use */
+	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
+	struct map server_problems; /* by "backend/server" */
+};
+
 struct rule_context {
 	const struct cluster *cluster;
 	const struct pacemaker *pacemaker; /* of the cluster; NULL: never read */
@@ -91,79 +181,11 @@ struct rule_context {
 	bool corosync_now;
 	bool haproxy_now; /* each HAProxy that was read answers */
 
-	/* Problems that explain others, or PROBLEM_NO_CAUSE. */
-	size_t unreachable;
-	size_t corosync_down;
-	size_t maintenance_mode;
-	size_t stop_all;
-	size_t loopback; /* corosync reaches no other node, by its own fault */
-	size_t no_quorum;
-	struct impact partition; /* if only other nodes know the impact; else IMPACT_UNKNOWN */
-	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
-	size_t qdevice_lost;
-	size_t node_unclean; /* the first */
-	struct map named_down; /* ids of resources that a node's problem names as down */
-	const char *losses[8]; /* user_impact.c: names of what is down */
-	size_t loss_count; /* includes those beyond `losses` */
-	bool losses_known;
-	bool losses_named; /* the first problem names all of them */
-	bool moving_named; /* a node's problem names the resources that are moving */
-	size_t addresses_down; /* services behind one may reach nobody */
-	size_t address; /* the resource of the last one */
-	size_t *node_lost; /* per node */
-	size_t *node_standby;
-	size_t *node_maintenance;
-	size_t *node_health; /* if it keeps resources off the node */
-	size_t *node_servers; /* most of its servers are down */
-	struct map application_problems; /* by the id of its clone, bundle or resource */
-	struct map resource_problems; /* by id: the gravest one */
-	struct map action_problems; /* by "RESOURCE@NODE" */
-	struct map disabled; /* ids that target-role keeps stopped */
-	struct map unpromoted; /* ids that target-role keeps from being promoted */
-	struct map not_promoted; /* by id: the problem that no instance is promoted */
-	struct map unattended; /* ids of unmanaged resources that are down or not promoted */
-	struct map unwritable; /* by id: the problem that its file system is full or read-only */
-	struct map tickets; /* that are not granted */
-	struct map kept_down; /* by id: the problem that keeps it, or a part, stopped */
-	struct map waiting; /* by id: the problem that keeps a needed resource stopped */
-
-	size_t *node_container; /* per node: the resource that a guest or bundle node runs in */
-	size_t *node_connection; /* per node: the resource that connects a remote node */
-	uint32_t *abnormal; /* leaves that are not simply running, in order */
-	size_t abnormal_count;
-	size_t leaf_count;
-	uint32_t *units; /* clones and bundles that are in no other resource, in order */
-	size_t unit_count;
-	size_t unit_cap;
-	struct recoveries recoveries; /* that the state calls for, found on demand */
-	bool recoveries_known;
-	struct map failures; /* by resource: its first failed action */
-	size_t *failure_next; /* the next of the same resource, or MAP_NONE */
-	uint8_t *failure_old; /* per failed action: the resource has succeeded since */
-
-	uint8_t *down_by_design; /* per proxy: rules_down_by_design(); 0: not asked yet */
-	uint8_t *up_where_it_serves; /* the same per service, for all of its servers */
-	struct node_servers *servers_of; /* per node: the counts of rule_node_servers() */
-	struct sightings down; /* servers */
-	struct sightings maint;
-	struct sightings drain;
-	struct sightings backends_down;
-	struct sightings near; /* their limit of sessions */
-	struct sightings full;
-	struct sightings closed; /* frontends */
-	struct sightings degraded; /* backends, by the instances that have lost the most servers */
-	struct sightings margin; /* the same, with all servers but one out of use */
-	struct free_slots *free_slots;
-	size_t free_slot_count;
-	size_t free_slot_cap;
-	struct map free_slots_of; /* by backend */
-	struct served_side *sides; /* frontends and backends */
-	size_t side_count;
-	size_t side_cap;
-	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
-	struct map backend_problems; /* by backend: down, degraded or with one server in use */
-	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
-	struct map server_problems; /* by "backend/server" */
+	struct rule_causes causes;
+	struct rule_impact impact;
+	struct rule_losses losses;
+	struct rule_resources resources;
+	struct rule_haproxy haproxy;
 };
 
 /* Adds a problem of the current rule about a thing, with its severity and nothing else; NULL if the rule has reached its limit,

@@ -111,7 +111,7 @@ static void dependencies_spread(struct rule_context *ctx, const struct dependenc
 		const char *needed = reached[--count];
 		for (size_t n = map_get(&needs->first, needed); n != MAP_NONE;
 		     n = needs->items[n].next) {
-			if (map_add(&ctx->waiting, needs->items[n].needing, cause))
+			if (map_add(&ctx->causes.waiting, needs->items[n].needing, cause))
 				reached[count++] = needs->items[n].needing;
 		}
 	}
@@ -120,7 +120,7 @@ static void dependencies_spread(struct rule_context *ctx, const struct dependenc
 static void dependencies_wait_for(struct rule_context *ctx, const struct dependencies *needs,
 				  const char *id, size_t cause)
 {
-	if (map_add(&ctx->waiting, id, cause) && needs->count > 0)
+	if (map_add(&ctx->causes.waiting, id, cause) && needs->count > 0)
 		dependencies_spread(ctx, needs, id, cause);
 }
 
@@ -130,7 +130,8 @@ static bool dependencies_keeps_running(const struct rule_context *ctx, size_t le
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 	return r->managed == TRI_FALSE &&
-	       (kept == &ctx->unpromoted ? r->role == PCMK_ROLE_PROMOTED : pcmk_is_running(r));
+	       (kept == &ctx->causes.unpromoted ? r->role == PCMK_ROLE_PROMOTED
+						: pcmk_is_running(r));
 }
 
 /* Notes a leaf that is kept stopped or unpromoted, and the resources around it: they do not run as a whole either. */
@@ -148,9 +149,9 @@ static void dependencies_note_kept(struct rule_context *ctx, const struct depend
 		const char *id = rules_base(ctx, all[up].id);
 		if (id == NULL)
 			continue;
-		if (kept == &ctx->unpromoted)
+		if (kept == &ctx->causes.unpromoted)
 			dependencies_wait_for(ctx, needs, rules_promoted_key(ctx, id), cause);
-		else if (map_add(&ctx->kept_down, id, cause) && needs->count > 0)
+		else if (map_add(&ctx->causes.kept_down, id, cause) && needs->count > 0)
 			dependencies_spread(ctx, needs, id, cause);
 	}
 }
@@ -191,13 +192,13 @@ static bool dependencies_ran_without(const struct rule_context *ctx, size_t leaf
 size_t rules_possible_ticket(const struct rule_context *ctx, size_t leaf, enum place_kind kind)
 {
 	struct no_place why;
-	if (rules_cib(ctx) != NULL || ctx->tickets.used == 0 ||
-	    ctx->no_quorum != PROBLEM_NO_CAUSE || ctx->node_unclean != PROBLEM_NO_CAUSE ||
-	    rules_lacks_node(ctx, leaf, kind, &why))
+	if (rules_cib(ctx) != NULL || ctx->causes.tickets.used == 0 ||
+	    ctx->causes.no_quorum != PROBLEM_NO_CAUSE ||
+	    ctx->causes.node_unclean != PROBLEM_NO_CAUSE || rules_lacks_node(ctx, leaf, kind, &why))
 		return PROBLEM_NO_CAUSE;
 	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
 		const char *ticket = ctx->pacemaker->tickets[i].id;
-		size_t cause = rules_find(&ctx->tickets, ticket);
+		size_t cause = rules_find(&ctx->causes.tickets, ticket);
 		if (cause != PROBLEM_NO_CAUSE && !dependencies_ran_without(ctx, leaf, ticket))
 			return cause;
 	}
@@ -207,7 +208,7 @@ size_t rules_possible_ticket(const struct rule_context *ctx, size_t leaf, enum p
 static void dependencies_note_ticket(struct rule_context *ctx, const struct dependencies *needs,
 				     const struct cib_constraint *c)
 {
-	size_t cause = rules_find(&ctx->tickets, c->ticket);
+	size_t cause = rules_find(&ctx->causes.tickets, c->ticket);
 	if (c->kind != CIB_TICKET || cause == PROBLEM_NO_CAUSE)
 		return;
 	if (c->resource != NULL)
@@ -222,17 +223,20 @@ static void dependencies_note_ticket(struct rule_context *ctx, const struct depe
 void rules_prepare_waiting(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
-	const struct map *const kept[] = { &ctx->disabled, &ctx->unpromoted };
+	const struct map *const kept[] = { &ctx->causes.disabled, &ctx->causes.unpromoted };
 	struct dependencies needs = { 0 };
-	if (cib != NULL && ctx->disabled.used + ctx->unpromoted.used + ctx->tickets.used > 0)
+	if (cib != NULL &&
+	    ctx->causes.disabled.used + ctx->causes.unpromoted.used + ctx->causes.tickets.used > 0)
 		dependencies_find_needs(ctx, &needs);
 	for (size_t m = 0; m < ARRAY_SIZE(kept); m++) {
-		for (size_t k = 0; k < ctx->abnormal_count && kept[m]->used > 0; k++) {
-			if (!dependencies_keeps_running(ctx, ctx->abnormal[k], kept[m]))
-				dependencies_note_kept(ctx, &needs, ctx->abnormal[k], kept[m]);
+		for (size_t k = 0; k < ctx->resources.abnormal_count && kept[m]->used > 0; k++) {
+			if (!dependencies_keeps_running(ctx, ctx->resources.abnormal[k], kept[m]))
+				dependencies_note_kept(ctx, &needs, ctx->resources.abnormal[k],
+						       kept[m]);
 		}
 	}
-	for (size_t i = 0; cib != NULL && ctx->tickets.used > 0 && i < cib->constraint_count; i++)
+	for (size_t i = 0; cib != NULL && ctx->causes.tickets.used > 0 && i < cib->constraint_count;
+	     i++)
 		dependencies_note_ticket(ctx, &needs, &cib->constraints[i]);
 	dependencies_free(&needs);
 }
@@ -274,13 +278,13 @@ static size_t dependencies_problem(const struct rule_context *ctx, const char *k
 {
 	const char *end = strchr(key, '\n');
 	if (end == NULL || end == key)
-		return rules_find(&ctx->resource_problems, key);
+		return rules_find(&ctx->causes.resource_problems, key);
 	const char *id = arena_strndup(ctx->scratch, key, (size_t)(end - key));
-	size_t problem = rules_find(&ctx->not_promoted, id);
+	size_t problem = rules_find(&ctx->causes.not_promoted, id);
 	size_t resource = map_get(&ctx->cluster->resource_ids, id);
 	return problem == PROBLEM_NO_CAUSE && resource != MAP_NONE &&
 			       !dependencies_is_promoted(ctx, resource)
-		       ? rules_find(&ctx->resource_problems, id)
+		       ? rules_find(&ctx->causes.resource_problems, id)
 		       : problem;
 }
 
@@ -290,13 +294,13 @@ static size_t dependencies_restarted_by(const struct rule_context *ctx, const ch
 {
 	size_t waits = cluster_resource_first(ctx->cluster, needing);
 	size_t runs = cluster_resource_first(ctx->cluster, needed);
-	if (ctx->action_problems.used == 0 || waits == CLUSTER_NONE || runs == CLUSTER_NONE)
+	if (ctx->causes.action_problems.used == 0 || waits == CLUSTER_NONE || runs == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
 	const struct cluster_resource *first = &ctx->cluster->resources[runs];
 	int64_t stopped_ms = ctx->cluster->resources[waits].since_ms;
 	return first->pcmk->node_count == 0 || stopped_ms < 0 || first->since_ms < stopped_ms
 		       ? PROBLEM_NO_CAUSE
-		       : rules_find(&ctx->action_problems,
+		       : rules_find(&ctx->causes.action_problems,
 				    arena_printf(ctx->scratch, "%s@%s", needed,
 						 first->pcmk->nodes[0]));
 }
@@ -305,7 +309,7 @@ static size_t dependencies_restarted_by(const struct rule_context *ctx, const ch
 static void dependencies_explain_by(struct rule_context *ctx, size_t stopped,
 				    const struct dependency *need)
 {
-	size_t cause = rules_find(&ctx->unattended, need->needed);
+	size_t cause = rules_find(&ctx->causes.unattended, need->needed);
 	bool holds = cause != PROBLEM_NO_CAUSE;
 	if (cause == PROBLEM_NO_CAUSE)
 		cause = dependencies_problem(ctx, need->needed);
@@ -372,24 +376,26 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 				      .then = a->text };
 	rules_concern(ctx, p, THING_APPLICATION, a->resource);
 	rules_set_cause(ctx, p,
-			rules_find(&ctx->application_problems,
+			rules_find(&ctx->causes.application_problems,
 				   rules_id(&ctx->pacemaker->resources[a->unit])));
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
-			rules_set_cause(ctx, p,
-					rules_of_node(ctx, ctx->node_lost, a->nodes[i].node));
+			rules_set_cause(
+				ctx, p,
+				rules_of_node(ctx, ctx->causes.node_lost, a->nodes[i].node));
 	}
 }
 
 /* An address follows its promoted database by a score that is seldom INFINITY: SUSE's is 2000. */
 static void dependencies_follow_changes(struct rule_context *ctx, const struct cib *cib)
 {
-	for (size_t i = 0; i < cib->constraint_count && ctx->resource_problems.used > 0; i++) {
+	for (size_t i = 0; i < cib->constraint_count && ctx->causes.resource_problems.used > 0;
+	     i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (c->kind != CIB_COLOCATION || c->resource == NULL || c->with == NULL ||
 		    c->score == NULL || c->score[0] == '-' || strcmp(c->score, "0") == 0)
 			continue;
-		size_t stopped = rules_find(&ctx->resource_problems, c->resource);
+		size_t stopped = rules_find(&ctx->causes.resource_problems, c->resource);
 		const struct application *a = dependencies_changing(ctx, c->with);
 		if (a != NULL && rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) &&
 		    ctx->items[stopped].cause == PROBLEM_NO_CAUSE &&
@@ -405,8 +411,8 @@ void rules_set_dependency_causes(struct rule_context *ctx)
 	if (cib == NULL)
 		return;
 	dependencies_follow_changes(ctx, cib);
-	size_t others = ctx->unattended.used + ctx->action_problems.used;
-	if (ctx->resource_problems.used + ctx->not_promoted.used + others < 2)
+	size_t others = ctx->causes.unattended.used + ctx->causes.action_problems.used;
+	if (ctx->causes.resource_problems.used + ctx->causes.not_promoted.used + others < 2)
 		return;
 	dependencies_find_needs(ctx, &needs);
 	if (others > 0)
@@ -431,8 +437,8 @@ static size_t dependencies_find_before(struct rule_context *ctx, size_t i)
 		return PROBLEM_NO_CAUSE;
 	for (size_t before = first; before < i; before++) {
 		const char *id = rules_base(ctx, all[before].id);
-		size_t cause = rules_find(&ctx->kept_down, id);
-		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&ctx->waiting, id) : cause;
+		size_t cause = rules_find(&ctx->causes.kept_down, id);
+		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&ctx->causes.waiting, id) : cause;
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
@@ -443,7 +449,7 @@ size_t rules_waits_for(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
-		size_t cause = rules_find(&ctx->waiting, rules_base(ctx, all[up].id));
+		size_t cause = rules_find(&ctx->causes.waiting, rules_base(ctx, all[up].id));
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
@@ -451,7 +457,7 @@ size_t rules_waits_for(struct rule_context *ctx, size_t i)
 	size_t machine = rules_configured(ctx, i);
 	return cause != PROBLEM_NO_CAUSE || machine == i
 		       ? cause
-		       : rules_find(&ctx->kept_down, rules_base(ctx, all[machine].id));
+		       : rules_find(&ctx->causes.kept_down, rules_base(ctx, all[machine].id));
 }
 
 /* The missing step for a ticket: one that is granted to this site may be in standby. */

@@ -31,10 +31,12 @@ void rules_note_down(struct rule_context *ctx, size_t i)
 	const char *address = rules_address(ctx, i);
 	if (address == NULL && !cib_is_address_agent(ctx->pacemaker->resources[i].agent))
 		return;
-	const char *last = ctx->addresses_down == 0 ? NULL : rules_address(ctx, ctx->address);
-	if (ctx->addresses_down == 0 || (ctx->address != i && !same_text(address, last)))
-		ctx->addresses_down++;
-	ctx->address = i;
+	const char *last =
+		ctx->impact.addresses_down == 0 ? NULL : rules_address(ctx, ctx->impact.address);
+	if (ctx->impact.addresses_down == 0 ||
+	    (ctx->impact.address != i && !same_text(address, last)))
+		ctx->impact.addresses_down++;
+	ctx->impact.address = i;
 }
 
 /* Adds "web-ip 10.77.0.100", or the id alone if it has the address: "ip-192.0.2.10". */
@@ -44,7 +46,7 @@ static void down_addresses_add_name(struct rule_context *ctx, struct naming *nam
 	const char *address = rules_address(ctx, i);
 	bool named = address == NULL || strstr(id, address) != NULL;
 	rules_note_down(ctx, i);
-	map_add(&ctx->named_down, id, i);
+	map_add(&ctx->impact.named_down, id, i);
 	if (naming->things != NULL)
 		subject_add_thing(naming->things,
 				  (struct thing){ .kind = THING_RESOURCE, .name = id }, ctx->arena);
@@ -73,13 +75,13 @@ static void down_addresses_name_lost(struct rule_context *ctx, const struct clus
 static void down_addresses_name_held_up(struct rule_context *ctx, const struct cluster_node *node,
 					struct naming *naming)
 {
-	size_t first = ctx->node_unclean;
+	size_t first = ctx->causes.node_unclean;
 	if (node->pcmk->unclean != TRI_TRUE ||
 	    (first != PROBLEM_NO_CAUSE &&
 	     !subject_thing_is(&ctx->items[first].about, THING_NODE, node->name)))
 		return;
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		struct no_place why = { .ban = NULL };
 		if (pcmk_unit(ctx->pacemaker, i) == i && rules_is_wanted(ctx, i) &&
@@ -154,8 +156,8 @@ static void down_addresses_name_moving(struct rule_context *ctx, struct naming *
 				       bool addresses)
 {
 	size_t last = CLUSTER_NONE; /* a clone is named once */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		size_t unit = pcmk_unit(ctx->pacemaker, i);
 		if ((rules_address(ctx, i) != NULL) != addresses || unit == last ||
 		    !down_addresses_is_moving(ctx, i, unit))
@@ -182,7 +184,7 @@ bool rules_is_unled(const struct rule_context *ctx, size_t resource)
 	if (unit == CLUSTER_NONE || ctx->pacemaker->resources[unit].promotable != TRI_TRUE)
 		return false;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		if (ctx->node_lost[n] == PROBLEM_NO_CAUSE &&
+		if (ctx->causes.node_lost[n] == PROBLEM_NO_CAUSE &&
 		    placement_role(ctx->cluster, unit, ctx->cluster->nodes[n].name) ==
 			    PCMK_ROLE_PROMOTED)
 			return false;
@@ -194,8 +196,8 @@ bool rules_all_run(const struct rule_context *ctx)
 {
 	if (ctx->pacemaker->resource_count == 0)
 		return false;
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		if (ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING)
 			return false;
 		if (!pcmk_is_running(&ctx->pacemaker->resources[i]) &&
@@ -203,8 +205,8 @@ bool rules_all_run(const struct rule_context *ctx)
 		    !placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
 			return false;
 	}
-	for (size_t k = 0; k < ctx->unit_count; k++) {
-		size_t unit = ctx->units[k];
+	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
+		size_t unit = ctx->resources.units[k];
 		if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE &&
 		    placement_role(ctx->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
 			return false;

@@ -52,7 +52,7 @@ static struct problem *filesystems_add(struct rule_context *ctx, const struct mo
 				      .why = why };
 	p->command_looks = true;
 	if (mounts_is_unwritable(mount))
-		map_add(&ctx->unwritable, mount->resource, rules_last(ctx));
+		map_add(&ctx->causes.unwritable, mount->resource, rules_last(ctx));
 	return p;
 }
 
@@ -199,8 +199,8 @@ static void filesystems_check_unresponsive(struct rule_context *ctx, const struc
 	p->evidence = rules_text(ctx, "statfs: %s: %s", mount->directory, mount->facts.reason);
 	p->command = filesystems_kernel_log(ctx, mount);
 	/* DRBD and DLM suspend all I/O until a lost node is fenced. */
-	rules_set_cause(ctx, p, ctx->node_unclean);
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.node_unclean);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 }
 
 void rule_filesystem_unresponsive(struct rule_context *ctx)

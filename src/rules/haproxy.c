@@ -213,7 +213,7 @@ static const char *haproxy_refusal_hint(const struct rule_context *ctx, const st
 					const struct reason *reason)
 {
 	if (!haproxy_all_refuse(reason) || p->said.why != NULL || !ctx->pacemaker_now ||
-	    ctx->pacemaker == NULL || ctx->abnormal_count > 0 ||
+	    ctx->pacemaker == NULL || ctx->resources.abnormal_count > 0 ||
 	    ctx->pacemaker->failure_count > 0 ||
 	    ctx->cluster->counts.nodes.online != ctx->cluster->counts.nodes.total)
 		return "";
@@ -345,8 +345,8 @@ static void haproxy_blame_read_only(struct rule_context *ctx, struct problem *p)
 
 void rule_backend_down(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->backends_down.count; i++) {
-		const struct sighting *s = &ctx->backends_down.items[i];
+	for (size_t i = 0; i < ctx->haproxy.backends_down.count; i++) {
+		const struct sighting *s = &ctx->haproxy.backends_down.items[i];
 		struct problem *p = rules_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
@@ -371,7 +371,7 @@ void rule_backend_down(struct rule_context *ctx)
 		if (is_idle)
 			p->said.state = "down in an idle HAProxy";
 		p->since_ms = haproxy_row_since(ctx, haproxy_row(ctx, s));
-		map_add(&ctx->backend_problems, s->subject, rules_last(ctx));
+		map_add(&ctx->haproxy.backend_problems, s->subject, rules_last(ctx));
 	}
 }
 
@@ -410,14 +410,15 @@ static void haproxy_add_limit(struct rule_context *ctx, const struct sighting *s
 
 void rule_frontend_full(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->full.count; i++)
-		haproxy_add_limit(ctx, &ctx->full.items[i], "full", "new connections are waiting");
+	for (size_t i = 0; i < ctx->haproxy.full.count; i++)
+		haproxy_add_limit(ctx, &ctx->haproxy.full.items[i], "full",
+				  "new connections are waiting");
 }
 
 void rule_frontend_closed(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->closed.count; i++) {
-		const struct sighting *s = &ctx->closed.items[i];
+	for (size_t i = 0; i < ctx->haproxy.closed.count; i++) {
+		const struct sighting *s = &ctx->haproxy.closed.items[i];
 		const struct hap_row *row = haproxy_row(ctx, s);
 		struct problem *p = rules_add_row(ctx, s->row);
 		if (p == NULL)
@@ -455,8 +456,8 @@ static const char *haproxy_queue_words(struct rule_context *ctx, const struct si
 
 void rule_sessions_near(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->near.count; i++) {
-		const struct sighting *s = &ctx->near.items[i];
+	for (size_t i = 0; i < ctx->haproxy.near.count; i++) {
+		const struct sighting *s = &ctx->haproxy.near.items[i];
 		haproxy_add_limit(ctx, s, "near the session limit", haproxy_queue_words(ctx, s));
 	}
 }
@@ -494,7 +495,7 @@ static void haproxy_note_down(struct rule_context *ctx, size_t at)
 	    rules_node_cause(ctx, at) != PROBLEM_NO_CAUSE || !haproxy_counts_for_node(ctx, at) ||
 	    rules_unreachable_cause(ctx, at) != PROBLEM_NO_CAUSE)
 		return;
-	struct node_servers *servers = &ctx->servers_of[node];
+	struct node_servers *servers = &ctx->haproxy.servers_of[node];
 	struct node_down *here = &servers->here;
 	if (here->count == 0 || all[here->first].instance != all[at].instance)
 		*here = (struct node_down){ .first = at, .alike = true };
@@ -576,7 +577,7 @@ static void haproxy_describe_refusal(struct rule_context *ctx, struct problem *p
 static void haproxy_check_node(struct rule_context *ctx, size_t n)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
-	const struct node_down *down = &ctx->servers_of[n].most;
+	const struct node_down *down = &ctx->haproxy.servers_of[n].most;
 	if (down->count < NODE_SERVERS_LEAST)
 		return;
 	size_t checked = haproxy_count_checked(ctx, node, down);
@@ -605,18 +606,18 @@ static void haproxy_check_node(struct rule_context *ctx, size_t n)
 		p->command = haproxy_check_command(ctx, down->first);
 	rules_add_service(ctx, p, down->first);
 	p->since_ms = haproxy_row_since(ctx, row);
-	ctx->node_servers[n] = rules_last(ctx);
+	ctx->causes.node_servers[n] = rules_last(ctx);
 }
 
 /* Goes through all servers that are down first, then through their nodes. */
 void rule_node_servers(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
-	if (ctx->down.count < NODE_SERVERS_LEAST)
+	if (ctx->haproxy.down.count < NODE_SERVERS_LEAST)
 		return;
-	if (ctx->servers_of == NULL)
-		ctx->servers_of =
-			arena_array(ctx->scratch, c->node_count, sizeof(*ctx->servers_of));
+	if (ctx->haproxy.servers_of == NULL)
+		ctx->haproxy.servers_of =
+			arena_array(ctx->scratch, c->node_count, sizeof(*ctx->haproxy.servers_of));
 	for (size_t i; slices_next(&ctx->slices, c->odd_proxy_count + c->node_count, &i);) {
 		if (i < c->odd_proxy_count)
 			haproxy_note_down(ctx, c->odd_proxies[i]);
@@ -663,7 +664,7 @@ static struct problem *haproxy_backend_problem(struct rule_context *ctx,
 	struct problem *p = rules_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return rules_added(ctx, s->backend);
-	map_add(&ctx->backend_problems, s->backend, rules_last(ctx));
+	map_add(&ctx->haproxy.backend_problems, s->backend, rules_last(ctx));
 	return p;
 }
 
@@ -757,8 +758,8 @@ static const struct statement *haproxy_still_up(struct rule_context *ctx,
 static void haproxy_add_degraded(struct rule_context *ctx, const struct cluster_service *s,
 				 struct down_servers down)
 {
-	const struct sighting *most =
-		rules_sight_most(ctx, &ctx->degraded, s->backend, s->backend_row, down.count);
+	const struct sighting *most = rules_sight_most(ctx, &ctx->haproxy.degraded, s->backend,
+						       s->backend_row, down.count);
 	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(ctx, s);
 	if (p == NULL)
 		return;
@@ -773,7 +774,8 @@ static void haproxy_add_degraded(struct rule_context *ctx, const struct cluster_
 		.each = true,
 	};
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
-	if (ctx->haproxy_now && ctx->no_quorum == PROBLEM_NO_CAUSE && ctx->addresses_down == 0)
+	if (ctx->haproxy_now && ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
+	    ctx->impact.addresses_down == 0)
 		p->effect = haproxy_still_up(ctx, s);
 	p->evidence = haproxy_row_evidence(ctx, most->row);
 	p->haproxy = ctx->cluster->proxies[most->row].instance;
@@ -789,7 +791,7 @@ static void haproxy_add_degraded(struct rule_context *ctx, const struct cluster_
 
 void rule_backend_degraded(struct rule_context *ctx)
 {
-	size_t count = ctx->down.count > 0 ? ctx->cluster->service_count : 0;
+	size_t count = ctx->haproxy.down.count > 0 ? ctx->cluster->service_count : 0;
 	for (size_t i; slices_next(&ctx->slices, count, &i);) {
 		const struct cluster_service *s = &ctx->cluster->services[i];
 		if (s->servers_up + s->servers_no_check == s->servers_total ||
@@ -819,8 +821,9 @@ static bool haproxy_is_alone(const struct rule_context *ctx, const struct cluste
 /* As for lost servers, only the HAProxies with the most servers out of use count. */
 static void haproxy_add_margin(struct rule_context *ctx, const struct cluster_service *s)
 {
-	const struct sighting *most = rules_sight_most(
-		ctx, &ctx->margin, s->backend, s->backend_row, haproxy_count_servers(ctx, s));
+	const struct sighting *most =
+		rules_sight_most(ctx, &ctx->haproxy.margin, s->backend, s->backend_row,
+				 haproxy_count_servers(ctx, s));
 	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(ctx, s);
 	if (p == NULL)
 		return;
@@ -843,7 +846,7 @@ void rule_backend_margin(struct rule_context *ctx)
 		const struct cluster_service *s = &ctx->cluster->services[i];
 		if (s->servers_serving + s->backups_ready == 1 && haproxy_is_alone(ctx, s) &&
 		    (rules_added(ctx, s->backend) != NULL ||
-		     rules_find(&ctx->backend_problems, s->backend) == PROBLEM_NO_CAUSE))
+		     rules_find(&ctx->haproxy.backend_problems, s->backend) == PROBLEM_NO_CAUSE))
 			haproxy_add_margin(ctx, s);
 	}
 }
@@ -851,14 +854,14 @@ void rule_backend_margin(struct rule_context *ctx)
 void rule_server_started(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
-	size_t count = ctx->pacemaker_now ? ctx->down.count : 0;
+	size_t count = ctx->pacemaker_now ? ctx->haproxy.down.count : 0;
 	for (size_t i; slices_next(&ctx->slices, count, &i);) {
-		const struct sighting *s = &ctx->down.items[i];
+		const struct sighting *s = &ctx->haproxy.down.items[i];
 		size_t service = rules_service(ctx, s->row);
 		size_t node = c->proxies[s->row].node;
 		if (service == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    c->services[service].resource == CLUSTER_NONE ||
-		    ctx->node_lost[node] != PROBLEM_NO_CAUSE ||
+		    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
 		    rules_down_by_design(ctx, service, s->row))
 			continue;
 		size_t resource = c->services[service].resource;
@@ -887,7 +890,7 @@ void rule_server_started(struct rule_context *ctx)
 		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", id);
 		p->since_ms = haproxy_row_since(ctx, row);
 		rules_set_cause(ctx, p, rules_down_cause(ctx, s->row));
-		rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	}
 }
 
@@ -903,9 +906,9 @@ static const char *haproxy_tracked(struct rule_context *ctx, const struct hap_ro
 /* Takes two passes, since a server that tracks another must come after it. */
 void rule_server_down(struct rule_context *ctx)
 {
-	for (size_t i; slices_next(&ctx->slices, 2 * ctx->down.count, &i);) {
-		bool tracking = i >= ctx->down.count;
-		const struct sighting *s = &ctx->down.items[i % ctx->down.count];
+	for (size_t i; slices_next(&ctx->slices, 2 * ctx->haproxy.down.count, &i);) {
+		bool tracking = i >= ctx->haproxy.down.count;
+		const struct sighting *s = &ctx->haproxy.down.items[i % ctx->haproxy.down.count];
 		const struct hap_row *row = haproxy_row(ctx, s);
 		const char *other = haproxy_tracked(ctx, row);
 		if ((other != NULL && other[0] != '\0') != tracking)
@@ -933,11 +936,12 @@ void rule_server_down(struct rule_context *ctx)
 		p->since_ms = haproxy_row_since(ctx, row);
 		if (!design) {
 			rules_add_service(ctx, p, s->row);
-			rules_set_cause(ctx, p, rules_find(&ctx->server_problems, other));
+			rules_set_cause(ctx, p, rules_find(&ctx->haproxy.server_problems, other));
 			rules_set_cause(ctx, p, rules_down_cause(ctx, s->row));
-			rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
+			rules_set_cause(ctx, p,
+					rules_find(&ctx->haproxy.backend_problems, row->proxy));
 		}
-		map_add(&ctx->server_problems, s->subject, rules_last(ctx));
+		map_add(&ctx->haproxy.server_problems, s->subject, rules_last(ctx));
 	}
 }
 
@@ -972,7 +976,7 @@ void rule_server_standby(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t n = 0; n < c->node_count && ctx->pacemaker_now; n++) {
-		if (ctx->node_standby[n] == PROBLEM_NO_CAUSE)
+		if (ctx->causes.node_standby[n] == PROBLEM_NO_CAUSE)
 			continue;
 		for (size_t i = 0; i < c->nodes[n].server_count; i++) {
 			size_t at = c->nodes[n].servers[i];
@@ -995,7 +999,7 @@ void rule_server_standby(struct rule_context *ctx)
 			p->evidence =
 				rules_words(ctx, haproxy_row_evidence(ctx, at),
 					    "; pacemaker: ", c->nodes[n].name, " standby=true");
-			rules_set_cause(ctx, p, ctx->node_standby[n]);
+			rules_set_cause(ctx, p, ctx->causes.node_standby[n]);
 		}
 	}
 }
@@ -1035,15 +1039,15 @@ static void haproxy_add_idle(struct rule_context *ctx, const struct sightings *s
 		rules_set_cause(ctx, p, rules_find(&ctx->rule_servers, other));
 		/* Servers are drained before their node is taken out of service. */
 		rules_set_cause(ctx, p, rules_node_cause(ctx, s->row));
-		rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 		map_add(&ctx->rule_servers, s->subject, rules_last(ctx));
 	}
 }
 
 void rule_server_no_address(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->free_slot_count; i++) {
-		const struct free_slots *slots = &ctx->free_slots[i];
+	for (size_t i = 0; i < ctx->haproxy.free_slot_count; i++) {
+		const struct free_slots *slots = &ctx->haproxy.free_slots[i];
 		const struct hap_row *row = ctx->cluster->proxies[slots->row].row;
 		const struct thing backend = { .kind = THING_BACKEND,
 					       .name = row->proxy,
@@ -1062,16 +1066,16 @@ void rule_server_no_address(struct rule_context *ctx)
 		};
 		p->evidence = haproxy_row_evidence(ctx, slots->row);
 		p->haproxy = ctx->cluster->proxies[slots->row].instance;
-		rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	}
 }
 
 void rule_server_maint(struct rule_context *ctx)
 {
-	haproxy_add_idle(ctx, &ctx->maint, "in maintenance");
+	haproxy_add_idle(ctx, &ctx->haproxy.maint, "in maintenance");
 }
 
 void rule_server_drain(struct rule_context *ctx)
 {
-	haproxy_add_idle(ctx, &ctx->drain, "draining");
+	haproxy_add_idle(ctx, &ctx->haproxy.drain, "draining");
 }

@@ -300,7 +300,8 @@ void rule_port_shared(struct rule_context *ctx)
 void rule_names_unresolved(struct rule_context *ctx)
 {
 	/* Free slots of a template are looked up again and again. */
-	for (size_t i = 0; ctx->free_slot_count == 0 && i < ctx->cluster->instance_count; i++) {
+	for (size_t i = 0; ctx->haproxy.free_slot_count == 0 && i < ctx->cluster->instance_count;
+	     i++) {
 		const struct history_instance *kept = haproxy_process_history(ctx, i);
 		if (kept == NULL || !haproxy_process_has_grown(ctx, &kept->unresolved) ||
 		    !rules_lasts(ctx, kept->name, UNRESOLVED_MS))
@@ -389,8 +390,9 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 				 "exercises the application would detect this"
 			       : "add \"check\" to the server line so that HAProxy detects this";
 	const size_t node = ctx->cluster->proxies[at].node;
-	rules_set_cause(ctx, p, node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->node_lost[node]);
-	map_add(&ctx->server_problems, p->subject, rules_last(ctx));
+	rules_set_cause(ctx, p,
+			node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[node]);
+	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
 }
 
 /* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were

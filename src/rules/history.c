@@ -113,7 +113,7 @@ void rule_operation_pending_long(struct rule_context *ctx)
 						   rules_base(ctx, r->id));
 		}
 		p->since_ms = seen;
-		rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, r->id));
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	}
 }
 
@@ -149,7 +149,7 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 				 h->node, fails->count, fails->first);
 	p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", h->resource);
 	p->since_ms = fails->begun_ms;
-	rules_set_cause_to_last(ctx, rules_find(&ctx->action_problems, p->subject));
+	rules_set_cause_to_last(ctx, rules_find(&ctx->causes.action_problems, p->subject));
 }
 
 void rule_resource_looping(struct rule_context *ctx)
@@ -292,7 +292,8 @@ void rule_queue_growing(struct rule_context *ctx)
 			ctx, "haproxy:%s: %s/%s qcur=%" PRId64 ", up in each of the last %u polls",
 			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue,
 			row->queue_rising);
-		rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, proxy->row->proxy));
+		rules_set_cause(ctx, p,
+				rules_find(&ctx->haproxy.backend_problems, proxy->row->proxy));
 	}
 }
 

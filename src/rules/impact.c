@@ -30,7 +30,7 @@ static size_t impact_unnamed_cause(const struct rule_context *ctx, size_t i)
 {
 	const struct problem *p = &ctx->items[i];
 	if (p->cause == PROBLEM_NO_CAUSE || !impact_is_down(ctx, p) ||
-	    map_get(&ctx->named_down, p->subject) != MAP_NONE)
+	    map_get(&ctx->impact.named_down, p->subject) != MAP_NONE)
 		return PROBLEM_NO_CAUSE;
 	size_t root = rules_root(ctx, i);
 	return strcmp(ctx->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;

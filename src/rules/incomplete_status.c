@@ -133,7 +133,7 @@ static void incomplete_status_check_text(struct rule_context *ctx, const struct 
 		.why = "there may be other problems",
 	};
 	problem->evidence = rules_text(ctx, "pacemaker: text with %zu nodes and %zu resources",
-				       p->node_count, (size_t)ctx->leaf_count);
+				       p->node_count, (size_t)ctx->resources.leaf_count);
 	problem->command = rules_command(ctx, "crm_mon", "--one-shot", "--inactive");
 }
 
@@ -147,7 +147,7 @@ void rule_status_partial(struct rule_context *ctx)
 	if (p == NULL || p->node_count == 0 || incomplete_status_check_nodes_only(ctx, p))
 		return;
 	const int64_t nodes = (int64_t)p->node_count;
-	const int64_t instances = (int64_t)ctx->leaf_count; /* as crm_mon counts them */
+	const int64_t instances = (int64_t)ctx->resources.leaf_count; /* as crm_mon counts them */
 	bool of_nodes = nodes < p->summary.nodes_configured;
 	/* Pacemaker 1.1, and crm_mon -n, leave out stopped resources by default. */
 	bool of_resources = p->api_version != NULL && p->grouped_by_node != TRI_TRUE &&

@@ -78,8 +78,8 @@ static struct statement kept_stopped_describe_running(struct rule_context *ctx, 
 {
 	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
 	const char *address = NULL;
-	bool managed =
-		ctx->maintenance_mode == PROBLEM_NO_CAUSE && ctx->no_quorum == PROBLEM_NO_CAUSE;
+	bool managed = ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
+		       ctx->causes.no_quorum == PROBLEM_NO_CAUSE;
 	for (size_t i = whole; i < end; i++) {
 		managed = managed && ctx->pacemaker->resources[i].managed != TRI_FALSE;
 		address = text_or(address, rules_address(ctx, i));
@@ -100,7 +100,7 @@ static struct statement kept_stopped_describe_running(struct rule_context *ctx, 
 /* A connection has the name of its remote node. Users miss the node, so the node's problem gets the command. */
 static void kept_stopped_explain_connection(struct rule_context *ctx, struct problem *p)
 {
-	size_t lost = rules_of_node(ctx, ctx->node_lost, p->subject);
+	size_t lost = rules_of_node(ctx, ctx->causes.node_lost, p->subject);
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
 	ctx->items[lost].command = p->command;
@@ -110,8 +110,8 @@ static void kept_stopped_explain_connection(struct rule_context *ctx, struct pro
 void rule_target_role_stopped(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		if (i < done || !kept_stopped_is_disabled_leaf(&ctx->pacemaker->resources[i]))
 			continue;
 		size_t whole = kept_stopped_disabled_whole(ctx, i);
@@ -139,7 +139,7 @@ void rule_target_role_stopped(struct rule_context *ctx)
 						      .verb = VERB_IS,
 						      .state = "disabled (target-role=Stopped)" };
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->disabled, rules_id(r), rules_last(ctx));
+		map_add(&ctx->causes.disabled, rules_id(r), rules_last(ctx));
 		kept_stopped_explain_connection(ctx, p);
 	}
 }
@@ -155,8 +155,8 @@ static bool kept_stopped_is_in_promotable(const struct pacemaker *pacemaker, siz
 void rule_target_role_unpromoted(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		if (i < done || !pcmk_is_told_to_follow(&ctx->pacemaker->resources[i]) ||
 		    !kept_stopped_is_in_promotable(ctx->pacemaker, i))
 			continue;
@@ -174,7 +174,7 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 				       : "kept unpromoted by target-role",
 		};
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->unpromoted, rules_id(r), rules_last(ctx));
+		map_add(&ctx->causes.unpromoted, rules_id(r), rules_last(ctx));
 	}
 }
 
@@ -241,7 +241,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
 	const char *failed = rules_base(ctx, ctx->pacemaker->resources[leaf].id);
 	const struct pcmk_failure *failure = rules_failure(ctx, failed, NULL);
-	bool all = ctx->maintenance_mode != PROBLEM_NO_CAUSE;
+	bool all = ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
@@ -256,8 +256,8 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 			    : "they are unmanaged",
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
-	p->command =
-		all ? ctx->items[ctx->maintenance_mode].command : rules_manage_command(ctx, whole);
+	p->command = all ? ctx->items[ctx->causes.maintenance_mode].command
+			 : rules_manage_command(ctx, whole);
 	const char *cleanup = rules_next_command(ctx, failed, true);
 	if (failure != NULL || kept_stopped_has_failed_too_often(ctx, leaf) ||
 	    kept_stopped_needs_cleanup(ctx, leaf))
@@ -272,16 +272,16 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 void rules_find_left_down(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		if (i < done || !kept_stopped_is_left_down(&ctx->pacemaker->resources[i]) ||
 		    pcmk_is_kept_stopped(ctx->pacemaker, i) ||
 		    placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
 			continue;
 		size_t whole = rules_whole(ctx->pacemaker, i, kept_stopped_is_left_down);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
-		if (rules_find(&ctx->resource_problems, ctx->pacemaker->resources[whole].id) !=
-		    PROBLEM_NO_CAUSE)
+		if (rules_find(&ctx->causes.resource_problems,
+			       ctx->pacemaker->resources[whole].id) != PROBLEM_NO_CAUSE)
 			continue;
 		/* Pacemaker would not start it even if it managed it. */
 		if (rules_waits_for(ctx, i) != PROBLEM_NO_CAUSE) {
@@ -302,8 +302,8 @@ static bool kept_stopped_is_locked(const struct pcmk_resource *leaf)
 void rule_shutdown_lock(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[i];
 		if (i < done || !kept_stopped_is_locked(leaf) || pcmk_is_running(leaf))
 			continue;
@@ -328,7 +328,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
 		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
-		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, leaf->locked_to));
+		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, leaf->locked_to));
 		rules_note_resource(ctx, i);
 	}
 }
@@ -336,8 +336,8 @@ void rule_shutdown_lock(struct rule_context *ctx)
 void rule_resource_disabled(struct rule_context *ctx)
 {
 	size_t done = 0;
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		if (i < done || !kept_stopped_is_disabled_leaf(&ctx->pacemaker->resources[i]))
 			continue;
 		size_t whole = kept_stopped_disabled_whole(ctx, i);
@@ -362,6 +362,6 @@ void rule_resource_disabled(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "pacemaker: %s target_role=%s", id,
 					 ctx->pacemaker->resources[i].target_role);
-		rules_set_cause(ctx, p, rules_find(&ctx->disabled, id));
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, id));
 	}
 }

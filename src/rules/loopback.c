@@ -49,5 +49,5 @@ void rule_corosync_loopback(struct rule_context *ctx)
 	p->command = rules_command(ctx, "grep", "-n", "^127", "/etc/hosts");
 	p->otherwise = "remove this node's name from that line, then";
 	p->otherwise_command = "systemctl restart corosync pacemaker";
-	ctx->loopback = rules_last(ctx);
+	ctx->causes.loopback = rules_last(ctx);
 }

@@ -21,13 +21,14 @@
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *ctx)
 {
-	for (size_t first = 0, end = 0; first < ctx->side_count; first = end) {
-		while (end < ctx->side_count &&
-		       ctx->sides[end].proxy->instance == ctx->sides[first].proxy->instance)
+	for (size_t first = 0, end = 0; first < ctx->haproxy.side_count; first = end) {
+		while (end < ctx->haproxy.side_count &&
+		       ctx->haproxy.sides[end].proxy->instance ==
+			       ctx->haproxy.sides[first].proxy->instance)
 			end++;
-		int64_t astray = requests_astray(&ctx->sides[first], end - first);
+		int64_t astray = requests_astray(&ctx->haproxy.sides[first], end - first);
 		for (size_t i = first; i < end; i++)
-			ctx->sides[i].astray = astray;
+			ctx->haproxy.sides[i].astray = astray;
 	}
 }
 
@@ -37,9 +38,11 @@ void rules_prepare_served(struct rule_context *ctx)
 		enum hap_type type = ctx->cluster->proxies[i].row->type;
 		if (type != HAP_FRONTEND && type != HAP_BACKEND)
 			continue;
-		ctx->sides = arena_grow(ctx->scratch, ctx->sides, ctx->side_count, &ctx->side_cap,
-					sizeof(*ctx->sides));
-		ctx->sides[ctx->side_count++] = history_side(ctx->acks, ctx->cluster, i);
+		ctx->haproxy.sides =
+			arena_grow(ctx->scratch, ctx->haproxy.sides, ctx->haproxy.side_count,
+				   &ctx->haproxy.side_cap, sizeof(*ctx->haproxy.sides));
+		ctx->haproxy.sides[ctx->haproxy.side_count++] =
+			history_side(ctx->acks, ctx->cluster, i);
 	}
 	if (ctx->slices.at == 0)
 		lost_requests_count_astray(ctx);
@@ -100,11 +103,11 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->said = (struct statement){
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
 	};
-	ctx->clients_lose = ctx->clients_lose || ctx->rule->severity > SEVERITY_INFO;
+	ctx->impact.clients_lose = ctx->impact.clients_lose || ctx->rule->severity > SEVERITY_INFO;
 	p->otherwise = way->step;
 	if (way->step == NULL)
 		p->command = lost_requests_log_command(ctx, way, side);
-	rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, row->proxy));
+	rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	return p;
 }
 
@@ -147,7 +150,7 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 				   const struct served_side *side, const struct served_loss *loss,
 				   int64_t ended_ms)
 {
-	const bool clients_lost = ctx->clients_lose;
+	const bool clients_lost = ctx->impact.clients_lose;
 	enum severity severity = requests_loss_severity(loss);
 	if (severity > ctx->rule->severity && !loss->is_total)
 		severity = ctx->rule->severity;
@@ -166,34 +169,35 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	p->severity = severity;
 	if (loss->is_total) {
 		p->kind = PROBLEM_LOSS;
-		ctx->clients_lose = true;
+		ctx->impact.clients_lose = true;
 	} else if (ended_ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		p->severity = MIN(severity, SEVERITY_WARNING);
 		p->since_ms = ended_ms;
 		p->said.then = "requests are succeeding again";
-		ctx->clients_lose = clients_lost;
+		ctx->impact.clients_lose = clients_lost;
 	}
 	/* A lost node is the cause if clients lose requests to its servers. */
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
 		rules_set_cause(ctx, p, rules_node_cause(ctx, row - i));
-	rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, side->proxy->row->proxy));
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->haproxy.backend_problems, side->proxy->row->proxy));
 	p->evidence = rules_error_counters(ctx, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, side, p);
 	/* The problem of a server that fails its requests is listed below that of its clients. */
 	for (size_t i = 1; i <= side->servers; i++) {
 		const char *server = rules_server_subject(ctx, ctx->cluster->proxies[row - i].row);
-		rules_set_cause_to_last(ctx, rules_find(&ctx->server_problems, server));
+		rules_set_cause_to_last(ctx, rules_find(&ctx->haproxy.server_problems, server));
 	}
 }
 
 /* The frontend was full between two readings, and is not full now. */
 void rule_frontend_was_full(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->side_count; i++) {
-		const struct served_side *side = &ctx->sides[i];
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
 		const int64_t *numbers = side->proxy->row->numbers;
 		int64_t limit = numbers[HAP_SLIM];
 		if (side->proxy->row->type != HAP_FRONTEND || side->readings == NULL ||
@@ -249,8 +253,8 @@ static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
 
 void rule_tls_refused(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->side_count; i++) {
-		const struct served_side *side = &ctx->sides[i];
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->proxy->row->type != HAP_FRONTEND ||
 		    !lost_requests_tls_fails_anew(ctx, side))
 			continue;
@@ -259,7 +263,7 @@ void rule_tls_refused(struct rule_context *ctx)
 			continue;
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = requests_more(side->readings, SERVED_TLS);
-		ctx->clients_lose = true;
+		ctx->impact.clients_lose = true;
 		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 		p->of_clients = true;
 		p->said = (struct statement){
@@ -286,10 +290,11 @@ void rule_tls_refused(struct rule_context *ctx)
 static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 {
 	bool any = false;
-	for (size_t i = 0; i < ctx->side_count; i++) {
-		if (ctx->sides[i].readings != NULL && requests_span_ms(ctx->sides[i].readings) >= 0)
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		if (ctx->haproxy.sides[i].readings != NULL &&
+		    requests_span_ms(ctx->haproxy.sides[i].readings) >= 0)
 			return false;
-		any = any || ctx->sides[i].proxy->row->numbers[HAP_STOT] != 0;
+		any = any || ctx->haproxy.sides[i].proxy->row->numbers[HAP_STOT] != 0;
 	}
 	return any;
 }
@@ -304,12 +309,13 @@ void rule_requests_lost(struct rule_context *ctx)
 		rules_skip(ctx);
 		return;
 	}
-	struct served_loss *losses = arena_array(ctx->scratch, ctx->side_count, sizeof(*losses));
-	int64_t *ended_ms = arena_array(ctx->scratch, ctx->side_count, sizeof(*ended_ms));
+	struct served_loss *losses =
+		arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*losses));
+	int64_t *ended_ms = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ended_ms));
 	/* Only failures have an end that the counters show. */
 	const bool can_end = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
-	for (size_t i = 0; i < ctx->side_count; i++) {
-		const struct served_side *side = &ctx->sides[i];
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->proxy->row->type != way->type)
 			continue;
 		const struct served_loss loss = requests_count_loss(way, side);
@@ -323,8 +329,8 @@ void rule_requests_lost(struct rule_context *ctx)
 					  ? MAX(ended_ms[first], side->readings->calm_ms)
 					  : CLOCK_UNKNOWN;
 	}
-	for (size_t i = 0; i < ctx->side_count; i++)
-		lost_requests_add_loss(ctx, way, &ctx->sides[i], &losses[i], ended_ms[i]);
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++)
+		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ended_ms[i]);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
@@ -344,21 +350,21 @@ static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
 void rule_clients_wait(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
-	for (size_t i = 0; i < ctx->side_count; i++) {
-		const struct hap_row *row = ctx->sides[i].proxy->row;
-		int64_t level = requests_level(way, &ctx->sides[i]);
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct hap_row *row = ctx->haproxy.sides[i].proxy->row;
+		int64_t level = requests_level(way, &ctx->haproxy.sides[i]);
 		if (level < 0)
-			level = lost_requests_too_slow_ms(ctx, way, &ctx->sides[i]);
+			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
 		if (level < 0)
 			continue;
 		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
 						    : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
-			ctx, way, &ctx->sides[i],
+			ctx, way, &ctx->haproxy.sides[i],
 			rules_words(ctx, way->around[0], value, way->around[1]));
 		if (p != NULL)
 			p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
-						 ctx->sides[i].proxy->instance, row->proxy,
+						 ctx->haproxy.sides[i].proxy->instance, row->proxy,
 						 row->name, hap_number_column(way->level), level);
 	}
 }

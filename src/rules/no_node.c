@@ -14,8 +14,8 @@
 /* The problem that keeps all resources off a node, or PROBLEM_NO_CAUSE. */
 static size_t no_node_cause(const struct rule_context *ctx, size_t n)
 {
-	const size_t causes[] = { ctx->node_lost[n], ctx->node_standby[n], ctx->node_maintenance[n],
-				  ctx->node_health[n] };
+	const size_t causes[] = { ctx->causes.node_lost[n], ctx->causes.node_standby[n],
+				  ctx->causes.node_maintenance[n], ctx->causes.node_health[n] };
 	for (size_t i = 0; i < ARRAY_SIZE(causes); i++) {
 		if (causes[i] != PROBLEM_NO_CAUSE)
 			return causes[i];
@@ -77,10 +77,10 @@ static bool no_node_has_one_cause(const struct rule_context *ctx, size_t i, size
 	    place_judge_after(ctx->cluster, i, n, PLACE_RUNNING, PLACE_UNHEALTHY).reason ==
 		    PLACE_NO_ROOM)
 		return false;
-	return (ctx->node_lost[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->node_standby[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->node_maintenance[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->node_health[n] != PROBLEM_NO_CAUSE) ==
+	return (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE) +
+		       (ctx->causes.node_standby[n] != PROBLEM_NO_CAUSE) +
+		       (ctx->causes.node_maintenance[n] != PROBLEM_NO_CAUSE) +
+		       (ctx->causes.node_health[n] != PROBLEM_NO_CAUSE) ==
 	       1;
 }
 
@@ -115,12 +115,12 @@ static bool no_node_needs_guest(const struct rule_context *ctx, size_t i)
 static size_t no_node_guest_cause(const struct rule_context *ctx, size_t i, size_t n, bool needed)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
-	size_t container = ctx->node_container[n];
+	size_t container = ctx->resources.node_container[n];
 	if (node->pcmk == NULL || !no_node_is_away_on_purpose(node->pcmk) ||
 	    container == CLUSTER_NONE ||
 	    (!needed && !placement_is_preferred(ctx->cluster, i, node->name)))
 		return PROBLEM_NO_CAUSE;
-	return rules_find(&ctx->kept_down,
+	return rules_find(&ctx->causes.kept_down,
 			  rules_base(ctx, ctx->pacemaker->resources[container].id));
 }
 
@@ -171,7 +171,8 @@ static struct blocker no_node_find_blocker(const struct rule_context *ctx, size_
 static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t n, size_t cause,
 			       struct no_place *why)
 {
-	bool by_person = cause == ctx->node_standby[n] || cause == ctx->node_maintenance[n];
+	bool by_person =
+		cause == ctx->causes.node_standby[n] || cause == ctx->causes.node_maintenance[n];
 	if (why->cause == PROBLEM_NO_CAUSE ||
 	    ctx->items[cause].severity > ctx->items[why->cause].severity)
 		why->cause = cause;
@@ -179,7 +180,7 @@ static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t 
 		return;
 	if (by_person && placement_has_rival(ctx->cluster, i, ctx->cluster->nodes[n].name))
 		why->both[why->both[0] != PROBLEM_NO_CAUSE] = cause;
-	else if (why->easiest == PROBLEM_NO_CAUSE || cause == ctx->node_standby[n]) {
+	else if (why->easiest == PROBLEM_NO_CAUSE || cause == ctx->causes.node_standby[n]) {
 		why->easiest = cause;
 		why->by_person = by_person;
 	}

@@ -40,7 +40,7 @@ void rule_node_standby(struct rule_context *ctx)
 			p->said.then = "a holter job is running there";
 			p->command = "holter job";
 		}
-		ctx->node_standby[i] = rules_last(ctx);
+		ctx->causes.node_standby[i] = rules_last(ctx);
 	}
 }
 
@@ -72,9 +72,9 @@ static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t 
 	size_t resource = nodes_carrier(ctx, i);
 	if (resource == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
-	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE)
-		return ctx->maintenance_mode;
-	return rules_of_node(ctx, ctx->node_maintenance,
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+		return ctx->causes.maintenance_mode;
+	return rules_of_node(ctx, ctx->causes.node_maintenance,
 			     rules_node_of(&ctx->pacemaker->resources[resource]));
 }
 
@@ -106,17 +106,17 @@ void rule_node_maintenance(struct rule_context *ctx)
 					      .why = "new failures there will not be recovered" };
 		p->evidence = rules_text(ctx, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(ctx, p, i);
-		rules_set_cause(ctx, p, ctx->maintenance_mode);
+		rules_set_cause(ctx, p, ctx->causes.maintenance_mode);
 		p->kind = p->cause == PROBLEM_NO_CAUSE ? p->kind : PROBLEM_SIGN;
-		ctx->node_maintenance[i] = rules_last(ctx);
+		ctx->causes.node_maintenance[i] = rules_last(ctx);
 	}
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
-		size_t cause = ctx->node_maintenance[i] == PROBLEM_NO_CAUSE
+		size_t cause = ctx->causes.node_maintenance[i] == PROBLEM_NO_CAUSE
 				       ? PROBLEM_NO_CAUSE
 				       : node_modes_maintained_with(ctx, i);
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
-		struct problem *p = &ctx->items[ctx->node_maintenance[i]];
+		struct problem *p = &ctx->items[ctx->causes.node_maintenance[i]];
 		rules_in_turn(p, ctx->items[cause].command,
 			      node_modes_is_left_alone(ctx, i) ? p->command : NULL);
 		rules_set_cause(ctx, p, cause);
@@ -160,6 +160,6 @@ void rule_node_health(struct rule_context *ctx)
 			rules_text(ctx, "pacemaker: %s health=%s", node->name, node->pcmk->health);
 		p->command = rules_command(ctx, "crm_mon", "-1", "-A");
 		if (placement_is_unhealthy(ctx->cluster, node->pcmk, CLUSTER_NONE))
-			ctx->node_health[i] = rules_last(ctx);
+			ctx->causes.node_health[i] = rules_last(ctx);
 	}
 }

@@ -40,8 +40,8 @@ static bool nodes_is_guest_node(const struct pcmk_node *node)
 
 size_t nodes_carrier(const struct rule_context *ctx, size_t i)
 {
-	return nodes_is_guest_node(ctx->cluster->nodes[i].pcmk) ? ctx->node_container[i]
-								: ctx->node_connection[i];
+	return nodes_is_guest_node(ctx->cluster->nodes[i].pcmk) ? ctx->resources.node_container[i]
+								: ctx->resources.node_connection[i];
 }
 
 static const char *nodes_why_command(struct rule_context *ctx, size_t resource)
@@ -128,7 +128,7 @@ static const char *nodes_fenced_for(const struct rule_context *ctx, const char *
 		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
 		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 		if (same_text(f->node, node) && resource != CLUSTER_NONE &&
-		    ctx->failure_old[i] == 0 &&
+		    ctx->resources.failure_old[i] == 0 &&
 		    rules_calls_for(ctx->cluster->resources[resource].cib, f, "fence"))
 			return f->resource;
 	}
@@ -183,7 +183,7 @@ static void nodes_explain_condemned(struct rule_context *ctx, struct problem *p,
 static struct statement nodes_not_seen(struct rule_context *ctx, struct problem *p,
 				       const struct cluster_node *node)
 {
-	ctx->may_run_unseen = true;
+	ctx->impact.may_run_unseen = true;
 	rules_concern_here(ctx, p);
 	return (struct statement){
 		.name = node->name,
@@ -269,27 +269,28 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 			.why = "waiting for Pacemaker to recover its container",
 			.whys = "waiting for Pacemaker to recover their containers"
 		};
-		p->command = nodes_why_command(ctx, ctx->node_container[i]);
+		p->command = nodes_why_command(ctx, ctx->resources.node_container[i]);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
 		p->command = rules_command(ctx, "ssh", node->name, "crm_mon", "-1");
-		rules_set_cause(ctx, p, ctx->no_quorum);
+		rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	} else {
 		nodes_describe_unclean(ctx, p, node);
 		nodes_explain_corosync(ctx, p, i);
 		rules_set_cause(ctx, p,
-				node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE : ctx->loopback);
-		if (ctx->node_unclean == PROBLEM_NO_CAUSE)
-			ctx->node_unclean = rules_last(ctx);
+				node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE
+							       : ctx->causes.loopback);
+		if (ctx->causes.node_unclean == PROBLEM_NO_CAUSE)
+			ctx->causes.node_unclean = rules_last(ctx);
 	}
-	ctx->node_lost[i] = rules_last(ctx);
+	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 void rules_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
 			    size_t cause)
 {
 	size_t n = map_get(&ctx->cluster->names, node);
-	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : ctx->node_lost[n];
+	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[n];
 	if (!rules_has_code(ctx, lost, PROBLEM_NODE_UNCLEAN) ||
 	    ctx->cluster->nodes[n].pcmk->online == TRI_TRUE ||
 	    nodes_is_guest_node(ctx->cluster->nodes[n].pcmk) ||
@@ -363,7 +364,7 @@ static const char *nodes_left_alone(struct rule_context *ctx, struct problem *p,
 	struct names left = rules_down_with(ctx, node, &p->also);
 	if (left.count == 0)
 		return NULL;
-	ctx->may_run_unseen = true;
+	ctx->impact.may_run_unseen = true;
 	return rules_words(ctx, "unknown whether ", sentence_names_words(&left, 2, ctx->arena),
 			   left.count == 1 ? " is still running there"
 					   : " are still running there");
@@ -377,10 +378,10 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 		return;
 	}
 	struct names moving = { .count = 0 };
-	if (!ctx->moving_named)
+	if (!ctx->impact.moving_named)
 		moving = rules_moving(ctx, &p->down);
-	ctx->moving_named = ctx->moving_named || moving.count > 0;
-	bool is_known = node->instances == 0 && ctx->maintenance_mode == PROBLEM_NO_CAUSE;
+	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
+	bool is_known = node->instances == 0 && ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE;
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
 	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
@@ -474,7 +475,7 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 				      .state = "running corosync but not Pacemaker" };
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->command = rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
-	ctx->node_lost[i] = rules_last(ctx);
+	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 /* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
@@ -576,8 +577,8 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	}
 	nodes_offer_rebuild(ctx, p, node->name);
 	nodes_explain_corosync(ctx, p, i);
-	rules_set_cause(ctx, p, ctx->loopback);
-	ctx->node_lost[i] = rules_last(ctx);
+	rules_set_cause(ctx, p, ctx->causes.loopback);
+	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 /* Reports a remote node that Pacemaker still lists after its resource was removed. */
@@ -627,7 +628,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
-	if (on_purpose || clean || ctx->maintenance_mode != PROBLEM_NO_CAUSE)
+	if (on_purpose || clean || ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
 		p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .kind = nodes_is_guest_node(node->pcmk) ? "guest"
 									      : "remote node",
@@ -645,7 +646,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	p->command = nodes_why_command(ctx, resource);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(ctx, p, node->name, resource);
-	ctx->node_lost[i] = rules_last(ctx);
+	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 void rule_node_offline(struct rule_context *ctx)
@@ -693,8 +694,9 @@ static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t contain
 			*too_many = gravest == PROBLEM_NO_CAUSE;
 			continue;
 		}
-		size_t cause = ctx->node_lost[n] != PROBLEM_NO_CAUSE ? ctx->node_lost[n]
-								     : ctx->node_standby[n];
+		size_t cause = ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE
+				       ? ctx->causes.node_lost[n]
+				       : ctx->causes.node_standby[n];
 		*too_many = false;
 		if (cause == PROBLEM_NO_CAUSE)
 			return PROBLEM_NO_CAUSE;
@@ -742,7 +744,7 @@ static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, s
 static void nodes_explain_by_connection(struct rule_context *ctx, struct problem *p,
 					const char *connection)
 {
-	size_t stopped = rules_find(&ctx->resource_problems, connection);
+	size_t stopped = rules_find(&ctx->causes.resource_problems, connection);
 	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
 	    p->said.reason != NULL)
 		return;
@@ -758,7 +760,8 @@ static bool nodes_does_not_answer(const struct rule_context *ctx, size_t guest, 
 {
 	const struct pcmk_failure *f = rules_failure(ctx, ctx->cluster->nodes[guest].name, NULL);
 	return ctx->cluster->nodes[guest].pcmk->type == PCMK_NODE_GUEST && f != NULL &&
-	       ctx->failure_old[f - ctx->pacemaker->failures] == 0 && same_text(f->task, "start") &&
+	       ctx->resources.failure_old[f - ctx->pacemaker->failures] == 0 &&
+	       same_text(f->task, "start") &&
 	       rules_failure(ctx, ctx->pacemaker->resources[container].id, NULL) == NULL;
 }
 
@@ -778,7 +781,8 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 				   ", open port 3121, compare /etc/pacemaker/authkey, then");
 	p->otherwise_command = rules_command(ctx, "crm_resource", "--cleanup", "-r", name);
 	p->since_ms = f->last_change.ms;
-	size_t down = rules_find(&ctx->resource_problems, ctx->pacemaker->resources[container].id);
+	size_t down =
+		rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[container].id);
 	if (down != PROBLEM_NO_CAUSE && down != self)
 		rules_set_cause(ctx, &ctx->items[down], self);
 }
@@ -787,11 +791,11 @@ void rules_set_guest_causes(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
-		if (ctx->node_lost[i] == PROBLEM_NO_CAUSE || node == NULL ||
+		if (ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE || node == NULL ||
 		    (!nodes_is_guest_node(node) && node->type != PCMK_NODE_REMOTE))
 			continue;
 		size_t resource = nodes_carrier(ctx, i);
-		struct problem *p = &ctx->items[ctx->node_lost[i]];
+		struct problem *p = &ctx->items[ctx->causes.node_lost[i]];
 		if (resource == CLUSTER_NONE)
 			continue;
 		if (nodes_does_not_answer(ctx, i, resource)) {
@@ -802,20 +806,21 @@ void rules_set_guest_causes(struct rule_context *ctx)
 		if (node->type == PCMK_NODE_REMOTE)
 			nodes_explain_by_connection(ctx, p, r->id);
 		for (uint32_t n = 0; n < r->node_count; n++)
-			rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, r->nodes[n]));
+			rules_set_cause(ctx, p,
+					rules_of_node(ctx, ctx->causes.node_lost, r->nodes[n]));
 		if (r->node_count == 0)
-			rules_set_cause(ctx, p, ctx->no_quorum);
+			rules_set_cause(ctx, p, ctx->causes.no_quorum);
 		size_t unit = pcmk_unit(ctx->pacemaker, resource);
-		size_t whole =
-			rules_find(&ctx->resource_problems, ctx->pacemaker->resources[unit].id);
+		size_t whole = rules_find(&ctx->causes.resource_problems,
+					  ctx->pacemaker->resources[unit].id);
 		/* A guest is as grave as its container, which may wait for a ticket. */
 		if (nodes_is_guest_node(node) && r->node_count == 0 &&
 		    rules_has_code(ctx, whole, PROBLEM_RESOURCE_STOPPED))
 			nodes_lower(ctx, p, ctx->items[whole].severity);
-		rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, r->id));
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 		rules_set_cause(ctx, p, whole);
 		if (r->node_count == 0)
-			rules_set_cause(ctx, p, ctx->node_unclean);
+			rules_set_cause(ctx, p, ctx->causes.node_unclean);
 		if (node->type == PCMK_NODE_BUNDLE)
 			nodes_explain_by_host(ctx, p, resource);
 	}
@@ -877,9 +882,9 @@ void nodes_protect_clients(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
-		struct problem *p = ctx->node_lost[i] == PROBLEM_NO_CAUSE
+		struct problem *p = ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE
 					    ? NULL
-					    : &ctx->items[ctx->node_lost[i]];
+					    : &ctx->items[ctx->causes.node_lost[i]];
 		/* Only a checked server that is down shows that the host is off. */
 		if (p != NULL && node->servers_mark >= MARK_WARNING && p->starts_pacemaker)
 			nodes_offer_server_maint(ctx, node, p);

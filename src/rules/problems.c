@@ -145,55 +145,57 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 		.pacemaker_now = is_current(cluster->snapshot, SECTION_PACEMAKER),
 		.corosync_now = is_current(cluster->snapshot, SECTION_COROSYNC),
 		.haproxy_now = are_balancers_current(cluster->snapshot),
-		.unreachable = PROBLEM_NO_CAUSE,
-		.corosync_down = PROBLEM_NO_CAUSE,
-		.maintenance_mode = PROBLEM_NO_CAUSE,
-		.stop_all = PROBLEM_NO_CAUSE,
-		.loopback = PROBLEM_NO_CAUSE,
-		.no_quorum = PROBLEM_NO_CAUSE,
-		.qdevice_lost = PROBLEM_NO_CAUSE,
-		.node_unclean = PROBLEM_NO_CAUSE,
+		.causes.unreachable = PROBLEM_NO_CAUSE,
+		.causes.corosync_down = PROBLEM_NO_CAUSE,
+		.causes.maintenance_mode = PROBLEM_NO_CAUSE,
+		.causes.stop_all = PROBLEM_NO_CAUSE,
+		.causes.loopback = PROBLEM_NO_CAUSE,
+		.causes.no_quorum = PROBLEM_NO_CAUSE,
+		.causes.qdevice_lost = PROBLEM_NO_CAUSE,
+		.causes.node_unclean = PROBLEM_NO_CAUSE,
 	};
 	ctx->skipped = arena_array(ctx->arena, ARRAY_SIZE(rules), sizeof(*ctx->skipped));
-	ctx->node_lost = no_causes(ctx, cluster->node_count);
-	ctx->node_standby = no_causes(ctx, cluster->node_count);
-	ctx->node_maintenance = no_causes(ctx, cluster->node_count);
-	ctx->node_health = no_causes(ctx, cluster->node_count);
-	ctx->node_servers = no_causes(ctx, cluster->node_count);
-	ctx->down_by_design =
-		arena_array(ctx->scratch, cluster->proxy_count, sizeof(*ctx->down_by_design));
-	ctx->up_where_it_serves =
-		arena_array(ctx->scratch, cluster->service_count, sizeof(*ctx->up_where_it_serves));
+	ctx->causes.node_lost = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_standby = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_maintenance = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_health = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_servers = no_causes(ctx, cluster->node_count);
+	ctx->haproxy.down_by_design = arena_array(ctx->scratch, cluster->proxy_count,
+						  sizeof(*ctx->haproxy.down_by_design));
+	ctx->haproxy.up_where_it_serves = arena_array(ctx->scratch, cluster->service_count,
+						      sizeof(*ctx->haproxy.up_where_it_serves));
 	return ctx;
 }
 
 /* Gives back all but the problems. */
 static void judgement_free(struct rule_context *ctx)
 {
-	struct sightings *sightings[] = { &ctx->down,          &ctx->maint,    &ctx->drain,
-					  &ctx->backends_down, &ctx->near,     &ctx->full,
-					  &ctx->closed,        &ctx->degraded, &ctx->margin };
+	struct sightings *sightings[] = { &ctx->haproxy.down,   &ctx->haproxy.maint,
+					  &ctx->haproxy.drain,  &ctx->haproxy.backends_down,
+					  &ctx->haproxy.near,   &ctx->haproxy.full,
+					  &ctx->haproxy.closed, &ctx->haproxy.degraded,
+					  &ctx->haproxy.margin };
 	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
 		map_done(&sightings[i]->subjects);
 	map_done(&ctx->rule_subjects);
 	map_done(&ctx->rule_servers);
-	map_done(&ctx->application_problems);
-	map_done(&ctx->resource_problems);
-	map_done(&ctx->action_problems);
-	map_done(&ctx->disabled);
-	map_done(&ctx->unpromoted);
-	map_done(&ctx->unattended);
-	map_done(&ctx->not_promoted);
-	map_done(&ctx->unwritable);
-	map_done(&ctx->tickets);
-	map_done(&ctx->kept_down);
-	map_done(&ctx->waiting);
-	map_done(&ctx->failures);
-	map_done(&ctx->named_down);
-	map_done(&ctx->free_slots_of);
-	map_done(&ctx->backend_problems);
-	map_done(&ctx->unreachable_servers);
-	map_done(&ctx->server_problems);
+	map_done(&ctx->causes.application_problems);
+	map_done(&ctx->causes.resource_problems);
+	map_done(&ctx->causes.action_problems);
+	map_done(&ctx->causes.disabled);
+	map_done(&ctx->causes.unpromoted);
+	map_done(&ctx->causes.unattended);
+	map_done(&ctx->causes.not_promoted);
+	map_done(&ctx->causes.unwritable);
+	map_done(&ctx->causes.tickets);
+	map_done(&ctx->causes.kept_down);
+	map_done(&ctx->causes.waiting);
+	map_done(&ctx->resources.failures);
+	map_done(&ctx->impact.named_down);
+	map_done(&ctx->haproxy.free_slots_of);
+	map_done(&ctx->haproxy.backend_problems);
+	map_done(&ctx->haproxy.unreachable_servers);
+	map_done(&ctx->haproxy.server_problems);
 	arena_free(ctx->scratch);
 	free(ctx);
 }

@@ -102,13 +102,15 @@ static const struct pcmk_failure *promoted_promotion_failure(const struct rule_c
 static size_t promoted_ticket_for(const struct rule_context *ctx, size_t leaf)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (int32_t up = (int32_t)leaf; up >= 0 && ctx->waiting.used > 0; up = all[up].parent) {
+	for (int32_t up = (int32_t)leaf; up >= 0 && ctx->causes.waiting.used > 0;
+	     up = all[up].parent) {
 		const char *id = rules_base(ctx, all[up].id);
-		size_t cause = id == NULL ? PROBLEM_NO_CAUSE
-					  : rules_find(&ctx->waiting, rules_promoted_key(ctx, id));
+		size_t cause =
+			id == NULL ? PROBLEM_NO_CAUSE
+				   : rules_find(&ctx->causes.waiting, rules_promoted_key(ctx, id));
 		/* An unpromoted resource that needs the ticket even to run is frozen. */
 		if (cause == PROBLEM_NO_CAUSE)
-			cause = rules_find(&ctx->waiting, id);
+			cause = rules_find(&ctx->causes.waiting, id);
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
@@ -164,7 +166,8 @@ static void promoted_note_not(struct rule_context *ctx, size_t leaf)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
 		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&ctx->not_promoted, rules_base(ctx, all[up].id), rules_last(ctx));
+			map_add(&ctx->causes.not_promoted, rules_base(ctx, all[up].id),
+				rules_last(ctx));
 	}
 }
 
@@ -247,15 +250,15 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 		promoted_explain_ban(ctx, p, &why);
 	else if (failure == NULL)
 		promoted_explain(ctx, p, unit, leaf);
-	size_t application = rules_find(&ctx->application_problems, id);
+	size_t application = rules_find(&ctx->causes.application_problems, id);
 	/* If the ban on promotion is known, it explains why the application is down, and not the other way round. */
 	if (placeless && application != PROBLEM_NO_CAUSE)
 		rules_set_cause_to_last(ctx, application);
 	else
 		rules_set_cause(ctx, p, application);
-	rules_set_cause(ctx, p, ctx->no_quorum);
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, id));
-	rules_set_cause(ctx, p, ctx->node_unclean);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
+	rules_set_cause(ctx, p, ctx->causes.node_unclean);
 	promoted_note_not(ctx, leaf);
 }
 
@@ -264,12 +267,12 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 {
 	const struct pcmk_resource *follower = &ctx->pacemaker->resources[leaf];
 	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
-	size_t cause = rules_of_node(ctx, ctx->node_maintenance, rules_node_of(follower));
-	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE)
-		cause = ctx->maintenance_mode;
+	size_t cause = rules_of_node(ctx, ctx->causes.node_maintenance, rules_node_of(follower));
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+		cause = ctx->causes.maintenance_mode;
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */
 	if (cause == PROBLEM_NO_CAUSE && follower->blocked == TRI_TRUE)
-		cause = rules_find(&ctx->resource_problems, follower->id);
+		cause = rules_find(&ctx->causes.resource_problems, follower->id);
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
@@ -285,7 +288,7 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	p->command = cause == PROBLEM_NO_CAUSE ? rules_manage_command(ctx, unit)
 					       : ctx->items[cause].command;
 	rules_concern_subject_of(ctx, p, cause);
-	if (cause != PROBLEM_NO_CAUSE && cause != ctx->maintenance_mode)
+	if (cause != PROBLEM_NO_CAUSE && cause != ctx->causes.maintenance_mode)
 		rules_set_cause(ctx, p, cause);
 	promoted_note_not(ctx, leaf);
 	rules_note_resource(ctx, leaf);
@@ -295,8 +298,8 @@ void rule_not_promoted(struct rule_context *ctx)
 {
 	if (ctx->pacemaker == NULL || ctx->starting)
 		return;
-	for (size_t k = 0; k < ctx->unit_count; k++) {
-		size_t i = ctx->units[k];
+	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
+		size_t i = ctx->resources.units[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		struct leaders leaders = promoted_count_leaders(ctx, i);
 		/* An instance that is being promoted does not count yet if there was none before. */
@@ -333,15 +336,15 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 		rules_text(ctx, "pacemaker: %zu in %s with role=Promoted; cib: promoted-max=%zu",
 			   leaders->promoted, id, promoted_wanted_leaders(ctx, unit));
 	p->command = rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, id));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
 }
 
 void rule_promoted_too_few(struct rule_context *ctx)
 {
 	if (ctx->pacemaker == NULL || ctx->starting)
 		return;
-	for (size_t k = 0; k < ctx->unit_count; k++) {
-		size_t i = ctx->units[k];
+	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
+		size_t i = ctx->resources.units[k];
 		size_t most = promoted_wanted_leaders(ctx, i);
 		if (most < 2)
 			continue;

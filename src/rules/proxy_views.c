@@ -261,8 +261,8 @@ size_t rules_node_cause(const struct rule_context *ctx, size_t row)
 	size_t node = ctx->cluster->proxies[row].node;
 	if (node == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
-	return ctx->node_lost[node] != PROBLEM_NO_CAUSE ? ctx->node_lost[node]
-							: ctx->node_standby[node];
+	return ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ? ctx->causes.node_lost[node]
+							       : ctx->causes.node_standby[node];
 }
 
 /* The problem of the resource behind a server, if it does not run on the server's node; or PROBLEM_NO_CAUSE. */
@@ -273,7 +273,7 @@ static size_t proxy_views_stopped_cause(const struct rule_context *ctx, size_t r
 	size_t resource = service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
 	if (resource == CLUSTER_NONE || !ctx->pacemaker_now)
 		return PROBLEM_NO_CAUSE;
-	size_t cause = rules_find(&ctx->resource_problems, c->resources[resource].pcmk->id);
+	size_t cause = rules_find(&ctx->causes.resource_problems, c->resources[resource].pcmk->id);
 	const char *node = c->nodes[c->proxies[row].node].name;
 	return cause != PROBLEM_NO_CAUSE && placement_role(c, resource, node) == PCMK_ROLE_STOPPED
 		       ? cause
@@ -285,7 +285,7 @@ size_t rules_unreachable_cause(const struct rule_context *ctx, size_t row)
 	const struct hap_row *server = ctx->cluster->proxies[row].row;
 	if (ctx->cluster->instance_count < 2)
 		return PROBLEM_NO_CAUSE;
-	return rules_find(&ctx->unreachable_servers,
+	return rules_find(&ctx->haproxy.unreachable_servers,
 			  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
 }
 
@@ -298,7 +298,7 @@ size_t rules_down_cause(const struct rule_context *ctx, size_t row)
 	if (cause != PROBLEM_NO_CAUSE || node == CLUSTER_NONE)
 		return cause;
 	cause = proxy_views_stopped_cause(ctx, row);
-	return cause != PROBLEM_NO_CAUSE ? cause : ctx->node_servers[node];
+	return cause != PROBLEM_NO_CAUSE ? cause : ctx->causes.node_servers[node];
 }
 
 /* Whether all instances of a resource run. */
@@ -322,7 +322,7 @@ static bool proxy_views_is_up_where_it_serves(const struct rule_context *ctx, si
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_service *s = &c->services[service];
-	uint8_t *answer = &ctx->up_where_it_serves[service];
+	uint8_t *answer = &ctx->haproxy.up_where_it_serves[service];
 	if (*answer != UNASKED)
 		return *answer == YES;
 	*answer = NO;
@@ -345,7 +345,8 @@ static bool proxy_views_is_down_by_design(const struct rule_context *ctx, size_t
 	const struct cluster *c = ctx->cluster;
 	size_t node = c->proxies[row].node;
 	if (service == CLUSTER_NONE || node == CLUSTER_NONE || !ctx->pacemaker_now ||
-	    ctx->node_lost[node] != PROBLEM_NO_CAUSE || ctx->node_standby[node] != PROBLEM_NO_CAUSE)
+	    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
+	    ctx->causes.node_standby[node] != PROBLEM_NO_CAUSE)
 		return false;
 	const struct cluster_service *s = &c->services[service];
 	if (s->resource == CLUSTER_NONE)
@@ -448,7 +449,7 @@ static bool proxy_views_is_postgres_replica(const struct rule_context *ctx, size
 
 bool rules_down_by_design(const struct rule_context *ctx, size_t service, size_t row)
 {
-	uint8_t *answer = &ctx->down_by_design[row];
+	uint8_t *answer = &ctx->haproxy.down_by_design[row];
 	if (*answer == UNASKED)
 		*answer = proxy_views_is_down_by_design(ctx, service, row) ||
 					  proxy_views_has_other_role(ctx, service, row) ||
@@ -461,36 +462,39 @@ bool rules_down_by_design(const struct rule_context *ctx, size_t service, size_t
 static void proxy_views_note_free_slot(struct rule_context *ctx, const struct hap_row *row,
 				       size_t at)
 {
-	size_t known = map_get(&ctx->free_slots_of, row->proxy);
+	size_t known = map_get(&ctx->haproxy.free_slots_of, row->proxy);
 	if (known == MAP_NONE) {
-		known = ctx->free_slot_count;
-		ctx->free_slots = arena_grow(ctx->scratch, ctx->free_slots, ctx->free_slot_count,
-					     &ctx->free_slot_cap, sizeof(*ctx->free_slots));
-		ctx->free_slots[ctx->free_slot_count++] = (struct free_slots){ .row = at };
-		map_add(&ctx->free_slots_of, row->proxy, known);
+		known = ctx->haproxy.free_slot_count;
+		ctx->haproxy.free_slots = arena_grow(
+			ctx->scratch, ctx->haproxy.free_slots, ctx->haproxy.free_slot_count,
+			&ctx->haproxy.free_slot_cap, sizeof(*ctx->haproxy.free_slots));
+		ctx->haproxy.free_slots[ctx->haproxy.free_slot_count++] =
+			(struct free_slots){ .row = at };
+		map_add(&ctx->haproxy.free_slots_of, row->proxy, known);
 	}
-	ctx->free_slots[known].count++;
+	ctx->haproxy.free_slots[known].count++;
 }
 
 size_t rules_free_slots(const struct rule_context *ctx, const char *backend)
 {
-	size_t known = map_get(&ctx->free_slots_of, backend);
-	size_t count = known == MAP_NONE ? 0 : ctx->free_slots[known].count;
+	size_t known = map_get(&ctx->haproxy.free_slots_of, backend);
+	size_t count = known == MAP_NONE ? 0 : ctx->haproxy.free_slots[known].count;
 	return count > 1 ? count : 0;
 }
 
 static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_row *row, size_t at)
 {
 	struct sightings *sightings =
-		row->state == HAP_STATE_DOWN                                    ? &ctx->down
-		: row->state == HAP_STATE_MAINT                                 ? &ctx->maint
-		: row->state == HAP_STATE_DRAIN || row->state == HAP_STATE_NOLB ? &ctx->drain
-										: NULL;
+		row->state == HAP_STATE_DOWN    ? &ctx->haproxy.down
+		: row->state == HAP_STATE_MAINT ? &ctx->haproxy.maint
+		: row->state == HAP_STATE_DRAIN || row->state == HAP_STATE_NOLB
+			? &ctx->haproxy.drain
+			: NULL;
 	if (sightings == NULL)
 		return;
 	const char *subject = rules_server_subject(ctx, row);
 	/* Counts each slot once, however many HAProxies report it. */
-	if (hap_has_no_address(row) && map_get(&ctx->maint.subjects, subject) == MAP_NONE)
+	if (hap_has_no_address(row) && map_get(&ctx->haproxy.maint.subjects, subject) == MAP_NONE)
 		proxy_views_note_free_slot(ctx, row, at);
 	rules_sight(ctx, sightings, subject, at);
 }
@@ -505,7 +509,7 @@ static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_r
 		return;
 	const char *subject =
 		row->type == HAP_FRONTEND ? row->proxy : rules_server_subject(ctx, row);
-	rules_sight(ctx, full ? &ctx->full : &ctx->near, subject, at);
+	rules_sight(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
 }
 
 void rules_prepare_proxies(struct rule_context *ctx)
@@ -519,10 +523,10 @@ void rules_prepare_proxies(struct rule_context *ctx)
 		if (row->type == HAP_SERVER)
 			proxy_views_sight_server(ctx, row, i);
 		else if (row->type == HAP_BACKEND && row->state == HAP_STATE_DOWN)
-			rules_sight(ctx, &ctx->backends_down, row->proxy, i);
+			rules_sight(ctx, &ctx->haproxy.backends_down, row->proxy, i);
 		else if (row->type == HAP_FRONTEND &&
 			 (row->state == HAP_STATE_PAUSED || row->state == HAP_STATE_STOPPED))
-			rules_sight(ctx, &ctx->closed, row->proxy, i);
+			rules_sight(ctx, &ctx->haproxy.closed, row->proxy, i);
 		proxy_views_sight_limit(ctx, row, i);
 	}
 }

@@ -157,7 +157,7 @@ static const char *quorum_policy_words(struct rule_context *ctx, const char *pol
 	const char *place = alone == NULL ? "in this partition" : rules_words(ctx, "on ", alone);
 	if (same_text(policy, "ignore"))
 		return "Pacemaker is configured to ignore this";
-	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE)
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
 		return NULL;
 	if (same_text(policy, "stop"))
 		return rules_words(ctx, "Pacemaker stops all resources ", place);
@@ -181,11 +181,12 @@ static bool quorum_may_others_continue(const struct corosync *c)
 static bool quorum_stops_all(const struct rule_context *ctx, const char *policy)
 {
 	const struct cluster *c = ctx->cluster;
-	if (!same_text(policy, "stop") || ctx->maintenance_mode != PROBLEM_NO_CAUSE ||
+	if (!same_text(policy, "stop") || ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE ||
 	    (c->service_count > 0 && c->balancer_count == 0))
 		return false;
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->abnormal[k]];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		const struct pcmk_resource *r =
+			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
 		if (r->managed == TRI_FALSE && pcmk_is_running(r))
 			return false;
 	}
@@ -335,9 +336,9 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 /* No node joins, and no DC is elected, before corosync has seen all nodes. */
 static void quorum_explain_starting(struct rule_context *ctx)
 {
-	for (size_t i = 0; ctx->starting && i < ctx->no_quorum; i++) {
+	for (size_t i = 0; ctx->starting && i < ctx->causes.no_quorum; i++) {
 		if (ctx->items[i].id == PROBLEM_CLUSTER_STARTING)
-			rules_set_cause(ctx, &ctx->items[i], ctx->no_quorum);
+			rules_set_cause(ctx, &ctx->items[i], ctx->causes.no_quorum);
 	}
 }
 
@@ -372,14 +373,14 @@ void rule_no_quorum(struct rule_context *ctx)
 	else
 		p->evidence = corosync ? "corosync: Quorate=No" : "pacemaker: with_quorum=false";
 	quorum_suggest_steps(ctx, p, &unseen);
-	rules_set_cause(ctx, p, ctx->loopback);
+	rules_set_cause(ctx, p, ctx->causes.loopback);
 	if (ignored)
 		return;
-	ctx->no_quorum = rules_last(ctx);
+	ctx->causes.no_quorum = rules_last(ctx);
 	quorum_explain_starting(ctx);
 	bool is_so_now = (corosync && ctx->corosync_now) || (pacemaker && ctx->pacemaker_now);
 	if (is_so_now && unseen.first != NULL && !corosync_waits_for_all(ctx->corosync))
-		ctx->partition = quorum_find_impact(ctx, policy, &unseen);
+		ctx->impact.partition = quorum_find_impact(ctx, policy, &unseen);
 }
 
 /* Whether the quorum device is alive and votes on a node: "A,V,NMW"; "NR": it is not registered. */
@@ -441,8 +442,8 @@ void rule_qdevice_lost(struct rule_context *ctx)
 					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
 		p->command = rules_command(ctx, "corosync-qdevice-tool", "-s");
 	}
-	rules_set_cause(ctx, p, ctx->no_quorum); /* which mentions the device */
-	ctx->qdevice_lost = rules_last(ctx);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum); /* which mentions the device */
+	ctx->causes.qdevice_lost = rules_last(ctx);
 }
 
 /* The problem of the first node that is not a member, as the cause of missing votes. */
@@ -453,8 +454,8 @@ static size_t quorum_lost_member(const struct rule_context *ctx)
 		bool member = node->coro != NULL && node->coro->member == TRI_TRUE;
 		bool may_be = node->pcmk == NULL || node->pcmk->type == PCMK_NODE_MEMBER ||
 			      node->pcmk->type == PCMK_NODE_UNKNOWN;
-		if (!member && may_be && ctx->node_lost[i] != PROBLEM_NO_CAUSE)
-			return ctx->node_lost[i];
+		if (!member && may_be && ctx->causes.node_lost[i] != PROBLEM_NO_CAUSE)
+			return ctx->causes.node_lost[i];
 	}
 	return PROBLEM_NO_CAUSE;
 }
@@ -474,9 +475,9 @@ void rule_votes_missing(struct rule_context *ctx)
 	p->evidence = rules_text(ctx, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
 	p->command = rules_command(ctx, "corosync-quorumtool", "-l");
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	rules_set_cause(ctx, p, quorum_lost_member(ctx));
-	rules_set_cause(ctx, p, ctx->qdevice_lost);
+	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
 }
 
 void rule_quorum_margin(struct rule_context *ctx)
@@ -520,7 +521,7 @@ void rule_quorum_margin(struct rule_context *ctx)
 		rules_text(ctx, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
 	p->command = rules_command(ctx, "corosync-quorumtool", "-s");
 	rules_set_cause(ctx, p, quorum_lost_member(ctx));
-	rules_set_cause(ctx, p, ctx->qdevice_lost);
+	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
 }
 
 /* The peer of a link that is listed with a node, mostly that node: by id, else by its position in the list; the number of
@@ -594,7 +595,7 @@ static void quorum_add_cut_off(struct rule_context *ctx)
 				      .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
 	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 }
 
 void rule_link_all_down(struct rule_context *ctx)
@@ -615,7 +616,7 @@ void rule_link_all_down(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		/* A node that was stopped or lost has no links: this is no graver than its own problem. */
-		size_t lost = ctx->node_lost[node];
+		size_t lost = ctx->causes.node_lost[node];
 		if (lost != PROBLEM_NO_CAUSE && ctx->items[lost].severity < p->severity)
 			p->severity = ctx->items[lost].severity;
 		p->said = (struct statement){ .kind = "all corosync links to",
@@ -774,11 +775,11 @@ void rule_membership_differs(struct rule_context *ctx)
 		} else if (member == TRI_TRUE && node->pcmk->online == TRI_FALSE) {
 			quorum_add_difference(ctx, node->name,
 					      "a corosync member, but offline in Pacemaker",
-					      ctx->node_lost[i]);
+					      ctx->causes.node_lost[i]);
 		} else if (member == TRI_FALSE && node->pcmk->online == TRI_TRUE) {
 			quorum_add_difference(ctx, node->name,
 					      "online in Pacemaker, but not a corosync member",
-					      ctx->node_lost[i]);
+					      ctx->causes.node_lost[i]);
 		}
 	}
 }

@@ -106,8 +106,8 @@ const struct pcmk_failure *rules_failure(const struct rule_context *ctx, const c
 					 const char *node)
 {
 	const struct pcmk_failure *latest = NULL;
-	for (size_t i = map_get(&ctx->failures, rules_base(ctx, resource)); i != MAP_NONE;
-	     i = ctx->failure_next[i]) {
+	for (size_t i = map_get(&ctx->resources.failures, rules_base(ctx, resource)); i != MAP_NONE;
+	     i = ctx->resources.failure_next[i]) {
 		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
 		if (node != NULL && (f->node == NULL || strcmp(f->node, node) != 0))
 			continue;
@@ -120,14 +120,14 @@ const struct pcmk_failure *rules_failure(const struct rule_context *ctx, const c
 bool rules_is_connection(const struct rule_context *ctx, const char *id)
 {
 	size_t node = map_get(&ctx->cluster->names, id);
-	return node != MAP_NONE && (ctx->node_container[node] != CLUSTER_NONE ||
-				    ctx->node_connection[node] != CLUSTER_NONE);
+	return node != MAP_NONE && (ctx->resources.node_container[node] != CLUSTER_NONE ||
+				    ctx->resources.node_connection[node] != CLUSTER_NONE);
 }
 
 bool rules_is_lost_node(const struct rule_context *ctx, size_t n)
 {
 	const struct pcmk_node *node = ctx->cluster->nodes[n].pcmk;
-	size_t container = ctx->node_container[n];
+	size_t container = ctx->resources.node_container[n];
 	if (node == NULL || node->online == TRI_TRUE)
 		return false;
 	return node->unclean == TRI_TRUE ||
@@ -145,7 +145,7 @@ bool rules_is_lost(const struct rule_context *ctx, const struct pcmk_resource *r
 size_t rules_lost_container(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
 	return rules_is_lost(ctx, r)
-		       ? ctx->node_container[map_get(&ctx->cluster->names, r->nodes[0])]
+		       ? ctx->resources.node_container[map_get(&ctx->cluster->names, r->nodes[0])]
 		       : CLUSTER_NONE;
 }
 
@@ -180,11 +180,11 @@ const char *rules_expiry_words(struct rule_context *ctx, const struct cib_resour
 
 const char *rules_recovery_command(struct rule_context *ctx, const char *resource, const char *node)
 {
-	if (!ctx->recoveries_known)
-		ctx->recoveries = recovery_find(ctx->cluster, ctx->arena);
-	ctx->recoveries_known = true;
+	if (!ctx->resources.recoveries_known)
+		ctx->resources.recoveries = recovery_find(ctx->cluster, ctx->arena);
+	ctx->resources.recoveries_known = true;
 	const struct recovery *due =
-		recovery_for(&ctx->recoveries, rules_base(ctx, resource), node);
+		recovery_for(&ctx->resources.recoveries, rules_base(ctx, resource), node);
 	if (due == NULL)
 		return NULL;
 	/* After a split brain a person chooses the node to recover. */
@@ -246,7 +246,7 @@ static const char *resource_facts_meta_owner(const struct rule_context *ctx, siz
 size_t rules_configured(const struct rule_context *ctx, size_t i)
 {
 	size_t node = map_get(&ctx->cluster->names, ctx->pacemaker->resources[i].id);
-	size_t machine = node == MAP_NONE ? CLUSTER_NONE : ctx->node_container[node];
+	size_t machine = node == MAP_NONE ? CLUSTER_NONE : ctx->resources.node_container[node];
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
@@ -293,19 +293,20 @@ void rules_prepare_leaves(struct rule_context *ctx)
 	const struct pacemaker *pacemaker = ctx->pacemaker;
 	if (pacemaker == NULL)
 		return;
-	ctx->abnormal =
-		arena_array(ctx->scratch, pacemaker->resource_count, sizeof(*ctx->abnormal));
+	ctx->resources.abnormal = arena_array(ctx->scratch, pacemaker->resource_count,
+					      sizeof(*ctx->resources.abnormal));
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {
 		const struct pcmk_resource *r = &pacemaker->resources[i];
-		ctx->leaf_count += pcmk_is_leaf(r) != 0;
+		ctx->resources.leaf_count += pcmk_is_leaf(r) != 0;
 		if (pcmk_is_leaf(r) && resource_facts_is_abnormal(r))
-			ctx->abnormal[ctx->abnormal_count++] = (uint32_t)i;
+			ctx->resources.abnormal[ctx->resources.abnormal_count++] = (uint32_t)i;
 		/* Inside another resource, which only a broken document has, it is a part of that one. */
 		if (r->parent >= 0 || (r->kind != PCMK_CLONE && r->kind != PCMK_BUNDLE))
 			continue;
-		ctx->units = arena_grow(ctx->scratch, ctx->units, ctx->unit_count, &ctx->unit_cap,
-					sizeof(*ctx->units));
-		ctx->units[ctx->unit_count++] = (uint32_t)i;
+		ctx->resources.units =
+			arena_grow(ctx->scratch, ctx->resources.units, ctx->resources.unit_count,
+				   &ctx->resources.unit_cap, sizeof(*ctx->resources.units));
+		ctx->resources.units[ctx->resources.unit_count++] = (uint32_t)i;
 	}
 }
 
@@ -316,8 +317,8 @@ void rules_prepare_remotes(struct rule_context *ctx)
 	struct map connections = { 0 };
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
-		ctx->node_container[i] = CLUSTER_NONE;
-		ctx->node_connection[i] = CLUSTER_NONE;
+		ctx->resources.node_container[i] = CLUSTER_NONE;
+		ctx->resources.node_connection[i] = CLUSTER_NONE;
 		if (node == NULL)
 			continue;
 		if (node->container != NULL)
@@ -332,10 +333,10 @@ void rules_prepare_remotes(struct rule_context *ctx)
 			continue;
 		size_t node = map_get(&containers, r->id);
 		if (node != MAP_NONE)
-			ctx->node_container[node] = i;
+			ctx->resources.node_container[node] = i;
 		node = map_get(&connections, r->id);
 		if (node != MAP_NONE)
-			ctx->node_connection[node] = i;
+			ctx->resources.node_connection[node] = i;
 	}
 	map_done(&containers);
 	map_done(&connections);
@@ -407,7 +408,7 @@ static void resource_facts_keep_unknown(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->pacemaker->failure_count; i++) {
 		if (map_get(&known, resource_facts_failure_key(
 					    ctx, &ctx->pacemaker->failures[i])) == MAP_NONE)
-			ctx->failure_old[i] = 0;
+			ctx->resources.failure_old[i] = 0;
 	}
 	map_done(&known);
 }
@@ -420,10 +421,10 @@ static void resource_facts_check_gone(struct rule_context *ctx)
 		const struct pcmk_history *h = &pacemaker->history[i];
 		if (cluster_resource_first(ctx->cluster, h->resource) != CLUSTER_NONE)
 			continue;
-		size_t f = map_get(&ctx->failures, rules_base(ctx, h->resource));
-		for (; f != MAP_NONE; f = ctx->failure_next[f]) {
+		size_t f = map_get(&ctx->resources.failures, rules_base(ctx, h->resource));
+		for (; f != MAP_NONE; f = ctx->resources.failure_next[f]) {
 			if (resource_facts_has_recovered(h, &pacemaker->failures[f], false))
-				ctx->failure_old[f] = 1;
+				ctx->resources.failure_old[f] = 1;
 		}
 	}
 }
@@ -434,20 +435,22 @@ void rules_prepare_failures(struct rule_context *ctx)
 	size_t count = pacemaker == NULL ? 0 : pacemaker->failure_count;
 	if (count == 0)
 		return;
-	ctx->failure_next = arena_array(ctx->scratch, count, sizeof(*ctx->failure_next));
-	ctx->failure_old = arena_array(ctx->scratch, count, sizeof(*ctx->failure_old));
+	ctx->resources.failure_next =
+		arena_array(ctx->scratch, count, sizeof(*ctx->resources.failure_next));
+	ctx->resources.failure_old =
+		arena_array(ctx->scratch, count, sizeof(*ctx->resources.failure_old));
 	bool gone = false;
 	for (size_t i = count; i-- > 0;) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
 		const char *base = rules_base(ctx, f->resource);
-		ctx->failure_next[i] = map_get(&ctx->failures, base);
+		ctx->resources.failure_next[i] = map_get(&ctx->resources.failures, base);
 		if (base != NULL)
-			map_set(&ctx->failures, base, i);
+			map_set(&ctx->resources.failures, base, i);
 		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 		if (resource == CLUSTER_NONE)
 			gone = true;
 		else
-			ctx->failure_old[i] = resource_facts_is_old(ctx, f, resource);
+			ctx->resources.failure_old[i] = resource_facts_is_old(ctx, f, resource);
 	}
 	if (gone)
 		resource_facts_check_gone(ctx);
@@ -457,8 +460,10 @@ void rules_prepare_failures(struct rule_context *ctx)
 void rules_prepare_nodes(struct rule_context *ctx)
 {
 	size_t nodes = ctx->cluster->node_count;
-	ctx->node_container = arena_array(ctx->scratch, nodes, sizeof(*ctx->node_container));
-	ctx->node_connection = arena_array(ctx->scratch, nodes, sizeof(*ctx->node_connection));
+	ctx->resources.node_container =
+		arena_array(ctx->scratch, nodes, sizeof(*ctx->resources.node_container));
+	ctx->resources.node_connection =
+		arena_array(ctx->scratch, nodes, sizeof(*ctx->resources.node_connection));
 	ctx->starting = ctx->pacemaker != NULL && pcmk_is_starting(ctx->pacemaker);
 }
 
@@ -504,6 +509,6 @@ void rules_note_resource(struct rule_context *ctx, size_t i)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
 		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&ctx->resource_problems, all[up].id, rules_last(ctx));
+			map_add(&ctx->causes.resource_problems, all[up].id, rules_last(ctx));
 	}
 }

@@ -20,7 +20,7 @@
 static size_t resources_lost_node(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
 	for (uint32_t i = 0; i < r->node_count; i++) {
-		size_t lost = rules_of_node(ctx, ctx->node_lost, r->nodes[i]);
+		size_t lost = rules_of_node(ctx, ctx->causes.node_lost, r->nodes[i]);
 		if (lost != PROBLEM_NO_CAUSE)
 			return lost;
 	}
@@ -79,18 +79,20 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 	size_t container = rules_lost_container(ctx, &ctx->pacemaker->resources[i]);
 	if (container != CLUSTER_NONE)
 		return pcmk_unit(ctx->pacemaker, container) == pcmk_unit(ctx->pacemaker, i);
-	return ctx->maintenance_mode == PROBLEM_NO_CAUSE && ctx->stop_all == PROBLEM_NO_CAUSE &&
-	       !ctx->starting && rules_is_wanted(ctx, i);
+	return ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
+	       ctx->causes.stop_all == PROBLEM_NO_CAUSE && !ctx->starting &&
+	       rules_is_wanted(ctx, i);
 }
 
 void rule_resource_failed(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->abnormal[k]];
-		bool down =
-			r->failed == TRI_TRUE && resources_is_reported_down(ctx, ctx->abnormal[k]);
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		const struct pcmk_resource *r =
+			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
+		bool down = r->failed == TRI_TRUE &&
+			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
 		if (r->failed == TRI_TRUE && (!down || rules_failure(ctx, r->id, NULL) != NULL))
-			resources_add_failed(ctx, ctx->abnormal[k], down);
+			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
 	}
 }
 
@@ -99,7 +101,8 @@ void rules_set_failure_causes(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->count; i++) {
 		struct problem *p = &ctx->items[i];
 		if (p->kind == PROBLEM_SIGN && p->id == PROBLEM_RESOURCE_FAILED)
-			rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, p->subject));
+			rules_set_cause(ctx, p,
+					rules_find(&ctx->causes.resource_problems, p->subject));
 	}
 }
 
@@ -110,9 +113,9 @@ static size_t resources_frozen_by(const struct rule_context *ctx, size_t i)
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
-	while (rules_cib(ctx) != NULL && ctx->tickets.used > 0 &&
+	while (rules_cib(ctx) != NULL && ctx->causes.tickets.used > 0 &&
 	       (claim = placement_next_claim(ctx->cluster, &up, &next)) != NULL) {
-		size_t ticket = rules_find(&ctx->tickets, claim->constraint->ticket);
+		size_t ticket = rules_find(&ctx->causes.tickets, claim->constraint->ticket);
 		if (ticket != PROBLEM_NO_CAUSE &&
 		    same_text(claim->constraint->loss_policy, "freeze"))
 			return ticket;
@@ -180,8 +183,8 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 
 void rule_resource_blocked(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (r->blocked != TRI_TRUE)
 			continue;
@@ -194,10 +197,10 @@ void rule_resource_blocked(struct rule_context *ctx)
 			rules_offer_step(ctx, p, r->id, rules_node_of(r), failure);
 		else
 			rules_offer_known_step(ctx, p, r->id, rules_node_of(r), failure);
-		rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, r->id));
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
 			rules_set_cause(ctx, p,
-					rules_find(&ctx->resource_problems,
+					rules_find(&ctx->causes.resource_problems,
 						   ctx->pacemaker->resources[r->parent].id));
 		rules_set_cause(ctx, p, resources_lost_node(ctx, r));
 		rules_note_resource(ctx, i);
@@ -255,8 +258,8 @@ static void resources_explain_outside_start(struct rule_context *ctx, struct pro
 
 void rule_resource_multiple(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		/* During a live migration a resource is on two nodes. Each instance of a clone is a leaf of its own, and
 		 * also runs once. */
@@ -277,7 +280,8 @@ void rule_resource_multiple(struct rule_context *ctx)
 		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", r->id);
 		if (rules_is_left_multiple(ctx, i)) {
 			resources_suggest_stop(ctx, p, r);
-			rules_set_cause_to_last(ctx, rules_find(&ctx->resource_problems, r->id));
+			rules_set_cause_to_last(ctx,
+						rules_find(&ctx->causes.resource_problems, r->id));
 		}
 		resources_explain_outside_start(ctx, p, i);
 		rules_note_resource(ctx, i);
@@ -295,7 +299,7 @@ static size_t resources_maintained_node(const struct rule_context *ctx,
 {
 	for (uint32_t i = 0; i < r->node_count; i++) {
 		size_t node = map_get(&ctx->cluster->names, r->nodes[i]);
-		if (node != MAP_NONE && ctx->node_maintenance[node] != PROBLEM_NO_CAUSE)
+		if (node != MAP_NONE && ctx->causes.node_maintenance[node] != PROBLEM_NO_CAUSE)
 			return node;
 	}
 	return CLUSTER_NONE;
@@ -330,9 +334,10 @@ static void resources_note_unattended(struct rule_context *ctx, struct problem *
 	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++) {
 		const char *id = rules_base(ctx, all[i].id);
 		if (id != NULL && role == PCMK_ROLE_STOPPED)
-			map_add(&ctx->unattended, id, rules_last(ctx));
+			map_add(&ctx->causes.unattended, id, rules_last(ctx));
 		if (id != NULL && (role == PCMK_ROLE_STOPPED || leads_none))
-			map_add(&ctx->unattended, rules_promoted_key(ctx, id), rules_last(ctx));
+			map_add(&ctx->causes.unattended, rules_promoted_key(ctx, id),
+				rules_last(ctx));
 	}
 }
 
@@ -349,7 +354,7 @@ static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole
 static void resources_follow_container(struct rule_context *ctx, struct problem *p)
 {
 	size_t node = map_get(&ctx->cluster->names, p->subject);
-	size_t container = node == MAP_NONE ? CLUSTER_NONE : ctx->node_container[node];
+	size_t container = node == MAP_NONE ? CLUSTER_NONE : ctx->resources.node_container[node];
 	const struct problem *cause =
 		container == CLUSTER_NONE
 			? NULL
@@ -380,7 +385,7 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	p->evidence = rules_text(ctx, "pacemaker: %s managed=false%s", rules_id(r),
 				 maintenance ? " maintenance=true" : "");
 	p->command = rules_manage_command(ctx, whole);
-	size_t cause = rules_find(&ctx->resource_problems, r->id);
+	size_t cause = rules_find(&ctx->causes.resource_problems, r->id);
 	const struct problem *down = cause == PROBLEM_NO_CAUSE ? NULL : &ctx->items[cause];
 	/* A resource that is down may need more than to be managed. */
 	if (down != NULL && p->command != NULL &&
@@ -390,7 +395,7 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	resources_follow_container(ctx, p);
 	/* A guest is in maintenance if its connection, which has its name, is not managed. */
 	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++)
-		rules_set_cause_to_last(ctx, rules_of_node(ctx, ctx->node_maintenance,
+		rules_set_cause_to_last(ctx, rules_of_node(ctx, ctx->causes.node_maintenance,
 							   ctx->pacemaker->resources[i].id));
 	resources_note_unattended(ctx, p, whole);
 }
@@ -400,12 +405,12 @@ void rule_resource_unmanaged(struct rule_context *ctx)
 	size_t *on_node = arena_array(ctx->scratch, ctx->cluster->node_count, sizeof(*on_node));
 	size_t in_all = 0;
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (!resources_is_unmanaged(r) || r->orphaned == TRI_TRUE || i < done)
 			continue;
-		if (ctx->maintenance_mode != PROBLEM_NO_CAUSE) {
+		if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE) {
 			in_all++;
 			continue;
 		}
@@ -418,17 +423,19 @@ void rule_resource_unmanaged(struct rule_context *ctx)
 		resources_add_unmanaged(ctx, whole);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 	}
-	resources_add_unmanaged_count(ctx, in_all, NULL, ctx->maintenance_mode);
+	resources_add_unmanaged_count(ctx, in_all, NULL, ctx->causes.maintenance_mode);
 	for (size_t n = 0; n < ctx->cluster->node_count; n++)
 		resources_add_unmanaged_count(ctx, on_node[n], ctx->cluster->nodes[n].name,
-					      ctx->node_maintenance[n]);
+					      ctx->causes.node_maintenance[n]);
 }
 
 void rule_resource_orphaned(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->abnormal[k]];
-		if (r->orphaned != TRI_TRUE || pcmk_is_spare(ctx->pacemaker, ctx->abnormal[k]))
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		const struct pcmk_resource *r =
+			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
+		if (r->orphaned != TRI_TRUE ||
+		    pcmk_is_spare(ctx->pacemaker, ctx->resources.abnormal[k]))
 			continue;
 		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 		if (p == NULL)

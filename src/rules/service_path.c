@@ -67,21 +67,22 @@ static size_t service_path_find_around(const struct rule_context *ctx, const str
 static size_t service_path_resource_problem(const struct rule_context *ctx, const struct hop *hop)
 {
 	if (hop->fault == FAULT_DISABLED)
-		return ctx->stop_all != PROBLEM_NO_CAUSE
-			       ? ctx->stop_all
-			       : service_path_find_around(ctx, &ctx->disabled, hop->at);
+		return ctx->causes.stop_all != PROBLEM_NO_CAUSE
+			       ? ctx->causes.stop_all
+			       : service_path_find_around(ctx, &ctx->causes.disabled, hop->at);
 	if (hop->fault == FAULT_READ_ONLY)
 		return PROBLEM_NO_CAUSE;
 	if (hop->fault == FAULT_UNWRITABLE)
-		return rules_find(&ctx->unwritable, hop->name);
+		return rules_find(&ctx->causes.unwritable, hop->name);
 	if (hop->fault != FAULT_NOT_PROMOTED)
-		return service_path_find_around(ctx, &ctx->resource_problems, hop->at);
-	const size_t problem = rules_find(&ctx->not_promoted, hop->name);
+		return service_path_find_around(ctx, &ctx->causes.resource_problems, hop->at);
+	const size_t problem = rules_find(&ctx->causes.not_promoted, hop->name);
 	if (problem != PROBLEM_NO_CAUSE)
 		return problem;
 	/* A clone that is being stopped is demoted first. */
-	const size_t disabled = rules_find(&ctx->disabled, hop->name);
-	return disabled != PROBLEM_NO_CAUSE ? disabled : rules_find(&ctx->unpromoted, hop->name);
+	const size_t disabled = rules_find(&ctx->causes.disabled, hop->name);
+	return disabled != PROBLEM_NO_CAUSE ? disabled
+					    : rules_find(&ctx->causes.unpromoted, hop->name);
 }
 
 static size_t service_path_vip_problem(const struct rule_context *ctx, const struct hop *hop)
@@ -110,12 +111,13 @@ size_t service_path_problem_of(const struct rule_context *ctx, uint32_t index)
 					 network_of(ctx->cluster)->probes[hop->at].service);
 	case HOP_FRONTEND: return service_path_find(ctx, PROBLEM_FRONTEND_CLOSED, hop->name);
 	case HOP_BACKEND:
-		return hop->fault == FAULT_DOWN ? rules_find(&ctx->backend_problems, hop->name)
-						: PROBLEM_NO_CAUSE;
+		return hop->fault == FAULT_DOWN
+			       ? rules_find(&ctx->haproxy.backend_problems, hop->name)
+			       : PROBLEM_NO_CAUSE;
 	case HOP_RESOURCE: return service_path_resource_problem(ctx, hop);
 	case HOP_NODE:
-		return hop->fault == FAULT_STANDBY ? ctx->node_standby[hop->at]
-						   : ctx->node_lost[hop->at];
+		return hop->fault == FAULT_STANDBY ? ctx->causes.node_standby[hop->at]
+						   : ctx->causes.node_lost[hop->at];
 	default: return PROBLEM_NO_CAUSE;
 	}
 }
@@ -171,7 +173,7 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 static bool service_path_mark_replicas(struct rule_context *ctx)
 {
 	bool changed = false;
-	for (uint32_t i = 0; ctx->down.count > 0 && i < ctx->path->hops.count; i++) {
+	for (uint32_t i = 0; ctx->haproxy.down.count > 0 && i < ctx->path->hops.count; i++) {
 		struct hop *hop = path_hop(ctx->path, i);
 		if (hop->kind != HOP_SERVER || hop->fault != FAULT_DOWN ||
 		    !rules_down_by_design(ctx, rules_service(ctx, hop->at), hop->at))

@@ -98,7 +98,7 @@ void rule_permission_denied(struct rule_context *ctx)
 	if (first->section_kind == SECTION_PACEMAKER)
 		p->said.then = "with ACLs enabled, the user also needs an ACL role";
 	p->evidence = sources_state_evidence(ctx, first);
-	ctx->unreachable = rules_last(ctx);
+	ctx->causes.unreachable = rules_last(ctx);
 }
 
 static bool sources_is_vip_known(const struct cluster *cluster)
@@ -133,7 +133,7 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	if (failed > 1)
 		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
 	p->evidence = sources_state_evidence(ctx, first);
-	ctx->unreachable = rules_last(ctx);
+	ctx->causes.unreachable = rules_last(ctx);
 }
 
 static const char *sources_host_words(const struct snapshot_source *source)
@@ -161,8 +161,8 @@ static bool sources_add_not_running(struct rule_context *ctx, enum section_kind 
 					      .place = sources_host_words(source) };
 		p->evidence = sources_state_evidence(ctx, source);
 		p->command = rules_command(ctx, "systemctl", "status", unit);
-		rules_set_cause(ctx, p, ctx->corosync_down);
-		rules_set_cause(ctx, p, ctx->unreachable);
+		rules_set_cause(ctx, p, ctx->causes.corosync_down);
+		rules_set_cause(ctx, p, ctx->causes.unreachable);
 		return true;
 	}
 	return false;
@@ -173,7 +173,7 @@ void rule_corosync_down(struct rule_context *ctx)
 	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
 	if (!ctx->pacemaker_now && !sources_is_pacemaker_denied(ctx->cluster->snapshot) &&
 	    sources_add_not_running(ctx, SECTION_COROSYNC, "corosync", "corosync"))
-		ctx->corosync_down = rules_last(ctx);
+		ctx->causes.corosync_down = rules_last(ctx);
 }
 
 void rule_pacemaker_not_running(struct rule_context *ctx)
@@ -216,7 +216,7 @@ void rule_source_failed(struct rule_context *ctx)
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
 		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
-		    (corosync && ctx->corosync_down != PROBLEM_NO_CAUSE &&
+		    (corosync && ctx->causes.corosync_down != PROBLEM_NO_CAUSE &&
 		     daemon_is_not_running(source)))
 			continue;
 		struct problem *p = rules_add_source(ctx, source);
@@ -237,7 +237,7 @@ void rule_source_failed(struct rule_context *ctx)
 		p->evidence = sources_state_evidence(ctx, source);
 		p->command = sources_daemon_command(ctx, source);
 		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
-		rules_set_cause(ctx, p, ctx->unreachable);
+		rules_set_cause(ctx, p, ctx->causes.unreachable);
 	}
 }
 
@@ -299,13 +299,13 @@ static void sources_explain_source(struct rule_context *ctx, struct problem *p)
 	if (node == CLUSTER_NONE || ctx->cluster->balancer_count == 0 ||
 	    rules_is_balancer_on(ctx->cluster, node))
 		return;
-	rules_set_cause(ctx, p, ctx->node_lost[node]);
-	rules_set_cause(ctx, p, ctx->node_standby[node]);
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.node_lost[node]);
+	rules_set_cause(ctx, p, ctx->causes.node_standby[node]);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	size_t balancer = ctx->cluster->balancers[0];
 	rules_set_cause(
 		ctx, p,
-		rules_find(&ctx->kept_down, rules_id(&ctx->pacemaker->resources[balancer])));
+		rules_find(&ctx->causes.kept_down, rules_id(&ctx->pacemaker->resources[balancer])));
 }
 
 void rules_set_source_causes(struct rule_context *ctx)
@@ -479,7 +479,7 @@ void rule_maintenance_mode(struct rule_context *ctx)
 				     .verb = VERB_IS,
 				     .state = "in maintenance mode",
 				     .why = "new failures will not be detected or recovered" });
-	ctx->maintenance_mode = rules_last(ctx);
+	ctx->causes.maintenance_mode = rules_last(ctx);
 }
 
 void rule_stop_all(struct rule_context *ctx)
@@ -489,7 +489,7 @@ void rule_stop_all(struct rule_context *ctx)
 	sources_add_option(ctx, "stop-all-resources", "true",
 			   &(struct statement){ .state = "all resources are stopped",
 						.why = "stop-all-resources is set" });
-	ctx->stop_all = rules_last(ctx);
+	ctx->causes.stop_all = rules_last(ctx);
 }
 
 void rule_stonith_disabled(struct rule_context *ctx)

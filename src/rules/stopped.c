@@ -202,12 +202,12 @@ static size_t stopped_lost_with(const struct rule_context *ctx, const char *subj
 	int64_t since_ms = rules_since_ms(ctx, ctx->rule->id, subject);
 	for (size_t n = 0; since_ms >= 0 && n < ctx->cluster->node_count; n++) {
 		const struct pcmk_fencing *f =
-			ctx->node_lost[n] == PROBLEM_NO_CAUSE
+			ctx->causes.node_lost[n] == PROBLEM_NO_CAUSE
 				? NULL
 				: pcmk_last_fenced(ctx->pacemaker, ctx->cluster->nodes[n].name);
 		if (f != NULL && f->completed.ms >= 0 && since_ms > f->completed.ms - FENCING_MS &&
 		    since_ms < f->completed.ms + RECOVERY_MS)
-			return ctx->node_lost[n];
+			return ctx->causes.node_lost[n];
 	}
 	return PROBLEM_NO_CAUSE;
 }
@@ -215,11 +215,11 @@ static size_t stopped_lost_with(const struct rule_context *ctx, const char *subj
 /* Adds causes outside the resource: no quorum, or an unclean or fenced node. */
 static void stopped_explain(struct rule_context *ctx, struct problem *p, bool failed)
 {
-	rules_set_cause(ctx, p, ctx->no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	/* Pacemaker recovers nothing before the node is fenced. */
 	if (failed)
 		return;
-	rules_set_cause(ctx, p, ctx->node_unclean);
+	rules_set_cause(ctx, p, ctx->causes.node_unclean);
 	rules_set_cause(ctx, p, stopped_lost_with(ctx, p->subject));
 }
 
@@ -239,7 +239,7 @@ static size_t stopped_problem_before(const struct rule_context *ctx, size_t i)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	size_t cause = all[i].parent < 0
 			       ? PROBLEM_NO_CAUSE
-			       : rules_find(&ctx->resource_problems, all[all[i].parent].id);
+			       : rules_find(&ctx->causes.resource_problems, all[all[i].parent].id);
 	size_t member = cause == PROBLEM_NO_CAUSE
 				? CLUSTER_NONE
 				: cluster_resource_first(ctx->cluster, ctx->items[cause].subject);
@@ -275,10 +275,10 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 		rules_explain_no_place(ctx, p, i, &nowhere, failure != NULL);
 	else
 		rules_explain_circle(ctx, p, i);
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, r->id));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
 	/* The connection of a guest or remote node has the node's name. */
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->node_lost, r->id));
+	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, r->id));
 	stopped_explain(ctx, p, failure != NULL);
 	rules_note_resource(ctx, i);
 }
@@ -297,7 +297,8 @@ static size_t stopped_find_failed(const struct rule_context *ctx, const struct p
 			pcmk_is_leaf(&all[i]) && all[i].role == PCMK_ROLE_STOPPED
 				? rules_failure(ctx, all[i].id, node)
 				: NULL;
-		if (failure != NULL && ctx->failure_old[failure - ctx->pacemaker->failures] == 0)
+		if (failure != NULL &&
+		    ctx->resources.failure_old[failure - ctx->pacemaker->failures] == 0)
 			return i;
 	}
 	return partial->leaf;
@@ -409,7 +410,7 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 		rules_explain_no_place(ctx, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
 		rules_explain_circle(ctx, p, partial->leaf);
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, unit->id));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, unit->id));
 	stopped_explain(ctx, p, failure != NULL);
 	rules_note_resource(ctx, partial->leaf);
 	rules_note_resource(ctx, failed);
@@ -503,7 +504,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
 				 rules_id(&ctx->pacemaker->resources[i]));
-	rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, id));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
 	rules_set_cause(ctx, p, stopped_lost_with(ctx, id));
 	rules_note_resource(ctx, i);
 }
@@ -530,7 +531,7 @@ static bool stopped_is_lost_whole(const struct rule_context *ctx, size_t leaf)
 static void stopped_add_lost(struct rule_context *ctx, size_t n)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
-	size_t cause = ctx->node_lost[n];
+	size_t cause = ctx->causes.node_lost[n];
 	for (size_t k = 0; rules_is_lost_node(ctx, n) && k < node->instances; k++) {
 		size_t i = ctx->cluster->placed[node->first_placed + k];
 		const char *id = rules_unit_id(ctx, i);
@@ -555,8 +556,8 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 static void stopped_explain_following(struct rule_context *ctx)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t k = 0; k < ctx->abnormal_count && ctx->cluster->under_way > 0; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count && ctx->cluster->under_way > 0; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		struct problem *p = all[i].role == PCMK_ROLE_STOPPED
 					    ? rules_added(ctx, rules_id(&all[i]))
 					    : NULL;
@@ -571,20 +572,20 @@ static void stopped_explain_following(struct rule_context *ctx)
 
 void rule_resource_stopped(struct rule_context *ctx)
 {
-	if (ctx->pacemaker == NULL || ctx->starting || ctx->stop_all != PROBLEM_NO_CAUSE)
+	if (ctx->pacemaker == NULL || ctx->starting || ctx->causes.stop_all != PROBLEM_NO_CAUSE)
 		return;
 	rules_prepare_waiting(ctx);
 	rules_find_left_down(ctx);
 	for (size_t n = 0; n < ctx->cluster->node_count && !cluster_lacks_quorum(ctx->cluster);
 	     n++) {
-		if (ctx->node_lost[n] != PROBLEM_NO_CAUSE)
+		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE)
 			stopped_add_lost(ctx, n);
 	}
-	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE)
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
 		return;
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		size_t i = ctx->abnormal[k];
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
 		size_t unit = pcmk_unit(ctx->pacemaker, i);
 		if (i < done || !rules_is_wanted(ctx, i))
 			continue;
@@ -598,10 +599,11 @@ void rule_resource_stopped(struct rule_context *ctx)
 			stopped_add_unit(ctx, &partial, node);
 		done = pcmk_subtree_end(ctx->pacemaker, unit);
 	}
-	for (size_t k = 0; k < ctx->abnormal_count; k++) {
-		if (!stopped_add_lasting(ctx, ctx->abnormal[k]) &&
-		    ctx->pacemaker->resources[ctx->abnormal[k]].role == PCMK_ROLE_STARTING)
-			stopped_add_starting(ctx, ctx->abnormal[k]);
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		if (!stopped_add_lasting(ctx, ctx->resources.abnormal[k]) &&
+		    ctx->pacemaker->resources[ctx->resources.abnormal[k]].role ==
+			    PCMK_ROLE_STARTING)
+			stopped_add_starting(ctx, ctx->resources.abnormal[k]);
 	}
 	stopped_explain_following(ctx);
 }

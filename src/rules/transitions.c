@@ -60,17 +60,17 @@ static size_t transitions_find_failed_member(struct rule_context *ctx, size_t re
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	const int32_t group = all[resource].parent;
-	if (group < 0 || all[group].kind != PCMK_GROUP || ctx->action_problems.used == 0)
+	if (group < 0 || all[group].kind != PCMK_GROUP || ctx->causes.action_problems.used == 0)
 		return PROBLEM_NO_CAUSE;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
 	for (size_t i = (size_t)group + 1; i < end; i++) {
 		const struct pcmk_failure *failure = rules_failure(ctx, all[i].id, left->node);
 		if (failure == NULL || failure->last_change.ms < left->ms - RECOVERY_MS)
 			continue;
-		const size_t down = rules_find(&ctx->resource_problems, all[i].id);
+		const size_t down = rules_find(&ctx->causes.resource_problems, all[i].id);
 		if (down != PROBLEM_NO_CAUSE)
 			return down;
-		return rules_find(&ctx->action_problems,
+		return rules_find(&ctx->causes.action_problems,
 				  rules_words(ctx, all[i].id, "@", left->node));
 	}
 	return PROBLEM_NO_CAUSE;
@@ -79,7 +79,8 @@ static size_t transitions_find_failed_member(struct rule_context *ctx, size_t re
 /* The problem of a node that Pacemaker empties, or PROBLEM_NO_CAUSE. */
 static size_t transitions_find_evacuation(const struct rule_context *ctx, const char *node)
 {
-	const size_t *const reasons[] = { ctx->node_standby, ctx->node_health, ctx->node_lost };
+	const size_t *const reasons[] = { ctx->causes.node_standby, ctx->causes.node_health,
+					  ctx->causes.node_lost };
 	for (size_t i = 0; i < ARRAY_SIZE(reasons); i++) {
 		const size_t problem = rules_of_node(ctx, reasons[i], node);
 		if (problem != PROBLEM_NO_CAUSE)
@@ -112,7 +113,7 @@ static void transitions_explain_move(struct rule_context *ctx, size_t problem)
 
 void rules_explain_moves(struct rule_context *ctx)
 {
-	if (!ctx->pacemaker_now || ctx->status_ms < 0 || ctx->resource_problems.used == 0)
+	if (!ctx->pacemaker_now || ctx->status_ms < 0 || ctx->causes.resource_problems.used == 0)
 		return;
 	for (size_t i = 0; i < ctx->count; i++)
 		transitions_explain_move(ctx, i);
@@ -243,8 +244,8 @@ void rule_node_recovering(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
 		if (fenced != NULL && fenced->completed.ms >= ctx->status_ms - TRANSITION_MS &&
-		    node->pcmk != NULL && ctx->node_lost[i] == PROBLEM_NO_CAUSE &&
-		    ctx->node_standby[i] == PROBLEM_NO_CAUSE)
+		    node->pcmk != NULL && ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE &&
+		    ctx->causes.node_standby[i] == PROBLEM_NO_CAUSE)
 			transitions_check_node(ctx, node, fenced->completed.ms);
 	}
 }

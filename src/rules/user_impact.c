@@ -44,13 +44,14 @@ static bool user_impact_is_read_first(const struct rule_context *ctx, size_t cau
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
 static void user_impact_add_loss(struct rule_context *ctx, const char *name, size_t problem)
 {
-	if (text_is_among(ctx->losses, MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses)), name))
+	if (text_is_among(ctx->losses.names, MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names)),
+			  name))
 		return;
-	if (ctx->loss_count < ARRAY_SIZE(ctx->losses))
-		ctx->losses[ctx->loss_count] = name;
-	ctx->loss_count++;
-	ctx->losses_named =
-		ctx->losses_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
+	if (ctx->losses.count < ARRAY_SIZE(ctx->losses.names))
+		ctx->losses.names[ctx->losses.count] = name;
+	ctx->losses.count++;
+	ctx->losses.are_named =
+		ctx->losses.are_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
 }
 
 /* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
@@ -65,7 +66,7 @@ static const char *user_impact_lost_name(const struct rule_context *ctx, size_t 
 {
 	const char *subject = ctx->items[problem].subject;
 	const char *unit = user_impact_unit_name(ctx, subject);
-	return rules_find(&ctx->application_problems, unit) == problem ? unit : subject;
+	return rules_find(&ctx->causes.application_problems, unit) == problem ? unit : subject;
 }
 
 /* Whether a HAProxy has not given its first answer yet. */
@@ -83,12 +84,13 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 /* Adds clones that run without a promoted instance, even if no problem reports that yet. */
 static void user_impact_find_unled(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->unit_count; k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->units[k]];
+	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->resources.units[k]];
 		if (r->promotable == TRI_TRUE &&
-		    placement_role(ctx->cluster, ctx->units[k], NULL) == PCMK_ROLE_UNPROMOTED)
+		    placement_role(ctx->cluster, ctx->resources.units[k], NULL) ==
+			    PCMK_ROLE_UNPROMOTED)
 			user_impact_add_loss(ctx, rules_id(r),
-					     rules_find(&ctx->not_promoted, rules_id(r)));
+					     rules_find(&ctx->causes.not_promoted, rules_id(r)));
 	}
 }
 
@@ -97,16 +99,16 @@ static void user_impact_find_lost(struct rule_context *ctx)
 {
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		size_t lost = ctx->node_lost[n];
+		size_t lost = ctx->causes.node_lost[n];
 		if (lost == PROBLEM_NO_CAUSE || node->pcmk == NULL)
 			continue;
 		const struct names down = rules_down_with(ctx, node, NULL);
 		/* The problem of a node that was stopped does not name them. */
 		size_t telling = ctx->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
-		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses); i++)
+		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
 			user_impact_add_loss(ctx, down.items[i], telling);
 		const struct names unled = rules_unled_with(ctx, node, NULL);
-		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(ctx->losses); i++)
+		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
 			user_impact_add_loss(ctx, user_impact_unit_name(ctx, unled.items[i]), lost);
 	}
 }
@@ -114,41 +116,44 @@ static void user_impact_find_lost(struct rule_context *ctx)
 /* Adds the resources that Pacemaker reports as down: they move between nodes, or are kept stopped. */
 static void user_impact_find_stopped(struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->abnormal_count && ctx->loss_count <= ARRAY_SIZE(ctx->losses);
+	for (size_t k = 0; k < ctx->resources.abnormal_count &&
+			   ctx->losses.count <= ARRAY_SIZE(ctx->losses.names);
 	     k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->abnormal[k]];
-		size_t unit = pcmk_unit(ctx->pacemaker, ctx->abnormal[k]);
+		const struct pcmk_resource *r =
+			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
+		size_t unit = pcmk_unit(ctx->pacemaker, ctx->resources.abnormal[k]);
 		const char *id = rules_id(&ctx->pacemaker->resources[unit]);
 		if (pacemaker_is_fence_device(r) || rules_is_connection(ctx, id) ||
 		    pcmk_is_running(r) || r->orphaned == TRI_TRUE ||
 		    placement_serves(ctx->cluster, unit))
 			continue;
-		size_t problem = rules_find(&ctx->resource_problems, id);
+		size_t problem = rules_find(&ctx->causes.resource_problems, id);
 		user_impact_add_loss(ctx, id,
-				     problem == PROBLEM_NO_CAUSE ? rules_find(&ctx->kept_down, id)
-								 : problem);
+				     problem == PROBLEM_NO_CAUSE
+					     ? rules_find(&ctx->causes.kept_down, id)
+					     : problem);
 	}
 }
 
 void user_impact_find_losses(struct rule_context *ctx)
 {
-	ctx->losses_named = true;
-	ctx->losses_known = ctx->pacemaker_now && ctx->haproxy_now && !ctx->starting &&
-			    ctx->no_quorum == PROBLEM_NO_CAUSE &&
-			    ctx->unreachable == PROBLEM_NO_CAUSE &&
-			    ctx->corosync_down == PROBLEM_NO_CAUSE && ctx->pacemaker != NULL &&
-			    ctx->pacemaker->resource_count > 0 &&
-			    !user_impact_is_balancer_awaited(ctx->cluster->snapshot);
-	for (size_t i = 0; i < ctx->count && ctx->losses_known; i++) {
+	ctx->losses.are_named = true;
+	ctx->losses.are_known = ctx->pacemaker_now && ctx->haproxy_now && !ctx->starting &&
+				ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
+				ctx->causes.unreachable == PROBLEM_NO_CAUSE &&
+				ctx->causes.corosync_down == PROBLEM_NO_CAUSE &&
+				ctx->pacemaker != NULL && ctx->pacemaker->resource_count > 0 &&
+				!user_impact_is_balancer_awaited(ctx->cluster->snapshot);
+	for (size_t i = 0; i < ctx->count && ctx->losses.are_known; i++) {
 		const struct problem *p = &ctx->items[i];
-		ctx->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
+		ctx->losses.are_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
 		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING && !p->over &&
 		    !service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
 		    !rules_is_connection(ctx, subject_resource(&p->about)) &&
-		    ctx->loss_count <= ARRAY_SIZE(ctx->losses))
+		    ctx->losses.count <= ARRAY_SIZE(ctx->losses.names))
 			user_impact_add_loss(ctx, user_impact_lost_name(ctx, i), i);
 	}
-	if (!ctx->losses_known)
+	if (!ctx->losses.are_known)
 		return;
 	user_impact_find_lost(ctx);
 	user_impact_find_stopped(ctx);
@@ -175,8 +180,9 @@ static struct names user_impact_names(const struct name_list *list)
 
 static struct names user_impact_losses(struct rule_context *ctx)
 {
-	const size_t count = MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses));
-	return (struct names){ arena_copy(ctx->arena, ctx->losses, count, sizeof(char *)), count };
+	const size_t count = MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names));
+	return (struct names){ arena_copy(ctx->arena, ctx->losses.names, count, sizeof(char *)),
+			       count };
 }
 
 /* The backends of a kind; each HAProxy has the same ones. */
@@ -221,7 +227,7 @@ static enum reach user_impact_reach(const struct rule_context *ctx, uint32_t ser
 	if (user_impact_find_break(path, service) != PATH_NONE)
 		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
 	/* If no VIP is known to lead to a HAProxy on a node, any may. */
-	if (ctx->addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
+	if (ctx->impact.addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
 	    path_hop(path, route)->node != PATH_NONE)
 		return REACH_UNSURE;
 	return REACH_WELL;
@@ -268,7 +274,7 @@ static struct names user_impact_find_unwritten(struct rule_context *ctx)
 	struct names names = { .count = 0 };
 	for (size_t n = 0; n < ctx->cluster->node_count && names.count == 0; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		if (ctx->node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
+		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
 			names = rules_unled_with(ctx, node, NULL);
 	}
@@ -289,10 +295,11 @@ static struct names user_impact_find_vips(struct rule_context *ctx)
 		}
 	}
 	map_done(&seen);
-	if (vips.count == 0 && ctx->addresses_down == 1 && ctx->pacemaker != NULL)
-		user_impact_add_name(ctx, &vips,
-				     text_or(rules_address(ctx, ctx->address),
-					     rules_id(&ctx->pacemaker->resources[ctx->address])));
+	if (vips.count == 0 && ctx->impact.addresses_down == 1 && ctx->pacemaker != NULL)
+		user_impact_add_name(
+			ctx, &vips,
+			text_or(rules_address(ctx, ctx->impact.address),
+				rules_id(&ctx->pacemaker->resources[ctx->impact.address])));
 	return user_impact_names(&vips);
 }
 
@@ -304,8 +311,8 @@ static struct impact user_impact_of_routes(struct rule_context *ctx)
 	if (broken != PATH_NONE && service_path_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
 		impact.kind = IMPACT_UNREACHABLE;
 		impact.cause = path_statement(ctx->path, broken);
-	} else if (ctx->addresses_down > 0 ||
-		   (broken != PATH_NONE && ctx->stop_all != PROBLEM_NO_CAUSE)) {
+	} else if (ctx->impact.addresses_down > 0 ||
+		   (broken != PATH_NONE && ctx->causes.stop_all != PROBLEM_NO_CAUSE)) {
 		impact.kind = IMPACT_VIP_DOWN;
 		impact.others = user_impact_find_vips(ctx);
 		impact.unwritable = user_impact_find_unwritten(ctx);
@@ -370,11 +377,11 @@ static bool user_impact_has_problem(const struct rule_context *ctx, enum problem
 /* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
 static bool user_impact_is_unwatched(const struct rule_context *ctx)
 {
-	if (ctx->maintenance_mode != PROBLEM_NO_CAUSE ||
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE ||
 	    user_impact_has_problem(ctx, PROBLEM_NODE_MAINTENANCE))
 		return true;
-	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->abnormal_count; k++) {
-		if (ctx->pacemaker->resources[ctx->abnormal[k]].maintenance == TRI_TRUE)
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count; k++) {
+		if (ctx->pacemaker->resources[ctx->resources.abnormal[k]].maintenance == TRI_TRUE)
 			return true;
 	}
 	return false;
@@ -400,10 +407,10 @@ static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
 static struct impact user_impact_of_moves(struct rule_context *ctx)
 {
 	struct name_list moving = { 0 };
-	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->abnormal_count &&
-			   moving.count < ARRAY_SIZE(ctx->losses);
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count &&
+			   moving.count < ARRAY_SIZE(ctx->losses.names);
 	     k++) {
-		size_t i = ctx->abnormal[k];
+		size_t i = ctx->resources.abnormal[k];
 		const char *id = rules_base(ctx, ctx->pacemaker->resources[i].id);
 		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
 		if (id != NULL && !again &&
@@ -413,7 +420,7 @@ static struct impact user_impact_of_moves(struct rule_context *ctx)
 	}
 	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
 				.hit = user_impact_names(&moving),
-				.hits_more = moving.count == ARRAY_SIZE(ctx->losses) };
+				.hits_more = moving.count == ARRAY_SIZE(ctx->losses.names) };
 }
 
 /* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
@@ -581,7 +588,7 @@ static struct impact user_impact_of_instance(struct rule_context *ctx, struct im
 			continue;
 		impact.kind = IMPACT_PRIMARY_UP;
 		impact.node = node;
-		if (rules_has_code(ctx, rules_find(&ctx->application_problems, id),
+		if (rules_has_code(ctx, rules_find(&ctx->causes.application_problems, id),
 				   PROBLEM_DATA_UNPROTECTED))
 			impact.risk = RISK_OF_NO_FAILOVER;
 		break;
@@ -606,7 +613,8 @@ static struct names user_impact_find_failing(struct rule_context *ctx)
 		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
 			continue;
 		const char *service = user_impact_service_of(p);
-		if (!text_is_among(ctx->losses, MIN(ctx->loss_count, ARRAY_SIZE(ctx->losses)),
+		if (!text_is_among(ctx->losses.names,
+				   MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names)),
 				   service) &&
 		    map_add(&seen, service, 0))
 			items[names.count++] = service;
@@ -655,7 +663,7 @@ static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct 
 {
 	if (node == NULL || node->pcmk == NULL || node->pcmk->online != TRI_FALSE)
 		return false;
-	const size_t lost = ctx->node_lost[node - ctx->cluster->nodes];
+	const size_t lost = ctx->causes.node_lost[node - ctx->cluster->nodes];
 	for (size_t i = 0; i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
 		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
@@ -687,15 +695,16 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 	/* The search for losses ends when `losses` is full. */
 	struct impact impact = { .kind = IMPACT_AT_LEAST,
 				 .hit = user_impact_losses(ctx),
-				 .hits_more = ctx->loss_count > ARRAY_SIZE(ctx->losses),
+				 .hits_more = ctx->losses.count > ARRAY_SIZE(ctx->losses.names),
 				 .others = *failing };
-	if (ctx->clients_lose || failing->count > 0 || !ctx->losses_named || impact.hits_more ||
-	    user_impact_is_unwatched(ctx) || user_impact_of_unchecked(ctx).kind != IMPACT_UNKNOWN)
+	if (ctx->impact.clients_lose || failing->count > 0 || !ctx->losses.are_named ||
+	    impact.hits_more || user_impact_is_unwatched(ctx) ||
+	    user_impact_of_unchecked(ctx).kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
 		return user_impact_of_backends(ctx, impact);
 	/* This problem has a place only if its clone runs elsewhere. */
-	if (ctx->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
+	if (ctx->losses.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
 	    worst->said.place != NULL && rules_all_run(ctx))
 		return user_impact_of_instance(ctx, impact, worst->said.place);
 	if (!user_impact_is_database_down(ctx->path))
@@ -707,13 +716,13 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst)
 {
 	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
-	struct impact impact = ctx->partition;
+	struct impact impact = ctx->impact.partition;
 	if (impact.kind == IMPACT_UNKNOWN && worst->id == PROBLEM_HAPROXY_FULL)
 		impact = user_impact_of_limit(ctx, worst->haproxy);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->severity < SEVERITY_WARNING || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
-	    ctx->may_run_unseen || ctx->no_quorum != PROBLEM_NO_CAUSE)
+	    ctx->impact.may_run_unseen || ctx->causes.no_quorum != PROBLEM_NO_CAUSE)
 		return unknown;
 
 	impact = user_impact_of_routes(ctx);
@@ -722,12 +731,12 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 
-	if (!ctx->losses_known)
+	if (!ctx->losses.are_known)
 		return unknown;
 	const struct names failing = user_impact_find_failing(ctx);
-	if (ctx->loss_count > 0)
+	if (ctx->losses.count > 0)
 		return user_impact_of_losses(ctx, worst, &failing);
-	if (ctx->clients_lose || failing.count > 0)
+	if (ctx->impact.clients_lose || failing.count > 0)
 		return user_impact_of_requests(ctx, worst, &failing);
 	return user_impact_without_losses(ctx, worst);
 }

@@ -125,7 +125,7 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
 					 node, haproxy, why);
 		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", haproxy);
-		rules_set_cause(ctx, p, rules_find(&ctx->resource_problems, haproxy));
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, haproxy));
 		vip_note_holder(ctx, vip->node);
 	}
 	map_done(&balancers);

@@ -499,6 +499,6 @@ void rule_probe_failed(struct rule_context *ctx)
 		p->evidence = rules_words(ctx, "probe: ", probe->url, ": ", probe->reason);
 		p->command = vip_holders_probe_command(ctx, probe->url);
 		p->command_looks = true;
-		rules_set_cause(ctx, p, rules_find(&ctx->backend_problems, probe->service));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, probe->service));
 	}
 }
