@@ -8,12 +8,12 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "model/problem.h"
+#include "problems/concern.h"
+#include "problems/problem_card.h"
 #include "report/html.h"
 #include "report/html_parts.h"
 #include "report/text_table.h"
-#include "tables/concern.h"
 #include "tables/list.h"
-#include "tables/problem_card.h"
 #include "tables/table.h"
 
 #define COLUMNS_MOST   12

@@ -7,9 +7,9 @@
 #include "base/same.h"
 #include "model/problem.h"
 #include "path/graph.h"
+#include "problems/path_line.h"
 #include "report/html.h"
 #include "report/html_parts.h"
-#include "tables/path_line.h"
 
 /* Further paths are folded, so that the next step stays on the first screen. */
 #define UNFOLDED_MOST 3

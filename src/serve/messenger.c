@@ -17,10 +17,10 @@
 #include "io/io.h"
 #include "model/problem.h"
 #include "model/world.h"
+#include "problems/recovery.h"
 #include "serve/messages_file.h"
 #include "serve/notification_filter.h"
 #include "stored/state.h"
-#include "tables/recovery.h"
 
 /* Time limit of the command. */
 #define TIMEOUT_MS 30000

@@ -9,8 +9,8 @@
 
 #include "base/clock.h"
 #include "base/text.h"
+#include "problems/problem_card.h"
 #include "tables/cell.h"
-#include "tables/problem_card.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
 #include "views/path_row.h"

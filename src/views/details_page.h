@@ -13,7 +13,7 @@
 #include "model/subject.h"
 #include "model/why.h"
 #include "model/world.h"
-#include "tables/concern.h"
+#include "problems/concern.h"
 #include "tables/table.h"
 #include "ui/page.h"
 
@@ -112,7 +112,7 @@ bool details_section_cib(struct details *d, const char *title);
 /* The command of the problem with this index, and the steps that follow it or stand in its place. */
 void details_steps(struct details *d, size_t index);
 
-/* The section of problems: those that name a thing, or those that tables/concern.h has chosen. */
+/* The section of problems: those that name a thing, or those that problems/concern.h has chosen. */
 void details_problems(struct details *d, const char *name);
 void details_problems_of(struct details *d, const enum concern *concerns);
 

@@ -24,7 +24,7 @@
 #include "model/cluster_log.h"
 #include "model/operation_key.h"
 #include "model/problem.h"
-#include "tables/about.h"
+#include "problems/about.h"
 #include "tables/list.h"
 #include "timeline/nearby.h"
 #include "views/list.h"

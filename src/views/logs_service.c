@@ -13,7 +13,7 @@
 #include "model/cluster.h"
 #include "model/snapshot.h"
 #include "model/world.h"
-#include "tables/about.h"
+#include "problems/about.h"
 #include "tables/list.h"
 #include "tables/table.h"
 #include "ui/page.h"

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/problem.h"
-#include "tables/about.h"
+#include "problems/about.h"
 #include "tables/facts.h"
 #include "tables/list.h"
 #include "tables/verdict.h"

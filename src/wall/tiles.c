@@ -9,8 +9,8 @@
 
 #include "base/text.h"
 #include "model/problem.h"
+#include "problems/problem_card.h"
 #include "tables/facts.h"
-#include "tables/problem_card.h"
 #include "tables/verdict.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"

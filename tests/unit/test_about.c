@@ -8,10 +8,10 @@
 #include "base/attr.h"
 #include "base/vec.h"
 #include "changes/events.h"
+#include "problems/about.h"
 #include "rules/problems.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/about.h"
 #include "tables/list.h"
 #include "tables/table.h"
 

@@ -6,9 +6,9 @@
 #include "base/attr.h"
 #include "changes/events.h"
 #include "model/problem.h"
+#include "problems/finding.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/finding.h"
 
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,

@@ -14,10 +14,10 @@
 #include "outages/account.h"
 #include "path/build.h"
 #include "path/needs.h"
+#include "problems/path_line.h"
 #include "requests/lost_requests.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/path_line.h"
 #include "wording/counted.h"
 
 #define NODES_MOST 5

@@ -6,9 +6,9 @@
 #include "base/attr.h"
 #include "changes/history.h"
 #include "model/problem.h"
+#include "problems/recovery.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/recovery.h"
 
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/concern.h"
+#include "problems/concern.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/finding.h"
+#include "problems/finding.h"
 
 #include <string.h>
 
@@ -9,10 +9,10 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/problem.h"
-#include "tables/about.h"
+#include "problems/about.h"
+#include "problems/problem_card.h"
 #include "tables/cell.h"
 #include "tables/list.h"
-#include "tables/problem_card.h"
 #include "tables/words.h"
 
 /* Whether a subject is the other one, or below it: "db/db@n1" is below "db". */

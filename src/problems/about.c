@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/about.h"
+#include "problems/about.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/problem_card.h"
+#include "problems/problem_card.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "changes/events.h"
 #include "model/problem.h"
-#include "tables/author.h"
+#include "problems/author.h"
 #include "tables/words.h"
 
 /* An event this much older than a problem is of an earlier one. */

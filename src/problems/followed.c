@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/followed.h"
+#include "problems/followed.h"
 
 #include <string.h>
 

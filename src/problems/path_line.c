@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/path_line.h"
+#include "problems/path_line.h"
 
 #include "base/arena.h"
 #include "base/text.h"
