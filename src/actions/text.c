@@ -122,25 +122,25 @@ static void text_add_folded(const struct plan *plan, const struct equivalents *i
 #define NAMED 3
 
 /* Several names for one line: "6 stop: a, b, c and 3 more". */
-struct crowd {
+struct name_list {
 	struct bytes names;
 	size_t count;
 };
 
-static void text_crowd_add(struct crowd *crowd, const char *name)
+static void text_list_add(struct name_list *list, const char *name)
 {
-	if (crowd->count++ < NAMED)
-		bytes_printf(&crowd->names, "%s%s", crowd->count > 1 ? ", " : "", name);
+	if (list->count++ < NAMED)
+		bytes_printf(&list->names, "%s%s", list->count > 1 ? ", " : "", name);
 }
 
-static void text_crowd_add_line(struct crowd *crowd, const struct plan *plan, const char *verb,
-				struct vec *lines)
+static void text_list_add_line(struct name_list *list, const struct plan *plan, const char *verb,
+			       struct vec *lines)
 {
-	if (crowd->count > NAMED)
-		bytes_printf(&crowd->names, " and %zu more", crowd->count - NAMED);
-	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", crowd->count, verb, crowd->names.data);
-	bytes_done(&crowd->names);
-	*crowd = (struct crowd){ 0 };
+	if (list->count > NAMED)
+		bytes_printf(&list->names, " and %zu more", list->count - NAMED);
+	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", list->count, verb, list->names.data);
+	bytes_done(&list->names);
+	*list = (struct name_list){ 0 };
 }
 
 /* Whether two changes differ only in resource and node. */
@@ -188,22 +188,22 @@ static void text_add_alike(const struct plan *plan, const struct preview *previe
 			   struct vec *lines, struct vec *single)
 {
 	const struct preview_change *change = preview_change_at(preview, at);
-	struct crowd crowd = { 0 };
+	struct name_list list = { 0 };
 	size_t before = 0;
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		if (i != at && !text_is_alike(preview_change_at(preview, i), change))
 			continue;
 		before += i < at;
-		text_crowd_add(&crowd, preview_change_at(preview, i)->action.resource);
+		text_list_add(&list, preview_change_at(preview, i)->action.resource);
 	}
-	if (crowd.count < FOLD_FROM) {
+	if (list.count < FOLD_FROM) {
 		text_add_change(plan, change, lines);
 	} else {
 		text_add_change(plan, change, single);
 		if (before == 0)
-			text_crowd_add_line(&crowd, plan, text_plural_verb(plan, change), lines);
+			text_list_add_line(&list, plan, text_plural_verb(plan, change), lines);
 	}
-	bytes_done(&crowd.names);
+	bytes_done(&list.names);
 }
 
 static void text_add_fencing(const struct plan *plan, const struct preview *preview,
@@ -247,12 +247,12 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 static void text_add_addresses(const struct plan *plan, const struct preview *preview, bool stop,
 			       struct vec *lines, struct vec *single)
 {
-	struct crowd crowd = { 0 };
+	struct name_list list = { 0 };
 	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
 		if ((a->to == NULL) == stop)
-			text_crowd_add(&crowd, a->address);
+			text_list_add(&list, a->address);
 	}
-	bool many = crowd.count >= FOLD_FROM;
+	bool many = list.count >= FOLD_FROM;
 	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
 		if ((a->to == NULL) == stop)
 			text_add(plan, many ? single : lines, SEVERITY_INFO,
@@ -260,8 +260,8 @@ static void text_add_addresses(const struct plan *plan, const struct preview *pr
 				 text_or(a->to, "nowhere"));
 	}
 	if (many)
-		text_crowd_add_line(&crowd, plan, stop ? "VIPs stop" : "VIPs move", lines);
-	bytes_done(&crowd.names);
+		text_list_add_line(&list, plan, stop ? "VIPs stop" : "VIPs move", lines);
+	bytes_done(&list.names);
 }
 
 /* Adds a backend, or for several that lose as many servers a common line at the first of them. */
@@ -270,15 +270,15 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 {
 	const struct preview_backend *items = preview->backends.items;
 	const struct preview_backend *backend = &items[at];
-	struct crowd crowd = { 0 };
+	struct name_list list = { 0 };
 	size_t before = 0;
 	for (size_t i = 0; i < preview->backends.count; i++) {
 		if (items[i].lost != backend->lost || items[i].left != backend->left)
 			continue;
 		before += i < at;
-		text_crowd_add(&crowd, items[i].backend);
+		text_list_add(&list, items[i].backend);
 	}
-	bool many = crowd.count >= FOLD_FROM;
+	bool many = list.count >= FOLD_FROM;
 	size_t all = backend->lost + backend->left;
 	text_add(plan, many ? single : lines, SEVERITY_INFO,
 		 "  backend %s loses %zu of %zu servers (HAProxy %s%s)%s", backend->backend,
@@ -286,11 +286,11 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 		 text_or(backend->node, backend->instance),
 		 backend->on_backup ? "; its backup servers take over" : "");
 	if (many && before == 0)
-		text_crowd_add_line(&crowd, plan,
-				    arena_printf(plan->arena, "backends lose %zu of %zu servers",
-						 backend->lost, all),
-				    lines);
-	bytes_done(&crowd.names);
+		text_list_add_line(&list, plan,
+				   arena_printf(plan->arena, "backends lose %zu of %zu servers",
+						backend->lost, all),
+				   lines);
+	bytes_done(&list.names);
 }
 
 /* Adds a line for the services that are known to need a backend that goes down, or for those that probably do. */
@@ -441,8 +441,8 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 				   struct vec *lines)
 {
 	const struct forecast *f = &preview->forecast;
-	struct crowd lasting = { 0 };
-	struct crowd shorter = { 0 };
+	struct name_list lasting = { 0 };
+	struct name_list shorter = { 0 };
 	char text[LINE_SIZE];
 	size_t timed = 0;
 	/* Services that stop for good are among the effects. */
@@ -451,17 +451,17 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Downtime, longest first");
 	for (size_t i = 0; i < f->count; i++) {
 		if (f->items[i].lasts)
-			text_crowd_add(&lasting, f->items[i].service);
+			text_list_add(&lasting, f->items[i].service);
 		else if (timed++ >= TIMED_MAX)
-			text_crowd_add(&shorter, f->items[i].service);
+			text_list_add(&shorter, f->items[i].service);
 		else
 			text_add(plan, lines, SEVERITY_INFO, "  %s",
 				 interruption_words(&f->items[i], text, sizeof(text)));
 	}
 	if (lasting.count > 0)
-		text_crowd_add_line(&lasting, plan, "down afterward", lines);
+		text_list_add_line(&lasting, plan, "down afterward", lines);
 	if (shorter.count > 0)
-		text_crowd_add_line(&shorter, plan, "with shorter downtime", lines);
+		text_list_add_line(&shorter, plan, "with shorter downtime", lines);
 }
 
 /* Adds the order of events if a service is interrupted. */

@@ -86,11 +86,11 @@ static const char *blame_override_names(const struct problem *p)
 }
 
 /* Whether a change has set or lifted an override, for which other rules have the step. */
-static bool blame_is_override(const struct former *f)
+static bool blame_is_override(const struct old_value *f)
 {
-	if (f->kind == FORMER_CONSTRAINT)
+	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return text_has_prefix(f->name, "cli-");
-	for (size_t i = 0; f->kind != FORMER_PARAMETER && i < ARRAY_SIZE(overrides); i++) {
+	for (size_t i = 0; f->kind != OLD_VALUE_PARAMETER && i < ARRAY_SIZE(overrides); i++) {
 		if (text_is_choice(overrides[i].names, f->name))
 			return true;
 	}
@@ -167,22 +167,22 @@ static bool blame_has_timed_out(const struct pcmk_failure *failure)
 }
 
 /* Whether a change can make an operation fail. */
-static enum fit blame_fit_failure(const struct suspects *s, const struct former *f)
+static enum fit blame_fit_failure(const struct suspects *s, const struct old_value *f)
 {
 	const struct pcmk_failure *failure = s->failure;
 	const struct cib_resource *failed = blame_find_resource(s->cluster, failure->resource);
 	const bool is_timeout = same_text(f->name, "timeout");
-	if (f->kind == FORMER_DEFAULT)
+	if (f->kind == OLD_VALUE_DEFAULT)
 		return is_timeout && blame_has_timed_out(failure) ? FIT_IF_RECENT : FIT_NONE;
 	if (!blame_is_kin(s->cluster->cib, failed, f->owner))
 		return FIT_NONE;
-	if (f->kind == FORMER_PARAMETER)
+	if (f->kind == OLD_VALUE_PARAMETER)
 		return blame_mentions(failure->exit_reason, f->name) ||
 				       blame_mentions(failure->exit_reason, f->is)
 			       ? FIT_NAMED
 			       : FIT_IF_RECENT;
 	const size_t task_len = strlen(text_or(failure->task, ""));
-	if (f->kind != FORMER_OPERATION || strcspn(f->part, ":") != task_len ||
+	if (f->kind != OLD_VALUE_OPERATION || strcspn(f->part, ":") != task_len ||
 	    !text_has_prefix(f->part, text_or(failure->task, "")))
 		return FIT_NONE;
 	if (!is_timeout)
@@ -201,7 +201,7 @@ static bool blame_set_names(const struct suspects *s, const struct cib_set *set)
 	return false;
 }
 
-static bool blame_constraint_names(const struct suspects *s, const struct former *f)
+static bool blame_constraint_names(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib *cib = s->cluster->cib;
 	size_t count = 0;
@@ -247,19 +247,19 @@ static bool blame_is_of_placement(const struct problem *p)
 }
 
 /* Whether a change can keep a resource from running, or from running in the right place. */
-static bool blame_can_misplace(const struct suspects *s, const struct former *f)
+static bool blame_can_misplace(const struct suspects *s, const struct old_value *f)
 {
-	if (f->kind != FORMER_PARAMETER && !blame_is_of_placement(s->problem))
+	if (f->kind != OLD_VALUE_PARAMETER && !blame_is_of_placement(s->problem))
 		return false;
 	switch (f->kind) {
-	case FORMER_CONSTRAINT: return blame_constraint_names(s, f);
-	case FORMER_META:
+	case OLD_VALUE_CONSTRAINT: return blame_constraint_names(s, f);
+	case OLD_VALUE_META:
 		return text_is_choice(PLACING_METAS, f->name) &&
 		       blame_is_placed_with(s->cluster->cib, s->resource, f->owner);
-	case FORMER_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
-	case FORMER_PROPERTY: return text_is_choice(PLACING_PROPERTIES, f->name);
-	case FORMER_NODE_ATTRIBUTE: return !blame_is_override(f);
-	case FORMER_PARAMETER: return blame_is_kin(s->cluster->cib, s->resource, f->owner);
+	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
+	case OLD_VALUE_PROPERTY: return text_is_choice(PLACING_PROPERTIES, f->name);
+	case OLD_VALUE_NODE_ATTRIBUTE: return !blame_is_override(f);
+	case OLD_VALUE_PARAMETER: return blame_is_kin(s->cluster->cib, s->resource, f->owner);
 	default: return false;
 	}
 }
@@ -272,10 +272,10 @@ static bool blame_is_about_fencing(const struct problem *p)
 }
 
 /* A fence device is seldom used, so a mistake shows long after it was made. */
-static enum fit blame_fit_fencing(const struct suspects *s, const struct former *f)
+static enum fit blame_fit_fencing(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib_resource *device = cib_resource_find(s->cluster->cib, f->owner);
-	if (f->kind != FORMER_PARAMETER || device == NULL || !cib_is_fencing(device))
+	if (f->kind != OLD_VALUE_PARAMETER || device == NULL || !cib_is_fencing(device))
 		return FIT_NONE;
 	if (s->problem->id == PROBLEM_FENCING_FAILED)
 		return FIT_NAMED;
@@ -312,7 +312,7 @@ static bool blame_serves(const struct suspects *s, const char *id)
 	return false;
 }
 
-static bool blame_row_has(const struct hap_row *row, const struct former *f)
+static bool blame_row_has(const struct hap_row *row, const struct old_value *f)
 {
 	if (same_text(f->name, "address"))
 		return same_text(row->texts[HAP_ADDR], f->is);
@@ -321,7 +321,7 @@ static bool blame_row_has(const struct hap_row *row, const struct former *f)
 }
 
 /* Whether a runtime command is still in effect in some HAProxy. */
-static bool blame_is_runtime_in_effect(const struct cluster *cluster, const struct former *f)
+static bool blame_is_runtime_in_effect(const struct cluster *cluster, const struct old_value *f)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
@@ -357,15 +357,15 @@ static bool blame_is_of_haproxy(const struct problem *p)
 
 /* Settings. */
 
-static enum fit blame_fit(const struct suspects *s, const struct former *f)
+static enum fit blame_fit(const struct suspects *s, const struct old_value *f)
 {
-	if (f->kind == FORMER_RUNTIME)
+	if (f->kind == OLD_VALUE_RUNTIME)
 		return blame_is_of_haproxy(s->problem) && blame_has_proxy(s, f->owner) &&
 				       blame_is_runtime_in_effect(s->cluster, f) &&
 				       !blame_has_dead_unit(s)
 			       ? FIT_IF_RECENT
 			       : FIT_NONE;
-	if (s->cluster->cib == NULL || !formers_is_in_effect(f, s->cluster->cib))
+	if (s->cluster->cib == NULL || !old_values_is_in_effect(f, s->cluster->cib))
 		return FIT_NONE;
 	if (blame_is_about_fencing(s->problem))
 		return blame_fit_fencing(s, f);
@@ -373,7 +373,7 @@ static enum fit blame_fit(const struct suspects *s, const struct former *f)
 		return blame_fit_failure(s, f);
 	const bool fits = s->resource != NULL
 				  ? blame_can_misplace(s, f)
-				  : f->kind == FORMER_PARAMETER && blame_serves(s, f->owner);
+				  : f->kind == OLD_VALUE_PARAMETER && blame_serves(s, f->owner);
 	return fits ? FIT_IF_RECENT : FIT_NONE;
 }
 
@@ -386,16 +386,17 @@ static bool blame_is_timely(const struct suspects *s, int64_t at_ms, int64_t soo
 	return at_ms <= s->onset_ms + late_ms && s->onset_ms - at_ms <= soon_ms;
 }
 
-static bool blame_is_plausible(const struct suspects *s, const struct former *f, enum fit fit)
+static bool blame_is_plausible(const struct suspects *s, const struct old_value *f, enum fit fit)
 {
 	/* All was well after this change, when this holter began to watch. */
 	if (f->is_recalled && s->was_watched && (fit != FIT_NAMED || f->is_return))
 		return false;
 	/* Blaming a fix would revert it. Only Pacemaker's own times tell the two apart. */
 	if (f->is_return)
-		return (s->failure != NULL || (f->kind == FORMER_CONSTRAINT && f->was == NULL)) &&
+		return (s->failure != NULL ||
+			(f->kind == OLD_VALUE_CONSTRAINT && f->was == NULL)) &&
 		       blame_is_timely(s, f->at_ms, AT_ONCE_MS, CLOCK_SECOND_MS);
-	int64_t soon_ms = f->kind == FORMER_RUNTIME ? HAPROXY_SOON_MS : CIB_SOON_MS;
+	int64_t soon_ms = f->kind == OLD_VALUE_RUNTIME ? HAPROXY_SOON_MS : CIB_SOON_MS;
 	if (fit == FIT_NAMED)
 		soon_ms = INT64_MAX;
 	return blame_is_timely(s, f->at_ms, soon_ms,
@@ -403,13 +404,13 @@ static bool blame_is_plausible(const struct suspects *s, const struct former *f,
 }
 
 /* The change that fits best, and among those the latest; or NULL. */
-static const struct former *blame_find_setting(const struct suspects *s)
+static const struct old_value *blame_find_setting(const struct suspects *s)
 {
 	const struct history *history = s->causes->history;
-	const struct former *best = NULL;
+	const struct old_value *best = NULL;
 	enum fit best_fit = FIT_NONE;
-	for (size_t i = 0; history != NULL && i < formers_count(&history->formers); i++) {
-		const struct former *f = formers_at(&history->formers, i);
+	for (size_t i = 0; history != NULL && i < old_values_count(&history->old_values); i++) {
+		const struct old_value *f = old_values_at(&history->old_values, i);
 		const enum fit fit = blame_fit(s, f);
 		if (fit == FIT_NONE || fit < best_fit || !blame_is_plausible(s, f, fit) ||
 		    (best != NULL && fit == best_fit && f->at_ms < best->at_ms))
@@ -455,7 +456,7 @@ static bool blame_edit_fits(const struct suspects *s, const struct network_facts
 	       !blame_has_dead_unit(s);
 }
 
-/* Adds the first edit of each host that fits, as a struct former. */
+/* Adds the first edit of each host that fits, as a struct old_value. */
 static void blame_find_edits(const struct suspects *s, struct vec *changes)
 {
 	const struct network *network = network_of(s->cluster);
@@ -465,7 +466,7 @@ static void blame_find_edits(const struct suspects *s, struct vec *changes)
 			const struct network_edit *edit = &facts->edits[k];
 			if (!blame_edit_fits(s, facts, edit))
 				continue;
-			VEC_ADD(changes, struct former, .kind = FORMER_FILE,
+			VEC_ADD(changes, struct old_value, .kind = OLD_VALUE_FILE,
 				.owner = network->hosts[i].name, .part = edit->section,
 				.name = edit->file, .was = edit->was, .is = edit->is,
 				.at_ms = edit->at_ms);
@@ -481,8 +482,8 @@ static const char *blame_append(const char *text, const char *more, struct arena
 	return text == NULL || text[0] == '\0' ? more : arena_printf(arena, "%s; %s", text, more);
 }
 
-static void blame_name(const struct causes *causes, struct problem *p, const struct former *change,
-		       int64_t onset_ms)
+static void blame_name(const struct causes *causes, struct problem *p,
+		       const struct old_value *change, int64_t onset_ms)
 {
 	struct arena *arena = causes->arena;
 	const char *words = arena_printf(
@@ -504,15 +505,15 @@ static void blame_explain(const struct suspects *s)
 {
 	const struct causes *causes = s->causes;
 	struct problem *p = s->problem;
-	const struct former *setting = blame_find_setting(s);
+	const struct old_value *setting = blame_find_setting(s);
 	struct remedy reverts = { 0 };
 	struct vec changes = { 0 };
 	if (setting != NULL)
-		VEC_PUSH(&changes, struct former, *setting);
+		VEC_PUSH(&changes, struct old_value, *setting);
 	else
 		blame_find_edits(s, &changes);
-	VEC_FOREACH (const struct former, found, &changes) {
-		const struct former *change = formers_copy(found, causes->arena);
+	VEC_FOREACH (const struct old_value, found, &changes) {
+		const struct old_value *change = old_values_copy(found, causes->arena);
 		if (p->change == NULL) {
 			p->change = change;
 			blame_name(causes, p, change, s->onset_ms);
@@ -568,18 +569,18 @@ static void blame_root_cause(const struct causes *causes, size_t root)
 }
 
 static bool blame_has_set(const struct cluster *cluster, const struct problem *p,
-			  const struct former *f, const char *names)
+			  const struct old_value *f, const char *names)
 {
-	if (f->kind == FORMER_CONSTRAINT)
+	if (f->kind == OLD_VALUE_CONSTRAINT)
 		return p->id == PROBLEM_LEFTOVER_CONSTRAINT && same_text(f->name, p->subject);
 	if (!text_is_choice(names, f->name))
 		return false;
 	switch (p->about.kind) {
-	case THING_CLUSTER: return f->kind == FORMER_PROPERTY;
+	case THING_CLUSTER: return f->kind == OLD_VALUE_PROPERTY;
 	case THING_NODE:
-		return f->kind == FORMER_NODE_ATTRIBUTE && same_text(f->owner, p->about.name);
+		return f->kind == OLD_VALUE_NODE_ATTRIBUTE && same_text(f->owner, p->about.name);
 	default:
-		return f->kind == FORMER_META &&
+		return f->kind == OLD_VALUE_META &&
 		       blame_is_kin(cluster->cib, blame_find_resource(cluster, p->about.name),
 				    f->owner);
 	}
@@ -590,12 +591,13 @@ static void blame_override(const struct causes *causes, struct problem *p, const
 {
 	const struct cib *cib = causes->cluster->cib;
 	const struct history *history = causes->history;
-	const size_t count = history == NULL || cib == NULL ? 0 : formers_count(&history->formers);
+	const size_t count =
+		history == NULL || cib == NULL ? 0 : old_values_count(&history->old_values);
 	for (size_t i = count; i-- > 0 && p->change == NULL;) {
-		const struct former *f = formers_at(&history->formers, i);
+		const struct old_value *f = old_values_at(&history->old_values, i);
 		if (f->is != NULL && blame_has_set(causes->cluster, p, f, names) &&
-		    formers_is_in_effect(f, cib))
-			p->change = formers_copy(f, causes->arena);
+		    old_values_is_in_effect(f, cib))
+			p->change = old_values_copy(f, causes->arena);
 	}
 	if (p->change != NULL && p->severity == SEVERITY_CRITICAL)
 		blame_name(causes, p, p->change, CLOCK_UNKNOWN);
@@ -608,7 +610,7 @@ static bool blame_has_changes(const struct causes *causes)
 		if (network->hosts[i].facts->edit_count > 0)
 			return true;
 	}
-	return causes->history != NULL && formers_count(&causes->history->formers) > 0;
+	return causes->history != NULL && old_values_count(&causes->history->old_values) > 0;
 }
 
 static bool blame_is_root_cause(const struct problem *p)

@@ -29,7 +29,7 @@ static bool revert_restarts(const struct cluster *cluster, const char *id)
 }
 
 /* "restore nic of vip to eth0" */
-static const char *revert_text(const struct former *f, const char *of, struct arena *arena)
+static const char *revert_text(const struct old_value *f, const char *of, struct arena *arena)
 {
 	const char *setting = of == NULL ? f->name : arena_printf(arena, "%s of %s", f->name, of);
 	if (f->was == NULL)
@@ -38,7 +38,7 @@ static const char *revert_text(const struct former *f, const char *of, struct ar
 }
 
 /* `noun` completes the commands set-NOUN and delete-NOUN. */
-static struct remedy_step revert_pair(const struct former *f, const char *noun,
+static struct remedy_step revert_pair(const struct old_value *f, const char *noun,
 				      enum remedy_risk risk, struct arena *arena)
 {
 	const char *words[5] = { "do", arena_printf(arena, "%s-%s",
@@ -60,7 +60,7 @@ static struct remedy_step revert_pair(const struct former *f, const char *noun,
 	return step;
 }
 
-static struct remedy_step revert_operation(const struct former *f, struct arena *arena)
+static struct remedy_step revert_operation(const struct old_value *f, struct arena *arena)
 {
 	const char *text = revert_text(f, arena_printf(arena, "%s %s", f->owner, f->part), arena);
 	if (f->was == NULL)
@@ -80,7 +80,7 @@ static struct remedy_step revert_by_tool(const char *text, const char *command)
 	return step;
 }
 
-static struct remedy_step revert_constraint(const struct former *f, struct arena *arena)
+static struct remedy_step revert_constraint(const struct old_value *f, struct arena *arena)
 {
 	if (f->was == NULL)
 		return REMEDY_DO(arena, REMEDY_RISK_STOPS,
@@ -92,7 +92,7 @@ static struct remedy_step revert_constraint(const struct former *f, struct arena
 					    "--scope=constraints", "--xml-text", f->was));
 }
 
-static struct remedy_step revert_default(const struct former *f, struct arena *arena)
+static struct remedy_step revert_default(const struct old_value *f, struct arena *arena)
 {
 	return revert_by_tool(
 		revert_text(f, f->part, arena),
@@ -102,7 +102,7 @@ static struct remedy_step revert_default(const struct former *f, struct arena *a
 					     : arena_printf(arena, "--update=%s", f->was)));
 }
 
-static struct remedy_step revert_runtime(const struct former *f, struct arena *arena)
+static struct remedy_step revert_runtime(const struct old_value *f, struct arena *arena)
 {
 	const char *row =
 		f->part == NULL ? f->owner : arena_printf(arena, "%s/%s", f->owner, f->part);
@@ -113,7 +113,7 @@ static struct remedy_step revert_runtime(const struct former *f, struct arena *a
 			     arena_printf(arena, "%s, on the HAProxy socket or by a reload", text));
 }
 
-static struct remedy_step revert_file(const struct former *f, struct arena *arena)
+static struct remedy_step revert_file(const struct old_value *f, struct arena *arena)
 {
 	const char *what = "revert the last change";
 	if (f->was != NULL)
@@ -125,37 +125,37 @@ static struct remedy_step revert_file(const struct former *f, struct arena *aren
 		arena_printf(arena, "%s in %s on %s, and reload", what, f->name, f->owner));
 }
 
-static struct remedy_step revert_step(const struct cluster *cluster, const struct former *f,
+static struct remedy_step revert_step(const struct cluster *cluster, const struct old_value *f,
 				      struct arena *arena)
 {
 	switch (f->kind) {
-	case FORMER_PARAMETER:
+	case OLD_VALUE_PARAMETER:
 		return revert_pair(f, "parameter",
 				   revert_restarts(cluster, f->owner) ? REMEDY_RISK_STOPS
 								      : REMEDY_RISK_LOW,
 				   arena);
-	case FORMER_META: return revert_pair(f, "meta", REMEDY_RISK_STOPS, arena);
-	case FORMER_PROPERTY: return revert_pair(f, "property", REMEDY_RISK_STOPS, arena);
-	case FORMER_NODE_ATTRIBUTE: return revert_pair(f, "attribute", REMEDY_RISK_STOPS, arena);
-	case FORMER_OPERATION: return revert_operation(f, arena);
-	case FORMER_CONSTRAINT: return revert_constraint(f, arena);
-	case FORMER_DEFAULT: return revert_default(f, arena);
-	case FORMER_RUNTIME: return revert_runtime(f, arena);
+	case OLD_VALUE_META: return revert_pair(f, "meta", REMEDY_RISK_STOPS, arena);
+	case OLD_VALUE_PROPERTY: return revert_pair(f, "property", REMEDY_RISK_STOPS, arena);
+	case OLD_VALUE_NODE_ATTRIBUTE: return revert_pair(f, "attribute", REMEDY_RISK_STOPS, arena);
+	case OLD_VALUE_OPERATION: return revert_operation(f, arena);
+	case OLD_VALUE_CONSTRAINT: return revert_constraint(f, arena);
+	case OLD_VALUE_DEFAULT: return revert_default(f, arena);
+	case OLD_VALUE_RUNTIME: return revert_runtime(f, arena);
 	default: return revert_file(f, arena);
 	}
 }
 
 /* For a clone, set-parameter sets a meta attribute. */
-static bool revert_is_possible(const struct cluster *cluster, const struct former *f)
+static bool revert_is_possible(const struct cluster *cluster, const struct old_value *f)
 {
-	if (f->was != NULL && strstr(f->was, CIB_MASK) != NULL && f->kind != FORMER_FILE)
+	if (f->was != NULL && strstr(f->was, CIB_MASK) != NULL && f->kind != OLD_VALUE_FILE)
 		return false;
-	return f->kind != FORMER_PARAMETER ||
+	return f->kind != OLD_VALUE_PARAMETER ||
 	       cib_resource_find(cluster->cib, f->owner)->kind != CIB_CLONE;
 }
 
 void revert_add_step(struct remedy *steps, const struct cluster *cluster,
-		     const struct former *change, struct arena *arena)
+		     const struct old_value *change, struct arena *arena)
 {
 	if (!revert_is_possible(cluster, change))
 		return;
@@ -163,8 +163,8 @@ void revert_add_step(struct remedy *steps, const struct cluster *cluster,
 	step.overrules = step.kind == REMEDY_ACT;
 	/* A property is confirmed by the name of its cluster. */
 	if (step.kind == REMEDY_ACT && step.risk >= REMEDY_RISK_STOPS &&
-	    change->kind != FORMER_PROPERTY)
-		step.confirm = change->kind == FORMER_CONSTRAINT
+	    change->kind != OLD_VALUE_PROPERTY)
+		step.confirm = change->kind == OLD_VALUE_CONSTRAINT
 				       ? change->name
 				       : text_or(change->owner, change->name);
 	remedy_add(steps, arena, step);

@@ -5,9 +5,9 @@
 
 #pragma once
 
-#include "changes/formers.h"
+#include "changes/old_values.h"
 #include "remedy/step.h"
 
 /* Adds an action if holter has one for the setting, else a manual step. Adds nothing if the former value is masked. */
 void revert_add_step(struct remedy *steps, const struct cluster *cluster,
-		     const struct former *change, struct arena *arena);
+		     const struct old_value *change, struct arena *arena);

@@ -48,7 +48,7 @@ static const char *words_xml_difference(const char *xml, const char *other, stru
 	return NULL;
 }
 
-static const char *words_of_constraint(const struct former *f, struct arena *arena)
+static const char *words_of_constraint(const struct old_value *f, struct arena *arena)
 {
 	if (f->was == NULL || f->is == NULL)
 		return arena_printf(arena, "constraint %s was %s", f->name,
@@ -64,7 +64,7 @@ static const char *words_of_constraint(const struct former *f, struct arena *are
 			       words_xml_value(f->is, key, arena), arena);
 }
 
-static const char *words_of_file(const struct former *f, struct arena *arena)
+static const char *words_of_file(const struct old_value *f, struct arena *arena)
 {
 	const char *slash = strrchr(f->name, '/');
 	const char *file =
@@ -80,37 +80,38 @@ static const char *words_of_file(const struct former *f, struct arena *arena)
 	return arena_printf(arena, "\"%s\" was changed to \"%s\" in %s", f->was, f->is, file);
 }
 
-static const char *words_setting(const struct former *f, const char *subject, struct arena *arena)
+static const char *words_setting(const struct old_value *f, const char *subject,
+				 struct arena *arena)
 {
 	const char *name = f->name;
-	if (f->kind == FORMER_DEFAULT)
+	if (f->kind == OLD_VALUE_DEFAULT)
 		return arena_printf(arena, "%s in %s", name, f->part);
-	if (f->kind == FORMER_RUNTIME && f->part != NULL)
+	if (f->kind == OLD_VALUE_RUNTIME && f->part != NULL)
 		return arena_printf(arena, "%s of %s/%s", name, f->owner, f->part);
-	if (f->kind == FORMER_OPERATION)
+	if (f->kind == OLD_VALUE_OPERATION)
 		name = arena_printf(arena, "%s %s", f->part, name);
 	if (f->owner == NULL || same_text(f->owner, subject))
 		return name;
 	return arena_printf(arena, "%s of %s", name, f->owner);
 }
 
-const char *causes_change_words(const struct former *change, const char *subject,
+const char *causes_change_words(const struct old_value *change, const char *subject,
 				struct arena *arena)
 {
 	const char *what;
-	if (change->kind == FORMER_CONSTRAINT)
+	if (change->kind == OLD_VALUE_CONSTRAINT)
 		what = words_of_constraint(change, arena);
-	else if (change->kind == FORMER_FILE)
+	else if (change->kind == OLD_VALUE_FILE)
 		what = words_of_file(change, arena);
 	else
 		what = words_of_values(words_setting(change, subject, arena), change->was,
 				       change->is, arena);
-	if (change->kind == FORMER_RUNTIME)
+	if (change->kind == OLD_VALUE_RUNTIME)
 		return arena_printf(arena, "%s at run time", what);
 	return change->by == NULL ? what : arena_printf(arena, "%s by %s", what, change->by);
 }
 
-const char *causes_time_words(const struct former *change, int64_t onset_ms, int64_t now_ms,
+const char *causes_time_words(const struct old_value *change, int64_t onset_ms, int64_t now_ms,
 			      struct arena *arena)
 {
 	if (onset_ms == CLOCK_UNKNOWN)
@@ -122,9 +123,10 @@ const char *causes_time_words(const struct former *change, int64_t onset_ms, int
 	return arena_printf(arena, "%s before", CLOCK_AGO(onset_ms - change->at_ms));
 }
 
-const char *causes_change_evidence(const struct former *change, struct arena *arena)
+const char *causes_change_evidence(const struct old_value *change, struct arena *arena)
 {
-	const char *xml = change->kind == FORMER_CONSTRAINT ? text_or(change->is, change->was) : "";
+	const char *xml =
+		change->kind == OLD_VALUE_CONSTRAINT ? text_or(change->is, change->was) : "";
 	return arena_printf(arena, "at %s, %s%s%s", CLOCK_RFC3339(change->at_ms),
 			    causes_change_words(change, NULL, arena), xml[0] == '\0' ? "" : ": ",
 			    xml);

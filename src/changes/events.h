@@ -15,7 +15,7 @@
 #include "model/severity.h"
 #include "wording/change.h"
 
-struct formers;
+struct old_values;
 struct history;
 struct problem;
 struct vec;
@@ -189,9 +189,9 @@ const struct event *events_newest(const struct events *events, size_t index);
  * began. All other problems get their reason from the sources. */
 bool events_can_explain(const struct problem *problem, const char *word);
 
-/* Adds the changes of settings from before the start: struct former, by time, with the events of that time. */
-void recalled_formers(struct formers *formers, const struct event_list *past,
-		      const struct vec *settings);
+/* Adds the changes of settings from before the start: struct old_value, by time, with the events of that time. */
+void recalled_old_values(struct old_values *old_values, const struct event_list *past,
+			 const struct vec *settings);
 
 /* Adds the reasons of failures that the agents have only logged. */
 void recalled_reasons(struct history *history, const struct event_list *past);

@@ -627,7 +627,7 @@ void history_free(struct history *history)
 	}
 	free(history->instances);
 	nodes_done(&history->nodes);
-	formers_done(&history->formers);
+	old_values_done(&history->old_values);
 	history_problems_done(history);
 	VEC_FOREACH (struct history_reason, reason, &history->reasons)
 		history_reason_done(reason);

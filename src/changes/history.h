@@ -14,9 +14,9 @@
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
-#include "changes/formers.h"
 #include "changes/keyed.h"
 #include "changes/nodes.h"
+#include "changes/old_values.h"
 #include "changes/stopgap.h"
 #include "model/haproxy.h"
 #include "model/series.h"
@@ -146,7 +146,7 @@ struct history {
 	struct history_instance *instances;
 	size_t instance_count;
 	struct history_nodes nodes;
-	struct formers formers;
+	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
 	struct keyed since; /* struct history_since */

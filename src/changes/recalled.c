@@ -27,17 +27,17 @@ static bool recalled_is_failing(const struct event_list *past, const char *resou
 	return last != NULL && strcmp(last->word, "failure") == 0;
 }
 
-void recalled_formers(struct formers *formers, const struct event_list *past,
-		      const struct vec *settings)
+void recalled_old_values(struct old_values *old_values, const struct event_list *past,
+			 const struct vec *settings)
 {
-	VEC_FOREACH (const struct former, setting, settings) {
-		struct former change = *setting;
+	VEC_FOREACH (const struct old_value, setting, settings) {
+		struct old_value change = *setting;
 		change.is_recalled = true;
-		change.was_failing =
-			(change.kind == FORMER_PARAMETER || change.kind == FORMER_OPERATION) &&
-			change.owner != NULL &&
-			recalled_is_failing(past, change.owner, change.at_ms);
-		formers_note(formers, &change);
+		change.was_failing = (change.kind == OLD_VALUE_PARAMETER ||
+				      change.kind == OLD_VALUE_OPERATION) &&
+				     change.owner != NULL &&
+				     recalled_is_failing(past, change.owner, change.at_ms);
+		old_values_note(old_values, &change);
 	}
 }
 
@@ -61,7 +61,7 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 		}
 		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
 			xstrdup(event->place), xstrdup(why), event->wall_ms);
-		history->formers.is_new = true; /* the rules must run again */
+		history->old_values.is_new = true; /* the rules must run again */
 	}
 }
 

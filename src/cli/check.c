@@ -201,7 +201,7 @@ static void check_append_figure(struct bytes *line, const char *name, const stru
 static bool check_is_covered(const struct check_rules *rules, const struct problems *problems,
 			     size_t problem)
 {
-	size_t by = problem_crowd_leader(problems, problem);
+	size_t by = problem_group_leader(problems, problem);
 	return by != PROBLEM_NO_CAUSE &&
 	       check_rules_grade(rules, problems, &problems->items[by]) ==
 		       check_rules_grade(rules, problems, &problems->items[problem]);

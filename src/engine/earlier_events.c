@@ -19,7 +19,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "changes/events.h"
-#include "changes/formers.h"
+#include "changes/old_values.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
 #include "io/io.h"
@@ -55,7 +55,7 @@ struct rows {
 	const char *covered_by; /* "Pacemaker's history, mars" */
 	const char *missing; /* the first missing source; NULL: none */
 	size_t missing_count;
-	struct vec settings; /* struct former */
+	struct vec settings; /* struct old_value */
 };
 
 struct earlier_events {
@@ -96,8 +96,8 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 	/* " (root, crmsh on node1)" */
 	const char *author = row->cells[EVENTS_WIRE_SOURCE];
 	author += strspn(author, " (");
-	struct former change = {
-		.kind = formers_kind_find(row->cells[EVENTS_WIRE_CHANGED]),
+	struct old_value change = {
+		.kind = old_values_kind_find(row->cells[EVENTS_WIRE_CHANGED]),
 		.owner = earlier_events_cell(row, EVENTS_WIRE_RESOURCE, 0),
 		.part = earlier_events_cell(row, EVENTS_WIRE_ID, 0),
 		.name = row->cells[EVENTS_WIRE_SUBJECT],
@@ -106,10 +106,10 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 		.by = author[0] == '\0' ? NULL
 					: arena_strndup(rows->arena, author, strcspn(author, ")")),
 	};
-	if (rows->items.count == 0 || change.kind > FORMER_NODE_ATTRIBUTE)
+	if (rows->items.count == 0 || change.kind > OLD_VALUE_NODE_ATTRIBUTE)
 		return;
 	change.at_ms = ((struct row *)vec_last(&rows->items, sizeof(*row)))->at_ms;
-	VEC_PUSH(&rows->settings, struct former, change);
+	VEC_PUSH(&rows->settings, struct old_value, change);
 }
 
 /* Reads a row that adds to the event above it. */

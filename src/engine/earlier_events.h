@@ -18,7 +18,7 @@ struct earlier_events;
 struct source;
 struct vec;
 
-/* `settings`: struct former, the changes of the configuration. */
+/* `settings`: struct old_value, the changes of the configuration. */
 typedef void (*earlier_events_taker)(void *user, const struct event_list *past,
 				     const struct vec *settings, const struct event_cover *cover);
 

@@ -567,7 +567,7 @@ static void engine_on_earlier_events(void *user, const struct event_list *past,
 	if (events == NULL)
 		events = engine->past = events_new();
 	if (joiner_history(engine->joiner) != NULL)
-		recalled_formers(&joiner_history(engine->joiner)->formers, past, settings);
+		recalled_old_values(&joiner_history(engine->joiner)->old_values, past, settings);
 	events_add_past(events, past, cover);
 	engine_on_logged_reasons(engine, past);
 }
@@ -616,7 +616,7 @@ static void engine_ask_changes(struct engine *engine)
 		return;
 	const struct saved_cibs_options options = {
 		.io = engine->poller_options.io,
-		.formers = &history->formers,
+		.old_values = &history->old_values,
 		.done = engine_on_saved_cibs,
 		.user = engine,
 	};

@@ -125,12 +125,12 @@ const struct asked *questions_answers(struct questions *questions, size_t *count
 
 /* Reads the recent versions of the CIB from the node of `pacemaker`, once, and notes their differences. The engine starts this when a
  * problem may be due to a change. */
-struct formers;
+struct old_values;
 struct saved_cibs;
 
 struct saved_cibs_options {
 	struct io *io;
-	struct formers *formers; /* borrowed */
+	struct old_values *old_values; /* borrowed */
 	/* Called at most once, from the loop. `is_denied`: this user may list the files, but not read them. */
 	void (*done)(void *user, bool is_denied);
 	void *user;

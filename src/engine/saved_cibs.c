@@ -17,7 +17,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/zone.h"
-#include "changes/formers.h"
+#include "changes/old_values.h"
 #include "collectors/collector.h"
 #include "io/io.h"
 #include "model/cib.h"
@@ -111,8 +111,8 @@ static void saved_cibs_on_version(void *user, const struct outcome *outcome)
 		return;
 	}
 	if (saved->older != NULL)
-		formers_recall(saved->options.formers, saved->older->data.cib, section->data.cib,
-			       version->written_ms);
+		old_values_recall(saved->options.old_values, saved->older->data.cib,
+				  section->data.cib, version->written_ms);
 	section_unref(saved->older);
 	saved->older = section;
 	saved->versions.count--;

@@ -12,7 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "changes/events.h"
-#include "changes/formers.h"
+#include "changes/old_values.h"
 #include "model/problem.h"
 #include "rules/problems.h"
 #include "tables/cell.h"

@@ -10,7 +10,7 @@
 #include "wording/sentence.h"
 
 /* Problems that share a line. */
-struct crowd {
+struct effect_group {
 	const struct problem *first;
 	const struct statement **statements;
 	enum likeness likeness;
@@ -18,46 +18,46 @@ struct crowd {
 	size_t cap;
 };
 
-/* Whether a problem belongs to a crowd: servers with one cause are counted together, whatever their checks report. */
-static bool followed_belongs(const struct crowd *crowd, const struct problem *problem,
+/* Whether a problem belongs to a group: servers with one cause are counted together, whatever their checks report. */
+static bool followed_belongs(const struct effect_group *group, const struct problem *problem,
 			     enum likeness *likeness)
 {
-	*likeness = sentence_compare(&crowd->first->said, &problem->said);
-	return crowd->first->id == problem->id && *likeness != UNLIKE &&
-	       (crowd->likeness == UNLIKE || crowd->likeness == *likeness);
+	*likeness = sentence_compare(&group->first->said, &problem->said);
+	return group->first->id == problem->id && *likeness != UNLIKE &&
+	       (group->likeness == UNLIKE || group->likeness == *likeness);
 }
 
-/* Adds a problem to the crowd that it belongs to, or to a new one if there is room. Returns the number of crowds. */
-static size_t followed_add(struct crowd crowds[FOLLOWED_MAX], size_t count,
+/* Adds a problem to the group that it belongs to, or to a new one if there is room. Returns the number of groups. */
+static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t count,
 			   const struct problem *problem, struct arena *arena)
 {
 	enum likeness likeness = UNLIKE;
 	size_t i = 0;
-	while (i < count && !followed_belongs(&crowds[i], problem, &likeness))
+	while (i < count && !followed_belongs(&groups[i], problem, &likeness))
 		i++;
 	if (i == FOLLOWED_MAX)
 		return count;
-	struct crowd *crowd = &crowds[i];
+	struct effect_group *group = &groups[i];
 	if (i == count)
-		*crowd = (struct crowd){ .first = problem };
+		*group = (struct effect_group){ .first = problem };
 	else
-		crowd->likeness = likeness;
-	crowd->statements = arena_grow(arena, crowd->statements, crowd->count, &crowd->cap,
+		group->likeness = likeness;
+	group->statements = arena_grow(arena, group->statements, group->count, &group->cap,
 				       sizeof(const struct statement *));
-	crowd->statements[crowd->count++] = &problem->said;
+	group->statements[group->count++] = &problem->said;
 	return i == count ? count + 1 : count;
 }
 
-static struct followed followed_make_line(const struct crowd *crowd, struct arena *arena)
+static struct followed followed_make_line(const struct effect_group *group, struct arena *arena)
 {
 	const struct statement said =
-		crowd->count == 1
-			? crowd->first->said
-			: sentence_merge(crowd->statements, crowd->count, crowd->likeness, arena);
+		group->count == 1
+			? group->first->said
+			: sentence_merge(group->statements, group->count, group->likeness, arena);
 	return (struct followed){
-		.first = crowd->first,
-		.count = crowd->count,
-		.felt = crowd->first->kind <= PROBLEM_LESS,
+		.first = group->first,
+		.count = group->count,
+		.felt = group->first->kind <= PROBLEM_LESS,
 		.words = sentence_whole(&said, arena),
 		.brief = sentence_head(&said, arena),
 	};
@@ -91,7 +91,7 @@ bool followed_repeats(const struct followed *followed, const struct problem *cau
 }
 
 /* Problems that people notice come first; of the others, the line that stands for most problems. */
-static bool followed_is_before(const struct crowd *a, const struct crowd *b)
+static bool followed_is_before(const struct effect_group *a, const struct effect_group *b)
 {
 	if (a->first->kind != b->first->kind)
 		return a->first->kind < b->first->kind;
@@ -101,25 +101,25 @@ static bool followed_is_before(const struct crowd *a, const struct crowd *b)
 size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
 			 struct followed out[FOLLOWED_MAX])
 {
-	struct crowd crowds[FOLLOWED_MAX];
+	struct effect_group groups[FOLLOWED_MAX];
 	size_t count = 0;
 	size_t end = problem_effects_end(problems, cause);
 	/* If there are too many kinds, those that people notice come first. */
 	for (int felt = 1; felt >= 0; felt--) {
 		for (size_t i = cause + 1; i < end; i++) {
 			if ((problems->items[i].kind <= PROBLEM_LESS) == (felt == 1))
-				count = followed_add(crowds, count, &problems->items[i], arena);
+				count = followed_add(groups, count, &problems->items[i], arena);
 		}
 	}
 	for (size_t i = 1; i < count; i++) {
-		struct crowd crowd = crowds[i];
+		struct effect_group group = groups[i];
 		size_t at = i;
-		for (; at > 0 && followed_is_before(&crowd, &crowds[at - 1]); at--)
-			crowds[at] = crowds[at - 1];
-		crowds[at] = crowd;
+		for (; at > 0 && followed_is_before(&group, &groups[at - 1]); at--)
+			groups[at] = groups[at - 1];
+		groups[at] = group;
 	}
 	for (size_t i = 0; i < count; i++)
-		out[i] = followed_make_line(&crowds[i], arena);
+		out[i] = followed_make_line(&groups[i], arena);
 	return count;
 }
 

@@ -226,8 +226,8 @@ static enum step scan_join(struct scan *scan, int64_t budget_us)
 	scan->joined = join_cluster_end(scan->join);
 	scan->join = NULL;
 	if (scan->cluster != NULL)
-		formers_compare(&scan->history->formers, scan->cluster, scan->joined,
-				scan->scene->at_ms);
+		old_values_compare(&scan->history->old_values, scan->cluster, scan->joined,
+				   scan->scene->at_ms);
 	scan->observation = history_observe_begin(scan->history, scan->joined, scan->scene->at_ms);
 	return STEP_OBSERVE;
 }

@@ -211,8 +211,8 @@ const struct html_links *html_links_of_problem(const struct html_links *links,
 		return NULL;
 	struct html_links *narrow = html_links_narrow(links, arena);
 	html_links_allow_problem(narrow, &problems->items[index]);
-	if (problem_crowd_words(problems, index) != NULL) {
-		for (size_t i = index; (i = problem_crowd_next(problems, i)) != PROBLEM_NO_CAUSE;)
+	if (problem_group_words(problems, index) != NULL) {
+		for (size_t i = index; (i = problem_group_next(problems, i)) != PROBLEM_NO_CAUSE;)
 			html_links_allow_problem(narrow, &problems->items[i]);
 	}
 	map_give(&narrow->named, arena);

@@ -206,11 +206,11 @@ static void put_crowd(struct sheet *sheet, const struct problems *problems, size
 		      const char *words, bool *told)
 {
 	const struct problem *problem = &problems->items[cause];
-	size_t count = problem_crowd_size(problems, cause);
+	size_t count = problem_group_size(problems, cause);
 	size_t at = cause;
 	struct code_counts follow = { 0 };
 	struct bytes names = { 0 };
-	for (size_t i = 0; i < count; i++, at = problem_crowd_next(problems, at)) {
+	for (size_t i = 0; i < count; i++, at = problem_group_next(problems, at)) {
 		told[at] = true;
 		if (i < CROWD_NAMED)
 			bytes_printf(&names, "%s%s", i > 0 ? " " : "", problems->items[at].subject);
@@ -242,7 +242,7 @@ static void put_all(struct sheet *sheet, const struct world_cluster *wc, int64_t
 		end = problem_effects_end(problems, i);
 		if (told[i])
 			continue;
-		const char *words = whole < CAUSES_WHOLE ? problem_crowd_words(problems, i) : NULL;
+		const char *words = whole < CAUSES_WHOLE ? problem_group_words(problems, i) : NULL;
 		if (words != NULL) {
 			put_crowd(sheet, problems, i, words, told);
 			whole++;

@@ -117,8 +117,8 @@ static bool down_addresses_is_promoted_elsewhere(const struct rule_context *ctx,
 	return false;
 }
 
-struct names rules_unled_with(struct rule_context *ctx, const struct cluster_node *node,
-			      struct things *things)
+struct names rules_primaries_lost_with(struct rule_context *ctx, const struct cluster_node *node,
+				       struct things *things)
 {
 	struct naming naming = { .things = things };
 	for (size_t k = 0; k < node->instances; k++) {
@@ -178,7 +178,7 @@ struct names rules_moving(struct rule_context *ctx, struct things *things)
 	return (struct names){ naming.items, naming.count };
 }
 
-bool rules_is_unled(const struct rule_context *ctx, size_t resource)
+bool rules_lacks_primary(const struct rule_context *ctx, size_t resource)
 {
 	size_t unit = resource == CLUSTER_NONE ? CLUSTER_NONE : pcmk_unit(ctx->pacemaker, resource);
 	if (unit == CLUSTER_NONE || ctx->pacemaker->resources[unit].promotable != TRI_TRUE)

@@ -20,8 +20,8 @@ struct names rules_down_with(struct rule_context *ctx, const struct cluster_node
 			     struct things *things);
 
 /* The resources that were promoted only there: "database". */
-struct names rules_unled_with(struct rule_context *ctx, const struct cluster_node *node,
-			      struct things *things);
+struct names rules_primaries_lost_with(struct rule_context *ctx, const struct cluster_node *node,
+				       struct things *things);
 
 /* "galera takes no writes" for such names; NULL if there are none. */
 const char *rules_unwritable(struct rule_context *ctx, const struct names *names);
@@ -30,7 +30,7 @@ const char *rules_unwritable(struct rule_context *ctx, const struct names *names
 struct names rules_moving(struct rule_context *ctx, struct things *things);
 
 /* Whether a promotable resource has no promoted instance but on a lost node. False for CLUSTER_NONE. */
-bool rules_is_unled(const struct rule_context *ctx, size_t resource);
+bool rules_lacks_primary(const struct rule_context *ctx, size_t resource);
 
 /* Whether all resources run that nobody keeps stopped. */
 bool rules_all_run(const struct rule_context *ctx);

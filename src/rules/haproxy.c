@@ -731,7 +731,7 @@ static const struct statement *haproxy_still_up(struct rule_context *ctx,
 		.kind = "backend", .name = s->backend, .verb = VERB_IS, .each = true
 	};
 	/* The check only shows that a server answers, which unpromoted instances do, too. */
-	if (rules_is_unled(ctx, s->resource)) {
+	if (rules_lacks_primary(ctx, s->resource)) {
 		statement->state = "up, but none of its servers is promoted";
 		statement->each = false;
 	} else if (wanted == 0) {

@@ -208,9 +208,9 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 	p->under_way = stage == FENCING_PENDING;
 	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	if (away) {
-		struct names unled = rules_unled_with(ctx, node, &p->also);
+		struct names without_primary = rules_primaries_lost_with(ctx, node, &p->also);
 		p->said.missed = rules_down_with(ctx, node, &p->down);
-		p->said.then = rules_unwritable(ctx, &unled);
+		p->said.then = rules_unwritable(ctx, &without_primary);
 		nodes_offer_way_out(ctx, p, node->name, stage);
 	}
 	nodes_explain_condemned(ctx, p, node, stage);

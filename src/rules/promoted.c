@@ -18,7 +18,7 @@
 #include "wording/sentence.h"
 
 /* The instances of a promotable clone or bundle. */
-struct leaders {
+struct promotion_counts {
 	size_t promoted;
 	size_t promoting;
 	size_t able; /* unpromoted, and nothing keeps them from being promoted */
@@ -42,7 +42,8 @@ static bool promoted_may_lead(const struct rule_context *ctx, size_t leaf)
 	return r->node_count > 0;
 }
 
-static void promoted_count_leaf(const struct rule_context *ctx, struct leaders *leaders, size_t i)
+static void promoted_count_leaf(const struct rule_context *ctx, struct promotion_counts *leaders,
+				size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	leaders->promoted += r->role == PCMK_ROLE_PROMOTED && !rules_is_lost(ctx, r);
@@ -57,9 +58,9 @@ static void promoted_count_leaf(const struct rule_context *ctx, struct leaders *
 }
 
 /* If the instances are groups, the first member that has such a role stands for its group. */
-static struct leaders promoted_count_leaders(const struct rule_context *ctx, size_t unit)
+static struct promotion_counts promoted_count_leaders(const struct rule_context *ctx, size_t unit)
 {
-	struct leaders leaders = { .follower = CLUSTER_NONE };
+	struct promotion_counts leaders = { .follower = CLUSTER_NONE };
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
 	size_t done = 0; /* resources below this index belong to an instance that is counted */
@@ -228,9 +229,9 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaf);
 	size_t ticket = promoted_ticket_for(ctx, leaf);
 	struct no_place why;
-	bool placeless =
+	bool has_no_node =
 		ticket == PROBLEM_NO_CAUSE && rules_lacks_node(ctx, leaf, PLACE_PROMOTED, &why);
-	if (ticket == PROBLEM_NO_CAUSE && !placeless && rules_may_be_moving(ctx, id, failure))
+	if (ticket == PROBLEM_NO_CAUSE && !has_no_node && rules_may_be_moving(ctx, id, failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
@@ -246,13 +247,13 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 		p->since_ms = failure->last_change.ms;
 	if (ticket != PROBLEM_NO_CAUSE)
 		promoted_describe_waiting(ctx, p, ticket);
-	else if (placeless)
+	else if (has_no_node)
 		promoted_explain_ban(ctx, p, &why);
 	else if (failure == NULL)
 		promoted_explain(ctx, p, unit, leaf);
 	size_t application = rules_find(&ctx->causes.application_problems, id);
 	/* If the ban on promotion is known, it explains why the application is down, and not the other way round. */
-	if (placeless && application != PROBLEM_NO_CAUSE)
+	if (has_no_node && application != PROBLEM_NO_CAUSE)
 		rules_set_cause_to_last(ctx, application);
 	else
 		rules_set_cause(ctx, p, application);
@@ -301,7 +302,7 @@ void rule_not_promoted(struct rule_context *ctx)
 	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
 		size_t i = ctx->resources.units[k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-		struct leaders leaders = promoted_count_leaders(ctx, i);
+		struct promotion_counts leaders = promoted_count_leaders(ctx, i);
 		/* An instance that is being promoted does not count yet if there was none before. */
 		bool on_its_way = leaders.promoting > 0 && !rules_was_down(ctx, rules_id(r));
 		if (leaders.follower == CLUSTER_NONE || leaders.promoted > 0 || on_its_way ||
@@ -315,7 +316,7 @@ void rule_not_promoted(struct rule_context *ctx)
 }
 
 static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
-				 const struct leaders *leaders, size_t wanted)
+				 const struct promotion_counts *leaders, size_t wanted)
 {
 	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaders->follower);
@@ -348,7 +349,7 @@ void rule_promoted_too_few(struct rule_context *ctx)
 		size_t most = promoted_wanted_leaders(ctx, i);
 		if (most < 2)
 			continue;
-		struct leaders leaders = promoted_count_leaders(ctx, i);
+		struct promotion_counts leaders = promoted_count_leaders(ctx, i);
 		size_t wanted = leaders.promoted + leaders.promoting + leaders.able;
 		wanted = wanted < most ? wanted : most;
 		if (leaders.promoted > 0 && leaders.promoted + leaders.promoting < wanted &&

@@ -256,9 +256,9 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	const struct pcmk_failure *failure = rules_failure(ctx, r->id, NULL);
 	struct no_place nowhere;
 	size_t needed = failure == NULL ? rules_follows(ctx, i) : CLUSTER_NONE;
-	bool placeless =
+	bool has_no_node =
 		needed == CLUSTER_NONE && rules_lacks_node(ctx, i, PLACE_RUNNING, &nowhere);
-	if (!placeless && rules_may_be_moving(ctx, rules_id(r), failure))
+	if (!has_no_node && rules_may_be_moving(ctx, rules_id(r), failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 	if (p == NULL)
@@ -271,7 +271,7 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", rules_id(r));
 	if (needed != CLUSTER_NONE)
 		stopped_describe_wait(ctx, p, needed);
-	else if (placeless)
+	else if (has_no_node)
 		rules_explain_no_place(ctx, p, i, &nowhere, failure != NULL);
 	else
 		rules_explain_circle(ctx, p, i);
@@ -391,9 +391,9 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 	const struct pcmk_failure *failure =
 		rules_failure(ctx, ctx->pacemaker->resources[failed].id, node);
 	struct no_place nowhere;
-	bool placeless = partial->running == 0 &&
-			 rules_lacks_node(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
-	if (!placeless && rules_may_be_moving(ctx, rules_id(unit), failure))
+	bool has_no_node = partial->running == 0 &&
+			   rules_lacks_node(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
+	if (!has_no_node && rules_may_be_moving(ctx, rules_id(unit), failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(unit));
 	if (p == NULL)
@@ -406,7 +406,7 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 	stopped_offer_step(ctx, p, failed, failure, node);
 	p->evidence =
 		rules_text(ctx, "pacemaker: %s in %s role=Stopped", rules_id(leaf), rules_id(unit));
-	if (placeless)
+	if (has_no_node)
 		rules_explain_no_place(ctx, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
 		rules_explain_circle(ctx, p, partial->leaf);

@@ -82,7 +82,7 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 }
 
 /* Adds clones that run without a promoted instance, even if no problem reports that yet. */
-static void user_impact_find_unled(struct rule_context *ctx)
+static void user_impact_find_not_promoted(struct rule_context *ctx)
 {
 	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->resources.units[k]];
@@ -107,9 +107,11 @@ static void user_impact_find_lost(struct rule_context *ctx)
 		size_t telling = ctx->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
 		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
 			user_impact_add_loss(ctx, down.items[i], telling);
-		const struct names unled = rules_unled_with(ctx, node, NULL);
-		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
-			user_impact_add_loss(ctx, user_impact_unit_name(ctx, unled.items[i]), lost);
+		const struct names without_primary = rules_primaries_lost_with(ctx, node, NULL);
+		for (size_t i = 0; i < without_primary.count && i <= ARRAY_SIZE(ctx->losses.names);
+		     i++)
+			user_impact_add_loss(
+				ctx, user_impact_unit_name(ctx, without_primary.items[i]), lost);
 	}
 }
 
@@ -157,7 +159,7 @@ void user_impact_find_losses(struct rule_context *ctx)
 		return;
 	user_impact_find_lost(ctx);
 	user_impact_find_stopped(ctx);
-	user_impact_find_unled(ctx);
+	user_impact_find_not_promoted(ctx);
 }
 
 /* Names in the arena of the problems. */
@@ -276,7 +278,7 @@ static struct names user_impact_find_unwritten(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
 		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
-			names = rules_unled_with(ctx, node, NULL);
+			names = rules_primaries_lost_with(ctx, node, NULL);
 	}
 	return names;
 }

@@ -22,7 +22,7 @@
 #include "sandbox/tool.h"
 #include "xml/edit.h"
 
-struct beside {
+struct baseline_run {
 	struct sandbox *sandbox;
 	struct arena *arena;
 	const char *argv[5];
@@ -36,60 +36,60 @@ struct beside {
 
 static void baseline_tool_ended(void *user, const struct outcome *outcome)
 {
-	struct beside *beside = user;
-	const struct tool *tool = sandbox_tool(beside->sandbox);
-	beside->ended = true;
-	beside->ok = tool_check_scheduler(tool, outcome, &beside->error) &&
-		     (simulate_parse(tool_output(tool), tool->output.len, beside->arena,
-				     &beside->answer, &beside->error) ||
-		      error_prefix(&beside->error, "crm_simulate"));
-	beside->done(beside->user);
+	struct baseline_run *run = user;
+	const struct tool *tool = sandbox_tool(run->sandbox);
+	run->ended = true;
+	run->ok = tool_check_scheduler(tool, outcome, &run->error) &&
+		  (simulate_parse(tool_output(tool), tool->output.len, run->arena, &run->answer,
+				  &run->error) ||
+		   error_prefix(&run->error, "crm_simulate"));
+	run->done(run->user);
 }
 
-struct beside *baseline_beside_new(struct io *io, const char *host, const struct xml_edit *cib,
-				   void (*done)(void *user), void *user, struct error *err)
+struct baseline_run *baseline_run_start(struct io *io, const char *host, const struct xml_edit *cib,
+					void (*done)(void *user), void *user, struct error *err)
 {
 	struct sandbox *sandbox = sandbox_new(io, host, err);
 	if (sandbox == NULL)
 		return NULL;
 	struct tool *tool = sandbox_tool(sandbox);
-	struct beside *beside = xcalloc(1, sizeof(*beside));
-	*beside = (struct beside){ .sandbox = sandbox,
-				   .arena = arena_new(),
-				   .argv = { "crm_simulate", "--run", "--output-as=xml" },
-				   .done = done,
-				   .user = user };
-	beside->argv[3] = arena_printf(beside->arena, "--xml-file=%s", tool_path(tool, TOOL_CIB));
+	struct baseline_run *run = xcalloc(1, sizeof(*run));
+	*run = (struct baseline_run){ .sandbox = sandbox,
+				      .arena = arena_new(),
+				      .argv = { "crm_simulate", "--run", "--output-as=xml" },
+				      .done = done,
+				      .user = user };
+	run->argv[3] = arena_printf(run->arena, "--xml-file=%s", tool_path(tool, TOOL_CIB));
 	struct bytes text = { 0 };
 	xml_edit_write(cib, &text);
 	bool ok = folder_write(sandbox_folder(sandbox), TOOL_CIB, text.data, text.len, err) &&
-		  tool_run(tool, beside->argv, NULL, baseline_tool_ended, beside, err);
+		  tool_run(tool, run->argv, NULL, baseline_tool_ended, run, err);
 	bytes_done(&text);
 	if (ok)
-		return beside;
-	baseline_beside_free(beside);
+		return run;
+	baseline_run_free(run);
 	return NULL;
 }
 
-bool baseline_beside_is_done(const struct beside *beside)
+bool baseline_run_is_done(const struct baseline_run *run)
 {
-	return beside == NULL || beside->ended;
+	return run == NULL || run->ended;
 }
 
-const struct simulated *baseline_beside_answer(const struct beside *beside, struct error *err)
+const struct simulated *baseline_run_answer(const struct baseline_run *run, struct error *err)
 {
-	if (!beside->ok)
-		*err = beside->error;
-	return beside->ok ? &beside->answer : NULL;
+	if (!run->ok)
+		*err = run->error;
+	return run->ok ? &run->answer : NULL;
 }
 
-void baseline_beside_free(struct beside *beside)
+void baseline_run_free(struct baseline_run *run)
 {
-	if (beside == NULL)
+	if (run == NULL)
 		return;
-	sandbox_free(beside->sandbox);
-	arena_free(beside->arena);
-	free(beside);
+	sandbox_free(run->sandbox);
+	arena_free(run->arena);
+	free(run);
 }
 
 #define ATTRIBUTE "validate-with"
@@ -147,7 +147,7 @@ struct baseline {
 	bool copied;
 	struct schema schema;
 
-	struct beside *beside; /* asks for the effects without a plan; NULL: not yet */
+	struct baseline_run *run; /* asks for the effects without a plan; NULL: not yet */
 	const struct simulated *before; /* NULL: not known yet */
 	bool failed;
 	struct error error;
@@ -192,7 +192,7 @@ static void baseline_scheduler_done(void *user)
 {
 	struct baseline *baseline = user;
 	struct error err;
-	baseline->before = baseline_beside_answer(baseline->beside, &err);
+	baseline->before = baseline_run_answer(baseline->run, &err);
 	if (baseline->before == NULL)
 		baseline_fail(baseline, &err);
 	else
@@ -209,9 +209,9 @@ static bool baseline_make_copy(struct baseline *baseline, struct error *err)
 	baseline_schema_apply(&baseline->schema, xml_edit_root(cib), false);
 	if (!sandbox_save(baseline->sandbox, err))
 		return false;
-	baseline->beside = baseline_beside_new(baseline->io, sandbox_tool(baseline->sandbox)->host,
-					       cib, baseline_scheduler_done, baseline, err);
-	return baseline->beside != NULL;
+	baseline->run = baseline_run_start(baseline->io, sandbox_tool(baseline->sandbox)->host, cib,
+					   baseline_scheduler_done, baseline, err);
+	return baseline->run != NULL;
 }
 
 /* Continues when the CIB has been read and the tools have answered. */
@@ -323,7 +323,7 @@ void baseline_free(struct baseline *baseline)
 	if (baseline == NULL)
 		return;
 	io_cancel(baseline->job);
-	baseline_beside_free(baseline->beside);
+	baseline_run_free(baseline->run);
 	sandbox_free(baseline->sandbox);
 	bytes_done(&baseline->cib);
 	arena_free(baseline->arena);

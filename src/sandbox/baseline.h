@@ -53,7 +53,7 @@ void baseline_schema_apply(const struct schema *schema, struct xml_element *cib,
 
 /* Asks the scheduler about a separate copy of a CIB, while the plan continues on its own. For src/sandbox only. */
 
-struct beside;
+struct baseline_run;
 
 struct io;
 
@@ -61,12 +61,12 @@ struct xml_edit;
 
 /* Calls `done` after the answer or a failure. `host` is as in sandbox_new(); the CIB is borrowed for the call. NULL
  * with `err` if the scheduler cannot be asked. */
-struct beside *baseline_beside_new(struct io *io, const char *host, const struct xml_edit *cib,
-				   void (*done)(void *user), void *user, struct error *err);
+struct baseline_run *baseline_run_start(struct io *io, const char *host, const struct xml_edit *cib,
+					void (*done)(void *user), void *user, struct error *err);
 
-bool baseline_beside_is_done(const struct beside *beside); /* NULL is done */
+bool baseline_run_is_done(const struct baseline_run *run); /* NULL is done */
 
-/* The answer, which lives as long as `beside`, or NULL with `err`. */
-const struct simulated *baseline_beside_answer(const struct beside *beside, struct error *err);
+/* The answer, which lives as long as `run`, or NULL with `err`. */
+const struct simulated *baseline_run_answer(const struct baseline_run *run, struct error *err);
 
-void baseline_beside_free(struct beside *beside); /* NULL is fine */
+void baseline_run_free(struct baseline_run *run); /* NULL is fine */

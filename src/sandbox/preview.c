@@ -72,7 +72,7 @@ struct preview_job {
 
 	const char *argv[6];
 	struct others *others; /* NULL: there is nothing to compare a step with */
-	struct beside *
+	struct baseline_run *
 		check; /* whether the cluster would accept the copy; NULL: the tools compare it themselves */
 	bool ended; /* but for these two, and the log */
 	bool settles; /* the scheduler also makes what the copy becomes */
@@ -166,7 +166,7 @@ void preview_expect(struct preview *preview, const struct placement *placement)
 static void job_free(struct preview_job *job)
 {
 	alternatives_free(job->others);
-	baseline_beside_free(job->check);
+	baseline_run_free(job->check);
 	durations_from_inputs_free(job->earlier);
 	durations_from_recording_free(job->recorded);
 	log_durations_free(job->logged);
@@ -229,7 +229,7 @@ static void finish(struct preview_job *job, const struct error *err)
 {
 	struct preview *preview = job->preview;
 	job->ended = err == NULL && ((job->others != NULL && !alternatives_are_done(job->others)) ||
-				     !baseline_beside_is_done(job->check));
+				     !baseline_run_is_done(job->check));
 	if (err == NULL && !job->ended && preview_lacks_durations(preview))
 		job->ended = log_durations_await(job->logged, preview_on_log, job);
 	if (job->ended)
@@ -290,7 +290,7 @@ static void checked(void *user)
 {
 	struct preview_job *job = user;
 	struct error err;
-	if (baseline_beside_answer(job->check, &err) == NULL)
+	if (baseline_run_answer(job->check, &err) == NULL)
 		fail(job, &err);
 	else if (job->ended)
 		finish(job, NULL);
@@ -305,8 +305,8 @@ static bool check_copy(struct preview_job *job, struct error *err)
 	if (schema->name[0] == '\0' || job->check != NULL)
 		return true;
 	baseline_schema_apply(schema, xml_edit_root(cib), true);
-	job->check = baseline_beside_new(job->io, sandbox_tool(job->sandbox)->host, cib, checked,
-					 job, err);
+	job->check = baseline_run_start(job->io, sandbox_tool(job->sandbox)->host, cib, checked,
+					job, err);
 	baseline_schema_apply(schema, xml_edit_root(cib), false);
 	return job->check != NULL;
 }
@@ -430,7 +430,7 @@ static bool try_step(struct preview_job *job, const struct step *step, struct er
 	if (step->kind != STEP_TOOL || step->trial == TRIAL_NOTHING)
 		return false;
 	job->changed = true;
-	baseline_beside_free(job->check);
+	baseline_run_free(job->check);
 	job->check = NULL;
 	if (step->trial == TRIAL_FORGET || step->trial == TRIAL_PARAMETER) {
 		trial_forget(sandbox_cib(job->sandbox), step->trial_resource, step->trial_node);

@@ -13,7 +13,7 @@
  *   kind EVENTS_WIRE_ENDED     if it has ended; `text` is how long it lasted, in milliseconds
  *   kind EVENTS_WIRE_OUTAGE    one for each item of the list of outages, which is `text`
  *
- * Below a change of the configuration, for each setting (changes/formers.h):
+ * Below a change of the configuration, for each setting (changes/old_values.h):
  *
  *   kind EVENTS_WIRE_SETTING   `changed` is its kind, `resource` its owner, `id` its part, `subject` its name and `source` the author; `text`
  *                              is its value, and `reason` the one before: each after ":", or empty if it is not set

@@ -30,12 +30,12 @@ static bool file_edits_is_known(const struct reported *said, const struct timeli
 static void file_edits_add(struct reported *said, const char *host, const struct network_edit *edit,
 			   uint32_t source, struct arena *scratch)
 {
-	const struct former change = { .kind = FORMER_FILE,
-				       .owner = host,
-				       .part = edit->section,
-				       .name = edit->file,
-				       .was = edit->was,
-				       .is = edit->is };
+	const struct old_value change = { .kind = OLD_VALUE_FILE,
+					  .owner = host,
+					  .part = edit->section,
+					  .name = edit->file,
+					  .was = edit->was,
+					  .is = edit->is };
 	struct timeline_clue clue = {
 		.kind = CLUE_EDITED,
 		.at_ms = edit->at_ms,

@@ -54,7 +54,7 @@ static bool is_unfolded(const struct overview_problems *state, const struct worl
 static bool has_line(const struct overview_problems *state, const struct world_cluster *wc,
 		     size_t cause)
 {
-	size_t by = problem_crowd_leader(wc->problems, cause);
+	size_t by = problem_group_leader(wc->problems, cause);
 	return by == PROBLEM_NO_CAUSE || is_unfolded(state, wc, by);
 }
 
@@ -142,7 +142,7 @@ static void add_line(struct page *page, const struct problems *problems, size_t 
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	const struct problem *problem = &problems->items[index];
-	const bool has_impact = open && index == 0 && problem_crowd_size(problems, 0) == 1;
+	const bool has_impact = open && index == 0 && problem_group_size(problems, 0) == 1;
 	const struct statement said =
 		has_impact ? first_problem_statement(problems, arena) : problem->said;
 	const char *rest = sentence_rest(&said, arena);
@@ -358,7 +358,7 @@ static void add_problem(struct overview_problems *state, const struct problems *
 	size_t end = problem_effects_end(problems, cause);
 	struct arena *arena = arena_new();
 	bool each = is_unfolded(state, state->wc, cause);
-	const char *words = each ? NULL : problem_crowd_words(problems, cause);
+	const char *words = each ? NULL : problem_group_words(problems, cause);
 	if (words != NULL)
 		add_crowd(state, cause, words, open, now_ms, ascii);
 	else
@@ -615,7 +615,7 @@ static void unfold(struct overview_problems *state, const struct world_cluster *
 	if (state->count == 0)
 		return;
 	size_t cause = state->causes[state->list.cursor];
-	size_t by = problem_crowd_leader(wc->problems, cause);
+	size_t by = problem_group_leader(wc->problems, cause);
 	if (!all && by != PROBLEM_NO_CAUSE)
 		cause = by;
 	keyset_put(&state->unfolded, problems_table.key(wc, cause, scratch), all);

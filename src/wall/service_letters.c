@@ -31,7 +31,7 @@ const char *service_letters_choose(const struct problems *problems, size_t index
 	const struct problem *problem = &problems->items[index];
 	const struct problem_rule *rule = problem_rule_of(problem->id);
 	const char *name = problem->about.proxy;
-	const size_t others = problem_crowd_size(problems, index) - 1;
+	const size_t others = problem_group_size(problems, index) - 1;
 	const bool is_backend = problem->about.kind == THING_BACKEND;
 	if (rule == NULL || name == NULL || (!is_backend && problem->about.kind != THING_SERVER))
 		return NULL;

@@ -103,7 +103,7 @@ static size_t collect(const struct problems *problems, bool acked, struct troubl
 		    problem_shares_line(problems, i))
 			continue;
 		out[count].said = problem_statement(problems, i);
-		for (size_t k = i; k != PROBLEM_NO_CAUSE; k = problem_crowd_next(problems, k))
+		for (size_t k = i; k != PROBLEM_NO_CAUSE; k = problem_group_next(problems, k))
 			out[count].follow += followed_count(problems, k);
 		out[count++].problem = problem;
 	}

@@ -119,7 +119,7 @@ struct configured_change {
 	char settings[2 * CONFIGURED_WORDS];
 };
 
-/* Whether the settings of an event, which may be NULL, have one of this kind (changes/formers.h). */
+/* Whether the settings of an event, which may be NULL, have one of this kind (changes/old_values.h). */
 bool configured_has_setting(const char *settings, const char *kind);
 
 /* Adds an element to a change, as a taker gets it. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The change behind a problem, the step that reverts it, and the stopgaps that are left. test_formers.c has more on parameters. */
+/* The change behind a problem, the step that reverts it, and the stopgaps that are left. test_old_values.c has more on parameters. */
 
 #include <string.h>
 
@@ -80,7 +80,7 @@ static void expect_blame(struct configuration before, struct configuration after
 	struct cluster *was = cluster_with(before, APP_RUNS, 1);
 	struct judged judged = { .cluster = cluster_with(after, state, 2) };
 	history->single = true;
-	formers_compare(&history->formers, was, judged.cluster, NOW - ago_ms);
+	old_values_compare(&history->old_values, was, judged.cluster, NOW - ago_ms);
 	judged.problems = problems_judge(judged.cluster, history, NOW + 1000, NULL);
 	history_free(history);
 	cluster_free(was);

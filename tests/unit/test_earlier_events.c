@@ -14,8 +14,8 @@
 #include "base/program.h"
 #include "base/vec.h"
 #include "changes/events.h"
-#include "changes/formers.h"
 #include "changes/history.h"
+#include "changes/old_values.h"
 #include "config/cluster.h"
 #include "engine/day_summary.h"
 #include "engine/earlier_events.h"
@@ -153,7 +153,7 @@ struct taken {
 static void take(void *user, const struct event_list *past, const struct vec *settings,
 		 const struct event_cover *cover)
 {
-	const struct former *change = settings->items;
+	const struct old_value *change = settings->items;
 	struct taken *taken = user;
 	assert_false(taken->done);
 	*taken = (struct taken){ .done = true, .count = past->count, .cover = *cover };

@@ -51,14 +51,14 @@ static void a_logged_reason_chooses_the_step(void **state)
 		"create the missing path on every node, or fix state on stamp, then",
 		"then",
 	};
-	struct former added = { FORMER_PARAMETER, "stamp", .name = "state", .is = "/srv/own/state",
-				.at_ms = NOW - 2000 };
+	struct old_value added = { OLD_VALUE_PARAMETER, "stamp", .name = "state",
+				   .is = "/srv/own/state", .at_ms = NOW - 2000 };
 	const struct vec settings = { .items = &added, .count = 1 };
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		if (i == 1)
 			recalled_reasons(h, &past);
 		else if (i == 2)
-			recalled_formers(&h->formers, &past, &settings);
+			recalled_old_values(&h->old_values, &past, &settings);
 		struct judged judged = { cluster, problems_judge(cluster, h, NOW + 60000, NULL) };
 		const struct problem *p = judged_find(&judged, "resource-stopped", "stamp");
 		assert_string_equal(p->command, commands[i]);

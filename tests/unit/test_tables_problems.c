@@ -62,24 +62,24 @@ static void problems_of_one_kind_are_one_line(void **state)
 			.cause = PROBLEM_NO_CAUSE,
 		};
 	group_similar_find(&problems, arena);
-	assert_int_equal(problem_crowd_size(&problems, 0), 1);
-	assert_int_equal(problem_crowd_size(&problems, 1), 5);
-	assert_int_equal(problem_crowd_next(&problems, 4), 5);
+	assert_int_equal(problem_group_size(&problems, 0), 1);
+	assert_int_equal(problem_group_size(&problems, 1), 5);
+	assert_int_equal(problem_group_next(&problems, 4), 5);
 	assert_false(problem_shares_line(&problems, 1));
 	assert_true(problem_shares_line(&problems, 3));
-	assert_string_equal(problem_crowd_words(&problems, 1),
+	assert_string_equal(problem_group_words(&problems, 1),
 			    "services a, b, c, d and e have lost 1 of 3 servers each");
 	/* The words of a crowd belong to its first problem only. */
-	assert_null(problem_crowd_words(&problems, 3));
+	assert_null(problem_group_words(&problems, 3));
 	/* Two problems keep their own lines, and an acknowledged one is not counted with the others. */
 	problems.count = 3;
 	group_similar_find(&problems, arena);
-	assert_null(problem_crowd_words(&problems, 1));
+	assert_null(problem_group_words(&problems, 1));
 	assert_false(problem_shares_line(&problems, 2));
 	problems.count = 6;
 	items[3].acked_until_ms = 1;
 	group_similar_find(&problems, arena);
-	assert_int_equal(problem_crowd_size(&problems, 1), 4);
+	assert_int_equal(problem_group_size(&problems, 1), 4);
 	assert_false(problem_shares_line(&problems, 3));
 	arena_free(arena);
 }

@@ -175,7 +175,7 @@ static void narrow_letters_keep_a_long_name(void **state)
 	item.said.name = "billing-job";
 	renamed.items = &item;
 	renamed.count = 1;
-	renamed.crowds = NULL;
+	renamed.groups = NULL;
 	scene.wc.problems = &renamed;
 	assert_wall(&scene.world, 80, (const char *[]){ "BILLING-JOB FAILED", NULL }, NULL);
 	scene_done(&scene);
@@ -195,7 +195,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	item.said.name = "controller-2";
 	renamed.items = &item;
 	renamed.count = 1;
-	renamed.crowds = NULL;
+	renamed.groups = NULL;
 	built.wc.problems = &renamed;
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
@@ -244,7 +244,7 @@ static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **
 	struct problems both = *scene.problems;
 	both.items = items;
 	both.count = ARRAY_SIZE(items);
-	both.crowds = NULL;
+	both.groups = NULL;
 	scene.wc.problems = &both;
 	assert_wall(&scene.world, 120,
 		    (const char *[]){ "BATCH FAILED", "NODE2: LINK 1 DOWN", NULL }, "\n Services ");

@@ -71,7 +71,7 @@ static void change_of(struct history *h, const char *before, int64_t failed_ms, 
 {
 	struct cluster *was = address_on(before, failed_ms);
 	struct cluster *is = address_on(after, -1);
-	formers_compare(&h->formers, was, is, now_ms);
+	old_values_compare(&h->old_values, was, is, now_ms);
 	cluster_free(was);
 	cluster_free(is);
 }
@@ -127,9 +127,9 @@ static void a_value_that_never_worked_is_not_offered(void **state)
 static void another_parameter_was_changed_shortly_before(void **state)
 {
 	struct history *h = history_new();
-	formers_note(&h->formers,
-		     &(struct former){ FORMER_PARAMETER, "vip", .name = "ip", .was = "192.0.2.6",
-				       .is = "192.0.2.7", .at_ms = NOW });
+	old_values_note(&h->old_values,
+			&(struct old_value){ OLD_VALUE_PARAMETER, "vip", .name = "ip",
+					     .was = "192.0.2.6", .is = "192.0.2.7", .at_ms = NOW });
 	expect_step(h, "eth0", NOW + MINUTE, "holter do set-parameter vip ip 192.0.2.6");
 	expect_step(h, "eth0", NOW + 60 * MINUTE, NULL);
 	history_free(h);
@@ -138,10 +138,10 @@ static void another_parameter_was_changed_shortly_before(void **state)
 static void recall(struct history *h, const char *was, const char *is, int64_t at_ms)
 {
 	const struct event_list past = { 0 };
-	struct former change = { FORMER_PARAMETER, "vip",    .name = "nic",
-				 .was = was,       .is = is, .at_ms = at_ms };
+	struct old_value change = { OLD_VALUE_PARAMETER, "vip",    .name = "nic",
+				    .was = was,          .is = is, .at_ms = at_ms };
 	const struct vec settings = { .items = &change, .count = 1 };
-	recalled_formers(&h->formers, &past, &settings);
+	recalled_old_values(&h->old_values, &past, &settings);
 }
 
 static void expect_recalled(const char *was, const char *is, const char *command)
