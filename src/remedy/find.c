@@ -160,6 +160,9 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 	step->unattended = step->risk == REMEDY_RISK_LOW && p->acked_until_ms == 0 &&
 			   root->acked_until_ms == 0 && !find_is_job_running(f->cluster) &&
 			   (!step->overrules || find_fails_clients(p));
+	/* Clients fail for a moment in every evacuation, and the node may be about to reboot. */
+	if (root->id == PROBLEM_NODE_STANDBY && step->overrules)
+		step->unattended = false;
 }
 
 /* An action is repeated only after an operator has done something. */
@@ -269,7 +272,7 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 		return;
 	/* Its rule runs after theirs. */
 	for (size_t i = 0; i < root; i++) {
-		if (f->problems[i].cause == root &&
+		if (f->problems[i].cause == root && f->problems[i].acked_until_ms == 0 &&
 		    (effect == PROBLEM_NO_CAUSE ||
 		     f->problems[i].severity > f->problems[effect].severity))
 			effect = i;

@@ -3,6 +3,7 @@
 
 /* Why Pacemaker is moving resources, and what a fenced node leaves behind. */
 
+#include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -18,7 +19,8 @@ static struct builder *build_move(int64_t stopped_ms, struct pcmk_node **origin)
 	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "fs", "ocf:pacemaker:Dummy"),
 		    PCMK_ROLE_STOPPING, "n1");
 	for (int i = 0; i < 2; i++) {
-		builder_resource(b, group, PCMK_PRIMITIVE, stopped[i], "ocf:pacemaker:Dummy");
+		builder_resource(b, group, PCMK_PRIMITIVE, stopped[i],
+				 i == 0 ? "ocf:heartbeat:IPaddr2" : "ocf:pacemaker:Dummy");
 		builder_operation(b, builder_history(b, stopped[i], "n1", 0, 3), "stop", 20 - i, 0)
 			->last_change.ms = stopped_ms;
 	}
@@ -32,6 +34,10 @@ static void a_standby_is_the_cause_of_what_it_moves(void **state)
 	origin->standby = TRI_TRUE;
 	struct judged judged = judged_build(b);
 	assert_cause(&judged, judged_find(&judged, "resource-stopped", "ip"), "node-standby", "n1");
+	/* Clients fail meanwhile, but `holter fix --yes` must not end the evacuation. */
+	const struct problem *standby = judged_find(&judged, "node-standby", "n1");
+	assert_int_equal(standby->severity, SEVERITY_CRITICAL);
+	assert_steps(standby, "do unstandby n1 (low)");
 	judged_done(&judged);
 
 	/* They had stopped long before. */
