@@ -38,6 +38,7 @@
 #define COUNTERS(X) \
 	X(SESSIONS, "stot") \
 	X(REQUESTS, "req_tot") \
+	X(UPGRADES, "hrsp_1xx") \
 	X(SUCCESSES, "hrsp_2xx") \
 	X(REDIRECTS, "hrsp_3xx") \
 	X(REJECTED, "hrsp_4xx") \
@@ -210,6 +211,8 @@ static struct burst *failed_requests_find_burst(const struct vec *bursts, uint32
 static bool failed_requests_has_responded(const struct proxy_row *row, int64_t errors)
 {
 	const int64_t *more = row->more;
+	if (more[UPGRADES] > 0)
+		return true;
 	if (row->total[SUCCESSES] + row->total[REDIRECTS] + row->total[REJECTED] +
 		    row->total[ERRORS] ==
 	    0)
@@ -226,7 +229,9 @@ static void failed_requests_end_silence(struct proxy_row *row, const struct poll
 	int polls = MIN(silence->prompt_polls + 1, PROMPT_POLLS);
 	if (!is_prompt)
 		polls = silence->is_hung || poll->requests == 0 ? silence->prompt_polls : 0;
-	*silence = (struct silence){ .prompt_polls = polls, .advance = silence->advance };
+	*silence = (struct silence){ .prompt_polls = polls,
+				     .asked_ms = silence->asked_ms,
+				     .advance = silence->advance };
 }
 
 /* Counts all requests to a backend as failed since its last response, once it is known to hang or to fail. */
@@ -238,8 +243,12 @@ static void failed_requests_count_silence(struct proxy_row *row, struct poll *po
 	const bool has_failed = poll->failed > 0;
 	silence->advance = MIN(silence->advance - counted, row->total[OPEN]);
 	poll->failed -= counted;
-	if (has_responded ||
-	    (silence->from_ms != 0 && now_ms - silence->asked_ms > POLLS_APART_MS)) {
+	/* How sessions behaved before an idle period says nothing about those after it. */
+	if (now_ms - silence->asked_ms > POLLS_APART_MS)
+		*silence = (struct silence){ .advance = silence->advance };
+	if (poll->requests > 0)
+		silence->asked_ms = now_ms;
+	if (has_responded) {
 		failed_requests_end_silence(row, poll);
 		return;
 	}
@@ -247,7 +256,6 @@ static void failed_requests_count_silence(struct proxy_row *row, struct poll *po
 		return;
 	if (silence->from_ms == 0)
 		silence->from_ms = poll->from_ms;
-	silence->asked_ms = now_ms;
 	silence->waiting += poll->requests;
 	if (!silence->is_hung && !has_failed &&
 	    (silence->waiting < HUNG_LEAST || now_ms - silence->from_ms < HUNG_MS))

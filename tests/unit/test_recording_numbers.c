@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -445,6 +446,41 @@ static void test_a_backend_that_hangs_fails_from_its_last_response(UNUSED void *
 	arena_free(arena);
 }
 
+/* Polls a backend each second: two short sessions a second for 10s, none for `idle_s`, then two a second for 10s that stay open. */
+static size_t count_bursts_of_long_sessions(int idle_s, bool are_upgraded)
+{
+	struct arena *arena = arena_new();
+	struct failed_requests_memory memory = { 0 };
+	struct bytes text = { 0 };
+	struct vec bursts = { 0 };
+	for (int at_s = 1; at_s <= idle_s + 40; at_s++) {
+		const int64_t now_ms = 1000 * (int64_t)at_s;
+		const int ended = 2 * MIN(at_s, 10);
+		const int open = 2 * MIN(MAX(at_s - 10 - idle_s, 0), 10);
+		const char *answer = arena_printf(
+			arena,
+			"# pxname,svname,stot,scur,hrsp_1xx,hrsp_2xx\nchat,BACKEND,%d,%d,%d,%d\n",
+			ended + open, open, are_upgraded ? open : 0, ended);
+		bytes_reset(&text);
+		failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
+		assert_true(text.len == 0 ||
+			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
+	}
+	const size_t count = bursts.count;
+	failed_requests_done(&memory);
+	bytes_done(&text);
+	vec_done(&bursts);
+	arena_free(arena);
+	return count;
+}
+
+static void test_websockets_and_a_new_pool_are_no_hang(UNUSED void **state)
+{
+	assert_int_equal(count_bursts_of_long_sessions(0, false), 1);
+	assert_int_equal(count_bursts_of_long_sessions(0, true), 0);
+	assert_int_equal(count_bursts_of_long_sessions(60, false), 0);
+}
+
 static void test_damaged_bursts(UNUSED void **state)
 {
 	for (unsigned seed = 1; seed <= 500; seed++) {
@@ -481,6 +517,7 @@ int main(void)
 		cmocka_unit_test(test_bursts_of_failures_are_exact_to_a_poll),
 		cmocka_unit_test(test_no_failure_of_a_burst_is_lost),
 		cmocka_unit_test(test_a_backend_that_hangs_fails_from_its_last_response),
+		cmocka_unit_test(test_websockets_and_a_new_pool_are_no_hang),
 		cmocka_unit_test(test_damaged_bursts),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
