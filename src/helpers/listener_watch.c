@@ -118,6 +118,9 @@ static void listener_watch_query(struct watched_listener *item, struct arena *ar
 				     item->report.name,
 				     NULL };
 	const char *text = output_run_text(arena, argv);
+	/* The sample has run out of time: the last state stays until the next one. */
+	if (*text == '\0' && item->queried_ms != 0)
+		return;
 	const char *active = output_find_value(arena, text, "ActiveState=");
 	item->queried_ms = clock_mono_ms();
 	item->report.state = LISTENER_UNKNOWN;
