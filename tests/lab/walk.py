@@ -22,6 +22,9 @@ ROW = re.compile(r"^[ >]\W*[\w ]+ (\d\d):(\d\d):(\d\d) ")
 DAY_SECONDS = 86400
 FOLDED = "▸"
 SECONDS = 60
+MOVING = {"resource-stopped", "resource-not-promoted"}
+# A cause is as severe as its effects.
+CAUSES_OF_MOVES = {"node-standby", "node-offline", "node-recovering"}
 LATE_SECONDS = 17  # three heartbeats of a helper, and the tick that looks
 
 
@@ -142,8 +145,10 @@ class Walk:
     def problems(self):
         """(code, subject) to the problem, of a snapshot taken now. None that must not be is critical."""
         _, cluster = self.lab.snapshot("node1")
+        critical = {problem["code"] for problem in cluster["problems"] if problem["severity"] == "critical"}
+        allowed = self.may_be_critical | (CAUSES_OF_MOVES if critical & MOVING else set())
         for problem in cluster["problems"]:
-            if problem["severity"] == "critical" and problem["code"] not in self.may_be_critical:
+            if problem["severity"] == "critical" and problem["code"] not in allowed:
                 raise AssertionError(f"critical, and should not be: {problem}")
         return {(problem["code"], problem["subject"]): problem for problem in cluster["problems"]}
 
@@ -177,7 +182,7 @@ class Walk:
         self.begun = time_of_day()
         self.known = collections.Counter(self.shown(self.begun))
         # A snapshot is of an instant, in which what moves may be stopped; a console waits for what comes of it.
-        self.may_be_critical = {"resource-stopped", "resource-not-promoted", *critical}
+        self.may_be_critical = {*MOVING, *critical}
         self.accident = accident
 
     def calm(self):
