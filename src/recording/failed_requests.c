@@ -243,8 +243,9 @@ static void failed_requests_count_silence(struct proxy_row *row, struct poll *po
 	const bool has_failed = poll->failed > 0;
 	silence->advance = MIN(silence->advance - counted, row->total[OPEN]);
 	poll->failed -= counted;
-	/* How sessions behaved before an idle period says nothing about those after it. */
-	if (now_ms - silence->asked_ms > POLLS_APART_MS)
+	/* How sessions behaved before an idle period says nothing about those after it. Blocked clients are not idle. */
+	const bool are_blocked = silence->is_hung && row->was_open > 0;
+	if (now_ms - silence->asked_ms > POLLS_APART_MS && !are_blocked)
 		*silence = (struct silence){ .advance = silence->advance };
 	if (poll->requests > 0)
 		silence->asked_ms = now_ms;
