@@ -119,7 +119,7 @@ static void listener_watch_query(struct watched_listener *item, struct arena *ar
 				     NULL };
 	const char *text = output_run_text(arena, argv);
 	/* The sample has run out of time: the last state stays until the next one. */
-	if (*text == '\0' && item->queried_ms != 0)
+	if (*text == '\0' && output_programs_are_late())
 		return;
 	const char *active = output_find_value(arena, text, "ActiveState=");
 	item->queried_ms = clock_mono_ms();

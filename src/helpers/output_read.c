@@ -36,6 +36,11 @@ static bool output_is_late(int64_t deadline_ms)
 	return deadline_ms != 0 && clock_mono_ms() >= deadline_ms;
 }
 
+bool output_programs_are_late(void)
+{
+	return output_is_late(programs_deadline_ms);
+}
+
 /* False at the deadline. */
 static bool output_await(int fd, int64_t deadline_ms)
 {

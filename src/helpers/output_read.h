@@ -19,6 +19,7 @@ bool output_run(const char *const *argv, struct bytes *out);
 
 /* Gives all programs that are run from now on this much time together: later ones are killed, or not started. 0 ends the limit. */
 void output_limit_programs(int64_t limit_ms);
+bool output_programs_are_late(void);
 
 /* Appends up to `most` bytes of a file, the last ones if it has more. False if it cannot be read. */
 bool output_read_tail(const char *path, size_t most, struct bytes *out);
