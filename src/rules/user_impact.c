@@ -694,7 +694,7 @@ static struct impact user_impact_of_requests(struct rule_context *ctx, const str
 static struct impact user_impact_of_losses(struct rule_context *ctx, const struct problem *worst,
 					   const struct names *failing)
 {
-	/* The search for losses ends when `losses` is full. */
+	/* The search for losses ends when `losses.names` is full. */
 	struct impact impact = { .kind = IMPACT_AT_LEAST,
 				 .hit = user_impact_losses(ctx),
 				 .hits_more = ctx->losses.count > ARRAY_SIZE(ctx->losses.names),
