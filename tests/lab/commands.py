@@ -48,7 +48,7 @@ def proposed():
     found = set()
     for path in glob.glob(f"{HERE}/../../src/rules/*.c"):
         with open(path, encoding="utf-8") as file:
-            calls = re.findall(r"rules_command\(j, ((?:[^()]|\([^()]*\))*)\)", file.read())
+            calls = re.findall(r"rules_command\(\s*ctx,\s+((?:[^()]|\([^()]*\))*)\)", file.read())
         for words in (re.findall(r'"([^"]*)"', call) for call in calls):
             found.update((words[0], word.split("=")[0]) for word in words[1:] if re.match("--?[a-zA-Z]", word))
     return found
