@@ -302,6 +302,22 @@ static size_t catalogue_count_words(const char *pattern)
 	return words;
 }
 
+/* With less fixed text than this, a pattern without its level would claim other messages. */
+#define WORDS_WITHOUT_LEVEL 12
+
+/* A log line is matched without its level, so a pattern that begins with one loses it too. */
+static const char *catalogue_skip_level(const char *pattern)
+{
+	static const char *const levels[] = { "crit: ", "error: ", "warning: ", "notice: " };
+	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
+		const size_t len = strlen(levels[i]);
+		if (strncasecmp(pattern, levels[i], len) == 0 &&
+		    catalogue_count_words(pattern + len) >= WORDS_WITHOUT_LEVEL)
+			return pattern + len;
+	}
+	return pattern;
+}
+
 static const struct catalogue_index *catalogue_index(const struct catalogue_row *rows, size_t count,
 						     struct arena *arena)
 {
@@ -310,14 +326,16 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	for (size_t i = 0; i < count; i++) {
 		for (size_t k = 0; !rows[i].is_left_out && k < rows[i].line_count; k++) {
 			const enum catalogue_field field = rows[i].lines[k].field;
-			const char *pattern = rows[i].lines[k].value;
 			if (field != ROW_TEXT && field != ROW_BEGINS)
 				continue;
+			const char *whole = rows[i].lines[k].value;
+			const char *pattern = catalogue_skip_level(whole);
 			struct windows_word word = catalogue_longest_part(pattern);
 			word.owner = (uint32_t)texts.count;
 			VEC_PUSH(&words, struct windows_word, word);
 			VEC_ADD(&texts, struct catalogue_text, pattern,
-				catalogue_count_words(pattern), &rows[i], field == ROW_BEGINS);
+				catalogue_count_words(pattern), &rows[i],
+				field == ROW_BEGINS || pattern != whole);
 		}
 	}
 	struct catalogue_index *index = arena_alloc(arena, sizeof(*index));

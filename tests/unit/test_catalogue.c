@@ -261,6 +261,32 @@ static void test_priority(void **state)
 	arena_free(arena);
 }
 
+static void test_a_text_may_begin_with_a_level(void **state)
+{
+	struct arena *arena = arena_new();
+	struct folders f;
+	const struct catalogue *c = read_texts("text: error: the till is counted\nmeans: x\n\n"
+					       "text: error: {} failed\nmeans: y\n",
+					       "", &f, arena);
+	static const struct {
+		const char *text;
+		bool is_found;
+	} messages[] = {
+		{ "the till is counted", true },
+		{ "shop: error: the till is counted", true },
+		{ "whether the till is counted", false },
+		{ "the backup failed", false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(messages); i++) {
+		const struct catalogue_said said = { .code = -1,
+						     .text = messages[i].text,
+						     .len = strlen(messages[i].text) };
+		struct catalogue_found found = { 0 };
+		assert_int_equal(catalogue_find(c, &said, &found), messages[i].is_found);
+	}
+	arena_free(arena);
+}
+
 static void test_parts(void **state)
 {
 	struct arena *arena = arena_new();
@@ -467,6 +493,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_examples),
+		cmocka_unit_test(test_a_text_may_begin_with_a_level),
 		cmocka_unit_test(test_priority),
 		cmocka_unit_test(test_parts),
 		cmocka_unit_test(test_mistakes),
