@@ -6,13 +6,15 @@
 A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `archive` for the logs in
 tests/fixtures/past. If the capture has a CIB, Pacemaker's real tools work on a copy of it.
 A line "..." stands for omitted lines, and "..." at the end of a line for the rest of it.
-In "```screen SCENE", the console is compared, without the notes in the margin."""
+In "```screen SCENE", the console is compared, without the notes in the margin.
+In "```demo", each line "> KEYS" is typed into a new demo, and the lines after it are the dialog that this leads to."""
 
 import os
 import re
 import shlex
 import shutil
 import subprocess
+import tempfile
 import time
 import unittest
 
@@ -46,12 +48,20 @@ def matches(shown, printed):
     return re.fullmatch(pattern, "".join(steady(line) + "\n" for line in printed.splitlines())) is not None
 
 
+def dialog(screen):
+    """The lines with text in the open dialog, whose frame is indented by one column."""
+    return "".join(line + "\n" for line in re.findall(r"(?m)^ │(.*)│$", screen) if line.strip())
+
+
 @unittest.skipUnless(cli_case.have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
 class Guide(Case):
+    def environment(self):
+        home = self.folder.name
+        return {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": home, "XDG_RUNTIME_DIR": home}
+
     def enter(self, scene):
         """Returns the environment of a user whose cluster is in this situation."""
-        home = self.folder.name
-        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": home, "XDG_RUNTIME_DIR": home}
+        home, environment = self.folder.name, self.environment()
         sources = "pacemaker = off\ncorosync = off\nhaproxy = {off}"
         if scene == "archive":
             shutil.copyfile(f"{LAB}/../past/cluster.tar.xz", f"{home}/cluster.tar.xz")
@@ -79,18 +89,43 @@ class Guide(Case):
                     cli_case.note_crash(result.returncode, command)
                     self.assertTrue(matches(shown, result.stdout), f"\nThe guide shows:\n{shown}\nholter prints:\n{result.stdout}")
 
+    def open_console(self, environment, *arguments):
+        """Returns a function that runs a tmux command on this console."""
+        socket = tempfile.mkdtemp(dir=self.folder.name) + "/s"
+
+        def tmux(*words):
+            return subprocess.run(["tmux", "-u", "-f", "/dev/null", "-S", socket, *words], env=environment, cwd=self.folder.name,
+                                  capture_output=True, text=True, check=words != ("kill-server",)).stdout
+
+        tmux("new-session", "-d", "-x", "80", "-y", "24", os.path.abspath(HOLTER), *arguments)
+        self.addCleanup(tmux, "kill-server")
+        return tmux
+
+    def wait_for(self, tmux, shown, part=str):
+        end = time.monotonic() + DEADLINE
+        while not matches(shown, part(screen := tmux("capture-pane", "-p"))):
+            self.assertLess(time.monotonic(), end, f"\nThe guide shows:\n{shown}\nThe console shows:\n{screen}")
+            time.sleep(0.1)
+
     @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
     def test_screen(self):
         (scene, block), = blocks("screen")
-        shown = re.sub(r"(?m) *◂.*$", "", block)
-        tmux = ["tmux", "-u", "-f", "/dev/null", "-S", f"{self.folder.name}/tmux"]
-        subprocess.run([*tmux, "new-session", "-d", "-x", "80", "-y", "24", os.path.abspath(HOLTER), "console"], env=self.enter(scene),
-                       cwd=self.folder.name, check=True)
-        self.addCleanup(subprocess.run, [*tmux, "kill-server"], check=False)
-        end = time.monotonic() + DEADLINE
-        while not matches(shown, screen := subprocess.run([*tmux, "capture-pane", "-p"], capture_output=True, text=True, check=True).stdout):
-            self.assertLess(time.monotonic(), end, f"\nThe guide shows:\n{shown}\nThe console shows:\n{screen}")
-            time.sleep(0.1)
+        self.wait_for(self.open_console(self.enter(scene), "console"), re.sub(r"(?m) *◂.*$", "", block))
+
+    @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
+    def test_actions_in_the_demo(self):
+        found = blocks("demo")
+        self.assertGreater(len(found), 2)
+        for _, block in found:
+            tmux = self.open_console(self.environment(), "demo", "--event-every=0")
+            self.wait_for(tmux, "...\n● OK ...\n...\n● pacemaker live ● corosync live ● haproxy:vip live\n...\n")
+            for keys, shown in re.findall(r"(?m)^> (.*)\n((?:(?!> ).*\n)*)", block):
+                if keys == "Enter" or len(keys) == 1:
+                    tmux("send-keys", keys)
+                else:
+                    tmux("send-keys", keys, "Enter")
+                self.wait_for(tmux, shown, dialog)
+            tmux("kill-server")
 
     def test_a_difference_is_noticed(self):
         self.assertTrue(matches("a  03:12\n...\nd ...\n", "a 14:00\nb\nc\nd e\n"))
