@@ -203,6 +203,8 @@ static struct plan *review_make_plan(const struct finding *finding, const struct
 		}
 		words += len + (words[len] != NULL);
 	}
+	VEC_FOREACH (struct step, step, &plan->steps)
+		step->undo_reason = "holter review only previews this command";
 	return plan;
 }
 

@@ -179,6 +179,7 @@ class Review(Case):
         done = run("review", os.path.join(SOURCE, "tests/fixtures/lab/healthy/cib.xml"), "--preview=return-interrupts", "--timeout=60s")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("--name=resource-stickiness", done.stdout)
+        self.assertIn("not possible: holter review only previews this command", done.stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_effects(self):
