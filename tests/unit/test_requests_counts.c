@@ -3,6 +3,7 @@
 
 /* What counts as an error between two readings of HAProxy's counters. */
 
+#include "base/attr.h"
 #include "requests/lost_requests.h"
 #include "support/test.h"
 
@@ -54,11 +55,147 @@ static void denied_requests_are_no_errors_of_the_frontend(void **state)
 	assert_int_equal(requests_astray(&side, 1), 5);
 }
 
+/* A backend with one server, in HTTP mode. */
+struct backend {
+	struct hap_row rows[2];
+	struct cluster_proxy proxies[2];
+	struct served_readings readings;
+	struct served_side side;
+};
+
+static void backend_read(struct backend *b, int64_t ms, bool comparable)
+{
+	const struct served_counts counts = requests_count(&b->proxies[1], 1, ms);
+	requests_note_delay(&b->readings, &counts, comparable);
+	requests_add(&b->readings, &counts, comparable);
+}
+
+/* It has answered 100 requests in 20ms each, and is read at 1s. */
+static int64_t *backend_open(struct backend *b)
+{
+	*b = (struct backend){
+		.rows = { { .type = HAP_SERVER, .state = HAP_STATE_UP },
+			  { .type = HAP_BACKEND, .state = HAP_STATE_UP } },
+		.proxies = { { .row = &b->rows[0] }, { .row = &b->rows[1] } },
+		.readings = requests_readings_none(),
+		.side = { .proxy = &b->proxies[1], .servers = 1, .readings = &b->readings },
+	};
+	int64_t *numbers = b->rows[1].numbers;
+	numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = numbers[HAP_HRSP_2XX] = 100;
+	numbers[HAP_RTIME] = 20;
+	numbers[HAP_LASTCHG] = 1000;
+	backend_read(b, 1000, false);
+	return numbers;
+}
+
+static void refused_requests_get_their_reason_from_the_state_of_the_backend(void **state)
+{
+	static const enum problem_code codes[] = { PROBLEM_QUEUE_TIMEOUT, PROBLEM_BACKEND_WAS_DOWN,
+						   PROBLEM_BACKEND_WITHOUT_SERVERS };
+	static const struct {
+		size_t servers;
+		enum hap_state state;
+		int64_t changed_s;
+		enum problem_code code;
+	} rows[] = {
+		{ 1, HAP_STATE_UP, 1000, PROBLEM_QUEUE_TIMEOUT },
+		{ 1, HAP_STATE_UP, -1, PROBLEM_QUEUE_TIMEOUT },
+		{ 1, HAP_STATE_UP, 3, PROBLEM_BACKEND_WAS_DOWN },
+		{ 1, HAP_STATE_DOWN, 1000, PROBLEM_BACKEND_WAS_DOWN },
+		{ 0, HAP_STATE_UP, 1000, PROBLEM_BACKEND_WITHOUT_SERVERS },
+		{ 0, HAP_STATE_UP, 3, PROBLEM_BACKEND_WITHOUT_SERVERS },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		b.side.servers = rows[i].servers;
+		b.rows[1].state = rows[i].state;
+		numbers[HAP_LASTCHG] = rows[i].changed_s;
+		numbers[HAP_REQ_TOT] += 30;
+		numbers[HAP_ECON] += 30;
+		backend_read(&b, 11000, true);
+		for (size_t k = 0; k < ARRAY_SIZE(codes); k++)
+			assert_int_equal(requests_count_loss(requests_way_find(codes[k]), &b.side).lost,
+					 codes[k] == rows[i].code ? 30 : 0);
+	}
+}
+
+static void a_loss_has_ended_when_several_more_would_have_failed(void **state)
+{
+	static const struct {
+		int64_t after_ms, good, failed;
+		bool has_recovered;
+	} rows[] = {
+		{ 6000, 50, 0, true },
+		{ 4000, 50, 0, false },
+		{ 6000, 5, 0, false },
+		{ 6000, 50, 1, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		numbers[HAP_REQ_TOT] += 100;
+		numbers[HAP_HRSP_5XX] += 20;
+		numbers[HAP_BOUT] += 1000;
+		backend_read(&b, 11000, true);
+		numbers[HAP_REQ_TOT] += rows[i].good + rows[i].failed;
+		numbers[HAP_HRSP_5XX] += rows[i].failed;
+		numbers[HAP_BOUT] += 1000;
+		backend_read(&b, 11000 + rows[i].after_ms, true);
+		const struct served_loss loss = { .lost = 20, .all = 100 + rows[i].good };
+		assert_int_equal(requests_has_recovered(&b.readings, &loss), rows[i].has_recovered);
+	}
+}
+
+static void a_few_bad_requests_need_another_reading(void **state)
+{
+	static const struct {
+		enum hap_number number;
+		int64_t more, rate;
+		bool is_undecided;
+	} rows[] = {
+		{ HAP_HRSP_5XX, 3, 1, true },   { HAP_ECON, 3, 1, true },
+		{ HAP_SCUR, 3, 1, true },       { HAP_HRSP_5XX, 30, 1, false },
+		{ HAP_HRSP_5XX, 3, 0, false },  { HAP_HRSP_2XX, 3, 1, false },
+		{ HAP_HRSP_5XX, 0, 1, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		numbers[rows[i].number] += rows[i].more;
+		numbers[HAP_RATE] = rows[i].rate;
+		backend_read(&b, 3000, true);
+		assert_int_equal(requests_are_undecided(&b.side), rows[i].is_undecided);
+	}
+}
+
+static void a_delay_lasts_through_an_idle_reading_until_responses_are_quick(void **state)
+{
+	const struct served_way *slow = requests_way_find(PROBLEM_ANSWERS_SLOW);
+	struct backend b;
+	int64_t *numbers = backend_open(&b);
+	/* Ten responses of 3s raise the mean of 110 to 290ms. */
+	numbers[HAP_REQ_TOT] = 110;
+	numbers[HAP_RTIME] = 290;
+	backend_read(&b, 5000, true);
+	assert_in_range(requests_level(slow, &b.side), 2900, 3100);
+	backend_read(&b, 7000, true);
+	assert_in_range(requests_level(slow, &b.side), 2900, 3100);
+	numbers[HAP_REQ_TOT] = 120;
+	numbers[HAP_RTIME] = 268;
+	backend_read(&b, 9000, true);
+	assert_int_equal(requests_level(slow, &b.side), -1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cleared_counters_begin_a_new_count),
 		cmocka_unit_test(denied_requests_are_no_errors_of_the_frontend),
+		cmocka_unit_test(refused_requests_get_their_reason_from_the_state_of_the_backend),
+		cmocka_unit_test(a_loss_has_ended_when_several_more_would_have_failed),
+		cmocka_unit_test(a_few_bad_requests_need_another_reading),
+		cmocka_unit_test(a_delay_lasts_through_an_idle_reading_until_responses_are_quick),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

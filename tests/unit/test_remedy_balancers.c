@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The steps for HAProxy, keepalived and VIPs. */
+
+#include <string.h>
+
+#include "base/attr.h"
+#include "model/tri.h"
+#include "support/builder.h"
+#include "support/recorded.h"
+#include "support/remedies.h"
+#include "support/test.h"
+
+#define VIP "192.0.2.100"
+#define HOST(name, keepalived, haproxy, error) \
+	"host\t" name "\t" keepalived "\t" haproxy "\t\t" error "\n"
+#define HEALTHY(name) HOST(name, "running", "running", "")
+#define HOLDS         "address\t" VIP "\n"
+#define VRRP(id, priority, password, nopreempt) \
+	"vrrp\tshop\teth0\t" id "\t" priority "\t1000\t" password "\t1\t0\t" nopreempt \
+	"\nvip\t" VIP "\n"
+#define LOWER          VRRP("51", "90", "7", "0")
+#define HIGHER         VRRP("51", "110", "7", "0")
+#define FAULT(trouble) "state\tFAULT\t" trouble "\t\t-1\t\n"
+#define SERVING_LB2    HEALTHY("lb2") HOLDS VRRP("51", "100", "7", "0")
+#define STOPS(program) \
+	"stopped\t" program "\t1763999991000\nstopped\t" program "\t1763999997000\n"
+
+struct row {
+	const char *lb1; /* its network document */
+	const char *expected;
+};
+
+/* Two hosts without Pacemaker. lb2 holds the VIP and serves. */
+static void assert_rows(struct problem problem, const struct row *rows, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb1");
+		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "STOP");
+		builder_haproxy(b, "lb2");
+		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+		struct snapshot *snapshot = builder_snapshot(b);
+		if (strstr(rows[i].lb1, "\trunning\tstopped\t") != NULL)
+			snapshot->sources[0].status.state = FETCH_FAILED;
+		remedies_add_network(snapshot, "network:lb1", rows[i].lb1);
+		remedies_add_network(snapshot, "network:lb2", SERVING_LB2);
+		struct cluster *cluster = recorded_cluster(snapshot);
+		assert_remedy(cluster, problem, rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+static struct problem about(enum problem_code id, enum thing_kind kind, const char *name)
+{
+	return (struct problem){ .id = id,
+				 .severity = SEVERITY_WARNING,
+				 .about = { .kind = kind, .name = name },
+				 .said = { .place = "lb1" } };
+}
+
+static void a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip(void **state)
+{
+#define HANGS HOST("lb1", "running", "suspended", "")
+	static const struct row rows[] = {
+		{ HANGS LOWER, "haproxy-restart lb1 (unattended); !fix-file; !stop-interference" },
+		{ HANGS HIGHER, "haproxy-restart lb1 (stops)" },
+		{ HANGS VRRP("51", "110", "7", "1"), "haproxy-restart lb1 (unattended)" },
+		{ HOST("lb1", "running", "stopped", "") LOWER, "haproxy-restart lb1 (low)" },
+		{ HOST("lb1", "running", "stopped", "unknown keyword") LOWER,
+		  "fix-file /etc/haproxy/haproxy.cfg on lb1; haproxy-restart lb1" },
+		{ HOST("lb1", "running", "stopped", "") LOWER STOPS("haproxy"),
+		  "stop-interference haproxy on lb1; haproxy-restart lb1" },
+	};
+	assert_rows(about(PROBLEM_HAPROXY_DOWN, THING_HAPROXY, "lb1"), rows, ARRAY_SIZE(rows));
+}
+
+static void a_fixed_configuration_is_reloaded_unless_haproxy_is_down(void **state)
+{
+	static const struct row rows[] = {
+		{ HOST("lb1", "running", "running", "unknown keyword"),
+		  "fix-file; haproxy-reload lb1; !haproxy-reload lb2; !haproxy-restart" },
+		{ HOST("lb1", "running", "stopped", "unknown keyword"),
+		  "fix-file; haproxy-restart lb1; !haproxy-reload" },
+	};
+	assert_rows(about(PROBLEM_HAPROXY_CONF_INVALID, THING_HAPROXY, "lb1"), rows,
+		    ARRAY_SIZE(rows));
+}
+
+static void a_changed_limit_is_reloaded_by_each_haproxy_that_responds(void **state)
+{
+	static const struct row rows[] = {
+		{ HEALTHY("lb1"), "fix-file; haproxy-reload lb1; haproxy-reload lb2" },
+		{ HOST("lb1", "running", "stopped", ""), "!haproxy-reload lb1; haproxy-reload lb2" },
+	};
+	struct problem full = about(PROBLEM_FRONTEND_FULL, THING_FRONTEND, "shop");
+	assert_rows(full, rows, ARRAY_SIZE(rows));
+	full.over = true;
+	assert_rows(full, &(struct row){ HEALTHY("lb1"), "!" }, 1);
+}
+
+static void only_the_haproxy_with_a_closed_frontend_is_reloaded(void **state)
+{
+	assert_rows(about(PROBLEM_FRONTEND_CLOSED, THING_FRONTEND, "shop"),
+		    &(struct row){ HEALTHY("lb1"), "haproxy-reload lb1; !haproxy-reload lb2" }, 1);
+	assert_rows(about(PROBLEM_FRONTEND_CLOSED, THING_FRONTEND, "api"),
+		    &(struct row){ HEALTHY("lb1"), "!haproxy-reload" }, 1);
+}
+
+static void a_vrrp_fault_is_repaired_by_its_cause(void **state)
+{
+	static const struct row rows[] = {
+		{ HEALTHY("lb1") LOWER FAULT("interface"), "repair-link lb1; !fix-file" },
+		{ HEALTHY("lb1") LOWER FAULT("script"),
+		  "fix-file /etc/keepalived/keepalived.conf on lb1; !repair-link; !haproxy-restart" },
+		{ HOST("lb1", "running", "stopped", "") LOWER FAULT("script"),
+		  "haproxy-restart lb1; !fix-file; !keepalived-restart" },
+		{ HEALTHY("lb1") LOWER FAULT("script") STOPS("haproxy"),
+		  "stop-interference haproxy; !fix-file" },
+		{ HOST("lb1", "stopped", "running", "") LOWER, "keepalived-restart lb1 (low)" },
+		{ HOST("lb1", "stopped", "running", "") HIGHER, "keepalived-restart lb1 (stops)" },
+		{ HOST("lb1", "stopped", "running", "") LOWER STOPS("keepalived"),
+		  "stop-interference keepalived on lb1; keepalived-restart lb1" },
+		{ HOST("lb1", "suspended", "running", "") LOWER,
+		  "keepalived-restart lb1 (unattended)" },
+	};
+	assert_rows(about(PROBLEM_VRRP_FAULT, THING_VIP, VIP), rows, ARRAY_SIZE(rows));
+}
+
+static void two_holders_differ_in_their_configuration_or_do_not_hear_each_other(void **state)
+{
+	static const char differ[] = "fix-file /etc/keepalived/keepalived.conf; !unblock-traffic";
+	static const struct row rows[] = {
+		{ HEALTHY("lb1") HOLDS LOWER, "unblock-traffic " VIP "; !fix-file" },
+		{ HEALTHY("lb1") HOLDS VRRP("52", "90", "7", "0"), differ },
+		{ HEALTHY("lb1") HOLDS VRRP("51", "90", "8", "0"), differ },
+		{ HOST("lb1", "suspended", "running", "") HOLDS LOWER,
+		  "keepalived-restart lb1 (stops); !unblock-traffic; !fix-file" },
+	};
+	assert_rows(about(PROBLEM_VIP_SHARED, THING_VIP, VIP), rows, ARRAY_SIZE(rows));
+}
+
+#define ADDRESS(id, address) \
+	"<primitive id='" id "' class='ocf' provider='heartbeat' type='IPaddr2'>" \
+	"<instance_attributes id='a" id "'><nvpair id='b" id "' name='ip' value='" address \
+	"'/></instance_attributes></primitive>"
+#define WITH_HAPROXY(id) \
+	"<rsc_colocation id='c" id "' rsc='" id "' with-rsc='haproxy-clone' score='INFINITY'/>"
+
+/* HAProxy runs on oak and elm. The VIPs "near" on oak and "far" on elm lead to it, and "db" on oak does not. */
+static struct builder *with_pacemaker(struct pcmk_resource **near)
+{
+	static const char agent[] = "ocf:heartbeat:IPaddr2";
+	struct builder *b = builder_members("oak", "elm", NULL);
+	*near = builder_resource(b, NULL, PCMK_PRIMITIVE, "near", agent);
+	builder_run(b, *near, PCMK_ROLE_STARTED, "oak");
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "far", agent), PCMK_ROLE_STARTED,
+		    "elm");
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "db", agent), PCMK_ROLE_STARTED,
+		    "oak");
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "haproxy-clone", NULL);
+	for (size_t i = 0; i < 2; i++)
+		builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
+			    PCMK_ROLE_STARTED, i == 0 ? "oak" : "elm");
+	builder_cib(b, "<resources>" ADDRESS("near", VIP) ADDRESS("far", "192.0.2.101")
+			       ADDRESS("db", "192.0.2.102")
+		    "<clone id='haproxy-clone'><primitive id='haproxy' class='systemd' "
+		    "type='haproxy'/></clone></resources><constraints>" WITH_HAPROXY("near")
+			    WITH_HAPROXY("far") "</constraints>");
+	return b;
+}
+
+static void only_its_own_vips_are_moved_from_a_hung_haproxy(void **state)
+{
+	struct pcmk_resource *near;
+	struct cluster *cluster = builder_join(with_pacemaker(&near), NULL, 0);
+	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
+	hung.about.node = "oak";
+	assert_remedy(cluster, hung, "move near; haproxy-restart oak (stops); !move far; !move db");
+	hung.command = "ping -c 3 oak";
+	assert_remedy(cluster, hung, "inspect; !move; !haproxy-restart");
+	cluster_free(cluster);
+}
+
+static void a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it(void **state)
+{
+	static const struct {
+		int8_t maintenance_mode, is_managed;
+		const char *expected;
+	} rows[] = {
+		{ TRI_TRUE, TRI_FALSE, "maintenance-mode off (stops); refresh near; !manage" },
+		{ TRI_FALSE, TRI_FALSE, "manage near (stops); refresh near; !maintenance-mode" },
+		{ TRI_FALSE, TRI_TRUE, "!manage; !maintenance-mode; !node-maintenance" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct pcmk_resource *near;
+		struct builder *b = with_pacemaker(&near);
+		builder_pacemaker(b)->maintenance_mode = rows[i].maintenance_mode;
+		near->managed = rows[i].is_managed;
+		struct snapshot *snapshot = builder_snapshot(b);
+		remedies_add_network(snapshot, "network:oak", HOST("oak", "unknown", "running", ""));
+		remedies_add_network(snapshot, "network:elm", HOST("elm", "unknown", "running", ""));
+		struct cluster *cluster = recorded_cluster(snapshot);
+		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, THING_RESOURCE, "near"),
+			      rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+static void a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it(void **state)
+{
+	struct pcmk_resource *near;
+	struct snapshot *snapshot = builder_snapshot(with_pacemaker(&near));
+	remedies_add_network(snapshot, "network:oak", HOST("oak", "unknown", "running", "") HOLDS);
+	remedies_add_network(snapshot, "network:elm", HOST("elm", "unknown", "running", "") HOLDS);
+	struct cluster *cluster = recorded_cluster(snapshot);
+	assert_remedy(cluster, about(PROBLEM_VIP_SHARED, THING_RESOURCE, "near"),
+		      "refresh near elm (stops); run-command ssh elm ip address flush to " VIP
+		      "; !refresh near oak; !run-command ssh oak");
+	cluster_free(cluster);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip),
+		cmocka_unit_test(a_fixed_configuration_is_reloaded_unless_haproxy_is_down),
+		cmocka_unit_test(a_changed_limit_is_reloaded_by_each_haproxy_that_responds),
+		cmocka_unit_test(only_the_haproxy_with_a_closed_frontend_is_reloaded),
+		cmocka_unit_test(a_vrrp_fault_is_repaired_by_its_cause),
+		cmocka_unit_test(two_holders_differ_in_their_configuration_or_do_not_hear_each_other),
+		cmocka_unit_test(only_its_own_vips_are_moved_from_a_hung_haproxy),
+		cmocka_unit_test(a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it),
+		cmocka_unit_test(a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The steps for the backend "web", whose servers are on oak and elm. */
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "model/server_state.h"
+#include "model/tri.h"
+#include "support/builder.h"
+#include "support/recorded.h"
+#include "support/remedies.h"
+#include "support/test.h"
+
+#define UNIT(port, found, name, state) \
+	"service 192.0.2.1:" port "\nfound " found "\nunit " name ".service\nstate " state "\n"
+#define RUNS    UNIT("80", "listens", "web", "active running")
+#define FAILED  UNIT("80", "noted", "web", "failed failed")
+#define STOPPED UNIT("80", "noted", "web", "inactive dead")
+
+struct site {
+	struct builder *b;
+	struct pcmk_node *node; /* oak */
+	struct hap_row *oak;
+	struct hap_row *elm;
+};
+
+static struct hap_row *add_server(struct builder *b, const char *name, const char *address,
+				  const char *status, const char *check)
+{
+	struct hap_row *row = builder_row(b, HAP_SERVER, "web", name, status);
+	row->texts[HAP_ADDR] = address;
+	row->texts[HAP_CHECK_STATUS] = check;
+	row->numbers[HAP_WEIGHT] = 1;
+	row->numbers[HAP_LASTCHG] = 30;
+	return row;
+}
+
+static struct site site_new(const char *oak_status, const char *check, const char *elm_status)
+{
+	struct site site = { .b = builder_new() };
+	site.node = builder_node(site.b, "oak", "1", PCMK_NODE_MEMBER);
+	builder_node(site.b, "elm", "2", PCMK_NODE_MEMBER);
+	builder_haproxy(site.b, "lb");
+	site.oak = add_server(site.b, "oak", "192.0.2.1:80", oak_status, check);
+	site.elm = add_server(site.b, "elm", "192.0.2.2:80", elm_status, NULL);
+	builder_row(site.b, HAP_BACKEND, "web", "BACKEND", "UP");
+	return site;
+}
+
+/* `units`: what oak reports; NULL: it is not monitored. */
+static void assert_site(struct builder *b, const char *units, struct problem problem,
+			const char *expected)
+{
+	struct snapshot *snapshot = builder_snapshot(b);
+	if (units != NULL)
+		remedies_add_units(snapshot, "oak", units);
+	struct cluster *cluster = recorded_cluster(snapshot);
+	assert_remedy(cluster, problem, expected);
+	cluster_free(cluster);
+}
+
+static struct problem about_oak(enum problem_code id)
+{
+	return (struct problem){ .id = id,
+				 .severity = SEVERITY_WARNING,
+				 .kind = PROBLEM_LESS,
+				 .haproxy = "lb",
+				 .about = { THING_SERVER, "web/oak", "oak", "web" } };
+}
+
+static struct problem about_web(enum problem_code id)
+{
+	return (struct problem){ .id = id,
+				 .severity = SEVERITY_CRITICAL,
+				 .kind = PROBLEM_LOSS,
+				 .of_clients = true,
+				 .haproxy = "lb",
+				 .about = { THING_BACKEND, "web", .proxy = "web" } };
+}
+
+static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(void **state)
+{
+	static const struct {
+		const char *units, *expected;
+	} rows[] = {
+		{ FAILED, "service-restart web/oak (unattended); fix-file web on oak; "
+			  "service-restart web/oak; !repair-database; !unblock-traffic" },
+		{ FAILED "shares 192.0.2.1:81\n", "service-restart web/oak (unattended)" },
+		{ RUNS, "service-restart web/oak (unattended)" },
+		{ STOPPED, "service-restart web/oak (low)" },
+		{ RUNS "shares 192.0.2.1:81\n", "service-restart web/oak (stops)" },
+		{ RUNS "stops api.service\n", "service-restart web/oak (stops)" },
+		{ UNIT("80", "guessed", "web", "active running"), "service-restart web/oak (stops)" },
+		{ FAILED "pacemaker yes\n", "!service-restart; fix-file web" },
+		{ FAILED "taken nginx.service\n", "free-port nginx.service on oak; service-restart" },
+		{ FAILED "taken nginx.service\ncontrolled yes\n", "free-port; !service-restart" },
+		{ NULL, "!service-restart; !power-on; fix-file web on oak" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_site(site_new("DOWN", "L7TOUT", "UP").b, rows[i].units,
+			    about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
+}
+
+static void a_unit_on_a_node_in_maintenance_is_not_restarted_unattended(void **state)
+{
+	for (int is_standby = 0; is_standby <= 1; is_standby++) {
+		struct site site = site_new("DOWN", "L4CON", "UP");
+		*(is_standby ? &site.node->standby : &site.node->maintenance) = TRI_TRUE;
+		assert_site(site.b, FAILED, about_oak(PROBLEM_SERVER_DOWN),
+			    "service-restart web/oak (low)");
+	}
+}
+
+static void a_check_without_any_response_points_to_the_network_or_the_host(void **state)
+{
+	static const char network[] = "unblock-traffic web/oak; repair-link oak; !power-on";
+	static const struct {
+		const char *check, *result, *units, *expected;
+	} rows[] = {
+		{ "L4TOUT", NULL, RUNS, network },
+		{ "L4CON", "No route to host", RUNS, network },
+		{ "L4CON", "Network is unreachable", RUNS, network },
+		{ "L4CON", "Permission denied", RUNS, network },
+		{ "L4CON", "Connection refused", FAILED, "service-restart; !unblock-traffic" },
+		{ "L4TOUT", NULL, NULL, "power-on oak; repair-link oak; !unblock-traffic" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new("DOWN", rows[i].check, "UP");
+		site.oak->texts[HAP_LAST_CHK] = rows[i].result;
+		assert_site(site.b, rows[i].units, about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
+	}
+}
+
+static void a_server_that_another_haproxy_reaches_is_not_restarted(void **state)
+{
+	static const char restart[] = "service-restart web/oak; !unblock-traffic";
+	static const struct {
+		const char *check;
+		int64_t down_s;
+		const char *other_address, *other_status, *units, *expected;
+	} rows[] = {
+		{ "L4CON", 30, "192.0.2.1:80", "UP", RUNS,
+		  "unblock-traffic web/oak on lb; !service-restart" },
+		{ "L4CON", 1, "192.0.2.1:80", "UP", RUNS, restart },
+		{ "L7STS", 30, "192.0.2.1:80", "UP", RUNS, restart },
+		{ "L4CON", 30, "192.0.2.1:81", "UP", RUNS, restart },
+		{ "L4CON", 30, "192.0.2.1:80", "DOWN", RUNS, restart },
+		{ "L4CON", 30, "192.0.2.1:80", "UP", FAILED, restart },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new("DOWN", rows[i].check, "UP");
+		site.oak->numbers[HAP_LASTCHG] = rows[i].down_s;
+		builder_haproxy(site.b, "lb2");
+		add_server(site.b, "oak", rows[i].other_address, rows[i].other_status, NULL);
+		builder_row(site.b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct problem problem = about_oak(PROBLEM_NODE_SERVERS_DOWN);
+		problem.about = (struct thing){ .kind = THING_NODE, .name = "oak" };
+		assert_site(site.b, rows[i].units, problem, rows[i].expected);
+	}
+}
+
+static void running_units_that_all_fail_the_same_check_point_to_haproxy_cfg(void **state)
+{
+	static const char config[] = "fix-file /etc/haproxy/haproxy.cfg; service-restart";
+	static const char units[] = "!fix-file /etc; service-restart web/a; service-restart web/b";
+	static const struct {
+		const char *check;
+		int64_t code;
+		const char *found, *unit_state, *expected;
+	} rows[] = {
+		{ "L7STS", 404, "listens", "active running", config },
+		{ "L7STS", 503, "listens", "active running", units },
+		{ "L4CON", -1, "noted", "active running", config },
+		{ "L4CON", -1, "listens", "active running", units },
+		{ "L4CON", -1, "noted", "failed failed", units },
+		{ "L7RSP", -1, "noted", "active running", units },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("oak", NULL);
+		builder_corosync_node(b, 1, "oak", "192.0.2.1");
+		builder_haproxy(b, "lb");
+		add_server(b, "a", "192.0.2.1:80", "DOWN", rows[i].check)->numbers[HAP_CHECK_CODE] =
+			rows[i].code;
+		add_server(b, "b", "192.0.2.1:81", "DOWN", rows[i].check)->numbers[HAP_CHECK_CODE] =
+			rows[i].code;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+		assert_site(b,
+			    arena_printf(arena, UNIT("80", "%s", "a", "%s") UNIT("81", "%s", "b", "%s"),
+					 rows[i].found, rows[i].unit_state, rows[i].found,
+					 rows[i].unit_state),
+			    about_web(PROBLEM_BACKEND_DOWN), rows[i].expected);
+	}
+	arena_free(arena);
+}
+
+static void working_servers_are_restarted_last_and_never_unattended(void **state)
+{
+	static const struct {
+		enum problem_code id;
+		const char *expected;
+	} rows[] = {
+		{ PROBLEM_PROBE_FAILED,
+		  "unblock-traffic web; fix-file /etc; service-restart web/oak (stops)" },
+		{ PROBLEM_TRAFFIC_STOPPED, "unblock-traffic web; fix-file /etc; !service-restart" },
+		{ PROBLEM_APPLICATION_ERRORS,
+		  "wait; service-restart web/oak (stops); !unblock-traffic; !fix-file" },
+		{ PROBLEM_ANSWERS_MISSING, "fix-file /etc; service-restart web/oak (stops)" },
+		{ PROBLEM_CONNECTIONS_RETRIED, "unblock-traffic web; service-restart" },
+		{ PROBLEM_CONNECTIONS_SLOW, "unblock-traffic web; service-restart" },
+		{ PROBLEM_SERVERS_REFUSE, "unblock-traffic web; service-restart" },
+		{ PROBLEM_ANSWERS_CUT, "unblock-traffic web; service-restart" },
+		{ PROBLEM_BACKEND_WAS_DOWN, "wait; !service-restart" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_web(rows[i].id),
+			    rows[i].expected);
+}
+
+static void a_problem_that_is_over_or_minor_restarts_nothing(void **state)
+{
+	struct problem over = about_oak(PROBLEM_SERVER_DOWN);
+	struct problem minor = over;
+	over.over = true;
+	minor.severity = SEVERITY_INFO;
+	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, over, "!");
+	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, minor, "!");
+}
+
+static void an_outlier_still_serves_but_a_failing_server_does_not(void **state)
+{
+	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_OUTLIER),
+		    "service-restart web/oak (stops)");
+	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_FAILS_REQUESTS),
+		    "service-restart web/oak (unattended); unblock-traffic web/oak");
+}
+
+static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
+{
+	struct problem problem = about_oak(PROBLEM_SERVER_FAILS_REQUESTS);
+	problem.command = "holter do server-drain web/oak";
+	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, problem,
+		    "service-restart web/oak; server-drain web/oak");
+	assert_site(site_new("UP", "L7OK", "UP").b, NULL, problem, "server-drain web/oak; fix-file");
+}
+
+static void only_what_an_operator_took_out_is_put_back(void **state)
+{
+	static const struct {
+		enum problem_code id;
+		const char *status;
+		int64_t weight;
+		uint32_t admin;
+		const char *expected;
+	} rows[] = {
+		{ PROBLEM_SERVER_MAINT, "MAINT", 1, 0, "server-ready web/oak (low); !server-weight" },
+		{ PROBLEM_SERVER_DRAIN, "DRAIN", 1, 0, "server-ready web/oak (low)" },
+		{ PROBLEM_SERVER_DRAIN, "DRAIN", 0, 0, "server-weight web/oak 100% (low)" },
+		{ PROBLEM_SERVER_MAINT, "MAINT (resolution)", 1, 0, "!server-" },
+		{ PROBLEM_SERVER_MAINT, "MAINT", 1, SERVER_CONFIGURED_MAINT, "!server-" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new(rows[i].status, NULL, "UP");
+		site.oak->numbers[HAP_WEIGHT] = rows[i].weight;
+		if (rows[i].admin != 0)
+			builder_server_state(site.b, site.oak, rows[i].admin);
+		assert_site(site.b, RUNS, about_oak(rows[i].id), rows[i].expected);
+	}
+}
+
+static void all_servers_are_put_back_only_if_all_were_taken_out(void **state)
+{
+	static const struct {
+		const char *oak, *elm;
+		int64_t weight;
+		const char *expected;
+	} rows[] = {
+		{ "MAINT", "DRAIN", 1, "server-ready web/* (unattended); !server-weight" },
+		{ "DRAIN", "DRAIN", 0, "server-weight web/* 100% (unattended); !server-ready" },
+		{ "DOWN", "MAINT", 1, "!server-ready web/*; service-restart web/oak" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new(rows[i].oak, "L4CON", rows[i].elm);
+		site.oak->numbers[HAP_WEIGHT] = site.elm->numbers[HAP_WEIGHT] = rows[i].weight;
+		assert_site(site.b, FAILED, about_web(PROBLEM_BACKEND_DOWN), rows[i].expected);
+	}
+}
+
+static void a_flapping_server_is_not_restarted(void **state)
+{
+	struct arena *arena = arena_new();
+	const struct problem flapping = about_oak(PROBLEM_SERVER_FLAPPING);
+	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, flapping,
+		    "repair-link oak; fix-file web on oak; !stop-interference; !service-restart");
+	assert_site(site_new("DOWN", "L4CON", "UP").b,
+		    arena_printf(arena, STOPPED "stopped %lld\nstopped %lld\n",
+				 (long long)BUILDER_NOW_MS - 9000, (long long)BUILDER_NOW_MS - 3000),
+		    flapping, "stop-interference web on oak; !repair-link");
+	arena_free(arena);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
+		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
+		cmocka_unit_test(a_check_without_any_response_points_to_the_network_or_the_host),
+		cmocka_unit_test(a_server_that_another_haproxy_reaches_is_not_restarted),
+		cmocka_unit_test(running_units_that_all_fail_the_same_check_point_to_haproxy_cfg),
+		cmocka_unit_test(working_servers_are_restarted_last_and_never_unattended),
+		cmocka_unit_test(a_problem_that_is_over_or_minor_restarts_nothing),
+		cmocka_unit_test(an_outlier_still_serves_but_a_failing_server_does_not),
+		cmocka_unit_test(a_drain_comes_after_a_restart_unless_none_is_possible),
+		cmocka_unit_test(only_what_an_operator_took_out_is_put_back),
+		cmocka_unit_test(all_servers_are_put_back_only_if_all_were_taken_out),
+		cmocka_unit_test(a_flapping_server_is_not_restarted),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
