@@ -21,7 +21,7 @@
 #define CAUSES_WHOLE       40
 #define SAME_RULE_WHOLE    4
 #define CONSEQUENCES_WHOLE 8
-#define CROWD_NAMED        60 /* of what one line tells */
+#define GROUP_LISTED_MAX   60 /* subjects of a group of problems */
 
 #define LABEL_WIDTH 9
 
@@ -201,8 +201,8 @@ static void count_family(const struct problems *problems, size_t first, size_t e
 		count_code(more, problems->items[i].code);
 }
 
-/* Many that are alike: one line, and what it tells of, since nobody can unfold a report. Notes in `told` which these are. */
-static void put_crowd(struct sheet *sheet, const struct problems *problems, size_t cause,
+/* Prints one line for a group of similar problems, with their subjects, since a report cannot be expanded. Marks them in `told`. */
+static void text_problems_put_group(struct sheet *sheet, const struct problems *problems, size_t cause,
 		      const char *words, bool *told)
 {
 	const struct problem *problem = &problems->items[cause];
@@ -212,12 +212,12 @@ static void put_crowd(struct sheet *sheet, const struct problems *problems, size
 	struct bytes names = { 0 };
 	for (size_t i = 0; i < count; i++, at = problem_group_next(problems, at)) {
 		told[at] = true;
-		if (i < CROWD_NAMED)
+		if (i < GROUP_LISTED_MAX)
 			bytes_printf(&names, "%s%s", i > 0 ? " " : "", problems->items[at].subject);
 		count_family(problems, at + 1, problem_effects_end(problems, at), &follow);
 	}
-	if (count > CROWD_NAMED)
-		bytes_printf(&names, " and %zu more", count - CROWD_NAMED);
+	if (count > GROUP_LISTED_MAX)
+		bytes_printf(&names, " and %zu more", count - GROUP_LISTED_MAX);
 	bytes_printf(&names, " [%s]", problem->code);
 	sheet_severity(sheet, TEXT_MARGIN, problem->severity);
 	sheet_line(sheet, TEXT_MARGIN + 11, "%s", words);
@@ -244,7 +244,7 @@ static void put_all(struct sheet *sheet, const struct world_cluster *wc, int64_t
 			continue;
 		const char *words = whole < CAUSES_WHOLE ? problem_group_words(problems, i) : NULL;
 		if (words != NULL) {
-			put_crowd(sheet, problems, i, words, told);
+			text_problems_put_group(sheet, problems, i, words, told);
 			whole++;
 		} else if (whole < CAUSES_WHOLE &&
 			   count_code(&causes, problems->items[i].code) <= SAME_RULE_WHOLE) {

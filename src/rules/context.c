@@ -14,11 +14,15 @@
 #include "base/text.h"
 #include "changes/history.h"
 
+/* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
+ * thousand resources must not take a second to check. */
+#define PROBLEMS_PER_RULE_MAX 1000
+
 struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about)
 {
 	if (!map_add(&ctx->rule_subjects, subject, ctx->count))
 		return NULL;
-	if (ctx->rule_count == JUDGE_RULE_MAX) {
+	if (ctx->rule_count == PROBLEMS_PER_RULE_MAX) {
 		ctx->rule_kept++;
 		return NULL;
 	}

@@ -25,10 +25,6 @@ struct fencing;
 struct node_servers;
 struct path_builder;
 
-/* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
- * thousand resources must not take a second to check. */
-#define JUDGE_RULE_MAX 1000
-
 /* Servers, or backends, of one name that have the same state in several instances. */
 struct sighting {
 	const char *subject;
@@ -161,7 +157,7 @@ struct rule_context {
 	size_t count;
 	size_t cap;
 	size_t rule_count; /* problems of this rule */
-	size_t rule_kept; /* its problems beyond JUDGE_RULE_MAX */
+	size_t rule_kept; /* its problems beyond the limit */
 	struct map rule_subjects; /* of its problems */
 	struct map rule_servers; /* its problems by "backend/server", if it needs them */
 	struct problem_held *held;

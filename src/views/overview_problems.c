@@ -331,8 +331,8 @@ static void overview_problems_add_impact(struct page *page, const struct problem
 					 .ascii = ascii });
 }
 
-/* Many that are alike, in one line. */
-static void add_crowd(struct overview_problems *state, size_t cause, const char *words, bool open,
+/* Adds one line for a group of similar problems. */
+static void overview_problems_add_group(struct overview_problems *state, size_t cause, const char *words, bool open,
 		      int64_t now_ms, bool ascii)
 {
 	struct page *page = &state->page;
@@ -360,7 +360,7 @@ static void add_problem(struct overview_problems *state, const struct problems *
 	bool each = is_unfolded(state, state->wc, cause);
 	const char *words = each ? NULL : problem_group_words(problems, cause);
 	if (words != NULL)
-		add_crowd(state, cause, words, open, now_ms, ascii);
+		overview_problems_add_group(state, cause, words, open, now_ms, ascii);
 	else
 		add_line(page, problems, cause, TEXT_INDENT,
 			 open || each ? 0 : followed_count(problems, cause),
