@@ -124,12 +124,9 @@ static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
 }
 
 /* The backend that an event takes down, or takes a server from; else NULL. */
-static const char *incident_weakened_backend(const struct finder *f,
-					     const struct timeline_event *event)
+static const char *incident_weakened_backend(const struct timeline_event *event)
 {
-	if (!KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)))
-		return NULL;
-	return arena_strndup(f->incidents->arena, event->subject, strcspn(event->subject, "/"));
+	return KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) ? event->backend : NULL;
 }
 
 static int64_t incident_away_until_ms(const struct finder *f, size_t at)
@@ -140,7 +137,7 @@ static int64_t incident_away_until_ms(const struct finder *f, size_t at)
 
 static void incident_note_weakened(struct finder *f, size_t at)
 {
-	const char *backend = incident_weakened_backend(f, &f->timeline->events[at]);
+	const char *backend = incident_weakened_backend(&f->timeline->events[at]);
 	const size_t last = map_get(&f->weakened, backend);
 	if (backend != NULL &&
 	    (last == MAP_NONE || incident_away_until_ms(f, at) > incident_away_until_ms(f, last)))
@@ -152,19 +149,16 @@ static bool incident_are_failures_explained(const struct finder *f, size_t at)
 {
 	const struct timeline *t = f->timeline;
 	const struct timeline_event *failed = &t->events[at];
-	const size_t last = map_get(&f->weakened, failed->subject);
+	const size_t last = map_get(&f->weakened, failed->backend);
 	if (last != MAP_NONE && incident_away_until_ms(f, last) >= failed->at_ms)
 		return true;
 	const int64_t until_ms = failed->at_ms + failed->within_ms + TOGETHER_MS;
-	const size_t len = strlen(failed->subject);
 	for (size_t i = incident_first_since(t, failed->at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (event->kind == TIMELINE_NODE_LOST)
 			return true;
-		if (i > at && KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
-		    strcspn(event->subject, "/") == len &&
-		    strncmp(event->subject, failed->subject, len) == 0)
+		if (i > at && same_text(incident_weakened_backend(event), failed->backend))
 			return true;
 	}
 	return false;
@@ -410,10 +404,8 @@ static bool incident_is_of_proxy(const struct timeline_event *event)
 static bool incident_is_of_service(const struct timeline_event *down,
 				   const struct timeline_event *event)
 {
-	const size_t len = strcspn(event->subject, "/");
-	return down->kind == TIMELINE_SERVICE_DOWN &&
-	       KIND_IN(event->kind, KIND(SERVICE_DOWN) | KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
-	       strlen(down->subject) == len && strncmp(down->subject, event->subject, len) == 0;
+	const char *service = event->kind == TIMELINE_SERVICE_DOWN ? event->subject : incident_weakened_backend(event);
+	return down->kind == TIMELINE_SERVICE_DOWN && same_text(down->subject, service);
 }
 
 /* Whether the agents of two resources, or the logs, give the same reason: an NFS server that is not responding. */

@@ -6,7 +6,6 @@
 
 #include "incident/incidents.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -267,12 +266,7 @@ static bool outages_is_used(const struct timeline_event *event)
 /* The place of the backend that an event of HAProxy is about: "web" for the server "web/node3". */
 static size_t outages_find_backend(struct walk *w, const struct timeline_event *event)
 {
-	const char *slash =
-		event->kind < TIMELINE_BACKEND_DOWN ? strrchr(event->subject, '/') : NULL;
-	const char *name = slash == NULL ? event->subject
-					 : arena_strndup(w->arena, event->subject,
-							 (size_t)(slash - event->subject));
-	return outages_find_place(w, outages_find_thing(w, name, NULL), event->node);
+	return outages_find_place(w, outages_find_thing(w, event->backend, NULL), event->node);
 }
 
 /* Concludes the earlier state of a resource or backend on a node from its first event there. */

@@ -220,14 +220,11 @@ static size_t cause_find_server_down(const struct finder *f, size_t at)
 static size_t cause_find_backend(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	size_t len = strlen(event->subject);
 	for (size_t i = at; i-- > 0 && event->at_ms - f->events[i].at_ms <= SIGHT_MS;) {
 		const struct timeline_event *before = &f->events[i];
 		if (KIND_IN(before->kind,
 			    KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)) &&
-		    same_text(before->node, event->node) &&
-		    strncmp(before->subject, event->subject, len) == 0 &&
-		    before->subject[len] == '/')
+		    same_text(before->node, event->node) && same_text(before->backend, event->backend))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;

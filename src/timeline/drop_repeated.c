@@ -5,8 +5,6 @@
 
 #include "timeline/steps.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/map.h"
 #include "base/same.h"
@@ -131,11 +129,9 @@ static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
 static void drop_forget_backend(struct sieve *sieve, const struct timeline_event *server)
 {
 	struct timeline_event backend = *server;
-	const char *slash = strrchr(server->subject, '/');
-	if (server->kind != TIMELINE_SERVER_UP || slash == NULL)
+	if (server->kind != TIMELINE_SERVER_UP || same_text(server->backend, server->subject))
 		return;
-	backend.subject = arena_strndup(sieve->said->arena, server->subject,
-					(size_t)(slash - server->subject));
+	backend.subject = server->backend;
 	map_set(&sieve->lasts, drop_key(sieve, THING_SERVER, &backend), MAP_NONE);
 }
 

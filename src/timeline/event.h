@@ -52,6 +52,7 @@ struct timeline_event {
 	const char *companion; /* the resource or clone that an address must run with, or NULL */
 	unsigned traits; /* enum timeline_trait */
 	const char *subject; /* the thing that the event is about: never NULL, "" for the cluster */
+	const char *backend; /* that the subject is, or is a server of; else NULL */
 	const char *peer; /* LINK_DOWN, LINK_UP: the node at the other end, or NULL */
 	const char *attribute; /* ATTRIBUTE: its name */
 	const char *exit_reason; /* FAILURE: what Pacemaker gives after the result, or NULL */

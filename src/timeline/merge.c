@@ -5,6 +5,7 @@
 
 #include "timeline/steps.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -204,11 +205,25 @@ static bool merge_is_of_node(enum timeline_kind kind)
 	       kind == TIMELINE_NEW_DC;
 }
 
+static bool merge_is_of_proxy(enum timeline_kind kind)
+{
+	return (kind >= TIMELINE_SERVER_DOWN && kind <= TIMELINE_BACKEND_UP) ||
+	       kind == TIMELINE_SERVER_REMOVED || kind == TIMELINE_SERVER_ADDED;
+}
+
+/* HAProxy calls a server BACKEND/SERVER, and allows no slash in either name. */
+static const char *merge_backend(struct reported *said, const struct reported_event *e)
+{
+	if (!merge_is_of_proxy(e->kind) && e->kind != TIMELINE_CLIENTS_FAILED)
+		return NULL;
+	const char *subject = text_or(e->subject, "");
+	return reported_name(said, subject, strcspn(subject, "/"));
+}
+
 static const char *merge_sentence(struct reported *said, const struct reported_event *e)
 {
 	const char *node = text_or(e->node, "?");
-	bool proxy = (e->kind >= TIMELINE_SERVER_DOWN && e->kind <= TIMELINE_BACKEND_UP) ||
-		     e->kind == TIMELINE_SERVER_REMOVED || e->kind == TIMELINE_SERVER_ADDED;
+	const bool proxy = merge_is_of_proxy(e->kind);
 	if (e->kind == TIMELINE_CONFIGURATION || e->kind == TIMELINE_ACTION ||
 	    e->kind == TIMELINE_CLIENTS_FAILED)
 		return e->text;
@@ -304,6 +319,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.resource = e.resource,
 		.traits = (is_wanted ? TIMELINE_WANTED : 0) | (e.by_drbd ? TIMELINE_BY_DRBD : 0),
 		.subject = merge_subject(&e),
+		.backend = merge_backend(said, &e),
 		.peer = e.peer,
 		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,
 		.failures = e.failures,
