@@ -24,6 +24,7 @@
 #include "units/managed.h"
 #include "units/restartable.h"
 #include "units/services.h"
+#include "units/unit_name.h"
 
 /* A process that hangs is killed only after its stop timeout, which is 90 seconds by default. */
 #define DAEMON_STOP_MS ((int64_t)120000)
@@ -297,13 +298,6 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 	return true;
 }
 
-static bool daemons_is_named(const struct network_listener *listener, const char *name)
-{
-	return text_has_prefix(listener->name, name) &&
-	       (listener->name[strlen(name)] == '\0' ||
-		same_text(listener->name + strlen(name), ".service"));
-}
-
 /* The listener that is suspended, or else down: the one that was named, or the only one. */
 static const struct network_listener *daemons_find_listener(const struct command_input *input,
 							    bool is_suspended, struct error *err)
@@ -322,7 +316,7 @@ static const struct network_listener *daemons_find_listener(const struct command
 		const bool is_down =
 			one->state == LISTENER_STOPPED || one->state == LISTENER_FAILED;
 		if ((is_suspended ? one->state != LISTENER_SUSPENDED : !is_down) ||
-		    (name != NULL && !daemons_is_named(one, name)))
+		    (name != NULL && !unit_name_means(name, one->name)))
 			continue;
 		if (found != NULL && !same_text(found->name, one->name))
 			return error_null(err, "both %s and %s are %s on %s; specify one",

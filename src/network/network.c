@@ -15,6 +15,7 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/tri.h"
+#include "units/unit_name.h"
 
 struct network_join {
 	const struct cluster *cluster;
@@ -576,14 +577,11 @@ bool network_is_haproxy_down(const struct network_host *host)
 	return host->facts->haproxy == PROCESS_RUNNING && snapshot_is_silent(host->haproxy);
 }
 
-/* An agent may leave out the suffix of a service. */
 static bool network_is_agent_of(const char *agent, const char *unit)
 {
 	if (agent == NULL || !text_has_prefix_of("systemd:|service:", agent))
 		return false;
-	const char *name = strchr(agent, ':') + 1;
-	return text_has_prefix(unit, name) &&
-	       (unit[strlen(name)] == '\0' || strcmp(unit + strlen(name), ".service") == 0);
+	return unit_name_means(strchr(agent, ':') + 1, unit);
 }
 
 size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,

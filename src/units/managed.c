@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "units/services.h"
+#include "units/unit_name.h"
 
 /* Agents whose program also comes with a unit under another name. */
 static const struct {
@@ -46,19 +47,10 @@ static const char *managed_parameter(const struct cluster_resource *r, const cha
 	return r->cib == NULL ? NULL : cib_value(&r->cib->parameters, name);
 }
 
-/* Whether `name` means this unit; ".service" is optional, as for systemctl. */
-static bool managed_names_unit(const char *name, const char *unit)
-{
-	if (unit == NULL || !text_has_prefix(unit, name))
-		return false;
-	const char *rest = unit + strlen(name);
-	return *rest == '\0' || strcmp(rest, ".service") == 0;
-}
-
 static bool managed_names_one_of(const char *name, const struct service_words *units)
 {
 	for (size_t i = 0; i < units->count; i++) {
-		if (managed_names_unit(name, units->items[i]))
+		if (unit_name_means(name, units->items[i]))
 			return true;
 	}
 	return false;
@@ -66,7 +58,7 @@ static bool managed_names_one_of(const char *name, const struct service_words *u
 
 static bool managed_names_service(const char *name, const struct node_service *service)
 {
-	return managed_names_unit(name, service->unit) ||
+	return unit_name_means(name, service->unit) ||
 	       managed_names_one_of(name, &service->aliases);
 }
 

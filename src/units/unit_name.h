@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The names of systemd units. */
+
+#pragma once
+
+#include <stdbool.h>
+
+/* Whether `name` means this unit, which may be NULL. ".service" is optional, as for systemctl. */
+bool unit_name_means(const char *name, const char *unit);
