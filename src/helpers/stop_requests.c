@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "helpers/output_read.h"
+#include "units/container_events.h"
 
 /* A large journal can take long to search, and holter takes a host that is silent for 2.5s for lost. */
 #define WITH_DEADLINE "timeout", "--signal=KILL", "1"
@@ -54,5 +55,5 @@ struct stops stop_requests_of_container(const char *engine, const char *name, st
 		"--format={{json .}}",
 		NULL,
 	};
-	return stops_read_events(output_run_text(arena, argv));
+	return container_events_read_stops(output_run_text(arena, argv));
 }

@@ -3,7 +3,6 @@
 
 #include "units/stops.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -11,7 +10,6 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
-#include "base/text.h"
 
 /* Two stops this close together are no maintenance. */
 #define QUICK_MS INT64_C(20000)
@@ -21,8 +19,6 @@
 
 /* The intervals of a schedule differ by at most this fraction. */
 #define JITTER_PARTS 5
-
-#define EVENT_SIZE 4096
 
 void stops_add(struct stops *stops, int64_t at_ms)
 {
@@ -53,54 +49,6 @@ struct stops stops_read_journal(const char *text)
 		int64_t at_ms;
 		if (stops_read_seconds(line, &at_ms))
 			stops_add(&stops, at_ms);
-	}
-	return stops;
-}
-
-/* Docker and podman 5 write "time":1798345200, podman 4 writes "Time":"2026-12-27T04:20:00.5Z". */
-static bool stops_read_event_time(const char *event, int64_t *at_ms)
-{
-	char text[64];
-	const char *value = strcasestr(event, "\"time\":");
-	if (value == NULL)
-		return false;
-	value += strlen("\"time\":");
-	if (*value != '"')
-		return stops_read_seconds(value, at_ms);
-	snprintf(text, sizeof(text), "%.*s", (int)strcspn(value + 1, "\""), value + 1);
-	return clock_parse(text, NULL, at_ms) && *at_ms > 0;
-}
-
-/* podman 4 does not always log a stop, so its exits count: those that are clean, or by SIGTERM. */
-static bool stops_is_stop(const char *event)
-{
-	static const char key[] = "\"ContainerExitCode\":";
-	if (strstr(event, "\"Status\":\"died\"") == NULL)
-		return strstr(event, "\"Action\":\"stop\"") != NULL;
-	const char *code = strstr(event, key);
-	return code == NULL || text_has_prefix_of("0,|0}|143", code + strlen(key));
-}
-
-/* A restart includes a stop. podman logs the restart before that stop, and Docker after the start that follows it. */
-struct stops stops_read_events(const char *text)
-{
-	struct stops stops = { .count = 0 };
-	struct stops before_last = stops;
-	bool is_restarting = false;
-	for (const char *line = text; *line != '\0'; line = stops_next_line(line)) {
-		char event[EVENT_SIZE];
-		int64_t at_ms;
-		snprintf(event, sizeof(event), "%.*s", (int)strcspn(line, "\n"), line);
-		if (strstr(event, "\"Action\":\"restart\"") != NULL) {
-			stops = before_last;
-		} else if (strstr(event, "\"Status\":\"restart\"") != NULL) {
-			is_restarting = true;
-		} else if (!stops_is_stop(event)) {
-			is_restarting = false;
-		} else if (!is_restarting && stops_read_event_time(event, &at_ms)) {
-			before_last = stops;
-			stops_add(&stops, at_ms);
-		}
 	}
 	return stops;
 }

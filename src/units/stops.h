@@ -29,9 +29,6 @@ void stops_add(struct stops *stops, int64_t at_ms);
 /* Reads the output of `journalctl --output=short-unix`, which has a line for each stop. */
 struct stops stops_read_journal(const char *text);
 
-/* Reads the start, stop (podman: died) and restart events of podman or Docker, each a line of JSON. */
-struct stops stops_read_events(const char *text);
-
 /* Whether the stops came in quick succession or on a schedule, and the next one is not overdue. */
 bool stops_recur(const struct stops *stops, int64_t now_ms);
 

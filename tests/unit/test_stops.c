@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "support/test.h"
+#include "units/container_events.h"
 #include "units/stops.h"
 
 #define JOURNAL \
@@ -40,7 +41,16 @@ static void a_restart_is_no_stop(void **state)
 {
 	assert_two_stops(stops_read_journal(JOURNAL));
 	for (size_t i = 0; i < ARRAY_SIZE(events); i++)
-		assert_two_stops(stops_read_events(events[i]));
+		assert_two_stops(container_events_read_stops(events[i]));
+}
+
+/* The labels of a container are its attributes, and come before the time of Docker's events. */
+static void labels_are_not_taken_for_members_of_the_event(void **state)
+{
+	assert_two_stops(container_events_read_stops(
+		DOCKER("stop", "00")
+		"{\"Action\":\"start\",\"Actor\":{\"Attributes\":{\"Action\":\"restart\"}},\"time\":1798345201}\n"
+		"{\"Action\": \"stop\",\"Actor\":{\"Attributes\":{\"build-time\":\"1\",\"time\":\"noon\"}},\"time\":1798345204}\n"));
 }
 
 static void damaged_output_gives_valid_times(void **state)
@@ -54,7 +64,7 @@ static void damaged_output_gives_valid_times(void **state)
 			text[(size_t)rand_r(&random) % strlen(text)] = "\n\":9-0"[i];
 		text[(size_t)rand_r(&random) % strlen(text)] = '\0';
 		const struct stops stops =
-			seed % 2 == 0 ? stops_read_journal(text) : stops_read_events(text);
+			seed % 2 == 0 ? stops_read_journal(text) : container_events_read_stops(text);
 		assert_true(stops.count <= STOPS_KEPT);
 		for (size_t i = 0; i < stops.count; i++)
 			assert_true(stops.at_ms[i] > 0);
@@ -88,6 +98,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_restart_is_no_stop),
+		cmocka_unit_test(labels_are_not_taken_for_members_of_the_event),
 		cmocka_unit_test(damaged_output_gives_valid_times),
 		cmocka_unit_test(stops_recur_in_quick_succession_or_on_a_schedule),
 	};
