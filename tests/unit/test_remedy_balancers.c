@@ -38,7 +38,7 @@ static void assert_rows(struct problem problem, const struct row *rows, size_t c
 	for (size_t i = 0; i < count; i++) {
 		struct builder *b = builder_new();
 		builder_haproxy(b, "lb1");
-		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "STOP");
+		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "STOP")->state = HAP_STATE_STOPPED;
 		builder_haproxy(b, "lb2");
 		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
 		struct snapshot *snapshot = builder_snapshot(b);
