@@ -221,6 +221,54 @@ static void a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it(vo
 	cluster_free(cluster);
 }
 
+static void an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_down(void **state)
+{
+	static const struct row rows[] = {
+		{ HOST("lb1", "running", "stopped", ""), "haproxy-restart lb1; !haproxy-restart lb2" },
+		{ HEALTHY("lb1"), "!haproxy-restart; !power-on" },
+	};
+	assert_rows(about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"), rows, ARRAY_SIZE(rows));
+	assert_rows(about(PROBLEM_CLUSTER_UNREACHABLE, THING_CLUSTER, NULL), rows, ARRAY_SIZE(rows));
+}
+
+static void what_keeps_stopping_a_daemon_is_ended_before_its_restart(void **state)
+{
+	static const struct row haproxy[] = {
+		{ HEALTHY("lb1") LOWER STOPS("haproxy"), "stop-interference haproxy; !haproxy-restart" },
+		{ HOST("lb1", "running", "stopped", "") LOWER STOPS("haproxy"),
+		  "stop-interference haproxy; haproxy-restart lb1" },
+	};
+	static const struct row keepalived = { HEALTHY("lb1") LOWER STOPS("keepalived"),
+					       "stop-interference keepalived on lb1; !keepalived-restart" };
+	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_HAPROXY, "lb1"), haproxy, ARRAY_SIZE(haproxy));
+	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_VIP, VIP), &keepalived, 1);
+}
+
+static void a_missing_backend_is_added_only_where_it_is_missing(void **state)
+{
+	struct pcmk_resource *near;
+	struct builder *b = with_pacemaker(&near);
+	builder_haproxy(b, "oak");
+	builder_haproxy(b, "elm");
+	struct cluster *cluster = builder_join(b, NULL, 0);
+	struct problem missing = about(PROBLEM_BACKEND_MISSING, THING_BACKEND, "shop");
+	missing.about.node = "oak";
+	missing.command = "holter do move near";
+	assert_remedy(cluster, missing,
+		      "move near; fix-file /etc/haproxy/haproxy.cfg on oak; "
+		      "!fix-file /etc/haproxy/haproxy.cfg on elm");
+	cluster_free(cluster);
+}
+
+static void a_vip_without_haproxy_is_moved(void **state)
+{
+	struct pcmk_resource *near;
+	struct cluster *cluster = builder_join(with_pacemaker(&near), NULL, 0);
+	assert_remedy(cluster, about(PROBLEM_VIP_WITHOUT_PROXY, THING_RESOURCE, "near"),
+		      "move near; !move far");
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -233,6 +281,10 @@ int main(void)
 		cmocka_unit_test(only_its_own_vips_are_moved_from_a_hung_haproxy),
 		cmocka_unit_test(a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it),
 		cmocka_unit_test(a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it),
+		cmocka_unit_test(an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_down),
+		cmocka_unit_test(what_keeps_stopping_a_daemon_is_ended_before_its_restart),
+		cmocka_unit_test(a_missing_backend_is_added_only_where_it_is_missing),
+		cmocka_unit_test(a_vip_without_haproxy_is_moved),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -200,6 +200,31 @@ static void only_a_job_that_has_stopped_is_resumed(void **state)
 	cluster_free(cluster);
 }
 
+static void without_corosync_s_view_pacemaker_shows_which_members_are_missing(void **state)
+{
+	struct builder *b = builder_members("node1", NULL);
+	builder_node(b, "node2", "2", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+	builder_node(b, "edge", "edge", PCMK_NODE_REMOTE)->online = TRI_FALSE;
+	struct cluster *cluster = builder_join(b, NULL, 0);
+	assert_remedy(cluster, (struct problem){ .id = PROBLEM_NO_QUORUM },
+		      "pacemaker-start node2; !pacemaker-start node1; !pacemaker-start edge");
+	cluster_free(cluster);
+}
+
+static void pacemaker_is_not_started_if_the_rule_knows_of_an_obstacle(void **state)
+{
+	struct plane p = plane_new();
+	struct problem offline = about_node3(PROBLEM_NODE_OFFLINE);
+	p.nodes[2]->online = TRI_FALSE;
+	offline.command = "ssh node3 pg_rewind";
+	struct cluster *cluster = builder_join(p.b, NULL, 0);
+	assert_remedy(cluster, offline, "run-command; !pacemaker-start; !power-on");
+	offline.command = "holter do server-maint galera/node3";
+	offline.starts_pacemaker = true;
+	assert_remedy(cluster, offline, "server-maint galera/node3; pacemaker-start node3");
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -215,6 +240,8 @@ int main(void)
 		cmocka_unit_test(votes_are_lowered_only_if_nobody_has_them),
 		cmocka_unit_test(a_link_is_checked_only_if_nothing_else_explains_it),
 		cmocka_unit_test(only_a_job_that_has_stopped_is_resumed),
+		cmocka_unit_test(without_corosync_s_view_pacemaker_shows_which_members_are_missing),
+		cmocka_unit_test(pacemaker_is_not_started_if_the_rule_knows_of_an_obstacle),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

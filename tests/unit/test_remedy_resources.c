@@ -6,6 +6,7 @@
 #include "base/attr.h"
 #include "model/tri.h"
 #include "support/plane.h"
+#include "support/recorded.h"
 #include "support/remedies.h"
 #include "support/test.h"
 
@@ -187,6 +188,35 @@ static void a_full_file_system_needs_space_and_a_broken_one_a_repair(void **stat
 	cluster_free(cluster);
 }
 
+static void an_invalid_haproxy_cfg_explains_only_the_failure_of_haproxy(void **state)
+{
+	struct builder *b = builder_members("oak", "elm", NULL);
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy");
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	builder_haproxy(b, "oak");
+	builder_haproxy(b, "elm");
+	struct snapshot *snapshot = builder_snapshot(b);
+	remedies_add_network(snapshot, "network:oak", "host\toak\tunknown\tstopped\t\tbad line\n");
+	remedies_add_network(snapshot, "network:elm", "host\telm\tunknown\tstopped\t\t\n");
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct problem failed = with_cleanup(PROBLEM_RESOURCE_FAILED);
+	assert_remedy(cluster, failed, "!fix-file /etc; fix-file vip");
+	failed.about.name = "haproxy";
+	failed.otherwise_command = "crm_resource --cleanup -r haproxy";
+	assert_remedy(cluster, failed,
+		      "fix-file /etc/haproxy/haproxy.cfg on oak; cleanup haproxy; "
+		      "!fix-file /etc/haproxy/haproxy.cfg on elm");
+	cluster_free(cluster);
+}
+
+static void a_promotion_is_allowed_by_setting_the_role(void **state)
+{
+	struct plane p = plane_new();
+	struct problem problem = about_vip(PROBLEM_TARGET_ROLE_UNPROMOTED);
+	problem.command = "crm_resource --meta -r galera-clone -p target-role -v Started";
+	assert_plane(&p, problem, "set-meta galera-clone target-role Started (stops); !start");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -199,6 +229,8 @@ int main(void)
 		cmocka_unit_test(a_stopped_resource_is_awaited_only_while_pacemaker_starts_it),
 		cmocka_unit_test(only_the_bans_of_moves_are_cleared),
 		cmocka_unit_test(a_full_file_system_needs_space_and_a_broken_one_a_repair),
+		cmocka_unit_test(an_invalid_haproxy_cfg_explains_only_the_failure_of_haproxy),
+		cmocka_unit_test(a_promotion_is_allowed_by_setting_the_role),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

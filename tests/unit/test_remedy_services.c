@@ -7,6 +7,7 @@
 #include "base/attr.h"
 #include "model/server_state.h"
 #include "model/tri.h"
+#include "network/network.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -300,6 +301,95 @@ static void a_flapping_server_is_not_restarted(void **state)
 	arena_free(arena);
 }
 
+static void a_haproxy_that_alone_misses_a_server_has_a_firewall_or_another_address(void **state)
+{
+	static const struct {
+		const char *other_address, *expected;
+	} rows[] = {
+		{ "192.0.2.1:80", "unblock-traffic web/oak on lb; fix-file; !service-restart" },
+		{ "192.0.2.1:81", "fix-file /etc/haproxy/haproxy.cfg on lb; !unblock-traffic" },
+	};
+	struct thing server = about_oak(PROBLEM_SERVER_DOWN).about;
+	const struct problem unreachable = { .id = PROBLEM_SERVER_UNREACHABLE,
+					     .severity = SEVERITY_WARNING,
+					     .about = { .kind = THING_HAPROXY, .name = "lb" },
+					     .also = { .items = &server, .count = 1 },
+					     .haproxy = "lb" };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new("DOWN", "L4CON", "UP");
+		builder_haproxy(site.b, "lb2");
+		add_server(site.b, "oak", rows[i].other_address, "UP", NULL);
+		assert_site(site.b, RUNS, unreachable, rows[i].expected);
+	}
+}
+
+static void a_database_is_restarted_only_if_it_has_failed(void **state)
+{
+	static const struct {
+		const char *units, *expected;
+	} rows[] = {
+		{ UNIT("3306", "listens", "mariadb", "active running"),
+		  "repair-database mysql on oak; !service-restart" },
+		{ UNIT("3306", "noted", "mariadb", "inactive dead"), "service-restart mysql/oak (stops)" },
+		{ UNIT("3306", "noted", "mariadb", "failed failed"),
+		  "service-restart mysql/oak; !repair-database" },
+	};
+	struct problem down = about_oak(PROBLEM_SERVER_DOWN);
+	down.about = (struct thing){ THING_SERVER, "mysql/oak", "oak", "mysql" };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("oak", NULL);
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "mysql", "oak", "DOWN")->texts[HAP_ADDR] = "192.0.2.1:3306";
+		builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "DOWN");
+		assert_site(b, rows[i].units, down, rows[i].expected);
+	}
+}
+
+static void a_unit_with_two_ports_is_restarted_once(void **state)
+{
+	struct builder *b = builder_members("oak", NULL);
+	builder_corosync_node(b, 1, "oak", "192.0.2.1");
+	builder_haproxy(b, "lb");
+	add_server(b, "a", "192.0.2.1:80", "DOWN", "L4CON");
+	add_server(b, "b", "192.0.2.1:81", "DOWN", "L4CON");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+	assert_site(b, FAILED UNIT("81", "noted", "web", "failed failed"),
+		    about_web(PROBLEM_BACKEND_DOWN), "service-restart web/a; !service-restart web/b");
+}
+
+static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(void **state)
+{
+	static const struct {
+		int8_t is_managed;
+		const char *reason, *expected;
+	} rows[] = {
+		{ TRI_TRUE, "timed out", "restart app (stops); unblock-traffic; !manage; !fix-file" },
+		{ TRI_FALSE, NULL, "manage shop; !restart" },
+		{ TRI_TRUE, "no pg_hba.conf entry", "fix-file pg_hba.conf on oak" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("oak", NULL);
+		struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+		builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+			    PCMK_ROLE_STARTED, "oak");
+		struct pcmk_resource *app = builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:app");
+		builder_run(b, app, PCMK_ROLE_STARTED, "oak");
+		app->managed = rows[i].is_managed;
+		builder_cib(b, "<resources><group id='shop'><primitive id='vip' class='ocf' "
+			       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+			       "id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+			       "<primitive id='app' class='systemd' type='app'/></group></resources>");
+		struct snapshot *snapshot = builder_snapshot(b);
+		remedies_add_network(snapshot, NETWORK_PROBES, "probe\ttcp://192.0.2.5:80\tapp\t0\tfailed\n");
+		struct cluster *cluster = recorded_cluster(snapshot);
+		struct problem failed = about_web(PROBLEM_PROBE_FAILED);
+		failed.about = (struct thing){ THING_BACKEND, "app", .proxy = "app" };
+		failed.said.reason = rows[i].reason;
+		assert_remedy(cluster, failed, rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -315,6 +405,10 @@ int main(void)
 		cmocka_unit_test(only_what_an_operator_took_out_is_put_back),
 		cmocka_unit_test(all_servers_are_put_back_only_if_all_were_taken_out),
 		cmocka_unit_test(a_flapping_server_is_not_restarted),
+		cmocka_unit_test(a_haproxy_that_alone_misses_a_server_has_a_firewall_or_another_address),
+		cmocka_unit_test(a_database_is_restarted_only_if_it_has_failed),
+		cmocka_unit_test(a_unit_with_two_ports_is_restarted_once),
+		cmocka_unit_test(a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -49,6 +49,8 @@ static void the_impact_is_unknown_while_a_haproxy_does_not_answer(void **state)
 	assert_int_equal(impact_of_standby(FETCH_OK), IMPACT_ALL_UP);
 	assert_int_equal(impact_of_standby(FETCH_STALE), IMPACT_UNKNOWN);
 	assert_int_equal(impact_of_standby(FETCH_FAILED), IMPACT_UNKNOWN);
+	/* No problem reports this one: it has only earlier data so far. */
+	assert_int_equal(impact_of_standby(FETCH_NEVER), IMPACT_UNKNOWN);
 }
 
 int main(void)
