@@ -23,6 +23,8 @@
 #define WORKS_MS 3000
 /* Links and servers go down at most this long before their node is lost. */
 #define SIGN_MS 15000
+/* A node that has only missed the token is back within this time. */
+#define REJOIN_MS 15000
 
 enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
 
@@ -408,25 +410,71 @@ static void outages_set_backend(struct walk *w, size_t at, enum state state, siz
 		outages_end(w, ACCOUNT_SERVICE, t->name, at_ms);
 }
 
+static bool outages_has_log(const struct timeline *t, const char *node, int64_t from_ms,
+			    int64_t to_ms)
+{
+	for (size_t i = 0; i < t->cover_count; i++) {
+		const struct timeline_cover *cover = &t->covers[i];
+		if (same_text(cover->node, node) && cover->from_ms <= from_ms &&
+		    cover->to_ms >= to_ms)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a lost node rejoined with its resources still running: it was not fenced for this loss, and its log shows no new start. */
+static bool outages_has_survived(const struct timeline *t, size_t at, int64_t back_ms)
+{
+	const struct timeline_event *loss = &t->events[at];
+	if (loss->kind != TIMELINE_NODE_LOST || back_ms == CLOCK_UNKNOWN ||
+	    back_ms - loss->at_ms > REJOIN_MS ||
+	    !outages_has_log(t, loss->node, loss->at_ms, back_ms))
+		return false;
+	for (size_t i = at + 1; i < t->count && t->events[i].at_ms <= loss->at_ms + FENCING_MS;
+	     i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (!same_text(event->node, loss->node))
+			continue;
+		if (event->kind == TIMELINE_NODE_LOST)
+			return true;
+		if (event->kind == TIMELINE_FENCED ||
+		    (event->kind == TIMELINE_PACEMAKER_STARTED && event->at_ms <= back_ms + REJOIN_MS))
+			return false;
+	}
+	return true;
+}
+
+/* A resource that has kept running is unavailable only until its node is back: no start will end that outage. */
+static void outages_interrupt(struct walk *w, size_t at, size_t event, int64_t back_ms)
+{
+	const bool was_promoted = outages_place_at(w, at)->promoted;
+	outages_set(w, at, STATE_OFF, event, w->timeline->events[event].at_ms);
+	outages_set(w, at, STATE_RUNS, event, back_ms);
+	outages_set_promoted(w, at, was_promoted, event, back_ms);
+}
+
 /* Ends everything on the lost node, and the reports of its HAProxy. */
-static void outages_apply_loss(struct walk *w, size_t at)
+static void outages_apply_loss(struct walk *w, size_t at, int64_t back_ms)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
+	const bool has_survived = outages_has_survived(w->timeline, at, back_ms);
 	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
 	     i = outages_place_at(w, i)->next) {
 		const struct place *place = outages_place_at(w, i);
 		if (outages_thing_at(w, place->thing)->backend)
 			outages_set_backend(w, i, STATE_UNKNOWN, at, event->at_ms);
+		else if (place->state == STATE_RUNS && has_survived)
+			outages_interrupt(w, i, at, back_ms);
 		else if (place->state == STATE_RUNS || place->state == STATE_FAILED)
 			outages_set(w, i, STATE_OFF, at, event->at_ms);
 	}
 }
 
-static void outages_apply(struct walk *w, size_t at)
+static void outages_apply(struct walk *w, size_t at, int64_t back_ms)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
 	if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
-		outages_apply_loss(w, at);
+		outages_apply_loss(w, at, back_ms);
 	else if (event->kind == TIMELINE_BACKEND_DOWN && event->node != NULL)
 		outages_set_backend(w, outages_find_backend(w, event), STATE_FAILED, at,
 				    event->at_ms);
@@ -483,7 +531,7 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 		outages_infer_before(&w, &timeline->events[i]);
 	}
 	for (size_t i = 0; i < timeline->count; i++) {
-		outages_apply(&w, i);
+		outages_apply(&w, i, back[i]);
 		outages_apply_node(&w, i, back[i]);
 	}
 	VEC_FOREACH (const struct thing, thing, &w.things)
