@@ -559,14 +559,14 @@ class Incident(Told):
         self.assertEqual(shop, [("shop", 5000)])
 
     def test_resources_are_back_with_a_node_that_was_neither_fenced_nor_restarted(self):
-        """A busy node misses the token, and rejoins before the scheduler has run. Nothing is started until a later move."""
+        """A busy node misses the token, and rejoins before the scheduler has run. Nothing is started until a move, which takes 100ms."""
         started = log("venus", (30, "Result of start operation for shop on venus: ok"))
         flap = log("mars", (60, "Node venus state is now lost"), (61, "Node venus state is now member"))
         fenced = log("mars", (62, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"))
         moved = log("mars", (67, "Result of start operation for shop on mars: ok"))
         stopped = log("venus", (66.9, "Result of stop operation for shop on venus: ok"))
         booted = raw("venus", (60.8, "pacemakerd[7]: notice: Starting Pacemaker 2.1.5"))
-        for mars, venus, lost_ms in ((flap + moved, started + stopped, 1000), (flap + fenced + moved, started, 7000),
+        for mars, venus, lost_ms in ((flap + moved, started + stopped, 1000 + 100), (flap + fenced + moved, started, 7000),
                                      (flap + moved, started + booted, 7000)):
             with self.subTest(mars=mars, venus=venus):
                 first, *_ = self.found(mars=mars, venus=venus)
