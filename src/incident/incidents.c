@@ -404,7 +404,9 @@ static bool incident_is_of_proxy(const struct timeline_event *event)
 static bool incident_is_of_service(const struct timeline_event *down,
 				   const struct timeline_event *event)
 {
-	const char *service = event->kind == TIMELINE_SERVICE_DOWN ? event->subject : incident_weakened_backend(event);
+	const char *service = event->kind == TIMELINE_SERVICE_DOWN
+				      ? event->subject
+				      : incident_weakened_backend(event);
 	return down->kind == TIMELINE_SERVICE_DOWN && same_text(down->subject, service);
 }
 

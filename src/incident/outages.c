@@ -437,8 +437,8 @@ static bool outages_has_survived(const struct timeline *t, size_t at, int64_t ba
 			continue;
 		if (event->kind == TIMELINE_NODE_LOST)
 			return true;
-		if (event->kind == TIMELINE_FENCED ||
-		    (event->kind == TIMELINE_PACEMAKER_STARTED && event->at_ms <= back_ms + REJOIN_MS))
+		if (event->kind == TIMELINE_FENCED || (event->kind == TIMELINE_PACEMAKER_STARTED &&
+						       event->at_ms <= back_ms + REJOIN_MS))
 			return false;
 	}
 	return true;

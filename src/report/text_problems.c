@@ -202,8 +202,8 @@ static void count_family(const struct problems *problems, size_t first, size_t e
 }
 
 /* Prints one line for a group of similar problems, with their subjects, since a report cannot be expanded. Marks them in `told`. */
-static void text_problems_put_group(struct sheet *sheet, const struct problems *problems, size_t cause,
-		      const char *words, bool *told)
+static void text_problems_put_group(struct sheet *sheet, const struct problems *problems,
+				    size_t cause, const char *words, bool *told)
 {
 	const struct problem *problem = &problems->items[cause];
 	size_t count = problem_group_size(problems, cause);

@@ -224,7 +224,8 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 		const struct timeline_event *before = &f->events[i];
 		if (KIND_IN(before->kind,
 			    KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)) &&
-		    same_text(before->node, event->node) && same_text(before->backend, event->backend))
+		    same_text(before->node, event->node) &&
+		    same_text(before->backend, event->backend))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;

@@ -332,8 +332,8 @@ static void overview_problems_add_impact(struct page *page, const struct problem
 }
 
 /* Adds one line for a group of similar problems. */
-static void overview_problems_add_group(struct overview_problems *state, size_t cause, const char *words, bool open,
-		      int64_t now_ms, bool ascii)
+static void overview_problems_add_group(struct overview_problems *state, size_t cause,
+					const char *words, bool open, int64_t now_ms, bool ascii)
 {
 	struct page *page = &state->page;
 	const struct problem *problem = &state->wc->problems->items[cause];

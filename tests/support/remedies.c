@@ -58,7 +58,8 @@ static void remedies_format_step(const struct remedy_step *step, struct bytes *o
 			     step->unattended ? "unattended" : remedy_risk_word(step->risk));
 		return;
 	}
-	bytes_append_string(out, text_or(remedy_task_word(step->task), remedy_kind_word(step->kind)));
+	bytes_append_string(out,
+			    text_or(remedy_task_word(step->task), remedy_kind_word(step->kind)));
 	if (step->task == MANUAL_RUN_COMMAND)
 		bytes_printf(out, " %s", step->command);
 	else if (step->subject != NULL)

@@ -45,23 +45,40 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 	} rows[] = {
 		{ "both times", { SPAN(1000, 1030) }, { LATE }, 1000, 1030 },
 		{ "the first sign", { SPAN(1000, 1030), .sign_ms = 997000 }, { LATE }, 997, 1030 },
-		{ "another fault ended it", { SPAN(1000, 1030) }, { SPAN(1005, 1035) }, 1000, 1035 },
+		{ "another fault ended it",
+		  { SPAN(1000, 1030) },
+		  { SPAN(1005, 1035) },
+		  1000,
+		  1035 },
 		{ "it lasted much longer", { SPAN(1000, 1010) }, { LATE }, 1000, 1035 },
-		{ "the resource is still down", { SPAN(1000, 1030), .open = true }, { LATE }, 1000, 1035 },
-		{ "the service is still down", { SPAN(1000, 1030) }, { LATE, .open = true }, 1000, 1035 },
+		{ "the resource is still down",
+		  { SPAN(1000, 1030), .open = true },
+		  { LATE },
+		  1000,
+		  1035 },
+		{ "the service is still down",
+		  { SPAN(1000, 1030) },
+		  { LATE, .open = true },
+		  1000,
+		  1035 },
 		{ "the resource came later", { SPAN(1020, 1030) }, { LATE }, 1005, 1030 },
 		{ "it was not needed at first", { SPAN(200, 1030) }, { LATE }, 1005, 1030 },
 		{ "another outage", { SPAN(500, 530) }, { LATE }, 1005, 1035 },
-		{ "a move to a broken HAProxy", { SPAN(1004, 1006) },
-		  { SPAN(1005, 1015), .ends_with_resource = true, .haproxy = 1 }, 1004, 1015 },
+		{ "a move to a broken HAProxy",
+		  { SPAN(1004, 1006) },
+		  { SPAN(1005, 1015), .ends_with_resource = true, .haproxy = 1 },
+		  1004,
+		  1015 },
 		{ "before the first look", { SPAN(90, 130) }, { SPAN(105, 130) }, 100, 130 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct account account;
-		const struct vec *outages = align(&account, rows[i].vip, &rows[i].web, 1, INT64_MAX);
+		const struct vec *outages =
+			align(&account, rows[i].vip, &rows[i].web, 1, INT64_MAX);
 		const struct account_outage *outage = outages->items;
 		assert_int_equal(outages->count, 1);
-		if (outage->from_ms != rows[i].from_s * 1000 || outage->to_ms != rows[i].to_s * 1000)
+		if (outage->from_ms != rows[i].from_s * 1000 ||
+		    outage->to_ms != rows[i].to_s * 1000)
 			fail_msg("%s", rows[i].what);
 		account_done(&account);
 	}
@@ -72,8 +89,9 @@ static void a_resource_that_is_not_needed_changes_nothing(void **state)
 	static const int64_t needed_ms[] = { 0, 500000 };
 	for (size_t i = 0; i < ARRAY_SIZE(needed_ms); i++) {
 		struct account account;
-		const struct vec *outages = align(&account, (struct account_outage){ SPAN(1000, 1030) },
-						  &(struct account_outage){ LATE }, 1, needed_ms[i]);
+		const struct vec *outages =
+			align(&account, (struct account_outage){ SPAN(1000, 1030) },
+			      &(struct account_outage){ LATE }, 1, needed_ms[i]);
 		assert_int_equal(outages->count, 1);
 		assert_int_equal(((const struct account_outage *)outages->items)->from_ms, 1005000);
 		account_done(&account);
@@ -109,7 +127,8 @@ static void a_missing_vip_is_planned_if_its_resource_was_stopped_on_purpose(void
 		struct account account;
 		const struct account_outage vip = { SPAN(1005, 1030), .planned = is_planned };
 		const struct account_outage web = { LATE, .of_vip = true, .planned = !is_planned };
-		const struct account_outage *outage = align(&account, vip, &web, 1, INT64_MAX)->items;
+		const struct account_outage *outage =
+			align(&account, vip, &web, 1, INT64_MAX)->items;
 		assert_int_equal(outage->planned, is_planned);
 		account_done(&account);
 	}
@@ -123,8 +142,8 @@ static void outages_that_reach_each_other_are_one_unless_the_state_was_unknown(v
 			{ SPAN(1000, 1010), .open = is_open, .planned = true },
 			{ SPAN(1020, 1030) },
 		};
-		const struct vec *outages =
-			align(&account, (struct account_outage){ SPAN(1000, 1030) }, web, 2, INT64_MAX);
+		const struct vec *outages = align(
+			&account, (struct account_outage){ SPAN(1000, 1030) }, web, 2, INT64_MAX);
 		const struct account_outage *last = vec_last(outages, sizeof(*last));
 		assert_int_equal(outages->count, is_open ? 2 : 1);
 		assert_int_equal(last->from_ms, is_open ? 1010000 : 1000000);
@@ -141,7 +160,8 @@ int main(void)
 		cmocka_unit_test(a_resource_that_is_not_needed_changes_nothing),
 		cmocka_unit_test(a_resource_that_was_only_missing_from_the_status_is_no_outage),
 		cmocka_unit_test(a_missing_vip_is_planned_if_its_resource_was_stopped_on_purpose),
-		cmocka_unit_test(outages_that_reach_each_other_are_one_unless_the_state_was_unknown),
+		cmocka_unit_test(
+			outages_that_reach_each_other_are_one_unless_the_state_was_unknown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

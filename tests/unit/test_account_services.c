@@ -43,10 +43,13 @@ static void look(struct account *account, int64_t minute, struct faults faults)
 	add_vip(b, "db", &faults);
 	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
 		    PCMK_ROLE_STARTED, "oak");
-	builder_cib(b, "<resources>" ADDRESS("front", "192.0.2.100") ADDRESS("db", "192.0.2.101")
-		    "<primitive id='haproxy' class='systemd' type='haproxy'/></resources>"
-		    "<constraints><rsc_colocation id='c' rsc='front' with-rsc='haproxy' "
-		    "score='INFINITY'/></constraints>");
+	builder_cib(b,
+		    "<resources>" ADDRESS("front", "192.0.2.100")
+			    ADDRESS("db", "192.0.2.101") "<primitive id='haproxy' class='systemd' "
+							 "type='haproxy'/></resources>"
+							 "<constraints><rsc_colocation id='c' "
+							 "rsc='front' with-rsc='haproxy' "
+							 "score='INFINITY'/></constraints>");
 	builder_haproxy(b, "oak");
 	builder_row(b, HAP_FRONTEND, "web", "FRONTEND", "OPEN");
 	builder_row(b, HAP_SERVER, "web", "elm", text_or(faults.server, "UP"));

@@ -24,8 +24,7 @@
 #define HIGHER         VRRP("51", "110", "7", "0")
 #define FAULT(trouble) "state\tFAULT\t" trouble "\t\t-1\t\n"
 #define SERVING_LB2    HEALTHY("lb2") HOLDS VRRP("51", "100", "7", "0")
-#define STOPS(program) \
-	"stopped\t" program "\t1763999991000\nstopped\t" program "\t1763999997000\n"
+#define STOPS(program) "stopped\t" program "\t1763999991000\nstopped\t" program "\t1763999997000\n"
 
 struct row {
 	const char *lb1; /* its network document */
@@ -92,7 +91,8 @@ static void a_changed_limit_is_reloaded_by_each_haproxy_that_responds(void **sta
 {
 	static const struct row rows[] = {
 		{ HEALTHY("lb1"), "fix-file; haproxy-reload lb1; haproxy-reload lb2" },
-		{ HOST("lb1", "running", "stopped", ""), "!haproxy-reload lb1; haproxy-reload lb2" },
+		{ HOST("lb1", "running", "stopped", ""),
+		  "!haproxy-reload lb1; haproxy-reload lb2" },
 	};
 	struct problem full = about(PROBLEM_FRONTEND_FULL, THING_FRONTEND, "shop");
 	assert_rows(full, rows, ARRAY_SIZE(rows));
@@ -112,8 +112,8 @@ static void a_vrrp_fault_is_repaired_by_its_cause(void **state)
 {
 	static const struct row rows[] = {
 		{ HEALTHY("lb1") LOWER FAULT("interface"), "repair-link lb1; !fix-file" },
-		{ HEALTHY("lb1") LOWER FAULT("script"),
-		  "fix-file /etc/keepalived/keepalived.conf on lb1; !repair-link; !haproxy-restart" },
+		{ HEALTHY("lb1") LOWER FAULT("script"), "fix-file /etc/keepalived/keepalived.conf "
+							"on lb1; !repair-link; !haproxy-restart" },
 		{ HOST("lb1", "running", "stopped", "") LOWER FAULT("script"),
 		  "haproxy-restart lb1; !fix-file; !keepalived-restart" },
 		{ HEALTHY("lb1") LOWER FAULT("script") STOPS("haproxy"),
@@ -161,13 +161,15 @@ static struct builder *with_pacemaker(struct pcmk_resource **near)
 		    "oak");
 	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "haproxy-clone", NULL);
 	for (size_t i = 0; i < 2; i++)
-		builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
-			    PCMK_ROLE_STARTED, i == 0 ? "oak" : "elm");
-	builder_cib(b, "<resources>" ADDRESS("near", VIP) ADDRESS("far", "192.0.2.101")
-			       ADDRESS("db", "192.0.2.102")
-		    "<clone id='haproxy-clone'><primitive id='haproxy' class='systemd' "
-		    "type='haproxy'/></clone></resources><constraints>" WITH_HAPROXY("near")
-			    WITH_HAPROXY("far") "</constraints>");
+		builder_run(
+			b, builder_resource(b, clone, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
+			PCMK_ROLE_STARTED, i == 0 ? "oak" : "elm");
+	builder_cib(b, "<resources>" ADDRESS("near", VIP) ADDRESS("far", "192.0.2.101") ADDRESS(
+			       "db", "192.0.2.102") "<clone id='haproxy-clone'><primitive "
+						    "id='haproxy' class='systemd' "
+						    "type='haproxy'/></clone></"
+						    "resources><constraints>" WITH_HAPROXY("near")
+							    WITH_HAPROXY("far") "</constraints>");
 	return b;
 }
 
@@ -199,8 +201,10 @@ static void a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it(vo
 		builder_pacemaker(b)->maintenance_mode = rows[i].maintenance_mode;
 		near->managed = rows[i].is_managed;
 		struct snapshot *snapshot = builder_snapshot(b);
-		remedies_add_network(snapshot, "network:oak", HOST("oak", "unknown", "running", ""));
-		remedies_add_network(snapshot, "network:elm", HOST("elm", "unknown", "running", ""));
+		remedies_add_network(snapshot, "network:oak",
+				     HOST("oak", "unknown", "running", ""));
+		remedies_add_network(snapshot, "network:elm",
+				     HOST("elm", "unknown", "running", ""));
 		struct cluster *cluster = recorded_cluster(snapshot);
 		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, THING_RESOURCE, "near"),
 			      rows[i].expected);
@@ -224,23 +228,30 @@ static void a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it(vo
 static void an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_down(void **state)
 {
 	static const struct row rows[] = {
-		{ HOST("lb1", "running", "stopped", ""), "haproxy-restart lb1; !haproxy-restart lb2" },
+		{ HOST("lb1", "running", "stopped", ""),
+		  "haproxy-restart lb1; !haproxy-restart lb2" },
 		{ HEALTHY("lb1"), "!haproxy-restart; !power-on" },
 	};
-	assert_rows(about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"), rows, ARRAY_SIZE(rows));
-	assert_rows(about(PROBLEM_CLUSTER_UNREACHABLE, THING_CLUSTER, NULL), rows, ARRAY_SIZE(rows));
+	assert_rows(about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"), rows,
+		    ARRAY_SIZE(rows));
+	assert_rows(about(PROBLEM_CLUSTER_UNREACHABLE, THING_CLUSTER, NULL), rows,
+		    ARRAY_SIZE(rows));
 }
 
 static void what_keeps_stopping_a_daemon_is_ended_before_its_restart(void **state)
 {
 	static const struct row haproxy[] = {
-		{ HEALTHY("lb1") LOWER STOPS("haproxy"), "stop-interference haproxy; !haproxy-restart" },
+		{ HEALTHY("lb1") LOWER STOPS("haproxy"),
+		  "stop-interference haproxy; !haproxy-restart" },
 		{ HOST("lb1", "running", "stopped", "") LOWER STOPS("haproxy"),
 		  "stop-interference haproxy; haproxy-restart lb1" },
 	};
-	static const struct row keepalived = { HEALTHY("lb1") LOWER STOPS("keepalived"),
-					       "stop-interference keepalived on lb1; !keepalived-restart" };
-	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_HAPROXY, "lb1"), haproxy, ARRAY_SIZE(haproxy));
+	static const struct row keepalived = {
+		HEALTHY("lb1") LOWER STOPS("keepalived"),
+		"stop-interference keepalived on lb1; !keepalived-restart"
+	};
+	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_HAPROXY, "lb1"), haproxy,
+		    ARRAY_SIZE(haproxy));
 	assert_rows(about(PROBLEM_STOPPED_REPEATEDLY, THING_VIP, VIP), &keepalived, 1);
 }
 
@@ -277,11 +288,13 @@ int main(void)
 		cmocka_unit_test(a_changed_limit_is_reloaded_by_each_haproxy_that_responds),
 		cmocka_unit_test(only_the_haproxy_with_a_closed_frontend_is_reloaded),
 		cmocka_unit_test(a_vrrp_fault_is_repaired_by_its_cause),
-		cmocka_unit_test(two_holders_differ_in_their_configuration_or_do_not_hear_each_other),
+		cmocka_unit_test(
+			two_holders_differ_in_their_configuration_or_do_not_hear_each_other),
 		cmocka_unit_test(only_its_own_vips_are_moved_from_a_hung_haproxy),
 		cmocka_unit_test(a_missing_vip_is_probed_again_after_the_maintenance_that_hides_it),
 		cmocka_unit_test(a_second_copy_of_a_vip_is_removed_where_pacemaker_does_not_run_it),
-		cmocka_unit_test(an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_down),
+		cmocka_unit_test(
+			an_unreadable_haproxy_is_restarted_only_if_its_host_says_that_it_is_down),
 		cmocka_unit_test(what_keeps_stopping_a_daemon_is_ended_before_its_restart),
 		cmocka_unit_test(a_missing_backend_is_added_only_where_it_is_missing),
 		cmocka_unit_test(a_vip_without_haproxy_is_moved),

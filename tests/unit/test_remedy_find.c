@@ -164,8 +164,10 @@ static void a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect(
 {
 	struct arena *arena = arena_new();
 	struct problem problems[] = {
-		advising("holter do cleanup other", NULL), advising("holter do cleanup acked", NULL),
-		advising("holter do cleanup minor", NULL), advising("holter do cleanup worst", NULL),
+		advising("holter do cleanup other", NULL),
+		advising("holter do cleanup acked", NULL),
+		advising("holter do cleanup minor", NULL),
+		advising("holter do cleanup worst", NULL),
 		{ .id = PROBLEM_NODE_RECOVERING, .cause = PROBLEM_NO_CAUSE },
 	};
 	problems[0].cause = PROBLEM_NO_CAUSE;
@@ -184,11 +186,14 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_is_an_inspection_an_action_or_left_to_an_operator),
 		cmocka_unit_test(the_text_of_an_action_has_its_names),
-		cmocka_unit_test(a_second_action_waits_for_its_condition_unless_it_follows_a_safe_one),
+		cmocka_unit_test(
+			a_second_action_waits_for_its_condition_unless_it_follows_a_safe_one),
 		cmocka_unit_test(no_inspection_is_offered_that_its_host_cannot_run),
 		cmocka_unit_test(a_standby_is_never_ended_unattended),
-		cmocka_unit_test(the_command_of_a_problem_is_its_first_step_and_the_next_action_follows),
-		cmocka_unit_test(a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect),
+		cmocka_unit_test(
+			the_command_of_a_problem_is_its_first_step_and_the_next_action_follows),
+		cmocka_unit_test(
+			a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -45,7 +45,8 @@ static void a_fencing_is_awaited_unless_the_last_one_of_that_node_failed(void **
 	static const struct {
 		const char *target, *newest, *older, *expected;
 	} rows[] = {
-		{ "node3", "pending", "success", "inspect; wait; fence node3 (data); power-off node3" },
+		{ "node3", "pending", "success",
+		  "inspect; wait; fence node3 (data); power-off node3" },
 		{ "node3", "success", "failed", "wait; fence node3 (data)" },
 		{ "node2", "failed", "failed", "wait; fence node3 (data)" },
 		{ "node3", "failed", "success", "!wait; repair-fence-device node3; fence node3" },

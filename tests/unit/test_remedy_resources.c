@@ -43,7 +43,8 @@ static void a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reaso
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(ids); i++) {
 		struct problem problem = with_cleanup(ids[i]);
-		assert_remedy(cluster, problem, "inspect; fix-file vip on node1; cleanup vip node1");
+		assert_remedy(cluster, problem,
+			      "inspect; fix-file vip on node1; cleanup vip node1");
 		problem.lacks_reason = true;
 		assert_remedy(cluster, problem,
 			      "cleanup vip node1 (unattended); fix-file vip; cleanup vip node1");
@@ -220,7 +221,8 @@ static void a_promotion_is_allowed_by_setting_the_role(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reason),
+		cmocka_unit_test(
+			a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reason),
 		cmocka_unit_test(a_cleanup_that_repeats_a_failed_stop_is_not_unattended),
 		cmocka_unit_test(a_cleanup_is_not_unattended_while_nobody_knows_what_runs_where),
 		cmocka_unit_test(nothing_is_unattended_below_an_acknowledgement),

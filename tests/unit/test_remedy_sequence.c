@@ -77,7 +77,8 @@ static void a_problem_is_gone_if_it_is_over_or_no_longer_listed(void **state)
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
 	const struct problem lasting = { .over = false };
 	const struct problem over = { .over = true };
-	assert_int_equal(sequence_judge_goal(cluster, &lasting, GOAL_PROBLEM_GONE, NULL), TRI_FALSE);
+	assert_int_equal(sequence_judge_goal(cluster, &lasting, GOAL_PROBLEM_GONE, NULL),
+			 TRI_FALSE);
 	assert_int_equal(sequence_judge_goal(cluster, &over, GOAL_PROBLEM_GONE, NULL), TRI_TRUE);
 	assert_int_equal(sequence_judge_goal(cluster, NULL, GOAL_PROBLEM_GONE, NULL), TRI_TRUE);
 	cluster_free(cluster);

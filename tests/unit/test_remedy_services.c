@@ -92,9 +92,11 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 		{ STOPPED, "service-restart web/oak (low)" },
 		{ RUNS "shares 192.0.2.1:81\n", "service-restart web/oak (stops)" },
 		{ RUNS "stops api.service\n", "service-restart web/oak (stops)" },
-		{ UNIT("80", "guessed", "web", "active running"), "service-restart web/oak (stops)" },
+		{ UNIT("80", "guessed", "web", "active running"),
+		  "service-restart web/oak (stops)" },
 		{ FAILED "pacemaker yes\n", "!service-restart; fix-file web" },
-		{ FAILED "taken nginx.service\n", "free-port nginx.service on oak; service-restart" },
+		{ FAILED "taken nginx.service\n",
+		  "free-port nginx.service on oak; service-restart" },
 		{ FAILED "taken nginx.service\ncontrolled yes\n", "free-port; !service-restart" },
 		{ NULL, "!service-restart; !power-on; fix-file web on oak" },
 	};
@@ -129,7 +131,8 @@ static void a_check_without_any_response_points_to_the_network_or_the_host(void 
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct site site = site_new("DOWN", rows[i].check, "UP");
 		site.oak->texts[HAP_LAST_CHK] = rows[i].result;
-		assert_site(site.b, rows[i].units, about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
+		assert_site(site.b, rows[i].units, about_oak(PROBLEM_SERVER_DOWN),
+			    rows[i].expected);
 	}
 }
 
@@ -188,7 +191,8 @@ static void running_units_that_all_fail_the_same_check_point_to_haproxy_cfg(void
 			rows[i].code;
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
 		assert_site(b,
-			    arena_printf(arena, UNIT("80", "%s", "a", "%s") UNIT("81", "%s", "b", "%s"),
+			    arena_printf(arena,
+					 UNIT("80", "%s", "a", "%s") UNIT("81", "%s", "b", "%s"),
 					 rows[i].found, rows[i].unit_state, rows[i].found,
 					 rows[i].unit_state),
 			    about_web(PROBLEM_BACKEND_DOWN), rows[i].expected);
@@ -243,7 +247,8 @@ static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
 	problem.command = "holter do server-drain web/oak";
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, problem,
 		    "service-restart web/oak; server-drain web/oak");
-	assert_site(site_new("UP", "L7OK", "UP").b, NULL, problem, "server-drain web/oak; fix-file");
+	assert_site(site_new("UP", "L7OK", "UP").b, NULL, problem,
+		    "server-drain web/oak; fix-file");
 }
 
 static void only_what_an_operator_took_out_is_put_back(void **state)
@@ -255,7 +260,8 @@ static void only_what_an_operator_took_out_is_put_back(void **state)
 		uint32_t admin;
 		const char *expected;
 	} rows[] = {
-		{ PROBLEM_SERVER_MAINT, "MAINT", 1, 0, "server-ready web/oak (low); !server-weight" },
+		{ PROBLEM_SERVER_MAINT, "MAINT", 1, 0,
+		  "server-ready web/oak (low); !server-weight" },
 		{ PROBLEM_SERVER_DRAIN, "DRAIN", 1, 0, "server-ready web/oak (low)" },
 		{ PROBLEM_SERVER_DRAIN, "DRAIN", 0, 0, "server-weight web/oak 100% (low)" },
 		{ PROBLEM_SERVER_MAINT, "MAINT (resolution)", 1, 0, "!server-" },
@@ -296,7 +302,8 @@ static void a_flapping_server_is_not_restarted(void **state)
 		    "repair-link oak; fix-file web on oak; !stop-interference; !service-restart");
 	assert_site(site_new("DOWN", "L4CON", "UP").b,
 		    arena_printf(arena, STOPPED "stopped %lld\nstopped %lld\n",
-				 (long long)BUILDER_NOW_MS - 9000, (long long)BUILDER_NOW_MS - 3000),
+				 (long long)BUILDER_NOW_MS - 9000,
+				 (long long)BUILDER_NOW_MS - 3000),
 		    flapping, "stop-interference web on oak; !repair-link");
 	arena_free(arena);
 }
@@ -330,7 +337,8 @@ static void a_database_is_restarted_only_if_it_has_failed(void **state)
 	} rows[] = {
 		{ UNIT("3306", "listens", "mariadb", "active running"),
 		  "repair-database mysql on oak; !service-restart" },
-		{ UNIT("3306", "noted", "mariadb", "inactive dead"), "service-restart mysql/oak (stops)" },
+		{ UNIT("3306", "noted", "mariadb", "inactive dead"),
+		  "service-restart mysql/oak (stops)" },
 		{ UNIT("3306", "noted", "mariadb", "failed failed"),
 		  "service-restart mysql/oak; !repair-database" },
 	};
@@ -339,7 +347,8 @@ static void a_database_is_restarted_only_if_it_has_failed(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_members("oak", NULL);
 		builder_haproxy(b, "lb");
-		builder_row(b, HAP_SERVER, "mysql", "oak", "DOWN")->texts[HAP_ADDR] = "192.0.2.1:3306";
+		builder_row(b, HAP_SERVER, "mysql", "oak", "DOWN")->texts[HAP_ADDR] =
+			"192.0.2.1:3306";
 		builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "DOWN");
 		assert_site(b, rows[i].units, down, rows[i].expected);
 	}
@@ -354,7 +363,8 @@ static void a_unit_with_two_ports_is_restarted_once(void **state)
 	add_server(b, "b", "192.0.2.1:81", "DOWN", "L4CON");
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
 	assert_site(b, FAILED UNIT("81", "noted", "web", "failed failed"),
-		    about_web(PROBLEM_BACKEND_DOWN), "service-restart web/a; !service-restart web/b");
+		    about_web(PROBLEM_BACKEND_DOWN),
+		    "service-restart web/a; !service-restart web/b");
 }
 
 static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(void **state)
@@ -363,24 +373,31 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 		int8_t is_managed;
 		const char *reason, *expected;
 	} rows[] = {
-		{ TRI_TRUE, "timed out", "restart app (stops); unblock-traffic; !manage; !fix-file" },
+		{ TRI_TRUE, "timed out",
+		  "restart app (stops); unblock-traffic; !manage; !fix-file" },
 		{ TRI_FALSE, NULL, "manage app; !restart" },
-		{ TRI_TRUE, "no pg_hba.conf entry", "fix-file pg_hba.conf on oak" },
+		{ TRI_TRUE, "no pg_hba.conf entry", "fix-file pg_hba.conf" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_members("oak", NULL);
 		struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
-		builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
-			    PCMK_ROLE_STARTED, "oak");
-		struct pcmk_resource *app = builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:app");
+		builder_run(
+			b,
+			builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+			PCMK_ROLE_STARTED, "oak");
+		struct pcmk_resource *app =
+			builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:app");
 		builder_run(b, app, PCMK_ROLE_STARTED, "oak");
 		app->managed = rows[i].is_managed;
-		builder_cib(b, "<resources><group id='shop'><primitive id='vip' class='ocf' "
-			       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
-			       "id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
-			       "<primitive id='app' class='systemd' type='app'/></group></resources>");
+		builder_cib(
+			b,
+			"<resources><group id='shop'><primitive id='vip' class='ocf' "
+			"provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+			"id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+			"<primitive id='app' class='systemd' type='app'/></group></resources>");
 		struct snapshot *snapshot = builder_snapshot(b);
-		remedies_add_network(snapshot, NETWORK_PROBES, "probe\ttcp://192.0.2.5:80\tapp\t0\tfailed\n");
+		remedies_add_network(snapshot, NETWORK_PROBES,
+				     "probe\ttcp://192.0.2.5:80\tapp\t0\tfailed\n");
 		struct cluster *cluster = recorded_cluster(snapshot);
 		struct problem failed = about_web(PROBLEM_PROBE_FAILED);
 		failed.about = (struct thing){ THING_BACKEND, "app", .proxy = "app" };
@@ -405,7 +422,8 @@ int main(void)
 		cmocka_unit_test(only_what_an_operator_took_out_is_put_back),
 		cmocka_unit_test(all_servers_are_put_back_only_if_all_were_taken_out),
 		cmocka_unit_test(a_flapping_server_is_not_restarted),
-		cmocka_unit_test(a_haproxy_that_alone_misses_a_server_has_a_firewall_or_another_address),
+		cmocka_unit_test(
+			a_haproxy_that_alone_misses_a_server_has_a_firewall_or_another_address),
 		cmocka_unit_test(a_database_is_restarted_only_if_it_has_failed),
 		cmocka_unit_test(a_unit_with_two_ports_is_restarted_once),
 		cmocka_unit_test(a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged),

@@ -115,8 +115,9 @@ static void refused_requests_get_their_reason_from_the_state_of_the_backend(void
 		numbers[HAP_ECON] += 30;
 		backend_read(&b, 11000, true);
 		for (size_t k = 0; k < ARRAY_SIZE(codes); k++)
-			assert_int_equal(requests_count_loss(requests_way_find(codes[k]), &b.side).lost,
-					 codes[k] == rows[i].code ? 30 : 0);
+			assert_int_equal(
+				requests_count_loss(requests_way_find(codes[k]), &b.side).lost,
+				codes[k] == rows[i].code ? 30 : 0);
 	}
 }
 
@@ -154,9 +155,9 @@ static void a_few_bad_requests_need_another_reading(void **state)
 		int64_t more, rate;
 		bool is_undecided;
 	} rows[] = {
-		{ HAP_HRSP_5XX, 3, 1, true },   { HAP_ECON, 3, 1, true },
-		{ HAP_SCUR, 3, 1, true },       { HAP_HRSP_5XX, 30, 1, false },
-		{ HAP_HRSP_5XX, 3, 0, false },  { HAP_HRSP_2XX, 3, 1, false },
+		{ HAP_HRSP_5XX, 3, 1, true },  { HAP_ECON, 3, 1, true },
+		{ HAP_SCUR, 3, 1, true },      { HAP_HRSP_5XX, 30, 1, false },
+		{ HAP_HRSP_5XX, 3, 0, false }, { HAP_HRSP_2XX, 3, 1, false },
 		{ HAP_HRSP_5XX, 0, 1, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

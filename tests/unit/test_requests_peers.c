@@ -74,8 +74,10 @@ static void a_server_stands_out_if_enough_requests_show_that_its_peers_do_better
 		backend_open(&b);
 		b.rows[SERVERS].texts[HAP_ALGO] = rows[i].algorithm;
 		for (size_t k = 0; k < SERVERS; k++) {
-			backend_respond(&b, k, rows[i].status, k == 0 ? rows[i].bad : rows[i].peer_bad);
-			backend_respond(&b, k, HAP_HRSP_2XX, k == 0 ? rows[i].good : rows[i].peer_good);
+			backend_respond(&b, k, rows[i].status,
+					k == 0 ? rows[i].bad : rows[i].peer_bad);
+			backend_respond(&b, k, HAP_HRSP_2XX,
+					k == 0 ? rows[i].good : rows[i].peer_good);
 		}
 		backend_read(&b);
 		if (peers_judge(&b.group, 0).verdict != rows[i].verdict)
@@ -137,8 +139,10 @@ static void a_slow_server_is_compared_with_its_fastest_peer_in_use(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_server_stands_out_if_enough_requests_show_that_its_peers_do_better),
-		cmocka_unit_test(a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes),
+		cmocka_unit_test(
+			a_server_stands_out_if_enough_requests_show_that_its_peers_do_better),
+		cmocka_unit_test(
+			a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes),
 		cmocka_unit_test(a_slow_server_is_compared_with_its_fastest_peer_in_use),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -48,9 +48,11 @@ static void a_restart_is_no_stop(void **state)
 static void labels_are_not_taken_for_members_of_the_event(void **state)
 {
 	assert_two_stops(container_events_read_stops(
-		DOCKER("stop", "00")
-		"{\"Action\":\"start\",\"Actor\":{\"Attributes\":{\"Action\":\"restart\"}},\"time\":1798345201}\n"
-		"{\"Action\": \"stop\",\"Actor\":{\"Attributes\":{\"build-time\":\"1\",\"time\":\"noon\"}},\"time\":1798345204}\n"));
+		DOCKER("stop", "00") "{\"Action\":\"start\",\"Actor\":{\"Attributes\":{\"Action\":"
+				     "\"restart\"}},\"time\":1798345201}\n"
+				     "{\"Action\": "
+				     "\"stop\",\"Actor\":{\"Attributes\":{\"build-time\":\"1\","
+				     "\"time\":\"noon\"}},\"time\":1798345204}\n"));
 }
 
 static void damaged_output_gives_valid_times(void **state)
@@ -63,8 +65,8 @@ static void damaged_output_gives_valid_times(void **state)
 		for (int i = 0; i < 6; i++)
 			text[(size_t)rand_r(&random) % strlen(text)] = "\n\":9-0"[i];
 		text[(size_t)rand_r(&random) % strlen(text)] = '\0';
-		const struct stops stops =
-			seed % 2 == 0 ? stops_read_journal(text) : container_events_read_stops(text);
+		const struct stops stops = seed % 2 == 0 ? stops_read_journal(text)
+							 : container_events_read_stops(text);
 		assert_true(stops.count <= STOPS_KEPT);
 		for (size_t i = 0; i < stops.count; i++)
 			assert_true(stops.at_ms[i] > 0);
