@@ -388,9 +388,9 @@ static bool daemons_plan_start(const struct command_input *input, struct plan *p
 		DAEMONS_RUN(input, plan,
 			    arena_printf(plan->arena, "reset the start limit of %s", unit),
 			    "systemctl", "reset-failed", "--", unit);
-	/* The rules for sudo allow a restart. */
+	/* Unlike a restart, this leaves the unit alone if it has come up since the last reading. */
 	DAEMONS_RUN(input, plan, arena_printf(plan->arena, "start %s", unit), "systemctl",
-		    "restart", "--", unit);
+		    "start", "--", unit);
 	return true;
 }
 

@@ -133,7 +133,7 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	assert_string_equal(p->text, "unit cache has failed on n2: it is used by api");
 	assert_steps(p, "do unit-start n2 cache.service (stops); fix-file");
 	assert_int_equal(state_of(&judged, "api"), HOP_OK);
-	assert_planned(&judged, "unit-start", "n2", "cache", "systemctl restart -- cache.service");
+	assert_planned(&judged, "unit-start", "n2", "cache", "systemctl start -- cache.service");
 	assert_planned(&judged, "unit-start", "n2", "sshd", "n2 has not reported sshd as down");
 	assert_planned(&judged, "unit-resume", "n2", NULL, "n2 has reported no unit as suspended");
 	judged_done(&judged);
