@@ -34,8 +34,12 @@ struct section *server_addresses_add(struct section *statistics, const struct se
 			hap_find(&finder, &(struct hap_row){ .type = HAP_SERVER,
 							     .proxy = state->proxy,
 							     .name = state->name });
-		if (found != NULL)
-			rows[found - rows].texts[HAP_ADDR] = arena_strdup(arena, state->address);
+		if (found == NULL)
+			continue;
+		rows[found - rows].texts[HAP_ADDR] = arena_strdup(arena, state->address);
+		/* Statistics that are too old for the mode have no address at any level. */
+		if (state->address != NULL && found->texts[HAP_MODE] != NULL)
+			haproxy->is_level_user = true;
 	}
 	hap_finder_done(&finder);
 	haproxy->rows = rows;

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/same.h"
 #include "model/tri.h"
 
 /* How long a HAProxy is given to start. */
@@ -107,6 +108,18 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 	    server_is_unchecked(cluster, proxy))
 		server_undo(plan, step, CHANGE_SERVER_HEALTH, HAP_STATE_DOWN);
 	return true;
+}
+
+bool server_is_read_only(const struct cluster *cluster, const struct cluster_proxy *proxy)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
+		    same_text(source->instance, proxy->instance))
+			return source->section->data.haproxy->is_level_user;
+	}
+	return false;
 }
 
 bool server_has_cookie(const struct cluster_proxy *proxy)

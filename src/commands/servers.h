@@ -43,3 +43,6 @@ bool server_is_awaited(const struct cluster *cluster, const char *instance);
 
 /* Waits until this HAProxy answers, and goes on where it does not. */
 void server_await(struct plan *plan, const char *instance);
+
+/* Whether the socket of a server's HAProxy is known to refuse changes. */
+bool server_is_read_only(const struct cluster *cluster, const struct cluster_proxy *proxy);

@@ -27,6 +27,9 @@
 /* A program may take a minute to start, and checks some seconds more to notice. */
 #define SERVICE_START_MS ((int64_t)120000)
 
+/* Health checks notice a failure within this time: HAProxy's defaults take 6 seconds, and TripleO's 10. */
+#define SERVICE_NOTICED_MS ((int64_t)12000)
+
 /* The service to restart. */
 struct service_target {
 	const struct node_service *service;
@@ -118,6 +121,22 @@ static size_t service_count_others(const struct command_input *input,
 	return others;
 }
 
+/* Whether a server has clients, and holter can keep them away. */
+static bool service_takes_out(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	return hap_gets_clients(server->row) && !server_is_read_only(cluster, server);
+}
+
+static void service_warn_of_clients(struct plan *plan, const struct cluster_proxy *server,
+				    const char *name)
+{
+	plan->risk = RISK_STOPS;
+	plan_warn(plan,
+		  "%s stays in rotation, so requests may fail during the restart: the socket of "
+		  "HAProxy %s is at level user",
+		  name, server->instance);
+}
+
 /* Takes a server out of use if it has clients. */
 static bool service_disable_server(const struct command_input *input, struct plan *plan,
 				   struct service_target *target,
@@ -127,26 +146,30 @@ static bool service_disable_server(const struct command_input *input, struct pla
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
 	if (!hap_gets_clients(row))
 		return true;
-	if (!server_set_state(plan, input->cluster, server, HAP_STATE_MAINT, err))
-		return false;
-	plan->expected.count--; /* in the end it is up */
-	struct step *step = vec_last(&plan->steps, sizeof(*step));
-	step->idles = name;
+	if (service_takes_out(input->cluster, server)) {
+		if (!server_set_state(plan, input->cluster, server, HAP_STATE_MAINT, err))
+			return false;
+		plan->expected.count--; /* in the end it is up */
+		struct step *step = vec_last(&plan->steps, sizeof(*step));
+		step->idles = name;
+		target->sessions += MAX(row->numbers[HAP_SCUR], 0);
+	} else if (!service_is_down(target->service)) {
+		service_warn_of_clients(plan, server, name);
+	}
 	if (service_count_others(input, target, server) == 0) {
 		plan->risk = RISK_STOPS;
 		plan_warn(plan, "backend %s has no other server and will be down until %s is back",
 			  row->proxy, name);
 	}
-	target->sessions += MAX(row->numbers[HAP_SCUR], 0);
 	return true;
 }
 
 /* Waits even if there are no sessions now: a request may come before the server is out of use. */
-static void service_await_idle(struct plan *plan, const struct cluster_proxy *server)
+static void service_await_idle(const struct cluster *cluster, struct plan *plan, const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);
-	if (hap_gets_clients(row))
+	if (service_takes_out(cluster, server))
 		plan_wait(plan,
 			  arena_printf(plan->arena, "wait for the sessions on %s/%s to finish",
 				       row->proxy, row->name),
@@ -229,7 +252,7 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 static bool service_gets_back(const struct command_input *input, const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
-	bool back = hap_gets_clients(row);
+	bool back = service_takes_out(input->cluster, server);
 	for (size_t i = 0; !back && row->state == HAP_STATE_MAINT && i < input->earlier_count;
 	     i++) {
 		const struct step *undo = &input->earlier[i];
@@ -299,6 +322,22 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 	plan_expect(plan, &up);
 }
 
+/* A server that cannot be marked as down is up whether or not the restart has worked, until its checks have had time to fail. */
+static void service_await_checks(const struct cluster *cluster, struct plan *plan,
+				 const struct cluster_proxy *server)
+{
+	if (!hap_gets_clients(server->row) || service_takes_out(cluster, server) ||
+	    server_is_unchecked(cluster, server))
+		return;
+	struct condition down = server_condition(plan, CONDITION_SERVER, server);
+	down.state = HAP_STATE_DOWN;
+	plan_wait(plan,
+		  arena_printf(plan->arena, "wait to see whether %s/%s fails its health checks",
+			       server->row->proxy, server->row->name),
+		  &down, SERVICE_NOTICED_MS)
+		->go_on = true;
+}
+
 static void service_add_notes(struct plan *plan, const struct service_target *target)
 {
 	const struct node_service *s = target->service;
@@ -345,7 +384,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	for (size_t i = 0; ok && i < count; i++)
 		ok = service_disable_server(input, plan, &target, servers[i], err);
 	for (size_t i = 0; i < count; i++)
-		service_await_idle(plan, servers[i]);
+		service_await_idle(c, plan, servers[i]);
 	service_add_notes(plan, &target);
 	service_add_unpause(plan, &target);
 	service_add_restart(plan, &target)->go_on = service_is_checked(input, servers, count);
@@ -357,6 +396,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	last->undo = NULL;
 	last->undo_count = 0;
 	last->undo_reason = "a restart cannot be undone";
+	service_await_checks(c, plan, target.server);
 	balancers_warn_unread(c, NULL, plan);
 	return ok;
 }

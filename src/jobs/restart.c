@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "commands/lookup.h"
+#include "commands/servers.h"
 #include "jobs/job.h"
 #include "jobs/list.h"
 #include "model/cluster.h"
@@ -89,6 +90,11 @@ static bool restart_check(const struct cluster *cluster, const char *backend, co
 		    strcmp(server->row->proxy, backend) != 0 ||
 		    !text_has_word(nodes, cluster->nodes[server->node].name))
 			continue;
+		if (server_is_read_only(cluster, server))
+			return error_set(err,
+					 "cannot drain the servers of %s: the socket of HAProxy %s "
+					 "needs admin level",
+					 backend, server->instance);
 		const struct restartable restartable = restartable_judge(cluster, server);
 		if (restartable.answer != RESTARTABLE_UNREPORTED &&
 		    !restartable_check(cluster, server, &restartable, err))

@@ -260,6 +260,7 @@ struct haproxy {
 	uint64_t idle_key; /* of the servers that are out of use or down, and how; 0: none is */
 	const struct hap_malformed *malformed;
 	size_t malformed_count;
+	bool is_level_user; /* its socket withholds addresses from the statistics, and so refuses all changes */
 };
 
 /* The most sessions that a row takes, or -1. A backend has no limit: its slim is fullconn, which refuses nobody. */

@@ -299,6 +299,30 @@ static void add_steps(const struct plan *plan, struct bytes *out)
 		bytes_printf(out, "note %s\n", plan_note(plan, i));
 }
 
+static void a_restart_at_level_user_leaves_the_server_in_rotation(UNUSED void **state)
+{
+	static const char *const server = "api/ctl2";
+	struct cluster *cluster = build_cluster("10.0.0.2:9696", "UP", false, 1);
+	struct command_input input = { .cluster = cluster, .now_ms = BUILDER_NOW_MS };
+	struct error err;
+	struct bytes text = { 0 };
+	struct section *section = snapshot_source_find(cluster->snapshot, "haproxy:lb", 0)->section;
+	struct haproxy haproxy = *section->data.haproxy;
+	haproxy.is_level_user = true;
+	section->data.haproxy = &haproxy;
+	assert_true(command_read(command_find("service-restart", &err), &server, 1, &input, &err));
+	struct plan *plan = command_plan(&input, &err);
+	assert_non_null(plan);
+	add_steps(plan, &text);
+	assert_null(strstr(text.data, "say "));
+	assert_non_null(strstr(text.data, "wait to see whether api/ctl2 fails its health checks"));
+	assert_non_null(strstr(text.data, "warn api/ctl2 stays in rotation"));
+	assert_int_equal(plan->risk, RISK_STOPS);
+	bytes_done(&text);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
 static void a_restart_is_proved_by_checks(UNUSED void **state)
 {
 	static const struct {
@@ -420,6 +444,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(notes_are_written_by_one_console_at_a_time,
 						state_folder_make, state_folder_remove),
 		cmocka_unit_test(a_restart_is_proved_by_checks),
+		cmocka_unit_test(a_restart_at_level_user_leaves_the_server_in_rotation),
 		cmocka_unit_test_setup_teardown(
 			a_server_goes_back_into_use_also_if_one_haproxy_fails, state_folder_make,
 			state_folder_remove),
