@@ -84,7 +84,7 @@ struct task {
 	struct vec confirmed; /* the lines as they were confirmed; strings are in `arena` */
 	struct vec difference; /* of struct action_line: changes since the confirmation */
 	bool differs; /* plan or preview differ from the confirmed ones */
-	bool effects_differ; /* with `differs`: the preview does, and not only the steps */
+	bool effects_differ; /* with `differs`: the preview does, and not only by further starts */
 	const char *meanwhile; /* the changes since then, by action_changed_text(), or NULL */
 };
 

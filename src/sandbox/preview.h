@@ -180,6 +180,9 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
  * without the plan, as where a resource fails again and again, is no difference. */
 bool preview_is_same(const struct preview *a, const struct preview *b);
 
+/* Whether the second preview differs at most in that more resources start, none of them promoted. */
+bool preview_only_starts_more(const struct preview *a, const struct preview *b);
+
 /* Whether something stops that runs, and is not moved, since it is done. */
 bool preview_stops(const struct preview *preview);
 

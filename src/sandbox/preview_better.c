@@ -144,16 +144,33 @@ static bool preview_better_prevents_more(const struct preview *confirmed,
 	return false;
 }
 
+static bool preview_better_risks_more(const struct preview *a, const struct preview *b)
+{
+	return a->ok != b->ok || (b->ends_quorum && !a->ends_quorum) ||
+	       (b->data_at_risk && !a->data_at_risk) ||
+	       (b->data_loss != NULL && a->data_loss == NULL) ||
+	       preview_better_empties_more(a, b) || preview_better_prevents_more(a, b) ||
+	       preview_better_fences_more(a, b) || preview_better_interrupts_more(a, b);
+}
+
 bool preview_is_same(const struct preview *a, const struct preview *b)
 {
-	if ((b->ends_quorum && !a->ends_quorum) || (b->data_at_risk && !a->data_at_risk))
-		return false;
 	/* A confirmed change that no longer happens is a difference, too. */
-	return a->ok == b->ok && (a->data_at_risk || !b->data_at_risk) &&
-	       (a->data_loss != NULL || b->data_loss == NULL) &&
-	       !preview_better_empties_more(a, b) && !preview_better_prevents_more(a, b) &&
-	       !preview_better_fences_more(a, b) && !preview_better_interrupts_more(a, b) &&
-	       !preview_better_ends_elsewhere(a, b) && !preview_better_ends_elsewhere(b, a);
+	return !preview_better_risks_more(a, b) && !preview_better_ends_elsewhere(a, b) &&
+	       !preview_better_ends_elsewhere(b, a);
+}
+
+bool preview_only_starts_more(const struct preview *a, const struct preview *b)
+{
+	VEC_FOREACH (const struct preview_change, change, &b->changes) {
+		const struct simulated_action *action = &change->action;
+		const bool is_start = same_text(action->action, "start") &&
+				      !text_is_choice("Promoted|Master", action->next_role);
+		if (!change->anyway && !is_start &&
+		    !preview_better_ends_alike(a, b, action->resource))
+			return false;
+	}
+	return !preview_better_risks_more(a, b) && !preview_better_ends_elsewhere(b, a);
 }
 
 /* A smaller gain is not worth a suggestion. */

@@ -233,6 +233,29 @@ static void add_place(struct vec *places, const char *id, const char *node)
 		(struct placed_instance){ id, node, false };
 }
 
+/* A replica that was still stopping in the first preview of a clear can start in the second. */
+static void a_further_start_is_harmless_unless_it_is_promoted(void **state)
+{
+	struct preview one = { .ok = true };
+	struct preview other = { .ok = true };
+	add_place(&one.ended, "db", "n1");
+	add_place(&other.ended, "db", "n1");
+	add_place(&other.ended, "db", "n2");
+	struct preview_change *change = vec_add(&other.changes, sizeof(*change));
+	change->action = (struct simulated_action){ .action = "start", .resource = "db:1" };
+	assert_false(preview_is_same(&one, &other));
+	assert_true(preview_only_starts_more(&one, &other));
+	/* A confirmed start no longer happens. */
+	assert_false(preview_only_starts_more(&other, &one));
+	change->action.next_role = "Promoted";
+	assert_false(preview_only_starts_more(&one, &other));
+	change->action = (struct simulated_action){ .action = "promote", .resource = "db:1" };
+	assert_false(preview_only_starts_more(&one, &other));
+	vec_done(&one.ended);
+	vec_done(&other.ended);
+	vec_done(&other.changes);
+}
+
 /* A resource that fails in a loop may be up in one preview and down in the next. A person who stops it has confirmed
  * that already. */
 static void a_failure_loop_does_not_change_a_preview(void **state)
@@ -677,6 +700,7 @@ int main(void)
 		PREVIEW_TEST(a_cleanup_forgets_what_the_tool_would),
 		PREVIEW_TEST(failures_go_with_their_whole),
 		PREVIEW_TEST(another_node_that_is_fenced_is_another_preview),
+		PREVIEW_TEST(a_further_start_is_harmless_unless_it_is_promoted),
 		PREVIEW_TEST(a_preview_shows_the_duration_of_a_fencing),
 		PREVIEW_TEST(a_newer_cib_is_refused_in_words),
 		PREVIEW_TEST(a_cib_that_no_cluster_takes_is_refused),
