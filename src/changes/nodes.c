@@ -120,6 +120,45 @@ static bool nodes_is_forming(const struct pacemaker *pacemaker)
 	return pacemaker->summary.dc_present == TRI_FALSE;
 }
 
+/* A link flaps if it fails twice within this time. */
+#define FLAP_MS INT64_C(30000)
+
+/* If all links fail together, the node has. */
+static void nodes_note_links(struct history_node *node, const struct cluster_node *now,
+			     int64_t now_ms)
+{
+	const struct coro_node *peer = now == NULL ? NULL : now->coro;
+	bool is_reached = false;
+	for (size_t i = 0; peer != NULL && i < peer->link_count; i++)
+		is_reached = is_reached || peer->links[i].connected == TRI_TRUE;
+	for (size_t i = 0; peer != NULL && i < peer->link_count; i++) {
+		const struct coro_link *link = &peer->links[i];
+		if (link->id < 0 || link->id >= HISTORY_LINKS || link->peer != peer->id)
+			continue;
+		struct history_link *known = &node->links[link->id];
+		if (known->is_up && link->connected == TRI_FALSE && is_reached &&
+		    peer->local != TRI_TRUE) {
+			known->down_ms[1] = known->down_ms[0];
+			known->down_ms[0] = now_ms;
+		}
+		known->is_up = link->connected == TRI_TRUE && peer->local != TRI_TRUE;
+	}
+}
+
+int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, int32_t link,
+			   int64_t now_ms)
+{
+	const struct history_node *known = changes_nodes_find(nodes, node);
+	if (known == NULL || link < 0 || link >= HISTORY_LINKS)
+		return -1;
+	const int64_t *down_ms = known->links[link].down_ms;
+	const int64_t apart_ms = down_ms[0] - down_ms[1];
+	const int64_t age_ms = now_ms - down_ms[0];
+	if (down_ms[1] == 0 || apart_ms > FLAP_MS || age_ms < 0 || age_ms > 3 * apart_ms)
+		return -1;
+	return apart_ms;
+}
+
 void nodes_observe(struct history_nodes *nodes, const struct cluster *cluster,
 		   const struct history_moment *moment)
 {
@@ -134,6 +173,7 @@ void nodes_observe(struct history_nodes *nodes, const struct cluster *cluster,
 		node->turn = moment->turn;
 		nodes_read_state(node, now, cluster);
 		nodes_note_state(node, now, moment->now_ms);
+		nodes_note_links(node, cluster_node_find(cluster, now->name), moment->now_ms);
 	}
 	nodes_sweep(nodes, moment->turn);
 }

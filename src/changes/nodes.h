@@ -25,6 +25,15 @@ enum history_left {
 	HISTORY_LEFT_COUNT
 };
 
+/* knet has no more links. */
+#define HISTORY_LINKS 8
+
+/* A corosync link to a node. It is not saved. */
+struct history_link {
+	bool is_up;
+	int64_t down_ms[2]; /* when it last failed while another link stayed up, the newest first; 0: never */
+};
+
 /* A member node of Pacemaker. */
 struct history_node {
 	char *name;
@@ -42,6 +51,7 @@ struct history_node {
 	bool is_away; /* neither online nor joining */
 	int64_t came_ms; /* when it last came back; -1: not since it is watched */
 	bool went_soon; /* it left again soon after that */
+	struct history_link links[HISTORY_LINKS];
 };
 
 /* A resource that fails on a node. */
@@ -87,6 +97,10 @@ const char *nodes_unstopped(const struct history_nodes *nodes, const char *node)
 /* Returns how far a node's clock is ahead of the host that reports Pacemaker's status; below 0: behind; 0 also if it is
  * unknown. */
 int64_t nodes_clock_offset_ms(const struct history_nodes *nodes, const char *node, int64_t now_ms);
+
+/* The time between the last two failures of a link to a node, if it is short and the next failure is not overdue; else -1. */
+int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, int32_t link,
+			   int64_t now_ms);
 
 /* The recent failures of a resource on a node, or NULL. */
 const struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,

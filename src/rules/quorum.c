@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "changes/history.h"
 #include "model/loss.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -680,6 +682,50 @@ static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link
 	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
 }
 
+static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const char *node,
+				     bool is_own, int64_t apart_ms)
+{
+	const char *subject = rules_text(ctx, "%s/link%d", node, id);
+	struct problem *p = rules_add_about(
+		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = node });
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = rules_text(ctx, "link %d %s %s", id, is_own ? "on" : "to", node),
+		.verb = VERB_IS,
+		.state = "flapping",
+		.why = rules_words(ctx, "it went down twice in ", CLOCK_DURATION(apart_ms)),
+	};
+	p->brief = rules_text(ctx, "%s: LINK %d FLAPS", node, id);
+	p->evidence = rules_text(ctx, "corosync: link %d is connected again", id);
+	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
+	/* The problem ends without a change of the cluster, so the rules must run again. */
+	rules_hold_problem(ctx, rules_words(ctx, subject, " flaps"));
+}
+
+/* A link that keeps failing is a problem also while it is up. If it does so to several nodes, it is this node's. */
+static void quorum_check_flapping(struct rule_context *ctx, int32_t id)
+{
+	const char *peer = NULL;
+	size_t peers = 0;
+	int64_t apart_ms = 0;
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		if (node->coro == NULL || node->coro->member == TRI_FALSE)
+			continue;
+		const int64_t flap_ms =
+			nodes_link_flap_ms(&ctx->history->nodes, node->name, id, ctx->now_ms);
+		if (flap_ms < 0)
+			continue;
+		peer = node->name;
+		peers++;
+		apart_ms = flap_ms;
+	}
+	const char *node = peers > 1 ? quorum_here(ctx) : peer;
+	if (node != NULL)
+		quorum_add_flapping_link(ctx, id, node, peers > 1, apart_ms);
+}
+
 void rule_link_down(struct rule_context *ctx)
 {
 	const struct corosync *c = ctx->corosync;
@@ -702,6 +748,8 @@ void rule_link_down(struct rule_context *ctx)
 						links[peer].up);
 		}
 	}
+	for (int32_t id = 0; ctx->history != NULL && id < HISTORY_LINKS; id++)
+		quorum_check_flapping(ctx, id);
 }
 
 /* The two sources are read at different times: only a lasting difference counts. */

@@ -26,6 +26,37 @@ static struct judged look(struct plane *p, struct history *h, int64_t now_ms)
 	return judged;
 }
 
+/* `down`: the nodes to which link 2 is down, as bits. `words`: of the link's problem, or NULL if it has none. */
+static void expect_link(struct history *h, unsigned down, int64_t second, const char *words)
+{
+	struct plane p = plane_new();
+	for (unsigned i = 1; i < 3; i++)
+		builder_link(p.b, p.members[i], 2, (down >> i & 1) == 0);
+	struct judged judged = look(&p, h, NOW + second * 1000);
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), words != NULL);
+	if (words != NULL)
+		assert_non_null(strstr(judged.problems->items[0].text, words));
+	judged_done(&judged);
+}
+
+static void a_flapping_link_is_a_problem_while_it_is_up(void **state)
+{
+	static const struct {
+		unsigned down;
+		const char *flaps;
+	} rows[] = { { 2, "link 2 to node2 is flapping" }, { 6, "link 2 on node1 is flapping" } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct history *h = history_new();
+		expect_link(h, 0, 0, NULL);
+		expect_link(h, rows[i].down, 1, "is down");
+		expect_link(h, 0, 4, NULL);
+		expect_link(h, rows[i].down, 7, "is down");
+		expect_link(h, 0, 10, rows[i].flaps);
+		expect_link(h, 0, 30, NULL);
+		history_free(h);
+	}
+}
+
 /* Whether the stopped address is a problem. */
 static bool vip_is_told(struct history *h, bool stopped, bool failed, int64_t now_ms)
 {
@@ -708,6 +739,7 @@ static void a_wrong_clock_of_the_asked_host_is_not_a_nodes(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_flapping_link_is_a_problem_while_it_is_up),
 		cmocka_unit_test(a_single_reading_reports_a_database_as_down_at_once),
 		cmocka_unit_test(repeated_failures_are_reported_as_a_loop),
 		cmocka_unit_test(old_failures_are_no_loop_after_a_start),
