@@ -128,7 +128,7 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 	if (f->advice.count > 0 && f->advice.items[0].kind != REMEDY_ACT)
 		return;
 	/* A move breaks all connections, and a busy HAProxy is late on its socket too. */
-	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING &&
+	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
 	    host->haproxy->status.state == FETCH_STALE) {
 		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
 					  "wait until HAProxy responds or the query times out"));
@@ -374,7 +374,7 @@ void remedy_for_vip_without_haproxy(struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
 	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, f->problem->about.name);
-	if (vip == NULL ||
+	if (vip == NULL || c->balancer_count == 0 ||
 	    placement_role(c, pcmk_unit(c->pacemaker, c->balancers[0]), NULL) == PCMK_ROLE_STOPPED)
 		return;
 	remedy_put_vip_moves(f, vip->node, REMEDY_RISK_LOW);

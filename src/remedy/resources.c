@@ -141,7 +141,9 @@ void remedy_for_old_failure(struct remedy_finder *f)
 	const struct remedy_step *retry = resources_find_retry(f);
 	resources_await_recovery(f, p->about.name);
 	remedy_put_inspections(f);
-	if (retry != NULL)
+	if (retry != NULL && resources_has_failed_stop(f->cluster, retry->words.items[2]))
+		resources_put_retry(f, retry);
+	else if (retry != NULL)
 		remedy_put(f, *retry);
 	else if (p->id == PROBLEM_FAIL_COUNT_NEAR)
 		remedy_do(f, "cleanup", p->about.name, p->about.node);

@@ -120,10 +120,10 @@ static void services_put_restarts(struct remedy_finder *f, const struct faulty_s
 	}
 }
 
-static const char *services_log_reason(const struct faulty_server *server)
+static const char *services_log_reason(struct remedy_finder *f, const struct faulty_server *server)
 {
 	const struct node_service *unit = server->restartable.service;
-	return unit == NULL ? NULL : unit->log_reason;
+	return unit == NULL ? NULL : service_reason(unit, f->scratch);
 }
 
 /* Of the units that have logged the same file as their reason, only one is tried. If it starts, the steps are found again. */
@@ -131,7 +131,7 @@ static void services_put_trial_restarts(struct remedy_finder *f, const struct fa
 {
 	const char *tried = NULL;
 	for (size_t i = 0; i < all->count; i++) {
-		const char *reason = services_log_reason(&all->items[i]);
+		const char *reason = services_log_reason(f, &all->items[i]);
 		if (!services_needs_own_restart(all, i) || same_text(reason, tried))
 			continue;
 		services_put_restart(f, &all->items[i]);
@@ -680,9 +680,10 @@ void remedy_for_idle_server(struct remedy_finder *f)
 	if (proxy == NULL || strchr(text_or(proxy->row->status, ""), '(') != NULL ||
 	    (proxy->state != NULL && (proxy->state->admin & SERVER_CONFIGURED_MAINT) != 0))
 		return;
-	if (proxy->row->numbers[HAP_WEIGHT] == 0)
+	const bool is_weightless = proxy->row->numbers[HAP_WEIGHT] == 0;
+	if (is_weightless)
 		remedy_do(f, "server-weight", p->about.name, "100%")->node = p->about.node;
-	else
+	if (!is_weightless || p->id == PROBLEM_SERVER_MAINT)
 		remedy_do(f, "server-ready", p->about.name)->node = p->about.node;
 }
 
