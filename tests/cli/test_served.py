@@ -132,7 +132,7 @@ class Answer(socketserver.StreamRequestHandler):
         if kind == "hangs":
             wait_for_end(self.request)
             return
-        status = 500 if kind == "half" and next(self.server.numbers) % 2 else 200
+        status = 500 if kind == "fails" or (kind == "half" and next(self.server.numbers) % 2) else 200
         length = 100000 if kind == "cuts" else 2
         self.wfile.write(b"HTTP/1.1 %d X\r\ncontent-length: %d\r\nconnection: close\r\n\r\nok" % (status, length))
 
@@ -247,6 +247,36 @@ class Live(Case):
         until("the check to tell", DEADLINE, ask_and_check)
         result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
         self.assertRegex(result.stdout, r"next +holter do server-maint web/b\n")
+
+    def put_back(self, kind, database):
+        """Puts keystone's only server back while a client keeps asking. Its health check passes, whatever its requests get."""
+        port = self.start(Situation("listen keystone\n    bind 127.0.0.1:{0}\n    server a 127.0.0.1:{1} check\n"
+                                    f"backend mysql\n    mode tcp\n    server a 127.0.0.1:{database} check", [kind], 0, 0, None))
+        self.ask("set server keystone/a state maint")
+        over = threading.Event()
+
+        def visit():
+            while not over.wait(0.05):
+                request(port)
+
+        visitor = threading.Thread(target=visit)
+        visitor.start()
+        try:
+            return run("do", "server-ready", "keystone/a", "--yes", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket",
+                       env={"XDG_STATE_HOME": self.folder})
+        finally:
+            over.set()
+            visitor.join()
+
+    def test_an_action_is_verified_if_clients_are_served(self):
+        result = self.put_back("works", "{1}")
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        self.assertIn("done and verified", result.stdout)
+
+    def test_an_action_is_not_verified_while_the_database_is_down(self):
+        result = self.put_back("fails", "1")
+        self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
+        self.assertRegex(result.stderr, "verification failed: keystone.* needs mysql, which is down")
 
     def test_without_an_earlier_reading_there_are_two(self):
         port = self.start(SITUATIONS["no-backend"])
