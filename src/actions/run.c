@@ -337,6 +337,8 @@ static void run_step_done(struct action_run *run)
 	}
 	if (step->stay != NULL)
 		VEC_PUSH(&run->learned, struct condition, step->until);
+	if (run->stopgaps != NULL)
+		stopgap_notes_step_done(run->stopgaps, run->options.cluster, run->step);
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
 	run->step++;
@@ -648,6 +650,8 @@ static void run_stay_tested(void *user, const char *why)
 	run->kept = arena_printf(run->arena, "%s%s%s: %s", text_or(run->kept, ""),
 				 run->kept == NULL ? "" : "; ", step->kept, why);
 	VEC_PUSH(&run->skipped, const struct step *, step);
+	if (run->stopgaps != NULL)
+		stopgap_notes_step_skipped(run->stopgaps, run->step);
 	run_report(run, "%s: %s", step->kept, why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);

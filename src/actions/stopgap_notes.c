@@ -4,7 +4,6 @@
 #include "actions/stopgap_notes.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -15,10 +14,13 @@
 #include "base/text.h"
 #include "base/user.h"
 #include "commands/command.h"
+#include "commands/constraints.h"
 #include "commands/plan.h"
+#include "io/process_tag.h"
 #include "model/problem.h"
 #include "model/tri.h"
 #include "model/world.h"
+#include "path/vip_ban.h"
 #include "stored/stopgaps.h"
 #include "units/services.h"
 
@@ -27,7 +29,8 @@
 
 enum note_kind {
 	NOTE_BEGINS,
-	NOTE_ENDS, /* the server is put back, or taken out on purpose */
+	NOTE_ENDS, /* it is taken back, or done on purpose */
+	NOTE_STAYS, /* a move keeps its constraint, which the operator then wants, unless it was for a fault */
 	NOTE_REPAIRS, /* its service is restarted */
 };
 
@@ -137,18 +140,22 @@ static void stopgap_notes_add_server(struct stopgap_notes *notes, const struct w
 	const char *name = arena_printf(notes->arena, "%s/%s", change->thing, change->name);
 	struct note note = { index,
 			     NOTE_ENDS,
-			     { .server = name, .kind = stopgap_notes_kind(change) } };
+			     { .subject = name, .kind = stopgap_notes_kind(change) } };
 	const bool may_begin = note.stopgap.kind != STOPGAP_KIND_COUNT;
 	for (size_t i = 0; may_begin && i < c->proxy_count; i++) {
 		const struct cluster_proxy *server = &c->proxies[i];
 		if (server->row->type != HAP_SERVER || !hap_is_called(server->row, name))
 			continue;
 		note.stopgap.weight = MAX(note.stopgap.weight, server->row->numbers[HAP_WEIGHT]);
-		note.stopgap.for_node = stopgap_notes_is_node_down(c, server);
-		if (stopgap_notes_restarts(notes->plan) ||
-		    (stopgap_notes_is_server_command(notes->plan) &&
-		     (note.stopgap.for_node || stopgap_notes_is_faulty(world, server, name))))
-			note.kind = NOTE_BEGINS;
+		if (stopgap_notes_restarts(notes->plan))
+			note.stopgap.reason = STOPGAP_UNFINISHED;
+		else if (!stopgap_notes_is_server_command(notes->plan))
+			continue;
+		else if (stopgap_notes_is_node_down(c, server))
+			note.stopgap.reason = STOPGAP_NODE_DOWN;
+		else if (!stopgap_notes_is_faulty(world, server, name))
+			continue;
+		note.kind = NOTE_BEGINS;
 	}
 	VEC_PUSH(&notes->items, struct note, note);
 }
@@ -164,8 +171,49 @@ static void stopgap_notes_add_restart(struct stopgap_notes *notes, const struct 
 		if (service != NULL &&
 		    same_text(text_or(service->unit, service->container), change->name))
 			VEC_ADD(&notes->items, struct note, index, NOTE_REPAIRS,
-				{ .server = arena_printf(notes->arena, "%s/%s", server->row->proxy,
-							 server->row->name) });
+				{ .subject = arena_printf(notes->arena, "%s/%s", server->row->proxy,
+							  server->row->name) });
+	}
+}
+
+static bool stopgap_notes_is_removed_later(const struct plan *plan, size_t index)
+{
+	const char *id = plan_step(plan, index)->change.name;
+	for (size_t i = index + 1; i < plan->steps.count; i++) {
+		if (step_change_is(&plan_step(plan, i)->change, CHANGE_UNCONSTRAIN, NULL, id))
+			return true;
+	}
+	return false;
+}
+
+/* A constraint is a stopgap if its plan removes it again, and it does not replace one of an operator's. */
+static void stopgap_notes_add_constraint(struct stopgap_notes *notes, const struct cluster *c,
+					 size_t index)
+{
+	const struct step_change *change = &plan_step(notes->plan, index)->change;
+	struct note note = { index,
+			     NOTE_ENDS,
+			     { .subject = change->name, .kind = STOPGAP_CONSTRAINT } };
+	if (step_change_constrains(change) && c->cib != NULL &&
+	    constraint_find(c, change->name) == NULL &&
+	    stopgap_notes_is_removed_later(notes->plan, index)) {
+		const bool avoids_haproxy = change->kind == CHANGE_BAN &&
+					    same_text(notes->plan->command->name, "move") &&
+					    vip_ban_is_due(c, change->thing, change->value);
+		note.kind = NOTE_BEGINS;
+		note.stopgap.reason = avoids_haproxy ? STOPGAP_HAPROXY_DOWN : STOPGAP_UNFINISHED;
+		note.stopgap.epoch = c->cib->epoch + 1;
+	}
+	VEC_PUSH(&notes->items, struct note, note);
+}
+
+/* A clear has no change of its own, but expects its constraints to be gone. */
+static void stopgap_notes_add_clear(struct stopgap_notes *notes, size_t index)
+{
+	VEC_FOREACH (const struct condition, expected, &notes->plan->expected) {
+		if (expected->kind == CONDITION_CONSTRAINT && !expected->wanted)
+			VEC_ADD(&notes->items, struct note, index, NOTE_ENDS,
+				{ .subject = expected->name, .kind = STOPGAP_CONSTRAINT });
 	}
 }
 
@@ -174,11 +222,16 @@ struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct wo
 	struct stopgap_notes *notes = xcalloc(1, sizeof(*notes));
 	*notes = (struct stopgap_notes){ .arena = arena_new(), .plan = plan };
 	for (size_t i = 0; i < plan->steps.count; i++) {
-		const enum step_change_kind kind = plan_step(plan, i)->change.kind;
+		const struct step *step = plan_step(plan, i);
+		const enum step_change_kind kind = step->change.kind;
 		if (kind == CHANGE_SERVER_STATE || kind == CHANGE_SERVER_WEIGHT)
 			stopgap_notes_add_server(notes, world, i);
 		else if (kind == CHANGE_SERVICE)
 			stopgap_notes_add_restart(notes, world->cluster, i);
+		else if (step_change_constrains(&step->change) || kind == CHANGE_UNCONSTRAIN)
+			stopgap_notes_add_constraint(notes, world->cluster, i);
+		else if (step->call.kind == STEP_CALL_CLEAR)
+			stopgap_notes_add_clear(notes, i);
 	}
 	return notes;
 }
@@ -196,7 +249,7 @@ void stopgap_notes_free(struct stopgap_notes *notes)
 static bool stopgap_notes_apply(struct stopgaps *all, enum note_kind kind, struct stopgap noted)
 {
 	size_t at = 0;
-	while (at < all->count && strcmp(all->items[at].server, noted.server) != 0)
+	while (at < all->count && !same_text(all->items[at].subject, noted.subject))
 		at++;
 	if (kind == NOTE_BEGINS) {
 		all->items[at] = noted;
@@ -207,36 +260,80 @@ static bool stopgap_notes_apply(struct stopgaps *all, enum note_kind kind, struc
 		return false;
 	if (kind == NOTE_REPAIRS)
 		all->items[at].is_repaired = true;
+	else if (kind == NOTE_STAYS && all->items[at].reason == STOPGAP_HAPROXY_DOWN)
+		return false;
 	else
 		all->items[at] = all->items[--all->count];
 	return true;
 }
 
-void stopgap_notes_save(const struct stopgap_notes *notes, const char *cluster, size_t steps_done,
-			bool is_verified)
+/* The saved stopgaps, with room for so many more. */
+static struct stopgaps stopgap_notes_load(const char *cluster, size_t room, struct arena *arena)
+{
+	const struct stopgaps kept = stopgaps_read(cluster, arena);
+	struct stopgaps all = { arena_array(arena, kept.count + room, sizeof(*all.items)),
+				kept.count };
+	for (size_t i = 0; i < kept.count; i++)
+		all.items[i] = kept.items[i];
+	return all;
+}
+
+static void stopgap_notes_write(const char *cluster, const struct stopgaps *all)
 {
 	struct error err;
+	if (!stopgaps_write(cluster, all, &err))
+		log_warning("cannot save the temporary changes of this action: %s", err.text);
+}
+
+/* The stopgap of a note, with the time at which it was first saved. */
+static struct stopgap stopgap_notes_date(const struct stopgap_notes *notes, struct note *note)
+{
+	if (note->stopgap.by == NULL) {
+		note->stopgap.at_ms = clock_wall_ms();
+		note->stopgap.by = arena_strdup(notes->arena, user_name());
+	}
+	return note->stopgap;
+}
+
+void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, size_t step)
+{
+	VEC_FOREACH (struct note, note, &notes->items) {
+		if (note->step != step || note->kind != NOTE_BEGINS)
+			continue;
+		struct arena *scratch = arena_new();
+		struct stopgaps all = stopgap_notes_load(cluster, 1, scratch);
+		struct stopgap noted = stopgap_notes_date(notes, note);
+		noted.owner = process_tag_make(scratch);
+		stopgap_notes_apply(&all, NOTE_BEGINS, noted);
+		stopgap_notes_write(cluster, &all);
+		arena_free(scratch);
+	}
+}
+
+void stopgap_notes_step_skipped(struct stopgap_notes *notes, size_t step)
+{
+	VEC_FOREACH (struct note, note, &notes->items) {
+		if (note->step == step)
+			note->kind = NOTE_STAYS;
+	}
+}
+
+void stopgap_notes_save(struct stopgap_notes *notes, const char *cluster, size_t steps_done,
+			bool is_verified)
+{
 	bool has_changed = false;
 	if (notes->items.count == 0)
 		return;
-	const struct stopgaps kept = stopgaps_read(cluster, notes->arena);
-	struct stopgaps all = {
-		arena_array(notes->arena, kept.count + notes->items.count, sizeof(*all.items)),
-		kept.count,
-	};
-	for (size_t i = 0; i < kept.count; i++)
-		all.items[i] = kept.items[i];
+	struct stopgaps all = stopgap_notes_load(cluster, notes->items.count, notes->arena);
 	const bool is_back =
 		stopgap_notes_restarts(notes->plan) && steps_done == notes->plan->steps.count;
-	VEC_FOREACH (const struct note, note, &notes->items) {
-		struct stopgap noted = note->stopgap;
+	VEC_FOREACH (struct note, note, &notes->items) {
 		if (note->step >= steps_done || (note->kind == NOTE_REPAIRS && !is_verified))
 			continue;
-		noted.at_ms = clock_wall_ms();
-		noted.by = arena_strdup(notes->arena, user_name());
-		has_changed |= stopgap_notes_apply(
-			&all, is_back && note->kind == NOTE_BEGINS ? NOTE_ENDS : note->kind, noted);
+		const enum note_kind kind =
+			is_back && note->kind == NOTE_BEGINS ? NOTE_ENDS : note->kind;
+		has_changed |= stopgap_notes_apply(&all, kind, stopgap_notes_date(notes, note));
 	}
-	if (has_changed && !stopgaps_write(cluster, &all, &err))
-		log_warning("cannot save which servers were taken out of rotation: %s", err.text);
+	if (has_changed)
+		stopgap_notes_write(cluster, &all);
 }

@@ -213,7 +213,8 @@ static void task_previewed(void *user, struct preview *preview)
 	preview_judge(preview, task->plan, engine_cluster(task->options.engine));
 	bool too_long = task->options.at_most_ms >= 0 &&
 			!preview_is_within(preview, task->options.at_most_ms, NULL);
-	task->differs = checking && (task->differs || too_long || !preview_is_same(before, preview));
+	task->differs =
+		checking && (task->differs || too_long || !preview_is_same(before, preview));
 	task->effects_differ = checking && (too_long || !preview_only_starts_more(before, preview));
 	if (task->differs) {
 		char text[1024];

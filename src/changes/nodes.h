@@ -31,7 +31,8 @@ enum history_left {
 /* A corosync link to a node. It is not saved. */
 struct history_link {
 	bool is_up;
-	int64_t down_ms[2]; /* when it last failed while another link stayed up, the newest first; 0: never */
+	int64_t down_ms
+		[2]; /* when it last failed while another link stayed up, the newest first; 0: never */
 };
 
 /* A member node of Pacemaker. */

@@ -389,8 +389,8 @@ static bool daemons_plan_start(const struct command_input *input, struct plan *p
 			    arena_printf(plan->arena, "reset the start limit of %s", unit),
 			    "systemctl", "reset-failed", "--", unit);
 	/* Unlike a restart, this leaves the unit alone if it has come up since the last reading. */
-	DAEMONS_RUN(input, plan, arena_printf(plan->arena, "start %s", unit), "systemctl",
-		    "start", "--", unit);
+	DAEMONS_RUN(input, plan, arena_printf(plan->arena, "start %s", unit), "systemctl", "start",
+		    "--", unit);
 	return true;
 }
 

@@ -165,7 +165,8 @@ static bool service_disable_server(const struct command_input *input, struct pla
 }
 
 /* Waits even if there are no sessions now: a request may come before the server is out of use. */
-static void service_await_idle(const struct cluster *cluster, struct plan *plan, const struct cluster_proxy *server)
+static void service_await_idle(const struct cluster *cluster, struct plan *plan,
+			       const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);

@@ -101,7 +101,8 @@ static const struct {
 	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ (shutdown sessions "
 	  "server|(enable|disable) frontend) [^ ;]+" },
 	{ RIGHTS_ACT, "systemctl",
-	  "(reset-failed|start|restart) -- (tripleo_[a-z0-9_]+|kolla-[a-z0-9_]+-container)\\.service" },
+	  "(reset-failed|start|restart) -- "
+	  "(tripleo_[a-z0-9_]+|kolla-[a-z0-9_]+-container)\\.service" },
 	{ RIGHTS_ACT, "systemctl", "(start|stop) pacemaker" },
 	{ RIGHTS_ACT, "systemctl", "(restart|reload) haproxy" },
 	{ RIGHTS_ACT, "systemctl", "kill haproxy --signal=KILL" },

@@ -14,6 +14,7 @@
 #include "model/cib.h"
 #include "model/cib_option.h"
 #include "model/fencing.h"
+#include "path/vip_ban.h"
 #include "rules/context.h"
 #include "rules/list.h"
 
@@ -304,6 +305,16 @@ static void configuration_keep_stale_banned(struct rule_context *ctx, struct pro
 	}
 }
 
+static void configuration_keep_vip_banned(struct rule_context *ctx, struct problem *p,
+					  const struct pcmk_ban *ban)
+{
+	if (!vip_ban_protects(ctx->cluster, ban->resource, ban->node))
+		return;
+	p->severity = SEVERITY_INFO;
+	p->said.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
+	p->command = NULL;
+}
+
 /* A replica is missing where it is banned. */
 static void configuration_explain_replica(struct rule_context *ctx, const struct pcmk_ban *ban)
 {
@@ -338,6 +349,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 				 ban->resource, ban->node, ban->score);
 	p->command = configuration_clear_command(ctx, ban->id, ban->resource, ban->node);
 	configuration_keep_stale_banned(ctx, p, ban);
+	configuration_keep_vip_banned(ctx, p, ban);
 	configuration_describe_expiry(ctx, p, constraint);
 	configuration_explain_replica(ctx, ban);
 }

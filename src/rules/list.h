@@ -109,7 +109,7 @@
 	X(rule_link_all_down, PROBLEM_LINK_ALL_DOWN, SEVERITY_CRITICAL, PROBLEM_RISK, \
 	  "NO LINK LEFT", "All corosync links to a node are down.") \
 	X(rule_link_down, PROBLEM_LINK_DOWN, SEVERITY_WARNING, PROBLEM_RISK, "ONE LINK DOWN", \
-	  "One corosync link to a node is down, but another is up.") \
+	  "One corosync link to a node is down or flapping, but another is up.") \
 	X(rule_membership_differs, PROBLEM_MEMBERSHIP_DIFFERS, SEVERITY_WARNING, PROBLEM_DOUBT, \
 	  "NODES DIFFER", "corosync and Pacemaker disagree on which nodes are members.") \
 	X(rule_ticket, PROBLEM_TICKET_NOT_GRANTED, SEVERITY_WARNING, PROBLEM_DOUBT, "NO TICKET", \
@@ -494,8 +494,8 @@
 	  "Something keeps stopping HAProxy or keepalived, such as a timer or configuration " \
 	  "management.") \
 	X(rule_stopgap_left, PROBLEM_STOPGAP_LEFT, SEVERITY_WARNING, PROBLEM_RISK, "LEFT OUT", \
-	  "A server is still out of rotation after holter took it out because it was failing or " \
-	  "its node was down. Only the user and host that took it out know of this.") \
+	  "holter took a server out of rotation or added a constraint, for a fault or for an " \
+	  "action that did not finish. Only the user and host that did so know of this.") \
 	X(rule_node_recovering, PROBLEM_NODE_RECOVERING, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "RECOVERING", \
 	  "A fenced node has rejoined in the last minute, and not everything is running again.") \

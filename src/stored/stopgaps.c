@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file has a line of fields for each stopgap: "stopgap SERVER KIND USER TIME WEIGHT FOR-NODE REPAIRED". Other lines and further fields
- * are from a later version. */
+/* The file has a line of fields for each stopgap: "stopgap SUBJECT KIND USER TIME WEIGHT REASON REPAIRED EPOCH OWNER". Other lines and
+ * further fields are from a later version. */
 
 #include "stored/stopgaps.h"
 
@@ -20,20 +20,27 @@
 
 #define NAME "stopgaps-"
 
-static const char *const kind_words[STOPGAP_KIND_COUNT] = { "maint", "drain", "weight" };
+static const char *const kind_words[STOPGAP_KIND_COUNT] = { "maint", "drain", "weight",
+							    "constraint" };
 
 static void stopgaps_read_line(const struct fields *line, struct arena *arena, struct vec *out)
 {
 	int64_t numbers[4];
+	int64_t epoch = -1;
 	if (line->count < 4 || strcmp(line->items[0], "stopgap") != 0 ||
-	    !fields_numbers(line, 4, numbers, ARRAY_SIZE(numbers)) || numbers[0] > CLOCK_END_MS)
+	    !fields_numbers(line, 4, numbers, ARRAY_SIZE(numbers)) || numbers[0] > CLOCK_END_MS ||
+	    numbers[2] < 0 || numbers[2] >= STOPGAP_REASON_COUNT ||
+	    (line->count > 8 && !fields_numbers(line, 8, &epoch, 1)))
 		return;
+	const char *owner = line->count > 9 && line->items[9][0] != '\0' ? line->items[9] : NULL;
 	for (enum stopgap_kind kind = 0; kind < STOPGAP_KIND_COUNT; kind++) {
 		if (strcmp(line->items[2], kind_words[kind]) == 0)
-			VEC_ADD(out, struct stopgap, .server = arena_strdup(arena, line->items[1]),
+			VEC_ADD(out, struct stopgap, .subject = arena_strdup(arena, line->items[1]),
 				.kind = kind, .by = arena_strdup(arena, line->items[3]),
 				.at_ms = numbers[0], .weight = numbers[1],
-				.for_node = numbers[2] > 0, .is_repaired = numbers[3] > 0);
+				.reason = (enum stopgap_reason)numbers[2],
+				.is_repaired = numbers[3] > 0, .epoch = epoch,
+				.owner = arena_strdup(arena, owner));
 	}
 }
 
@@ -62,10 +69,11 @@ bool stopgaps_write(const char *cluster, const struct stopgaps *stopgaps, struct
 	FIELDS_PUT(&text, NULL, "holter-stopgaps", "1");
 	for (size_t i = 0; i < stopgaps->count; i++) {
 		const struct stopgap *s = &stopgaps->items[i];
-		FIELDS_PUT(&text, NULL, "stopgap", s->server, kind_words[s->kind], s->by,
+		FIELDS_PUT(&text, NULL, "stopgap", s->subject, kind_words[s->kind], s->by,
 			   arena_printf(arena, "%" PRId64, s->at_ms),
-			   arena_printf(arena, "%" PRId64, s->weight), s->for_node ? "1" : "0",
-			   s->is_repaired ? "1" : "0");
+			   arena_printf(arena, "%" PRId64, s->weight),
+			   arena_printf(arena, "%d", (int)s->reason), s->is_repaired ? "1" : "0",
+			   arena_printf(arena, "%" PRId64, s->epoch), s->owner);
 	}
 	const char *path = state_path(NAME, cluster, arena, err);
 	const bool ok = path != NULL && state_write_text(path, text.data, text.len, err);

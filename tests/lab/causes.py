@@ -7,6 +7,7 @@ import json
 import shlex
 import threading
 
+from acts import Actor, killed
 from cases import Tests
 from console import until
 from services import NODES, holter, on, services
@@ -16,6 +17,11 @@ TESTS = test = Tests()
 
 RULE = ('<rsc_location id="room-one" rsc="mail"><rule id="room-one-rule" score="-INFINITY">'
         '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')
+# Stops so slowly that its move can be interrupted.
+SLOW = ('<primitive id="slow" class="ocf" provider="heartbeat" type="Delay"><instance_attributes id="slow-p">'
+        '<nvpair id="slow-p1" name="startdelay" value="0"/><nvpair id="slow-p2" name="stopdelay" value="3"/>'
+        '<nvpair id="slow-p3" name="mondelay" value="0"/></instance_attributes>'
+        '<meta_attributes id="slow-m"><nvpair id="slow-m1" name="resource-stickiness" value="INFINITY"/></meta_attributes></primitive>')
 # Passes its health checks, and fails the requests of clients.
 FAILING = """import http.server, sys
 class Page(http.server.BaseHTTPRequestHandler):
@@ -86,6 +92,40 @@ def a_new_holter_names_the_change_behind_a_failure_and_reverts_it(lab):
 
 
 @test
+def the_ban_of_a_killed_move_is_cleared_unattended_but_not_an_operators(lab):
+    def fix(status):
+        done = lab.run("node1", "env", f"XDG_STATE_HOME={actor.state}", lab.holter, "fix", f"leftover-constraint:{ban}", "--yes", timeout=180)
+        assert done.returncode == status, done.stdout + done.stderr
+        return done.stdout
+
+    actor = Actor(lab)
+    lab.wait("settled")
+    lab.out("node1", "cibadmin", "--create", "--scope=resources", f"--xml-text={SLOW}")
+    try:
+        node = until("slow to run", 30, lambda: [node for node, role in lab.running("slow") if role == "Started"])[0]
+        ban = f"cli-ban-slow-on-{node}"
+        lab.wait("stable")
+        killed(lab, actor, 2, "move", "slow")
+        lab.wait("stable")
+        assert f"[stopgap-left:{ban}]" in fix(0)
+        assert ban not in lab.out("node1", "cibadmin", "--query", "--scope=constraints")
+        lab.out("node1", "crm_resource", "--ban", "--resource=slow", f"--node={node}")
+        assert "on purpose" in fix(4)
+    finally:
+        lab.run("node1", "crm_resource", "--clear", "--resource=slow")
+        lab.run("node1", "crm_resource", "--meta", "--resource=slow", "--set-parameter=target-role", "--parameter-value=Stopped")
+        lab.wait("stable")
+        lab.run("node1", "cibadmin", "--delete", '--xml-text=<primitive id="slow"/>')
+        lab.run("node1", "crm_resource", "--refresh", "--resource=slow")
+    lab.wait("settled")
+
+
+def set_database(lab, state):
+    for node in NODES:
+        lab.haproxy(node, ";".join(f"set server database/{server} state {state}" for server in NODES))
+
+
+@test
 def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
     lab.wait("settled")
     with services(lab, "node1") as files:
@@ -97,7 +137,10 @@ def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
             lab.out("jump", *on("node1", "systemctl", "restart", "web"))
             with clients(lab):
                 problem(lab, "the service's error", lambda each: "no connection to the database" in each["text"])
-                assert "web/node1 has failed" in do(lab, "service-restart", "web/node1", status=3)
+                set_database(lab, "maint")
+                outcome = do(lab, "service-restart", "web/node1", status=3)
+                assert "verification failed" in outcome and "needs database, which is down" in outcome, outcome
+                set_database(lab, "ready")
                 do(lab, "server-drain", "web/node1")
             left = problem(lab, "the stopgap", lambda each: each["code"] == "stopgap-left" and each["subject"] == "web/node1")
             assert "has not been restarted" in left["text"], left
@@ -107,6 +150,7 @@ def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
             do(lab, "server-ready", "web/node1")
             assert "stopgap-left" not in holter(lab, "snapshot", "--format=json").stdout
         finally:
+            set_database(lab, "ready")
             for node in NODES:
                 lab.haproxy(node, "set server web/node1 state ready")
                 lab.haproxy(node, "set server api/node1 state ready")

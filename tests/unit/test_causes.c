@@ -223,7 +223,7 @@ static void an_inspection_needs_its_program_and_its_log(void **state)
 static void expect_stopgap(struct stopgap stopgap, const char *status, const char *step)
 {
 	struct history *history = history_new();
-	stopgap.server = "web/a";
+	stopgap.subject = "web/a";
 	stopgap.by = "ada";
 	history->stopgaps = (struct stopgaps){ &stopgap, 1 };
 	struct judged judged = judge_balancer(status, "", history);
@@ -239,15 +239,125 @@ static void expect_stopgap(struct stopgap stopgap, const char *status, const cha
 
 static void a_stopgap_is_a_problem_until_it_ends(void **state)
 {
-	const struct stopgap for_node = { .at_ms = NOW - 5000, .for_node = true };
+	const struct stopgap for_node = { .at_ms = NOW - 5000, .reason = STOPGAP_NODE_DOWN };
 	expect_stopgap(for_node, "MAINT", "holter do server-ready web/a");
 	expect_stopgap(for_node, "UP", NULL);
+	expect_stopgap((struct stopgap){ .at_ms = NOW - 5000, .owner = "running" }, "MAINT", NULL);
 	/* Somebody has put it back, and taken it out again. */
 	expect_stopgap((struct stopgap){ .at_ms = NOW - 10 * MINUTE }, "MAINT", NULL);
 	/* A failing server must be fixed first. */
 	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN }, "DRAIN", "");
 	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN, .is_repaired = true }, "DRAIN",
 		       "holter do server-ready web/a");
+}
+
+#define BAN_ID  "cli-ban-vip-on-n1"
+#define BAN_XML "<rsc_location id='" BAN_ID "' rsc='vip' node='n1' score='-INFINITY'/>"
+
+/* The VIP is banned from n1, whose HAProxy is in this state. */
+static struct judged judge_ban(const struct history *history, int epoch, const char *haproxy,
+			       const char *other_constraint)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct arena *arena = arena_new();
+	struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+	struct error err;
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n2");
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "lbs", NULL);
+	for (size_t i = 0; i < 2; i++)
+		builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
+			    PCMK_ROLE_STARTED, i == 0 ? "n1" : "n2");
+	builder_ban(b, BAN_ID, "vip", "n1");
+	builder_cib(b, arena_printf(
+			       arena,
+			       "<cib epoch='%d'><configuration><resources><primitive id='vip' "
+			       "class='ocf' provider='heartbeat' type='IPaddr2'>"
+			       "<instance_attributes id='a'><nvpair id='b' name='ip' "
+			       "value='192.0.2.9'/></instance_attributes></primitive>"
+			       "<clone id='lbs'><primitive id='lb' class='systemd' type='haproxy'/>"
+			       "</clone></resources><constraints>" BAN_XML
+			       "<rsc_colocation id='with' rsc='vip' with-rsc='lbs' "
+			       "score='INFINITY'/>%s</constraints></configuration></cib>",
+			       epoch, other_constraint));
+	const char *text =
+		arena_printf(arena, "holter-network\t1\nhost\tn1\tunknown\t%s\t\t\nend\n", haproxy);
+	assert_true(facts_read(text, strlen(text), arena, facts, &err));
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct section *section = section_new(SECTION_NETWORK, arena);
+	section->data.network = facts;
+	snapshot_add_network(snapshot, "network:n1", NULL, section);
+	section_unref(section);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	snapshot_unref(snapshot);
+	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+	return judged;
+}
+
+/* `step`: the command of the stopgap; NULL: the ban is not taken for holter's. */
+static void expect_ban(const struct history *history, int epoch, const char *other_constraint,
+		       const char *step, bool is_unattended)
+{
+	struct judged judged = judge_ban(history, epoch, "running", other_constraint);
+	const struct problem *leftover = judged_find(&judged, "leftover-constraint", BAN_ID);
+	const struct problem *root = leftover;
+	if (step == NULL) {
+		assert_no_problem(&judged, "stopgap-left");
+	} else {
+		assert_cause(&judged, leftover, "stopgap-left", BAN_ID);
+		root = judged_find(&judged, "stopgap-left", BAN_ID);
+		assert_string_equal(root->steps.items[0].command, step);
+	}
+	assert_int_equal(root->steps.items[0].unattended, is_unattended);
+	judged_done(&judged);
+}
+
+static void only_holters_own_ban_is_cleared_unattended(void **state)
+{
+	struct history *history = history_new();
+	struct stopgap ban = { .subject = BAN_ID,
+			       .kind = STOPGAP_CONSTRAINT,
+			       .reason = STOPGAP_HAPROXY_DOWN,
+			       .epoch = 7,
+			       .at_ms = NOW - MINUTE,
+			       .by = "ada" };
+	expect_ban(history, 7, "", NULL, false);
+	history->stopgaps = (struct stopgaps){ &ban, 1 };
+	expect_ban(history, 7, "", "holter do clear vip n1", true);
+	expect_ban(history, 7,
+		   "<rsc_location id='cli-prefer-vip' rsc='vip' node='n1' score='INFINITY'/>",
+		   "holter do delete-constraint " BAN_ID, false);
+	/* It may have been cleared, and added again on purpose. */
+	expect_ban(history, 9, "", NULL, false);
+
+	struct judged judged = judge_ban(history, 9, "running", "");
+	struct old_value added = { .kind = OLD_VALUE_CONSTRAINT,
+				   .name = BAN_ID,
+				   .owner = "vip",
+				   .is = judged.cluster->cib->constraints[0].xml,
+				   .at_ms = ban.at_ms };
+	old_values_note(&history->old_values, &added);
+	expect_ban(history, 9, "", "holter do clear vip n1", true);
+	added.at_ms = NOW - 1000;
+	old_values_note(&history->old_values, &added);
+	expect_ban(history, 9, "", NULL, false);
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void a_ban_is_kept_while_haproxy_is_broken_there(void **state)
+{
+	struct history *history = history_new();
+	struct stopgap ban = { .subject = BAN_ID, .kind = STOPGAP_CONSTRAINT, .epoch = 7 };
+	history->stopgaps = (struct stopgaps){ &ban, 1 };
+	struct judged judged = judge_ban(history, 7, "suspended", "");
+	const struct problem *p = judged_find(&judged, "leftover-constraint", BAN_ID);
+	assert_int_equal(p->severity, SEVERITY_INFO);
+	assert_int_equal(p->steps.count, 0);
+	assert_no_problem(&judged, "stopgap-left");
+	judged_done(&judged);
+	history_free(history);
 }
 
 int main(void)
@@ -259,6 +369,8 @@ int main(void)
 		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
 		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
 		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),
+		cmocka_unit_test(only_holters_own_ban_is_cleared_unattended),
+		cmocka_unit_test(a_ban_is_kept_while_haproxy_is_broken_there),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
