@@ -305,6 +305,9 @@ static void review_clear_around(struct bytes *text)
 		last--;
 	if (first >= last)
 		return;
+	/* A last section that is not closed is part of the file. */
+	if (strstr(last, "{\n") != NULL || strstr(last, "{\r\n") != NULL)
+		last = text->data + text->len - 1;
 	while (first > text->data && first[-1] != '\n')
 		first--;
 	for (char *s = text->data; s < text->data + text->len; s++) {

@@ -16,6 +16,8 @@
 #define DEPTH_MAX 8
 /* No name in corosync's map is longer. */
 #define NAME_SIZE 256
+/* corosync reads a line and its newline into 512 bytes. */
+#define LINE_LEN_MAX 510
 
 struct span {
 	const char *s;
@@ -31,6 +33,8 @@ struct conf_reader {
 	size_t nodes; /* number of the next one: these sections may repeat */
 	size_t interfaces;
 	size_t line;
+	size_t first_setting; /* of the section that was opened last */
+	const char *flaw;
 	bool is_running;
 };
 
@@ -58,10 +62,21 @@ static void corosync_conf_add(struct conf_reader *reader, struct span name, stru
 	setting->value = arena_strndup(reader->arena, value.s, value.len);
 }
 
+static void corosync_conf_note_flaw(struct conf_reader *reader, const char *what)
+{
+	if (reader->flaw == NULL)
+		reader->flaw = arena_printf(reader->arena, "line %zu %s", reader->line, what);
+}
+
 static bool corosync_conf_open_section(struct conf_reader *reader, struct span name,
 				       struct error *err)
 {
 	size_t len = strlen(reader->section);
+	/* corosync takes "totem: {", too. */
+	name.len -= name.len > 0 && name.s[name.len - 1] == ':';
+	if (name.len == 0)
+		corosync_conf_note_flaw(reader, "has no section name before its brace");
+	reader->first_setting = reader->settings.count;
 	size_t *number = corosync_conf_is_word(name, "node")        ? &reader->nodes
 			 : corosync_conf_is_word(name, "interface") ? &reader->interfaces
 								    : NULL;
@@ -72,6 +87,30 @@ static bool corosync_conf_open_section(struct conf_reader *reader, struct span n
 		snprintf(index, sizeof(index), "%zu.", (*number)++);
 	reader->lengths[reader->depth++] = len;
 	snprintf(reader->section + len, NAME_SIZE - len, "%.*s.%s", (int)name.len, name.s, index);
+	return true;
+}
+
+static bool corosync_conf_has_subsys(const struct conf_reader *reader)
+{
+	const struct corosync_setting *settings = reader->settings.items;
+	for (size_t i = reader->first_setting; i < reader->settings.count; i++) {
+		if (strcmp(settings[i].name, "logging.logger_subsys.subsys") == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool corosync_conf_close_section(struct conf_reader *reader, struct span line,
+					struct error *err)
+{
+	if (reader->depth == 0)
+		return error_set(err, "line %zu: no section is open", reader->line);
+	if (line.len > 1)
+		corosync_conf_note_flaw(reader, "has text after its closing brace");
+	if (strcmp(reader->section, "logging.logger_subsys.") == 0 &&
+	    !corosync_conf_has_subsys(reader))
+		corosync_conf_note_flaw(reader, "closes a logger_subsys section without subsys");
+	reader->section[reader->lengths[--reader->depth]] = '\0';
 	return true;
 }
 
@@ -100,14 +139,15 @@ static bool corosync_conf_read_line(struct conf_reader *reader, struct span line
 	if (line.s[line.len - 1] == '{')
 		return corosync_conf_open_section(reader, corosync_conf_trim(line.s, line.len - 1),
 						  err);
-	if (line.s[0] == '}') {
-		if (reader->depth == 0)
-			return error_set(err, "line %zu: no section is open", reader->line);
-		reader->section[reader->lengths[--reader->depth]] = '\0';
-		return true;
-	}
-	if (colon == NULL || reader->depth == 0)
+	if (line.s[0] == '}')
+		return corosync_conf_close_section(reader, line, err);
+	if (colon == NULL)
 		return error_set(err, "line %zu is not a corosync.conf setting", reader->line);
+	if (memchr(line.s, '{', line.len) != NULL)
+		corosync_conf_note_flaw(reader, "has text after its opening brace");
+	/* corosync ignores these, such as "compatibility: whitetank". */
+	if (reader->depth == 0)
+		return true;
 	const char *value = colon + 1;
 	corosync_conf_add(reader, corosync_conf_trim(line.s, (size_t)(colon - line.s)),
 			  corosync_conf_trim(value, (size_t)(line.s + line.len - value)));
@@ -164,6 +204,9 @@ static bool corosync_conf_read_lines(struct conf_reader *reader, const char *tex
 		reader->line++;
 		if (memchr(text, '\0', (size_t)(stop - text)) != NULL)
 			return error_set(err, "line %zu is not text", reader->line);
+		if (stop - text > LINE_LEN_MAX &&
+		    corosync_conf_trim(text, (size_t)(stop - text)).len > 0)
+			corosync_conf_note_flaw(reader, "is too long");
 		if (!corosync_conf_read_line(reader,
 					     corosync_conf_trim(text, (size_t)(stop - text)), err))
 			return false;
@@ -205,6 +248,7 @@ struct corosync_conf *corosync_conf_read(const char *text, size_t len, struct ar
 	}
 	struct corosync_conf *conf = arena_alloc(arena, sizeof(*conf));
 	conf->is_running = reader.is_running;
+	conf->flaw = reader.flaw;
 	conf->count = reader.settings.count;
 	conf->settings = vec_give(&reader.settings, sizeof(*conf->settings), arena);
 	for (size_t i = 0; i < conf->count; i++)

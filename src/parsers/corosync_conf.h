@@ -34,6 +34,8 @@ struct corosync_conf {
 	struct map names; /* name to its last setting; in the arena */
 	const struct corosync_conf_node *nodes;
 	size_t node_count;
+	const char *
+		flaw; /* the first line that corosync refuses although its meaning is clear, and why; or NULL */
 	bool is_running; /* the output of corosync-cmapctl, perhaps only a part of it */
 };
 

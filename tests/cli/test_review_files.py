@@ -64,30 +64,88 @@ quorum {{
     two_node: 1
 }}
 """
-REFUSED = (("version: 2", "version: 3"), ("version: 2\n", "\n"), ("token: 3000", "token: 3s"), ("token: 3000", "token: 10"),
-           ("token: 3000", "token: 3000 # ms"), ("token: 3000", "consensus: 40"), ("token: 3000", "link_mode: fast"),
-           ("token: 3000", "crypto_cipher: aes256"), ("token: 3000", "crypto_hash: sha3"), ("token: 3000", "token 3000"),
-           ("transport: knet", "transport: tcp"), ("two_node: 1", "two_node: yes"), ("nodeid: 2", "nodeid: 1"),
-           ("ring0_addr: 127.0.0.2", "ring0_addr: 127.0.0.2\n        ring1_addr: 127.0.1.2"), ("no\n}", "no"), ("no\n}", "no\n}\n}"))
+
+
+def totem(*lines):
+    return ("token: 3000", "\n".join(lines))
+
+
+def interface(*lines):
+    return totem("interface {", *lines, "}")
+
+
+def logging(*lines):
+    return ("to_syslog: no", "\n".join(("to_syslog: no", *lines)))
+
+
+UDP, UDPU, DEFAULT = (("transport: knet", line) for line in ("transport: udp", "transport: udpu", ""))
+SECOND_LINK = ("ring0_addr: 127.0.0.1", "ring0_addr: 127.0.0.1\nring1_addr: 127.0.1.1", "ring0_addr: 127.0.0.2",
+               "ring0_addr: 127.0.0.2\nring1_addr: 127.0.1.2")
+KEY = f"key: {'k' * 128}"
+# Each has pairs of an old and a new text.
+REFUSED = (
+    totem("token 3000"), ("no\n}", "no"), ("no\n}", "no\n}\n}"), ("no\n}", "no\n} # logging"), ("logging {", "logging { # logs"),
+    ("logging {", "{"), ("logging {", "logging\n{"), ("two_node: 1\n}", "two_node: 1"), totem("interface { linknumber: 0 }"), totem("#" * 600),
+    ("version: 2", "version: 3"), ("version: 2\n", "\n"), ("two_node: 1", "two_node: yes"), ("transport: knet", "transport: tcp"),
+    ("transport: knet", "transport: iba"), totem("link_mode: fast"), totem("knet_compression_model: none"), totem("knet_compression_level: high"),
+    totem("token: 3s"), totem("token: 10"), totem("token: 3000 # ms"), totem("token: 125"), totem("token_retransmits_before_loss_const: 100"),
+    totem("token_retransmit: 29"), totem("hold: 13"), totem("consensus: 40"), totem("join: 3601"),
+    totem("crypto_cipher: aes256", KEY), totem("crypto_hash: sha3", KEY), totem("secauth: on", "crypto_hash: none", KEY),
+    totem("crypto_cipher: 3des", "crypto_hash: sha1", KEY), totem("crypto_model: gnutls"), UDPU + totem("secauth: on", KEY),
+    ("nodeid: 2", "nodeid: 1"), ("nodeid: 2", "nodeid: 01"), ("nodeid: 2", "nodeid: 0"), ("nodeid: 2", "nodeid: 65536"), DEFAULT + ("nodeid: 2", ""),
+    SECOND_LINK[2:], SECOND_LINK + ("name: pine", ""), SECOND_LINK + UDPU, ("ring0_addr: 127.0.0.2", "ring0_addr: 127.0.0.2\nring8_addr: 127.0.8.2"),
+    ("ring0_addr: 127.0.0.2", "ring1_addr: 127.0.0.2"), ("ring0_addr: 127.0.0.1", "", "ring0_addr: 127.0.0.2", ""), ("127.0.0.2", "::2"),
+    totem("ip_version: ipv6"), interface("linknumber: 1", "knet_link_priority: 2"), interface("linknumber: 8", "knet_link_priority: 2"), interface("ttl: 2"),
+    UDPU + interface("knet_link_priority: 2"), UDP, UDP + interface("mcastaddr: 127.0.0.9"), ("nodelist {", "nodes {") + interface("bindnetaddr: 127.0.0.0"),
+    logging("debug: yes"), logging("to_stderr: true"), logging("timestamp: yes"), logging("syslog_facility: local8"), logging("syslog_priority: warn"),
+    logging("logger_subsys {", "debug: on", "}"), logging("logger_subsys {", "subsys: QUORUM", "debug: no", "}"),
+    ("quorum {", "uidgid {\nuser: root\n}\nquorum {"))
+ACCEPTED = (
+    (), ("totem {", "totem: {"), ("logging {", "compatibility: whitetank\nlogging {"), ("\n", "\r\n"), UDPU, DEFAULT, SECOND_LINK,
+    totem("token: 0"), totem("token: 127"), totem("token: 100", "token_retransmit: 30"), totem("hold: 14"), totem("join: 3599"), totem("#" * 500),
+    totem("secauth: on", KEY), UDPU + totem("secauth: on", "crypto_cipher: none", "crypto_hash: none"),
+    ("nodeid: 2", "nodeid: 65535"), UDPU + ("nodeid: 2", ""), ("name: pine", ""), ("ring0", "ring1"), interface("ttl: 1"),
+    UDP + totem("cluster_name: shop"), UDP + interface("mcastaddr: 239.1.1.1", "ttl: 2"),
+    logging("to_stderr: off", "timestamp: hires", "syslog_facility: local5", "logger_subsys {", "subsys: QUORUM", "debug: off", "}"))
+
+
+def edited(pairs):
+    text = COROSYNC
+    for old, new in zip(pairs[::2], pairs[1::2]):
+        text = text.replace(old, new)
+    return text
 
 
 class Corosync(Files):
     def test_a_sound_file(self):
         self.assertEqual(self.found(f"$ cat corosync.conf\n{COROSYNC}"), [])
 
+    def refusals(self, pairs):
+        return sum(code == "corosync-refuses" for code, _ in self.found(edited(pairs)))
+
     def test_what_corosync_refuses(self):
-        for old, new in REFUSED:
-            with self.subTest(new):
-                self.assertEqual([code for code, _ in self.found(COROSYNC.replace(old, new))], ["corosync-refuses"])
+        self.assertEqual([pairs for pairs in REFUSED if not self.refusals(pairs)], [])
+        self.assertEqual([pairs for pairs in ACCEPTED if self.refusals(pairs)], [])
+
+    def test_one_mistake_is_one_finding(self):
+        for pairs in totem("token: 10"), totem("token: 3s"), totem("consensus: 40"), ("nodeid: 2", "nodeid: two"), SECOND_LINK[2:], ("no\n}", "no"):
+            self.assertEqual([code for code, _ in self.found(edited(pairs))], ["corosync-refuses"], pairs)
+
+    def test_malformed_addresses(self):
+        """corosync would look these up in DNS."""
+        for address in "127.0.0.256", "127.0.0.2/8", "127.0.0.2 # pine":
+            self.assertEqual(self.refusals(("127.0.0.2", address)), 1, address)
+        self.assertEqual(self.refusals(("127.0.0.2", "pine.example")), 0)
 
     @needs("corosync")
     def test_corosync_agrees(self):
-        def accepts(text):
-            path = self.write("corosync.conf", f"{text}system {{\n    state_dir: {self.folder.name}\n}}\n")
+        def accepts(pairs):
+            path = self.write("corosync.conf", f"system {{\n    state_dir: {self.folder.name}\n}}\n{edited(pairs)}")
             return subprocess.run(["corosync", "-t", "-c", path], env={"PATH": PATH}, capture_output=True, check=False).returncode == 0
-        if not accepts(COROSYNC):
+        if not accepts(()):
             self.skipTest("corosync cannot check a file here")
-        self.assertEqual([new for old, new in REFUSED if accepts(COROSYNC.replace(old, new))], [])
+        self.assertEqual([pairs for pairs in REFUSED if accepts(pairs)], [])
+        self.assertEqual([pairs for pairs in ACCEPTED if not accepts(pairs)], [])
 
     def test_what_corosync_accepts(self):
         self.assertEqual(self.found(COROSYNC[:COROSYNC.index("quorum {")]), [("quorum-provider-missing", "quorum.provider")])
