@@ -3,11 +3,13 @@
 
 #include "timeline/log_clock.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "timeline/log_line.h"
 
@@ -75,6 +77,51 @@ static int64_t log_clock_local_ms(const struct log_clock *clock, const struct lo
 {
 	int64_t local = clock->croatian ? line->croatian_ms : line->local_ms;
 	return line->has_year ? local : log_line_with_year(local, clock->until_ms + ZONE_MAX_MS);
+}
+
+/* The file name of the input that a line of the scheduler reports as saved, or an empty piece. */
+static struct log_piece log_clock_saved_input(struct log_piece line)
+{
+	static const char *const marks[] = { "Calculated ", "Input stored in", NULL };
+	const struct log_piece rest = log_after(line, "/pe-");
+	if (rest.len == 0 || !log_has_one_of(line, marks))
+		return (struct log_piece){ "", 0 };
+	return log_trim_right(log_before(log_span(rest.s - strlen("pe-"), rest.s + rest.len), " "),
+			      "\r");
+}
+
+bool log_clock_match_inputs(const char *text, size_t len, const struct map *saved,
+			    struct assumed_zone assumed, struct time_zones *offsets)
+{
+	char name[64] = "";
+	int64_t found_ms = CLOCK_UNKNOWN;
+	int64_t offset_ms = 0;
+	for (const char *end = text + len; text < end;) {
+		const struct log_piece whole = log_next_line(&text, end);
+		const struct log_piece input = log_clock_saved_input(whole);
+		struct log_line line;
+		if (input.len == 0 || log_is(input, name) ||
+		    !log_line_split(whole.s, whole.len, &line))
+			continue;
+		if (line.has_zone)
+			return true;
+		/* An unchanged input is named again every 15 minutes, so the first line can be late. */
+		const bool is_first = name[0] == '\0';
+		snprintf(name, sizeof(name), "%.*s", (int)input.len, input.s);
+		const size_t saved_s = map_get(saved, name);
+		if (is_first || saved_s == MAP_NONE)
+			continue;
+		const int64_t at_ms = (int64_t)saved_s * 1000;
+		const struct log_clock clock = { .until_ms = at_ms };
+		/* The names are reused: the last line is that of the file. */
+		if (time_zones_offset(log_clock_local_ms(&clock, &line), at_ms, &offset_ms))
+			found_ms = at_ms;
+	}
+	if (found_ms == CLOCK_UNKNOWN)
+		return false;
+	if ((int64_t)zone_span_at(time_zones_use(&assumed), found_ms)->offset_s * 1000 != offset_ms)
+		time_zones_learn(offsets, found_ms, offset_ms);
+	return true;
 }
 
 /* This many times show the order of a log. Those without a year go back on New Year's Day, by nearly a year. */

@@ -13,6 +13,7 @@
 
 struct arena;
 struct log_line;
+struct map;
 
 struct log_clock {
 	bool croatian;
@@ -35,6 +36,11 @@ int64_t log_clock_next(struct log_clock *clock, const struct log_line *line);
 
 /* After the last line, adds what the log shows of its zone to `offsets`, for the other logs of the machine. */
 void log_clock_share_zone(struct log_clock *clock, struct time_zones *offsets);
+
+/* Finds the zone of a log by the lines in which the scheduler names the input that it has just saved. `saved` has the time of each input
+ * in seconds, by its file name. Adds the zone to `offsets`, unless `assumed` fits or the lines have one. False: the log has no such line. */
+bool log_clock_match_inputs(const char *text, size_t len, const struct map *saved,
+			    struct assumed_zone assumed, struct time_zones *offsets);
 
 /* Returns the lines of a log with the oldest first: `journalctl --reverse` and web pages write the newest first. `*reversed` gets the number of
  * its lines, or 0 if `text` is in order, which is returned then. */

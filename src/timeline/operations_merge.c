@@ -264,6 +264,10 @@ static void operations_add_report(struct reported_operation *best,
 	/* The node itself gives a longer reason than "error". */
 	if (known.reason != NULL && o->reason != NULL)
 		best->reason = strlen(o->reason) > strlen(known.reason) ? o->reason : known.reason;
+	/* A log without the agent's lines has its first error as the reason. */
+	if (best->first_error != NULL && best->reason != NULL &&
+	    strstr(best->reason, best->first_error) != NULL)
+		best->first_error = NULL;
 }
 
 void operations_merge(struct reported *said, struct vec *done)

@@ -19,6 +19,7 @@
 #include "base/text.h"
 #include "timeline/audit_read.h"
 #include "timeline/cib_read.h"
+#include "timeline/log_clock.h"
 #include "timeline/log_line.h"
 #include "timeline/reported.h"
 #include "timeline/sorted.h"
@@ -542,6 +543,44 @@ static void timeline_note_privates(struct maker *m)
 	configured_done(&newest);
 }
 
+/* Whether a log shows its zone, by the scheduler inputs of its node. */
+static bool timeline_match_inputs(struct maker *m, size_t log)
+{
+	const struct past_document *documents = m->past->documents;
+	struct map saved = { 0 };
+	struct bytes text = { 0 };
+	struct error ignored;
+	bool has_inputs = false;
+	for (size_t i = 0; i < m->past->document_count; i++) {
+		const struct past_document *input = &documents[i];
+		if (input->form != PAST_CIB || input->settled_ms != 0 || input->at_ms <= 0 ||
+		    !text_has_prefix(input->source, "pe-") ||
+		    !same_or_none(input->node, documents[log].node))
+			continue;
+		map_set(&saved, input->source, (size_t)(input->at_ms / 1000));
+		has_inputs = true;
+	}
+	bool shows = has_inputs && past_read(m->past, log, &text, &ignored) && text.len > 0 &&
+		     log_clock_match_inputs(text.data, text.len, &saved, m->said.assumed,
+					    &m->said.offsets);
+	bytes_done(&text);
+	map_done(&saved);
+	return shows;
+}
+
+/* Scheduler inputs are dated in UTC. Logs that are read in a wrong zone would have each of their events a second time. */
+static void timeline_find_log_zone(struct maker *m)
+{
+	if (time_zones_zone(&m->said.offsets) != NULL)
+		return;
+	for (size_t i = m->count; i-- > 0;) {
+		enum past_form form = m->past->documents[m->order[i]].form;
+		if ((form == PAST_LOG || form == PAST_COROSYNC_LOG || form == PAST_JOURNAL) &&
+		    timeline_match_inputs(m, m->order[i]))
+			return;
+	}
+}
+
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
 			       const struct zone *zone, const struct state_watcher *watcher)
 {
@@ -549,7 +588,10 @@ struct timeline *timeline_make(const struct past *past, const struct timeline_sp
 	struct error err;
 	timeline_begin(&maker, zone);
 	timeline_note_privates(&maker);
-	for (size_t i = 0; i < maker.count; i++) {
+	for (size_t i = 0, logs = 0; i < maker.count; i++) {
+		enum turn turn = timeline_turn(past->documents[maker.order[i]].form);
+		if (turn >= TURN_JOURNAL && logs++ == 0)
+			timeline_find_log_zone(&maker);
 		if (!timeline_read_document(&maker, maker.order[i], &err))
 			timeline_add_note(&maker,
 					  arena_printf(maker.said.arena, "cannot read %s: %s",

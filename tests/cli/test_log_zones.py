@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """A log without a time zone is read in the cluster's zone, else in the user's, and each command says which."""
 
+import bz2
 import calendar
 import json
 import os
@@ -48,6 +49,23 @@ class LogZones(Case):
         self.save("pacemaker.log", lost("Dec 20 12:50:30"))
         self.save("journal.log", lost("2026-12-20T10:00:30-0500", "ash"))
         self.assertEqual(self.losses(), (["12-20T15:00", "12-20T17:50"], None))
+
+    def test_scheduler_inputs_show_the_zone_of_the_logs(self):
+        """Pacemaker 1.1 dates its inputs only by their files."""
+        noon = calendar.timegm((2026, 12, 20, 12, 0, 0))
+        log = ""
+        for number, state in enumerate(('in_ccm="true" crmd="online" join="member"', 'in_ccm="false" crmd="offline" join="down"')):
+            path = os.path.join(self.folder.name, f"pe-input-{number}.bz2")
+            with bz2.open(path, "wt", encoding="ascii") as file:
+                file.write(f'<cib epoch="5" num_updates="{number + 7}" admin_epoch="0" have-quorum="1" dc-uuid="1"><configuration><nodes>'
+                           '<node id="1" uname="oak"/><node id="2" uname="elm"/></nodes><resources/></configuration><status>'
+                           '<node_state id="1" uname="oak" in_ccm="true" crmd="online" join="member" expected="member"/>'
+                           f'<node_state id="2" uname="elm" {state} expected="member"/></status></cib>')
+            os.utime(path, (noon + 60 * number + 30,) * 2)
+            log += lost("Dec 20 21:01:29") * number
+            log += f"Dec 20 21:0{number}:30 oak pengine[811]:  notice: Calculated Transition {number}: /var/lib/pengine/pe-input-{number}.bz2\n"
+        self.save("messages", log)
+        self.assertEqual(self.losses(), (["12-20T12:01"], None))
 
     def test_each_command_names_the_zone(self):
         self.save("messages", lost("Dec 20 02:50:30"))
