@@ -139,13 +139,25 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 	return true;
 }
 
+/* Adds a fact as unknown if the status text lists none of what it counts. */
+static bool facts_add_omitted(struct facts *facts, const struct cluster *cluster, const char *label,
+			      unsigned part, int64_t count)
+{
+	if (count > 0 || cluster->pacemaker == NULL || !pacemaker_omits(cluster->pacemaker, part))
+		return false;
+	bytes_append_string(&facts->text, "unknown (not in the status text)");
+	add(facts, LAYER_PACEMAKER, label, MARK_UNKNOWN);
+	return true;
+}
+
 static void add_nodes(struct facts *facts, const struct cluster *cluster,
 		      const struct history *history)
 {
 	const struct cluster_counts *counts = &cluster->counts;
 	enum mark mark = MARK_OK;
 	int64_t unseen = 0;
-	if (counts->nodes.total < 0)
+	if (counts->nodes.total < 0 ||
+	    facts_add_omitted(facts, cluster, "nodes", PCMK_OMITS_NODES, counts->nodes.total))
 		return;
 	for (size_t i = 0; i < cluster->node_count; i++)
 		unseen += node_is_unseen(cluster, &cluster->nodes[i]);
@@ -261,7 +273,9 @@ static enum mark worse(enum mark mark, bool found)
 static void add_resources(struct facts *facts, const struct cluster *cluster)
 {
 	const struct cluster_counts *counts = &cluster->counts;
-	if (counts->resources.instances < 0)
+	if (counts->resources.instances < 0 ||
+	    facts_add_omitted(facts, cluster, "resources", PCMK_OMITS_RESOURCES,
+			      counts->resources.instances))
 		return;
 	enum mark mark = stopped_mark(cluster);
 	counted_running(&facts->text, counts);

@@ -111,7 +111,7 @@ CELL(get_pacemaker)
 CELL(get_resources)
 {
 	const struct cluster_node *node = node_at(wc, row);
-	if (node->pcmk == NULL)
+	if (node->pcmk == NULL || pacemaker_omits(wc->cluster->pacemaker, PCMK_OMITS_RESOURCES))
 		return cell_none();
 	long long running = (long long)running_on(node);
 	if (node->instances_failed > 0)

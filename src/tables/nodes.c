@@ -70,7 +70,7 @@ CELL(get_votes)
 CELL(get_resources)
 {
 	const struct cluster_node *node = node_at(wc, row);
-	if (node->pcmk == NULL)
+	if (node->pcmk == NULL || pacemaker_omits(wc->cluster->pacemaker, PCMK_OMITS_RESOURCES))
 		return cell_none();
 	int64_t running = node->pcmk->resources_running >= 0 ? node->pcmk->resources_running
 							     : (int64_t)node->instances;

@@ -33,14 +33,17 @@ static void init(void *state)
 static const char *empty_words(const struct world_cluster *wc, const struct table *table)
 {
 	const struct pacemaker *pacemaker = wc->cluster->pacemaker;
-	if (table == &leftovers_table)
-		return wc->problems == NULL ? "not checked yet" : "none";
+	if (table == &leftovers_table && wc->problems == NULL)
+		return "not checked yet";
+	if (table == &leftovers_table && (pacemaker == NULL || !pacemaker->is_text))
+		return "none";
 	if (pacemaker == NULL)
 		return "unknown (no data from Pacemaker)";
 	if (table == &fencing_table && pacemaker->fencing_unavailable == TRI_TRUE)
 		return "unavailable";
 	if ((table == &failures_table && pacemaker_omits(pacemaker, PCMK_OMITS_FAILURES)) ||
-	    (table == &bans_table && pacemaker_omits(pacemaker, PCMK_OMITS_BANS)) ||
+	    ((table == &bans_table || table == &leftovers_table) &&
+	     pacemaker_omits(pacemaker, PCMK_OMITS_BANS)) ||
 	    (table == &tickets_table && pacemaker_omits(pacemaker, PCMK_OMITS_TICKETS)))
 		return "unknown (not in the status text)";
 	return "none";

@@ -37,6 +37,9 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 		else if (source->status.state == FETCH_FAILED)
 			page_addf(&page, ROLE_CRITICAL_TEXT, 0, "%s failed: %s", source->name,
 				  source->status.reason);
+		else if (kind == SECTION_PACEMAKER && source->section != NULL &&
+			 source->section->data.pacemaker->is_text)
+			page_add(&page, ROLE_DIM, 0, "The status text lists none.");
 		else
 			page_addf(&page, ROLE_DIM, 0, "Reading %s…", source->name);
 	}
