@@ -182,13 +182,13 @@ static void configuration_explain_stopped(struct rule_context *ctx, struct probl
 	}
 }
 
-/* Reports that no fencing device is configured, and nothing else fences. */
+/* Reports that no fencing device is configured, and nothing else fences. `cib` is NULL for a status text. */
 static void configuration_none_configured(struct rule_context *ctx, const struct cib *cib)
 {
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	bool watchdog = fencing_misses_watchdog(cib);
+	bool watchdog = cib != NULL && fencing_misses_watchdog(cib);
 	if (watchdog) {
 		p->said.state = "no node can be fenced";
 		p->said.why = "watchdog fencing is configured, but SBD is not running";
@@ -198,8 +198,10 @@ static void configuration_none_configured(struct rule_context *ctx, const struct
 	} else {
 		p->said.state = "no fence device is configured";
 		p->said.why = "no node can be fenced";
-		p->evidence =
-			"pacemaker: stonith_enabled=true; cib: no stonith resource, no watchdog";
+		p->evidence = cib == NULL
+				      ? "pcs: no stonith devices and stonith-enabled is not false"
+				      : "pacemaker: stonith_enabled=true; cib: no stonith "
+					"resource, no watchdog";
 	}
 	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
 	configuration_mark_lost_nodes(ctx, watchdog ? p->said.why : p->said.state);
@@ -211,8 +213,12 @@ void rule_not_fenceable(struct rule_context *ctx)
 	const struct cib *cib = rules_cib(ctx);
 	if (ctx->pacemaker == NULL || ctx->pacemaker->node_count == 0 || ctx->starting ||
 	    ctx->pacemaker->summary.stonith_enabled != TRI_TRUE ||
-	    (cib != NULL && fencing_by_watchdog(cib)) || configuration_none_works(ctx) ||
-	    cib == NULL)
+	    (cib != NULL && fencing_by_watchdog(cib)) || configuration_none_works(ctx))
+		return;
+	/* A text shows that fencing is enabled only by the warning of pcs that there is neither a device nor SBD. */
+	if (cib == NULL && ctx->pacemaker->is_text)
+		configuration_none_configured(ctx, NULL);
+	if (cib == NULL)
 		return;
 	const struct fencing fencing = fencing_find(ctx->cluster, cib, ctx->scratch);
 	if (!configuration_is_fencing_configured(cib))

@@ -51,6 +51,8 @@ static const struct opening {
 	ENTRY("Last change:", ENTRY_CHANGED),
 	ENTRY("Resource management is DISABLED", ENTRY_UNMANAGED),
 	ENTRY("The cluster will keep all resources stopped", ENTRY_STOP_ALL),
+	ENTRY("No stonith devices and stonith-enabled is not false", ENTRY_NO_FENCE_DEVICE),
+	ENTRY("WARNING: no stonith devices and stonith-enabled", ENTRY_NO_FENCE_DEVICE),
 	ENTRY("Online: [", ENTRY_NODES),
 	ENTRY("OFFLINE: [", ENTRY_NODES),
 	ENTRY("RemoteOnline: [", ENTRY_NODES),

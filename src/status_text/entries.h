@@ -25,6 +25,7 @@ enum status_entry_kind {
 	ENTRY_COUNT, /* 2 nodes configured */
 	ENTRY_UNMANAGED, /* *** Resource management is DISABLED *** */
 	ENTRY_STOP_ALL,
+	ENTRY_NO_FENCE_DEVICE, /* a warning of pcs */
 	/* The rest. */
 	ENTRY_HEADING,
 	ENTRY_NODES, /* Online: [ ash elm ] */

@@ -96,6 +96,8 @@ enum status_read status_text_resources_read_instances(struct status_reader *read
 enum status_read status_text_resources_read_primitive(struct status_reader *reader,
 						      const struct status_entry *entry);
 void status_text_resources_end(struct status_reader *reader);
+/* Whether abridged clones and bundles can account for the instances that the summary counts and no line shows. */
+bool status_text_resources_may_be_abridged(const struct status_reader *reader, int64_t missing);
 
 /* failures.c */
 enum status_read status_text_failures_read(struct status_reader *reader,

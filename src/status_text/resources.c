@@ -335,8 +335,8 @@ static void status_text_resources_complete(struct status_reader *reader, struct 
 		r->role = PCMK_ROLE_UNPROMOTED;
 	else if (r->role == PCMK_ROLE_UNKNOWN)
 		r->role = PCMK_ROLE_STARTED;
-	/* The node is the one that it is locked to. */
-	if (r->role == PCMK_ROLE_STOPPED && r->locked_to != NULL)
+	/* The node is the one that it is locked to, or that has a pending monitor. */
+	if (r->role == PCMK_ROLE_STOPPED && (r->locked_to != NULL || r->pending != NULL))
 		r->node_count = 0;
 	/* Before 1.1.14, a blocked resource is called unmanaged. */
 	if (r->failed == TRI_TRUE && r->managed == TRI_FALSE && r->blocked == TRI_FALSE)
@@ -396,6 +396,38 @@ enum status_read status_text_resources_read_primitive(struct status_reader *read
 	if (set != NULL && status_text_resources_at(reader, set->index)->kind == PCMK_BUNDLE)
 		return status_text_resources_add_replica(reader, r, has_address);
 	return status_text_resources_add(reader, r);
+}
+
+/* Whether an abridged clone can hide this many instances: each node in its lists can stand for a group. */
+static bool status_text_resources_can_hide(const struct status_reader *reader, size_t clone,
+					   int64_t missing)
+{
+	const struct pcmk_resource *resources = reader->resources.items;
+	int64_t listed = 0;
+	size_t end = clone + 1;
+	for (; end < reader->resources.count && resources[end].depth > 0; end++)
+		listed += resources[end].agent == NULL && resources[end].kind == PCMK_PRIMITIVE;
+	bool may_be_cut = end == reader->resources.count && end - clone - 1 < reader->nodes.count;
+	return listed > 0 && missing % listed == 0 && resources[clone].promotable != TRI_TRUE &&
+	       !may_be_cut;
+}
+
+bool status_text_resources_may_be_abridged(const struct status_reader *reader, int64_t missing)
+{
+	const struct pcmk_resource *resources = reader->resources.items;
+	/* A clone has an instance for each remote node, too, and lists only those that it may run on. */
+	VEC_FOREACH (const struct pcmk_node, node, &reader->nodes) {
+		if (node->type != PCMK_NODE_MEMBER)
+			return reader->is_abridged;
+	}
+	for (size_t i = 0; i < reader->resources.count; i++) {
+		if (resources[i].kind == PCMK_BUNDLE)
+			return reader->is_abridged;
+		if (resources[i].kind == PCMK_CLONE &&
+		    status_text_resources_can_hide(reader, i, missing))
+			return true;
+	}
+	return false;
 }
 
 /* The instances in a list have the agent of one that is printed in full, and come after it. */

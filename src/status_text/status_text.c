@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/intern.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "status_text/reader.h"
 
 struct status_text {
@@ -79,6 +80,17 @@ static enum status_read status_text_read_entry(struct status_reader *reader,
 	}
 }
 
+/* Whether the next entry is a heading of failures with none under it. crm_mon prints no such heading. */
+static bool status_text_lacks_failures(const struct status_text *text)
+{
+	const struct status_entry *entry =
+		(const struct status_entry *)text->entries.items + text->next;
+	if (entry->kind != ENTRY_HEADING || !text_has_prefix(entry->text, "Failed "))
+		return false;
+	return text->next + 1 == text->entries.count ||
+	       (entry[1].kind != ENTRY_FAILURE && entry[1].kind != ENTRY_FENCING);
+}
+
 /* Reads entries up to the next status. Returns the sections in which one was not understood, as PCMK_OMITS_*. */
 static unsigned status_text_read_entries(struct status_text *text, struct status_reader *reader)
 {
@@ -91,10 +103,12 @@ static unsigned status_text_read_entries(struct status_text *text, struct status
 			break;
 		reader->has_kind[entry->kind] = true;
 		reader->has_section[entry->section] = true;
+		if (status_text_lacks_failures(text))
+			damaged |= PCMK_OMITS_FAILURES;
 		if (read == STATUS_READ_OK)
 			continue;
 		reader->unread++;
-		if (entry->section == STATUS_FAILURES)
+		if (entry->section == STATUS_FAILURES || entry->section == STATUS_FENCING)
 			damaged |= PCMK_OMITS_FAILURES;
 		else if (entry->section > STATUS_INACTIVE_RESOURCES)
 			continue;
@@ -127,12 +141,14 @@ static unsigned status_text_omitted_resources(const struct status_reader *reader
 		return has_all ? 0 : PCMK_OMITS_INACTIVE;
 	if (configured >= 0 && reader->instances >= configured)
 		return 0;
-	if (has_all && configured >= 0)
-		return reader->is_abridged ? 0 : PCMK_OMITS_RESOURCES;
+	bool goes_on = status_text_has_section_after(reader, STATUS_INACTIVE_RESOURCES);
+	if (has_all && goes_on && (configured < 0 || reader->is_abridged))
+		return 0;
+	if (has_all && configured >= 0 &&
+	    status_text_resources_may_be_abridged(reader, configured - reader->instances))
+		return 0;
 	if (has_all)
-		return status_text_has_section_after(reader, STATUS_INACTIVE_RESOURCES)
-			       ? 0
-			       : PCMK_OMITS_RESOURCES;
+		return PCMK_OMITS_RESOURCES;
 	/* Pacemaker 1.1 has no heading for the active resources. */
 	if (has[STATUS_ACTIVE_RESOURCES] || (configured >= 0 && reader->resources.count > 0))
 		return PCMK_OMITS_INACTIVE;

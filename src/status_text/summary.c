@@ -107,6 +107,7 @@ enum status_read status_text_summary_read(struct status_reader *reader,
 	case ENTRY_CHANGED: summary_read_change(reader, value); break;
 	case ENTRY_COUNT: summary_read_counts(summary, entry->text); break;
 	case ENTRY_UNMANAGED: summary->maintenance_mode = TRI_TRUE; break;
+	case ENTRY_NO_FENCE_DEVICE: summary->stonith_enabled = TRI_TRUE; break;
 	case ENTRY_STOP_ALL:
 		summary->maintenance_mode = TRI_FALSE;
 		summary->stop_all_resources = TRI_TRUE;
