@@ -11,10 +11,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "archives/intake.h"
-#include "base/attr.h"
+#include "archives/list.h"
+#include "archives/past.h"
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -39,12 +41,18 @@
 /* Where the text after a label begins. */
 #define TEXT_COLUMN 11
 
+/* Where a tar file has its signature. */
+#define TAR_MAGIC_AT 257
+
+#define NOT_A_LOG "not a log file; pass an archive by its file name"
+
 struct explain {
 	struct digest *digest;
 	struct paste paste;
 	struct pasted_status status;
 	struct bytes line; /* an incomplete line */
 	bool has_begun; /* the current input has had text */
+	bool has_saved_status; /* that of an archive was printed */
 	struct sheet sheet;
 };
 
@@ -57,18 +65,23 @@ static void explain_take(void *user, const struct paste_line *line)
 static void explain_end_line(struct explain *explain)
 {
 	const struct log_piece line = { text_or(explain->line.data, ""), explain->line.len };
-	if (pasted_status_line(&explain->status, text_or(explain->line.data, ""),
-			       explain->line.len))
+	bool is_status = pasted_status_line(&explain->status, line.s, line.len);
+	/* The first line of a status can also be a message, but not the rest of one. */
+	if (explain->status.entries.is_inside)
 		paste_flush(&explain->paste);
-	else
+	if (!is_status)
 		paste_add(&explain->paste, line);
 	bytes_reset(&explain->line);
 }
 
 /* Callback of decode_new(): gets a piece of the log. */
-static bool explain_text(void *user, const char *data, size_t len, UNUSED struct error *err)
+static bool explain_text(void *user, const char *data, size_t len, struct error *err)
 {
 	struct explain *explain = user;
+	const struct log_piece text = { data, len };
+	if (!explain->has_begun && len > TAR_MAGIC_AT &&
+	    log_begins(log_skip(text, TAR_MAGIC_AT), "ustar"))
+		return error_set(err, NOT_A_LOG);
 	if (!explain->has_begun)
 		explain->paste.wrap = log_wrap_find(data, len);
 	explain->has_begun = true;
@@ -215,7 +228,7 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 	ssize_t len = explain_read(explain, fd, buffer, sizeof(buffer));
 	/* A person may begin with an empty line. */
 	bool ok = len <= 0 || buffer[0] == '\n' || intake_is_text(buffer, (size_t)len) ||
-		  error_set(err, "not a log file; use holter events for archives");
+		  error_set(err, NOT_A_LOG);
 	while (ok && len > 0) {
 		ok = decode_feed(decode, buffer, (size_t)len, err);
 		len = ok ? explain_read(explain, fd, buffer, sizeof(buffer)) : 0;
@@ -226,6 +239,41 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 	decode_free(decode);
 	explain_end_input(explain);
 	return ok || error_prefix(err, "%s", name);
+}
+
+/* Leaves a pipe unread. */
+static bool explain_is_archive(int fd, const char *path)
+{
+	struct stat st;
+	char head[PAST_HEAD];
+	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode))
+		return false;
+	ssize_t len = pread(fd, head, sizeof(head), 0);
+	return len > 0 && past_store_archive.knows(path, &st, head, (size_t)len);
+}
+
+/* Reads the logs of a support archive, and its last status. */
+static bool explain_archive(struct explain *explain, const char *path, struct error *err)
+{
+	struct past *past = past_open(path, err);
+	if (past == NULL)
+		return false;
+	for (size_t i = 0; i < past->document_count; i++) {
+		const enum past_form form = past->documents[i].form;
+		struct bytes text = { 0 };
+		struct error why;
+		if (form != PAST_LOG && form != PAST_COROSYNC_LOG && form != PAST_JOURNAL)
+			continue;
+		if (!past_read(past, i, &text, &why))
+			sheet_line(&explain->sheet, 0, "Not read completely: %s", why.text);
+		if (text.len > 0 && explain_text(explain, text.data, text.len, &why))
+			explain_end_input(explain);
+		bytes_done(&text);
+	}
+	explain_print(explain);
+	explain->has_saved_status |= pasted_status_print_saved(past, &explain->sheet);
+	past_free(past);
+	return true;
 }
 
 /* A word is the name of a file, "-" for standard input, or a line of a log. */
@@ -241,7 +289,8 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 	int fd = open(word, O_RDONLY | O_CLOEXEC);
 	if (fd == -1)
 		return error_set(err, "%s: %s", word, strerror(errno));
-	bool ok = explain_file(explain, fd, word, err);
+	bool ok = explain_is_archive(fd, word) ? explain_archive(explain, word, err)
+					       : explain_file(explain, fd, word, err);
 	close(fd);
 	return ok;
 }
@@ -307,8 +356,9 @@ int explain_run(const struct settings *settings)
 		ok = explain_word(&explain, settings->words[i], &err);
 	explain_print(&explain);
 	const struct digest_counts *counts = &explain.digest->counts;
-	bool is_only_status = pasted_status_print(&explain.status, &explain.sheet) &&
-			      counts->logged == 0 && counts->unknown == 0;
+	bool has_status =
+		pasted_status_print(&explain.status, &explain.sheet) || explain.has_saved_status;
+	bool is_only_status = has_status && counts->logged == 0 && counts->unknown == 0;
 	/* A file that cannot be read has no lines, and only an error. */
 	if (!is_only_status && (ok || counts->lines > 0))
 		explain_print_sum(&explain);

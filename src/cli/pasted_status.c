@@ -5,11 +5,13 @@
 
 #include "archives/pasted.h"
 #include "base/clock.h"
+#include "cli/saved_cluster.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "join/join.h"
 #include "model/cluster.h"
 #include "model/world.h"
+#include "replay/scene.h"
 #include "report/sheet.h"
 #include "report/text_sections.h"
 #include "rules/problems.h"
@@ -30,6 +32,37 @@ bool pasted_status_line(struct pasted_status *status, const char *line, size_t l
 	return was_inside && belongs && kind != ENTRY_UNKNOWN;
 }
 
+/* False if the snapshot has no status. */
+static bool pasted_status_print_problems(struct snapshot *snapshot, int64_t now_ms,
+					 struct sheet *sheet)
+{
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	const bool has_status = cluster->pacemaker != NULL;
+	struct problems *problems = problems_judge(cluster, NULL, now_ms, NULL);
+	const struct world_cluster wc = {
+		.name = "status", .snapshot = snapshot, .cluster = cluster, .problems = problems
+	};
+	if (has_status)
+		text_problems(sheet, &wc, now_ms);
+	problems_free(problems);
+	cluster_free(cluster);
+	return has_status;
+}
+
+bool pasted_status_print_saved(struct past *past, struct sheet *sheet)
+{
+	const int64_t at_ms = saved_cluster_last_ms(past);
+	struct scene *scene = scene_new(past, NULL);
+	scene_go_to(scene, at_ms);
+	scene_read(scene);
+	struct snapshot *snapshot = scene_snapshot(scene, 1);
+	bool has_status = pasted_status_print_problems(
+		snapshot, at_ms == CLOCK_UNKNOWN ? clock_wall_ms() : at_ms, sheet);
+	snapshot_unref(snapshot);
+	scene_free(scene);
+	return has_status;
+}
+
 /* Takes over the reference to `section`. */
 static void pasted_status_judge(struct section *section, struct sheet *sheet)
 {
@@ -44,16 +77,9 @@ static void pasted_status_judge(struct section *section, struct sheet *sheet)
 		.section = section,
 		.status = { .state = FETCH_OK, .confirmed_ms = now_ms },
 	};
-	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-	struct problems *problems = problems_judge(cluster, NULL, now_ms, NULL);
-	const struct world_cluster wc = {
-		.name = "status", .snapshot = snapshot, .cluster = cluster, .problems = problems
-	};
-	text_problems(sheet, &wc, now_ms);
+	pasted_status_print_problems(snapshot, now_ms, sheet);
 	for (size_t i = 0; i < section->note_count; i++)
 		sheet_line(sheet, 2, "status: %s", section->notes[i]);
-	problems_free(problems);
-	cluster_free(cluster);
 	snapshot_unref(snapshot);
 }
 

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "status_text/entries.h"
 
+struct past;
 struct sheet;
 
 /* Zero-initialize. */
@@ -24,5 +25,8 @@ bool pasted_status_line(struct pasted_status *status, const char *line, size_t l
 
 /* Prints the problems, or why the status cannot be judged. False if there is no status. */
 bool pasted_status_print(const struct pasted_status *status, struct sheet *sheet);
+
+/* The same for the last state in an archive. */
+bool pasted_status_print_saved(struct past *past, struct sheet *sheet);
 
 void pasted_status_done(struct pasted_status *status);

@@ -11,7 +11,7 @@
 #include "replay/scene.h"
 
 /* Time of the last state or configuration. */
-static int64_t saved_cluster_last_ms(const struct past *past)
+int64_t saved_cluster_last_ms(const struct past *past)
 {
 	for (size_t i = past->document_count; i-- > 0;) {
 		if (scene_uses_document(&past->documents[i]))

@@ -23,3 +23,6 @@ struct saved_cluster {
 bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
 			const char *path, struct error *err);
 void saved_cluster_close(struct saved_cluster *saved);
+
+/* The time of the last state. */
+int64_t saved_cluster_last_ms(const struct past *past);

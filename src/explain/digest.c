@@ -172,9 +172,13 @@ static const char *digest_key(struct digest *digest, const struct item *item, co
 		return arena_printf(arena, "%s %s %s", text_or(digest_subject(digest, item), ""),
 				    text_or(digest_node(digest, item), ""),
 				    digest_shape(digest, item->word.text));
-	if (gist != NULL)
-		return arena_printf(arena, "%s %s %s", item->meaning.row->origin,
+	if (gist != NULL) {
+		/* Several daemons report one event, each in its own words. A kind's meaning is too general to show that. */
+		const struct catalogue_row *row = item->meaning.row;
+		bool is_specific = row->kind == NULL && item->meaning.means != NULL;
+		return arena_printf(arena, "%s %s %s", is_specific ? "" : row->origin,
 				    text_or(item->meaning.resource, ""), gist);
+	}
 	return arena_printf(arena, "%.*s %s", (int)parts->program.len,
 			    text_or(parts->program.s, ""), digest_shape(digest, parts->text));
 }

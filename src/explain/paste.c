@@ -222,11 +222,17 @@ void paste_add(struct paste *paste, struct log_piece text)
 	const size_t width =
 		paste->wrap.width > MAIL_WIDTH_MAX ? paste->wrap.width : MAIL_WIDTH_MAX;
 	const struct log_piece own = paste_unquote(text);
-	if (own.len == 0) {
+	if (own.len == 0 || log_is(own, "WARNINGS:")) {
 		paste_flush(paste);
+		paste->is_in_warnings = own.len > 0;
 		return;
 	}
 	paste_split(own, &line);
+	if (paste->is_in_warnings && !paste_is_entry(&line)) {
+		line.parts.level = LOG_WARNS;
+		paste->take(paste->user, &line);
+		return;
+	}
 	const bool is_rest = paste_is_rest(paste, &line);
 	if (is_rest && !paste->wrap.within_words)
 		bytes_append(&paste->held, " ", 1);

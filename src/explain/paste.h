@@ -28,6 +28,7 @@ struct paste {
 	struct log_wrap wrap; /* as log_wrap_find() sees it; without a width, that of a mail */
 	struct bytes held; /* a line whose rest may follow */
 	size_t last_len; /* of its last part */
+	bool is_in_warnings; /* the paragraph that pcs begins with "WARNINGS:" */
 };
 
 void paste_add(struct paste *paste, struct log_piece line);

@@ -48,10 +48,15 @@ class Explain(Case):
         plain = run("explain", self.write_bytes("log", LOG.encode())).stdout
         self.assertEqual(run("explain", self.write_bytes("log.1", gzip.compress(LOG.encode()))).stdout, plain)
 
-    def test_an_archive_is_no_log(self):
+    def test_a_binary_file_is_no_log(self):
+        result = run("explain", self.write_bytes("core", b"\x7fELF\x02\x01\x01\0\0\x08\0\x01\x02\x03\x04\x05\x06\x07" * 9))
+        self.assertEqual((result.returncode, result.stdout), (2, ""))
+        self.assertIn("core: not a log file", result.stderr)
+
+    def test_a_damaged_archive_is_an_error(self):
         result = run("explain", self.write_bytes("logs.zip", b"PK\x03\x04\x14\0\0\0\x08\0\x01\x02\x03\x04\x05\x06\x07" * 9))
         self.assertEqual((result.returncode, result.stdout), (2, ""))
-        self.assertIn("logs.zip: not a log file; use holter events for archives", result.stderr)
+        self.assertIn("logs.zip", result.stderr)
 
     def test_standard_input_is_read(self):
         result = run("explain", stdin=LOG)
@@ -161,6 +166,15 @@ class Honest(Case):
     def test_lines_without_a_level_get_no_all_clear(self):
         self.assertIn("2 of 2 have no log level", explain(log("corosync[9]: [TOTEM ] The flux is low", "kernel: so is the tide")))
 
+    def test_two_daemons_that_report_one_event_get_one_entry(self):
+        said = words(run("explain", stdin="Mar  3 10:05:09 oak stonith-ng[7]:  notice: Operation reboot of pine by oak for crmd.8@oak.1a2b: OK\n"
+                                          "Mar  3 10:05:09 oak crmd[8]:  notice: Peer pine was terminated (reboot) by oak for oak: OK (ref=1a2b)\n"))
+        self.assertEqual(said.count("Means: pine was fenced"), 1)
+
+    def test_a_plan_to_recover_or_stop_gets_no_all_clear(self):
+        for action, means in (" * Recover    web     ( oak )", "web failed"), (" * Stop    db     ( oak )   due to no quorum", "too few nodes"):
+            self.assertIn(means, words(run("explain", f"Mar  3 10:00:01 oak pacemaker-schedulerd[7]: notice: {action}")))
+
     def test_other_text_is_no_log(self):
         said = explain("totem {\n  version: 2\n}\n")
         self.assertIn("does not look like a log", said)
@@ -187,6 +201,13 @@ class Honest(Case):
             with self.subTest(operation=operation, result=result):
                 said = explain(log(f"crmd[9]: notice: Result of {operation} operation for shop on mars: {result}"))
                 self.assertEqual("Means:" in said, fails, said)
+
+    def test_the_results_of_pacemaker_1_1(self):
+        for key, code, result, fails in (("start_0", 0, "ok", False), ("monitor_0", 7, "not running", False), ("monitor_5000", 8, "master", False),
+                                         ("monitor_5000", 7, "not running", True), ("start_0", 2, "invalid parameter", True)):
+            for line in (f"crmd[9]: notice: Operation shop_{key}: {result} (node=mars, call=3, rc={code}, cib-update=4, confirmed=true)",
+                         f"crmd: [9]: info: process_lrm_event: LRM operation shop_{key} (call=3, rc={code}, cib-update=4, confirmed=true) {result}"):
+                self.assertEqual("Means:" in explain(log(line)), fails, line)
 
 
 def failed(resource, result="error"):

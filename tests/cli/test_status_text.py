@@ -19,6 +19,7 @@ from collections import Counter
 
 sys.dont_write_bytecode = True
 from cli_case import SOURCE, Case, have_scheduler, main, run  # noqa: E402
+from test_console import Terminal  # noqa: E402
 
 CORPUS = os.environ.get("HOLTER_CORPUS") or os.path.join(SOURCE, "../shared/corpus")
 TEXTS = os.path.join(SOURCE, "tests/fixtures/status-text")
@@ -189,6 +190,35 @@ class Commands(Case):
                 self.assertEqual(done.returncode, 1, done.stdout)
                 self.assertIn("the status does not show", done.stdout)
 
+    def test_a_cut_in_or_after_a_clone_is_noticed(self):
+        clone = "  * Clone Set: db-clone [db] (promotable):\n    * Promoted: [ oak ]\n    * Unpromoted: [ pine ]\n"
+        lines = (HEALTHY.replace("2 resource", "6 resource") + clone + clone.replace("db", "mq")).splitlines(keepends=True)
+        self.assertEqual(self.check("".join(lines)).returncode, 0)
+        for end in range(len(lines) - 6, len(lines)):
+            self.assertIn("the status does not show all resources", self.check("".join(lines[:end])).stdout, lines[end - 1])
+
+    def test_a_cloned_group_is_no_cut(self):
+        text = HEALTHY.replace("2 resource", "8 resource") + "  * Clone Set: base-clone [base]:\n    * Started: [ oak pine ]\n"
+        self.assertEqual(self.check(text).returncode, 0)
+
+    def test_failures_that_cannot_be_read_are_not_none(self):
+        for rest in "Failed Resource Actions:\n", "Failed Actions:\nweb did not start\n", "Failed Fencing Actions:\n  * pine could not be reset\n":
+            self.assertIn("the status does not show all failed actions", self.check(f"{HEALTHY}\n{rest}").stdout, rest)
+
+    def test_a_pending_monitor_does_not_place_a_resource(self):
+        text = WEB_STOPPED.replace("Stopped", "Stopped oak (Monitoring)")
+        self.assertEqual(leaves(snapshot(self.write("status.txt", text)))[1], ("web", "Stopped", ""))
+
+    def test_pcs_warns_of_missing_fence_devices(self):
+        for warning in "\nWARNINGS:\nNo stonith devices", "WARNING: no stonith devices":
+            text = f"Cluster name: shop\n{warning} and stonith-enabled is not false\n{WEB_STOPPED}"
+            self.assertRegex(self.check(text).stdout, "^CLUSTER CRITICAL: no fence device is configured")
+
+    def test_other_warnings_of_pcs_are_listed(self):
+        for warning in "\nWARNINGS:\nThe moon is full\n", "WARNING: the names of the nodes in corosync and in Pacemaker do not match, as the moon is full":
+            said = run("explain", stdin=f"Cluster name: shop\n{warning}\n{HEALTHY}").stdout
+            self.assertRegex(" ".join(said.split()), "Unknown warnings and errors: .*moon is full (?!Cluster)")
+
     def test_what_is_not_said_is_unknown(self):
         cluster = snapshot(self.write("part.txt", "  * vip\t(ocf:heartbeat:IPaddr2):\t Started oak\n"))
         self.assertEqual([cluster["summary"][key] for key in ("quorate", "stonith_enabled", "dc")], [None] * 3)
@@ -230,6 +260,16 @@ class Commands(Case):
             out.add(self.write("status", WEB_STOPPED), "sosreport-oak/sos_commands/pacemaker/pcs_status_--full")
         self.assertRegex(run("diff", self.write("now.txt", HEALTHY), path).stdout, "web .*stopped")
 
+    def test_explain_reads_a_support_archive(self):
+        log = self.write("messages", "Nov  3 04:03:00 oak pacemaker-based[7]:  error: Something that nobody knows\n")
+        for source, name, problem in ((self.write("status", WEB_STOPPED), "sos_commands/pacemaker/pcs_status_--full", "web is down"),
+                                      (f"{SOURCE}/tests/fixtures/cib/trouble.xml", "var/lib/pacemaker/cib/cib.xml", "alpha is UNCLEAN")):
+            path = os.path.join(self.folder.name, "sosreport.tar.gz")
+            with tarfile.open(path, "w:gz") as out:
+                out.add(source, f"sosreport-oak/{name}")
+                out.add(log, "sosreport-oak/var/log/messages")
+            self.assertRegex(" ".join(run("explain", path).stdout.split()), f"Something that nobody knows .*{problem}")
+
     def test_a_log_beside_a_status_stays_a_log(self):
         log = "2026-11-03T04:03:00+00:00 oak pacemaker-controld[7]:  notice: Node pine state is now lost\n"
         self.assertIn("pine was lost", run("events", self.write("mail.txt", f"{HEALTHY}\n{log}")).stdout)
@@ -240,6 +280,29 @@ class Commands(Case):
         mail = "Subject: web does not start\n\nHello,\n\n" + re.sub("(?m)^", "> ", wrapped) + "\nThanks\n"
         ours, theirs = snapshot(self.write("mail.txt", mail)), snapshot(f"{TEXTS}/pcs-1.1.13.txt")
         self.assertEqual([ours[key] for key in ("nodes", "resources", "failures")], [theirs[key] for key in ("nodes", "resources", "failures")])
+
+
+class Console(Case):
+    def open(self, text):
+        terminal = Terminal(f"--pacemaker=file:{self.write('status.txt', text)}", *ALONE)
+        self.addCleanup(terminal.close)
+        return terminal
+
+    def test_a_whole_status(self):
+        terminal = self.open(fixture("pcs-1.1.13.txt"))
+        terminal.wait_for(b"port 80 is in use", b"pine is in standby")
+        terminal.press(b"3\x0c", b"fence_xvm")
+        self.assertEqual(terminal.quit(), 0)
+
+    def test_what_is_not_said_is_unknown(self):
+        terminal = self.open("Failed Resource Actions:\n  * web start on oak returned 'error' at Tue Nov  3 04:02:00 2026\n")
+        terminal.wait_for(b"web failed on oak")
+        terminal.press(b"\x0c", b"unknown (not in the status text)")
+        for view in b"2", b"3":
+            terminal.press(b"1\x0c", b"Problems: ")
+            terminal.press(view + b"\x0c", b"The status text lists none.")
+        terminal.press(b"6\x0c", b"Manual overrides: unknown")
+        self.assertEqual(terminal.quit(), 0)
 
 
 if __name__ == "__main__":
