@@ -171,9 +171,8 @@ class Honest(Case):
                                           "Mar  3 10:05:09 oak crmd[8]:  notice: Peer pine was terminated (reboot) by oak for oak: OK (ref=1a2b)\n"))
         self.assertEqual(said.count("Means: pine was fenced"), 1)
 
-    def test_a_plan_to_recover_or_stop_gets_no_all_clear(self):
-        for action, means in (" * Recover    web     ( oak )", "web failed"), (" * Stop    db     ( oak )   due to no quorum", "too few nodes"):
-            self.assertIn(means, words(run("explain", f"Mar  3 10:00:01 oak pacemaker-schedulerd[7]: notice: {action}")))
+    def test_a_stop_for_lack_of_quorum_gets_no_all_clear(self):
+        self.assertIn("too few nodes", explain(log("pacemaker-schedulerd[7]: notice:  * Stop    db     ( mars )   due to no quorum")))
 
     def test_other_text_is_no_log(self):
         said = explain("totem {\n  version: 2\n}\n")

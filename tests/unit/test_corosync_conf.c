@@ -47,6 +47,17 @@ static void both_forms_of_the_configuration_are_equal(void **state)
 	}
 }
 
+static void a_flawed_file_is_read_and_its_first_flaw_is_named(void **state)
+{
+	struct arena *arena = arena_new();
+	struct bytes text = fixture_read("corosync-conf/flawed.conf");
+	const struct corosync_conf *conf = read_text(arena, text.data);
+	assert_string_equal(corosync_conf_get(conf, "totem.version"), "2");
+	assert_string_equal(conf->flaw, "line 4 has text after its opening brace");
+	bytes_done(&text);
+	arena_free(arena);
+}
+
 static void settings_of_different_sections_are_distinguished(void **state)
 {
 	struct arena *arena = arena_new();
@@ -146,6 +157,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(both_forms_of_the_configuration_are_equal),
+		cmocka_unit_test(a_flawed_file_is_read_and_its_first_flaw_is_named),
 		cmocka_unit_test(settings_of_different_sections_are_distinguished),
 		cmocka_unit_test(a_refusal_names_the_place),
 		cmocka_unit_test(settings_are_found_by_their_sections),
