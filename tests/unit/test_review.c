@@ -33,8 +33,9 @@ static struct findings *review_of(const struct cluster *cluster, bool upgrade)
 {
 	static const char conf[] =
 		"totem {\nversion: 2\n}\nquorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n"
-		"nodelist {\nnode {\nname: alpha\nnodeid: 1\nring0_addr: alpha\n}\n"
-		"node {\nname: bravo\nnodeid: 2\nring0_addr: bravo\n}\n}\n";
+		"nodelist {\nnode {\nname: alpha\nnodeid: 1\nring0_addr: alpha\nring1_addr: "
+		"alpha-b\n}\n"
+		"node {\nname: bravo\nnodeid: 2\nring0_addr: bravo\nring1_addr: bravo-b\n}\n}\n";
 	static const char agents[] = "/usr/lib/ocf/resource.d/heartbeat/mysql:"
 				     "<parameter name=\"replication_passwd\" required=\"0\">\n";
 	const struct review_wish wish = { .all = true, .upgrade = upgrade };
