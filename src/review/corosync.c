@@ -371,7 +371,7 @@ static const char *corosync_node_setting(struct review *review, const struct cor
 	return corosync_conf_get(conf, review_text(review, "nodelist.node.%zu.%s", node, name));
 }
 
-static const char *corosync_node_name(const struct corosync_conf_node *node)
+static const char *review_corosync_node_name(const struct corosync_conf_node *node)
 {
 	return text_or(node->name, text_or(node->address, "a node"));
 }
@@ -411,7 +411,7 @@ static bool corosync_check_link(struct review *review, const struct corosync_con
 	for (size_t i = 0; i < conf->node_count; i++) {
 		const char *address = corosync_node_setting(review, conf, i, key);
 		if (address == NULL) {
-			lacking = text_or(lacking, corosync_node_name(&conf->nodes[i]));
+			lacking = text_or(lacking, review_corosync_node_name(&conf->nodes[i]));
 			continue;
 		}
 		is_used = true;
@@ -437,7 +437,7 @@ static void corosync_check_node(struct review *review, const struct corosync_con
 				struct map *ids)
 {
 	const struct corosync_conf_node *node = &conf->nodes[i];
-	const char *name = corosync_node_name(node);
+	const char *name = review_corosync_node_name(node);
 	const char *text = text_or(corosync_node_setting(review, conf, i, "nodeid"), "0");
 	const bool is_knet = strcmp(corosync_transport(conf), "knet") == 0;
 	int64_t id;
