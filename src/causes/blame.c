@@ -17,6 +17,7 @@
 #include "causes/revert.h"
 #include "causes/words.h"
 #include "changes/history.h"
+#include "model/application.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
 #include "network/network.h"
@@ -230,16 +231,47 @@ static bool blame_constraint_names(const struct suspects *s, const struct old_va
 	"symmetric-cluster|placement-strategy|no-quorum-policy|node-health-strategy|" \
 	"node-health-red|node-health-yellow|stonith-enabled|fencing-enabled"
 
-/* Whether a problem can be the scheduler's decision, unlike a full disk. */
-static bool blame_is_of_placement(const struct problem *p)
+/* Whether the problem's resource is a database or storage with such a replica. */
+static bool blame_has_replica(const struct suspects *s,
+			      bool (*matches)(const struct application_node *replica))
 {
-	switch (p->id) {
+	for (size_t i = 0; i < s->cluster->application_count; i++) {
+		const struct application *a = &s->cluster->applications[i];
+		if (!blame_is_kin(s->cluster->cib, s->resource, a->resource))
+			continue;
+		for (size_t k = 0; k < a->part_count; k++) {
+			if (matches(&a->nodes[a->parts[k]]))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool blame_is_stale(const struct application_node *replica)
+{
+	return replica->out_of_sync;
+}
+
+/* Whether a replica is stopped, or has the data and still may not take over. */
+static bool blame_is_held_back(const struct application_node *replica)
+{
+	return replica->role == APPLICATION_STOPPED ||
+	       (replica->copy == COPY_BAD && replica->current);
+}
+
+/* Whether a problem can be the scheduler's decision, unlike a full disk or a broken replication link. */
+static bool blame_is_of_placement(const struct suspects *s)
+{
+	/* Reverting a change of placement could promote the stale replica. */
+	if (blame_has_replica(s, blame_is_stale))
+		return false;
+	switch (s->problem->id) {
+	case PROBLEM_DATA_UNPROTECTED:
+	case PROBLEM_REPLICATION_DEGRADED: return blame_has_replica(s, blame_is_held_back);
 	case PROBLEM_RESOURCE_STOPPED:
 	case PROBLEM_RESOURCE_NOT_PROMOTED:
 	case PROBLEM_PROMOTED_TOO_FEW:
 	case PROBLEM_APPLICATION_DOWN:
-	case PROBLEM_DATA_UNPROTECTED:
-	case PROBLEM_REPLICATION_DEGRADED:
 	case PROBLEM_VIP_ON_REPLICA:
 	case PROBLEM_VIP_WITHOUT_PROXY: return true;
 	default: return false;
@@ -249,10 +281,12 @@ static bool blame_is_of_placement(const struct problem *p)
 /* Whether a change can keep a resource from running, or from running in the right place. */
 static bool blame_can_misplace(const struct suspects *s, const struct old_value *f)
 {
-	if (f->kind != OLD_VALUE_PARAMETER && !blame_is_of_placement(s->problem))
+	if (f->kind != OLD_VALUE_PARAMETER && !blame_is_of_placement(s))
 		return false;
 	switch (f->kind) {
-	case OLD_VALUE_CONSTRAINT: return blame_constraint_names(s, f);
+	/* DRBD's fencing constraint is the effect of a fault, and protects the data. */
+	case OLD_VALUE_CONSTRAINT:
+		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f);
 	case OLD_VALUE_META:
 		return text_is_choice(PLACING_METAS, f->name) &&
 		       blame_is_placed_with(s->cluster->cib, s->resource, f->owner);

@@ -128,6 +128,22 @@ void recorded_cib(struct snapshot *snapshot, const char *path)
 	snapshot->cib_status.state = FETCH_OK;
 }
 
+void recorded_tools(struct snapshot *snapshot, const char *path)
+{
+	struct error err = { .text = "" };
+	const struct recorded file = { .kind = SECTION_TOOLS, .path = path };
+	snapshot_add_tools(snapshot, 1);
+	snapshot->tools[0] = (struct snapshot_source){
+		.name = "this node",
+		.kind = "local",
+		.section_kind = SECTION_TOOLS,
+		.section = parse(&file, "tools", &err),
+		.status = { .state = FETCH_OK },
+	};
+	if (snapshot->tools[0].section == NULL)
+		fail_msg("%s: %s", path, err.text);
+}
+
 void recorded_server_states(struct snapshot *snapshot, size_t source, const char *path)
 {
 	struct error err = { .text = "" };

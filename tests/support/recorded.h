@@ -32,5 +32,8 @@ struct cluster *recorded_cluster(struct snapshot *snapshot);
 /* Puts the CIB of a file below tests/fixtures into a snapshot. */
 void recorded_cib(struct snapshot *snapshot, const char *path);
 
+/* Puts the output of one node's tools, from a file below tests/fixtures, into a snapshot. */
+void recorded_tools(struct snapshot *snapshot, const char *path);
+
 /* Puts the servers' states of a file below tests/fixtures beside its source of this number. */
 void recorded_server_states(struct snapshot *snapshot, size_t source, const char *path);

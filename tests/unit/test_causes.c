@@ -14,6 +14,7 @@
 #include "rules/problems.h"
 #include "support/builder.h"
 #include "support/plane.h"
+#include "support/recorded.h"
 #include "support/test.h"
 
 #define NOW    BUILDER_NOW_MS
@@ -143,6 +144,50 @@ static void only_options_that_place_resources_are_blamed(void **state)
 			.properties = "<nvpair id='s' name='symmetric-cluster' value='no'/>" },
 		APP_STOPPED, 0, "symmetric-cluster was changed from true to no",
 		"holter do set-property symmetric-cluster true");
+}
+
+/* What node1 of the virtual machines reported. */
+static struct cluster *captured(const char *capture)
+{
+	struct arena *arena = arena_new();
+	const char *from = arena_printf(arena, "machines/%s/node1", capture);
+	const struct recorded status = { .kind = SECTION_PACEMAKER,
+					 .path = arena_printf(arena, "%s/crm_mon.xml", from) };
+	struct snapshot *snapshot = recorded_snapshot(&status, 1);
+	recorded_cib(snapshot, arena_printf(arena, "%s/cib.xml", from));
+	recorded_tools(snapshot, arena_printf(arena, "%s/tools.txt", from));
+	arena_free(arena);
+	return recorded_cluster(snapshot);
+}
+
+/* The constraints that `after` has and `before` lacks were added just now. */
+static void expect_no_blame(const char *before, const char *after, const char *code,
+			    const char *subject)
+{
+	struct history *history = history_new();
+	struct cluster *was = captured(before);
+	struct judged judged = { .cluster = captured(after) };
+	const int64_t now_ms = judged.cluster->applications[0].read_ms;
+	history->single = true;
+	old_values_compare(&history->old_values, was, judged.cluster, now_ms - MINUTE);
+	assert_true(old_values_count(&history->old_values) > 0);
+	judged.problems = problems_judge(judged.cluster, history, now_ms, NULL);
+	const struct problem *p = judged_find(&judged, code, subject);
+	if (p->change != NULL)
+		fail_msg("%s: %s", after, p->text);
+	history_free(history);
+	cluster_free(was);
+	judged_done(&judged);
+}
+
+/* Deleting DRBD's fencing constraint would let Pacemaker promote the outdated replica. */
+static void no_constraint_is_blamed_for_a_fault_of_replication(void **state)
+{
+	expect_no_blame("drbd-healthy", "drbd-link-cut", "data-unprotected", "data");
+	expect_no_blame("sbd-disk-lost", "drbd-link-cut", "data-unprotected", "data");
+	expect_no_blame("sbd-disk-lost", "drbd-diskless-secondary", "data-unprotected", "data");
+	expect_no_blame("sbd-disk-lost", "drbd-diskless-primary", "replication-degraded", "data");
+	expect_no_blame("sbd-disk-lost", "paf-disconnected", "data-unprotected", "db");
 }
 
 /* A HAProxy whose backend web has one server in this state, and the report of its host. */
@@ -366,6 +411,7 @@ int main(void)
 		cmocka_unit_test(a_shorter_timeout_is_blamed_whenever_it_strikes),
 		cmocka_unit_test(a_constraint_is_blamed_for_what_it_can_cause),
 		cmocka_unit_test(only_options_that_place_resources_are_blamed),
+		cmocka_unit_test(no_constraint_is_blamed_for_a_fault_of_replication),
 		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
 		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
 		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),

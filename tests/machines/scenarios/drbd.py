@@ -29,7 +29,7 @@ ExecStart=/bin/sh -c 'mkfifo /run/app/leak; read line </run/app/leak; exec tail 
 """
 FENCED = "cibadmin --query --scope=constraints | grep -q drbd-fence-by-handler"
 SPLIT_BRAIN = "stopped replicating to node1 after a split brain -> holter job recover data"
-NO_WAY_TO_STALE_DATA = r"leftover|--delete|--clear|do clear"
+NO_WAY_TO_STALE_DATA = r"leftover|delete|--clear|do clear|was added by"
 
 EXPECTED.update({
     "drbd-healthy": HEALTHY,
@@ -38,8 +38,8 @@ EXPECTED.update({
                             node1="-> ssh node2 drbdadm status", node2="-> ssh node1 drbdadm status"),
     "drbd-outdated": Expect("node2.*outdated", lacks=f"after a split brain|{NO_WAY_TO_STALE_DATA}"),
     "drbd-resync": Expect("node2 is resyncing", lacks=f"split brain|link|{NO_WAY_TO_STALE_DATA}"),
-    "drbd-diskless-secondary": Expect("the disk on node2 has failed.*ssh node2 drbdadm attach r0", lacks="resyncing|split brain"),
-    "drbd-diskless-primary": Expect("the disk on node1 has failed.*ssh node1 drbdadm attach r0", lacks="resyncing|split brain"),
+    "drbd-diskless-secondary": Expect("the disk on node2 has failed.*ssh node2 drbdadm attach r0", lacks=f"resyncing|split brain|{NO_WAY_TO_STALE_DATA}"),
+    "drbd-diskless-primary": Expect("the disk on node1 has failed.*ssh node1 drbdadm attach r0", lacks=f"resyncing|split brain|{NO_WAY_TO_STALE_DATA}"),
     "drbd-split-brain": Expect(SPLIT_BRAIN, lacks=NO_WAY_TO_STALE_DATA),
     "drbd-split-brain-connecting": Expect(SPLIT_BRAIN, lacks=NO_WAY_TO_STALE_DATA),
 })

@@ -23,7 +23,7 @@ RESOURCE = """resource r0 {
     connection-mesh { hosts node1 node2; }
 }
 """
-NO_WAY_TO_STALE_DATA = r"leftover|--delete|--clear|do clear"
+NO_WAY_TO_STALE_DATA = r"leftover|delete|--clear|do clear|was added by"
 
 EXPECTED.update({
     "drbd9-healthy": HEALTHY,
