@@ -21,6 +21,7 @@
 #include "parsers/node_tools.h"
 
 #define INTERVAL_MS ((int64_t)60000)
+#define BRISK_MS    ((int64_t)5000)
 #define TIMEOUT_MS  ((int64_t)30000)
 #define MAX_BYTES   ((size_t)1024 * 1024)
 
@@ -305,6 +306,7 @@ const struct collector tools_collector = {
 	.name = "tools",
 	.section = SECTION_TOOLS,
 	.interval_ms = INTERVAL_MS,
+	.brisk_ms = BRISK_MS,
 	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
 	.request = node_tools_request,

@@ -13,6 +13,8 @@
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "model/application.h"
+#include "model/cluster.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
 
@@ -208,6 +210,30 @@ static void opinions_follow(void *asked, const struct snapshot *snapshot)
 	opinions_refresh(opinions);
 }
 
+static bool opinions_is_replica_behind(const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		for (size_t k = 0; strcmp(a->kind, "drbd") == 0 && k < a->part_count; k++) {
+			const struct application_node *part = &a->nodes[a->parts[k]];
+			if (part->out_of_sync || part->copy == COPY_BUSY)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Pacemaker reports neither DRBD's reconnect nor the end of its resync, so the tools run more often until then. */
+static void opinions_joined(void *asked, const struct cluster *cluster)
+{
+	const struct opinions *opinions = asked;
+	if (opinions->section != SECTION_TOOLS)
+		return;
+	const bool is_behind = opinions_is_replica_behind(cluster);
+	for (size_t i = 0; i < opinions->count; i++)
+		poller_set_looked_at(opinions->pollers[i], is_behind);
+}
+
 static void opinions_clock_set(void *asked)
 {
 	const struct opinions *opinions = asked;
@@ -291,6 +317,7 @@ static void opinions_publish(void *asked, struct snapshot *snapshot)
 const struct follow_up_kind opinions_follow_up = {
 	.publish = opinions_publish,
 	.follow = opinions_follow,
+	.joined = opinions_joined,
 	.tick = opinions_tick,
 	.refresh = opinions_refresh,
 	.clock_set = opinions_clock_set,

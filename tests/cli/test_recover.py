@@ -159,14 +159,26 @@ class Drbd(Recovery):
             self.assertIn("No job is running.", shown)
 
     def test_two_sides_are_united(self):
+        """Only drbdsetup reports the end of the resync, and the job must not wait a minute for its next regular run."""
         leads = self.split()
         self.then("connect --discard-my-data", leads, node("n2", "start", master__db=1000))
         self.then("cstate", leads, node("n2", "start", master__db=1000), says="StandAlone")
         self.then("connect r0", leads, node("n2", "start", master__db=10000), **{
-            "drbd-n1": self.tools("Primary", "Connected", "n2"), "drbd-n2": self.tools("Secondary", "Connected", "n1")})
-        shown, acts = self.recover(BEGIN, typed("discard the data of n2"), words=["db", "n2"])
-        self.assertEqual(acts, ["n2: drbdadm disconnect r0", "n2: drbdadm secondary r0", "n2: drbdadm connect --discard-my-data r0",
-                                "n1: drbdadm cstate r0", "n1: drbdadm connect r0"], shown)
+            "drbd-n1": self.tools("Primary", "Connected", "n2", peer_disk="Inconsistent"),
+            "drbd-n2": self.tools("Secondary", "Connected", "n1", disk="Inconsistent")})
+        ended = []
+
+        def end_resync():
+            self.put("drbd-n1", self.tools("Primary", "Connected", "n2"))
+            self.put("drbd-n2", self.tools("Secondary", "Connected", "n1"))
+            ended.append(time.monotonic())
+        code, shown = self.talk(["recover", "db", "n2"], (*BEGIN, None), (*typed("discard the data of n2"), None),
+                                ("is not in sync", "", end_resync))
+        self.assertEqual(code, 0, shown)
+        self.assertLess(time.monotonic() - ended[0], 50, shown)
+        self.assertEqual(self.get("acts").splitlines(), [
+            "n2: drbdadm disconnect r0", "n2: drbdadm secondary r0", "n2: drbdadm connect --discard-my-data r0", "n1: drbdadm cstate r0",
+            "n1: drbdadm connect r0"], shown)
 
 
 class Nodes(Recovery):
