@@ -136,6 +136,15 @@ class Machines(Case):
         events = [event for event in self.events("failover", "drbd-standby/node1") if event["resource"] == "app"]
         self.assertEqual([(event["kind"], event["node"]) for event in events], [("start", "node1"), ("stop", "node1"), ("start", "node2")])
 
+    def test_a_clean_stop_of_drbd_is_no_disk_failure(self):
+        """Both logs have "disk( UpToDate -> Failed )"."""
+        def report(scenario):
+            log = (LOGS / scenario / "node1/messages").read_text(encoding="utf-8")
+            self.assertIn("disk( UpToDate -> Failed )", log)
+            return " ".join((run("events", LOGS / scenario).stdout + run("explain", stdin=log).stdout).split())
+        self.assertNotRegex(report("failover"), "(?i)failed|unknown warnings")
+        self.assertIn("DRBD's backing disk failed", report("drbd-disk"))
+
     def test_a_node_that_is_back_before_sbd_confirms_its_fencing_is_one_incident(self):
         events = self.events("fence-race")
         lost, fenced = ([event for event in events if event["kind"] == kind] for kind in ("node-lost", "fenced"))
