@@ -201,6 +201,10 @@ class Honest(Case):
                 said = explain(log(f"crmd[9]: notice: Result of {operation} operation for shop on mars: {result}"))
                 self.assertEqual("Means:" in said, fails, said)
 
+    def test_a_result_is_no_reason(self):
+        said = explain(log("crmd[9]: notice: Operation db_monitor_5000: master (failed) (node=mars, call=3, rc=9, cib-update=4, confirmed=false)"))
+        self.assertIn("Reason: not in these lines", said)
+
     def test_the_results_of_pacemaker_1_1(self):
         for key, code, result, fails in (("start_0", 0, "ok", False), ("monitor_0", 7, "not running", False), ("monitor_5000", 8, "master", False),
                                          ("monitor_5000", 7, "not running", True), ("start_0", 2, "invalid parameter", True)):
