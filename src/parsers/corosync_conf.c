@@ -33,6 +33,7 @@ struct conf_reader {
 	size_t nodes; /* number of the next one: these sections may repeat */
 	size_t interfaces;
 	size_t line;
+	size_t outside; /* settings outside of all sections: corosync accepts them, but any text has such lines */
 	size_t first_setting; /* of the section that was opened last */
 	const char *flaw;
 	bool is_running;
@@ -145,9 +146,7 @@ static bool corosync_conf_read_line(struct conf_reader *reader, struct span line
 		return error_set(err, "line %zu is not a corosync.conf setting", reader->line);
 	if (memchr(line.s, '{', line.len) != NULL)
 		corosync_conf_note_flaw(reader, "has text after its opening brace");
-	/* corosync ignores these, such as "compatibility: whitetank". */
-	if (reader->depth == 0)
-		return true;
+	reader->outside += reader->depth == 0;
 	const char *value = colon + 1;
 	corosync_conf_add(reader, corosync_conf_trim(line.s, (size_t)(colon - line.s)),
 			  corosync_conf_trim(value, (size_t)(line.s + line.len - value)));
@@ -214,7 +213,8 @@ static bool corosync_conf_read_lines(struct conf_reader *reader, const char *tex
 	}
 	if (reader->depth > 0)
 		return error_set(err, "the last section is not closed: the file is incomplete");
-	return reader->settings.count > 0 || error_set(err, "it contains no corosync settings");
+	return reader->settings.count > reader->outside ||
+	       error_set(err, "it contains no corosync settings");
 }
 
 size_t corosync_conf_first(const char *text, size_t len)

@@ -554,6 +554,28 @@ void corosync_check_provider(struct review *review)
 		"all nodes, then restart the cluster";
 }
 
+/* The key that a setting is in another section, if it stands outside of all sections or directly in a main one; else NULL. */
+static const char *corosync_find_misplaced(const char *name)
+{
+	const char *dot = strchr(name, '.');
+	if (dot != NULL && !text_has_prefix_of("totem.|quorum.|nodelist.|logging.", name))
+		return NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		if (same_text(strrchr(keys[i].name, '.') + 1, dot == NULL ? name : dot + 1))
+			return keys[i].name;
+	}
+	return NULL;
+}
+
+static void corosync_add_misplaced(struct review *review, const char *name, const char *key)
+{
+	struct finding *finding =
+		review_add(review, name, "corosync ignores %s, which is outside its section", name);
+	finding->evidence = review_text(review, "corosync.conf: the setting is %s", key);
+	finding->remedy = review_text(review, "move it into the section %.*s on all nodes",
+				      (int)(strrchr(key, '.') - key), key);
+}
+
 void corosync_check_misspelt(struct review *review)
 {
 	const char *names[ARRAY_SIZE(keys) + 1] = { NULL };
@@ -562,9 +584,15 @@ void corosync_check_misspelt(struct review *review)
 		names[i] = keys[i].name;
 	for (size_t i = 0; i < review->conf->count; i++) {
 		const char *name = corosync_key_name(review, review->conf->settings[i].name);
-		const char *meant =
-			corosync_find_key(name) == NULL ? review_nearest_name(name, names) : NULL;
-		if (meant == NULL || !map_add(&reported, name, i))
+		if (corosync_find_key(name) != NULL || !map_add(&reported, name, i))
+			continue;
+		const char *key = review->conf->is_running ? NULL : corosync_find_misplaced(name);
+		if (key != NULL) {
+			corosync_add_misplaced(review, name, key);
+			continue;
+		}
+		const char *meant = review_nearest_name(name, names);
+		if (meant == NULL)
 			continue;
 		struct finding *finding =
 			review_add(review, name, "unknown corosync setting %s", name);

@@ -131,6 +131,10 @@ class Corosync(Files):
         for pairs in totem("token: 10"), totem("token: 3s"), totem("consensus: 40"), ("nodeid: 2", "nodeid: two"), SECOND_LINK[2:], ("no\n}", "no"):
             self.assertEqual([code for code, _ in self.found(edited(pairs))], ["corosync-refuses"], pairs)
 
+    def test_a_setting_outside_its_section(self):
+        self.assertEqual(self.found(edited(("logging {", "token: 10000\nlogging {"))), [("corosync-misspelt", "token")])
+        self.assertEqual(self.found(edited(totem("wait_for_all: 0"))), [("corosync-misspelt", "totem.wait_for_all")])
+
     def test_malformed_addresses(self):
         """corosync would look these up in DNS."""
         for address in "127.0.0.256", "127.0.0.2/8", "127.0.0.2 # pine":
