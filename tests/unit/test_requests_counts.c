@@ -188,6 +188,65 @@ static void a_delay_lasts_through_an_idle_reading_until_responses_are_quick(void
 	assert_int_equal(requests_level(slow, &b.side), -1);
 }
 
+static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(void **state)
+{
+	static const struct {
+		int64_t requests, refused, after_ms;
+		bool is_total;
+	} rows[] = {
+		{ 8, 8, 3000, true },
+		{ 8, 8, 1000, false },
+		{ 5, 5, 3000, false },
+		{ 20, 8, 3000, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		numbers[HAP_REQ_TOT] += 1000;
+		numbers[HAP_HRSP_2XX] += 1000;
+		backend_read(&b, 31000, true);
+		numbers[HAP_REQ_TOT] += rows[i].requests;
+		numbers[HAP_ECON] += rows[i].refused;
+		backend_read(&b, 31000 + rows[i].after_ms, true);
+		const struct served_loss loss =
+			requests_count_loss(requests_way_find(PROBLEM_QUEUE_TIMEOUT), &b.side);
+		assert_int_equal(loss.lost, rows[i].refused);
+		assert_int_equal(loss.is_total, rows[i].is_total);
+		assert_int_equal(requests_loss_severity(&loss),
+				 rows[i].is_total ? SEVERITY_CRITICAL : SEVERITY_OK);
+	}
+}
+
+static void a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests(void **state)
+{
+	static const struct served_loss total = { .lost = 8, .all = 8, .is_total = true };
+	static const struct served_loss part = { .lost = 8, .all = 80 };
+	static const struct served_loss idle = { .all = 0 };
+	static const struct {
+		const struct served_loss *first, *second;
+		bool is_total;
+	} rows[] = {
+		{ &total, &total, true }, { &total, &idle, true },  { &idle, &total, true },
+		{ &total, &part, false }, { &part, &total, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct served_loss sum = *rows[i].first;
+		requests_loss_add(&sum, rows[i].second);
+		assert_int_equal(sum.is_total, rows[i].is_total);
+	}
+}
+
+/* HAProxy counts the first attempt of a retried request as time in the queue. */
+static void a_long_time_in_the_queue_counts_only_if_there_was_a_queue(void **state)
+{
+	const struct served_way *way = requests_way_find(PROBLEM_QUEUE_SLOW);
+	struct backend b;
+	backend_open(&b)[HAP_QTIME] = 1500;
+	assert_int_equal(requests_level(way, &b.side), -1);
+	b.rows[0].numbers[HAP_QMAX] = 3;
+	assert_int_equal(requests_level(way, &b.side), 1500);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -197,6 +256,10 @@ int main(void)
 		cmocka_unit_test(a_loss_has_ended_when_several_more_would_have_failed),
 		cmocka_unit_test(a_few_bad_requests_need_another_reading),
 		cmocka_unit_test(a_delay_lasts_through_an_idle_reading_until_responses_are_quick),
+		cmocka_unit_test(
+			a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds),
+		cmocka_unit_test(a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests),
+		cmocka_unit_test(a_long_time_in_the_queue_counts_only_if_there_was_a_queue),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
