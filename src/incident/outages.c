@@ -34,6 +34,8 @@ struct place {
 	const char *node;
 	enum state state;
 	bool promoted;
+	bool returns; /* it keeps running on a lost node that is about to rejoin */
+	bool returns_promoted;
 	bool role_known; /* also before its first promotion or demotion */
 	size_t next; /* the next place on the same node, or MAP_NONE */
 	bool has_companion; /* it is an address, and in the list of its companion */
@@ -221,6 +223,7 @@ static void outages_set(struct walk *w, size_t at, enum state state, size_t even
 	struct thing *t = outages_thing_at(w, place->thing);
 	bool ran = place->state == STATE_RUNS;
 	place->state = state;
+	place->returns = false;
 	outages_set_addresses(w, place, event, at_ms);
 	if (state == STATE_RUNS) {
 		t->running += !ran;
@@ -248,6 +251,7 @@ static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_
 {
 	struct place *place = outages_place_at(w, at);
 	struct thing *t = outages_thing_at(w, place->thing);
+	place->returns_promoted = promoted;
 	if (place->promoted == promoted)
 		return;
 	place->promoted = promoted;
@@ -423,12 +427,11 @@ static bool outages_has_log(const struct timeline *t, const char *node, int64_t 
 }
 
 /* Whether a lost node rejoined with its resources still running: it was not fenced for this loss, and its log shows no new start. */
-static bool outages_has_survived(const struct timeline *t, size_t at, int64_t back_ms)
+static bool outages_has_survived(const struct timeline *t, size_t at)
 {
 	const struct timeline_event *loss = &t->events[at];
-	if (loss->kind != TIMELINE_NODE_LOST || back_ms == CLOCK_UNKNOWN ||
-	    back_ms - loss->at_ms > REJOIN_MS ||
-	    !outages_has_log(t, loss->node, loss->at_ms, back_ms))
+	int64_t back_ms = INT64_MAX;
+	if (loss->kind != TIMELINE_NODE_LOST)
 		return false;
 	for (size_t i = at + 1; i < t->count && t->events[i].at_ms <= loss->at_ms + FENCING_MS;
 	     i++) {
@@ -436,45 +439,59 @@ static bool outages_has_survived(const struct timeline *t, size_t at, int64_t ba
 		if (!same_text(event->node, loss->node))
 			continue;
 		if (event->kind == TIMELINE_NODE_LOST)
-			return true;
-		if (event->kind == TIMELINE_FENCED || (event->kind == TIMELINE_PACEMAKER_STARTED &&
-						       event->at_ms <= back_ms + REJOIN_MS))
+			break;
+		if (event->kind == TIMELINE_FENCED ||
+		    (event->kind == TIMELINE_PACEMAKER_STARTED &&
+		     event->at_ms <= loss->at_ms + 2 * (int64_t)REJOIN_MS))
 			return false;
+		if (event->kind == TIMELINE_NODE_JOINED)
+			back_ms = MIN(back_ms, event->at_ms);
 	}
-	return true;
-}
-
-/* A resource that has kept running is unavailable only until its node is back: no start will end that outage. */
-static void outages_interrupt(struct walk *w, size_t at, size_t event, int64_t back_ms)
-{
-	const bool was_promoted = outages_place_at(w, at)->promoted;
-	outages_set(w, at, STATE_OFF, event, w->timeline->events[event].at_ms);
-	outages_set(w, at, STATE_RUNS, event, back_ms);
-	outages_set_promoted(w, at, was_promoted, event, back_ms);
+	return back_ms <= loss->at_ms + REJOIN_MS &&
+	       outages_has_log(t, loss->node, loss->at_ms, back_ms);
 }
 
 /* Ends everything on the lost node, and the reports of its HAProxy. */
-static void outages_apply_loss(struct walk *w, size_t at, int64_t back_ms)
+static void outages_apply_loss(struct walk *w, size_t at)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	const bool has_survived = outages_has_survived(w->timeline, at, back_ms);
+	const bool has_survived = outages_has_survived(w->timeline, at);
 	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
 	     i = outages_place_at(w, i)->next) {
-		const struct place *place = outages_place_at(w, i);
-		if (outages_thing_at(w, place->thing)->backend)
+		struct place *place = outages_place_at(w, i);
+		const struct place before = *place;
+		if (outages_thing_at(w, place->thing)->backend) {
 			outages_set_backend(w, i, STATE_UNKNOWN, at, event->at_ms);
-		else if (place->state == STATE_RUNS && has_survived)
-			outages_interrupt(w, i, at, back_ms);
-		else if (place->state == STATE_RUNS || place->state == STATE_FAILED)
+			continue;
+		}
+		if (place->state == STATE_RUNS || place->state == STATE_FAILED)
 			outages_set(w, i, STATE_OFF, at, event->at_ms);
+		place->returns = has_survived && before.state == STATE_RUNS;
+		place->returns_promoted = before.promoted;
 	}
 }
 
-static void outages_apply(struct walk *w, size_t at, int64_t back_ms)
+/* No start ends the outage of a resource that has kept running: it is back with its node. */
+static void outages_apply_return(struct walk *w, size_t at)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
+	     i = outages_place_at(w, i)->next) {
+		const struct place *place = outages_place_at(w, i);
+		if (!place->returns)
+			continue;
+		outages_set(w, i, STATE_RUNS, at, event->at_ms);
+		outages_set_promoted(w, i, place->returns_promoted, at, event->at_ms);
+	}
+}
+
+static void outages_apply(struct walk *w, size_t at)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
 	if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
-		outages_apply_loss(w, at, back_ms);
+		outages_apply_loss(w, at);
+	else if (event->kind == TIMELINE_NODE_JOINED)
+		outages_apply_return(w, at);
 	else if (event->kind == TIMELINE_BACKEND_DOWN && event->node != NULL)
 		outages_set_backend(w, outages_find_backend(w, event), STATE_FAILED, at,
 				    event->at_ms);
@@ -531,7 +548,7 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 		outages_infer_before(&w, &timeline->events[i]);
 	}
 	for (size_t i = 0; i < timeline->count; i++) {
-		outages_apply(&w, i, back[i]);
+		outages_apply(&w, i);
 		outages_apply_node(&w, i, back[i]);
 	}
 	VEC_FOREACH (const struct thing, thing, &w.things)

@@ -566,7 +566,13 @@ class Incident(Told):
         moved = log("mars", (67, "Result of start operation for shop on mars: ok"))
         stopped = log("venus", (66.9, "Result of stop operation for shop on venus: ok"))
         booted = raw("venus", (60.8, "pacemakerd[7]: notice: Starting Pacemaker 2.1.5"))
+        without_quorum = log("venus", (60.5, "Result of stop operation for shop on venus: ok"), (70, "Quorum acquired"))
+        # Without fencing, the others do not wait for it.
+        taken_over = log("mars", (60, "Node venus state is now lost"), (61, "Result of start operation for shop on mars: ok"),
+                         (74, "Node venus state is now member"))
         for mars, venus, lost_ms in ((flap + moved, started + stopped, 1000 + 100), (flap + fenced + moved, started, 7000),
+                                     (taken_over, started + log("venus", (75, "Result of stop operation for shop on venus: ok")), 1000),
+                                     (flap + moved, started + without_quorum, 7000),
                                      (flap + moved, started + booted, 7000)):
             with self.subTest(mars=mars, venus=venus):
                 first, *_ = self.found(mars=mars, venus=venus)
