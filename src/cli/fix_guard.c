@@ -69,7 +69,9 @@ static bool fix_guard_allows_change(const struct task *task, const struct remedy
 		return false;
 	if (!same_text(action->action, "start"))
 		return fix_guard_is_useless(task, action);
-	return !step->overrules ||
+	/* Even a ban of holter's own may have kept it stopped for long enough that somebody works on it. */
+	const bool was_held = step->overrules || same_text(task->plan->command->name, "clear");
+	return !was_held ||
 	       !fix_guard_holds_data(engine_cluster(task->options.engine), action->resource);
 }
 

@@ -127,6 +127,13 @@ static bool service_takes_out(const struct cluster *cluster, const struct cluste
 	return hap_gets_clients(server->row) && !server_is_read_only(cluster, server);
 }
 
+/* The reading of a unit may be older than HAProxy's, so it counts only for a server without a health check. */
+static bool service_is_dead(const struct node_service *service, const struct hap_row *row)
+{
+	return row->state == HAP_STATE_NO_CHECK && service_is_down(service) &&
+	       service->found != SERVICE_LISTENS;
+}
+
 static void service_warn_of_clients(struct plan *plan, const struct cluster_proxy *server,
 				    const char *name)
 {
@@ -153,7 +160,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
 		step->idles = name;
 		target->sessions += MAX(row->numbers[HAP_SCUR], 0);
-	} else if (!service_is_down(target->service)) {
+	} else if (!service_is_dead(target->service, row)) {
 		service_warn_of_clients(plan, server, name);
 	}
 	if (service_count_others(input, target, server) == 0) {

@@ -198,16 +198,18 @@ static bool stopgaps_has_sibling(const struct cib *cib, const struct cib_constra
 	return false;
 }
 
-static struct remedy_step stopgaps_removal(struct rule_context *ctx, const struct cib *cib,
-					   const struct cib_constraint *c)
+static struct remedy_step stopgaps_removal(struct rule_context *ctx, const struct stopgap *stopgap,
+					   const struct cib *cib, const struct cib_constraint *c)
 {
 	const char *text = rules_words(ctx, "remove constraint ", c->id);
 	if (stopgaps_has_sibling(cib, c))
 		return REMEDY_DO(ctx->arena, REMEDY_RISK_STOPS, text, "delete-constraint", c->id);
 	/* A former primary that starts again may have diverged from the new one. */
 	const bool has_data = stopgaps_find_copy(ctx->cluster, c) != NULL;
-	return REMEDY_DO(ctx->arena, has_data ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW, text, "clear",
-			 c->resource, c->node);
+	/* The move has kept this ban because the VIP would return without it. */
+	const bool moves_back = stopgap->reason == STOPGAP_HAPROXY_DOWN;
+	return REMEDY_DO(ctx->arena, has_data || moves_back ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
+			 text, "clear", c->resource, c->node);
 }
 
 static void stopgaps_check_constraint(struct rule_context *ctx, const struct stopgap *stopgap)
@@ -234,7 +236,7 @@ static void stopgaps_check_constraint(struct rule_context *ctx, const struct sto
 	p->brief = "PIN OR BAN";
 	p->evidence = rules_text(ctx, "holter: %s added constraint %s at %s", stopgap->by, c->id,
 				 CLOCK_RFC3339(stopgap->at_ms));
-	remedy_add(&p->steps, ctx->arena, stopgaps_removal(ctx, cib, c));
+	remedy_add(&p->steps, ctx->arena, stopgaps_removal(ctx, stopgap, cib, c));
 	rules_set_cause_to_last(ctx, leftover);
 }
 

@@ -4,6 +4,7 @@
 
 import contextlib
 import json
+import os
 import shlex
 import threading
 
@@ -17,11 +18,11 @@ TESTS = test = Tests()
 
 RULE = ('<rsc_location id="room-one" rsc="mail"><rule id="room-one-rule" score="-INFINITY">'
         '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')
-# Stops so slowly that its move can be interrupted.
-SLOW = ('<primitive id="slow" class="ocf" provider="heartbeat" type="Delay"><instance_attributes id="slow-p">'
-        '<nvpair id="slow-p1" name="startdelay" value="0"/><nvpair id="slow-p2" name="stopdelay" value="3"/>'
-        '<nvpair id="slow-p3" name="mondelay" value="0"/></instance_attributes>'
-        '<meta_attributes id="slow-m"><nvpair id="slow-m1" name="resource-stickiness" value="INFINITY"/></meta_attributes></primitive>')
+# Each of its operations appends to a file, and so waits while that is a FIFO without a reader.
+SLOW = ('<primitive id="slow" class="ocf" provider="pacemaker" type="Dummy">'
+        '<instance_attributes id="slow-p"><nvpair id="slow-p1" name="envfile" value="{}"/></instance_attributes>'
+        '<meta_attributes id="slow-m"><nvpair id="slow-m1" name="resource-stickiness" value="INFINITY"/></meta_attributes>'
+        '<operations><op id="slow-stop" name="stop" interval="0" timeout="180s"/></operations></primitive>')
 # Passes its health checks, and fails the requests of clients.
 FAILING = """import http.server, sys
 class Page(http.server.BaseHTTPRequestHandler):
@@ -98,15 +99,21 @@ def the_ban_of_a_killed_move_is_cleared_unattended_but_not_an_operators(lab):
         assert done.returncode == status, done.stdout + done.stderr
         return done.stdout
 
-    actor = Actor(lab)
+    actor, gate = Actor(lab), f"{lab.empty_folder()}/gate"
     lab.wait("settled")
-    lab.out("node1", "cibadmin", "--create", "--scope=resources", f"--xml-text={SLOW}")
+    lab.out("node1", "cibadmin", "--create", "--scope=resources", f"--xml-text={SLOW.format(gate)}")
     try:
         node = until("slow to run", 30, lambda: [node for node, role in lab.running("slow") if role == "Started"])[0]
         ban = f"cli-ban-slow-on-{node}"
         lab.wait("stable")
-        killed(lab, actor, 2, "move", "slow")
-        lab.wait("stable")
+        os.remove(gate)
+        os.mkfifo(gate)
+        try:
+            killed(lab, actor, 2, "move", "slow")
+        finally:
+            with open(gate, "r+b", buffering=0):
+                os.remove(gate)
+                lab.wait("stable")
         assert f"[stopgap-left:{ban}]" in fix(0)
         assert ban not in lab.out("node1", "cibadmin", "--query", "--scope=constraints")
         lab.out("node1", "crm_resource", "--ban", "--resource=slow", f"--node={node}")

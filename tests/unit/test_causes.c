@@ -369,6 +369,9 @@ static void only_holters_own_ban_is_cleared_unattended(void **state)
 			       .by = "ada" };
 	expect_ban(history, 7, "", NULL, false);
 	history->stopgaps = (struct stopgaps){ &ban, 1 };
+	/* The VIP would move back. */
+	expect_ban(history, 7, "", "holter do clear vip n1", false);
+	ban.reason = STOPGAP_UNFINISHED;
 	expect_ban(history, 7, "", "holter do clear vip n1", true);
 	expect_ban(history, 7,
 		   "<rsc_location id='cli-prefer-vip' rsc='vip' node='n1' score='INFINITY'/>",

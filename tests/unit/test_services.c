@@ -299,10 +299,10 @@ static void add_steps(const struct plan *plan, struct bytes *out)
 		bytes_printf(out, "note %s\n", plan_note(plan, i));
 }
 
-static void a_restart_at_level_user_leaves_the_server_in_rotation(UNUSED void **state)
+static void expect_restart_in_rotation(const char *address)
 {
 	static const char *const server = "api/ctl2";
-	struct cluster *cluster = build_cluster("10.0.0.2:9696", "UP", false, 1);
+	struct cluster *cluster = build_cluster(address, "UP", false, 1);
 	struct command_input input = { .cluster = cluster, .now_ms = BUILDER_NOW_MS };
 	struct error err;
 	struct bytes text = { 0 };
@@ -321,6 +321,13 @@ static void a_restart_at_level_user_leaves_the_server_in_rotation(UNUSED void **
 	bytes_done(&text);
 	plan_free(plan);
 	cluster_free(cluster);
+}
+
+static void a_restart_at_level_user_leaves_the_server_in_rotation(UNUSED void **state)
+{
+	expect_restart_in_rotation("10.0.0.2:9696");
+	/* Its container was last seen down, but HAProxy's checks pass. */
+	expect_restart_in_rotation("10.0.0.2:8774");
 }
 
 static void a_restart_is_proved_by_checks(UNUSED void **state)
