@@ -246,13 +246,14 @@ void stopgap_notes_free(struct stopgap_notes *notes)
 }
 
 /* Applies a note to the stopgaps, which have room for one more. Returns whether they have changed. */
-static bool stopgap_notes_apply(struct stopgaps *all, enum note_kind kind, struct stopgap noted)
+static bool stopgap_notes_apply(struct stopgaps *all, enum note_kind kind,
+				const struct stopgap *noted)
 {
 	size_t at = 0;
-	while (at < all->count && !same_text(all->items[at].subject, noted.subject))
+	while (at < all->count && !same_text(all->items[at].subject, noted->subject))
 		at++;
 	if (kind == NOTE_BEGINS) {
-		all->items[at] = noted;
+		all->items[at] = *noted;
 		all->count = MAX(all->count, at + 1);
 		return true;
 	}
@@ -285,14 +286,13 @@ static void stopgap_notes_write(const char *cluster, const struct stopgaps *all)
 		log_warning("cannot save the temporary changes of this action: %s", err.text);
 }
 
-/* The stopgap of a note, with the time at which it was first saved. */
-static struct stopgap stopgap_notes_date(const struct stopgap_notes *notes, struct note *note)
+/* Sets the time at which a stopgap is first saved. */
+static void stopgap_notes_date(const struct stopgap_notes *notes, struct stopgap *stopgap)
 {
-	if (note->stopgap.by == NULL) {
-		note->stopgap.at_ms = clock_wall_ms();
-		note->stopgap.by = arena_strdup(notes->arena, user_name());
-	}
-	return note->stopgap;
+	if (stopgap->by != NULL)
+		return;
+	stopgap->at_ms = clock_wall_ms();
+	stopgap->by = arena_strdup(notes->arena, user_name());
 }
 
 void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, size_t step)
@@ -302,10 +302,11 @@ void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, s
 			continue;
 		struct arena *scratch = arena_new();
 		struct stopgaps all = stopgap_notes_load(cluster, 1, scratch);
-		struct stopgap noted = stopgap_notes_date(notes, note);
-		noted.owner = process_tag_make(scratch);
-		stopgap_notes_apply(&all, NOTE_BEGINS, noted);
+		stopgap_notes_date(notes, &note->stopgap);
+		note->stopgap.owner = process_tag_make(scratch);
+		stopgap_notes_apply(&all, NOTE_BEGINS, &note->stopgap);
 		stopgap_notes_write(cluster, &all);
+		note->stopgap.owner = NULL;
 		arena_free(scratch);
 	}
 }
@@ -332,7 +333,8 @@ void stopgap_notes_save(struct stopgap_notes *notes, const char *cluster, size_t
 			continue;
 		const enum note_kind kind =
 			is_back && note->kind == NOTE_BEGINS ? NOTE_ENDS : note->kind;
-		has_changed |= stopgap_notes_apply(&all, kind, stopgap_notes_date(notes, note));
+		stopgap_notes_date(notes, &note->stopgap);
+		has_changed |= stopgap_notes_apply(&all, kind, &note->stopgap);
 	}
 	if (has_changed)
 		stopgap_notes_write(cluster, &all);
