@@ -218,6 +218,13 @@ static int64_t check_count_severity(const struct problems *problems,
 	return count;
 }
 
+/* A count is unknown if the status lacks any of `parts` (enum pcmk_omitted). */
+static int64_t check_count_if_listed(const struct world_cluster *wc, unsigned parts, int64_t count)
+{
+	const struct pacemaker *pacemaker = wc->cluster->pacemaker;
+	return pacemaker != NULL && pacemaker_omits(pacemaker, parts) ? -1 : count;
+}
+
 /* Problems are counted as in the text of the check. */
 static void check_get_figures(const struct world_cluster *wc, const struct check_rules *rules,
 			      struct figure figures[static FIGURES])
@@ -226,11 +233,16 @@ static void check_get_figures(const struct world_cluster *wc, const struct check
 	const struct corosync *coro = wc->cluster->corosync;
 	const bool haproxy = c->haproxy.servers >= 0;
 	const bool checked = counted_checked(c) > 0 || c->haproxy.servers == 0;
+	const int64_t online = check_count_if_listed(wc, PCMK_OMITS_NODES, c->nodes.joined);
+	const int64_t unclean = check_count_if_listed(wc, PCMK_OMITS_NODES, c->nodes.unclean);
+	const int64_t running = check_count_if_listed(wc, PCMK_OMITS_RESOURCES, c->resources.running);
+	const int64_t failed = check_count_if_listed(wc, PCMK_OMITS_RESOURCES, c->resources.failed);
+	const int64_t instances = check_count_if_listed(wc, PCMK_OMITS_INACTIVE, c->resources.instances);
 	const struct figure all[] = {
-		{ "nodes_online", c->nodes.joined, c->nodes.total },
-		{ "nodes_unclean", c->nodes.unclean, c->nodes.total },
-		{ "instances_running", c->resources.running, c->resources.instances },
-		{ "instances_failed", c->resources.failed, c->resources.instances },
+		{ "nodes_online", online, c->nodes.total },
+		{ "nodes_unclean", unclean, c->nodes.total },
+		{ "instances_running", running, instances },
+		{ "instances_failed", failed, instances },
 		{ "failed_actions", c->failed_actions, -1 },
 		{ "votes", coro == NULL ? -1 : coro->total_votes,
 		  coro == NULL ? -1 : coro->expected_votes },
