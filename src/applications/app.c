@@ -518,6 +518,21 @@ static bool app_has_part(const struct app *a, const struct app_node *n)
 			      : n->invited || node->type == PCMK_NODE_MEMBER);
 }
 
+/* Only its node attributes show that an agent waits for an administrator. */
+static void app_judge_failing(const struct app *a, struct app_node *n)
+{
+	const char *name = n->node->name;
+	if (n->blocked || n->unmanaged)
+		app_say(a, n, APPLICATION_STOPPED, COPY_BAD,
+			"failed on %s but Pacemaker is not recovering it", name);
+	else if (pacemaker_omits(a->cluster->pacemaker, PCMK_OMITS_ATTRIBUTES))
+		app_say(a, n, APPLICATION_STOPPED, COPY_UNKNOWN,
+			"failed on %s, and the status does not show whether it can recover", name);
+	else
+		app_say(a, n, APPLICATION_STOPPED, COPY_BUSY, "failed on %s and is being recovered",
+			name);
+}
+
 bool app_judge_down(const struct app *a, struct app_node *n)
 {
 	const char *name = n->node->name;
@@ -532,10 +547,7 @@ bool app_judge_down(const struct app *a, struct app_node *n)
 	/* Until the instance is stopped, its role is the one from before the failure. */
 	if (n->failing && (n->role == PCMK_ROLE_PROMOTED || n->role == PCMK_ROLE_UNPROMOTED ||
 			   n->role == PCMK_ROLE_STARTED)) {
-		bool left = n->blocked || n->unmanaged;
-		app_say(a, n, APPLICATION_STOPPED, left ? COPY_BAD : COPY_BUSY, "failed on %s %s",
-			name,
-			left ? "but Pacemaker is not recovering it" : "and is being recovered");
+		app_judge_failing(a, n);
 		return true;
 	}
 	switch (n->role) {

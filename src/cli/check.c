@@ -235,9 +235,11 @@ static void check_get_figures(const struct world_cluster *wc, const struct check
 	const bool checked = counted_checked(c) > 0 || c->haproxy.servers == 0;
 	const int64_t online = check_count_if_listed(wc, PCMK_OMITS_NODES, c->nodes.joined);
 	const int64_t unclean = check_count_if_listed(wc, PCMK_OMITS_NODES, c->nodes.unclean);
-	const int64_t running = check_count_if_listed(wc, PCMK_OMITS_RESOURCES, c->resources.running);
+	const int64_t running =
+		check_count_if_listed(wc, PCMK_OMITS_RESOURCES, c->resources.running);
 	const int64_t failed = check_count_if_listed(wc, PCMK_OMITS_RESOURCES, c->resources.failed);
-	const int64_t instances = check_count_if_listed(wc, PCMK_OMITS_INACTIVE, c->resources.instances);
+	const int64_t instances =
+		check_count_if_listed(wc, PCMK_OMITS_INACTIVE, c->resources.instances);
 	const struct figure all[] = {
 		{ "nodes_online", online, c->nodes.total },
 		{ "nodes_unclean", unclean, c->nodes.total },

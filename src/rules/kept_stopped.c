@@ -236,6 +236,13 @@ static bool kept_stopped_has_failed_too_often(const struct rule_context *ctx, si
 	return false;
 }
 
+/* An abridged clone has no agent. If it is of a fence device, no service is down. */
+static bool kept_stopped_may_be_fence_device(const struct pacemaker *pacemaker, size_t leaf)
+{
+	return pacemaker->is_text && pacemaker->resources[leaf].agent == NULL &&
+	       !kept_stopped_is_in_promotable(pacemaker, leaf);
+}
+
 static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, size_t leaf)
 {
 	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
@@ -255,6 +262,15 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 		.whys = all ? "Pacemaker will not start them in maintenance mode"
 			    : "they are unmanaged",
 	};
+	if (kept_stopped_may_be_fence_device(ctx->pacemaker, leaf)) {
+		p->severity = SEVERITY_WARNING;
+		p->said.state = "stopped";
+		p->said.is_down = false;
+		p->said.why =
+			rules_words(ctx, p->said.why, ", and the status does not show its agent");
+		p->said.whys = rules_words(ctx, p->said.whys,
+					   ", and the status does not show their agents");
+	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
 	p->command = all ? ctx->items[ctx->causes.maintenance_mode].command
 			 : rules_manage_command(ctx, whole);

@@ -190,6 +190,28 @@ class Commands(Case):
                 self.assertEqual(done.returncode, 1, done.stdout)
                 self.assertIn("the status does not show", done.stdout)
 
+    def test_no_figures_of_what_is_not_listed(self):
+        def figures(text):
+            return dict(re.findall(r"'((?:nodes|instances)_\w+)'=(\S+)", self.check(text).stdout))
+
+        nodes = {"nodes_online": "2;;;0;2", "nodes_unclean": "0;;;0;2"}
+        self.assertEqual(figures(HEALTHY), {**nodes, "instances_running": "2;;;0;2", "instances_failed": "0;;;0;2"})
+        self.assertEqual(figures(ACTIVE_ONLY), {**nodes, "instances_running": "1;;;0", "instances_failed": "0;;;0"})
+        self.assertEqual(figures(HEALTHY[:HEALTHY.index("Full List")]), nodes)
+        self.assertEqual(figures(HEALTHY[:HEALTHY.index("Node List")]), {})
+        self.assertEqual(list(figures(HEALTHY.replace("oak pine", "oak"))), ["instances_running", "instances_failed"])
+
+    def test_an_abridged_clone_may_be_no_service(self):
+        for flags, verdict in (("unmanaged", "WARNING: .*the status does not show its agent"), ("promotable, unmanaged", "CRITICAL: .*is down")):
+            clone = f"  * Clone Set: x-clone [x] ({flags}):\n    * Stopped: [ oak pine ]\n"
+            self.assertRegex(self.check(HEALTHY.replace("2 resource", "4 resource") + clone).stdout, f"^CLUSTER {verdict}")
+
+    def test_no_recovery_is_claimed_without_attributes(self):
+        clone = "  * Clone Set: db-clone [db] (promotable):\n    * db\t(ocf:suse:SAPHana):\t FAILED pine\n    * Promoted: [ oak ]\n"
+        cluster = snapshot(self.write("status.txt", HEALTHY.replace("2 resource", "4 resource") + clone))
+        self.assertEqual(codes(cluster), {"resource-failed"})
+        self.assertIn("failed on pine, and the status does not show whether it can recover", json.dumps(cluster["applications"]))
+
     def test_a_cut_in_or_after_a_clone_is_noticed(self):
         clone = "  * Clone Set: db-clone [db] (promotable):\n    * Promoted: [ oak ]\n    * Unpromoted: [ pine ]\n"
         lines = (HEALTHY.replace("2 resource", "6 resource") + clone + clone.replace("db", "mq")).splitlines(keepends=True)
@@ -242,6 +264,10 @@ class Commands(Case):
             self.assertRegex(said, "web .*port 80 is in use")
         self.assertNotIn("explained", alone)
         self.assertIn("Something that nobody knows", both)
+
+    def test_explain_says_which_of_two_it_reads(self):
+        said = run("explain", stdin=f"Before:\n\n{HEALTHY}\nAnd now:\n\n{WEB_STOPPED}").stdout
+        self.assertRegex(" ".join(said.split()), "web is down.*2 samples found; using the newest")
 
     def diff(self, before, after):
         done = run("diff", "--format=json", self.write("a.txt", before), self.write("b.txt", after))
