@@ -26,6 +26,9 @@
 /* Quick readings end after this many in a row that fail, or are no quicker. */
 #define QUICK_FAILURES 3
 
+/* The usual length of a reading grows by at most a quarter and this much with each one. */
+#define USUAL_STEP_MS 5
+
 /* After a change, more changes are expected for this time. */
 #define STIR_MS 10000
 
@@ -36,6 +39,9 @@ static bool timing_is_changing(const struct timing *timing, int64_t now_ms)
 
 int64_t timing_wait_ms(const struct timing *timing, int64_t took_ms, int64_t now_ms)
 {
+	/* A delay on the way to a source that is read briskly must not be multiplied into a long time without data. */
+	if (timing->brisk_ms != 0 && timing->usual_ms != 0)
+		took_ms = MIN(took_ms, timing->usual_ms);
 	int64_t least = timing->connected ? 0 : timing->cost * took_ms;
 	bool brisk =
 		timing->brisk_ms != 0 && (timing->looked_at || timing_is_changing(timing, now_ms));
@@ -55,6 +61,9 @@ static int64_t timing_pause_after(int64_t took_ms)
 
 void timing_take(struct timing *timing, bool quick, int64_t took_ms, int64_t now_ms)
 {
+	const int64_t most_ms =
+		timing->usual_ms == 0 ? took_ms : timing->usual_ms + timing->usual_ms / 4 + USUAL_STEP_MS;
+	timing->usual_ms = MAX(MIN(took_ms, most_ms), 1);
 	timing->owes_whole = quick;
 	if (quick) {
 		bool quicker = took_ms < timing->whole_took_ms;

@@ -24,6 +24,7 @@ struct timing {
 	int64_t brisk_ms; /* then, while somebody looks at it or something changes; 0: no other interval */
 	int64_t cost; /* from a reading to the next at least so many times what it took */
 	bool connected; /* the last reading had to connect to its host first: what it took is not what the answer costs */
+	int64_t usual_ms; /* what a reading takes without delays on the way; 0: none was taken yet */
 	bool looked_at;
 	int64_t stirred_ms; /* when something changed last; 0: never */
 	bool watched; /* each change is told: readings without one are a net */

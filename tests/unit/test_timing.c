@@ -16,6 +16,17 @@ static void a_poll_is_stretched_by_its_cost(void **state)
 	assert_int_equal(timing_wait_ms(&timing, 101, 0), 2020);
 }
 
+static void only_lasting_slowness_stretches_a_brisk_poll(void **state)
+{
+	struct timing timing = { .interval_ms = 1800, .brisk_ms = 900, .cost = 20 };
+	timing_take(&timing, false, 30, 1000);
+	timing_take(&timing, false, 700, 2000);
+	assert_int_equal(timing_wait_ms(&timing, 700, 2000), 1800);
+	for (int i = 0; i < 15; i++)
+		timing_take(&timing, false, 700, 3000);
+	assert_int_equal(timing_wait_ms(&timing, 700, 3000), 14000);
+}
+
 /* Over ssh, the first answer lasts as long as the login, and later ones are quick. */
 static void to_connect_stretches_no_poll(void **state)
 {
@@ -247,6 +258,7 @@ int main(void)
 		cmocka_unit_test(a_whole_reading_comes_no_sooner_than_it_may),
 		cmocka_unit_test(what_a_whole_reading_took_delays_no_quick_one),
 		cmocka_unit_test(failures_double_the_wait_up_to_a_limit),
+		cmocka_unit_test(only_lasting_slowness_stretches_a_brisk_poll),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
