@@ -38,20 +38,46 @@ struct departure {
 	int64_t ms;
 };
 
-static struct departure transitions_find_departure(const struct rule_context *ctx, size_t resource)
+/* The last operation of a kind that has ended since a time. */
+static struct departure transitions_find_operation(const struct rule_context *ctx, size_t resource,
+						   const char *task, int64_t since_ms)
 {
-	struct departure last = { .ms = ctx->status_ms -
-					(ctx->cluster->under_way > 0 ? TRANSITION_MS : PAUSE_MS) };
+	struct departure last = { .ms = since_ms };
 	for (size_t h = cluster_history_first(ctx->cluster, resource); h != CLUSTER_NONE;
 	     h = cluster_history_next(ctx->cluster, h)) {
 		const struct pcmk_history *history = &ctx->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *o = &history->operations[i];
-			if (same_text(o->task, "stop") && pcmk_done_ms(o) >= last.ms)
+			if (same_text(o->task, task) && pcmk_done_ms(o) >= last.ms)
 				last = (struct departure){ history->node, pcmk_done_ms(o) };
 		}
 	}
 	return last;
+}
+
+/* Whether Pacemaker is working, or has just stopped or started a member that the resource comes after in its group. */
+static bool transitions_is_under_way(const struct rule_context *ctx, size_t resource)
+{
+	const int64_t since_ms = ctx->status_ms - PAUSE_MS;
+	if (ctx->cluster->under_way > 0)
+		return true;
+	for (size_t i = rules_first_member(ctx, resource); i < resource; i++) {
+		if (transitions_find_operation(ctx, i, "stop", since_ms).node != NULL ||
+		    transitions_find_operation(ctx, i, "start", since_ms).node != NULL)
+			return true;
+	}
+	return false;
+}
+
+static struct departure transitions_find_departure(const struct rule_context *ctx, size_t resource)
+{
+	const struct departure start = transitions_find_operation(ctx, resource, "start", 0);
+	/* The operations can be older than the status, and lack the stop. */
+	if (start.node != NULL &&
+	    transitions_find_operation(ctx, resource, "stop", start.ms).node == NULL)
+		return (struct departure){ start.node, ctx->status_ms };
+	const int64_t span_ms = transitions_is_under_way(ctx, resource) ? TRANSITION_MS : PAUSE_MS;
+	return transitions_find_operation(ctx, resource, "stop", ctx->status_ms - span_ms);
 }
 
 /* The problem of a member of the same group whose failure has made Pacemaker stop the resource. That member may be running again. */
@@ -155,6 +181,15 @@ static bool transitions_lacks_copy(const struct rule_context *ctx, const struct 
 	return false;
 }
 
+/* Whether an orderly stop took a resource down, and not the loss of its node. A fencing erases the operations on that node, so the last
+ * stop may be that of an earlier move. */
+static bool transitions_was_stopped(const struct rule_context *ctx, const struct problem *p,
+				    size_t resource)
+{
+	const int64_t stopped_ms = ctx->cluster->resources[resource].since_ms;
+	return stopped_ms >= 0 && stopped_ms + PAUSE_MS >= rules_since_ms(ctx, p->id, p->subject);
+}
+
 /* Whether a problem is one that the loss of a node leaves behind until all has started again. */
 static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
 				     const char *node)
@@ -184,9 +219,7 @@ static bool transitions_is_aftermath(const struct rule_context *ctx, const struc
 	}
 	if (p->still_runs)
 		return same_text(p->said.place, node);
-	/* One that was stopped in an orderly way has not been lost. */
-	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED ||
-	       ctx->cluster->resources[resource].since_ms < 0;
+	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED || !transitions_was_stopped(ctx, p, resource);
 }
 
 /* Whether Pacemaker is working on the node, or has yet to start a clone instance. */
