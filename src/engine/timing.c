@@ -61,8 +61,9 @@ static int64_t timing_pause_after(int64_t took_ms)
 
 void timing_take(struct timing *timing, bool quick, int64_t took_ms, int64_t now_ms)
 {
-	const int64_t most_ms =
-		timing->usual_ms == 0 ? took_ms : timing->usual_ms + timing->usual_ms / 4 + USUAL_STEP_MS;
+	const int64_t most_ms = timing->usual_ms == 0
+					? took_ms
+					: timing->usual_ms + timing->usual_ms / 4 + USUAL_STEP_MS;
 	timing->usual_ms = MAX(MIN(took_ms, most_ms), 1);
 	timing->owes_whole = quick;
 	if (quick) {

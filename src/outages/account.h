@@ -59,6 +59,7 @@ struct account_outage {
 	bool is_unlogged; /* … because of a fault that no event reports, such as a hung HAProxy */
 	bool of_vip; /* … at first because no host had a VIP of Pacemaker */
 	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
+	bool follows_stray; /* until it began, a VIP served although its resource was down */
 	uint32_t haproxy; /* the source of the HAProxy that it began with, plus 1; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
@@ -66,7 +67,7 @@ struct account_outage {
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
 
-/* A resource that a service needed when it was down. */
+/* A resource that a service needed when it was down, or at any time if it has no HAProxy. */
 struct account_need {
 	size_t resource; /* index of account.things */
 	int64_t seen_ms; /* for the last time: the configuration may change */
@@ -92,6 +93,7 @@ struct account_thing {
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
+	bool has_stray_vip; /* at the last look: see path_is_stray() */
 	bool is_direct; /* a service without HAProxy */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };

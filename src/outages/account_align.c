@@ -56,7 +56,7 @@ static void account_align_outage(const struct account *account, const struct beh
 	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
 	    outage->to_ms - behind->to_ms <= LATE_MS)
 		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
-	if (first->from_ms > outage->from_ms + SLACK_MS)
+	if (first->from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
 		return;
 	/* The host has reported the missing VIP before Pacemaker said why. */
 	if (outage->of_vip) {
@@ -83,7 +83,7 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 		if (last.to_ms < outage.from_ms || last.open)
 			break;
 		last.from_ms = MIN(last.from_ms, outage.from_ms);
-		last.to_ms = outage.to_ms;
+		last.to_ms = MAX(last.to_ms, outage.to_ms);
 		last.to_within_ms = outage.to_within_ms;
 		last.open = outage.open;
 		last.planned = last.planned && outage.planned;
@@ -98,10 +98,52 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 	VEC_PUSH(outages, struct account_outage, outage);
 }
 
+static int account_align_order(const void *a, const void *b)
+{
+	const struct account_outage *x = a;
+	const struct account_outage *y = b;
+	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
+}
+
+/* Whether an outage of a resource has passed between two statuses, as a restart can, while a service that needs it seemed to be up. */
+static bool account_align_is_missed(const struct account_thing *service,
+				    const struct account_need *need,
+				    const struct account_outage *down)
+{
+	const size_t first = account_first_until(&service->outages, down->from_ms - SLACK_MS);
+	return !down->open && down->to_ms - down->from_ms <= LATE_MS &&
+	       down->from_ms >= service->seen_from_ms && down->to_ms <= need->seen_ms &&
+	       account_begun_by(&service->outages, first, down->to_ms + SLACK_MS) == NULL;
+}
+
+static void account_align_add_missed(const struct account *account, struct account_thing *service)
+{
+	struct vec missed = { 0 };
+	VEC_FOREACH (const struct account_need, need, &service->needs) {
+		const struct account_thing *resource = account_thing_at(account, need->resource);
+		VEC_FOREACH (const struct account_outage, down, &resource->outages) {
+			if (!account_align_is_missed(service, need, down))
+				continue;
+			struct account_outage *outage = vec_add(&missed, sizeof(*outage));
+			*outage = *down;
+			outage->of_resource = true;
+			snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
+				 resource->name, down->cause);
+		}
+	}
+	VEC_FOREACH (const struct account_outage, outage, &missed)
+		VEC_PUSH(&service->outages, struct account_outage, *outage);
+	if (missed.count > 0)
+		vec_sort(&service->outages, sizeof(struct account_outage), account_align_order);
+	vec_done(&missed);
+}
+
 void account_align(const struct account *account, struct account_thing *service)
 {
 	if (service->needs.count == 0)
 		return;
+	if (service->is_direct)
+		account_align_add_missed(account, service);
 	struct vec aligned = { 0 };
 	VEC_FOREACH (struct account_outage, outage, &service->outages) {
 		const struct behind behind = account_align_find(account, service, outage);

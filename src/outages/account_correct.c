@@ -226,7 +226,7 @@ static bool account_was_served(const struct account *states, const struct accoun
 }
 
 /* Events only show the backends of a service, and cannot tell which HAProxy its clients use. Whether the outage of one is a part of a
- * longer outage of the path. `service`: in the states, or NULL. */
+ * longer outage of the path, or outlasts it because the clients have moved to another HAProxy. `service`: in the states, or NULL. */
 static bool account_is_part(const struct account *states, const struct account_thing *service,
 			    const struct account_outage *logged)
 {
@@ -234,10 +234,13 @@ static bool account_is_part(const struct account *states, const struct account_t
 		return false;
 	const int64_t before_ms = states->recorded ? 0 : SEEN_MS;
 	const int64_t after_ms = states->recorded ? SLACK_MS : SEEN_MS;
+	const int64_t end_ms = logged->open ? states->looked_ms : logged->to_ms;
 	ACCOUNT_FOREACH_DURING (seen, &service->outages, logged->from_ms,
 				account_reach_ms(logged, 0)) {
 		if (seen->from_ms + before_ms < logged->from_ms ||
-		    (!logged->open && seen->to_ms - after_ms > logged->to_ms))
+		    (!logged->open && seen->to_ms - after_ms > logged->to_ms) ||
+		    (states->recorded && !seen->open && logged->from_ms >= states->begun_ms &&
+		     seen->to_ms > logged->from_ms && seen->to_ms + SLACK_MS < end_ms))
 			return true;
 	}
 	return false;

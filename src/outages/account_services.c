@@ -215,9 +215,26 @@ static struct entry account_services_degraded(const struct account *account,
 	return entry;
 }
 
+/* Whether a service counts as down only because a database that it probably needs is read-only. Many work on then, and a recording has the
+ * failed requests of the others. */
+static bool account_services_may_only_read(const struct path *path, uint32_t service)
+{
+	const struct hop *hop = path_hop(path, service);
+	if (!hop->probable || path_hop(path, hop->root)->fault != FAULT_READ_ONLY)
+		return false;
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *needed = path_hop(path, link->to);
+		if (needed->state == HOP_DOWN && (needed->kind != HOP_SERVICE || !link->inferred))
+			return false;
+	}
+	return true;
+}
+
 static struct entry account_services_judge(const struct account *account, const struct path *path,
 					   uint32_t service)
 {
+	if (account->recorded && account_services_may_only_read(path, service))
+		return (struct entry){ .state = ACCOUNT_UP };
 	switch (path_hop(path, service)->state) {
 	case HOP_UNKNOWN: return account_services_unknown(path, service);
 	case HOP_DEGRADED: return account_services_degraded(account, path, service);
@@ -303,6 +320,21 @@ static void account_services_note(struct account *account, const char *name,
 	account_services_continue(outage, entry, at_ms);
 }
 
+static void account_services_note_stray(struct account_thing *thing, const struct path *path,
+					uint32_t service)
+{
+	if (thing->has_stray_vip && thing->state >= ACCOUNT_PLANNED && thing->outages.count > 0) {
+		struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+		outage->follows_stray = true;
+	}
+	thing->has_stray_vip = false;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_is_stray(path, link->to) ||
+		    path_is_stray(path, path_needed(path, link->to, HOP_VIP)))
+			thing->has_stray_vip = true;
+	}
+}
+
 static void account_services_note_hung(struct account *account, const struct snapshot *snapshot)
 {
 	account->hung_ms = 0;
@@ -328,9 +360,14 @@ void account_services_read(struct account *account, const struct cluster *cluste
 		if (hop->at == PATH_NONE)
 			account_set_direct(account, hop->name);
 		const size_t index = map_get(&account->names[ACCOUNT_SERVICE], hop->name);
-		if (entry.state >= ACCOUNT_PLANNED && index != MAP_NONE)
-			account_services_note_needs(account, path, entry.broken,
-						    &account_thing_at(account, index)->needs);
+		if (index == MAP_NONE)
+			continue;
+		struct account_thing *thing = account_thing_at(account, index);
+		if (entry.state >= ACCOUNT_PLANNED)
+			account_services_note_needs(account, path, entry.broken, &thing->needs);
+		else if (thing->is_direct)
+			account_services_note_needs(account, path, *service, &thing->needs);
+		account_services_note_stray(thing, path, *service);
 	}
 	account_services_note_hung(account, cluster->snapshot);
 	path_free(path);

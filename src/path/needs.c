@@ -21,6 +21,15 @@ uint32_t path_failed_need(const struct path *path, uint32_t service)
 	return need;
 }
 
+bool path_is_stray(const struct path *path, uint32_t hop)
+{
+	if (hop == PATH_NONE || path_hop(path, hop)->kind != HOP_VIP ||
+	    path_hop(path, hop)->state != HOP_OK)
+		return false;
+	const uint32_t resource = path_needed(path, hop, HOP_RESOURCE);
+	return resource != PATH_NONE && path_hop(path, resource)->state == HOP_DOWN;
+}
+
 static bool needs_is_http(const struct path *path, uint32_t service)
 {
 	const uint32_t at = path_hop(path, service)->at;
@@ -29,6 +38,19 @@ static bool needs_is_http(const struct path *path, uint32_t service)
 	const struct hap_row *row =
 		path->cluster->proxies[path->cluster->services[at].backend_row].row;
 	return row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
+}
+
+/* The port of a server; -1: it reports none. */
+static int64_t needs_server_port(const struct hap_row *server)
+{
+	const char *colon = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
+	int64_t port;
+	return colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) ? port : -1;
+}
+
+bool path_is_cache_port(int64_t port)
+{
+	return port == 11211;
 }
 
 static bool needs_is_database_port(int64_t port)
@@ -49,10 +71,7 @@ bool path_is_database(const struct path *path, uint32_t service)
 		if (c->applications[i].unit == s->resource)
 			return true;
 	}
-	const char *colon = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
-	int64_t port;
-	return (colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) &&
-		needs_is_database_port(port)) ||
+	return needs_is_database_port(needs_server_port(server)) ||
 	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
 	       same_text(s->backend, "db");
 }

@@ -10,8 +10,14 @@
 /* The service that a service needs and fails because of, at the end of the chain; or PATH_NONE. */
 uint32_t path_failed_need(const struct path *path, uint32_t service);
 
+/* Whether a hop is a VIP that a node still has, although its resource is down. `hop` may be PATH_NONE. */
+bool path_is_stray(const struct path *path, uint32_t hop);
+
 /* Whether a service stores data, so that others are likely to fail with it. */
 bool path_is_database(const struct path *path, uint32_t service);
+
+/* Whether the port is that of the memcache protocol, whose servers keep no data across a restart. */
+bool path_is_cache_port(int64_t port);
 
 /* Links each HTTP service of which no dependency is known to a database, as one that it probably needs. For questions of "what if". */
 void path_suppose_needs(struct path *path, uint32_t database);

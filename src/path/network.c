@@ -6,8 +6,10 @@
 #include "network/network.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "model/names.h"
 #include "path/builder.h"
 #include "path/needs.h"
@@ -34,6 +36,66 @@ static bool network_is_entry(const struct network_vip *vip)
 	return vip->frontends.count > 0 || (vip->keepalived && !has_conf);
 }
 
+/* The stop that follows a failed start begins within this time. */
+#define RECOVERY_MS 30000
+
+/* Whether a start of a resource has failed, and it has not run since. */
+static bool network_has_failed_to_start(const struct pacemaker *pacemaker, const char *id)
+{
+	int64_t failed_ms = -1;
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *failure = &pacemaker->failures[i];
+		if (same_text(failure->task, "start") && same_text(pcmk_failed_name(failure), id))
+			failed_ms = MAX(failed_ms, failure->last_change.ms);
+	}
+	for (size_t i = 0; failed_ms >= 0 && i < pacemaker->history_count; i++) {
+		const struct pcmk_history *h = &pacemaker->history[i];
+		for (size_t k = 0; same_text(h->resource, id) && k < h->operation_count; k++) {
+			const struct pcmk_operation *op = &h->operations[k];
+			const int64_t later_ms = op->last_change.ms - failed_ms;
+			if ((same_text(op->task, "start") && op->rc == 0 && later_ms >= 0) ||
+			    (same_text(op->task, "stop") && later_ms > RECOVERY_MS))
+				return false;
+		}
+	}
+	return failed_ms >= 0;
+}
+
+/* Whether a constraint may make Pacemaker stop another resource with this one. */
+static bool network_may_be_followed(const struct cib *cib, const char *id)
+{
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cib->constraints[i];
+		if (c->set_count > 0 || same_text(c->with, id) ||
+		    (c->kind == CIB_ORDER && same_text(c->resource, id)))
+			return true;
+	}
+	return false;
+}
+
+/* An agent with wrong parameters neither starts nor removes its address. Clients still reach the node that has it. */
+static void network_keep_stray_vip(struct path_builder *b, const struct network_vip *vip)
+{
+	const size_t node = vip->holder->node;
+	const size_t leaf = b->cluster->vips[vip->vip].resource;
+	if (node == CLUSTER_NONE || leaf == CLUSTER_NONE)
+		return;
+	const struct pcmk_resource *r = &b->pacemaker->resources[leaf];
+	const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
+	if ((pcmk_is_running(r) && r->failed != TRI_TRUE) || holder == NULL ||
+	    holder->online != TRI_TRUE || !network_has_failed_to_start(b->pacemaker, r->id))
+		return;
+	/* What follows it has been stopped, and only for HAProxy does the path show that. */
+	if (r->parent >= 0 || pcmk_is_kept_stopped(b->pacemaker, leaf) ||
+	    (!b->is_entry[vip->vip] && network_may_be_followed(b->cluster->cib, r->id)))
+		return;
+	struct hop *hop = path_hop(b->path, path_add_vip(b, vip->vip));
+	if (hop->first_link == PATH_NONE)
+		return;
+	hop->node = (uint32_t)node;
+	((struct path_link *)b->path->links.items)[hop->first_link].kind = LINK_CAUSE;
+}
+
 void path_add_network_entries(struct path_builder *b)
 {
 	const struct network *network = network_of(b->cluster);
@@ -42,6 +104,8 @@ void path_add_network_entries(struct path_builder *b)
 		const enum hop_fault fault = network_holding_fault(vip);
 		char key[ADDRESS_KEY_SIZE];
 		if (vip->vip != CLUSTER_NONE) {
+			if (b->pacemaker != NULL && vip->holding == HOLDING_ONE)
+				network_keep_stray_vip(b, vip);
 			if (b->pacemaker == NULL ||
 			    (fault != FAULT_UNHELD && fault != FAULT_SHARED))
 				continue;

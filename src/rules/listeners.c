@@ -102,7 +102,7 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	const char *host = broken->host->name;
 	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
 	/* Any unit but a cache may have data, and come back as a former primary or empty. */
-	const bool is_risky = !is_suspended && strstr(listener->name, "memcached") == NULL;
+	const bool is_risky = !is_suspended && !path_is_cache_port(listener->at.port);
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
 					       : ctx->cluster->nodes[broken->host->node].pcmk;

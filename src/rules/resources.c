@@ -15,6 +15,7 @@
 #include "rules/list.h"
 #include "rules/next_step.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
 
 /* The problem of the lost node that an instance is on, or PROBLEM_NO_CAUSE. */
 static size_t resources_lost_node(const struct rule_context *ctx, const struct pcmk_resource *r)
@@ -64,6 +65,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	rules_offer_step(ctx, p, r->id, rules_node_of(r), failure);
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
+	service_path_grade_resource(ctx, p, i);
 	if (down) {
 		p->kind = PROBLEM_SIGN;
 		return;

@@ -52,6 +52,56 @@ bool service_path_is_served(const struct rule_context *ctx, const char *name)
 	return true;
 }
 
+/* Whether services without HAProxy use the primary of a clone, and all of them work. */
+static bool service_path_does_primary_serve(const struct rule_context *ctx, size_t clone)
+{
+	bool is_used = false;
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		PATH_FOREACH_LINK (link, ctx->path, *service) {
+			const struct hop *hop = path_hop(ctx->path, link->to);
+			if (hop->kind != HOP_RESOURCE || hop->at != clone)
+				continue;
+			if (path_hop(ctx->path, *service)->state != HOP_OK)
+				return false;
+			is_used = true;
+		}
+	}
+	return is_used;
+}
+
+/* The node that has the address of a VIP resource that is down, or NULL. */
+static const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)
+{
+	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
+		if (path_is_stray(ctx->path, i) &&
+		    path_hop(ctx->path, path_needed(ctx->path, i, HOP_RESOURCE))->at == leaf)
+			return path_node_name(ctx->path, i);
+	}
+	return NULL;
+}
+
+bool service_path_grade_resource(struct rule_context *ctx, struct problem *p, size_t leaf)
+{
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+	const size_t unit = pcmk_unit(ctx->pacemaker, leaf);
+	if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE) {
+		if (r->role == PCMK_ROLE_PROMOTED || r->blocked == TRI_TRUE ||
+		    !service_path_does_primary_serve(ctx, unit))
+			return false;
+	} else {
+		const bool is_held =
+			network_of(ctx->cluster)->vip_count > 0 && cib_is_address_agent(r->agent);
+		const char *node = is_held ? service_path_find_stray_vip(ctx, leaf) : NULL;
+		if (node == NULL)
+			return false;
+		p->said.then = rules_words(ctx, "its address is still on ", node,
+					   ", and would not fail over");
+		p->kind = PROBLEM_RISK;
+	}
+	p->severity = SEVERITY_WARNING;
+	return true;
+}
+
 /* The problem of a resource or of one that contains it, in one of the maps of the context. */
 static size_t service_path_find_around(const struct rule_context *ctx, const struct map *problems,
 				       size_t resource)
@@ -316,8 +366,7 @@ static bool service_path_is_off(const struct rule_context *ctx, uint32_t service
 	return true;
 }
 
-/* Whether a service is down although clients are still sent to it. Unless an operator has stopped a resource, its own problem has the
- * right severity: it may be moving, or run at another site. */
+/* Whether a service is down although clients are still sent to it. It makes no difference to them that Pacemaker is working on it. */
 static bool service_path_is_outage(const struct rule_context *ctx, uint32_t service, size_t problem)
 {
 	const struct hop *hop = path_hop(ctx->path, service);
@@ -326,12 +375,8 @@ static bool service_path_is_outage(const struct rule_context *ctx, uint32_t serv
 		return false;
 	if (root->kind != HOP_RESOURCE)
 		return hop->at != PATH_NONE;
-	/* What depends on a disabled resource stops first, so the break can be in front of it. */
-	if (hop->at != PATH_NONE &&
-	    rules_has_code(ctx, rules_root(ctx, problem), PROBLEM_TARGET_ROLE_STOPPED))
-		return true;
-	if (root->fault != FAULT_DISABLED &&
-	    !rules_has_code(ctx, rules_root(ctx, problem), PROBLEM_TARGET_ROLE_UNPROMOTED))
+	/* It may run at another site. */
+	if (rules_has_code(ctx, rules_root(ctx, problem), PROBLEM_TICKET_NOT_GRANTED))
 		return false;
 	return hop->at != PATH_NONE || !service_path_is_off(ctx, service);
 }

@@ -27,6 +27,10 @@ void service_path_set_cause(struct rule_context *ctx, size_t effect, size_t caus
 /* Whether each route that clients take to a service is known, and works. A fault in another HAProxy does not affect them. */
 bool service_path_is_served(const struct rule_context *ctx, const char *service);
 
+/* Lowers the problem of a resource that is down to a warning if the path shows that its clients are served: it is a replica that they can
+ * do without, or a VIP that has stayed on its node. Returns whether it did. */
+bool service_path_grade_resource(struct rule_context *ctx, struct problem *problem, size_t leaf);
+
 /* Whether a problem is about a part of the requests to a service that is up. */
 static inline bool service_path_loses_requests(const struct problem *problem)
 {

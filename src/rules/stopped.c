@@ -21,6 +21,7 @@
 #include "rules/next_step.h"
 #include "rules/no_node.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
 
 /* A clone or bundle with a stopped instance. */
 struct partial {
@@ -248,6 +249,23 @@ static size_t stopped_problem_before(const struct rule_context *ctx, size_t i)
 		       : cause;
 }
 
+/* The recent failure of a member of a leaf's group, or NULL. Pacemaker then restarts the others, and that is no move. */
+static const struct pcmk_failure *stopped_find_recovered(const struct rule_context *ctx,
+							 size_t leaf)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	const int32_t group = all[leaf].parent;
+	if (group < 0 || ctx->pacemaker->failure_count == 0 || ctx->status_ms < 0)
+		return NULL;
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
+	for (size_t i = (size_t)group + 1; i < end; i++) {
+		const struct pcmk_failure *failure = rules_failure(ctx, all[i].id, NULL);
+		if (failure != NULL && failure->last_change.ms >= ctx->status_ms - RECOVERY_MS)
+			return failure;
+	}
+	return NULL;
+}
+
 static void stopped_add(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
@@ -258,13 +276,13 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	size_t needed = failure == NULL ? rules_follows(ctx, i) : CLUSTER_NONE;
 	bool has_no_node =
 		needed == CLUSTER_NONE && rules_lacks_node(ctx, i, PLACE_RUNNING, &nowhere);
-	if (!has_no_node && rules_may_be_moving(ctx, rules_id(r), failure))
+	if (!has_no_node && stopped_find_recovered(ctx, i) == NULL &&
+	    rules_may_be_moving(ctx, rules_id(r), failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
 	if (p == NULL)
 		return;
 	rules_grade_fence_device(p, r);
-	rules_note_down(ctx, i);
 	const char *why = stopped_find_reason(ctx, p, i, failure, NULL);
 	p->said = stopped_describe_down(ctx, p, rules_id(r), failure, why);
 	stopped_offer_step(ctx, p, i, failure, NULL);
@@ -275,6 +293,8 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 		rules_explain_no_place(ctx, p, i, &nowhere, failure != NULL);
 	else
 		rules_explain_circle(ctx, p, i);
+	if (!service_path_grade_resource(ctx, p, i))
+		rules_note_down(ctx, i);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
 	/* The connection of a guest or remote node has the node's name. */
@@ -410,6 +430,8 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 		rules_explain_no_place(ctx, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
 		rules_explain_circle(ctx, p, partial->leaf);
+	else
+		service_path_grade_resource(ctx, p, partial->leaf);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, unit->id));
 	stopped_explain(ctx, p, failure != NULL);
 	rules_note_resource(ctx, partial->leaf);

@@ -529,33 +529,39 @@ static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
 	return true;
 }
 
-/* The only VIP that is up, or NULL. Of several, any may be that of a backend. */
-static const struct cluster_vip *user_impact_only_vip(const struct cluster *c)
+/* The VIP of a service if it has just one that is on a node, else PATH_NONE. `service` may be PATH_NONE. */
+static uint32_t user_impact_only_vip(const struct path *path, uint32_t service)
 {
-	const struct cluster_vip *only = NULL;
-	for (size_t i = 0; i < c->vip_count; i++) {
-		if (c->vips[i].node == CLUSTER_NONE || c->vips[i].again)
+	uint32_t only = PATH_NONE;
+	if (service == PATH_NONE)
+		return only;
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t vip = path_needed(path, route->to, HOP_VIP);
+		if (vip == PATH_NONE || path_node_name(path, vip) == NULL || route->inferred ||
+		    path_hop(path, route->to)->kind != HOP_ROUTE)
 			continue;
-		if (only != NULL)
-			return NULL;
-		only = &c->vips[i];
+		if (only != PATH_NONE)
+			return PATH_NONE;
+		only = vip;
 	}
 	return only;
 }
 
 /* Each HAProxy has its own view of the servers: a backend that is down in one may be up in those that are not monitored. */
-static struct impact user_impact_of_backends(struct rule_context *ctx, struct impact impact)
+static struct impact user_impact_of_backends(struct rule_context *ctx, struct impact impact,
+					     const char *backend)
 {
 	const struct cluster *c = ctx->cluster;
 	const size_t read = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
-	const struct cluster_vip *vip = read == CLUSTER_NONE ? NULL : user_impact_only_vip(c);
+	const uint32_t vip = user_impact_only_vip(ctx->path, path_service(ctx->path, backend));
 	impact.kind = IMPACT_BACKEND_DOWN;
 	impact.unread = unchecked_count_haproxies(c);
 	impact.servers_refuse = user_impact_do_servers_refuse(ctx);
-	if (vip != NULL && (vip->node == read || rules_is_balancer_on(c, vip->node))) {
-		impact.certainty = vip->node == read ? IMPACT_CERTAIN : IMPACT_POSSIBLE;
-		impact.node = c->nodes[vip->node].name;
-		impact.address = vip->address;
+	if (read != CLUSTER_NONE && vip != PATH_NONE) {
+		const struct hop *hop = path_hop(ctx->path, vip);
+		impact.certainty = hop->node == read ? IMPACT_CERTAIN : IMPACT_POSSIBLE;
+		impact.node = path_node_name(ctx->path, vip);
+		impact.address = hop->name;
 		return impact;
 	}
 	impact.certainty = impact.servers_refuse ? IMPACT_LIKELY : IMPACT_POSSIBLE;
@@ -704,7 +710,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 	    user_impact_of_unchecked(ctx).kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
-		return user_impact_of_backends(ctx, impact);
+		return user_impact_of_backends(ctx, impact, worst->about.proxy);
 	/* This problem has a place only if its clone runs elsewhere. */
 	if (ctx->losses.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
 	    worst->said.place != NULL && rules_all_run(ctx))

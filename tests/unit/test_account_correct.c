@@ -148,6 +148,14 @@ static void events_give_the_exact_times_unless_they_show_only_a_part(void **stat
 		  300,
 		  900,
 		  800 },
+		/* The VIP has left the HAProxy that has no servers. */
+		{ ACCOUNT_SERVICE,
+		  { 200, 300, ACCOUNT_DOWN },
+		  { 200, 250, ACCOUNT_DOWN },
+		  200,
+		  250,
+		  900,
+		  850 },
 		{ ACCOUNT_RESOURCE,
 		  { 200, 250, ACCOUNT_DOWN },
 		  { 200, 300, ACCOUNT_DOWN },
@@ -211,6 +219,25 @@ static void failed_requests_add_only_the_time_that_no_outage_covers(void **state
 	}
 }
 
+static void a_restart_between_two_statuses_is_an_outage_of_its_service(void **state)
+{
+	struct account states = account_of(ACCOUNT_RESOURCE, (struct span){ 0 }, NULL);
+	struct account events =
+		account_of(ACCOUNT_RESOURCE, (struct span){ 200, 208, ACCOUNT_DOWN }, "restarted");
+	set(&states, ACCOUNT_SERVICE, BEGIN_S, ACCOUNT_UP, NULL);
+	account_set_direct(&states, "web");
+	account_end(&states, END_S * INT64_C(1000));
+	struct account_thing *service = account_thing_at(&states, 1);
+	VEC_ADD(&service->needs, struct account_need, 0, END_S * INT64_C(1000));
+	account_correct(&states, &events, 0);
+	assert_int_equal(account_lost_ms(service, false), 8000);
+	assert_int_equal(service->up_ms, 892000);
+	assert_string_equal(only_outage(&states, ACCOUNT_SERVICE)->cause,
+			    "web was down: restarted");
+	account_done(&events);
+	account_done(&states);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -218,6 +245,7 @@ int main(void)
 		cmocka_unit_test(the_states_give_an_open_outage_its_end_and_its_cause),
 		cmocka_unit_test(events_give_the_exact_times_unless_they_show_only_a_part),
 		cmocka_unit_test(failed_requests_add_only_the_time_that_no_outage_covers),
+		cmocka_unit_test(a_restart_between_two_statuses_is_an_outage_of_its_service),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

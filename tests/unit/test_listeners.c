@@ -20,6 +20,7 @@
 #include "model/loss.h"
 #include "model/tri.h"
 #include "network/network.h"
+#include "outages/account.h"
 #include "path/graph.h"
 #include "remedy/step.h"
 #include "support/next_steps.h"
@@ -30,8 +31,9 @@
 #define N2 "host\tn2\tunknown\tunknown\t\t\naddress\t192.0.2.2\n"
 
 #define UNIT(name, port, state) "listener\t" name ".service\t*\t" port "\t" state "\t0\t0\t0\n"
-#define CACHE(state)            UNIT("cache", "11211", state)
-#define CALLS_CACHE             "call\t*\t5000\t192.0.2.2\t11211\t20000\n"
+#define CACHE(state)            UNIT("cache", "6379", state)
+#define CALLS(port)             "call\t*\t5000\t192.0.2.2\t" port "\t20000\n"
+#define CALLS_CACHE             CALLS("6379")
 
 static void add_document(struct snapshot *snapshot, const char *name, const char *lines)
 {
@@ -138,10 +140,10 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	assert_planned(&judged, "unit-resume", "n2", NULL, "n2 has reported no unit as suspended");
 	judged_done(&judged);
 
-	judged = judge_api("UP", N1 CALLS_CACHE, N2 UNIT("memcached", "11211", "failed"));
+	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("sessions", "11211", "failed"));
 	assert_true(judged.problems->items[0].steps.items[0].unattended);
 	judged_done(&judged);
-	judged = judge_api("UP", N1 CALLS_CACHE, N2 UNIT("memcached", "11211", "stopped"));
+	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("memcached", "11211", "stopped"));
 	assert_steps(&judged.problems->items[0], "do unit-start n2 memcached.service (low)");
 	judged_done(&judged);
 }
@@ -403,10 +405,13 @@ static void writes_wait_for_a_failed_standby_until_the_agent_notices(void **stat
 	struct judged judged = judge(replication_new((struct replication){ .has_failed = true }),
 				     N1 HOLDS, N2, "");
 	assert_int_equal(state_of(&judged, "vip"), HOP_DOWN);
+	assert_int_equal(judged.problems->verdict, SEVERITY_CRITICAL);
 	judged_done(&judged);
 	judged = judge(
 		replication_new((struct replication){ .data = "DISCONNECT", .has_failed = true }),
 		N1 HOLDS, N2, "");
+	assert_int_equal(judged_find(&judged, "resource-failed", "db@n2")->severity,
+			 SEVERITY_WARNING);
 	assert_int_equal(state_of(&judged, "vip"), HOP_OK);
 	judged_done(&judged);
 }
@@ -555,6 +560,48 @@ static void one_slow_reading_of_pacemaker_is_no_problem(void **state)
 	history_free(history);
 }
 
+/* Galera runs, and fails its health checks with 503. The API has connections to it. */
+static int64_t api_lost_ms(const char *probes)
+{
+	struct builder *b = api_new("UP");
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "galera-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	builder_node(b, "n3", "3", PCMK_NODE_MEMBER);
+	builder_cib(b, "<resources><clone id='galera-clone'><meta_attributes id='m'><nvpair id='p' "
+		       "name='promoted-max' value='3'/></meta_attributes><primitive id='galera' "
+		       "class='ocf' provider='heartbeat' type='galera'/></clone></resources>");
+	for (int i = 0; i < 3; i++) {
+		const char *node = (const char *const[]){ "n1", "n2", "n3" }[i];
+		builder_run(b,
+			    builder_resource(b, clone, PCMK_PRIMITIVE, "galera",
+					     "ocf:heartbeat:galera"),
+			    PCMK_ROLE_PROMOTED, node);
+		struct hap_row *server = builder_row(b, HAP_SERVER, "galera", node, "DOWN");
+		server->numbers[HAP_CHECK_CODE] = 503;
+	}
+	builder_row(b, HAP_BACKEND, "galera", "BACKEND", "DOWN");
+	struct judged judged =
+		judge(builder_snapshot(b), N1,
+		      N2 "proxy\tgalera\t\t\t0\t-1\nbind\t192.0.2.2\t3307\n" CALLS("3307"), probes);
+	assert_int_equal(state_of(&judged, "api"), HOP_DOWN);
+	struct account account = { .recorded = true };
+	account_update(&account, judged.cluster, BUILDER_NOW_MS);
+	account_end(&account, BUILDER_NOW_MS + 60000);
+	assert_int_equal(account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "galera"), false),
+			 60000);
+	const int64_t lost_ms =
+		account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "api"), false);
+	account_done(&account);
+	judged_done(&judged);
+	return lost_ms;
+}
+
+static void a_read_only_database_is_no_proof_of_downtime_of_its_callers(void **state)
+{
+	assert_int_equal(api_lost_ms(""), 0);
+	assert_int_equal(api_lost_ms("need\tapi\tgalera\n"), 60000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -580,6 +627,7 @@ int main(void)
 		cmocka_unit_test(the_scheduler_is_asked_again_when_a_standby_becomes_synchronous),
 		cmocka_unit_test(an_instance_that_rejoins_is_waited_for),
 		cmocka_unit_test(one_slow_reading_of_pacemaker_is_no_problem),
+		cmocka_unit_test(a_read_only_database_is_no_proof_of_downtime_of_its_callers),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

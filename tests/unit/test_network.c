@@ -17,6 +17,7 @@
 #include "network/listening.h"
 #include "network/network.h"
 #include "network/postgresql.h"
+#include "outages/account.h"
 #include "path/build.h"
 #include "remedy/step.h"
 #include "support/fixture.h"
@@ -600,6 +601,98 @@ static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **s
 	judged_done(&judged);
 }
 
+/* HAProxy reports the service as up all the time. */
+static void an_outage_lasts_until_its_probe_works_again(void **state)
+{
+	static const char *const probes[] = {
+		"probe\thttp://192.0.2.100/\tshop\t1\t\n",
+		"probe\thttp://192.0.2.100/\tshop\t0\tHTTP 500\n",
+		"probe\thttp://192.0.2.100/\tshop\t0\ttimed out\n",
+		"probe\thttp://192.0.2.100/\tshop\t1\t\n",
+	};
+	struct account account = { .recorded = true };
+	for (size_t i = 0; i < ARRAY_SIZE(probes); i++) {
+		/* At first the VIP is gone, too. */
+		struct judged judged =
+			i == 1 ? judge_pair(LB1 VRRP("FAULT"), LB2 VRRP("FAULT"), probes[i])
+			       : judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"),
+					    probes[i]);
+		account_update(&account, judged.cluster, BUILDER_NOW_MS + (int64_t)i * 10000);
+		judged_done(&judged);
+	}
+	account_end(&account, BUILDER_NOW_MS + 60000);
+	const struct account_thing *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	assert_int_equal(shop->outages.count, 1);
+	assert_false(((const struct account_outage *)shop->outages.items)->open);
+	assert_int_equal(account_lost_ms(shop, false), 20000);
+	assert_int_equal(account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "mysql"), false),
+			 10000);
+	account_done(&account);
+}
+
+/* Pacemaker has failed to start the VIP of a service. */
+static struct judged judge_failed_vip_of(const char *n1, int64_t stopped_ms)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "shop", "ocf:heartbeat:IPaddr2");
+	builder_failure(b, "shop", "start", "n1", 9, 6)->last_change.ms = BUILDER_NOW_MS - 3600000;
+	builder_operation(b, builder_history(b, "shop", "n1", 0, 3), "stop", 10, 0)
+		->last_change.ms = stopped_ms;
+	builder_cib(b, "<resources><primitive id='shop' class='ocf' provider='heartbeat' "
+		       "type='IPaddr2'><instance_attributes id='a'><nvpair id='b' name='ip' "
+		       "value='192.0.2.100'/></instance_attributes></primitive></resources>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:n1", n1);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_well_formed(judged.problems);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+static struct judged judge_failed_vip(const char *n1)
+{
+	return judge_failed_vip_of(n1, BUILDER_NOW_MS - 3599000);
+}
+
+static void a_vip_that_cannot_start_serves_while_a_node_has_its_address(void **state)
+{
+	struct judged judged = judge_failed_vip(HOST("n1", "192.0.2.1") HOLDS);
+	const struct problem *p = judged_find(&judged, "resource-stopped", "shop");
+	assert_int_equal(p->severity, SEVERITY_WARNING);
+	assert_non_null(strstr(p->text, "its address is still on n1"));
+	assert_shop(&judged, HOP_OK, FAULT_NONE);
+	judged_done(&judged);
+
+	/* It has run since that failure, and the report of its host lags behind its stop. */
+	judged = judge_failed_vip_of(HOST("n1", "192.0.2.1") HOLDS, BUILDER_NOW_MS);
+	assert_shop(&judged, HOP_DOWN, FAULT_STOPPED);
+	judged_done(&judged);
+
+	judged = judge_failed_vip(HOST("n1", "192.0.2.1"));
+	assert_int_equal(judged_find(&judged, "resource-stopped", "shop")->severity,
+			 SEVERITY_CRITICAL);
+	assert_shop(&judged, HOP_DOWN, FAULT_STOPPED);
+	judged_done(&judged);
+}
+
+static void an_outage_does_not_reach_back_to_when_a_stray_vip_served(void **state)
+{
+	struct account account = { .recorded = true };
+	const struct account events = { 0 };
+	for (int minute = 0; minute < 2; minute++) {
+		struct judged judged = judge_failed_vip(minute == 0 ? HOST("n1", "192.0.2.1") HOLDS
+								    : HOST("n1", "192.0.2.1"));
+		account_update(&account, judged.cluster, BUILDER_NOW_MS + minute * INT64_C(60000));
+		judged_done(&judged);
+	}
+	account_end(&account, BUILDER_NOW_MS + 70000);
+	account_correct(&account, &events, 0);
+	const struct account_thing *shop = account_find(&account, ACCOUNT_SERVICE, "shop");
+	assert_int_equal(account_lost_ms(shop, false) + account_lost_ms(shop, true), 10000);
+	account_done(&account);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -627,6 +720,9 @@ int main(void)
 		cmocka_unit_test(requests_that_do_not_reach_haproxy_are_lost_at_the_vip),
 		cmocka_unit_test(two_readings_show_that_slow_responses_fail_a_probe),
 		cmocka_unit_test(a_unit_that_dies_in_maintenance_takes_its_service_down),
+		cmocka_unit_test(an_outage_lasts_until_its_probe_works_again),
+		cmocka_unit_test(a_vip_that_cannot_start_serves_while_a_node_has_its_address),
+		cmocka_unit_test(an_outage_does_not_reach_back_to_when_a_stray_vip_served),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

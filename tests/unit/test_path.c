@@ -610,6 +610,28 @@ static void only_the_statistics_page_leads_to_no_backend(void **state)
 	assert_int_equal(state_behind("static"), HOP_DOWN);
 }
 
+/* The first member of a group has been disabled, and stops last. */
+static void a_group_is_critical_before_its_disabled_member_has_stopped(void **state)
+{
+	struct builder *b = builder_members("n1", NULL);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+	struct pcmk_resource *fs =
+		builder_resource(b, group, PCMK_PRIMITIVE, "fs", "ocf:pacemaker:Dummy");
+	builder_run(b, fs, PCMK_ROLE_STOPPING, "n1");
+	fs->target_role = "Stopped";
+	builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	builder_cib(b, "<resources><group id='shop'><primitive id='fs' class='ocf' "
+		       "provider='pacemaker' type='Dummy'/><primitive id='vip' class='ocf' "
+		       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+		       "id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+		       "</group></resources>");
+	struct built built = built_new(b);
+	built_judge(&built);
+	assert_int_equal(built.problems->items[0].id, PROBLEM_TARGET_ROLE_STOPPED);
+	assert_int_equal(built.problems->items[0].severity, SEVERITY_CRITICAL);
+	built_done(&built);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -627,6 +649,7 @@ int main(void)
 		cmocka_unit_test(a_loss_is_over_when_enough_requests_have_succeeded),
 		cmocka_unit_test(an_outage_is_critical_while_its_cause_is_still_being_stopped),
 		cmocka_unit_test(only_the_statistics_page_leads_to_no_backend),
+		cmocka_unit_test(a_group_is_critical_before_its_disabled_member_has_stopped),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

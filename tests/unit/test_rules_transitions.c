@@ -3,6 +3,8 @@
 
 /* Why Pacemaker is moving resources, and what a fenced node leaves behind. */
 
+#include "changes/history.h"
+#include "join/join.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -88,12 +90,93 @@ static void a_fenced_node_is_the_cause_until_all_has_started_again(void **state)
 	judged_done(&judged);
 }
 
+/* Judges a cluster as a running holter does. `down` is a resource that it has seen down since `down_ms`, or NULL. */
+static struct judged judge_running(struct builder *b, const char *down, int64_t down_ms)
+{
+	struct history *history = history_new();
+	history->judged_ms = BUILDER_NOW_MS - 1000;
+	if (down != NULL)
+		history_add_since(history, "resource-stopped", down, down_ms, true)->exact = true;
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, history, BUILDER_NOW_MS, NULL);
+	snapshot_unref(snapshot);
+	history_free(history);
+	return judged;
+}
+
+/* The file system of a group has just started on n2, and nothing is pending. The VIP left n1 before. */
+static struct builder *build_pause(struct pcmk_node **origin)
+{
+	struct builder *b = builder_new();
+	builder_pacemaker(b);
+	*origin = builder_node(b, "n1", "1", PCMK_NODE_MEMBER);
+	builder_node(b, "n2", "2", PCMK_NODE_MEMBER);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "fs", "ocf:pacemaker:Dummy"),
+		    PCMK_ROLE_STARTED, "n2");
+	builder_resource(b, group, PCMK_PRIMITIVE, "ip", "ocf:heartbeat:IPaddr2");
+	builder_operation(b, builder_history(b, "ip", "n1", 0, 3), "stop", 20, 0)->last_change.ms =
+		BUILDER_NOW_MS - 9000;
+	builder_operation(b, builder_history(b, "fs", "n2", 0, 3), "start", 21, 0)->last_change.ms =
+		BUILDER_NOW_MS - 1000;
+	return b;
+}
+
+static void a_group_is_moving_between_the_starts_of_its_members(void **state)
+{
+	struct pcmk_node *origin;
+	struct builder *b = build_pause(&origin);
+	origin->standby = TRI_TRUE;
+	struct judged judged = judged_build(b);
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "ip"), "node-standby", "n1");
+	judged_done(&judged);
+}
+
+static void a_recovery_is_not_waited_out_as_a_move_is(void **state)
+{
+	struct pcmk_node *origin;
+	struct judged judged = judge_running(build_pause(&origin), NULL, 0);
+	assert_no_problem(&judged, "resource-stopped");
+	judged_done(&judged);
+
+	struct builder *b = build_pause(&origin);
+	builder_failure(b, "fs", "monitor", "n1", 18, 7)->last_change.ms = BUILDER_NOW_MS - 10000;
+	judged = judge_running(b, NULL, 0);
+	assert_int_equal(judged_find(&judged, "resource-stopped", "ip")->severity,
+			 SEVERITY_CRITICAL);
+	assert_string_equal(judged.problems->items[0].subject, "fs@n1");
+	judged_done(&judged);
+}
+
+static void the_stop_of_an_earlier_move_does_not_hide_a_fencing(void **state)
+{
+	for (int has_moved = 0; has_moved < 2; has_moved++) {
+		const int64_t down_ms = BUILDER_NOW_MS - 25000;
+		struct plane p = plane_new();
+		builder_fencing(p.b, "node3", "success")->completed.ms = BUILDER_NOW_MS - 20000;
+		builder_resource(p.b, NULL, PCMK_PRIMITIVE, "mail", "systemd:mail");
+		builder_operation(p.b, builder_history(p.b, "mail", "node1", 0, 3), "stop", 20, 0)
+			->last_change.ms = has_moved ? down_ms - 60000 : down_ms;
+		struct judged judged = judge_running(p.b, "mail", down_ms);
+		const struct problem *mail = judged_find(&judged, "resource-stopped", "mail");
+		if (has_moved)
+			assert_cause(&judged, mail, "node-recovering", "node3");
+		else
+			assert_no_cause(mail);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_standby_is_the_cause_of_what_it_moves),
 		cmocka_unit_test(a_failed_member_is_the_cause_of_the_move_of_its_group),
 		cmocka_unit_test(a_fenced_node_is_the_cause_until_all_has_started_again),
+		cmocka_unit_test(a_group_is_moving_between_the_starts_of_its_members),
+		cmocka_unit_test(a_recovery_is_not_waited_out_as_a_move_is),
+		cmocka_unit_test(the_stop_of_an_earlier_move_does_not_hide_a_fencing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
