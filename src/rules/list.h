@@ -125,8 +125,8 @@
 	  "site that holds the ticket can detect this.") \
 	X(rule_resource_failed, PROBLEM_RESOURCE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RSC FAILED", \
-	  "A resource has failed. This is a warning if its failures are ignored or if it is a " \
-	  "fence device.", \
+	  "A resource has failed. This is a warning if its failures are ignored, or if it is a " \
+	  "fence device, a replica that clients do not need, or a VIP that a node still has.", \
 	  .brief_state = "FAILED", .brief_plural = "RESOURCES FAILED") \
 	X(rule_resource_blocked, PROBLEM_RESOURCE_BLOCKED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RSC BLOCKED", \
