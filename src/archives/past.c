@@ -18,6 +18,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -360,6 +361,57 @@ bool past_read(const struct past *past, size_t index, struct bytes *out, struct 
 	if (past->documents[index].settled_ms != 0)
 		return past_read_settled(past, index, out, err);
 	return opened->store->read(opened->state, past->documents[index].number, out, err);
+}
+
+const struct bytes *past_peek(const struct past *past, size_t index, struct bytes *room,
+			      struct error *err)
+{
+	const struct opened *opened = (const struct opened *)past;
+	if (opened->store->peek != NULL && past->documents[index].settled_ms == 0)
+		return opened->store->peek(opened->state, past->documents[index].number, room, err);
+	return past_read(past, index, room, err) ? room : NULL;
+}
+
+bool past_read_changes(const struct past *past, size_t before, size_t index, struct bytes *out)
+{
+	const struct opened *opened = (const struct opened *)past;
+	return opened->store->read_changes != NULL &&
+	       opened->store->read_changes(opened->state, past->documents[before].number,
+					   past->documents[index].number, out);
+}
+
+/* A source reports what happened within a day at the latest, counted from the end of its silence. */
+static int64_t past_find_horizon(const struct past *past, int64_t until_ms)
+{
+	int64_t heard_ms = until_ms;
+	for (size_t i = 0; i < past->silence_count; i++) {
+		const struct past_silence *silence = &past->silences[i];
+		if (silence->from_ms <= until_ms + CLOCK_DAY_MS && silence->to_ms != INT64_MAX)
+			heard_ms = MAX(heard_ms, silence->to_ms);
+	}
+	return heard_ms + CLOCK_DAY_MS;
+}
+
+void past_cut(struct past *past, int64_t until_ms)
+{
+	const struct opened *opened = (const struct opened *)past;
+	if (opened->store->stamp_until == NULL || until_ms < past->from_ms ||
+	    until_ms >= past->until_ms)
+		return;
+	const int64_t horizon_ms = past_find_horizon(past, until_ms);
+	if (horizon_ms >= past->until_ms)
+		return;
+	/* A later segment can move earlier times, if the recorder's clock was set. */
+	uint64_t stamp = opened->store->stamp_until(opened->state, horizon_ms);
+	size_t count = 0;
+	for (; count < past->document_count && past->documents[count].at_ms <= horizon_ms; count++)
+		stamp = hash_mix(stamp, (uint64_t)past->documents[count].at_ms);
+	for (size_t i = 0; i < past->silence_count && past->silences[i].from_ms <= horizon_ms; i++)
+		stamp = hash_mix(hash_mix(stamp, (uint64_t)past->silences[i].from_ms),
+				 (uint64_t)past->silences[i].to_ms);
+	past->stamp = stamp;
+	past->document_count = count;
+	past->until_ms = horizon_ms;
 }
 
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,

@@ -48,6 +48,10 @@ struct past *past_open(const char *path, struct error *err);
  * states. This reads each input; after `budget_us` (-1: no limit) the times for the older ones are approximate. */
 void past_settle(struct past *past, int64_t budget_us);
 
+/* Drops the documents of a recording that are too late to say anything about the time up to `until_ms`. Its stamp then stays the same
+ * while a recorder adds segments. */
+void past_cut(struct past *past, int64_t until_ms);
+
 /* Index of the CIB before (`step` -1) or after (1) documents[index], which past_settle() added. */
 size_t past_neighbour(const struct past *past, size_t index, int step);
 
@@ -59,7 +63,15 @@ void past_write_settled(const struct past *past, size_t index, const struct byte
  * part before that, which is useful in a log. The other documents remain readable. */
 bool past_read(const struct past *past, size_t index, struct bytes *out, struct error *err);
 
-/* The same for a later moment at which the state still held: the ages in the text are greater. */
+/* Returns the text without a copy if the store can, and else in `room`. It is valid until the next read. NULL with `err`. */
+const struct bytes *past_peek(const struct past *past, size_t index, struct bytes *room,
+			      struct error *err);
+
+/* Appends the header and the changed rows of a HAProxy's table, compared with its earlier document `before`. False if the store cannot
+ * tell, or more than the values of rows has changed: then the document must be read whole. */
+bool past_read_changes(const struct past *past, size_t before, size_t index, struct bytes *out);
+
+/* The same as past_read() for a later moment at which the state still held: the ages in the text are greater. */
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
 		     struct error *err);
 

@@ -26,6 +26,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "recording/haproxy_state.h"
 #include "recording/normalize.h"
 #include "recording/numbers.h"
 #include "recording/reader.h"
@@ -44,6 +45,8 @@ struct segment {
 	struct reader *reader;
 	int fd; /* -1: closed */
 	uint64_t read; /* value of recording.reads when it was last read */
+	int64_t begun_ms; /* time of its first record */
+	uint64_t stamp; /* of the recording up to its end */
 };
 
 /* The position of a document. */
@@ -453,6 +456,8 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 				       (uint64_t)record->wall_ms);
 		recording_add_record(recording, list, reader, i, record);
 	}
+	segment->begun_ms = count == 0 ? INT64_MAX : records[0].record.wall_ms;
+	segment->stamp = list->stamp;
 	if (reader_lost_bytes(reader) > 0)
 		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
 			   reader_lost_bytes(reader));
@@ -503,28 +508,77 @@ static void *recording_open(const char *path, struct past_list *list, struct err
 	return NULL;
 }
 
+static const struct place *recording_place(const struct recording *recording, size_t number)
+{
+	return (const struct place *)recording->places.items + number;
+}
+
+/* The text of a document as it is recorded, valid until the next read. NULL with `err`. */
+static const struct bytes *recording_peek_kept(struct recording *recording,
+					       const struct place *place, struct error *err)
+{
+	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
+	if (!recording_open_segment(recording, segment, err))
+		return NULL;
+	return reader_peek(segment->reader, place->record, err);
+}
+
 static bool recording_read_later(void *user, size_t number, int64_t at_ms, struct bytes *out,
 				 struct error *err)
 {
-	struct recording *recording = user;
-	const struct place *place = (struct place *)recording->places.items + number;
-	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
-	struct bytes kept = { 0 };
-	if (!recording_open_segment(recording, segment, err))
-		return false;
-	if (place->form != RECORDING_HAPROXY && place->form != RECORDING_CIB)
-		return reader_text(segment->reader, place->record, out, err);
-	bool ok = reader_text(segment->reader, place->record, &kept, err) &&
-		  recording_restore(place->form, &kept, at_ms - place->moved_ms, out, err);
-	bytes_done(&kept);
-	return ok;
+	const struct place *place = recording_place(user, number);
+	const struct bytes *kept = recording_peek_kept(user, place, err);
+	return kept != NULL &&
+	       recording_restore(place->form, kept, at_ms - place->moved_ms, out, err);
 }
 
 static bool recording_read(void *user, size_t number, struct bytes *out, struct error *err)
 {
-	const struct recording *recording = user;
-	const struct place *place = (const struct place *)recording->places.items + number;
+	const struct place *place = recording_place(user, number);
 	return recording_read_later(user, number, place->at_ms + place->moved_ms, out, err);
+}
+
+static const struct bytes *recording_peek(void *user, size_t number, struct bytes *room,
+					  struct error *err)
+{
+	const struct place *place = recording_place(user, number);
+	if (place->form == RECORDING_STATUS)
+		return recording_peek_kept(user, place, err);
+	return recording_read(user, number, room, err) ? room : NULL;
+}
+
+static bool recording_read_changes(void *user, size_t before, size_t number, struct bytes *out)
+{
+	const struct place *earlier = recording_place(user, before);
+	const struct place *place = recording_place(user, number);
+	struct bytes old = { 0 };
+	struct bytes changes = { 0 };
+	struct error ignored;
+	/* After the clock was set, the ages of unchanged rows do not follow from the times of the documents. */
+	if (place->form != RECORDING_HAPROXY || place->moved_ms != earlier->moved_ms)
+		return false;
+	const struct bytes *kept = recording_peek_kept(user, earlier, &ignored);
+	if (kept == NULL)
+		return false;
+	bytes_append(&old, kept->data, kept->len);
+	kept = recording_peek_kept(user, place, &ignored);
+	const bool ok = kept != NULL && haproxy_state_find_changes(&old, kept, &changes);
+	if (ok)
+		haproxy_state_restore(changes.data, changes.len, place->at_ms, out);
+	bytes_done(&changes);
+	bytes_done(&old);
+	return ok;
+}
+
+static uint64_t recording_stamp_until(const void *user, int64_t until_ms)
+{
+	const struct recording *recording = user;
+	uint64_t stamp = 0;
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		if ((*segment)->begun_ms <= until_ms)
+			stamp = (*segment)->stamp;
+	}
+	return stamp;
 }
 
 static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
@@ -550,6 +604,9 @@ const struct past_store past_store_recording = {
 	.open = recording_open,
 	.read = recording_read,
 	.read_later = recording_read_later,
+	.peek = recording_peek,
+	.read_changes = recording_read_changes,
+	.stamp_until = recording_stamp_until,
 	.read_numbers = recording_read_numbers,
 	.free = recording_free,
 	.watched = true,

@@ -72,7 +72,8 @@ void report_key_write(const struct settings *settings, const struct past *past, 
 		     settings->word_count == 0 ? state_stamp("audit.log", NULL) : 0);
 	/* These depend on the clock, too: whether the recorder has stopped. */
 	for (size_t i = 0; i < past->silence_count; i++) {
-		if (past->silences[i].to_ms == INT64_MAX)
+		if (past->silences[i].to_ms == INT64_MAX &&
+		    past->silences[i].from_ms <= past->until_ms)
 			bytes_printf(key, "silent %" PRId64 "\n", past->silences[i].from_ms);
 	}
 	report_key_add_list(key, past->notes, past->note_count);

@@ -249,6 +249,7 @@ static bool report_print(const struct settings *settings, struct request *reques
 	const int64_t now_ms = clock_wall_ms();
 	if (!report_find_span(settings, request, past, &request->from_ms, &request->to_ms, err))
 		return false;
+	past_cut(past, request->to_ms);
 	/* A report that ends now is never asked for again. */
 	const bool ends_now = settings->word_count == 0 && request->to_ms >= now_ms;
 	/* The writer of workbooks refuses a terminal, so it must see it. */

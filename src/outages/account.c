@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "path/graph.h"
 
 const char *account_kind_word(enum account_kind kind)
 {
@@ -34,6 +35,8 @@ void account_done(struct account *account)
 	vec_done(&account->things);
 	vec_done(&account->blind);
 	vec_done(&account->silent);
+	vec_done(&account->stopped);
+	path_free(account->path);
 	free(account->cluster);
 	free(account->changed);
 	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++)

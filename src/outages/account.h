@@ -15,6 +15,7 @@
 #include "base/vec.h"
 
 struct cluster;
+struct path;
 
 /* X(enumerator, word), in the order of a report. */
 #define ACCOUNT_KINDS(X) \
@@ -118,6 +119,8 @@ struct account {
 	int64_t failed_ms; /* when something failed last; 0: before the first look */
 	char *cluster; /* its own name, as in the log of actions; NULL before the first look */
 	char *changed; /* last change of the configuration, as the cluster writes it; or NULL */
+	struct path *path; /* of the last update, for account_repeat(); or NULL */
+	struct vec stopped; /* size_t: the resources of its cluster that were not up */
 	uint64_t turn;
 	int64_t begun_ms; /* the time of the first look; 0: there was none */
 	int64_t events_since_ms; /* events contain each start of a resource since then; 0: never */
@@ -136,6 +139,9 @@ void account_done(struct account *account);
 
 /* Notes the state of a cluster from a moment on. If a source does not answer then (FETCH_FAILED), the state of its things is unknown. */
 void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms);
+
+/* The same, but faster, for the cluster of the last update if only the histories of its operations have changed since. */
+void account_repeat(struct account *account, const struct cluster *cluster, int64_t at_ms);
 
 /* The cluster is not observed from this moment on, until the next update. */
 void account_blind(struct account *account, int64_t at_ms);

@@ -16,6 +16,7 @@
 #include "model/cluster.h"
 #include "outages/account.h"
 #include "outages/account_services.h"
+#include "path/graph.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 60000
@@ -24,6 +25,7 @@ struct look {
 	struct account *account;
 	const struct cluster *cluster;
 	int64_t at_ms;
+	bool is_repeated; /* the cluster is the same as at the last look */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
 
@@ -354,23 +356,41 @@ static bool account_wants_promoted(const struct pacemaker *pacemaker, size_t ind
 	return false;
 }
 
-static void account_read_resource(struct look *look, size_t head)
+/* Returns whether it has noted that the resource is not up. */
+static bool account_read_resource(struct look *look, size_t head)
 {
 	const struct pacemaker *pacemaker = look->cluster->pacemaker;
 	const struct pcmk_resource *r = &pacemaker->resources[head];
 	if (!pcmk_is_leaf(r) || look->cluster->resources[head].head != head ||
 	    r->orphaned == TRI_TRUE)
-		return;
+		return false;
 	struct instances all = account_find_instances(look->cluster, head);
 	bool promotes = account_wants_promoted(pacemaker, head);
 	if (promotes ? all.promoted > 0 : all.running > 0) {
 		account_set(look->account, ACCOUNT_RESOURCE, r->id, ACCOUNT_UP, NULL,
 			    promotes || all.count == 1 ? all.node : NULL);
-		return;
+		return false;
 	}
 	enum account_state state = account_why_not(look, &all);
 	account_set(look->account, ACCOUNT_RESOURCE, r->id, state, look->cause, NULL);
 	look->account->guesses = false;
+	return true;
+}
+
+/* A resource that is up stays so in the same cluster. The cause of an outage also depends on the time. */
+static void account_read_resources(struct look *look)
+{
+	struct vec *stopped = &look->account->stopped;
+	if (look->is_repeated) {
+		VEC_FOREACH (const size_t, head, stopped)
+			account_read_resource(look, *head);
+		return;
+	}
+	stopped->count = 0;
+	for (size_t i = 0; i < look->cluster->resource_count; i++) {
+		if (account_read_resource(look, i))
+			VEC_PUSH(stopped, size_t, i);
+	}
 }
 
 static void account_read_application(struct look *look, const struct application *application)
@@ -424,8 +444,7 @@ static void account_read_pacemaker(struct look *look)
 	for (size_t i = 0; i < cluster->pacemaker->node_count; i++)
 		account_read_node(look, &cluster->pacemaker->nodes[i]);
 	account_read_failures(look);
-	for (size_t i = 0; i < cluster->resource_count; i++)
-		account_read_resource(look, i);
+	account_read_resources(look);
 	for (size_t i = 0; i < cluster->application_count; i++)
 		account_read_application(look, &cluster->applications[i]);
 }
@@ -440,9 +459,12 @@ static void account_note_name(struct account *account, const struct cluster *clu
 	account->cluster = xstrdup(cluster->name);
 }
 
-void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms)
+static void account_look_at(struct account *account, const struct cluster *cluster, int64_t at_ms,
+			    bool is_repeated)
 {
-	struct look look = { .account = account, .cluster = cluster, .at_ms = at_ms };
+	struct look look = {
+		.account = account, .cluster = cluster, .at_ms = at_ms, .is_repeated = is_repeated
+	};
 	/* A node without quorum that the others have lost knows nothing of them. */
 	const struct account_thing *dc =
 		cluster->pacemaker == NULL || cluster->pacemaker->summary.quorate != TRI_FALSE
@@ -454,7 +476,8 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 	const char *unheard = NULL;
 	if (account->is_blind)
 		account_end(account, at_ms);
-	account->turn++;
+	if (!is_repeated)
+		account->turn++;
 	account_set_time(account, at_ms, -1);
 	if (account->begun_ms == 0)
 		account->begun_ms = at_ms;
@@ -467,4 +490,16 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 		account_read_pacemaker(&look);
 	account_services_read(account, cluster, at_ms);
 	account_forget_others(&look, unheard);
+}
+
+void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms)
+{
+	path_free(account->path);
+	account->path = NULL;
+	account_look_at(account, cluster, at_ms, false);
+}
+
+void account_repeat(struct account *account, const struct cluster *cluster, int64_t at_ms)
+{
+	account_look_at(account, cluster, at_ms, account->path != NULL && !account->is_blind);
 }

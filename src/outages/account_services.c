@@ -349,7 +349,9 @@ void account_services_read(struct account *account, const struct cluster *cluste
 {
 	if (cluster->service_count == 0 && !account->recorded)
 		return;
-	struct path *path = path_build(cluster);
+	if (account->path == NULL)
+		account->path = path_build(cluster);
+	const struct path *path = account->path;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		/* Saved states are too far apart. Their outages come from events, which are of resources. */
@@ -370,5 +372,4 @@ void account_services_read(struct account *account, const struct cluster *cluste
 		account_services_note_stray(thing, path, *service);
 	}
 	account_services_note_hung(account, cluster->snapshot);
-	path_free(path);
 }

@@ -7,5 +7,6 @@
 
 #include "outages/account.h"
 
-/* Notes the state of each service at a moment. Nodes and resources must be noted first: they lend their causes. */
+/* Notes the state of each service at a moment. Nodes and resources must be noted first: they lend their causes. Sets
+ * account->path if it is NULL. */
 void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms);

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "model/server_state.h"
 
 void haproxy_state_begin(struct statistics *answer, const char *text, size_t len)
@@ -94,15 +95,34 @@ bool haproxy_state_find_columns(struct statistics *answer, const char *const *na
 	return found;
 }
 
-bool haproxy_state_next_row(struct statistics *answer)
+/* The length of the first `count` cells with their commas. A quoted cell may contain commas, so such a record counts as a whole. */
+static size_t haproxy_state_cells_len(const struct csv_record *record, size_t count)
+{
+	size_t len = 0;
+	for (; count > 0 && len < record->len; len++) {
+		if (record->text[len] == '"')
+			return record->len;
+		count -= record->text[len] == ',';
+	}
+	return len;
+}
+
+bool haproxy_state_next_cells(struct statistics *answer, size_t count)
 {
 	while (haproxy_state_next(answer)) {
-		if (answer->record.len > 0) {
-			haproxy_state_split(answer);
-			return true;
-		}
+		if (answer->record.len == 0)
+			continue;
+		if (count < STATISTICS_CELLS_MAX)
+			answer->record.len = haproxy_state_cells_len(&answer->record, count);
+		haproxy_state_split(answer);
+		return true;
 	}
 	return false;
+}
+
+bool haproxy_state_next_row(struct statistics *answer)
+{
+	return haproxy_state_next_cells(answer, STATISTICS_CELLS_MAX);
 }
 
 struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at)
@@ -359,4 +379,43 @@ void haproxy_state_restore(const char *kept, size_t len, int64_t at_ms, struct b
 		rows = rows || header;
 	}
 	haproxy_state_done(&answer);
+}
+
+/* Appends the current record of `now` if it is the header or a changed row. False if it is not the counterpart of the one in `old`. */
+static bool haproxy_state_put_change(struct statistics *old, struct statistics *now,
+				     struct bytes *out)
+{
+	const struct csv_record *was = &old->record;
+	const struct csv_record *is = &now->record;
+	const bool is_row = now->reader.quoting;
+	if (was->len != is->len || memcmp(was->text, is->text, is->len) != 0) {
+		const size_t names = haproxy_state_cells_len(is, COLUMN_SINCE);
+		if (!is_row || names == is->len || names >= was->len ||
+		    memcmp(was->text, is->text, names) != 0)
+			return false;
+	} else if (is_row || !haproxy_state_read_header(now)) {
+		return true;
+	} else if (!haproxy_state_begins(is->text, is->len, "# pxname,svname,")) {
+		return false;
+	}
+	old->reader.quoting = true;
+	bytes_append(out, is->text, is->len);
+	bytes_append(out, "\n", 1);
+	return true;
+}
+
+bool haproxy_state_find_changes(const struct bytes *before, const struct bytes *kept,
+				struct bytes *out)
+{
+	struct statistics old;
+	struct statistics now;
+	bool ok = true;
+	haproxy_state_begin(&old, text_or(before->data, ""), before->len);
+	haproxy_state_begin(&now, text_or(kept->data, ""), kept->len);
+	while (ok && haproxy_state_next(&now))
+		ok = haproxy_state_next(&old) && haproxy_state_put_change(&old, &now, out);
+	ok = ok && now.reader.quoting && !haproxy_state_next(&old);
+	haproxy_state_done(&old);
+	haproxy_state_done(&now);
+	return ok;
 }

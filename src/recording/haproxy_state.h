@@ -38,6 +38,11 @@ bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, s
 /* Appends the restored answer, as HAProxy would have given it at `at_ms`. */
 void haproxy_state_restore(const char *kept, size_t len, int64_t at_ms, struct bytes *out);
 
+/* Appends the header and those rows of the short form `kept` that differ from `before`, as a short form. False if anything else differs:
+ * the lines before the header, or the names, number or order of the rows. */
+bool haproxy_state_find_changes(const struct bytes *before, const struct bytes *kept,
+				struct bytes *out);
+
 /* Reads HAProxy's answer to `show info` and `show stat`, record by record. Pure. */
 
 /* More columns than HAProxy has. Further ones are ignored. */
@@ -63,6 +68,9 @@ bool haproxy_state_find_columns(struct statistics *answer, const char *const *na
 
 /* Reads the next row of the table; false at the end. */
 bool haproxy_state_next_row(struct statistics *answer);
+
+/* The same, but faster: only the first `count` cells are valid. */
+bool haproxy_state_next_cells(struct statistics *answer, size_t count);
 
 /* Returns a cell of the row; an empty one if there is none. */
 struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at);

@@ -3,6 +3,7 @@
 
 #include "recording/reader.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -169,6 +170,14 @@ static bool reader_unpack_chain(struct reader *reader, size_t index, struct sour
 	if (!ok)
 		source->chain.number = 0;
 	return ok;
+}
+
+const struct bytes *reader_peek(struct reader *reader, size_t index, struct error *err)
+{
+	const struct reader_record *one = (struct reader_record *)reader->records.items + index;
+	struct source *source = reader_get_source(reader, one->record.source);
+	assert(one->record.kind == RECORD_DOCUMENT);
+	return reader_unpack_chain(reader, index, source, err) ? &source->text : NULL;
 }
 
 bool reader_text(struct reader *reader, size_t index, struct bytes *out, struct error *err)

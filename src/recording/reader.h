@@ -47,3 +47,6 @@ uint64_t reader_lost_bytes(const struct reader *reader);
 /* Appends the text of a record. False with `err` if that, or a record that it depends on, is damaged. It is fastest to
  * read the documents of a source in order. */
 bool reader_text(struct reader *reader, size_t index, struct bytes *out, struct error *err);
+
+/* The same for a document, without a copy: the text is valid until the reader is used again. NULL with `err`. */
+const struct bytes *reader_peek(struct reader *reader, size_t index, struct error *err);

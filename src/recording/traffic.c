@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -175,7 +176,7 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
 	size_t at[IDENTITY];
 	haproxy_state_begin(&answer, kept, len);
 	bool found = haproxy_state_find_columns(&answer, identity, IDENTITY, at, NULL);
-	while (found && haproxy_state_next_row(&answer)) {
+	while (found && haproxy_state_next_cells(&answer, MAX(at[0], at[1]) + 1)) {
 		struct csv_cell proxy = haproxy_state_cell(&answer, at[0]);
 		struct csv_cell name = haproxy_state_cell(&answer, at[1]);
 		VEC_ADD(rows, struct traffic_row, arena_strndup(arena, proxy.text, proxy.len),

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
 #include "config/cluster.h"
 #include "join/join.h"
@@ -31,6 +32,7 @@ struct uptime_scan {
 	size_t next; /* index of `moments` */
 	struct cluster *joined; /* the cluster at the last moment; NULL: there was none */
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
+	bool changed; /* something that the account reads has changed since the last moment */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	uint64_t seq;
 };
@@ -64,6 +66,7 @@ static void uptime_scan_join(struct uptime_scan *scan)
 		scan->joined = join_cluster_build(snapshot, scan->cluster->aliases,
 						  scan->cluster->alias_count);
 		scan->stale = false;
+		scan->changed = true;
 	}
 	snapshot_unref(snapshot);
 }
@@ -97,7 +100,11 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 		scene_read(scan->scene);
 		uptime_scan_read_configuration(scan);
 		uptime_scan_join(scan);
-		account_update(scan->account, scan->joined, at_ms);
+		if (scan->changed)
+			account_update(scan->account, scan->joined, at_ms);
+		else
+			account_repeat(scan->account, scan->joined, at_ms);
+		scan->changed = false;
 	}
 	if (gap != NULL && at_ms < scan->to_ms)
 		account_blind(scan->account, at_ms);
@@ -127,20 +134,21 @@ static void uptime_scan_go(void *user, int64_t at_ms)
 	}
 }
 
-/* Whether two answers of a HAProxy are the same in everything that the account reads. */
+/* Whether two rows are the same in everything that the account reads. */
+static bool uptime_scan_is_same_row(const struct hap_row *x, const struct hap_row *y)
+{
+	return x->type == y->type && x->state == y->state &&
+	       hap_gets_clients(x) == hap_gets_clients(y) && same_or_none(x->proxy, y->proxy) &&
+	       same_or_none(x->name, y->name) && same_or_none(x->status, y->status) &&
+	       same_or_none(x->texts[HAP_LAST_CHK], y->texts[HAP_LAST_CHK]) &&
+	       same_or_none(x->texts[HAP_CHECK_STATUS], y->texts[HAP_CHECK_STATUS]);
+}
+
 static bool uptime_scan_is_same_haproxy(const struct haproxy *a, const struct haproxy *b)
 {
 	bool same = a->row_count == b->row_count;
-	for (size_t i = 0; same && i < a->row_count; i++) {
-		const struct hap_row *x = &a->rows[i];
-		const struct hap_row *y = &b->rows[i];
-		same = x->type == y->type && x->state == y->state &&
-		       hap_gets_clients(x) == hap_gets_clients(y) &&
-		       same_or_none(x->proxy, y->proxy) && same_or_none(x->name, y->name) &&
-		       same_or_none(x->status, y->status) &&
-		       same_or_none(x->texts[HAP_LAST_CHK], y->texts[HAP_LAST_CHK]) &&
-		       same_or_none(x->texts[HAP_CHECK_STATUS], y->texts[HAP_CHECK_STATUS]);
-	}
+	for (size_t i = 0; same && i < a->row_count; i++)
+		same = uptime_scan_is_same_row(&a->rows[i], &b->rows[i]);
 	return same;
 }
 
@@ -161,6 +169,25 @@ static void uptime_scan_add_state(void *user, size_t document, struct section *s
 	if (news != NULL && joined != NULL &&
 	    (news->renamed || !is_plain || joined->unclean != CLUSTER_NONE))
 		scan->stale = true;
+	if (news != NULL && news->resources)
+		scan->changed = true;
+}
+
+static void uptime_scan_add_rows(void *user, size_t document, struct section *section,
+				 const struct vec *replaced)
+{
+	struct uptime_scan *scan = user;
+	if (scan->is_over)
+		return;
+	if (scene_get_section(scan->scene, document) != section) {
+		uptime_scan_add_state(scan, document, section, NULL);
+		return;
+	}
+	scene_set_section(scan->scene, document, section);
+	if (scan->joined != NULL && scan->joined->application_count > 0)
+		scan->stale = true;
+	VEC_FOREACH (const struct replaced_row, row, replaced)
+		scan->stale = scan->stale || !uptime_scan_is_same_row(&row->before, row->now);
 }
 
 static void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
@@ -210,6 +237,7 @@ struct state_watcher uptime_scan_watcher(struct uptime_scan *scan)
 	return (struct state_watcher){ .zone = scan->cluster->zone,
 				       .go = uptime_scan_go,
 				       .take = uptime_scan_add_state,
+				       .take_rows = uptime_scan_add_rows,
 				       .user = scan };
 }
 

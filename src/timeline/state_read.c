@@ -9,14 +9,17 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "collectors/collector.h"
+#include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
 #include "model/cib.h"
 #include "model/corosync.h"
@@ -38,7 +41,9 @@ struct last {
 	const char *node; /* or NULL */
 	const char *name; /* of the source */
 	struct next_status *status; /* PAST_STATUS: its parser; else NULL */
+	struct next_haproxy table; /* PAST_HAPROXY: updates `section` */
 	struct section *section;
+	uint32_t source; /* the document of `section` */
 	int64_t at_ms;
 };
 
@@ -518,6 +523,15 @@ static void state_read_add_missing(struct state_reader *r, const struct haproxy 
 	hap_finder_done(&finder);
 }
 
+/* `old` is NULL for a new row. */
+static void state_read_compare_row(const struct state_reader *r, const struct hap_row *old,
+				   const struct hap_row *row, const char *node)
+{
+	const struct row_change change = compare_row(old, row);
+	if (change.edit == ROW_NEW_STATE && change.kind != TIMELINE_KIND_COUNT)
+		state_read_add_row(r, row, change.kind, node);
+}
+
 /* Returns how many rows both readings have. */
 static size_t state_read_compare_rows(struct state_reader *r, const struct haproxy *before,
 				      const struct haproxy *now, const char *node)
@@ -527,22 +541,26 @@ static size_t state_read_compare_rows(struct state_reader *r, const struct hapro
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		const struct hap_row *old = hap_find(&finder, row);
-		const struct row_change change = compare_row(old, row);
-		if (change.edit == ROW_NEW_STATE && change.kind != TIMELINE_KIND_COUNT)
-			state_read_add_row(r, row, change.kind, node);
+		state_read_compare_row(r, old, row, node);
 		known += old != NULL;
 	}
 	hap_finder_done(&finder);
 	return known;
 }
 
+static const char *state_read_haproxy_node(const struct haproxy *now,
+					   const struct past_document *document)
+{
+	const char *colon = strchr(document->source, ':'); /* "haproxy:NAME" */
+	if (now->info != NULL && now->info->node != NULL)
+		return now->info->node;
+	return text_or(document->node, colon == NULL ? document->source : colon + 1);
+}
+
 static void state_read_haproxy(struct state_reader *r, const struct haproxy *before,
 			       const struct haproxy *now, const struct past_document *document)
 {
-	const char *colon = strchr(document->source, ':'); /* "haproxy:NAME" */
-	const char *node = text_or(document->node, colon == NULL ? document->source : colon + 1);
-	if (now->info != NULL && now->info->node != NULL)
-		node = now->info->node;
+	const char *node = state_read_haproxy_node(now, document);
 	if (before == NULL) {
 		state_read_last_changes(r, now, node);
 		return;
@@ -638,6 +656,45 @@ static struct section *state_read_parse(struct last *last, const struct source *
 	return section == NULL ? NULL : section_ref(section);
 }
 
+/* Makes a document the one that is being read, and the last of its source. */
+static void state_read_advance(struct state_reader *r, struct last *last,
+			       const struct past_document *document, uint32_t source,
+			       int64_t seen_ms)
+{
+	const bool is_first = last->section == NULL;
+	r->at_ms = document->at_ms;
+	r->gap_ms = is_first ? 0 : document->at_ms - last->at_ms;
+	r->unseen_ms = is_first || seen_ms <= last->at_ms ? r->gap_ms : document->at_ms - seen_ms;
+	r->source = source;
+	last->source = source;
+	last->at_ms = document->at_ms;
+}
+
+bool state_reader_read_changes(struct state_reader *r, const struct past *past, uint32_t source,
+			       int64_t seen_ms)
+{
+	const struct past_document *document = &past->documents[source];
+	struct last *last = state_read_find_last(r, document);
+	struct bytes changes = { 0 };
+	struct vec replaced = { 0 };
+	const bool ok = last->table.section != NULL &&
+			past_read_changes(past, last->source, source, &changes) &&
+			next_haproxy_apply(&last->table, &changes,
+					   document->at_ms / 1000 - last->at_ms / 1000, &replaced);
+	bytes_done(&changes);
+	if (!ok)
+		return false;
+	r->is_fenced = false;
+	if (r->watcher != NULL)
+		r->watcher->take_rows(r->watcher->user, source, last->section, &replaced);
+	state_read_advance(r, last, document, source, seen_ms);
+	const char *node = state_read_haproxy_node(last->section->data.haproxy, document);
+	VEC_FOREACH (const struct replaced_row, row, &replaced)
+		state_read_compare_row(r, &row->before, row->now, node);
+	vec_done(&replaced);
+	return true;
+}
+
 bool state_reader_read(struct state_reader *r, const struct past_document *document,
 		       int64_t seen_ms, const char *text, size_t len, uint32_t source,
 		       struct error *err)
@@ -659,6 +716,8 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	struct section *section = state_read_parse(last, &from, text, len, err);
 	if (section == NULL)
 		return false;
+	if (document->form == PAST_HAPROXY && seen_ms != CLOCK_UNKNOWN)
+		next_haproxy_begin(&last->table, section);
 	r->has_offset = section->zoneless_ms != CLOCK_UNKNOWN &&
 			time_zones_offset(section->zoneless_ms, document->at_ms, &r->offset_ms);
 	r->is_fenced = document->form == PAST_STATUS && section->data.pacemaker->fencing_count > 0;
@@ -670,11 +729,7 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		return true;
 	}
 	const struct section *before = last->section;
-	r->at_ms = document->at_ms;
-	r->gap_ms = before == NULL ? 0 : document->at_ms - last->at_ms;
-	r->unseen_ms =
-		before == NULL || seen_ms <= last->at_ms ? r->gap_ms : document->at_ms - seen_ms;
-	r->source = source;
+	state_read_advance(r, last, document, source, seen_ms);
 	if (document->form == PAST_STATUS)
 		state_read_pacemaker(r, before == NULL ? NULL : before->data.pacemaker,
 				     section->data.pacemaker, next_status_news(last->status));
@@ -686,6 +741,5 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 				   section->data.haproxy, document);
 	section_unref(last->section);
 	last->section = section;
-	last->at_ms = document->at_ms;
 	return true;
 }

@@ -14,11 +14,13 @@
 #include "base/error.h"
 
 struct configured_change;
+struct past;
 struct reported;
 struct reported_event;
 struct state_reader;
 struct section;
 struct status_news;
+struct vec;
 struct zone;
 
 /* Receives the states of a recording while a time line is made of them, so that they are read only once. They come in the order of time. */
@@ -29,6 +31,9 @@ struct state_watcher {
 	 * another source. */
 	void (*take)(void *user, size_t document, struct section *section,
 		     const struct status_news *news);
+	/* Called instead of `take` if rows of a HAProxy's section were replaced in place: struct replaced_row. */
+	void (*take_rows)(void *user, size_t document, struct section *section,
+			  const struct vec *replaced);
 	void *user;
 };
 
@@ -41,6 +46,10 @@ void state_reader_free(struct state_reader *reader); /* or NULL */
 bool state_reader_read(struct state_reader *reader, const struct past_document *document,
 		       int64_t seen_ms, const char *text, size_t len, uint32_t source,
 		       struct error *err);
+
+/* The same for a HAProxy's document of which only some rows have changed. False if it must be read whole. */
+bool state_reader_read_changes(struct state_reader *reader, const struct past *past,
+			       uint32_t source, int64_t seen_ms);
 
 /* Whether the last document is a status with a fencing in it. */
 bool state_reader_is_fenced(const struct state_reader *reader);

@@ -196,12 +196,17 @@ static int64_t timeline_seen_until(const struct maker *m, const struct past_docu
 	return silence != NULL ? silence->from_ms : document->at_ms - LOOKS_MS;
 }
 
-static bool timeline_read_state(struct maker *m, uint32_t at, const struct bytes *text,
-				struct error *err)
+static void timeline_cover_state(struct maker *m, const struct past_document *document)
 {
-	const struct past_document *document = &m->past->documents[at];
 	if (document->at_ms != CLOCK_UNKNOWN)
 		reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
+}
+
+static bool timeline_read_whole_state(struct maker *m, uint32_t at, const struct bytes *text,
+				      struct error *err)
+{
+	const struct past_document *document = &m->past->documents[at];
+	timeline_cover_state(m, document);
 	if (!state_reader_read(m->states, document, timeline_seen_until(m, document), text->data,
 			       text->len, at, err))
 		return false;
@@ -214,6 +219,24 @@ static bool timeline_read_state(struct maker *m, uint32_t at, const struct bytes
 	if (behind.s != NULL)
 		fencing = log_span(rest.s, behind.s);
 	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
+}
+
+static bool timeline_read_state(struct maker *m, uint32_t at, struct error *err)
+{
+	const struct past_document *document = &m->past->documents[at];
+	struct bytes room = { 0 };
+	if (m->watcher != NULL)
+		m->watcher->go(m->watcher->user, document->at_ms);
+	if (document->form == PAST_HAPROXY &&
+	    state_reader_read_changes(m->states, m->past, at, timeline_seen_until(m, document))) {
+		timeline_cover_state(m, document);
+		return true;
+	}
+	const struct bytes *text = past_peek(m->past, at, &room, err);
+	const bool ok =
+		text != NULL && (text->len == 0 || timeline_read_whole_state(m, at, text, err));
+	bytes_done(&room);
+	return ok;
 }
 
 static bool timeline_read_configured(struct maker *m, size_t at, struct configured *out,
@@ -281,8 +304,8 @@ static bool timeline_read_document(struct maker *m, uint32_t at, struct error *e
 	if (document->form == PAST_CONFIGURATION)
 		return timeline_read_configuration(m, at, err);
 	enum turn turn = timeline_turn(document->form);
-	if (turn == TURN_STATE && m->watcher != NULL)
-		m->watcher->go(m->watcher->user, document->at_ms);
+	if (turn == TURN_STATE)
+		return timeline_read_state(m, at, err);
 	bool ok = past_read(m->past, at, &text, err);
 	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
 		timeline_add_note(m, arena_printf(m->said.arena,
@@ -302,7 +325,6 @@ static bool timeline_read_document(struct maker *m, uint32_t at, struct error *e
 		case TURN_FENCING: ok = fencing_read(&m->said, text.data, text.len, at, err); break;
 		case TURN_ACTIONS: timeline_read_actions(m, at, &text); break;
 		case TURN_EDITS: file_edits_read(&m->said, text.data, text.len, at); break;
-		case TURN_STATE: ok = timeline_read_state(m, at, &text, err); break;
 		default: timeline_read_log(m, document, at, &text); break;
 		}
 	}

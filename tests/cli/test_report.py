@@ -437,6 +437,22 @@ class Cached(Case):
         self.assertNotEqual(self.report(), before)
         self.assertEqual(self.report(), self.report(XDG_CACHE_HOME=""))
 
+    def test_a_recorder_that_goes_on_leaves_the_report_of_an_earlier_time(self):
+        def add_segment(number, *records):
+            with open(os.path.join(self.recording, f"{number:08}-20260528T202640Z.rec"), "wb") as file:
+                file.write(segment((1, records[0][1], 0, b"host a\n"), *records))
+        marks = [(4, second, 0, b"") for second in range(60000, 200000, 60)]
+        span = "--since=2026-05-28T21:00:00Z", "--until=2026-05-29T10:00:00Z"
+        add_segment(2, *marks)
+        add_segment(3, (4, 200000, 0, b""))
+        first = self.report(*span)
+        entries = self.entries()
+        add_segment(3, (4, 200000, 0, b""), (4, 200060, 0, b""))
+        self.assertEqual((self.report(*span), self.entries()), (first, entries))
+        self.assertEqual(self.report(*span, XDG_CACHE_HOME=""), first)
+        self.record(down=600)
+        self.assertNotEqual(self.report(*span), first)
+
     def test_a_damaged_entry_is_not_used(self):
         first = self.report()
         path, = self.entries()
