@@ -39,12 +39,17 @@ void bytes_append_string(struct bytes *bytes, const char *s)
 
 void bytes_printf(struct bytes *bytes, const char *fmt, ...)
 {
+	char short_text[256]; /* most are, and formatting twice is slow */
 	va_list args;
 	va_start(args, fmt);
-	int len = vsnprintf(NULL, 0, fmt, args);
+	int len = vsnprintf(short_text, sizeof(short_text), fmt, args);
 	va_end(args);
 	if (len < 0)
 		die("cannot format '%s'", fmt);
+	if ((size_t)len < sizeof(short_text)) {
+		bytes_append(bytes, short_text, (size_t)len);
+		return;
+	}
 
 	reserve(bytes, (size_t)len);
 	va_start(args, fmt);

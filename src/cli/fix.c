@@ -225,7 +225,7 @@ static const struct problem *fix_choose(const struct fixing *f)
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *root = fix_root(problems, &problems->items[i]);
 		if (fix_is_wanted(f, &problems->items[i]) && fix_find_left(f, root) == NULL)
-			return root;
+			return problem_with_steps(root);
 	}
 	return NULL;
 }
@@ -235,7 +235,7 @@ static const struct problem *fix_find(const struct fixing *f, uint64_t key)
 	const struct problems *problems = f->now->problems;
 	for (size_t i = 0; i < problems->count; i++) {
 		if (fix_key(&problems->items[i]) == key)
-			return &problems->items[i];
+			return problem_with_steps(&problems->items[i]);
 	}
 	return NULL;
 }

@@ -60,7 +60,7 @@ static const struct problem *next_step_problem(const struct world *world,
 		return NULL;
 	const struct problem *p = finding_worst_problem(wc, selected, false);
 	while (p != NULL && p->steps.count == 0 && p->cause != PROBLEM_NO_CAUSE)
-		p = &wc->problems->items[p->cause];
+		p = problem_with_steps(&wc->problems->items[p->cause]);
 	if (p != NULL && p->steps.count == 0)
 		p = finding_worst_problem(wc, selected, true);
 	return p != NULL && p->steps.count > 0 ? p : NULL;

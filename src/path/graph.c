@@ -191,6 +191,23 @@ struct visit {
 	uint32_t link;
 };
 
+/* Most hops are servers that need nothing: these are solved at once. */
+static inline void graph_visit(const struct path *path, uint32_t index, uint8_t *progress,
+			       struct vec *stack)
+{
+	struct hop *hop = path_hop(path, index);
+	if (hop->first_link != PATH_NONE) {
+		progress[index] = VISITING;
+		VEC_ADD(stack, struct visit, index, hop->first_link);
+		return;
+	}
+	hop->state = faults[hop->fault].state;
+	hop->probable = hop->suspected;
+	hop->via = PATH_NONE;
+	hop->root = index;
+	progress[index] = SOLVED;
+}
+
 /* Depth first with a stack of its own: a chain of constraints can be as long as the cluster is large. */
 void path_solve(struct path *path)
 {
@@ -199,8 +216,7 @@ void path_solve(struct path *path)
 	for (uint32_t start = 0; start < path->hops.count; start++) {
 		if (progress[start] != UNVISITED)
 			continue;
-		progress[start] = VISITING;
-		VEC_ADD(&stack, struct visit, start, path_hop(path, start)->first_link);
+		graph_visit(path, start, progress, &stack);
 		while (stack.count > 0) {
 			struct visit *visit = vec_last(&stack, sizeof(*visit));
 			const struct path_link *link = path_link_at(path, visit->link);
@@ -213,9 +229,7 @@ void path_solve(struct path *path)
 			visit->link = link->next;
 			if (progress[link->to] != UNVISITED)
 				continue;
-			progress[link->to] = VISITING;
-			VEC_ADD(&stack, struct visit, link->to,
-				path_hop(path, link->to)->first_link);
+			graph_visit(path, link->to, progress, &stack);
 		}
 	}
 	vec_done(&stack);

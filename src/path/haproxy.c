@@ -172,9 +172,11 @@ uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
 	return hop;
 }
 
-static enum hop_fault path_haproxy_server_fault(const struct hap_row *row)
+static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *server)
 {
-	if (hap_gets_clients(row))
+	const struct hap_row *row = server->row;
+	/* The first test spares most servers a cache miss for their weight. */
+	if ((row->state == HAP_STATE_UP && !server->spare) || hap_gets_clients(row))
 		return FAULT_NONE;
 	if (row->state == HAP_STATE_UNKNOWN)
 		return FAULT_UNREADABLE;
@@ -205,7 +207,7 @@ static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
-	const enum hop_fault fault = path_haproxy_server_fault(server->row);
+	const enum hop_fault fault = path_haproxy_server_fault(server);
 	path_hop(b->path, hop)->fault = fault;
 	if (fault != FAULT_DOWN)
 		return hop;

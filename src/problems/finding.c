@@ -45,21 +45,22 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 		return NULL;
 	if (subject->kind == SUBJECT_PROBLEM) {
 		size_t row = table_find_subject(&problems_table, wc, subject);
-		return row < problems->count && (!command || problems->items[row].command != NULL)
-			       ? &problems->items[row]
-			       : NULL;
+		if (row >= problems->count)
+			return NULL;
+		found = problem_with_steps(&problems->items[row]);
+		return !command || found->command != NULL ? found : NULL;
 	}
 	subjects_about(wc, subject, &wanted);
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
 		struct vec things = { 0 };
 		struct subject itself;
-		if ((found != NULL && problem->severity <= found->severity) ||
-		    (command && problem->command == NULL))
+		if (found != NULL && problem->severity <= found->severity)
 			continue;
 		table_subject(&problems_table, wc, i, &itself);
 		subjects_about(wc, &itself, &things);
-		if (finding_share_thing(&things, &wanted))
+		if (finding_share_thing(&things, &wanted) &&
+		    (problem_with_steps(problem)->command != NULL || !command))
 			found = problem;
 		vec_done(&things);
 	}

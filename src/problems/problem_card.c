@@ -110,7 +110,7 @@ const char *problem_card_place(const struct world_cluster *wc, const char *comma
 static const char *problem_card_by(const struct world_cluster *wc, size_t index,
 				   struct arena *arena)
 {
-	const struct problem *problem = &wc->problems->items[index];
+	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
 	return problem->command == NULL || problem->command_looks ? NULL
 								  : author_words(wc, index, arena);
 }
@@ -145,7 +145,7 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
 				 struct arena *arena)
 {
-	const struct problem *problem = &wc->problems->items[index];
+	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
 	struct problem_card card = {
 		.users = index == 0 ? wc->problems->users : NULL,
 		.known = problem_card_known(problem, now_ms, arena),

@@ -82,12 +82,14 @@ static bool find_is_uncertain(enum problem_code code)
 	       code == PROBLEM_TWO_PRIMARIES || code == PROBLEM_NODE_UNCLEAN;
 }
 
-struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
-					const struct path *path, int64_t now_ms,
-					struct arena *arena, struct arena *scratch)
+static void find_on_demand(struct remedy_finder *f, const struct problem *problem);
+
+static void find_init(struct remedy_finder *f, struct problem *problems, size_t count,
+		      const struct path *path, int64_t now_ms, struct arena *arena,
+		      struct arena *scratch)
 {
-	struct remedy_finder *f = arena_alloc(scratch, sizeof(*f));
 	*f = (struct remedy_finder){
+		.on_demand = { find_on_demand, f },
 		.cluster = path->cluster,
 		.path = path,
 		.arena = arena,
@@ -111,7 +113,22 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 					 sizeof(*f->suspects));
 		f->suspects[f->suspect_count++] = p;
 	}
+}
+
+struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
+					const struct path *path, int64_t now_ms,
+					struct arena *arena, struct arena *scratch)
+{
+	struct remedy_finder *f = arena_alloc(arena, sizeof(*f));
+	find_init(f, problems, count, path, now_ms, arena, scratch);
 	return f;
+}
+
+void remedy_find_end(struct remedy_finder *f, struct problem *problems, size_t count)
+{
+	find_init(f, problems, count, f->path, f->now_ms, f->arena, f->arena);
+	for (size_t i = 0; i < count; i++)
+		f->is_found[i] = problems[i].on_demand == NULL;
 }
 
 static size_t find_root(const struct remedy_finder *f, size_t problem)
@@ -247,6 +264,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 	if (f->is_found[problem])
 		return;
 	f->is_found[problem] = true;
+	p->on_demand = NULL;
 	if (find_is_dependent(f, p) && root->steps.count > 0) {
 		for (size_t i = 0; i < root->steps.count; i++)
 			remedy_put(f, root->steps.items[i]);
@@ -285,10 +303,25 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 		remedy_put(f, f->problems[effect].steps.items[i]);
 }
 
-void remedy_find_steps(struct remedy_finder *f, size_t problem)
+static void find_with_root(struct remedy_finder *f, size_t problem)
 {
 	const size_t root = find_root(f, problem);
 	find_adopt_steps(f, root);
 	find_complete(f, root, &f->problems[root]);
 	find_complete(f, problem, &f->problems[root]);
+}
+
+static void find_on_demand(struct remedy_finder *f, const struct problem *problem)
+{
+	find_with_root(f, (size_t)(problem - f->problems));
+}
+
+void remedy_find_steps(struct remedy_finder *f, size_t problem)
+{
+	struct problem *p = &f->problems[problem];
+	/* find_adopt_steps() depends on the order of the rules, which the final array does not have. */
+	if (f->begun[p->id]++ < REMEDY_AT_ONCE || p->id == PROBLEM_NODE_RECOVERING)
+		find_with_root(f, problem);
+	else if (!f->is_found[problem])
+		p->on_demand = &f->on_demand;
 }

@@ -16,10 +16,15 @@ struct path;
 struct problem;
 struct remedy_finder;
 
-/* `problems` have their causes and severities; their steps go into `arena`. The finder lives in `scratch`. */
+/* `problems` have their causes and severities; their steps go into `arena`. `scratch` must last until remedy_find_end(). */
 struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 					const struct path *path, int64_t now_ms,
 					struct arena *arena, struct arena *scratch);
 
-/* Sets the steps of one problem, and from them its `command` and `otherwise`. */
+/* Sets the steps of one problem, and from them its `command` and `otherwise`. Those of all but the first REMEDY_AT_ONCE problems of a
+ * code are left to problem_with_steps(). */
+#define REMEDY_AT_ONCE 16
 void remedy_find_steps(struct remedy_finder *finder, size_t problem);
+
+/* The problems have moved to their final array, which lives as long as the arena and the path. */
+void remedy_find_end(struct remedy_finder *finder, struct problem *problems, size_t count);

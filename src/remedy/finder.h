@@ -37,6 +37,9 @@ struct remedy_finder {
 	const struct problem **cut_off; /* those of HAProxys that cannot reach servers */
 	size_t cut_off_count;
 	size_t cut_off_cap;
+	bool *failed_stops; /* per resource; NULL: not needed yet */
+	size_t begun[PROBLEM_CODE_COUNT]; /* problems of each code so far */
+	struct remedy_on_demand on_demand;
 
 	struct problem *problem; /* the current one */
 	struct remedy advice; /* its rule's command, condition and second command, as steps */

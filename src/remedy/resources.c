@@ -4,6 +4,7 @@
 /* Remedies for Pacemaker's resources, databases and file systems. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
@@ -30,35 +31,37 @@ static const struct remedy_step *resources_find_retry(const struct remedy_finder
 }
 
 /* A cleanup makes Pacemaker repeat a stop that has failed, and a second failure gets the node fenced. */
-static bool resources_has_failed_stop(const struct cluster *c, const char *resource)
+static bool resources_has_failed_stop(struct remedy_finder *f, size_t resource)
 {
-	const size_t own = cluster_resource_first(c, resource);
-	for (size_t i = 0; i < c->pacemaker->failure_count; i++) {
-		const struct pcmk_failure *failure = &c->pacemaker->failures[i];
-		if (text_is_choice("stop|demote", failure->task) &&
-		    cluster_resource_first(c, failure->resource) == own)
-			return true;
+	const struct cluster *c = f->cluster;
+	/* The last entry stands for all resources that the status does not list. */
+	const size_t unlisted = c->resource_count;
+	if (f->failed_stops == NULL) {
+		f->failed_stops = arena_array(f->scratch, unlisted + 1, sizeof(*f->failed_stops));
+		for (size_t i = 0; i < c->pacemaker->failure_count; i++) {
+			const struct pcmk_failure *failure = &c->pacemaker->failures[i];
+			if (!text_is_choice("stop|demote", failure->task))
+				continue;
+			const size_t failed = cluster_resource_first(c, failure->resource);
+			f->failed_stops[MIN(failed, unlisted)] = true;
+		}
 	}
-	return false;
+	return f->failed_stops[MIN(resource, unlisted)];
 }
 
 static bool resources_is_application(const struct cluster *c, size_t resource)
 {
-	for (size_t i = 0; resource != CLUSTER_NONE && i < c->application_count; i++) {
-		if (c->applications[i].unit == pcmk_unit(c->pacemaker, resource))
-			return true;
-	}
-	return false;
+	return resource != CLUSTER_NONE &&
+	       c->resources[pcmk_unit(c->pacemaker, resource)].application != 0;
 }
 
 static void resources_put_retry(struct remedy_finder *f, const struct remedy_step *retry)
 {
 	const struct cluster *c = f->cluster;
-	const char *resource = retry->words.items[2];
+	const size_t resource = cluster_resource_first(c, retry->words.items[2]);
 	struct remedy_step *step = remedy_put(f, *retry);
 	/* A former primary that starts again may have diverged from the new one. */
-	if (resources_has_failed_stop(c, resource) ||
-	    resources_is_application(c, cluster_resource_first(c, resource)))
+	if (resources_has_failed_stop(f, resource) || resources_is_application(c, resource))
 		step->risk = REMEDY_RISK_STOPS;
 }
 
@@ -94,10 +97,12 @@ static void resources_await_recovery(struct remedy_finder *f, const char *resour
 {
 	const struct cluster *c = f->cluster;
 	const size_t first = cluster_resource_first(c, resource);
-	for (size_t i = 0; first != CLUSTER_NONE && i < c->application_count; i++) {
-		const struct application *a = &c->applications[i];
-		if (a->unit != pcmk_unit(c->pacemaker, first) ||
-		    a->class != APPLICATION_TRANSITIONAL)
+	if (!resources_is_application(c, first))
+		return;
+	const size_t unit = pcmk_unit(c->pacemaker, first);
+	for (size_t i = c->resources[unit].application - 1;
+	     i < c->application_count && c->applications[i].unit == unit; i++) {
+		if (c->applications[i].class != APPLICATION_TRANSITIONAL)
 			continue;
 		remedy_put_inspections(f);
 		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
@@ -141,7 +146,8 @@ void remedy_for_old_failure(struct remedy_finder *f)
 	const struct remedy_step *retry = resources_find_retry(f);
 	resources_await_recovery(f, p->about.name);
 	remedy_put_inspections(f);
-	if (retry != NULL && resources_has_failed_stop(f->cluster, retry->words.items[2]))
+	if (retry != NULL &&
+	    resources_has_failed_stop(f, cluster_resource_first(f->cluster, retry->words.items[2])))
 		resources_put_retry(f, retry);
 	else if (retry != NULL)
 		remedy_put(f, *retry);

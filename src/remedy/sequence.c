@@ -104,6 +104,12 @@ void sequence_expire(struct remedy_sequence *sequence, const struct problems *pr
 	struct taken_step *all = sequence->taken.items;
 	size_t kept = 0;
 	for (size_t i = 0; sequence->taken.count > 0 && i < problems->count; i++) {
+		/* It may have any of them, and finding the steps of thousands would stall the console. */
+		if (problems->items[i].on_demand != NULL) {
+			for (size_t k = 0; k < sequence->taken.count; k++)
+				all[k].seen_ms = now_ms;
+			return;
+		}
 		const struct remedy *steps = &problems->items[i].steps;
 		for (size_t k = 0; k < steps->count; k++) {
 			struct taken_step *taken =

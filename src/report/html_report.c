@@ -122,7 +122,7 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 				 problem, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
-	if (problem->command != NULL) {
+	if (problem_with_steps(problem)->command != NULL) {
 		fprintf(out, "<div class=\"more\">%s: ", problem_card_step(wc, index, arena));
 		html_command(out, problem->command);
 		fputs("</div>", out);

@@ -224,7 +224,7 @@ static void text_problems_put_group(struct sheet *sheet, const struct problems *
 	put_labelled(sheet, TEXT_MARGIN + 11, "affects", names.data);
 	if (cause == 0 && problems->users != NULL)
 		put_labelled(sheet, TEXT_MARGIN + 11, "impact", problems->users);
-	text_put_command(sheet, "next", problem->command);
+	text_put_command(sheet, "next", problem_with_steps(problem)->command);
 	put_counts(sheet, &follow, TEXT_MARGIN + 13);
 	bytes_done(&names);
 }

@@ -486,11 +486,12 @@ static bool comparisons_wants_primary(const struct rule_context *ctx,
 static bool comparisons_uses_one(const struct rule_context *ctx, const struct cluster_service *s)
 {
 	int64_t most = 0;
+	if (s->backups == 0 || s->servers_total - s->backups > 1)
+		return false;
 	for (size_t i = 0; i < s->servers_total; i++)
 		most = MAX(most,
 			   ctx->cluster->proxies[s->first_server + i].row->numbers[HAP_WEIGHT]);
-	return s->backups > 0 && s->servers_total - s->backups <= 1 &&
-	       ctx->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
+	return ctx->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
 }
 
 static bool comparisons_is_primary(const struct cluster_proxy *server)

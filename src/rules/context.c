@@ -11,12 +11,23 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/mem.h"
 #include "base/text.h"
 #include "changes/history.h"
 
 /* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
  * thousand resources must not take a second to check. */
 #define PROBLEMS_PER_RULE_MAX 1000
+
+/* Problems are large, and arena_grow() would touch four times the memory that they need. */
+static void rule_context_grow(struct rule_context *ctx)
+{
+	ctx->cap = ctx->cap == 0 ? 16 : ctx->cap * 4;
+	struct problem *items = xreallocarray(NULL, ctx->cap, sizeof(*items));
+	if (ctx->count > 0)
+		memcpy(items, ctx->items, ctx->count * sizeof(*items));
+	ctx->items = arena_adopt(ctx->scratch, items, ctx->cap * sizeof(*items));
+}
 
 struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about)
 {
@@ -27,8 +38,8 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 		return NULL;
 	}
 	ctx->rule_count++;
-	ctx->items =
-		arena_grow(ctx->scratch, ctx->items, ctx->count, &ctx->cap, sizeof(*ctx->items));
+	if (ctx->count == ctx->cap)
+		rule_context_grow(ctx);
 	struct problem *problem = &ctx->items[ctx->count++];
 	*problem = (struct problem){
 		.severity = ctx->rule->severity,

@@ -423,10 +423,10 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 {
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const struct hap_row *row = all[backend].row;
-	size_t first = backend;
-	while (first > 0 && all[first - 1].row->type == HAP_SERVER &&
-	       strcmp(all[first - 1].row->proxy, row->proxy) == 0)
-		first--;
+	const uint32_t service = backend == 0 ? 0 : all[backend - 1].service;
+	if (service == 0)
+		return;
+	const size_t first = ctx->cluster->services[service - 1].first_server;
 	const char *why = haproxy_process_unnoticed(ctx, first, backend);
 	struct problem *p = why == NULL ? NULL : rules_add_row(ctx, backend);
 	if (p == NULL)

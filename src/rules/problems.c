@@ -269,7 +269,7 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 }
 
 /* Puts grave problems first and keeps the order of the rules among equals, at each level. */
-static const struct problem *ordered(struct rule_context *ctx)
+static struct problem *ordered(struct rule_context *ctx)
 {
 	struct forest forest = {
 		.items = ctx->items,
@@ -279,9 +279,12 @@ static const struct problem *ordered(struct rule_context *ctx)
 		.arena = ctx->arena,
 	};
 	size_t root = ctx->count; /* the parent of all that nothing explains */
+	unsigned *ranks = arena_array(ctx->scratch, ctx->count, sizeof(*ranks));
+	for (size_t i = 0; i < ctx->count; i++)
+		ranks[i] = rules_rank(&ctx->items[i]);
 	for (unsigned rank = 0; rank < RULES_RANK_COUNT; rank++) {
 		for (size_t i = ctx->count; i-- > 0;) {
-			if (rules_rank(&ctx->items[i]) != rank)
+			if (ranks[i] != rank)
 				continue;
 			size_t cause = ctx->items[i].cause;
 			size_t parent = cause == PROBLEM_NO_CAUSE ? root : cause;
@@ -414,12 +417,34 @@ void problems_find_leftovers(struct problems *problems, struct arena *arena)
 	problems->leftover_count = count;
 }
 
+/* For each application, the start of the first of its problems that has one. */
+static const int64_t *problems_date_applications(struct rule_context *ctx,
+						 const struct problem *items)
+{
+	const struct cluster *c = ctx->cluster;
+	struct map dated = { 0 }; /* by resource */
+	int64_t *since_ms = arena_array(ctx->arena, c->application_count, sizeof(*since_ms));
+	for (size_t i = 0; c->application_count > 0 && i < ctx->count; i++) {
+		const char *resource = subject_resource(&items[i].about);
+		if (resource != NULL && items[i].since_ms >= 0)
+			map_add(&dated, resource, i);
+	}
+	for (size_t i = 0; i < c->application_count; i++) {
+		const size_t problem = map_get(&dated, c->applications[i].resource);
+		since_ms[i] = problem == MAP_NONE ? CLOCK_UNKNOWN : items[problem].since_ms;
+	}
+	map_done(&dated);
+	return since_ms;
+}
+
 struct problems *problems_end(struct rule_context *ctx)
 {
 	assert(ctx->slices.step == STEPS);
 	struct problems *problems = xcalloc(1, sizeof(*problems));
 	problems->arena = ctx->arena;
-	problems->items = ordered(ctx);
+	struct problem *items = ordered(ctx);
+	remedy_find_end(ctx->remedies, items, ctx->count);
+	problems->items = items;
 	problems->count = ctx->count;
 	problems->verdict = verdict(ctx);
 	problems->path = ctx->path;
@@ -428,6 +453,7 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->users = impact_sentence(&problems->impact, problems->arena);
 	problems->reaches = user_impact_reaches(ctx);
 	problems->request_losses = user_impact_request_losses(ctx);
+	problems->application_since_ms = problems_date_applications(ctx, items);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);
 	problems->held = ctx->held;

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "base/same.h"
 #include "model/problem.h"
 #include "tables/cell.h"
 #include "tables/list.h"
@@ -127,11 +126,8 @@ CELL(applications_get_since)
 	if (place.node != NULL)
 		return cell_none();
 	struct stamp since = { .ms = a->since_ms };
-	for (size_t i = 0; since.ms < 0 && wc->problems != NULL && i < wc->problems->count; i++) {
-		const struct problem *p = &wc->problems->items[i];
-		if (same_text(subject_resource(&p->about), a->resource))
-			since.ms = p->since_ms;
-	}
+	if (since.ms < 0 && wc->problems != NULL && wc->problems->application_since_ms != NULL)
+		since.ms = wc->problems->application_since_ms[a - wc->cluster->applications];
 	return cell_age(&since, now_ms);
 }
 

@@ -491,7 +491,7 @@ void problem_ack_words(const struct problem *problem, int64_t now_ms, struct byt
 
 const char *problem_otherwise_words(const struct problem *problem, struct arena *arena)
 {
-	return problem->otherwise_command == NULL
+	return problem_with_steps(problem)->otherwise_command == NULL
 		       ? problem->otherwise
 		       : arena_printf(arena, "%s: %s", problem->otherwise,
 				      problem->otherwise_command);

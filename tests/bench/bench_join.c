@@ -165,6 +165,7 @@ static int64_t run_path(struct snapshot *snapshot)
 
 int main(void)
 {
+	mem_keep();
 	struct snapshot *snapshot = big_snapshot();
 	struct measure best = WORST;
 	size_t problems = 0;

@@ -147,7 +147,7 @@ void assert_next_steps(const struct cluster *cluster, const struct problems *pro
 {
 	struct arena *arena = arena_new();
 	for (size_t i = 0; cluster->pacemaker != NULL && i < problems->count; i++) {
-		const struct problem *p = &problems->items[i];
+		const struct problem *p = problem_with_steps(&problems->items[i]);
 		bool is_first = true;
 		if (p->command != NULL)
 			assert_string_equal(p->command, p->steps.items[0].command);

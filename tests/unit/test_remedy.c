@@ -3,6 +3,7 @@
 
 /* The steps of problems: their order, which of them may run unattended, and how they are walked through. */
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -10,8 +11,10 @@
 #include "collectors/collector.h"
 #include "model/tri.h"
 #include "remedy/advice.h"
+#include "remedy/find.h"
 #include "remedy/sequence.h"
 #include "remedy/step.h"
+#include "rules/problems.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/recorded.h"
@@ -51,6 +54,28 @@ static void all_servers_of_a_backend_are_put_back_at_once(void **state)
 	assert_string_equal(step->words.items[1], "server-ready");
 	assert_string_equal(step->confirm, p.backend->proxy);
 	assert_true(step->unattended);
+	judged_done(&judged);
+}
+
+static void the_steps_of_many_problems_are_found_on_demand(void **state)
+{
+	enum { NODES = REMEDY_AT_ONCE + 4 };
+	static char names[NODES][16];
+	struct builder *b = builder_new();
+	for (size_t i = 0; i < NODES; i++) {
+		snprintf(names[i], sizeof(names[i]), "node%02zu", i);
+		builder_node(b, names[i], names[i], PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	}
+	struct judged judged = { .cluster = builder_join(b, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	for (size_t i = NODES; i-- > 0;) {
+		char expected[64];
+		const struct problem *p = judged_find(&judged, "node-standby", names[i]);
+		assert_int_equal(p->on_demand != NULL, i >= REMEDY_AT_ONCE);
+		snprintf(expected, sizeof(expected), "do unstandby %.15s (low)", names[i]);
+		assert_steps(problem_with_steps(p), expected);
+		assert_steps(problem_with_steps(p), expected);
+	}
 	judged_done(&judged);
 }
 
@@ -103,7 +128,10 @@ static void an_action_is_taken_again_after_a_manual_step(void **state)
 	}
 	sequence_expire(&sequence, &(struct problems){ .items = &problem, .count = 1 }, 60000);
 	assert_int_equal(sequence_next(&sequence, &problem), 3);
-	sequence_expire(&sequence, &(struct problems){ .count = 0 }, 120000);
+	const struct problem unfound = { .on_demand = &(struct remedy_on_demand){ 0 } };
+	sequence_expire(&sequence, &(struct problems){ .items = &unfound, .count = 1 }, 120000);
+	assert_int_equal(sequence_next(&sequence, &problem), 3);
+	sequence_expire(&sequence, &(struct problems){ .count = 0 }, 180000);
 	assert_int_equal(sequence_next(&sequence, &problem), 0);
 	sequence_done(&sequence);
 	arena_free(arena);
@@ -194,6 +222,7 @@ int main(void)
 		cmocka_unit_test(a_unit_that_keeps_being_stopped_is_not_just_started_again),
 		cmocka_unit_test(a_paused_container_is_not_restarted_unattended),
 		cmocka_unit_test(a_node_on_which_all_services_are_late_is_checked_before_them),
+		cmocka_unit_test(the_steps_of_many_problems_are_found_on_demand),
 		cmocka_unit_test(a_property_is_confirmed_by_the_name_of_the_cluster),
 		cmocka_unit_test(a_permanent_health_attribute_is_deleted_only_by_an_operator),
 		cmocka_unit_test(an_unknown_command_may_destroy_data),
