@@ -494,7 +494,7 @@
 	  "Something keeps stopping HAProxy or keepalived, such as a timer or configuration " \
 	  "management.") \
 	X(rule_stopgap_left, PROBLEM_STOPGAP_LEFT, SEVERITY_WARNING, PROBLEM_RISK, "LEFT OUT", \
-	  "holter took a server out of rotation or added a constraint, for a fault or for an " \
+	  "A server is still out of rotation after holter took it out for a fault or for an " \
 	  "action that did not finish. Only the user and host that did so know of this.") \
 	X(rule_node_recovering, PROBLEM_NODE_RECOVERING, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "RECOVERING", \

@@ -212,6 +212,7 @@ static struct remedy_step stopgaps_removal(struct rule_context *ctx, const struc
 			 text, "clear", c->resource, c->node);
 }
 
+/* The problem keeps its code, which scripts know, and gets holter's reason and step. */
 static void stopgaps_check_constraint(struct rule_context *ctx, const struct stopgap *stopgap)
 {
 	const struct cib *cib = rules_cib(ctx);
@@ -225,19 +226,14 @@ static void stopgaps_check_constraint(struct rule_context *ctx, const struct sto
 	const struct application_node *copy = stopgaps_find_copy(ctx->cluster, c);
 	if (copy != NULL && copy->out_of_sync)
 		return;
-	struct problem *p =
-		rules_add_about(ctx, ctx->items[leftover].subject, ctx->items[leftover].about);
-	if (p == NULL)
-		return;
-	p->said = ctx->items[leftover].said;
+	struct problem *p = &ctx->items[leftover];
 	p->said.why = stopgap->reason == STOPGAP_HAPROXY_DOWN
 			      ? "holter moved it away while HAProxy was down there"
 			      : "holter added the constraint for an action that did not finish";
-	p->brief = "PIN OR BAN";
+	p->command = NULL;
 	p->evidence = rules_text(ctx, "holter: %s added constraint %s at %s", stopgap->by, c->id,
 				 CLOCK_RFC3339(stopgap->at_ms));
 	remedy_add(&p->steps, ctx->arena, stopgaps_removal(ctx, stopgap, cib, c));
-	rules_set_cause_to_last(ctx, leftover);
 }
 
 void rule_stopgap_left(struct rule_context *ctx)

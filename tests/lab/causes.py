@@ -114,7 +114,7 @@ def the_ban_of_a_killed_move_is_cleared_unattended_but_not_an_operators(lab):
             with open(gate, "r+b", buffering=0):
                 os.remove(gate)
                 lab.wait("stable")
-        assert f"[stopgap-left:{ban}]" in fix(0)
+        assert "holter added the constraint" in fix(0)
         assert ban not in lab.out("node1", "cibadmin", "--query", "--scope=constraints")
         lab.out("node1", "crm_resource", "--ban", "--resource=slow", f"--node={node}")
         assert "on purpose" in fix(4)

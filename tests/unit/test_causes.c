@@ -346,15 +346,11 @@ static void expect_ban(const struct history *history, int epoch, const char *oth
 {
 	struct judged judged = judge_ban(history, epoch, "running", other_constraint);
 	const struct problem *leftover = judged_find(&judged, "leftover-constraint", BAN_ID);
-	const struct problem *root = leftover;
-	if (step == NULL) {
-		assert_no_problem(&judged, "stopgap-left");
-	} else {
-		assert_cause(&judged, leftover, "stopgap-left", BAN_ID);
-		root = judged_find(&judged, "stopgap-left", BAN_ID);
-		assert_string_equal(root->steps.items[0].command, step);
-	}
-	assert_int_equal(root->steps.items[0].unattended, is_unattended);
+	assert_int_equal(strstr(leftover->text, "holter") != NULL, step != NULL);
+	assert_int_equal(leftover->steps.count, 1);
+	if (step != NULL)
+		assert_string_equal(leftover->steps.items[0].command, step);
+	assert_int_equal(leftover->steps.items[0].unattended, is_unattended);
 	judged_done(&judged);
 }
 
@@ -403,7 +399,6 @@ static void a_ban_is_kept_while_haproxy_is_broken_there(void **state)
 	const struct problem *p = judged_find(&judged, "leftover-constraint", BAN_ID);
 	assert_int_equal(p->severity, SEVERITY_INFO);
 	assert_int_equal(p->steps.count, 0);
-	assert_no_problem(&judged, "stopgap-left");
 	judged_done(&judged);
 	history_free(history);
 }
