@@ -39,7 +39,7 @@ static bool timing_is_changing(const struct timing *timing, int64_t now_ms)
 
 int64_t timing_wait_ms(const struct timing *timing, int64_t took_ms, int64_t now_ms)
 {
-	/* A delay on the way to a source that is read briskly must not be multiplied into a long time without data. */
+	/* One slow response from a frequently polled source must not cause a long pause in polling. */
 	if (timing->brisk_ms != 0 && timing->usual_ms != 0)
 		took_ms = MIN(took_ms, timing->usual_ms);
 	int64_t least = timing->connected ? 0 : timing->cost * took_ms;

@@ -185,7 +185,7 @@ static struct finding *corosync_refuse(struct review *review, const struct coros
 	return finding;
 }
 
-/* For what corosync 2 accepts. Only knet shows that a file is for corosync 3, and a cluster that runs has accepted its file. */
+/* Reports what only corosync 3 refuses. Only knet proves that a file is for that version, and a running cluster has accepted its file. */
 static void corosync_refuse_in_3(struct review *review, const struct corosync_conf *conf,
 				 const char *subject, const char *why, const char *remedy)
 {
@@ -232,7 +232,7 @@ static void corosync_check_values(struct review *review, const struct corosync_c
 	}
 }
 
-/* The transport as corosync 3 has it. */
+/* The transport, with the default of corosync 3. */
 static const char *corosync_transport(const struct corosync_conf *conf)
 {
 	return text_or(corosync_conf_get(conf, "totem.transport"), "knet");
@@ -554,7 +554,7 @@ void corosync_check_provider(struct review *review)
 		"all nodes, then restart the cluster";
 }
 
-/* The key that a setting is in another section, if it stands outside of all sections or directly in a main one; else NULL. */
+/* Returns the known key of the same name in another section, or NULL. Only settings at the top level or in a main section are checked. */
 static const char *corosync_find_misplaced(const char *name)
 {
 	const char *dot = strchr(name, '.');

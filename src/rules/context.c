@@ -15,8 +15,8 @@
 #include "base/text.h"
 #include "changes/history.h"
 
-/* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
- * thousand resources must not take a second to check. */
+/* Problems of one rule beyond this limit are only counted. An operator reads the first ten, and a lost cluster of 20,000
+ * resources must not take a second to check. */
 #define PROBLEMS_PER_RULE_MAX 1000
 
 /* Problems are large, and arena_grow() would touch four times the memory that they need. */

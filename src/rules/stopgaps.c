@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What holter has changed for the time being, and nothing would take back: servers out of rotation, and constraints. */
+/* Temporary changes by holter that nothing else would revert: servers out of rotation, and constraints. */
 
 #include <inttypes.h>
 
