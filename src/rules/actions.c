@@ -23,8 +23,9 @@ static const char *actions_past_reason(struct rule_context *ctx, const struct pc
 {
 	bool stopped = same_text(f->task, "monitor") &&
 		       strcasecmp(pcmk_failure_result(f), "not running") == 0;
-	return stopped && rules_exit_reason(f) == NULL ? "found stopped"
-						       : rules_failure_reason(ctx, f);
+	return stopped && resource_facts_exit_reason(f) == NULL
+		       ? "found stopped"
+		       : resource_facts_failure_reason(ctx, f);
 }
 
 /* Whether a resource runs. It may have recovered from one failure, and be down by another. */
@@ -69,7 +70,7 @@ static void actions_explain_standby(struct rule_context *ctx, const struct pcmk_
 	if (node == MAP_NONE || resource == CLUSTER_NONE ||
 	    ctx->causes.node_standby[node] == PROBLEM_NO_CAUSE || rules_cib(ctx) == NULL ||
 	    ctx->cluster->nodes[node].pcmk->standby_onfail != TRI_TRUE ||
-	    !rules_calls_for(ctx->cluster->resources[resource].cib, f, "standby"))
+	    !resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "standby"))
 		return;
 	struct problem *standby = &ctx->items[ctx->causes.node_standby[node]];
 	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);
@@ -90,7 +91,7 @@ static bool actions_explain_unpromoted(struct rule_context *ctx, struct problem 
 	const size_t too_few =
 		clone->promotable == TRI_TRUE &&
 				placement_role(ctx->cluster, unit, f->node) == PCMK_ROLE_UNPROMOTED
-			? service_path_find(ctx, PROBLEM_PROMOTED_TOO_FEW, rules_id(clone))
+			? service_path_find(ctx, PROBLEM_PROMOTED_TOO_FEW, resource_facts_id(clone))
 			: PROBLEM_NO_CAUSE;
 	if (too_few == PROBLEM_NO_CAUSE)
 		return false;
@@ -103,7 +104,7 @@ static bool actions_explain_unpromoted(struct rule_context *ctx, struct problem 
 static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
-	const struct pcmk_failure *latest = rules_failure(ctx, f->resource, f->node);
+	const struct pcmk_failure *latest = resource_facts_failure(ctx, f->resource, f->node);
 	if (latest != NULL && latest != f)
 		return;
 	const char *name = pcmk_failed_name(f);
@@ -116,7 +117,8 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 		.name = text_or(name, "an operation"),
 		.verb = VERB_FAILED,
 		.place = text_or(f->node, "?"),
-		.reason = well ? actions_past_reason(ctx, f) : rules_failure_reason(ctx, f),
+		.reason =
+			well ? actions_past_reason(ctx, f) : resource_facts_failure_reason(ctx, f),
 		.then = name == NULL ? "this version of Pacemaker does not report the resource"
 				     : NULL,
 	};
@@ -128,19 +130,20 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 					   "-N", f->node);
 	/* A cleanup deletes the failure, so the user looks for the reason first. */
 	if (!old)
-		rules_offer_step(ctx, p, f->resource, f->node, f);
+		next_step_offer_fix(ctx, p, f->resource, f->node, f);
 	else if (p->command != NULL)
-		rules_offer_look(ctx, p, f);
+		next_step_offer_look(ctx, p, f);
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
 		actions_describe_recovery(ctx, p, f);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, f->resource));
-	rules_set_cause(ctx, p,
-			rules_find(&ctx->causes.resource_problems, rules_base(ctx, f->resource)));
+	rules_set_cause(
+		ctx, p,
+		rules_find(&ctx->causes.resource_problems, resource_facts_base(ctx, f->resource)));
 	if (same_text(f->task, "promote"))
-		rules_set_cause(
-			ctx, p,
-			rules_find(&ctx->causes.not_promoted, rules_base(ctx, f->resource)));
+		rules_set_cause(ctx, p,
+				rules_find(&ctx->causes.not_promoted,
+					   resource_facts_base(ctx, f->resource)));
 	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->node));
 	actions_explain_standby(ctx, f);
 	map_add(&ctx->causes.action_problems, p->subject, rules_last(ctx));
@@ -183,18 +186,18 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 	struct problem *p = rules_add_on_node(ctx, h->resource, h->node);
 	if (p == NULL)
 		return;
-	const struct pcmk_failure *failure = rules_failure(ctx, h->resource, h->node);
+	const struct pcmk_failure *failure = resource_facts_failure(ctx, h->resource, h->node);
 	p->said = (struct statement){ .name = h->resource,
 				      .verb = VERB_CANNOT,
 				      .state = "run",
 				      .place = h->node,
 				      .why = actions_times_words(ctx, h),
-				      .then = rules_expiry_words(ctx, r->cib, failure,
-								 h->last_failure.ms) };
+				      .then = resource_facts_expiry_words(ctx, r->cib, failure,
+									  h->last_failure.ms) };
 	if (reached) {
 		p->command = rules_command(ctx, "crm_resource", "--cleanup", "-r", h->resource,
 					   "-N", h->node);
-		rules_offer_step(ctx, p, h->resource, h->node, failure);
+		next_step_offer_fix(ctx, p, h->resource, h->node, failure);
 	} else {
 		p->said.verb = VERB_HAS;
 		p->said.state =

@@ -104,7 +104,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 		if (a->nodes[i].role != APPLICATION_NONE)
 			rules_concern(ctx, p, THING_NODE, a->nodes[i].node);
 	}
-	const char *job = rules_recovery_command(ctx, a->resource, NULL);
+	const char *job = resource_facts_recovery_command(ctx, a->resource, NULL);
 	/* The job asks before it deletes data, and waits until all is well. */
 	p->command = job != NULL ? job : a->command;
 	p->command_looks = job == NULL && a->command_looks;
@@ -120,7 +120,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	applications_explain(ctx, p, a);
 	if (a->unit != CLUSTER_NONE)
 		map_add(&ctx->causes.application_problems,
-			rules_id(&ctx->pacemaker->resources[a->unit]), rules_last(ctx));
+			resource_facts_id(&ctx->pacemaker->resources[a->unit]), rules_last(ctx));
 	return p;
 }
 
@@ -208,7 +208,7 @@ static bool applications_is_kept_off_by(const struct rule_context *ctx, size_t r
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct pcmk_ban *ban =
 			placement_ban(ctx->cluster, resource, ctx->cluster->nodes[n].name, false);
-		if (ban != NULL && rules_is_ban_by(ctx, ban, attribute))
+		if (ban != NULL && no_node_is_ban_by(ctx, ban, attribute))
 			return true;
 	}
 	return false;
@@ -275,10 +275,11 @@ void rule_storage_waits(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->pacemaker->resource_count;
 	     i = pcmk_subtree_end(ctx->pacemaker, i)) {
 		const char *directory = applications_mount_point(ctx, i);
-		struct problem *p = directory == NULL
-					    ? NULL
-					    : rules_add(ctx, THING_RESOURCE,
-							rules_id(&ctx->pacemaker->resources[i]));
+		struct problem *p =
+			directory == NULL
+				? NULL
+				: rules_add(ctx, THING_RESOURCE,
+					    resource_facts_id(&ctx->pacemaker->resources[i]));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "file system",

@@ -127,7 +127,7 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 	}
 }
 
-void rules_explain_tickets(struct rule_context *ctx)
+void booth_explain_tickets(struct rule_context *ctx)
 {
 	const struct section *section = booth_find_section(ctx->cluster->snapshot);
 	for (size_t i = 0; section != NULL && i < ctx->count; i++) {

@@ -53,7 +53,7 @@ static const char *broken_hops_move_command(struct rule_context *ctx, uint32_t v
 		&ctx->pacemaker->resources[path_hop(ctx->path, managed)->at];
 	if (r->parent >= 0)
 		r = &ctx->pacemaker->resources[r->parent];
-	return rules_command(ctx, "holter", "do", "move", rules_id(r));
+	return rules_command(ctx, "holter", "do", "move", resource_facts_id(r));
 }
 
 static void broken_hops_report_haproxy(struct rule_context *ctx, const struct broken_route *route)

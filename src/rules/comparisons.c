@@ -34,23 +34,23 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 					      const char *state)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	const char *subject = rules_server_subject(ctx, server->row);
+	const char *subject = proxy_views_server_subject(ctx, server->row);
 	struct problem *p = rules_find(&ctx->haproxy.server_problems, subject) == PROBLEM_NO_CAUSE
-				    ? rules_add_row(ctx, row)
+				    ? proxy_views_add_row(ctx, row)
 				    : NULL;
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
-	p->evidence =
-		rules_text(ctx, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
-			   rules_error_counters(ctx, server), server->row->numbers[HAP_HRSP_4XX],
-			   server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
+	p->evidence = rules_text(
+		ctx, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
+		proxy_views_error_counters(ctx, server), server->row->numbers[HAP_HRSP_4XX],
+		server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
 	p->command = rules_command(ctx, "holter", "do", "server-drain", p->subject);
 	p->command_does = "sends new requests to its peers";
 	p->otherwise = "then check the server's own log";
-	rules_set_cause(ctx, p, rules_node_cause(ctx, row));
+	rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
 	if (server->node != CLUSTER_NONE)
 		rules_set_cause(ctx, p, ctx->causes.node_servers[server->node]);
 	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
@@ -84,7 +84,7 @@ static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t r
 	return rules_text(ctx,
 			  "%s wretr=%" PRId64 " chkfail=%" PRId64 " chkdown=%" PRId64
 			  " check_duration=%" PRId64,
-			  rules_error_counters(ctx, server), numbers[HAP_WRETR],
+			  proxy_views_error_counters(ctx, server), numbers[HAP_WRETR],
 			  numbers[HAP_CHKFAIL], numbers[HAP_CHKDOWN], numbers[HAP_CHECK_DURATION]);
 }
 
@@ -216,7 +216,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 		p->command = rules_command(ctx, "ssh", node->name, "uptime");
 		p->command_looks = true;
 		p->otherwise = "if its load is normal, check its network link";
-		rules_set_cause(ctx, p, rules_node_cause(ctx, row));
+		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
 		ctx->causes.node_servers[n] = rules_last(ctx);
 		return;
 	}
@@ -272,7 +272,7 @@ static struct other_view *comparisons_find_views(struct rule_context *ctx)
 			    (up_s >= 0 && up_s < CHECKS_APART_S))
 				continue;
 			size_t down = map_get(&ctx->haproxy.down.subjects,
-					      rules_server_subject(ctx, server->row));
+					      proxy_views_server_subject(ctx, server->row));
 			if (down == MAP_NONE)
 				continue;
 			struct other_view *view = &views[down];
@@ -310,7 +310,7 @@ static bool comparisons_is_read_since(const struct rule_context *ctx,
 /* It takes several checks to mark a server down. If a HAProxy has lost a whole backend, the others have at least failed one by then. */
 static int64_t comparisons_checks_apart_s(const struct rule_context *ctx, size_t row)
 {
-	const size_t service = rules_service(ctx, row);
+	const size_t service = proxy_views_service(ctx, row);
 	if (service == CLUSTER_NONE || !comparisons_is_read_since(ctx, &ctx->cluster->proxies[row]))
 		return CHECKS_APART_S;
 	const struct cluster_service *own = &ctx->cluster->services[service];
@@ -339,7 +339,7 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||
 		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(ctx, row)) &&
 	       comparisons_is_current(ctx, server->instance) &&
-	       rules_node_cause(ctx, row) == PROBLEM_NO_CAUSE;
+	       proxy_views_node_cause(ctx, row) == PROBLEM_NO_CAUSE;
 }
 
 /* The command that connects to a server from the node of its HAProxy. */
@@ -372,7 +372,7 @@ struct unreachable {
 
 static bool comparisons_is_outage(const struct rule_context *ctx, size_t row)
 {
-	const size_t service = rules_service(ctx, row);
+	const size_t service = proxy_views_service(ctx, row);
 	const struct cluster *c = ctx->cluster;
 	return service != CLUSTER_NONE &&
 	       c->proxies[c->services[service].backend_row].row->state == HAP_STATE_DOWN &&
@@ -397,7 +397,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.name = server->instance,
 		.verb = VERB_CANNOT,
 		.state = rules_words(ctx, "reach ", servers),
-		.reason = rules_check_words(ctx, server->row),
+		.reason = proxy_views_check_words(ctx, server->row),
 		.why = rules_words(ctx, "check ", server->instance, "'s firewall and routes"),
 		.then = rules_words(ctx, "up from ", others),
 	};
@@ -412,7 +412,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 					  text_or(other->texts[HAP_ADDR], "another address"));
 		p->command = rules_command(ctx, "holter", "review");
 	}
-	rules_concern_server(ctx, p, row);
+	proxy_views_concern_server(ctx, p, row);
 	for (size_t i = 0; i < all->count; i++)
 		map_add(&ctx->haproxy.unreachable_servers, all->names[i], rules_last(ctx));
 }
@@ -522,7 +522,7 @@ static struct names comparisons_select(struct rule_context *ctx, const struct cl
 static void comparisons_add_writers(struct rule_context *ctx, const struct cluster_service *s,
 				    const struct names *writers, bool primaries)
 {
-	struct problem *p = writers->count < 2 ? NULL : rules_add_row(ctx, s->backend_row);
+	struct problem *p = writers->count < 2 ? NULL : proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return;
 	const char *names = sentence_names_words(writers, NAMED_MAX, ctx->arena);
@@ -657,7 +657,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 	    silence->rate * (double)MIN(silence->idle_s, SILENCE_MOST_S) < MISSED_LEAST ||
 	    rules_find(&ctx->haproxy.backend_problems, s->backend) != PROBLEM_NO_CAUSE)
 		return NULL;
-	struct problem *p = rules_add_row(ctx, s->backend_row);
+	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){ .kind = "backend",
@@ -757,7 +757,7 @@ void rule_traffic_stopped(struct rule_context *ctx)
 	size_t *firsts = arena_array(ctx->scratch, c->service_count, sizeof(*firsts));
 	for (size_t i = 0; i < c->service_count; i++) {
 		silences[i].idle_s = silences[i].others_idle_s = -1;
-		firsts[i] = map_add_or_get(&ctx->rule_servers, c->services[i].backend, i);
+		firsts[i] = map_add_or_get(&ctx->run.servers, c->services[i].backend, i);
 		comparisons_add_silence(ctx, i, &silences[firsts[i]]);
 	}
 	for (size_t i = 0; i < c->service_count; i++) {
@@ -795,7 +795,7 @@ void rule_idle_timeout(struct rule_context *ctx)
 		if (proxy == NULL || proxy->idle_ms <= 0 ||
 		    row->numbers[HAP_TTIME] < proxy->idle_ms - proxy->idle_ms / 10)
 			continue;
-		struct problem *p = rules_add_proxy(ctx, side->proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;

@@ -83,7 +83,7 @@ static void configuration_mark_lost_nodes(struct rule_context *ctx, const char *
 {
 	size_t cause = ctx->items[rules_last(ctx)].cause;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++)
-		rules_mark_unfenceable(ctx, ctx->cluster->nodes[n].name, why, cause);
+		nodes_mark_unfenceable(ctx, ctx->cluster->nodes[n].name, why, cause);
 }
 
 /* Reports that no fencing device works. False: one works, or there is none. */
@@ -146,7 +146,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 {
 	const struct fencing_cover cover = fencing_cover(fencing, node);
 	if (cover.fenceable != TRI_FALSE && !cover.doubtful) {
-		rules_check_sbd(ctx, fencing, node);
+		sbd_check_node(ctx, fencing, node);
 		return;
 	}
 	struct problem *p = rules_add(ctx, THING_NODE, node);
@@ -164,7 +164,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	rules_set_cause(ctx, p, ctx->causes.stop_all);
 	if (!cover.doubtful)
-		rules_mark_unfenceable(ctx, node, p->said.why, p->cause);
+		nodes_mark_unfenceable(ctx, node, p->said.why, p->cause);
 }
 
 /* Pacemaker starts nothing before there is a fencing device. */

@@ -31,13 +31,13 @@ static void rule_context_grow(struct rule_context *ctx)
 
 struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about)
 {
-	if (!map_add(&ctx->rule_subjects, subject, ctx->count))
+	if (!map_add(&ctx->run.subjects, subject, ctx->count))
 		return NULL;
-	if (ctx->rule_count == PROBLEMS_PER_RULE_MAX) {
-		ctx->rule_kept++;
+	if (ctx->run.added == PROBLEMS_PER_RULE_MAX) {
+		ctx->run.omitted++;
 		return NULL;
 	}
-	ctx->rule_count++;
+	ctx->run.added++;
 	if (ctx->count == ctx->cap)
 		rule_context_grow(ctx);
 	struct problem *problem = &ctx->items[ctx->count++];
@@ -125,7 +125,7 @@ void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_
 
 struct problem *rules_added(struct rule_context *ctx, const char *subject)
 {
-	size_t at = map_get(&ctx->rule_subjects, subject);
+	size_t at = map_get(&ctx->run.subjects, subject);
 	/* A problem that was kept back has the index of another one. */
 	return at < ctx->count && strcmp(ctx->items[at].subject, subject) == 0 ? &ctx->items[at]
 									       : NULL;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The state of a run through all rules, and the functions that they share. */
+/* The state of a run through all rules, and the functions that they share. Those named rules_*() are in context.c. */
 
 #pragma once
 
@@ -22,7 +22,6 @@
 
 struct arena;
 struct fencing;
-struct node_servers;
 struct path_builder;
 
 /* Servers, or backends, of one name that have the same state in several instances. */
@@ -32,7 +31,7 @@ struct sighting {
 	size_t count; /* instances that report it */
 	const char *instances; /* their names, the first few */
 	const char *reason; /* why a server is out of use, if all of them say the same; else "" */
-	size_t amount; /* that rules_sight_most() compares */
+	size_t amount; /* that proxy_views_sight_most() compares */
 };
 
 struct sightings {
@@ -114,9 +113,8 @@ struct rule_resources {
 
 /* What the HAProxy instances report, and the problems about it. */
 struct rule_haproxy {
-	uint8_t *down_by_design; /* per proxy: rules_down_by_design(); 0: not asked yet */
+	uint8_t *down_by_design; /* per proxy: proxy_views_down_by_design(); 0: not asked yet */
 	uint8_t *up_where_it_serves; /* the same per service, for all of its servers */
-	struct node_servers *servers_of; /* per node: the counts of rule_node_servers() */
 	struct sightings down; /* servers */
 	struct sightings maint;
 	struct sightings drain;
@@ -124,8 +122,6 @@ struct rule_haproxy {
 	struct sightings near; /* their limit of sessions */
 	struct sightings full;
 	struct sightings closed; /* frontends */
-	struct sightings degraded; /* backends, by the instances that have lost the most servers */
-	struct sightings margin; /* the same, with all servers but one out of use */
 	struct free_slots *free_slots;
 	size_t free_slot_count;
 	size_t free_slot_cap;
@@ -136,6 +132,16 @@ struct rule_haproxy {
 	struct map backend_problems; /* by backend: down, degraded or with one server in use */
 	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
 	struct map server_problems; /* by "backend/server" */
+};
+
+/* What the current rule keeps between its slices. It is cleared for the next rule. */
+struct rule_run {
+	size_t added; /* problems */
+	size_t omitted; /* problems beyond the limit */
+	struct map subjects; /* of its problems */
+	struct map servers; /* its problems by "backend/server", if it needs them */
+	struct sightings sightings; /* if it merges the reports of several HAProxys itself */
+	void *state; /* of a type that only the rule knows, in `scratch`; NULL at first */
 };
 
 struct rule_context {
@@ -152,14 +158,11 @@ struct rule_context {
 	struct remedy_finder *remedies; /* in `scratch`; NULL until all problems are found */
 	struct slices slices; /* of problems_step() */
 	const struct problem_rule *rule; /* the current one */
+	struct rule_run run;
 
 	struct problem *items;
 	size_t count;
 	size_t cap;
-	size_t rule_count; /* problems of this rule */
-	size_t rule_kept; /* its problems beyond the limit */
-	struct map rule_subjects; /* of its problems */
-	struct map rule_servers; /* its problems by "backend/server", if it needs them */
 	struct problem_held *held;
 	size_t held_count;
 	size_t held_cap;
@@ -299,58 +302,55 @@ void rules_hold_for_resource(struct rule_context *ctx, const char *resource);
 /* Whether a node is only the remnant of a removed remote node. */
 bool rules_is_trace(const struct rule_context *ctx, size_t i);
 
-/* jobs.c: whether an unfinished job of holter works on a node. */
-bool rule_job_is_on(const struct rule_context *ctx, const char *node);
+/* Whether an unfinished job of holter works on a node. */
+bool jobs_is_working_on(const struct rule_context *ctx, const char *node);
 
 bool rules_is_joining(const struct rule_context *ctx, const struct cluster_node *node);
 
 /* Whether Pacemaker neither runs nor starts on a node. */
 bool rules_is_without_pacemaker(const struct rule_context *ctx, const struct cluster_node *node);
 
-/* quorum.c: the node that was queried, according to corosync, or CLUSTER_NONE. */
-size_t rules_node_here(const struct rule_context *ctx);
+/* The node that was queried, according to corosync, or CLUSTER_NONE. */
+size_t quorum_node_here(const struct rule_context *ctx);
 
-/* quorum.c: its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
-const char *rules_here(const struct rule_context *ctx);
+/* Its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
+const char *quorum_name_here(const struct rule_context *ctx);
 
-/* quorum.c: notes that a problem concerns that node. */
-void rules_concern_here(struct rule_context *ctx, struct problem *p);
+/* Notes that a problem concerns that node. */
+void quorum_concern_here(struct rule_context *ctx, struct problem *p);
 
-/* nodes.c: makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
-void rules_set_guest_causes(struct rule_context *ctx);
+/* Makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
+void nodes_set_guest_causes(struct rule_context *ctx);
 
-/* nodes.c: adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
+/* Adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
-void rules_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
+void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
 			    size_t cause);
 
-/* sbd.c: reports an online node that SBD cannot fence, or that has lost a device. A node that is off needs nothing. */
-void rules_check_sbd(struct rule_context *ctx, const struct fencing *fencing, const char *node);
+/* Reports an online node that SBD cannot fence, or that has lost a device. A node that is off needs nothing. */
+void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, const char *node);
 
-/* sbd.c: adds a fencing message in a node's slot, and the command that clears it, to the problem that Pacemaker is not running there. Runs
+/* Adds a fencing message in a node's slot, and the command that clears it, to the problem that Pacemaker is not running there. Runs
  * after all rules. */
-void rules_explain_sbd_slots(struct rule_context *ctx);
+void sbd_explain_slots(struct rule_context *ctx);
 
-/* booth.c: adds which site holds a ticket to the problem that it is not granted here. Runs after all rules. */
-void rules_explain_tickets(struct rule_context *ctx);
+/* Adds which site holds a ticket to the problem that it is not granted here. Runs after all rules. */
+void booth_explain_tickets(struct rule_context *ctx);
 
-/* kept_stopped.c: adds resources that are down, and that Pacemaker does not start because it does not manage them. */
-void rules_find_left_down(struct rule_context *ctx);
+/* Adds resources that are down, and that Pacemaker does not start because it does not manage them. */
+void kept_stopped_find_left_down(struct rule_context *ctx);
 
-/* resources.c: makes the problem that a resource is down the cause of its failure. */
-void rules_set_failure_causes(struct rule_context *ctx);
+/* Makes the problem that a resource is down the cause of its failure. */
+void resources_set_failure_causes(struct rule_context *ctx);
 
-/* listeners.c: makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
-void rules_set_listener_causes(struct rule_context *ctx);
+/* Makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
+void listeners_set_causes(struct rule_context *ctx);
 
-/* transitions.c: makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
-void rules_explain_moves(struct rule_context *ctx);
+/* Makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
+void transitions_explain_moves(struct rule_context *ctx);
 
-/* sources.c: if a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
-void rules_set_source_causes(struct rule_context *ctx);
+/* If a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
+void sources_set_causes(struct rule_context *ctx);
 
-/* impact.c: adds the names of resources that are down to their root cause. */
-void rules_name_missed(struct rule_context *ctx);
-
-/* lost_requests.c: finds frontends and backends, with their counters; before the rules. */
-void rules_prepare_served(struct rule_context *ctx);
+/* Finds frontends and backends, with their counters; before the rules. */
+void lost_requests_prepare(struct rule_context *ctx);

@@ -32,7 +32,7 @@ struct dependencies {
 	const char **reached; /* buffer for a walk through them */
 };
 
-const char *rules_promoted_key(const struct rule_context *ctx, const char *id)
+const char *dependencies_promoted_key(const struct rule_context *ctx, const char *id)
 {
 	return cluster_promoted_key(ctx->scratch, id);
 }
@@ -62,7 +62,7 @@ static void dependencies_add_start(struct rule_context *ctx, struct dependencies
 static const char *dependencies_key(struct rule_context *ctx, struct dependencies *needs,
 				    const char *id, enum pcmk_role role)
 {
-	const char *key = role == PCMK_ROLE_PROMOTED ? rules_promoted_key(ctx, id) : id;
+	const char *key = role == PCMK_ROLE_PROMOTED ? dependencies_promoted_key(ctx, id) : id;
 	dependencies_add_start(ctx, needs, key);
 	return key;
 }
@@ -146,11 +146,12 @@ static void dependencies_note_kept(struct rule_context *ctx, const struct depend
 	}
 	for (int32_t up = (int32_t)leaf; up >= 0 && cause != PROBLEM_NO_CAUSE;
 	     up = all[up].parent) {
-		const char *id = rules_base(ctx, all[up].id);
+		const char *id = resource_facts_base(ctx, all[up].id);
 		if (id == NULL)
 			continue;
 		if (kept == &ctx->causes.unpromoted)
-			dependencies_wait_for(ctx, needs, rules_promoted_key(ctx, id), cause);
+			dependencies_wait_for(ctx, needs, dependencies_promoted_key(ctx, id),
+					      cause);
 		else if (map_add(&ctx->causes.kept_down, id, cause) && needs->count > 0)
 			dependencies_spread(ctx, needs, id, cause);
 	}
@@ -166,7 +167,7 @@ static void dependencies_wait_for_ticket(struct rule_context *ctx, const struct 
 	if (wanted == PCMK_ROLE_STARTED)
 		dependencies_wait_for(ctx, needs, id, cause);
 	else if (wanted == PCMK_ROLE_PROMOTED)
-		dependencies_wait_for(ctx, needs, rules_promoted_key(ctx, id), cause);
+		dependencies_wait_for(ctx, needs, dependencies_promoted_key(ctx, id), cause);
 }
 
 /* Whether a resource was still running long after a ticket was seen to be missing: it does not need that ticket, whose loss
@@ -189,12 +190,13 @@ static bool dependencies_ran_without(const struct rule_context *ctx, size_t leaf
 	return false;
 }
 
-size_t rules_possible_ticket(const struct rule_context *ctx, size_t leaf, enum place_kind kind)
+size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t leaf,
+				    enum place_kind kind)
 {
 	struct no_place why;
 	if (rules_cib(ctx) != NULL || ctx->causes.tickets.used == 0 ||
 	    ctx->causes.no_quorum != PROBLEM_NO_CAUSE ||
-	    ctx->causes.node_unclean != PROBLEM_NO_CAUSE || rules_lacks_node(ctx, leaf, kind, &why))
+	    ctx->causes.node_unclean != PROBLEM_NO_CAUSE || no_node_can_take(ctx, leaf, kind, &why))
 		return PROBLEM_NO_CAUSE;
 	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
 		const char *ticket = ctx->pacemaker->tickets[i].id;
@@ -220,7 +222,7 @@ static void dependencies_note_ticket(struct rule_context *ctx, const struct depe
 	}
 }
 
-void rules_prepare_waiting(struct rule_context *ctx)
+void dependencies_prepare_waiting(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
 	const struct map *const kept[] = { &ctx->causes.disabled, &ctx->causes.unpromoted };
@@ -256,8 +258,8 @@ static void dependencies_add_groups(struct rule_context *ctx, struct dependencie
 		int32_t group = all[i].parent;
 		if (group >= 0 && all[group].kind == PCMK_GROUP && all[i + 1].parent == group &&
 		    dependencies_is_in_order(ctx->cluster, (size_t)group))
-			dependencies_add_need(ctx, needs, rules_base(ctx, all[i + 1].id),
-					      rules_base(ctx, all[i].id));
+			dependencies_add_need(ctx, needs, resource_facts_base(ctx, all[i + 1].id),
+					      resource_facts_base(ctx, all[i].id));
 	}
 }
 
@@ -377,7 +379,7 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 	rules_concern(ctx, p, THING_APPLICATION, a->resource);
 	rules_set_cause(ctx, p,
 			rules_find(&ctx->causes.application_problems,
-				   rules_id(&ctx->pacemaker->resources[a->unit])));
+				   resource_facts_id(&ctx->pacemaker->resources[a->unit])));
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
 			rules_set_cause(
@@ -399,12 +401,12 @@ static void dependencies_follow_changes(struct rule_context *ctx, const struct c
 		const struct application *a = dependencies_changing(ctx, c->with);
 		if (a != NULL && rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) &&
 		    ctx->items[stopped].cause == PROBLEM_NO_CAUSE &&
-		    rules_failure(ctx, c->resource, NULL) == NULL)
+		    resource_facts_failure(ctx, c->resource, NULL) == NULL)
 			dependencies_follow_change(ctx, stopped, a);
 	}
 }
 
-void rules_set_dependency_causes(struct rule_context *ctx)
+void dependencies_set_causes(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
 	struct dependencies needs = { 0 };
@@ -422,7 +424,7 @@ void rules_set_dependency_causes(struct rule_context *ctx)
 		size_t stopped = dependencies_problem(ctx, needing);
 		if ((rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
 		     rules_has_code(ctx, stopped, PROBLEM_RESOURCE_NOT_PROMOTED)) &&
-		    rules_failure(ctx, needing, NULL) == NULL)
+		    resource_facts_failure(ctx, needing, NULL) == NULL)
 			dependencies_explain_by_each(ctx, &needs, stopped, &needs.items[i]);
 	}
 	dependencies_free(&needs);
@@ -432,11 +434,11 @@ void rules_set_dependency_causes(struct rule_context *ctx)
 static size_t dependencies_find_before(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t first = rules_first_member(ctx, i);
+	size_t first = resource_facts_first_member(ctx, i);
 	if (first == i || !dependencies_is_in_order(ctx->cluster, (size_t)all[i].parent))
 		return PROBLEM_NO_CAUSE;
 	for (size_t before = first; before < i; before++) {
-		const char *id = rules_base(ctx, all[before].id);
+		const char *id = resource_facts_base(ctx, all[before].id);
 		size_t cause = rules_find(&ctx->causes.kept_down, id);
 		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&ctx->causes.waiting, id) : cause;
 		if (cause != PROBLEM_NO_CAUSE)
@@ -445,19 +447,21 @@ static size_t dependencies_find_before(struct rule_context *ctx, size_t i)
 	return PROBLEM_NO_CAUSE;
 }
 
-size_t rules_waits_for(struct rule_context *ctx, size_t i)
+size_t dependencies_waits_for(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
-		size_t cause = rules_find(&ctx->causes.waiting, rules_base(ctx, all[up].id));
+		size_t cause =
+			rules_find(&ctx->causes.waiting, resource_facts_base(ctx, all[up].id));
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
 	size_t cause = dependencies_find_before(ctx, i);
-	size_t machine = rules_configured(ctx, i);
+	size_t machine = resource_facts_configured(ctx, i);
 	return cause != PROBLEM_NO_CAUSE || machine == i
 		       ? cause
-		       : rules_find(&ctx->causes.kept_down, rules_base(ctx, all[machine].id));
+		       : rules_find(&ctx->causes.kept_down,
+				    resource_facts_base(ctx, all[machine].id));
 }
 
 /* The missing step for a ticket: one that is granted to this site may be in standby. */
@@ -472,16 +476,17 @@ static const char *dependencies_ticket_words(const struct rule_context *ctx, con
 	return " must be granted first";
 }
 
-bool rules_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node)
+bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node)
 {
-	size_t cause = rules_waits_for(ctx, leaf);
-	bool guessed = cause == PROBLEM_NO_CAUSE &&
-		       rules_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL) == NULL;
+	size_t cause = dependencies_waits_for(ctx, leaf);
+	bool guessed =
+		cause == PROBLEM_NO_CAUSE &&
+		resource_facts_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL) == NULL;
 	if (guessed)
-		cause = rules_possible_ticket(ctx, leaf, PLACE_RUNNING);
+		cause = dependencies_possible_ticket(ctx, leaf, PLACE_RUNNING);
 	if (cause == PROBLEM_NO_CAUSE)
 		return false;
-	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return true;
@@ -503,10 +508,11 @@ bool rules_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const
 	};
 	rules_concern_subject_of(ctx, p, cause);
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", id);
-	p->command =
-		rules_command(ctx, "crm_resource", "--constraints", "-r",
-			      rules_id(&ctx->pacemaker->resources[rules_configured(ctx, unit)]));
+	p->command = rules_command(
+		ctx, "crm_resource", "--constraints", "-r",
+		resource_facts_id(
+			&ctx->pacemaker->resources[resource_facts_configured(ctx, unit)]));
 	rules_set_cause(ctx, p, cause);
-	rules_note_resource(ctx, leaf);
+	resource_facts_note_problem(ctx, leaf);
 	return true;
 }

@@ -11,21 +11,21 @@
 #include "rules/no_node.h"
 
 /* Finds resources that need one that is kept stopped. Runs after the rules that report those. */
-void rules_prepare_waiting(struct rule_context *ctx);
+void dependencies_prepare_waiting(struct rule_context *ctx);
 
 /* Makes the problem of a needed resource the cause of those that need it. Runs after the rules that report both. */
-void rules_set_dependency_causes(struct rule_context *ctx);
+void dependencies_set_causes(struct rule_context *ctx);
 
 /* The key of a promoted resource in the map `waiting`. */
-const char *rules_promoted_key(const struct rule_context *ctx, const char *id);
+const char *dependencies_promoted_key(const struct rule_context *ctx, const char *id);
 
 /* The problem that keeps leaf `i` stopped though nobody has stopped it, or PROBLEM_NO_CAUSE. */
-size_t rules_waits_for(struct rule_context *ctx, size_t i);
+size_t dependencies_waits_for(struct rule_context *ctx, size_t i);
 
 /* Adds a warning for a resource that waits for another one or for a ticket: somebody wants it so, or this is the passive
  * site. `node`: the only node on which it is down, or NULL. False: it waits for nothing. */
-bool rules_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node);
+bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node);
 
 /* The problem of a ticket that is not granted and may keep leaf `i` down, or PROBLEM_NO_CAUSE. Only for a cluster whose CIB
  * was not read, which has the resources that need a ticket, and only if no other reason is known. */
-size_t rules_possible_ticket(const struct rule_context *ctx, size_t i, enum place_kind kind);
+size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t i, enum place_kind kind);

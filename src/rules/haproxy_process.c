@@ -43,7 +43,7 @@ void rule_process_full(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
 					 source->name, info->connections, info->max_connections);
-		p->command = rules_clients_command(ctx, source->instance);
+		p->command = proxy_views_clients_command(ctx, source->instance);
 		p->command_does = p->command == NULL
 					  ? NULL
 					  : "shows which clients are holding the connections";
@@ -96,7 +96,7 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	};
 	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
-	p->command = rules_clients_command(ctx, source->instance);
+	p->command = proxy_views_clients_command(ctx, source->instance);
 	p->otherwise = rules_words(ctx, "if the traffic is legitimate, raise ", limit->setting,
 				   " in the global section");
 }
@@ -371,7 +371,7 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
 	bool checked = row->state != HAP_STATE_NO_CHECK;
-	struct problem *p = rules_add_row(ctx, at);
+	struct problem *p = proxy_views_add_row(ctx, at);
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
@@ -385,7 +385,7 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 		.whys = checked ? "their health checks pass, so they stay in rotation"
 				: "they have no health check, so they stay in rotation",
 	};
-	p->evidence = rules_error_counters(ctx, &ctx->cluster->proxies[at]);
+	p->evidence = proxy_views_error_counters(ctx, &ctx->cluster->proxies[at]);
 	p->otherwise = checked ? "check the server's own log; \"option httpchk\" on a URL that "
 				 "exercises the application would detect this"
 			       : "add \"check\" to the server line so that HAProxy detects this";
@@ -428,7 +428,7 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 		return;
 	const size_t first = ctx->cluster->services[service - 1].first_server;
 	const char *why = haproxy_process_unnoticed(ctx, first, backend);
-	struct problem *p = why == NULL ? NULL : rules_add_row(ctx, backend);
+	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
 	if (p == NULL)
 		return;
 	size_t cause = rules_last(ctx);
@@ -437,9 +437,10 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 				      .verb = VERB_IS,
 				      .state = "failing nearly every request",
 				      .why = why };
-	p->evidence = rules_error_counters(ctx, &all[backend]);
+	p->evidence = proxy_views_error_counters(ctx, &all[backend]);
 	for (size_t i = first; i < backend; i++) {
-		struct problem *server = rules_added(ctx, rules_server_subject(ctx, all[i].row));
+		struct problem *server =
+			rules_added(ctx, proxy_views_server_subject(ctx, all[i].row));
 		if (server != NULL)
 			rules_set_cause(ctx, server, cause);
 	}

@@ -86,12 +86,12 @@ void rule_operation_pending_long(struct rule_context *ctx)
 		if (!pcmk_is_under_way(r))
 			continue;
 		left--;
-		const char *subject = rules_instance(ctx, i);
+		const char *subject = resource_facts_instance(ctx, i);
 		if (!rules_lasts(ctx, subject, ctx->limits->operation_pending_ms)) {
 			rules_hold_for_resource(ctx, r->id);
 			continue;
 		}
-		struct problem *p = rules_add_leaf(ctx, i);
+		struct problem *p = resource_facts_add_leaf(ctx, i);
 		if (p == NULL)
 			continue;
 		int64_t seen = rules_seen_ms(ctx, subject);
@@ -103,14 +103,15 @@ void rule_operation_pending_long(struct rule_context *ctx)
 					      .verb = VERB_HAS,
 					      .state = rules_words(ctx, "been ", what, " for ",
 								   age) };
-		p->evidence = rules_text(ctx, "pacemaker: %s role=%s pending=%s", rules_id(r),
-					 pcmk_role_name(r->role), text_or(r->pending, ""));
+		p->evidence =
+			rules_text(ctx, "pacemaker: %s role=%s pending=%s", resource_facts_id(r),
+				   pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", r->id);
 		if (pending_is_abandoned(ctx->cluster, i)) {
 			p->said.why =
 				"the monitor was removed while it ran, and only its record is left";
 			p->command = rules_command(ctx, "crm_resource", "--refresh", "--resource",
-						   rules_base(ctx, r->id));
+						   resource_facts_base(ctx, r->id));
 		}
 		p->since_ms = seen;
 		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
@@ -190,7 +191,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 {
 	const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 	const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
-	struct problem *p = rules_add_proxy(ctx, proxy);
+	struct problem *p = proxy_views_add_proxy(ctx, proxy);
 	if (p == NULL)
 		return;
 	/* For a server that is up the check only reports success. */
@@ -202,7 +203,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		.state = rules_words(ctx, "down ",
 				     downs == 1 ? "once" : rules_text(ctx, "%zu times", downs),
 				     " in the last ", CLOCK_DURATION(ctx->limits->flap_window_ms)),
-		.reason = up ? "now up" : rules_check_words(ctx, proxy->row),
+		.reason = up ? "now up" : proxy_views_check_words(ctx, proxy->row),
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64,
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
@@ -212,8 +213,8 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		p->severity = SEVERITY_INFO;
 		p->said.reason = "now stable";
 	}
-	rules_set_cause(ctx, p, rules_down_cause(ctx, i));
-	map_add(&ctx->rule_servers, subject, i);
+	rules_set_cause(ctx, p, proxy_views_down_cause(ctx, i));
+	map_add(&ctx->run.servers, subject, i);
 }
 
 /* The machine of a server: its node, else its address, else its name, which is mostly the host's. */
@@ -239,10 +240,10 @@ static int64_t history_reported_ms(const struct rule_context *ctx, const struct 
 static void history_join_flapping(struct rule_context *ctx)
 {
 	struct map first_of = { 0 };
-	size_t begin = ctx->count - ctx->rule_count;
-	const char **machines = arena_array(ctx->scratch, ctx->rule_count, sizeof(*machines));
+	size_t begin = ctx->count - ctx->run.added;
+	const char **machines = arena_array(ctx->scratch, ctx->run.added, sizeof(*machines));
 	for (size_t i = begin; i < ctx->count; i++) {
-		size_t row = map_get(&ctx->rule_servers, ctx->items[i].subject);
+		size_t row = map_get(&ctx->run.servers, ctx->items[i].subject);
 		const char *machine = history_machine(ctx, &ctx->cluster->proxies[row]);
 		size_t first = map_add_or_get(&first_of, machine, i);
 		if (history_reported_ms(ctx, &ctx->items[i]) <
@@ -262,7 +263,7 @@ void rule_server_flapping(struct rule_context *ctx)
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->down_count == 0)
 			continue;
-		const char *subject = rules_server_subject(ctx, proxy->row);
+		const char *subject = proxy_views_server_subject(ctx, proxy->row);
 		size_t downs = history_flapping_downs(ctx, row, subject);
 		if (downs > 0)
 			history_add_flapping(ctx, i, subject, downs);
@@ -279,7 +280,7 @@ void rule_queue_growing(struct rule_context *ctx)
 		if ((proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND) ||
 		    row == NULL || row->queue_rising < ctx->limits->queue_readings)
 			continue;
-		struct problem *p = rules_add_proxy(ctx, proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -305,7 +306,7 @@ void rule_drain_lost(struct rule_context *ctx)
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
 		    ctx->now_ms - row->drain_lost_ms >= ctx->limits->drain_lost_ms)
 			continue;
-		struct problem *p = rules_add_proxy(ctx, proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){

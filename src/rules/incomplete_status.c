@@ -36,7 +36,7 @@ void rule_servers_hidden(struct rule_context *ctx)
 		/* A query for backends alone returns no server at all. */
 		if (there == 0 || there >= count)
 			continue;
-		struct problem *p = rules_add_row(ctx, service->backend_row);
+		struct problem *p = proxy_views_add_row(ctx, service->backend_row);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -62,7 +62,7 @@ void rule_server_state_unknown(struct rule_context *ctx)
 		if (row->type != HAP_SERVER || row->state != HAP_STATE_UNKNOWN ||
 		    row->status == NULL || row->status[0] == '\0')
 			continue;
-		struct problem *p = rules_add_proxy(ctx, proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "server",

@@ -42,7 +42,7 @@ void rule_job(struct rule_context *ctx)
 	p->command = "holter job";
 }
 
-bool rule_job_is_on(const struct rule_context *ctx, const char *node)
+bool jobs_is_working_on(const struct rule_context *ctx, const char *node)
 {
 	const struct cib *cib = rules_cib(ctx);
 	const char *at = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-value-node");

@@ -11,7 +11,7 @@
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
-#include "rules/down_addresses.h"
+#include "rules/down_resources.h"
 #include "rules/list.h"
 #include "rules/no_node.h"
 #include "rules/resource_facts.h"
@@ -26,7 +26,7 @@ static bool kept_stopped_is_disabled_leaf(const struct pcmk_resource *leaf)
 static size_t kept_stopped_disabled_whole(const struct rule_context *ctx, size_t leaf)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t whole = rules_whole(ctx->pacemaker, leaf, kept_stopped_is_disabled_leaf);
+	size_t whole = resource_facts_whole(ctx->pacemaker, leaf, kept_stopped_is_disabled_leaf);
 	for (int32_t up = all[whole].parent; up >= 0; up = all[up].parent) {
 		if (all[up].disabled == TRI_TRUE &&
 		    placement_role(ctx->cluster, (size_t)up, NULL) == PCMK_ROLE_STOPPED)
@@ -65,9 +65,9 @@ static const char *kept_stopped_missed_address(struct rule_context *ctx, size_t 
 	for (size_t i = whole; i < end; i++) {
 		if (pcmk_is_running(&ctx->pacemaker->resources[i]))
 			continue;
-		rules_note_down(ctx, i);
+		down_resources_note(ctx, i);
 		if (first == NULL)
-			first = rules_address(ctx, i);
+			first = down_resources_address(ctx, i);
 	}
 	return first;
 }
@@ -76,13 +76,13 @@ static const char *kept_stopped_missed_address(struct rule_context *ctx, size_t 
 static struct statement kept_stopped_describe_running(struct rule_context *ctx, size_t whole,
 						      size_t end)
 {
-	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
 	const char *address = NULL;
 	bool managed = ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
 		       ctx->causes.no_quorum == PROBLEM_NO_CAUSE;
 	for (size_t i = whole; i < end; i++) {
 		managed = managed && ctx->pacemaker->resources[i].managed != TRI_FALSE;
-		address = text_or(address, rules_address(ctx, i));
+		address = text_or(address, down_resources_address(ctx, i));
 	}
 	if (!managed)
 		return (struct statement){ .name = id,
@@ -117,7 +117,7 @@ void rule_target_role_stopped(struct rule_context *ctx)
 		size_t whole = kept_stopped_disabled_whole(ctx, i);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		const char *address = kept_stopped_missed_address(ctx, whole, done);
@@ -130,16 +130,16 @@ void rule_target_role_stopped(struct rule_context *ctx)
 				.verb = VERB_IS,
 				.state = "down",
 				.is_down = true,
-				.why = rules_words(ctx,
-						   r->kind == PCMK_GROUP ? "group " : "resource ",
-						   rules_id(r), " is disabled (target-role)"),
+				.why = rules_words(
+					ctx, r->kind == PCMK_GROUP ? "group " : "resource ",
+					resource_facts_id(r), " is disabled (target-role)"),
 			};
 		else
-			p->said = (struct statement){ .name = rules_id(r),
+			p->said = (struct statement){ .name = resource_facts_id(r),
 						      .verb = VERB_IS,
 						      .state = "disabled (target-role=Stopped)" };
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->causes.disabled, rules_id(r), rules_last(ctx));
+		map_add(&ctx->causes.disabled, resource_facts_id(r), rules_last(ctx));
 		kept_stopped_explain_connection(ctx, p);
 	}
 }
@@ -160,21 +160,21 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 		if (i < done || !pcmk_is_told_to_follow(&ctx->pacemaker->resources[i]) ||
 		    !kept_stopped_is_in_promotable(ctx->pacemaker, i))
 			continue;
-		size_t whole = rules_whole(ctx->pacemaker, i, pcmk_is_told_to_follow);
+		size_t whole = resource_facts_whole(ctx->pacemaker, i, pcmk_is_told_to_follow);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		bool leads = placement_role(ctx->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
 		p->said = (struct statement){
-			.name = rules_id(r),
+			.name = resource_facts_id(r),
 			.verb = VERB_IS,
 			.state = leads ? "still promoted despite target-role=Unpromoted"
 				       : "kept unpromoted by target-role",
 		};
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->causes.unpromoted, rules_id(r), rules_last(ctx));
+		map_add(&ctx->causes.unpromoted, resource_facts_id(r), rules_last(ctx));
 	}
 }
 
@@ -190,13 +190,13 @@ static bool kept_stopped_is_left_down(const struct pcmk_resource *leaf)
 static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
 	struct no_place nowhere;
-	if (!rules_lacks_node(ctx, leaf, PLACE_RUNNING, &nowhere))
+	if (!no_node_can_take(ctx, leaf, PLACE_RUNNING, &nowhere))
 		return;
 	p->said.why = rules_words(ctx, p->said.why, " and no node can run it: ",
-				  rules_no_place_words(ctx, p, leaf, &nowhere, "it"));
+				  no_node_words(ctx, p, leaf, &nowhere, "it"));
 	p->said.whys = rules_words(ctx, p->said.whys, " and no node can run them: ",
-				   rules_no_place_words(ctx, NULL, leaf, &nowhere, "each"));
-	const char *shown = rules_no_place_command(ctx, &nowhere, p->subject);
+				   no_node_words(ctx, NULL, leaf, &nowhere, "each"));
+	const char *shown = no_node_command(ctx, &nowhere, p->subject);
 	if (nowhere.by_person)
 		rules_in_turn(p, p->command, ctx->items[nowhere.easiest].command);
 	else if (nowhere.cause != PROBLEM_NO_CAUSE)
@@ -210,8 +210,9 @@ static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *
  * resources. */
 static bool kept_stopped_needs_cleanup(const struct rule_context *ctx, size_t leaf)
 {
-	const struct cib_resource *r = rules_cib_resource(ctx, leaf);
-	if (!rules_calls_for(r, NULL, "stop") && !rules_calls_for(r, NULL, "block"))
+	const struct cib_resource *r = resource_facts_cib(ctx, leaf);
+	if (!resource_facts_calls_for(r, NULL, "stop") &&
+	    !resource_facts_calls_for(r, NULL, "block"))
 		return false;
 	for (size_t h = cluster_history_first(ctx->cluster, leaf); h != CLUSTER_NONE;
 	     h = cluster_history_next(ctx->cluster, h)) {
@@ -245,9 +246,9 @@ static bool kept_stopped_may_be_fence_device(const struct pacemaker *pacemaker, 
 
 static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, size_t leaf)
 {
-	const char *id = rules_id(&ctx->pacemaker->resources[whole]);
-	const char *failed = rules_base(ctx, ctx->pacemaker->resources[leaf].id);
-	const struct pcmk_failure *failure = rules_failure(ctx, failed, NULL);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
+	const char *failed = resource_facts_base(ctx, ctx->pacemaker->resources[leaf].id);
+	const struct pcmk_failure *failure = resource_facts_failure(ctx, failed, NULL);
 	bool all = ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
@@ -257,7 +258,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 		.verb = VERB_IS,
 		.state = "down",
 		.is_down = true,
-		.reason = rules_failure_reason(ctx, failure),
+		.reason = resource_facts_failure_reason(ctx, failure),
 		.why = all ? "Pacemaker will not start it in maintenance mode" : "it is unmanaged",
 		.whys = all ? "Pacemaker will not start them in maintenance mode"
 			    : "they are unmanaged",
@@ -273,19 +274,19 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
 	p->command = all ? ctx->items[ctx->causes.maintenance_mode].command
-			 : rules_manage_command(ctx, whole);
-	const char *cleanup = rules_next_command(ctx, failed, true);
+			 : resource_facts_manage_command(ctx, whole);
+	const char *cleanup = resource_facts_next_command(ctx, failed, true);
 	if (failure != NULL || kept_stopped_has_failed_too_often(ctx, leaf) ||
 	    kept_stopped_needs_cleanup(ctx, leaf))
 		rules_in_turn(p, p->command, cleanup);
 	else if (!all)
 		kept_stopped_add_no_place(ctx, p, leaf);
 	if (!all && p->otherwise_command != NULL)
-		p->manages_first = rules_manage_target(ctx, whole);
+		p->manages_first = resource_facts_manage_target(ctx, whole);
 }
 
 /* Failed resources have a problem already. */
-void rules_find_left_down(struct rule_context *ctx)
+void kept_stopped_find_left_down(struct rule_context *ctx)
 {
 	size_t done = 0; /* resources below this index are checked */
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
@@ -294,19 +295,19 @@ void rules_find_left_down(struct rule_context *ctx)
 		    pcmk_is_kept_stopped(ctx->pacemaker, i) ||
 		    placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
 			continue;
-		size_t whole = rules_whole(ctx->pacemaker, i, kept_stopped_is_left_down);
+		size_t whole = resource_facts_whole(ctx->pacemaker, i, kept_stopped_is_left_down);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 		if (rules_find(&ctx->causes.resource_problems,
 			       ctx->pacemaker->resources[whole].id) != PROBLEM_NO_CAUSE)
 			continue;
 		/* Pacemaker would not start it even if it managed it. */
-		if (rules_waits_for(ctx, i) != PROBLEM_NO_CAUSE) {
-			rules_add_waiting(ctx, i, whole, NULL);
+		if (dependencies_waits_for(ctx, i) != PROBLEM_NO_CAUSE) {
+			dependencies_add_waiting(ctx, i, whole, NULL);
 			continue;
 		}
 		kept_stopped_add_left_down(ctx, whole, i);
-		rules_note_down(ctx, i);
-		rules_note_resource(ctx, i);
+		down_resources_note(ctx, i);
+		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -323,9 +324,9 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[i];
 		if (i < done || !kept_stopped_is_locked(leaf) || pcmk_is_running(leaf))
 			continue;
-		size_t whole = rules_whole(ctx->pacemaker, i, kept_stopped_is_locked);
+		size_t whole = resource_facts_whole(ctx->pacemaker, i, kept_stopped_is_locked);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
-		const char *id = rules_id(&ctx->pacemaker->resources[whole]);
+		const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
 		struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;
@@ -340,12 +341,12 @@ void rule_shutdown_lock(struct rule_context *ctx)
 					    ", which was shut down")
 		};
 		p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped locked_to=%s",
-					 rules_id(leaf), leaf->locked_to);
+					 resource_facts_id(leaf), leaf->locked_to);
 		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
 		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
 		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, leaf->locked_to));
-		rules_note_resource(ctx, i);
+		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -363,7 +364,7 @@ void rule_resource_disabled(struct rule_context *ctx)
 			count += pcmk_is_leaf(&ctx->pacemaker->resources[l]) &&
 				 !pcmk_is_running(&ctx->pacemaker->resources[l]);
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-		const char *id = rules_id(r);
+		const char *id = resource_facts_id(r);
 		struct problem *p = count == 0 ? NULL : rules_add(ctx, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;

@@ -33,7 +33,7 @@
 static const char *listeners_name(struct rule_context *ctx, const struct path_listener *broken)
 {
 	if (broken->resource != CLUSTER_NONE)
-		return rules_base(ctx, ctx->pacemaker->resources[broken->resource].id);
+		return resource_facts_base(ctx, ctx->pacemaker->resources[broken->resource].id);
 	return service_name(&(struct node_service){ .unit = broken->listener->name }, ctx->arena);
 }
 
@@ -65,8 +65,8 @@ static struct problem *listeners_add_problem(struct rule_context *ctx,
 	const char *host = first->host->name;
 	if (first->server != CLUSTER_NONE) {
 		const size_t backend =
-			ctx->cluster->services[rules_service(ctx, first->server)].backend_row;
-		return rules_add_row(ctx, is_alone ? first->server : backend);
+			ctx->cluster->services[proxy_views_service(ctx, first->server)].backend_row;
+		return proxy_views_add_row(ctx, is_alone ? first->server : backend);
 	}
 	if (first->resource != CLUSTER_NONE)
 		return is_alone ? rules_add_on_node(ctx, name, host)
@@ -233,7 +233,7 @@ static void listeners_explain_resource(struct rule_context *ctx, size_t cause)
 	}
 }
 
-void rules_set_listener_causes(struct rule_context *ctx)
+void listeners_set_causes(struct rule_context *ctx)
 {
 	if (ctx->path->listeners.count == 0)
 		return;
@@ -291,7 +291,7 @@ static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t 
 	const struct hop *hop = path_hop(ctx->path, database);
 	const struct node_service *unit = service_behind(ctx->cluster, server);
 	const char *client = text_or(service_name(unit, ctx->arena), server->row->proxy);
-	struct problem *p = rules_add_row(ctx, ctx->cluster->services[hop->at].backend_row);
+	struct problem *p = proxy_views_add_row(ctx, ctx->cluster->services[hop->at].backend_row);
 	if (p == NULL)
 		return NULL;
 	p->severity = SEVERITY_WARNING;
@@ -331,7 +331,7 @@ static void listeners_blame_database(struct rule_context *ctx, size_t effect)
 		p = listeners_add_refusal(ctx, database, server);
 	if (p == NULL)
 		return;
-	if (map_add(&ctx->rule_servers, server->row->proxy, 0))
+	if (map_add(&ctx->run.servers, server->row->proxy, 0))
 		hop->fault = hop->fault == FAULT_NONE ? FAULT_SOME_ERRORS : FAULT_ERRORS;
 	service_path_set_cause(ctx, effect, (size_t)(p - ctx->items));
 }
@@ -386,13 +386,13 @@ static void listeners_compare_keys(struct rule_context *ctx, const struct cluste
 		unlike += !listeners_has_key(&peer->facts->keys, host->facts->keys.primary) ||
 			  !listeners_has_key(&host->facts->keys, peer->facts->keys.primary);
 	}
-	if (2 * unlike <= peers || !map_add(&ctx->rule_servers, host->name, 0))
+	if (2 * unlike <= peers || !map_add(&ctx->run.servers, host->name, 0))
 		return;
 	const char *directory = arena_strdup(ctx->arena, host->facts->keys.directory);
 	struct problem *p =
-		rules_settles(ctx, rules_server_subject(ctx, ctx->cluster->proxies[row].row),
+		rules_settles(ctx, proxy_views_server_subject(ctx, ctx->cluster->proxies[row].row),
 			      REPORT_MS)
-			? rules_add_row(ctx, row)
+			? proxy_views_add_row(ctx, row)
 			: NULL;
 	if (p == NULL)
 		return;

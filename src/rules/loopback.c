@@ -37,8 +37,8 @@ void rule_corosync_loopback(struct rule_context *ctx)
 				    : NULL;
 	if (p == NULL)
 		return;
-	const char *name = rules_here(ctx);
-	rules_concern_here(ctx, p);
+	const char *name = quorum_name_here(ctx);
+	quorum_concern_here(ctx, p);
 	p->said = (struct statement){ .name = rules_words(ctx, "corosync on ", name),
 				      .verb = VERB_CANNOT,
 				      .state = "reach other nodes",

@@ -16,7 +16,7 @@
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
-#include "rules/server_units.h"
+#include "rules/server_facts.h"
 
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *ctx)
@@ -32,7 +32,7 @@ static void lost_requests_count_astray(struct rule_context *ctx)
 	}
 }
 
-void rules_prepare_served(struct rule_context *ctx)
+void lost_requests_prepare(struct rule_context *ctx)
 {
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		enum hap_type type = ctx->cluster->proxies[i].row->type;
@@ -96,7 +96,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 						 const struct served_side *side, const char *state)
 {
 	const struct hap_row *row = side->proxy->row;
-	struct problem *p = rules_add_proxy(ctx, side->proxy);
+	struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
 	if (p == NULL)
 		return NULL;
 	p->of_clients = true;
@@ -136,13 +136,13 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	if (silent != 1)
 		return;
 	const struct hap_row *server = ctx->cluster->proxies[last].row;
-	rules_concern_server(ctx, p, last);
+	proxy_views_concern_server(ctx, p, last);
 	p->said.why = rules_words(ctx, "server ", server->name,
 				  " accepts them but has stopped responding");
 	if (others > 0)
 		p->command = rules_command(ctx, "holter", "do", "server-maint",
-					   rules_server_subject(ctx, server));
-	rules_add_service(ctx, p, last);
+					   proxy_views_server_subject(ctx, server));
+	server_facts_add_unit(ctx, p, last);
 }
 
 /* `ended_ms`: when the last request failed, if the service has recovered in every HAProxy; else CLOCK_UNKNOWN. */
@@ -180,15 +180,16 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	/* A lost node is the cause if clients lose requests to its servers. */
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
-		rules_set_cause(ctx, p, rules_node_cause(ctx, row - i));
+		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row - i));
 	rules_set_cause(ctx, p,
 			rules_find(&ctx->haproxy.backend_problems, side->proxy->row->proxy));
-	p->evidence = rules_error_counters(ctx, side->proxy);
+	p->evidence = proxy_views_error_counters(ctx, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, side, p);
 	/* The problem of a server that fails its requests is listed below that of its clients. */
 	for (size_t i = 1; i <= side->servers; i++) {
-		const char *server = rules_server_subject(ctx, ctx->cluster->proxies[row - i].row);
+		const char *server =
+			proxy_views_server_subject(ctx, ctx->cluster->proxies[row - i].row);
 		rules_set_cause_to_last(ctx, rules_find(&ctx->haproxy.server_problems, server));
 	}
 }
@@ -205,7 +206,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
 		    requests_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
 			continue;
-		struct problem *p = rules_add_proxy(ctx, side->proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
@@ -221,7 +222,7 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		p->evidence =
 			rules_text(ctx, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
 				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
-		p->command = rules_clients_command(ctx, side->proxy->instance);
+		p->command = proxy_views_clients_command(ctx, side->proxy->instance);
 		p->otherwise = "if the traffic is legitimate, raise this frontend's maxconn";
 	}
 }
@@ -258,7 +259,7 @@ void rule_tls_refused(struct rule_context *ctx)
 		if (side->proxy->row->type != HAP_FRONTEND ||
 		    !lost_requests_tls_fails_anew(ctx, side))
 			continue;
-		struct problem *p = rules_add_proxy(ctx, side->proxy);
+		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
 		if (p == NULL)
 			continue;
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
@@ -320,7 +321,7 @@ void rule_requests_lost(struct rule_context *ctx)
 			continue;
 		const struct served_loss loss = requests_count_loss(way, side);
 		size_t first = loss.all == 0 ? i
-					     : map_add_or_get(&ctx->rule_servers,
+					     : map_add_or_get(&ctx->run.servers,
 							      side->proxy->row->proxy, i);
 		requests_loss_add(&losses[first], &loss);
 		if (loss.lost == 0 || ended_ms[first] == CLOCK_UNKNOWN)

@@ -27,7 +27,7 @@ struct step_names {
 /* The resource in the current CIB, or NULL. */
 static const struct cib_resource *next_step_cib(const struct step_names *names)
 {
-	return rules_cib_resource(names->ctx, names->resource);
+	return resource_facts_cib(names->ctx, names->resource);
 }
 
 /* The parameter whose value is a path in the reason, or NULL. */
@@ -53,7 +53,7 @@ static const char *next_step_find_name(void *user, const char *name)
 	const struct pcmk_resource *r = &pacemaker->resources[names->resource];
 	size_t unit = pcmk_unit(pacemaker, names->resource);
 	if (strcmp(name, "resource") == 0)
-		return rules_base(names->ctx, r->id);
+		return resource_facts_base(names->ctx, r->id);
 	if (strcmp(name, "node") == 0)
 		return names->failure->node;
 	if (strcmp(name, "clone") == 0)
@@ -120,10 +120,11 @@ static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *
 	if (failure == NULL)
 		return false;
 	names->resource = cluster_resource_first(ctx->cluster, failure->resource);
-	names->reason = rules_exit_reason(failure);
+	names->reason = resource_facts_exit_reason(failure);
 	if (names->reason == NULL && ctx->acks != NULL)
-		names->reason = recalled_reason(ctx->acks, rules_base(ctx, failure->resource),
-						failure->node, failure->last_change.ms);
+		names->reason =
+			recalled_reason(ctx->acks, resource_facts_base(ctx, failure->resource),
+					failure->node, failure->last_change.ms);
 	if (names->resource == CLUSTER_NONE || names->reason == NULL ||
 	    ctx->pacemaker->resources[names->resource].agent == NULL)
 		return false;
@@ -176,15 +177,15 @@ static void next_step_offer_log(struct rule_context *ctx, struct problem *p,
 
 	    failure->key == NULL || failure->node == NULL)
 		return;
-	const char *log = rules_log_command(ctx, failure->node, rules_base(ctx, failure->resource),
-					    failure->key);
+	const char *log = rules_log_command(
+		ctx, failure->node, resource_facts_base(ctx, failure->resource), failure->key);
 	rules_put_first(p, log,
 			names->reason == NULL ? "once you know the cause"
 					      : "once the cause is fixed");
 }
 
-void rules_offer_look(struct rule_context *ctx, struct problem *p,
-		      const struct pcmk_failure *failure)
+void next_step_offer_look(struct rule_context *ctx, struct problem *p,
+			  const struct pcmk_failure *failure)
 {
 	struct step_names known;
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
@@ -197,14 +198,14 @@ void rules_offer_look(struct rule_context *ctx, struct problem *p,
 static void next_step_offer_any(struct rule_context *ctx, struct problem *p, const char *resource,
 				const char *node, const struct pcmk_failure *failure, bool retries)
 {
-	const char *recovery = rules_recovery_command(ctx, resource, node);
+	const char *recovery = resource_facts_recovery_command(ctx, resource, node);
 	struct step_names known;
 	bool is_known = next_step_find(ctx, failure, &known);
 	if (recovery != NULL)
 		p->command = recovery;
 	if (known.resource == CLUSTER_NONE)
 		return;
-	p->lacks_reason = rules_exit_reason(failure) == NULL;
+	p->lacks_reason = resource_facts_exit_reason(failure) == NULL;
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
 	/* Explains the agent's message, which was written for its author. A sign is listed below a problem that has the
 	 * explanation already. */
@@ -219,14 +220,14 @@ static void next_step_offer_any(struct rule_context *ctx, struct problem *p, con
 		next_step_offer_log(ctx, p, &known);
 }
 
-void rules_offer_step(struct rule_context *ctx, struct problem *p, const char *resource,
-		      const char *node, const struct pcmk_failure *failure)
+void next_step_offer_fix(struct rule_context *ctx, struct problem *p, const char *resource,
+			 const char *node, const struct pcmk_failure *failure)
 {
 	next_step_offer_any(ctx, p, resource, node, failure, true);
 }
 
-void rules_offer_known_step(struct rule_context *ctx, struct problem *p, const char *resource,
-			    const char *node, const struct pcmk_failure *failure)
+void next_step_offer_known(struct rule_context *ctx, struct problem *p, const char *resource,
+			   const char *node, const struct pcmk_failure *failure)
 {
 	next_step_offer_any(ctx, p, resource, node, failure, false);
 }

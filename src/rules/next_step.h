@@ -14,13 +14,13 @@
 /* Explains the reason of a failure, and puts the command that removes the cause before the problem's cleanup: after a
  * cleanup alone it would fail again. If the agent gave no reason, the log comes first. The guided recovery of a resource on a node
  * (NULL: any) replaces both. `failure` can be NULL. */
-void rules_offer_step(struct rule_context *ctx, struct problem *p, const char *resource,
-		      const char *node, const struct pcmk_failure *failure);
+void next_step_offer_fix(struct rule_context *ctx, struct problem *p, const char *resource,
+			 const char *node, const struct pcmk_failure *failure);
 
 /* Puts the command that shows the cause of a past failure before the problem's cleanup: the log, if the agent gave no reason. */
-void rules_offer_look(struct rule_context *ctx, struct problem *p,
-		      const struct pcmk_failure *failure);
+void next_step_offer_look(struct rule_context *ctx, struct problem *p,
+			  const struct pcmk_failure *failure);
 
-/* As rules_offer_step(), for a command that is no cleanup or refresh: the log need not be read before it. */
-void rules_offer_known_step(struct rule_context *ctx, struct problem *p, const char *resource,
-			    const char *node, const struct pcmk_failure *failure);
+/* As next_step_offer_fix(), for a command that is no cleanup or refresh: the log need not be read before it. */
+void next_step_offer_known(struct rule_context *ctx, struct problem *p, const char *resource,
+			   const char *node, const struct pcmk_failure *failure);

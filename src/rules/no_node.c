@@ -56,7 +56,7 @@ static struct place no_node_find_refusal(const struct rule_context *ctx, size_t 
 /* Whether a group member waits for an earlier one that has no place on a node. */
 static bool no_node_is_held_up(const struct rule_context *ctx, size_t i, size_t n)
 {
-	for (size_t k = rules_first_member(ctx, i); k < i; k++) {
+	for (size_t k = resource_facts_first_member(ctx, i); k < i; k++) {
 		enum place_reason own = no_node_find_refusal(ctx, k, n).reason;
 		if (!pcmk_is_running(&ctx->pacemaker->resources[k]) && own != PLACE_OPEN &&
 		    own <= PLACE_FAILED)
@@ -121,7 +121,7 @@ static size_t no_node_guest_cause(const struct rule_context *ctx, size_t i, size
 	    (!needed && !placement_is_preferred(ctx->cluster, i, node->name)))
 		return PROBLEM_NO_CAUSE;
 	return rules_find(&ctx->causes.kept_down,
-			  rules_base(ctx, ctx->pacemaker->resources[container].id));
+			  resource_facts_base(ctx, ctx->pacemaker->resources[container].id));
 }
 
 /* Whether a node that takes other resources refuses one until the configuration or the node changes. Constraints and
@@ -231,7 +231,7 @@ static bool no_node_has_no_leader(const struct rule_context *ctx, size_t i, stru
 	return why->ban != NULL || why->cause != PROBLEM_NO_CAUSE;
 }
 
-bool rules_lacks_node(const struct rule_context *ctx, size_t i, enum place_kind kind,
+bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind kind,
 		      struct no_place *why)
 {
 	*why = (struct no_place){ .cause = PROBLEM_NO_CAUSE,
@@ -299,15 +299,15 @@ static const char *no_node_rule_words(struct rule_context *ctx, const struct pcm
 		ban == NULL ? NULL : cib_rule_find(rules_cib(ctx), ban->id, &constraint);
 	if (rule == NULL || constraint->node != NULL)
 		return "";
-	return rules_text(ctx, " (constraint %s: %s)", rules_ban_name(ctx, ban),
+	return rules_text(ctx, " (constraint %s: %s)", no_node_ban_name(ctx, ban),
 			  phrase_rule(rule, ctx->arena));
 }
 
 /* Reasons that are written out before the rest is counted. */
 #define REASONS_MOST 3
 
-const char *rules_no_place_words(struct rule_context *ctx, struct problem *p, size_t i,
-				 const struct no_place *why, const char *it)
+const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
+			  const struct no_place *why, const char *it)
 {
 	struct statement *reasons =
 		arena_array(ctx->arena, ctx->cluster->node_count, sizeof(*reasons));
@@ -337,8 +337,7 @@ const char *rules_no_place_words(struct rule_context *ctx, struct problem *p, si
 			   no_node_rule_words(ctx, why->ban));
 }
 
-const char *rules_no_place_command(struct rule_context *ctx, const struct no_place *why,
-				   const char *id)
+const char *no_node_command(struct rule_context *ctx, const struct no_place *why, const char *id)
 {
 	if (why->ban != NULL || why->kept_apart || why->held == PLACE_NOT_LET)
 		return rules_command(ctx, "crm_resource", "--constraints", "-r", id);
@@ -356,22 +355,22 @@ static const char *no_node_timed_constraint(const struct rule_context *ctx, size
 	return rules_cib(ctx) == NULL ? NULL : placement_timed_constraint(ctx->cluster, i);
 }
 
-void rules_explain_no_place(struct rule_context *ctx, struct problem *p, size_t i,
-			    const struct no_place *why, bool failed)
+void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
+		     const struct no_place *why, bool failed)
 {
 	/* Constraints name a bundle, not the resources that Pacemaker creates for it. */
 	size_t asked = placement_carries(ctx->cluster, i) ? pcmk_unit(ctx->pacemaker, i)
-							  : rules_configured(ctx, i);
+							  : resource_facts_configured(ctx, i);
 	const char *timed = why->ban == NULL ? NULL : no_node_timed_constraint(ctx, i);
-	p->said.why = rules_no_place_words(ctx, p, i, why, "it");
-	p->said.whys = rules_no_place_words(ctx, NULL, i, why, "each");
-	if (timed != NULL && strcmp(rules_ban_name(ctx, why->ban), timed) == 0)
+	p->said.why = no_node_words(ctx, p, i, why, "it");
+	p->said.whys = no_node_words(ctx, NULL, i, why, "each");
+	if (timed != NULL && strcmp(no_node_ban_name(ctx, why->ban), timed) == 0)
 		p->said.then =
 			rules_words(ctx, "constraint ", timed, " applies only at certain times");
 	if (failed)
 		return;
-	const char *id = rules_base(ctx, ctx->pacemaker->resources[asked].id);
-	p->command = text_or(rules_no_place_command(ctx, why, id), p->command);
+	const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[asked].id);
+	p->command = text_or(no_node_command(ctx, why, id), p->command);
 	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].command != NULL)
 		rules_copy_steps(p, &ctx->items[why->easiest]);
 	else if (why->both[1] != PROBLEM_NO_CAUSE)
@@ -380,7 +379,7 @@ void rules_explain_no_place(struct rule_context *ctx, struct problem *p, size_t 
 	rules_set_cause(ctx, p, why->cause);
 }
 
-const char *rules_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n)
+const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n)
 {
 	char words[256];
 	const struct place place = place_judge(ctx->cluster, i, n, PLACE_RUNNING);
@@ -388,7 +387,7 @@ const char *rules_explain_held(struct rule_context *ctx, struct problem *p, size
 		return NULL;
 	const struct no_place why = { .held = place.reason, .held_on = n };
 	rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[n].name);
-	p->command = text_or(rules_no_place_command(ctx, &why, p->subject), p->command);
+	p->command = text_or(no_node_command(ctx, &why, p->subject), p->command);
 	return rules_words(ctx, ctx->cluster->nodes[n].name, " ",
 			   placement_describe(&place, words, sizeof(words)));
 }
@@ -436,7 +435,7 @@ static size_t no_node_find_coming(const struct rule_context *ctx, size_t needed,
 	return CLUSTER_NONE;
 }
 
-size_t rules_follows(const struct rule_context *ctx, size_t i)
+size_t no_node_follows(const struct rule_context *ctx, size_t i)
 {
 	size_t needed = i;
 	bool together = true;
@@ -453,7 +452,7 @@ size_t rules_follows(const struct rule_context *ctx, size_t i)
 	return CLUSTER_NONE;
 }
 
-const char *rules_follows_words(struct rule_context *ctx, size_t needed)
+const char *no_node_follows_words(struct rule_context *ctx, size_t needed)
 {
 	static const char *const words[PCMK_ROLE_COUNT] = {
 		[PCMK_ROLE_STARTING] = " is still starting",
@@ -461,7 +460,8 @@ const char *rules_follows_words(struct rule_context *ctx, size_t needed)
 		[PCMK_ROLE_MIGRATING] = " is still moving",
 	};
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[needed];
-	return rules_words(ctx, rules_id(r), text_or(words[r->role], " is still being probed"));
+	return rules_words(ctx, resource_facts_id(r),
+			   text_or(words[r->role], " is still being probed"));
 }
 
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
@@ -472,7 +472,7 @@ static const char *no_node_circle_words(struct rule_context *ctx, struct problem
 	if (!placement_find_circle(ctx->cluster, i, &circle))
 		return NULL;
 	for (size_t k = 0; k < circle.count; k++) {
-		names[k + 1] = rules_unit_id(ctx, circle.others[k]);
+		names[k + 1] = resource_facts_unit_id(ctx, circle.others[k]);
 		rules_concern(ctx, p, THING_RESOURCE, names[k + 1]);
 	}
 	rules_concern(ctx, p, THING_NODE, circle.guest);
@@ -487,7 +487,7 @@ static const char *no_node_circle_words(struct rule_context *ctx, struct problem
 			   " are waiting for each other");
 }
 
-void rules_explain_circle(struct rule_context *ctx, struct problem *p, size_t i)
+void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t i)
 {
 	if (p->said.reason != NULL)
 		return;
@@ -502,7 +502,7 @@ void rules_explain_circle(struct rule_context *ctx, struct problem *p, size_t i)
 	p->command = rules_command(ctx, "crm_resource", "--constraints", "-r", p->subject);
 }
 
-const char *rules_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban)
+const char *no_node_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban)
 {
 	const struct cib_constraint *constraint;
 	if (cib_rule_find(rules_cib(ctx), ban->id, &constraint) != NULL && constraint->id != NULL)
@@ -510,8 +510,8 @@ const char *rules_ban_name(const struct rule_context *ctx, const struct pcmk_ban
 	return text_or(ban->id, "?");
 }
 
-bool rules_is_ban_by(const struct rule_context *ctx, const struct pcmk_ban *ban,
-		     const char *attribute)
+bool no_node_is_ban_by(const struct rule_context *ctx, const struct pcmk_ban *ban,
+		       const char *attribute)
 {
 	const struct cib_constraint *constraint;
 	const struct cib_rule *rule = cib_rule_find(rules_cib(ctx), ban->id, &constraint);

@@ -21,39 +21,38 @@ struct no_place {
 };
 
 /* Whether no node can run leaf `i`, or promote it. */
-bool rules_lacks_node(const struct rule_context *ctx, size_t i, enum place_kind kind,
+bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind kind,
 		      struct no_place *why);
 
 /* The reasons: "kim is in standby, and lea is offline". `it` stands for the resource, "each" if one sentence is about
  * several. The nodes and resources in them are added to those that `p` concerns, unless that is NULL. */
-const char *rules_no_place_words(struct rule_context *ctx, struct problem *p, size_t i,
-				 const struct no_place *why, const char *it);
+const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
+			  const struct no_place *why, const char *it);
 
 /* The command that shows them, if they are in the configuration or on a node that takes others; else NULL. */
-const char *rules_no_place_command(struct rule_context *ctx, const struct no_place *why,
-				   const char *id);
+const char *no_node_command(struct rule_context *ctx, const struct no_place *why, const char *id);
 
 /* Explains that no node can run leaf `i`, and sets the next step, unless it has failed: another node would not fix that. */
-void rules_explain_no_place(struct rule_context *ctx, struct problem *p, size_t i,
-			    const struct no_place *why, bool failed);
+void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
+		     const struct no_place *why, bool failed);
 
 /* If a problem has no reason yet, finds one for leaf `i` in the constraints: a circle, or one that applies only at certain times. */
-void rules_explain_circle(struct rule_context *ctx, struct problem *p, size_t i);
+void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t i);
 
 /* Returns why node `n` takes others, but not leaf `i`, until the configuration or the node changes: "lea has no room for
  * it (…)", and sets the command that shows more. NULL: no reason is known. */
-const char *rules_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n);
+const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n);
 
 /* The resource that stopped leaf `i` needs, and that Pacemaker starts, stops or moves now: leaf `i` follows by itself.
  * CLUSTER_NONE: none. */
-size_t rules_follows(const struct rule_context *ctx, size_t i);
+size_t no_node_follows(const struct rule_context *ctx, size_t i);
 
 /* The reason why that leaf does not run yet: "db is still starting". */
-const char *rules_follows_words(struct rule_context *ctx, size_t needed);
+const char *no_node_follows_words(struct rule_context *ctx, size_t needed);
 
 /* The id of a ban's constraint: crm_mon reports that of its rule. */
-const char *rules_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban);
+const char *no_node_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban);
 
 /* Whether a ban comes from a rule on this attribute of the node. */
-bool rules_is_ban_by(const struct rule_context *ctx, const struct pcmk_ban *ban,
-		     const char *attribute);
+bool no_node_is_ban_by(const struct rule_context *ctx, const struct pcmk_ban *ban,
+		       const char *attribute);

@@ -33,7 +33,7 @@ static void node_differences_add_clock(struct rule_context *ctx, const struct cl
 	const char *name = node->name;
 	/* On the host that is asked, an operation from the future is older than the last correction of the clock. */
 	int64_t off_ms =
-		strcmp(name, rules_here(ctx)) == 0 ? 0 : node_differences_clock_ms(ctx, node);
+		strcmp(name, quorum_name_here(ctx)) == 0 ? 0 : node_differences_clock_ms(ctx, node);
 	struct problem *p = off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS
 				    ? rules_add(ctx, THING_NODE, name)
 				    : NULL;

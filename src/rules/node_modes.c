@@ -36,7 +36,7 @@ void rule_node_standby(struct rule_context *ctx)
 				? rules_command(ctx, "crm_resource", "--cleanup", "-N", node->name)
 				: rules_command(ctx, "crm_standby", "--delete", "-N", node->name);
 		/* Without the standby, the job would continue with a node that is not empty. */
-		if (rule_job_is_on(ctx, node->name)) {
+		if (jobs_is_working_on(ctx, node->name)) {
 			p->said.then = "a holter job is running there";
 			p->command = "holter job";
 		}
@@ -51,7 +51,8 @@ static void node_modes_end_maintenance(struct rule_context *ctx, struct problem 
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
 	size_t resource = nodes_carrier(ctx, i);
 	if (resource != CLUSTER_NONE && ctx->pacemaker->resources[resource].managed == TRI_FALSE) {
-		p->command = rules_manage_command(ctx, pcmk_unit(ctx->pacemaker, resource));
+		p->command =
+			resource_facts_manage_command(ctx, pcmk_unit(ctx->pacemaker, resource));
 		return;
 	}
 	const char *lasting = rules_command(ctx, "crm_attribute", "--delete", "-N", node->name,
@@ -75,7 +76,7 @@ static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t 
 	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
 		return ctx->causes.maintenance_mode;
 	return rules_of_node(ctx, ctx->causes.node_maintenance,
-			     rules_node_of(&ctx->pacemaker->resources[resource]));
+			     resource_facts_node_of(&ctx->pacemaker->resources[resource]));
 }
 
 /* Whether the connection or container of a remote or guest node is also unmanaged by itself. */

@@ -15,7 +15,7 @@
 #include "placement/place.h"
 #include "placement/recovery.h"
 #include "rules/context.h"
-#include "rules/down_addresses.h"
+#include "rules/down_resources.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
@@ -49,7 +49,7 @@ static const char *nodes_why_command(struct rule_context *ctx, size_t resource)
 	if (resource == CLUSTER_NONE)
 		return NULL;
 	const char *id = ctx->pacemaker->resources[resource].id;
-	return rules_next_command(ctx, id, rules_failure(ctx, id, NULL) != NULL);
+	return resource_facts_next_command(ctx, id, resource_facts_failure(ctx, id, NULL) != NULL);
 }
 
 enum fencing_stage {
@@ -129,7 +129,7 @@ static const char *nodes_fenced_for(const struct rule_context *ctx, const char *
 		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 		if (same_text(f->node, node) && resource != CLUSTER_NONE &&
 		    ctx->resources.failure_old[i] == 0 &&
-		    rules_calls_for(ctx->cluster->resources[resource].cib, f, "fence"))
+		    resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "fence"))
 			return f->resource;
 	}
 	return NULL;
@@ -184,11 +184,11 @@ static struct statement nodes_not_seen(struct rule_context *ctx, struct problem 
 				       const struct cluster_node *node)
 {
 	ctx->impact.may_run_unseen = true;
-	rules_concern_here(ctx, p);
+	quorum_concern_here(ctx, p);
 	return (struct statement){
 		.name = node->name,
 		.verb = VERB_IS_NOT,
-		.state = rules_words(ctx, "visible from ", rules_here(ctx)),
+		.state = rules_words(ctx, "visible from ", quorum_name_here(ctx)),
 		.then = "its resources may still be running",
 	};
 }
@@ -208,9 +208,10 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 	p->under_way = stage == FENCING_PENDING;
 	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	if (away) {
-		struct names without_primary = rules_primaries_lost_with(ctx, node, &p->also);
-		p->said.missed = rules_down_with(ctx, node, &p->down);
-		p->said.then = rules_unwritable(ctx, &without_primary);
+		struct names without_primary =
+			down_resources_primaries_lost_with(ctx, node, &p->also);
+		p->said.missed = down_resources_of_node(ctx, node, &p->down);
+		p->said.then = down_resources_unwritable(ctx, &without_primary);
 		nodes_offer_way_out(ctx, p, node->name, stage);
 	}
 	nodes_explain_condemned(ctx, p, node, stage);
@@ -286,7 +287,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
-void rules_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
+void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
 			    size_t cause)
 {
 	size_t n = map_get(&ctx->cluster->names, node);
@@ -361,7 +362,7 @@ static const char *nodes_left_alone(struct rule_context *ctx, struct problem *p,
 	if (node->pcmk->online != TRI_FALSE || node->instances == 0 ||
 	    !ctx->cluster->resources[ctx->cluster->placed[first]].last_known)
 		return NULL;
-	struct names left = rules_down_with(ctx, node, &p->also);
+	struct names left = down_resources_of_node(ctx, node, &p->also);
 	if (left.count == 0)
 		return NULL;
 	ctx->impact.may_run_unseen = true;
@@ -379,14 +380,15 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 	}
 	struct names moving = { .count = 0 };
 	if (!ctx->impact.moving_named)
-		moving = rules_moving(ctx, &p->down);
+		moving = down_resources_moving(ctx, &p->down);
 	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
 	bool is_known = node->instances == 0 && ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE;
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
 	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
-		       : is_known && rules_all_run(ctx) ? "resources are running on other nodes"
-							: NULL;
+		       : is_known && down_resources_all_run(ctx)
+			       ? "resources are running on other nodes"
+			       : NULL;
 }
 
 /* Whether a lost node was fenced by a device, and has not come back. */
@@ -525,8 +527,9 @@ static const char *nodes_way_back(struct rule_context *ctx, const struct cluster
 static void nodes_offer_rebuild(struct rule_context *ctx, struct problem *p, const char *node)
 {
 	const struct application *crashed = recovery_blocks_rejoin(ctx->cluster, node);
-	const char *job =
-		crashed == NULL ? NULL : rules_recovery_command(ctx, crashed->resource, node);
+	const char *job = crashed == NULL
+				  ? NULL
+				  : resource_facts_recovery_command(ctx, crashed->resource, node);
 	if (job == NULL)
 		return;
 	if (p->starts_pacemaker) {
@@ -603,10 +606,10 @@ static void nodes_explain_connection(struct rule_context *ctx, struct problem *p
 				     size_t connection)
 {
 	const struct pcmk_failure *failure =
-		rules_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
+		resource_facts_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
 	const char *look =
 		rules_command(ctx, "ssh", node, "systemctl", "status", "pacemaker_remote");
-	p->said.reason = rules_failure_reason(ctx, failure);
+	p->said.reason = resource_facts_failure_reason(ctx, failure);
 	if (failure != NULL && look != NULL)
 		rules_put_first(p, look, "once the cause is fixed");
 }
@@ -639,7 +642,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 		p->said.why = "its connection is disabled";
 	else if (resource != CLUSTER_NONE && nodes_is_guest_node(node->pcmk))
 		p->said.why = rules_words(ctx, "its container is ",
-					  rules_id(&ctx->pacemaker->resources[resource]));
+					  resource_facts_id(&ctx->pacemaker->resources[resource]));
 	p->evidence = nodes_evidence(ctx, node);
 	if (resource != CLUSTER_NONE)
 		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
@@ -725,7 +728,7 @@ static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, s
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[container];
 	if (p->cause != PROBLEM_NO_CAUSE || r->node_count > 0 ||
-	    rules_failure(ctx, r->id, NULL) != NULL)
+	    resource_facts_failure(ctx, r->id, NULL) != NULL)
 		return;
 	bool too_many;
 	size_t cause = nodes_no_host_cause(ctx, container, &too_many);
@@ -758,11 +761,12 @@ static void nodes_explain_by_connection(struct rule_context *ctx, struct problem
 /* Whether the container of a guest was started, but Pacemaker found no pacemaker_remote in it. */
 static bool nodes_does_not_answer(const struct rule_context *ctx, size_t guest, size_t container)
 {
-	const struct pcmk_failure *f = rules_failure(ctx, ctx->cluster->nodes[guest].name, NULL);
+	const struct pcmk_failure *f =
+		resource_facts_failure(ctx, ctx->cluster->nodes[guest].name, NULL);
 	return ctx->cluster->nodes[guest].pcmk->type == PCMK_NODE_GUEST && f != NULL &&
 	       ctx->resources.failure_old[f - ctx->pacemaker->failures] == 0 &&
 	       same_text(f->task, "start") &&
-	       rules_failure(ctx, ctx->pacemaker->resources[container].id, NULL) == NULL;
+	       resource_facts_failure(ctx, ctx->pacemaker->resources[container].id, NULL) == NULL;
 }
 
 /* Pacemaker stops a container whose guest does not answer: the guest is the cause. */
@@ -770,8 +774,8 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 				     size_t container)
 {
 	const char *name = ctx->cluster->nodes[guest].name;
-	const struct pcmk_failure *f = rules_failure(ctx, name, NULL);
-	const char *id = rules_id(&ctx->pacemaker->resources[container]);
+	const struct pcmk_failure *f = resource_facts_failure(ctx, name, NULL);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
 	size_t self = (size_t)(p - ctx->items);
 	p->said.verb = VERB_IS_NOT;
 	p->said.state = "responding";
@@ -787,7 +791,7 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 		rules_set_cause(ctx, &ctx->items[down], self);
 }
 
-void rules_set_guest_causes(struct rule_context *ctx)
+void nodes_set_guest_causes(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
@@ -845,7 +849,8 @@ static bool nodes_is_replaceable(const struct cluster *cluster, const struct clu
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *other = &cluster->proxies[service->first_server + i];
 		if (other->node != server->node && !nodes_is_same_host(other->row, server->row) &&
-		    hap_gets_clients(other->row) && !rules_is_unchecked_and_gone(cluster, other))
+		    hap_gets_clients(other->row) &&
+		    !proxy_views_is_unchecked_and_gone(cluster, other))
 			return true;
 	}
 	return false;
@@ -858,15 +863,16 @@ static void nodes_offer_server_maint(struct rule_context *ctx, const struct clus
 	bool has_others = false;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
-		if (!rules_is_unchecked_and_gone(ctx->cluster, server) ||
+		if (!proxy_views_is_unchecked_and_gone(ctx->cluster, server) ||
 		    !nodes_is_replaceable(ctx->cluster, server))
 			continue;
 		first = first == NULL ? server : first;
 		has_others = has_others || (server != first && server->instance == first->instance);
 	}
-	const char *command = first == NULL ? NULL
-					    : rules_command(ctx, "holter", "do", "server-maint",
-							    rules_server_subject(ctx, first->row));
+	const char *command = first == NULL
+				      ? NULL
+				      : rules_command(ctx, "holter", "do", "server-maint",
+						      proxy_views_server_subject(ctx, first->row));
 	if (command == NULL)
 		return;
 	rules_put_first(

@@ -16,6 +16,7 @@
 #include "remedy/find.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
+#include "rules/down_resources.h"
 #include "rules/list.h"
 #include "rules/nodes.h"
 #include "rules/proxy_views.h"
@@ -167,18 +168,24 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 	return ctx;
 }
 
+static void problems_clear_run(struct rule_run *run)
+{
+	map_done(&run->subjects);
+	map_done(&run->servers);
+	map_done(&run->sightings.subjects);
+	*run = (struct rule_run){ 0 };
+}
+
 /* Gives back all but the problems. */
 static void judgement_free(struct rule_context *ctx)
 {
-	struct sightings *sightings[] = { &ctx->haproxy.down,   &ctx->haproxy.maint,
-					  &ctx->haproxy.drain,  &ctx->haproxy.backends_down,
-					  &ctx->haproxy.near,   &ctx->haproxy.full,
-					  &ctx->haproxy.closed, &ctx->haproxy.degraded,
-					  &ctx->haproxy.margin };
+	struct sightings *sightings[] = { &ctx->haproxy.down,  &ctx->haproxy.maint,
+					  &ctx->haproxy.drain, &ctx->haproxy.backends_down,
+					  &ctx->haproxy.near,  &ctx->haproxy.full,
+					  &ctx->haproxy.closed };
 	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
 		map_done(&sightings[i]->subjects);
-	map_done(&ctx->rule_subjects);
-	map_done(&ctx->rule_servers);
+	problems_clear_run(&ctx->run);
 	map_done(&ctx->causes.application_problems);
 	map_done(&ctx->causes.resource_problems);
 	map_done(&ctx->causes.action_problems);
@@ -209,20 +216,12 @@ void problems_cancel(struct rule_context *context)
 	judgement_free(context);
 }
 
-static void begin_rule(struct rule_context *ctx)
-{
-	ctx->rule_count = 0;
-	ctx->rule_kept = 0;
-	map_done(&ctx->rule_subjects);
-	map_done(&ctx->rule_servers);
-}
-
 static void end_rule(struct rule_context *ctx)
 {
-	if (ctx->rule_kept == 0)
+	if (ctx->run.omitted == 0)
 		return;
-	size_t kept = ctx->rule_kept;
-	ctx->rule_count = 0; /* room for one more */
+	size_t kept = ctx->run.omitted;
+	ctx->run.added = 0; /* room for one more */
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p != NULL)
 		p->said = (struct statement){ .state = rules_text(
@@ -238,7 +237,7 @@ static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 		return;
 	}
 	if (ctx->slices.at == 0)
-		begin_rule(ctx);
+		problems_clear_run(&ctx->run);
 	rule->find(ctx);
 	if (ctx->slices.at == 0)
 		end_rule(ctx);
@@ -367,20 +366,25 @@ static void problems_find_steps(struct rule_context *ctx)
 
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *ctx) = {
-	rules_prepare_nodes,   rules_prepare_leaves, rules_prepare_remotes, rules_prepare_failures,
-	rules_prepare_proxies, rules_prepare_served, service_path_prepare,
+	resource_facts_prepare_nodes,
+	resource_facts_prepare_leaves,
+	resource_facts_prepare_remotes,
+	resource_facts_prepare_failures,
+	proxy_views_prepare,
+	lost_requests_prepare,
+	service_path_prepare,
 };
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	rules_set_failure_causes, rules_set_dependency_causes,
-	rules_set_guest_causes,   rules_explain_moves,
-	service_path_conclude,    rules_set_listener_causes,
-	rules_set_source_causes,  rules_explain_sbd_slots,
-	rules_explain_tickets,    rules_name_missed,
-	user_impact_find_losses,  nodes_protect_clients,
-	problems_concern_places,  remember,
-	problems_add_causes,      problems_find_steps,
+	resources_set_failure_causes, dependencies_set_causes,
+	nodes_set_guest_causes,       transitions_explain_moves,
+	service_path_conclude,        listeners_set_causes,
+	sources_set_causes,           sbd_explain_slots,
+	booth_explain_tickets,        down_resources_name_missed,
+	user_impact_find_losses,      nodes_protect_clients,
+	problems_concern_places,      remember,
+	problems_add_causes,          problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

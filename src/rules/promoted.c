@@ -46,7 +46,7 @@ static void promoted_count_leaf(const struct rule_context *ctx, struct promotion
 				size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-	leaders->promoted += r->role == PCMK_ROLE_PROMOTED && !rules_is_lost(ctx, r);
+	leaders->promoted += r->role == PCMK_ROLE_PROMOTED && !resource_facts_is_lost(ctx, r);
 	leaders->promoting += r->role == PCMK_ROLE_PROMOTING;
 	leaders->kept_unpromoted = leaders->kept_unpromoted || pcmk_is_told_to_follow(r);
 	leaders->left = leaders->left || r->managed == TRI_FALSE;
@@ -80,7 +80,7 @@ static struct promotion_counts promoted_count_leaders(const struct rule_context 
 /* The number of instances that should be promoted: "Pacemaker Explained", promotable clones. */
 static size_t promoted_wanted_leaders(const struct rule_context *ctx, size_t unit)
 {
-	const struct cib_resource *cib = rules_cib_resource(ctx, unit);
+	const struct cib_resource *cib = resource_facts_cib(ctx, unit);
 	int64_t most;
 	if (cib == NULL)
 		return 1;
@@ -95,7 +95,7 @@ static const struct pcmk_failure *promoted_promotion_failure(const struct rule_c
 							     size_t leaf)
 {
 	const struct pcmk_failure *failure =
-		rules_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL);
+		resource_facts_failure(ctx, ctx->pacemaker->resources[leaf].id, NULL);
 	return failure != NULL && same_text(failure->task, "promote") ? failure : NULL;
 }
 
@@ -105,10 +105,10 @@ static size_t promoted_ticket_for(const struct rule_context *ctx, size_t leaf)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)leaf; up >= 0 && ctx->causes.waiting.used > 0;
 	     up = all[up].parent) {
-		const char *id = rules_base(ctx, all[up].id);
-		size_t cause =
-			id == NULL ? PROBLEM_NO_CAUSE
-				   : rules_find(&ctx->causes.waiting, rules_promoted_key(ctx, id));
+		const char *id = resource_facts_base(ctx, all[up].id);
+		size_t cause = id == NULL ? PROBLEM_NO_CAUSE
+					  : rules_find(&ctx->causes.waiting,
+						       dependencies_promoted_key(ctx, id));
 		/* An unpromoted resource that needs the ticket even to run is frozen. */
 		if (cause == PROBLEM_NO_CAUSE)
 			cause = rules_find(&ctx->causes.waiting, id);
@@ -116,7 +116,7 @@ static size_t promoted_ticket_for(const struct rule_context *ctx, size_t leaf)
 			return cause;
 	}
 	return promoted_promotion_failure(ctx, leaf) == NULL
-		       ? rules_possible_ticket(ctx, leaf, PLACE_PROMOTED)
+		       ? dependencies_possible_ticket(ctx, leaf, PLACE_PROMOTED)
 		       : PROBLEM_NO_CAUSE;
 }
 
@@ -146,7 +146,7 @@ static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
 		p->said.why = sentence_head(&ctx->items[why->cause].said, ctx->arena);
 	rules_concern_subject_of(ctx, p, why->cause);
 	if (why->ban != NULL) {
-		const char *name = rules_ban_name(ctx, why->ban);
+		const char *name = no_node_ban_name(ctx, why->ban);
 		p->said.why = p->said.why == NULL
 				      ? rules_words(ctx, "constraint ", name, " prevents promotion")
 				      : rules_words(ctx, p->said.why, "; constraint ", name,
@@ -167,7 +167,7 @@ static void promoted_note_not(struct rule_context *ctx, size_t leaf)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
 		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&ctx->causes.not_promoted, rules_base(ctx, all[up].id),
+			map_add(&ctx->causes.not_promoted, resource_facts_base(ctx, all[up].id),
 				rules_last(ctx));
 	}
 }
@@ -175,8 +175,8 @@ static void promoted_note_not(struct rule_context *ctx, size_t leaf)
 /* Whether the agent allows the promotion of an instance. TRI_UNKNOWN: it is in a container, or no attribute was read. */
 static int8_t promoted_has_score(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	const char *name = arena_printf(ctx->scratch, "master-%s", rules_base(ctx, r->id));
-	size_t at = map_get(&ctx->cluster->names, rules_node_of(r));
+	const char *name = arena_printf(ctx->scratch, "master-%s", resource_facts_base(ctx, r->id));
+	size_t at = map_get(&ctx->cluster->names, resource_facts_node_of(r));
 	const struct pcmk_node *node = at == MAP_NONE ? NULL : ctx->cluster->nodes[at].pcmk;
 	bool read = node != NULL && (node->attribute_count > 0 || rules_cib(ctx) != NULL);
 	if (!read || node->type == PCMK_NODE_BUNDLE)
@@ -211,7 +211,7 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 		return;
 	p->said.why = "its agent has not set a promotion score on any node";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
-	p->command = rules_log_command(ctx, r->nodes[0], rules_base(ctx, r->id), NULL);
+	p->command = rules_log_command(ctx, r->nodes[0], resource_facts_base(ctx, r->id), NULL);
 	/* A database that has to wait first reports for what. */
 	for (size_t i = 0; i < ctx->cluster->application_count; i++) {
 		const struct application *a = &ctx->cluster->applications[i];
@@ -225,13 +225,14 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 
 static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 {
-	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaf);
 	size_t ticket = promoted_ticket_for(ctx, leaf);
 	struct no_place why;
 	bool has_no_node =
-		ticket == PROBLEM_NO_CAUSE && rules_lacks_node(ctx, leaf, PLACE_PROMOTED, &why);
-	if (ticket == PROBLEM_NO_CAUSE && !has_no_node && rules_may_be_moving(ctx, id, failure))
+		ticket == PROBLEM_NO_CAUSE && no_node_can_take(ctx, leaf, PLACE_PROMOTED, &why);
+	if (ticket == PROBLEM_NO_CAUSE && !has_no_node &&
+	    resource_facts_may_be_moving(ctx, id, failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
@@ -239,9 +240,9 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 	p->said = (struct statement){ .name = id,
 				      .verb = VERB_HAS,
 				      .state = "no promoted instance",
-				      .reason = rules_failure_reason(ctx, failure) };
+				      .reason = resource_facts_failure_reason(ctx, failure) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted",
-				 rules_id(&ctx->pacemaker->resources[leaf]), id);
+				 resource_facts_id(&ctx->pacemaker->resources[leaf]), id);
 	p->command = rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
@@ -267,8 +268,9 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, size_t leaf)
 {
 	const struct pcmk_resource *follower = &ctx->pacemaker->resources[leaf];
-	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
-	size_t cause = rules_of_node(ctx, ctx->causes.node_maintenance, rules_node_of(follower));
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
+	size_t cause =
+		rules_of_node(ctx, ctx->causes.node_maintenance, resource_facts_node_of(follower));
 	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
 		cause = ctx->causes.maintenance_mode;
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */
@@ -285,14 +287,14 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 						     : sentence_head(&ctx->items[cause].said,
 								     ctx->arena) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted, managed=false",
-				 rules_id(follower), id);
-	p->command = cause == PROBLEM_NO_CAUSE ? rules_manage_command(ctx, unit)
+				 resource_facts_id(follower), id);
+	p->command = cause == PROBLEM_NO_CAUSE ? resource_facts_manage_command(ctx, unit)
 					       : ctx->items[cause].command;
 	rules_concern_subject_of(ctx, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && cause != ctx->causes.maintenance_mode)
 		rules_set_cause(ctx, p, cause);
 	promoted_note_not(ctx, leaf);
-	rules_note_resource(ctx, leaf);
+	resource_facts_note_problem(ctx, leaf);
 }
 
 void rule_not_promoted(struct rule_context *ctx)
@@ -304,7 +306,8 @@ void rule_not_promoted(struct rule_context *ctx)
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		struct promotion_counts leaders = promoted_count_leaders(ctx, i);
 		/* An instance that is being promoted does not count yet if there was none before. */
-		bool on_its_way = leaders.promoting > 0 && !rules_was_down(ctx, rules_id(r));
+		bool on_its_way = leaders.promoting > 0 &&
+				  !resource_facts_was_down(ctx, resource_facts_id(r));
 		if (leaders.follower == CLUSTER_NONE || leaders.promoted > 0 || on_its_way ||
 		    leaders.kept_unpromoted || promoted_wanted_leaders(ctx, i) == 0)
 			continue;
@@ -318,9 +321,9 @@ void rule_not_promoted(struct rule_context *ctx)
 static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 				 const struct promotion_counts *leaders, size_t wanted)
 {
-	const char *id = rules_id(&ctx->pacemaker->resources[unit]);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	const struct pcmk_failure *failure = promoted_promotion_failure(ctx, leaders->follower);
-	if (rules_may_be_moving(ctx, id, failure))
+	if (resource_facts_may_be_moving(ctx, id, failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
@@ -330,7 +333,7 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 		.verb = VERB_HAS,
 		.state =
 			rules_text(ctx, "%zu of %zu instances promoted", leaders->promoted, wanted),
-		.reason = rules_failure_reason(ctx, failure),
+		.reason = resource_facts_failure_reason(ctx, failure),
 		.each = true,
 	};
 	p->evidence =

@@ -39,8 +39,8 @@ static struct sighting proxy_views_first_sighting(struct rule_context *ctx, cons
 	};
 }
 
-void rules_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
-		 size_t row)
+void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
+		       size_t row)
 {
 	const char *instance = ctx->cluster->proxies[row].instance;
 	size_t known = map_get(&sightings->subjects, subject);
@@ -62,8 +62,8 @@ void rules_sight(struct rule_context *ctx, struct sightings *sightings, const ch
 	s->count++;
 }
 
-const struct sighting *rules_sight_most(struct rule_context *ctx, struct sightings *sightings,
-					const char *subject, size_t row, size_t amount)
+const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct sightings *sightings,
+					      const char *subject, size_t row, size_t amount)
 {
 	size_t known = map_get(&sightings->subjects, subject);
 	if (known != MAP_NONE && amount < sightings->items[known].amount)
@@ -71,7 +71,7 @@ const struct sighting *rules_sight_most(struct rule_context *ctx, struct sightin
 	if (known != MAP_NONE && amount > sightings->items[known].amount)
 		sightings->items[known] = proxy_views_first_sighting(ctx, subject, row);
 	else
-		rules_sight(ctx, sightings, subject, row);
+		proxy_views_sight(ctx, sightings, subject, row);
 	struct sighting *s = &sightings->items[map_get(&sightings->subjects, subject)];
 	s->amount = amount;
 	return s;
@@ -84,14 +84,14 @@ static bool proxy_views_has_several_instances(const struct rule_context *ctx)
 	       c->proxies[0].instance != c->proxies[c->proxy_count - 1].instance;
 }
 
-const char *rules_seen_in(struct rule_context *ctx, const struct sighting *sighting)
+const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting)
 {
 	return proxy_views_has_several_instances(ctx)
 		       ? rules_words(ctx, "seen in ", sighting->instances)
 		       : NULL;
 }
 
-const char *rules_clients_command(struct rule_context *ctx, const char *instance)
+const char *proxy_views_clients_command(struct rule_context *ctx, const char *instance)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_instance *read =
@@ -106,7 +106,7 @@ const char *rules_clients_command(struct rule_context *ctx, const char *instance
 	return NULL;
 }
 
-const char *rules_only_here(struct rule_context *ctx)
+const char *proxy_views_only_here(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	if (c->instance_count != 1 || c->instances[0].node == CLUSTER_NONE ||
@@ -115,7 +115,7 @@ const char *rules_only_here(struct rule_context *ctx)
 	return rules_words(ctx, " in ", c->nodes[c->instances[0].node].name, "'s HAProxy");
 }
 
-bool rules_is_balancer_on(const struct cluster *c, size_t node)
+bool proxy_views_is_balancer_on(const struct cluster *c, size_t node)
 {
 	for (size_t i = 0; i < c->balancer_count; i++) {
 		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
@@ -124,7 +124,7 @@ bool rules_is_balancer_on(const struct cluster *c, size_t node)
 	return false;
 }
 
-const char *rules_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy)
+const char *proxy_views_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
 	const struct hap_row *row = proxy->row;
 	return rules_text(ctx,
@@ -135,7 +135,7 @@ const char *rules_error_counters(struct rule_context *ctx, const struct cluster_
 			  row->numbers[HAP_STOT]);
 }
 
-const char *rules_server_subject(struct rule_context *ctx, const struct hap_row *row)
+const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row)
 {
 	/* Not by rules_words(): there may be thousands, and it cuts long names, which must stay unique. */
 	size_t proxy_len = strlen(row->proxy);
@@ -156,13 +156,13 @@ static struct thing proxy_views_thing(struct rule_context *ctx, const struct clu
 		return thing;
 	}
 	thing.kind = row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER;
-	thing.name = rules_server_subject(ctx, row);
+	thing.name = proxy_views_server_subject(ctx, row);
 	if (proxy->node != CLUSTER_NONE)
 		thing.node = ctx->cluster->nodes[proxy->node].name;
 	return thing;
 }
 
-struct problem *rules_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
+struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
 	const struct thing about = proxy_views_thing(ctx, proxy);
 	struct problem *p = rules_add_about(ctx, about.name, about);
@@ -171,12 +171,12 @@ struct problem *rules_add_proxy(struct rule_context *ctx, const struct cluster_p
 	return p;
 }
 
-struct problem *rules_add_row(struct rule_context *ctx, size_t row)
+struct problem *proxy_views_add_row(struct rule_context *ctx, size_t row)
 {
-	return rules_add_proxy(ctx, &ctx->cluster->proxies[row]);
+	return proxy_views_add_proxy(ctx, &ctx->cluster->proxies[row]);
 }
 
-void rules_concern_server(struct rule_context *ctx, struct problem *p, size_t row)
+void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, size_t row)
 {
 	subject_add_thing(&p->also, proxy_views_thing(ctx, &ctx->cluster->proxies[row]),
 			  ctx->arena);
@@ -190,7 +190,7 @@ static bool proxy_views_is_coming_up(const struct hap_row *row)
 	return row->state == HAP_STATE_DOWN && len > 2 && strcmp(status + len - 2, "OK") == 0;
 }
 
-const char *rules_check_words(struct rule_context *ctx, const struct hap_row *row)
+const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row)
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
 	const char *words = row->texts[HAP_LAST_CHK];
@@ -216,7 +216,7 @@ const char *rules_check_words(struct rule_context *ctx, const struct hap_row *ro
 			   worded ? words : "");
 }
 
-bool rules_do_servers_refuse(const struct rule_context *ctx, const struct problem *p)
+bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p)
 {
 	if (!p->servers_refuse)
 		return false;
@@ -225,7 +225,8 @@ bool rules_do_servers_refuse(const struct rule_context *ctx, const struct proble
 	return service != NULL && service->node_count > 1;
 }
 
-bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct cluster_proxy *server)
+bool proxy_views_is_unchecked_and_gone(const struct cluster *cluster,
+				       const struct cluster_proxy *server)
 {
 	if (server->row->state != HAP_STATE_NO_CHECK || server->spare ||
 	    server->node == CLUSTER_NONE)
@@ -236,7 +237,7 @@ bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct clu
 	       node->servers_up == 0;
 }
 
-size_t rules_odd_from(const struct rule_context *ctx, size_t row)
+size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row)
 {
 	size_t low = 0;
 	size_t high = ctx->cluster->odd_proxy_count;
@@ -250,13 +251,13 @@ size_t rules_odd_from(const struct rule_context *ctx, size_t row)
 	return low;
 }
 
-size_t rules_service(const struct rule_context *ctx, size_t row)
+size_t proxy_views_service(const struct rule_context *ctx, size_t row)
 {
 	uint32_t service = ctx->cluster->proxies[row].service;
 	return service == 0 ? CLUSTER_NONE : service - 1;
 }
 
-size_t rules_node_cause(const struct rule_context *ctx, size_t row)
+size_t proxy_views_node_cause(const struct rule_context *ctx, size_t row)
 {
 	size_t node = ctx->cluster->proxies[row].node;
 	if (node == CLUSTER_NONE)
@@ -269,7 +270,7 @@ size_t rules_node_cause(const struct rule_context *ctx, size_t row)
 static size_t proxy_views_stopped_cause(const struct rule_context *ctx, size_t row)
 {
 	const struct cluster *c = ctx->cluster;
-	size_t service = rules_service(ctx, row);
+	size_t service = proxy_views_service(ctx, row);
 	size_t resource = service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
 	if (resource == CLUSTER_NONE || !ctx->pacemaker_now)
 		return PROBLEM_NO_CAUSE;
@@ -280,7 +281,7 @@ static size_t proxy_views_stopped_cause(const struct rule_context *ctx, size_t r
 		       : PROBLEM_NO_CAUSE;
 }
 
-size_t rules_unreachable_cause(const struct rule_context *ctx, size_t row)
+size_t proxy_views_unreachable_cause(const struct rule_context *ctx, size_t row)
 {
 	const struct hap_row *server = ctx->cluster->proxies[row].row;
 	if (ctx->cluster->instance_count < 2)
@@ -289,12 +290,12 @@ size_t rules_unreachable_cause(const struct rule_context *ctx, size_t row)
 			  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
 }
 
-size_t rules_down_cause(const struct rule_context *ctx, size_t row)
+size_t proxy_views_down_cause(const struct rule_context *ctx, size_t row)
 {
 	size_t node = ctx->cluster->proxies[row].node;
-	size_t cause = rules_node_cause(ctx, row);
+	size_t cause = proxy_views_node_cause(ctx, row);
 	if (cause == PROBLEM_NO_CAUSE)
-		cause = rules_unreachable_cause(ctx, row);
+		cause = proxy_views_unreachable_cause(ctx, row);
 	if (cause != PROBLEM_NO_CAUSE || node == CLUSTER_NONE)
 		return cause;
 	cause = proxy_views_stopped_cause(ctx, row);
@@ -447,7 +448,7 @@ static bool proxy_views_is_postgres_replica(const struct rule_context *ctx, size
 	return true;
 }
 
-bool rules_down_by_design(const struct rule_context *ctx, size_t service, size_t row)
+bool proxy_views_down_by_design(const struct rule_context *ctx, size_t service, size_t row)
 {
 	uint8_t *answer = &ctx->haproxy.down_by_design[row];
 	if (*answer == UNASKED)
@@ -475,7 +476,7 @@ static void proxy_views_note_free_slot(struct rule_context *ctx, const struct ha
 	ctx->haproxy.free_slots[known].count++;
 }
 
-size_t rules_free_slots(const struct rule_context *ctx, const char *backend)
+size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend)
 {
 	size_t known = map_get(&ctx->haproxy.free_slots_of, backend);
 	size_t count = known == MAP_NONE ? 0 : ctx->haproxy.free_slots[known].count;
@@ -492,11 +493,11 @@ static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_
 			: NULL;
 	if (sightings == NULL)
 		return;
-	const char *subject = rules_server_subject(ctx, row);
+	const char *subject = proxy_views_server_subject(ctx, row);
 	/* Counts each slot once, however many HAProxies report it. */
 	if (hap_has_no_address(row) && map_get(&ctx->haproxy.maint.subjects, subject) == MAP_NONE)
 		proxy_views_note_free_slot(ctx, row, at);
-	rules_sight(ctx, sightings, subject, at);
+	proxy_views_sight(ctx, sightings, subject, at);
 }
 
 static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
@@ -508,11 +509,11 @@ static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_r
 	if (!full && !hap_is_near_limit(row))
 		return;
 	const char *subject =
-		row->type == HAP_FRONTEND ? row->proxy : rules_server_subject(ctx, row);
-	rules_sight(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
+		row->type == HAP_FRONTEND ? row->proxy : proxy_views_server_subject(ctx, row);
+	proxy_views_sight(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
 }
 
-void rules_prepare_proxies(struct rule_context *ctx)
+void proxy_views_prepare(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t k; slices_next(&ctx->slices, c->odd_proxy_count, &k);) {
@@ -523,10 +524,10 @@ void rules_prepare_proxies(struct rule_context *ctx)
 		if (row->type == HAP_SERVER)
 			proxy_views_sight_server(ctx, row, i);
 		else if (row->type == HAP_BACKEND && row->state == HAP_STATE_DOWN)
-			rules_sight(ctx, &ctx->haproxy.backends_down, row->proxy, i);
+			proxy_views_sight(ctx, &ctx->haproxy.backends_down, row->proxy, i);
 		else if (row->type == HAP_FRONTEND &&
 			 (row->state == HAP_STATE_PAUSED || row->state == HAP_STATE_STOPPED))
-			rules_sight(ctx, &ctx->haproxy.closed, row->proxy, i);
+			proxy_views_sight(ctx, &ctx->haproxy.closed, row->proxy, i);
 		proxy_views_sight_limit(ctx, row, i);
 	}
 }

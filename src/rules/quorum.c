@@ -105,7 +105,7 @@ static const char *quorum_name(const struct rule_context *ctx, const struct coro
 	return ctx->cluster->nodes[quorum_find_node(ctx, coro)].name;
 }
 
-size_t rules_node_here(const struct rule_context *ctx)
+size_t quorum_node_here(const struct rule_context *ctx)
 {
 	const struct coro_node *here =
 		ctx->corosync == NULL ? NULL : corosync_local_node(ctx->corosync);
@@ -115,16 +115,16 @@ size_t rules_node_here(const struct rule_context *ctx)
 /* The name of the node that was queried, or NULL. */
 static const char *quorum_here(const struct rule_context *ctx)
 {
-	size_t here = rules_node_here(ctx);
+	size_t here = quorum_node_here(ctx);
 	return here == CLUSTER_NONE ? NULL : ctx->cluster->nodes[here].name;
 }
 
-const char *rules_here(const struct rule_context *ctx)
+const char *quorum_name_here(const struct rule_context *ctx)
 {
 	return text_or(quorum_here(ctx), "this partition");
 }
 
-void rules_concern_here(struct rule_context *ctx, struct problem *p)
+void quorum_concern_here(struct rule_context *ctx, struct problem *p)
 {
 	rules_concern(ctx, p, THING_NODE, quorum_here(ctx));
 }
@@ -200,7 +200,7 @@ static struct impact quorum_find_impact(struct rule_context *ctx, const char *po
 					const struct unseen *unseen)
 {
 	struct impact impact = { .kind = IMPACT_PARTITIONED,
-				 .node = rules_here(ctx),
+				 .node = quorum_name_here(ctx),
 				 .others = unseen->all };
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(ctx, policy) &&
@@ -263,9 +263,10 @@ static struct statement quorum_describe_loss(struct rule_context *ctx, const cha
 {
 	const char *name = quorum_here(ctx);
 	const char *follows = quorum_policy_words(ctx, policy, unseen->seen == 1 ? name : NULL);
-	struct statement statement = {
-		.name = rules_here(ctx), .verb = VERB_HAS, .state = "no quorum", .then = follows
-	};
+	struct statement statement = { .name = quorum_name_here(ctx),
+				       .verb = VERB_HAS,
+				       .state = "no quorum",
+				       .then = follows };
 	if (corosync_waits_for_all(ctx->corosync)) {
 		statement.why =
 			"wait_for_all is set, and it has not seen all nodes since it started";
@@ -289,7 +290,7 @@ static struct statement quorum_describe_loss(struct rule_context *ctx, const cha
 		if (quorum_may_be_fenced(ctx, policy, unseen))
 			statement.then =
 				rules_words(ctx, text_or(follows, ""), follows == NULL ? "" : "; ",
-					    rules_here(ctx), " may be fenced");
+					    quorum_name_here(ctx), " may be fenced");
 	}
 	return statement;
 }
@@ -330,7 +331,7 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 		p->command = look;
 		return;
 	}
-	p->otherwise = rules_words(ctx, "if it does not respond, check ", rules_here(ctx),
+	p->otherwise = rules_words(ctx, "if it does not respond, check ", quorum_name_here(ctx),
 				   "'s network; from another host");
 	p->otherwise_command = look;
 }
@@ -362,7 +363,7 @@ void rule_no_quorum(struct rule_context *ctx)
 		p->severity = SEVERITY_WARNING;
 	const struct unseen unseen = quorum_find_unseen(ctx);
 	p->said = quorum_describe_loss(ctx, policy, &unseen);
-	rules_concern_here(ctx, p);
+	quorum_concern_here(ctx, p);
 	rules_concern(ctx, p, THING_NODE, unseen.first);
 	rules_concern(ctx, p, THING_NODE, unseen.second);
 	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(ctx) != NULL)

@@ -14,8 +14,8 @@
 #include "model/pacemaker.h"
 #include "placement/place.h"
 
-size_t rules_whole(const struct pacemaker *pacemaker, size_t i,
-		   bool (*has)(const struct pcmk_resource *leaf))
+size_t resource_facts_whole(const struct pacemaker *pacemaker, size_t i,
+			    bool (*has)(const struct pcmk_resource *leaf))
 {
 	const struct pcmk_resource *all = pacemaker->resources;
 	size_t whole = i;
@@ -32,34 +32,34 @@ size_t rules_whole(const struct pacemaker *pacemaker, size_t i,
 	return whole;
 }
 
-const char *rules_id(const struct pcmk_resource *resource)
+const char *resource_facts_id(const struct pcmk_resource *resource)
 {
 	return resource->id == NULL ? "?" : resource->id;
 }
 
-const char *rules_unit_id(const struct rule_context *ctx, size_t i)
+const char *resource_facts_unit_id(const struct rule_context *ctx, size_t i)
 {
-	return rules_id(&ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, i)]);
+	return resource_facts_id(&ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, i)]);
 }
 
-const char *rules_node_of(const struct pcmk_resource *r)
+const char *resource_facts_node_of(const struct pcmk_resource *r)
 {
 	return r->node_count == 0 ? NULL : r->nodes[0];
 }
 
-size_t rules_first_member(const struct rule_context *ctx, size_t i)
+size_t resource_facts_first_member(const struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	int32_t group = all[i].parent;
 	return group >= 0 && all[group].kind == PCMK_GROUP ? (size_t)group + 1 : i;
 }
 
-const struct cib_resource *rules_cib_resource(const struct rule_context *ctx, size_t i)
+const struct cib_resource *resource_facts_cib(const struct rule_context *ctx, size_t i)
 {
 	return rules_cib(ctx) == NULL ? NULL : ctx->cluster->resources[i].cib;
 }
 
-void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
+void resource_facts_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
 {
 	if (!pacemaker_is_fence_device(r))
 		return;
@@ -67,23 +67,23 @@ void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
 	p->kind = PROBLEM_RISK;
 }
 
-const char *rules_instance(struct rule_context *ctx, size_t i)
+const char *resource_facts_instance(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	if (pcmk_unit(ctx->pacemaker, i) == i || r->node_count == 0)
-		return rules_id(r);
-	return arena_printf(ctx->arena, "%s@%s", rules_id(r), r->nodes[0]);
+		return resource_facts_id(r);
+	return arena_printf(ctx->arena, "%s@%s", resource_facts_id(r), r->nodes[0]);
 }
 
-struct problem *rules_add_leaf(struct rule_context *ctx, size_t i)
+struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	const struct thing about = {
 		.kind = THING_RESOURCE,
-		.name = rules_id(r),
-		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : rules_node_of(r),
+		.name = resource_facts_id(r),
+		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : resource_facts_node_of(r),
 	};
-	return rules_add_about(ctx, rules_instance(ctx, i), about);
+	return rules_add_about(ctx, resource_facts_instance(ctx, i), about);
 }
 
 static bool resource_facts_is_later(const struct pcmk_failure *a, const struct pcmk_failure *b)
@@ -94,7 +94,7 @@ static bool resource_facts_is_later(const struct pcmk_failure *a, const struct p
 	return a->call > b->call;
 }
 
-const char *rules_base(const struct rule_context *ctx, const char *id)
+const char *resource_facts_base(const struct rule_context *ctx, const char *id)
 {
 	if (id == NULL)
 		return NULL;
@@ -102,12 +102,12 @@ const char *rules_base(const struct rule_context *ctx, const char *id)
 	return id[len] == '\0' ? id : arena_strndup(ctx->scratch, id, len);
 }
 
-const struct pcmk_failure *rules_failure(const struct rule_context *ctx, const char *resource,
-					 const char *node)
+const struct pcmk_failure *resource_facts_failure(const struct rule_context *ctx,
+						  const char *resource, const char *node)
 {
 	const struct pcmk_failure *latest = NULL;
-	for (size_t i = map_get(&ctx->resources.failures, rules_base(ctx, resource)); i != MAP_NONE;
-	     i = ctx->resources.failure_next[i]) {
+	for (size_t i = map_get(&ctx->resources.failures, resource_facts_base(ctx, resource));
+	     i != MAP_NONE; i = ctx->resources.failure_next[i]) {
 		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
 		if (node != NULL && (f->node == NULL || strcmp(f->node, node) != 0))
 			continue;
@@ -117,14 +117,14 @@ const struct pcmk_failure *rules_failure(const struct rule_context *ctx, const c
 	return latest;
 }
 
-bool rules_is_connection(const struct rule_context *ctx, const char *id)
+bool resource_facts_is_connection(const struct rule_context *ctx, const char *id)
 {
 	size_t node = map_get(&ctx->cluster->names, id);
 	return node != MAP_NONE && (ctx->resources.node_container[node] != CLUSTER_NONE ||
 				    ctx->resources.node_connection[node] != CLUSTER_NONE);
 }
 
-bool rules_is_lost_node(const struct rule_context *ctx, size_t n)
+bool resource_facts_is_lost_node(const struct rule_context *ctx, size_t n)
 {
 	const struct pcmk_node *node = ctx->cluster->nodes[n].pcmk;
 	size_t container = ctx->resources.node_container[n];
@@ -136,21 +136,21 @@ bool rules_is_lost_node(const struct rule_context *ctx, size_t n)
 		!pcmk_is_running(&ctx->pacemaker->resources[container]));
 }
 
-bool rules_is_lost(const struct rule_context *ctx, const struct pcmk_resource *r)
+bool resource_facts_is_lost(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
 	size_t at = r->node_count != 1 ? MAP_NONE : map_get(&ctx->cluster->names, r->nodes[0]);
-	return at != MAP_NONE && rules_is_lost_node(ctx, at);
+	return at != MAP_NONE && resource_facts_is_lost_node(ctx, at);
 }
 
-size_t rules_lost_container(const struct rule_context *ctx, const struct pcmk_resource *r)
+size_t resource_facts_lost_container(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	return rules_is_lost(ctx, r)
+	return resource_facts_is_lost(ctx, r)
 		       ? ctx->resources.node_container[map_get(&ctx->cluster->names, r->nodes[0])]
 		       : CLUSTER_NONE;
 }
 
-bool rules_calls_for(const struct cib_resource *r, const struct pcmk_failure *failure,
-		     const char *on_fail)
+bool resource_facts_calls_for(const struct cib_resource *r, const struct pcmk_failure *failure,
+			      const char *on_fail)
 {
 	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
 		const struct cib_operation *op = &r->operations[i];
@@ -164,13 +164,13 @@ bool rules_calls_for(const struct cib_resource *r, const struct pcmk_failure *fa
 	return false;
 }
 
-const char *rules_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
-			       const struct pcmk_failure *failure, int64_t failed_ms)
+const char *resource_facts_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
+					const struct pcmk_failure *failure, int64_t failed_ms)
 {
 	int64_t timeout_ms = cib_failure_timeout_ms(r);
 	if (timeout_ms < 0 || failed_ms == CLOCK_UNKNOWN ||
 	    /* With on-fail=block no failure expires. */
-	    rules_calls_for(r, failure, "block"))
+	    resource_facts_calls_for(r, failure, "block"))
 		return NULL;
 	int64_t left_ms = failed_ms + timeout_ms - ctx->now_ms;
 	if (left_ms <= 0)
@@ -178,13 +178,14 @@ const char *rules_expiry_words(struct rule_context *ctx, const struct cib_resour
 	return rules_text(ctx, "the failure expires in %s", CLOCK_DURATION(left_ms));
 }
 
-const char *rules_recovery_command(struct rule_context *ctx, const char *resource, const char *node)
+const char *resource_facts_recovery_command(struct rule_context *ctx, const char *resource,
+					    const char *node)
 {
 	if (!ctx->resources.recoveries_known)
 		ctx->resources.recoveries = recovery_find(ctx->cluster, ctx->arena);
 	ctx->resources.recoveries_known = true;
 	const struct recovery *due =
-		recovery_for(&ctx->resources.recoveries, rules_base(ctx, resource), node);
+		recovery_for(&ctx->resources.recoveries, resource_facts_base(ctx, resource), node);
 	if (due == NULL)
 		return NULL;
 	/* After a split brain a person chooses the node to recover. */
@@ -193,7 +194,7 @@ const char *rules_recovery_command(struct rule_context *ctx, const char *resourc
 		       : rules_command(ctx, "holter", "job", "recover", due->resource, due->node);
 }
 
-const char *rules_next_command(struct rule_context *ctx, const char *resource, bool failed)
+const char *resource_facts_next_command(struct rule_context *ctx, const char *resource, bool failed)
 {
 	return failed ? rules_command(ctx, "crm_resource", "--cleanup", "-r", resource)
 		      : rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
@@ -208,11 +209,11 @@ static const struct cib_resource *resource_facts_configuration(const struct rule
 	while (!pcmk_is_leaf(&pacemaker->resources[leaf]) &&
 	       leaf + 1 < pcmk_subtree_end(pacemaker, i))
 		leaf++;
-	const struct cib_resource *r = rules_cib_resource(ctx, leaf);
-	return r != NULL ? r : rules_cib_resource(ctx, i);
+	const struct cib_resource *r = resource_facts_cib(ctx, leaf);
+	return r != NULL ? r : resource_facts_cib(ctx, i);
 }
 
-bool rules_is_in_maintenance(const struct rule_context *ctx, size_t i)
+bool resource_facts_is_in_maintenance(const struct rule_context *ctx, size_t i)
 {
 	const struct cib_resource *r = resource_facts_configuration(ctx, i);
 	/* The status also reports this for resources on a node in maintenance. */
@@ -220,7 +221,7 @@ bool rules_is_in_maintenance(const struct rule_context *ctx, size_t i)
 			 : ctx->pacemaker->resources[i].maintenance == TRI_TRUE;
 }
 
-bool rules_is_left_multiple(const struct rule_context *ctx, size_t i)
+bool resource_facts_is_left_multiple(const struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	return r->blocked == TRI_TRUE && r->failed != TRI_TRUE &&
@@ -243,38 +244,39 @@ static const char *resource_facts_meta_owner(const struct rule_context *ctx, siz
 	return ctx->pacemaker->resources[i].id;
 }
 
-size_t rules_configured(const struct rule_context *ctx, size_t i)
+size_t resource_facts_configured(const struct rule_context *ctx, size_t i)
 {
 	size_t node = map_get(&ctx->cluster->names, ctx->pacemaker->resources[i].id);
 	size_t machine = node == MAP_NONE ? CLUSTER_NONE : ctx->resources.node_container[node];
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
-const char *rules_manage_target(struct rule_context *ctx, size_t i)
+const char *resource_facts_manage_target(struct rule_context *ctx, size_t i)
 {
-	i = rules_configured(ctx, i);
+	i = resource_facts_configured(ctx, i);
 	return resource_facts_meta_owner(
-		ctx, i, rules_is_in_maintenance(ctx, i) ? "maintenance" : "is-managed");
+		ctx, i, resource_facts_is_in_maintenance(ctx, i) ? "maintenance" : "is-managed");
 }
 
-const char *rules_manage_command(struct rule_context *ctx, size_t i)
+const char *resource_facts_manage_command(struct rule_context *ctx, size_t i)
 {
-	bool maintenance = rules_is_in_maintenance(ctx, rules_configured(ctx, i));
-	return rules_command(ctx, "crm_resource", "--meta", "-r", rules_manage_target(ctx, i), "-p",
-			     maintenance ? "maintenance" : "is-managed", "-v",
-			     maintenance ? "false" : "true");
+	bool maintenance = resource_facts_is_in_maintenance(ctx, resource_facts_configured(ctx, i));
+	return rules_command(
+		ctx, "crm_resource", "--meta", "-r", resource_facts_manage_target(ctx, i), "-p",
+		maintenance ? "maintenance" : "is-managed", "-v", maintenance ? "false" : "true");
 }
 
-const char *rules_exit_reason(const struct pcmk_failure *failure)
+const char *resource_facts_exit_reason(const struct pcmk_failure *failure)
 {
 	return text_or(failure->exit_reason, "")[0] == '\0' ? NULL : failure->exit_reason;
 }
 
-const char *rules_failure_reason(struct rule_context *ctx, const struct pcmk_failure *failure)
+const char *resource_facts_failure_reason(struct rule_context *ctx,
+					  const struct pcmk_failure *failure)
 {
 	if (failure == NULL)
 		return NULL;
-	const char *reason = rules_exit_reason(failure);
+	const char *reason = resource_facts_exit_reason(failure);
 	return rules_words(ctx, text_or(failure->task, "an action"), ": ",
 			   pcmk_failure_result(failure), reason == NULL ? "" : ", ",
 			   text_or(reason, ""));
@@ -288,7 +290,7 @@ static bool resource_facts_is_abnormal(const struct pcmk_resource *r)
 	       r->target_role != NULL;
 }
 
-void rules_prepare_leaves(struct rule_context *ctx)
+void resource_facts_prepare_leaves(struct rule_context *ctx)
 {
 	const struct pacemaker *pacemaker = ctx->pacemaker;
 	if (pacemaker == NULL)
@@ -310,7 +312,7 @@ void rules_prepare_leaves(struct rule_context *ctx)
 	}
 }
 
-void rules_prepare_remotes(struct rule_context *ctx)
+void resource_facts_prepare_remotes(struct rule_context *ctx)
 {
 	const struct cluster *cluster = ctx->cluster;
 	struct map containers = { 0 };
@@ -421,7 +423,7 @@ static void resource_facts_check_gone(struct rule_context *ctx)
 		const struct pcmk_history *h = &pacemaker->history[i];
 		if (cluster_resource_first(ctx->cluster, h->resource) != CLUSTER_NONE)
 			continue;
-		size_t f = map_get(&ctx->resources.failures, rules_base(ctx, h->resource));
+		size_t f = map_get(&ctx->resources.failures, resource_facts_base(ctx, h->resource));
 		for (; f != MAP_NONE; f = ctx->resources.failure_next[f]) {
 			if (resource_facts_has_recovered(h, &pacemaker->failures[f], false))
 				ctx->resources.failure_old[f] = 1;
@@ -429,7 +431,7 @@ static void resource_facts_check_gone(struct rule_context *ctx)
 	}
 }
 
-void rules_prepare_failures(struct rule_context *ctx)
+void resource_facts_prepare_failures(struct rule_context *ctx)
 {
 	const struct pacemaker *pacemaker = ctx->pacemaker;
 	size_t count = pacemaker == NULL ? 0 : pacemaker->failure_count;
@@ -442,7 +444,7 @@ void rules_prepare_failures(struct rule_context *ctx)
 	bool gone = false;
 	for (size_t i = count; i-- > 0;) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		const char *base = rules_base(ctx, f->resource);
+		const char *base = resource_facts_base(ctx, f->resource);
 		ctx->resources.failure_next[i] = map_get(&ctx->resources.failures, base);
 		if (base != NULL)
 			map_set(&ctx->resources.failures, base, i);
@@ -457,7 +459,7 @@ void rules_prepare_failures(struct rule_context *ctx)
 	resource_facts_keep_unknown(ctx);
 }
 
-void rules_prepare_nodes(struct rule_context *ctx)
+void resource_facts_prepare_nodes(struct rule_context *ctx)
 {
 	size_t nodes = ctx->cluster->node_count;
 	ctx->resources.node_container =
@@ -467,7 +469,7 @@ void rules_prepare_nodes(struct rule_context *ctx)
 	ctx->starting = ctx->pacemaker != NULL && pcmk_is_starting(ctx->pacemaker);
 }
 
-bool rules_is_wanted(const struct rule_context *ctx, size_t i)
+bool resource_facts_is_wanted(const struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	if (r->role != PCMK_ROLE_STOPPED || pcmk_is_running(r) || r->managed == TRI_FALSE ||
@@ -481,7 +483,7 @@ bool rules_is_wanted(const struct rule_context *ctx, size_t i)
 	return true;
 }
 
-bool rules_was_down(const struct rule_context *ctx, const char *subject)
+bool resource_facts_was_down(const struct rule_context *ctx, const char *subject)
 {
 	static const enum problem_code codes[] = { PROBLEM_RESOURCE_STOPPED,
 						   PROBLEM_RESOURCE_NOT_PROMOTED,
@@ -494,17 +496,17 @@ bool rules_was_down(const struct rule_context *ctx, const char *subject)
 	return false;
 }
 
-bool rules_may_be_moving(struct rule_context *ctx, const char *subject,
-			 const struct pcmk_failure *failure)
+bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
+				  const struct pcmk_failure *failure)
 {
-	if (failure != NULL || rules_was_down(ctx, subject) ||
+	if (failure != NULL || resource_facts_was_down(ctx, subject) ||
 	    rules_settles(ctx, subject, ctx->limits->stopped_ms))
 		return false;
 	rules_hold_for_resource(ctx, subject);
 	return true;
 }
 
-void rules_note_resource(struct rule_context *ctx, size_t i)
+void resource_facts_note_problem(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {

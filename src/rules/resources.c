@@ -34,35 +34,36 @@ static const char *resources_blocked_until(struct rule_context *ctx, size_t i,
 {
 	if (failure == NULL)
 		return NULL;
-	return rules_expiry_words(ctx, rules_cib_resource(ctx, i), failure,
-				  failure->last_change.ms);
+	return resource_facts_expiry_words(ctx, resource_facts_cib(ctx, i), failure,
+					   failure->last_change.ms);
 }
 
 /* `down`: another problem reports that the resource is down, and this is only a sign of it. */
 static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-	struct problem *p = rules_add_leaf(ctx, i);
+	struct problem *p = resource_facts_add_leaf(ctx, i);
 	if (p == NULL)
 		return;
-	const struct pcmk_failure *failure = rules_failure(ctx, r->id, rules_node_of(r));
+	const struct pcmk_failure *failure =
+		resource_facts_failure(ctx, r->id, resource_facts_node_of(r));
 	bool ignored = r->failure_ignored == TRI_TRUE;
 	if (ignored)
 		p->severity = SEVERITY_WARNING;
-	rules_grade_fence_device(p, r);
-	p->said = (struct statement){ .name = rules_id(r),
+	resource_facts_grade_fence_device(p, r);
+	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_HAS,
 				      .state = "failed",
-				      .place = rules_node_of(r),
-				      .reason = rules_failure_reason(ctx, failure),
+				      .place = resource_facts_node_of(r),
+				      .reason = resource_facts_failure_reason(ctx, failure),
 				      .then = ignored ? "its failures are ignored"
 					      : r->blocked == TRI_TRUE && !down
 						      ? resources_blocked_until(ctx, i, failure)
 						      : NULL };
-	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", rules_id(r),
+	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
-	p->command = rules_next_command(ctx, r->id, true);
-	rules_offer_step(ctx, p, r->id, rules_node_of(r), failure);
+	p->command = resource_facts_next_command(ctx, r->id, true);
+	next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
 	service_path_grade_resource(ctx, p, i);
@@ -71,19 +72,19 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 		return;
 	}
 	rules_set_cause(ctx, p, resources_lost_node(ctx, r));
-	rules_note_resource(ctx, i);
+	resource_facts_note_problem(ctx, i);
 }
 
 /* Whether another problem reports the resource as down, with the nodes on which it cannot start. Pacemaker lists a container
  * as failed until its guest is back, and so the resources that were in a bundle's. */
 static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 {
-	size_t container = rules_lost_container(ctx, &ctx->pacemaker->resources[i]);
+	size_t container = resource_facts_lost_container(ctx, &ctx->pacemaker->resources[i]);
 	if (container != CLUSTER_NONE)
 		return pcmk_unit(ctx->pacemaker, container) == pcmk_unit(ctx->pacemaker, i);
 	return ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
 	       ctx->causes.stop_all == PROBLEM_NO_CAUSE && !ctx->starting &&
-	       rules_is_wanted(ctx, i);
+	       resource_facts_is_wanted(ctx, i);
 }
 
 void rule_resource_failed(struct rule_context *ctx)
@@ -93,12 +94,13 @@ void rule_resource_failed(struct rule_context *ctx)
 			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
 		bool down = r->failed == TRI_TRUE &&
 			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
-		if (r->failed == TRI_TRUE && (!down || rules_failure(ctx, r->id, NULL) != NULL))
+		if (r->failed == TRI_TRUE &&
+		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
 			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
 	}
 }
 
-void rules_set_failure_causes(struct rule_context *ctx)
+void resources_set_failure_causes(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->count; i++) {
 		struct problem *p = &ctx->items[i];
@@ -130,10 +132,10 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	p->severity = SEVERITY_WARNING;
-	p->said = (struct statement){ .name = rules_id(r),
+	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_IS,
 				      .state = "frozen",
-				      .place = rules_node_of(r),
+				      .place = resource_facts_node_of(r),
 				      .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
 							 " must be granted again") };
 	p->command =
@@ -160,18 +162,19 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	size_t ticket = r->failed == TRI_TRUE ? PROBLEM_NO_CAUSE : resources_frozen_by(ctx, i);
 	p->said = (struct statement){
-		.name = rules_id(r),
+		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = "blocked",
-		.place = rules_node_of(r),
+		.place = resource_facts_node_of(r),
 		.why = "manual cleanup required",
 
-		.then = resources_blocked_until(ctx, i, rules_failure(ctx, r->id, rules_node_of(r)))
+		.then = resources_blocked_until(
+			ctx, i, resource_facts_failure(ctx, r->id, resource_facts_node_of(r)))
 	};
-	p->evidence = rules_text(ctx, "pacemaker: %s blocked=true role=%s", rules_id(r),
+	p->evidence = rules_text(ctx, "pacemaker: %s blocked=true role=%s", resource_facts_id(r),
 				 pcmk_role_name(r->role));
-	p->command = rules_next_command(ctx, r->id, true);
-	if (rules_is_left_multiple(ctx, i)) {
+	p->command = resource_facts_next_command(ctx, r->id, true);
+	if (resource_facts_is_left_multiple(ctx, i)) {
 		p->said.why = "it is active on multiple nodes";
 		p->said.whys = "they are active on multiple nodes";
 		resources_suggest_stop(ctx, p, r);
@@ -190,22 +193,23 @@ void rule_resource_blocked(struct rule_context *ctx)
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (r->blocked != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add_leaf(ctx, i);
+		struct problem *p = resource_facts_add_leaf(ctx, i);
 		if (p == NULL)
 			continue;
-		rules_grade_fence_device(p, r);
-		const struct pcmk_failure *failure = rules_failure(ctx, r->id, rules_node_of(r));
+		resource_facts_grade_fence_device(p, r);
+		const struct pcmk_failure *failure =
+			resource_facts_failure(ctx, r->id, resource_facts_node_of(r));
 		if (resources_describe_blocked(ctx, p, i))
-			rules_offer_step(ctx, p, r->id, rules_node_of(r), failure);
+			next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
 		else
-			rules_offer_known_step(ctx, p, r->id, rules_node_of(r), failure);
+			next_step_offer_known(ctx, p, r->id, resource_facts_node_of(r), failure);
 		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
 			rules_set_cause(ctx, p,
 					rules_find(&ctx->causes.resource_problems,
 						   ctx->pacemaker->resources[r->parent].id));
 		rules_set_cause(ctx, p, resources_lost_node(ctx, r));
-		rules_note_resource(ctx, i);
+		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -255,7 +259,7 @@ static void resources_explain_outside_start(struct rule_context *ctx, struct pro
 	p->said.then = rules_words(ctx, "it was started on ", h->node, " outside the cluster");
 	p->evidence = rules_words(ctx, p->evidence, "; a probe found it on ", h->node);
 	p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", found.resource);
-	rules_offer_step(ctx, p, found.resource, h->node, &found);
+	next_step_offer_fix(ctx, p, found.resource, h->node, &found);
 }
 
 void rule_resource_multiple(struct rule_context *ctx)
@@ -268,25 +272,25 @@ void rule_resource_multiple(struct rule_context *ctx)
 		if (cluster_active_count(ctx->cluster, i) < 2 || r->role == PCMK_ROLE_MIGRATING ||
 		    r->by_node == TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = rules_id(r),
+		p->said = (struct statement){ .name = resource_facts_id(r),
 					      .verb = VERB_IS,
 					      .state = "active on multiple nodes",
 					      .why = resources_node_words(ctx, r) };
 		for (uint32_t n = 0; n < r->node_count; n++)
 			rules_concern(ctx, p, THING_NODE, r->nodes[n]);
-		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d", rules_id(r),
-					 r->nodes_running_on);
+		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d",
+					 resource_facts_id(r), r->nodes_running_on);
 		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", r->id);
-		if (rules_is_left_multiple(ctx, i)) {
+		if (resource_facts_is_left_multiple(ctx, i)) {
 			resources_suggest_stop(ctx, p, r);
 			rules_set_cause_to_last(ctx,
 						rules_find(&ctx->causes.resource_problems, r->id));
 		}
 		resources_explain_outside_start(ctx, p, i);
-		rules_note_resource(ctx, i);
+		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -334,11 +338,11 @@ static void resources_note_unattended(struct rule_context *ctx, struct problem *
 	if (role == PCMK_ROLE_STOPPED || leads_none)
 		p->said.then = leads_none ? "no instance is promoted" : "it is not running";
 	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++) {
-		const char *id = rules_base(ctx, all[i].id);
+		const char *id = resource_facts_base(ctx, all[i].id);
 		if (id != NULL && role == PCMK_ROLE_STOPPED)
 			map_add(&ctx->causes.unattended, id, rules_last(ctx));
 		if (id != NULL && (role == PCMK_ROLE_STOPPED || leads_none))
-			map_add(&ctx->causes.unattended, rules_promoted_key(ctx, id),
+			map_add(&ctx->causes.unattended, dependencies_promoted_key(ctx, id),
 				rules_last(ctx));
 	}
 }
@@ -360,7 +364,8 @@ static void resources_follow_container(struct rule_context *ctx, struct problem 
 	const struct problem *cause =
 		container == CLUSTER_NONE
 			? NULL
-			: rules_added(ctx, rules_id(&ctx->pacemaker->resources[container]));
+			: rules_added(ctx,
+				      resource_facts_id(&ctx->pacemaker->resources[container]));
 	if (cause == NULL)
 		return;
 	p->command = cause->command;
@@ -370,28 +375,28 @@ static void resources_follow_container(struct rule_context *ctx, struct problem 
 static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 	if (p == NULL)
 		return;
-	bool maintenance = rules_is_in_maintenance(ctx, whole);
+	bool maintenance = resource_facts_is_in_maintenance(ctx, whole);
 	/* After a failed stop, for example, nobody has configured that. */
 	bool blocked = resources_is_blocked(ctx->pacemaker, whole);
 	p->said = (struct statement){
-		.name = rules_id(r),
+		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = maintenance ? "in maintenance" : "unmanaged",
 		.why = blocked ? "it is blocked" : "Pacemaker will not start, stop or recover it",
 		.whys = blocked ? "they are blocked"
 				: "Pacemaker will not start, stop or recover them"
 	};
-	p->evidence = rules_text(ctx, "pacemaker: %s managed=false%s", rules_id(r),
+	p->evidence = rules_text(ctx, "pacemaker: %s managed=false%s", resource_facts_id(r),
 				 maintenance ? " maintenance=true" : "");
-	p->command = rules_manage_command(ctx, whole);
+	p->command = resource_facts_manage_command(ctx, whole);
 	size_t cause = rules_find(&ctx->causes.resource_problems, r->id);
 	const struct problem *down = cause == PROBLEM_NO_CAUSE ? NULL : &ctx->items[cause];
 	/* A resource that is down may need more than to be managed. */
 	if (down != NULL && p->command != NULL &&
-	    (blocked || same_text(down->manages_first, rules_manage_target(ctx, whole))))
+	    (blocked || same_text(down->manages_first, resource_facts_manage_target(ctx, whole))))
 		rules_copy_steps(p, down);
 	rules_set_cause(ctx, p, cause);
 	resources_follow_container(ctx, p);
@@ -421,7 +426,7 @@ void rule_resource_unmanaged(struct rule_context *ctx)
 			on_node[node]++;
 			continue;
 		}
-		size_t whole = rules_whole(ctx->pacemaker, i, resources_is_unmanaged);
+		size_t whole = resource_facts_whole(ctx->pacemaker, i, resources_is_unmanaged);
 		resources_add_unmanaged(ctx, whole);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 	}
@@ -439,19 +444,19 @@ void rule_resource_orphaned(struct rule_context *ctx)
 		if (r->orphaned != TRI_TRUE ||
 		    pcmk_is_spare(ctx->pacemaker, ctx->resources.abnormal[k]))
 			continue;
-		struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
 		bool runs = pcmk_is_running(r);
 		p->said =
-			(struct statement){ .name = rules_id(r),
+			(struct statement){ .name = resource_facts_id(r),
 					    .verb = VERB_IS,
 					    .state = runs ? "still running but no longer configured"
 							  : "no longer configured",
 
 					    .then = runs ? NULL
 							 : "only the operation history remains" };
-		p->evidence = rules_text(ctx, "pacemaker: %s orphaned=true", rules_id(r));
+		p->evidence = rules_text(ctx, "pacemaker: %s orphaned=true", resource_facts_id(r));
 		/* Since Pacemaker 2.0, --cleanup forgets failures alone. */
 		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", r->id);
 		if (runs && p->command != NULL)

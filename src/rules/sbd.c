@@ -124,7 +124,7 @@ static void rules_sbd_add_loss(struct rule_context *ctx, struct sbd_loss loss)
 	rules_sbd_offer_look(ctx, p, loss);
 }
 
-void rules_check_sbd(struct rule_context *ctx, const struct fencing *fencing, const char *node)
+void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, const char *node)
 {
 	const struct cluster_node *known = cluster_node_find(ctx->cluster, node);
 	if (known->pcmk->online != TRI_TRUE)
@@ -211,7 +211,7 @@ static void rules_sbd_explain_here(struct rule_context *ctx, struct problem *p)
 		rules_sbd_offer_clear(ctx, &ctx->items[rules_root(ctx, p->cause)], &found, here);
 }
 
-void rules_explain_sbd_slots(struct rule_context *ctx)
+void sbd_explain_slots(struct rule_context *ctx)
 {
 	if (fencing_sbd_find_tools(ctx->cluster->snapshot) == NULL)
 		return;

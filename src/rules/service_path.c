@@ -226,7 +226,7 @@ static bool service_path_mark_replicas(struct rule_context *ctx)
 	for (uint32_t i = 0; ctx->haproxy.down.count > 0 && i < ctx->path->hops.count; i++) {
 		struct hop *hop = path_hop(ctx->path, i);
 		if (hop->kind != HOP_SERVER || hop->fault != FAULT_DOWN ||
-		    !rules_down_by_design(ctx, rules_service(ctx, hop->at), hop->at))
+		    !proxy_views_down_by_design(ctx, proxy_views_service(ctx, hop->at), hop->at))
 			continue;
 		hop->fault = FAULT_OTHER_ROLE;
 		changed = true;

@@ -282,7 +282,7 @@ static size_t sources_find_node(const struct rule_context *ctx,
 	bool local = source->host == NULL &&
 		     (strcmp(source->kind, "local") == 0 || strcmp(source->kind, "unix") == 0 ||
 		      strcmp(source->kind, "auto") == 0);
-	return local ? rules_node_here(ctx) : CLUSTER_NONE;
+	return local ? quorum_node_here(ctx) : CLUSTER_NONE;
 }
 
 static void sources_explain_source(struct rule_context *ctx, struct problem *p)
@@ -297,18 +297,18 @@ static void sources_explain_source(struct rule_context *ctx, struct problem *p)
 	}
 	/* Pacemaker has a resource for HAProxy, and it does not run on this node. */
 	if (node == CLUSTER_NONE || ctx->cluster->balancer_count == 0 ||
-	    rules_is_balancer_on(ctx->cluster, node))
+	    proxy_views_is_balancer_on(ctx->cluster, node))
 		return;
 	rules_set_cause(ctx, p, ctx->causes.node_lost[node]);
 	rules_set_cause(ctx, p, ctx->causes.node_standby[node]);
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	size_t balancer = ctx->cluster->balancers[0];
-	rules_set_cause(
-		ctx, p,
-		rules_find(&ctx->causes.kept_down, rules_id(&ctx->pacemaker->resources[balancer])));
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->causes.kept_down,
+				   resource_facts_id(&ctx->pacemaker->resources[balancer])));
 }
 
-void rules_set_source_causes(struct rule_context *ctx)
+void sources_set_causes(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->count; i++) {
 		if (ctx->items[i].id == PROBLEM_SOURCE_FAILED)

@@ -109,7 +109,7 @@ static void stopgaps_report(struct rule_context *ctx, const struct stopgap *stop
 								"still at weight 0" };
 	const struct restartable unit =
 		restartable_judge(ctx->cluster, &ctx->cluster->proxies[row]);
-	struct problem *p = rules_add_row(ctx, row);
+	struct problem *p = proxy_views_add_row(ctx, row);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .kind = "server",
@@ -132,12 +132,12 @@ static void stopgaps_check_server(struct rule_context *ctx, const struct stopgap
 {
 	const size_t row = stopgaps_find_row(ctx, stopgap);
 	/* While its node is lost or in standby, the stopgap still serves its purpose. */
-	if (row == CLUSTER_NONE || rules_node_cause(ctx, row) != PROBLEM_NO_CAUSE)
+	if (row == CLUSTER_NONE || proxy_views_node_cause(ctx, row) != PROBLEM_NO_CAUSE)
 		return;
 	/* A job puts its servers back when it is resumed. */
 	const size_t node = ctx->cluster->proxies[row].node;
 	if (stopgap->reason != STOPGAP_UNFINISHED || node == CLUSTER_NONE ||
-	    !rule_job_is_on(ctx, ctx->cluster->nodes[node].name))
+	    !jobs_is_working_on(ctx, ctx->cluster->nodes[node].name))
 		stopgaps_report(ctx, stopgap, row);
 }
 

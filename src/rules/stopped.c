@@ -16,7 +16,7 @@
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
-#include "rules/down_addresses.h"
+#include "rules/down_resources.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
 #include "rules/no_node.h"
@@ -36,7 +36,7 @@ struct partial {
 
 static bool stopped_runs(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
-	return pcmk_is_running(r) && rules_lost_container(ctx, r) == CLUSTER_NONE;
+	return pcmk_is_running(r) && resource_facts_lost_container(ctx, r) == CLUSTER_NONE;
 }
 
 static bool stopped_is_torn(const struct rule_context *ctx, size_t part)
@@ -71,7 +71,7 @@ static bool stopped_has_failed_on(const struct rule_context *ctx, size_t resourc
 	size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && rules_failure(ctx, r->id, node) != NULL)
+		if (pcmk_is_leaf(r) && resource_facts_failure(ctx, r->id, node) != NULL)
 			return placement_ban(ctx->cluster, i, node, false) == NULL;
 	}
 	return false;
@@ -109,12 +109,12 @@ static const char *stopped_find_reason(struct rule_context *ctx, struct problem 
 {
 	const struct cluster_bar *probe =
 		failure == NULL ? placement_refusal(ctx->cluster, i, node) : NULL;
-	const char *id = rules_base(ctx, ctx->pacemaker->resources[i].id);
-	p->command = rules_next_command(ctx, id, failure != NULL);
+	const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
+	p->command = resource_facts_next_command(ctx, id, failure != NULL);
 	if (failure != NULL)
 		p->since_ms = stopped_since_ms(&ctx->cluster->resources[i], failure);
 	if (probe == NULL)
-		return rules_failure_reason(ctx, failure);
+		return resource_facts_failure_reason(ctx, failure);
 	/* Pacemaker probes again after a refresh. */
 	p->command = node == NULL ? rules_command(ctx, "crm_resource", "--refresh", "-r", id)
 				  : rules_command(ctx, "crm_resource", "--refresh", "-r", id, "-N",
@@ -140,7 +140,7 @@ static void stopped_offer_step(struct rule_context *ctx, struct problem *p, size
 		failure = &refusal;
 	}
 	if (failure != NULL)
-		rules_offer_step(ctx, p, failure->resource, failure->node, failure);
+		next_step_offer_fix(ctx, p, failure->resource, failure->node, failure);
 }
 
 /* The nodes on which a start failed: "node1", "node1 and node2", "3 nodes", "any node"; NULL: no start failed. */
@@ -155,7 +155,8 @@ static const char *stopped_start_failed_on(struct rule_context *ctx, struct prob
 		return NULL;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		const struct pcmk_failure *f = rules_failure(ctx, failure->resource, node->name);
+		const struct pcmk_failure *f =
+			resource_facts_failure(ctx, failure->resource, node->name);
 		bool failed = f != NULL && same_text(f->task, "start");
 		everywhere = everywhere &&
 			     (failed || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER);
@@ -184,7 +185,7 @@ static struct statement stopped_describe_down(struct rule_context *ctx, struct p
 	statement.verb = VERB_CANNOT;
 	statement.state = "start";
 	statement.place = nodes;
-	statement.reason = rules_exit_reason(failure);
+	statement.reason = resource_facts_exit_reason(failure);
 	if (statement.reason == NULL)
 		statement.reason =
 			rules_words(ctx, pcmk_failure_result(failure), ", no reason given");
@@ -227,7 +228,7 @@ static void stopped_explain(struct rule_context *ctx, struct problem *p, bool fa
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
 static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, size_t needed)
 {
-	p->said.why = rules_follows_words(ctx, needed);
+	p->said.why = no_node_follows_words(ctx, needed);
 	rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->command = NULL;
@@ -259,7 +260,7 @@ static const struct pcmk_failure *stopped_find_recovered(const struct rule_conte
 		return NULL;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
 	for (size_t i = (size_t)group + 1; i < end; i++) {
-		const struct pcmk_failure *failure = rules_failure(ctx, all[i].id, NULL);
+		const struct pcmk_failure *failure = resource_facts_failure(ctx, all[i].id, NULL);
 		if (failure != NULL && failure->last_change.ms >= ctx->status_ms - RECOVERY_MS)
 			return failure;
 	}
@@ -269,38 +270,38 @@ static const struct pcmk_failure *stopped_find_recovered(const struct rule_conte
 static void stopped_add(struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-	if (rules_add_waiting(ctx, i, i, NULL))
+	if (dependencies_add_waiting(ctx, i, i, NULL))
 		return;
-	const struct pcmk_failure *failure = rules_failure(ctx, r->id, NULL);
+	const struct pcmk_failure *failure = resource_facts_failure(ctx, r->id, NULL);
 	struct no_place nowhere;
-	size_t needed = failure == NULL ? rules_follows(ctx, i) : CLUSTER_NONE;
+	size_t needed = failure == NULL ? no_node_follows(ctx, i) : CLUSTER_NONE;
 	bool has_no_node =
-		needed == CLUSTER_NONE && rules_lacks_node(ctx, i, PLACE_RUNNING, &nowhere);
+		needed == CLUSTER_NONE && no_node_can_take(ctx, i, PLACE_RUNNING, &nowhere);
 	if (!has_no_node && stopped_find_recovered(ctx, i) == NULL &&
-	    rules_may_be_moving(ctx, rules_id(r), failure))
+	    resource_facts_may_be_moving(ctx, resource_facts_id(r), failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(r));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 	if (p == NULL)
 		return;
-	rules_grade_fence_device(p, r);
+	resource_facts_grade_fence_device(p, r);
 	const char *why = stopped_find_reason(ctx, p, i, failure, NULL);
-	p->said = stopped_describe_down(ctx, p, rules_id(r), failure, why);
+	p->said = stopped_describe_down(ctx, p, resource_facts_id(r), failure, why);
 	stopped_offer_step(ctx, p, i, failure, NULL);
-	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", rules_id(r));
+	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", resource_facts_id(r));
 	if (needed != CLUSTER_NONE)
 		stopped_describe_wait(ctx, p, needed);
 	else if (has_no_node)
-		rules_explain_no_place(ctx, p, i, &nowhere, failure != NULL);
+		no_node_explain(ctx, p, i, &nowhere, failure != NULL);
 	else
-		rules_explain_circle(ctx, p, i);
+		no_node_explain_circle(ctx, p, i);
 	if (!service_path_grade_resource(ctx, p, i))
-		rules_note_down(ctx, i);
+		down_resources_note(ctx, i);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
 	/* The connection of a guest or remote node has the node's name. */
 	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, r->id));
 	stopped_explain(ctx, p, failure != NULL);
-	rules_note_resource(ctx, i);
+	resource_facts_note_problem(ctx, i);
 }
 
 /* The leaf that explains why a clone or bundle is down on a node (NULL: anywhere). In a cloned group, another member may
@@ -310,12 +311,12 @@ static size_t stopped_find_failed(const struct rule_context *ctx, const struct p
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	size_t end = pcmk_subtree_end(ctx->pacemaker, partial->unit);
-	if (rules_failure(ctx, all[partial->leaf].id, node) != NULL)
+	if (resource_facts_failure(ctx, all[partial->leaf].id, node) != NULL)
 		return partial->leaf;
 	for (size_t i = partial->unit; i < end; i++) {
 		const struct pcmk_failure *failure =
 			pcmk_is_leaf(&all[i]) && all[i].role == PCMK_ROLE_STOPPED
-				? rules_failure(ctx, all[i].id, node)
+				? resource_facts_failure(ctx, all[i].id, node)
 				: NULL;
 		if (failure != NULL &&
 		    ctx->resources.failure_old[failure - ctx->pacemaker->failures] == 0)
@@ -340,11 +341,11 @@ static size_t stopped_find_starting(const struct rule_context *ctx, size_t unit)
 static const char *stopped_find_hold(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = rules_first_member(ctx, leaf); i < leaf; i++) {
-		size_t n = map_get(&ctx->cluster->names, rules_node_of(&all[i]));
+	for (size_t i = resource_facts_first_member(ctx, leaf); i < leaf; i++) {
+		size_t n = map_get(&ctx->cluster->names, resource_facts_node_of(&all[i]));
 		if (!pcmk_is_running(&all[i]) || n == MAP_NONE)
 			continue;
-		const char *held = rules_explain_held(ctx, p, leaf, n);
+		const char *held = no_node_explain_held(ctx, p, leaf, n);
 		if (held != NULL)
 			return held;
 	}
@@ -361,17 +362,17 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 		rules_concern(ctx, p, THING_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
-		p->said = (struct statement){
-			.name = p->subject,
-			.verb = VERB_IS,
-			.state = "only partly running",
-			.reason = reason,
-			.why = rules_words(ctx, rules_id(leaf), " is down on at least one node",
-					   hold == NULL ? "" : ": ", text_or(hold, ""))
-		};
+		p->said = (struct statement){ .name = p->subject,
+					      .verb = VERB_IS,
+					      .state = "only partly running",
+					      .reason = reason,
+					      .why = rules_words(ctx, resource_facts_id(leaf),
+								 " is down on at least one node",
+								 hold == NULL ? "" : ": ",
+								 text_or(hold, "")) };
 		return;
 	}
-	const char *held = reason == NULL ? rules_explain_held(ctx, p, partial->leaf, n) : NULL;
+	const char *held = reason == NULL ? no_node_explain_held(ctx, p, partial->leaf, n) : NULL;
 	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(ctx, partial->unit)
 							 : CLUSTER_NONE;
 	p->said = (struct statement){ .name = p->subject,
@@ -403,39 +404,40 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 				   ? NULL
 				   : ctx->cluster->nodes[n].name;
 	/* Unmanaged instances keep running while the others wait. */
-	bool may_wait = partial->running == 0 ||
-			(node != NULL && rules_waits_for(ctx, partial->leaf) != PROBLEM_NO_CAUSE);
-	if (may_wait && rules_add_waiting(ctx, partial->leaf, partial->unit, node))
+	bool may_wait =
+		partial->running == 0 ||
+		(node != NULL && dependencies_waits_for(ctx, partial->leaf) != PROBLEM_NO_CAUSE);
+	if (may_wait && dependencies_add_waiting(ctx, partial->leaf, partial->unit, node))
 		return;
 	size_t failed = stopped_find_failed(ctx, partial, node);
 	const struct pcmk_failure *failure =
-		rules_failure(ctx, ctx->pacemaker->resources[failed].id, node);
+		resource_facts_failure(ctx, ctx->pacemaker->resources[failed].id, node);
 	struct no_place nowhere;
 	bool has_no_node = partial->running == 0 &&
-			   rules_lacks_node(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
-	if (!has_no_node && rules_may_be_moving(ctx, rules_id(unit), failure))
+			   no_node_can_take(ctx, partial->leaf, PLACE_RUNNING, &nowhere);
+	if (!has_no_node && resource_facts_may_be_moving(ctx, resource_facts_id(unit), failure))
 		return;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_id(unit));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(unit));
 	if (p == NULL)
 		return;
 	const char *why = stopped_find_reason(ctx, p, failed, failure, node);
 	if (partial->running == 0)
-		p->said = stopped_describe_down(ctx, p, rules_id(unit), failure, why);
+		p->said = stopped_describe_down(ctx, p, resource_facts_id(unit), failure, why);
 	else
 		stopped_describe_missing(ctx, p, partial, n, why);
 	stopped_offer_step(ctx, p, failed, failure, node);
-	p->evidence =
-		rules_text(ctx, "pacemaker: %s in %s role=Stopped", rules_id(leaf), rules_id(unit));
+	p->evidence = rules_text(ctx, "pacemaker: %s in %s role=Stopped", resource_facts_id(leaf),
+				 resource_facts_id(unit));
 	if (has_no_node)
-		rules_explain_no_place(ctx, p, partial->leaf, &nowhere, failure != NULL);
+		no_node_explain(ctx, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
-		rules_explain_circle(ctx, p, partial->leaf);
+		no_node_explain_circle(ctx, p, partial->leaf);
 	else
 		service_path_grade_resource(ctx, p, partial->leaf);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, unit->id));
 	stopped_explain(ctx, p, failure != NULL);
-	rules_note_resource(ctx, partial->leaf);
-	rules_note_resource(ctx, failed);
+	resource_facts_note_problem(ctx, partial->leaf);
+	resource_facts_note_problem(ctx, failed);
 }
 
 /* The operation in progress, by role. */
@@ -473,22 +475,22 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	    lasts_ms / 2 <=
 		    stopped_timeout_ms(ctx->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
-	struct problem *p = rules_add(ctx, THING_RESOURCE, rules_unit_id(ctx, i));
+	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_unit_id(ctx, i));
 	if (p == NULL)
 		return true;
 	p->said = (struct statement){
 		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, "been pending for ", CLOCK_DURATION(lasts_ms)),
-		.place = rules_node_of(r->pcmk),
+		.place = resource_facts_node_of(r->pcmk),
 	};
 	p->evidence = rules_text(ctx, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
-				 rules_id(r->pcmk));
-	p->command =
-		rules_command(ctx, "crm_resource", "--why", "-r", rules_base(ctx, r->pcmk->id));
+				 resource_facts_id(r->pcmk));
+	p->command = rules_command(ctx, "crm_resource", "--why", "-r",
+				   resource_facts_base(ctx, r->pcmk->id));
 	p->still_runs = r->pcmk->node_count > 0;
 	p->since_ms = r->since_ms;
-	rules_note_resource(ctx, i);
+	resource_facts_note_problem(ctx, i);
 	return true;
 }
 
@@ -506,7 +508,7 @@ static bool stopped_has_primary(const struct rule_context *ctx, size_t unit)
 /* Reports the start of a resource that was reported down: it may fail again. */
 static void stopped_add_starting(struct rule_context *ctx, size_t i)
 {
-	const char *id = rules_unit_id(ctx, i);
+	const char *id = resource_facts_unit_id(ctx, i);
 	if (ctx->history == NULL || !rules_was_reported(ctx, ctx->rule->id, id))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
@@ -521,14 +523,14 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
 	if (unit != i && stopped_has_primary(ctx, unit)) {
 		p->severity = SEVERITY_WARNING;
-		p->said.place = rules_node_of(&ctx->pacemaker->resources[i]);
+		p->said.place = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
-				 rules_id(&ctx->pacemaker->resources[i]));
+				 resource_facts_id(&ctx->pacemaker->resources[i]));
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
 	rules_set_cause(ctx, p, stopped_lost_with(ctx, id));
-	rules_note_resource(ctx, i);
+	resource_facts_note_problem(ctx, i);
 }
 
 /* Whether the whole unit of a leaf was on lost nodes, and should run. */
@@ -537,13 +539,13 @@ static bool stopped_is_lost_whole(const struct rule_context *ctx, size_t leaf)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	size_t unit = pcmk_unit(ctx->pacemaker, leaf);
 	if (pacemaker_is_fence_device(&all[leaf]) || all[leaf].failed == TRI_TRUE ||
-	    rules_is_connection(ctx, rules_id(&all[unit])) ||
+	    resource_facts_is_connection(ctx, resource_facts_id(&all[unit])) ||
 	    pcmk_is_kept_stopped(ctx->pacemaker, leaf))
 		return false;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
 		if (pcmk_is_leaf(&all[i]) && pcmk_is_running(&all[i]) &&
-		    !rules_is_lost(ctx, &all[i]))
+		    !resource_facts_is_lost(ctx, &all[i]))
 			return false;
 	}
 	return true;
@@ -554,9 +556,9 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
 	size_t cause = ctx->causes.node_lost[n];
-	for (size_t k = 0; rules_is_lost_node(ctx, n) && k < node->instances; k++) {
+	for (size_t k = 0; resource_facts_is_lost_node(ctx, n) && k < node->instances; k++) {
 		size_t i = ctx->cluster->placed[node->first_placed + k];
-		const char *id = rules_unit_id(ctx, i);
+		const char *id = resource_facts_unit_id(ctx, i);
 		struct problem *p =
 			stopped_is_lost_whole(ctx, i) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
 		if (p == NULL)
@@ -570,7 +572,7 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 		rules_concern(ctx, p, THING_NODE, node->name);
 		p->command = ctx->items[cause].command;
 		rules_set_cause(ctx, p, cause);
-		rules_note_resource(ctx, i);
+		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -581,12 +583,12 @@ static void stopped_explain_following(struct rule_context *ctx)
 	for (size_t k = 0; k < ctx->resources.abnormal_count && ctx->cluster->under_way > 0; k++) {
 		size_t i = ctx->resources.abnormal[k];
 		struct problem *p = all[i].role == PCMK_ROLE_STOPPED
-					    ? rules_added(ctx, rules_id(&all[i]))
+					    ? rules_added(ctx, resource_facts_id(&all[i]))
 					    : NULL;
-		size_t needed = p != NULL && p->under_way ? rules_follows(ctx, i) : CLUSTER_NONE;
+		size_t needed = p != NULL && p->under_way ? no_node_follows(ctx, i) : CLUSTER_NONE;
 		if (needed == CLUSTER_NONE)
 			continue;
-		const struct problem *cause = rules_added(ctx, rules_unit_id(ctx, needed));
+		const struct problem *cause = rules_added(ctx, resource_facts_unit_id(ctx, needed));
 		if (cause != NULL)
 			rules_set_cause(ctx, p, (size_t)(cause - ctx->items));
 	}
@@ -596,8 +598,8 @@ void rule_resource_stopped(struct rule_context *ctx)
 {
 	if (ctx->pacemaker == NULL || ctx->starting || ctx->causes.stop_all != PROBLEM_NO_CAUSE)
 		return;
-	rules_prepare_waiting(ctx);
-	rules_find_left_down(ctx);
+	dependencies_prepare_waiting(ctx);
+	kept_stopped_find_left_down(ctx);
 	for (size_t n = 0; n < ctx->cluster->node_count && !cluster_lacks_quorum(ctx->cluster);
 	     n++) {
 		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE)
@@ -609,7 +611,7 @@ void rule_resource_stopped(struct rule_context *ctx)
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
 		size_t i = ctx->resources.abnormal[k];
 		size_t unit = pcmk_unit(ctx->pacemaker, i);
-		if (i < done || !rules_is_wanted(ctx, i))
+		if (i < done || !resource_facts_is_wanted(ctx, i))
 			continue;
 		if (unit == i) {
 			stopped_add(ctx, i);

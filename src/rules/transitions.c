@@ -27,7 +27,7 @@
 static size_t transitions_find_waiting(const struct rule_context *ctx, const struct problem *p)
 {
 	if (p->id != PROBLEM_RESOURCE_STOPPED || p->still_runs || p->about.kind != THING_RESOURCE ||
-	    rules_failure(ctx, p->about.name, NULL) != NULL)
+	    resource_facts_failure(ctx, p->about.name, NULL) != NULL)
 		return CLUSTER_NONE;
 	return cluster_resource_first(ctx->cluster, p->about.name);
 }
@@ -61,7 +61,7 @@ static bool transitions_is_under_way(const struct rule_context *ctx, size_t reso
 	const int64_t since_ms = ctx->status_ms - PAUSE_MS;
 	if (ctx->cluster->under_way > 0)
 		return true;
-	for (size_t i = rules_first_member(ctx, resource); i < resource; i++) {
+	for (size_t i = resource_facts_first_member(ctx, resource); i < resource; i++) {
 		if (transitions_find_operation(ctx, i, "stop", since_ms).node != NULL ||
 		    transitions_find_operation(ctx, i, "start", since_ms).node != NULL)
 			return true;
@@ -90,7 +90,8 @@ static size_t transitions_find_failed_member(struct rule_context *ctx, size_t re
 		return PROBLEM_NO_CAUSE;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
 	for (size_t i = (size_t)group + 1; i < end; i++) {
-		const struct pcmk_failure *failure = rules_failure(ctx, all[i].id, left->node);
+		const struct pcmk_failure *failure =
+			resource_facts_failure(ctx, all[i].id, left->node);
 		if (failure == NULL || failure->last_change.ms < left->ms - RECOVERY_MS)
 			continue;
 		const size_t down = rules_find(&ctx->causes.resource_problems, all[i].id);
@@ -137,7 +138,7 @@ static void transitions_explain_move(struct rule_context *ctx, size_t problem)
 	service_path_set_cause(ctx, problem, failed);
 }
 
-void rules_explain_moves(struct rule_context *ctx)
+void transitions_explain_moves(struct rule_context *ctx)
 {
 	if (!ctx->pacemaker_now || ctx->status_ms < 0 || ctx->causes.resource_problems.used == 0)
 		return;
@@ -175,7 +176,7 @@ static bool transitions_lacks_copy(const struct rule_context *ctx, const struct 
 		     k++) {
 			if (same_text(a->nodes[k].node, node))
 				return a->nodes[k].note != NULL && !a->nodes[k].needs_person &&
-				       rules_failure(ctx, a->resource, node) == NULL;
+				       resource_facts_failure(ctx, a->resource, node) == NULL;
 		}
 	}
 	return false;
@@ -214,7 +215,7 @@ static bool transitions_is_aftermath(const struct rule_context *ctx, const struc
 		return false;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
-		if (rules_failure(ctx, ctx->pacemaker->resources[i].id, NULL) != NULL)
+		if (resource_facts_failure(ctx, ctx->pacemaker->resources[i].id, NULL) != NULL)
 			return false;
 	}
 	if (p->still_runs)

@@ -14,7 +14,7 @@
 #include "path/needs.h"
 #include "placement/place.h"
 #include "rules/context.h"
-#include "rules/down_addresses.h"
+#include "rules/down_resources.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "rules/service_path.h"
@@ -58,7 +58,7 @@ static void user_impact_add_loss(struct rule_context *ctx, const char *name, siz
 static const char *user_impact_unit_name(const struct rule_context *ctx, const char *name)
 {
 	size_t first = cluster_resource_first(ctx->cluster, name);
-	return first == CLUSTER_NONE ? name : rules_unit_id(ctx, first);
+	return first == CLUSTER_NONE ? name : resource_facts_unit_id(ctx, first);
 }
 
 /* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
@@ -89,8 +89,9 @@ static void user_impact_find_not_promoted(struct rule_context *ctx)
 		if (r->promotable == TRI_TRUE &&
 		    placement_role(ctx->cluster, ctx->resources.units[k], NULL) ==
 			    PCMK_ROLE_UNPROMOTED)
-			user_impact_add_loss(ctx, rules_id(r),
-					     rules_find(&ctx->causes.not_promoted, rules_id(r)));
+			user_impact_add_loss(
+				ctx, resource_facts_id(r),
+				rules_find(&ctx->causes.not_promoted, resource_facts_id(r)));
 	}
 }
 
@@ -102,12 +103,13 @@ static void user_impact_find_lost(struct rule_context *ctx)
 		size_t lost = ctx->causes.node_lost[n];
 		if (lost == PROBLEM_NO_CAUSE || node->pcmk == NULL)
 			continue;
-		const struct names down = rules_down_with(ctx, node, NULL);
+		const struct names down = down_resources_of_node(ctx, node, NULL);
 		/* The problem of a node that was stopped does not name them. */
 		size_t telling = ctx->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
 		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
 			user_impact_add_loss(ctx, down.items[i], telling);
-		const struct names without_primary = rules_primaries_lost_with(ctx, node, NULL);
+		const struct names without_primary =
+			down_resources_primaries_lost_with(ctx, node, NULL);
 		for (size_t i = 0; i < without_primary.count && i <= ARRAY_SIZE(ctx->losses.names);
 		     i++)
 			user_impact_add_loss(
@@ -124,8 +126,8 @@ static void user_impact_find_stopped(struct rule_context *ctx)
 		const struct pcmk_resource *r =
 			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
 		size_t unit = pcmk_unit(ctx->pacemaker, ctx->resources.abnormal[k]);
-		const char *id = rules_id(&ctx->pacemaker->resources[unit]);
-		if (pacemaker_is_fence_device(r) || rules_is_connection(ctx, id) ||
+		const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
+		if (pacemaker_is_fence_device(r) || resource_facts_is_connection(ctx, id) ||
 		    pcmk_is_running(r) || r->orphaned == TRI_TRUE ||
 		    placement_serves(ctx->cluster, unit))
 			continue;
@@ -151,7 +153,7 @@ void user_impact_find_losses(struct rule_context *ctx)
 		ctx->losses.are_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
 		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING && !p->over &&
 		    !service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
-		    !rules_is_connection(ctx, subject_resource(&p->about)) &&
+		    !resource_facts_is_connection(ctx, subject_resource(&p->about)) &&
 		    ctx->losses.count <= ARRAY_SIZE(ctx->losses.names))
 			user_impact_add_loss(ctx, user_impact_lost_name(ctx, i), i);
 	}
@@ -278,7 +280,7 @@ static struct names user_impact_find_unwritten(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
 		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
-			names = rules_primaries_lost_with(ctx, node, NULL);
+			names = down_resources_primaries_lost_with(ctx, node, NULL);
 	}
 	return names;
 }
@@ -300,8 +302,9 @@ static struct names user_impact_find_vips(struct rule_context *ctx)
 	if (vips.count == 0 && ctx->impact.addresses_down == 1 && ctx->pacemaker != NULL)
 		user_impact_add_name(
 			ctx, &vips,
-			text_or(rules_address(ctx, ctx->impact.address),
-				rules_id(&ctx->pacemaker->resources[ctx->impact.address])));
+			text_or(down_resources_address(ctx, ctx->impact.address),
+				resource_facts_id(
+					&ctx->pacemaker->resources[ctx->impact.address])));
 	return user_impact_names(&vips);
 }
 
@@ -413,7 +416,7 @@ static struct impact user_impact_of_moves(struct rule_context *ctx)
 			   moving.count < ARRAY_SIZE(ctx->losses.names);
 	     k++) {
 		size_t i = ctx->resources.abnormal[k];
-		const char *id = rules_base(ctx, ctx->pacemaker->resources[i].id);
+		const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
 		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
 		if (id != NULL && !again &&
 		    ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
@@ -448,7 +451,7 @@ static const struct cluster_node *user_impact_unchecked_node(const struct cluste
 {
 	for (size_t i = 0; service->servers_no_check > 0 && i < service->servers_total; i++) {
 		const struct cluster_proxy *server = &c->proxies[service->first_server + i];
-		if (rules_is_unchecked_and_gone(c, server))
+		if (proxy_views_is_unchecked_and_gone(c, server))
 			return &c->nodes[server->node];
 	}
 	return NULL;
@@ -496,7 +499,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 	const struct application *a = user_impact_find_takeover(c);
 	if (a != NULL)
 		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
-	if (!rules_all_run(ctx))
+	if (!down_resources_all_run(ctx))
 		return user_impact_of_moves(ctx);
 	const bool is_unwatched = user_impact_is_unwatched(ctx);
 	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
@@ -523,7 +526,7 @@ static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->count; i++) {
 		if (ctx->items[i].id == PROBLEM_BACKEND_DOWN &&
-		    !rules_do_servers_refuse(ctx, &ctx->items[i]))
+		    !proxy_views_do_servers_refuse(ctx, &ctx->items[i]))
 			return false;
 	}
 	return true;
@@ -713,7 +716,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 		return user_impact_of_backends(ctx, impact, worst->about.proxy);
 	/* This problem has a place only if its clone runs elsewhere. */
 	if (ctx->losses.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
-	    worst->said.place != NULL && rules_all_run(ctx))
+	    worst->said.place != NULL && down_resources_all_run(ctx))
 		return user_impact_of_instance(ctx, impact, worst->said.place);
 	if (!user_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;

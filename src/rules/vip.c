@@ -116,7 +116,7 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const char *node = c->nodes[vip->node].name;
-		const char *haproxy = rules_id(c->resources[c->balancers[0]].pcmk);
+		const char *haproxy = resource_facts_id(c->resources[c->balancers[0]].pcmk);
 		p->said = (struct statement){ .kind = "VIP",
 					      .name = vip->address,
 					      .verb = VERB_IS,

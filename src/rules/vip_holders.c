@@ -420,8 +420,8 @@ static bool vip_holders_is_on_path(const struct path *path, size_t leaf)
 static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
 				 size_t leaf, const char *unit)
 {
-	const char *id = rules_id(&ctx->pacemaker->resources[leaf]);
-	struct problem *p = rules_add_leaf(ctx, leaf);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[leaf]);
+	struct problem *p = resource_facts_add_leaf(ctx, leaf);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -439,7 +439,7 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	if (!vip_holders_is_on_path(ctx->path, leaf))
 		p->severity = SEVERITY_WARNING;
 	else
-		rules_note_resource(ctx, leaf);
+		resource_facts_note_problem(ctx, leaf);
 }
 
 void rule_resource_dead(struct rule_context *ctx)

@@ -8,29 +8,33 @@
 #include "rules/context.h"
 
 /* The configured address of a resource, or NULL. */
-const char *rules_address(const struct rule_context *ctx, size_t resource);
+const char *down_resources_address(const struct rule_context *ctx, size_t resource);
 
 /* Notes that a resource is down, if it is an address. */
-void rules_note_down(struct rule_context *ctx, size_t resource);
+void down_resources_note(struct rule_context *ctx, size_t resource);
 
 /* Those that return names also add the resources to `things`, unless that is NULL. */
 
 /* The resources that ran only on a lost node: "web-ip 10.77.0.100", "web-cache". */
-struct names rules_down_with(struct rule_context *ctx, const struct cluster_node *node,
-			     struct things *things);
+struct names down_resources_of_node(struct rule_context *ctx, const struct cluster_node *node,
+				    struct things *things);
 
 /* The resources that were promoted only there: "database". */
-struct names rules_primaries_lost_with(struct rule_context *ctx, const struct cluster_node *node,
-				       struct things *things);
+struct names down_resources_primaries_lost_with(struct rule_context *ctx,
+						const struct cluster_node *node,
+						struct things *things);
 
 /* "galera takes no writes" for such names; NULL if there are none. */
-const char *rules_unwritable(struct rule_context *ctx, const struct names *names);
+const char *down_resources_unwritable(struct rule_context *ctx, const struct names *names);
 
 /* The resources that are moving now: "web-ip 10.77.0.100". */
-struct names rules_moving(struct rule_context *ctx, struct things *things);
+struct names down_resources_moving(struct rule_context *ctx, struct things *things);
 
 /* Whether a promotable resource has no promoted instance but on a lost node. False for CLUSTER_NONE. */
-bool rules_lacks_primary(const struct rule_context *ctx, size_t resource);
+bool down_resources_lacks_primary(const struct rule_context *ctx, size_t resource);
 
 /* Whether all resources run that nobody keeps stopped. */
-bool rules_all_run(const struct rule_context *ctx);
+bool down_resources_all_run(const struct rule_context *ctx);
+
+/* Adds the names of resources that are down to their root cause. */
+void down_resources_name_missed(struct rule_context *ctx);
