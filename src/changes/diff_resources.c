@@ -6,7 +6,6 @@
 
 #include <string.h>
 
-#include "base/same.h"
 #include "changes/diff_common.h"
 
 static const char *id_of(const struct pcmk_resource *r)
@@ -105,47 +104,55 @@ static void tell_several(struct diff *d, const struct cluster_resource *now)
 							  r->node_count - 1 } });
 }
 
-/* Where a leaf runs. True where something was told. */
-static bool tell_place(struct diff *d, const struct cluster_resource *before,
-		       const struct cluster_resource *now)
+static void diff_resources_add_move(struct diff *d, const struct cluster_resource *now,
+				    const char *from)
+{
+	if (!diff_room(d))
+		return;
+	struct event *event =
+		event_add_statement(d->out, EVENT_STARTED, SEVERITY_INFO, subject_of(d, now),
+				    &(struct statement){ .name = id_of(now->pcmk),
+							 .state = "moved",
+							 .from = from,
+							 .place = place_of(now->pcmk) });
+	event->change = true;
+	event_set_place(event, place_of(now->pcmk));
+}
+
+/* Reports the result of a resource's operations instead of each one: a stop includes its demotion, and a stop with a start is a move.
+ * Returns whether its node has changed. */
+static bool diff_resources_add_placement(struct diff *d, const struct cluster_resource *before,
+					 const struct cluster_resource *now)
 {
 	const struct pcmk_resource *was = before->pcmk;
 	const struct pcmk_resource *is = now->pcmk;
-	if (was->role == PCMK_ROLE_UNKNOWN || is->role == PCMK_ROLE_UNKNOWN)
-		return false;
-	if (!change_is_running(was) && !change_is_running(is))
-		return false;
+	const struct placement_change from = compare_placement(was, is, place_of(was));
+	const struct placement_change to = compare_placement(was, is, place_of(is));
 	if (!change_is_running(was)) {
-		tell_started(d, now);
-		return true;
+		if (to.started)
+			tell_started(d, now);
+		return to.started;
 	}
 	if (!change_is_running(is)) {
-		tell_stopped(d, before, is);
-		return true;
+		if (from.stopped)
+			tell_stopped(d, before, is);
+		return from.stopped;
 	}
-	if (is->node_count > 1 && was->node_count <= 1 && is->role != PCMK_ROLE_MIGRATING) {
+	if (is->node_count > 1 && was->node_count == 1 && is->role != PCMK_ROLE_MIGRATING) {
 		tell_several(d, now);
 		return true;
 	}
 	for (size_t i = 0; was->node_count > 1 && i < was->node_count; i++) {
-		if (!pcmk_is_on(is, was->nodes[i]) && diff_room(d))
+		if (compare_placement(was, is, was->nodes[i]).stopped && diff_room(d))
 			tell(d, before, TIMELINE_STOP, was->nodes[i]);
 	}
-	bool moved = is->node_count == 1 && !same_or_none(place_of(was), place_of(is));
-	if (moved && was->node_count == 1 && diff_room(d)) {
-		struct event *event = event_add_statement(
-			d->out, EVENT_STARTED, SEVERITY_INFO, subject_of(d, now),
-			&(struct statement){ .name = id_of(is),
-					     .state = "moved",
-					     .from = place_of(was),
-					     .place = place_of(is) });
-		event->change = true;
-		event_set_place(event, place_of(is));
-	}
-	if (tri_changed(change_is_promoted(was), change_is_promoted(is)) && diff_room(d))
-		tell(d, now,
-		     change_is_promoted(is) == TRI_TRUE ? TIMELINE_PROMOTE : TIMELINE_DEMOTE,
-		     place_of(is));
+	const bool moved = from.stopped && is->node_count == 1;
+	if (moved && was->node_count == 1)
+		diff_resources_add_move(d, now, place_of(was));
+	if (to.promoted && change_is_promoted(was) == TRI_FALSE && diff_room(d))
+		tell(d, now, TIMELINE_PROMOTE, place_of(is));
+	if (from.demoted && change_is_promoted(is) == TRI_FALSE && diff_room(d))
+		tell(d, now, TIMELINE_DEMOTE, place_of(is));
 	return moved;
 }
 
@@ -194,39 +201,41 @@ static bool in_maintenance(const struct cluster *cluster, const struct pcmk_reso
 	       (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE);
 }
 
-static void tell_flags(struct diff *d, const struct cluster_resource *before,
-		       const struct cluster_resource *now, bool told)
+static void diff_resources_add_changes(struct diff *d, const struct cluster_resource *before,
+				       const struct cluster_resource *now)
 {
 	const struct pcmk_resource *was = before->pcmk;
 	const struct pcmk_resource *is = now->pcmk;
-	if (was->failed != TRI_TRUE && is->failed == TRI_TRUE)
+	const struct resource_change change = compare_resource(was, is);
+	const bool has_new_node =
+		change.has_new_placement && diff_resources_add_placement(d, before, now);
+	if (change.failed == TRI_TRUE)
 		tell_failed(d, now);
-	else if (was->failed == TRI_TRUE && is->failed == TRI_FALSE && !told &&
-		 change_is_running(is) && diff_room(d))
+	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&
+		 diff_room(d))
 		event_add_statement(d->out, EVENT_RESOURCE, SEVERITY_OK, subject_of(d, now),
 				    &(struct statement){ .name = id_of(is),
 							 .verb = VERB_WORKS,
 							 .state = "again",
 							 .place = place_of(is) })
 			->change = true;
-	if (tri_changed(was->blocked, is->blocked))
+	if (change.blocked != TRI_UNKNOWN)
 		tell_unit(d, is, VERB_NONE,
 			  is->blocked == TRI_TRUE ? "blocked" : "no longer blocked",
 			  is->blocked == TRI_TRUE ? pacemaker_failure_severity(is) : SEVERITY_OK);
 	bool explained = was->blocked != is->blocked || was->orphaned != is->orphaned;
-	if (tri_changed(was->managed, is->managed) && !explained &&
-	    !in_maintenance(d->before, was) && !in_maintenance(d->now, is))
+	if (change.managed != TRI_UNKNOWN && !explained && !in_maintenance(d->before, was) &&
+	    !in_maintenance(d->now, is))
 		tell_unit(d, is, VERB_NONE, is->managed == TRI_TRUE ? "managed again" : "unmanaged",
 			  is->managed == TRI_TRUE ? SEVERITY_OK : SEVERITY_WARNING);
-	if (!d->configured && pcmk_is_disabled(was) != pcmk_is_disabled(is))
+	if (!d->configured && change.disabled != TRI_UNKNOWN)
 		tell_unit(d, is, VERB_NONE, pcmk_is_disabled(is) ? "disabled" : "enabled",
 			  SEVERITY_INFO);
-	if (was->orphaned == TRI_FALSE && is->orphaned == TRI_TRUE)
+	if (change.orphaned == TRI_TRUE)
 		tell_unit(d, is, VERB_IS, "orphaned: still present, but no longer configured",
 			  SEVERITY_WARNING);
 }
 
-/* A leaf that has no counterpart before: an instance that was not on this node, or a new resource. */
 /* Whether a status would list a resource of another one under the same name, if it had it. */
 static bool diff_resources_would_list(const struct pacemaker *status, const struct pacemaker *other,
 				      const struct pcmk_resource *r)
@@ -237,6 +246,7 @@ static bool diff_resources_would_list(const struct pacemaker *status, const stru
 	       (change_is_running(r) || !pacemaker_omits(status, PCMK_OMITS_INACTIVE));
 }
 
+/* A leaf that has no counterpart before: an instance that was not on this node, or a new resource. */
 static void tell_new(struct diff *d, const struct cluster_resource *now)
 {
 	const struct pacemaker *before = d->before->pacemaker;
@@ -301,7 +311,7 @@ void diff_resources(struct diff *d)
 		if (before == NULL)
 			tell_new(d, now);
 		else
-			tell_flags(d, before, now, tell_place(d, before, now));
+			diff_resources_add_changes(d, before, now);
 	}
 }
 

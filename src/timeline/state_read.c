@@ -300,63 +300,89 @@ static void state_read_add_place(struct state_reader *r, enum operation_task tas
 		.resource = reported_text(r->said, resource), .logged = true, .source = r->source);
 }
 
-/* A key for a resource on a node, or for its promotion there. */
-static const char *state_read_place_key(const struct state_reader *r,
-					const struct pcmk_resource *resource, const char *node,
-					bool promoted)
-{
-	char name[1024];
-	snprintf(name, sizeof(name), "%s %s%s", resource->id, node, promoted ? " promoted" : "");
-	return reported_text(r->said, name);
-}
+/* A resource on one node, in two statuses. Instances of a clone swap their positions, so they are paired by id and node. */
+struct instance_pair {
+	const char *id;
+	const char *node;
+	const struct pcmk_resource *before; /* or NULL */
+	const struct pcmk_resource *now; /* or NULL */
+};
 
-/* The event of a node that goes covers its resources. */
-static bool state_read_is_online(const struct pacemaker *now, const char *name)
-{
-	const struct pcmk_node *node = pcmk_node_find(now, name);
-	return node != NULL && node->online != TRI_FALSE;
-}
+struct instance_pairs {
+	struct vec items; /* struct instance_pair */
+	struct map by_name;
+};
 
-/* Notes the places where resources run and are promoted. With `tasks`, adds these operations for the places that are not
- * noted instead. */
-static void state_read_compare_places(struct state_reader *r, const struct pacemaker *in,
-				      struct map *noted, const enum operation_task *tasks,
-				      const struct pacemaker *now)
+static void state_read_pair_instances(const struct state_reader *r, struct instance_pairs *pairs,
+				      const struct pcmk_resource *resource, bool is_now)
 {
-	for (size_t i = 0; i < in->resource_count; i++) {
-		const struct pcmk_resource *resource = &in->resources[i];
-		size_t roles = change_is_promoted(resource) == TRI_TRUE ? 2 : 1;
-		if (!pcmk_is_leaf(resource) || resource->id == NULL || !change_is_running(resource))
-			continue;
-		for (size_t k = 0; k < resource->node_count * roles; k++) {
-			const char *node = resource->nodes[k / roles];
-			size_t role = k % roles;
-			const char *name = state_read_place_key(r, resource, node, role == 1);
-			if (tasks == NULL)
-				map_add(noted, name, 0);
-			else if (map_get(noted, name) == MAP_NONE &&
-				 state_read_is_online(now, node))
-				state_read_add_place(r, tasks[role], resource->id, node);
-		}
+	if (!pcmk_is_leaf(resource) || resource->id == NULL)
+		return;
+	for (size_t i = 0; i < resource->node_count; i++) {
+		char name[1024];
+		snprintf(name, sizeof(name), "%s %s", resource->id, resource->nodes[i]);
+		size_t at = map_add_or_get(&pairs->by_name, reported_text(r->said, name),
+					   pairs->items.count);
+		struct instance_pair *pair =
+			at < pairs->items.count ? (struct instance_pair *)pairs->items.items + at
+						: vec_add(&pairs->items, sizeof(*pair));
+		pair->id = resource->id;
+		pair->node = resource->nodes[i];
+		if (is_now)
+			pair->now = resource;
+		else
+			pair->before = resource;
 	}
+}
+
+/* Adds each operation, except on a node that is gone: its own event covers its resources. */
+static void state_read_add_placement(struct state_reader *r, const struct instance_pair *pair,
+				     const struct pacemaker *now)
+{
+	const struct pcmk_node *node = pcmk_node_find(now, pair->node);
+	if (node == NULL || node->online == TRI_FALSE)
+		return;
+	const struct placement_change change =
+		compare_placement(pair->before, pair->now, pair->node);
+	if (change.stopped)
+		state_read_add_place(r, OPERATION_STOP, pair->id, pair->node);
+	if (change.demoted)
+		state_read_add_place(r, OPERATION_DEMOTE, pair->id, pair->node);
+	if (change.started)
+		state_read_add_place(r, OPERATION_START, pair->id, pair->node);
+	if (change.promoted)
+		state_read_add_place(r, OPERATION_PROMOTE, pair->id, pair->node);
+}
+
+/* Whether both statuses have the same resource with the same placement at this position, as they mostly do. */
+static bool state_read_is_unchanged(const struct pacemaker *before, const struct pacemaker *now,
+				    size_t i)
+{
+	if (i >= before->resource_count || i >= now->resource_count)
+		return false;
+	return same_text(before->resources[i].id, now->resources[i].id) &&
+	       !compare_resource(&before->resources[i], &now->resources[i]).has_new_placement;
 }
 
 /* Without a history (crm_mon was not asked for it, or cannot report it) the status still shows where resources run. */
 static void state_read_compare_resources(struct state_reader *r, const struct pacemaker *before,
 					 const struct pacemaker *now)
 {
-	static const enum operation_task ended[] = { OPERATION_STOP, OPERATION_DEMOTE };
-	static const enum operation_task begun[] = { OPERATION_START, OPERATION_PROMOTE };
-	struct map were = { 0 };
-	struct map are = { 0 };
+	struct instance_pairs pairs = { 0 };
 	if (before->has_history == TRI_TRUE || now->has_history == TRI_TRUE)
 		return;
-	state_read_compare_places(r, before, &were, NULL, NULL);
-	state_read_compare_places(r, now, &are, NULL, NULL);
-	state_read_compare_places(r, before, &are, ended, now);
-	state_read_compare_places(r, now, &were, begun, now);
-	map_done(&were);
-	map_done(&are);
+	for (size_t i = 0; i < MAX(before->resource_count, now->resource_count); i++) {
+		if (state_read_is_unchanged(before, now, i))
+			continue;
+		if (i < before->resource_count)
+			state_read_pair_instances(r, &pairs, &before->resources[i], false);
+		if (i < now->resource_count)
+			state_read_pair_instances(r, &pairs, &now->resources[i], true);
+	}
+	VEC_FOREACH (const struct instance_pair, pair, &pairs.items)
+		state_read_add_placement(r, pair, now);
+	vec_done(&pairs.items);
+	map_done(&pairs.by_name);
 }
 
 /* Instances of a clone are below it, or below a group in it. */
@@ -366,9 +392,11 @@ static void state_read_learn_resources(struct state_reader *r, const struct pace
 		const struct pcmk_resource *resource = &now->resources[i];
 		if (!pcmk_is_leaf(resource) || resource->id == NULL)
 			continue;
-		unsigned traits = pacemaker_is_fence_device(resource)     ? TIMELINE_DEVICE
-				  : cib_is_address_agent(resource->agent) ? TIMELINE_ADDRESS
-									  : 0;
+		unsigned traits = 0;
+		if (pacemaker_is_fence_device(resource))
+			traits = TIMELINE_DEVICE;
+		else if (cib_is_address_agent(resource->agent))
+			traits = TIMELINE_ADDRESS;
 		const char *unit = NULL;
 		for (int32_t up = resource->parent; up >= 0; up = now->resources[up].parent) {
 			unit = now->resources[up].id;
@@ -644,6 +672,15 @@ void state_reader_free(struct state_reader *reader)
 	free(reader);
 }
 
+static enum section_kind state_read_section_kind(enum past_form form)
+{
+	switch (form) {
+	case PAST_STATUS: return SECTION_PACEMAKER;
+	case PAST_COROSYNC: return SECTION_COROSYNC;
+	default: return SECTION_HAPROXY;
+	}
+}
+
 /* Parses a document. NULL with `err` if it is damaged. */
 static struct section *state_read_parse(struct last *last, const struct source *from,
 					const char *text, size_t len, struct error *err)
@@ -702,9 +739,7 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	struct last *last = state_read_find_last(r, document);
 	struct source from = {
 		.kind = SOURCE_FILE,
-		.section = document->form == PAST_STATUS     ? SECTION_PACEMAKER
-			   : document->form == PAST_COROSYNC ? SECTION_COROSYNC
-							     : SECTION_HAPROXY,
+		.section = state_read_section_kind(document->form),
 		.name = document->source,
 		.instance = document->form == PAST_HAPROXY ? document->source : NULL,
 		.spec = "",

@@ -66,7 +66,9 @@ static enum node_standing change_node_standing(const struct pcmk_node *node,
 	/* A leaving node has left the process group of the daemons before it is offline, and is reported as pending, too. */
 	if (node->pending == TRI_TRUE && node->shutdown != TRI_TRUE)
 		return NODE_BETWEEN;
-	return node->online == TRI_UNKNOWN ? NODE_UNKNOWN : online ? NODE_HERE : NODE_AWAY;
+	if (node->online == TRI_UNKNOWN)
+		return NODE_UNKNOWN;
+	return online ? NODE_HERE : NODE_AWAY;
 }
 
 struct node_seen change_see_node(const struct pcmk_node *node, const struct pacemaker *in)

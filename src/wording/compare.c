@@ -68,6 +68,60 @@ struct node_change compare_node(const struct node_seen *before, const struct nod
 	return change;
 }
 
+static bool compare_has_new_placement(const struct pcmk_resource *before,
+				      const struct pcmk_resource *now)
+{
+	if (before->role != now->role || before->node_count != now->node_count)
+		return true;
+	for (size_t i = 0; i < now->node_count; i++) {
+		if (!same_or_none(before->nodes[i], now->nodes[i]))
+			return true;
+	}
+	return false;
+}
+
+struct resource_change compare_resource(const struct pcmk_resource *before,
+					const struct pcmk_resource *now)
+{
+	return (struct resource_change){
+		.has_new_placement = compare_has_new_placement(before, now),
+		/* A failure is news even if the state before is unknown. */
+		.failed = compare_flag(tri_of(before->failed == TRI_TRUE), now->failed),
+		.blocked = compare_flag(before->blocked, now->blocked),
+		.managed = compare_flag(before->managed, now->managed),
+		.disabled = compare_flag(tri_of(pcmk_is_disabled(before)),
+					 tri_of(pcmk_is_disabled(now))),
+		.orphaned = compare_flag(before->orphaned, now->orphaned),
+	};
+}
+
+static bool compare_has_unknown_role(const struct pcmk_resource *resource)
+{
+	return resource != NULL && resource->role == PCMK_ROLE_UNKNOWN;
+}
+
+static bool compare_runs_on(const struct pcmk_resource *resource, const char *node)
+{
+	return resource != NULL && change_is_running(resource) && pcmk_is_on(resource, node);
+}
+
+struct placement_change compare_placement(const struct pcmk_resource *before,
+					  const struct pcmk_resource *now, const char *node)
+{
+	if (node == NULL || compare_has_unknown_role(before) || compare_has_unknown_role(now))
+		return (struct placement_change){ 0 };
+	const bool ran = compare_runs_on(before, node);
+	const bool runs = compare_runs_on(now, node);
+	const bool was_promoted = ran && change_is_promoted(before) == TRI_TRUE;
+	const bool is_promoted = runs && change_is_promoted(now) == TRI_TRUE;
+	return (struct placement_change){
+		.started = runs && !ran,
+		.promoted = is_promoted && !was_promoted,
+		.demoted = was_promoted && !is_promoted,
+		.stopped = ran && !runs,
+	};
+}
+
 enum timeline_kind compare_quorum(int8_t before, int8_t now)
 {
 	if (!tri_changed(before, now))

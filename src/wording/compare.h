@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What differs between two states of a node, of the cluster's summary, or of a row of HAProxy. The console and `holter diff`
- * (changes/diff.h) and the timeline (timeline/state_read.h) both take their changes from here, and only choose which to report. */
+/* What differs between two states of a node, a resource, the cluster's summary, or a row of HAProxy. The console and `holter diff`
+ * (changes/diff.h) and the timeline (timeline/state_read.h) both take their changes from here. Each pairs the things itself, because the
+ * console works in slices on a joined cluster and the timeline on single documents, and chooses what to report:
+ * tests/cli/test_both_ways.py lists how their choices differ. */
 
 #pragma once
 
@@ -30,6 +32,31 @@ struct node_change {
 /* `is_fenced`: since the state before. */
 struct node_change compare_node(const struct node_seen *before, const struct node_seen *now,
 				bool is_fenced);
+
+/* Of a primitive, or of one instance of it. */
+struct resource_change {
+	bool has_new_placement; /* another role or other nodes: see compare_placement() */
+	int8_t failed;
+	int8_t blocked;
+	int8_t managed;
+	int8_t disabled;
+	int8_t orphaned;
+};
+
+struct resource_change compare_resource(const struct pcmk_resource *before,
+					const struct pcmk_resource *now);
+
+/* The operations that a resource must have completed on one node. A move is a stop on one node and a start on another. */
+struct placement_change {
+	bool started;
+	bool promoted;
+	bool demoted;
+	bool stopped;
+};
+
+/* A resource is NULL if its status lacks it. Nothing has changed if `node` is NULL or a role is unknown. */
+struct placement_change compare_placement(const struct pcmk_resource *before,
+					  const struct pcmk_resource *now, const char *node);
 
 struct summary_change {
 	enum timeline_kind quorum;

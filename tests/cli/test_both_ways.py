@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""What the console, whose comparison `holter diff` prints, and `holter events` report of one change. They differ on purpose: the console
-also has the states on the way, and joins a stop and a start to a move; the timeline has operations and changes of the configuration."""
+"""What the console (whose comparison `holter diff` prints) and `holter events` report for the same change. Both take it from
+src/wording/compare.h. Their text and severity are identical except in the cases that DIFFERENCES lists, each with its reason."""
 
 import json
 import os
@@ -83,6 +83,7 @@ STATES = {
     "runs once again": ({"vip": "n1 n2"}, {}, ["info vip stopped on n2"]),
     "still runs, and is no longer configured": ({}, {"flags": "orphaned"}, [], ["warning vip is orphaned: still present, but no longer configured"]),
     "promoted elsewhere": ({}, {"promoted": "n2"}, ["info db demoted on n1", "ok db promoted on n2"]),
+    "instances swap their positions": ({}, {"places": "n2 n1"}, []),
     "an instance starts": ({"places": "n1"}, {}, ["ok db started on n2"]),
     "the promoted instance stops": ({}, {"places": "n2"}, [], ["warning db stopped on n1"], ["info db demoted on n1", "info db stopped on n1"]),
     "somebody changed an option": ({"changed": CLUSTER.replace("27:05", "20:05")}, {"changed": ROOT, "maintenance": "true"}, [],
@@ -106,6 +107,19 @@ ROWS = {
     ("n1", "DOWN", "no check"): ([], ["ok server app/n1 is in use with no health check"], ["ok server app/n1 is up"]),
     ("BACKEND", "UP", "DOWN"): (["critical backend app is down"],),
     ("BACKEND", "DOWN", "UP"): (["ok backend app is up"],),
+}
+
+DIFFERENCES = {
+    "the same change, for which the console has more detail or another severity": (
+        "Pacemaker was stopped", "pacemakerd was killed", "pacemakerd works again", "another DC", "a DC again", "stopped",
+        ("n1", "UP", "DRAIN"), ("n1", "UP", "NOLB"), ("n1", "DOWN", "no check")),
+    "the timeline omits states that change neither membership nor service": (
+        "a node that is joining has not joined", "a lost node is offline", "then corosync was, too", "pacemakerd was killed, and node fenced later",
+        "a node works until it is fenced for what failed to stop", "a node joins anew where there is another DC",
+        "still runs, and is no longer configured", ("n1", "UP", "no check")),
+    "the console reports the result, and the timeline each operation": ("moved", "runs twice", "the promoted instance stops"),
+    "the console reports the state, and the timeline the setting with its author": (
+        "standby", "maintenance", "somebody changed an option", "somebody changed something else"),
 }
 
 BAN = ('<rsc_location id="off" rsc="mail"><rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="eq" value="node3"/></rule>'
@@ -143,19 +157,20 @@ class BothWays(cli_case.Case):
                 for each in json.loads(done.stdout)["differences" if command == "diff" else "events"]
                 if "time" not in each or each["time"] > "2026-05-28T20:26:51"]
 
-    def compare(self, source, before, after, both, console=(), events=()):
+    def compare(self, source, before, after, both, console=(), events=(), case=None):
         path = os.path.join(self.folder.name, "00000001-20260528T202640Z.rec")
         with open(path, "wb") as file:
             file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, source), (3, 10, 1, before.encode()), (3, 30, 1, after.encode()), (4, 40, 0, b"")))
         told = self.told("diff", f"{path}@20:26:55", f"{path}@20:27:15")
-        # What ran on a node that is gone has stopped with it.
+        timeline = self.told("events", path)
         self.assertEqual(sorted(told), sorted([*both, *console]), "holter diff")
-        self.assertEqual(sorted(self.told("events", path)), sorted([*both, *events]), "holter events")
+        self.assertEqual(sorted(timeline), sorted([*both, *events]), "holter events")
+        self.assertEqual(sorted(told) != sorted(timeline), any(case in cases for cases in DIFFERENCES.values()), "DIFFERENCES is out of date")
 
     def test_states_of_pacemaker(self):
         for what, (before, after, *told) in STATES.items():
             with self.subTest(what):
-                self.compare(b"status pacemaker", status(**before), status(**after), *told)
+                self.compare(b"status pacemaker", status(**before), status(**after), *told, case=what)
 
     def test_a_node_is_lost_before_it_is_fenced(self):
         """Also where a status called it online for a moment more."""
@@ -171,7 +186,8 @@ class BothWays(cli_case.Case):
 
         for (name, before, after), told in ROWS.items():
             with self.subTest(f"{name}: {before}, {after}"):
-                self.compare(b"haproxy haproxy:lb", table(name, before, BEGIN - 9999), table(name, after, BEGIN + 27), *told)
+                self.compare(b"haproxy haproxy:lb", table(name, before, BEGIN - 9999), table(name, after, BEGIN + 27), *told,
+                             case=(name, before, after))
 
     def test_settings(self):
         with open(os.path.join(LAB, "healthy", "cib.xml"), encoding="utf-8") as file:
