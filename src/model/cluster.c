@@ -5,11 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/text.h"
+#include "base/same.h"
 #include "model/names.h"
 
 void cluster_free(struct cluster *cluster)
@@ -57,13 +56,13 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 /* Whether a leaf on a lost node is started elsewhere only when that is fenced. */
 static bool waits_for_fencing(const struct cluster *cluster, const struct cluster_resource *leaf)
 {
-	const char *requires = leaf->cib == NULL ? NULL : cib_value(&leaf->cib->meta, "requires");
-	if (leaf->pcmk->agent != NULL &&
-	    text_has_prefix_of("stonith:|ocf:pacemaker:remote", leaf->pcmk->agent))
-		return false;
-	return cluster->pacemaker->summary.stonith_enabled != TRI_FALSE &&
-	       (requires == NULL ||
-		(strcasecmp(requires, "nothing") != 0 && strcasecmp(requires, "quorum") != 0));
+	const struct pcmk_requirement_facts facts = {
+		.meta = leaf->cib == NULL ? NULL : cib_value(&leaf->cib->meta, "requires"),
+		.is_fence_device = pacemaker_is_fence_device(leaf->pcmk),
+		.is_remote_connection = same_text(leaf->pcmk->agent, "ocf:pacemaker:remote"),
+		.fencing_enabled = cluster->pacemaker->summary.stonith_enabled != TRI_FALSE,
+	};
+	return pacemaker_requirement_of(&facts) >= PCMK_REQUIRES_FENCING;
 }
 
 size_t cluster_active_count(const struct cluster *cluster, size_t leaf)
