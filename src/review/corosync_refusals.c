@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Settings that corosync refuses or ignores. `corosync -t` cannot check a file of another host: it needs to find its own node and key there, and
+/* Settings that corosync refuses. `corosync -t` cannot check a file of another host: it needs to find its own node and key there, and
  * opens the log file. tests/cli/test_review_files.py compares these rules with it. Source: exec/coroparse.c and exec/totemconfig.c of
  * corosync 3.1. */
 
@@ -9,170 +9,13 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "base/arena.h"
-#include "base/attr.h"
-#include "base/bytes.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "review/corosync_keys.h"
 #include "review/list.h"
 
-#define LINKS_MAX       8
 #define KNET_NODEID_MAX 65535
-#define TIMEOUT_MIN_MS  30
-
-#define SWITCH     "yes|no|on|off"
-#define PRIORITIES "emerg|alert|crit|err|error|warning|notice|info|debug"
-#define FACILITIES \
-	"auth|authpriv|cron|daemon|ftp|kern|lpr|mail|news|syslog|user|uucp|local0|local1|local2|" \
-	"local3|local4|local5|local6|local7"
-
-#define TEXT(key) \
-	{ \
-		.name = (key) \
-	}
-#define CHOICE(key, words) \
-	{ \
-		.name = (key), .choices = (words) \
-	}
-#define RANGE(key, least, most) \
-	{ \
-		.name = (key), .min = (least), .max = (most) \
-	}
-#define NUMBER(key)  RANGE(key, 0, UINT32_MAX)
-#define BYTE(key)    RANGE(key, 0, UINT8_MAX)
-#define TIMEOUT(key) RANGE(key, TIMEOUT_MIN_MS, UINT32_MAX)
-
-/* The settings of corosync 2 and 3, without the number of their node or interface. */
-static const struct corosync_key {
-	const char *name;
-	const char *choices;
-	int64_t min;
-	int64_t max; /* 0: it is no number */
-} keys[] = {
-	RANGE("totem.version", 2, 2),
-	TEXT("totem.cluster_name"),
-	RANGE("totem.config_version", 0, INT64_MAX),
-	CHOICE("totem.transport", "knet|udp|udpu|iba"),
-	CHOICE("totem.ip_version", "ipv4|ipv6|ipv4-6|ipv6-4"),
-	CHOICE("totem.link_mode", "active|passive|rr"),
-	CHOICE("totem.crypto_cipher", "none|aes256|aes192|aes128|3des"),
-	CHOICE("totem.crypto_hash", "none|md5|sha1|sha256|sha384|sha512"),
-	CHOICE("totem.crypto_model", "nss|openssl|gcrypt"),
-	CHOICE("totem.knet_compression_model", "zlib|lz4|lz4hc|lzo2|lzma|bzip2|zstd"),
-	RANGE("totem.knet_compression_level", INT32_MIN, INT32_MAX),
-	TEXT("totem.secauth"),
-	TEXT("totem.keyfile"),
-	TEXT("totem.key"),
-	TEXT("totem.rrp_mode"),
-	TEXT("totem.vsftype"),
-	TEXT("totem.clear_node_high_bit"),
-	TEXT("totem.block_unlisted_ips"),
-	NUMBER("totem.nodeid"),
-	NUMBER("totem.threads"),
-	TIMEOUT("totem.token"),
-	NUMBER("totem.token_coefficient"),
-	TIMEOUT("totem.token_retransmit"),
-	RANGE("totem.token_warning", 0, 100),
-	NUMBER("totem.token_retransmits_before_loss_const"),
-	RANGE("totem.hold", 14, UINT32_MAX),
-	TIMEOUT("totem.join"),
-	NUMBER("totem.send_join"),
-	NUMBER("totem.consensus"),
-	TIMEOUT("totem.merge"),
-	TIMEOUT("totem.downcheck"),
-	NUMBER("totem.fail_recv_const"),
-	NUMBER("totem.seqno_unchanged_const"),
-	NUMBER("totem.heartbeat_failures_allowed"),
-	TIMEOUT("totem.max_network_delay"),
-	NUMBER("totem.window_size"),
-	NUMBER("totem.max_messages"),
-	NUMBER("totem.miss_count_const"),
-	NUMBER("totem.netmtu"),
-	NUMBER("totem.knet_mtu"),
-	NUMBER("totem.knet_pmtud_interval"),
-	NUMBER("totem.knet_compression_threshold"),
-	RANGE("totem.interface.linknumber", 0, LINKS_MAX - 1),
-	TEXT("totem.interface.ringnumber"),
-	TEXT("totem.interface.bindnetaddr"),
-	TEXT("totem.interface.mcastaddr"),
-	RANGE("totem.interface.mcastport", 0, UINT16_MAX),
-	BYTE("totem.interface.ttl"),
-	BYTE("totem.interface.knet_link_priority"),
-	NUMBER("totem.interface.knet_ping_interval"),
-	NUMBER("totem.interface.knet_ping_timeout"),
-	NUMBER("totem.interface.knet_ping_precision"),
-	NUMBER("totem.interface.knet_pong_count"),
-	CHOICE("totem.interface.knet_transport", "udp|sctp"),
-	TEXT("nodelist.node.name"),
-	NUMBER("nodelist.node.nodeid"),
-	NUMBER("nodelist.node.quorum_votes"),
-	TEXT("nodelist.node.ring0_addr"),
-	TEXT("nodelist.node.ring1_addr"),
-	TEXT("nodelist.node.ring2_addr"),
-	TEXT("nodelist.node.ring3_addr"),
-	TEXT("nodelist.node.ring4_addr"),
-	TEXT("nodelist.node.ring5_addr"),
-	TEXT("nodelist.node.ring6_addr"),
-	TEXT("nodelist.node.ring7_addr"),
-	TEXT("quorum.provider"),
-	NUMBER("quorum.expected_votes"),
-	NUMBER("quorum.votes"),
-	NUMBER("quorum.leaving_timeout"),
-	BYTE("quorum.two_node"),
-	BYTE("quorum.wait_for_all"),
-	BYTE("quorum.last_man_standing"),
-	NUMBER("quorum.last_man_standing_window"),
-	BYTE("quorum.auto_tie_breaker"),
-	TEXT("quorum.auto_tie_breaker_node"),
-	BYTE("quorum.allow_downscale"),
-	BYTE("quorum.expected_votes_tracking"),
-	TEXT("quorum.device.model"),
-	NUMBER("quorum.device.votes"),
-	BYTE("quorum.device.master_wins"),
-	NUMBER("quorum.device.timeout"),
-	NUMBER("quorum.device.sync_timeout"),
-	CHOICE("logging.to_stderr", SWITCH),
-	CHOICE("logging.to_syslog", SWITCH),
-	CHOICE("logging.to_logfile", SWITCH),
-	CHOICE("logging.debug", "on|off|trace"),
-	CHOICE("logging.logger_subsys.debug", "on|off|trace"),
-	CHOICE("logging.timestamp", "on|off|hires"),
-	CHOICE("logging.fileline", "on|off"),
-	CHOICE("logging.function_name", "on|off"),
-	CHOICE("logging.blackbox", "on|off"),
-	CHOICE("logging.syslog_facility", FACILITIES),
-	CHOICE("logging.syslog_priority", PRIORITIES),
-	CHOICE("logging.logfile_priority", PRIORITIES),
-	TEXT("logging.logfile"),
-	NUMBER("resources.watchdog_timeout"),
-	CHOICE("system.qb_ipc_type", "native|shm|socket"),
-	CHOICE("system.sched_rr", "yes|no"),
-	CHOICE("system.move_to_root_cgroup", "yes|no|auto"),
-	CHOICE("system.allow_knet_handle_fallback", "yes|no"),
-};
-
-/* The name of a setting as in `keys`. */
-static const char *corosync_key_name(struct review *review, const char *name)
-{
-	struct bytes plain = { 0 };
-	for (size_t len; *name != '\0'; name += len) {
-		len = strcspn(name, ".");
-		len += name[len] == '.';
-		if (!isdigit((unsigned char)*name))
-			bytes_append(&plain, name, len);
-	}
-	return arena_take(review->arena, &plain);
-}
-
-static const struct corosync_key *corosync_find_key(const char *name)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-		if (strcmp(keys[i].name, name) == 0)
-			return &keys[i];
-	}
-	return NULL;
-}
 
 static struct finding *corosync_refuse(struct review *review, const struct corosync_conf *conf,
 				       const char *subject, const char *why, const char *remedy)
@@ -272,14 +115,14 @@ static int64_t corosync_timing(const struct corosync_conf *conf, const char *nam
 static void corosync_check_timeouts(struct review *review, const struct corosync_conf *conf)
 {
 	int64_t token_ms = corosync_timing(conf, "totem.token", 3000);
-	if (token_ms < TIMEOUT_MIN_MS)
+	if (token_ms < COROSYNC_TIMEOUT_MIN_MS)
 		return;
 	if (conf->node_count > 2)
 		token_ms += (int64_t)(conf->node_count - 2) *
 			    corosync_conf_number(conf, "totem.token_coefficient", 650);
 	const int64_t tries = corosync_timing(conf, "totem.token_retransmits_before_loss_const", 4);
 	if (corosync_timing(conf, "totem.token_retransmit", 0) == 0 &&
-	    token_ms * 5 / (tries * 5 + 1) < TIMEOUT_MIN_MS)
+	    token_ms * 5 / (tries * 5 + 1) < COROSYNC_TIMEOUT_MIN_MS)
 		corosync_refuse(
 			review, conf, "totem.token",
 			review_text(review,
@@ -330,7 +173,7 @@ static struct corosync_address corosync_parse_address(const char *text)
 	};
 }
 
-/* Checks a setting whose valid values depend on its section or on the transport. `name` is as in `keys`. */
+/* Checks a setting whose valid values depend on its section or on the transport. `name` is that of its key. */
 static void corosync_check_in_context(struct review *review, const struct corosync_conf *conf,
 				      const char *name, const char *value)
 {
@@ -465,7 +308,7 @@ static void corosync_check_nodelist(struct review *review, const struct corosync
 	for (size_t i = 0; i < conf->node_count; i++)
 		corosync_check_node(review, conf, i, &ids);
 	map_done(&ids);
-	for (int link = 0; link < LINKS_MAX; link++)
+	for (int link = 0; link < COROSYNC_LINKS_MAX; link++)
 		links += corosync_check_link(review, conf, link);
 	if (links == 0)
 		corosync_refuse(review, conf, "nodelist", "no node has an address",
@@ -473,15 +316,6 @@ static void corosync_check_nodelist(struct review *review, const struct corosync
 	if (links > 1 && text_is_choice("udp|udpu", corosync_transport(conf)))
 		corosync_refuse_in_3(review, conf, "totem.transport", "several links require knet",
 				     "set transport: knet, unless the nodes run corosync 2");
-}
-
-static bool corosync_has_prefix(const struct corosync_conf *conf, const char *prefixes)
-{
-	for (size_t i = 0; i < conf->count; i++) {
-		if (text_has_prefix_of(prefixes, conf->settings[i].name))
-			return true;
-	}
-	return false;
 }
 
 static bool corosync_has_multicast_group(struct review *review, const struct corosync_conf *conf)
@@ -533,72 +367,4 @@ void corosync_check_refused(struct review *review)
 		if (review->findings.count == before && !(*conf)->is_running)
 			corosync_check_file(review, *conf);
 	}
-}
-
-void corosync_check_provider(struct review *review)
-{
-	const char *provider = corosync_conf_get(review->conf, "quorum.provider");
-	/* With corosync 1, Pacemaker is a service that counts the votes itself. */
-	if (same_text(provider, "corosync_votequorum") || review->conf->is_running ||
-	    corosync_has_prefix(review->conf, "service."))
-		return;
-	struct finding *finding =
-		review_add(review, "quorum.provider", "corosync has no quorum provider");
-	finding->evidence =
-		provider == NULL
-			? "corosync.conf: no provider is set in a quorum section; "
-			  "ignore this for an excerpt"
-			: review_text(review, "corosync.conf: there is no provider %s", provider);
-	finding->remedy =
-		"set provider: corosync_votequorum in the quorum section of corosync.conf on "
-		"all nodes, then restart the cluster";
-}
-
-/* Returns the known key of the same name in another section, or NULL. Only settings at the top level or in a main section are checked. */
-static const char *corosync_find_misplaced(const char *name)
-{
-	const char *dot = strchr(name, '.');
-	if (dot != NULL && !text_has_prefix_of("totem.|quorum.|nodelist.|logging.", name))
-		return NULL;
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-		if (same_text(strrchr(keys[i].name, '.') + 1, dot == NULL ? name : dot + 1))
-			return keys[i].name;
-	}
-	return NULL;
-}
-
-static void corosync_add_misplaced(struct review *review, const char *name, const char *key)
-{
-	struct finding *finding =
-		review_add(review, name, "corosync ignores %s, which is outside its section", name);
-	finding->evidence = review_text(review, "corosync.conf: the setting is %s", key);
-	finding->remedy = review_text(review, "move it into the section %.*s on all nodes",
-				      (int)(strrchr(key, '.') - key), key);
-}
-
-void corosync_check_misspelt(struct review *review)
-{
-	const char *names[ARRAY_SIZE(keys) + 1] = { NULL };
-	struct map reported = { 0 };
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
-		names[i] = keys[i].name;
-	for (size_t i = 0; i < review->conf->count; i++) {
-		const char *name = corosync_key_name(review, review->conf->settings[i].name);
-		if (corosync_find_key(name) != NULL || !map_add(&reported, name, i))
-			continue;
-		const char *key = review->conf->is_running ? NULL : corosync_find_misplaced(name);
-		if (key != NULL) {
-			corosync_add_misplaced(review, name, key);
-			continue;
-		}
-		const char *meant = review_nearest_name(name, names);
-		if (meant == NULL)
-			continue;
-		struct finding *finding =
-			review_add(review, name, "unknown corosync setting %s", name);
-		finding->evidence =
-			review_text(review, "corosync.conf: the closest match is %s", meant);
-		finding->remedy = review_text(review, "rename it to %s on all nodes", meant);
-	}
-	map_done(&reported);
 }
