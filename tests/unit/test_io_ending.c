@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "io/io_job.h"
 #include "support/io_run.h"
 #include "support/test.h"
 
@@ -21,13 +22,31 @@ static bool has_a_line(void *arg)
 	return answer->data.data != NULL && strchr(answer->data.data, '\n') != NULL;
 }
 
+/* Runs a request into its deadline, counted from the child's first line: on a busy host, a shell can take longer than that to start. */
+static void run_into_deadline(struct io_run *run, struct typed_answer *answer,
+			      const struct request *request)
+{
+	const int64_t timeout_us = request->timeout_ms * 1000;
+	const int64_t before_us = clock_mono_us();
+	ask(run, answer, request);
+	const struct timer deadline = answer->job->timer;
+	assert_in_range(deadline.due_us, before_us + timeout_us, clock_mono_us() + timeout_us);
+	timer_stop(&answer->job->timer);
+	run_until(run, has_a_line, answer);
+	assert_false(answer->done);
+	timer_start(run->io, &answer->job->timer, request->timeout_ms, deadline.fire,
+		    deadline.user);
+	run_until_done(run, answer);
+}
+
 static void a_child_that_hangs_ends_at_the_deadline(void **state)
 {
 	struct io_run *run = *state;
 	const char *argv[4];
-	struct request request = shell("echo $$; echo stuck >&2; exec sleep 1000", argv);
+	struct request request = shell("echo stuck >&2; echo $$; exec sleep 1000", argv);
 	request.timeout_ms = 300;
-	struct typed_answer answer = answer_to(run, &request);
+	struct typed_answer answer = { 0 };
+	run_into_deadline(run, &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason, "timed out after 300ms");
 	assert_string_equal(answer.outcome.stderr_text, "stuck\n");
@@ -51,7 +70,7 @@ static void closing_the_output_is_not_the_end(void **state)
 	struct request request = shell("echo $$; exec sleep 1000 >&- 2>&-", argv);
 	request.timeout_ms = 300;
 	struct typed_answer hangs = { 0 };
-	ask_and_wait(run, &hangs, &request);
+	run_into_deadline(run, &hangs, &request);
 	assert_int_equal(hangs.outcome.transport, TRANSPORT_TIMEOUT);
 	run_until_process_is_gone(run, printed_pid(&hangs));
 	typed_answer_done(&hangs);
@@ -260,7 +279,8 @@ static void one_that_is_stopped_heeds_sigterm(void **state)
 	snprintf(script, sizeof(script), "trap ': > %s; exit' TERM; echo $$; kill -STOP $$", path);
 	struct request request = shell(script, argv);
 	request.timeout_ms = 300;
-	struct typed_answer answer = answer_to(run, &request);
+	struct typed_answer answer = { 0 };
+	run_into_deadline(run, &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	run_until_process_is_gone(run, printed_pid(&answer));
 	assert_int_equal(access(path, F_OK), 0);
