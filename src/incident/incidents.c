@@ -687,7 +687,7 @@ static bool incident_explains(const struct timeline_clue *clue, const struct tim
 	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
 		return false;
 	if ((clue->kind == CLUE_KILLED && event->exit_reason != NULL) ||
-	    clue_is_other_backend(clue, event->subject))
+	    clue_is_other_backend(clue, event->backend))
 		return false;
 	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
 	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);

@@ -154,13 +154,11 @@ static size_t cause_find_attribute(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
-/* Whether the server's name contains the node's: "web/node2", "node2-http". */
+/* Whether the server's name contains the node's: "node2-http". */
 static bool cause_is_server_on(const char *server, const char *node)
 {
-	const char *slash = strchr(server, '/');
-	const char *name = slash == NULL ? server : slash + 1;
 	size_t len = strlen(node);
-	for (const char *s = strstr(name, node); s != NULL; s = strstr(s + 1, node)) {
+	for (const char *s = strstr(server, node); s != NULL; s = strstr(s + 1, node)) {
 		/* "node1" is not in "node12". */
 		if (s[len] < '0' || s[len] > '9')
 			return true;
@@ -168,24 +166,24 @@ static bool cause_is_server_on(const char *server, const char *node)
 	return false;
 }
 
-/* Whether a resource serves a server of HAProxy, by their names: "redis" and "redis/node1", "galera" and "mysql/node1". */
-static bool cause_is_behind(const char *resource, const char *server)
+/* Whether a resource serves a backend, by their names: "redis" and "redis", "galera" and "mysql". */
+static bool cause_is_behind(const char *resource, const char *backend)
 {
-	if (strstr(resource, "galera") != NULL && text_has_prefix_of("mysql|mariadb", server))
+	if (strstr(resource, "galera") != NULL && text_has_prefix_of("mysql|mariadb", backend))
 		return true;
-	return text_has_prefix(server, resource) && server[strlen(resource)] == '/';
+	return strcmp(resource, backend) == 0;
 }
 
 /* Whether an event takes a server away: its node goes, or its resource there. */
 static bool cause_takes_server(const struct timeline_event *event,
 			       const struct timeline_event *server)
 {
-	if (event->node == NULL || !cause_is_server_on(server->subject, event->node))
+	if (event->node == NULL || !cause_is_server_on(server->server, event->node))
 		return false;
 	return KIND_IN(event->kind, KINDS_LOSS) ||
 	       (KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE)) &&
 		event->at_ms <= server->at_ms && event->resource != NULL &&
-		cause_is_behind(event->resource, server->subject));
+		cause_is_behind(event->resource, server->backend));
 }
 
 /* The event that took the server away, near in time. If the server was up since then, it has another cause. */
@@ -242,7 +240,7 @@ static size_t cause_find_failed_requests(const struct finder *f, size_t at)
 		if (near->kind == TIMELINE_NODE_LOST)
 			return i;
 		if (server == TIMELINE_NO_CAUSE && near->kind == TIMELINE_SERVER_DOWN &&
-		    cause_is_behind(event->subject, near->subject))
+		    cause_is_behind(event->subject, near->backend))
 			server = i;
 	}
 	return server;

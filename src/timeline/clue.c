@@ -119,19 +119,18 @@ static bool clue_is_about(const struct timeline_clue *clue, const struct clue_qu
 	return (question->known & CLUE_WAS_TOLD) == 0;
 }
 
-bool clue_is_other_backend(const struct timeline_clue *clue, const char *subject)
+bool clue_is_other_backend(const struct timeline_clue *clue, const char *backend)
 {
-	if (clue->kind != CLUE_EDITED || clue->resource == NULL || subject == NULL)
+	if (clue->kind != CLUE_EDITED || clue->resource == NULL || backend == NULL)
 		return false;
-	const size_t len = strcspn(subject, "/");
-	return strlen(clue->resource) != len || memcmp(clue->resource, subject, len) != 0;
+	return strcmp(clue->resource, backend) != 0;
 }
 
 /* Commands are reported separately. */
 static bool clue_fits(const struct timeline_clue *clue, const struct clue_question *question)
 {
 	return clue->kind != CLUE_COMMAND && clue_explains(clue, question->kind) &&
-	       !clue_is_other_backend(clue, question->resource) &&
+	       !clue_is_other_backend(clue, question->backend) &&
 	       clue->to_ms >= question->at_ms - SLACK_MS && clue->from_ms > question->after_ms &&
 	       ((clue->kind != CLUE_MESSAGE && clue->kind != CLUE_SERVICE) ||
 		clue_is_about(clue, question));

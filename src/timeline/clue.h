@@ -113,8 +113,8 @@ enum clue_kind clue_kind_find(const char *name);
 /* Whether the clue can explain an event of a kind. A command can explain any. */
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event);
 
-/* Whether the clue is an edit of another backend than `subject`, a backend or server; NULL is none. */
-bool clue_is_other_backend(const struct timeline_clue *clue, const char *subject);
+/* Whether the clue is an edit of another backend than this one, which may be NULL. */
+bool clue_is_other_backend(const struct timeline_clue *clue, const char *backend);
 
 /* Sets to NULL the clues that are only effects of the others. */
 void clues_drop_effects(const struct timeline_clue *of_kind[static CLUE_KIND_COUNT]);
@@ -147,6 +147,7 @@ struct clue_question {
 	enum timeline_kind kind;
 	const char *node;
 	const char *resource; /* or NULL */
+	const char *backend; /* if the resource is a server of HAProxy; else NULL */
 	const char *agent; /* of the resource: "systemd:nginx"; NULL: unknown */
 	int64_t at_ms;
 	int64_t after_ms; /* when the same happened before: earlier clues explain that one */

@@ -53,6 +53,7 @@ struct timeline_event {
 	unsigned traits; /* enum timeline_trait */
 	const char *subject; /* the thing that the event is about: never NULL, "" for the cluster */
 	const char *backend; /* that the subject is, or is a server of; else NULL */
+	const char *server; /* its name within the backend, if the subject is a server; else NULL */
 	const char *peer; /* LINK_DOWN, LINK_UP: the node at the other end, or NULL */
 	const char *attribute; /* ATTRIBUTE: its name */
 	const char *exit_reason; /* FAILURE: what Pacemaker gives after the result, or NULL */

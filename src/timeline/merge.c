@@ -220,6 +220,15 @@ static const char *merge_backend(struct reported *said, const struct reported_ev
 	return reported_name(said, subject, strcspn(subject, "/"));
 }
 
+static const char *merge_server(const struct reported_event *e)
+{
+	if (!merge_is_of_proxy(e->kind) || KIND_IN(e->kind, KIND(BACKEND_DOWN) | KIND(BACKEND_UP)))
+		return NULL;
+	const char *subject = text_or(e->subject, "");
+	const char *slash = strchr(subject, '/');
+	return slash == NULL ? subject : slash + 1;
+}
+
 static const char *merge_sentence(struct reported *said, const struct reported_event *e)
 {
 	const char *node = text_or(e->node, "?");
@@ -257,6 +266,7 @@ static struct clue_reasons merge_add_reasons(struct reported *said, struct repor
 		.kind = event->kind,
 		.node = event->node,
 		.resource = event->kind == TIMELINE_SERVER_DOWN ? event->subject : NULL,
+		.backend = merge_backend(said, event),
 		.at_ms = event->at_ms,
 		.after_ms = past->same_ms,
 		.known = past->was_tried ? CLUE_WAS_TRIED : 0,
@@ -320,6 +330,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.traits = (is_wanted ? TIMELINE_WANTED : 0) | (e.by_drbd ? TIMELINE_BY_DRBD : 0),
 		.subject = merge_subject(&e),
 		.backend = merge_backend(said, &e),
+		.server = merge_server(&e),
 		.peer = e.peer,
 		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,
 		.failures = e.failures,

@@ -76,30 +76,19 @@ static enum company story_company(enum timeline_kind kind)
 	}
 }
 
-/* "node3" of "web/node3" */
-static const char *story_server_name(const char *subject)
-{
-	const char *slash = strrchr(subject, '/');
-	return slash == NULL ? subject : slash + 1;
-}
-
-/* Whether both subjects have the same backend: "web" of "web/node3". */
-static bool story_is_one_backend(const char *a, const char *b)
-{
-	size_t len = strcspn(a, "/");
-	return strncmp(a, b, len) == 0 && b[len] == a[len];
-}
-
 static bool story_is_one_thing(const struct timeline_event *a, const struct timeline_event *b)
 {
 	enum company company = story_company(a->kind);
 	if (company == ALONE || company != story_company(b->kind))
 		return false;
-	return company != SERVERS ||
-	       (a->kind == b->kind &&
-		(strcmp(story_server_name(a->subject), story_server_name(b->subject)) == 0 ||
-		 (a->kind == TIMELINE_SERVER_DOWN &&
-		  story_is_one_backend(a->subject, b->subject))));
+	if (company != SERVERS)
+		return true;
+	if (a->kind != b->kind)
+		return false;
+	if (same_text(a->server, b->server))
+		return true;
+	return KIND_IN(a->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
+	       same_text(a->backend, b->backend);
 }
 
 /* The root of an event just before this one that it belongs to, or `at`. */
@@ -406,7 +395,7 @@ static void story_add_quorum(struct story *s)
 
 /* An outage of a server or backend, which several balancers can report. */
 struct outage {
-	const char *subject;
+	const struct timeline_event *down;
 	int64_t longest_ms; /* of all reports; 0: it is not over */
 };
 
@@ -427,25 +416,24 @@ static void story_read_outage(const struct story *s, struct outages *outages,
 	struct outage *outage = i < outages->items.count
 					? (struct outage *)outages->items.items + i
 					: vec_add(&outages->items, sizeof(*outage));
-	outage->subject = e->subject;
+	outage->down = begun;
 	outage->longest_ms = MAX(outage->longest_ms, e->at_ms - begun->at_ms);
 }
 
 /* Adds what all servers have in common: their host or their backend. */
 static void story_add_common(struct story *s, const struct outage *items, size_t count)
 {
-	const char *first = items[0].subject;
+	const struct timeline_event *first = items[0].down;
 	size_t of_host = 0;
 	size_t of_backend = 0;
 	for (size_t i = 0; i < count; i++) {
-		of_host +=
-			strcmp(story_server_name(items[i].subject), story_server_name(first)) == 0;
-		of_backend += story_is_one_backend(first, items[i].subject);
+		of_host += same_text(items[i].down->server, first->server);
+		of_backend += same_text(items[i].down->backend, first->backend);
 	}
 	if (of_host == count)
-		story_append(s, " on %s", story_server_name(first));
+		story_append(s, " on %s", first->server);
 	else if (of_backend == count)
-		story_append(s, " in %.*s", (int)strcspn(first, "/"), first);
+		story_append(s, " in %s", first->backend);
 }
 
 /* Adds which servers or backends were down, and for how long. */
@@ -465,7 +453,7 @@ static void story_add_proxies(struct story *s, enum timeline_kind down)
 		over += items[i].longest_ms > 0;
 	}
 	if (outages.items.count == 1)
-		story_add_clause(s, "%s %s down", noun, items[0].subject);
+		story_add_clause(s, "%s %s down", noun, items[0].down->subject);
 	else if (outages.items.count > 1) {
 		story_add_clause(s, "%zu %ss", outages.items.count, noun);
 		if (is_root)
