@@ -83,15 +83,22 @@ static bool verify_is_fresh(const struct verification *verification,
 	return action_has_data_since(snapshot, c, o->since_mono_ms, o->since_ms);
 }
 
-static bool verify_holds(const struct verification *verification, const struct cluster *cluster,
-			 const struct condition *c)
+bool verify_is_proven(const struct cluster *cluster, const struct condition *c,
+		      int64_t since_mono_ms, int64_t since_ms)
 {
 	/* An evacuation stops the node's own HAProxy, often before it is read again. Its servers get no clients from it either way. */
 	if (c->kind == CONDITION_SERVER && c->state != HAP_STATE_UP &&
 	    balancers_is_in_standby(cluster, c->instance))
 		return true;
-	return verify_is_fresh(verification, cluster->snapshot, c) &&
+	return action_has_data_since(cluster->snapshot, c, since_mono_ms, since_ms) &&
 	       condition_judge(cluster, c) == TRI_TRUE;
+}
+
+static bool verify_holds(const struct verification *verification, const struct cluster *cluster,
+			 const struct condition *c)
+{
+	const struct verify_options *o = &verification->options;
+	return verify_is_proven(cluster, c, o->since_mono_ms, o->since_ms);
 }
 
 static const char *verify_owed(const struct verification *verification)

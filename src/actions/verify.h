@@ -50,6 +50,10 @@ struct verify_options {
 bool action_has_data_since(const struct snapshot *snapshot, const struct condition *condition,
 			   int64_t since_mono_ms, int64_t since_ms);
 
+/* Whether such data shows that the condition holds. */
+bool verify_is_proven(const struct cluster *cluster, const struct condition *condition,
+		      int64_t since_mono_ms, int64_t since_ms);
+
 /* Options are copied, conditions borrowed. */
 struct verification *verify_new(const struct verify_options *options);
 

@@ -5,14 +5,16 @@
 
 #include <string.h>
 
+#include "actions/verify.h"
 #include "base/attr.h"
-#include "commands/balancers.h"
+#include "commands/condition.h"
 #include "model/snapshot.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/test.h"
 
-static bool is_in_standby(const char *standby, enum fetch_state state)
+/* Whether a server's state is verified although node1's HAProxy was last read before the action. */
+static bool is_verified(enum hap_state expected, const char *standby, enum fetch_state state)
 {
 	struct plane p = plane_new();
 	p.balancer->node = "node1";
@@ -23,16 +25,22 @@ static bool is_in_standby(const char *standby, enum fetch_state state)
 		if (built.snapshot->sources[i].section_kind == SECTION_HAPROXY)
 			built.snapshot->sources[i].status.state = state;
 	}
-	bool found = balancers_is_in_standby(built.cluster, "ctl1");
+	const struct condition server = { .kind = CONDITION_SERVER,
+					  .instance = "ctl1",
+					  .place = "web",
+					  .name = "node1",
+					  .state = expected };
+	bool found = verify_is_proven(built.cluster, &server, INT64_MAX, INT64_MAX);
 	built_done(&built);
 	return found;
 }
 
 static void only_the_standby_of_its_own_node_explains_a_silent_haproxy(UNUSED void **state)
 {
-	assert_true(is_in_standby("node1", FETCH_FAILED));
-	assert_false(is_in_standby("node2", FETCH_FAILED));
-	assert_false(is_in_standby("node1", FETCH_OK));
+	assert_true(is_verified(HAP_STATE_DRAIN, "node1", FETCH_FAILED));
+	assert_false(is_verified(HAP_STATE_DRAIN, "node2", FETCH_FAILED));
+	assert_false(is_verified(HAP_STATE_DRAIN, "node1", FETCH_OK));
+	assert_false(is_verified(HAP_STATE_UP, "node1", FETCH_FAILED));
 }
 
 int main(void)
