@@ -10,12 +10,20 @@ import json
 import os
 import re
 import shutil
+import signal
 import subprocess
 
 from nodes import ENVIRONMENT, NODES, LabError, execute, wait_for
 
 SERVE_PORT = 9664
 PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "evidence", "command", "otherwise", "otherwise_command", "steps")
+CRASHES = []
+
+
+def note_crash(process):
+    if -process.returncode in (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL):
+        CRASHES.append(f"{signal.Signals(-process.returncode).name}: {process.args}")
+    return process
 
 
 def stopped_units(path):
@@ -74,7 +82,7 @@ class Holter:
 
     def run(self, *argv, timeout=30):
         """Runs any command on the jump host, where `holter` is this one."""
-        return execute(self.lab.on_jump(*argv), timeout, env=self.environment)
+        return note_crash(execute(self.lab.on_jump(*argv), timeout, env=self.environment))
 
     def spawn(self, *words):
         self.processes.append(subprocess.Popen(self.lab.on_jump("holter", *words), env=self.environment, stdin=subprocess.DEVNULL,
@@ -131,3 +139,4 @@ class Holter:
             if not wait_for(lambda: process.poll() is not None, 10, 0.05):
                 process.kill()
                 process.wait()
+            note_crash(process)

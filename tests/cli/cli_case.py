@@ -3,6 +3,7 @@
 """What tests of the command line share: a cluster of documents, and the program run once."""
 
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -31,10 +32,17 @@ app,n2,0,DOWN,1,2,
 app,BACKEND,1,UP,1,1,
 """
 
+CRASH_SIGNALS = (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL)
+CRASHES = set()
+
 
 def main():
     """Runs the tests of the file that is run, and ends with their numbers, which scripts/test adds up."""
+    subprocess.Popen = WatchedProcess
     result = unittest.main(exit=False).result
+    # These lines keep scripts/test from retrying a failure.
+    for crash in sorted(CRASHES):
+        print(f"CRASH: {crash}")
     bad, skipped = len(result.failures) + len(result.errors), len(result.skipped)
     for test, why in result.skipped:
         print(f"SKIP: {test.id().split('.')[-1]}: {why}")
@@ -42,19 +50,36 @@ def main():
     raise SystemExit(bad > 0)
 
 
-def note_crash(status, words):
-    """Writes the line that keeps scripts/test from retrying a failure."""
-    if status is not None and -status in (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL):
-        print(f"\nCRASH: {signal.Signals(-status).name}: {words}", flush=True)
+class WatchedProcess(subprocess.Popen):
+    """Notes a crash or a sanitizer's report, which a failed assertion need not show. A signal that the test has sent is no crash."""
+    sent = None
+
+    def send_signal(self, sig):
+        self.sent = sig
+        super().send_signal(sig)
+
+    def poll(self):
+        return self.note_status(super().poll())
+
+    def wait(self, timeout=None):
+        return self.note_status(super().wait(timeout))
+
+    def communicate(self, input=None, timeout=None):
+        outputs = super().communicate(input, timeout)
+        if report := re.search(r"ERROR: \w+Sanitizer.{0,200}|: runtime error: .{0,200}", repr(outputs[1])):
+            CRASHES.add(f"{report[0]}: {self.args}")
+        return outputs
+
+    def note_status(self, status):
+        if status is not None and -status in CRASH_SIGNALS and -status != self.sent:
+            CRASHES.add(f"{signal.Signals(-status).name}: {self.args}")
+        return status
 
 
 def run(*args, stdin="", env=None, timeout=60):
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"}
     environment.update(env or {})
-    result = subprocess.run([HOLTER, *args], input=stdin, capture_output=True, text=True, env=environment,
-                            timeout=timeout, check=False)
-    note_crash(result.returncode, args)
-    return result
+    return subprocess.run([HOLTER, *args], input=stdin, capture_output=True, text=True, env=environment, timeout=timeout, check=False)
 
 
 def need_open_tree(test):

@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 import test_console
+import cli_case
 from cli_case import SOURCE, remove, run
 from test_serve import Service
 
@@ -57,4 +58,4 @@ class Served(Service):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    cli_case.main()

@@ -97,7 +97,6 @@ class Terminal:
                         raise
                     return
             elif ended:
-                cli_case.note_crash(self.child.returncode, self.child.args)
                 raise AssertionError(f"the console has ended: {self.child.returncode}\n{self.complaint()}\n{written(self.seen)}")
 
     def complaint(self):

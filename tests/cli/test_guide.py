@@ -86,7 +86,6 @@ class Guide(Case):
                 with self.subTest(command):
                     result = subprocess.run([os.path.abspath(HOLTER), *shlex.split(command)], env=environment, cwd=self.folder.name, text=True,
                                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
-                    cli_case.note_crash(result.returncode, command)
                     self.assertTrue(matches(shown, result.stdout), f"\nThe guide shows:\n{shown}\nholter prints:\n{result.stdout}")
 
     def open_console(self, environment, *arguments):

@@ -326,4 +326,4 @@ class Names(cli_case.Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    cli_case.main()

@@ -10,6 +10,7 @@ import sys
 import tempfile
 import unittest
 
+import cli_case
 from cli_case import HOLTER, SOURCE
 
 FOLDER = os.path.join(SOURCE, "tests", "fixtures", "saved")
@@ -59,4 +60,4 @@ def main(holter):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]) if len(sys.argv) > 1 else unittest.main())
+    sys.exit(main(sys.argv[1]) if len(sys.argv) > 1 else cli_case.main())

@@ -4,8 +4,8 @@
 """Names are shown in American spelling, and the British ones of earlier releases still work."""
 
 import os
-import unittest
 
+import cli_case
 from cli_case import SOURCE, Case, run
 
 THEMES = ("colorblind", "colourblind", "colorblind-light", "colourblind-light")
@@ -47,4 +47,4 @@ class Spelling(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    cli_case.main()
