@@ -48,13 +48,13 @@ static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t coun
 	return i == count ? count + 1 : count;
 }
 
-static struct followed followed_make_line(const struct effect_group *group, struct arena *arena)
+static struct effect_line followed_make_line(const struct effect_group *group, struct arena *arena)
 {
 	const struct statement said =
 		group->count == 1
 			? group->first->said
 			: sentence_merge(group->statements, group->count, group->likeness, arena);
-	return (struct followed){
+	return (struct effect_line){
 		.first = group->first,
 		.count = group->count,
 		.felt = group->first->kind <= PROBLEM_LESS,
@@ -77,7 +77,7 @@ static bool followed_can_include(const struct problem *cause)
 	       cause->id == PROBLEM_RESOURCE_FAILED;
 }
 
-bool followed_repeats(const struct followed *followed, const struct problem *cause)
+bool followed_repeats(const struct effect_line *followed, const struct problem *cause)
 {
 	const struct problem *first = followed->first;
 	if (cause->id == PROBLEM_NODE_UNCLEAN)
@@ -99,7 +99,7 @@ static bool followed_is_before(const struct effect_group *a, const struct effect
 }
 
 size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
-			 struct followed out[FOLLOWED_MAX])
+			 struct effect_line out[FOLLOWED_MAX])
 {
 	struct effect_group groups[FOLLOWED_MAX];
 	size_t count = 0;
@@ -129,7 +129,7 @@ size_t followed_count(const struct problems *problems, size_t cause)
 	size_t left = problem_effects_end(problems, cause) - cause - 1;
 	if (left == 0 || !followed_can_include(problem))
 		return left;
-	struct followed followed[FOLLOWED_MAX];
+	struct effect_line followed[FOLLOWED_MAX];
 	struct arena *arena = arena_new();
 	size_t count = followed_problems(problems, cause, arena, followed);
 	for (size_t i = 0; i < count; i++)

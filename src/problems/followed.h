@@ -15,7 +15,7 @@
 /* More kinds than any screen shows. */
 #define FOLLOWED_MAX 12
 
-struct followed {
+struct effect_line {
 	const struct problem *first;
 	size_t count; /* of problems in this line */
 	bool felt; /* people notice it; else another layer only reports the same */
@@ -25,11 +25,11 @@ struct followed {
 
 /* Returns the number of lines; problems beyond them are left out. */
 size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
-			 struct followed out[FOLLOWED_MAX]);
+			 struct effect_line out[FOLLOWED_MAX]);
 
 /* Whether a line only repeats its cause: "db failed on ctl1" below "db has failed on ctl1". A failed action is a problem of its own, but
  * needs no line below that of its resource. */
-bool followed_repeats(const struct followed *followed, const struct problem *cause);
+bool followed_repeats(const struct effect_line *followed, const struct problem *cause);
 
 /* The number of effects of a problem, without those that only repeat it. */
 size_t followed_count(const struct problems *problems, size_t cause);

@@ -14,10 +14,10 @@
 #include "problems/recovery.h"
 #include "report/html.h"
 #include "report/html_links.h"
-#include "tables/first_problem.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
 #include "wording/counted.h"
+#include "wording/first_problem.h"
 #include "wording/sentence.h"
 
 /* Most problems on the first screen besides the worst. */

@@ -140,7 +140,7 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 					 const struct html_links *links, size_t cause,
 					 struct arena *arena)
 {
-	struct followed followed[FOLLOWED_MAX];
+	struct effect_line followed[FOLLOWED_MAX];
 	const size_t count = followed_problems(problems, cause, arena, followed);
 	const struct html_links *named = html_links_of_effects(links, problems, cause, arena);
 	size_t shown_count = 0;

@@ -16,13 +16,13 @@
 #include "problems/followed.h"
 #include "problems/problem_card.h"
 #include "problems/recovery.h"
-#include "tables/first_problem.h"
 #include "tables/list.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
 #include "ui/keymap.h"
 #include "views/parts.h"
 #include "views/path_row.h"
+#include "wording/first_problem.h"
 #include "wording/sentence.h"
 
 #define TEXT_INDENT  2
@@ -182,7 +182,7 @@ static size_t count_effects(const struct overview_problems *state, const struct 
 
 /* What it costs in one line, and what else shows it: as much as there is room for, and how many more there are. */
 static void add_in_line(struct page *page, const char *label, enum role role,
-			const struct followed *followed, size_t count, size_t total)
+			const struct effect_line *followed, size_t count, size_t total)
 {
 	struct bytes text = { 0 };
 	char key[KEY_NAME_SIZE];
@@ -208,7 +208,7 @@ static void add_in_line(struct page *page, const char *label, enum role role,
 }
 
 /* The same with a line for each kind that people notice, where there is room for all. */
-static void add_kinds(struct page *page, const struct followed *followed, size_t count,
+static void add_kinds(struct page *page, const struct effect_line *followed, size_t count,
 		      size_t total, bool ascii, struct arena *arena)
 {
 	size_t left = total;
@@ -231,7 +231,7 @@ static void add_kinds(struct page *page, const struct followed *followed, size_t
 static void add_consequences(struct page *page, const struct problems *problems, size_t cause,
 			     bool ascii)
 {
-	struct followed followed[FOLLOWED_MAX];
+	struct effect_line followed[FOLLOWED_MAX];
 	char key[KEY_NAME_SIZE];
 	struct arena *arena = arena_new();
 	size_t all = followed_problems(problems, cause, arena, followed);

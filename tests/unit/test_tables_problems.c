@@ -125,7 +125,7 @@ static void effects_on_users_are_listed_first(void **state)
 						 .said = effects[i].said,
 						 .cause = 0 };
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
-	struct followed followed[FOLLOWED_MAX];
+	struct effect_line followed[FOLLOWED_MAX];
 	assert_int_equal(followed_problems(&problems, 0, arena, followed), 4);
 	assert_string_equal(followed[0].brief, "vip is down");
 	assert_string_equal(followed[1].words, "services api and web have lost 1 server");
@@ -166,7 +166,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 			    .reason = "start: timed out" } },
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
-	struct followed followed[FOLLOWED_MAX];
+	struct effect_line followed[FOLLOWED_MAX];
 	assert_int_equal(followed_problems(&problems, 0, arena, followed), 2);
 	assert_true(followed_repeats(&followed[0], &items[0]));
 	assert_false(followed_repeats(&followed[1], &items[0]));

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "tables/first_problem.h"
+#include "wording/first_problem.h"
 
 #include "base/arena.h"
 #include "base/map.h"
