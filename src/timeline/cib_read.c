@@ -26,6 +26,7 @@
 struct member {
 	struct node_seen seen; /* only the fields that show whether the node is there */
 	bool fenced; /* its state was written by a fencing */
+	bool in_corosync;
 };
 
 struct attribute {
@@ -270,6 +271,7 @@ static void cib_read_node(void *user, const struct status_node_state *state)
 					.unclean = tri_of(!works && awaited),
 					.expected_up = tri_of(awaited) };
 	VEC_ADD(&r->now.nodes, struct member, .seen = change_see_node(&node, NULL),
+		.in_corosync = state->corosync_s != 0,
 		.fenced = !works && !awaited && same_text(state->origin, "send_stonith_update"));
 }
 
@@ -311,8 +313,10 @@ static void cib_read_compare_nodes(struct cib_reader *r)
 		/* The next scheduler input is written as soon as the fencing is done. */
 		if (is_fenced)
 			cib_read_add_event(r, TIMELINE_FENCED, name);
+		/* The exit of a controller is seen at once: no token timeout has passed. */
 		if (kind != TIMELINE_KIND_COUNT)
-			cib_read_add_event(r, kind, name)->noticed = kind == TIMELINE_NODE_LOST;
+			cib_read_add_event(r, kind, name)->noticed =
+				kind == TIMELINE_NODE_LOST && !now->in_corosync;
 	}
 }
 

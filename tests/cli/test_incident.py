@@ -578,6 +578,21 @@ class Incident(Told):
                 first, *_ = self.found(mars=mars, venus=venus)
                 self.assertEqual([missed["ms"] for missed in first["missed"] if missed["name"] == "shop"], [lost_ms])
 
+    def test_a_scheduler_run_while_a_controller_respawns_is_no_outage(self):
+        """Its input has the node as UNCLEAN. Dated back by the token timeout, that would be a loss before the crash, until the next move."""
+        self.put("mars/corosync.conf", "totem {\ntoken: 1500\n}\nnodelist {\nnode {\nname: mars\nnodeid: 1\n}\n}\n")
+        venus = 'uname="venus" in_ccm="true" crmd='
+        for at, controller in (59, '"online"'), (60, '"offline"'), (62, '"online"'):
+            text = cib(at, updates=at, nodes=[("mars", "true", ""), ("venus", "true", "")])
+            self.put(f"mars/pe-input-{at}.bz2", text.replace(venus + '"online"', venus + controller))
+        incidents = self.found(
+            mars=log("mars", (64, "Result of start operation for shop on mars: ok")),
+            venus=log("venus", (30, "Result of start operation for shop on venus: ok"))
+            + raw("venus", (60.2, "pacemakerd[8]: warning: pacemaker-controld[81] terminated with signal 9 (Killed)"))
+            + log("venus", (60.5, "Node venus state is now member"), (63.9, "Result of stop operation for shop on venus: ok")))
+        self.assertEqual([(incident["what"], incident["missed"]) for incident in incidents],
+                         [("Pacemaker restarted on venus (pacemaker-controld was killed by signal 9 (Killed))", [])])
+
     def test_a_daemon_that_was_back_is_not_why_its_node_is_lost(self):
         """Seconds later the node hangs, and is fenced for that."""
         ended = "pacemakerd[8]: warning: pacemaker-controld[81] terminated with signal 9 (Killed)"
