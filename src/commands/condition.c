@@ -170,8 +170,29 @@ static int8_t judge_fencing_failures(const struct cluster *cluster,
 	return cluster->pacemaker->fencing_unavailable == TRI_TRUE ? TRI_UNKNOWN : TRI_TRUE;
 }
 
+static bool is_at(const char *node, const char *place)
+{
+	return place == NULL || (node != NULL && strcmp(node, place) == 0);
+}
+
+static bool condition_has_fail_count(const struct cluster *cluster,
+				     const struct condition *condition)
+{
+	const struct pacemaker *p = cluster->pacemaker;
+	/* A history that is older than the status may be from before the reset. */
+	for (size_t i = 0; p->history_of == NULL && i < p->history_count; i++) {
+		const struct pcmk_history *h = &p->history[i];
+		if (h->fail_count > 0 && same_text(h->resource, condition->name) &&
+		    is_at(h->node, condition->place))
+			return true;
+	}
+	return false;
+}
+
 static int8_t judge_failures(const struct cluster *cluster, const struct condition *condition)
 {
+	if (condition->wanted && condition_has_fail_count(cluster, condition))
+		return TRI_FALSE;
 	for (size_t i = 0; i < cluster->pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &cluster->pacemaker->failures[i];
 		bool of_it = condition->name == NULL ||
@@ -182,11 +203,6 @@ static int8_t judge_failures(const struct cluster *cluster, const struct conditi
 			return TRI_FALSE;
 	}
 	return TRI_TRUE;
-}
-
-static bool is_at(const char *node, const char *place)
-{
-	return place == NULL || (node != NULL && strcmp(node, place) == 0);
 }
 
 /* The first failure since; NULL: none. */

@@ -31,7 +31,7 @@ enum condition_kind {
 	CONDITION_MAINTENANCE_MODE, /* of the cluster: `wanted` */
 	CONDITION_FENCING, /* the cluster may fence: `wanted` */
 	CONDITION_NO_FENCING_FAILURE, /* no failed fencing of node `name` (NULL: of any) is in the history */
-	CONDITION_NO_FAILURE, /* of resource `name` (NULL: any) on node `place` (NULL: any) */
+	CONDITION_NO_FAILURE, /* of resource `name` (NULL: any) on node `place` (NULL: any); with `wanted`, no fail count either */
 	CONDITION_WELL, /* what is managed on node `place` (NULL: on any) was looked at, and nothing failed after
 			 * `since_ms`, when something did last before; -1: nothing had */
 	CONDITION_CONSTRAINT, /* one has the id `name`: `wanted` */

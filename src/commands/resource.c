@@ -491,6 +491,9 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 			forget(plan, STEP_CALL_CLEANUP, arena_strdup(plan->arena, h->resource),
 			       h->node);
 	}
+	/* Fail counts and failed actions are cleared separately, so either can remain without the other. */
+	VEC_FOREACH (struct condition, no_failure, &plan->expected)
+		no_failure->wanted = true;
 	if (reset)
 		note_whole(cluster, plan, named);
 	if (plan->notes.count == 0)

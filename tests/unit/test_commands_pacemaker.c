@@ -309,6 +309,26 @@ static void failures_are_counted_anew(void **state)
 	plan_check(b, "commands/failures-are-counted-anew.txt", lines, ARRAY_SIZE(lines));
 }
 
+static void a_reset_is_verified_by_the_fail_count(void **state)
+{
+	struct pcmk_resource *mail;
+	struct error err;
+	struct builder *b = three_nodes(PLAIN, &mail);
+	builder_history(b, "mail", "node2", 1, 3);
+	struct built before = built_new(b);
+	b = three_nodes(PLAIN, &mail);
+	builder_history(b, "mail", "node1", 1, 3);
+	builder_history(b, "db", "node2", 1, 3);
+	struct built after = built_new(b);
+	struct plan *plan = plan_words(&before, "fail-count reset mail", &err);
+	assert_non_null(plan);
+	assert_int_equal(condition_judge(before.cluster, plan_expected(plan, 0)), TRI_FALSE);
+	assert_int_equal(condition_judge(after.cluster, plan_expected(plan, 0)), TRI_TRUE);
+	plan_free(plan);
+	built_done(&before);
+	built_done(&after);
+}
+
 static void nodes(void **state)
 {
 	struct pcmk_resource *mail;
@@ -586,6 +606,7 @@ int main(void)
 		cmocka_unit_test(runs_that_cannot_be),
 		cmocka_unit_test(what_a_rule_stops_is_not_started),
 		cmocka_unit_test(failures_are_counted_anew),
+		cmocka_unit_test(a_reset_is_verified_by_the_fail_count),
 		cmocka_unit_test(nodes),
 		cmocka_unit_test(nodes_with_earlier_values),
 		cmocka_unit_test(maintenance_is_deleted_where_it_was_set),
