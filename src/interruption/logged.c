@@ -6,14 +6,13 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "interruption/durations.h"
-
-#define DAY_MS ((int64_t)24 * 3600 * 1000)
 
 /* Lines that are further apart are not of one fencing. */
 #define FENCING_MAX_MS ((int64_t)15 * 60 * 1000)
@@ -119,7 +118,8 @@ static void logged_read_fencing(struct logged *log, const char *line)
 					     .agent = DURATIONS_FENCER,
 					     .work = WORK_FENCE,
 					     .at_ms = log->latest_ms + now_ms / 1000,
-					     .took_ms = (now_ms - begun->at_ms + DAY_MS) % DAY_MS };
+					     .took_ms = (now_ms - begun->at_ms + CLOCK_DAY_MS) %
+							CLOCK_DAY_MS };
 	if (begins != NULL) {
 		*begun = (struct begun){ .key = node, .work = WORK_FENCE, .at_ms = now_ms };
 		return;

@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/clock.h"
 #include "base/error.h"
 #include "jobs/values.h"
 
@@ -17,10 +18,6 @@ struct arena;
 struct cluster;
 struct command_input;
 struct job_recovery;
-
-/* For the limits of stages. */
-#define JOB_MINUTE_MS ((int64_t)60000)
-#define JOB_HOUR_MS   (60 * JOB_MINUTE_MS)
 
 enum job_stage_kind {
 	JOB_EACH = 0, /* the stages after it are repeated for each node; at most one in a job */

@@ -23,7 +23,7 @@ static const struct job_stage stages[] = {
 	  .words = "sh -c {run}",
 	  .on = "{node}",
 	  .given = "run",
-	  .limit_ms = 120 * JOB_MINUTE_MS },
+	  .limit_ms = 120 * CLOCK_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .words = "patch and reboot {node}",
 	  .shows = "ssh {node}",
@@ -37,13 +37,13 @@ static const struct job_stage stages[] = {
 	  .text = "wait until {node} has rebooted and rejoined",
 	  .words = "rebooted {node}",
 	  .given = "!no-reboot",
-	  .limit_ms = 30 * JOB_MINUTE_MS,
+	  .limit_ms = 30 * CLOCK_MINUTE_MS,
 	  .late = "are the cluster services enabled at boot on {node}?" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is online",
 	  .words = "online {node}; not-fenced {node}",
 	  .given = "no-reboot",
-	  .limit_ms = 10 * JOB_MINUTE_MS,
+	  .limit_ms = 10 * CLOCK_MINUTE_MS,
 	  .late = "are the cluster services running on {node}?" },
 	{ .kind = JOB_DO, .words = "restore {node}", .until = "active {node}" },
 	{ .kind = JOB_WAIT,
@@ -51,7 +51,7 @@ static const struct job_stage stages[] = {
 	  .words = "active {node}; well {node}; instances-run {node}; copies-in-sync {node}; "
 		   "servers-up {node}; idle",
 	  .steady_ms = 20000,
-	  .limit_ms = 120 * JOB_MINUTE_MS },
+	  .limit_ms = 120 * CLOCK_MINUTE_MS },
 };
 
 const struct job job_patch = {

@@ -44,12 +44,12 @@ static const struct job_stage quorum_stages[] = {
 	  .words = "sh -c '" UNBLOCK "' holter {off}",
 	  .on = "{here}",
 	  .given = "chosen",
-	  .limit_ms = 5 * JOB_MINUTE_MS },
+	  .limit_ms = 5 * CLOCK_MINUTE_MS },
 	/* Resources start a moment after the cluster has quorum. */
 	{ .kind = JOB_WAIT,
 	  .words = "quorum; idle",
 	  .steady_ms = 5000,
-	  .limit_ms = 30 * JOB_MINUTE_MS },
+	  .limit_ms = 30 * CLOCK_MINUTE_MS },
 };
 
 /* Without the missing nodes, only a wait after a start (wait_for_all) can be ended. A node that corosync sees is not off, whatever
@@ -93,7 +93,7 @@ static const struct job_stage node_stages[] = {
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is healthy",
 	  .words = "active {node}; instances-run {node}; copies-in-sync {node}; idle",
-	  .limit_ms = 120 * JOB_MINUTE_MS },
+	  .limit_ms = 120 * CLOCK_MINUTE_MS },
 };
 
 static const struct job_stage stop_stages[] = {
@@ -106,7 +106,7 @@ static const struct job_stage stop_stages[] = {
 	  .shows = "ssh {node}",
 	  .sentence = "{resource} is down on {node}" },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "runs {resource}" },
-	{ .kind = JOB_WAIT, .words = "runs {resource}", .limit_ms = 10 * JOB_MINUTE_MS },
+	{ .kind = JOB_WAIT, .words = "runs {resource}", .limit_ms = 10 * CLOCK_MINUTE_MS },
 };
 
 static const struct job_stage fencing_stages[] = {
@@ -117,7 +117,7 @@ static const struct job_stage fencing_stages[] = {
 		   "not proof: if it is still running, its data will be destroyed",
 	  .sentence = "{node} is off" },
 	{ .kind = JOB_DO, .words = "confirm-fenced {node}", .until = "clean {node}" },
-	{ .kind = JOB_WAIT, .words = "clean {node}", .limit_ms = 10 * JOB_MINUTE_MS },
+	{ .kind = JOB_WAIT, .words = "clean {node}", .limit_ms = 10 * CLOCK_MINUTE_MS },
 };
 
 static const struct job_recovery quorum = {

@@ -23,17 +23,17 @@ static const struct job_stage stages[] = {
 	  .words = "sh -c 'drbdadm disconnect \"$1\"; drbdadm secondary \"$1\" && "
 		   "drbdadm connect --discard-my-data \"$1\"' holter {drbd_resource}",
 	  .on = "{node}",
-	  .limit_ms = JOB_MINUTE_MS },
+	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_RUN,
 	  .text = "reconnect {other}, if it is StandAlone",
 	  .words = "sh -c 'if drbdadm cstate \"$1\" | grep -q StandAlone; then "
 		   "drbdadm connect \"$1\"; fi' holter {drbd_resource}",
 	  .on = "{other}",
-	  .limit_ms = JOB_MINUTE_MS },
+	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} has resynced from {other}",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 48 * JOB_HOUR_MS },
+	  .limit_ms = 48 * CLOCK_HOUR_MS },
 };
 
 static const struct recover_parameter parameters[] = { { "drbd_resource", NULL } };

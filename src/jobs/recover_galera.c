@@ -35,11 +35,11 @@ static const struct job_stage stages[] = {
 	  .words = "crm_attribute " TOLD " --update=0",
 	  .on = "{other}",
 	  .given = "chosen",
-	  .limit_ms = JOB_MINUTE_MS },
+	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {title} is up on a node",
 	  .words = "led {resource}",
-	  .limit_ms = 30 * JOB_MINUTE_MS,
+	  .limit_ms = 30 * CLOCK_MINUTE_MS,
 	  .late = "check which node the agent is waiting for: crm_mon -1 -A" },
 	/* A probe on that node would take the instance for running as long as the report exists. */
 	{ .kind = JOB_RUN,
@@ -47,11 +47,11 @@ static const struct job_stage stages[] = {
 	  .words = "crm_attribute " TOLD " --delete",
 	  .on = "{other}",
 	  .given = "chosen",
-	  .limit_ms = JOB_MINUTE_MS },
+	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {other} is in sync",
 	  .words = "copies-in-sync {other}",
-	  .limit_ms = 120 * JOB_MINUTE_MS },
+	  .limit_ms = 120 * CLOCK_MINUTE_MS },
 };
 
 /* Sets "standby" if the member is online, and only its standby keeps Galera off it. */

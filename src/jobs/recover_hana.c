@@ -25,12 +25,12 @@ static const struct job_stage stages[] = {
 	  .text = "register {node} as secondary of {other}",
 	  .words = "sh -c {register}",
 	  .on = "{node}",
-	  .limit_ms = JOB_HOUR_MS },
+	  .limit_ms = CLOCK_HOUR_MS },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is in sync",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 24 * JOB_HOUR_MS,
+	  .limit_ms = 24 * CLOCK_HOUR_MS,
 	  .late = "see SAPHanaSR-showAttr" },
 };
 

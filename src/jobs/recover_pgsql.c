@@ -17,7 +17,7 @@ static const struct job_stage stages[] = {
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is replicating from the primary",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 2 * JOB_HOUR_MS,
+	  .limit_ms = 2 * CLOCK_HOUR_MS,
 	  .late = "see the PostgreSQL log on {node}" },
 };
 

@@ -12,7 +12,7 @@
 #define WAIT_FOR_REPLICATION \
 	{ \
 		.kind = JOB_WAIT, .text = "wait until {node} is replicating from {other}", \
-		.words = "copies-in-sync {node}", .limit_ms = 24 * JOB_HOUR_MS, \
+		.words = "copies-in-sync {node}", .limit_ms = 24 * CLOCK_HOUR_MS, \
 		.late = "see the database log on {node}" \
 	}
 
@@ -60,7 +60,7 @@ static const struct job_stage mysql_stages[] = {
 		  "sh -c 'mysql -e \"SHOW SLAVE STATUS\\\\G\" | grep -E \"Running|Error\" || true'",
 	  .on = "{node}",
 	  .tells = "",
-	  .limit_ms = JOB_MINUTE_MS },
+	  .limit_ms = CLOCK_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .text = "copy the data from {other} to {node}",
 	  .words = "{title} on {node} is not replicating from {other}. Fix the cause or copy the "

@@ -27,7 +27,7 @@ struct job_values;
 	  .text = "wait until {takes} is primary for {" TAKEOVER "}", \
 	  .words = "on {" TAKEOVER "}@{takes}; idle", \
 	  .given = TAKEOVER, \
-	  .limit_ms = 2 * JOB_HOUR_MS, \
+	  .limit_ms = 2 * CLOCK_HOUR_MS, \
 	  .late = "see SAPHanaSR-showAttr" }
 
 /* While the node is empty. */
@@ -50,7 +50,7 @@ struct job_values;
 	  .words = "sh -c {register}", \
 	  .on = "{node}", \
 	  .given = "register", \
-	  .limit_ms = JOB_HOUR_MS }
+	  .limit_ms = CLOCK_HOUR_MS }
 /* clang-format on */
 
 /* Sets the values of these stages, for `begin_round` of a job. A node where holter cannot log in is not registered. */

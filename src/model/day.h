@@ -8,9 +8,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define DAY_LENGTH_MS ((int64_t)24 * 3600 * 1000)
-#define DAY_MONTH     30
-#define DAY_MONTH_MS  (DAY_MONTH * DAY_LENGTH_MS)
+#include "base/clock.h"
+
+#define DAY_MONTH    30
+#define DAY_MONTH_MS (DAY_MONTH * CLOCK_DAY_MS)
 
 enum day_state {
 	DAY_DOWN = 0,
@@ -49,7 +50,7 @@ struct day_sessions {
 
 struct day {
 	int64_t to_ms; /* its end */
-	int64_t length_ms; /* DAY_LENGTH_MS or DAY_MONTH_MS */
+	int64_t length_ms; /* CLOCK_DAY_MS or DAY_MONTH_MS */
 	struct day_spans not_recorded; /* nothing was recorded */
 	struct day_thing *things;
 	size_t thing_count;

@@ -91,7 +91,7 @@ static int64_t html_charts_find_most(const struct day_sessions *sessions)
 static void html_charts_put_day_lines(FILE *out, const struct day *day,
 				      const struct day_sessions *sessions, int64_t most)
 {
-	const int64_t begin_ms = day->to_ms - DAY_LENGTH_MS;
+	const int64_t begin_ms = day->to_ms - CLOCK_DAY_MS;
 	bool open = false;
 	html_charts_begin(out, DAY_WIDTH);
 	for (int i = 0; i < DAY_POINTS; i++) {
@@ -99,7 +99,7 @@ static void html_charts_put_day_lines(FILE *out, const struct day *day,
 		int64_t at_ms =
 			day->from_ms + (day->to_ms - day->from_ms) * (2 * i + 1) / (2 * DAY_POINTS);
 		html_charts_put_point(out, &open, count < 0,
-				      (at_ms - begin_ms) * DAY_WIDTH / DAY_LENGTH_MS,
+				      (at_ms - begin_ms) * DAY_WIDTH / CLOCK_DAY_MS,
 				      (double)count * HEIGHT / (double)most);
 	}
 	html_charts_end(out, open);

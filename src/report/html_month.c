@@ -80,7 +80,7 @@ static bool html_month_is_worse(const struct day_span *span, const struct day_sp
 static struct html_month_bar html_month_make_bar(const struct day *month)
 {
 	static const int minutes[] = { 1, 2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720, 1440 };
-	const int64_t oldest_ms = (month->to_ms / DAY_LENGTH_MS - (DAY_MONTH - 1)) * DAY_LENGTH_MS;
+	const int64_t oldest_ms = (month->to_ms / CLOCK_DAY_MS - (DAY_MONTH - 1)) * CLOCK_DAY_MS;
 	struct html_month_bar bar = { .from_ms =
 					      MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
 	for (size_t i = 0; i < ARRAY_SIZE(minutes); i++) {
@@ -143,7 +143,7 @@ static const char *html_month_date(const struct html_month_bar *bar, int piece, 
 {
 	clock_local(bar->first_ms + piece * bar->step_ms, CLOCK_DATE_MINUTES, out, 64);
 	char *time = strrchr(out, ' ');
-	if (time != NULL && bar->step_ms == DAY_LENGTH_MS)
+	if (time != NULL && bar->step_ms == CLOCK_DAY_MS)
 		*time = '\0';
 	return out;
 }
@@ -178,7 +178,7 @@ static int html_month_put_piece(FILE *out, const struct html_links *links,
 /* The time that a percentage covers: "30 days", "5 h". */
 static const char *html_month_period(int64_t known_ms, char out[32])
 {
-	const int64_t days = (known_ms + DAY_LENGTH_MS / 2) / DAY_LENGTH_MS;
+	const int64_t days = (known_ms + CLOCK_DAY_MS / 2) / CLOCK_DAY_MS;
 	if (days < 2)
 		return clock_duration(known_ms, out, 32);
 	snprintf(out, 32, "%" PRId64 " days", days);

@@ -100,7 +100,7 @@ bool clues_have_message(const struct timeline_clue *clues, size_t count, const c
 {
 	for (size_t i = clue_count_before(clues, count, node, after_ms);
 	     i < count && sorted_compare_names(clues[i].node, node) == 0 &&
-	     clues[i].from_ms <= after_ms + CLUE_MINUTE;
+	     clues[i].from_ms <= after_ms + CLOCK_MINUTE_MS;
 	     i++) {
 		if (clues[i].kind == CLUE_MESSAGE && same_text(clues[i].resource, resource))
 			return true;

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/clock.h"
 #include "wording/change.h"
 
 struct arena;
@@ -28,8 +29,6 @@ struct log_quote {
 #define KINDS_GONE           (KINDS_LOSS | KIND(FENCED))
 #define KIND_IN(kind, kinds) ((1U << (kind) & (kinds)) != 0)
 
-#define CLUE_SECOND      1000
-#define CLUE_MINUTE      (60 * CLUE_SECOND)
 #define EXPLAINS_ATTEMPT (KIND(START) | KIND(FAILURE)) /* START: the reason of a failed one */
 #define EXPLAINS_FAILURE \
 	(EXPLAINS_ATTEMPT | KIND(STOP)) /* STOP: the reason of one that nobody wanted */
@@ -42,32 +41,32 @@ struct log_quote {
  * resource. DEAF is a node that kept running, DEAD one that booted anew. DEAF, DEAD and LOAD are the weakest clues. */
 #define CLUE_KINDS(X) \
 	X(PAUSE, "paused", KIND(NODE_LOST), 0) \
-	X(MEMORY, "out-of-memory", EXPLAINS_TROUBLE, 2 * CLUE_MINUTE) \
-	X(PANIC, "crashed", EXPLAINS_TROUBLE, CLUE_MINUTE) \
+	X(MEMORY, "out-of-memory", EXPLAINS_TROUBLE, 2 * CLOCK_MINUTE_MS) \
+	X(PANIC, "crashed", EXPLAINS_TROUBLE, CLOCK_MINUTE_MS) \
 	X(KILLED, "crashed", KIND(NODE_LOST) | KIND(PACEMAKER_STOPPED) | EXPLAINS_ATTEMPT, \
-	  10 * CLUE_SECOND) \
-	X(CRASH, "crashed", EXPLAINS_FAILURE, CLUE_MINUTE) \
-	X(DISK, "disk", EXPLAINS_TROUBLE, 2 * CLUE_MINUTE) \
-	X(WATCHDOG, "watchdog", KIND(NODE_LOST), CLUE_MINUTE) \
-	X(NETWORK, "network-lost", KIND(NODE_LOST) | KIND(LINK_DOWN), 30 * CLUE_SECOND) \
-	X(DEAF, "network-lost", KIND(NODE_LOST), 30 * CLUE_SECOND) \
+	  10 * CLOCK_SECOND_MS) \
+	X(CRASH, "crashed", EXPLAINS_FAILURE, CLOCK_MINUTE_MS) \
+	X(DISK, "disk", EXPLAINS_TROUBLE, 2 * CLOCK_MINUTE_MS) \
+	X(WATCHDOG, "watchdog", KIND(NODE_LOST), CLOCK_MINUTE_MS) \
+	X(NETWORK, "network-lost", KIND(NODE_LOST) | KIND(LINK_DOWN), 30 * CLOCK_SECOND_MS) \
+	X(DEAF, "network-lost", KIND(NODE_LOST), 30 * CLOCK_SECOND_MS) \
 	X(DEAD, "no-last-line", KIND(NODE_LOST), 0) \
-	X(TOLD, "told-of-its-fencing", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
-	X(VERSION, "version-refused", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
-	X(DAEMON, "daemon-failed", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
+	X(TOLD, "told-of-its-fencing", KIND(PACEMAKER_STOPPED), CLOCK_MINUTE_MS) \
+	X(VERSION, "version-refused", KIND(PACEMAKER_STOPPED), CLOCK_MINUTE_MS) \
+	X(DAEMON, "daemon-failed", KIND(PACEMAKER_STOPPED), CLOCK_MINUTE_MS) \
 	X(STAYS, "stays-down", 0, 0) \
-	X(AGENT, "fence-agent", KIND(FENCING_FAILED), CLUE_MINUTE) \
-	X(TRIED, "fence-agent", EXPLAINS_FENCING, 10 * CLUE_MINUTE) \
-	X(FENCING, "fencing-wanted", EXPLAINS_FENCING, 10 * CLUE_MINUTE) \
+	X(AGENT, "fence-agent", KIND(FENCING_FAILED), CLOCK_MINUTE_MS) \
+	X(TRIED, "fence-agent", EXPLAINS_FENCING, 10 * CLOCK_MINUTE_MS) \
+	X(FENCING, "fencing-wanted", EXPLAINS_FENCING, 10 * CLOCK_MINUTE_MS) \
 	X(DEVICE, "no-fence-device", 0, 0) \
-	X(SETTINGS, "wrong-settings", KIND(START), CLUE_MINUTE) \
+	X(SETTINGS, "wrong-settings", KIND(START), CLOCK_MINUTE_MS) \
 	X(SPLIT, "split-brain", 0, 0) \
-	X(NAME, "name-not-resolved", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
-	X(CERTIFICATE, "certificate", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
-	X(SERVICE, "service-failed", KIND(SERVER_DOWN), 2 * CLUE_MINUTE) \
+	X(NAME, "name-not-resolved", EXPLAINS_CONNECTIONS, CLOCK_MINUTE_MS) \
+	X(CERTIFICATE, "certificate", EXPLAINS_CONNECTIONS, CLOCK_MINUTE_MS) \
+	X(SERVICE, "service-failed", KIND(SERVER_DOWN), 2 * CLOCK_MINUTE_MS) \
 	X(EDITED, "file-edited", KIND(SERVER_DOWN) | KIND(BACKEND_DOWN) | KIND(CLIENTS_FAILED), 0) \
 	X(MESSAGE, "message", 0, 0) \
-	X(LOAD, "overloaded", EXPLAINS_ATTEMPT, 2 * CLUE_MINUTE) \
+	X(LOAD, "overloaded", EXPLAINS_ATTEMPT, 2 * CLOCK_MINUTE_MS) \
 	X(BARRED, "kept-away", 0, 0) \
 	X(COMMAND, "command", 0, 0)
 

@@ -40,7 +40,7 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 		.kind = CLUE_EDITED,
 		.at_ms = edit->at_ms,
 		.from_ms = edit->at_ms,
-		.to_ms = edit->at_ms + CLUE_MINUTE / 2,
+		.to_ms = edit->at_ms + CLOCK_MINUTE_MS / 2,
 		.text = reported_text(said, causes_change_words(&change, NULL, scratch)),
 		.names_node = true,
 		.source = source,

@@ -10,11 +10,11 @@
 #include "base/attr.h"
 
 /* A machine that shuts down is off after this time … */
-#define ENDING_MS (10 * CLUE_MINUTE)
+#define ENDING_MS (10 * CLOCK_MINUTE_MS)
 /* … and one that boots logs several signs of that within this time. */
-#define STARTING_MS CLUE_MINUTE
+#define STARTING_MS CLOCK_MINUTE_MS
 /* By their clocks, the other nodes can have lost or reset the machine this long before the last line in its log. */
-#define SLACK_MS CLUE_MINUTE
+#define SLACK_MS CLOCK_MINUTE_MS
 
 /* Whether the line shows that the machine, or the cluster software on it, shuts down. */
 static bool log_boots_is_ending(const struct log_line *line)

@@ -89,7 +89,7 @@ static bool log_clues_check_stuck(struct finder *f, const struct log_piece *p)
 {
 	int64_t seconds;
 	if (num_i64_bytes(p[1].s, p[1].len, 0, 100000, &seconds))
-		f->clue.from_ms -= seconds * CLUE_SECOND;
+		f->clue.from_ms -= seconds * CLOCK_SECOND_MS;
 	return true;
 }
 
@@ -163,7 +163,7 @@ static bool log_clues_is_first_report(struct finder *f, UNUSED const struct log_
 	size_t end = f->said->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		if (clues[i - 1].kind == CLUE_MEMORY && clues[i - 1].node == f->place->host &&
-		    f->place->at_ms - clues[i - 1].at_ms < CLUE_MINUTE)
+		    f->place->at_ms - clues[i - 1].at_ms < CLOCK_MINUTE_MS)
 			return false;
 	}
 	return true;
@@ -177,7 +177,7 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_pie
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		if (clues[i - 1].kind <= CLUE_KILLED && clues[i - 1].node == f->place->host &&
 		    f->place->at_ms - clues[i - 1].at_ms <
-			    (clues[i - 1].kind == CLUE_KILLED ? DEATH_MS : CLUE_MINUTE))
+			    (clues[i - 1].kind == CLUE_KILLED ? DEATH_MS : CLOCK_MINUTE_MS))
 			return false;
 	}
 	return true;
@@ -481,7 +481,7 @@ static bool log_clues_is_repeated(struct reported *said, const struct timeline_c
 		struct timeline_clue *last = &items[i - 1];
 		if (last->kind != clue->kind || last->node != clue->node ||
 		    !same_text(last->text, clue->text) || clue->from_ms < last->from_ms ||
-		    clue->from_ms > last->to_ms + CLUE_MINUTE ||
+		    clue->from_ms > last->to_ms + CLOCK_MINUTE_MS ||
 		    (clue->kind == CLUE_KILLED && clue->at_ms > last->at_ms + DEATH_MS))
 			continue;
 		last->to_ms = MAX(clue->to_ms, last->to_ms);

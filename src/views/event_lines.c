@@ -315,7 +315,7 @@ int event_lines_before(const struct world_cluster *wc, const struct world *world
 {
 	struct event_lines before = {
 		.kinds = EVENT_KINDS_ALL,
-		.newer_than_ms = DAY_LENGTH_MS,
+		.newer_than_ms = CLOCK_DAY_MS,
 		.least = SEVERITY_WARNING,
 		.more_lines = 4,
 		.is_ranked = true,
@@ -324,7 +324,7 @@ int event_lines_before(const struct world_cluster *wc, const struct world *world
 		return 0;
 	/* The strip above shows a day. Older events would be taken for last night's, and stand here only if that was calm. */
 	const bool is_day = event_lines_height(&before, wc, world->now_ms) > 0;
-	before.newer_than_ms = is_day ? DAY_LENGTH_MS : EVENT_LINES_ANY_AGE;
+	before.newer_than_ms = is_day ? CLOCK_DAY_MS : EVENT_LINES_ANY_AGE;
 	struct vec found = event_lines_find(&before, wc, world->now_ms);
 	const size_t critical = event_lines_count_critical(&found, 0);
 	struct bytes title = { 0 };

@@ -163,10 +163,10 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 			: verdict_least_age(picture_cluster(picture), problem, now_ms);
 	/* Others on its line may be new, and a status without operations dates a resource that is down by a failure that it may have
 	 * survived. */
-	if (age_ms < 2 * DAY_LENGTH_MS || problem->over || trouble->said->also.count > 0 ||
+	if (age_ms < 2 * CLOCK_DAY_MS || problem->over || trouble->said->also.count > 0 ||
 	    problem->id == PROBLEM_RESOURCE_STOPPED)
 		return NULL;
-	const int days = (int)(age_ms / DAY_LENGTH_MS);
+	const int days = (int)(age_ms / CLOCK_DAY_MS);
 	if (problem->id != PROBLEM_MAINTENANCE_MODE)
 		return arena_printf(picture->arena, "%s %d DAYS",
 				    troubles_short_form(trouble, rule, width, picture->arena),

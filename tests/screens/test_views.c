@@ -317,11 +317,11 @@ static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state
 	screen_show(f->screen, "overview");
 	const int64_t now_ms = f->w.world.now_ms;
 	struct day_sessions sessions = { .service = "web" };
-	const struct day day = { .from_ms = now_ms - DAY_LENGTH_MS,
+	const struct day day = { .from_ms = now_ms - CLOCK_DAY_MS,
 				 .to_ms = now_ms,
 				 .sessions = &sessions,
 				 .session_count = 1 };
-	const int64_t minutes = DAY_LENGTH_MS / 60000 / DAY_POINTS;
+	const int64_t minutes = CLOCK_DAY_MS / 60000 / DAY_POINTS;
 	f->w.wc.day = &day;
 	for (size_t i = 0; i < DAY_POINTS; i++)
 		sessions.counts[i] = minutes * 100;

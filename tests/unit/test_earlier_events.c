@@ -309,10 +309,10 @@ static void test_the_day_summary_has_each_interruption(void **state)
 		"\"sessions\": [{\"service\": \"web\", \"counts\": [12, null, 7]}, {\"counts\": "
 		"[]}]}";
 	struct arena *arena = arena_new();
-	const struct day *day = day_summary_read(report, strlen(report), DAY_LENGTH_MS, arena);
+	const struct day *day = day_summary_read(report, strlen(report), CLOCK_DAY_MS, arena);
 	assert_non_null(day);
 	assert_int_equal(day->not_recorded.count, 2);
-	assert_int_equal(day->not_recorded.items[0].from_ms, day->to_ms - DAY_LENGTH_MS);
+	assert_int_equal(day->not_recorded.items[0].from_ms, day->to_ms - CLOCK_DAY_MS);
 	assert_int_equal(day->not_recorded.items[0].to_ms - day->not_recorded.items[0].from_ms,
 			 3600 * 1000);
 	assert_int_equal(day->thing_count, 1);
@@ -325,8 +325,8 @@ static void test_the_day_summary_has_each_interruption(void **state)
 	assert_int_equal(day->sessions[0].counts[1], -1);
 	assert_int_equal(day->sessions[0].counts[2], 7);
 	assert_int_equal(day->sessions[0].counts[DAY_POINTS - 1], -1);
-	assert_null(day_summary_read("{}", 2, DAY_LENGTH_MS, arena));
-	assert_null(day_summary_read(NULL, 0, DAY_LENGTH_MS, arena));
+	assert_null(day_summary_read("{}", 2, CLOCK_DAY_MS, arena));
+	assert_null(day_summary_read(NULL, 0, CLOCK_DAY_MS, arena));
 	arena_free(arena);
 }
 

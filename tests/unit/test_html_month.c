@@ -64,7 +64,7 @@ static char *bar_of(struct day_span *spans, size_t count, int64_t known_ms, int6
 static void a_short_recording_fills_the_bar(void **state)
 {
 	struct day_span down = span("2026-03-30T13:00:00Z", 60000, DAY_DOWN);
-	char *bar = bar_since(moment("2026-03-28T10:00:00Z"), &down, 1, 3 * DAY_LENGTH_MS, 999768);
+	char *bar = bar_since(moment("2026-03-28T10:00:00Z"), &down, 1, 3 * CLOCK_DAY_MS, 999768);
 	assert_non_null(strstr(bar, "viewBox=\"0 0 250 12\""));
 	assert_non_null(strstr(bar, "<rect class=\"down\" x=\"170\""));
 	assert_non_null(strstr(bar, "<title>Mon 30 Mar 12:00: down for 1m</title>"));
@@ -88,7 +88,7 @@ static void a_day_shows_an_outage_before_planned_interruptions(void **state)
 
 static void days_before_the_first_record_of_a_thing_are_unknown(void **state)
 {
-	char *bar = bar_of(NULL, 0, 5 * DAY_LENGTH_MS, 1000000);
+	char *bar = bar_of(NULL, 0, 5 * CLOCK_DAY_MS, 1000000);
 	assert_non_null(strstr(bar, "<title>Mon 02 Mar to Wed 25 Mar: no data</title>"));
 	assert_non_null(strstr(bar, "<p>100% over 5 days</p>"));
 	free(bar);

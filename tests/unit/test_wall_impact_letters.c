@@ -223,13 +223,13 @@ static void an_old_failure_has_its_age(void **state)
 {
 	struct scene scene;
 	scene_lab(&scene, "failed-blocked");
-	set_now(&scene, scene.problems->items[0].since_ms + 31 * DAY_LENGTH_MS);
+	set_now(&scene, scene.problems->items[0].since_ms + 31 * CLOCK_DAY_MS);
 	assert_wall(&scene.world, 80, (const char *[]){ "BATCH FAILED 31 DAYS", NULL }, NULL);
 	scene_done(&scene);
 	/* Of three services that are down, two may have failed just now. */
 	scene_lab(&scene, "http-all-down");
 	assert_true(scene.problems->items[0].since_ms != CLOCK_UNKNOWN);
-	set_now(&scene, scene.problems->items[0].since_ms + 9 * DAY_LENGTH_MS);
+	set_now(&scene, scene.problems->items[0].since_ms + 9 * CLOCK_DAY_MS);
 	assert_wall(&scene.world, 120, (const char *[]){ "SERVERS REFUSE", NULL }, NULL);
 	scene_done(&scene);
 }
