@@ -123,8 +123,8 @@ class Play:
         """The record comes last: a case that has one counts as played."""
         shutil.rmtree(directory, ignore_errors=True)
         os.makedirs(directory)
+        shutil.copytree(self.holter.recordings, f"{directory}/recording")
         if score.failures(score.of(self.case, self.record)):
-            shutil.copytree(self.holter.recordings, f"{directory}/recording")
             with open(f"{directory}/snapshot.json", "w") as file:
                 json.dump(self.snapshot, file, indent=1)
         with open(f"{directory}/record.new", "w") as file:
