@@ -357,9 +357,10 @@ static void services_ask_due(struct services_asked *asked, const struct cluster 
 			continue;
 		char *question = cluster == NULL ? xstrdup("all")
 						 : services_question(asked, cluster, node->name);
-		node->asked_ms = clock_mono_ms();
+		/* It stays due: at socket level "user", the addresses come after the statistics. */
 		if (question == NULL)
 			continue;
+		node->asked_ms = clock_mono_ms();
 		services_ask(asked, node, question);
 		running++;
 	}
