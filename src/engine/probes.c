@@ -150,7 +150,8 @@ static void probes_end(struct running_probe *probe, const char *reason)
 			    probes_begin, probe);
 		return;
 	}
-	if (!probes->options.once || probe->is_rechecking)
+	/* A single reading goes on probing while it waits for other sources, until the probe has found a fault. */
+	if (!probes->options.once || (reason == NULL && !probe->result->is_intermittent))
 		timer_start(probes->options.io, &probe->timer, INTERVAL_MS, probes_begin, probe);
 	probes_update(probes);
 	/* The last recheck may change no result. */
@@ -214,6 +215,7 @@ static void probes_begin(void *user)
 	/* The request was not sent, as without libcurl: that says nothing about the service. */
 	snprintf(probe->reason, sizeof(probe->reason), "%.255s", err.text);
 	probe->is_rechecking = false;
+	probe->failures = 0;
 	probe->result->works = TRI_UNKNOWN;
 	if (!probe->probes->options.once)
 		timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS, probes_begin,
@@ -308,7 +310,7 @@ static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *sn
 	const struct probes *probes = user;
 	for (size_t i = 0; !probes->given_up && i < probes->facts.probe_count; i++) {
 		const struct running_probe *probe = &probes->items[i];
-		if (probe->is_rechecking ||
+		if (probe->is_rechecking || probe->failures == 1 ||
 		    (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0'))
 			return true;
 	}
