@@ -87,8 +87,8 @@ static enum failure_reason_rank failure_reason_rank_line(const char *line)
 		       : LAST_WORDS_ANY;
 }
 
-/* Returns the time at the beginning of a line, or -1. Logs of podman have the time zone, those of OpenStack's services are in
- * local time. */
+/* Returns the time at the beginning of a line, or -1. Logs of podman have the time zone, those of OpenStack's services and
+ * uWSGI are in local time. */
 static int64_t failure_reason_time(const char *line)
 {
 	struct tm tm = { .tm_isdst = -1 };
@@ -97,8 +97,9 @@ static int64_t failure_reason_time(const char *line)
 	snprintf(word, sizeof(word), "%.*s", (int)strcspn(line, " "), line);
 	if (strchr(word, 'T') != NULL && clock_parse(word, NULL, &at_ms))
 		return at_ms;
-	snprintf(word, sizeof(word), "%.19s", line);
-	const char *end = strptime(word, "%Y-%m-%d %H:%M:%S", &tm);
+	const char *end = strptime(line, "%Y-%m-%d %H:%M:%S", &tm);
+	if (end == NULL)
+		end = strptime(line, "%a %b %d %H:%M:%S %Y", &tm);
 	return end == NULL ? -1 : (int64_t)mktime(&tm) * 1000;
 }
 

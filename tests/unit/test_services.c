@@ -124,6 +124,8 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		  "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')" },
 		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", "bye for now" },
 		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
+		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",
+		  NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct failure_reason words = { .rank = LAST_WORDS_NONE };
