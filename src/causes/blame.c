@@ -268,7 +268,7 @@ static bool blame_is_of_placement(const struct suspects *s)
 	switch (s->problem->id) {
 	case PROBLEM_DATA_UNPROTECTED:
 	case PROBLEM_REPLICATION_DEGRADED: return blame_has_replica(s, blame_is_held_back);
-	case PROBLEM_RESOURCE_STOPPED:
+	case PROBLEM_RESOURCE_STOPPED: return !s->problem->under_way;
 	case PROBLEM_RESOURCE_NOT_PROMOTED:
 	case PROBLEM_PROMOTED_TOO_FEW:
 	case PROBLEM_APPLICATION_DOWN:

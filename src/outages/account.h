@@ -72,6 +72,7 @@ struct account_outage {
 struct account_need {
 	size_t resource; /* index of account.things */
 	int64_t seen_ms; /* for the last time: the configuration may change */
+	bool is_systemd;
 };
 
 struct account_thing {

@@ -15,6 +15,8 @@
 #define LATE_MS 15000
 /* A stop takes at most this long. A resource that went down earlier was not needed then. */
 #define STOP_MS ((int64_t)10 * 60 * 1000)
+/* Pacemaker looks at a systemd unit 2s after it has started it, and most units serve within the first half second. */
+#define SYSTEMD_LAG_MS 1500
 
 /* The outages of the resources of a service, during one of its own. */
 struct behind {
@@ -40,7 +42,9 @@ static struct behind account_align_find(const struct account *account,
 				behind.resource = resource;
 				behind.first = down;
 			}
-			behind.to_ms = MAX(behind.to_ms, down->open ? INT64_MAX : down->to_ms);
+			const int64_t back_ms =
+				down->to_ms - (need->is_systemd ? SYSTEMD_LAG_MS : 0);
+			behind.to_ms = MAX(behind.to_ms, down->open ? INT64_MAX : back_ms);
 			behind.planned = behind.planned && down->planned;
 		}
 	}

@@ -159,6 +159,24 @@ static void account_services_blame_hop(const struct account *account, const stru
 	entry->lasted_ms = probe->failing_ms;
 }
 
+/* An operation prolongs an outage. It does not begin one, since the status does not show its reason yet: account_align() dates the
+ * outage back to it. */
+static struct entry account_services_in_transition(const struct account *account,
+						   const struct path *path, uint32_t broken)
+{
+	const struct account_thing *service =
+		account_find(account, ACCOUNT_SERVICE, path_hop(path, broken)->name);
+	if (service == NULL || service->state < ACCOUNT_PLANNED || service->outages.count == 0)
+		return (struct entry){ .state = ACCOUNT_UP };
+	const struct account_outage *outage = vec_last(&service->outages, sizeof(*outage));
+	struct entry entry = { .state = service->state,
+			       .of_resource = true,
+			       .guessed = outage->guessed,
+			       .broken = broken };
+	memcpy(entry.cause, outage->cause, sizeof(entry.cause));
+	return entry;
+}
+
 /* `broken`: a service or one of its routes. */
 static struct entry account_services_down(const struct account *account, const struct path *path,
 					  uint32_t broken)
@@ -182,6 +200,8 @@ static struct entry account_services_down(const struct account *account, const s
 	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
 		if (!account_services_blame_servers(path, backend, &entry))
 			account_services_blame_hop(account, path, root, &entry);
+	} else if (address == NULL && path_is_in_transition(path, broken)) {
+		return account_services_in_transition(account, path, broken);
 	} else if (is_direct && resource != NULL) {
 		account_services_blame_resource(resource, "", resource->name, &entry);
 	} else if (address != NULL) {
@@ -248,18 +268,21 @@ static void account_services_note_needs(const struct account *account, const str
 					uint32_t hop, struct vec *needs)
 {
 	const struct hop *from = path_hop(path, hop);
+	const bool is_cause_needed =
+		from->kind == HOP_SERVICE || from->kind == HOP_ROUTE || from->kind == HOP_BACKEND;
 	PATH_FOREACH_LINK (link, path, hop) {
 		const enum hop_kind kind = path_hop(path, link->to)->kind;
-		if ((link->kind == LINK_ALL || link->to == from->via) &&
-		    (kind == HOP_ROUTE || kind == HOP_VIP ||
-		     (kind == HOP_RESOURCE && link->kind == LINK_ALL)))
+		const bool is_part = kind == HOP_ROUTE || kind == HOP_VIP || kind == HOP_RESOURCE;
+		if ((is_part && link->kind == LINK_ALL) ||
+		    (is_cause_needed && link->to == from->via))
 			account_services_note_needs(account, path, link->to, needs);
 	}
 	if (from->kind != HOP_RESOURCE)
 		return;
 	const struct pacemaker *pacemaker = path->cluster->pacemaker;
-	const char *id = pacemaker->resources[pcmk_subtree_end(pacemaker, from->at) - 1].id;
-	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], id);
+	const struct pcmk_resource *leaf =
+		&pacemaker->resources[pcmk_subtree_end(pacemaker, from->at) - 1];
+	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], leaf->id);
 	VEC_FOREACH (struct account_need, known, needs) {
 		if (known->resource == index) {
 			known->seen_ms = account->looked_ms;
@@ -267,7 +290,8 @@ static void account_services_note_needs(const struct account *account, const str
 		}
 	}
 	if (index != MAP_NONE)
-		VEC_ADD(needs, struct account_need, index, account->looked_ms);
+		VEC_ADD(needs, struct account_need, index, account->looked_ms,
+			text_has_prefix(text_or(leaf->agent, ""), "systemd:"));
 }
 
 /* When an outage began that is seen now. A HAProxy that was known to hang takes a service down only when the VIP comes to it. */

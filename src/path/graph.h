@@ -67,6 +67,8 @@ struct network_listener;
 	X(FAULT_OUT_OF_ROTATION, "out-of-rotation", HOP_DOWN, true, VERB_IS, "out of rotation") \
 	X(FAULT_OTHER_ROLE, "other-role", HOP_DOWN, true, VERB_IS, "in another role") \
 	X(FAULT_STOPPED, "stopped", HOP_DOWN, false, VERB_IS, "stopped") \
+	X(FAULT_STARTING, "starting", HOP_DOWN, false, VERB_IS, "starting") \
+	X(FAULT_STOPPING, "stopping", HOP_DOWN, false, VERB_IS, "stopping") \
 	X(FAULT_FAILED, "failed", HOP_DOWN, false, VERB_HAS, "failed") \
 	X(FAULT_DISABLED, "disabled", HOP_DOWN, true, VERB_IS, "disabled") \
 	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
@@ -193,6 +195,13 @@ uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind
 static inline uint32_t path_root_cause(const struct path *path, uint32_t hop)
 {
 	return path_hop(path, hop)->root;
+}
+
+/* Whether a hop is down only because Pacemaker is starting or stopping a resource. */
+static inline bool path_is_in_transition(const struct path *path, uint32_t hop)
+{
+	const enum hop_fault fault = path_hop(path, path_root_cause(path, hop))->fault;
+	return fault == FAULT_STARTING || fault == FAULT_STOPPING;
 }
 
 /* Whether an operator has caused the state of a hop, or it is so by design. */

@@ -94,3 +94,12 @@ void path_suppose_needs(struct path *path, uint32_t database)
 			path_need_probably(path, *service, LINK_ALL, database);
 	}
 }
+
+void path_weaken_inferred_needs(struct path *path, uint32_t service)
+{
+	struct path_link *links = path->links.items;
+	for (uint32_t i = path_hop(path, service)->first_link; i != PATH_NONE; i = links[i].next) {
+		if (links[i].inferred && path_hop(path, links[i].to)->kind == HOP_SERVICE)
+			links[i].kind = LINK_CAUSE;
+	}
+}

@@ -24,3 +24,6 @@ void path_suppose_needs(struct path *path, uint32_t database);
 
 /* The first database that a service needs, or PATH_NONE. */
 uint32_t path_needed_database(const struct path *path, uint32_t service);
+
+/* The services that a service only probably needs no longer take it down. They still explain it if it fails. */
+void path_weaken_inferred_needs(struct path *path, uint32_t service);

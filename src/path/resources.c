@@ -53,10 +53,11 @@ static bool resources_is_on_lost_node(const struct path_builder *b,
 
 /* The leaves of a primitive, clone or bundle. */
 struct instances {
-	size_t running; /* without those that have failed or are lost */
+	size_t running; /* without those that have failed, are lost, or are starting or stopping */
 	size_t promoted;
 	bool failed;
-	size_t node; /* of the one that serves, or else of one that is lost or has failed */
+	enum hop_fault transition; /* FAULT_STARTING or FAULT_STOPPING if an instance is */
+	size_t node; /* of the one that serves, or else of one that does not */
 };
 
 static struct instances resources_count_instances(const struct path_builder *b, size_t resource)
@@ -68,7 +69,12 @@ static struct instances resources_count_instances(const struct path_builder *b, 
 		if (!pcmk_is_running(r) || placement_carries(b->cluster, i))
 			continue;
 		const bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
-		const bool works = !failed && !resources_is_on_lost_node(b, r);
+		bool works = !failed && !resources_is_on_lost_node(b, r);
+		if (works && (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING)) {
+			all.transition =
+				r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
+			works = false;
+		}
 		const bool promoted = works && r->role == PCMK_ROLE_PROMOTED;
 		if (all.running == 0 || (promoted && all.promoted == 0))
 			all.node = resources_leaf_node(b, r);
@@ -88,6 +94,8 @@ static enum hop_fault resources_resource_fault(const struct path_builder *b, siz
 								       : FAULT_NONE;
 	if (all->failed)
 		return FAULT_FAILED;
+	if (all->transition != FAULT_NONE)
+		return all->transition;
 	/* It may run nevertheless: Pacemaker does not monitor it. */
 	if (r->managed == TRI_FALSE)
 		return FAULT_UNMANAGED;

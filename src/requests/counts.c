@@ -245,6 +245,14 @@ bool requests_has_recovered(const struct served_readings *readings, const struct
 	return (double)since * (double)loss->lost >= RECOVERED_AFTER * (double)(loss->all - since);
 }
 
+bool requests_are_succeeding(const struct served_readings *readings)
+{
+	if (readings == NULL || readings->last.of[SERVED_ERRORS] < 0 || readings->calm_ms <= 0)
+		return false;
+	return readings->calm_ms < readings->success.ms &&
+	       readings->last.ms - readings->success.ms < SERVED_PAUSE_MS;
+}
+
 void requests_add(struct served_readings *readings, const struct served_counts *now,
 		  bool comparable)
 {

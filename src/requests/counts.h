@@ -142,6 +142,9 @@ void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
 /* Whether a loss has ended: so many requests have succeeded since that several would have failed at its rate. */
 bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss);
 
+/* Whether HTTP requests have succeeded in the last seconds, with no failure then or since. `readings` may be NULL. */
+bool requests_are_succeeding(const struct served_readings *readings);
+
 /* Makes HAProxy's start the first reading, for a saved answer that nothing follows. */
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms);
 

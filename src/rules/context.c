@@ -343,11 +343,15 @@ bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms
 	return false;
 }
 
+bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms)
+{
+	return ctx->history != NULL && ctx->history->judged_ms >= 0 &&
+	       ctx->now_ms - ctx->history->judged_ms < within_ms;
+}
+
 bool rules_settles(struct rule_context *ctx, const char *subject, int64_t limit_ms)
 {
-	bool looks_again = ctx->history != NULL && ctx->history->judged_ms >= 0 &&
-			   ctx->now_ms - ctx->history->judged_ms < limit_ms;
-	return !looks_again || rules_lasts(ctx, subject, limit_ms);
+	return !rules_looks_again(ctx, limit_ms) || rules_lasts(ctx, subject, limit_ms);
 }
 
 bool rules_is_trace(const struct rule_context *ctx, size_t i)

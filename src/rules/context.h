@@ -293,6 +293,9 @@ bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms
  * end; a single check reports what it sees. */
 bool rules_settles(struct rule_context *ctx, const char *subject, int64_t limit_ms);
 
+/* Whether the cluster will be judged again within this time, going by the last judgment. */
+bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms);
+
 /* Holds a finding back whatever its age, so that the history notes it though it is not the subject of a problem. */
 void rules_hold_problem(struct rule_context *ctx, const char *subject);
 

@@ -153,7 +153,8 @@
 	  "it is unmanaged, or no node is eligible: constraints exclude some, and the rest are " \
 	  "lost, in standby, in maintenance or unhealthy. Because a moving resource stops " \
 	  "briefly, a running console reports this after ten seconds, or immediately after a " \
-	  "failure. The problem clears when the resource is running. This is a warning for a " \
+	  "failure. If a service is down while its resources stop and start, it does so after " \
+	  "two seconds. The problem clears when the resource is running. This is a warning for a " \
 	  "fence device, and for a resource that is only waiting for a ticket or for a disabled " \
 	  "resource.", \
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \

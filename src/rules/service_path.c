@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "changes/history.h"
 #include "network/network.h"
 #include "path/build.h"
 #include "path/needs.h"
@@ -114,12 +115,23 @@ static size_t service_path_find_around(const struct rule_context *ctx, const str
 	return problem;
 }
 
+/* The problem of an operator's request that stops a resource, or a member before it in its group. */
+static size_t service_path_find_disabled(const struct rule_context *ctx, size_t resource)
+{
+	const size_t first = resource_facts_first_member(ctx, resource);
+	size_t problem = ctx->causes.stop_all;
+	for (size_t i = resource + 1; problem == PROBLEM_NO_CAUSE && i-- > first;)
+		problem = service_path_find_around(ctx, &ctx->causes.disabled, i);
+	return problem;
+}
+
 static size_t service_path_resource_problem(const struct rule_context *ctx, const struct hop *hop)
 {
-	if (hop->fault == FAULT_DISABLED)
-		return ctx->causes.stop_all != PROBLEM_NO_CAUSE
-			       ? ctx->causes.stop_all
-			       : service_path_find_around(ctx, &ctx->causes.disabled, hop->at);
+	if (hop->fault == FAULT_DISABLED || hop->fault == FAULT_STOPPING) {
+		const size_t request = service_path_find_disabled(ctx, hop->at);
+		if (request != PROBLEM_NO_CAUSE || hop->fault == FAULT_DISABLED)
+			return request;
+	}
 	if (hop->fault == FAULT_READ_ONLY)
 		return PROBLEM_NO_CAUSE;
 	if (hop->fault == FAULT_UNWRITABLE)
@@ -229,6 +241,36 @@ static bool service_path_mark_replicas(struct rule_context *ctx)
 		    !proxy_views_down_by_design(ctx, proxy_views_service(ctx, hop->at), hop->at))
 			continue;
 		hop->fault = FAULT_OTHER_ROLE;
+		changed = true;
+	}
+	return changed;
+}
+
+/* Whether a HAProxy that clients use has just counted successful responses of a service, and no failure since. */
+static bool service_path_is_responding(const struct rule_context *ctx, uint32_t service)
+{
+	const struct cluster *c = ctx->cluster;
+	PATH_FOREACH_LINK (route, ctx->path, service) {
+		const uint32_t backend = path_needed(ctx->path, route->to, HOP_BACKEND);
+		if (backend == PATH_NONE || path_hop(ctx->path, backend)->at == PATH_NONE)
+			continue;
+		const size_t row = c->services[path_hop(ctx->path, backend)->at].backend_row;
+		if (requests_are_succeeding(history_side(ctx->acks, c, row).readings))
+			return true;
+	}
+	return false;
+}
+
+/* What clients get overrules a dependency that is only inferred. Returns whether the path has changed. */
+static bool service_path_refute_needs(struct rule_context *ctx)
+{
+	bool changed = false;
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const struct hop *hop = path_hop(ctx->path, *service);
+		if (hop->state != HOP_DOWN || !hop->probable || hop->fault != FAULT_NONE ||
+		    !service_path_is_responding(ctx, *service))
+			continue;
+		path_weaken_inferred_needs(ctx->path, *service);
 		changed = true;
 	}
 	return changed;
@@ -497,7 +539,7 @@ void service_path_conclude(struct rule_context *ctx)
 	bool changed = service_path_mark_replicas(ctx);
 	for (size_t i = 0; i < ctx->count; i++)
 		changed = service_path_mark_errors(ctx, &ctx->items[i]) || changed;
-	if (changed)
+	if (service_path_refute_needs(ctx) || changed)
 		path_solve(ctx->path);
 	if (service_path_blame_database(ctx))
 		path_solve(ctx->path);

@@ -17,6 +17,7 @@
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/down_resources.h"
+#include "rules/interrupted.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
 #include "rules/no_node.h"
@@ -630,4 +631,5 @@ void rule_resource_stopped(struct rule_context *ctx)
 			stopped_add_starting(ctx, ctx->resources.abnormal[k]);
 	}
 	stopped_explain_following(ctx);
+	interrupted_report(ctx);
 }

@@ -73,7 +73,7 @@ static struct departure transitions_find_departure(const struct rule_context *ct
 {
 	const struct departure start = transitions_find_operation(ctx, resource, "start", 0);
 	/* The operations can be older than the status, and lack the stop. */
-	if (start.node != NULL &&
+	if (start.node != NULL && ctx->pacemaker->resources[resource].role != PCMK_ROLE_STARTING &&
 	    transitions_find_operation(ctx, resource, "stop", start.ms).node == NULL)
 		return (struct departure){ start.node, ctx->status_ms };
 	const int64_t span_ms = transitions_is_under_way(ctx, resource) ? TRANSITION_MS : PAUSE_MS;

@@ -84,6 +84,19 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 	}
 }
 
+static void a_systemd_unit_serves_before_pacemaker_has_checked_it(void **state)
+{
+	struct account account = { .begun_ms = BEGIN_MS };
+	add_thing(&account, ACCOUNT_RESOURCE, "app", &(struct account_outage){ SPAN(1000, 1030) },
+		  1);
+	struct account_thing *web =
+		add_thing(&account, ACCOUNT_SERVICE, "web", &(struct account_outage){ LATE }, 1);
+	VEC_ADD(&web->needs, struct account_need, .seen_ms = 1030000, .is_systemd = true);
+	account_align(&account, web);
+	assert_int_equal(account_lost_ms(web, false), 28500);
+	account_done(&account);
+}
+
 static void a_resource_that_is_not_needed_changes_nothing(void **state)
 {
 	static const int64_t needed_ms[] = { 0, 500000 };
@@ -157,6 +170,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_late_status_is_corrected_by_the_times_of_the_resource),
+		cmocka_unit_test(a_systemd_unit_serves_before_pacemaker_has_checked_it),
 		cmocka_unit_test(a_resource_that_is_not_needed_changes_nothing),
 		cmocka_unit_test(a_resource_that_was_only_missing_from_the_status_is_no_outage),
 		cmocka_unit_test(a_missing_vip_is_planned_if_its_resource_was_stopped_on_purpose),

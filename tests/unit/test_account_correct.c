@@ -228,7 +228,7 @@ static void a_restart_between_two_statuses_is_an_outage_of_its_service(void **st
 	account_set_direct(&states, "web");
 	account_end(&states, END_S * INT64_C(1000));
 	struct account_thing *service = account_thing_at(&states, 1);
-	VEC_ADD(&service->needs, struct account_need, 0, END_S * INT64_C(1000));
+	VEC_ADD(&service->needs, struct account_need, .seen_ms = END_S * INT64_C(1000));
 	account_correct(&states, &events, 0);
 	assert_int_equal(account_lost_ms(service, false), 8000);
 	assert_int_equal(service->up_ms, 892000);

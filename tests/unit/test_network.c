@@ -546,6 +546,47 @@ static void a_learned_need_is_only_a_probable_cause(void **state)
 	judged_done(&judged);
 }
 
+/* The state of shop after a poll, while the probe of its database fails. */
+static enum hop_state poll_shop(struct history *history, int64_t second, int64_t successes,
+				const char *probes)
+{
+	const int64_t now_ms = BUILDER_NOW_MS + second * 1000;
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_SERVER, "shop", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:5000";
+	int64_t *shop = builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP")->numbers;
+	shop[HAP_STOT] = shop[HAP_REQ_TOT] = shop[HAP_HRSP_2XX] = shop[HAP_BOUT] = successes;
+	shop[HAP_HRSP_5XX] = 0;
+	builder_row(b, HAP_SERVER, "mysql", "a", "UP")->texts[HAP_ADDR] = "192.0.2.9:3306";
+	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[0].section->taken_wall_ms = snapshot->sources[0].status.confirmed_ms =
+		now_ms;
+	add_document(snapshot, "network:lb1",
+		     LB1 HOLDS VRRP("MASTER") "call\t*\t5000\t192.0.2.100\t3306\t20000\n");
+	add_document(snapshot, NETWORK_PROBES, probes);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	snapshot_unref(snapshot);
+	history_observe(history, judged.cluster, now_ms);
+	judged.problems = problems_judge(judged.cluster, history, now_ms, NULL);
+	const struct path *path = judged.problems->path;
+	const enum hop_state state = path_hop(path, path_service(path, "shop"))->state;
+	judged_done(&judged);
+	return state;
+}
+
+#define MYSQL_FAILS "probe\ttcp://192.0.2.100:3306\t\t0\ttimed out\n"
+
+static void successful_responses_overrule_a_learned_need_but_no_declared_one(void **state)
+{
+	struct history *history = history_new();
+	assert_int_equal(poll_shop(history, 0, 100, MYSQL_FAILS), HOP_DOWN);
+	assert_int_equal(poll_shop(history, 1, 110, MYSQL_FAILS), HOP_OK);
+	assert_int_equal(poll_shop(history, 9, 110, MYSQL_FAILS), HOP_DOWN);
+	assert_int_equal(poll_shop(history, 10, 120, MYSQL_FAILS "need\tshop\tmysql\n"), HOP_DOWN);
+	history_free(history);
+}
+
 static void a_service_fails_with_what_it_needs(void **state)
 {
 	struct judged judged =
@@ -713,6 +754,7 @@ int main(void)
 		cmocka_unit_test(a_leftover_keepalived_conf_is_no_outage),
 		cmocka_unit_test(an_address_on_the_loopback_is_there),
 		cmocka_unit_test(a_dead_haproxy_is_one_problem),
+		cmocka_unit_test(successful_responses_overrule_a_learned_need_but_no_declared_one),
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),

@@ -523,6 +523,20 @@ static void an_outage_is_not_diluted_by_the_time_before_it(void **state)
 	assert_int_equal(requests_loss_severity(&loss), SEVERITY_OK);
 }
 
+/* Health checks notice it seconds after the clients. */
+static void the_outage_of_a_backend_is_timed_by_the_resource_behind_it(void **state)
+{
+	struct built built = build(&(struct topology){
+		.node_count = 2, .service_count = 2, .damage = RESOURCE_DISABLED });
+	struct account account = { .recorded = true };
+	account_update(&account, built.cluster, BUILDER_NOW_MS);
+	const struct account_need *need =
+		vec_last(&account_find(&account, ACCOUNT_SERVICE, "mysql")->needs, sizeof(*need));
+	assert_string_equal(account_thing_at(&account, need->resource)->name, "mysql");
+	account_done(&account);
+	built_done(&built);
+}
+
 static struct built build_group(bool disables_vip)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
@@ -636,6 +650,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_broken_hop_of_a_random_topology_is_the_root_cause),
+		cmocka_unit_test(the_outage_of_a_backend_is_timed_by_the_resource_behind_it),
 		cmocka_unit_test(a_long_cycle_of_needs_is_solved),
 		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
 		cmocka_unit_test(a_database_is_never_the_only_thing_affected),

@@ -55,6 +55,27 @@ static void denied_requests_are_no_errors_of_the_frontend(void **state)
 	assert_int_equal(requests_astray(&side, 1), 5);
 }
 
+static void requests_succeed_until_one_fails_or_none_comes(void **state)
+{
+	static const struct {
+		int64_t ms, good, errors;
+		bool is_succeeding;
+	} polls[] = {
+		{ 1000, 50, 0, false }, { 2000, 55, 0, true }, { 3000, 58, 1, false },
+		{ 4000, 60, 1, true },  { 5000, 60, 1, true }, { 9000, 60, 1, false },
+	};
+	struct hap_row row = { .type = HAP_FRONTEND, .proxy = "shop", .name = "FRONTEND" };
+	struct served_readings readings = requests_readings_none();
+	assert_false(requests_are_succeeding(NULL));
+	for (size_t i = 0; i < ARRAY_SIZE(polls); i++) {
+		row.numbers[HAP_REQ_TOT] = row.numbers[HAP_BOUT] = polls[i].good + polls[i].errors;
+		row.numbers[HAP_HRSP_2XX] = polls[i].good;
+		row.numbers[HAP_HRSP_5XX] = polls[i].errors;
+		read_row(&readings, &(struct cluster_proxy){ .row = &row }, polls[i].ms);
+		assert_int_equal(requests_are_succeeding(&readings), polls[i].is_succeeding);
+	}
+}
+
 /* A backend with one server, in HTTP mode. */
 struct backend {
 	struct hap_row rows[2];
@@ -251,6 +272,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cleared_counters_begin_a_new_count),
+		cmocka_unit_test(requests_succeed_until_one_fails_or_none_comes),
 		cmocka_unit_test(denied_requests_are_no_errors_of_the_frontend),
 		cmocka_unit_test(refused_requests_get_their_reason_from_the_state_of_the_backend),
 		cmocka_unit_test(a_loss_has_ended_when_several_more_would_have_failed),

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "rules/interrupted.h"
+
+#include "path/graph.h"
+#include "rules/context.h"
+#include "rules/resource_facts.h"
+#include "rules/service_path.h"
+
+/* A VIP moves in less, and a client's retransmission bridges that. */
+#define UNNOTICED_MS 2000
+
+/* `subject` is the resource of the hop, or its group. */
+static void interrupted_add(struct rule_context *ctx, uint32_t root, const char *subject)
+{
+	const struct hop *hop = path_hop(ctx->path, root);
+	struct problem *p = rules_add_about(
+		ctx, subject, (struct thing){ .kind = THING_RESOURCE, .name = hop->name });
+	if (p == NULL)
+		return;
+	p->said = path_statement(ctx->path, root);
+	p->said.place = path_node_name(ctx->path, root);
+	p->said.why = "clients are not served until Pacemaker has finished";
+	p->evidence =
+		rules_words(ctx, "pacemaker: ", hop->name, " is ", path_fault_word(hop->fault));
+	p->under_way = true;
+	resource_facts_note_problem(ctx, hop->at);
+}
+
+static void interrupted_check(struct rule_context *ctx, uint32_t root)
+{
+	const struct hop *hop = path_hop(ctx->path, root);
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	/* The members of a group take turns as the root cause of one interruption. */
+	const int32_t group = all[hop->at].parent;
+	const char *subject = group < 0 ? hop->name : all[group].id;
+	if (subject == NULL)
+		return;
+	/* A resource also looks stopped while it is probed again, so only an operation begins an interruption. */
+	const bool is_pause = hop->fault == FAULT_STOPPED && ctx->history != NULL &&
+			      rules_was_reported(ctx, ctx->rule->id, subject);
+	if ((!path_is_in_transition(ctx->path, root) && !is_pause) ||
+	    service_path_problem_of(ctx, root) != PROBLEM_NO_CAUSE) {
+		rules_hold_problem(ctx, subject); /* keeps the clock running */
+		return;
+	}
+	if (!rules_looks_again(ctx, ctx->limits->stopped_ms) ||
+	    rules_lasts(ctx, subject, UNNOTICED_MS))
+		interrupted_add(ctx, root, subject);
+}
+
+void interrupted_report(struct rule_context *ctx)
+{
+	if (!ctx->pacemaker_now)
+		return;
+	VEC_FOREACH (const uint32_t, index, &ctx->path->services) {
+		const struct hop *service = path_hop(ctx->path, *index);
+		if (service->state != HOP_DOWN || service->probable)
+			continue;
+		const struct hop *root = path_hop(ctx->path, service->root);
+		if (root->kind == HOP_RESOURCE && (root->fault == FAULT_STOPPED ||
+						   path_is_in_transition(ctx->path, service->root)))
+			interrupted_check(ctx, service->root);
+	}
+}
