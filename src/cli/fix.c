@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -456,7 +457,15 @@ static int fix_walk(struct fixing *f)
 static int fix_preview(struct fixing *f)
 {
 	struct remedy_step first = { .kind = REMEDY_INSPECT };
-	for (const struct problem *p; (p = fix_choose(f)) != NULL;) {
+	const struct problems *problems = f->now->problems;
+	struct map listed = { 0 };
+	for (size_t at = 0; at < problems->count; at++) {
+		const struct problem *root = fix_root(problems, &problems->items[at]);
+		if (!fix_is_wanted(f, &problems->items[at]) ||
+		    !map_add(&listed, arena_printf(f->arena, "%s:%s", root->code, root->subject),
+			     0))
+			continue;
+		const struct problem *p = problem_with_steps(root);
 		fix_print_problem(p);
 		for (size_t i = 0; i < p->steps.count; i++) {
 			const struct remedy_step *step = &p->steps.items[i];
@@ -468,10 +477,10 @@ static int fix_preview(struct fixing *f)
 			else if (first.kind == REMEDY_INSPECT)
 				first.kind = step->kind;
 		}
-		fix_leave(f, fix_key(p), FIX_PERSISTS);
 	}
-	if (f->left.count == 0)
+	if (listed.used == 0)
 		fix_say("Nothing to fix");
+	map_done(&listed);
 	if (first.kind != REMEDY_ACT)
 		return EXIT_SUCCESS;
 	putchar('\n');
