@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -54,6 +55,10 @@ struct finder {
 	size_t *earlier;
 	size_t *later;
 	size_t *above; /* … its cause, or a cause of that; itself if it has none */
+	size_t *earlier_in_backend; /* … the event before it of its backend or one of its servers */
+	/* Events that can take a server down are chained by cause_suspect_key(). */
+	size_t *next_suspect;
+	struct map first_suspects; /* by that key: the first one that is not too old */
 	struct map decided; /* by decision: its last action with a cause */
 	struct map presence; /* by node: its last event of being lost or joining */
 	size_t quorum_lost; /* the last such event, or TIMELINE_NO_CAUSE */
@@ -174,6 +179,20 @@ static bool cause_is_behind(const char *resource, const char *backend)
 	return strcmp(resource, backend) == 0;
 }
 
+#define KINDS_OF_ENDS    (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
+#define SUSPECTED_NODES  "/nodes"
+#define SUSPECTED_GALERA "/galera"
+
+/* NULL: the event cannot take a server down. */
+static const char *cause_suspect_key(const struct timeline_event *event)
+{
+	if (KIND_IN(event->kind, KINDS_LOSS))
+		return SUSPECTED_NODES;
+	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
+		return NULL;
+	return strstr(event->resource, "galera") != NULL ? SUSPECTED_GALERA : event->resource;
+}
+
 /* Whether an event takes a server away: its node goes, or its resource there. */
 static bool cause_takes_server(const struct timeline_event *event,
 			       const struct timeline_event *server)
@@ -181,24 +200,41 @@ static bool cause_takes_server(const struct timeline_event *event,
 	if (event->node == NULL || !cause_is_server_on(server->server, event->node))
 		return false;
 	return KIND_IN(event->kind, KINDS_LOSS) ||
-	       (KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE)) &&
-		event->at_ms <= server->at_ms && event->resource != NULL &&
-		cause_is_behind(event->resource, server->backend));
+	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&
+		event->resource != NULL && cause_is_behind(event->resource, server->backend));
+}
+
+/* The first event of one chain, from `since_ms` on, that took the server down. Call it for events in their order. */
+static size_t cause_find_suspect(struct finder *f, size_t at, const char *key, int64_t since_ms)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t i = map_get(&f->first_suspects, key);
+	while (i != MAP_NONE && event->at_ms - f->events[i].at_ms > SIGHT_MS)
+		i = f->next_suspect[i];
+	map_set(&f->first_suspects, key, i);
+	for (; cause_is_near(f, at, i); i = f->next_suspect[i]) {
+		if (f->events[i].at_ms >= since_ms && cause_takes_server(&f->events[i], event))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
 }
 
 /* The event that took the server away, near in time. If the server was up since then, it has another cause. */
-static size_t cause_find_server(const struct finder *f, size_t at)
+static size_t cause_find_server(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	size_t last = f->earlier[at];
 	int64_t up_ms = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_SERVER_UP
 				? f->events[last].at_ms
 				: INT64_MIN;
-	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		if (f->events[i].at_ms >= up_ms && cause_takes_server(&f->events[i], event))
-			return i;
+	const char *const keys[] = { SUSPECTED_NODES, SUSPECTED_GALERA, event->backend };
+	size_t first = TIMELINE_NO_CAUSE;
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		const size_t found = cause_find_suspect(f, at, keys[i], up_ms);
+		if (found < first)
+			first = found;
 	}
-	return TIMELINE_NO_CAUSE;
+	return first;
 }
 
 /* The cause of a server's or link's return is the event that took it down. */
@@ -218,12 +254,13 @@ static size_t cause_find_server_down(const struct finder *f, size_t at)
 static size_t cause_find_backend(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	for (size_t i = at; i-- > 0 && event->at_ms - f->events[i].at_ms <= SIGHT_MS;) {
+	for (size_t i = f->earlier_in_backend[at];
+	     i != MAP_NONE && event->at_ms - f->events[i].at_ms <= SIGHT_MS;
+	     i = f->earlier_in_backend[i]) {
 		const struct timeline_event *before = &f->events[i];
 		if (KIND_IN(before->kind,
 			    KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)) &&
-		    same_text(before->node, event->node) &&
-		    same_text(before->backend, event->backend))
+		    same_text(before->node, event->node))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -617,10 +654,32 @@ static void cause_link_resources(struct finder *f)
 	map_done(&last);
 }
 
+/* So may thousands of servers. */
+static void cause_link_servers(struct finder *f)
+{
+	struct map last = { 0 };
+	f->earlier_in_backend = xcalloc(f->count + 1, sizeof(*f->earlier_in_backend));
+	f->next_suspect = xcalloc(f->count + 1, sizeof(*f->next_suspect));
+	for (size_t i = 0; i < f->count; i++) {
+		const char *backend = f->events[i].backend;
+		f->earlier_in_backend[i] = map_get(&last, backend);
+		if (backend != NULL)
+			map_set(&last, backend, i);
+	}
+	map_done(&last);
+	for (size_t i = f->count; i-- > 0;) {
+		const char *key = cause_suspect_key(&f->events[i]);
+		f->next_suspect[i] = map_get(&f->first_suspects, key);
+		if (key != NULL)
+			map_set(&f->first_suspects, key, i);
+	}
+}
+
 void cause_find(struct timeline_event *events, size_t count)
 {
 	struct finder f = { .events = events, .count = count, .quorum_lost = TIMELINE_NO_CAUSE };
 	cause_link_resources(&f);
+	cause_link_servers(&f);
 	for (size_t i = 0; i < count; i++) {
 		size_t cause = cause_find_of_event(&f, i);
 		if (KIND_IN(events[i].kind, KINDS_OF_TRIGGERS))
@@ -639,6 +698,9 @@ void cause_find(struct timeline_event *events, size_t count)
 	}
 	map_done(&f.decided);
 	map_done(&f.presence);
+	map_done(&f.first_suspects);
+	free(f.next_suspect);
+	free(f.earlier_in_backend);
 	free(f.earlier);
 	free(f.later);
 	free(f.above);
