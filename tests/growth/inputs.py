@@ -3,7 +3,9 @@
 """The files of an invented cluster of any size, in which the share of each kind of trouble stays the same."""
 
 import os
+import struct
 import time
+import zlib
 
 BEGUN = 1797955200
 NODES = ("node1", "node2", "node3")
@@ -88,11 +90,36 @@ def lost_node_log(count):
                    for ms, text in sorted(lines))
 
 
+def status(count, turn):
+    """What crm_mon prints without the operation history."""
+    nodes = "".join(f'<node name="{node}" id="{id}" type="member" online="true" unclean="false"/>' for id, node in enumerate(NODES, 1))
+    running = "".join(f'<resource id="r{i}" resource_agent="ocf:heartbeat:Dummy" role="Started" active="true" managed="true" failed="false" '
+                      f'nodes_running_on="1"><node name="{node_of(i, turn)}"/></resource>' for i in range(count))
+    return ('<pacemaker-result api-version="2.25" request="crm_mon"><summary><current_dc present="true" name="node1" id="1" with_quorum="true"/>'
+            f'</summary><nodes>{nodes}</nodes><resources>{running}</resources><status code="0" message="OK"/></pacemaker-result>')
+
+
+def recording(count):
+    """Resources move, and then servers go down. See doc/formats/holter-recording-1.md."""
+    records = ((1, 0, 0, "host node1\n"), (2, 0, 1, "status pacemaker"), (2, 0, 2, "haproxy haproxy:lb"),
+               (3, 1, 1, status(count, 0)), (3, 1, 2, statistics(count).replace("DOWN", "UP")),
+               (3, 10, 1, status(count, 1)), (3, 20, 2, statistics(count)), (4, 30, 0, ""))
+    data = b"holter-recording 1\n"
+    for number, (kind, second, source, text) in enumerate(records, 1):
+        ms, payload = (BEGUN + second) * 1000, text.encode()
+        head = struct.pack("<BBHIIIIIqq", kind, 0, source, number, 0, len(payload), len(payload), zlib.crc32(payload), ms, ms)
+        data += b"hRec" + struct.pack("<I", zlib.crc32(head)) + head + payload
+    return data
+
+
 def write(directory, count):
-    """Writes inputs/pe-input-1 and -2, haproxy.csv and logs/node2/journal.log."""
+    """Writes inputs/pe-input-1 and -2, haproxy.csv, logs/node2/journal.log and a recording."""
     files = {"inputs/pe-input-1": scheduler_input(count, 0), "inputs/pe-input-2": scheduler_input(count, 1),
              "haproxy.csv": statistics(count), "logs/node2/journal.log": lost_node_log(count)}
     for name, text in files.items():
         os.makedirs(os.path.dirname(f"{directory}/{name}"), exist_ok=True)
         with open(f"{directory}/{name}", "w", encoding="ascii") as file:
             file.write(text)
+    os.makedirs(f"{directory}/recording", exist_ok=True)
+    with open(f"{directory}/recording/" + time.strftime("00000001-%Y%m%dT%H%M%SZ.rec", time.gmtime(BEGUN)), "wb") as file:
+        file.write(recording(count))
