@@ -3,6 +3,7 @@
 
 /* The outages of one thing, from a series of its states. */
 
+#include "base/attr.h"
 #include "outages/account.h"
 #include "support/test.h"
 
@@ -46,11 +47,62 @@ static void the_time_in_which_a_thing_was_seen_has_its_first_and_last_moment(voi
 	account_done(&account);
 }
 
+static void a_cause_that_shows_within_seconds_explains_a_move(void **state)
+{
+	for (int is_late = 0; is_late <= 1; is_late++) {
+		struct account account = { 0 };
+		set(&account, 100, ACCOUNT_MOVED, "the cluster moved it");
+		set(&account, is_late ? 110 : 103, ACCOUNT_PLANNED, "it was banned");
+		assert_int_equal(account_current_outage(&account, ACCOUNT_RESOURCE, "vip")->planned,
+				 !is_late);
+		account_done(&account);
+	}
+}
+
+static void a_failure_continues_if_the_thing_was_up_only_for_a_moment(void **state)
+{
+	static const struct {
+		enum account_state first, second;
+		int64_t up_s, lost_s;
+	} rows[] = {
+		{ ACCOUNT_DOWN, ACCOUNT_DOWN, 2, 22 },
+		{ ACCOUNT_DOWN, ACCOUNT_PLANNED, 2, 22 },
+		{ ACCOUNT_DOWN, ACCOUNT_DOWN, 8, 20 },
+		{ ACCOUNT_PLANNED, ACCOUNT_PLANNED, 2, 20 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account account = { .works_ms = 5000 };
+		set(&account, 100, rows[i].first, "first");
+		set(&account, 110, ACCOUNT_UP, NULL);
+		set(&account, 110 + rows[i].up_s, rows[i].second, "second");
+		set(&account, 120 + rows[i].up_s, ACCOUNT_UP, NULL);
+		assert_int_equal(account_lost_range(account_thing_at(&account, 0)).most_ms,
+				 rows[i].lost_s * 1000);
+		account_done(&account);
+	}
+}
+
+static void only_an_outage_that_is_not_over_is_taken_back(void **state)
+{
+	struct account account = { 0 };
+	set(&account, 100, ACCOUNT_DOWN, "vip failed");
+	set(&account, 110, ACCOUNT_UP, NULL);
+	account_take_back(&account, ACCOUNT_RESOURCE, "vip");
+	set(&account, 120, ACCOUNT_DOWN, "vip failed");
+	account_take_back(&account, ACCOUNT_RESOURCE, "vip");
+	set(&account, 150, ACCOUNT_UP, NULL);
+	assert_int_equal(account_lost_ms(account_thing_at(&account, 0), false), 10000);
+	account_done(&account);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_planned_outage_that_turns_into_a_failure_is_unplanned),
 		cmocka_unit_test(the_time_in_which_a_thing_was_seen_has_its_first_and_last_moment),
+		cmocka_unit_test(a_cause_that_shows_within_seconds_explains_a_move),
+		cmocka_unit_test(a_failure_continues_if_the_thing_was_up_only_for_a_moment),
+		cmocka_unit_test(only_an_outage_that_is_not_over_is_taken_back),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

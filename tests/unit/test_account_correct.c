@@ -238,6 +238,168 @@ static void a_restart_between_two_statuses_is_an_outage_of_its_service(void **st
 	account_done(&states);
 }
 
+#define SPAN(from_s, to_s) .from_ms = INT64_C(1000) * (from_s), .to_ms = INT64_C(1000) * (to_s)
+
+/* Adds an outage of "web" with details that account_of() does not set. One that ends at 0 is none. */
+static void add_outage(struct account *account, enum account_kind kind,
+		       struct account_outage outage)
+{
+	account_add(account, kind, "web");
+	if (outage.to_ms > 0)
+		VEC_PUSH(&account_thing_at(account, account->things.count - 1)->outages,
+			 struct account_outage, outage);
+}
+
+static struct account account_with(struct account_outage outage)
+{
+	struct account account = account_of(ACCOUNT_RESOURCE, (struct span){ 0 }, NULL);
+	add_outage(&account, ACCOUNT_RESOURCE, outage);
+	return account;
+}
+
+static void the_times_without_an_instance_and_without_a_primary_count_once(void **state)
+{
+	static const struct {
+		struct account_outage stopped, unpromoted;
+		int64_t lost_s;
+	} rows[] = {
+		{ { SPAN(200, 230) }, { SPAN(300, 310) }, 40 },
+		{ { SPAN(200, 230) }, { SPAN(220, 250) }, 50 },
+		{ { SPAN(200, 230) }, { SPAN(190, 250) }, 60 },
+		{ { SPAN(200, 230) }, { SPAN(220, 220), .open = true }, 800 },
+		{ { SPAN(200, 200), .open = true }, { SPAN(300, 310) }, 800 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account states = account_with((struct account_outage){ 0 });
+		struct account events = account_with(rows[i].stopped);
+		add_outage(&events, ACCOUNT_PROMOTED, rows[i].unpromoted);
+		account_correct(&states, &events, 0);
+		assert_int_equal(account_lost_ms(account_thing_at(&states, 0), false),
+				 rows[i].lost_s * 1000);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+/* A refresh erases its history, so that it looks stopped until the next probe. */
+static void a_resource_that_returns_without_a_start_was_never_down(void **state)
+{
+	static const struct {
+		struct account_outage seen;
+		int64_t events_since_ms, first_start_ms;
+		bool is_kept;
+	} rows[] = {
+		{ { SPAN(200, 210), .unexplained = true }, 100000, 500000, false },
+		{ { SPAN(200, 210), .guessed = true }, 100000, 500000, false },
+		{ { SPAN(200, 210) }, 100000, 500000, true },
+		{ { SPAN(200, 210), .unexplained = true, .open = true }, 100000, 500000, true },
+		{ { SPAN(200, 210), .unexplained = true }, 100000, 209000, true },
+		{ { SPAN(200, 210), .unexplained = true }, 100000, INT64_MAX, true },
+		{ { SPAN(200, 210), .unexplained = true }, 300000, 500000, true },
+		{ { SPAN(200, 210), .unexplained = true }, 0, 500000, true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account states = account_with(rows[i].seen);
+		struct account events = { .events_since_ms = rows[i].events_since_ms };
+		account_set_events_since(&events, ACCOUNT_RESOURCE, "web", rows[i].first_start_ms);
+		account_correct(&states, &events, 0);
+		assert_int_equal(only_outage(&states, ACCOUNT_RESOURCE) != NULL, rows[i].is_kept);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+static void complete_events_overrule_the_states_except_for_a_standby(void **state)
+{
+	static const struct {
+		enum account_kind kind;
+		enum account_state state;
+		bool is_kept;
+	} rows[] = {
+		{ ACCOUNT_NODE, ACCOUNT_PLANNED, true },
+		{ ACCOUNT_NODE, ACCOUNT_DOWN, false },
+		{ ACCOUNT_RESOURCE, ACCOUNT_PLANNED, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account states =
+			account_of(rows[i].kind, (struct span){ 200, 260, rows[i].state }, "seen");
+		struct account events = { 0 };
+		account_set_events_since(&events, rows[i].kind, "web", states.begun_ms);
+		account_correct(&states, &events, 0);
+		assert_int_equal(only_outage(&states, rows[i].kind) != NULL, rows[i].is_kept);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+static void an_event_takes_its_begin_and_cause_only_from_the_same_outage_of_the_states(void **state)
+{
+#define LATE    SPAN(220, 230), .from_within_ms = -1
+#define ASSUMED LATE, .is_assumed = true
+	static const struct {
+		struct account_outage logged, seen;
+		int64_t from_s;
+		bool is_explained;
+	} rows[] = {
+		{ { SPAN(220, 230) }, { SPAN(200, 230) }, 220, true },
+		{ { SPAN(220, 221) }, { SPAN(222, 223) }, 220, true },
+		{ { SPAN(220, 230) }, { SPAN(218, 219) }, 220, true },
+		{ { LATE }, { SPAN(200, 219) }, 220, false },
+		{ { LATE }, { SPAN(300, 310) }, 220, false },
+		{ { LATE }, { SPAN(200, 230), .unexplained = true }, 200, false },
+		{ { ASSUMED }, { SPAN(200, 230), .planned = true }, 200, true },
+		{ { ASSUMED }, { SPAN(200, 230), .guessed = true }, 200, false },
+		{ { ASSUMED }, { SPAN(200, 230), .guessed = true, .planned = true }, 220, false },
+		{ { ASSUMED }, { SPAN(200, 230), .unexplained = true }, 220, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account states = account_with(rows[i].seen);
+		struct account events = account_with(rows[i].logged);
+		account_complete(&events, &states, &states);
+		const struct account_outage *outage = only_outage(&events, ACCOUNT_RESOURCE);
+		assert_non_null(outage);
+		assert_int_equal(outage->from_ms, rows[i].from_s * 1000);
+		assert_int_equal(outage->unexplained, !rows[i].is_explained);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+static void an_open_outage_lasts_through_a_gap_in_the_states(void **state)
+{
+	struct account events =
+		account_with((struct account_outage){ SPAN(200, 200), .open = true });
+	struct account states =
+		account_with((struct account_outage){ SPAN(200, 250), .open = true });
+	add_outage(&states, ACCOUNT_RESOURCE, (struct account_outage){ SPAN(300, 350) });
+	add_outage(&states, ACCOUNT_RESOURCE, (struct account_outage){ SPAN(400, 450) });
+	account_complete(&events, &states, &states);
+	assert_int_equal(account_lost_ms(account_thing_at(&events, 0), false), 150000);
+	account_done(&events);
+	account_done(&states);
+}
+
+static void only_a_recorded_service_and_its_events_have_the_same_clock(void **state)
+{
+	static const struct {
+		enum account_kind kind;
+		bool is_recorded, is_same;
+	} rows[] = {
+		{ ACCOUNT_SERVICE, true, false },
+		{ ACCOUNT_SERVICE, false, true },
+		{ ACCOUNT_RESOURCE, true, true },
+	};
+	const struct account_outage seen = { SPAN(211, 215) };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const struct account states = { .recorded = rows[i].is_recorded };
+		struct account events =
+			account_of(rows[i].kind, (struct span){ 200, 210, ACCOUNT_DOWN }, "logged");
+		assert_int_equal(account_has_outage(&states, account_thing_at(&events, 0), &seen),
+				 rows[i].is_same);
+		account_done(&events);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -246,6 +408,13 @@ int main(void)
 		cmocka_unit_test(events_give_the_exact_times_unless_they_show_only_a_part),
 		cmocka_unit_test(failed_requests_add_only_the_time_that_no_outage_covers),
 		cmocka_unit_test(a_restart_between_two_statuses_is_an_outage_of_its_service),
+		cmocka_unit_test(the_times_without_an_instance_and_without_a_primary_count_once),
+		cmocka_unit_test(a_resource_that_returns_without_a_start_was_never_down),
+		cmocka_unit_test(complete_events_overrule_the_states_except_for_a_standby),
+		cmocka_unit_test(
+			an_event_takes_its_begin_and_cause_only_from_the_same_outage_of_the_states),
+		cmocka_unit_test(an_open_outage_lasts_through_a_gap_in_the_states),
+		cmocka_unit_test(only_a_recorded_service_and_its_events_have_the_same_clock),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,12 +3,16 @@
 
 /* The outages of services, from three states of a cluster: healthy, faulty a minute later, and healthy after another minute. */
 
+#include <string.h>
+
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "network/network.h"
 #include "outages/account.h"
 #include "support/builder.h"
 #include "support/recorded.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -24,6 +28,11 @@ struct faults {
 	const char *stopped; /* "front", the VIP of HAProxy, or "db", which leads elsewhere */
 	bool is_disabled; /* that VIP */
 	bool is_haproxy_unreadable;
+	int64_t hung_s; /* ... because it has not responded for this long */
+	bool is_frontend_closed;
+	bool is_mysql_down; /* another backend */
+	bool is_vip_removed; /* "front", without Pacemaker's knowledge */
+	const char *probes; /* their network document */
 };
 
 static void add_vip(struct builder *b, const char *id, const struct faults *faults)
@@ -34,6 +43,24 @@ static void add_vip(struct builder *b, const char *id, const struct faults *faul
 		builder_run(b, vip, PCMK_ROLE_STARTED, "oak");
 	else if (faults->is_disabled)
 		vip->target_role = "Stopped";
+}
+
+static void change_sources(struct snapshot *snapshot, const struct faults *faults, int64_t at_ms)
+{
+	struct fetch_status *haproxy = &snapshot->sources[1].status;
+	haproxy->confirmed_ms = at_ms - faults->hung_s * 1000;
+	if (faults->is_haproxy_unreadable || faults->hung_s > 0)
+		haproxy->state = FETCH_FAILED;
+	if (faults->hung_s > 0)
+		haproxy->failure = FAILURE_LATE;
+	if (faults->probes != NULL)
+		remedies_add_network(snapshot, NETWORK_PROBES, faults->probes);
+	if (faults->is_vip_removed) {
+		remedies_add_network(snapshot, "network:oak",
+				     "host\toak\tunknown\trunning\t\t\naddress\t192.0.2.101\n");
+		remedies_add_network(snapshot, "network:elm",
+				     "host\telm\tunknown\tunknown\t\t\naddress\t192.0.2.2\n");
+	}
 }
 
 static void look(struct account *account, int64_t minute, struct faults faults)
@@ -51,14 +78,15 @@ static void look(struct account *account, int64_t minute, struct faults faults)
 							 "rsc='front' with-rsc='haproxy' "
 							 "score='INFINITY'/></constraints>");
 	builder_haproxy(b, "oak");
-	builder_row(b, HAP_FRONTEND, "web", "FRONTEND", "OPEN");
+	builder_row(b, HAP_FRONTEND, "web", "FRONTEND",
+		    faults.is_frontend_closed ? "PAUSED" : "OPEN");
 	builder_row(b, HAP_SERVER, "web", "elm", text_or(faults.server, "UP"));
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", faults.server == NULL ? "UP" : "DOWN");
+	const char *mysql = faults.is_mysql_down ? "DOWN" : "UP";
+	builder_row(b, HAP_SERVER, "mysql", "elm", mysql);
+	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", mysql);
 	struct snapshot *snapshot = builder_snapshot(b);
-	for (size_t i = 0; faults.is_haproxy_unreadable && i < snapshot->source_count; i++) {
-		if (snapshot->sources[i].section_kind == SECTION_HAPROXY)
-			snapshot->sources[i].status.state = FETCH_FAILED;
-	}
+	change_sources(snapshot, &faults, BUILDER_NOW_MS + minute * MINUTE_MS);
 	struct cluster *cluster = recorded_cluster(snapshot);
 	account_update(account, cluster, BUILDER_NOW_MS + minute * MINUTE_MS);
 	cluster_free(cluster);
@@ -127,11 +155,126 @@ static void a_service_without_haproxy_is_only_in_the_account_of_a_recording(void
 	account_done(&account);
 }
 
+static void an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it(void **state)
+{
+	static const struct {
+		struct faults faults;
+		const char *cause;
+		int64_t lost_s;
+		bool is_unlogged, ends_with_resource;
+	} rows[] = {
+		{ { .server = "DOWN" }, "elm: DOWN", 60, false, false },
+		{ { .stopped = "front" }, "VIP 192.0.2.100 was down", 60, false, true },
+		{ { .is_mysql_down = true, .probes = "need\tweb\tmysql\n" },
+		  "mysql, which it needs",
+		  60,
+		  false,
+		  false },
+		{ { .is_frontend_closed = true }, "frontend web", 60, true, false },
+		{ { .is_vip_removed = true }, "not held", 60, true, true },
+		{ { .hung_s = 8 }, "not responding on oak", 68, true, true },
+		{ { .probes = "probe\thttp://192.0.2.100/\tweb\t0\tHTTP 503\nfailing\t4000\n" },
+		  "HTTP 503",
+		  64,
+		  true,
+		  false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account account = account_of(rows[i].faults, true);
+		const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		const struct account_outage *outage = web->outages.items;
+		assert_int_equal(web->outages.count, 1);
+		if (strstr(outage->cause, rows[i].cause) == NULL)
+			fail_msg("\"%s\" lacks \"%s\"", outage->cause, rows[i].cause);
+		assert_int_equal(outage->to_ms - outage->from_ms, rows[i].lost_s * 1000);
+		assert_int_equal(outage->is_unlogged, rows[i].is_unlogged);
+		assert_int_equal(outage->ends_with_resource, rows[i].ends_with_resource);
+		assert_int_equal(outage->of_vip, rows[i].faults.is_vip_removed);
+		assert_int_equal(outage->of_resource, rows[i].faults.stopped != NULL);
+		assert_false(outage->follows_stray);
+		account_done(&account);
+	}
+}
+
+static void the_next_state_may_end_an_outage_or_put_it_in_the_logs(void **state)
+{
+	static const struct {
+		struct faults first, then;
+		bool is_open, is_unlogged;
+	} rows[] = {
+		{ { .stopped = "front" }, { .is_haproxy_unreadable = true }, false, false },
+		{ { .is_vip_removed = true }, { .is_haproxy_unreadable = true }, false, true },
+		{ { .server = "DOWN" }, { .is_haproxy_unreadable = true }, true, false },
+		{ { .is_vip_removed = true }, { .stopped = "front" }, true, false },
+		{ { .is_frontend_closed = true },
+		  { .stopped = "front", .is_disabled = true },
+		  true,
+		  true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account account = { .recorded = true };
+		look(&account, 0, (struct faults){ 0 });
+		look(&account, 1, rows[i].first);
+		look(&account, 2, rows[i].then);
+		const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+		const struct account_outage *outage = web->outages.items;
+		assert_int_equal(web->outages.count, 1);
+		assert_int_equal(outage->open, rows[i].is_open);
+		assert_int_equal(outage->is_unlogged, rows[i].is_unlogged);
+		account_done(&account);
+	}
+}
+
+static void without_a_vip_any_haproxy_that_has_a_server_will_do(void **state)
+{
+	static const struct {
+		const char *servers[2][2];
+		enum account_state state;
+	} rows[] = {
+		{ { { "DOWN", "DOWN" }, { "UP", "UP" } }, ACCOUNT_UP },
+		{ { { "DOWN", "DOWN" }, { "UP", "DOWN" } }, ACCOUNT_UP },
+		{ { { "UP", "DOWN" }, { "UP", "DOWN" } }, ACCOUNT_UP },
+		{ { { "DOWN", "DOWN" }, { "DOWN", "DOWN" } }, ACCOUNT_DOWN },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account account = { .recorded = true };
+		struct builder *b = builder_new();
+		for (size_t lb = 0; lb < 2; lb++) {
+			builder_haproxy(b, lb == 0 ? "lb1" : "lb2");
+			builder_row(b, HAP_SERVER, "web", "oak", rows[i].servers[lb][0]);
+			builder_row(b, HAP_SERVER, "web", "elm", rows[i].servers[lb][1]);
+			builder_row(b, HAP_BACKEND, "web", "BACKEND", rows[i].servers[lb][0]);
+		}
+		struct cluster *cluster = builder_join(b, NULL, 0);
+		account_update(&account, cluster, BUILDER_NOW_MS);
+		assert_int_equal(account_find(&account, ACCOUNT_SERVICE, "web")->state,
+				 rows[i].state);
+		account_done(&account);
+		cluster_free(cluster);
+	}
+}
+
+/* Their operations give its outages their exact times. */
+static void a_service_remembers_only_the_resources_that_it_cannot_do_without(void **state)
+{
+	struct account account = account_of((struct faults){ .server = "DOWN" }, true);
+	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
+	const struct account_need *need = web->needs.items;
+	assert_int_equal(web->needs.count, 1);
+	assert_string_equal(account_thing_at(&account, need->resource)->name, "front");
+	assert_int_equal(need->seen_ms, BUILDER_NOW_MS + MINUTE_MS);
+	account_done(&account);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_minute_of_a_fault_is_lost_planned_or_unknown),
 		cmocka_unit_test(a_service_without_haproxy_is_only_in_the_account_of_a_recording),
+		cmocka_unit_test(an_outage_begins_with_its_fault_and_is_marked_if_no_log_has_it),
+		cmocka_unit_test(the_next_state_may_end_an_outage_or_put_it_in_the_logs),
+		cmocka_unit_test(without_a_vip_any_haproxy_that_has_a_server_will_do),
+		cmocka_unit_test(a_service_remembers_only_the_resources_that_it_cannot_do_without),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The figures and lists that all formats of an availability report share. */
+
+#include <stdlib.h>
+
+#include "availability/uptime_figures.h"
+#include "base/attr.h"
+#include "incident/incidents.h"
+#include "model/tri.h"
+#include "outages/account.h"
+#include "support/test.h"
+#include "timeline/timeline.h"
+
+#define END_S INT64_C(1100)
+
+/* Adds a thing that is observed for 1000s, and is in this state for the last `last_s` of them. */
+static void add_thing(struct account *account, enum account_kind kind, const char *name,
+		      enum account_state state, int64_t last_s)
+{
+	account_set_time(account, (END_S - 1000) * 1000, 0);
+	account_set(account, kind, name, ACCOUNT_UP, NULL, NULL);
+	account_set_time(account, (END_S - last_s) * 1000, 0);
+	account_set(account, kind, name, state, name, NULL);
+	account_end(account, END_S * 1000);
+}
+
+static void planned_downtime_counts_against_the_target_but_is_pointed_out(void **state)
+{
+	static const struct {
+		enum account_state state;
+		int64_t last_s, target_ppm;
+		const char *available;
+		int8_t met;
+		bool missed_by_plan;
+		int64_t longest_s;
+	} rows[] = {
+		{ ACCOUNT_UP, 0, 990000, "100.000", TRI_TRUE, false, 0 },
+		{ ACCOUNT_DOWN, 0, 990000, "99.999", TRI_TRUE, false, 0 },
+		{ ACCOUNT_DOWN, 10, 990000, "99.000", TRI_TRUE, false, 10 },
+		{ ACCOUNT_DOWN, 250, 990000, "75.000", TRI_FALSE, false, 250 },
+		{ ACCOUNT_PLANNED, 250, 990000, "75.000", TRI_FALSE, true, 0 },
+		{ ACCOUNT_DOWN, 250, 0, "75.000", TRI_UNKNOWN, false, 250 },
+		{ ACCOUNT_UNKNOWN, 1000, 990000, "", TRI_UNKNOWN, false, 0 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct account account = { 0 };
+		char text[48];
+		add_thing(&account, ACCOUNT_SERVICE, "web", rows[i].state, rows[i].last_s);
+		const struct account_thing *web = account_thing_at(&account, 0);
+		const struct uptime_budget budget = uptime_find_budget(web, rows[i].target_ppm);
+		assert_string_equal(uptime_available(web, text), rows[i].available);
+		assert_int_equal(budget.met, rows[i].met);
+		assert_int_equal(budget.missed_by_plan, rows[i].missed_by_plan);
+		assert_int_equal(uptime_longest_ms(web), rows[i].longest_s * 1000);
+		account_done(&account);
+	}
+}
+
+static void assert_services(const struct account *account, const char *const *names,
+			    size_t expected)
+{
+	size_t count;
+	const struct account_thing **list = uptime_list_services(account, &count);
+	assert_int_equal(count, expected);
+	for (size_t i = 0; i < expected; i++)
+		assert_string_equal(list[i]->name, names[i]);
+	free(list);
+}
+
+static void the_least_available_service_is_first_and_resources_stand_in_for_none(void **state)
+{
+	struct account account = { 0 };
+	add_thing(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 500);
+	add_thing(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_UP, 0);
+	assert_services(&account, (const char *[]){ "vip" }, 1);
+
+	add_thing(&account, ACCOUNT_SERVICE, "admin", ACCOUNT_UNKNOWN, 1000);
+	add_thing(&account, ACCOUNT_SERVICE, "mail", ACCOUNT_UP, 0);
+	add_thing(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UP, 0);
+	add_thing(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
+	account_set(&account, ACCOUNT_SERVICE, "never-seen", ACCOUNT_UNKNOWN, NULL, NULL);
+	assert_services(&account, (const char *[]){ "web", "api", "mail", "admin" }, 4);
+	account_done(&account);
+}
+
+static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state)
+{
+	static const struct {
+		unsigned kinds;
+		size_t count;
+		const char *causes[4];
+	} rows[] = {
+		{ PERIOD_OUTAGE, 3, { "oak", "web", "vip" } },
+		{ PERIOD_OUTAGE | PERIOD_NO_ANSWER, 4, { "oak", "timed out", "web", "vip" } },
+		{ PERIOD_UNKNOWN | PERIOD_NOT_RECORDED, 2, { "api", "nothing was recorded" } },
+	};
+	struct account account = { 0 };
+	add_thing(&account, ACCOUNT_RESOURCE, "vip", ACCOUNT_DOWN, 10);
+	add_thing(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
+	add_thing(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 20);
+	add_thing(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UNKNOWN, 30);
+	VEC_ADD(&account.silent, struct account_unknown, (END_S - 10) * 1000, END_S * 1000,
+		"timed out");
+	account_blind(&account, END_S * 1000);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct vec list = uptime_list_periods(&account, rows[i].kinds);
+		const struct uptime_period *periods = list.items;
+		assert_int_equal(list.count, rows[i].count);
+		for (size_t k = 0; k < rows[i].count; k++)
+			assert_string_equal(periods[k].cause, rows[i].causes[k]);
+		vec_done(&list);
+	}
+	account_done(&account);
+}
+
+static void an_incident_belongs_to_the_report_in_whose_time_it_began(void **state)
+{
+	struct incident items[] = { { .from_ms = 999 },
+				    { .from_ms = 1000, .planned = true },
+				    { .from_ms = 1999 },
+				    { .from_ms = 2000 } };
+	const struct incidents incidents = { .items = items, .count = ARRAY_SIZE(items) };
+	const struct uptime_report report = { .from_ms = 1000,
+					      .to_ms = 2000,
+					      .incidents = &incidents };
+	for (int is_planned = 0; is_planned <= 1; is_planned++) {
+		size_t at = 0;
+		assert_ptr_equal(uptime_next_incident(&report, is_planned, &at),
+				 &items[is_planned ? 1 : 2]);
+		assert_null(uptime_next_incident(&report, is_planned, &at));
+	}
+}
+
+static void only_failed_requests_are_taken_from_the_timeline(void **state)
+{
+	struct timeline_event events[] = { { .kind = TIMELINE_NODE_LOST },
+					   { .kind = TIMELINE_CLIENTS_FAILED } };
+	const struct timeline timeline = { .events = events, .count = ARRAY_SIZE(events) };
+	const struct uptime_report report = { .timeline = &timeline };
+	size_t at = 0;
+	assert_ptr_equal(uptime_next_failure(&report, &at), &events[1]);
+	assert_null(uptime_next_failure(&report, &at));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(planned_downtime_counts_against_the_target_but_is_pointed_out),
+		cmocka_unit_test(
+			the_least_available_service_is_first_and_resources_stand_in_for_none),
+		cmocka_unit_test(periods_are_in_the_order_of_time_and_then_of_the_report),
+		cmocka_unit_test(an_incident_belongs_to_the_report_in_whose_time_it_began),
+		cmocka_unit_test(only_failed_requests_are_taken_from_the_timeline),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
