@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "requests/peers.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -226,6 +227,75 @@ static void traffic_stops_with_a_vip_unless_it_has_followed(void **state)
 	judged_done(&judged);
 }
 
+static void sessions_on_a_database_and_its_backup_are_two_writers(void **state)
+{
+	static const struct {
+		const char *backend, *address;
+		int64_t backup_sessions, changed_s, weight;
+		enum severity severity;
+	} rows[] = {
+		{ "mysql", "192.0.2.1:3306", 2, 30, 1, SEVERITY_WARNING },
+		{ "db_read_write", "192.0.2.1:5432", 2, 30, 1, SEVERITY_WARNING },
+		{ "mysql_read", "192.0.2.1:3306", 2, 30, 1, SEVERITY_OK },
+		{ "ldap", "192.0.2.1:389", 2, 30, 1, SEVERITY_OK },
+		{ "mysql", "192.0.2.1:3306", 0, 30, 1, SEVERITY_OK },
+		{ "mysql", "192.0.2.1:3306", 2, 1, 1, SEVERITY_OK },
+		{ "mysql", "192.0.2.1:3306", 2, 30, 2, SEVERITY_OK }, /* option allbackups */
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb");
+		for (int is_backup = 0; is_backup <= 1; is_backup++) {
+			struct hap_row *row = builder_row(b, HAP_SERVER, rows[i].backend,
+							  is_backup ? "b" : "a", "UP");
+			row->texts[HAP_ADDR] = rows[i].address;
+			row->numbers[HAP_BCK] = is_backup;
+			row->numbers[HAP_WEIGHT] = 1;
+			row->numbers[HAP_SCUR] = is_backup ? rows[i].backup_sessions : 9;
+			row->numbers[HAP_LASTCHG] = rows[i].changed_s;
+		}
+		builder_row(b, HAP_BACKEND, rows[i].backend, "BACKEND", "UP")->numbers[HAP_WEIGHT] =
+			rows[i].weight;
+		struct judged judged = judged_build(b);
+		assert_judged(&judged, PROBLEM_TWO_WRITERS, rows[i].severity,
+			      "a and b: sessions stayed open");
+		judged_done(&judged);
+	}
+}
+
+static void
+a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs(void **state)
+{
+	static const struct {
+		const char *address;
+		int32_t check_port;
+		const char *why, *command;
+	} rows[] = {
+		{ "192.0.2.1:80", 0, "firewall", "ssh lb1 nc -zv 192.0.2.1 80" },
+		{ "192.0.2.1:80", 9200, "firewall", "ssh lb1 nc -zv 192.0.2.1 9200" },
+		{ "192.0.2.7:80", 0, "192.0.2.7:80 instead of 192.0.2.1:80", "holter review" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("lb1", "lb2", NULL);
+		builder_haproxy(b, "lb1");
+		struct hap_row *row = builder_row(b, HAP_SERVER, "web", "a", "DOWN");
+		row->texts[HAP_ADDR] = rows[i].address;
+		row->texts[HAP_CHECK_STATUS] = "L4TOUT";
+		row->numbers[HAP_LASTCHG] = 30;
+		builder_server_state(b, row, 0)->check_port = rows[i].check_port;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+		builder_haproxy(b, "lb2");
+		builder_row(b, HAP_SERVER, "web", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct judged judged = judged_build(b);
+		assert_mentions(assert_judged(&judged, PROBLEM_SERVER_UNREACHABLE,
+					      SEVERITY_CRITICAL, rows[i].why)
+					->command,
+				rows[i].command);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -236,6 +306,9 @@ int main(void)
 		cmocka_unit_test(two_primaries_take_writes),
 		cmocka_unit_test(traffic_stops_with_a_vip_unless_it_has_followed),
 		cmocka_unit_test(a_haproxy_that_has_lost_all_servers_is_blamed_sooner),
+		cmocka_unit_test(sessions_on_a_database_and_its_backup_are_two_writers),
+		cmocka_unit_test(
+			a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "model/tri.h"
+#include "path/vip_ban.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -280,6 +281,125 @@ static void a_vip_without_haproxy_is_moved(void **state)
 	cluster_free(cluster);
 }
 
+static void a_host_is_powered_on_only_if_nothing_of_it_responds(void **state)
+{
+	static const struct {
+		enum fetch_failure failure;
+		bool reports_units;
+		const char *expected;
+	} rows[] = {
+		{ FAILURE_LATE, false, "power-on lb1; repair-link lb1" },
+		{ FAILURE_LATE, true, "!" },
+		{ FAILURE_DENIED, false, "!" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb1");
+		struct snapshot *snapshot = builder_snapshot(b);
+		snapshot->sources[0].host = "root@lb1";
+		snapshot->sources[0].status.state = FETCH_FAILED;
+		snapshot->sources[0].status.failure = rows[i].failure;
+		if (rows[i].reports_units)
+			remedies_add_units(snapshot, "lb1", "");
+		struct cluster *cluster = recorded_cluster(snapshot);
+		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+			      rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+/* The cluster of with_pacemaker(), with the HAProxy and the network document of oak. Without that, no host reports. */
+static struct cluster *with_oak(enum fetch_state haproxy, const char *document)
+{
+	struct pcmk_resource *near;
+	struct builder *b = with_pacemaker(&near);
+	builder_haproxy(b, "oak");
+	builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[1].status.state = haproxy;
+	if (document != NULL) {
+		remedies_add_network(snapshot, "network:oak", document);
+		remedies_add_network(snapshot, "network:elm",
+				     HOST("elm", "unknown", "running", ""));
+	}
+	return recorded_cluster(snapshot);
+}
+
+static void a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy(void **state)
+{
+	static const struct {
+		enum fetch_state haproxy;
+		const char *oak, *expected;
+	} rows[] = {
+		{ FETCH_STALE, HOST("oak", "unknown", "running", ""), "wait; !move" },
+		{ FETCH_STALE, HOST("oak", "unknown", "suspended", "") STOPS("haproxy"),
+		  "move near; haproxy-restart oak (stops); !stop-interference" },
+		{ FETCH_FAILED, HOST("oak", "unknown", "stopped", ""),
+		  "move near; !haproxy-restart" },
+	};
+	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
+	hung.about.node = "oak";
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct cluster *cluster = with_oak(rows[i].haproxy, rows[i].oak);
+		assert_remedy(cluster, hung, rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+static void a_ban_stays_while_it_keeps_a_vip_from_a_broken_haproxy(void **state)
+{
+	static const struct {
+		enum fetch_state haproxy;
+		const char *oak;
+		bool protects;
+	} rows[] = {
+		{ FETCH_OK, NULL, false },
+		{ FETCH_STALE, NULL, true },
+		{ FETCH_OK, HOST("oak", "unknown", "running", ""), false },
+		{ FETCH_FAILED, HOST("oak", "unknown", "stopped", ""), true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct cluster *cluster = with_oak(rows[i].haproxy, rows[i].oak);
+		assert_int_equal(vip_ban_protects(cluster, "far", "oak"), rows[i].protects);
+		assert_false(vip_ban_protects(cluster, "near", "elm"));
+		assert_false(vip_ban_is_due(cluster, "db", "oak"));
+		cluster_free(cluster);
+	}
+}
+
+static void a_bind_address_is_given_to_a_vip_only_if_just_one_is_unused(void **state)
+{
+#define BINDS HOST("oak", "unknown", "running", "") "proxy\tshop\t\t\t0\t-1\nbind\t192.0.2.7\t80\n"
+	static const struct {
+		const char *oak, *expected;
+	} rows[] = {
+		{ BINDS "bind\t" VIP "\t80\n", "set-parameter far ip 192.0.2.7 (stops); fix-file" },
+		{ BINDS, "!set-parameter" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct cluster *cluster = with_oak(FETCH_OK, rows[i].oak);
+		assert_remedy(cluster, about(PROBLEM_VIP_UNHELD, THING_VIP, "192.0.2.7"),
+			      rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+static void a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there(void **state)
+{
+	assert_rows(
+		about(PROBLEM_HAPROXY_FULL, THING_SOURCE, "haproxy:lb1"),
+		&(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\n",
+			       "fix-file /srv/lb.cfg; haproxy-reload lb1; !haproxy-reload lb2" },
+		1);
+}
+
+static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
+{
+	struct problem fault = about(PROBLEM_VRRP_FAULT, THING_VIP, VIP);
+	fault.said.place = "lb2";
+	assert_rows(fault, &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"), "!" }, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -298,6 +418,13 @@ int main(void)
 		cmocka_unit_test(what_keeps_stopping_a_daemon_is_ended_before_its_restart),
 		cmocka_unit_test(a_missing_backend_is_added_only_where_it_is_missing),
 		cmocka_unit_test(a_vip_without_haproxy_is_moved),
+		cmocka_unit_test(a_host_is_powered_on_only_if_nothing_of_it_responds),
+		cmocka_unit_test(a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy),
+		cmocka_unit_test(a_ban_stays_while_it_keeps_a_vip_from_a_broken_haproxy),
+		cmocka_unit_test(a_bind_address_is_given_to_a_vip_only_if_just_one_is_unused),
+		cmocka_unit_test(
+			a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there),
+		cmocka_unit_test(a_vrrp_fault_is_repaired_only_on_its_own_host),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -11,6 +11,7 @@
 #include "path/build.h"
 #include "remedy/advice.h"
 #include "remedy/find.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -181,6 +182,94 @@ static void a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect(
 	arena_free(arena);
 }
 
+static void nothing_runs_unattended_beside_a_running_job(void **state)
+{
+#define JOB(more) \
+	"<crm_config><cluster_property_set id='holter-job'><nvpair id='a' name='holter-job-name' " \
+	"value='patch'/><nvpair id='b' name='holter-job-value-node' value='node2'/>" more \
+	"</cluster_property_set></crm_config>"
+	static const struct {
+		const char *cib;
+		bool is_orphaned;
+		enum severity severity;
+		const char *text, *expected;
+	} rows[] = {
+		{ JOB(""), false, SEVERITY_INFO, "is running on node2", "cleanup vip (low)" },
+		{ JOB(""), true, SEVERITY_WARNING, "its process is gone",
+		  "cleanup vip (unattended)" },
+		{ JOB("<nvpair id='c' name='holter-job-stopped' value='timeout'/>"), false,
+		  SEVERITY_WARNING, "has stopped: timeout", "cleanup vip (unattended)" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = plane_new();
+		builder_cib(p.b, rows[i].cib);
+		struct snapshot *snapshot = builder_snapshot(p.b);
+		snapshot->is_job_orphaned = rows[i].is_orphaned;
+		struct judged judged = judge_snapshot(snapshot);
+		assert_string_equal(
+			assert_judged(&judged, PROBLEM_JOB, rows[i].severity, rows[i].text)
+				->command,
+			rows[i].is_orphaned ? "holter job resume" : "holter job");
+		assert_remedy(judged.cluster, advising(CLEANUP, NULL), rows[i].expected);
+		judged_done(&judged);
+	}
+}
+
+static void a_manual_step_has_the_advice_of_the_rule_if_that_knows_the_reason(void **state)
+{
+	struct arena *arena = arena_new();
+	for (int lacks_reason = 0; lacks_reason <= 1; lacks_reason++) {
+		struct problem failed = advising("crm_mon -1", CLEANUP);
+		failed.id = PROBLEM_RESOURCE_FAILED;
+		failed.cause = PROBLEM_NO_CAUSE;
+		failed.lacks_reason = lacks_reason;
+		find_steps(&failed, 1, arena);
+		assert_int_equal(failed.steps.count, lacks_reason ? 4 : 3);
+		assert_string_equal(failed.steps.items[failed.steps.count - 2].text,
+				    lacks_reason ? "fix what makes vip fail" : "check the cause");
+	}
+	arena_free(arena);
+}
+
+static void the_short_form_says_whether_a_manual_step_is_a_condition_or_a_fallback(void **state)
+{
+	static const struct {
+		const char *command, *otherwise, *then;
+	} rows[] = {
+		{ "crm_mon -1", "fix what makes vip fail, then", "holter do cleanup vip node1" },
+		{ "holter do move vip", "if that is not enough, fix what makes vip fail", NULL },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct problem looping = { .id = PROBLEM_RESOURCE_LOOPING,
+					   .about = { THING_RESOURCE, "vip", .node = "node1" },
+					   .cause = PROBLEM_NO_CAUSE,
+					   .command = rows[i].command,
+					   .command_does = "helps" };
+		find_steps(&looping, 1, arena);
+		assert_string_equal(looping.otherwise, rows[i].otherwise);
+		assert_mentions(looping.otherwise_command, rows[i].then);
+		assert_mentions(looping.command_does, "helps");
+	}
+	arena_free(arena);
+}
+
+static void a_step_is_not_repeated_however_it_is_spelled(void **state)
+{
+	struct arena *arena = arena_new();
+	struct problem problem = advising("holter do cleanup vip", CLEANUP);
+	problem.cause = PROBLEM_NO_CAUSE;
+	find_steps(&problem, 1, arena);
+	assert_int_equal(problem.steps.count, 1);
+	assert_int_equal(problem.steps.items[0].goal, GOAL_PROBLEM_GONE);
+
+	const struct remedy_step anywhere = REMEDY_LOOK(arena, NULL, "look", "uptime");
+	const struct remedy_step on_oak = REMEDY_LOOK(arena, "oak", "look", "uptime");
+	assert_string_equal(on_oak.command, "ssh oak uptime");
+	assert_false(remedy_is_same(&anywhere, &on_oak));
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -194,6 +283,11 @@ int main(void)
 			the_command_of_a_problem_is_its_first_step_and_the_next_action_follows),
 		cmocka_unit_test(
 			a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect),
+		cmocka_unit_test(nothing_runs_unattended_beside_a_running_job),
+		cmocka_unit_test(a_manual_step_has_the_advice_of_the_rule_if_that_knows_the_reason),
+		cmocka_unit_test(
+			the_short_form_says_whether_a_manual_step_is_a_condition_or_a_fallback),
+		cmocka_unit_test(a_step_is_not_repeated_however_it_is_spelled),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,8 +3,10 @@
 
 /* The steps for Pacemaker's resources and file systems, and which of them may run unattended. */
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "model/tri.h"
+#include "mounts/mounts.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -218,6 +220,22 @@ static void a_promotion_is_allowed_by_setting_the_role(void **state)
 	assert_plane(&p, problem, "set-meta galera-clone target-role Started (stops); !start");
 }
 
+static void space_is_freed_at_the_mount_point_of_that_resource_and_node(void **state)
+{
+	static struct mount items[] = {
+		{ .node = "node1", .resource = "other", .directory = "/other" },
+		{ .node = "node2", .resource = "vip", .directory = "/far" },
+		{ .node = "node1", .resource = "vip", .directory = "/srv" }
+	};
+	static const struct mounts mounts = { items, ARRAY_SIZE(items) };
+	struct snapshot *snapshot = builder_snapshot(plane_new().b);
+	snapshot->mounts = section_new(SECTION_MOUNTS, arena_new());
+	snapshot->mounts->data.mounts = &mounts;
+	struct cluster *cluster = recorded_cluster(snapshot);
+	assert_remedy(cluster, about_vip(PROBLEM_FILESYSTEM_FULL), "free-space /srv on node1");
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -233,6 +251,7 @@ int main(void)
 		cmocka_unit_test(a_full_file_system_needs_space_and_a_broken_one_a_repair),
 		cmocka_unit_test(an_invalid_haproxy_cfg_explains_only_the_failure_of_haproxy),
 		cmocka_unit_test(a_promotion_is_allowed_by_setting_the_role),
+		cmocka_unit_test(space_is_freed_at_the_mount_point_of_that_resource_and_node),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 
 /* How a step is recognized in a later reading, and whether its goal holds. */
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "model/tri.h"
 #include "remedy/sequence.h"
@@ -84,12 +85,35 @@ static void a_problem_is_gone_if_it_is_over_or_no_longer_listed(void **state)
 	cluster_free(cluster);
 }
 
+static void the_steps_of_a_problem_can_be_taken_again(void **state)
+{
+	struct remedy_sequence sequence = { 0 };
+	struct remedy_step steps[] = { remedy_manual(MANUAL_POWER_ON, "oak", "oak", "power it on"),
+				       remedy_wait(GOAL_NODE_ONLINE, "oak", "wait") };
+	const struct problem problem = { .steps = { .items = steps, .count = ARRAY_SIZE(steps) } };
+	sequence_take(&sequence, sequence_key(&steps[0]), 0);
+	assert_int_equal(sequence_next(&sequence, &problem), 1);
+	sequence_restart(&sequence, &problem);
+	assert_int_equal(sequence_next(&sequence, &problem), 0);
+	sequence_done(&sequence);
+}
+
+static void a_missed_goal_names_its_subject(void **state)
+{
+	struct arena *arena = arena_new();
+	assert_string_equal(sequence_goal_text(GOAL_NODE_ONLINE, "oak", arena),
+			    "oak is not online");
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_manual_step_is_known_by_its_task_subject_and_node),
 		cmocka_unit_test(a_goal_holds_fails_or_is_unknown),
 		cmocka_unit_test(a_problem_is_gone_if_it_is_over_or_no_longer_listed),
+		cmocka_unit_test(the_steps_of_a_problem_can_be_taken_again),
+		cmocka_unit_test(a_missed_goal_names_its_subject),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,7 +8,9 @@
 #include "model/server_state.h"
 #include "model/tri.h"
 #include "network/network.h"
+#include "remedy/step.h"
 #include "support/builder.h"
+#include "support/judge.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
 #include "support/test.h"
@@ -407,6 +409,109 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 	}
 }
 
+/* The site has a database too, which is up or down. */
+static struct cluster *with_database(const char *status, const char *probes)
+{
+	struct builder *b = site_new("UP", "L7OK", "UP").b;
+	builder_row(b, HAP_SERVER, "mysql", "elm", status);
+	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", status);
+	struct snapshot *snapshot = builder_snapshot(b);
+	remedies_add_units(snapshot, "oak", RUNS);
+	remedies_add_network(snapshot, NETWORK_PROBES, probes);
+	return recorded_cluster(snapshot);
+}
+
+static void
+errors_of_all_servers_point_to_their_database_and_are_awaited_unless_a_probe_fails(void **state)
+{
+	static const struct {
+		const char *probes, *expected;
+	} rows[] = {
+		{ "need\tweb\tmysql\n", "repair-database mysql; wait; service-restart" },
+		{ "probe\thttp://web/\tweb\t1\t\n", "!repair-database; wait; service-restart" },
+		{ "probe\thttp://web/\tweb\t0\tHTTP 500\n", "!wait; service-restart" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct cluster *cluster = with_database("UP", rows[i].probes);
+		assert_remedy(cluster, about_web(PROBLEM_APPLICATION_ERRORS), rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
+static void a_service_whose_database_is_down_gets_only_the_steps_for_that(void **state)
+{
+	struct cluster *cluster = with_database("DOWN", "need\tweb\tmysql\n");
+	const struct problem disabled = { .id = PROBLEM_TARGET_ROLE_STOPPED,
+					  .command = "holter do start galera" };
+	assert_remedy_below(cluster, disabled, about_web(PROBLEM_APPLICATION_ERRORS),
+			    "start galera; !service-restart");
+	cluster_free(cluster);
+}
+
+static void lost_requests_are_fixed_where_another_problem_has_found_the_fault(void **state)
+{
+	static const struct {
+		enum problem_code id;
+		bool is_over;
+		const char *haproxy, *expected;
+	} rows[] = {
+		{ PROBLEM_SERVER_FAILS_REQUESTS, false, "lb",
+		  "service-restart web/oak (unattended); !wait" },
+		{ PROBLEM_SERVER_FLAPPING, false, "lb", "service-restart web/oak (stops); !wait" },
+		{ PROBLEM_SERVER_FLAPPING, true, "lb", "wait" },
+		{ PROBLEM_SERVER_UNREACHABLE, false, "lb",
+		  "unblock-traffic web/oak on lb; !service-restart" },
+		{ PROBLEM_SERVER_UNREACHABLE, false, "lb2", "wait; !unblock-traffic" },
+	};
+	struct cluster *cluster = with_database("UP", "");
+	struct thing server = about_oak(PROBLEM_NONE).about;
+	struct problem errors = about_web(PROBLEM_APPLICATION_ERRORS);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct problem other = about_oak(rows[i].id);
+		other.over = rows[i].is_over;
+		other.haproxy = rows[i].haproxy;
+		other.also = (struct things){ .items = &server, .count = 1 };
+		assert_remedy_below(cluster, other, errors, rows[i].expected);
+	}
+	errors.kind = PROBLEM_LESS;
+	errors.also = (struct things){ .items = &server, .count = 1 };
+	assert_remedy(cluster, errors, "service-restart web/oak (unattended); !wait");
+	cluster_free(cluster);
+}
+
+static void one_dead_server_does_not_explain_a_failed_probe(void **state)
+{
+	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, about_web(PROBLEM_PROBE_FAILED),
+		    "service-restart web/oak; unblock-traffic web");
+}
+
+static void a_server_in_maintenance_without_weight_needs_both_steps(void **state)
+{
+	struct site site = site_new("MAINT", NULL, "UP");
+	site.oak->numbers[HAP_WEIGHT] = 0;
+	assert_site(site.b, RUNS, about_oak(PROBLEM_SERVER_MAINT), "server-weight; server-ready");
+}
+
+static void a_server_that_haproxy_cfg_disables_is_not_put_back_with_the_others(void **state)
+{
+	struct site site = site_new("MAINT", NULL, "MAINT");
+	builder_server_state(site.b, site.oak, SERVER_CONFIGURED_MAINT);
+	assert_site(site.b, RUNS, about_web(PROBLEM_BACKEND_DOWN), "!server-ready");
+}
+
+static void a_stopped_unit_is_started_and_its_server_must_come_up(void **state)
+{
+	struct snapshot *snapshot = builder_snapshot(site_new("DOWN", "L4CON", "UP").b);
+	remedies_add_units(snapshot, "oak", STOPPED);
+	struct judged judged = judge_snapshot(snapshot);
+	const struct remedy *steps = &judged_find(&judged, "server-down", "web/oak")->steps;
+	assert_int_equal(steps->count, 3);
+	assert_string_equal(steps->items[0].text, "start web on oak");
+	assert_int_equal(steps->items[0].goal, GOAL_SERVER_UP);
+	assert_mentions(steps->items[1].text, "web on oak");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -427,6 +532,15 @@ int main(void)
 		cmocka_unit_test(a_database_is_restarted_only_if_it_has_failed),
 		cmocka_unit_test(a_unit_with_two_ports_is_restarted_once),
 		cmocka_unit_test(a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged),
+		cmocka_unit_test(
+			errors_of_all_servers_point_to_their_database_and_are_awaited_unless_a_probe_fails),
+		cmocka_unit_test(a_service_whose_database_is_down_gets_only_the_steps_for_that),
+		cmocka_unit_test(lost_requests_are_fixed_where_another_problem_has_found_the_fault),
+		cmocka_unit_test(one_dead_server_does_not_explain_a_failed_probe),
+		cmocka_unit_test(a_server_in_maintenance_without_weight_needs_both_steps),
+		cmocka_unit_test(
+			a_server_that_haproxy_cfg_disables_is_not_put_back_with_the_others),
+		cmocka_unit_test(a_stopped_unit_is_started_and_its_server_must_come_up),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

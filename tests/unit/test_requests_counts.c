@@ -268,6 +268,95 @@ static void a_long_time_in_the_queue_counts_only_if_there_was_a_queue(void **sta
 	assert_int_equal(requests_level(way, &b.side), 1500);
 }
 
+static void a_few_slow_responses_need_another_reading(void **state)
+{
+	struct backend b;
+	int64_t *numbers = backend_open(&b);
+	numbers[HAP_RATE] = 1;
+	/* Each five responses of 3s raise the mean by about 140ms, to more than a tenth of that. */
+	for (int64_t reading = 1; reading <= 4; reading++) {
+		numbers[HAP_REQ_TOT] += 5;
+		numbers[HAP_RTIME] += 140;
+		backend_read(&b, 1000 + reading * 2000, true);
+		assert_int_equal(requests_are_undecided(&b.side), reading == 1);
+		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side) >
+					 0,
+				 reading > 1);
+	}
+}
+
+/* HAProxy's mean stays as it is while there are no requests. */
+static void a_slow_mean_counts_only_while_the_backend_is_in_use(void **state)
+{
+	static const struct {
+		int64_t open, rate, idle_s, mean_ms, level;
+	} rows[] = {
+		{ 0, 0, 600, 6000, -1 },  { 1, 0, 600, 6000, 6000 }, { 0, 1, -1, 6000, 6000 },
+		{ 0, 0, 30, 6000, 6000 }, { 1, 1, 0, 30000, -1 }, /* long polling */
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		b.side.readings = NULL;
+		numbers[HAP_SCUR] = rows[i].open;
+		numbers[HAP_RATE] = rows[i].rate;
+		numbers[HAP_LASTSESS] = rows[i].idle_s;
+		numbers[HAP_RTIME] = rows[i].mean_ms;
+		assert_int_equal(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side),
+				 rows[i].level);
+	}
+}
+
+static void client_errors_after_a_reload_are_compared_only_with_recent_successes(void **state)
+{
+	for (int is_recent = 0; is_recent <= 1; is_recent++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		const int64_t reload_ms = is_recent ? 13000 : 40000;
+		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_2XX] = 200;
+		backend_read(&b, 11000, true);
+		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_2XX] = 0;
+		backend_read(&b, reload_ms, false);
+		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_4XX] = 30;
+		backend_read(&b, reload_ms + 3000, true);
+		assert_int_equal(
+			requests_count_loss(requests_way_find(PROBLEM_CLIENT_ERRORS), &b.side)
+				.is_total,
+			is_recent);
+	}
+}
+
+static void tcp_sessions_without_a_response_are_lost_if_they_sent_a_request(void **state)
+{
+	static const struct {
+		int64_t bytes_each, lost;
+	} rows[] = { { 50, 40 }, { 1, 0 } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		int64_t *numbers = backend_open(&b);
+		numbers[HAP_HRSP_5XX] = -1;
+		numbers[HAP_BOUT] = 5000;
+		backend_read(&b, 2000, false);
+		numbers[HAP_STOT] += 40;
+		numbers[HAP_BIN] += 40 * rows[i].bytes_each;
+		backend_read(&b, 12000, true);
+		const struct served_loss loss =
+			requests_count_loss(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &b.side);
+		assert_int_equal(loss.lost, rows[i].lost);
+		assert_false(requests_has_recovered(&b.readings, &loss));
+	}
+}
+
+static void absurd_counts_are_bounded_but_bytes_are_not(void **state)
+{
+	struct served_counts counts = {
+		.of = { [SERVED_ERRORS] = INT64_MAX, [SERVED_BYTES_OUT] = INT64_MAX }
+	};
+	requests_bound(&counts);
+	assert_int_equal(counts.of[SERVED_ERRORS], SERVED_MOST);
+	assert_int_equal(counts.of[SERVED_BYTES_OUT], INT64_MAX);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -282,6 +371,12 @@ int main(void)
 			a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds),
 		cmocka_unit_test(a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests),
 		cmocka_unit_test(a_long_time_in_the_queue_counts_only_if_there_was_a_queue),
+		cmocka_unit_test(a_few_slow_responses_need_another_reading),
+		cmocka_unit_test(a_slow_mean_counts_only_while_the_backend_is_in_use),
+		cmocka_unit_test(
+			client_errors_after_a_reload_are_compared_only_with_recent_successes),
+		cmocka_unit_test(tcp_sessions_without_a_response_are_lost_if_they_sent_a_request),
+		cmocka_unit_test(absurd_counts_are_bounded_but_bytes_are_not),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -136,6 +136,30 @@ static void a_slow_server_is_compared_with_its_fastest_peer_in_use(void **state)
 	}
 }
 
+static void errors_from_before_the_first_reading_prove_nothing(void **state)
+{
+	struct backend b;
+	backend_open(&b);
+	memset(b.readings, 0, sizeof(b.readings));
+	backend_serve(&b, HAP_HRSP_5XX, 100);
+	assert_int_equal(peers_judge(&b.group, 0).verdict, PEER_UNDECIDED);
+	backend_serve(&b, HAP_HRSP_2XX, 10);
+	assert_int_equal(peers_judge(&b.group, 0).verdict, PEER_ALIKE);
+}
+
+static void an_outlier_stays_one_when_the_clock_is_set(void **state)
+{
+	const int64_t step_ms = 7200000;
+	struct backend b;
+	backend_open(&b);
+	backend_serve(&b, HAP_HRSP_5XX, 20);
+	b.ms += step_ms;
+	for (size_t i = 0; i < SERVERS; i++)
+		peers_shift(&b.readings[i], step_ms);
+	backend_read(&b);
+	assert_int_equal(peers_judge(&b.group, 0).verdict, PEER_OUTLIER);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -144,6 +168,8 @@ int main(void)
 		cmocka_unit_test(
 			a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes),
 		cmocka_unit_test(a_slow_server_is_compared_with_its_fastest_peer_in_use),
+		cmocka_unit_test(errors_from_before_the_first_reading_prove_nothing),
+		cmocka_unit_test(an_outlier_stays_one_when_the_clock_is_set),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

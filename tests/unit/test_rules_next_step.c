@@ -5,12 +5,16 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
 #include "changes/events.h"
 #include "changes/history.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -88,11 +92,77 @@ static void a_slow_start_leads_to_the_log_and_a_slow_monitor_to_the_load(void **
 	}
 }
 
+#define PARAMETER(name, value) "<nvpair id='" name "' name='" name "' value='" value "'/>"
+
+/* "db" has failed to start on the only node. */
+static struct judged judge_failed_start(const char *agent, const char *parameters,
+					const char *reason, struct arena *arena)
+{
+	struct builder *b = builder_members("node1", NULL);
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE; /* there is no device */
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "db", agent);
+	builder_history(b, "db", "node1", PCMK_INFINITY, PCMK_INFINITY);
+	builder_failure(b, "db", "start", "node1", 5, 1)->exit_reason = reason;
+	builder_cib(b, arena_printf(arena,
+				    "<resources><primitive id='db' class='ocf' "
+				    "provider='heartbeat' type='%s'><instance_attributes "
+				    "id='a'>%s</instance_attributes></primitive></resources>",
+				    strrchr(agent, ':') + 1, parameters));
+	return judge_snapshot(builder_snapshot(b));
+}
+
+/* Otherwise the operator is asked for the value. */
+static void a_parameter_is_changed_only_if_that_makes_a_difference(void **state)
+{
+	static const char lvs[] = "The IPv6 does not support lvs_support";
+	static const char mode[] = "external_standby_node_list requires rep_mode=sync.";
+	static const struct {
+		const char *agent, *parameters, *reason, *command;
+	} rows[] = {
+		{ "ocf:heartbeat:IPaddr2", PARAMETER("lvs_support", "true"), lvs,
+		  "holter do delete-parameter db lvs_support" },
+		{ "ocf:heartbeat:IPaddr2", "", lvs, "holter do set-parameter db lvs_support" },
+		{ "ocf:heartbeat:pgsql", "", mode, "holter do set-parameter db rep_mode sync" },
+		{ "ocf:heartbeat:pgsql", PARAMETER("rep_mode", "async"), mode,
+		  "holter do set-parameter db rep_mode sync" },
+		{ "ocf:heartbeat:pgsql", PARAMETER("rep_mode", "sync"), mode,
+		  "holter do set-parameter db rep_mode" },
+		{ "ocf:heartbeat:pgsql", "",
+		  "Replication(rep_mode=async or sync) requires Master/Slave configuration.",
+		  "crm_resource --resource=db --query-xml-raw" },
+		{ "systemd:mariadb", "", "failed",
+		  "ssh node1 journalctl --unit=mariadb --lines=50" },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct judged judged = judge_failed_start(rows[i].agent, rows[i].parameters,
+							  rows[i].reason, arena);
+		const struct problem *p = judged_find(&judged, "resource-stopped", "db");
+		assert_string_equal(text_or(p->command, ""), rows[i].command);
+		assert_mentions(p->otherwise_command, "cleanup");
+		judged_done(&judged);
+	}
+	arena_free(arena);
+}
+
+static void a_known_reason_is_explained(void **state)
+{
+	struct arena *arena = arena_new();
+	struct judged judged =
+		judge_failed_start("ocf:heartbeat:Filesystem", "",
+				   "DANGER! ext4 on /dev/sdb is NOT cluster-aware!", arena);
+	assert_mentions(judged.problems->items[0].text, "would be corrupted");
+	judged_done(&judged);
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_logged_reason_chooses_the_step),
 		cmocka_unit_test(a_slow_start_leads_to_the_log_and_a_slow_monitor_to_the_load),
+		cmocka_unit_test(a_parameter_is_changed_only_if_that_makes_a_difference),
+		cmocka_unit_test(a_known_reason_is_explained),
 	};
 	char path[4096];
 	const char *const folders[] = { path, NULL };

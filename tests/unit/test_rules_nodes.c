@@ -6,6 +6,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "model/opinion.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -690,6 +691,48 @@ static void a_remote_node_names_the_bans_of_its_connection(void **state)
 	judged_done(&judged);
 }
 
+static void a_failure_explains_an_unclean_node_only_if_its_operation_has_on_fail_fence(void **state)
+{
+#define WITH_OP(op) \
+	"<resources><primitive id='db' class='systemd' type='db'><operations><op id='o' " op \
+	"/></operations></primitive></resources>"
+	static const struct {
+		const char *cib, *text;
+	} rows[] = {
+		{ WITH_OP("name='monitor' interval='10s' on-fail='fence'"), "because db failed" },
+		{ WITH_OP("name='monitor' interval='60s' on-fail='fence'"), "(online)" },
+		{ WITH_OP("name='start' interval='0' on-fail='fence'"), "(online)" },
+		{ WITH_OP("name='monitor' interval='10s' on-fail='restart'"), "(online)" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = plane_new();
+		p.nodes[2]->unclean = TRI_TRUE;
+		builder_run(p.b, builder_resource(p.b, NULL, PCMK_PRIMITIVE, "db", "systemd:db"),
+			    PCMK_ROLE_STARTED, "node3");
+		builder_failure(p.b, "db", "monitor", "node3", 5, 7);
+		builder_cib(p.b, rows[i].cib);
+		struct judged judged = judged_build(p.b);
+		assert_judged(&judged, PROBLEM_NODE_UNCLEAN, SEVERITY_CRITICAL, rows[i].text);
+		judged_done(&judged);
+	}
+}
+
+static void a_guest_that_does_not_respond_is_the_cause_of_its_stopped_machine(void **state)
+{
+	struct plane p = plane_new();
+	struct pcmk_node *guest = builder_node(p.b, "guest1", "guest1", PCMK_NODE_GUEST);
+	guest->online = TRI_FALSE;
+	guest->container = "vm";
+	builder_resource(p.b, NULL, PCMK_PRIMITIVE, "vm", "ocf:heartbeat:VirtualDomain");
+	builder_failure(p.b, "guest1", "start", "node1", 5, 1);
+	struct judged judged = judge_snapshot(builder_snapshot(p.b));
+	assert_judged(&judged, PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL,
+		      "pacemaker_remote is unreachable");
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "vm"), "node-offline",
+		     "guest1");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -720,6 +763,9 @@ int main(void)
 		cmocka_unit_test(an_unreachable_remote_node_has_a_reason),
 		cmocka_unit_test(a_remote_node_names_the_bans_of_its_connection),
 		cmocka_unit_test(no_dc_of_a_live_cluster_is_critical),
+		cmocka_unit_test(
+			a_failure_explains_an_unclean_node_only_if_its_operation_has_on_fail_fence),
+		cmocka_unit_test(a_guest_that_does_not_respond_is_the_cause_of_its_stopped_machine),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 #include "base/attr.h"
 #include "join/join.h"
 #include "model/loss.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"
@@ -408,6 +409,67 @@ static void an_outdated_status_shows_no_cut_off_node(void **state)
 	judged_done(&judged);
 }
 
+static void a_loopback_address_is_the_cause_only_if_it_keeps_other_nodes_away(void **state)
+{
+	static const struct {
+		const char *address;
+		bool has_peer;
+		enum severity severity;
+	} rows[] = {
+		{ "127.0.1.1", true, SEVERITY_CRITICAL },
+		{ "127.0.1.1", false, SEVERITY_OK },
+		{ "192.0.2.1", true, SEVERITY_OK },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_new();
+		builder_corosync_node(b, 1, "oak", rows[i].address);
+		if (rows[i].has_peer)
+			builder_corosync_node(b, 2, "elm", "192.0.2.2")->member = TRI_FALSE;
+		struct judged judged = judged_build(b);
+		assert_judged(&judged, PROBLEM_COROSYNC_ON_LOOPBACK, rows[i].severity, "127.0.1.1");
+		judged_done(&judged);
+	}
+}
+
+static void a_node_that_is_cut_off_is_warned_of_fencing_and_pings_its_peer(void **state)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 1);
+	plane_lose(&p, 2);
+	builder_link(p.b, p.members[1], 2, false)->address = "192.0.2.2";
+	builder_pacemaker(p.b)->quorate = builder_corosync(p.b)->quorate = TRI_FALSE;
+	struct judged judged = judged_build(p.b);
+	const struct problem *lost = assert_judged(&judged, PROBLEM_NO_QUORUM, SEVERITY_CRITICAL,
+						   "cannot see node2 and node3");
+	assert_mentions(lost->text, "stops all resources on node1; node1 may be fenced");
+	assert_mentions(lost->command, "ping -c 3 192.0.2.2");
+	judged_done(&judged);
+}
+
+/* The tools of older versions list all links with the local node. */
+static void the_peer_of_a_link_is_found_by_its_id_or_position(void **state)
+{
+	static const struct {
+		int64_t peer;
+		int32_t position;
+		const char *text;
+	} rows[] = {
+		{ 3, -1, "link 2 to node3 is down: 2 links left" },
+		{ -1, 1, "link 2 to node2 is down" },
+		{ -1, -1, "link 2 is down" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = plane_new();
+		builder_link(p.b, p.members[rows[i].peer == 3 ? 1 : 2], 2, true);
+		struct coro_link *link = builder_link(p.b, p.members[0], 2, false);
+		link->peer = rows[i].peer;
+		link->peer_position = rows[i].position;
+		struct judged judged = judged_build(p.b);
+		assert_judged(&judged, PROBLEM_LINK_DOWN, SEVERITY_WARNING, rows[i].text);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -426,6 +488,9 @@ int main(void)
 		cmocka_unit_test(links_that_are_not_known_are_not_judged),
 		cmocka_unit_test(membership_is_compared),
 		cmocka_unit_test(node_that_corosync_does_not_list_is_no_member),
+		cmocka_unit_test(a_loopback_address_is_the_cause_only_if_it_keeps_other_nodes_away),
+		cmocka_unit_test(a_node_that_is_cut_off_is_warned_of_fencing_and_pings_its_peer),
+		cmocka_unit_test(the_peer_of_a_link_is_found_by_its_id_or_position),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

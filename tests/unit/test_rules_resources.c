@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "join/join.h"
+#include "support/judge.h"
 #include "support/letters.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -990,6 +992,144 @@ static void a_ticket_that_was_not_renewed_is_reported(void **state)
 	}
 }
 
+static void a_second_copy_that_only_a_probe_found_was_started_outside_the_cluster(void **state)
+{
+	static const struct {
+		int32_t probe_rc;
+		const char *next_task, *then;
+	} rows[] = {
+		{ 0, "monitor", "started on node2 outside" },
+		{ 0, "start", NULL },
+		{ 7, "monitor", NULL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = plane_new();
+		builder_run(p.b, p.proxy, PCMK_ROLE_STARTED, "node2");
+		struct pcmk_history *history = builder_history(p.b, "haproxy", "node2", 0, 3);
+		builder_operation(p.b, history, "probe", 1, rows[i].probe_rc);
+		builder_operation(p.b, history, rows[i].next_task, 2, 0);
+		struct judged judged = judged_build(p.b);
+		assert_mentions(
+			judged_find(&judged, "resource-multiple-active", "haproxy")->said.then,
+			rows[i].then);
+		judged_done(&judged);
+	}
+}
+
+static void a_resource_that_a_lost_ticket_has_frozen_needs_no_cleanup(void **state)
+{
+	struct builder *b = builder_members("node1", NULL);
+	struct pcmk_resource *db = builder_resource(b, NULL, PCMK_PRIMITIVE, "db", "systemd:db");
+	builder_run(b, db, PCMK_ROLE_STARTED, "node1");
+	db->blocked = TRI_TRUE;
+	builder_ticket(b, "site", "revoked");
+	builder_cib(b, "<resources><primitive id='db' class='systemd' "
+		       "type='db'/></resources><constraints><rsc_ticket id='t' rsc='db' "
+		       "ticket='site' loss-policy='freeze'/></constraints>");
+	struct judged judged = judged_build(b);
+	assert_mentions(assert_judged(&judged, PROBLEM_RESOURCE_BLOCKED, SEVERITY_WARNING, "frozen")
+				->command,
+			"crm_ticket --info");
+	judged_done(&judged);
+}
+
+static void an_unmanaged_clone_says_whether_it_serves(void **state)
+{
+	static const struct {
+		enum pcmk_role role;
+		const char *then;
+	} rows[] = {
+		{ PCMK_ROLE_PROMOTED, NULL },
+		{ PCMK_ROLE_UNPROMOTED, "no instance is promoted" },
+		{ PCMK_ROLE_STOPPED, "not running" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = plane_new();
+		for (size_t k = 0; k < ARRAY_SIZE(p.galera); k++) {
+			p.galera[k]->managed = TRI_FALSE;
+			plane_stop(p.galera[k]);
+		}
+		if (rows[i].role != PCMK_ROLE_STOPPED)
+			builder_run(p.b, p.galera[0], rows[i].role, "node1");
+		struct judged judged = judged_build(p.b);
+		const struct problem *unmanaged =
+			judged_find(&judged, "resource-unmanaged", "galera-clone");
+		assert_mentions(unmanaged->said.then, rows[i].then);
+		assert_mentions(unmanaged->text, "will not start");
+		judged_done(&judged);
+	}
+}
+
+static void an_orphan_that_still_runs_is_located_before_it_is_forgotten(void **state)
+{
+	for (int runs = 0; runs <= 1; runs++) {
+		struct plane p = plane_new();
+		struct pcmk_resource *old =
+			builder_resource(p.b, NULL, PCMK_PRIMITIVE, "old", "systemd:old");
+		old->orphaned = TRI_TRUE;
+		if (runs)
+			builder_run(p.b, old, PCMK_ROLE_STARTED, "node1");
+		struct judged judged = judged_build(p.b);
+		const struct problem *orphan = judged_find(&judged, "resource-orphaned", "old");
+		assert_mentions(orphan->text, runs ? "still running" : "history remains");
+		assert_mentions(orphan->command, runs ? "--locate" : "--refresh");
+		judged_done(&judged);
+	}
+}
+
+static void a_failure_is_old_once_the_resource_has_started_on_another_node(void **state)
+{
+	for (int is_later = 0; is_later <= 1; is_later++) {
+		struct plane p = plane_new();
+		const int64_t failed_ms =
+			builder_failure(p.b, "vip", "monitor", "node2", 50, 7)->last_change.ms;
+		builder_operation(p.b, builder_history(p.b, "vip", "node1", 0, 3), "start", 9, 0)
+			->last_change.ms = failed_ms + (is_later ? 5000 : -5000);
+		struct judged judged = judged_build(p.b);
+		assert_int_equal(judge_first(&judged, PROBLEM_FAILED_ACTION_OLD) != NULL, is_later);
+		judged_done(&judged);
+	}
+}
+
+static void two_resources_must_not_put_one_address_on_two_nodes(void **state)
+{
+#define ADDRESS_OF(id, type) \
+	"<primitive id='" id "' class='ocf' provider='heartbeat' type='" type \
+	"'><instance_attributes id='a" id "'><nvpair id='b" id \
+	"' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+	static const struct {
+		const char *type, *node;
+		bool is_twice;
+	} rows[] = {
+		{ "IPaddr2", "node2", true },
+		{ "IPaddr", "node2", true },
+		{ "IPaddr2", "node1", false },
+		{ "aws-vpc-move-ip", "node2", false },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("node1", "node2", NULL);
+		builder_run(
+			b,
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "one", "ocf:heartbeat:IPaddr2"),
+			PCMK_ROLE_STARTED, "node1");
+		builder_run(b,
+			    builder_resource(b, NULL, PCMK_PRIMITIVE, "two",
+					     arena_printf(arena, "ocf:heartbeat:%s", rows[i].type)),
+			    PCMK_ROLE_STARTED, rows[i].node);
+		builder_cib(b, arena_printf(arena,
+					    "<resources>" ADDRESS_OF("one", "IPaddr2")
+						    ADDRESS_OF("two", "%s") "</resources>",
+					    rows[i].type));
+		struct judged judged = judged_build(b);
+		const struct problem *twice = judge_first(&judged, PROBLEM_ADDRESS_TWICE);
+		assert_mentions(twice == NULL ? NULL : twice->text,
+				rows[i].is_twice ? "on node1 and node2" : NULL);
+		judged_done(&judged);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1033,6 +1173,13 @@ int main(void)
 		cmocka_unit_test(fencing_without_a_device_is_not_switched_on),
 		cmocka_unit_test(a_resource_is_not_down_since_a_failure_that_it_survived),
 		cmocka_unit_test(options_and_left_overs_are_told),
+		cmocka_unit_test(
+			a_second_copy_that_only_a_probe_found_was_started_outside_the_cluster),
+		cmocka_unit_test(a_resource_that_a_lost_ticket_has_frozen_needs_no_cleanup),
+		cmocka_unit_test(an_unmanaged_clone_says_whether_it_serves),
+		cmocka_unit_test(an_orphan_that_still_runs_is_located_before_it_is_forgotten),
+		cmocka_unit_test(a_failure_is_old_once_the_resource_has_started_on_another_node),
+		cmocka_unit_test(two_resources_must_not_put_one_address_on_two_nodes),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The problems that HAProxy's counters show over several polls. The service "shop" has a server on each of three nodes. */
+
+#include <string.h>
+
+#include "base/attr.h"
+#include "changes/history.h"
+#include "network/network.h"
+#include "path/graph.h"
+#include "support/judge.h"
+#include "support/remedies.h"
+#include "support/test.h"
+
+enum { SERVERS = 3, BACKEND = SERVERS, FRONTEND, ROWS };
+
+struct shop {
+	int64_t numbers[ROWS][HAP_NUMBER_COUNT];
+	bool is_tcp;
+	const char *host; /* the network document of its HAProxy's host, or NULL */
+	const char *probes; /* the same of the probes */
+	int64_t now_s;
+	int64_t started_s; /* when its HAProxy was */
+	struct history *history;
+	struct judged judged;
+};
+
+static void shop_fill(const struct shop *s, size_t index, struct hap_row *row)
+{
+	memcpy(row->numbers, s->numbers[index], sizeof(s->numbers[index]));
+	row->numbers[HAP_WEIGHT] = 1;
+	row->numbers[HAP_LASTCHG] = s->now_s - s->started_s;
+	if (s->is_tcp)
+		row->numbers[HAP_HRSP_5XX] = -1;
+}
+
+static void shop_poll(struct shop *s, int64_t after_s)
+{
+	struct builder *b = builder_members("node1", "node2", "node3", NULL);
+	builder_pacemaker(b)->stonith_enabled = TRI_UNKNOWN;
+	s->now_s += after_s;
+	struct hap_info *info = builder_haproxy(b, "node1");
+	info->uptime_s = s->now_s - s->started_s;
+	info->pid = 10000 + s->started_s;
+	info->idle_percent = 100;
+	shop_fill(s, FRONTEND, builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN"));
+	for (size_t i = 0; i < SERVERS; i++)
+		shop_fill(s, i, builder_row(b, HAP_SERVER, "shop", plane_names[i], "UP"));
+	shop_fill(s, BACKEND, builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP"));
+	struct snapshot *snapshot = builder_snapshot(b);
+	if (s->host != NULL)
+		remedies_add_network(snapshot, "network:node1", s->host);
+	if (s->probes != NULL)
+		remedies_add_network(snapshot, NETWORK_PROBES, s->probes);
+	judge_poll(&s->judged, s->history, snapshot, s->now_s);
+}
+
+/* Sends requests to a server. `result` is the counter of their status, or HAP_SCUR if they are still waiting. */
+static void shop_send(struct shop *s, size_t server, enum hap_number result, int64_t count)
+{
+	const size_t rows[] = { server, BACKEND, FRONTEND };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		int64_t *numbers = s->numbers[rows[i]];
+		numbers[HAP_STOT] += count;
+		numbers[result] += count;
+		if (result != HAP_SCUR) {
+			numbers[HAP_REQ_TOT] += count;
+			numbers[HAP_BOUT] += 100 * count;
+		}
+	}
+}
+
+static void shop_send_all(struct shop *s, enum hap_number result, int64_t each)
+{
+	for (size_t i = 0; i < SERVERS; i++)
+		shop_send(s, i, result, each);
+}
+
+/* It has worked for an hour, and is polled twice. */
+static void shop_open(struct shop *s)
+{
+	s->history = history_new();
+	s->started_s = -3600;
+	shop_send_all(s, HAP_HRSP_2XX, 7200);
+	shop_poll(s, 0);
+	shop_send_all(s, HAP_HRSP_2XX, 20);
+	shop_poll(s, 10);
+	assert_int_equal(s->judged.problems->verdict, SEVERITY_OK);
+}
+
+static void shop_close(struct shop *s)
+{
+	judged_done(&s->judged);
+	history_free(s->history);
+}
+
+static void assert_service(const struct shop *s, enum hop_state state, enum hop_kind root)
+{
+	const struct path *path = s->judged.problems->path;
+	const uint32_t service = path_service(path, "shop");
+	assert_int_equal(path_hop(path, service)->state, state);
+	assert_int_equal(path_hop(path, path_root_cause(path, service))->kind, root);
+}
+
+static void errors_degrade_a_service_until_nearly_all_requests_fail(void **state)
+{
+	static const struct {
+		int64_t good, bad;
+		enum severity severity;
+		enum hop_state state;
+		const char *text;
+	} rows[] = {
+		{ 1000, 1, SEVERITY_OK, HOP_OK, NULL },
+		{ 175, 5, SEVERITY_WARNING, HOP_DEGRADED,
+		  "15 of 600 requests failed in the last 20s" },
+		{ 60, 20, SEVERITY_CRITICAL, HOP_DEGRADED, "60 of 300" },
+		{ 0, 3, SEVERITY_CRITICAL, HOP_DOWN, "9 of 9" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		shop_send_all(&s, HAP_HRSP_2XX, rows[i].good);
+		shop_send_all(&s, HAP_HRSP_5XX, rows[i].bad);
+		shop_poll(&s, 10);
+		const struct problem *p = assert_judged(&s.judged, PROBLEM_APPLICATION_ERRORS,
+							rows[i].severity, rows[i].text);
+		assert_service(&s, rows[i].state, HOP_SERVICE);
+		if (p != NULL) {
+			assert_mentions(p->command, "ssh node1");
+			assert_mentions(p->command, "shop/[^ ]+ [^ ]+ 5");
+		}
+		shop_close(&s);
+	}
+}
+
+static void errors_that_have_ended_are_a_warning_and_the_service_is_up(void **state)
+{
+	struct shop s = { 0 };
+	shop_open(&s);
+	shop_send_all(&s, HAP_HRSP_2XX, 60);
+	shop_send_all(&s, HAP_HRSP_5XX, 20);
+	shop_poll(&s, 10);
+	shop_send_all(&s, HAP_HRSP_2XX, 20);
+	shop_poll(&s, 10);
+	assert_true(assert_judged(&s.judged, PROBLEM_APPLICATION_ERRORS, SEVERITY_WARNING,
+				  "succeeding again")
+			    ->over);
+	assert_service(&s, HOP_OK, HOP_SERVICE);
+	shop_close(&s);
+}
+
+static void client_errors_are_critical_if_they_have_replaced_all_successes(void **state)
+{
+	struct shop s = { 0 };
+	shop_open(&s);
+	shop_send_all(&s, HAP_HRSP_4XX, 20);
+	shop_poll(&s, 10);
+	assert_mentions(
+		assert_judged(&s.judged, PROBLEM_CLIENT_ERRORS, SEVERITY_CRITICAL, NULL)->command,
+		"[^ ]+ 4");
+	assert_service(&s, HOP_DOWN, HOP_SERVICE);
+	shop_close(&s);
+}
+
+static void a_server_that_alone_is_bad_is_the_root_cause(void **state)
+{
+	static const struct {
+		enum hap_number result;
+		int64_t idle_s;
+		const char *text;
+	} rows[] = {
+		{ HAP_HRSP_4XX, 0, "20 of 20 requests, against 0 of 40" },
+		{ HAP_SCUR, 8, "its responses take 10s" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		for (size_t k = 0; k < SERVERS; k++)
+			shop_send(&s, k, k == 1 ? rows[i].result : HAP_HRSP_2XX, 20);
+		s.numbers[1][HAP_LASTSESS] = rows[i].idle_s;
+		shop_poll(&s, 10);
+		assert_string_equal(assert_judged(&s.judged, PROBLEM_SERVER_OUTLIER,
+						  SEVERITY_WARNING, rows[i].text)
+					    ->subject,
+				    "shop/node2");
+		assert_service(&s, HOP_DEGRADED, HOP_SERVER);
+		shop_close(&s);
+	}
+}
+
+static void servers_that_have_stopped_responding_are_named_or_counted(void **state)
+{
+	static const char *const texts[SERVERS] = { "server node1 accepts", "2 of 3 servers accept",
+						    "the servers accept" };
+	for (size_t last = 0; last < SERVERS; last++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		for (size_t k = 0; k < SERVERS; k++)
+			shop_send(&s, k, k <= last ? HAP_SCUR : HAP_HRSP_2XX, 20);
+		shop_poll(&s, 10);
+		const struct problem *p = assert_judged(&s.judged, PROBLEM_ANSWERS_STOPPED,
+							SEVERITY_CRITICAL, texts[last]);
+		assert_int_equal(p->said.some, 20 * (last + 1));
+		assert_int_equal(p->said.all, 60);
+		if (last == 0)
+			assert_mentions(p->command, "server-maint shop/node1");
+		shop_close(&s);
+	}
+}
+
+static void a_frontend_was_full_if_its_peak_has_just_reached_the_limit(void **state)
+{
+	static const struct {
+		int64_t peak_before, peak;
+		bool was_full;
+	} rows[] = { { 50, 100, true }, { 50, 99, false }, { 100, 100, false } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .numbers[FRONTEND] = {
+					  [HAP_SLIM] = 100, [HAP_SMAX] = rows[i].peak_before } };
+		shop_open(&s);
+		s.numbers[FRONTEND][HAP_SMAX] = rows[i].peak;
+		shop_poll(&s, 10);
+		const struct problem *p = judge_first(&s.judged, PROBLEM_FRONTEND_FULL_BRIEFLY);
+		assert_mentions(p == NULL ? NULL : p->command,
+				rows[i].was_full ? "ssh node1 ss -tn" : NULL);
+		shop_close(&s);
+	}
+}
+
+/* Another load balancer that only checks the port fails a handshake each time. */
+static void failed_handshakes_count_if_they_are_many_and_unusual(void **state)
+{
+	static const struct {
+		int64_t failed_before, failed, good;
+		enum severity severity;
+	} rows[] = {
+		{ 0, 40, 0, SEVERITY_CRITICAL }, { 0, 40, 60, SEVERITY_WARNING },
+		{ 0, 40, 1000, SEVERITY_OK },    { 0, 10, 0, SEVERITY_OK },
+		{ 7200, 40, 0, SEVERITY_OK },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .numbers[FRONTEND][HAP_TLS_FAILURES] = rows[i].failed_before };
+		shop_open(&s);
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += rows[i].failed;
+		s.numbers[FRONTEND][HAP_TLS_SESSIONS] += rows[i].good;
+		shop_poll(&s, 10);
+		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, "40 of");
+		shop_close(&s);
+	}
+}
+
+static void connections_that_are_cut_after_as_long_as_the_timeout_were_idle(void **state)
+{
+	static const struct {
+		int64_t cut_of_60, lasted_ms;
+		bool were_idle;
+	} rows[] = { { 40, 29000, true }, { 40, 500, false }, { 20, 29000, false } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = {
+			.is_tcp = true,
+			.host = "host\tnode1\tunknown\trunning\t\t\nproxy\tshop\t\t\t0\t30000\n"
+		};
+		shop_open(&s);
+		s.numbers[BACKEND][HAP_CLI_ABRT] = rows[i].cut_of_60;
+		s.numbers[BACKEND][HAP_TTIME] = rows[i].lasted_ms;
+		shop_poll(&s, 10);
+		assert_int_equal(judge_first(&s.judged, PROBLEM_IDLE_TIMEOUT) != NULL,
+				 rows[i].were_idle);
+		shop_close(&s);
+	}
+}
+
+static void traffic_that_does_not_return_after_a_reload_is_an_outage(void **state)
+{
+	for (int returns = 0; returns <= 1; returns++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		memset(s.numbers, 0, sizeof(s.numbers));
+		s.started_s = s.now_s;
+		shop_poll(&s, 1);
+		assert_no_problem(&s.judged, "traffic-stopped");
+		shop_send_all(&s, HAP_HRSP_2XX, returns);
+		shop_poll(&s, 10);
+		assert_judged(&s.judged, PROBLEM_TRAFFIC_STOPPED,
+			      returns ? SEVERITY_OK : SEVERITY_CRITICAL, "reloaded");
+		shop_close(&s);
+	}
+}
+
+static void a_rule_that_has_denied_everything_since_the_start_is_an_outage(void **state)
+{
+	static const struct {
+		int64_t denied;
+		enum hap_number status;
+		int64_t uptime_s;
+		enum severity severity;
+	} rows[] = {
+		{ 30, HAP_HRSP_4XX, 10, SEVERITY_CRITICAL },
+		{ 10, HAP_HRSP_4XX, 10, SEVERITY_OK },
+		{ 30, HAP_HRSP_4XX, 3600, SEVERITY_OK },
+		{ 30, HAP_HRSP_5XX, 10, SEVERITY_OK }, /* a maintenance page */
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .history = history_new(), .started_s = -rows[i].uptime_s };
+		int64_t *numbers = s.numbers[FRONTEND];
+		numbers[HAP_STOT] = numbers[HAP_REQ_TOT] = numbers[HAP_DREQ] =
+			numbers[rows[i].status] = rows[i].denied;
+		shop_poll(&s, 0);
+		shop_poll(&s, 2);
+		assert_judged(&s.judged, PROBLEM_REQUESTS_DENIED, rows[i].severity, NULL);
+		shop_close(&s);
+	}
+}
+
+static void a_limit_that_delays_clients_explains_a_failed_probe(void **state)
+{
+	struct shop s = { 0 };
+	shop_open(&s);
+	s.numbers[FRONTEND][HAP_RATE] = s.numbers[FRONTEND][HAP_RATE_LIM] = 5;
+	s.probes = "probe\thttp://192.0.2.1/\tshop\t0\ttimed out\n";
+	shop_poll(&s, 10);
+	assert_mentions(
+		assert_judged(&s.judged, PROBLEM_RATE_LIMITED, SEVERITY_CRITICAL, "only 5 new")
+			->evidence,
+		"rate=5");
+	assert_cause(&s.judged, judged_find(&s.judged, "probe-failed", "shop"), "rate-limited",
+		     "shop");
+	shop_close(&s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(errors_degrade_a_service_until_nearly_all_requests_fail),
+		cmocka_unit_test(errors_that_have_ended_are_a_warning_and_the_service_is_up),
+		cmocka_unit_test(client_errors_are_critical_if_they_have_replaced_all_successes),
+		cmocka_unit_test(a_server_that_alone_is_bad_is_the_root_cause),
+		cmocka_unit_test(servers_that_have_stopped_responding_are_named_or_counted),
+		cmocka_unit_test(a_frontend_was_full_if_its_peak_has_just_reached_the_limit),
+		cmocka_unit_test(failed_handshakes_count_if_they_are_many_and_unusual),
+		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),
+		cmocka_unit_test(traffic_that_does_not_return_after_a_reload_is_an_outage),
+		cmocka_unit_test(a_rule_that_has_denied_everything_since_the_start_is_an_outage),
+		cmocka_unit_test(a_limit_that_delays_clients_explains_a_failed_probe),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
