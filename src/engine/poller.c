@@ -36,6 +36,7 @@ struct poller {
 	enum fetch_failure round_failure; /* of the hosts that have failed in this round */
 
 	struct hosts hosts;
+	enum { SKIP_UNUSED, SKIP_DUE, SKIP_DONE } skip; /* see poller_skips_host() */
 	struct timing timing;
 	struct timer timer;
 
@@ -377,9 +378,35 @@ static void poller_set_section(struct poller *poller, struct section *section)
 	poller->ahead_ms = poller_wall_ahead_ms();
 }
 
+/* A node that has just booted says that the whole cluster is starting. Later polls correct that, but a single reading has to ask another
+ * host. It comes back to this one if all others fail. */
+static bool poller_skips_host(const struct poller *poller, const struct section *section)
+{
+	return poller->options.once && poller->skip == SKIP_UNUSED &&
+	       poller->source.host_count > 1 && section->kind == SECTION_PACEMAKER &&
+	       pcmk_is_starting(section->data.pacemaker);
+}
+
+static void poller_skip_host(struct poller *poller)
+{
+	poller->skip = SKIP_DONE;
+	section_unref(poller->beside);
+	poller->beside = NULL;
+	hosts_begin_round(&poller->hosts);
+	hosts_use(&poller->hosts, &poller->source,
+		  (poller->hosts.at + 1) % poller->source.host_count, clock_mono_ms());
+	poller_host_changed(poller);
+	poller_begin_full(poller);
+}
+
 static void poller_on_section(void *user, struct section *section)
 {
 	struct poller *poller = user;
+	if (poller_skips_host(poller, section)) {
+		poller->skip = SKIP_DUE;
+		section_unref(section);
+		return;
+	}
 	const struct collector *collector = collector_for(section->kind);
 	bool quick = poller->source.quick;
 	if (quick)
@@ -482,7 +509,9 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 	poller->timing.ended_ms = clock_mono_ms();
 	bool owes = poller->timing.owes_whole && poller->timing.watched && !poller->timing.untold;
 	bool due = poller->timing.nudged || owes;
-	if (quick && end->reason != NULL) {
+	if (poller->skip == SKIP_DUE) {
+		poller_skip_host(poller);
+	} else if (quick && end->reason != NULL) {
 		poller_quick_failed(poller, end);
 	} else if (end->reason == NULL && timing_is_whole_wanted(&poller->timing)) {
 		poller_begin_full(poller);
