@@ -3,6 +3,7 @@
 
 #include "rules/interrupted.h"
 
+#include "network/network.h"
 #include "path/graph.h"
 #include "rules/context.h"
 #include "rules/resource_facts.h"
@@ -10,6 +11,9 @@
 
 /* A VIP moves in less, and a client's retransmission bridges that. */
 #define UNNOTICED_MS 2000
+
+/* What is stopped this soon after a fencing was lost with the node. */
+#define RECOVERY_MS 60000
 
 /* `subject` is the resource of the hop, or its group. */
 static void interrupted_add(struct rule_context *ctx, uint32_t root, const char *subject)
@@ -63,4 +67,29 @@ void interrupted_report(struct rule_context *ctx)
 						   path_is_in_transition(ctx->path, service->root)))
 			interrupted_check(ctx, service->root);
 	}
+}
+
+static bool interrupted_is_unheld(const struct cluster *c, size_t leaf)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->vip != CLUSTER_NONE && c->vips[vip->vip].resource == leaf)
+			return vip->holding == HOLDING_NONE;
+	}
+	return false;
+}
+
+bool interrupted_is_vip_lost(const struct rule_context *ctx, size_t leaf)
+{
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+	if (ctx->history == NULL || !cib_is_address_agent(r->agent))
+		return false;
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, NULL);
+	if (fenced != NULL && ctx->status_ms >= 0 &&
+	    fenced->completed.ms >= ctx->status_ms - RECOVERY_MS)
+		return true;
+	const int64_t seen_ms = rules_seen_ms(ctx, resource_facts_id(r));
+	return seen_ms >= 0 && ctx->now_ms - seen_ms >= UNNOTICED_MS &&
+	       interrupted_is_unheld(ctx->cluster, leaf);
 }

@@ -5,7 +5,13 @@
 
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+
 struct rule_context;
 
 /* The last part of rule_resource_stopped(): reports those that no problem explains yet. */
 void interrupted_report(struct rule_context *ctx);
+
+/* Whether a stopped leaf is a VIP that clients miss, so that there is no move or reprobe to wait out. */
+bool interrupted_is_vip_lost(const struct rule_context *ctx, size_t leaf);

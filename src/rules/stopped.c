@@ -279,6 +279,7 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	bool has_no_node =
 		needed == CLUSTER_NONE && no_node_can_take(ctx, i, PLACE_RUNNING, &nowhere);
 	if (!has_no_node && stopped_find_recovered(ctx, i) == NULL &&
+	    !interrupted_is_vip_lost(ctx, i) &&
 	    resource_facts_may_be_moving(ctx, resource_facts_id(r), failure))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
@@ -631,5 +632,8 @@ void rule_resource_stopped(struct rule_context *ctx)
 			stopped_add_starting(ctx, ctx->resources.abnormal[k]);
 	}
 	stopped_explain_following(ctx);
+	size_t added = ctx->count;
 	interrupted_report(ctx);
+	for (; added < ctx->count; added++)
+		stopped_explain(ctx, &ctx->items[added], false);
 }

@@ -17,6 +17,7 @@ struct moment {
 	const char *node;
 	bool is_standby; /* n1 */
 	bool is_disabled; /* the VIP */
+	int64_t fenced_s; /* n1 was, so long before the first moment; 0: never */
 };
 
 #define AT(seconds, ip_, app_, node_) \
@@ -41,6 +42,9 @@ static struct builder *build(const struct moment *m)
 		builder_resource(b, group, PCMK_PRIMITIVE, "ip", "ocf:heartbeat:IPaddr2");
 	struct pcmk_resource *app =
 		builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:app");
+	if (m->fenced_s > 0)
+		builder_fencing(b, "n1", "success")->completed.ms =
+			BUILDER_NOW_MS - m->fenced_s * 1000;
 	if (m->is_disabled)
 		ip->target_role = "Stopped";
 	if (m->ip != PCMK_ROLE_STOPPED)
@@ -91,6 +95,19 @@ static void a_reprobe_is_no_interruption(void **state)
 		assert_false(
 			is_critical(history, &(struct moment){ AT(s, STARTED, STOPPED, "n1") }));
 	history_free(history);
+}
+
+static void a_vip_that_was_lost_with_its_node_is_critical_at_once(void **state)
+{
+	for (int64_t ago_s = 5; ago_s <= 500; ago_s *= 100) {
+		struct history *history = history_new();
+		assert_false(is_critical(history, &move[0]));
+		assert_int_equal(
+			is_critical(history, &(struct moment){ AT(1, STOPPED, STOPPED, NULL),
+							       .fenced_s = ago_s }),
+			ago_s == 5);
+		history_free(history);
+	}
 }
 
 static void a_cold_start_says_what_clients_wait_for(void **state)
@@ -147,6 +164,7 @@ int main(void)
 		cmocka_unit_test(a_move_is_critical_from_its_third_second_until_all_has_started),
 		cmocka_unit_test(a_quick_move_after_a_quiet_time_is_no_alarm),
 		cmocka_unit_test(a_reprobe_is_no_interruption),
+		cmocka_unit_test(a_vip_that_was_lost_with_its_node_is_critical_at_once),
 		cmocka_unit_test(a_cold_start_says_what_clients_wait_for),
 		cmocka_unit_test(the_reason_of_the_move_is_the_cause),
 		cmocka_unit_test(a_slow_start_is_downtime),
