@@ -204,7 +204,7 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 		vec_give(&list->documents, sizeof(struct past_document), list->arena);
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
-	opened->past.stamp = list->stamp;
+	opened->past.stamp = store->stamp_document == NULL ? 0 : list->stamp;
 	past_find_span(&opened->past, list->until_ms);
 	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;
@@ -316,6 +316,9 @@ void past_settle(struct past *past, int64_t budget_us)
 	struct vec all = { 0 };
 	int64_t end_us = clock_mono_us() + budget_us;
 	size_t after = SIZE_MAX;
+	/* A recording has no scheduler inputs. */
+	if (past->watched)
+		return;
 	/* The newest first: users look at these most. */
 	for (size_t i = past->document_count; i-- > 0;) {
 		const struct past_document *document = &past->documents[i];
@@ -414,6 +417,14 @@ void past_cut(struct past *past, int64_t until_ms)
 	past->until_ms = horizon_ms;
 }
 
+uint64_t past_stamp_document(const struct past *past, size_t index)
+{
+	const struct opened *opened = (const struct opened *)past;
+	const struct past_document *document = &past->documents[index];
+	return hash_mix(opened->store->stamp_document(opened->state, document->number),
+			(uint64_t)document->at_ms);
+}
+
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
 		     struct error *err)
 {
@@ -440,7 +451,11 @@ void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
 		       void *user)
 {
 	const struct opened *opened = (const struct opened *)past;
-	const struct numbers_taker taker = { .traffic = take, .failed = take_failed, .user = user };
+	const struct numbers_taker taker = { .traffic = take,
+					     .failed = take_failed,
+					     .backends_only = true,
+					     .stash = past->stash,
+					     .user = user };
 	if (opened->store->read_numbers != NULL)
 		opened->store->read_numbers(opened->state, from_ms, to_ms, &taker);
 }

@@ -47,6 +47,9 @@ struct segment {
 	uint64_t read; /* value of recording.reads when it was last read */
 	int64_t begun_ms; /* time of its first record */
 	uint64_t stamp; /* of the recording up to its end */
+	uint64_t own_stamp;
+	bool is_checked; /* for `is_intact` */
+	bool is_intact;
 };
 
 /* The position of a document. */
@@ -56,6 +59,7 @@ struct place {
 	enum recording_form form;
 	int64_t at_ms; /* in the record */
 	int64_t moved_ms; /* how much later the document counts */
+	uint64_t sums; /* recording.sums at its record */
 };
 
 /* Whether a source answers. Its name is the same in all segments. */
@@ -69,6 +73,7 @@ struct voice {
 struct recording {
 	struct vec segments; /* struct segment * */
 	uint64_t reads;
+	uint64_t sums; /* hash of the times and checksums in the current segment so far */
 	struct vec places; /* struct place */
 	struct vec last; /* int64_t: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
@@ -420,17 +425,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	store_add_kept(list, &document);
 	VEC_ADD(&recording->places, struct place,
 		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
-		.form = source.form, .at_ms = record->wall_ms);
-}
-
-/* The time of the inode shows any change of the file, also if its size and the time of its contents are restored. */
-static uint64_t recording_stamp_file(uint64_t stamp, const struct segment *segment)
-{
-	struct stat st = { 0 };
-	(void)fstat(segment->fd, &st);
-	stamp = hash_mix(hash_text(stamp, segment->path), (uint64_t)st.st_ino);
-	stamp = hash_mix(stamp, (uint64_t)st.st_size);
-	return hash_mix(hash_mix(stamp, (uint64_t)st.st_ctim.tv_sec), (uint64_t)st.st_ctim.tv_nsec);
+		.form = source.form, .at_ms = record->wall_ms, .sums = recording->sums);
 }
 
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
@@ -441,7 +436,7 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
-	list->stamp = recording_stamp_file(list->stamp, segment);
+	const uint64_t file_stamp = segments_stamp_file(segment->fd);
 	const struct scanner_input input = { segments_read_file, &segment->fd };
 	struct reader *reader = segment->reader = reader_open(&input, err);
 	if (reader == NULL) {
@@ -450,12 +445,15 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	}
 	VEC_PUSH(&recording->segments, struct segment *, segment);
 	const struct reader_record *records = reader_records(reader, &count);
+	recording->sums = 0;
 	for (size_t i = 0; i < count; i++) {
 		const struct record *record = &records[i].record;
-		list->stamp = hash_mix(hash_mix(list->stamp, record->payload_sum),
-				       (uint64_t)record->wall_ms);
+		recording->sums = hash_mix(hash_mix(recording->sums, record->payload_sum),
+					   (uint64_t)record->wall_ms);
 		recording_add_record(recording, list, reader, i, record);
 	}
+	segment->own_stamp = reader_stamp(reader, file_stamp);
+	list->stamp = hash_mix(hash_text(list->stamp, path), segment->own_stamp);
 	segment->begun_ms = count == 0 ? INT64_MAX : records[0].record.wall_ms;
 	segment->stamp = list->stamp;
 	if (reader_lost_bytes(reader) > 0)
@@ -581,13 +579,28 @@ static uint64_t recording_stamp_until(const void *user, int64_t until_ms)
 	return stamp;
 }
 
+/* The last segment changes all the time. If it is intact, the checksums up to a document identify it. */
+static uint64_t recording_stamp_document(void *user, size_t number)
+{
+	struct recording *recording = user;
+	const struct place *place = recording_place(recording, number);
+	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
+	if (place->segment == recording->segments.count - 1 && !segment->is_checked) {
+		segment->is_checked = true;
+		segment->is_intact = recording_open_segment(recording, segment, NULL) &&
+				     reader_is_intact(segment->reader);
+	}
+	return segment->is_intact ? place->sums : hash_mix(segment->own_stamp, place->sums);
+}
+
 static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 				   const struct numbers_taker *taker)
 {
 	struct recording *recording = user;
 	VEC_FOREACH (struct segment *, segment, &recording->segments) {
 		if (recording_open_segment(recording, *segment, NULL))
-			numbers_read_open((*segment)->reader, from_ms, to_ms, taker);
+			numbers_read_open((*segment)->reader, (*segment)->own_stamp, from_ms, to_ms,
+					  taker);
 	}
 }
 
@@ -607,6 +620,7 @@ const struct past_store past_store_recording = {
 	.peek = recording_peek,
 	.read_changes = recording_read_changes,
 	.stamp_until = recording_stamp_until,
+	.stamp_document = recording_stamp_document,
 	.read_numbers = recording_read_numbers,
 	.free = recording_free,
 	.watched = true,

@@ -45,11 +45,12 @@ struct past_store {
 			   struct error *err);
 	/* The same, but packed if the store has it so; NULL: nothing is packed. */
 	bool (*read_packed)(void *state, size_t number, struct bytes *out, struct error *err);
-	/* As past_peek(), past_read_changes() and past_cut() need them; NULL: the store is no recording. */
+	/* As past_peek(), past_read_changes(), past_cut() and past_stamp_document() need them; NULL: the store is no recording. */
 	const struct bytes *(*peek)(void *state, size_t number, struct bytes *room,
 				    struct error *err);
 	bool (*read_changes)(void *state, size_t before, size_t number, struct bytes *out);
 	uint64_t (*stamp_until)(const void *state, int64_t until_ms);
+	uint64_t (*stamp_document)(void *state, size_t number);
 	/* Passes the counters of this time to `taker`; NULL: the store has no numbers. */
 	void (*read_numbers)(void *state, int64_t from_ms, int64_t to_ms,
 			     const struct numbers_taker *taker);

@@ -3,6 +3,9 @@
 
 #include "cache/cache.h"
 
+#include <dirent.h>
+#include <fcntl.h>
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/log.h"
 #include "base/program.h"
@@ -18,6 +22,8 @@
 #include "files/whole_file.h"
 
 #define ENTRY_MAX ((size_t)16 << 20)
+/* Longer than a part is of use to reports of the last month. */
+#define PART_DAYS 40
 
 /* After "sudo -E", the home directory is that of a user who must neither read nor forge root's results. */
 static bool cache_is_own(const char *path)
@@ -34,8 +40,7 @@ static bool cache_enter(struct bytes *path, const char *name, bool creates)
 	return (may_create && mkdir(path->data, 0700) == 0) || cache_is_own(path->data);
 }
 
-/* Sets the file of a key. False if there is no directory for it. */
-static bool cache_find_file(const struct bytes *key, bool creates, struct bytes *path)
+static bool cache_find_directory(bool creates, struct bytes *path)
 {
 	const char *xdg = text_or(getenv("XDG_CACHE_HOME"), "");
 	const char *home = text_or(getenv("HOME"), "");
@@ -43,8 +48,14 @@ static bool cache_find_file(const struct bytes *key, bool creates, struct bytes 
 	if (!has_xdg && home[0] != '/')
 		return false;
 	bytes_append_string(path, has_xdg ? xdg : home);
-	if ((!has_xdg && !cache_enter(path, ".cache", creates)) ||
-	    !cache_enter(path, "holter", creates))
+	return (has_xdg || cache_enter(path, ".cache", creates)) &&
+	       cache_enter(path, "holter", creates);
+}
+
+/* Sets the file of a key. False if there is no directory for it. */
+static bool cache_find_file(const struct bytes *key, bool creates, struct bytes *path)
+{
+	if (!cache_find_directory(creates, path))
 		return false;
 	bytes_printf(path, "/%02" PRIu32, hash_bytes(key->data, key->len) % CACHE_ENTRIES);
 	return true;
@@ -77,19 +88,14 @@ static bool cache_read_result(const struct bytes *key, const struct bytes *file,
 	return found;
 }
 
-bool cache_get(const struct bytes *key, struct bytes *out)
+static bool cache_load(const char *path, const struct bytes *key, struct bytes *out)
 {
-	struct bytes path = { 0 };
 	struct bytes file = { 0 };
 	struct error none;
-	const bool found = program_self() != NULL && cache_find_file(key, false, &path) &&
-			   cache_is_own(path.data) &&
-			   whole_file_read(path.data, ENTRY_MAX, &file, &none) &&
+	const bool found = program_self() != NULL && cache_is_own(path) &&
+			   whole_file_read(path, ENTRY_MAX, &file, &none) &&
 			   cache_read_result(key, &file, out);
-	if (found)
-		log_info("the result is from the cache: %s", path.data);
 	bytes_done(&file);
-	bytes_done(&path);
 	return found;
 }
 
@@ -102,18 +108,106 @@ static bool cache_write_file(const char *path, const struct bytes *entry, struct
 	return whole_file_end(&file, 0600, WHOLE_FILE_BRIEF, err);
 }
 
-void cache_put(const struct bytes *key, const struct bytes *result)
+static void cache_store(const char *path, const struct bytes *key, const struct bytes *result)
 {
-	struct bytes path = { 0 };
 	struct bytes entry = { 0 };
 	struct error err;
 	if (result->len == 0)
 		return;
 	cache_write_head(key, result->data, result->len, &entry);
 	bytes_append(&entry, result->data, result->len);
-	if (entry.len <= ENTRY_MAX && cache_find_file(key, true, &path) &&
-	    !cache_write_file(path.data, &entry, &err))
+	if (entry.len <= ENTRY_MAX && !cache_write_file(path, &entry, &err))
 		log_info("the result is not cached: %s", err.text);
 	bytes_done(&entry);
+}
+
+bool cache_get(const struct bytes *key, struct bytes *out)
+{
+	struct bytes path = { 0 };
+	const bool found = cache_find_file(key, false, &path) && cache_load(path.data, key, out);
+	if (found)
+		log_info("the result is from the cache: %s", path.data);
 	bytes_done(&path);
+	return found;
+}
+
+void cache_put(const struct bytes *key, const struct bytes *result)
+{
+	struct bytes path = { 0 };
+	if (cache_find_file(key, true, &path))
+		cache_store(path.data, key, result);
+	bytes_done(&path);
+}
+
+static bool cache_find_parts(bool creates, struct bytes *path)
+{
+	return cache_find_directory(creates, path) && cache_enter(path, "parts", creates);
+}
+
+/* Sets the file and the whole key of a part. False if there is no directory for it. */
+static bool cache_find_part(const struct cache_parts *parts, const struct stash_key *of,
+			    bool creates, struct bytes *path, struct bytes *key)
+{
+	const struct bytes *context = &parts->context;
+	if (!cache_find_parts(creates, path))
+		return false;
+	bytes_printf(path, "/%08" PRIx32 "-%s-%" PRId64, hash_bytes(context->data, context->len),
+		     of->kind, of->at_ms);
+	bytes_printf(key, "%s %" PRId64 " %" PRIx64 "\n", of->kind, of->at_ms, of->inputs);
+	bytes_append(key, context->data, context->len);
+	return true;
+}
+
+static bool cache_get_part(void *user, const struct stash_key *of, struct bytes *out)
+{
+	struct bytes path = { 0 };
+	struct bytes key = { 0 };
+	const bool found =
+		cache_find_part(user, of, false, &path, &key) && cache_load(path.data, &key, out);
+	bytes_done(&key);
+	bytes_done(&path);
+	return found;
+}
+
+static void cache_put_part(void *user, const struct stash_key *of, const struct bytes *entry)
+{
+	struct cache_parts *parts = user;
+	struct bytes path = { 0 };
+	struct bytes key = { 0 };
+	if (cache_find_part(parts, of, true, &path, &key)) {
+		cache_store(path.data, &key, entry);
+		parts->has_grown = true;
+	}
+	bytes_done(&key);
+	bytes_done(&path);
+}
+
+void cache_parts_begin(struct cache_parts *parts)
+{
+	*parts = (struct cache_parts){ .stash = { cache_get_part, cache_put_part, parts } };
+}
+
+static void cache_delete_old_parts(const char *path)
+{
+	const int64_t oldest_s = clock_wall_ms() / CLOCK_SECOND_MS - PART_DAYS * CLOCK_DAY_S;
+	DIR *dir = opendir(path);
+	if (dir == NULL)
+		return;
+	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
+		struct stat st;
+		if (fnmatch("[0-9a-f]*-[a-z]*-*[0-9]", entry->d_name, 0) == 0 &&
+		    fstatat(dirfd(dir), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
+		    st.st_mtime < oldest_s)
+			(void)unlinkat(dirfd(dir), entry->d_name, 0);
+	}
+	closedir(dir);
+}
+
+void cache_parts_end(struct cache_parts *parts)
+{
+	struct bytes path = { 0 };
+	if (parts->has_grown && cache_find_parts(false, &path))
+		cache_delete_old_parts(path.data);
+	bytes_done(&path);
+	bytes_done(&parts->context);
 }

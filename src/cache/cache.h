@@ -3,17 +3,32 @@
 
 /* Results that took long to compute, in $XDG_CACHE_HOME/holter (else ~/.cache/holter). An entry is found only by the build of holter
  * that stored it, and with exactly the same key: so the key must hold everything that the result depends on. A cache that is missing,
- * damaged, not writable or another user's is no error. It has CACHE_ENTRIES files at most, and a new entry may replace any other. */
+ * damaged, not writable or another user's is no error. */
 
 #pragma once
 
 #include <stdbool.h>
 
-struct bytes;
+#include "base/bytes.h"
+#include "stash/stash.h"
 
+/* Final results share this many files: a new one may replace any other. */
 #define CACHE_ENTRIES 32
 
 /* Appends the result to `out`. False if there is none. */
 bool cache_get(const struct bytes *key, struct bytes *out);
 
 void cache_put(const struct bytes *key, const struct bytes *result);
+
+/* Intermediate results, in the subdirectory "parts". */
+struct cache_parts {
+	struct stash stash;
+	struct bytes context; /* what they all depend on, besides their keys; the caller fills it */
+	bool has_grown;
+};
+
+/* `parts` must not move. */
+void cache_parts_begin(struct cache_parts *parts);
+
+/* If parts were added, deletes those that were written more than 40 days ago. */
+void cache_parts_end(struct cache_parts *parts);

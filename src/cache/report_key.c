@@ -17,6 +17,10 @@
 #include "model/application.h"
 #include "stored/state.h"
 
+/* These do not affect how a recording is read. */
+static const enum option_id output_options[] = { OPT_SINCE,  OPT_UNTIL,  OPT_MONTH,
+						 OPT_TARGET, OPT_FORMAT, OPT_TABLE };
+
 static void report_key_add_text(struct bytes *key, const char *text)
 {
 	if (text != NULL)
@@ -38,7 +42,11 @@ static void report_key_add_settings(struct bytes *key, const struct settings *se
 	struct bytes all = { 0 };
 	report_key_add_text(&all, cluster->name);
 	report_key_add_list(&all, settings->words, settings->word_count);
-	report_key_add_list(&all, settings->values, OPTION_COUNT);
+	const char *values[OPTION_COUNT];
+	memcpy(values, settings->values, sizeof(values));
+	for (size_t i = 0; i < ARRAY_SIZE(output_options); i++)
+		values[output_options[i]] = NULL;
+	report_key_add_list(&all, values, OPTION_COUNT);
 	for (size_t i = 0; cluster->config != NULL && i < CLUSTER_OPTION_COUNT; i++)
 		report_key_add_list(&all, cluster->config->values[i].items,
 				    cluster->config->values[i].count);
@@ -77,6 +85,13 @@ void report_key_write(const struct settings *settings, const struct past *past, 
 			bytes_printf(key, "silent %" PRId64 "\n", past->silences[i].from_ms);
 	}
 	report_key_add_list(key, past->notes, past->note_count);
+	for (size_t i = 0; i < ARRAY_SIZE(output_options); i++)
+		report_key_add_text(key, settings->values[output_options[i]]);
+	report_key_write_context(settings, key);
+}
+
+void report_key_write_context(const struct settings *settings, struct bytes *key)
+{
 	report_key_add_settings(key, settings);
 	report_key_add_text(key, setlocale(LC_CTYPE, NULL));
 	report_key_add_zone(key, zone_of_user(settings->arena));

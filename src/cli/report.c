@@ -158,7 +158,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 		is_json ? chosen_recording_path(settings, settings->words[0], &none) : NULL;
 	if (path != NULL)
 		report->sessions = numbers_read_sessions(path, report->from_ms, report->to_ms,
-							 settings->arena);
+							 past->stash, settings->arena);
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
 	const char *own = scene_cluster_name(past, settings->arena);
 	const char *recorded = is_json ? report->account->cluster : own;
@@ -250,14 +250,22 @@ static bool report_print(const struct settings *settings, struct request *reques
 	if (!report_find_span(settings, request, past, &request->from_ms, &request->to_ms, err))
 		return false;
 	past_cut(past, request->to_ms);
-	/* A report that ends now is never asked for again. */
+	/* A report that ends now is never asked for again, but its parts are. */
 	const bool ends_now = settings->word_count == 0 && request->to_ms >= now_ms;
 	/* The writer of workbooks refuses a terminal, so it must see it. */
 	const bool is_refused = strcmp(settings_text(settings, OPT_FORMAT), "xlsx") == 0 &&
 				isatty(STDOUT_FILENO) == 1;
-	if (past->stamp == 0 || past->document_count < CACHED_DOCUMENTS || ends_now || is_refused)
+	if (past->stamp == 0 || past->document_count < CACHED_DOCUMENTS)
 		return report_make(settings, request, past, stdout, err);
-	return report_print_cached(settings, request, past, err);
+	struct cache_parts parts;
+	cache_parts_begin(&parts);
+	report_key_write_context(settings, &parts.context);
+	past->stash = &parts.stash;
+	const bool ok = ends_now || is_refused ? report_make(settings, request, past, stdout, err)
+					       : report_print_cached(settings, request, past, err);
+	past->stash = NULL;
+	cache_parts_end(&parts);
+	return ok;
 }
 
 int report_run(const struct settings *settings)

@@ -116,6 +116,9 @@ static bool next_status_find_places(struct next_status *status)
 	status->places.count = 0;
 	for (const char *at = text; (at = memchr(at, '<', (size_t)(end - at))) != NULL; at++) {
 		enum element element = 0;
+		/* Most tags are operations, or the ends of resources and their histories. */
+		if (next_status_begins(at, end, "<op") || next_status_begins(at, end, "</r"))
+			continue;
 		if (next_status_begins(at, end, "<!"))
 			return false;
 		if (next_status_begins(at, end, "<nodes>") ||
@@ -405,6 +408,7 @@ static void next_status_keep_text(struct next_status *status, const struct chang
 		memcpy(status->text.data + changed[i].place->at, changed[i].text, changed[i].len);
 	if (same_places)
 		return;
+	next_status_move_places(status, changed, count);
 	bytes_reset(&status->text);
 	bytes_append(&status->text, text, len);
 }
@@ -432,7 +436,6 @@ static bool next_status_apply_changes(struct next_status *status, const struct s
 		return false;
 	next_status_replace_rows(status, changed, count, model);
 	next_status_keep_text(status, changed, count, text, len);
-	next_status_move_places(status, changed, count);
 	return true;
 }
 

@@ -38,6 +38,19 @@ static bool past_fetched_read_later(void *user, size_t number, int64_t at_ms, st
 	return past_store_recording.read_later(fetched->recording, number, at_ms, out, err);
 }
 
+static const struct bytes *past_fetched_peek(void *user, size_t number, struct bytes *room,
+					     struct error *err)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.peek(fetched->recording, number, room, err);
+}
+
+static bool past_fetched_read_changes(void *user, size_t before, size_t number, struct bytes *out)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.read_changes(fetched->recording, before, number, out);
+}
+
 static void past_fetched_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 				      const struct numbers_taker *taker)
 {
@@ -56,6 +69,8 @@ static void past_fetched_free(void *user)
 static const struct past_store store = {
 	.read = past_fetched_read,
 	.read_later = past_fetched_read_later,
+	.peek = past_fetched_peek,
+	.read_changes = past_fetched_read_changes,
 	.read_numbers = past_fetched_read_numbers,
 	.free = past_fetched_free,
 	.watched = true,

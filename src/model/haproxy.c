@@ -146,9 +146,15 @@ static bool is_same(const struct hap_row *a, const struct hap_row *b)
 
 static const char *key_of(struct arena *arena, const struct hap_row *row)
 {
-	return arena_printf(arena, "%d%s\x1f%s", (int)row->type,
-			    row->proxy == NULL ? "?" : row->proxy,
-			    row->name == NULL ? "?" : row->name);
+	const char *proxy = row->proxy == NULL ? "?" : row->proxy;
+	const char *name = row->name == NULL ? "?" : row->name;
+	const size_t name_size = strlen(name) + 1;
+	char *key = arena_alloc(arena, strlen(proxy) + name_size + 2);
+	key[0] = (char)('A' + row->type);
+	char *end = mempcpy(key + 1, proxy, strlen(proxy));
+	*end = '\x1f';
+	memcpy(end + 1, name, name_size);
+	return key;
 }
 
 static size_t find_by_key(struct hap_finder *f, const struct hap_row *row)

@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -53,8 +54,8 @@ const struct account_thing *account_find(const struct account *account, enum acc
 	return index == MAP_NONE ? NULL : (struct account_thing *)account->things.items + index;
 }
 
-static struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
-						 const char *name)
+struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
+					  const char *name)
 {
 	name = text_or(name, NO_NAME);
 	struct account_thing *things = account->things.items;
@@ -218,6 +219,15 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 {
 	account->looked_ms = at_ms;
 	account->within_ms = within_ms;
+}
+
+void account_look_back(struct account *account, int64_t at_ms)
+{
+	struct account_lookback *lookback = &account->lookback;
+	if (at_ms < account->begun_ms - CLOCK_SECOND_MS)
+		lookback->outside_ms = MAX(lookback->outside_ms, at_ms);
+	else
+		lookback->earliest_ms = MIN(lookback->earliest_ms, at_ms);
 }
 
 void account_set(struct account *account, enum account_kind kind, const char *name,

@@ -108,6 +108,12 @@ struct account_trigger {
 	char words[ACCOUNT_CAUSE_SIZE]; /* "" before the first */
 };
 
+/* The times that were passed to account_look_back(). */
+struct account_lookback {
+	int64_t earliest_ms; /* of those since the first look */
+	int64_t outside_ms; /* the latest one before it; 0: none */
+};
+
 /* Zero-initialise. */
 struct account {
 	struct vec things; /* struct account_thing, in the order of their appearance */
@@ -117,6 +123,7 @@ struct account {
 	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;
 	struct account_trigger trigger;
+	struct account_lookback lookback;
 	int64_t failed_ms; /* when something failed last; 0: before the first look */
 	char *cluster; /* its own name, as in the log of actions; NULL before the first look */
 	char *changed; /* last change of the configuration, as the cluster writes it; or NULL */
@@ -157,6 +164,10 @@ char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *so
 /* Sets the time of the states that are noted next. They had changed at most `within_ms` earlier; -1: unknown. A time before
  * the last change of a thing counts as the time of that change. */
 void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms);
+
+/* Call it with any time from a source that is compared with `begun_ms`, or with the last change of a thing: account_delta.h must know how
+ * much of the past a result depends on. CLOCK_UNKNOWN is ignored. */
+void account_look_back(struct account *account, int64_t at_ms);
 
 /* Sets the state of a thing. `cause` is for people; NULL if the thing is up, or unknown because it is not there. `place` may be NULL. */
 void account_set(struct account *account, enum account_kind kind, const char *name,
@@ -233,6 +244,10 @@ void account_align(const struct account *account, struct account_thing *service)
 /* Returns NULL if there is none. */
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,
 					 const char *name);
+
+/* A new thing is in an unknown state. The pointer is valid until the next one is added. */
+struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
+					  const char *name);
 
 /* Sum of its outages. */
 int64_t account_lost_ms(const struct account_thing *thing, bool planned);

@@ -124,6 +124,7 @@ static bool account_is_lost(const struct look *look, const struct pcmk_node *nod
 	size_t carrier = account_find_carrier(pacemaker, node);
 	if (carrier != SIZE_MAX)
 		return !pcmk_is_kept_stopped(pacemaker, carrier);
+	account_look_back(look->account, pcmk_fenced_ms(pacemaker, node->name, INT64_MAX));
 	return (was_known && known->state == ACCOUNT_DOWN) ||
 	       pcmk_is_lost(pacemaker, node, was_known ? known->since_ms - 1000 : INT64_MAX);
 }
@@ -165,7 +166,8 @@ static void account_read_node(struct look *look, const struct pcmk_node *node)
 	enum account_state state = account_node_state(look, node, &predicate);
 	/* It names the node, because the outages of its resources have the same cause. */
 	char cause[ACCOUNT_CAUSE_SIZE];
-	snprintf(cause, sizeof(cause), "%.100s %s", node->name, predicate);
+	if (state != ACCOUNT_UP)
+		snprintf(cause, sizeof(cause), "%.100s %s", node->name, predicate);
 	account_set(look->account, ACCOUNT_NODE, node->name, state,
 		    state == ACCOUNT_UP ? NULL : cause, NULL);
 	if (state == before || before == ACCOUNT_UNKNOWN)
@@ -240,8 +242,10 @@ static const struct pcmk_failure *account_find_failure(const struct look *look, 
 		const struct pcmk_failure *failure = &pacemaker->failures[i];
 		const char *name = pcmk_failed_name(failure);
 		bool known = failure->last_change.ms != CLOCK_UNKNOWN;
-		if (same_text(name, id) &&
-		    (node == NULL || failure->node == NULL || strcmp(failure->node, node) == 0) &&
+		if (!same_text(name, id))
+			continue;
+		account_look_back(look->account, failure->last_change.ms);
+		if ((node == NULL || failure->node == NULL || strcmp(failure->node, node) == 0) &&
 		    (!known || failure->last_change.ms >= since_ms))
 			return failure;
 	}

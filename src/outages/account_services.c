@@ -295,12 +295,13 @@ static void account_services_note_needs(const struct account *account, const str
 }
 
 /* When an outage began that is seen now. A HAProxy that was known to hang takes a service down only when the VIP comes to it. */
-static int64_t account_services_began_ms(const struct account *account, const struct entry *entry,
+static int64_t account_services_began_ms(struct account *account, const struct entry *entry,
 					 int64_t at_ms)
 {
 	int64_t since_ms = entry->since_ms > account->hung_ms ? entry->since_ms : at_ms;
 	if (entry->lasted_ms > 0)
 		since_ms = at_ms - entry->lasted_ms;
+	account_look_back(account, since_ms);
 	return since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms;
 }
 

@@ -16,12 +16,14 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "model/day.h"
+#include "recording/counted.h"
 #include "recording/failed_requests.h"
 #include "recording/normalize.h"
 #include "recording/operations.h"
 #include "recording/reader.h"
 #include "recording/segments.h"
 #include "recording/traffic.h"
+#include "stash/stash.h"
 
 #define NO_RECORD SIZE_MAX
 
@@ -38,6 +40,7 @@ struct walk {
 	const struct numbers_taker *taker;
 	struct vec sources; /* struct counted, by their numbers */
 	struct bytes text;
+	struct bytes *entry; /* gets the counters in place of the taker; or NULL */
 };
 
 static struct counted *numbers_source_at(struct walk *walk, uint16_t number)
@@ -64,31 +67,66 @@ static bool numbers_load_rows(struct walk *walk, struct counted *source)
 	source->arena = arena_new();
 	source->rows.count = 0;
 	source->known = source->document;
-	if (!numbers_read_text(walk, source->document)) {
+	const struct bytes *table = reader_peek(walk->reader, source->document, NULL);
+	if (table == NULL || table->len == 0) {
 		source->known = source->document = NO_RECORD;
 		return false;
 	}
-	traffic_read_rows(walk->text.data, walk->text.len, source->arena, &source->rows);
+	traffic_read_rows(table->data, table->len, source->arena, &source->rows);
+	return true;
+}
+
+static void numbers_pass_on(const struct numbers_taker *taker, const struct counted_record *record)
+{
+	if (record->items.count > 0)
+		taker->traffic(taker->user, record->haproxy, record->items.items,
+			       record->items.count);
+	if (taker->failed == NULL)
+		return;
+	VEC_FOREACH (const struct failed_requests, burst, &record->bursts)
+		taker->failed(taker->user, record->haproxy, burst);
+}
+
+static void numbers_keep_backends(struct vec *items)
+{
+	struct traffic *kept = items->items;
+	size_t count = 0;
+	VEC_FOREACH (const struct traffic, item, items) {
+		if (strcmp(item->name, "BACKEND") == 0)
+			kept[count++] = *item;
+	}
+	items->count = count;
+}
+
+/* False if the text that was read last is damaged, or not wanted. */
+static bool numbers_decode(struct walk *walk, struct counted *source, struct counted_record *record)
+{
+	const struct bytes *text = &walk->text;
+	const enum traffic_part part = traffic_read_part(text->data, text->len);
+	if ((walk->taker->backends_only && part == TRAFFIC_SERVERS) ||
+	    !numbers_load_rows(walk, source))
+		return false;
+	if (part == TRAFFIC_PART_COUNT)
+		return failed_requests_read(text->data, text->len, record->at_ms, source->arena,
+					    &record->bursts);
+	if (!traffic_read(text->data, text->len, &source->rows, record->at_ms, &record->items))
+		return false;
+	if (walk->taker->backends_only && part == TRAFFIC_PROXIES)
+		numbers_keep_backends(&record->items);
 	return true;
 }
 
 static void numbers_read_traffic(struct walk *walk, size_t index, struct counted *source,
 				 const char *haproxy, int64_t to_ms)
 {
-	struct vec items = { 0 };
-	struct vec bursts = { 0 };
-	if (!numbers_load_rows(walk, source) || !numbers_read_text(walk, index))
-		return;
-	if (traffic_read(walk->text.data, walk->text.len, &source->rows, to_ms, &items)) {
-		walk->taker->traffic(walk->taker->user, haproxy, items.items, items.count);
-	} else if (walk->taker->failed != NULL &&
-		   failed_requests_read(walk->text.data, walk->text.len, to_ms, source->arena,
-					&bursts)) {
-		VEC_FOREACH (const struct failed_requests, burst, &bursts)
-			walk->taker->failed(walk->taker->user, haproxy, burst);
+	struct counted_record record = { .at_ms = to_ms, .haproxy = haproxy };
+	if (numbers_read_text(walk, index) && numbers_decode(walk, source, &record)) {
+		if (walk->entry != NULL)
+			counted_write(&record, walk->entry);
+		else
+			numbers_pass_on(walk->taker, &record);
 	}
-	vec_done(&bursts);
-	vec_done(&items);
+	counted_done(&record);
 }
 
 static void numbers_read_operations(struct walk *walk, size_t index)
@@ -117,10 +155,10 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 		numbers_read_operations(walk, index);
 }
 
-void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
-		       const struct numbers_taker *taker)
+static void numbers_walk(struct reader *reader, int64_t from_ms, int64_t to_ms,
+			 const struct numbers_taker *taker, struct bytes *entry)
 {
-	struct walk walk = { .reader = reader, .taker = taker };
+	struct walk walk = { .reader = reader, .taker = taker, .entry = entry };
 	size_t count;
 	const struct reader_record *records = reader_records(reader, &count);
 	for (size_t i = 0; i < count; i++) {
@@ -136,17 +174,66 @@ void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
 	bytes_done(&walk.text);
 }
 
+static bool numbers_has_any(const struct reader *reader, int64_t from_ms, int64_t to_ms)
+{
+	size_t count;
+	const struct reader_record *records = reader_records(reader, &count);
+	for (size_t i = 0; i < count; i++) {
+		const struct record *record = &records[i].record;
+		if (record->kind == RECORD_NUMBERS && record->wall_ms >= from_ms &&
+		    record->wall_ms <= to_ms)
+			return true;
+	}
+	return false;
+}
+
+/* Appends the stash's entry for a whole segment, and makes it if there is none. */
+static void numbers_recall(struct reader *reader, uint64_t stamp, const struct numbers_taker *taker,
+			   struct bytes *entry)
+{
+	const struct stash *stash = taker->stash;
+	size_t count;
+	const struct stash_key key = { "counters", reader_records(reader, &count)[0].record.wall_ms,
+				       stamp };
+	if (stash->get(stash->user, &key, entry))
+		return;
+	numbers_walk(reader, INT64_MIN, INT64_MAX, taker, entry);
+	stash->put(stash->user, &key, entry);
+}
+
+void numbers_read_open(struct reader *reader, uint64_t stamp, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker)
+{
+	struct bytes entry = { 0 };
+	struct counted_record record = { 0 };
+	if (!numbers_has_any(reader, from_ms, to_ms))
+		return;
+	if (taker->stash == NULL) {
+		numbers_walk(reader, from_ms, to_ms, taker, NULL);
+		return;
+	}
+	numbers_recall(reader, stamp, taker, &entry);
+	for (struct stash_reader in = { entry.data, entry.len }; in.left > 0;) {
+		counted_read(&in, &record);
+		if (record.at_ms >= from_ms && record.at_ms <= to_ms)
+			numbers_pass_on(taker, &record);
+	}
+	counted_done(&record);
+	bytes_done(&entry);
+}
+
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker, struct error *err)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	if (fd == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
+	const uint64_t stamp = segments_stamp_file(fd);
 	const struct scanner_input input = { segments_read_file, &fd };
 	struct reader *reader = reader_open(&input, err);
 	const bool ok = reader != NULL;
 	if (ok)
-		numbers_read_open(reader, from_ms, to_ms, taker);
+		numbers_read_open(reader, reader_stamp(reader, stamp), from_ms, to_ms, taker);
 	reader_free(reader);
 	close(fd);
 	return ok || error_prefix(err, "%s", path);
@@ -185,16 +272,23 @@ struct adding {
 	int64_t piece_ms;
 	struct arena *arena;
 	struct map places; /* index in `all` by "HAPROXY\nSERVICE" */
+	struct bytes key;
 	struct vec all; /* struct series */
 };
 
 static struct series *numbers_find_series(struct adding *adding, const char *haproxy,
 					  const char *service)
 {
-	const char *key = arena_printf(adding->arena, "%s\n%s", haproxy, service);
-	size_t at = map_add_or_get(&adding->places, key, adding->all.count);
-	struct series *series = at < adding->all.count ? (struct series *)adding->all.items + at
-						       : vec_add(&adding->all, sizeof(*series));
+	bytes_reset(&adding->key);
+	bytes_append_string(&adding->key, haproxy);
+	bytes_append_string(&adding->key, "\n");
+	bytes_append_string(&adding->key, service);
+	const size_t at = map_get(&adding->places, adding->key.data);
+	if (at != MAP_NONE)
+		return (struct series *)adding->all.items + at;
+	const char *key = arena_strdup(adding->arena, adding->key.data);
+	map_add(&adding->places, key, adding->all.count);
+	struct series *series = vec_add(&adding->all, sizeof(*series));
 	series->service = strchr(key, '\n') + 1;
 	return series;
 }
@@ -204,7 +298,10 @@ static void numbers_spread_sessions(const struct adding *adding, const struct tr
 				    struct series *series)
 {
 	const int64_t ms = item->to_ms - item->from_ms;
-	for (int i = 0; ms > 0 && i < DAY_POINTS; i++) {
+	const int64_t first = MAX((item->from_ms - adding->from_ms) / adding->piece_ms, 0);
+	const int64_t last =
+		MIN((item->to_ms - adding->from_ms) / adding->piece_ms, DAY_POINTS - 1);
+	for (int64_t i = first; i <= last; i++) {
 		int64_t from_ms = adding->from_ms + i * adding->piece_ms;
 		int64_t to_ms = from_ms + adding->piece_ms;
 		from_ms = MAX(from_ms, item->from_ms);
@@ -248,12 +345,15 @@ static int numbers_compare_sessions(const void *a, const void *b)
 }
 
 struct vec numbers_read_sessions(const char *path, int64_t from_ms, int64_t to_ms,
-				 struct arena *arena)
+				 const struct stash *stash, struct arena *arena)
 {
 	struct adding adding = { .from_ms = from_ms,
 				 .piece_ms = (to_ms - from_ms) / DAY_POINTS,
 				 .arena = arena };
-	const struct numbers_taker taker = { .traffic = numbers_add_sessions, .user = &adding };
+	const struct numbers_taker taker = { .traffic = numbers_add_sessions,
+					     .backends_only = true,
+					     .stash = stash,
+					     .user = &adding };
 	struct map places = { 0 };
 	struct vec found = { 0 };
 	struct error unread;
@@ -272,6 +372,7 @@ struct vec numbers_read_sessions(const char *path, int64_t from_ms, int64_t to_m
 	}
 	map_done(&places);
 	map_done(&adding.places);
+	bytes_done(&adding.key);
 	vec_done(&adding.all);
 	vec_sort(&found, sizeof(struct day_sessions), numbers_compare_sessions);
 	return found;

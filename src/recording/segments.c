@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/vec.h"
@@ -324,4 +325,12 @@ bool segments_sync(struct segments *segments)
 	if (failure != 0)
 		log_warning("%s: %s", segments->folder, strerror(failure));
 	return segments->fd == -1 || syncer_flush(segments->syncer, segments->fd);
+}
+
+uint64_t segments_stamp_file(int fd)
+{
+	struct stat st = { 0 };
+	(void)fstat(fd, &st);
+	const uint64_t stamp = hash_mix(hash_mix(0, (uint64_t)st.st_ino), (uint64_t)st.st_size);
+	return hash_mix(hash_mix(stamp, (uint64_t)st.st_ctim.tv_sec), (uint64_t)st.st_ctim.tv_nsec);
 }

@@ -54,3 +54,6 @@ bool segments_is_idle(const char *folder);
 
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);
+
+/* A number that shows any change of an open file, also if its size and modification time are restored. */
+uint64_t segments_stamp_file(int fd);

@@ -180,7 +180,8 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
 		struct csv_cell proxy = haproxy_state_cell(&answer, at[0]);
 		struct csv_cell name = haproxy_state_cell(&answer, at[1]);
 		VEC_ADD(rows, struct traffic_row, arena_strndup(arena, proxy.text, proxy.len),
-			arena_strndup(arena, name.text, name.len));
+			arena_strndup(arena, name.text, name.len),
+			traffic_has_row(TRAFFIC_PROXIES, name));
 	}
 	haproxy_state_done(&answer);
 }
@@ -258,8 +259,7 @@ static void traffic_add_idle(const struct head *head, const struct vec *rows, si
 {
 	const struct traffic_row *row = rows->items;
 	for (size_t i = from; i < to && head->part != TRAFFIC_ERRORS; i++) {
-		if (traffic_has_row(head->part,
-				    (struct csv_cell){ row[i].name, strlen(row[i].name) }))
+		if (row[i].is_proxy == (head->part == TRAFFIC_PROXIES))
 			traffic_add_row(head, &row[i], to_ms, out);
 	}
 }
@@ -288,4 +288,12 @@ bool traffic_read(const char *text, size_t len, const struct vec *rows, int64_t 
 	}
 	traffic_add_idle(&head, rows, (size_t)number, rows->count, to_ms, out);
 	return true;
+}
+
+enum traffic_part traffic_read_part(const char *text, size_t len)
+{
+	const char *line_end = memchr(text, '\n', len);
+	struct head head;
+	return line_end != NULL && traffic_read_head(text, line_end, &head) ? head.part
+									    : TRAFFIC_PART_COUNT;
 }

@@ -36,6 +36,7 @@ bool traffic_keep(struct traffic_memory *memory, enum traffic_part part, const c
 struct traffic_row {
 	const char *proxy;
 	const char *name;
+	bool is_proxy; /* a frontend or backend */
 };
 void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct vec *rows);
 
@@ -43,3 +44,6 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
  * errors. False if the text has another format. */
 bool traffic_read(const char *text, size_t len, const struct vec *rows, int64_t to_ms,
 		  struct vec *out);
+
+/* The part that a text is about; TRAFFIC_PART_COUNT if it has another format. */
+enum traffic_part traffic_read_part(const char *text, size_t len);

@@ -618,11 +618,17 @@ const char *scene_cluster_name(const struct past *past, struct arena *arena)
 	if (past->cluster != NULL || past->until_ms == CLOCK_UNKNOWN)
 		return past->cluster;
 	struct scene *scene = scene_new(past, NULL);
+	/* A recorded CIB takes long to restore, and corosync mostly has the name. */
+	scene->states_only = past->watched;
 	scene_go_to(scene, past->until_ms);
 	scene_read(scene);
 	const char *name = NULL;
 	for (size_t i = 0; i < scene->source_count && name == NULL; i++)
 		name = collector_cluster_name(scene->sources[i].section);
+	if (name == NULL && scene->states_only) {
+		scene_use_configuration(scene);
+		scene_read(scene);
+	}
 	if (name == NULL)
 		name = collector_cluster_name(scene->cib);
 	name = arena_strdup(arena, name);

@@ -8,6 +8,8 @@
 #include <sys/param.h>
 
 #include "archives/past.h"
+#include "base/bytes.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -15,8 +17,11 @@
 #include "collectors/next_status.h"
 #include "config/cluster.h"
 #include "join/join.h"
+#include "model/cib.h"
+#include "outages/account_delta.h"
 #include "replay/scan.h"
 #include "replay/scene.h"
+#include "timeline/periods.h"
 
 struct uptime_scan {
 	const struct past *past;
@@ -35,6 +40,9 @@ struct uptime_scan {
 	bool changed; /* something that the account reads has changed since the last moment */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	uint64_t seq;
+	struct account_delta *delta; /* of the current period, or NULL */
+	size_t hashed_cib; /* the document of `cib_hash`, or SCENE_NONE */
+	uint64_t cib_hash;
 };
 
 /* Whether two snapshots have the same data of the same sources. */
@@ -226,18 +234,103 @@ struct uptime_scan *uptime_scan_begin(const struct past *past,
 	scan->scene->states_only = true;
 	scan->silences = past_silences_new(past);
 	scan->account = account;
+	scan->hashed_cib = SCENE_NONE;
 	account->recorded = past->watched;
 	scan->from_ms = from_ms;
 	uptime_scan_set_end(scan, to_ms);
 	return scan;
 }
 
+static uint64_t uptime_scan_hash_contents(const struct cib *cib)
+{
+	uint64_t hash = hash_mix(cib->digest, (uint64_t)cib->epoch);
+	for (size_t i = 0; i < cib->resource_count; i++) {
+		for (size_t k = 0; k < cib->node_count; k++)
+			hash = hash_text(hash, cib_refusal_reason(cib, cib->resources[i].id,
+								  cib->nodes[k].name));
+	}
+	return hash;
+}
+
+/* Hashes the CIB in use by its contents, because its document depends on the start of the scan. */
+static uint64_t uptime_scan_hash_cib(struct uptime_scan *scan)
+{
+	const struct scene *scene = scan->scene;
+	if (scene->sources[0].cib != scan->hashed_cib) {
+		scan->hashed_cib = scene->sources[0].cib;
+		scan->cib_hash =
+			scene->cib == NULL ? 0 : uptime_scan_hash_contents(scene->cib->data.cib);
+	}
+	return scan->cib_hash;
+}
+
+static uint64_t uptime_scan_begin_period(void *user, const struct period *period)
+{
+	struct uptime_scan *scan = user;
+	uint64_t hash = hash_text(uptime_scan_hash_cib(scan), scan->configured);
+	/* The scene has the sources of the whole past. */
+	for (size_t i = 0; i < scan->scene->source_count; i++) {
+		const struct scene_source *from = &scan->scene->sources[i];
+		hash = hash_text(hash_text(hash, from->source.name), from->recorded_name);
+	}
+	scan->delta = account_delta_begin(scan->account, period->from_ms);
+	return hash;
+}
+
+static void uptime_scan_write_period(void *user, const struct period *period, struct bytes *out)
+{
+	struct uptime_scan *scan = user;
+	const size_t cib = scan->scene->sources[0].cib;
+	account_delta_write(scan->delta, out);
+	stash_write_text(out, scan->configured);
+	stash_write_number(out, cib != scan->hashed_cib);
+	if (cib == scan->hashed_cib)
+		return;
+	stash_write_number(out, (int64_t)cib - (int64_t)period->first_document);
+	stash_write_number(out, (int64_t)uptime_scan_hash_cib(scan));
+}
+
+static bool uptime_scan_apply_period(void *user, const struct period *period,
+				     struct stash_reader *in)
+{
+	struct uptime_scan *scan = user;
+	const int64_t *moments = scan->moments.items;
+	if (!account_delta_apply(scan->delta, in))
+		return false;
+	const char *configured = stash_read_text(in);
+	free(scan->configured);
+	scan->configured = configured == NULL ? NULL : xstrdup(configured);
+	if (stash_read_number(in) != 0) {
+		scan->hashed_cib =
+			(size_t)((int64_t)period->first_document + stash_read_number(in));
+		scan->cib_hash = (uint64_t)stash_read_number(in);
+		scan->scene->sources[0].cib = scan->hashed_cib;
+	}
+	while (scan->next < scan->moments.count && moments[scan->next] < period->to_ms)
+		scan->next++;
+	scene_drop_sections(scan->scene);
+	scan->stale = true;
+	return true;
+}
+
+static void uptime_scan_end_period(void *user)
+{
+	struct uptime_scan *scan = user;
+	account_delta_end(scan->delta);
+	scan->delta = NULL;
+}
+
 struct state_watcher uptime_scan_watcher(struct uptime_scan *scan)
 {
+	static const struct period_hooks hooks = { .begin = uptime_scan_begin_period,
+						   .apply = uptime_scan_apply_period,
+						   .write = uptime_scan_write_period,
+						   .end = uptime_scan_end_period };
 	return (struct state_watcher){ .zone = scan->cluster->zone,
 				       .go = uptime_scan_go,
 				       .take = uptime_scan_add_state,
 				       .take_rows = uptime_scan_add_rows,
+				       .periods = &hooks,
 				       .user = scan };
 }
 

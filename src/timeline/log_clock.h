@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "timeline/time_zones.h"
+#include "clocks/time_zones.h"
 
 struct arena;
 struct log_line;

@@ -10,9 +10,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/text.h"
+#include "clocks/time_zones.h"
 #include "timeline/log_clock.h"
 #include "timeline/log_reader.h"
-#include "timeline/time_zones.h"
 
 #define PARTS_MAX 8
 

@@ -34,6 +34,7 @@ void reported_end(struct reported *said)
 	vec_done(&said->logs);
 	vec_done(&said->last_lines);
 	vec_done(&said->node_names);
+	vec_done(&said->node_keys);
 	vec_done(&said->members);
 	vec_done(&said->privates);
 	map_done(&said->node_ids);
@@ -160,6 +161,7 @@ void reported_learn_node(struct reported *said, const char *id, const char *name
 	if (id == NULL || name == NULL || !map_add(&said->node_ids, id, said->node_names.count))
 		return;
 	VEC_PUSH(&said->node_names, const char *, name);
+	VEC_PUSH(&said->node_keys, const char *, id);
 	/* A remote node's id is its name. */
 	if (id[0] != '\0' && id[strspn(id, "0123456789")] == '\0')
 		VEC_PUSH(&said->members, const char *, name);
@@ -312,7 +314,7 @@ struct reported_thing *reported_thing(struct reported *said, const char *name)
 {
 	size_t at = map_add_or_get(&said->thing_places, name, said->things.count);
 	if (at == said->things.count)
-		vec_add(&said->things, sizeof(struct reported_thing));
+		VEC_ADD(&said->things, struct reported_thing, .name = name);
 	return (struct reported_thing *)said->things.items + at;
 }
 
@@ -323,6 +325,27 @@ void reported_learn_resource(struct reported *said, const char *resource, const 
 	thing->traits = traits;
 	thing->unit = text_or(reported_text(said, unit), thing->unit);
 	thing->agent = text_or(reported_text(said, agent), thing->agent);
+	thing->uses |= REPORTED_SET_TRAITS;
+	if (unit != NULL)
+		thing->uses |= REPORTED_SET_UNIT;
+	if (agent != NULL)
+		thing->uses |= REPORTED_SET_AGENT;
+}
+
+void reported_learn_companion(struct reported *said, const char *resource, const char *companion)
+{
+	struct reported_thing *thing = reported_thing(said, resource);
+	thing->companion = companion;
+	thing->uses |= REPORTED_SET_COMPANION;
+}
+
+bool reported_is_systemd(struct reported *said, const char *resource)
+{
+	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
+	const bool is_systemd = thing->agent != NULL && text_has_prefix(thing->agent, "systemd:");
+	if ((thing->uses & REPORTED_SET_AGENT) == 0)
+		thing->uses |= is_systemd ? REPORTED_WAS_SYSTEMD : REPORTED_WAS_OTHER;
+	return is_systemd;
 }
 
 static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)

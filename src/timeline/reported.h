@@ -12,9 +12,9 @@
 
 #include "base/map.h"
 #include "base/vec.h"
-#include "timeline/clocks.h"
+#include "clocks/clocks.h"
+#include "clocks/time_zones.h"
 #include "timeline/event.h"
-#include "timeline/time_zones.h"
 #include "wording/change.h"
 #include "wording/configured.h"
 
@@ -133,6 +133,7 @@ struct reported {
 	int64_t silence_ms; /* after which corosync gives a node up; 0: unknown */
 	struct map node_ids; /* by id of a node: its index in `node_names` */
 	struct vec node_names; /* const char * */
+	struct vec node_keys; /* const char *: their ids */
 	struct map thing_places; /* by name: its index in `things` */
 	struct vec things; /* struct reported_thing */
 	struct vec members; /* const char *: corosync's nodes, without remote ones */
@@ -218,9 +219,22 @@ void reported_cover(struct reported *said, const char *node, int64_t from_ms, in
 struct clue_reasons reported_reasons(const struct reported *said,
 				     const struct clue_question *question, const char *first_error);
 
+/* How a thing was used. */
+enum reported_use {
+	REPORTED_SET_TRAITS = 1 << 0,
+	REPORTED_SET_UNIT = 1 << 1,
+	REPORTED_SET_AGENT = 1 << 2,
+	REPORTED_SET_COMPANION = 1 << 3,
+	/* The result of reported_is_systemd(), before the agent was set. */
+	REPORTED_WAS_SYSTEMD = 1 << 4,
+	REPORTED_WAS_OTHER = 1 << 5,
+};
+
 /* A resource, group or clone in configurations and states. */
 struct reported_thing {
+	const char *name;
 	unsigned traits; /* enum timeline_trait */
+	unsigned uses; /* enum reported_use, since reported_delta_begin() */
 	const char *unit; /* the outermost group or clone around it, or NULL */
 	const char *agent; /* "systemd:nginx", or NULL */
 	const char *companion; /* with which it must run on a node, or NULL */
@@ -232,6 +246,12 @@ struct reported_thing *reported_thing(struct reported *said, const char *name);
 /* Notes a resource; the names are copied. NULL: `unit` or `agent` stays as it was. */
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
 			     const char *agent, unsigned traits);
+
+/* Both names must live as long as `said`. */
+void reported_learn_companion(struct reported *said, const char *resource, const char *companion);
+
+/* Whether a resource is known to be a systemd unit. */
+bool reported_is_systemd(struct reported *said, const char *resource);
 
 /* Times of events of nodes, in an order in which those of one node are found at once: there can be thousands of boots, and each looks for
  * events around it. */

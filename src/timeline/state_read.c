@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -45,6 +46,7 @@ struct last {
 	struct section *section;
 	uint32_t source; /* the document of `section` */
 	int64_t at_ms;
+	bool is_skipped; /* that document is not parsed yet */
 };
 
 struct state_reader {
@@ -52,6 +54,7 @@ struct state_reader {
 	const struct state_watcher *watcher; /* or NULL */
 	struct vec lasts; /* struct last */
 	struct map operations; /* those that were added */
+	struct vec known; /* struct known_operation: the same */
 	/* The document that is being read. */
 	int64_t at_ms;
 	int64_t gap_ms; /* since the state before; 0: there is none */
@@ -97,8 +100,7 @@ static bool state_read_note_operation(struct state_reader *r,
 	int len = snprintf(key, sizeof(key), "%s %s %d %" PRId64 " %" PRId32 " %" PRId64,
 			   operation->node, operation->resource, (int)operation->task,
 			   operation->call, operation->result, changed_ms);
-	return len > 0 && (size_t)len < sizeof(key) &&
-	       map_add(&r->operations, reported_name(r->said, key, (size_t)len), 0);
+	return len > 0 && (size_t)len < sizeof(key) && state_reader_add_known(r, key, changed_ms);
 }
 
 /* Adds an operation if it ended since the document before. `reason`: why it failed, or NULL. */
@@ -110,10 +112,11 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 	    !reported_recorded_task(from->task, from->interval_ms, &task))
 		return;
 	int64_t changed_ms = state_read_time(r, &from->last_change);
-	const char *agent = reported_thing(r->said, reported_text(r->said, resource))->agent;
-	bool is_unit = agent != NULL && text_has_prefix(agent, "systemd:");
+	if (changed_ms == CLOCK_UNKNOWN || from->call < 0 || from->rc < 0)
+		return;
+	if (r->gap_ms > 0 && changed_ms < r->at_ms - r->gap_ms - KNOWN_MS)
+		return;
 	struct reported_operation operation = {
-		.ended_ms = reported_ended_ms(task, is_unit, changed_ms, from->exec_ms),
 		.within_ms = 500,
 		.took_ms = from->exec_ms > INT32_MAX ? -1 : (int32_t)from->exec_ms,
 		.task = task,
@@ -126,10 +129,11 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 		.source = r->source,
 	};
 	operation.by = operation.node;
-	if (changed_ms != CLOCK_UNKNOWN && from->call >= 0 && from->rc >= 0 &&
-	    (r->gap_ms <= 0 || changed_ms >= r->at_ms - r->gap_ms - KNOWN_MS) &&
-	    state_read_note_operation(r, &operation, changed_ms))
-		VEC_PUSH(&r->said->operations, struct reported_operation, operation);
+	if (!state_read_note_operation(r, &operation, changed_ms))
+		return;
+	operation.ended_ms = reported_ended_ms(task, reported_is_systemd(r->said, resource),
+					       changed_ms, from->exec_ms);
+	VEC_PUSH(&r->said->operations, struct reported_operation, operation);
 }
 
 /* Sets the time of a configuration change if it happened since the reading before. The time is written in an unknown zone, but zones differ
@@ -443,7 +447,6 @@ static void state_read_pacemaker(struct state_reader *r, const struct pacemaker 
 	if (before == NULL || before->resource_count != now->resource_count)
 		state_read_learn_resources(r, now);
 	r->options = (struct configured_change){ .text = "" };
-	r->changed = 0;
 	state_read_operations(r, now, news);
 	if (before == NULL)
 		return;
@@ -669,16 +672,27 @@ void state_reader_free(struct state_reader *reader)
 	}
 	vec_done(&reader->lasts);
 	map_done(&reader->operations);
+	vec_done(&reader->known);
 	free(reader);
 }
 
-static enum section_kind state_read_section_kind(enum past_form form)
+static struct source state_read_source(const struct state_reader *r,
+				       const struct past_document *document)
 {
-	switch (form) {
-	case PAST_STATUS: return SECTION_PACEMAKER;
-	case PAST_COROSYNC: return SECTION_COROSYNC;
-	default: return SECTION_HAPROXY;
+	struct source from = {
+		.kind = SOURCE_FILE,
+		.section = SECTION_PACEMAKER,
+		.name = document->source,
+		.spec = "",
+		.zone = r->watcher == NULL ? NULL : r->watcher->zone,
+	};
+	if (document->form == PAST_COROSYNC)
+		from.section = SECTION_COROSYNC;
+	if (document->form == PAST_HAPROXY) {
+		from.section = SECTION_HAPROXY;
+		from.instance = document->source;
 	}
+	return from;
 }
 
 /* Parses a document. NULL with `err` if it is damaged. */
@@ -737,14 +751,9 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		       struct error *err)
 {
 	struct last *last = state_read_find_last(r, document);
-	struct source from = {
-		.kind = SOURCE_FILE,
-		.section = state_read_section_kind(document->form),
-		.name = document->source,
-		.instance = document->form == PAST_HAPROXY ? document->source : NULL,
-		.spec = "",
-		.zone = r->watcher == NULL ? NULL : r->watcher->zone,
-	};
+	struct source from = state_read_source(r, document);
+	if (document->form == PAST_STATUS)
+		r->changed = 0;
 	/* HAProxy has many rows: the answer before shows how much memory they need. */
 	if (document->form == PAST_HAPROXY && seen_ms != CLOCK_UNKNOWN)
 		from.last = last->section;
@@ -777,4 +786,71 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	section_unref(last->section);
 	last->section = section;
 	return true;
+}
+
+void state_reader_list_lasts(const struct state_reader *r, struct vec *out)
+{
+	VEC_FOREACH (const struct last, last, &r->lasts) {
+		if (last->section != NULL || last->is_skipped)
+			VEC_PUSH(out, uint32_t, last->source);
+	}
+}
+
+void state_reader_skip_to(struct state_reader *r, const struct past *past, uint32_t source)
+{
+	struct last *last = state_read_find_last(r, &past->documents[source]);
+	next_status_free(last->status);
+	section_unref(last->section);
+	last->status = NULL;
+	last->section = NULL;
+	last->table = (struct next_haproxy){ 0 };
+	last->source = source;
+	last->at_ms = past->documents[source].at_ms;
+	last->is_skipped = true;
+	r->changed = 0;
+}
+
+void state_reader_catch_up(struct state_reader *r, const struct past *past)
+{
+	VEC_FOREACH (struct last, last, &r->lasts) {
+		if (!last->is_skipped)
+			continue;
+		const struct source from = state_read_source(r, &past->documents[last->source]);
+		struct bytes text = { 0 };
+		struct error ignored;
+		if (past_read(past, last->source, &text, &ignored))
+			last->section =
+				state_read_parse(last, &from, text.data, text.len, &ignored);
+		last->is_skipped = false;
+		bytes_done(&text);
+	}
+}
+
+const struct vec *state_reader_known(const struct state_reader *r)
+{
+	return &r->known;
+}
+
+bool state_reader_add_known(struct state_reader *r, const char *key, int64_t changed_ms)
+{
+	if (map_get(&r->operations, key) != MAP_NONE)
+		return false;
+	key = arena_strdup(r->said->arena, key);
+	VEC_ADD(&r->known, struct known_operation, key, changed_ms);
+	return map_add(&r->operations, key, 0);
+}
+
+uint64_t state_reader_hash_known(const struct state_reader *r)
+{
+	int64_t since_ms = INT64_MAX;
+	uint64_t sum = 0;
+	VEC_FOREACH (const struct last, last, &r->lasts) {
+		if (last->form == PAST_STATUS)
+			since_ms = MIN(since_ms, last->at_ms - KNOWN_MS);
+	}
+	VEC_FOREACH (const struct known_operation, known, &r->known) {
+		if (known->changed_ms >= since_ms)
+			sum += hash_text(0, known->key);
+	}
+	return sum;
 }

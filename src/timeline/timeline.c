@@ -21,6 +21,7 @@
 #include "timeline/cib_read.h"
 #include "timeline/log_clock.h"
 #include "timeline/log_line.h"
+#include "timeline/periods.h"
 #include "timeline/reported.h"
 #include "timeline/sorted.h"
 #include "timeline/state_read.h"
@@ -58,6 +59,7 @@ struct maker {
 	struct silences *silences;
 	uint32_t *order; /* indexes of documents */
 	size_t count;
+	size_t next; /* index of `order` */
 	size_t configuration; /* the last document of a configuration, plus 1; 0: none yet */
 	int64_t newest_ms; /* of the documents that contain their own time */
 	struct vec zones; /* struct zone_of_node */
@@ -603,23 +605,68 @@ static void timeline_find_log_zone(struct maker *m)
 	}
 }
 
+/* Whether the next document is of an earlier turn, or of this one and not after `until_ms`. */
+static bool timeline_is_due(const struct maker *m, enum turn turn, int64_t until_ms)
+{
+	if (m->next == m->count)
+		return false;
+	const struct past_document *document = &m->past->documents[m->order[m->next]];
+	const enum turn own = timeline_turn(document->form);
+	return own < turn || (own == turn && document->at_ms <= until_ms);
+}
+
+/* False if a document is unreadable. */
+static bool timeline_read_until(struct maker *m, enum turn turn, int64_t until_ms)
+{
+	bool ok = true;
+	while (timeline_is_due(m, turn, until_ms)) {
+		const uint32_t at = m->order[m->next++];
+		struct error err;
+		if (timeline_read_document(m, at, &err))
+			continue;
+		timeline_add_note(m, arena_printf(m->said.arena, "cannot read %s: %s",
+						  m->past->documents[at].source, err.text));
+		ok = false;
+	}
+	return ok;
+}
+
+/* Reads the states up to the end of the last whole period in the span. */
+static void timeline_read_periods(struct maker *m)
+{
+	struct periods periods = { .past = m->past,
+				   .watcher = m->watcher,
+				   .states = m->states,
+				   .said = &m->said,
+				   .configuration = &m->configuration };
+	const int64_t since_ms = MAX(m->span.since_ms, m->past->from_ms);
+	int64_t until_ms = m->past->until_ms;
+	if (m->span.until_ms != CLOCK_UNKNOWN)
+		until_ms = MIN(until_ms, m->span.until_ms);
+	timeline_read_until(m, TURN_STATE, (since_ms / PERIOD_MS + 1) * PERIOD_MS - 1);
+	while (timeline_is_due(m, TURN_STATE, until_ms / PERIOD_MS * PERIOD_MS - 1)) {
+		const int64_t from_ms =
+			m->past->documents[m->order[m->next]].at_ms / PERIOD_MS * PERIOD_MS;
+		const int64_t last_ms = from_ms + PERIOD_MS - 1;
+		if (!periods_recall(&periods, from_ms))
+			periods_store(&periods, timeline_read_until(m, TURN_STATE, last_ms));
+		while (timeline_is_due(m, TURN_STATE, last_ms))
+			m->next++;
+	}
+	periods_done(&periods);
+}
+
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
 			       const struct zone *zone, const struct state_watcher *watcher)
 {
 	struct maker maker = { .past = past, .span = *span, .watcher = watcher };
-	struct error err;
 	timeline_begin(&maker, zone);
 	timeline_note_privates(&maker);
-	for (size_t i = 0, logs = 0; i < maker.count; i++) {
-		enum turn turn = timeline_turn(past->documents[maker.order[i]].form);
-		if (turn >= TURN_JOURNAL && logs++ == 0)
-			timeline_find_log_zone(&maker);
-		if (!timeline_read_document(&maker, maker.order[i], &err))
-			timeline_add_note(&maker,
-					  arena_printf(maker.said.arena, "cannot read %s: %s",
-						       past->documents[maker.order[i]].source,
-						       err.text));
-	}
+	if (past->stash != NULL && watcher != NULL && watcher->periods != NULL)
+		timeline_read_periods(&maker);
+	timeline_read_until(&maker, TURN_STATE, INT64_MAX);
+	timeline_find_log_zone(&maker);
+	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
 	/* An hour earlier, so that what began before the span is known as a whole. */
 	client_failures_add(&maker.said, past,
 			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN

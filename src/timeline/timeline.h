@@ -9,8 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "clocks/time_zones.h"
 #include "timeline/event.h"
-#include "timeline/time_zones.h"
 
 struct past;
 struct state_watcher;

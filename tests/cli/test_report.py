@@ -413,8 +413,19 @@ class Cached(Case):
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         return done.stdout
 
-    def entries(self):
-        return {entry.path: entry.inode() for entry in os.scandir(os.path.join(self.cache, "holter"))}
+    def entries(self, below=""):
+        return {entry.path: entry.inode() for entry in os.scandir(os.path.join(self.cache, "holter", below)) if entry.is_file()}
+
+    def test_another_span_uses_the_same_parts_and_old_ones_are_deleted(self):
+        self.report("--since=16h")
+        parts = self.entries("parts")
+        self.assertEqual([os.stat(path).st_mode & 0o777 for path in parts], [0o600] * 2)
+        self.assertEqual(self.report("--since=15h", "--format=json"), self.report("--since=15h", "--format=json", XDG_CACHE_HOME=""))
+        self.assertEqual(self.entries("parts"), parts)
+        old, recent = parts
+        os.utime(old, (0, 0))
+        self.report(TZ="JST-9")
+        self.assertEqual((os.path.exists(old), os.path.exists(recent)), (False, True))
 
     def test_the_second_run_writes_nothing_and_prints_the_same(self):
         first = self.report()

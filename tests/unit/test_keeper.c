@@ -535,8 +535,8 @@ static void test_sessions_for_a_graph(void **state)
 	}
 	keeper_close(keeper, after(961 * 60000), "done");
 	/* The 32 hours are divided into pieces of 20 minutes. */
-	struct vec found =
-		numbers_read_sessions(*state, BEGIN_MS - DAY_MS / 3, BEGIN_MS + DAY_MS, arena);
+	struct vec found = numbers_read_sessions(*state, BEGIN_MS - DAY_MS / 3, BEGIN_MS + DAY_MS,
+						 NULL, arena);
 	assert_int_equal(found.count, 1);
 	const struct day_sessions *web = found.items;
 	assert_string_equal(web->service, "web");

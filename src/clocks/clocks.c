@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "timeline/clocks.h"
+#include "clocks/clocks.h"
 
 #include <stdlib.h>
 #include <string.h>

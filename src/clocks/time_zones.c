@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "timeline/time_zones.h"
+#include "clocks/time_zones.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,380 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A report from memoized periods is the same as one without them, wherever its span begins. */
+
+#include <ftw.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "archives/past.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "cli/past_outages.h"
+#include "config/cluster.h"
+#include "recording/keeper.h"
+#include "support/test.h"
+#include "timeline/periods.h"
+
+#define BEGIN_MS  ((int64_t)1797724800000)
+#define PERIODS   8
+#define RESOURCES 4
+#ifndef SEEDS
+#define SEEDS 4
+#endif
+
+struct entry {
+	struct stash_key key;
+	struct bytes data;
+};
+
+struct store {
+	struct vec entries;
+	size_t puts;
+};
+
+static struct entry *find(struct store *store, const struct stash_key *key)
+{
+	VEC_FOREACH (struct entry, entry, &store->entries) {
+		if (strcmp(entry->key.kind, key->kind) == 0 && entry->key.at_ms == key->at_ms)
+			return entry;
+	}
+	VEC_ADD(&store->entries, struct entry, .key = *key);
+	return vec_last(&store->entries, sizeof(struct entry));
+}
+
+static bool get(void *user, const struct stash_key *key, struct bytes *out)
+{
+	const struct entry *entry = find(user, key);
+	if (entry->data.len == 0 || entry->key.inputs != key->inputs)
+		return false;
+	bytes_append(out, entry->data.data, entry->data.len);
+	return true;
+}
+
+static void put(void *user, const struct stash_key *key, const struct bytes *data)
+{
+	struct store *store = user;
+	struct entry *entry = find(store, key);
+	entry->key = *key;
+	bytes_reset(&entry->data);
+	if (data->len == 0)
+		return;
+	bytes_append(&entry->data, data->data, data->len);
+	store->puts++;
+}
+
+struct resource {
+	int node; /* 0: stopped */
+	bool disabled;
+	int64_t changed_ms;
+	int64_t failed_ms; /* 0: no failure is listed */
+};
+
+struct lab {
+	char folder[64];
+	struct keeper *keeper;
+	struct store store;
+	unsigned seed;
+	int64_t now_ms;
+	struct resource resources[RESOURCES];
+	int resource_count;
+	bool offline; /* node2 */
+	int64_t fenced_ms;
+	int64_t configured_ms;
+	bool server_down;
+	int requests;
+	int errors;
+};
+
+static int roll(struct lab *lab, int sides)
+{
+	lab->seed = lab->seed * 1103515245U + 12345U;
+	return (int)(lab->seed >> 16) % sides;
+}
+
+static struct record_time now(const struct lab *lab)
+{
+	return (struct record_time){ lab->now_ms, lab->now_ms - BEGIN_MS };
+}
+
+static void say(struct lab *lab, enum recording_form form, const char *name, struct bytes *text)
+{
+	keeper_document(lab->keeper, now(lab), form, name, text->data, text->len);
+	bytes_done(text);
+}
+
+static void write_resources(const struct lab *lab, struct bytes *out)
+{
+	bytes_append_string(out, "<resources>");
+	for (int i = 0; i < lab->resource_count; i++) {
+		const struct resource *r = &lab->resources[i];
+		bytes_printf(out,
+			     "<resource id='r%d' resource_agent='ocf:heartbeat:IPaddr2' "
+			     "managed='true' failed='false' target_role='%s' ",
+			     i, r->disabled ? "Stopped" : "Started");
+		if (r->node == 0)
+			bytes_append_string(out, "role='Stopped' active='false'/>");
+		else
+			bytes_printf(
+				out,
+				"role='Started' active='true'><node name='node%d'/></resource>",
+				r->node);
+	}
+	bytes_append_string(out, "</resources><node_history><node name='node1'>");
+	for (int i = 0; i < 2; i++) {
+		const struct resource *r = &lab->resources[i];
+		bytes_printf(out,
+			     "<resource_history id='r%d'><operation_history call='%d' task='%s' "
+			     "rc='0' last-rc-change='%s'/></resource_history>",
+			     i, (int)((r->changed_ms - BEGIN_MS) / 1000),
+			     r->node == 1 ? "start" : "stop", CLOCK_RFC3339(r->changed_ms));
+	}
+	bytes_append_string(out, "</node></node_history><failures>");
+	for (int i = 0; i < lab->resource_count; i++) {
+		if (lab->resources[i].failed_ms != 0)
+			bytes_printf(out,
+				     "<failure op_key='r%d_monitor_1000' node='node1' exitcode='7' "
+				     "exitreason='gone' call='1' task='monitor' interval='1000' "
+				     "last-rc-change='%s'/>",
+				     i, CLOCK_RFC3339(lab->resources[i].failed_ms));
+	}
+	bytes_append_string(out, "</failures>");
+}
+
+static void say_pacemaker(struct lab *lab)
+{
+	struct bytes text = { 0 };
+	bytes_printf(&text,
+		     "<pacemaker-result api-version='2.25'><summary><current_dc present='true' "
+		     "name='node1' with_quorum='true'/><last_change time='%s' user='root' "
+		     "client='cibadmin' origin='node1'/></summary><nodes><node name='node1' id='1' "
+		     "online='true' "
+		     "type='member'/><node name='node2' id='2' online='%s' type='member'/></nodes>",
+		     CLOCK_RFC3339(lab->configured_ms), lab->offline ? "false" : "true");
+	write_resources(lab, &text);
+	if (lab->fenced_ms != 0)
+		bytes_printf(&text,
+			     "<fence_history><fence_event action='reboot' target='node2' "
+			     "delegate='node1' status='success' completed='%s'/></fence_history>",
+			     CLOCK_RFC3339(lab->fenced_ms));
+	bytes_append_string(&text, "<status code='0'/></pacemaker-result>");
+	say(lab, RECORDING_STATUS, "pacemaker", &text);
+	bytes_printf(&text, "<cib epoch='%d'><configuration><resources>",
+		     (int)((lab->configured_ms - BEGIN_MS) / 1000));
+	for (int i = 0; i < lab->resource_count; i++)
+		bytes_printf(&text,
+			     "<primitive id='r%d' class='ocf' provider='heartbeat' "
+			     "type='IPaddr2'><instance_attributes id='a%d'><nvpair id='ip%d' "
+			     "name='ip' value='192.0.2.%d'/></instance_attributes></primitive>",
+			     i, i, i, i + 1);
+	bytes_append_string(&text, "</resources></configuration><status/></cib>");
+	say(lab, RECORDING_CIB, "cib", &text);
+}
+
+static void say_haproxy(struct lab *lab)
+{
+	struct bytes text = { 0 };
+	const char *status = lab->server_down ? "DOWN" : "UP";
+	lab->requests += 100;
+	lab->errors += lab->server_down ? 90 : 0;
+	bytes_printf(&text,
+		     "# "
+		     "pxname,svname,status,weight,type,stot,req_tot,econ\nweb,a,%s,1,2,0,0,0\nweb,"
+		     "BACKEND,%s,1,1,%d,%d,%d\n",
+		     status, status, lab->requests, lab->requests, lab->errors);
+	say(lab, RECORDING_HAPROXY, "haproxy:lb", &text);
+}
+
+static void start_recorder(struct lab *lab)
+{
+	const struct keeper_options options = { .folder = lab->folder,
+						.about = CLOCK_RFC3339(lab->now_ms),
+						.max_bytes = 1 << 30,
+						.max_age_ms = INT64_MAX / 2 };
+	struct error err;
+	lab->keeper = keeper_open(&options, now(lab), &err);
+	assert_non_null(lab->keeper);
+	say_pacemaker(lab);
+	say_haproxy(lab);
+}
+
+static void change_pacemaker(struct lab *lab)
+{
+	struct resource *r = &lab->resources[roll(lab, RESOURCES)];
+	switch (roll(lab, 10)) {
+	case 0: lab->offline = !lab->offline; break;
+	case 1: lab->fenced_ms = lab->now_ms; break;
+	case 2:
+	case 3: r->failed_ms = r->failed_ms == 0 ? lab->now_ms : 0; break;
+	case 4:
+		r->disabled = !r->disabled;
+		lab->resource_count = RESOURCES - roll(lab, 2);
+		lab->configured_ms = lab->now_ms;
+		break;
+	default: r->node = roll(lab, 3); r->changed_ms = lab->now_ms;
+	}
+	say_pacemaker(lab);
+}
+
+static void change(struct lab *lab)
+{
+	const int kind = roll(lab, 40);
+	if (kind == 0) {
+		keeper_close(lab->keeper, now(lab), "done");
+		lab->now_ms += (1 + roll(lab, 200)) * CLOCK_MINUTE_MS;
+		start_recorder(lab);
+	} else if (kind == 1) {
+		keeper_lost(lab->keeper, now(lab), RECORDING_STATUS, "pacemaker", "timed out");
+	} else if (kind < 4) {
+		keeper_lost(lab->keeper, now(lab), RECORDING_HAPROXY, "haproxy:lb", "timed out");
+	} else if (kind < 12) {
+		lab->server_down = roll(lab, 3) == 0;
+		say_haproxy(lab);
+	} else {
+		change_pacemaker(lab);
+	}
+}
+
+/* The first hour is calm, and changes are most likely where periods meet. */
+static void record(struct lab *lab, int64_t until_ms)
+{
+	start_recorder(lab);
+	while (lab->now_ms < until_ms) {
+		lab->now_ms += CLOCK_MINUTE_MS;
+		keeper_tick(lab->keeper, now(lab));
+		const bool at_edge =
+			(lab->now_ms + CLOCK_MINUTE_MS) % PERIOD_MS <= 2 * CLOCK_MINUTE_MS;
+		if (lab->now_ms > BEGIN_MS + CLOCK_HOUR_MS && roll(lab, at_edge ? 2 : 70) == 0)
+			change(lab);
+	}
+	keeper_close(lab->keeper, now(lab), "done");
+}
+
+static void begin(struct lab *lab, unsigned seed)
+{
+	*lab = (struct lab){ .folder = "/tmp/holter-test-periods-XXXXXX",
+			     .seed = seed,
+			     .now_ms = BEGIN_MS,
+			     .configured_ms = BEGIN_MS,
+			     .resource_count = RESOURCES };
+	for (int i = 0; i < RESOURCES; i++)
+		lab->resources[i] = (struct resource){ .node = i % 3, .changed_ms = BEGIN_MS };
+	assert_non_null(mkdtemp(lab->folder));
+	record(lab, BEGIN_MS + PERIODS * PERIOD_MS);
+}
+
+static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
+		UNUSED struct FTW *at)
+{
+	return remove(path);
+}
+
+static void end(struct lab *lab)
+{
+	VEC_FOREACH (struct entry, entry, &lab->store.entries)
+		bytes_done(&entry->data);
+	vec_done(&lab->store.entries);
+	assert_int_equal(nftw(lab->folder, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+}
+
+static void describe_span(int64_t from_ms, int64_t to_ms, const char *text, struct bytes *out)
+{
+	bytes_printf(out, "%" PRId64 " %" PRId64 " %s\n", from_ms, to_ms, text);
+}
+
+static void describe(const struct past_outages *outages, struct bytes *out)
+{
+	VEC_FOREACH (const struct account_thing, thing, &outages->account.things) {
+		bytes_printf(out, "%zu %zu ", thing->moves, thing->failovers);
+		describe_span(thing->up_ms, thing->known_ms, thing->key, out);
+		describe_span(thing->seen_from_ms, thing->seen_to_ms, text_or(thing->place, ""),
+			      out);
+		VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+			bytes_printf(out, "%d%d%d ", outage->planned, outage->open,
+				     outage->guessed);
+			describe_span(outage->from_ms, outage->to_ms, outage->cause, out);
+		}
+		VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+			describe_span(span->from_ms, span->to_ms, span->cause, out);
+		VEC_FOREACH (const struct account_need, need, &thing->needs)
+			describe_span(0, need->seen_ms,
+				      account_thing_at(&outages->account, need->resource)->key,
+				      out);
+	}
+	VEC_FOREACH (const struct account_unknown, span, &outages->account.blind)
+		describe_span(span->from_ms, span->to_ms, "not recorded", out);
+	for (size_t i = 0; i < outages->timeline->count; i++) {
+		const struct timeline_event *event = &outages->timeline->events[i];
+		bytes_printf(out, "%" PRIu32 " %" PRIu32 " %u ", event->source, event->source_count,
+			     event->traits);
+		describe_span(event->at_ms, event->within_ms, event->text, out);
+	}
+}
+
+/* Returns how many entries had to be computed. */
+static size_t assert_same(struct lab *lab, int since_minute)
+{
+	static const struct cluster_settings cluster = { .name = "lab" };
+	const struct stash stash = { get, put, &lab->store };
+	const struct timeline_span span = { BEGIN_MS + since_minute * CLOCK_MINUTE_MS,
+					    lab->now_ms };
+	struct bytes texts[2] = { { 0 } };
+	struct error err;
+	struct past *past = past_open(lab->folder, &err);
+	assert_non_null(past);
+	lab->store.puts = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		past->stash = i == 0 ? NULL : &stash;
+		struct past_outages outages =
+			past_outages_read(past, &cluster, &span, CLOCK_UNKNOWN);
+		for (size_t k = past->note_count; k < outages.timeline->note_count; k++) {
+			if (text_has_prefix(outages.timeline->notes[k], "cannot read"))
+				fail_msg("%s", outages.timeline->notes[k]);
+		}
+		describe(&outages, &texts[i]);
+		past_outages_done(&outages);
+	}
+	past_free(past);
+	assert_string_equal(texts[0].data, texts[1].data);
+	bytes_done(&texts[0]);
+	bytes_done(&texts[1]);
+	return lab->store.puts;
+}
+
+static void test_a_span_that_moves(UNUSED void **state)
+{
+	for (unsigned seed = 1; seed <= SEEDS; seed++) {
+		struct lab lab;
+		begin(&lab, seed);
+		assert_true(assert_same(&lab, 10) >= PERIODS / 2);
+		assert_int_equal(assert_same(&lab, 50), 0);
+		for (int i = 0; i < 6; i++)
+			assert_same(&lab, roll(&lab, 1500));
+		end(&lab);
+	}
+}
+
+static void test_a_recording_that_grows(UNUSED void **state)
+{
+	struct lab lab;
+	begin(&lab, 1);
+	const size_t all = assert_same(&lab, 10);
+	lab.now_ms += CLOCK_MINUTE_MS;
+	record(&lab, lab.now_ms + PERIOD_MS);
+	assert_in_range(assert_same(&lab, 20), 1, all / 2);
+	end(&lab);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_a_span_that_moves),
+		cmocka_unit_test(test_a_recording_that_grows),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
