@@ -88,10 +88,10 @@ bool bench_limit(const char *what, double ours, double limit)
 	char our_text[TEXT_SIZE];
 	char ratio_text[TEXT_SIZE];
 	limit *= bench_pace();
-	snprintf(limit_text, sizeof(limit_text), "limit %.3g ms", limit);
+	snprintf(limit_text, sizeof(limit_text), "limit %.4g ms", limit);
 	snprintf(our_text, sizeof(our_text), "%.2f ms", ours);
 	snprintf(ratio_text, sizeof(ratio_text), "%.2f", ours / limit);
-	return bench_row(what, limit_text, our_text, ratio_text, ours <= limit);
+	return bench_row(what, limit_text, our_text, ratio_text, ours >= 0 && ours <= limit);
 }
 
 void bench_cost(const char *what, double ours)

@@ -22,7 +22,7 @@ from measure import HOLTER, Screen, row, skip  # noqa: E402
 
 HELPER = os.path.join(measure.BUILD, "tests", "support", "holter-cib-watch")
 ROUNDS = int(os.environ.get("HOLTER_BENCH_ROUNDS", "7"))
-PEER_ROUNDS = 3  # crm_mon takes seconds
+PEER_ROUNDS = 3  # crm_mon takes seconds, so it runs only once unless a limit depends on it
 
 # How long it may take, and how many times quicker than crm_mon it is at least.
 LIMITS = {"16x500": (60, 20), "32x2000": (100, 0)}
@@ -114,10 +114,11 @@ def bench(size, folder):
     screen.see("pacemaker live", 300)
     screen.keys("2")
     screen.see(SHOWN["off"], 120)
+    most, times = LIMITS.get(size, (100, 0))
     ours, theirs = [], []
     for i in range(ROUNDS):
         rest(screen)
-        if i < PEER_ROUNDS:
+        if i < (PEER_ROUNDS if times else 1):
             theirs.append(crm_mon(cib))
         standby = ("on", "off")[i % 2]
         began = cib.change(standby)
@@ -125,7 +126,6 @@ def bench(size, folder):
         ours.append((at - began) * 1000)
     screen.close()
     peer, mine = statistics.median(theirs), statistics.median(ours)
-    most, times = LIMITS.get(size, (100, 0))
     wanted = f"at most {most} ms" + (f", {times} times quicker" if times else "")
     row(f"from the CIB's notification to the screen, {size}", f"crm_mon {peer:.0f} ms", f"{mine:.1f} ms, the longest {max(ours):.0f}",
         f"{peer / mine:.0f} times quicker ({wanted})", mine <= most and peer >= times * mine)

@@ -5,14 +5,13 @@
 which half change at one time; 2,000 and 20,000 losses of each of two nodes; a check that knows of 10,000 and 100,000 acknowledgements; a page
 that compares configurations without a common resource; and a check of 400 and 4,000 clusters. Exits 1 where a limit is missed.
 
-HOLTER_BUILDDIR names the build folder."""
+HOLTER_BUILDDIR names the build folder. usage: bench_growth.py [MEASURE]..."""
 
 import os
 import re
 import resource
 import shutil
 import statistics
-import subprocess
 import sys
 import tempfile
 
@@ -65,7 +64,7 @@ def run_ms(folder, argv):
     took = []
     for _ in range(ROUNDS):
         before = used()
-        subprocess.run([HOLTER, *argv], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=measure.environment(folder), check=False)
+        measure.run_quietly([HOLTER, *argv], measure.environment(folder))
         took.append(used() - before)
     return statistics.median(took)
 
@@ -107,14 +106,17 @@ def restarts(folder):
 
 
 def acknowledgements(folder):
+    write_input(f"{folder}/usual", USUAL, 0)
+
     def argv_of(count):
         os.makedirs(f"{folder}/state/holter", exist_ok=True)
         with open(f"{folder}/state/holter/acknowledged-local", "w", encoding="ascii") as file:
             file.write("holter-history\t1\tlocal\nseen\t-1\t-1\n")
             file.writelines(f"ack\tresource-failed\tr{i}\t{BEGUN * 2000}\troot\n" for i in range(count * 5))
             file.write(f"end\t{count * 5 + 1}\n")
-        return ["check", "--honour-acks", f"--pacemaker=cib:{folder}/{USUAL}/pe-input-1"]
+        return ["check", "--honour-acks", f"--pacemaker=cib:{folder}/usual"]
     compare("a check with 100,000 acknowledgements", folder, argv_of)
+    os.remove(f"{folder}/state/holter/acknowledged-local")
 
 
 def differences(folder):
@@ -152,13 +154,7 @@ def clusters(folder):
 
 def main():
     with tempfile.TemporaryDirectory() as folder:
-        events(folder)
-        losses(folder)
-        restarts(folder)
-        acknowledgements(folder)
-        differences(folder)
-        clusters(folder)
-        applications(folder)
+        measure.run_each([events, losses, restarts, acknowledgements, differences, clusters, applications], sys.argv[1:], folder)
     sys.exit(1 if measure.missed else 0)
 
 

@@ -63,7 +63,7 @@ def snapshot(folder):
         for name, times in took.items():
             argv = ["crm_mon", "-1"] if name == "crm_mon" else [HOLTER, name, "--corosync=off", "--haproxy=off"]
             start = time.perf_counter()
-            subprocess.run(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False, env=measure.environment(folder))
+            measure.run_quietly(argv, measure.environment(folder))
             times.append((time.perf_counter() - start) * 1000)
     theirs = statistics.median(took.pop("crm_mon"))
     for name, times in took.items():
@@ -236,14 +236,7 @@ MEASURES = [idle, snapshot, preview, pacemaker_event, corosync_event, haproxy_ev
 
 def inside(names):
     with tempfile.TemporaryDirectory() as folder:
-        for one in MEASURES:
-            if names and one.__name__ not in names:
-                continue
-            try:
-                one(folder)
-            except (AssertionError, subprocess.CalledProcessError) as error:
-                print(error, file=sys.stderr)
-                row(one.__name__, "", "failed", "", False)
+        measure.run_each(MEASURES, names, folder)
     return 1 if measure.missed else 0
 
 

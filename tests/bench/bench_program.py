@@ -38,7 +38,7 @@ GAP = 0.008
 
 def run_ms(argv, env):
     start = time.perf_counter()
-    subprocess.run(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=env, check=False)
+    measure.run_quietly(argv, env)
     return (time.perf_counter() - start) * 1000
 
 
@@ -168,8 +168,9 @@ def beyond_limits(folder):
             ("a status of 100 MB", f"{folder}/large.xml", 10 ** 8, ["check", f"--pacemaker=file:{folder}/large.xml"])):
         with open(path, "wb") as file:
             file.truncate(size)
+        began = time.perf_counter()
         done = subprocess.run([HOLTER, *words], capture_output=True, text=True, env=measure.environment(folder), check=False)
-        took = statistics.median(run_ms([HOLTER, *words], measure.environment(folder)) for _ in range(3))
+        took = (time.perf_counter() - began) * 1000
         told = re.search(r"\d+ MiB", done.stdout + done.stderr)
         row(f"{what} is refused", "limit 1000 ms", f"{took:.0f} ms", f"the limit is {told[0]}" if told else "without its limit",
             took <= 1000 and told is not None and done.returncode != 0)
@@ -395,7 +396,7 @@ def used_s(argv, env):
     took = []
     for _ in range(3):
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        subprocess.run(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=env, check=False)
+        measure.run_quietly(argv, env)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
         took.append(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
     return statistics.median(took)
@@ -444,9 +445,7 @@ def main():
         for size in ("16x500", "128x20000"):
             measure.write_document(f"{folder}/{size}.xml", "status", size)
         measure.write_document(f"{folder}/20000.csv", "statistics", "20000")
-        for one in measures:
-            if len(sys.argv) < 2 or one.__name__ in sys.argv[1:]:
-                one(folder)
+        measure.run_each(measures, sys.argv[1:], folder)
     sys.exit(1 if measure.missed else 0)
 
 

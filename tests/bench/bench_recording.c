@@ -15,6 +15,7 @@
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -297,8 +298,8 @@ static double report_ms(const char *folder, int days)
 	return bench_cpu_ms() - began;
 }
 
-/* Milliseconds of CPU time that the program needs for its report of the last 30 days. */
-static double program_ms(const char *folder)
+/* Milliseconds of CPU time that the program needs for a report. */
+static double program_ms(const char *folder, const char *since)
 {
 	char holter[PATH_MAX];
 	struct rusage usage;
@@ -308,7 +309,7 @@ static double program_ms(const char *folder)
 	if (child == 0) {
 		setenv("XDG_CACHE_HOME", folder, 1);
 		if (freopen("/dev/null", "w", stdout) != NULL)
-			execl(holter, holter, "report", folder, (char *)NULL);
+			execl(holter, holter, "report", folder, since, (char *)NULL);
 		_exit(EXIT_FAILURE);
 	}
 	if (child == -1 || wait4(child, &status, 0, &usage) != child || status != 0)
@@ -317,11 +318,38 @@ static double program_ms(const char *folder)
 	       (double)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e3;
 }
 
+/* These limits do not scale with the host. */
+static bool measure_report(const char *what, const char *folder, const char *since, double limit_ms)
+{
+	const double took_ms = program_ms(folder, since);
+	return bench_ratio(what, "limit", limit_ms, took_ms, took_ms / limit_ms, 1);
+}
+
+/* To the cache, that is the same as a recorder that goes on writing. */
+static void touch_last_day(const char *folder)
+{
+	struct vec files = { 0 };
+	char path[PATH_MAX];
+	if (!segments_list(folder, &files, NULL) || files.count == 0)
+		die("bench_recording: cannot read %s", folder);
+	const struct segment_file *last = vec_last(&files, sizeof(*last));
+	snprintf(path, sizeof(path), "%s/%s", folder, last->name);
+	if (utimes(path, NULL) == -1)
+		die("bench_recording: cannot touch %s", path);
+	vec_done(&files);
+}
+
+/* The month begins in the middle of a cached period, as it does on average. */
 static bool measure_month(const char *folder)
 {
-	const bool ok = bench_limit("`holter report` of a month of it, processor",
-				    program_ms(folder), 3000);
-	return bench_limit("the same report again", program_ms(folder), 500) && ok;
+	bool ok = measure_report("`holter report` of a month of it, CPU", folder, "--since=43380m",
+				 3000);
+	ok = measure_report("the same report again", folder, "--since=43380m", 500) && ok;
+	touch_last_day(folder);
+	return measure_report(
+		       "again a minute later, with a changed last segment, as when it ends now",
+		       folder, "--since=43379m", 500) &&
+	       ok;
 }
 
 static bool measure_reports(const char *folder, const struct cluster_kind *kind,

@@ -12,6 +12,7 @@ import struct
 import subprocess
 import termios
 import time
+import traceback
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(HERE, "..", ".."))
@@ -33,11 +34,37 @@ def limit(what, ours, most, unit, note=""):
         # It holds for the machine of doc/performance.md.
         pace = subprocess.run([os.path.join(BUILD, "tests", "bench", "bench_pace")], capture_output=True, text=True, check=True)
         most *= float(pace.stdout)
-    row(what, f"limit {most:.3g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", 0 <= ours <= most)
+    row(what, f"limit {most:.4g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", 0 <= ours <= most)
 
 
 def skip(what, why):
     print(f"| {what} | {why} | not measured | | skipped |", flush=True)
+
+
+def run_each(measures, names, folder):
+    """Runs the named measures, or all. One that fails is a missed row, and the others still run."""
+    unknown = set(names) - {one.__name__ for one in measures}
+    if unknown:
+        raise SystemExit(f"no such measure: {', '.join(sorted(unknown))}")
+    for one in measures:
+        if names and one.__name__ not in names:
+            continue
+        try:
+            one(folder)
+        except Exception:  # pylint: disable=broad-except
+            traceback.print_exc()
+            row(one.__name__, "", "failed", "", False)
+        finally:
+            # They would disturb the next measure.
+            for terminal in list(Terminal.running):
+                terminal.close()
+
+
+def run_quietly(argv, env):
+    """A program that fails early must not count as fast. `check` and `snapshot` can exit with the cluster's status."""
+    done = subprocess.run(argv, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, env=env, check=False)
+    if done.returncode != 0 and not (argv[0] == HOLTER and done.returncode in (1, 2) and not done.stderr):
+        raise AssertionError(f"{argv} exited with {done.returncode}: {done.stderr!r}")
 
 
 def share(values, percent):
@@ -53,6 +80,8 @@ def environment(folder, term="xterm-256color"):
 class Terminal:
     """A program on a pty."""
 
+    running = []
+
     def __init__(self, argv, env, columns=120, lines=40):
         self.master, slave = pty.openpty()
         fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", lines, columns, 0, 0))
@@ -62,6 +91,7 @@ class Terminal:
         )
         os.close(slave)
         self.bytes = 0
+        Terminal.running.append(self)
 
     def read(self, seconds):
         """What comes within this time, or nothing."""
@@ -105,6 +135,7 @@ class Terminal:
             self.child.kill()
         self.child.wait()
         os.close(self.master)
+        Terminal.running.remove(self)
 
 
 class Screen(Terminal):
