@@ -105,7 +105,7 @@ def use_own_network():
     """Begins anew in a network where nobody else sends anything; only root can."""
     if os.geteuid() == 0 and not OWN_NETWORK and shutil.which("unshare") and shutil.which("ip"):
         os.execvp("unshare", ["unshare", "--net", "sh", "-c", 'ip link set lo up && HOLTER_BENCH_NETWORK=own exec "$@"', "sh",
-                              sys.executable, os.path.realpath(__file__)])
+                              sys.executable, os.path.realpath(__file__), *sys.argv[1:]])
 
 
 def received():
@@ -208,10 +208,14 @@ def main():
                 with open(f"{folder}/document", "rb") as file:
                     texts.append((form, file.read()))
             sizes.append(texts)
+        if sys.argv[1:] == ["--followers"]:
+            follow_one(folder, sizes[0])
+            sys.exit(1 if measure.missed else 0)
         row("documents of such a cluster", "", " and ".join(f"{len(text) // 1000} kB" for _, text in sizes[len(sizes) // 2]))
-        follow_one(folder, sizes[0])
-        follow_all(folder, sizes)
-    sys.exit(1 if measure.missed else 0)
+        # Both mostly wait, so they share their minute, each in a network of its own.
+        with subprocess.Popen([sys.executable, os.path.realpath(__file__), "--followers"], env=dict(os.environ, HOLTER_BENCH_NETWORK="")) as other:
+            follow_all(folder, sizes)
+    sys.exit(1 if measure.missed or other.returncode != 0 else 0)
 
 
 if __name__ == "__main__":

@@ -362,10 +362,11 @@ def saved_inputs(folder):
         node = f'<node id="1" uname="node1"><instance_attributes id="i">{standby}</instance_attributes>'
         text = re.sub(r'<node id="1" uname="node1"(/?)>', lambda found: node + ("</node>" if found[1] else ""), cib, count=1)
         text = re.sub(r"<cib ", f'<cib execution-date="{1797750000 + 60 * i}" ', text, count=1)
+        text = re.sub(r' epoch="\d+"', f' epoch="{100 + i}"', text, count=1)
         with bz2.open(f"{inputs}/pe-input-{i}.bz2", "wt", encoding="utf-8") as file:
             file.write(text)
     peer = statistics.median(run_ms(["crm_mon", "-1"], dict(os.environ, CIB_file=f"{inputs}/pe-input-{i}.bz2")) for i in range(ROUNDS)) * 500
-    ours = statistics.median(run_ms([HOLTER, "events", inputs], measure.environment(folder)) for _ in range(3))
+    ours = statistics.median(run_ms([HOLTER, "events", inputs], measure.environment(folder)) for _ in range(7))
     row(what, f"crm_mon 500 times {peer / 1000:.1f} s", f"{ours / 1000:.2f} s", f"{peer / ours:.0f} times quicker (at least 50)", peer >= 50 * ours)
 
 
@@ -429,13 +430,13 @@ def quick_reading(folder):
     measure.write_document(f"{folder}/cib.xml", "cib", "64x5000")
     env = dict(os.environ, CIB_file=f"{folder}/cib.xml")
     argv = ["crm_mon", "--one-shot", "--inactive", "--output-as=xml"]
-    whole, quick = [], []
-    for _ in range(3):
-        whole.append(run_ms(argv, env) / 1000)
-        quick.append(run_ms([*argv, "--exclude=operations,failcounts"], env) / 1000)
-    ratio = statistics.median(mine / all_of_it for mine, all_of_it in zip(quick, whole))
-    row(what, f"all of it {statistics.median(whole):.2f} s", f"{statistics.median(quick):.2f} s", f"{ratio:.2f} (at most 0.75)",
-        ratio <= 0.75)
+    # They run together, so that a change in the host's speed affects both.
+    children = [subprocess.Popen([*argv, *more], env=env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+                for more in ([], ["--exclude=operations,failcounts"])]
+    ends = [os.wait4(child.pid, 0) for child in children]
+    whole, quick = (usage.ru_utime + usage.ru_stime for _, _, usage in ends)
+    row(f"{what}, CPU", f"all of it {whole:.2f} s", f"{quick:.2f} s", f"{quick / whole:.2f} (at most 0.75)",
+        quick <= 0.75 * whole and not any(status for _, status, _ in ends))
 
 
 def main():
