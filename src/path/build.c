@@ -392,6 +392,12 @@ void path_build_step(struct path_builder *b, struct slices *slices)
 	}
 }
 
+void path_build_watch(struct path_builder *b, size_t resource)
+{
+	if (b->pacemaker != NULL)
+		VEC_PUSH(&b->watched, uint32_t, (uint32_t)pcmk_unit(b->pacemaker, resource));
+}
+
 struct path *path_build_end(struct path_builder *b)
 {
 	struct path *path = b->path;
@@ -399,6 +405,8 @@ struct path *path_build_end(struct path_builder *b)
 	path_link_listeners(b);
 	path_follow_constraints(b);
 	path_correct_resources(b);
+	path_add_watched(b);
+	vec_done(&b->watched);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);
 	arena_free(b->scratch);

@@ -19,3 +19,7 @@ struct path *path_build(const struct cluster *cluster);
 struct path_builder *path_build_begin(const struct cluster *cluster);
 void path_build_step(struct path_builder *builder, struct slices *slices);
 struct path *path_build_end(struct path_builder *builder);
+
+/* Gives a resource (index into cluster.resources) a hop if it is down, even if no service needs it: it may have clients that holter does
+ * not know of. Call it before path_build_end(). */
+void path_build_watch(struct path_builder *builder, size_t resource);

@@ -44,6 +44,7 @@ struct path_builder {
 	uint32_t *instance_hops;
 
 	struct map entry_keys; /* to an index into path.entries, by address_key() */
+	struct vec watched; /* uint32_t: resources from path_build_watch() */
 	bool *is_entry; /* per cluster.vips */
 	struct path_copy *copies; /* per cluster.services */
 	struct path_balancer *balancers; /* per node */
@@ -90,6 +91,9 @@ void path_correct_resources(struct path_builder *b);
 
 /* Links resources that are down to those that they cannot run without. */
 void path_follow_constraints(struct path_builder *b);
+
+/* Adds the watched resources that are down. Call it last: their constraints matter to no service. */
+void path_add_watched(struct path_builder *b);
 
 /* haproxy.c. Call the first one before the others. */
 void path_find_balancers(struct path_builder *b);

@@ -34,8 +34,10 @@ void path_free(struct path *path)
 	vec_done(&path->hops);
 	vec_done(&path->links);
 	vec_done(&path->services);
+	vec_done(&path->vips);
 	vec_done(&path->entries);
 	vec_done(&path->listeners);
+	vec_done(&path->down_resources);
 	map_done(&path->service_names);
 	free(path);
 }
@@ -50,6 +52,8 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 	if (kind == HOP_SERVICE) {
 		VEC_PUSH(&path->services, uint32_t, hop);
 		map_add(&path->service_names, name, hop);
+	} else if (kind == HOP_VIP) {
+		VEC_PUSH(&path->vips, uint32_t, hop);
 	}
 	return hop;
 }

@@ -58,6 +58,8 @@ struct network_listener;
 	X(FAULT_UNREADABLE, "unreadable", HOP_UNKNOWN, false, VERB_IS, "unreadable") \
 	X(FAULT_UNMANAGED, "unmanaged", HOP_UNKNOWN, false, VERB_IS, "unmanaged") \
 	X(FAULT_SOME_ERRORS, "some-errors", HOP_DEGRADED, false, VERB_IS, "losing requests") \
+	X(FAULT_UNCHECKED, "unchecked", HOP_DEGRADED, false, VERB_IS, \
+	  "in rotation on an offline node") \
 	X(FAULT_ERRORS, "errors", HOP_DOWN, false, VERB_IS, "failing") \
 	X(FAULT_NOT_RESPONDING, "not-responding", HOP_DOWN, false, VERB_IS_NOT, "responding") \
 	X(FAULT_SUSPENDED, "suspended", HOP_DOWN, false, VERB_IS, "suspended") \
@@ -146,8 +148,11 @@ struct path {
 	struct vec hops; /* struct hop; they move when one is added */
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
+	struct vec vips; /* uint32_t: their hops */
 	struct vec entries; /* struct path_entry */
 	struct vec listeners; /* struct path_listener */
+	/* uint32_t: the primitives, clones and bundles that Pacemaker reports as down, and is not starting or stopping */
+	struct vec down_resources;
 	struct map service_names; /* to their hops */
 };
 

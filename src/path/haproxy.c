@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "model/application.h"
 #include "path/builder.h"
+#include "path/impact.h"
 #include "units/services.h"
 
 /* The node of a HAProxy that has never responded: by its name or host, or the local node. */
@@ -209,6 +210,12 @@ static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size
 	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
 	const enum hop_fault fault = path_haproxy_server_fault(server);
 	path_hop(b->path, hop)->fault = fault;
+	if (server->row->state == HAP_STATE_NO_CHECK && fault == FAULT_NONE &&
+	    b->pacemaker != NULL && path_impact_is_unchecked_and_gone(b->cluster, server)) {
+		path_hop(b->path, hop)->fault = FAULT_UNCHECKED;
+		path_hop(b->path, hop)->suspected = true;
+		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, server->node));
+	}
 	if (fault != FAULT_DOWN)
 		return hop;
 	/* Standby stops only what Pacemaker runs. */

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/application.h"
@@ -48,7 +49,10 @@ static bool resources_is_on_lost_node(const struct path_builder *b,
 {
 	const size_t node = resources_leaf_node(b, leaf);
 	const struct pcmk_node *on = node == CLUSTER_NONE ? NULL : b->cluster->nodes[node].pcmk;
-	return on != NULL && leaf->node_count == 1 && resources_node_fault(on) == FAULT_LOST;
+	if (on == NULL || leaf->node_count != 1)
+		return false;
+	const enum hop_fault fault = resources_node_fault(on);
+	return fault == FAULT_LOST || (fault == FAULT_OFFLINE && leaf->managed == TRI_TRUE);
 }
 
 /* The leaves of a primitive, clone or bundle. */
@@ -58,11 +62,12 @@ struct instances {
 	bool failed;
 	enum hop_fault transition; /* FAULT_STARTING or FAULT_STOPPING if an instance is */
 	size_t node; /* of the one that serves, or else of one that does not */
+	size_t former_primary; /* the node of a promoted one that is lost or has failed, or CLUSTER_NONE */
 };
 
 static struct instances resources_count_instances(const struct path_builder *b, size_t resource)
 {
-	struct instances all = { .node = CLUSTER_NONE };
+	struct instances all = { .former_primary = CLUSTER_NONE, .node = CLUSTER_NONE };
 	const size_t end = pcmk_subtree_end(b->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &b->pacemaker->resources[i];
@@ -78,6 +83,8 @@ static struct instances resources_count_instances(const struct path_builder *b, 
 		const bool promoted = works && r->role == PCMK_ROLE_PROMOTED;
 		if (all.running == 0 || (promoted && all.promoted == 0))
 			all.node = resources_leaf_node(b, r);
+		if (!works && r->role == PCMK_ROLE_PROMOTED)
+			all.former_primary = resources_leaf_node(b, r);
 		all.failed = all.failed || failed;
 		all.running += works;
 		all.promoted += promoted;
@@ -145,6 +152,8 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 				      resource, has_one_node ? all.node : CLUSTER_NONE);
 	b->resource_hops[resource] = hop + 1;
 	path_hop(b->path, hop)->fault = fault;
+	if (fault != FAULT_NONE && fault != FAULT_STARTING && fault != FAULT_STOPPING)
+		VEC_PUSH(&b->path->down_resources, uint32_t, hop);
 	/* Another partition may run it. */
 	path_hop(b->path, hop)->suspected =
 		fault != FAULT_NONE && b->pacemaker->summary.quorate == TRI_FALSE;
@@ -154,7 +163,9 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 		path_hop(b->path, hop)->suspected = true;
 	}
 	if (fault == FAULT_STOPPED || fault == FAULT_NOT_PROMOTED) {
-		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, all.node));
+		const size_t node =
+			all.former_primary == CLUSTER_NONE ? all.node : all.former_primary;
+		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, node));
 		VEC_PUSH(&b->unexplained, uint32_t, hop);
 	}
 	return hop;
@@ -185,6 +196,21 @@ uint32_t path_add_resource(struct path_builder *b, size_t resource)
 	if (b->pacemaker->resources[unit].kind == PCMK_GROUP)
 		return resources_add_group(b, unit);
 	return resources_add_instances(b, unit);
+}
+
+void path_add_watched(struct path_builder *b)
+{
+	if (b->watched.count == 0)
+		return;
+	bool *seen = arena_array(b->scratch, b->cluster->resource_count, sizeof(*seen));
+	VEC_FOREACH (const uint32_t, unit, &b->watched) {
+		if (seen[*unit] || b->resource_hops[*unit] != 0)
+			continue;
+		seen[*unit] = true;
+		const struct instances all = resources_count_instances(b, *unit);
+		if (resources_resource_fault(b, *unit, &all) != FAULT_NONE)
+			resources_add_instances(b, *unit);
+	}
 }
 
 /* The constraints of a resource by its own id, one after the other; NULL behind the last. `tie` NULL: the first. */

@@ -9,8 +9,8 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "path/impact.h"
 #include "rules/context.h"
-#include "rules/down_resources.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
@@ -215,14 +215,26 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 							reason->count);
 }
 
-/* Whether the resource behind a backend's servers is down, so that the backend is down in every HAProxy. */
-static bool backends_is_resource_down(const struct rule_context *ctx, size_t backend)
+/* The hop of the resource behind a backend's servers if it is down, else NULL. */
+static const struct hop *backends_find_down_resource(const struct path *path, const char *backend)
 {
-	const uint32_t service = path_service(ctx->path, ctx->cluster->proxies[backend].row->proxy);
-	const uint32_t hop =
-		path_needed(ctx->path, path_needed(ctx->path, service, HOP_ROUTE), HOP_BACKEND);
-	const uint32_t resource = path_needed(ctx->path, hop, HOP_RESOURCE);
-	return resource != PATH_NONE && path_hop(ctx->path, resource)->state == HOP_DOWN;
+	const uint32_t route = path_needed(path, path_service(path, backend), HOP_ROUTE);
+	const uint32_t resource =
+		path_needed(path, path_needed(path, route, HOP_BACKEND), HOP_RESOURCE);
+	if (resource == PATH_NONE || path_hop(path, resource)->state != HOP_DOWN)
+		return NULL;
+	return path_hop(path, resource);
+}
+
+static bool backends_lacks_primary(const struct rule_context *ctx, const struct cluster_service *s)
+{
+	if (s->resource == CLUSTER_NONE ||
+	    ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, s->resource)].promotable !=
+		    TRI_TRUE)
+		return false;
+	const struct hop *clone = backends_find_down_resource(ctx->path, s->backend);
+	/* A primary that is suspended or waiting for its standby is still promoted. */
+	return clone != NULL && clone->fault != FAULT_NONE && clone->fault != FAULT_AWAITS_REPLICA;
 }
 
 static void backends_blame_read_only(struct rule_context *ctx, struct problem *p)
@@ -260,7 +272,7 @@ void rule_backend_down(struct rule_context *ctx)
 		backends_explain_down(ctx, s->row, p);
 		backends_blame_read_only(ctx, p);
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
-		if ((p->by_person || !backends_is_resource_down(ctx, s->row)) &&
+		if ((p->by_person || backends_find_down_resource(ctx->path, s->subject) == NULL) &&
 		    !proxy_views_do_servers_refuse(ctx, p))
 			p->said.state = rules_words(ctx, "down", proxy_views_only_here(ctx));
 		if (is_idle)
@@ -375,7 +387,7 @@ static const struct statement *backends_still_up(struct rule_context *ctx,
 		.kind = "backend", .name = s->backend, .verb = VERB_IS, .each = true
 	};
 	/* The check only shows that a server answers, which unpromoted instances do, too. */
-	if (down_resources_lacks_primary(ctx, s->resource)) {
+	if (backends_lacks_primary(ctx, s)) {
 		statement->state = "up, but none of its servers is promoted";
 		statement->each = false;
 	} else if (wanted == 0) {
@@ -419,7 +431,9 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 	};
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
 	if (ctx->haproxy_now && ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
-	    ctx->impact.addresses_down == 0)
+	    ctx->impact.down_vips.count == 0 &&
+	    path_impact_reach(ctx->path, path_service(ctx->path, s->backend),
+			      &ctx->impact.down_vips) == REACH_WELL)
 		p->effect = backends_still_up(ctx, s);
 	p->evidence = server_facts_evidence(ctx, most->row);
 	p->haproxy = ctx->cluster->proxies[most->row].instance;

@@ -81,17 +81,8 @@ struct rule_impact {
 	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
 	struct map named_down; /* ids of resources that a node's problem names as down */
 	bool moving_named; /* a node's problem names the resources that are moving */
-	size_t addresses_down; /* services behind one may reach nobody */
-	size_t address; /* the resource of the last one */
+	struct names down_vips; /* path_impact_down_vips() */
 	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
-};
-
-/* What is down: the state of user_impact.c. */
-struct rule_losses {
-	const char *names[8]; /* of what is down */
-	size_t count; /* includes those beyond `names` */
-	bool are_known;
-	bool are_named; /* the first problem names all of them */
 };
 
 /* Indexes of Pacemaker's resources, from resource_facts.c. */
@@ -182,7 +173,6 @@ struct rule_context {
 
 	struct rule_causes causes;
 	struct rule_impact impact;
-	struct rule_losses losses;
 	struct rule_resources resources;
 	struct rule_haproxy haproxy;
 };

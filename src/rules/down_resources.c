@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/same.h"
 #include "model/cib.h"
 #include "placement/place.h"
 #include "rules/no_node.h"
@@ -26,27 +25,12 @@ const char *down_resources_address(const struct rule_context *ctx, size_t i)
 	return r == NULL ? NULL : r->address;
 }
 
-void down_resources_note(struct rule_context *ctx, size_t i)
-{
-	const char *address = down_resources_address(ctx, i);
-	if (address == NULL && !cib_is_address_agent(ctx->pacemaker->resources[i].agent))
-		return;
-	const char *last = ctx->impact.addresses_down == 0
-				   ? NULL
-				   : down_resources_address(ctx, ctx->impact.address);
-	if (ctx->impact.addresses_down == 0 ||
-	    (ctx->impact.address != i && !same_text(address, last)))
-		ctx->impact.addresses_down++;
-	ctx->impact.address = i;
-}
-
 /* Adds "web-ip 10.77.0.100", or the id alone if it has the address: "ip-192.0.2.10". */
 static void down_resources_add_name(struct rule_context *ctx, struct naming *naming, size_t i,
 				    const char *id)
 {
 	const char *address = down_resources_address(ctx, i);
 	bool named = address == NULL || strstr(id, address) != NULL;
-	down_resources_note(ctx, i);
 	map_add(&ctx->impact.named_down, id, i);
 	if (naming->things != NULL)
 		subject_add_thing(naming->things,
@@ -179,20 +163,6 @@ struct names down_resources_moving(struct rule_context *ctx, struct things *thin
 		down_resources_name_moving(ctx, &naming, false);
 	}
 	return (struct names){ naming.items, naming.count };
-}
-
-bool down_resources_lacks_primary(const struct rule_context *ctx, size_t resource)
-{
-	size_t unit = resource == CLUSTER_NONE ? CLUSTER_NONE : pcmk_unit(ctx->pacemaker, resource);
-	if (unit == CLUSTER_NONE || ctx->pacemaker->resources[unit].promotable != TRI_TRUE)
-		return false;
-	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		if (ctx->causes.node_lost[n] == PROBLEM_NO_CAUSE &&
-		    placement_role(ctx->cluster, unit, ctx->cluster->nodes[n].name) ==
-			    PCMK_ROLE_PROMOTED)
-			return false;
-	}
-	return true;
 }
 
 bool down_resources_all_run(const struct rule_context *ctx)

@@ -10,9 +10,6 @@
 /* The configured address of a resource, or NULL. */
 const char *down_resources_address(const struct rule_context *ctx, size_t resource);
 
-/* Notes that a resource is down, if it is an address. */
-void down_resources_note(struct rule_context *ctx, size_t resource);
-
 /* Those that return names also add the resources to `things`, unless that is NULL. */
 
 /* The resources that ran only on a lost node: "web-ip 10.77.0.100", "web-cache". */
@@ -29,9 +26,6 @@ const char *down_resources_unwritable(struct rule_context *ctx, const struct nam
 
 /* The resources that are moving now: "web-ip 10.77.0.100". */
 struct names down_resources_moving(struct rule_context *ctx, struct things *things);
-
-/* Whether a promotable resource has no promoted instance but on a lost node. False for CLUSTER_NONE. */
-bool down_resources_lacks_primary(const struct rule_context *ctx, size_t resource);
 
 /* Whether all resources run that nobody keeps stopped. */
 bool down_resources_all_run(const struct rule_context *ctx);

@@ -58,18 +58,15 @@ static void kept_stopped_offer_start(struct rule_context *ctx, struct problem *p
 				   "-v", "Started");
 }
 
-/* Notes which leaves are down. Returns the first known address of these, which users miss, or NULL. */
+/* The first known address of the leaves that are down, or NULL. */
 static const char *kept_stopped_missed_address(struct rule_context *ctx, size_t whole, size_t end)
 {
-	const char *first = NULL;
 	for (size_t i = whole; i < end; i++) {
-		if (pcmk_is_running(&ctx->pacemaker->resources[i]))
-			continue;
-		down_resources_note(ctx, i);
-		if (first == NULL)
-			first = down_resources_address(ctx, i);
+		const char *address = down_resources_address(ctx, i);
+		if (address != NULL && !pcmk_is_running(&ctx->pacemaker->resources[i]))
+			return address;
 	}
-	return first;
+	return NULL;
 }
 
 /* A running resource with the target-role Stopped is being stopped, unless Pacemaker does not act on it. */
@@ -306,7 +303,6 @@ void kept_stopped_find_left_down(struct rule_context *ctx)
 			continue;
 		}
 		kept_stopped_add_left_down(ctx, whole, i);
-		down_resources_note(ctx, i);
 		resource_facts_note_problem(ctx, i);
 	}
 }

@@ -12,6 +12,7 @@
 #include "model/cib.h"
 #include "model/names.h"
 #include "model/opinion.h"
+#include "path/impact.h"
 #include "placement/place.h"
 #include "placement/recovery.h"
 #include "rules/context.h"
@@ -850,7 +851,7 @@ static bool nodes_is_replaceable(const struct cluster *cluster, const struct clu
 		const struct cluster_proxy *other = &cluster->proxies[service->first_server + i];
 		if (other->node != server->node && !nodes_is_same_host(other->row, server->row) &&
 		    hap_gets_clients(other->row) &&
-		    !proxy_views_is_unchecked_and_gone(cluster, other))
+		    !path_impact_is_unchecked_and_gone(cluster, other))
 			return true;
 	}
 	return false;
@@ -863,7 +864,7 @@ static void nodes_offer_server_maint(struct rule_context *ctx, const struct clus
 	bool has_others = false;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
-		if (!proxy_views_is_unchecked_and_gone(ctx->cluster, server) ||
+		if (!path_impact_is_unchecked_and_gone(ctx->cluster, server) ||
 		    !nodes_is_replaceable(ctx->cluster, server))
 			continue;
 		first = first == NULL ? server : first;

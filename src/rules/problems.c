@@ -377,14 +377,21 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	resources_set_failure_causes, dependencies_set_causes,
-	nodes_set_guest_causes,       transitions_explain_moves,
-	service_path_conclude,        listeners_set_causes,
-	sources_set_causes,           sbd_explain_slots,
-	booth_explain_tickets,        down_resources_name_missed,
-	user_impact_find_losses,      nodes_protect_clients,
-	problems_concern_places,      remember,
-	problems_add_causes,          problems_find_steps,
+	resources_set_failure_causes,
+	dependencies_set_causes,
+	nodes_set_guest_causes,
+	transitions_explain_moves,
+	service_path_conclude,
+	listeners_set_causes,
+	sources_set_causes,
+	sbd_explain_slots,
+	booth_explain_tickets,
+	down_resources_name_missed,
+	nodes_protect_clients,
+	problems_concern_places,
+	remember,
+	problems_add_causes,
+	problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -225,18 +225,6 @@ bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct 
 	return service != NULL && service->node_count > 1;
 }
 
-bool proxy_views_is_unchecked_and_gone(const struct cluster *cluster,
-				       const struct cluster_proxy *server)
-{
-	if (server->row->state != HAP_STATE_NO_CHECK || server->spare ||
-	    server->node == CLUSTER_NONE)
-		return false;
-	const struct cluster_node *node = &cluster->nodes[server->node];
-	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
-	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && !is_member &&
-	       node->servers_up == 0;
-}
-
 size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row)
 {
 	size_t low = 0;

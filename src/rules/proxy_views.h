@@ -57,11 +57,6 @@ const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_r
  * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */
 bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p);
 
-/* Whether HAProxy sends clients to a server that it does not check, on a host that may be off. Pacemaker alone may have stopped
- * there, so corosync must have left too, and no checked server may be up. */
-bool proxy_views_is_unchecked_and_gone(const struct cluster *cluster,
-				       const struct cluster_proxy *server);
-
 /* Whether a server is down by design: its resource serves on another node, and is up there. */
 bool proxy_views_down_by_design(const struct rule_context *ctx, size_t service, size_t row);
 

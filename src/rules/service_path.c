@@ -12,10 +12,35 @@
 #include "changes/history.h"
 #include "network/network.h"
 #include "path/build.h"
+#include "path/impact.h"
 #include "path/needs.h"
+#include "placement/place.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
+
+/* Only these resources can be down, so the path need not look at the others. */
+static void service_path_watch_resources(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t n = 0; n < c->node_count; n++) {
+		if (c->nodes[n].pcmk == NULL || c->nodes[n].pcmk->online == TRI_TRUE)
+			continue;
+		for (size_t k = 0; k < c->nodes[n].instances; k++)
+			path_build_watch(ctx->path_builder,
+					 c->placed[c->nodes[n].first_placed + k]);
+	}
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		if (ctx->pacemaker->resources[ctx->resources.abnormal[k]].orphaned != TRI_TRUE)
+			path_build_watch(ctx->path_builder, ctx->resources.abnormal[k]);
+	}
+	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
+		const size_t unit = ctx->resources.units[k];
+		if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE &&
+		    placement_role(c, unit, NULL) == PCMK_ROLE_UNPROMOTED)
+			path_build_watch(ctx->path_builder, unit);
+	}
+}
 
 void service_path_prepare(struct rule_context *ctx)
 {
@@ -24,9 +49,11 @@ void service_path_prepare(struct rule_context *ctx)
 	path_build_step(ctx->path_builder, &ctx->slices);
 	if (ctx->slices.at != 0)
 		return;
+	service_path_watch_resources(ctx);
 	ctx->path = path_build_end(ctx->path_builder);
 	ctx->path_builder = NULL;
 	path_solve(ctx->path);
+	ctx->impact.down_vips = path_impact_down_vips(ctx->path, ctx->arena);
 }
 
 size_t service_path_find(const struct rule_context *ctx, enum problem_code code, const char *name)
@@ -81,26 +108,25 @@ static const char *service_path_find_stray_vip(const struct rule_context *ctx, s
 	return NULL;
 }
 
-bool service_path_grade_resource(struct rule_context *ctx, struct problem *p, size_t leaf)
+void service_path_grade_resource(struct rule_context *ctx, struct problem *p, size_t leaf)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 	const size_t unit = pcmk_unit(ctx->pacemaker, leaf);
 	if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE) {
 		if (r->role == PCMK_ROLE_PROMOTED || r->blocked == TRI_TRUE ||
 		    !service_path_does_primary_serve(ctx, unit))
-			return false;
+			return;
 	} else {
 		const bool is_held =
 			network_of(ctx->cluster)->vip_count > 0 && cib_is_address_agent(r->agent);
 		const char *node = is_held ? service_path_find_stray_vip(ctx, leaf) : NULL;
 		if (node == NULL)
-			return false;
+			return;
 		p->said.then = rules_words(ctx, "its address is still on ", node,
 					   ", and would not fail over");
 		p->kind = PROBLEM_RISK;
 	}
 	p->severity = SEVERITY_WARNING;
-	return true;
 }
 
 /* The problem of a resource or of one that contains it, in one of the maps of the context. */
@@ -184,6 +210,15 @@ size_t service_path_problem_of(const struct rule_context *ctx, uint32_t index)
 	}
 }
 
+size_t service_path_explain(const struct rule_context *ctx, uint32_t index)
+{
+	const struct hop *hop = path_hop(ctx->path, index);
+	size_t problem = service_path_problem_of(ctx, index);
+	if (problem == PROBLEM_NO_CAUSE && hop->kind == HOP_RESOURCE)
+		problem = rules_find(&ctx->causes.kept_down, hop->name);
+	return problem == PROBLEM_NO_CAUSE ? service_path_problem_of(ctx, hop->root) : problem;
+}
+
 /* Marks the server of a problem in each HAProxy that clients use. */
 static bool service_path_mark_server(struct path *path, uint32_t service, const char *name,
 				     enum hop_fault fault)
@@ -195,7 +230,8 @@ static bool service_path_mark_server(struct path *path, uint32_t service, const 
 			continue;
 		PATH_FOREACH_LINK (link, path, backend) {
 			struct hop *server = path_hop(path, link->to);
-			if (server->kind != HOP_SERVER || server->fault != FAULT_NONE ||
+			if (server->kind != HOP_SERVER ||
+			    (server->fault != FAULT_NONE && server->fault != FAULT_UNCHECKED) ||
 			    !hap_is_called(path->cluster->proxies[server->at].row, name))
 				continue;
 			server->fault = fault;
@@ -273,6 +309,23 @@ static bool service_path_refute_needs(struct rule_context *ctx)
 		path_weaken_inferred_needs(ctx->path, *service);
 		changed = true;
 	}
+	return changed;
+}
+
+/* A resource that waits for a ticket may run at another site. Returns whether the path has changed. */
+static bool service_path_mark_other_site(struct rule_context *ctx)
+{
+	bool changed = false;
+	if (ctx->causes.tickets.used == 0)
+		return false;
+	VEC_FOREACH (const uint32_t, resource, &ctx->path->down_resources) {
+		const size_t root = rules_root(ctx, service_path_explain(ctx, *resource));
+		if (!rules_has_code(ctx, root, PROBLEM_TICKET_NOT_GRANTED))
+			continue;
+		path_hop(ctx->path, *resource)->suspected = true;
+		changed = true;
+	}
+	ctx->impact.down_vips = path_impact_down_vips(ctx->path, ctx->arena);
 	return changed;
 }
 
@@ -537,6 +590,7 @@ static void service_path_arrange_all(struct rule_context *ctx)
 void service_path_conclude(struct rule_context *ctx)
 {
 	bool changed = service_path_mark_replicas(ctx);
+	changed = service_path_mark_other_site(ctx) || changed;
 	for (size_t i = 0; i < ctx->count; i++)
 		changed = service_path_mark_errors(ctx, &ctx->items[i]) || changed;
 	if (service_path_refute_needs(ctx) || changed)

@@ -18,6 +18,9 @@ void service_path_conclude(struct rule_context *ctx);
 /* The problem that reports the fault of a hop, or PROBLEM_NO_CAUSE. */
 size_t service_path_problem_of(const struct rule_context *ctx, uint32_t hop);
 
+/* The same, or else the problem of its root cause. */
+size_t service_path_explain(const struct rule_context *ctx, uint32_t hop);
+
 /* The first problem with this code about a thing, or PROBLEM_NO_CAUSE. */
 size_t service_path_find(const struct rule_context *ctx, enum problem_code code, const char *name);
 
@@ -28,8 +31,8 @@ void service_path_set_cause(struct rule_context *ctx, size_t effect, size_t caus
 bool service_path_is_served(const struct rule_context *ctx, const char *service);
 
 /* Lowers the problem of a resource that is down to a warning if the path shows that its clients are served: it is a replica that they can
- * do without, or a VIP that has stayed on its node. Returns whether it did. */
-bool service_path_grade_resource(struct rule_context *ctx, struct problem *problem, size_t leaf);
+ * do without, or a VIP that has stayed on its node. */
+void service_path_grade_resource(struct rule_context *ctx, struct problem *problem, size_t leaf);
 
 /* Whether a problem is about a part of the requests to a service that is up. */
 static inline bool service_path_loses_requests(const struct problem *problem)

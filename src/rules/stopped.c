@@ -16,7 +16,6 @@
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
-#include "rules/down_resources.h"
 #include "rules/interrupted.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
@@ -296,8 +295,7 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 		no_node_explain(ctx, p, i, &nowhere, failure != NULL);
 	else
 		no_node_explain_circle(ctx, p, i);
-	if (!service_path_grade_resource(ctx, p, i))
-		down_resources_note(ctx, i);
+	service_path_grade_resource(ctx, p, i);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
 	/* The connection of a guest or remote node has the node's name. */

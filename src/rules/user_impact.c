@@ -4,14 +4,13 @@
 #include "rules/user_impact.h"
 
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/snapshot.h"
-#include "path/needs.h"
+#include "path/impact.h"
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_resources.h"
@@ -19,6 +18,15 @@
 #include "rules/resource_facts.h"
 #include "rules/service_path.h"
 #include "wording/unchecked.h"
+
+#define NAMED_MAX 8
+
+/* The services and resources that are affected. */
+struct loss_list {
+	struct impact_list names;
+	bool has_more; /* than NAMED_MAX */
+	bool are_named; /* the first problem explains all of them */
+};
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *ctx)
@@ -42,16 +50,17 @@ static bool user_impact_is_read_first(const struct rule_context *ctx, size_t cau
 }
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
-static void user_impact_add_loss(struct rule_context *ctx, const char *name, size_t problem)
+static void user_impact_add_loss(const struct rule_context *ctx, struct loss_list *losses,
+				 const char *name, size_t problem)
 {
-	if (text_is_among(ctx->losses.names, MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names)),
-			  name))
+	if (text_is_among(losses->names.items, losses->names.count, name))
 		return;
-	if (ctx->losses.count < ARRAY_SIZE(ctx->losses.names))
-		ctx->losses.names[ctx->losses.count] = name;
-	ctx->losses.count++;
-	ctx->losses.are_named =
-		ctx->losses.are_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
+	if (losses->names.count == NAMED_MAX)
+		losses->has_more = true;
+	else
+		path_impact_add_name(ctx->arena, &losses->names, name);
+	losses->are_named =
+		losses->are_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
 }
 
 /* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
@@ -81,112 +90,65 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 	return false;
 }
 
-/* Adds clones that run without a promoted instance, even if no problem reports that yet. */
-static void user_impact_find_not_promoted(struct rule_context *ctx)
+/* Whether every source is current, so that nothing can be down unnoticed. */
+static bool user_impact_is_known(const struct rule_context *ctx)
 {
-	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[ctx->resources.units[k]];
-		if (r->promotable == TRI_TRUE &&
-		    placement_role(ctx->cluster, ctx->resources.units[k], NULL) ==
-			    PCMK_ROLE_UNPROMOTED)
-			user_impact_add_loss(
-				ctx, resource_facts_id(r),
-				rules_find(&ctx->causes.not_promoted, resource_facts_id(r)));
+	if (ctx->pacemaker == NULL || ctx->pacemaker->resource_count == 0 || ctx->starting)
+		return false;
+	if (!ctx->pacemaker_now || !ctx->haproxy_now ||
+	    user_impact_is_balancer_awaited(ctx->cluster->snapshot))
+		return false;
+	if (ctx->causes.unreachable != PROBLEM_NO_CAUSE ||
+	    ctx->causes.corosync_down != PROBLEM_NO_CAUSE)
+		return false;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].severity >= SEVERITY_UNKNOWN &&
+		    ctx->items[i].kind >= PROBLEM_DOUBT)
+			return false;
 	}
+	return true;
 }
 
-/* Adds the resources that are down with a lost node: it had their promoted instance, or all of their instances. */
-static void user_impact_find_lost(struct rule_context *ctx)
+/* Adds what is down on the path, whether or not a problem reports it yet. */
+static void user_impact_add_down_hops(const struct rule_context *ctx, struct loss_list *losses)
 {
-	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		size_t lost = ctx->causes.node_lost[n];
-		if (lost == PROBLEM_NO_CAUSE || node->pcmk == NULL)
-			continue;
-		const struct names down = down_resources_of_node(ctx, node, NULL);
-		/* The problem of a node that was stopped does not name them. */
-		size_t telling = ctx->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
-		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(ctx->losses.names); i++)
-			user_impact_add_loss(ctx, down.items[i], telling);
-		const struct names without_primary =
-			down_resources_primaries_lost_with(ctx, node, NULL);
-		for (size_t i = 0; i < without_primary.count && i <= ARRAY_SIZE(ctx->losses.names);
-		     i++)
-			user_impact_add_loss(
-				ctx, user_impact_unit_name(ctx, without_primary.items[i]), lost);
-	}
-}
-
-/* Adds the resources that Pacemaker reports as down: they move between nodes, or are kept stopped. */
-static void user_impact_find_stopped(struct rule_context *ctx)
-{
-	for (size_t k = 0; k < ctx->resources.abnormal_count &&
-			   ctx->losses.count <= ARRAY_SIZE(ctx->losses.names);
-	     k++) {
+	const struct path *path = ctx->path;
+	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
 		const struct pcmk_resource *r =
-			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
-		size_t unit = pcmk_unit(ctx->pacemaker, ctx->resources.abnormal[k]);
-		const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
-		if (pacemaker_is_fence_device(r) || resource_facts_is_connection(ctx, id) ||
-		    pcmk_is_running(r) || r->orphaned == TRI_TRUE ||
-		    placement_serves(ctx->cluster, unit))
-			continue;
-		size_t problem = rules_find(&ctx->causes.resource_problems, id);
-		user_impact_add_loss(ctx, id,
-				     problem == PROBLEM_NO_CAUSE
-					     ? rules_find(&ctx->causes.kept_down, id)
-					     : problem);
+			&ctx->pacemaker->resources[path_hop(path, *resource)->at];
+		if (losses->has_more)
+			return;
+		if (!pacemaker_is_fence_device(r) && r->orphaned != TRI_TRUE &&
+		    !resource_facts_is_connection(ctx, r->id))
+			user_impact_add_loss(ctx, losses, resource_facts_id(r),
+					     service_path_explain(ctx, *resource));
+	}
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (losses->has_more)
+			return;
+		/* A service without HAProxy goes by its resources, and errors count as lost requests. */
+		if (hop->state == HOP_DOWN && hop->at != PATH_NONE &&
+		    path_hop(path, hop->root)->fault != FAULT_ERRORS)
+			user_impact_add_loss(ctx, losses, hop->name,
+					     service_path_explain(ctx, *service));
 	}
 }
 
-void user_impact_find_losses(struct rule_context *ctx)
+/* A problem may also harm something that is up on the path, as an expired certificate or a second primary does. */
+static struct loss_list user_impact_find_losses(const struct rule_context *ctx)
 {
-	ctx->losses.are_named = true;
-	ctx->losses.are_known = ctx->pacemaker_now && ctx->haproxy_now && !ctx->starting &&
-				ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
-				ctx->causes.unreachable == PROBLEM_NO_CAUSE &&
-				ctx->causes.corosync_down == PROBLEM_NO_CAUSE &&
-				ctx->pacemaker != NULL && ctx->pacemaker->resource_count > 0 &&
-				!user_impact_is_balancer_awaited(ctx->cluster->snapshot);
-	for (size_t i = 0; i < ctx->count && ctx->losses.are_known; i++) {
+	struct loss_list losses = { .are_named = true };
+	for (size_t i = 0; i < ctx->count && !losses.has_more; i++) {
 		const struct problem *p = &ctx->items[i];
-		ctx->losses.are_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
-		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING && !p->over &&
-		    !service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
-		    !resource_facts_is_connection(ctx, subject_resource(&p->about)) &&
-		    ctx->losses.count <= ARRAY_SIZE(ctx->losses.names))
-			user_impact_add_loss(ctx, user_impact_lost_name(ctx, i), i);
+		if (p->kind != PROBLEM_LOSS || p->severity < SEVERITY_WARNING || p->over)
+			continue;
+		if (!service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
+		    !resource_facts_is_connection(ctx, subject_resource(&p->about)))
+			user_impact_add_loss(ctx, &losses, user_impact_lost_name(ctx, i), i);
 	}
-	if (!ctx->losses.are_known)
-		return;
-	user_impact_find_lost(ctx);
-	user_impact_find_stopped(ctx);
-	user_impact_find_not_promoted(ctx);
-}
-
-/* Names in the arena of the problems. */
-struct name_list {
-	const char **items;
-	size_t count;
-	size_t cap;
-};
-
-static void user_impact_add_name(struct rule_context *ctx, struct name_list *list, const char *name)
-{
-	list->items = arena_grow(ctx->arena, list->items, list->count, &list->cap, sizeof(name));
-	list->items[list->count++] = name;
-}
-
-static struct names user_impact_names(const struct name_list *list)
-{
-	return (struct names){ list->items, list->count };
-}
-
-static struct names user_impact_losses(struct rule_context *ctx)
-{
-	const size_t count = MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names));
-	return (struct names){ arena_copy(ctx->arena, ctx->losses.names, count, sizeof(char *)),
-			       count };
+	user_impact_add_down_hops(ctx, &losses);
+	return losses;
 }
 
 /* The backends of a kind; each HAProxy has the same ones. */
@@ -195,81 +157,29 @@ static struct names user_impact_find_backends(struct rule_context *ctx,
 							   const struct cluster_service *))
 {
 	const struct cluster *c = ctx->cluster;
-	struct name_list names = { 0 };
+	struct impact_list names = { 0 };
 	const char *instance = NULL;
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *s = &c->services[i];
 		if ((instance != NULL && instance != s->instance) || !fits(c, s))
 			continue;
 		instance = s->instance;
-		user_impact_add_name(ctx, &names, s->name);
+		path_impact_add_name(ctx->arena, &names, s->name);
 	}
-	return user_impact_names(&names);
-}
-
-/* The hop in front of its backend at which the path of a service is broken, or PATH_NONE. */
-static uint32_t user_impact_find_break(const struct path *path, uint32_t service)
-{
-	const uint32_t route = path_hop(path, service)->via;
-	if (route == PATH_NONE || path_hop(path, route)->kind != HOP_ROUTE ||
-	    path_hop(path, route)->state != HOP_DOWN)
-		return PATH_NONE;
-	const uint32_t hop = path_hop(path, route)->via;
-	const struct hop *broken = path_hop(path, hop);
-	return broken->kind != HOP_BACKEND || broken->fault == FAULT_MISSING ? hop : PATH_NONE;
-}
-
-static enum reach user_impact_reach(const struct rule_context *ctx, uint32_t service)
-{
-	const struct path *path = ctx->path;
-	const struct hop *hop = path_hop(path, service);
-	const uint32_t route = path_needed(path, service, HOP_ROUTE);
-	/* Without quorum, other nodes may run what is stopped here. */
-	if (route == PATH_NONE || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
-	    cluster_lacks_quorum(ctx->cluster))
-		return REACH_WELL;
-	if (user_impact_find_break(path, service) != PATH_NONE)
-		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
-	/* If no VIP is known to lead to a HAProxy on a node, any may. */
-	if (ctx->impact.addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
-	    path_hop(path, route)->node != PATH_NONE)
-		return REACH_UNSURE;
-	return REACH_WELL;
+	return path_impact_names(&names);
 }
 
 const uint8_t *user_impact_reaches(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	uint8_t *reaches = arena_array(ctx->arena, c->service_count, sizeof(*reaches));
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
+		return reaches;
 	for (size_t i = 0; i < c->service_count; i++) {
 		const uint32_t service = path_service(ctx->path, c->services[i].backend);
-		reaches[i] = (uint8_t)(service == PATH_NONE ? REACH_WELL
-							    : user_impact_reach(ctx, service));
+		reaches[i] = (uint8_t)path_impact_reach(ctx->path, service, &ctx->impact.down_vips);
 	}
 	return reaches;
-}
-
-/* The services that clients cannot reach, or else those that they may not reach; and where the path of the first one is broken. */
-static struct impact user_impact_find_unreachable(struct rule_context *ctx, uint32_t *broken)
-{
-	struct name_list sure = { 0 };
-	struct name_list unsure = { 0 };
-	size_t all = 0;
-	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
-		const struct hop *hop = path_hop(ctx->path, *service);
-		const enum reach reach = user_impact_reach(ctx, *service);
-		all += hop->at != PATH_NONE;
-		if (reach == REACH_WELL)
-			continue;
-		if (sure.count == 0 && (reach == REACH_NONE || unsure.count == 0))
-			*broken = user_impact_find_break(ctx->path, *service);
-		user_impact_add_name(ctx, reach == REACH_NONE ? &sure : &unsure, hop->name);
-	}
-	const struct names hit =
-		sure.count > 0 ? user_impact_names(&sure) : user_impact_names(&unsure);
-	return (struct impact){ .hit = hit,
-				.hits_all = hit.count == all,
-				.certainty = sure.count > 0 ? IMPACT_CERTAIN : IMPACT_POSSIBLE };
 }
 
 /* Resources without a promoted instance, since it was on a lost node. An unclean node that is online still has its own. */
@@ -285,89 +195,23 @@ static struct names user_impact_find_unwritten(struct rule_context *ctx)
 	return names;
 }
 
-/* The VIPs in front of HAProxy that are down; else the only one that a problem reports; else none. */
-static struct names user_impact_find_vips(struct rule_context *ctx)
-{
-	struct name_list vips = { 0 };
-	struct map seen = { 0 };
-	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
-		PATH_FOREACH_LINK (route, ctx->path, *service) {
-			const uint32_t vip = path_needed(ctx->path, route->to, HOP_VIP);
-			if (vip != PATH_NONE && path_hop(ctx->path, vip)->state == HOP_DOWN &&
-			    map_add(&seen, path_hop(ctx->path, vip)->name, 0))
-				user_impact_add_name(ctx, &vips, path_hop(ctx->path, vip)->name);
-		}
-	}
-	map_done(&seen);
-	if (vips.count == 0 && ctx->impact.addresses_down == 1 && ctx->pacemaker != NULL)
-		user_impact_add_name(
-			ctx, &vips,
-			text_or(down_resources_address(ctx, ctx->impact.address),
-				resource_facts_id(
-					&ctx->pacemaker->resources[ctx->impact.address])));
-	return user_impact_names(&vips);
-}
-
-/* The impact of a break in front of the backends, or IMPACT_UNKNOWN. A VIP that is moving has no problem yet, and is left out. */
+/* The impact of a break in front of the backends, or IMPACT_UNKNOWN. */
 static struct impact user_impact_of_routes(struct rule_context *ctx)
 {
 	uint32_t broken = PATH_NONE;
-	struct impact impact = user_impact_find_unreachable(ctx, &broken);
+	struct impact impact = path_impact_find_unreachable(ctx->path, &ctx->impact.down_vips,
+							    ctx->arena, &broken);
 	if (broken != PATH_NONE && service_path_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
 		impact.kind = IMPACT_UNREACHABLE;
 		impact.cause = path_statement(ctx->path, broken);
-	} else if (ctx->impact.addresses_down > 0 ||
-		   (broken != PATH_NONE && ctx->causes.stop_all != PROBLEM_NO_CAUSE)) {
+	} else if (ctx->impact.down_vips.count > 0) {
 		impact.kind = IMPACT_VIP_DOWN;
-		impact.others = user_impact_find_vips(ctx);
+		impact.others = path_impact_down_entries(ctx->path, ctx->arena);
+		if (impact.others.count == 0)
+			impact.others = ctx->impact.down_vips;
 		impact.unwritable = user_impact_find_unwritten(ctx);
 	}
 	return impact;
-}
-
-/* The services that fail because one that they need is down, or IMPACT_UNKNOWN. */
-static struct impact user_impact_of_needs(struct rule_context *ctx)
-{
-	const struct path *path = ctx->path;
-	struct impact impact = { .certainty = IMPACT_CERTAIN };
-	struct name_list hit = { 0 };
-	uint32_t first = PATH_NONE;
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const uint32_t need = path_failed_need(path, *service);
-		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
-		    (first != PATH_NONE && need != first))
-			continue;
-		first = need;
-		user_impact_add_name(ctx, &hit, path_hop(path, *service)->name);
-		if (path_hop(path, *service)->probable)
-			impact.certainty = IMPACT_LIKELY;
-	}
-	if (first == PATH_NONE)
-		return impact;
-	const uint32_t root = path_root_cause(path, first);
-	impact.kind = IMPACT_DEPENDENTS;
-	impact.hit = user_impact_names(&hit);
-	impact.cause = (struct statement){ .name = path_hop(path, first)->name,
-					   .verb = VERB_IS,
-					   .state = "down" };
-	if (path_hop(path, root)->kind == HOP_RESOURCE)
-		impact.cause = path_statement(path, root);
-	return impact;
-}
-
-/* Whether a database is down that other services may need without holter knowing. */
-static bool user_impact_is_database_down(const struct path *path)
-{
-	bool is_down = false;
-	bool has_others = false;
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const struct hop *hop = path_hop(path, *service);
-		if (hop->state != HOP_DOWN)
-			has_others = has_others || hop->at != PATH_NONE;
-		else if (!is_down)
-			is_down = path_is_database(path, *service);
-	}
-	return is_down && has_others;
 }
 
 static bool user_impact_has_problem(const struct rule_context *ctx, enum problem_code code)
@@ -411,9 +255,9 @@ static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
 /* Resources that users may miss for a moment. Those that are being stopped on purpose do not count: users miss them for longer. */
 static struct impact user_impact_of_moves(struct rule_context *ctx)
 {
-	struct name_list moving = { 0 };
+	struct impact_list moving = { 0 };
 	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count &&
-			   moving.count < ARRAY_SIZE(ctx->losses.names);
+			   moving.count < NAMED_MAX;
 	     k++) {
 		size_t i = ctx->resources.abnormal[k];
 		const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
@@ -421,11 +265,11 @@ static struct impact user_impact_of_moves(struct rule_context *ctx)
 		if (id != NULL && !again &&
 		    ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
 		    !pcmk_is_kept_stopped(ctx->pacemaker, i))
-			user_impact_add_name(ctx, &moving, id);
+			path_impact_add_name(ctx->arena, &moving, id);
 	}
 	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
-				.hit = user_impact_names(&moving),
-				.hits_more = moving.count == ARRAY_SIZE(ctx->losses.names) };
+				.hit = path_impact_names(&moving),
+				.hits_more = moving.count == NAMED_MAX };
 }
 
 /* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
@@ -443,40 +287,6 @@ static const struct application *user_impact_find_takeover(const struct cluster 
 			return a;
 	}
 	return NULL;
-}
-
-/* The offline node to which HAProxy still sends clients of a service, or NULL. */
-static const struct cluster_node *user_impact_unchecked_node(const struct cluster *c,
-							     const struct cluster_service *service)
-{
-	for (size_t i = 0; service->servers_no_check > 0 && i < service->servers_total; i++) {
-		const struct cluster_proxy *server = &c->proxies[service->first_server + i];
-		if (proxy_views_is_unchecked_and_gone(c, server))
-			return &c->nodes[server->node];
-	}
-	return NULL;
-}
-
-static bool user_impact_has_unchecked_node(const struct cluster *c, const struct cluster_service *s)
-{
-	return user_impact_unchecked_node(c, s) != NULL;
-}
-
-/* The services of which some requests go to a node that has gone, or IMPACT_UNKNOWN. */
-static struct impact user_impact_of_unchecked(struct rule_context *ctx)
-{
-	const struct cluster *c = ctx->cluster;
-	struct impact impact = { .hit = user_impact_find_backends(ctx,
-								  user_impact_has_unchecked_node) };
-	for (size_t i = 0; impact.hit.count > 0 && i < c->service_count; i++) {
-		const struct cluster_node *node = user_impact_unchecked_node(c, &c->services[i]);
-		if (node == NULL)
-			continue;
-		const bool is_same = impact.kind == IMPACT_UNKNOWN || impact.node == node->name;
-		impact.node = is_same ? node->name : NULL;
-		impact.kind = IMPACT_UNCHECKED;
-	}
-	return impact;
 }
 
 static bool user_impact_passes_checks(UNUSED const struct cluster *c,
@@ -506,7 +316,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 		a = FIND_BY(c->applications, c->application_count, resource, worst->about.name);
 	if (a != NULL && a->class == APPLICATION_UNPROTECTED)
 		return (struct impact){ .kind = IMPACT_UNPROTECTED, .application = a };
-	struct impact impact = user_impact_of_unchecked(ctx);
+	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
@@ -532,31 +342,13 @@ static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
 	return true;
 }
 
-/* The VIP of a service if it has just one that is on a node, else PATH_NONE. `service` may be PATH_NONE. */
-static uint32_t user_impact_only_vip(const struct path *path, uint32_t service)
-{
-	uint32_t only = PATH_NONE;
-	if (service == PATH_NONE)
-		return only;
-	PATH_FOREACH_LINK (route, path, service) {
-		const uint32_t vip = path_needed(path, route->to, HOP_VIP);
-		if (vip == PATH_NONE || path_node_name(path, vip) == NULL || route->inferred ||
-		    path_hop(path, route->to)->kind != HOP_ROUTE)
-			continue;
-		if (only != PATH_NONE)
-			return PATH_NONE;
-		only = vip;
-	}
-	return only;
-}
-
 /* Each HAProxy has its own view of the servers: a backend that is down in one may be up in those that are not monitored. */
 static struct impact user_impact_of_backends(struct rule_context *ctx, struct impact impact,
 					     const char *backend)
 {
 	const struct cluster *c = ctx->cluster;
 	const size_t read = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
-	const uint32_t vip = user_impact_only_vip(ctx->path, path_service(ctx->path, backend));
+	const uint32_t vip = path_impact_only_vip(ctx->path, path_service(ctx->path, backend));
 	impact.kind = IMPACT_BACKEND_DOWN;
 	impact.unread = unchecked_count_haproxies(c);
 	impact.servers_refuse = user_impact_do_servers_refuse(ctx);
@@ -576,13 +368,13 @@ static struct impact user_impact_of_backends(struct rule_context *ctx, struct im
 static struct impact user_impact_of_limit(struct rule_context *ctx, const char *instance)
 {
 	const struct cluster *c = ctx->cluster;
-	struct name_list hit = { 0 };
+	struct impact_list hit = { 0 };
 	for (size_t i = 0; i < c->service_count; i++) {
 		if (same_text(c->services[i].instance, instance))
-			user_impact_add_name(ctx, &hit, c->services[i].name);
+			path_impact_add_name(ctx->arena, &hit, c->services[i].name);
 	}
 	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
-				.hit = user_impact_names(&hit) };
+				.hit = path_impact_names(&hit) };
 }
 
 /* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
@@ -614,7 +406,8 @@ static const char *user_impact_service_of(const struct problem *problem)
 }
 
 /* The services that are up and lose requests. */
-static struct names user_impact_find_failing(struct rule_context *ctx)
+static struct names user_impact_find_failing(struct rule_context *ctx,
+					     const struct loss_list *losses)
 {
 	const char **items = arena_array(ctx->arena, ctx->count + 1, sizeof(*items));
 	struct names names = { items, 0 };
@@ -624,9 +417,7 @@ static struct names user_impact_find_failing(struct rule_context *ctx)
 		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
 			continue;
 		const char *service = user_impact_service_of(p);
-		if (!text_is_among(ctx->losses.names,
-				   MIN(ctx->losses.count, ARRAY_SIZE(ctx->losses.names)),
-				   service) &&
+		if (!text_is_among(losses->names.items, losses->names.count, service) &&
 		    map_add(&seen, service, 0))
 			items[names.count++] = service;
 	}
@@ -701,24 +492,24 @@ static struct impact user_impact_of_requests(struct rule_context *ctx, const str
 
 /* The impact of what is down. "Only" takes a first problem that explains all of it, and no reason to suspect more. */
 static struct impact user_impact_of_losses(struct rule_context *ctx, const struct problem *worst,
+					   const struct loss_list *losses,
 					   const struct names *failing)
 {
-	/* The search for losses ends when `losses.names` is full. */
 	struct impact impact = { .kind = IMPACT_AT_LEAST,
-				 .hit = user_impact_losses(ctx),
-				 .hits_more = ctx->losses.count > ARRAY_SIZE(ctx->losses.names),
+				 .hit = path_impact_names(&losses->names),
+				 .hits_more = losses->has_more,
 				 .others = *failing };
-	if (ctx->impact.clients_lose || failing->count > 0 || !ctx->losses.are_named ||
+	if (ctx->impact.clients_lose || failing->count > 0 || !losses->are_named ||
 	    impact.hits_more || user_impact_is_unwatched(ctx) ||
-	    user_impact_of_unchecked(ctx).kind != IMPACT_UNKNOWN)
+	    path_impact_of_unchecked(ctx->path, ctx->arena).kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
 		return user_impact_of_backends(ctx, impact, worst->about.proxy);
 	/* This problem has a place only if its clone runs elsewhere. */
-	if (ctx->losses.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
+	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
 	    worst->said.place != NULL && down_resources_all_run(ctx))
 		return user_impact_of_instance(ctx, impact, worst->said.place);
-	if (!user_impact_is_database_down(ctx->path))
+	if (!path_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
 	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);
 	return impact;
@@ -738,15 +529,16 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 
 	impact = user_impact_of_routes(ctx);
 	if (impact.kind == IMPACT_UNKNOWN)
-		impact = user_impact_of_needs(ctx);
+		impact = path_impact_of_needs(ctx->path, ctx->arena);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 
-	if (!ctx->losses.are_known)
+	if (!user_impact_is_known(ctx))
 		return unknown;
-	const struct names failing = user_impact_find_failing(ctx);
-	if (ctx->losses.count > 0)
-		return user_impact_of_losses(ctx, worst, &failing);
+	const struct loss_list losses = user_impact_find_losses(ctx);
+	const struct names failing = user_impact_find_failing(ctx, &losses);
+	if (losses.names.count > 0)
+		return user_impact_of_losses(ctx, worst, &losses, &failing);
 	if (ctx->impact.clients_lose || failing.count > 0)
 		return user_impact_of_requests(ctx, worst, &failing);
 	return user_impact_without_losses(ctx, worst);

@@ -7,9 +7,6 @@
 
 #include "rules/context.h"
 
-/* Finds the things that are down; after all rules, and before the problems are sorted. */
-void user_impact_find_losses(struct rule_context *ctx);
-
 /* `worst`: the first problem. */
 struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
 
