@@ -80,7 +80,8 @@ static void network_hosts_save_calls(struct watched_host *host, const struct net
 	for (size_t i = 0; i < facts->listener_count; i++) {
 		if (!facts->listeners[i].is_resource)
 			VEC_ADD(&units, struct network_listener, .name = facts->listeners[i].name,
-				.at = facts->listeners[i].at);
+				.at = facts->listeners[i].at,
+				.is_stateless = facts->listeners[i].is_stateless);
 	}
 	facts_write(&(struct network_facts){ .listeners = units.items,
 					     .listener_count = units.count,
@@ -196,6 +197,8 @@ static void network_hosts_append_calls(struct watched_host *host, struct arena *
 		const struct network_listener *unit = &noted.listeners[i];
 		bytes_printf(out, "\nlistener=%s,%s:%" PRId64, unit->name, unit->at.address,
 			     unit->at.port);
+		if (unit->is_stateless)
+			bytes_printf(out, "\nstateless=%s", unit->name);
 	}
 	host->notes = text.data;
 }

@@ -48,6 +48,24 @@ bool listener_watch_recall(struct listener_watch *watch, const char *text)
 	return is_valid;
 }
 
+void listener_watch_recall_stateless(struct listener_watch *watch, const char *name)
+{
+	VEC_FOREACH (struct watched_listener, item, &watch->items) {
+		if (strcmp(item->report.name, name) == 0)
+			item->report.is_stateless = true;
+	}
+}
+
+/* Only the program shows this. Databases speak the memcache protocol on its port too, and Redis has no file open between its dumps. */
+static bool listener_watch_is_stateless(pid_t pid, struct arena *arena)
+{
+	char *program = output_read_text(arena, arena_printf(arena, "/proc/%d/cmdline", (int)pid));
+	program[strcspn(program, "\032")] = '\0'; /* the reader has replaced each NUL */
+	return text_is_choice(
+		"/usr/bin/memcached|/usr/sbin/memcached|/usr/local/bin/memcached|memcached",
+		program);
+}
+
 static const struct watched_listener *listener_watch_find(const struct listener_watch *watch,
 							  const struct network_endpoint *at)
 {
@@ -76,6 +94,7 @@ static bool listener_watch_identify(struct listener *listener, struct arena *are
 		return false;
 	}
 	out->pid = (pid_t)owner_find_process(listener, arena);
+	out->report.is_stateless = listener_watch_is_stateless(out->pid, arena);
 	return true;
 }
 

@@ -30,6 +30,7 @@
 #include "helpers/host_tools.h"
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
+#include "helpers/owner.h"
 #include "helpers/stop_requests.h"
 #include "helpers/token_keys.h"
 #include "model/names.h"
@@ -94,6 +95,7 @@ struct network_watch {
 	struct arena *arena; /* of the calls */
 	struct vec calls;
 	struct listener_watch listeners;
+	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;
 	int64_t sample_took_ms;
@@ -143,6 +145,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->socket = word + strlen("socket=");
 		else if (strcmp(word, "alone") == 0)
 			w->alone = true;
+		else if (text_has_prefix(word, "stateless="))
+			listener_watch_recall_stateless(&w->listeners, word + strlen("stateless="));
 		else if (text_has_prefix(word, "call=") &&
 			 !network_answer_read_call(w, word + strlen("call=")))
 			return false;
@@ -532,6 +536,27 @@ static void network_answer_add_stops(struct network_watch *w, struct arena *aren
 					   keepalived == NULL ? 0 : keepalived->pid, arena);
 }
 
+/* Keystone is the service that runs as the owner of its keys. Root would match any. */
+static void network_answer_find_key_ports(struct network_watch *w, const struct network_keys *keys,
+					  struct arena *arena)
+{
+	if (keys->count == 0 || keys->owner == 0)
+		return;
+	struct vec listeners = { 0 };
+	owner_list(arena, &listeners);
+	/* Without any, the search has run out of time. */
+	if (listeners.count > 0)
+		w->key_ports.count = 0;
+	VEC_FOREACH (const struct listener, listener, &listeners) {
+		struct network_endpoint at;
+		if (owner_is_service(&listener->owner) &&
+		    owner_has_user(&listener->owner, keys->owner, arena) &&
+		    facts_read_endpoint(listener->address, arena, &at))
+			VEC_PUSH(&w->key_ports, uint16_t, (uint16_t)at.port);
+	}
+	vec_done(&listeners);
+}
+
 /* A single check waits for the first document, so that has only what is quick or urgent. The rest follows with the next tick. */
 static void network_answer_sample_first(struct network_watch *w, const struct network_facts *facts)
 {
@@ -552,9 +577,11 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 	output_limit_programs(w->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS : SAMPLE_LIMIT_MS);
 	if (w->sampled_ms == 0) {
 		network_answer_sample_first(w, facts);
+		network_answer_find_key_ports(w, &facts->keys, arena);
 	} else if (begun_ms - w->sampled_ms >= pause_ms) {
 		listener_watch_search(&w->listeners);
 		calls_sample(facts, CALLS_ALL, w->arena, &w->calls);
+		network_answer_find_key_ports(w, &facts->keys, arena);
 		w->sampled_ms = clock_mono_ms();
 		w->sample_took_ms = w->sampled_ms - begun_ms;
 		w->sample_pause_ms =
@@ -563,6 +590,8 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 	if (listener_watch_report(&w->listeners, arena, facts))
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
+	facts->keys.ports = w->key_ports.items;
+	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items;
 	facts->call_count = w->calls.count;
 }

@@ -8,6 +8,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -449,6 +450,20 @@ bool owner_is_service(const struct owner *owner)
 	return owner_is_known(owner) && owner->holder == HOLDER_NONE &&
 	       !owner_is_pacemaker(owner) &&
 	       strstr(text_or(owner->container, owner->unit), "haproxy") == NULL;
+}
+
+bool owner_has_user(const struct owner *owner, int64_t uid, struct arena *arena)
+{
+	if (*text_or(owner->group, "") == '\0')
+		return false;
+	char *rest = owner_processes(arena, owner->group);
+	for (const char *pid; (pid = output_next_line(&rest)) != NULL;) {
+		struct stat process;
+		if (stat(arena_printf(arena, "/proc/%s", pid), &process) == 0 &&
+		    process.st_uid == uid)
+			return true;
+	}
+	return false;
 }
 
 bool owner_unit_runs(const char *unit, struct arena *arena)

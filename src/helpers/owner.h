@@ -58,6 +58,9 @@ const char *owner_read_socket_group(const char *line, struct arena *arena);
 /* Whether the sockets of an owner are those of one service, and not of HAProxy, a login or Pacemaker. */
 bool owner_is_service(const struct owner *owner);
 
+/* Whether any process in the owner's control group runs as this user, as the workers of a web server may. */
+bool owner_has_user(const struct owner *owner, int64_t uid, struct arena *arena);
+
 /* Whether a unit has processes. False also for one outside of system.slice. */
 bool owner_unit_runs(const char *unit, struct arena *arena);
 

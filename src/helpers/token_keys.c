@@ -5,6 +5,7 @@
 
 #include <dirent.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -38,6 +39,9 @@ struct network_keys token_keys_read(const char *directory, struct arena *arena)
 		return (struct network_keys){ .count = 0 };
 	uint16_t *digests = arena_array(arena, KEYS_MAX, sizeof(*digests));
 	struct network_keys keys = { .directory = directory, .digests = digests };
+	struct stat status;
+	if (fstat(dirfd(files), &status) == 0)
+		keys.owner = status.st_uid;
 	int64_t highest = -1;
 	int64_t number;
 	for (const struct dirent *entry; (entry = readdir(files)) != NULL;) {

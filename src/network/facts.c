@@ -128,6 +128,8 @@ static void facts_write_keys(const struct network_keys *keys, struct bytes *out)
 		FIELDS_PUT(out, NULL, "keys", keys->directory, NUMBER(keys->primary));
 	for (size_t i = 0; i < keys->count; i++)
 		FIELDS_PUT(out, NULL, "key", NUMBER(keys->digests[i]));
+	for (size_t i = 0; i < keys->port_count; i++)
+		FIELDS_PUT(out, NULL, "key-port", NUMBER(keys->ports[i]));
 }
 
 static void facts_write_listener(const struct network_listener *listener, struct bytes *out)
@@ -136,6 +138,8 @@ static void facts_write_listener(const struct network_listener *listener, struct
 		   NUMBER(listener->at.port), listener_words[listener->state],
 		   NUMBER(listener->is_resource), NUMBER(listener->pid),
 		   NUMBER(listener->has_children));
+	if (listener->is_stateless)
+		FIELDS_PUT(out, NULL, "stateless");
 }
 
 static void facts_write_stops(const struct network_facts *facts, struct bytes *out)
@@ -219,6 +223,7 @@ struct facts_reader {
 	struct vec dead_units; /* const char * */
 	struct vec lacks; /* const char * */
 	struct vec keys; /* uint16_t */
+	struct vec key_ports; /* uint16_t */
 	struct vec listeners;
 	struct vec calls;
 	struct vec probes;
@@ -413,6 +418,22 @@ static void facts_read_key(struct facts_reader *r)
 		VEC_PUSH(&r->keys, uint16_t, (uint16_t)facts_number(r, 1));
 }
 
+static void facts_read_key_port(struct facts_reader *r)
+{
+	const int64_t port = facts_number(r, 1);
+	if (port > 0 && port <= UINT16_MAX && r->key_ports.count < LIST_MAX)
+		VEC_PUSH(&r->key_ports, uint16_t, (uint16_t)port);
+}
+
+/* Follows its listener, which a full list may have dropped. */
+static void facts_read_stateless(struct facts_reader *r)
+{
+	if (r->listeners.count == 0 || r->listeners.count == LIST_MAX)
+		return;
+	struct network_listener *listener = vec_last(&r->listeners, sizeof(*listener));
+	listener->is_stateless = true;
+}
+
 static void facts_read_listener(struct facts_reader *r)
 {
 	/* As a process ID, 1 is init and -1 is every process. */
@@ -498,7 +519,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "unreached", 0, facts_read_unreached },
 		{ "keys", 2, facts_read_keys },
 		{ "key", 1, facts_read_key },
+		{ "key-port", 1, facts_read_key_port },
 		{ "listener", 7, facts_read_listener },
+		{ "stateless", 0, facts_read_stateless },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
 		{ "expects-keepalived", 0, facts_read_expects },
@@ -555,6 +578,8 @@ static void facts_finish(struct facts_reader *r)
 	out->lacks = facts_move_names(&r->lacks, r->arena);
 	out->keys.count = r->keys.count;
 	out->keys.digests = vec_give(&r->keys, sizeof(*out->keys.digests), r->arena);
+	out->keys.port_count = r->key_ports.count;
+	out->keys.ports = vec_give(&r->key_ports, sizeof(*out->keys.ports), r->arena);
 	out->listener_count = r->listeners.count;
 	out->listeners = vec_give(&r->listeners, sizeof(*out->listeners), r->arena);
 	out->call_count = r->calls.count;

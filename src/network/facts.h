@@ -96,6 +96,7 @@ struct network_listener {
 	struct network_endpoint at;
 	enum listener_state state;
 	bool is_resource;
+	bool is_stateless; /* the program that it last ran keeps no data across a restart; false if that is unknown */
 	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
 	bool has_children; /* that process */
 };
@@ -113,6 +114,9 @@ struct network_keys {
 	const uint16_t *digests;
 	size_t count; /* 0: the host has none, or they are unreadable */
 	uint16_t primary; /* the one that new tokens are encrypted with */
+	int64_t owner; /* the user ID of the directory; not in documents */
+	const uint16_t *ports; /* of the services that have a process of that user */
+	size_t port_count;
 };
 
 struct network_probe {

@@ -48,11 +48,6 @@ static int64_t needs_server_port(const struct hap_row *server)
 	return colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) ? port : -1;
 }
 
-bool path_is_cache_port(int64_t port)
-{
-	return port == 11211;
-}
-
 static bool needs_is_database_port(int64_t port)
 {
 	return port == 3306 || port == 5432 || port == 6432 || port == 1433 || port == 1521 ||

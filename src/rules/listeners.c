@@ -101,8 +101,8 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	const struct network_listener *listener = broken->listener;
 	const char *host = broken->host->name;
 	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
-	/* Any unit but a cache may have data, and come back as a former primary or empty. */
-	const bool is_risky = !is_suspended && !path_is_cache_port(listener->at.port);
+	/* A unit with data may come back as a former primary or empty. */
+	const bool is_risky = !is_suspended && !listener->is_stateless;
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
 					       : ctx->cluster->nodes[broken->host->node].pcmk;
@@ -358,14 +358,24 @@ static bool listeners_has_key(const struct network_keys *keys, uint16_t digest)
 	return false;
 }
 
-/* The host of a server if it has reported keys, else NULL. */
-static const struct network_host *listeners_find_key_host(const struct cluster *c, size_t row)
+/* The host of a server that uses the host's keys, else NULL. */
+static const struct network_host *listeners_find_key_host(struct rule_context *ctx, size_t row)
 {
-	const struct network *network = network_of(c);
-	const size_t node = c->proxies[row].node;
-	for (size_t i = 0; node != CLUSTER_NONE && i < network->host_count; i++) {
-		if (network->hosts[i].node == node && network->hosts[i].facts->keys.count > 0)
-			return &network->hosts[i];
+	const struct network *network = network_of(ctx->cluster);
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	const char *address = server->row->texts[HAP_ADDR];
+	if (server->node == CLUSTER_NONE || address == NULL)
+		return NULL;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_keys *keys = &network->hosts[i].facts->keys;
+		struct network_endpoint at;
+		if (network->hosts[i].node != server->node || keys->count == 0 ||
+		    !facts_read_endpoint(address, ctx->scratch, &at))
+			continue;
+		for (size_t k = 0; k < keys->port_count; k++) {
+			if (keys->ports[k] == at.port)
+				return &network->hosts[i];
+		}
 	}
 	return NULL;
 }
@@ -374,12 +384,12 @@ static const struct network_host *listeners_find_key_host(const struct cluster *
 static void listeners_compare_keys(struct rule_context *ctx, const struct cluster_service *s,
 				   size_t row)
 {
-	const struct network_host *host = listeners_find_key_host(ctx->cluster, row);
+	const struct network_host *host = listeners_find_key_host(ctx, row);
 	size_t peers = 0;
 	size_t unlike = 0;
 	for (size_t i = s->first_server; host != NULL && i < s->first_server + s->servers_total;
 	     i++) {
-		const struct network_host *peer = listeners_find_key_host(ctx->cluster, i);
+		const struct network_host *peer = listeners_find_key_host(ctx, i);
 		if (peer == NULL || peer == host || !hap_gets_clients(ctx->cluster->proxies[i].row))
 			continue;
 		peers++;
@@ -412,17 +422,30 @@ static void listeners_compare_keys(struct rule_context *ctx, const struct cluste
 	remedy_add(&p->steps, ctx->arena, step);
 }
 
+static void listeners_compare_servers(struct rule_context *ctx, const struct cluster_service *s)
+{
+	for (size_t row = s->first_server; row < s->first_server + s->servers_total; row++) {
+		if (hap_gets_clients(ctx->cluster->proxies[row].row))
+			listeners_compare_keys(ctx, s, row);
+	}
+}
+
 void rule_keys_differ(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
-	for (size_t i = 0; network_of(c)->host_count > 1 && i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		if (strstr(s->backend, "keystone") == NULL)
-			continue;
-		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
-		     row++) {
-			if (hap_gets_clients(c->proxies[row].row))
-				listeners_compare_keys(ctx, s, row);
-		}
+	const struct network *network = network_of(c);
+	size_t hosts = 0;
+	for (size_t i = 0; i < network->host_count; i++)
+		hosts += network->hosts[i].facts->keys.port_count > 0;
+	if (hosts < 2)
+		return;
+	/* A host is reported once. If one web server runs several APIs, the one that others call is likely to be Keystone. */
+	for (size_t i = 0; i < network->need_count; i++) {
+		const uint32_t needed = path_service(ctx->path, network->needs[i].needed);
+		if (needed != PATH_NONE && path_hop(ctx->path, needed)->at != PATH_NONE)
+			listeners_compare_servers(ctx,
+						  &c->services[path_hop(ctx->path, needed)->at]);
 	}
+	for (size_t i = 0; i < c->service_count; i++)
+		listeners_compare_servers(ctx, &c->services[i]);
 }

@@ -140,10 +140,14 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	assert_planned(&judged, "unit-resume", "n2", NULL, "n2 has reported no unit as suspended");
 	judged_done(&judged);
 
-	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("sessions", "11211", "failed"));
+	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("memcached", "11211", "failed"));
+	assert_false(judged.problems->items[0].steps.items[0].unattended);
+	judged_done(&judged);
+	judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed") "stateless\n");
 	assert_true(judged.problems->items[0].steps.items[0].unattended);
 	judged_done(&judged);
-	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("memcached", "11211", "stopped"));
+	judged = judge_api("UP", N1 CALLS("11211"),
+			   N2 UNIT("memcached", "11211", "stopped") "stateless\n");
 	assert_steps(&judged.problems->items[0], "do unit-start n2 memcached.service (low)");
 	judged_done(&judged);
 }
@@ -231,14 +235,16 @@ static void a_database_that_refuses_a_login_is_the_cause(void **state)
 	judged_done(&judged);
 }
 
-#define KEYS(primary, other) "keys\t/etc/keys\t" primary "\nkey\t" primary "\nkey\t" other "\n"
+#define KEYS(primary, other) \
+	"keys\t/etc/keys\t" primary "\nkey\t" primary "\nkey\t" other "\nkey-port\t5000\n"
 
 static struct judged judge_keys(const char *n2)
 {
 	struct builder *b = builder_members("n1", "n2", "n3", NULL);
 	builder_haproxy(b, "lb");
-	builder_row(b, HAP_SERVER, "keystone", "n3", "UP");
-	add_backend(b, "keystone", "192.0.2.1:5000", "192.0.2.2:5000", "UP");
+	add_backend(b, "keystone_docs", "192.0.2.1:80", "192.0.2.2:80", "UP");
+	builder_row(b, HAP_SERVER, "identity", "n3", "UP")->texts[HAP_ADDR] = "192.0.2.3:5000";
+	add_backend(b, "identity", "192.0.2.1:5000", "192.0.2.2:5000", "UP");
 	struct snapshot *snapshot = builder_snapshot(b);
 	add_document(snapshot, "network:n3", "host\tn3\tunknown\tunknown\t\t\n" KEYS("1", "2"));
 	return judge(snapshot, N1 KEYS("1", "2"), n2, "");
@@ -247,10 +253,10 @@ static struct judged judge_keys(const char *n2)
 static void the_server_with_other_keys_is_named_unless_they_are_rotated(void **state)
 {
 	struct judged judged = judge_keys(N2 KEYS("9", "2"));
-	assert_steps(assert_first(&judged, "keys-differ", "keystone/n2", SEVERITY_WARNING),
+	assert_steps(assert_first(&judged, "keys-differ", "identity/n2", SEVERITY_WARNING),
 		     "fix-file");
 	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
-	assert_int_equal(state_of(&judged, "keystone"), HOP_DEGRADED);
+	assert_int_equal(state_of(&judged, "identity"), HOP_DEGRADED);
 	judged_done(&judged);
 	judged = judge_keys(N2 KEYS("2", "1") "key\t3\n");
 	assert_no_problem(&judged, "keys-differ");
@@ -279,6 +285,7 @@ static void the_key_with_the_highest_number_is_the_primary_one(void **state)
 	write_file(nine, KEY("C") "\n");
 	const struct network_keys keys = token_keys_read(directory, arena);
 	assert_int_equal(keys.count, 2);
+	assert_int_equal(keys.owner, geteuid());
 	assert_int_equal(keys.primary, primary);
 	assert_int_not_equal(keys.digests[0], keys.digests[1]);
 	write_file(nine, "no key");
