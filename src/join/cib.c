@@ -138,7 +138,8 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 
 static bool join_cib_names_haproxy(const char *name)
 {
-	return name != NULL && strcasestr(name, "haproxy") != NULL;
+	/* strcasestr() is slow, and few names have an x. */
+	return name != NULL && strpbrk(name, "xX") != NULL && strcasestr(name, "haproxy") != NULL;
 }
 
 /* Whether its agent, unit or container image is named after HAProxy: "systemd:tripleo_haproxy", "registry/haproxy:2.8". */

@@ -159,7 +159,8 @@ static void build_match_frontends(struct path_builder *b, size_t instance, size_
 	for (; end < c->service_count && c->services[end].instance == name; end++)
 		map_add(&backends, c->services[end].backend, end);
 	for (; *row < c->proxy_count && c->proxies[*row].instance == name; ++*row) {
-		if (c->proxies[*row].row->type == HAP_FRONTEND)
+		/* The first test skips the servers without a cache miss for each row. */
+		if (c->proxies[*row].service == 0 && c->proxies[*row].row->type == HAP_FRONTEND)
 			build_note_frontend(&frontends, c, *row, &backends);
 	}
 	for (; *service < end; ++*service) {

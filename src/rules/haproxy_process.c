@@ -357,11 +357,19 @@ static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 	return tried->all > 0 && tried->failed >= tried->all - tried->all / 10;
 }
 
+/* A cheap test that rules out most servers. */
+static bool haproxy_process_has_errors(const struct hap_row *server)
+{
+	return server->numbers[HAP_HRSP_5XX] > 0 || hap_unanswered(server) > 0;
+}
+
 /* Whether HAProxy keeps sending requests to a server that fails them. */
 static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
-	if (row->type != HAP_SERVER || !hap_gets_clients(row) || requests_queue_was_full(row))
+	if (row->type != HAP_SERVER || !haproxy_process_has_errors(row))
+		return false;
+	if (!hap_gets_clients(row) || requests_queue_was_full(row))
 		return false;
 	const struct tried tried = haproxy_process_count_tried(ctx, at);
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
@@ -427,6 +435,11 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 	if (service == 0)
 		return;
 	const size_t first = ctx->cluster->services[service - 1].first_server;
+	size_t with_errors = first;
+	while (with_errors < backend && !haproxy_process_has_errors(all[with_errors].row))
+		with_errors++;
+	if (with_errors == backend)
+		return;
 	const char *why = haproxy_process_unnoticed(ctx, first, backend);
 	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
 	if (p == NULL)

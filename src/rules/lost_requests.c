@@ -35,6 +35,9 @@ static void lost_requests_count_astray(struct rule_context *ctx)
 void lost_requests_prepare(struct rule_context *ctx)
 {
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		/* Only servers have a service, and reading their rows costs a cache miss each. */
+		if (ctx->cluster->proxies[i].service != 0)
+			continue;
 		enum hap_type type = ctx->cluster->proxies[i].row->type;
 		if (type != HAP_FRONTEND && type != HAP_BACKEND)
 			continue;

@@ -64,6 +64,14 @@ const char *sentence_names_words(const struct names *names, size_t most, struct 
 	return arena_take(arena, &out);
 }
 
+/* With thousands of problems, printf would take most of the time. */
+static void sentence_append(struct bytes *out, const char *separator, const char *words)
+{
+	if (out->len > 0)
+		bytes_append_string(out, separator);
+	bytes_append_string(out, words);
+}
+
 static void sentence_add_head(struct bytes *out, const struct statement *saying, size_t named)
 {
 	bool several = saying->also.count > 0;
@@ -76,14 +84,13 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 		sentence_add_list(out, saying->name, &saying->also, named,
 				  saying->either ? " or " : " and ");
 	if (verb[0] != '\0')
-		bytes_printf(out, "%s%s", out->len == 0 || saying->verb == VERB_COLON ? "" : " ",
-			     verb);
+		sentence_append(out, saying->verb == VERB_COLON ? "" : " ", verb);
 	const char *state = several && saying->states != NULL ? saying->states : saying->state;
 	if (saying->all > 0)
 		bytes_printf(out, "%s%" PRId64 " of %" PRId64, out->len == 0 ? "" : " ",
 			     saying->some, saying->all);
 	if (state != NULL && state[0] != '\0')
-		bytes_printf(out, "%s%s", out->len == 0 ? "" : " ", state);
+		sentence_append(out, " ", state);
 	if (saying->each && several)
 		bytes_append_string(out, " each");
 	if (saying->from != NULL)
@@ -110,7 +117,7 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 	/* A second colon would be hard to read. */
 	const char *before_why = saying->verb == VERB_COLON ? "; " : ": ";
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
-		bytes_printf(out, "%s%s", out->len == 0 ? "" : before_why, why);
+		sentence_append(out, before_why, why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
 		bytes_append_string(out, out->len == 0 ? "" : "; ");
 		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
@@ -118,7 +125,7 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 			     saying->is_down ? "also " : "");
 	}
 	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
-		bytes_printf(out, "%s%s", out->len == 0 ? "" : "; ", saying->then);
+		sentence_append(out, "; ", saying->then);
 }
 
 static const char *sentence_make(const struct statement *saying, const struct form *form,
