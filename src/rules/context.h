@@ -347,3 +347,22 @@ void sources_set_causes(struct rule_context *ctx);
 
 /* Finds frontends and backends, with their counters; before the rules. */
 void lost_requests_prepare(struct rule_context *ctx);
+
+/* The container or connection of a guest or remote node, or CLUSTER_NONE. */
+size_t nodes_carrier(const struct rule_context *ctx, size_t i);
+
+/* Adds the effect of a node that takes no resources: it is lost, stopped or in standby. */
+void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node);
+
+/* Whether or not the stop of a node was planned, clients fail until HAProxy stops using its unchecked servers: puts that step before
+ * the start of the node. It is called after all rules, since other problems copy the start. */
+void nodes_protect_clients(struct rule_context *ctx);
+#include <stddef.h>
+
+struct rule_context;
+
+/* The last part of rule_resource_stopped(): reports the services that are down during a move or restart, unless a problem explains them. */
+void interrupted_report(struct rule_context *ctx);
+
+/* Whether a stopped leaf is a VIP that clients miss, so that there is no move or reprobe to wait out. */
+bool interrupted_is_vip_lost(const struct rule_context *ctx, size_t leaf);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "rules/interrupted.h"
+/* Services that are down while Pacemaker moves or restarts a resource. Nothing has failed, but clients are not served. */
 
 #include "network/network.h"
 #include "path/graph.h"

@@ -8,7 +8,6 @@
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
-#include "rules/nodes.h"
 #include "rules/resource_facts.h"
 
 void rule_node_standby(struct rule_context *ctx)

@@ -3,8 +3,6 @@
 
 /* Rules on nodes that are lost or stopped, as Pacemaker sees them, or corosync if Pacemaker was not read. */
 
-#include "rules/nodes.h"
-
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"

@@ -18,7 +18,6 @@
 #include "rules/dependencies.h"
 #include "rules/down_resources.h"
 #include "rules/list.h"
-#include "rules/nodes.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "rules/service_path.h"

@@ -16,7 +16,6 @@
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
-#include "rules/interrupted.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
 #include "rules/no_node.h"
