@@ -30,7 +30,7 @@ LIMITS = {"16x500": (60, 20), "32x2000": (100, 0)}
 # The first node becomes standby, and is online again.
 NODE = '<node id="1" uname="node000"><instance_attributes id="bench">{}</instance_attributes></node>'
 PAIR = '<nvpair id="bench-standby" name="standby" value="{}"/>'
-SHOWN = {"on": r"\bnode000 standby\b", "off": r"\bnode000 online\b"}
+SHOWN = {"on": r"\bnode000 +standby\b", "off": r"\bnode000 +online\b"}
 
 # The last monitor of what runs there, which was run again.
 ENTRY = "/cib/status/node_state[@id='1']/lrm[@id='1']/lrm_resources/lrm_resource[@id='rsc00000']"
