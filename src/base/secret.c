@@ -56,6 +56,7 @@ static const struct program {
 	{ "mysql", "-p" },     { "maria", "-p" },     { "sshpass", "-p" },  { "fence_", "-p" },
 	{ "ipmitool", "-P" },  { "redis-cli", "-a" }, { "ldap", "-w" },     { "curl", "-u" },
 	{ "smbclient", "-U" }, { "crm_", "" },        { "journalctl", "" }, { "mkdir", "" },
+	{ "iscsiadm", "" },
 };
 
 /* Secrets of a known form begin like this. */
@@ -650,6 +651,41 @@ static const char *secret_key_block(struct scan *scan, struct span word)
 	return key.to;
 }
 
+bool secret_is_password_reader(const char *command, size_t len)
+{
+	return len > 0 && secret_fits((struct span){ command, command + len },
+				      "passwd|chpasswd|sudo passwd|sudo chpasswd|sudo -S ", true);
+}
+
+/* A password that only its position shows: "echo WORD | chpasswd", "rabbitmqctl add_user USER WORD", SQL's "PASSWORD('WORD')", and
+ * "AUTH\ WORD\r\n" in a health check of Redis. Empty if `word` begins none of these. */
+static struct span secret_positional(struct scan *scan, struct span word)
+{
+	const struct span none = { word.to, word.to };
+	const char *end = scan->text.to - word.to > LOOK_MAX ? word.to + LOOK_MAX : scan->text.to;
+	if (word.to == end || !secret_is_one_of(*word.from, "acepAP"))
+		return none;
+	if (*word.to == '(' && secret_is(word, "password") &&
+	    secret_quote_len(word.to + 1, end) > 0)
+		return secret_value(scan, word.to + 1);
+	const char *at = secret_skip(word.to, end, "\\ ");
+	if (at == word.to)
+		return none;
+	if (secret_is(word, "add_user|change_password|authenticate_user"))
+		return secret_value(scan, secret_skip(secret_until(at, end, BLANKS), end, " "));
+	if (secret_is(word, "auth")) {
+		const struct span line = { at, secret_until(at, end, "\n") };
+		if (secret_has(line, "\\r\\n"))
+			return (struct span){ at, secret_search(line, "\\r\\n") };
+	} else if (secret_is(word, "echo|printf")) {
+		const char *bar = secret_until(at, end, "|\n");
+		const char *reader = secret_skip(bar, end, "| ");
+		if (bar > at && secret_is_password_reader(reader, (size_t)(end - reader)))
+			return (struct span){ at, bar[-1] == ' ' ? bar - 1 : bar };
+	}
+	return none;
+}
+
 /* Finds out in which syntax a word stands. */
 static const char *secret_word(struct scan *scan, struct span word)
 {
@@ -660,6 +696,12 @@ static const char *secret_word(struct scan *scan, struct span word)
 	}
 	if (secret_is(word, "-----BEGIN"))
 		return secret_key_block(scan, word);
+	if (!scan->is_output) {
+		const struct span password = secret_positional(scan, word);
+		secret_note(scan, password);
+		if (password.from < password.to)
+			return password.to;
+	}
 	secret_program(scan, word);
 	const bool is_option = *word.from == '-' && secret_len(word) > 1;
 	const bool is_short = is_option && word.from[1] != '-';

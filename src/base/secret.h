@@ -20,6 +20,9 @@ bool secret_is_name(const char *name, size_t len);
 /* Whether the value of a parameter must not be shown: because of its name, or because it contains a secret. */
 bool secret_is_pair(const char *name, size_t name_len, const char *value, size_t value_len);
 
+/* Whether a command takes a password from its standard input, so that what is piped into it is a secret. */
+bool secret_is_password_reader(const char *command, size_t len);
+
 /* Appends a text of any length, such as a tool's output or a whole CIB, with SECRET_MASK for each secret. XML stays well-formed, and a
  * parameter's value in it is masked as a whole. Parameters that agents declare private are secrets, too: those that the text itself lists
  * (op-secure-params), and those in `privates`, which is "NAME NAME" or NULL. */

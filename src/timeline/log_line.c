@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/secret.h"
 
 /* The part of the line that is still to be read. */
 struct rest {
@@ -529,7 +530,9 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 		log_line_skip_bracket(r, '[', ']');
 		log_line_read_char(r, ':');
 	}
-	log_line_skip_bracket(r, '(', ')');
+	/* keepalived's message begins with its instance: "(shop) Entering FAULT STATE" */
+	if (!log_begins(out->program, "Keepalived"))
+		log_line_skip_bracket(r, '(', ')');
 	return true;
 }
 
@@ -589,6 +592,11 @@ static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5
 {
 	log_line_skip_bracket(r, '[', ']');
 	out->host = log_line_read_word(r, "");
+	/* keepalived in a container has only the year there: "Wed Dec 23 02:14:07 2026: " */
+	if (log_digits(out->host) == 4 && log_is(log_skip(out->host, 4), ":")) {
+		out->host = out->program = (struct log_piece){ r->s, 0 };
+		return true;
+	}
 	/* `journalctl --no-hostname` */
 	if (out->host.len > 1 && out->host.s[out->host.len - 1] == ':') {
 		r->s = out->host.s;
@@ -614,6 +622,11 @@ static bool log_line_read_message(struct rest *r, struct log_line *out)
 	const struct log_piece text = { r->s, log_line_left(r) };
 	out->text = log_before(text, " | ");
 	out->details = log_after(log_skip(text, out->text.len), " | ");
+	/* Without the rest of this pipeline, the password in it could not be recognized. */
+	if (secret_is_password_reader(out->details.s, out->details.len)) {
+		out->text = text;
+		out->details.len = 0;
+	}
 	out->level = log_line_level(out);
 	return out->text.len > 0;
 }

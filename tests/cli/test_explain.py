@@ -44,6 +44,12 @@ class Explain(Case):
         self.assertNotIn("S_POLICY_ENGINE", result.stdout)
         self.assertIn("3 of 4 lines explained.", result.stdout)
 
+    def test_keepalived_in_syslog_and_in_the_log_of_a_container(self):
+        for front in ("Dec 23 02:14:07 lb1 Keepalived_vrrp[135]:", "Wed Dec 23 02:14:07 2026:"):
+            shown = words(run("explain", f"{front} VRRP_Script(alive) failed (exited with status 1)", f"{front} (shop) Entering FAULT STATE"))
+            self.assertIn("the tracked script alive failed", shown)
+            self.assertIn("cannot hold the VIPs of shop", shown)
+
     def test_a_compressed_log_is_the_same(self):
         plain = run("explain", self.write_bytes("log", LOG.encode())).stdout
         self.assertEqual(run("explain", self.write_bytes("log.1", gzip.compress(LOG.encode()))).stdout, plain)

@@ -9,6 +9,7 @@ import os
 import re
 import shlex
 import subprocess
+import tarfile
 import unittest
 import xml.etree.ElementTree as ET
 import zipfile
@@ -28,6 +29,7 @@ TEXTS = [
     "scott/WORD@orcl", "jdbc:oracle:thin:scott/WORD@db:1521:orcl", "sqlplus scott/WORD", "userid=scott/WORD", "IDENTIFIED BY 'WORD'",
     '{"user": "app", "password": "WORD"}', '{"name": "passwd", "value": "WORD"}', "password: WORD", "Authorization: Bearer WORD",
     "stats auth admin:WORD", "user admin insecure-password WORD", '<nvpair value="WORD" name="passwd"/>', "hexadecimal_kg=WORD",
+    "echo hacluster:WORD | chpasswd", "rabbitmqctl add_user app WORD",
 ]
 
 # Only its agent calls it private.
@@ -109,6 +111,9 @@ class Planted(Case):
     def test_reports_of_a_log(self):
         log = self.write("messages", planted_log())
         self.shows_none("explain", log, sign="unexpected --wsrep_sst_auth=******")
+        with tarfile.open(log + ".tar", "w") as archive:
+            archive.add(log, "sosreport-n1/var/log/messages")
+        self.shows_none("explain", log + ".tar", sign="unexpected --wsrep_sst_auth=******")
         for form in ("text", "json", "html", "csv", "xlsx"):
             self.shows_none("events", log, f"--format={form}", sign="r7")
         for form in ("text", "json", "html", "markdown"):
