@@ -165,17 +165,30 @@ static bool peers_is_suspect(const struct peer_readings *r)
 	return false;
 }
 
+/* A slow response is counted long after those that the peers gave to requests of the same time. The baseline waits so long for it. */
+#define AWAITED_MS 30000
+
+/* Whether a server has taken requests since the baseline, and responded to none. */
+static bool peers_is_awaited(const struct peer_readings *r, const struct hap_row *row)
+{
+	return r->last.requests == r->base.requests &&
+	       peers_number(row, HAP_SCUR) > r->base_sessions && r->last.ms > r->base.ms &&
+	       r->last.ms - r->base.ms < AWAITED_MS;
+}
+
 void peers_add(const struct peer_group *group, int64_t ms, bool comparable)
 {
 	bool suspect = false;
 	for (size_t i = 0; i < group->count; i++) {
 		peers_add_server(group, i, ms, comparable);
-		suspect = suspect || peers_is_suspect(group->readings[i]);
+		suspect = suspect || peers_is_suspect(group->readings[i]) ||
+			  peers_is_awaited(group->readings[i], group->servers[i].row);
 	}
 	for (size_t i = 0; i < group->count; i++) {
 		struct peer_readings *r = group->readings[i];
 		if (!suspect) {
 			r->base = r->next = r->last;
+			r->base_sessions = peers_number(group->servers[i].row, HAP_SCUR);
 		} else if (ms - r->next.ms >= WINDOW_MS) {
 			r->base = r->next;
 			r->next = r->last;

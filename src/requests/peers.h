@@ -37,6 +37,7 @@ struct peer_readings {
 	struct peer_counts base;
 	struct peer_counts next; /* replaces a baseline that has become too old */
 	struct peer_counts last;
+	int64_t base_sessions; /* that were open at the baseline */
 	int64_t mean_ms; /* HAProxy's average response time at the last reading */
 	int64_t recent_ms; /* that of the last slow responses */
 	/* When a reading last had new bad responses, and the number of requests then; 0: none had. */

@@ -68,6 +68,23 @@ static void a_server_that_rejects_everything_stands_out_until_it_recovers(void *
 	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), PEER_ALIKE);
 }
 
+static void late_responses_are_compared_with_the_peers_earlier_ones(void **state)
+{
+	struct bench b;
+	bench_init(&b);
+	bench_read(&b);
+	for (int i = 0; i < 2; i++) {
+		b.rows[0].numbers[HAP_SCUR] += 10;
+		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 0), PEER_ALIKE);
+	}
+	b.rows[0].numbers[HAP_RTIME] = 4000;
+	for (int i = 0; i < 2; i++) {
+		b.rows[0].numbers[HAP_SCUR] -= 10;
+		bench_serve(&b, 0, HAP_HRSP_2XX, 10);
+		assert_int_equal(bench_read(&b), i == 0 ? PEER_UNDECIDED : PEER_OUTLIER);
+	}
+}
+
 static void a_client_that_sticks_to_one_server_is_not_its_fault(void **state)
 {
 	struct bench b;
@@ -300,6 +317,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_server_that_rejects_everything_stands_out_until_it_recovers),
+		cmocka_unit_test(late_responses_are_compared_with_the_peers_earlier_ones),
 		cmocka_unit_test(a_client_that_sticks_to_one_server_is_not_its_fault),
 		cmocka_unit_test(uneven_healthy_traffic_is_no_alarm),
 		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
