@@ -682,6 +682,10 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	history_shift(&row->served->next.ms, by_ms);
 	history_shift(&row->served->last.ms, by_ms);
 	history_shift(&row->served->success.ms, by_ms);
+	if (row->served->calm_ms > 0)
+		history_shift(&row->served->calm_ms, by_ms);
+	if (row->served->relapse_ms > 0)
+		history_shift(&row->served->relapse_ms, by_ms);
 }
 
 /* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */

@@ -183,12 +183,48 @@ static bool counts_has_new_failures(const struct served_counts *before,
 	       now->of[SERVED_BYTES_OUT] == before->of[SERVED_BYTES_OUT];
 }
 
+static struct served_quiet counts_quiet(int64_t ms, int64_t requests)
+{
+	return (struct served_quiet){ (uint32_t)MIN(MAX(ms, 0), UINT32_MAX),
+				      (uint32_t)MIN(MAX(requests, 0), UINT32_MAX) };
+}
+
+static void counts_note_quiet(struct served_readings *readings, const struct served_counts *now,
+			      bool anew)
+{
+	const struct served_counts *last = &readings->last;
+	const int64_t requests = now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS];
+	for (size_t i = 0; i < SERVED_COUNT; i++) {
+		struct served_quiet *quiet = &readings->quiet[i];
+		if (anew || now->of[i] != last->of[i])
+			*quiet = (struct served_quiet){ 0 };
+		else
+			*quiet = counts_quiet(now->ms - last->ms + quiet->ms,
+					      requests + quiet->requests);
+	}
+}
+
+/* The time and the requests since the last failure of any kind. */
+static struct served_quiet counts_calm(const struct served_readings *readings)
+{
+	if (readings->calm_ms <= 0)
+		return (struct served_quiet){ 0 };
+	return counts_quiet(readings->last.ms - readings->calm_ms,
+			    readings->last.of[SERVED_REQUESTS] - readings->calm_requests);
+}
+
+/* So many successes in a row separate two series of failures. */
+#define RELAPSE_AFTER 10
+
 static void counts_note_calm(struct served_readings *readings, const struct served_counts *now,
 			     bool anew)
 {
 	const bool is_calm = !anew && !counts_has_new_failures(&readings->last, now);
 	if (is_calm && readings->calm_ms > 0)
 		return;
+	const struct served_quiet calm = counts_calm(readings);
+	if (!anew && calm.ms >= SERVED_PAUSE_MS && calm.requests >= RELAPSE_AFTER)
+		readings->relapse_ms = now->ms;
 	const struct served_counts *since = is_calm ? &readings->last : now;
 	readings->calm_ms = since->ms;
 	readings->calm_requests = since->of[SERVED_REQUESTS];
@@ -236,13 +272,16 @@ void requests_note_start(struct served_readings *readings, int64_t uptime_ms)
 /* Of the requests since the last failure, so many would have failed if the loss went on. */
 #define RECOVERED_AFTER 5
 
+bool requests_is_long_quiet(struct served_quiet quiet, const struct served_loss *loss)
+{
+	return quiet.ms >= SERVED_PAUSE_MS &&
+	       (double)quiet.requests * (double)loss->lost >=
+		       RECOVERED_AFTER * (double)(loss->all - quiet.requests);
+}
+
 bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss)
 {
-	if (readings == NULL || readings->calm_ms <= 0 ||
-	    readings->last.ms - readings->calm_ms < SERVED_PAUSE_MS)
-		return false;
-	const int64_t since = readings->last.of[SERVED_REQUESTS] - readings->calm_requests;
-	return (double)since * (double)loss->lost >= RECOVERED_AFTER * (double)(loss->all - since);
+	return readings != NULL && requests_is_long_quiet(counts_calm(readings), loss);
 }
 
 bool requests_are_succeeding(const struct served_readings *readings)
@@ -271,6 +310,7 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		readings->first = anew ? read : readings->next;
 		readings->next = read;
 	}
+	counts_note_quiet(readings, &read, anew);
 	counts_note_calm(readings, &read, anew);
 	counts_note_success(readings, &read, anew);
 	readings->last = read;

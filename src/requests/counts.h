@@ -104,6 +104,12 @@ struct served_delay {
 	int64_t before_ms;
 };
 
+/* The time and the requests since a counter last changed. Both stop at their maximum. */
+struct served_quiet {
+	uint32_t ms;
+	uint32_t requests;
+};
+
 /* Readings of one row: the difference of the last and the first is what has happened recently. */
 struct served_readings {
 	struct served_counts first; /* one or two minutes old */
@@ -112,6 +118,8 @@ struct served_readings {
 	struct served_loss silent; /* the requests that wait for servers which are silent */
 	int64_t calm_ms; /* no request has failed since this reading; 0: not known */
 	int64_t calm_requests; /* the number of requests at that time */
+	int64_t relapse_ms; /* when failures last began after a time of successes; 0: not known */
+	struct served_quiet quiet[SERVED_COUNT];
 	/* The last reading with new successful responses: an outage is counted from it, so that the time before does not dilute it. */
 	struct served_counts success;
 	int64_t success_rate; /* until then, per 1000 s; -1: not known */
@@ -138,6 +146,9 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 
 /* Call it after the first reading of a process. If that is young and has had no success yet, its outage is counted from its start. */
 void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
+
+/* Whether several requests would have been lost in this time, had the loss continued at its rate. */
+bool requests_is_long_quiet(struct served_quiet quiet, const struct served_loss *loss);
 
 /* Whether a loss has ended: so many requests have succeeded since that several would have failed at its rate. */
 bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss);

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -509,6 +510,21 @@ struct served_loss requests_count_loss(const struct served_way *way, const struc
 		return (struct served_loss){ 0 };
 	const struct served_loss total = lost_requests_count_total(way, side);
 	return total.is_total ? total : lost_requests_count_window(way, side);
+}
+
+int64_t requests_loss_stopped_ms(const struct served_way *way,
+				 const struct served_readings *readings,
+				 const struct served_loss *loss)
+{
+	/* These have no counter of their own. */
+	if (way->of == SERVED_HANGING || way->of == SERVED_MUTE)
+		return CLOCK_UNKNOWN;
+	struct served_quiet quiet = readings->quiet[way->lost[0]];
+	for (size_t i = 1; i < SERVED_TERMS && way->lost[i] != SERVED_REQUESTS; i++) {
+		if (readings->quiet[way->lost[i]].ms < quiet.ms)
+			quiet = readings->quiet[way->lost[i]];
+	}
+	return requests_is_long_quiet(quiet, loss) ? readings->last.ms - quiet.ms : CLOCK_UNKNOWN;
 }
 
 /* Responses are delayed if so many in a row take this long, and so many times as long as before. */

@@ -81,6 +81,11 @@ struct served_side {
 struct served_loss requests_count_loss(const struct served_way *way,
 				       const struct served_side *side);
 
+/* When a loss stopped, even if requests now fail in another way; CLOCK_UNKNOWN: it may continue. */
+int64_t requests_loss_stopped_ms(const struct served_way *way,
+				 const struct served_readings *readings,
+				 const struct served_loss *loss);
+
 /* Whether requests are failing, waiting or slow, but too few so far to be sure: another reading will decide. */
 bool requests_are_undecided(const struct served_side *side);
 

@@ -148,10 +148,14 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	server_facts_add_unit(ctx, p, last);
 }
 
-/* `ended_ms`: when the last request failed, if the service has recovered in every HAProxy; else CLOCK_UNKNOWN. */
+struct loss_end {
+	int64_t ms; /* CLOCK_UNKNOWN: the loss continues */
+	bool may_still_fail; /* requests, in another way */
+};
+
 static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
 				   const struct served_side *side, const struct served_loss *loss,
-				   int64_t ended_ms)
+				   struct loss_end end)
 {
 	const bool clients_lost = ctx->impact.clients_lose;
 	enum severity severity = requests_loss_severity(loss);
@@ -173,11 +177,12 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	if (loss->is_total) {
 		p->kind = PROBLEM_LOSS;
 		ctx->impact.clients_lose = true;
-	} else if (ended_ms != CLOCK_UNKNOWN) {
+	} else if (end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		p->severity = MIN(severity, SEVERITY_WARNING);
-		p->since_ms = ended_ms;
-		p->said.then = "requests are succeeding again";
+		p->since_ms = end.ms;
+		p->said.then =
+			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
 		ctx->impact.clients_lose = clients_lost;
 	}
 	/* A lost node is the cause if clients lose requests to its servers. */
@@ -315,9 +320,8 @@ void rule_requests_lost(struct rule_context *ctx)
 	}
 	struct served_loss *losses =
 		arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*losses));
-	int64_t *ended_ms = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ended_ms));
-	/* Only failures have an end that the counters show. */
-	const bool can_end = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
+	struct loss_end *ends = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ends));
+	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->proxy->row->type != way->type)
@@ -327,14 +331,17 @@ void rule_requests_lost(struct rule_context *ctx)
 					     : map_add_or_get(&ctx->run.servers,
 							      side->proxy->row->proxy, i);
 		requests_loss_add(&losses[first], &loss);
-		if (loss.lost == 0 || ended_ms[first] == CLOCK_UNKNOWN)
+		if (loss.lost == 0 || ends[first].ms == CLOCK_UNKNOWN)
 			continue;
-		ended_ms[first] = can_end && requests_has_recovered(side->readings, &loss)
-					  ? MAX(ended_ms[first], side->readings->calm_ms)
-					  : CLOCK_UNKNOWN;
+		int64_t ms = requests_loss_stopped_ms(way, side->readings, &loss);
+		if (is_failure && requests_has_recovered(side->readings, &loss))
+			ms = side->readings->calm_ms;
+		else
+			ends[first].may_still_fail = true;
+		ends[first].ms = ms == CLOCK_UNKNOWN ? ms : MAX(ends[first].ms, ms);
 	}
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++)
-		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ended_ms[i]);
+		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ends[i]);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */

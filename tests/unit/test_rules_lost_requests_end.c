@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Failed requests over time: when a loss is over, and when a database is blamed for it. */
+
+#include "changes/history.h"
+#include "support/built.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define RATE   20 /* requests per poll */
+#define POLL_S 2
+
+/* Per poll. */
+struct traffic {
+	int64_t refused;
+	int64_t retried;
+	int64_t errors;
+	bool is_database_down;
+};
+
+struct watch {
+	struct history *history;
+	struct traffic total;
+	int64_t polls;
+	struct built built;
+	struct judged judged;
+};
+
+static void add_api_row(struct builder *b, const struct watch *w, enum hap_type type)
+{
+	const bool is_backend = type == HAP_BACKEND;
+	int64_t *numbers = builder_row(b, type, "api", is_backend ? "BACKEND" : "a", "UP")->numbers;
+	numbers[HAP_STOT] = numbers[HAP_REQ_TOT] = w->polls * RATE;
+	numbers[HAP_HRSP_2XX] = w->polls * RATE - w->total.errors - w->total.refused;
+	numbers[HAP_HRSP_5XX] = w->total.errors + (is_backend ? w->total.refused : 0);
+	numbers[HAP_ECON] = w->total.refused;
+	numbers[HAP_WRETR] = w->total.retried;
+	numbers[HAP_BOUT] = w->polls * 1000;
+}
+
+static void poll_once(struct watch *w, struct traffic traffic)
+{
+	if (w->polls++ > 0)
+		built_done(&w->built);
+	w->total.refused += traffic.refused;
+	w->total.retried += traffic.retried;
+	w->total.errors += traffic.errors;
+
+	struct builder *b = builder_new();
+	const char *database = traffic.is_database_down ? "DOWN" : "UP";
+	builder_haproxy(b, "lb")->uptime_s += w->polls * POLL_S;
+	add_api_row(b, w, HAP_SERVER);
+	add_api_row(b, w, HAP_BACKEND);
+	builder_row(b, HAP_SERVER, "mysql", "b", database);
+	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", database);
+	w->built = built_new(b);
+
+	const int64_t now_ms = BUILDER_NOW_MS + w->polls * POLL_S * 1000;
+	w->built.snapshot->sources[0].status.confirmed_ms = now_ms;
+	history_observe(w->history, w->built.cluster, now_ms);
+	w->built.problems = problems_judge(w->built.cluster, w->history, now_ms, NULL);
+	history_note(w->history, w->built.problems, now_ms);
+	w->judged = (struct judged){ w->built.cluster, w->built.problems };
+}
+
+static void play(struct watch *w, int seconds, struct traffic traffic)
+{
+	for (int s = 0; s < seconds; s += POLL_S)
+		poll_once(w, traffic);
+}
+
+static struct watch watch_new(void)
+{
+	struct watch w = { .history = history_new() };
+	play(&w, 4, (struct traffic){ 0 });
+	return w;
+}
+
+static void watch_done(struct watch *w)
+{
+	built_done(&w->built);
+	history_free(w->history);
+}
+
+static const struct problem *problem(const struct watch *w, const char *code)
+{
+	return judged_find(&w->judged, code, "api");
+}
+
+static void retries_are_over_once_they_stop(void **state)
+{
+	struct watch w = watch_new();
+	play(&w, 20, (struct traffic){ .retried = 10 });
+	assert_false(problem(&w, "connections-retried")->over);
+	play(&w, 4, (struct traffic){ 0 });
+	assert_false(problem(&w, "connections-retried")->over);
+	play(&w, 2, (struct traffic){ 0 });
+	assert_true(problem(&w, "connections-retried")->over);
+	play(&w, 2, (struct traffic){ .retried = 10 });
+	assert_false(problem(&w, "connections-retried")->over);
+	watch_done(&w);
+}
+
+static void a_loss_stays_over_when_another_begins(void **state)
+{
+	struct watch w = watch_new();
+	play(&w, 10, (struct traffic){ .refused = 10 });
+	play(&w, 10, (struct traffic){ 0 });
+	assert_string_equal(problem(&w, "servers-refuse")->said.then,
+			    "requests are succeeding again");
+	play(&w, 10, (struct traffic){ .errors = 10 });
+	assert_true(problem(&w, "servers-refuse")->over);
+	assert_string_equal(problem(&w, "servers-refuse")->said.then, "this has stopped");
+	assert_int_equal(w.judged.problems->items[0].id, PROBLEM_APPLICATION_ERRORS);
+	watch_done(&w);
+}
+
+static void a_database_is_blamed_despite_errors_that_had_ended(void **state)
+{
+	struct watch w = watch_new();
+	play(&w, 10, (struct traffic){ .errors = 10 });
+	play(&w, 40, (struct traffic){ 0 });
+	play(&w, 10, (struct traffic){ .errors = RATE, .is_database_down = true });
+	assert_cause(&w.judged, problem(&w, "application-errors"), "backend-down", "mysql");
+	watch_done(&w);
+}
+
+static void a_database_is_not_blamed_for_errors_that_began_long_before(void **state)
+{
+	struct watch w = watch_new();
+	play(&w, 50, (struct traffic){ .errors = 10 });
+	play(&w, 10, (struct traffic){ .errors = 10, .is_database_down = true });
+	assert_no_cause(problem(&w, "application-errors"));
+	watch_done(&w);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(retries_are_over_once_they_stop),
+		cmocka_unit_test(a_loss_stays_over_when_another_begins),
+		cmocka_unit_test(a_database_is_blamed_despite_errors_that_had_ended),
+		cmocka_unit_test(a_database_is_not_blamed_for_errors_that_began_long_before),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
