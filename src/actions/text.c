@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "commands/back.h"
@@ -271,13 +272,19 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 	const struct preview_backend *items = preview->backends.items;
 	const struct preview_backend *backend = &items[at];
 	struct name_list list = { 0 };
+	struct map named = { 0 }; /* several HAProxys have the same backend */
 	size_t before = 0;
 	for (size_t i = 0; i < preview->backends.count; i++) {
 		if (items[i].lost != backend->lost || items[i].left != backend->left)
 			continue;
 		before += i < at;
-		text_list_add(&list, items[i].backend);
+		if (map_add_or_get(&named, items[i].backend, i) == i)
+			text_list_add(&list, items[i].backend);
+		/* Only the first of them needs the whole list. */
+		if (before > 0 && list.count >= FOLD_FROM)
+			break;
 	}
+	map_done(&named);
 	bool many = list.count >= FOLD_FROM;
 	size_t all = backend->lost + backend->left;
 	text_add(plan, many ? single : lines, SEVERITY_INFO,

@@ -504,6 +504,35 @@ static struct preview *preview_of(const struct built *built, const char *line)
 	return preview;
 }
 
+static void a_preview_names_the_apis_of_a_database(void **state)
+{
+	static const char *const balancers[] = { "lb1", "lb2", "lb3" };
+	struct builder *b = builder_new();
+	for (size_t i = 0; i < ARRAY_SIZE(balancers); i++) {
+		builder_haproxy(b, balancers[i]);
+		add_server(b, "mysql", "db1", "UP", 1);
+		builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "UP");
+		add_server(b, "keystone", "api1", "UP", 1);
+		builder_row(b, HAP_BACKEND, "keystone", "BACKEND", "UP")->texts[HAP_MODE] = "http";
+	}
+	struct error err;
+	struct vec lines = { 0 };
+	struct built built = built_new(b);
+	struct plan *plan = plan_words(&built, "server-maint mysql/db1", &err);
+	struct preview *preview = preview_of(&built, "server-maint mysql/db1");
+	action_lines(plan, preview, &lines);
+	size_t named = 0;
+	VEC_FOREACH (const struct action_line, line, &lines) {
+		named += strcmp(line->text, "  may fail without mysql: keystone") == 0;
+		assert_null(strstr(line->text, "mysql, mysql"));
+	}
+	assert_int_equal(named, 1);
+	vec_done(&lines);
+	preview_free(preview);
+	plan_free(plan);
+	built_done(&built);
+}
+
 static void a_preview_includes_servers_that_track_another(void **state)
 {
 	static const struct {
@@ -750,6 +779,7 @@ int main(void)
 		cmocka_unit_test(a_server_of_no_known_state_is_told_another),
 		cmocka_unit_test(lines_that_take_back_are_expected_to_work),
 		cmocka_unit_test(commands_handle_tracking_and_unchecked_servers),
+		cmocka_unit_test(a_preview_names_the_apis_of_a_database),
 		cmocka_unit_test(a_preview_includes_servers_that_track_another),
 		cmocka_unit_test(a_tracking_server_keeps_its_own_state),
 		cmocka_unit_test(old_versions_of_haproxy_report_less),
