@@ -48,7 +48,7 @@ static int64_t needs_server_port(const struct hap_row *server)
 	return colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) ? port : -1;
 }
 
-static bool needs_is_database_port(int64_t port)
+bool path_is_database_port(int64_t port)
 {
 	return port == 3306 || port == 5432 || port == 6432 || port == 1433 || port == 1521 ||
 	       port == 27017;
@@ -66,7 +66,7 @@ bool path_is_database(const struct path *path, uint32_t service)
 		if (c->applications[i].unit == s->resource)
 			return true;
 	}
-	return needs_is_database_port(needs_server_port(server)) ||
+	return path_is_database_port(needs_server_port(server)) ||
 	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
 	       same_text(s->backend, "db");
 }

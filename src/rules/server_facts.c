@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "network/network.h"
+#include "path/needs.h"
 #include "rules/proxy_views.h"
 #include "units/restartable.h"
 #include "units/services.h"
@@ -60,6 +61,11 @@ static const char *server_facts_answer_command(struct rule_context *ctx,
 	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
 	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
+	/* A database does not speak HTTP: its check has another port, which only the server's state shows. */
+	struct network_endpoint to;
+	if (by_http && proxy->state == NULL && facts_read_endpoint(at_host, ctx->scratch, &to) &&
+	    path_is_database_port(to.port))
+		return NULL;
 	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
 		return rules_command(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol",
 				     url);

@@ -405,6 +405,24 @@ def wait_until(condition, seconds=30):
     raise AssertionError("waited in vain")
 
 
+class ServicePath(Case):
+    def test_json_has_the_graph_and_metrics_have_its_state(self):
+        source = f"--haproxy=file:{self.write('stats.csv', CSV)}"
+        hops = json.loads(run("snapshot", "--format=json", source).stdout)["clusters"][0]["path"]
+        service, backend = (next(hop for hop in hops if hop["kind"] == kind) for kind in ("service", "backend"))
+        self.assertEqual((service["name"], service["state"]), ("app", "degraded"))
+        self.assertEqual([hops[service["cause"]][key] for key in ("kind", "name", "fault")], ["server", "n2", "down"])
+        self.assertEqual([(need["how"], hops[need["hop"]]["state"]) for need in backend["needs"]], [("any", "ok"), ("any", "down")])
+        metrics = run("snapshot", "--format=prometheus", source).stdout
+        for state in ("ok", "unknown", "degraded", "down"):
+            self.assertIn(f'holter_service_state{{service="app",state="{state}"}} {int(state == "degraded")}\n', metrics)
+
+    def test_no_http_request_to_the_port_of_a_database_is_suggested(self):
+        for port in (3306, 8080):
+            table = f"# pxname,svname,status,type,check_status,check_code,addr,\ndb,a,DOWN,2,L7STS,503,192.0.2.1:{port},\ndb,BACKEND,DOWN,1,,,,\n"
+            self.assertEqual("curl" in run("snapshot", f"--haproxy=file:{self.write('stats.csv', table)}").stdout, port == 8080)
+
+
 if __name__ == "__main__":
     if not os.path.exists(HOLTER):
         print(f"{HOLTER} is not built")

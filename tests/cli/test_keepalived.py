@@ -147,6 +147,15 @@ class Pair(cli_case.Case):
             self.assertIn("proxy\tshop", report)
             self.assertEqual("nonsense" in report, checked, report)
 
+    def test_a_haproxy_in_a_container_is_found(self):
+        conf = self.write("conf", HAPROXY.format(folder="/run", name="inside", vip=VIP).replace(":80", ":81").replace("shop", "boxed"))
+        self.on("lb1", "unshare --mount sh -ec 'mount -t tmpfs none /run;"
+                       f"cp {conf} /run/haproxy.cfg; haproxy -D -f /run/haproxy.cfg'; test ! -e /run/inside.sock")
+        shown = self.on("lb1", f"{HOLTER} snapshot --pacemaker=off --corosync=off --format=json", check=False)
+        cluster = json.loads(shown)["clusters"][0]
+        self.assertIn("boxed", [hop["name"] for hop in cluster["path"] if hop["kind"] == "service"])
+        self.assertIn("127.0.0.1:8180", str([row for row in cluster["proxies"] if row["type"] == "server"]))  # which "show stat" omits at level user
+
     def test_a_host_without_the_helper_is_not_checked(self):
         self.start()
         ssh = os.path.join(self.folder.name, "ssh")
