@@ -461,12 +461,8 @@ static bool services_put_all_back(struct remedy_finder *f, const struct service_
 /* The first database that a service needs, or NULL. */
 static const char *services_find_database(const struct path *path, uint32_t service)
 {
-	PATH_FOREACH_LINK (link, path, service) {
-		if (path_hop(path, link->to)->kind == HOP_SERVICE &&
-		    path_is_database(path, link->to))
-			return path_hop(path, link->to)->name;
-	}
-	return NULL;
+	const uint32_t database = path_needed_database(path, service);
+	return database == PATH_NONE ? NULL : path_hop(path, database)->name;
 }
 
 /* HAProxy sees nothing wrong, and a probe fails: the fault is in front of it. */
