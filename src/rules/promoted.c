@@ -52,6 +52,9 @@ static void promoted_count_leaf(const struct rule_context *ctx, struct promotion
 	leaders->left = leaders->left || r->managed == TRI_FALSE;
 	if (r->role != PCMK_ROLE_UNPROMOTED)
 		return;
+	/* A disabled instance is demoted before it stops. */
+	if (pcmk_is_kept_stopped(ctx->pacemaker, i))
+		leaders->kept_unpromoted = true;
 	leaders->able += promoted_may_lead(ctx, i);
 	if (leaders->follower == CLUSTER_NONE)
 		leaders->follower = i;
