@@ -6,7 +6,7 @@ wrapped = $(patsubst %.c,%.o,$(wildcard mutation/*.c))
 -include $(wrapped:.o=.d)
 
 mutation/%.o: mutation/%.c
-	$(COMPILE) -O0 -w -MMD -DMUTANT_SWITCHES='"$(abs_builddir)/mutation/switches"' -c -o $@ $<
+	$(COMPILE) -O0 -w -MMD -MP -DMUTANT_SWITCHES='"$(abs_builddir)/mutation/switches"' -c -o $@ $<
 
 mutation/holter: $(wrapped) holter
 	$(LINK) $(holter_OBJECTS) $(wrapped) $(holter_LDADD) $(LIBS)
