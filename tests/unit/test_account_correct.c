@@ -400,6 +400,37 @@ static void only_a_recorded_service_and_its_events_have_the_same_clock(void **st
 	}
 }
 
+static void a_service_that_only_a_log_has_was_up_except_for_its_outages(void **state)
+{
+	struct account states = account_of(ACCOUNT_NODE, (struct span){ 0 }, NULL);
+	struct account events =
+		account_of(ACCOUNT_SERVICE, (struct span){ 200, 260, ACCOUNT_DOWN }, "logged");
+	account_correct(&states, &events, 0);
+	const struct account_thing *web = account_find(&states, ACCOUNT_SERVICE, "web");
+	assert_non_null(web);
+	assert_int_equal(web->up_ms, 840000);
+	account_done(&events);
+	account_done(&states);
+}
+
+static void only_a_recorder_is_exact_enough_to_show_that_an_outage_was_5s_longer(void **state)
+{
+	static const struct span seen[] = { { 195, 260, ACCOUNT_DOWN },
+					    { 200, 265, ACCOUNT_DOWN } };
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(seen); i++) {
+		struct account events = account_of(
+			ACCOUNT_SERVICE, (struct span){ 200, 260, ACCOUNT_DOWN }, "logged");
+		struct account states = account_of(ACCOUNT_SERVICE, seen[i / 2], "seen");
+		states.recorded = i % 2 == 0;
+		account_complete(&events, &(struct account){ 0 }, &states);
+		account_correct(&states, &events, 0);
+		assert_int_equal(account_lost_ms(account_thing_at(&states, 0), false),
+				 states.recorded ? 65000 : 60000);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -415,6 +446,9 @@ int main(void)
 			an_event_takes_its_begin_and_cause_only_from_the_same_outage_of_the_states),
 		cmocka_unit_test(an_open_outage_lasts_through_a_gap_in_the_states),
 		cmocka_unit_test(only_a_recorded_service_and_its_events_have_the_same_clock),
+		cmocka_unit_test(a_service_that_only_a_log_has_was_up_except_for_its_outages),
+		cmocka_unit_test(
+			only_a_recorder_is_exact_enough_to_show_that_an_outage_was_5s_longer),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

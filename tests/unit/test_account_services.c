@@ -266,6 +266,53 @@ static void a_service_remembers_only_the_resources_that_it_cannot_do_without(voi
 	account_done(&account);
 }
 
+#define TWO_VIPS ADDRESS("one", "192.0.2.100") ADDRESS("two", "192.0.2.101")
+
+static const char two_vips[] =
+	"<resources>" TWO_VIPS "<primitive id='haproxy' class='systemd' "
+	"type='haproxy'/></resources><constraints><rsc_colocation id='c' rsc='one' "
+	"with-rsc='haproxy' score='INFINITY'/><rsc_colocation id='d' rsc='two' with-rsc='haproxy' "
+	"score='INFINITY'/></constraints>";
+
+static void an_outage_of_one_of_two_vips_is_an_upper_bound_until_both_are_down(void **state)
+{
+	struct account account = { .recorded = true };
+	for (int64_t down = 1; down <= 2; down++) {
+		struct builder *b = builder_members("oak", NULL);
+		add_vip(b, "one", &(struct faults){ .stopped = "one" });
+		add_vip(b, "two", &(struct faults){ .stopped = down == 2 ? "two" : NULL });
+		builder_run(b,
+			    builder_resource(b, NULL, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
+			    PCMK_ROLE_STARTED, "oak");
+		builder_cib(b, two_vips);
+		builder_haproxy(b, "oak");
+		builder_row(b, HAP_SERVER, "web", "a", "UP");
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct cluster *cluster = builder_join(b, NULL, 0);
+		account_update(&account, cluster, BUILDER_NOW_MS + down * MINUTE_MS);
+		const struct account_outage *outage =
+			account_current_outage(&account, ACCOUNT_SERVICE, "web");
+		assert_non_null(outage);
+		assert_int_equal(outage->at_most, down == 1);
+		cluster_free(cluster);
+	}
+	account_done(&account);
+}
+
+static void
+a_service_without_haproxy_has_the_cause_of_its_resource_and_always_knows_its_needs(void **state)
+{
+	struct account account =
+		account_of((struct faults){ .stopped = "db", .is_disabled = true }, true);
+	const struct account_thing *db = account_find(&account, ACCOUNT_SERVICE, "db");
+	assert_string_equal(((const struct account_outage *)db->outages.items)->cause,
+			    "db was down: it was disabled");
+	assert_int_equal(((const struct account_need *)db->needs.items)->seen_ms,
+			 BUILDER_NOW_MS + 2 * MINUTE_MS);
+	assert_int_equal(account.begun_ms, BUILDER_NOW_MS);
+	account_done(&account);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -275,6 +322,10 @@ int main(void)
 		cmocka_unit_test(the_next_state_may_end_an_outage_or_put_it_in_the_logs),
 		cmocka_unit_test(without_a_vip_any_haproxy_that_has_a_server_will_do),
 		cmocka_unit_test(a_service_remembers_only_the_resources_that_it_cannot_do_without),
+		cmocka_unit_test(
+			an_outage_of_one_of_two_vips_is_an_upper_bound_until_both_are_down),
+		cmocka_unit_test(
+			a_service_without_haproxy_has_the_cause_of_its_resource_and_always_knows_its_needs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -127,6 +127,7 @@ static void errors_degrade_a_service_until_nearly_all_requests_fail(void **state
 							rows[i].severity, rows[i].text);
 		assert_service(&s, rows[i].state, HOP_SERVICE);
 		if (p != NULL) {
+			assert_int_equal(s.judged.problems->request_losses[0], rows[i].severity);
 			assert_mentions(p->command, "ssh node1");
 			assert_mentions(p->command, "shop/[^ ]+ [^ ]+ 5");
 		}

@@ -733,6 +733,39 @@ static void a_guest_that_does_not_respond_is_the_cause_of_its_stopped_machine(vo
 	judged_done(&judged);
 }
 
+static void a_stopped_resource_waits_for_the_fencing_unless_it_has_failed(void **state)
+{
+	for (int has_failed = 0; has_failed <= 1; has_failed++) {
+		struct plane p = plane_new();
+		plane_lose(&p, 2);
+		p.nodes[2]->unclean = TRI_TRUE;
+		builder_resource(p.b, NULL, PCMK_PRIMITIVE, "mail", "systemd:mail");
+		if (has_failed)
+			builder_failure(p.b, "mail", "start", "node1", 5, 1);
+		struct judged judged = judged_build(p.b);
+		assert_int_equal(judged_find(&judged, "node-unclean", "node3")->down.count,
+				 !has_failed);
+		judged_done(&judged);
+	}
+}
+
+static void an_unmanaged_resource_may_still_run_where_pacemaker_was_stopped(void **state)
+{
+	struct plane p = plane_new();
+	struct pcmk_resource *mail =
+		builder_resource(p.b, NULL, PCMK_PRIMITIVE, "mail", "systemd:mail");
+	builder_run(p.b, mail, PCMK_ROLE_STARTED, "node3");
+	mail->managed = TRI_FALSE;
+	plane_stop(p.galera[2]);
+	plane_lose(&p, 2);
+	p.nodes[2]->expected_up = TRI_FALSE;
+	struct judged judged = judged_build(p.b);
+	assert_mentions(judged_find(&judged, "node-offline", "node3")->text,
+			"unknown whether mail is still running");
+	assert_int_equal(judged.problems->impact.kind, IMPACT_UNKNOWN);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -766,6 +799,8 @@ int main(void)
 		cmocka_unit_test(
 			a_failure_explains_an_unclean_node_only_if_its_operation_has_on_fail_fence),
 		cmocka_unit_test(a_guest_that_does_not_respond_is_the_cause_of_its_stopped_machine),
+		cmocka_unit_test(a_stopped_resource_waits_for_the_fencing_unless_it_has_failed),
+		cmocka_unit_test(an_unmanaged_resource_may_still_run_where_pacemaker_was_stopped),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,8 +7,10 @@
 
 #include "base/attr.h"
 #include "collectors/collector.h"
+#include "model/snapshot.h"
 #include "rules/problems.h"
 #include "support/builder.h"
+#include "support/judge.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -169,6 +171,29 @@ static void the_slot_of_a_node_that_is_being_fenced_is_left_alone(UNUSED void **
 	}
 }
 
+/* sbd refuses to start with a message in its slot, and so does Pacemaker. */
+static void a_slot_that_is_not_clear_explains_a_stopped_pacemaker(UNUSED void **state)
+{
+	struct scene scene = { .builder = builder_new() };
+	builder_failed_source(scene.builder, "pacemaker", "local", SECTION_PACEMAKER,
+			      "cluster is not available");
+	scene_judge(&scene, ON("oslo2", "/dev/a") SLOTS("/dev/a", "reset\toslo1"), NULL);
+	assert_mentions(scene_find(&scene, PROBLEM_PACEMAKER_NOT_RUNNING_HERE, "").text,
+			"SBD slot is not clear");
+	assert_string_equal(scene.problems->items[0].command, "sbd -d /dev/a message oslo2 clear");
+	scene_done(&scene);
+}
+
+static void a_working_node_is_not_restarted_after_its_slot_is_cleared(UNUSED void **state)
+{
+	struct scene scene = scene_new();
+	scene_judge(&scene, uncleared, NULL);
+	const struct problem p = scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2");
+	assert_mentions(p.command, "message oslo2 clear");
+	assert_null(p.otherwise_command);
+	scene_done(&scene);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -178,6 +203,8 @@ int main(void)
 		cmocka_unit_test(a_slow_or_refused_tool_is_no_lost_device),
 		cmocka_unit_test(a_slot_is_cleared_on_each_device_with_a_message),
 		cmocka_unit_test(the_slot_of_a_node_that_is_being_fenced_is_left_alone),
+		cmocka_unit_test(a_slot_that_is_not_clear_explains_a_stopped_pacemaker),
+		cmocka_unit_test(a_working_node_is_not_restarted_after_its_slot_is_cleared),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
