@@ -504,6 +504,32 @@ static size_t service_path_arrange(struct rule_context *ctx, uint32_t service)
 	return path_hop(ctx->path, service)->at == PATH_NONE ? PROBLEM_NO_CAUSE : root;
 }
 
+static bool service_path_has_failed_haproxy(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
+		    snapshot->sources[i].status.state == FETCH_FAILED)
+			return true;
+	}
+	return false;
+}
+
+/* If every HAProxy was down before holter started, the path has none of their services. Their VIPs still show the outage. */
+static void service_path_arrange_entries(struct rule_context *ctx)
+{
+	if (ctx->cluster->instance_count > 0 ||
+	    !service_path_has_failed_haproxy(ctx->cluster->snapshot))
+		return;
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		const struct hop *vip = path_hop(ctx->path, entry->vip);
+		if (entry->inferred || vip->state != HOP_DOWN || vip->probable)
+			continue;
+		const size_t root = service_path_chain_problems(ctx, entry->vip);
+		if (!rules_has_code(ctx, rules_root(ctx, root), PROBLEM_TICKET_NOT_GRANTED))
+			service_path_raise(ctx, root, SEVERITY_CRITICAL);
+	}
+}
+
 /* Whether a problem says what happens to the requests to a service: they fail or wait there, or in a HAProxy on the way. */
 static bool service_path_hits_requests(const struct rule_context *ctx, const struct problem *p,
 				       uint32_t service)
@@ -563,6 +589,7 @@ static void service_path_arrange_all(struct rule_context *ctx)
 	const struct path *path = ctx->path;
 	struct map roots = { 0 }; /* by service */
 	struct dependents *dependents = NULL; /* per problem */
+	service_path_arrange_entries(ctx);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		service_path_explain_probe(ctx, *service);

@@ -31,6 +31,7 @@ enum damage {
 	INTACT = 0,
 	VIP_STOPPED,
 	VIP_DISABLED,
+	VIP_STARTING,
 	HOLDER_LOST,
 	HAPROXY_STOPPED,
 	HAPROXY_HUNG,
@@ -93,6 +94,8 @@ static void add_pacemaker(struct builder *b, const struct topology *t)
 		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
 	if (t->damage == VIP_DISABLED)
 		vip->target_role = "Stopped";
+	else if (t->damage == VIP_STARTING)
+		builder_run(b, vip, PCMK_ROLE_STARTING, nodes[t->holder]);
 	else if (t->damage != VIP_STOPPED)
 		builder_run(b, vip, PCMK_ROLE_STARTED, nodes[t->holder]);
 	add_clone(b, t, "haproxy-clone", "haproxy", "systemd:haproxy", false);
@@ -191,6 +194,7 @@ static const struct {
 } expected[DAMAGE_COUNT] = {
 	[VIP_STOPPED] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false },
 	[VIP_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, true, false },
+	[VIP_STARTING] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false },
 	[HOLDER_LOST] = { HOP_NODE, PROBLEM_NODE_UNCLEAN, true, true },
 	[HAPROXY_STOPPED] = { HOP_HAPROXY, PROBLEM_NONE, true, true },
 	[HAPROXY_HUNG] = { HOP_HAPROXY, PROBLEM_HAPROXY_NOT_RESPONDING, true, true },
@@ -268,6 +272,22 @@ static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 			assert_string_equal(built.problems->items[may_be_local].code,
 					    problem_code_name(expected[t.damage].code));
 		assert_needs_spread_failures(&t, built.cluster, &random);
+		built_done(&built);
+	}
+}
+
+static void a_stopped_vip_is_critical_if_no_haproxy_has_ever_responded(void **state)
+{
+	for (int is_stopped = 0; is_stopped < 2; is_stopped++) {
+		struct builder *b = builder_new();
+		add_pacemaker(b,
+			      &(struct topology){ .node_count = 2,
+						  .damage = is_stopped ? VIP_DISABLED : INTACT });
+		builder_failed_source(b, "haproxy:n1", "ssh", SECTION_HAPROXY,
+				      "Connection refused");
+		struct built built = built_new(b);
+		built_judge(&built);
+		assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], is_stopped);
 		built_done(&built);
 	}
 }
@@ -651,6 +671,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_broken_hop_of_a_random_topology_is_the_root_cause),
 		cmocka_unit_test(the_outage_of_a_backend_is_timed_by_the_resource_behind_it),
+		cmocka_unit_test(a_stopped_vip_is_critical_if_no_haproxy_has_ever_responded),
 		cmocka_unit_test(a_long_cycle_of_needs_is_solved),
 		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
 		cmocka_unit_test(a_database_is_never_the_only_thing_affected),
