@@ -27,7 +27,7 @@ struct partial {
 	size_t unit;
 	size_t leaf; /* the first wanted instance that is stopped */
 	size_t running;
-	bool torn; /* a replica or group runs only in part */
+	bool has_incomplete_part; /* a replica or group runs only in part */
 };
 
 /* An operation is reported after this time, and twice its timeout. Most starts and stops take seconds. */
@@ -38,7 +38,7 @@ static bool stopped_runs(const struct rule_context *ctx, const struct pcmk_resou
 	return pcmk_is_running(r) && resource_facts_lost_container(ctx, r) == CLUSTER_NONE;
 }
 
-static bool stopped_is_torn(const struct rule_context *ctx, size_t part)
+static bool stopped_is_incomplete(const struct rule_context *ctx, size_t part)
 {
 	size_t running = 0;
 	size_t leaves = 0;
@@ -57,7 +57,8 @@ static struct partial stopped_inspect_unit(const struct rule_context *ctx, size_
 	for (size_t i = unit; i < end; i++) {
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (r->kind == PCMK_GROUP || r->kind == PCMK_REPLICA)
-			partial.torn = partial.torn || stopped_is_torn(ctx, i);
+			partial.has_incomplete_part =
+				partial.has_incomplete_part || stopped_is_incomplete(ctx, i);
 		partial.running += pcmk_is_leaf(r) && stopped_runs(ctx, r) &&
 				   !placement_carries(ctx->cluster, i);
 	}
@@ -357,7 +358,7 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 				     const struct partial *partial, size_t n, const char *reason)
 {
 	p->still_runs = true;
-	if (partial->torn) {
+	if (partial->has_incomplete_part) {
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 		rules_concern(ctx, p, THING_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
@@ -399,9 +400,10 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 	const struct pcmk_resource *unit = &ctx->pacemaker->resources[partial->unit];
 	const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 	/* Name the node only if the unit runs elsewhere. */
-	const char *node = n == CLUSTER_NONE || partial->running == 0 || partial->torn
-				   ? NULL
-				   : ctx->cluster->nodes[n].name;
+	const char *node =
+		n == CLUSTER_NONE || partial->running == 0 || partial->has_incomplete_part
+			? NULL
+			: ctx->cluster->nodes[n].name;
 	/* Unmanaged instances keep running while the others wait. */
 	bool may_wait =
 		partial->running == 0 ||
@@ -618,7 +620,7 @@ void rule_resource_stopped(struct rule_context *ctx)
 		}
 		const struct partial partial = stopped_inspect_unit(ctx, unit, i);
 		size_t node = stopped_missing_on(ctx, &partial);
-		if (node != CLUSTER_NONE || partial.running == 0 || partial.torn)
+		if (node != CLUSTER_NONE || partial.running == 0 || partial.has_incomplete_part)
 			stopped_add_unit(ctx, &partial, node);
 		done = pcmk_subtree_end(ctx->pacemaker, unit);
 	}
