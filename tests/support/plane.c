@@ -20,7 +20,7 @@ void assert_well_formed(const struct problems *problems)
 		const struct problem *p = &problems->items[i];
 		assert_non_null(p->subject);
 		assert_true(p->text != NULL && p->text[0] != '\0');
-		assert_non_null(p->evidence);
+		assert_true(p->evidence != NULL && p->evidence[0] != '\0');
 		/* The parts are put together when the problem is drawn, long after the judgement. */
 		assert_string_equal(p->text, sentence_whole(&p->said, arena));
 		sentence_rest(p->effect == NULL ? &p->said : p->effect, arena);

@@ -196,6 +196,15 @@ static void two_primaries_take_writes(void **state)
 	judged_done(&judged);
 }
 
+static void add_idle_backend(struct builder *b, const char *name, int64_t idle_s)
+{
+	builder_row(b, HAP_SERVER, name, "a", "UP");
+	struct hap_row *row = builder_row(b, HAP_BACKEND, name, "BACKEND", "UP");
+	row->numbers[HAP_SCUR] = 0;
+	row->numbers[HAP_STOT] = idle_s < 0 ? 0 : 6000;
+	row->numbers[HAP_LASTSESS] = idle_s;
+}
+
 /* A VIP was started on node2 20s ago. The HAProxy of each node has been idle for so long; -1: always. */
 static struct judged judge_silence(int64_t idle1_s, int64_t idle2_s)
 {
@@ -211,11 +220,7 @@ static struct judged judge_silence(int64_t idle1_s, int64_t idle2_s)
 	for (int i = 0; i < 2; i++) {
 		const int64_t idle_s = i == 0 ? idle1_s : idle2_s;
 		builder_haproxy(b, i == 0 ? "node1" : "node2");
-		builder_row(b, HAP_SERVER, "web", "a", "UP");
-		struct hap_row *row = builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
-		row->numbers[HAP_SCUR] = 0;
-		row->numbers[HAP_STOT] = idle_s < 0 ? 0 : 6000;
-		row->numbers[HAP_LASTSESS] = idle_s;
+		add_idle_backend(b, "web", idle_s);
 	}
 	return judged_build(b);
 }
@@ -313,6 +318,38 @@ a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs(voi
 	}
 }
 
+/* The traffic of "web" stopped on node1 when the VIP moved to node2, 20s ago. */
+static void traffic_has_not_stopped_at_a_vip_that_other_clients_reach(void **state)
+{
+	for (int is_reached = 0; is_reached <= 1; is_reached++) {
+		struct builder *b = builder_members("node1", "node2", NULL);
+		struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "front", NULL);
+		builder_run(
+			b,
+			builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+			PCMK_ROLE_STARTED, "node2");
+		builder_run(
+			b, builder_resource(b, group, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy"),
+			PCMK_ROLE_STARTED, "node2");
+		builder_operation(b, builder_history(b, "vip", "node2", 0, 3), "start", 1, 0)
+			->last_change.ms = BUILDER_NOW_MS - 20000;
+		builder_cib(b, "<resources><group id='front'><primitive id='vip' class='ocf' "
+			       "provider='heartbeat' type='IPaddr2'><instance_attributes "
+			       "id='a'><nvpair id='b' name='ip' "
+			       "value='192.0.2.100'/></instance_attributes></primitive><primitive "
+			       "id='haproxy' class='systemd' type='haproxy'/></group></resources>");
+		builder_haproxy(b, "node1");
+		add_idle_backend(b, "web", 21);
+		builder_haproxy(b, "node2");
+		add_idle_backend(b, "web", -1);
+		add_idle_backend(b, "api", is_reached ? 1 : -1);
+		struct judged judged = judged_build(b);
+		assert_judged(&judged, PROBLEM_TRAFFIC_STOPPED,
+			      is_reached ? SEVERITY_OK : SEVERITY_WARNING, "vip started on node2");
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -327,6 +364,7 @@ int main(void)
 		cmocka_unit_test(sessions_on_a_database_and_its_backup_are_two_writers),
 		cmocka_unit_test(
 			a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs),
+		cmocka_unit_test(traffic_has_not_stopped_at_a_vip_that_other_clients_reach),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

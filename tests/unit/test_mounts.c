@@ -14,6 +14,7 @@
 #include "path/build.h"
 #include "rules/problems.h"
 #include "support/builder.h"
+#include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -54,6 +55,7 @@ static void assert_judged(const char *options, const char *output, const char *e
 	snapshot->mounts->data.mounts = &list;
 	struct cluster *cluster = recorded_cluster(snapshot);
 	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_well_formed(problems);
 	bytes_append_string(&text, "");
 	for (size_t i = 0; i < problems->count; i++) {
 		if (strcmp(problems->items[i].subject, "www@oslo1") == 0)

@@ -22,6 +22,7 @@ static struct judged look(struct plane *p, struct history *h, int64_t now_ms)
 	struct judged judged = { .cluster = builder_join(p->b, NULL, 0) };
 	history_observe(h, judged.cluster, now_ms);
 	judged.problems = problems_judge(judged.cluster, h, now_ms, NULL);
+	assert_well_formed(judged.problems);
 	history_note(h, judged.problems, now_ms);
 	return judged;
 }

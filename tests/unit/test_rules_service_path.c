@@ -196,6 +196,47 @@ static void nothing_is_called_up_before_each_haproxy_has_responded(void **state)
 	}
 }
 
+static void a_cloned_vip_is_down_with_its_last_instance(void **state)
+{
+	struct database d = database_new();
+	builder_resource(d.b, builder_resource(d.b, NULL, PCMK_CLONE, "ip-clone", NULL),
+			 PCMK_PRIMITIVE, "ip", "ocf:heartbeat:IPaddr2");
+	struct judged judged = judged_build(d.b);
+	assert_int_equal(judged.problems->impact.kind, IMPACT_VIP_DOWN);
+	judged_done(&judged);
+}
+
+static void a_vip_that_waits_for_a_ticket_may_be_up_at_another_site(void **state)
+{
+	for (int is_granted = 0; is_granted <= 1; is_granted++) {
+		struct builder *b = builder_members("node1", NULL);
+		builder_pacemaker(b)->stonith_enabled = TRI_FALSE; /* there is no device */
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+		builder_ticket(b, "site", is_granted ? "granted" : "revoked");
+		builder_cib(b, "<resources><primitive id='vip' class='ocf' provider='heartbeat' "
+			       "type='IPaddr2'/></resources><constraints><rsc_ticket id='t' "
+			       "rsc='vip' ticket='site'/></constraints>");
+		struct judged judged = judged_build(b);
+		assert_int_equal(judged.problems->impact.kind == IMPACT_VIP_DOWN, is_granted);
+		judged_done(&judged);
+	}
+}
+
+static void the_impact_names_each_starting_resource_once(void **state)
+{
+	struct database d = database_new();
+	builder_node(d.b, "node3", "3", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	d.replica->role = PCMK_ROLE_STARTING;
+	struct pcmk_resource *clone = builder_resource(d.b, NULL, PCMK_CLONE, "web-clone", NULL);
+	for (size_t n = 0; n < 2; n++)
+		add_running(d.b, clone, "web", "systemd:web", PCMK_ROLE_STARTING, plane_names[n]);
+	struct judged judged = judged_build(d.b);
+	const struct impact *impact = &judged.problems->impact;
+	assert_int_equal(impact->kind, IMPACT_MOVING);
+	assert_int_equal(impact->hit.count, 2);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -209,6 +250,9 @@ int main(void)
 		cmocka_unit_test(
 			a_resource_that_runs_nowhere_is_affected_unless_no_client_needs_it),
 		cmocka_unit_test(nothing_is_called_up_before_each_haproxy_has_responded),
+		cmocka_unit_test(a_cloned_vip_is_down_with_its_last_instance),
+		cmocka_unit_test(a_vip_that_waits_for_a_ticket_may_be_up_at_another_site),
+		cmocka_unit_test(the_impact_names_each_starting_resource_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
