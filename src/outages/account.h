@@ -59,6 +59,7 @@ struct account_outage {
 	bool of_resource; /* a service was down because a VIP or another resource was */
 	bool is_unlogged; /* … because of a fault that no event reports, such as a hung HAProxy */
 	bool of_vip; /* … at first because no host had a VIP of Pacemaker */
+	bool of_start; /* … at first because a resource was starting, for a reason that only events show */
 	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
 	bool follows_stray; /* until it began, a VIP served although its resource was down */
 	uint32_t haproxy; /* the source of the HAProxy that it began with, plus 1; else 0 */

@@ -62,8 +62,8 @@ static void account_align_outage(const struct account *account, const struct beh
 		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
 	if (first->from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
 		return;
-	/* The host has reported the missing VIP before Pacemaker said why. */
-	if (outage->of_vip) {
+	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
+	if (outage->of_vip || (outage->of_start && outage->ends_with_resource)) {
 		outage->planned = behind->planned;
 		outage->unexplained = false;
 		snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",

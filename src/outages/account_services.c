@@ -26,6 +26,7 @@ struct entry {
 	bool of_resource;
 	bool is_unlogged;
 	bool of_vip;
+	bool of_start;
 	bool guessed;
 	uint32_t haproxy; /* as in struct account_outage */
 	uint32_t broken; /* if it is down: the service, or one of its routes */
@@ -159,15 +160,31 @@ static void account_services_blame_hop(const struct account *account, const stru
 	entry->lasted_ms = probe->failing_ms;
 }
 
-/* An operation prolongs an outage. It does not begin one, since the status does not show its reason yet: account_align() dates the
- * outage back to it. */
+/* A stop begins no outage, since the status does not show its reason yet: account_align() dates the outage back to it. A start does, because
+ * it can follow the stop at once. Behind HAProxy, the health checks show that. */
+static struct entry account_services_begin_transition(const struct path *path, uint32_t broken)
+{
+	const struct hop *root = path_hop(path, path_root_cause(path, broken));
+	if (root->fault != FAULT_STARTING || path_hop(path, broken)->kind != HOP_SERVICE ||
+	    path_hop(path, broken)->at != PATH_NONE)
+		return (struct entry){ .state = ACCOUNT_UP };
+	struct entry entry = { .state = ACCOUNT_DOWN,
+			       .of_resource = true,
+			       .of_start = true,
+			       .guessed = true,
+			       .broken = broken };
+	snprintf(entry.cause, sizeof(entry.cause), "%.100s was starting", root->name);
+	return entry;
+}
+
+/* An operation prolongs an outage, which keeps its cause. */
 static struct entry account_services_in_transition(const struct account *account,
 						   const struct path *path, uint32_t broken)
 {
 	const struct account_thing *service =
 		account_find(account, ACCOUNT_SERVICE, path_hop(path, broken)->name);
 	if (service == NULL || service->state < ACCOUNT_PLANNED || service->outages.count == 0)
-		return (struct entry){ .state = ACCOUNT_UP };
+		return account_services_begin_transition(path, broken);
 	const struct account_outage *outage = vec_last(&service->outages, sizeof(*outage));
 	struct entry entry = { .state = service->state,
 			       .of_resource = true,
@@ -340,6 +357,7 @@ static void account_services_note(struct account *account, const char *name,
 		outage->at_most = entry->at_most;
 		outage->is_unlogged = entry->is_unlogged;
 		outage->of_vip = entry->of_vip;
+		outage->of_start = entry->of_start;
 		outage->haproxy = entry->haproxy;
 	}
 	account_services_continue(outage, entry, at_ms);

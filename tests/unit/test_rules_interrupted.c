@@ -158,6 +158,33 @@ static void a_slow_start_is_downtime(void **state)
 	account_done(&account);
 }
 
+static void a_slow_restart_is_downtime_though_no_status_shows_it_stopped(void **state)
+{
+	static const struct moment restart[] = {
+		{ AT(0, STARTED, STARTED, "n1") },
+		{ AT(12, STARTED, STARTING, "n1") },
+		{ AT(40, STARTED, STARTING, "n1") },
+		{ AT(71, STARTED, STARTED, "n1") },
+	};
+	struct account account = { .recorded = true };
+	for (size_t i = 0; i < ARRAY_SIZE(restart); i++) {
+		struct cluster *cluster = recorded_cluster(builder_snapshot(build(&restart[i])));
+		account_update(&account, cluster, BUILDER_NOW_MS + restart[i].at_s * 1000);
+		cluster_free(cluster);
+	}
+	struct account_thing *app = account_find_or_add(&account, ACCOUNT_RESOURCE, "app");
+	VEC_ADD(&app->outages, struct account_outage, .from_ms = BUILDER_NOW_MS + 10000,
+		.to_ms = BUILDER_NOW_MS + 70000, .planned = true, .cause = "ann restarted it");
+	struct account_thing *shop = account_find_or_add(&account, ACCOUNT_SERVICE, "shop");
+	account_align(&account, shop);
+	assert_int_equal(shop->outages.count, 1);
+	const struct account_outage *outage = shop->outages.items;
+	assert_int_equal(outage->to_ms - outage->from_ms, 58500);
+	assert_true(outage->planned);
+	assert_string_equal(outage->cause, "app was down: ann restarted it");
+	account_done(&account);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -168,6 +195,7 @@ int main(void)
 		cmocka_unit_test(a_cold_start_says_what_clients_wait_for),
 		cmocka_unit_test(the_reason_of_the_move_is_the_cause),
 		cmocka_unit_test(a_slow_start_is_downtime),
+		cmocka_unit_test(a_slow_restart_is_downtime_though_no_status_shows_it_stopped),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
