@@ -65,6 +65,7 @@ struct account_outage {
 	uint32_t haproxy; /* the source of the HAProxy that it began with, plus 1; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
+	int64_t other_fault_ms; /* when it was last seen with a cause that no resource's start ends; else 0 */
 	size_t event; /* account.event when it began */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };

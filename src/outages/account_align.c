@@ -56,7 +56,8 @@ static void account_align_outage(const struct account *account, const struct beh
 {
 	const struct account_outage *first = behind->first;
 	/* A move to a broken HAProxy begins an outage, and only a later one ends it. */
-	const int64_t begun_ms = outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS);
+	const int64_t begun_ms = MAX(outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS),
+				     outage->other_fault_ms);
 	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
 	    outage->to_ms - behind->to_ms <= LATE_MS)
 		outage->to_ms = MIN(outage->to_ms, behind->to_ms);

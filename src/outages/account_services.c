@@ -24,6 +24,7 @@ struct entry {
 	int64_t lasted_ms; /* the same as a duration */
 	bool at_most;
 	bool of_resource;
+	bool is_transition; /* only an operation keeps it down */
 	bool is_unlogged;
 	bool of_vip;
 	bool of_start;
@@ -187,7 +188,7 @@ static struct entry account_services_in_transition(const struct account *account
 		return account_services_begin_transition(path, broken);
 	const struct account_outage *outage = vec_last(&service->outages, sizeof(*outage));
 	struct entry entry = { .state = service->state,
-			       .of_resource = true,
+			       .is_transition = true,
 			       .guessed = outage->guessed,
 			       .broken = broken };
 	memcpy(entry.cause, outage->cause, sizeof(entry.cause));
@@ -331,8 +332,10 @@ static void account_services_continue(struct account_outage *outage, const struc
 						      at_ms - outage->from_ms <= FOUND_MS)))
 		outage->is_unlogged = false;
 	outage->of_resource = outage->of_resource || entry->of_resource;
-	outage->ends_with_resource = entry->of_resource || entry->of_vip ||
+	outage->ends_with_resource = entry->of_resource || entry->is_transition || entry->of_vip ||
 				     (entry->haproxy != 0 && entry->haproxy == outage->haproxy);
+	if (!outage->ends_with_resource)
+		outage->other_fault_ms = at_ms;
 }
 
 static void account_services_note(struct account *account, const char *name,
