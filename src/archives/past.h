@@ -68,7 +68,8 @@ void past_write_settled(const struct past *past, size_t index, const struct byte
  * part before that, which is useful in a log. The other documents remain readable. */
 bool past_read(const struct past *past, size_t index, struct bytes *out, struct error *err);
 
-/* Returns the text without a copy if the store can, and else in `room`. It is valid until the next read. NULL with `err`. */
+/* Returns the text without a copy if the store can, and else in `room`. It is valid until the next read. NULL with `err`.
+ * A recorded CIB stays in its short form (recording/cib.h). */
 const struct bytes *past_peek(const struct past *past, size_t index, struct bytes *room,
 			      struct error *err);
 

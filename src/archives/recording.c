@@ -540,7 +540,7 @@ static const struct bytes *recording_peek(void *user, size_t number, struct byte
 					  struct error *err)
 {
 	const struct place *place = recording_place(user, number);
-	if (place->form == RECORDING_STATUS)
+	if (place->form == RECORDING_STATUS || place->form == RECORDING_CIB)
 		return recording_peek_kept(user, place, err);
 	return recording_read(user, number, room, err) ? room : NULL;
 }

@@ -613,6 +613,23 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq)
 	return snapshot;
 }
 
+/* Only the configuration of the result is complete. NULL if it is unreadable. */
+static struct section *scene_peek_cib(const struct past *past, size_t index)
+{
+	const struct source source = {
+		.kind = SOURCE_CIB, .section = SECTION_CIB, .name = "cib", .spec = ""
+	};
+	struct section *section = NULL;
+	struct bytes room = { 0 };
+	struct error ignored;
+	const struct bytes *text = past_peek(past, index, &room, &ignored);
+	if (text != NULL && text->len > 0)
+		section = collector_parse(collector_for(SECTION_CIB), &source, text->data,
+					  text->len, NULL, &ignored);
+	bytes_done(&room);
+	return section;
+}
+
 const char *scene_cluster_name(const struct past *past, struct arena *arena)
 {
 	if (past->cluster != NULL || past->until_ms == CLOCK_UNKNOWN)
@@ -625,10 +642,8 @@ const char *scene_cluster_name(const struct past *past, struct arena *arena)
 	const char *name = NULL;
 	for (size_t i = 0; i < scene->source_count && name == NULL; i++)
 		name = collector_cluster_name(scene->sources[i].section);
-	if (name == NULL && scene->states_only) {
-		scene_use_configuration(scene);
-		scene_read(scene);
-	}
+	if (name == NULL && scene->states_only && scene->configuration != SCENE_NONE)
+		scene->cib = scene_peek_cib(past, scene->configuration);
 	if (name == NULL)
 		name = collector_cluster_name(scene->cib);
 	name = arena_strdup(arena, name);
