@@ -653,8 +653,18 @@ static const char *secret_key_block(struct scan *scan, struct span word)
 
 bool secret_is_password_reader(const char *command, size_t len)
 {
-	return len > 0 && secret_fits((struct span){ command, command + len },
-				      "passwd|chpasswd|sudo passwd|sudo chpasswd|sudo -S ", true);
+	if (len == 0)
+		return false;
+	const char *end = command + len;
+	if (secret_begins(command, end, "sudo -S "))
+		return true;
+	if (secret_begins(command, end, "sudo "))
+		command += strlen("sudo ");
+	end = secret_until(command, end, BLANKS ";&|<>");
+	struct span program = { end, end };
+	while (program.from > command && program.from[-1] != '/')
+		program.from--;
+	return secret_fits(program, "passwd|chpasswd", true);
 }
 
 /* A password that only its position shows: "echo WORD | chpasswd", "rabbitmqctl add_user USER WORD", SQL's "PASSWORD('WORD')", and
@@ -696,12 +706,9 @@ static const char *secret_word(struct scan *scan, struct span word)
 	}
 	if (secret_is(word, "-----BEGIN"))
 		return secret_key_block(scan, word);
-	if (!scan->is_output) {
-		const struct span password = secret_positional(scan, word);
-		secret_note(scan, password);
-		if (password.from < password.to)
-			return password.to;
-	}
+	/* The position is a guess, so the words up to it are still scanned: "add_user app --password WORD". */
+	if (!scan->is_output)
+		secret_note(scan, secret_positional(scan, word));
 	secret_program(scan, word);
 	const bool is_option = *word.from == '-' && secret_len(word) > 1;
 	const bool is_short = is_option && word.from[1] != '-';

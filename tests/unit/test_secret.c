@@ -68,6 +68,7 @@ static const char *const guessed[] = {
 	"SET PASSWORD FOR a = PASSWORD('«tulip»');",
 	"echo «hacluster:tulip» | chpasswd",
 	"echo «'two words'»|sudo passwd --stdin hacluster",
+	"echo «hacluster:tulip» | sudo /usr/sbin/chpasswd",
 	"rabbitmqctl add_user openstack «tulip» failed",
 	"rabbitmqctl change_password openstack '«two words»'",
 	"iscsiadm -m node -n node.session.auth.password -v «tulip»",
@@ -233,10 +234,22 @@ static void no_text_hides_the_next_lines_secret(UNUSED void **state)
 	}
 }
 
+static void a_guessed_position_hides_no_named_password(UNUSED void **state)
+{
+	static const char *const lines[] = { "add_user app --password tulip",
+					     "change_password password=tulip failed" };
+	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
+		char masked[64];
+		secret_mask_line(lines[i], strlen(lines[i]), masked, sizeof(masked));
+		assert_null(strstr(masked, "tulip"));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_secret_goes),
+		cmocka_unit_test(a_guessed_position_hides_no_named_password),
 		cmocka_unit_test(what_operators_need_stays),
 		cmocka_unit_test(names_in_output_are_not_guessed_at),
 		cmocka_unit_test(a_caller_knows_private_names),
