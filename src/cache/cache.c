@@ -61,13 +61,21 @@ static bool cache_find_file(const struct bytes *key, bool creates, struct bytes 
 	return true;
 }
 
+/* Taken once: if an upgrade replaces the program while it runs, its entries must not pass for those of the new one. */
+static uint64_t cache_stamp_program(void)
+{
+	static uint64_t stamp;
+	if (stamp == 0)
+		stamp = whole_file_stamp(text_or(program_self(), ""));
+	return stamp;
+}
+
 /* A file has this head, and then the result. The head has the same length for each result of a key. */
 static void cache_write_head(const struct bytes *key, const char *result, size_t len,
 			     struct bytes *out)
 {
 	bytes_printf(out, "holter-cache %016" PRIx64 " %016zx %08" PRIx32 " %zu\n",
-		     whole_file_stamp(text_or(program_self(), "")), len, hash_bytes(result, len),
-		     key->len);
+		     cache_stamp_program(), len, hash_bytes(result, len), key->len);
 	bytes_append(out, key->data, key->len);
 }
 
@@ -184,6 +192,7 @@ static void cache_put_part(void *user, const struct stash_key *of, const struct 
 
 void cache_parts_begin(struct cache_parts *parts)
 {
+	(void)cache_stamp_program();
 	*parts = (struct cache_parts){ .stash = { cache_get_part, cache_put_part, parts } };
 }
 

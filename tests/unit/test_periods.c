@@ -13,7 +13,9 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/text.h"
+#include "cache/cache.h"
 #include "cli/past_outages.h"
 #include "config/cluster.h"
 #include "recording/keeper.h"
@@ -370,11 +372,32 @@ static void test_a_recording_that_grows(UNUSED void **state)
 	end(&lab);
 }
 
+static void test_an_upgrade_leaves_the_stamp_of_a_running_program(UNUSED void **state)
+{
+	char folder[] = "/tmp/holter-test-periods-XXXXXX";
+	struct bytes program = { 0 };
+	struct bytes result = { 0 };
+	assert_non_null(mkdtemp(folder));
+	bytes_printf(&program, "%s/program", folder);
+	setenv("XDG_CACHE_HOME", folder, 1);
+	setenv("HOLTER_STARTED_BY", program.data, 1);
+	program_begin();
+	cache_put(&program, &program);
+	FILE *upgrade = fopen(program.data, "w");
+	assert_non_null(upgrade);
+	fclose(upgrade);
+	assert_true(cache_get(&program, &result));
+	bytes_done(&result);
+	bytes_done(&program);
+	assert_int_equal(nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_span_that_moves),
 		cmocka_unit_test(test_a_recording_that_grows),
+		cmocka_unit_test(test_an_upgrade_leaves_the_stamp_of_a_running_program),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
