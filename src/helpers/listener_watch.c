@@ -50,10 +50,12 @@ bool listener_watch_recall(struct listener_watch *watch, const char *text)
 
 void listener_watch_recall_stateless(struct listener_watch *watch, const char *name)
 {
-	VEC_FOREACH (struct watched_listener, item, &watch->items) {
-		if (strcmp(item->report.name, name) == 0)
-			item->report.is_stateless = true;
-	}
+	/* A full list may have dropped the listener. */
+	if (watch->items.count == 0 || watch->items.count == LISTENERS_MAX)
+		return;
+	struct watched_listener *last = vec_last(&watch->items, sizeof(*last));
+	if (strcmp(last->report.name, name) == 0)
+		last->report.is_stateless = true;
 }
 
 /* Only the program shows this. Databases speak the memcache protocol on its port too, and Redis has no file open between its dumps. */

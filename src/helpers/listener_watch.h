@@ -21,7 +21,7 @@ struct listener_watch {
 /* Adds a unit that an earlier run has found, from "NAME,ADDRESS:PORT". False if the text is invalid. */
 bool listener_watch_recall(struct listener_watch *watch, const char *text);
 
-/* Notes that an earlier run has found a recalled unit to be stateless. */
+/* Marks the listener that was recalled last as stateless, but no others of its unit. */
 void listener_watch_recall_stateless(struct listener_watch *watch, const char *name);
 
 /* Finds what is listening now. Units that are down stay, until they are disabled or removed. */

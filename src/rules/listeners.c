@@ -30,6 +30,9 @@
 /* The reports of two hosts can be this far apart. */
 #define REPORT_MS 1500
 
+#define KEYSTONE_PORT       5000
+#define KEYSTONE_ADMIN_PORT 35357
+
 static const char *listeners_name(struct rule_context *ctx, const struct path_listener *broken)
 {
 	if (broken->resource != CLUSTER_NONE)
@@ -94,6 +97,18 @@ static struct names listeners_find_callers(struct rule_context *ctx, uint32_t ho
 	return (struct names){ names, count };
 }
 
+/* One unit may run a cache and a database. */
+static bool listeners_is_unit_stateless(const struct path_listener *broken)
+{
+	const struct network_facts *facts = broken->host->facts;
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		if (!facts->listeners[i].is_stateless &&
+		    same_text(facts->listeners[i].name, broken->listener->name))
+			return false;
+	}
+	return true;
+}
+
 /* A suspended process is resumed: a restart would lose what it has in memory, and fail a database over. */
 static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 			       const struct path_listener *broken)
@@ -102,7 +117,7 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	const char *host = broken->host->name;
 	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
 	/* A unit with data may come back as a former primary or empty. */
-	const bool is_risky = !is_suspended && !listener->is_stateless;
+	const bool is_risky = !is_suspended && !listeners_is_unit_stateless(broken);
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
 					       : ctx->cluster->nodes[broken->host->node].pcmk;
@@ -358,6 +373,24 @@ static bool listeners_has_key(const struct network_keys *keys, uint16_t digest)
 	return false;
 }
 
+static bool listeners_has_key_port(const struct network_keys *keys, int64_t port)
+{
+	for (size_t i = 0; i < keys->port_count; i++) {
+		if (keys->ports[i] == port)
+			return true;
+	}
+	return false;
+}
+
+/* Keystone's default ports decide where its processes cannot. A host reports no ports if root owns the keys or its helper is older, and
+ * those of all sites if they share a web server. */
+static bool listeners_is_keystone_port(const struct network_keys *keys, int64_t port)
+{
+	if (keys->port_count == 0 || listeners_has_key_port(keys, KEYSTONE_PORT))
+		return port == KEYSTONE_PORT || port == KEYSTONE_ADMIN_PORT;
+	return listeners_has_key_port(keys, port);
+}
+
 /* The host of a server that uses the host's keys, else NULL. */
 static const struct network_host *listeners_find_key_host(struct rule_context *ctx, size_t row)
 {
@@ -372,10 +405,8 @@ static const struct network_host *listeners_find_key_host(struct rule_context *c
 		if (network->hosts[i].node != server->node || keys->count == 0 ||
 		    !facts_read_endpoint(address, ctx->scratch, &at))
 			continue;
-		for (size_t k = 0; k < keys->port_count; k++) {
-			if (keys->ports[k] == at.port)
-				return &network->hosts[i];
-		}
+		if (listeners_is_keystone_port(keys, at.port))
+			return &network->hosts[i];
 	}
 	return NULL;
 }
@@ -436,7 +467,7 @@ void rule_keys_differ(struct rule_context *ctx)
 	const struct network *network = network_of(c);
 	size_t hosts = 0;
 	for (size_t i = 0; i < network->host_count; i++)
-		hosts += network->hosts[i].facts->keys.port_count > 0;
+		hosts += network->hosts[i].facts->keys.count > 0;
 	if (hosts < 2)
 		return;
 	/* A host is reported once. If one web server runs several APIs, the one that others call is likely to be Keystone. */

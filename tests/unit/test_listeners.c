@@ -146,6 +146,10 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed") "stateless\n");
 	assert_true(judged.problems->items[0].steps.items[0].unattended);
 	judged_done(&judged);
+	judged = judge_api("UP", N1 CALLS_CACHE,
+			   N2 CACHE("failed") "stateless\n" UNIT("cache", "3306", "failed"));
+	assert_false(judged.problems->items[0].steps.items[0].unattended);
+	judged_done(&judged);
 	judged = judge_api("UP", N1 CALLS("11211"),
 			   N2 UNIT("memcached", "11211", "stopped") "stateless\n");
 	assert_steps(&judged.problems->items[0], "do unit-start n2 memcached.service (low)");
@@ -235,10 +239,10 @@ static void a_database_that_refuses_a_login_is_the_cause(void **state)
 	judged_done(&judged);
 }
 
-#define KEYS(primary, other) \
-	"keys\t/etc/keys\t" primary "\nkey\t" primary "\nkey\t" other "\nkey-port\t5000\n"
+#define KEYS(primary, other) "keys\t/etc/keys\t" primary "\nkey\t" primary "\nkey\t" other "\n"
+#define PORT(number)         "key-port\t" number "\n"
 
-static struct judged judge_keys(const char *n2)
+static struct judged judge_key_hosts(const char *n1, const char *n2)
 {
 	struct builder *b = builder_members("n1", "n2", "n3", NULL);
 	builder_haproxy(b, "lb");
@@ -247,7 +251,25 @@ static struct judged judge_keys(const char *n2)
 	add_backend(b, "identity", "192.0.2.1:5000", "192.0.2.2:5000", "UP");
 	struct snapshot *snapshot = builder_snapshot(b);
 	add_document(snapshot, "network:n3", "host\tn3\tunknown\tunknown\t\t\n" KEYS("1", "2"));
-	return judge(snapshot, N1 KEYS("1", "2"), n2, "");
+	return judge(snapshot, n1, n2, "");
+}
+
+static struct judged judge_keys(const char *n2)
+{
+	return judge_key_hosts(N1 KEYS("1", "2"), n2);
+}
+
+static void keystone_is_found_by_its_process_and_then_by_its_port(void **state)
+{
+	struct judged judged =
+		judge_key_hosts(N1 KEYS("1", "2") PORT("80"), N2 KEYS("9", "2") PORT("80"));
+	assert_string_equal(judged.problems->items[0].about.proxy, "keystone_docs");
+	judged_done(&judged);
+	judged = judge_key_hosts(N1 KEYS("1", "2") PORT("80") PORT("5000"),
+				 N2 KEYS("9", "2") PORT("80") PORT("5000"));
+	assert_first(&judged, "keys-differ", "identity/n2", SEVERITY_WARNING);
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+	judged_done(&judged);
 }
 
 static void the_server_with_other_keys_is_named_unless_they_are_rotated(void **state)
@@ -619,6 +641,7 @@ int main(void)
 		cmocka_unit_test(a_suspended_server_is_down_whatever_its_check_says),
 		cmocka_unit_test(a_database_that_refuses_a_login_is_the_cause),
 		cmocka_unit_test(the_server_with_other_keys_is_named_unless_they_are_rotated),
+		cmocka_unit_test(keystone_is_found_by_its_process_and_then_by_its_port),
 		cmocka_unit_test(the_key_with_the_highest_number_is_the_primary_one),
 		cmocka_unit_test(a_suspended_primary_is_resumed_and_not_failed_over),
 		cmocka_unit_test(only_a_synchronous_standby_blocks_writes),
