@@ -254,6 +254,19 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 	return PROOF_FAILS;
 }
 
+/* Whether a service that is down may come up by itself. */
+static bool service_proof_may_come(const struct path *path, uint32_t service)
+{
+	const uint32_t root = path_root_cause(path, service);
+	const enum hop_kind kind = path_hop(path, root)->kind;
+	if (path_is_in_transition(path, service))
+		return true;
+	if (path_is_intended(path, root) || path_failed_need(path, service) != PATH_NONE)
+		return false;
+	/* HAProxy's checks and the probes take a while to notice a service that has started. */
+	return kind == HOP_BACKEND || kind == HOP_SERVER || kind == HOP_UNIT || kind == HOP_PROBE;
+}
+
 static enum proof_verdict service_proof_judge(const struct service_proof *proof,
 					      const struct path *path, struct proven_service *s,
 					      const char **why)
@@ -263,14 +276,8 @@ static enum proof_verdict service_proof_judge(const struct service_proof *proof,
 	if (service == PATH_NONE)
 		return PROOF_WORKS;
 	const struct hop *hop = path_hop(path, service);
-	const uint32_t root = path_root_cause(path, service);
 	if (hop->state == HOP_DOWN && !hop->probable) {
-		const enum hop_kind kind = path_hop(path, root)->kind;
-		/* HAProxy's checks and the probes take a while to notice a service that has started. */
-		const bool may_come = !path_is_intended(path, root) &&
-				      path_failed_need(path, service) == PATH_NONE &&
-				      (kind == HOP_BACKEND || kind == HOP_SERVER ||
-				       kind == HOP_UNIT || kind == HOP_PROBE);
+		const bool may_come = service_proof_may_come(path, service);
 		*why = arena_printf(proof->arena, "%s is %sdown: %s", s->name,
 				    s->is_target ? "still " : "",
 				    service_proof_cause(path, service, proof->arena));

@@ -24,7 +24,7 @@ struct service_proof *service_proof_new(const struct cluster *before, const stru
 struct service_proof_options {
 	struct io *io;
 	struct engine *engine;
-	int64_t limit_ms; /* for health checks that are still to pass */
+	int64_t limit_ms; /* for starts and health checks that are still under way */
 	/* Called once from the loop. `why`: the service that does not work, and its cause; NULL: all work. */
 	void (*done)(void *user, const char *why);
 	void *user;
