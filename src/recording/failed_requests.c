@@ -74,7 +74,8 @@ struct proxy_row {
 	uint32_t key;
 	bool is_frontend;
 	bool succeeded; /* some requests did since the poll before */
-	bool had_succeeded; /* the same at that poll */
+	bool had_succeeded; /* the same at that poll, or at the one before if that was idle */
+	bool has_just_paused; /* none has succeeded or been denied since a poll with successes, as right after a reload */
 	size_t name; /* offset into the names of the response */
 	int64_t total[COUNTER_COUNT];
 	int64_t more[COUNTER_COUNT];
@@ -167,7 +168,9 @@ static void failed_requests_subtract(struct proxy_row *row, const struct vec *be
 	for (size_t i = 0; i < COUNTER_COUNT; i++)
 		row->more[i] = is_reset ? row->total[i] : MAX(row->total[i] - old->total[i], 0);
 	row->succeeded = row->more[SUCCESSES] + row->more[REDIRECTS] > 0;
-	row->had_succeeded = old != NULL && old->succeeded;
+	row->had_succeeded = old != NULL && (old->succeeded || old->has_just_paused);
+	row->has_just_paused =
+		old != NULL && old->succeeded && !row->succeeded && row->more[DENIED] == 0;
 	if (!is_reset) {
 		row->was_open = old->total[OPEN];
 		row->silence = old->silence;

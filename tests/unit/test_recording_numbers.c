@@ -376,6 +376,20 @@ static void test_bursts_of_failures_are_exact_to_a_poll(UNUSED void **state)
 	}
 }
 
+/* The first poll of a reloaded HAProxy may come before its first request. */
+static void test_denials_replace_successes_across_one_idle_poll(UNUSED void **state)
+{
+	for (size_t idle = 1; idle <= 2; idle++) {
+		struct arena *arena = arena_new();
+		struct poll polls[5] = { { .good = 10 }, { .good = 10 } };
+		polls[2 + idle].denied = 10;
+		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
+		assert_int_equal(bursts.count, idle == 1);
+		vec_done(&bursts);
+		arena_free(arena);
+	}
+}
+
 /* Bursts do not overlap, have each failure once, and are written also if the recorder stops in one. */
 static void test_no_failure_of_a_burst_is_lost(UNUSED void **state)
 {
@@ -515,6 +529,7 @@ int main(void)
 		cmocka_unit_test(test_operations_of_a_state_without_a_name),
 		cmocka_unit_test(test_how_long_a_fencing_took),
 		cmocka_unit_test(test_bursts_of_failures_are_exact_to_a_poll),
+		cmocka_unit_test(test_denials_replace_successes_across_one_idle_poll),
 		cmocka_unit_test(test_no_failure_of_a_burst_is_lost),
 		cmocka_unit_test(test_a_backend_that_hangs_fails_from_its_last_response),
 		cmocka_unit_test(test_websockets_and_a_new_pool_are_no_hang),
