@@ -43,6 +43,7 @@ struct proven_service {
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	struct responses base; /* when the sample began */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
+	int64_t busy_ms; /* when Pacemaker last worked on it, counted from the start of the proof */
 };
 
 struct service_proof {
@@ -281,8 +282,11 @@ static enum proof_verdict service_proof_judge(const struct service_proof *proof,
 		*why = arena_printf(proof->arena, "%s is %sdown: %s", s->name,
 				    s->is_target ? "still " : "",
 				    service_proof_cause(path, service, proof->arena));
-		return waited_ms < (may_come ? proof->options.limit_ms : SETTLE_MS) ? PROOF_PENDING
-										    : PROOF_FAILS;
+		if (path_is_in_transition(path, service))
+			s->busy_ms = waited_ms;
+		const int64_t limit_ms =
+			may_come ? proof->options.limit_ms : s->busy_ms + SETTLE_MS;
+		return waited_ms < limit_ms ? PROOF_PENDING : PROOF_FAILS;
 	}
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
