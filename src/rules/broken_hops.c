@@ -177,9 +177,8 @@ void rule_vip_on_replica(struct rule_context *ctx)
 		if (last == NULL)
 			continue;
 		const uint32_t primary = last->to;
-		struct problem *p = rules_settles(ctx, id, ctx->limits->reload_ms)
-					    ? rules_add(ctx, THING_RESOURCE, id)
-					    : NULL;
+		struct problem *p =
+			interrupted_is_noticed(ctx, id) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
 		if (p == NULL)
 			continue;
 		const char *clone = path_hop(ctx->path, primary)->name;

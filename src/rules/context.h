@@ -364,5 +364,8 @@ struct rule_context;
 /* The last part of rule_resource_stopped(): reports the services that are down during a move or restart, unless a problem explains them. */
 void interrupted_report(struct rule_context *ctx);
 
+/* As rules_settles(), for the short time in which clients do not notice that a service is down. */
+bool interrupted_is_noticed(struct rule_context *ctx, const char *subject);
+
 /* Whether a stopped leaf is a VIP that clients miss, so that there is no move or reprobe to wait out. */
 bool interrupted_is_vip_lost(const struct rule_context *ctx, size_t leaf);

@@ -15,6 +15,12 @@
 /* What is stopped this soon after a fencing was lost with the node. */
 #define RECOVERY_MS 60000
 
+bool interrupted_is_noticed(struct rule_context *ctx, const char *subject)
+{
+	return !rules_looks_again(ctx, ctx->limits->stopped_ms) ||
+	       rules_lasts(ctx, subject, UNNOTICED_MS);
+}
+
 /* `subject` is the resource of the hop, or its group. */
 static void interrupted_add(struct rule_context *ctx, uint32_t root, const char *subject)
 {
@@ -49,8 +55,7 @@ static void interrupted_check(struct rule_context *ctx, uint32_t root)
 		rules_hold_problem(ctx, subject); /* keeps the clock running */
 		return;
 	}
-	if (!rules_looks_again(ctx, ctx->limits->stopped_ms) ||
-	    rules_lasts(ctx, subject, UNNOTICED_MS))
+	if (interrupted_is_noticed(ctx, subject))
 		interrupted_add(ctx, root, subject);
 }
 
