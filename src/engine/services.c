@@ -34,8 +34,8 @@
  * is asked again after this time, then after twice the time, and so on. */
 #define AGAIN_MS ((int64_t)30000)
 
-/* A single reading does not wait longer. */
-#define ONCE_TIMEOUT_MS ((int64_t)3000)
+/* A single reading does not wait longer. A busy node needs seconds to read its journal. */
+#define ONCE_TIMEOUT_MS ((int64_t)5000)
 
 /* Limit for the servers of a node that are asked for. Those that are down come first. */
 #define SERVERS_MAX 200
