@@ -15,6 +15,7 @@
 #include "commands/constraints.h"
 #include "commands/list.h"
 #include "commands/lookup.h"
+#include "commands/servers.h"
 #include "model/cib.h"
 #include "model/haproxy.h"
 #include "model/pacemaker.h"
@@ -28,6 +29,9 @@
 
 /* A process that hangs is killed only after its stop timeout, which is 90 seconds by default. */
 #define DAEMON_STOP_MS ((int64_t)120000)
+
+/* A resumed process works off its backlog first, and then has to pass several health checks. */
+#define DAEMON_CHECKS_MS ((int64_t)20000)
 
 static const struct network_host *daemons_find_host(const struct command_input *input,
 						    struct error *err)
@@ -338,6 +342,31 @@ static bool daemons_can_resume(const struct command_input *input, struct error *
 	return listener != NULL;
 }
 
+/* Until HAProxy has noticed that a server is back, the next advice would be to restart it. */
+static void daemons_await_checks(const struct command_input *input, struct plan *plan,
+				 const struct network_listener *listener)
+{
+	const struct cluster *c = input->cluster;
+	const size_t node = daemons_known_host(input)->node;
+	for (size_t i = 0; node != CLUSTER_NONE && i < c->nodes[node].server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[c->nodes[node].servers[i]];
+		const struct hap_row *row = server->row;
+		struct network_endpoint at;
+		if (row->state != HAP_STATE_DOWN || row->texts[HAP_ADDR] == NULL ||
+		    !facts_read_endpoint(row->texts[HAP_ADDR], plan->arena, &at) ||
+		    !facts_accepts(&listener->at, at.address, at.port))
+			continue;
+		struct condition up = server_condition(plan, CONDITION_SERVER, server);
+		up.state = HAP_STATE_UP;
+		up.wanted = true;
+		const char *text =
+			arena_printf(plan->arena, "wait for %s/%s to pass its health checks",
+				     row->proxy, row->name);
+		plan_wait(plan, text, &up, DAEMON_CHECKS_MS)->go_on = true;
+		return;
+	}
+}
+
 static bool daemons_plan_resume(const struct command_input *input, struct plan *plan,
 				struct error *err)
 {
@@ -350,6 +379,7 @@ static bool daemons_plan_resume(const struct command_input *input, struct plan *
 	if (listener->pid == 0) {
 		DAEMONS_RUN(input, plan, text, "systemctl", "kill", "--signal=CONT", "--",
 			    listener->name);
+		daemons_await_checks(input, plan, listener);
 		return true;
 	}
 	if (listener->has_children)
@@ -357,6 +387,7 @@ static bool daemons_plan_resume(const struct command_input *input, struct plan *
 			    arena_printf(plan->arena, "resume the children of process %s", pid),
 			    "pkill", "-CONT", "-P", pid);
 	DAEMONS_RUN(input, plan, text, "kill", "-CONT", pid);
+	daemons_await_checks(input, plan, listener);
 	return true;
 }
 

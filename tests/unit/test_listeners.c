@@ -88,9 +88,11 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 					     .command = command_find(name, &err),
 					     .values = { node, unit } };
 	struct plan *plan = command_plan(&input, &err);
-	if (plan != NULL)
-		step_command_text(plan_step(plan, plan->steps.count - 1), err.text,
-				  sizeof(err.text));
+	const struct step *last = plan == NULL ? NULL : plan_step(plan, plan->steps.count - 1);
+	if (last != NULL && last->kind == STEP_WAIT)
+		error_set(&err, "%s", last->text);
+	else if (last != NULL)
+		step_command_text(last, err.text, sizeof(err.text));
 	assert_string_equal(err.text, expected);
 	plan_free(plan);
 }
@@ -187,6 +189,13 @@ static void a_suspended_server_is_down_whatever_its_check_says(void **state)
 	struct judged judged = judge_api("UP", N1, N2 UNIT("app", "5000", "suspended"));
 	assert_first(&judged, "process-suspended", "api/n2", SEVERITY_WARNING);
 	assert_int_equal(state_of(&judged, "api"), HOP_DEGRADED);
+	assert_planned(&judged, "unit-resume", "n2", NULL,
+		       "systemctl kill --signal=CONT -- app.service");
+	judged_done(&judged);
+
+	judged = judge_api("DOWN", N1, N2 UNIT("app", "5000", "suspended"));
+	assert_planned(&judged, "unit-resume", "n2", NULL,
+		       "wait for api/n2 to pass its health checks");
 	judged_done(&judged);
 
 	static const char *const checks[] = { "UP", "DOWN" };
