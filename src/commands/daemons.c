@@ -32,6 +32,8 @@
 
 /* A resumed process works off its backlog first, and then has to pass several health checks. */
 #define DAEMON_CHECKS_MS ((int64_t)20000)
+/* The checks of other backends and HAProxys follow within this time, unless the server is down there by design. */
+#define DAEMON_CHECKS_APART_MS ((int64_t)4000)
 
 static const struct network_host *daemons_find_host(const struct command_input *input,
 						    struct error *err)
@@ -342,28 +344,44 @@ static bool daemons_can_resume(const struct command_input *input, struct error *
 	return listener != NULL;
 }
 
-/* Until HAProxy has noticed that a server is back, the next advice would be to restart it. */
+/* Whether a server on the host is at one of a unit's ports. */
+static bool daemons_serves(const struct network_facts *facts, const char *unit,
+			   const struct hap_row *server, struct arena *arena)
+{
+	struct network_endpoint at;
+	if (server->texts[HAP_ADDR] == NULL ||
+	    !facts_read_endpoint(server->texts[HAP_ADDR], arena, &at))
+		return false;
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		if (same_text(facts->listeners[i].name, unit) &&
+		    facts_accepts(&facts->listeners[i].at, at.address, at.port))
+			return true;
+	}
+	return false;
+}
+
+/* Until each HAProxy has noticed that a server is back, the next advice would be to restart it. */
 static void daemons_await_checks(const struct command_input *input, struct plan *plan,
 				 const struct network_listener *listener)
 {
 	const struct cluster *c = input->cluster;
-	const size_t node = daemons_known_host(input)->node;
-	for (size_t i = 0; node != CLUSTER_NONE && i < c->nodes[node].server_count; i++) {
-		const struct cluster_proxy *server = &c->proxies[c->nodes[node].servers[i]];
+	const struct network_host *host = daemons_known_host(input);
+	int64_t limit_ms = DAEMON_CHECKS_MS;
+	for (size_t i = 0; host->node != CLUSTER_NONE && i < c->nodes[host->node].server_count;
+	     i++) {
+		const struct cluster_proxy *server = &c->proxies[c->nodes[host->node].servers[i]];
 		const struct hap_row *row = server->row;
-		struct network_endpoint at;
-		if (row->state != HAP_STATE_DOWN || row->texts[HAP_ADDR] == NULL ||
-		    !facts_read_endpoint(row->texts[HAP_ADDR], plan->arena, &at) ||
-		    !facts_accepts(&listener->at, at.address, at.port))
+		if (row->state != HAP_STATE_DOWN ||
+		    !daemons_serves(host->facts, listener->name, row, plan->arena))
 			continue;
 		struct condition up = server_condition(plan, CONDITION_SERVER, server);
 		up.state = HAP_STATE_UP;
 		up.wanted = true;
 		const char *text =
-			arena_printf(plan->arena, "wait for %s/%s to pass its health checks",
-				     row->proxy, row->name);
-		plan_wait(plan, text, &up, DAEMON_CHECKS_MS)->go_on = true;
-		return;
+			arena_printf(plan->arena, "wait for %s/%s to be up in HAProxy %s",
+				     row->proxy, row->name, server->instance);
+		plan_wait(plan, text, &up, limit_ms)->go_on = true;
+		limit_ms = DAEMON_CHECKS_APART_MS;
 	}
 }
 

@@ -193,9 +193,10 @@ static void a_suspended_server_is_down_whatever_its_check_says(void **state)
 		       "systemctl kill --signal=CONT -- app.service");
 	judged_done(&judged);
 
-	judged = judge_api("DOWN", N1, N2 UNIT("app", "5000", "suspended"));
+	judged = judge_api("DOWN", N1,
+			   N2 UNIT("app", "5000", "suspended") UNIT("app", "9100", "suspended"));
 	assert_planned(&judged, "unit-resume", "n2", NULL,
-		       "wait for api/n2 to pass its health checks");
+		       "wait for api/n2 to be up in HAProxy lb");
 	judged_done(&judged);
 
 	static const char *const checks[] = { "UP", "DOWN" };
