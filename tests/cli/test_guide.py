@@ -24,6 +24,8 @@ from test_console import DEADLINE, LAB
 
 # What depends on when the test runs.
 CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?")
+# The age of a captured problem grows, and its length decides whether it wraps to a line of its own.
+AGE = r"\s+\(for\s\d[\d\sdhms]*\)"
 
 
 def blocks(kind):
@@ -40,6 +42,7 @@ def steady(line):
 
 def matches(shown, printed):
     pattern = ""
+    shown, printed = re.sub(AGE, "", shown), re.sub(AGE, "", printed)
     for line in map(steady, shown.splitlines()):
         if line == "...":
             pattern += r"(?:.*\n)*?"
@@ -130,6 +133,11 @@ class Guide(Case):
         self.assertTrue(matches("a  03:12\n...\nd ...\n", "a 14:00\nb\nc\nd e\n"))
         for printed in ("a 14:00\n", "x\na 14:00\nd e\n", "a 14:00\nd e\nf\n", "b 14:00\nd e\n"):
             self.assertFalse(matches("a  03:12\n...\nd ...\n", printed), printed)
+
+    def test_the_age_of_a_problem_makes_no_difference(self):
+        for printed in ("a\nb\n", "a (for 27d)\nb\n", "a\n    (for 27d 3h)\nb\n"):
+            self.assertTrue(matches("a\nb\n", printed), printed)
+        self.assertFalse(matches("a\nb\n", "a (for now)\nb\n"))
 
 
 if __name__ == "__main__":
