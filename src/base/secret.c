@@ -896,6 +896,81 @@ static void secret_scan(struct scan *scan)
 	}
 }
 
+/* Escaped white space. */
+
+/* How C, JSON, rsyslog, systemd and XML write white space. */
+static const struct escape {
+	const char *text;
+	char meant;
+} escapes[] = {
+	{ "\\n", '\n' },    { "\\r", ' ' },     { "\\t", ' ' },   { "\\012", '\n' },
+	{ "\\015", ' ' },   { "\\011", ' ' },   { "\\040", ' ' }, { "\\x0a", '\n' },
+	{ "\\x0d", ' ' },   { "\\x09", ' ' },   { "\\x20", ' ' }, { "\\u000a", '\n' },
+	{ "\\u000d", ' ' }, { "\\u0009", ' ' }, { "#012", '\n' }, { "#015", ' ' },
+	{ "#011", ' ' },    { "&#10;", '\n' },  { "&#13;", ' ' }, { "&#9;", ' ' },
+};
+
+static const struct escape *secret_escape_at(struct span rest)
+{
+	if (*rest.from != '\\' && *rest.from != '#' && *rest.from != '&')
+		return NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(escapes); i++) {
+		if (secret_fits(rest, escapes[i].text, true))
+			return &escapes[i];
+	}
+	return NULL;
+}
+
+/* Copies a text with white space of the same length for each escape, so that all offsets stay. Without an escape, `copy` stays empty. */
+static void secret_unescape(struct bytes *copy, struct span text, bool keeps_lines)
+{
+	for (const char *at = text.from; at < text.to; at++) {
+		const struct escape *escape = secret_escape_at((struct span){ at, text.to });
+		if (escape == NULL)
+			continue;
+		if (copy->len == 0)
+			bytes_append(copy, text.from, secret_len(text));
+		char *from = copy->data + (at - text.from);
+		char *to = from + strlen(escape->text);
+		/* A text that was escaped twice has more backslashes. */
+		while (from > copy->data && from[-1] == '\\')
+			from--;
+		memset(from, ' ', (size_t)(to - from));
+		if (keeps_lines)
+			to[-1] = escape->meant;
+	}
+}
+
+/* Notes the secrets that show when escapes separate words. Returns whether the text has an escape. */
+static bool secret_scan_unescaped(const struct scan *outer, bool keeps_lines)
+{
+	struct bytes copy = { 0 };
+	struct vec found = { 0 };
+	secret_unescape(&copy, outer->text, keeps_lines);
+	if (copy.len == 0)
+		return false;
+	secret_scan(&(struct scan){ .text = { copy.data, copy.data + copy.len },
+				    .found = &found,
+				    .privates = outer->privates,
+				    .is_output = outer->is_output });
+	VEC_FOREACH (const struct span, span, &found) {
+		const char *from = outer->text.from + (span->from - copy.data);
+		VEC_ADD(outer->found, struct span, from, from + secret_len(*span));
+	}
+	vec_done(&found);
+	bytes_done(&copy);
+	return true;
+}
+
+/* Adds to secret_scan(), for which "\n" may be part of a password. It may also separate the words of a command, or end the command. */
+static void secret_scan_escapes(const struct scan *scan)
+{
+	if (secret_scan_unescaped(scan, false))
+		secret_scan_unescaped(scan, true);
+}
+
+/* Masking. */
+
 static int secret_compare(const void *a, const void *b)
 {
 	const struct span *x = a;
@@ -952,12 +1027,17 @@ bool secret_is_name(const char *name, size_t len)
 
 bool secret_is_pair(const char *name, size_t name_len, const char *value, size_t value_len)
 {
-	const struct scan scan = { 0 };
 	if (value_len == 0)
 		return false;
-	const struct span text = { value, value + value_len };
-	return secret_is_named(&scan, (struct span){ name, name + name_len }, text) ||
-	       secret_is_inside(&scan, text);
+	struct vec found = { 0 };
+	const struct scan scan = { .text = { value, value + value_len }, .found = &found };
+	if (secret_is_named(&scan, (struct span){ name, name + name_len }, scan.text) ||
+	    secret_is_inside(&scan, scan.text))
+		return true;
+	secret_scan_escapes(&scan);
+	const bool is_found = found.count > 0;
+	vec_done(&found);
+	return is_found;
 }
 
 void secret_mask(struct bytes *out, const char *text, size_t len, const char *privates)
@@ -972,6 +1052,7 @@ void secret_mask(struct bytes *out, const char *text, size_t len, const char *pr
 				    arena);
 	secret_learn_privates(&names, scan.text, arena);
 	secret_scan(&scan);
+	secret_scan_escapes(&scan);
 	secret_write(out, scan.text, &found);
 	map_done(&names);
 	arena_free(arena);
@@ -983,6 +1064,7 @@ void secret_mask_part(struct bytes *out, const char *text, size_t len, const cha
 	struct vec found = { 0 };
 	struct scan scan = { .text = { text, text + len }, .found = &found };
 	secret_scan(&scan);
+	secret_scan_escapes(&scan);
 	secret_write(out, (struct span){ part, part + part_len }, &found);
 }
 
@@ -1010,6 +1092,7 @@ const char *secret_mask_output(const char *text, struct bytes *copy)
 			     .found = &found,
 			     .is_output = true };
 	secret_scan(&scan);
+	secret_scan_escapes(&scan);
 	if (found.count == 0)
 		return text;
 	bytes_reset(copy);

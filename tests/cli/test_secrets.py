@@ -29,7 +29,7 @@ TEXTS = [
     "scott/WORD@orcl", "jdbc:oracle:thin:scott/WORD@db:1521:orcl", "sqlplus scott/WORD", "userid=scott/WORD", "IDENTIFIED BY 'WORD'",
     '{"user": "app", "password": "WORD"}', '{"name": "passwd", "value": "WORD"}', "password: WORD", "Authorization: Bearer WORD",
     "stats auth admin:WORD", "user admin insecure-password WORD", '<nvpair value="WORD" name="passwd"/>', "hexadecimal_kg=WORD",
-    "echo hacluster:WORD | chpasswd", "rabbitmqctl add_user app WORD",
+    "echo hacluster:WORD | chpasswd", "rabbitmqctl add_user app WORD", r"failed:\nmysql -pWORD", "mysql -uroot#012-pWORD",
 ]
 
 # Only its agent calls it private.

@@ -26,6 +26,9 @@ static const char *const marked[] = {
 	"tool '--password=«tu lip»' next",
 	"tool --password «tulip» next",
 	"tool --requirepass '«tu lip»'",
+	"tool\\n--password «tulip» next",
+	"password=«tu\\nlip#012s» port=22",
+	"OAK\\token=«tulip»",
 	"(dsn password=«tulip»): refused",
 	"https://admin:«tulip»@oak/x",
 	"amqp://a:«tu/l@ip»@oak:5672/",
@@ -109,6 +112,7 @@ static const char *const open_texts[] = {
 	"echo show stat | socat - /run/haproxy.sock",
 	"iscsiadm -m node -p oak -n node.startup -v manual",
 	"cookie SERVERID insert",
+	"journalctl\\t-u mysql#011-p err",
 	"<nvpair id=\"login-ip\" name=\"ip\" value=\"192.0.2.1\"/>",
 	"<lrm_rsc_op operation_key=\"a_start_0\" transition-key=\"1:2:0:ab\"/>",
 	"<op op-force-restart=\" passwd  state \" internal_operation_key=\"a_stop_0\"/>",
@@ -214,6 +218,7 @@ static void no_text_hides_the_next_lines_secret(UNUSED void **state)
 		",",        "sqlplus",   "identified by ",
 		"x",        "-",         "echo ",
 		"|passwd",  "add_user ", "(",
+		"\\n",      "#012",
 	};
 	unsigned seed = 61;
 	for (int round = 0; round < 4000; round++) {
@@ -245,11 +250,46 @@ static void a_guessed_position_hides_no_named_password(UNUSED void **state)
 	}
 }
 
+static void escaped_white_space_separates_words(UNUSED void **state)
+{
+	static const char *const newlines[] = { "\\n",     "\\r\\n",   "\\\\n", "\\012", "\\x0a",
+						"\\u000A", "#015#012", "#012",  "&#10;" };
+	static const char *const blanks[] = { "\\t", "\\r", "\\x20", "\\040", "#011", "&#9;" };
+	static const char *const around[][2] = {
+		{ "failed:", "mysql -p«tulip» shop" },
+		{ "mysql -uroot", "-p«tulip» shop" },
+		{ "mysql", "-p«tulip» shop" },
+		{ "ipmitool -H h", "-P «tulip» power" },
+		{ "sshpass", "-p «tulip» ssh oak" },
+		{ "failed:", "rabbitmqctl add_user app «tulip» failed" },
+		{ "port 6379", "requirepass «tulip» next" },
+	};
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(around); i++) {
+		for (size_t k = 0; k < ARRAY_SIZE(newlines) + ARRAY_SIZE(blanks); k++) {
+			const char *escape = k < ARRAY_SIZE(newlines)
+						     ? newlines[k]
+						     : blanks[k - ARRAY_SIZE(newlines)];
+			bytes_reset(&text);
+			bytes_printf(&text, "%s%s%s", around[i][0], escape, around[i][1]);
+			check((const char *[]){ text.data }, 1, false);
+		}
+	}
+	/* The "-p" of mkdir takes no password, but its command has ended. */
+	for (size_t k = 0; k < ARRAY_SIZE(newlines); k++) {
+		bytes_reset(&text);
+		bytes_printf(&text, "mkdir -p dump%smysqldump -p«tulip» shop", newlines[k]);
+		check((const char *[]){ text.data }, 1, false);
+	}
+	bytes_done(&text);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_secret_goes),
 		cmocka_unit_test(a_guessed_position_hides_no_named_password),
+		cmocka_unit_test(escaped_white_space_separates_words),
 		cmocka_unit_test(what_operators_need_stays),
 		cmocka_unit_test(names_in_output_are_not_guessed_at),
 		cmocka_unit_test(a_caller_knows_private_names),
