@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,11 +20,14 @@
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "files/whole_file.h"
 
 #define ENTRY_MAX ((size_t)16 << 20)
 /* Longer than a part is of use to reports of the last month. */
 #define PART_DAYS 40
+/* Bytes in all parts: about a year of a large, busy cluster. */
+#define PARTS_MAX ((int64_t)256 << 20)
 
 /* After "sudo -E", the home directory is that of a user who must neither read nor forge root's results. */
 static bool cache_is_own(const char *path)
@@ -196,19 +200,51 @@ void cache_parts_begin(struct cache_parts *parts)
 	*parts = (struct cache_parts){ .stash = { cache_get_part, cache_put_part, parts } };
 }
 
+struct part_file {
+	char name[NAME_MAX + 1];
+	int64_t written_s;
+	int64_t size;
+};
+
+static int cache_compare_newest_first(const void *a, const void *b)
+{
+	const struct part_file *x = a;
+	const struct part_file *y = b;
+	return (x->written_s < y->written_s) - (x->written_s > y->written_s);
+}
+
+/* Returns struct part_file, the newest first. */
+static struct vec cache_list_parts(DIR *dir)
+{
+	struct vec files = { 0 };
+	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
+		struct stat st;
+		if (fnmatch("[0-9a-f]*-[a-z]*-*[0-9]", entry->d_name, 0) != 0 ||
+		    fstatat(dirfd(dir), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0)
+			continue;
+		struct part_file *file = vec_add(&files, sizeof(*file));
+		snprintf(file->name, sizeof(file->name), "%s", entry->d_name);
+		file->written_s = st.st_mtime;
+		file->size = st.st_size;
+	}
+	vec_sort(&files, sizeof(struct part_file), cache_compare_newest_first);
+	return files;
+}
+
 static void cache_delete_old_parts(const char *path)
 {
 	const int64_t oldest_s = clock_wall_ms() / CLOCK_SECOND_MS - PART_DAYS * CLOCK_DAY_S;
 	DIR *dir = opendir(path);
 	if (dir == NULL)
 		return;
-	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
-		struct stat st;
-		if (fnmatch("[0-9a-f]*-[a-z]*-*[0-9]", entry->d_name, 0) == 0 &&
-		    fstatat(dirfd(dir), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
-		    st.st_mtime < oldest_s)
-			(void)unlinkat(dirfd(dir), entry->d_name, 0);
+	struct vec files = cache_list_parts(dir);
+	int64_t total = 0;
+	VEC_FOREACH (const struct part_file, file, &files) {
+		total += file->size;
+		if (file->written_s < oldest_s || total > PARTS_MAX)
+			(void)unlinkat(dirfd(dir), file->name, 0);
 	}
+	vec_done(&files);
 	closedir(dir);
 }
 

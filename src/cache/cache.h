@@ -30,5 +30,5 @@ struct cache_parts {
 /* `parts` must not move. */
 void cache_parts_begin(struct cache_parts *parts);
 
-/* If parts were added, deletes those that were written more than 40 days ago. */
+/* If parts were added, deletes those that were written more than 40 days ago, and the oldest ones beyond 256 MiB. */
 void cache_parts_end(struct cache_parts *parts);

@@ -427,6 +427,15 @@ class Cached(Case):
         self.report(TZ="JST-9")
         self.assertEqual((os.path.exists(old), os.path.exists(recent)), (False, True))
 
+    def test_the_oldest_parts_are_deleted_beyond_the_size_limit(self):
+        self.report()
+        older, newer = self.entries("parts")
+        for path, age_s in (older, 7200), (newer, 3600):
+            os.truncate(path, 200 << 20)
+            os.utime(path, (time.time() - age_s,) * 2)
+        self.report(TZ="JST-9")
+        self.assertEqual((os.path.exists(older), os.path.exists(newer), len(self.entries("parts"))), (False, True, 3))
+
     def test_the_second_run_writes_nothing_and_prints_the_same(self):
         first = self.report()
         entries = self.entries()
