@@ -120,12 +120,11 @@ static const char *services_find_among(const char *const *hosts, size_t count, c
 }
 
 /* Finds the likely ssh host for a node; NULL: this host. The gate has the last word. False if the configuration names none: in the
- * background holter logs in nowhere else. */
-static bool services_find_host(const struct services_asked *asked, const char *node,
-			       const char **host)
+ * background holter logs in nowhere else. `here`: the name of this host if it may be a node, else NULL. */
+static bool services_find_host(const struct services_asked *asked, const char *here,
+			       const char *node, const char **host)
 {
 	const struct cluster_settings *c = asked->options.cluster;
-	struct utsname here;
 	*host = NULL;
 	if (c->services != NULL)
 		return true;
@@ -138,8 +137,7 @@ static bool services_find_host(const struct services_asked *asked, const char *n
 		*host = services_find_among(c->hosts, c->host_count, node);
 	for (size_t i = 0; *host == NULL && i < c->haproxy_count; i++)
 		*host = services_find_among(c->haproxy[i].hosts, c->haproxy[i].host_count, node);
-	if (*host != NULL ||
-	    (asked->options.here && uname(&here) == 0 && host_is_same(here.nodename, node)))
+	if (*host != NULL || (here != NULL && host_is_same(here, node)))
 		return true;
 	bool by_name = asked->wanted != NULL && asked->options.live;
 	*host = by_name && host_check(node, strlen(node), NULL) ? node : NULL;
@@ -406,11 +404,13 @@ static void services_take_answers(void *user)
 /* Makes a new list of nodes if those that can be asked have changed. */
 static void services_follow_nodes(struct services_asked *asked, const struct cluster *cluster)
 {
+	struct utsname own;
+	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
 	uint64_t key = 1;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		const char *host;
-		if (node->server_count > 0 && services_find_host(asked, node->name, &host))
+		if (node->server_count > 0 && services_find_host(asked, here, node->name, &host))
 			key = hash_mix(key, hash_bytes(node->name, strlen(node->name)));
 	}
 	if (key == asked->key)
@@ -421,7 +421,7 @@ static void services_follow_nodes(struct services_asked *asked, const struct clu
 		const struct cluster_node *node = &cluster->nodes[i];
 		const char *host;
 		if (node->server_count > 0 && services_has_wanted(asked, cluster, node) &&
-		    services_find_host(asked, node->name, &host))
+		    services_find_host(asked, here, node->name, &host))
 			services_add_node(asked, node->name, host);
 	}
 }
