@@ -365,9 +365,11 @@ def saved_inputs(folder):
         text = re.sub(r' epoch="\d+"', f' epoch="{100 + i}"', text, count=1)
         with bz2.open(f"{inputs}/pe-input-{i}.bz2", "wt", encoding="utf-8") as file:
             file.write(text)
-    peer = statistics.median(run_ms(["crm_mon", "-1"], dict(os.environ, CIB_file=f"{inputs}/pe-input-{i}.bz2")) for i in range(ROUNDS)) * 500
-    ours = statistics.median(run_ms([HOLTER, "events", inputs], measure.environment(folder)) for _ in range(7))
-    row(what, f"crm_mon 500 times {peer / 1000:.1f} s", f"{ours / 1000:.2f} s", f"{peer / ours:.0f} times quicker (at least 50)", peer >= 50 * ours)
+    rounds = [(500 * run_ms(["crm_mon", "-1"], dict(os.environ, CIB_file=f"{inputs}/pe-input-{i}.bz2")),
+               run_ms([HOLTER, "events", inputs], measure.environment(folder))) for i in range(ROUNDS)]
+    peer, ours = (statistics.median(times) for times in zip(*rounds))
+    ratio = statistics.median(theirs / mine for theirs, mine in rounds)
+    row(what, f"500 times one crm_mon {peer / 1000:.1f} s", f"{ours / 1000:.2f} s", f"{ratio:.0f} times quicker (at least 50)", ratio >= 50)
 
 
 # What a machine of a cluster logs on an ordinary day.
