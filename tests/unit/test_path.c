@@ -11,12 +11,14 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "demo/random.h"
+#include "network/network.h"
 #include "outages/account.h"
 #include "path/build.h"
 #include "path/needs.h"
 #include "problems/path_line.h"
 #include "requests/lost_requests.h"
 #include "support/built.h"
+#include "support/remedies.h"
 #include "support/test.h"
 #include "wording/counted.h"
 
@@ -26,6 +28,14 @@ static const char *const nodes[NODES_MOST] = { "n1", "n2", "n3", "n4", "n5" };
 static const char *const services[] = { "mysql", "keystone", "placement", "glance", "cinder" };
 static const char *const clones[] = { "mysql-clone", "keystone-clone", "placement-clone",
 				      "glance-clone", "cinder-clone" };
+static const char *const host_sources[NODES_MOST] = { "network:n1", "network:n2", "network:n3",
+						      "network:n4", "network:n5" };
+/* Of the server of each service on the damaged node. */
+static const char *const addresses[] = { "192.0.2.9:3306", "192.0.2.9:5000", "192.0.2.9:8778",
+					 "192.0.2.9:9292", "192.0.2.9:8776" };
+static const char *const urls[] = { "tcp://192.0.2.5:3306", "http://192.0.2.5:5000/",
+				    "http://192.0.2.5:8778/", "http://192.0.2.5:9292/",
+				    "http://192.0.2.5:8776/" };
 
 enum damage {
 	INTACT = 0,
@@ -40,6 +50,11 @@ enum damage {
 	BACKEND_CUT_OFF, /* the HAProxy on one node reaches no server */
 	RESOURCE_DISABLED,
 	SERVER_DOWN,
+	UNIT_FAILED, /* and so its server is down */
+	PROBE_FAILED,
+	KEEPALIVED_STOPPED, /* on one node, and in the FAULT state on the others */
+	VRRP_IN_FAULT, /* on every node */
+	TWO_MASTERS, /* the node after the holder has the VIP, too */
 	DAMAGE_COUNT
 };
 
@@ -49,6 +64,8 @@ struct topology {
 	size_t service_count;
 	size_t holder; /* the node with the VIP */
 	bool in_group; /* the VIP is */
+	bool has_keepalived; /* it manages the VIP, and Pacemaker does not */
+	bool has_probes; /* one for each service, which fails if the service is down */
 	bool reports_binds;
 	bool renames_frontend; /* that of the damaged service is called otherwise */
 	bool reads_one; /* only the HAProxy on the first node is monitored */
@@ -58,6 +75,50 @@ struct topology {
 	bool only_over_ssh; /* nothing but HAProxy is read from the damaged node */
 	bool apis_fail_checks; /* with 503, as without their database */
 };
+
+static const struct {
+	enum hop_kind kind; /* of the root cause */
+	enum problem_code code; /* of the first problem */
+	bool hits_all; /* services */
+	bool needs_holder; /* it is harmless on a node without the VIP */
+	bool only_degrades;
+} expected[DAMAGE_COUNT] = {
+	[VIP_STOPPED] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false, false },
+	[VIP_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, true, false, false },
+	[VIP_STARTING] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false, false },
+	[HOLDER_LOST] = { HOP_NODE, PROBLEM_NODE_UNCLEAN, true, true, false },
+	[HAPROXY_STOPPED] = { HOP_HAPROXY, PROBLEM_NONE, true, true, false },
+	[HAPROXY_HUNG] = { HOP_HAPROXY, PROBLEM_HAPROXY_NOT_RESPONDING, true, true, false },
+	[FRONTEND_CLOSED] = { HOP_FRONTEND, PROBLEM_FRONTEND_CLOSED, false, true, false },
+	[BACKEND_MISSING] = { HOP_BACKEND, PROBLEM_BACKEND_MISSING, false, true, false },
+	[BACKEND_CUT_OFF] = { HOP_BACKEND, PROBLEM_NONE, false, true, false },
+	[RESOURCE_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, false, false, false },
+	[SERVER_DOWN] = { HOP_SERVER, PROBLEM_NONE, false, false, true },
+	[UNIT_FAILED] = { HOP_UNIT, PROBLEM_NONE, false, false, true },
+	[PROBE_FAILED] = { HOP_PROBE, PROBLEM_PROBE_FAILED, false, false, false },
+	[KEEPALIVED_STOPPED] = { HOP_VIP, PROBLEM_VIP_UNHELD, true, false, false },
+	[VRRP_IN_FAULT] = { HOP_VIP, PROBLEM_VIP_UNHELD, true, false, false },
+	[TWO_MASTERS] = { HOP_VIP, PROBLEM_VIP_SHARED, true, false, true },
+};
+
+static bool does_matter(const struct topology *t)
+{
+	return t->damage != INTACT && (!expected[t->damage].needs_holder || t->node == t->holder);
+}
+
+static enum hop_state expected_state(const struct topology *t, size_t service)
+{
+	if (!does_matter(t) || (!expected[t->damage].hits_all && service != t->service))
+		return HOP_OK;
+	return expected[t->damage].only_degrades ? HOP_DEGRADED : HOP_DOWN;
+}
+
+static enum problem_code expected_code(const struct topology *t)
+{
+	if (t->has_keepalived && t->damage == HAPROXY_HUNG)
+		return PROBLEM_HAPROXY_DOWN;
+	return expected[t->damage].code;
+}
 
 static bool is_hit(const struct topology *t, enum damage damage, size_t node)
 {
@@ -77,6 +138,25 @@ static void add_clone(struct builder *b, const struct topology *t, const char *c
 	}
 }
 
+static void add_vip(struct builder *b, const struct topology *t, struct bytes *cib)
+{
+	struct pcmk_resource *group =
+		t->in_group ? builder_resource(b, NULL, PCMK_GROUP, "front", NULL) : NULL;
+	struct pcmk_resource *vip =
+		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	if (t->damage == VIP_DISABLED)
+		vip->target_role = "Stopped";
+	else if (t->damage == VIP_STARTING)
+		builder_run(b, vip, PCMK_ROLE_STARTING, nodes[t->holder]);
+	else if (t->damage != VIP_STOPPED)
+		builder_run(b, vip, PCMK_ROLE_STARTED, nodes[t->holder]);
+	bytes_printf(cib,
+		     "%s<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		     "<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.5'/>"
+		     "</instance_attributes></primitive>%s",
+		     t->in_group ? "<group id='front'>" : "", t->in_group ? "</group>" : "");
+}
+
 static void add_pacemaker(struct builder *b, const struct topology *t)
 {
 	struct bytes cib = { 0 };
@@ -88,32 +168,29 @@ static void add_pacemaker(struct builder *b, const struct topology *t)
 			node->unclean = TRI_TRUE;
 		}
 	}
-	struct pcmk_resource *group =
-		t->in_group ? builder_resource(b, NULL, PCMK_GROUP, "front", NULL) : NULL;
-	struct pcmk_resource *vip =
-		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
-	if (t->damage == VIP_DISABLED)
-		vip->target_role = "Stopped";
-	else if (t->damage == VIP_STARTING)
-		builder_run(b, vip, PCMK_ROLE_STARTING, nodes[t->holder]);
-	else if (t->damage != VIP_STOPPED)
-		builder_run(b, vip, PCMK_ROLE_STARTED, nodes[t->holder]);
+	bytes_append_string(&cib, "<resources>");
+	if (!t->has_keepalived)
+		add_vip(b, t, &cib);
 	add_clone(b, t, "haproxy-clone", "haproxy", "systemd:haproxy", false);
 	for (size_t s = 0; s < t->service_count; s++)
 		add_clone(b, t, clones[s], services[s], "ocf:pacemaker:Dummy",
 			  t->damage == RESOURCE_DISABLED && t->service == s);
-	bytes_printf(
-		&cib,
-		"<resources>%s<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
-		"<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.5'/>"
-		"</instance_attributes></primitive>%s<clone id='haproxy-clone'>"
-		"<primitive id='haproxy' class='systemd' type='haproxy'/></clone></resources>"
-		"<constraints><rsc_colocation id='c' rsc='%s' with-rsc='haproxy-clone' "
-		"score='INFINITY'/></constraints>",
-		t->in_group ? "<group id='front'>" : "", t->in_group ? "</group>" : "",
-		t->in_group ? "front" : "vip");
+	bytes_append_string(&cib,
+			    "<clone id='haproxy-clone'><primitive id='haproxy' class='systemd' "
+			    "type='haproxy'/></clone></resources>");
+	if (!t->has_keepalived)
+		bytes_printf(
+			&cib,
+			"<constraints><rsc_colocation id='c' rsc='%s' with-rsc='haproxy-clone' "
+			"score='INFINITY'/></constraints>",
+			t->in_group ? "front" : "vip");
 	builder_cib(b, cib.data);
 	bytes_done(&cib);
+}
+
+static const char *frontend_name(const struct topology *t, size_t s)
+{
+	return t->service == s && t->renames_frontend ? "www" : services[s];
 }
 
 static void add_backend(struct builder *b, const struct topology *t, size_t n, size_t s)
@@ -123,7 +200,7 @@ static void add_backend(struct builder *b, const struct topology *t, size_t n, s
 	const bool is_down =
 		rejects ||
 		(is_its && (t->damage == RESOURCE_DISABLED || is_hit(t, BACKEND_CUT_OFF, n)));
-	const char *name = is_its && t->renames_frontend ? "www" : services[s];
+	const char *name = frontend_name(t, s);
 	struct hap_row *frontend = builder_row(b, HAP_FRONTEND, name, "FRONTEND", "OPEN");
 	if (is_its && is_hit(t, FRONTEND_CLOSED, n))
 		frontend->state = HAP_STATE_PAUSED;
@@ -131,14 +208,69 @@ static void add_backend(struct builder *b, const struct topology *t, size_t n, s
 		builder_row(b, HAP_LISTENER, name, "sock-1", "OPEN")->texts[HAP_ADDR] =
 			"192.0.2.5:443";
 	for (size_t k = 0; k < t->node_count; k++) {
-		const bool fails = is_down || (is_its && is_hit(t, SERVER_DOWN, k));
-		builder_row(b, HAP_SERVER, services[s], nodes[k], fails ? "DOWN" : "UP")
-			->texts[HAP_CHECK_STATUS] = rejects ? "L7STS" : "L4CON";
+		const bool fails =
+			is_down ||
+			(is_its && (is_hit(t, SERVER_DOWN, k) || is_hit(t, UNIT_FAILED, k)));
+		struct hap_row *server =
+			builder_row(b, HAP_SERVER, services[s], nodes[k], fails ? "DOWN" : "UP");
+		server->texts[HAP_CHECK_STATUS] = rejects ? "L7STS" : "L4CON";
+		if (is_hit(t, UNIT_FAILED, k))
+			server->texts[HAP_ADDR] = addresses[s];
 	}
 	struct hap_row *backend =
 		builder_row(b, HAP_BACKEND, services[s], "BACKEND", is_down ? "DOWN" : "UP");
 	backend->texts[HAP_MODE] = s == 0 ? "tcp" : "http";
 	backend->numbers[HAP_HRSP_5XX] = s == 0 ? -1 : 0;
+}
+
+static void add_units(struct snapshot *snapshot, const struct topology *t)
+{
+	struct bytes lines = { 0 };
+	for (size_t s = 0; s < t->service_count; s++)
+		bytes_printf(&lines, "service %s\nfound noted\nunit %s.service\nstate %s\n",
+			     addresses[s], services[s],
+			     s == t->service ? "failed failed" : "active running");
+	remedies_add_units(snapshot, nodes[t->node], lines.data);
+	bytes_done(&lines);
+}
+
+static void add_probes(struct snapshot *snapshot, const struct topology *t)
+{
+	struct bytes lines = { 0 };
+	for (size_t s = 0; s < t->service_count; s++)
+		bytes_printf(&lines, "probe\t%s\t%s\t%s\n", urls[s], services[s],
+			     expected_state(t, s) == HOP_DOWN ? "0\tfailed" : "1\t");
+	remedies_add_network(snapshot, NETWORK_PROBES, lines.data);
+	bytes_done(&lines);
+}
+
+/* What a host reports of keepalived, and of its haproxy.cfg. */
+static void add_keepalived(struct snapshot *snapshot, const struct topology *t, size_t n)
+{
+	const bool is_stopped = is_hit(t, KEEPALIVED_STOPPED, n);
+	const bool is_in_fault =
+		t->damage == VRRP_IN_FAULT || (t->damage == KEEPALIVED_STOPPED && !is_stopped);
+	const bool is_master = n == t->holder ||
+			       (t->damage == TWO_MASTERS && n == (t->holder + 1) % t->node_count);
+	struct bytes lines = { 0 };
+	bytes_printf(&lines,
+		     "host\t%s\t%s\t%s\t\t\n"
+		     "vrrp\tfront\teth0\t51\t100\t1000\t7\t1\t0\t0\nvip\t192.0.2.5\n",
+		     nodes[n], is_stopped ? "stopped" : "running",
+		     is_hit(t, HAPROXY_STOPPED, n) ? "stopped" : "running");
+	if (is_in_fault)
+		bytes_append_string(&lines, "state\tFAULT\tinterface\t\t0\t\n");
+	else if (!is_stopped && is_master)
+		bytes_append_string(&lines, "state\tMASTER\tnone\t\t0\t\naddress\t192.0.2.5\n");
+	else if (!is_stopped)
+		bytes_append_string(&lines, "state\tBACKUP\tnone\t\t0\t\n");
+	for (size_t s = 0; s < t->service_count; s++) {
+		if (t->service != s || !is_hit(t, BACKEND_MISSING, n))
+			bytes_printf(&lines, "proxy\t%s\t\t\t0\t-1\nbind\t192.0.2.5\t%zu\n",
+				     frontend_name(t, s), 8000 + s);
+	}
+	remedies_add_network(snapshot, host_sources[n], lines.data);
+	bytes_done(&lines);
 }
 
 static struct built build(const struct topology *t)
@@ -153,6 +285,13 @@ static struct built build(const struct topology *t)
 		}
 	}
 	struct built built = built_new(b);
+	if (t->damage == UNIT_FAILED)
+		add_units(built.snapshot, t);
+	if (t->has_probes)
+		add_probes(built.snapshot, t);
+	for (size_t n = 0; t->has_keepalived && n < t->node_count; n++)
+		add_keepalived(built.snapshot, t, n);
+	built_join_anew(&built);
 	for (size_t i = 0; i < built.snapshot->source_count; i++) {
 		struct snapshot_source *source = &built.snapshot->sources[i];
 		if (!same_text(source->instance, nodes[t->node]) ||
@@ -183,37 +322,28 @@ static struct topology random_topology(struct random *random)
 	t.node = t.damage == HOLDER_LOST ? t.holder : draw(random, 0, t.node_count - 1);
 	t.service = draw(random, 0, t.service_count - 1);
 	t.renames_frontend = draw(random, 0, 1);
+	t.has_probes = draw(random, 0, 1) || t.damage == PROBE_FAILED;
+	const bool needs_pacemaker = t.damage == VIP_STOPPED || t.damage == VIP_DISABLED ||
+				     t.damage == VIP_STARTING || t.damage == HOLDER_LOST;
+	t.has_keepalived =
+		expected[t.damage].kind == HOP_VIP || (!needs_pacemaker && draw(random, 0, 1));
 	return t;
 }
-
-static const struct {
-	enum hop_kind kind; /* of the root cause */
-	enum problem_code code; /* of the first problem */
-	bool hits_all; /* services */
-	bool needs_holder; /* it is harmless on a node without the VIP */
-} expected[DAMAGE_COUNT] = {
-	[VIP_STOPPED] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false },
-	[VIP_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, true, false },
-	[VIP_STARTING] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false },
-	[HOLDER_LOST] = { HOP_NODE, PROBLEM_NODE_UNCLEAN, true, true },
-	[HAPROXY_STOPPED] = { HOP_HAPROXY, PROBLEM_NONE, true, true },
-	[HAPROXY_HUNG] = { HOP_HAPROXY, PROBLEM_HAPROXY_NOT_RESPONDING, true, true },
-	[FRONTEND_CLOSED] = { HOP_FRONTEND, PROBLEM_FRONTEND_CLOSED, false, true },
-	[BACKEND_MISSING] = { HOP_BACKEND, PROBLEM_BACKEND_MISSING, false, true },
-	[BACKEND_CUT_OFF] = { HOP_BACKEND, PROBLEM_NONE, false, true },
-	[RESOURCE_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, false, false },
-	[SERVER_DOWN] = { HOP_SERVER, PROBLEM_NONE, false, false },
-};
 
 static void assert_root_cause(const struct topology *t, const struct path *path, uint32_t service)
 {
 	const uint32_t root = path_root_cause(path, service);
 	assert_int_equal(path_hop(path, root)->kind, expected[t->damage].kind);
-	if (expected[t->damage].kind != HOP_RESOURCE)
-		assert_string_equal(path_node_name(path, root), nodes[t->node]);
-	else
-		assert_string_equal(path_hop(path, root)->name,
+	const char *name = path_hop(path, root)->name;
+	switch (expected[t->damage].kind) {
+	case HOP_RESOURCE:
+		assert_string_equal(name,
 				    t->damage == RESOURCE_DISABLED ? clones[t->service] : "vip");
+		break;
+	case HOP_VIP: assert_string_equal(name, "192.0.2.5"); break;
+	case HOP_PROBE: assert_string_equal(name, urls[t->service]); break;
+	default: assert_string_equal(path_node_name(path, root), nodes[t->node]); break;
+	}
 }
 
 /* Each service but the first needs an earlier one, or none. */
@@ -240,40 +370,40 @@ static void assert_needs_spread_failures(const struct topology *t, const struct 
 
 static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 {
-	for (uint64_t seed = 1; seed <= 400; seed++) {
+	bool has_mattered[DAMAGE_COUNT] = { false };
+	for (uint64_t seed = 1; seed <= 800; seed++) {
 		struct random random = { seed };
 		const struct topology t = random_topology(&random);
 		struct built built = build(&t);
 		const struct path *path = built.problems->path;
-		const bool matters = t.damage != INTACT &&
-				     (!expected[t.damage].needs_holder || t.node == t.holder);
-		const enum hop_state hit = t.damage == SERVER_DOWN ? HOP_DEGRADED : HOP_DOWN;
+		const bool matters = does_matter(&t);
+		has_mattered[t.damage] = has_mattered[t.damage] || matters;
 		for (size_t s = 0; s < t.service_count; s++) {
 			const uint32_t service = path_service(path, services[s]);
-			const bool is_affected =
-				matters && (expected[t.damage].hits_all || s == t.service);
-			if (path_hop(path, service)->state != (is_affected ? hit : HOP_OK))
+			if (path_hop(path, service)->state != expected_state(&t, s))
 				fail_msg("seed %d, damage %d: %s is %s", (int)seed, t.damage,
 					 services[s],
 					 path_state_word(path_hop(path, service)->state));
-			if (is_affected)
+			if (expected_state(&t, s) != HOP_OK)
 				assert_root_cause(&t, path, service);
 		}
-		/* A backend that one of two HAProxys has may be meant for its own node. */
-		const bool may_be_local =
-			t.damage == BACKEND_MISSING && t.node_count == 2 && !t.reports_binds;
-		if (matters && hit == HOP_DOWN)
+		/* A backend that one of two HAProxys has may be meant for its own node, unless a bind or a probe says otherwise. */
+		const bool may_be_local = t.damage == BACKEND_MISSING && t.node_count == 2 &&
+					  !t.reports_binds && !t.has_keepalived && !t.has_probes;
+		if (matters && !expected[t.damage].only_degrades)
 			assert_int_equal(built.problems->verdict,
 					 may_be_local ? SEVERITY_WARNING : SEVERITY_CRITICAL);
 		if (!matters && t.damage != HAPROXY_STOPPED)
 			assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], 0);
 		/* The warning that fencing is disabled comes before other warnings. */
-		if (matters && expected[t.damage].code != PROBLEM_NONE)
+		if (matters && expected_code(&t) != PROBLEM_NONE)
 			assert_string_equal(built.problems->items[may_be_local].code,
-					    problem_code_name(expected[t.damage].code));
+					    problem_code_name(expected_code(&t)));
 		assert_needs_spread_failures(&t, built.cluster, &random);
 		built_done(&built);
 	}
+	for (size_t damage = INTACT + 1; damage < DAMAGE_COUNT; damage++)
+		assert_true(has_mattered[damage]);
 }
 
 static void a_stopped_vip_is_critical_if_no_haproxy_has_ever_responded(void **state)
