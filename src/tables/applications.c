@@ -89,7 +89,7 @@ CELL(applications_get_name)
 CELL(applications_get_role)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? words_application_state(place.application)
+	return cell_text(place.node == NULL ? words_application_state(wc, place.application)
 					    : application_role_word(place.node->role));
 }
 
@@ -115,7 +115,8 @@ CELL(applications_get_takeover)
 CELL(applications_get_text)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? place.application->text : place.node->note);
+	return cell_text(place.node == NULL ? words_application_text(wc, place.application)
+					    : place.node->note);
 }
 
 /* The begin of the present state: from the sources, else when its problem was first seen. */

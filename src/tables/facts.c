@@ -786,8 +786,11 @@ static void add_applications(struct facts *facts, const struct world_cluster *wc
 				continue;
 			if (strcmp(a->title, a->label) != 0)
 				bytes_printf(&facts->text, "%s: ", a->name);
-			bytes_append_string(&facts->text, a->state);
-			if (a->why != NULL) {
+			const bool is_read_only = words_application_is_read_only(wc, a);
+			bytes_append_string(&facts->text, is_read_only
+								  ? words_application_text(wc, a)
+								  : a->state);
+			if (a->why != NULL && !is_read_only) {
 				next_part(facts, ": ");
 				bytes_append_string(&facts->text, a->why);
 			}

@@ -175,7 +175,7 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 		const struct application *a = words_resource_find_critical(wc, i);
 		if (a != NULL && resource_mark(cluster, i) < MARK_UNKNOWN) {
 			mark = MARK_CRITICAL;
-			word = brief = words_application_state(a);
+			word = brief = words_application_state(wc, a);
 		}
 		set.items[set.count++] = (struct tile){
 			.mark = mark,
@@ -201,8 +201,8 @@ struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms
 		set.items[set.count++] = (struct tile){
 			.mark = words_application_mark(wc, a),
 			.name = a->title,
-			.word = words_application_state(a),
-			.text = a->text,
+			.word = words_application_state(wc, a),
+			.text = words_application_text(wc, a),
 			.old = layer_is_late(wc, LAYER_PACEMAKER, now_ms),
 		};
 	}

@@ -14,6 +14,7 @@
 #include "changes/history.h"
 #include "model/problem.h"
 #include "model/world.h"
+#include "path/graph.h"
 #include "tables/cell.h"
 
 struct state {
@@ -159,13 +160,43 @@ bool words_application_is_shaken(const struct world_cluster *wc, const struct ap
 	return false;
 }
 
-const char *words_application_state(const struct application *a)
+bool words_application_is_read_only(const struct world_cluster *wc, const struct application *a)
 {
+	const struct problems *problems = wc->problems;
+	if (problems == NULL || !a->equals || a->class != APPLICATION_HEALTHY)
+		return false;
+	/* A search of the path itself would take as long as the cluster is large, for each application. */
+	for (size_t i = 0; i < problems->count && i < JUDGED_MOST; i++) {
+		const struct problem *problem = &problems->items[i];
+		if (problem->id != PROBLEM_BACKEND_DOWN)
+			continue;
+		const uint32_t service = path_service(problems->path, problem->subject);
+		if (service == PATH_NONE)
+			continue;
+		const struct hop *root =
+			path_hop(problems->path, path_root_cause(problems->path, service));
+		if (root->fault == FAULT_READ_ONLY && root->at == a->unit)
+			return true;
+	}
+	return false;
+}
+
+const char *words_application_text(const struct world_cluster *wc, const struct application *a)
+{
+	return words_application_is_read_only(wc, a) ? "probably read-only or not synced" : a->text;
+}
+
+const char *words_application_state(const struct world_cluster *wc, const struct application *a)
+{
+	if (words_application_is_read_only(wc, a))
+		return path_fault_word(FAULT_READ_ONLY);
 	return a->class == APPLICATION_HEALTHY ? "OK" : application_class_word(a->class);
 }
 
 enum mark words_application_mark(const struct world_cluster *wc, const struct application *a)
 {
+	if (words_application_is_read_only(wc, a))
+		return MARK_CRITICAL;
 	return words_application_is_shaken(wc, a) ? MARK_WARNING
 						  : mark_of_severity(application_severity(a));
 }

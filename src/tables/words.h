@@ -43,7 +43,13 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 bool words_application_is_shaken(const struct world_cluster *wc, const struct application *a);
 
 /* The state of an application in a word, which is "OK" for all that is well. */
-const char *words_application_state(const struct application *a);
+const char *words_application_state(const struct world_cluster *wc, const struct application *a);
+
+/* Whether an application is healthy according to Pacemaker, but the service path has found it read-only. */
+bool words_application_is_read_only(const struct world_cluster *wc, const struct application *a);
+
+/* The state of an application and its reason, as a sentence without its subject. */
+const char *words_application_text(const struct world_cluster *wc, const struct application *a);
 
 /* How an application stands: a warning as long as that is so, in each row as in the verdict. */
 enum mark words_application_mark(const struct world_cluster *wc, const struct application *a);

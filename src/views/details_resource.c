@@ -249,8 +249,8 @@ static void add_application(struct details *d, size_t index)
 		    (index != unit && (id == NULL || strcmp(id, a->resource) != 0)))
 			continue;
 		details_section_of(d, a->title, SECTION_PACEMAKER);
-		details_marked(d, words_application_mark(d->wc, a), words_application_state(a),
-			       a->text);
+		details_marked(d, words_application_mark(d->wc, a),
+			       words_application_state(d->wc, a), words_application_text(d->wc, a));
 		details_row(d, "takeover", ROLE_TEXT, application_takeover_word(a->takeover));
 		for (size_t n = 0; n < a->node_count; n++) {
 			const struct application_node *part = &a->nodes[n];

@@ -19,6 +19,7 @@
 #include "join/join.h"
 #include "model/loss.h"
 #include "model/tri.h"
+#include "model/world.h"
 #include "network/network.h"
 #include "outages/account.h"
 #include "path/graph.h"
@@ -26,6 +27,8 @@
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
+#include "tables/facts.h"
+#include "tables/tile.h"
 
 #define N1 "host\tn1\tunknown\tunknown\t\t\naddress\t192.0.2.1\n"
 #define N2 "host\tn2\tunknown\tunknown\t\t\naddress\t192.0.2.2\n"
@@ -599,8 +602,8 @@ static void one_slow_reading_of_pacemaker_is_no_problem(void **state)
 	history_free(history);
 }
 
-/* Galera runs, and fails its health checks with 503. The API has connections to it. */
-static int64_t api_lost_ms(const char *probes)
+/* Galera runs, and fails its health checks with this status. The API has connections to it. */
+static struct judged judge_galera(int64_t status, const char *probes)
 {
 	struct builder *b = api_new("UP");
 	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "galera-clone", NULL);
@@ -616,12 +619,16 @@ static int64_t api_lost_ms(const char *probes)
 					     "ocf:heartbeat:galera"),
 			    PCMK_ROLE_PROMOTED, node);
 		struct hap_row *server = builder_row(b, HAP_SERVER, "galera", node, "DOWN");
-		server->numbers[HAP_CHECK_CODE] = 503;
+		server->numbers[HAP_CHECK_CODE] = status;
 	}
 	builder_row(b, HAP_BACKEND, "galera", "BACKEND", "DOWN");
-	struct judged judged =
-		judge(builder_snapshot(b), N1,
-		      N2 "proxy\tgalera\t\t\t0\t-1\nbind\t192.0.2.2\t3307\n" CALLS("3307"), probes);
+	return judge(builder_snapshot(b), N1,
+		     N2 "proxy\tgalera\t\t\t0\t-1\nbind\t192.0.2.2\t3307\n" CALLS("3307"), probes);
+}
+
+static int64_t api_lost_ms(const char *probes)
+{
+	struct judged judged = judge_galera(503, probes);
 	assert_int_equal(state_of(&judged, "api"), HOP_DOWN);
 	struct account account = { .recorded = true };
 	account_update(&account, judged.cluster, BUILDER_NOW_MS);
@@ -639,6 +646,37 @@ static void a_read_only_database_is_no_proof_of_downtime_of_its_callers(void **s
 {
 	assert_int_equal(api_lost_ms(""), 0);
 	assert_int_equal(api_lost_ms("need\tapi\tgalera\n"), 60000);
+}
+
+/* A health check that returns 404 says nothing about the database. */
+static void a_read_only_database_is_not_shown_as_ok(void **state)
+{
+	for (int is_read_only = 0; is_read_only < 2; is_read_only++) {
+		struct judged judged = judge_galera(is_read_only ? 503 : 404, "");
+		const struct world_cluster wc = { .snapshot = judged.cluster->snapshot,
+						  .cluster = judged.cluster,
+						  .problems = judged.problems };
+		const struct application *galera = &judged.cluster->applications[0];
+		struct arena *arena = arena_new();
+		const struct tile_set tiles = tile_applications(&wc, BUILDER_NOW_MS, arena);
+		assert_int_equal(tiles.count, 1);
+		const struct tile *tile = &tiles.items[0];
+		assert_string_equal(tile->word, is_read_only ? "read-only" : "OK");
+		assert_int_equal(tile->mark, is_read_only ? MARK_CRITICAL : MARK_OK);
+		assert_string_equal(tile->text, is_read_only ? "probably read-only or not synced"
+							     : galera->text);
+
+		struct fact facts[FACTS_MAX];
+		const size_t count = facts_make(&wc, arena, facts);
+		size_t at = 0;
+		while (at < count && strcmp(facts[at].label, galera->label) != 0)
+			at++;
+		assert_true(at < count);
+		assert_string_equal(facts[at].text, tile->text);
+		assert_int_equal(facts[at].mark, tile->mark);
+		arena_free(arena);
+		judged_done(&judged);
+	}
 }
 
 int main(void)
@@ -668,6 +706,7 @@ int main(void)
 		cmocka_unit_test(an_instance_that_rejoins_is_waited_for),
 		cmocka_unit_test(one_slow_reading_of_pacemaker_is_no_problem),
 		cmocka_unit_test(a_read_only_database_is_no_proof_of_downtime_of_its_callers),
+		cmocka_unit_test(a_read_only_database_is_not_shown_as_ok),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
