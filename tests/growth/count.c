@@ -16,6 +16,9 @@
 #include <unistd.h>
 
 #include "base/mem.h"
+#include "engine/fleet.h"
+#include "growth/recorder.h"
+#include "growth/rounds.h"
 
 int holter_main(int argc, char **argv); /* main() of src/main.c */
 
@@ -25,6 +28,23 @@ int64_t count_clock_us(void) __asm__("__wrap_clock_mono_us");
 int64_t count_clock_us(void)
 {
 	return 1;
+}
+
+/* The same for fleet_new(): `job` would poll again each second, and so more often on a busy machine. */
+struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+			      const struct simulation *simulation,
+			      const struct engine_options *options) __asm__("__wrap_fleet_new");
+__typeof__(fleet_new) count_real_fleet_new __asm__("__real_fleet_new");
+
+struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+			      const struct simulation *simulation,
+			      const struct engine_options *options)
+{
+	static struct engine_options patient;
+	patient = *options;
+	if (!patient.once)
+		patient.interval_ms = (int64_t)3600 * 1000;
+	return count_real_fleet_new(loop, io, settings, simulation, &patient);
 }
 
 static void count_mark(FILE *log, int status)
@@ -42,6 +62,14 @@ static void count_mark(FILE *log, int status)
 	before = written;
 }
 
+static int count_run(int argc, char **argv)
+{
+	if (strcmp(argv[1], "record") == 0)
+		return recorder_run(argv + 2);
+	argv[1] = rounds_select(argv[1]);
+	return holter_main(argc, argv);
+}
+
 int main(int argc, char **argv)
 {
 	FILE *log = argc < 3 ? NULL : fopen(argv[1], "we");
@@ -54,7 +82,7 @@ int main(int argc, char **argv)
 			end++;
 		argv[first] = argv[0];
 		argv[end] = NULL;
-		count_mark(log, holter_main(end - first, argv + first));
+		count_mark(log, count_run(end - first, argv + first));
 	}
 	return fclose(log) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
