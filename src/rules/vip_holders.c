@@ -9,8 +9,10 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "network/network.h"
+#include "path/graph.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/resource_facts.h"
@@ -336,6 +338,21 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 			service_path_find(ctx, PROBLEM_HAPROXY_CONF_INVALID, instance));
 }
 
+/* Without haproxy.cfg, the service path assumes so if any HAProxy has responded. */
+static bool vip_holders_leads_to_haproxy(const struct rule_context *ctx,
+					 const struct network_vip *vip)
+{
+	if (vip->frontends.count > 0)
+		return true;
+	if (ctx->cluster->service_count == 0)
+		return false;
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (same_text(path_hop(ctx->path, entry->vip)->name, vip->address))
+			return true;
+	}
+	return false;
+}
+
 /* A host has one problem. The first pass is for those that hold a VIP. */
 void rule_haproxy_down(struct rule_context *ctx)
 {
@@ -344,8 +361,9 @@ void rule_haproxy_down(struct rule_context *ctx)
 		const struct network_vip *vip = &network->vips[i % network->vip_count];
 		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
 			const struct network_member *m = &vip->members[k];
-			if (m->holds == (i < network->vip_count) && vip->frontends.count > 0 &&
-			    network_is_haproxy_down(m->host))
+			if (m->holds == (i < network->vip_count) &&
+			    network_is_haproxy_down(m->host) &&
+			    vip_holders_leads_to_haproxy(ctx, vip))
 				vip_holders_add_haproxy_down(ctx, vip, m);
 		}
 	}

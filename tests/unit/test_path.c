@@ -65,6 +65,7 @@ struct topology {
 	size_t holder; /* the node with the VIP */
 	bool in_group; /* the VIP is */
 	bool has_keepalived; /* it manages the VIP, and Pacemaker does not */
+	bool hides_conf; /* those hosts report no haproxy.cfg */
 	bool has_probes; /* one for each service, which fails if the service is down */
 	bool reports_binds;
 	bool renames_frontend; /* that of the damaged service is called otherwise */
@@ -264,7 +265,7 @@ static void add_keepalived(struct snapshot *snapshot, const struct topology *t, 
 		bytes_append_string(&lines, "state\tMASTER\tnone\t\t0\t\naddress\t192.0.2.5\n");
 	else if (!is_stopped)
 		bytes_append_string(&lines, "state\tBACKUP\tnone\t\t0\t\n");
-	for (size_t s = 0; s < t->service_count; s++) {
+	for (size_t s = 0; !t->hides_conf && s < t->service_count; s++) {
 		if (t->service != s || !is_hit(t, BACKEND_MISSING, n))
 			bytes_printf(&lines, "proxy\t%s\t\t\t0\t-1\nbind\t192.0.2.5\t%zu\n",
 				     frontend_name(t, s), 8000 + s);
@@ -404,6 +405,24 @@ static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 	}
 	for (size_t damage = INTACT + 1; damage < DAMAGE_COUNT; damage++)
 		assert_true(has_mattered[damage]);
+}
+
+static void a_hung_haproxy_is_critical_on_the_master_without_its_configuration(void **state)
+{
+	for (size_t node = 0; node < 2; node++) {
+		const struct topology t = { .node_count = 2,
+					    .service_count = 2,
+					    .has_keepalived = true,
+					    .hides_conf = true,
+					    .damage = HAPROXY_HUNG,
+					    .node = node };
+		struct built built = build(&t);
+		assert_int_equal(built.problems->verdict,
+				 node == t.holder ? SEVERITY_CRITICAL : SEVERITY_WARNING);
+		if (node == t.holder)
+			assert_int_equal(built.problems->items[0].id, PROBLEM_HAPROXY_DOWN);
+		built_done(&built);
+	}
 }
 
 static void a_stopped_vip_is_critical_if_no_haproxy_has_ever_responded(void **state)
@@ -801,6 +820,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_broken_hop_of_a_random_topology_is_the_root_cause),
 		cmocka_unit_test(the_outage_of_a_backend_is_timed_by_the_resource_behind_it),
+		cmocka_unit_test(
+			a_hung_haproxy_is_critical_on_the_master_without_its_configuration),
 		cmocka_unit_test(a_stopped_vip_is_critical_if_no_haproxy_has_ever_responded),
 		cmocka_unit_test(a_long_cycle_of_needs_is_solved),
 		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
