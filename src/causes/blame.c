@@ -399,7 +399,12 @@ static enum fit blame_fit(const struct suspects *s, const struct old_value *f)
 				       !blame_has_dead_unit(s)
 			       ? FIT_IF_RECENT
 			       : FIT_NONE;
-	if (s->cluster->cib == NULL || !old_values_is_in_effect(f, s->cluster->cib))
+	if (s->cluster->cib == NULL)
+		return FIT_NONE;
+	/* Ruling a constraint out is faster than searching the CIB for it. */
+	if (f->kind == OLD_VALUE_CONSTRAINT && (s->resource == NULL || !blame_can_misplace(s, f)))
+		return FIT_NONE;
+	if (!old_values_is_in_effect(f, s->cluster->cib))
 		return FIT_NONE;
 	if (blame_is_about_fencing(s->problem))
 		return blame_fit_fencing(s, f);
