@@ -19,6 +19,7 @@
 #include "engine/fleet.h"
 #include "growth/recorder.h"
 #include "growth/rounds.h"
+#include "sandbox/baseline.h"
 
 int holter_main(int argc, char **argv); /* main() of src/main.c */
 
@@ -45,6 +46,15 @@ struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct setti
 	if (!patient.once)
 		patient.interval_ms = (int64_t)3600 * 1000;
 	return count_real_fleet_new(loop, io, settings, simulation, &patient);
+}
+
+/* The same for baseline_is_fresh(): on a busy machine, a preview would copy the CIB again. */
+bool count_is_fresh(const struct baseline *baseline) __asm__("__wrap_baseline_is_fresh");
+
+bool count_is_fresh(const struct baseline *baseline)
+{
+	struct error ignored;
+	return !baseline_has_failed(baseline, &ignored);
 }
 
 static void count_mark(FILE *log, int status)
