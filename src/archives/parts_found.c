@@ -199,8 +199,7 @@ static const char *const words[WORD_COUNT] = {
 
 /* Maximum length of the text before an XML document; a log has no such document. */
 #define HEAD_MAX ((size_t)64 * 1024)
-/* The root element mostly fits in one piece, and all of a piece is decoded. */
-#define PIECE ((size_t)1024)
+#define PIECE    ((size_t)4096)
 
 /* crm_mon ends within this after the time in its output. */
 #define WRITTEN_MS   ((int64_t)5000)
