@@ -65,7 +65,7 @@ struct topology {
 	size_t holder; /* the node with the VIP */
 	bool in_group; /* the VIP is */
 	bool has_keepalived; /* it manages the VIP, and Pacemaker does not */
-	bool hides_conf; /* those hosts report no haproxy.cfg */
+	bool hides_conf; /* those hosts report neither haproxy.cfg nor its process */
 	bool has_probes; /* one for each service, which fails if the service is down */
 	bool reports_binds;
 	bool renames_frontend; /* that of the damaged service is called otherwise */
@@ -253,12 +253,13 @@ static void add_keepalived(struct snapshot *snapshot, const struct topology *t, 
 		t->damage == VRRP_IN_FAULT || (t->damage == KEEPALIVED_STOPPED && !is_stopped);
 	const bool is_master = n == t->holder ||
 			       (t->damage == TWO_MASTERS && n == (t->holder + 1) % t->node_count);
+	const char *process = is_hit(t, HAPROXY_STOPPED, n) ? "stopped" : "running";
 	struct bytes lines = { 0 };
 	bytes_printf(&lines,
 		     "host\t%s\t%s\t%s\t\t\n"
 		     "vrrp\tfront\teth0\t51\t100\t1000\t7\t1\t0\t0\nvip\t192.0.2.5\n",
 		     nodes[n], is_stopped ? "stopped" : "running",
-		     is_hit(t, HAPROXY_STOPPED, n) ? "stopped" : "running");
+		     t->hides_conf ? "unknown" : process);
 	if (is_in_fault)
 		bytes_append_string(&lines, "state\tFAULT\tinterface\t\t0\t\n");
 	else if (!is_stopped && is_master)
