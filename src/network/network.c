@@ -573,8 +573,8 @@ bool network_is_haproxy_down(const struct network_host *host)
 		return false;
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return host->haproxy->status.state == FETCH_FAILED;
-	/* A running process whose socket refuses holter may still serve. */
-	return host->facts->haproxy == PROCESS_RUNNING && snapshot_is_silent(host->haproxy);
+	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
+	return snapshot_is_silent(host->haproxy);
 }
 
 static bool network_is_agent_of(const char *agent, const char *unit)

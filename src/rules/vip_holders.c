@@ -338,31 +338,19 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 			service_path_find(ctx, PROBLEM_HAPROXY_CONF_INVALID, instance));
 }
 
-/* NULL if the service path has no service behind this VIP. */
-static const struct path_entry *vip_holders_find_entry(const struct rule_context *ctx,
-						       const struct network_vip *vip)
+/* Without haproxy.cfg, the service path assumes so if any HAProxy has responded. */
+static bool vip_holders_leads_to_haproxy(const struct rule_context *ctx,
+					 const struct network_vip *vip)
 {
+	if (vip->frontends.count > 0)
+		return true;
 	if (ctx->cluster->service_count == 0)
-		return NULL;
+		return false;
 	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
 		if (same_text(path_hop(ctx->path, entry->vip)->name, vip->address))
-			return entry;
+			return true;
 	}
-	return NULL;
-}
-
-/* A host that cannot read haproxy.cfg reports neither its frontends nor its process. The service path then goes by HAProxy's socket. */
-static bool vip_holders_lacks_haproxy(const struct rule_context *ctx, const struct network_vip *vip,
-				      const struct network_host *host)
-{
-	if (host->facts->haproxy != PROCESS_UNKNOWN)
-		return network_is_haproxy_down(host) &&
-		       (vip->frontends.count > 0 || vip_holders_find_entry(ctx, vip) != NULL);
-	const struct path_entry *entry = vip_holders_find_entry(ctx, vip);
-	if (entry == NULL || entry->haproxy == PATH_NONE)
-		return false;
-	const struct hop *hop = path_hop(ctx->path, entry->haproxy);
-	return hop->node == host->node && hop->fault == FAULT_NOT_RESPONDING && !hop->suspected;
+	return false;
 }
 
 /* A host has one problem. The first pass is for those that hold a VIP. */
@@ -374,7 +362,8 @@ void rule_haproxy_down(struct rule_context *ctx)
 		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
 			const struct network_member *m = &vip->members[k];
 			if (m->holds == (i < network->vip_count) &&
-			    vip_holders_lacks_haproxy(ctx, vip, m->host))
+			    network_is_haproxy_down(m->host) &&
+			    vip_holders_leads_to_haproxy(ctx, vip))
 				vip_holders_add_haproxy_down(ctx, vip, m);
 		}
 	}

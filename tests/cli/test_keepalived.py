@@ -190,6 +190,14 @@ class Pair(cli_case.Case):
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
         self.until(lambda: self.holter("snapshot", "--format=json"), "no response: the process is suspended")
 
+    def test_the_holder_hangs_and_no_haproxy_cfg_is_readable(self):
+        self.start()
+        for name in self.pids:
+            self.on(name, "rm /etc/haproxy/haproxy.cfg")
+        self.until_check(f"OK: .*VIP {VIP} on lb1")
+        self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
+        self.until(lambda: self.holter("check", "--timeout=5s"), f"CRITICAL: HAProxy is not responding on lb1: it holds VIP {VIP}")
+
     def test_a_host_reports_the_units_that_pacemaker_started_and_that_are_dead(self):
         self.on("lb1", "mkdir -p /run/systemd/units; cd /run/systemd; ln -s 1 units/invocation:web.service;"
                        "mkdir system; touch system/web.service; ln -s web.service system/www.service;"
