@@ -12,64 +12,39 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "collectors/collector.h"
+#include "collectors/source.h"
+#include "collectors/status_places.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 #include "parsers/pacemaker_doc.h"
 
-/* A status with more changes is parsed as a whole. */
+/* A status with more changes gets a new model. */
 #define CHANGED_MAX 64
 /* Each row that is replaced makes the model's arena larger: after this many, a status is parsed as a whole. */
 #define REPLACED_MAX 10000
+/* A new model shares its unchanged rows with the earlier ones, and keeps these alive: above this size, a status is parsed as a whole. */
+#define EARLIER_BYTES_MAX ((size_t)16 << 20)
 /* Bytes that are compared at once, at first: then 64, then 1. */
 #define PIECE ((size_t)4096)
 
-/* An element that can be parsed without the rest of its document. */
-enum element {
-	ELEMENT_UPDATE = 0,
-	ELEMENT_NODE,
-	ELEMENT_RESOURCE,
-	ELEMENT_HISTORY,
-	ELEMENT_COUNT,
-};
-
-static const struct {
-	const char *begin;
-	const char *end;
-	const char *before; /* the text before and after it in a document of its own */
-	const char *behind;
-} elements[ELEMENT_COUNT] = {
-	[ELEMENT_UPDATE] = { "<last_update ", "</last_update>", "<summary>", "</summary>" },
-	[ELEMENT_NODE] = { "<node ", "</node>", "<nodes>", "</nodes>" },
-	[ELEMENT_RESOURCE] = { "<resource ", "</resource>", "<resources>", "</resources>" },
-	[ELEMENT_HISTORY] = { "<resource_history ", "</resource_history>",
-			      "<node_history><node name=\"-\">", "</node></node_history>" },
-};
-
-/* The place of an element in the text, and its row in the model. */
-struct place {
-	size_t at;
-	enum element element;
-	uint32_t row;
-};
-
 /* An element that has changed in the next text. */
 struct changed {
-	const struct place *place;
+	const struct status_place *place;
 	const char *text;
 	size_t len;
-	size_t old_len;
 };
 
 struct next_status {
 	struct bytes text; /* of the last status */
 	struct section *section; /* NULL: there is none yet */
-	bool is_known; /* `places` are those of the present text */
+	enum { PLACES_UNSEARCHED, PLACES_KNOWN, PLACES_UNUSABLE } places_state;
 	struct pcmk_node *nodes;
 	struct pcmk_resource *resources;
 	struct pcmk_history *history;
 	struct pacemaker *model;
-	struct vec places; /* struct place, in the order of the text */
+	struct vec places; /* struct status_place, in the order of the text */
 	size_t replaced; /* rows since the last status that was parsed as a whole */
+	size_t earlier_bytes; /* of the sections that `section` keeps alive */
 	struct status_news news;
 	struct pacemaker_doc *doc; /* parses the changed elements; NULL: there were none yet */
 };
@@ -91,54 +66,6 @@ void next_status_free(struct next_status *status)
 	free(status);
 }
 
-static bool next_status_begins(const char *at, const char *end, const char *word)
-{
-	size_t len = strlen(word);
-	return (size_t)(end - at) >= len && memcmp(at, word, len) == 0;
-}
-
-/* The first leaf from this row on; the number of resources if there is none. */
-static uint32_t next_status_find_leaf(const struct pacemaker *model, size_t row)
-{
-	while (row < model->resource_count && !pcmk_is_leaf(&model->resources[row]))
-		row++;
-	return (uint32_t)row;
-}
-
-/* Finds the elements in the text. False if they are not exactly the rows of the model. */
-static bool next_status_find_places(struct next_status *status)
-{
-	const struct pacemaker *model = status->section->data.pacemaker;
-	const char *text = status->text.data;
-	const char *end = text + status->text.len;
-	uint32_t rows[ELEMENT_COUNT] = { [ELEMENT_RESOURCE] = next_status_find_leaf(model, 0) };
-	bool in_nodes = false;
-	status->places.count = 0;
-	for (const char *at = text; (at = memchr(at, '<', (size_t)(end - at))) != NULL; at++) {
-		enum element element = 0;
-		/* Most tags are operations, or the ends of resources and their histories. */
-		if (next_status_begins(at, end, "<op") || next_status_begins(at, end, "</r"))
-			continue;
-		if (next_status_begins(at, end, "<!"))
-			return false;
-		if (next_status_begins(at, end, "<nodes>") ||
-		    next_status_begins(at, end, "</nodes>"))
-			in_nodes = at[1] != '/';
-		while (element < ELEMENT_COUNT &&
-		       !next_status_begins(at, end, elements[element].begin))
-			element++;
-		if (element == ELEMENT_COUNT || (element == ELEMENT_NODE && !in_nodes))
-			continue;
-		VEC_ADD(&status->places, struct place, (size_t)(at - text), element,
-			rows[element]++);
-		if (element == ELEMENT_RESOURCE)
-			rows[element] = next_status_find_leaf(model, rows[element]);
-	}
-	return rows[ELEMENT_UPDATE] <= 1 && rows[ELEMENT_NODE] == model->node_count &&
-	       rows[ELEMENT_RESOURCE] == model->resource_count &&
-	       rows[ELEMENT_HISTORY] == model->history_count;
-}
-
 /* Copies the rows of the section, so that they can be replaced, before anybody has pointers to them. */
 static void next_status_own_rows(struct next_status *status)
 {
@@ -156,25 +83,6 @@ static void next_status_own_rows(struct next_status *status)
 	status->section->data.pacemaker = status->model;
 }
 
-/* The length of an element; 0: it does not end. */
-static size_t next_status_element_len(const char *at, const char *end, const char *close)
-{
-	char quote = '\0';
-	for (const char *s = at; s < end; s++) {
-		if (quote != '\0') {
-			quote = *s == quote ? '\0' : quote;
-		} else if (*s == '"' || *s == '\'') {
-			quote = *s;
-		} else if (*s == '>') {
-			if (s[-1] == '/')
-				return (size_t)(s + 1 - at);
-			const char *found = memmem(s, (size_t)(end - s), close, strlen(close));
-			return found == NULL ? 0 : (size_t)(found - at) + strlen(close);
-		}
-	}
-	return 0;
-}
-
 /* The number of bytes that are the same at the start of both texts. */
 static size_t next_status_common_len(const char *a, size_t a_len, const char *b, size_t b_len)
 {
@@ -188,9 +96,10 @@ static size_t next_status_common_len(const char *a, size_t a_len, const char *b,
 }
 
 /* The last place at or before this byte, or NULL. */
-static const struct place *next_status_find_place(const struct next_status *status, size_t at)
+static const struct status_place *next_status_find_place(const struct next_status *status,
+							 size_t at)
 {
-	const struct place *places = status->places.items;
+	const struct status_place *places = status->places.items;
 	size_t low = 0;
 	size_t high = status->places.count;
 	while (low < high) {
@@ -201,16 +110,6 @@ static const struct place *next_status_find_place(const struct next_status *stat
 			high = middle;
 	}
 	return low == 0 ? NULL : &places[low - 1];
-}
-
-/* A character beyond ASCII can change how the whole text is decoded. */
-static bool next_status_is_plain(const char *text, size_t len)
-{
-	for (size_t i = 0; i < len; i++) {
-		if (text[i] != '\n' && text[i] != '\t' && (text[i] < ' ' || text[i] > '~'))
-			return false;
-	}
-	return true;
 }
 
 /* Finds the elements that have changed. False if there are too many, or if something else has changed. */
@@ -226,24 +125,19 @@ static bool next_status_find_changed(const struct next_status *status, const cha
 			next_status_common_len(old + at, old_len - at, text + next, len - next);
 		if (at + same == old_len && next + same == len)
 			return true;
-		const struct place *place = next_status_find_place(status, at + same);
+		const struct status_place *place = next_status_find_place(status, at + same);
 		if (*count == CHANGED_MAX || place == NULL || place->at < at)
 			return false;
-		const char *close = elements[place->element].end;
+		if (at + same >= place->at + place->len)
+			return false;
 		const char *is = text + next + (place->at - at);
-		struct changed one = {
-			.place = place,
-			.text = is,
-			.len = next_status_element_len(is, text + len, close),
-			.old_len = next_status_element_len(old + place->at, old + old_len, close),
+		const struct changed one = {
+			place, is, status_places_measure(place->element, is, text + len)
 		};
-		if (at + same < place->at + strlen(elements[place->element].begin) ||
-		    at + same >= place->at + one.old_len || one.len == 0 ||
-		    !next_status_is_plain(is, one.len) ||
-		    !next_status_is_plain(old + place->at, one.old_len))
+		if (one.len == 0)
 			return false;
 		changed[*count] = one;
-		at = place->at + one.old_len;
+		at = place->at + place->len;
 		next = (size_t)(is - text) + one.len;
 	}
 }
@@ -274,12 +168,9 @@ static const struct pacemaker *next_status_parse(struct next_status *status,
 	struct error ignored;
 	struct bytes text = { 0 };
 	bytes_append_string(&text, "<pacemaker-result>");
-	for (size_t i = 0; i < count; i++) {
-		const struct place *place = changed[i].place;
-		bytes_append_string(&text, elements[place->element].before);
-		bytes_append(&text, changed[i].text, changed[i].len);
-		bytes_append_string(&text, elements[place->element].behind);
-	}
+	for (size_t i = 0; i < count; i++)
+		status_places_wrap(changed[i].place->element, changed[i].text, changed[i].len,
+				   &text);
 	bytes_append_string(&text, "</pacemaker-result>");
 	if (status->doc == NULL)
 		status->doc = pacemaker_doc_new(status->section->arena, source->zone);
@@ -303,20 +194,20 @@ static bool next_status_is_container(const struct next_status *status, size_t ro
 static bool next_status_row_fits(const struct next_status *status, const struct changed *one,
 				 const struct pacemaker *model, size_t row)
 {
-	const struct place *place = one->place;
+	const struct status_place *place = one->place;
 	switch (place->element) {
-	case ELEMENT_NODE:
+	case STATUS_NODE:
 		return row < model->node_count &&
-		       next_status_is_same_node(status->text.data + place->at, one->old_len,
+		       next_status_is_same_node(status->text.data + place->at, place->len,
 						one->text, one->len);
 	/* Without a history, a change of a resource's nodes is an event. The ids of a bundle's containers identify its nodes. */
-	case ELEMENT_RESOURCE:
+	case STATUS_RESOURCE:
 		return row < model->resource_count && status->model->has_history == TRI_TRUE &&
 		       (!next_status_is_container(status, place->row) ||
 			same_text(model->resources[row].id, status->resources[place->row].id));
-	case ELEMENT_HISTORY: return row < model->history_count;
-	case ELEMENT_UPDATE:
-	case ELEMENT_COUNT: break;
+	case STATUS_HISTORY: return row < model->history_count;
+	case STATUS_UPDATE:
+	case STATUS_ELEMENT_COUNT: break;
 	}
 	return true;
 }
@@ -325,15 +216,15 @@ static bool next_status_row_fits(const struct next_status *status, const struct 
 static bool next_status_rows_fit(const struct next_status *status, const struct changed *changed,
 				 size_t count, const struct pacemaker *model)
 {
-	size_t rows[ELEMENT_COUNT] = { 0 };
+	size_t rows[STATUS_ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		enum element element = changed[i].place->element;
+		enum status_element element = changed[i].place->element;
 		if (!next_status_row_fits(status, &changed[i], model, rows[element]++))
 			return false;
 	}
-	return rows[ELEMENT_NODE] == model->node_count &&
-	       rows[ELEMENT_RESOURCE] == model->resource_count &&
-	       rows[ELEMENT_HISTORY] == model->history_count;
+	return rows[STATUS_NODE] == model->node_count &&
+	       rows[STATUS_RESOURCE] == model->resource_count &&
+	       rows[STATUS_HISTORY] == model->history_count;
 }
 
 /* Keeps the values that relate the row to the rows around it. */
@@ -352,31 +243,31 @@ static void next_status_replace_resource(struct next_status *status, struct pcmk
 static void next_status_replace_rows(struct next_status *status, const struct changed *changed,
 				     size_t count, const struct pacemaker *model)
 {
-	size_t rows[ELEMENT_COUNT] = { 0 };
+	size_t rows[STATUS_ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		const struct place *place = changed[i].place;
+		const struct status_place *place = changed[i].place;
 		size_t row = rows[place->element]++;
 		switch (place->element) {
-		case ELEMENT_UPDATE:
+		case STATUS_UPDATE:
 			status->model->summary.last_update = model->summary.last_update;
 			break;
-		case ELEMENT_NODE:
+		case STATUS_NODE:
 			status->nodes[place->row].resources_running =
 				model->nodes[row].resources_running;
 			break;
-		case ELEMENT_RESOURCE:
+		case STATUS_RESOURCE:
 			next_status_replace_resource(status, &status->resources[place->row],
 						     &model->resources[row]);
 			status->news.resources = true;
 			break;
-		case ELEMENT_HISTORY: {
+		case STATUS_HISTORY: {
 			const char *node = status->history[place->row].node;
 			status->history[place->row] = model->history[row];
 			status->history[place->row].node = node;
 			VEC_PUSH(&status->news.histories, uint32_t, place->row);
 			break;
 		}
-		case ELEMENT_COUNT: break;
+		case STATUS_ELEMENT_COUNT: break;
 		}
 	}
 	status->replaced += count;
@@ -388,11 +279,11 @@ static void next_status_move_places(struct next_status *status, const struct cha
 {
 	size_t moved = 0;
 	size_t next = 0;
-	VEC_FOREACH (struct place, place, &status->places) {
+	VEC_FOREACH (struct status_place, place, &status->places) {
 		place->at += moved;
 		if (next < count && changed[next].place == place) {
-			moved += changed[next].len - changed[next].old_len;
-			next++;
+			moved += changed[next].len - place->len;
+			place->len = changed[next++].len;
 		}
 	}
 }
@@ -403,7 +294,7 @@ static void next_status_keep_text(struct next_status *status, const struct chang
 {
 	bool same_places = true;
 	for (size_t i = 0; i < count; i++)
-		same_places = same_places && changed[i].len == changed[i].old_len;
+		same_places = same_places && changed[i].len == changed[i].place->len;
 	for (size_t i = 0; same_places && i < count; i++)
 		memcpy(status->text.data + changed[i].place->at, changed[i].text, changed[i].len);
 	if (same_places)
@@ -413,20 +304,26 @@ static void next_status_keep_text(struct next_status *status, const struct chang
 	bytes_append(&status->text, text, len);
 }
 
-/* Reads only the changes of a status. False if it must be parsed as a whole. */
+/* Whether the rows of the last status can be used for the next one. */
+static bool next_status_can_continue(struct next_status *status)
+{
+	if (status->section == NULL || status->replaced > REPLACED_MAX)
+		return false;
+	if (status->places_state == PLACES_UNSEARCHED) {
+		const bool found =
+			status_places_find(status->text.data, status->text.len, &status->places) &&
+			status_places_number(&status->places, status->model);
+		status->places_state = found ? PLACES_KNOWN : PLACES_UNUSABLE;
+	}
+	return status->places_state == PLACES_KNOWN;
+}
+
+/* Changes the model in place. False if rows were added or removed, or anything else has changed. */
 static bool next_status_apply_changes(struct next_status *status, const struct source *source,
 				      const char *text, size_t len)
 {
 	struct changed changed[CHANGED_MAX];
 	size_t count;
-	if (status->section == NULL || status->replaced > REPLACED_MAX)
-		return false;
-	if (!status->is_known) {
-		if (status->section->data.pacemaker->grouped_by_node == TRI_TRUE ||
-		    !next_status_find_places(status))
-			return false;
-		status->is_known = true;
-	}
 	if (!next_status_find_changed(status, text, len, changed, &count))
 		return false;
 	if (count == 0)
@@ -439,6 +336,60 @@ static bool next_status_apply_changes(struct next_status *status, const struct s
 	return true;
 }
 
+/* Takes over the section of a text. */
+static void next_status_set_section(struct next_status *status, struct section *section,
+				    const char *text, size_t len)
+{
+	section_unref(status->section);
+	status->section = section;
+	next_status_own_rows(status);
+	status->replaced = 0;
+	status->news.whole = true;
+	bytes_reset(&status->text);
+	bytes_append(&status->text, text, len);
+}
+
+/* Parses a text without the resources and histories that the last status has, too. NULL: it must be parsed as a whole. */
+static struct section *next_status_parse_abridged(const struct next_status *status,
+						  const struct source *source, const char *text,
+						  size_t len, struct vec *places)
+{
+	const struct status_index earlier = { status->text.data, &status->places };
+	struct source from = *source;
+	struct bytes abridged = { 0 };
+	struct section *section = NULL;
+	from.earlier = status->model;
+	if (status_places_abridge(&earlier, text, len, places, &abridged))
+		section = collector_parse(collector_for(SECTION_PACEMAKER), &from, abridged.data,
+					  abridged.len, NULL, NULL);
+	bytes_done(&abridged);
+	if (section != NULL && status_places_number(places, section->data.pacemaker))
+		return section;
+	section_unref(section);
+	return NULL;
+}
+
+/* Makes a new model that shares the unchanged rows with the last one. False if the text must be parsed as a whole. */
+static bool next_status_share_rows(struct next_status *status, const struct source *source,
+				   const char *text, size_t len)
+{
+	const size_t earlier_bytes = status->earlier_bytes + arena_size(status->section->arena);
+	if (earlier_bytes > EARLIER_BYTES_MAX)
+		return false;
+	struct vec places = { 0 };
+	struct section *section = next_status_parse_abridged(status, source, text, len, &places);
+	if (section == NULL) {
+		vec_done(&places);
+		return false;
+	}
+	section->beside = section_ref(status->section);
+	next_status_set_section(status, section, text, len);
+	status->earlier_bytes = earlier_bytes;
+	vec_done(&status->places);
+	status->places = places;
+	return true;
+}
+
 struct section *next_status_read(struct next_status *status, const struct source *source,
 				 const char *text, size_t len, struct error *err)
 {
@@ -446,20 +397,17 @@ struct section *next_status_read(struct next_status *status, const struct source
 	status->news.resources = false;
 	status->news.renamed = false;
 	status->news.histories.count = 0;
-	if (next_status_apply_changes(status, source, text, len))
+	if (next_status_can_continue(status) &&
+	    (next_status_apply_changes(status, source, text, len) ||
+	     next_status_share_rows(status, source, text, len)))
 		return status->section;
 	struct section *section =
 		collector_parse(collector_for(SECTION_PACEMAKER), source, text, len, NULL, err);
 	if (section == NULL)
 		return NULL;
-	section_unref(status->section);
-	status->section = section;
-	next_status_own_rows(status);
-	status->is_known = false;
-	status->replaced = 0;
-	status->news.whole = true;
-	bytes_reset(&status->text);
-	bytes_append(&status->text, text, len);
+	next_status_set_section(status, section, text, len);
+	status->earlier_bytes = 0;
+	status->places_state = PLACES_UNSEARCHED;
 	return section;
 }
 

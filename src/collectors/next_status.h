@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Reads the statuses of a recording, one after the other. Most differ from the one before in a few elements: only these are parsed, and
- * their rows in the model are replaced. */
+ * their rows in the model are replaced. After any other change, a new model shares the unchanged resources and histories. */
 
 #pragma once
 

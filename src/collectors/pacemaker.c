@@ -334,6 +334,7 @@ static void *pacemaker_begin(const struct source *source)
 	}
 	parser->arena = arena_new();
 	parser->doc = pacemaker_doc_new(parser->arena, zone);
+	pacemaker_doc_set_earlier(parser->doc, source->earlier);
 	return parser;
 }
 

@@ -70,6 +70,8 @@ struct source {
 	bool exports; /* metrics are written of the answer: what only these tell is read, too */
 	const struct section *
 		last; /* its last answer, borrowed, for what the next one may leave out; NULL: none */
+	const struct pacemaker
+		*earlier; /* FILE: the model that an abridged status refers to; else NULL */
 	int dialect; /* which of the collector's ways of asking; 0 at first (collector.h) */
 	const struct zone *zone; /* FILE and EXEC: of times without one; NULL: not known */
 	const char *off_reason; /* OFF: why, or NULL: it was told so */

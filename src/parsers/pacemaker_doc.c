@@ -190,6 +190,7 @@ struct pacemaker_doc {
 	struct pacemaker_attrs attrs;
 	struct pacemaker_tree tree;
 	struct pacemaker *model;
+	const struct pacemaker *earlier; /* or NULL */
 	struct pacemaker_verdict verdict;
 	struct stamp daemon_time; /* of <pacemakerd>, which names its zone */
 	size_t depth; /* elements that are open */
@@ -411,10 +412,53 @@ static const char *pacemaker_doc_missing_name(struct pacemaker_doc *doc, int wor
 	return NULL;
 }
 
+static void pacemaker_doc_keep_resource(struct pacemaker_doc *doc, size_t row)
+{
+	struct pcmk_resource *r = vec_push(&doc->tree.resources, sizeof(*r));
+	*r = doc->earlier->resources[row];
+	r->parent = -1;
+	r->depth = 0;
+	r->instance = -1;
+	place(&doc->tree, r);
+	doc->tree.names.count = 0;
+}
+
+static void pacemaker_doc_keep_history(struct pacemaker_doc *doc, size_t row)
+{
+	struct pcmk_history *history = vec_push(&doc->history, sizeof(*history));
+	*history = doc->earlier->history[row];
+	history->node = doc->here;
+}
+
+/* Adds the rows of the earlier model that the current element refers to. */
+static bool pacemaker_doc_keep_rows(struct pacemaker_doc *doc, int word, struct error *err)
+{
+	const bool has_resources = word == W_KEPT_RESOURCES;
+	const int64_t first = attr_int(&doc->attrs, W_FIRST);
+	const int64_t end = first + attr_int(&doc->attrs, W_NUMBER);
+	bool fits = doc->part == W_NODE_HISTORY && doc->depth == DEPTH_OF_NODE &&
+		    end <= (int64_t)doc->earlier->history_count;
+	if (has_resources)
+		fits = doc->part == W_RESOURCES && doc->depth >= 2 &&
+		       end <= (int64_t)doc->earlier->resource_count;
+	if (!fits || first < 0)
+		return error_set(err, "the status is malformed: a row is misplaced");
+	for (int64_t row = first; row < end; row++) {
+		if (has_resources)
+			pacemaker_doc_keep_resource(doc, (size_t)row);
+		else
+			pacemaker_doc_keep_history(doc, (size_t)row);
+	}
+	return true;
+}
+
 static bool on_start(void *user, int word, const char *name, struct error *err)
 {
 	struct pacemaker_doc *doc = user;
 	if (doc->depth == 0 && !root_start(doc, word, name, err))
+		return false;
+	if ((word == W_KEPT_RESOURCES || word == W_KEPT_HISTORY) && doc->earlier != NULL &&
+	    !pacemaker_doc_keep_rows(doc, word, err))
 		return false;
 	if (doc->depth == 1)
 		part_start(doc, word);
@@ -513,6 +557,11 @@ void pacemaker_doc_free(struct pacemaker_doc *doc)
 	xml_reader_free(doc->reader);
 	pacemaker_doc_done(doc);
 	free(doc);
+}
+
+void pacemaker_doc_set_earlier(struct pacemaker_doc *doc, const struct pacemaker *earlier)
+{
+	doc->earlier = earlier;
 }
 
 bool pacemaker_doc_feed(struct pacemaker_doc *doc, const char *data, size_t len, struct error *err)

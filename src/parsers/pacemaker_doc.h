@@ -35,6 +35,10 @@ struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *
 void pacemaker_doc_restart(struct pacemaker_doc *doc, struct arena *arena, const struct zone *zone);
 void pacemaker_doc_free(struct pacemaker_doc *doc); /* NULL is fine */
 
+/* Lets the document refer to primitives and histories of an earlier model, which must outlive the new one:
+ * <holter-kept-resources first="ROW" number="COUNT"/> and <holter-kept-history …/> stand for their elements. `earlier` may be NULL. */
+void pacemaker_doc_set_earlier(struct pacemaker_doc *doc, const struct pacemaker *earlier);
+
 /* Reads a piece of any size. False with `err` where this is no crm_mon document. */
 bool pacemaker_doc_feed(struct pacemaker_doc *doc, const char *data, size_t len, struct error *err);
 

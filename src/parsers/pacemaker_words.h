@@ -5,6 +5,9 @@
 
 #pragma once
 
+/* The prefix of two elements that are not crm_mon's: see pacemaker_doc_set_earlier(). */
+#define PACEMAKER_KEPT "holter-kept-"
+
 #define PACEMAKER_WORDS(X) \
 	X(ACTION, "action") \
 	X(ACTIVE, "active") \
@@ -48,6 +51,7 @@
 	X(FENCE_EVENT, "fence_event") \
 	X(FENCE_HISTORY, "fence_history") \
 	X(FENCING_ENABLED, "fencing-enabled") \
+	X(FIRST, "first") \
 	X(GROUP, "group") \
 	X(HEALTH, "health") \
 	X(ID, "id") \
@@ -55,6 +59,8 @@
 	X(IMAGE, "image") \
 	X(INTERVAL, "interval") \
 	X(IS_DC, "is_dc") \
+	X(KEPT_HISTORY, PACEMAKER_KEPT "history") \
+	X(KEPT_RESOURCES, PACEMAKER_KEPT "resources") \
 	X(LAST_CHANGE, "last_change") \
 	X(LAST_FAILURE, "last-failure") \
 	X(LAST_GRANTED, "last-granted") \
