@@ -294,7 +294,7 @@ bool join_unjoined(struct cluster_join *join)
 		u->unaddressed += address == NULL || address[0] == '\0';
 		if (!u->more)
 			name_unjoined(join, u, join->cursor - 1);
-		u->addresses += has_address(address == NULL ? proxy->row->name : address);
+		u->addresses += proxy->has_address;
 	}
 	if (join->cursor < join->proxy_count)
 		return true;

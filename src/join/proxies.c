@@ -50,14 +50,20 @@ static const struct cluster_alias *find_alias(const struct cluster_join *join,
 	return any;
 }
 
-static size_t find_address(const struct cluster_join *join, const char *host)
+/* Places a server by the host in its address or name. `is_name`: the host may be the name of a node, too. */
+static size_t proxies_find_host(const struct cluster_join *join, struct cluster_proxy *server,
+				const char *host, bool is_name)
 {
 	char key[ADDRESS_KEY_SIZE];
 	if (!address_key(host, key))
-		return CLUSTER_NONE;
-	if (address_key_is_local(key))
-		return join->instance_node;
-	return join_node_of_address(join, key);
+		return is_name ? name_index_find(&join->node_names, host) : CLUSTER_NONE;
+	server->has_address = !address_key_is_local(key);
+	const size_t node =
+		server->has_address ? join_node_of_address(join, key) : join->instance_node;
+	if (node != CLUSTER_NONE || !is_name)
+		return node;
+	/* An address has no domain to cut off. */
+	return name_index_find_full(&join->node_names, host);
 }
 
 /* The node that a server is called like. Those of many backends are called the same. */
@@ -71,8 +77,9 @@ static size_t find_name(struct cluster_join *join, const char *name)
 	return node;
 }
 
-static size_t place(struct cluster_join *join, const struct hap_row *row)
+static size_t place(struct cluster_join *join, struct cluster_proxy *server)
 {
+	const struct hap_row *row = server->row;
 	if (join->alias_count > 0) {
 		const struct cluster_alias *alias = find_alias(join, row);
 		if (alias != NULL)
@@ -83,15 +90,12 @@ static size_t place(struct cluster_join *join, const struct hap_row *row)
 		return node;
 
 	char host[NAMES_MAX];
-	if (address_host(row->texts[HAP_ADDR], host, sizeof(host))) {
-		node = find_address(join, host);
-		if (node == CLUSTER_NONE)
-			node = name_index_find(&join->node_names, host);
-	} else if (address_host(row->name, host, sizeof(host))) {
-		/* No address is told, but many call a server by its own: "10.0.0.5:8080". */
-		node = find_address(join, host);
-	}
-	return node;
+	if (address_host(row->texts[HAP_ADDR], host, sizeof(host)))
+		return proxies_find_host(join, server, host, true);
+	/* No address is told, but many call a server by its own: "10.0.0.5:8080". */
+	if (address_host(row->name, host, sizeof(host)))
+		return proxies_find_host(join, server, host, false);
+	return CLUSTER_NONE;
 }
 
 /* The state of a server. Both answers have the servers in one order; where some came or went between them, they are
@@ -130,7 +134,7 @@ static void add_server(struct cluster_join *join, const struct hap_row *row, siz
 	run->spare += join->proxies[at].spare;
 
 	join->proxies[at].state = find_state(join, row);
-	size_t node = place(join, row);
+	size_t node = place(join, &join->proxies[at]);
 	join->proxies[at].node = node;
 	if (node == CLUSTER_NONE)
 		return;
