@@ -369,6 +369,19 @@ static struct section *next_status_parse_abridged(const struct next_status *stat
 	return NULL;
 }
 
+static void next_status_list_histories(struct next_status *status, const struct vec *places,
+				       const struct pacemaker *now)
+{
+	VEC_FOREACH (const struct status_place, place, places) {
+		if (place->element != STATUS_HISTORY)
+			continue;
+		if (place->earlier_row == STATUS_NO_ROW ||
+		    !same_or_none(status->history[place->earlier_row].node,
+				  now->history[place->row].node))
+			VEC_PUSH(&status->news.histories, uint32_t, place->row);
+	}
+}
+
 /* Makes a new model that shares the unchanged rows with the last one. False if the text must be parsed as a whole. */
 static bool next_status_share_rows(struct next_status *status, const struct source *source,
 				   const char *text, size_t len)
@@ -382,6 +395,7 @@ static bool next_status_share_rows(struct next_status *status, const struct sour
 		vec_done(&places);
 		return false;
 	}
+	next_status_list_histories(status, &places, section->data.pacemaker);
 	section->beside = section_ref(status->section);
 	next_status_set_section(status, section, text, len);
 	status->earlier_bytes = earlier_bytes;
@@ -394,6 +408,7 @@ struct section *next_status_read(struct next_status *status, const struct source
 				 const char *text, size_t len, struct error *err)
 {
 	status->news.whole = false;
+	status->news.all_histories = false;
 	status->news.resources = false;
 	status->news.renamed = false;
 	status->news.histories.count = 0;
@@ -406,6 +421,7 @@ struct section *next_status_read(struct next_status *status, const struct source
 	if (section == NULL)
 		return NULL;
 	next_status_set_section(status, section, text, len);
+	status->news.all_histories = true;
 	status->earlier_bytes = 0;
 	status->places_state = PLACES_UNSEARCHED;
 	return section;

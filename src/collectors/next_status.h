@@ -19,9 +19,10 @@ struct source;
 
 /* The changes in a status. */
 struct status_news {
-	bool whole; /* anything; else only the following */
+	bool whole; /* the model is a new one, and anything but its history may have changed */
+	bool all_histories; /* else only the following */
 	struct vec histories; /* uint32_t: these rows of the model's history */
-	bool resources; /* some of the model's resources */
+	bool resources; /* some of the model's resources, in place */
 	bool renamed; /* one of these has another id */
 };
 

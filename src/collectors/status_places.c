@@ -191,6 +191,7 @@ static const char *status_places_add(struct place_finder *finder, enum status_el
 			last->len = 0;
 	}
 	place.len = old != NULL ? old->len : status_places_measure(element, at, finder->end);
+	place.earlier_row = old != NULL ? old->row : STATUS_NO_ROW;
 	VEC_PUSH(finder->places, struct status_place, place);
 	if (old == NULL)
 		return at + 1;

@@ -28,7 +28,10 @@ struct status_place {
 	size_t len; /* 0: the element cannot be handled alone */
 	enum status_element element;
 	uint32_t row; /* in the model; set by status_places_number() */
+	uint32_t earlier_row; /* with the same text in the earlier status; or STATUS_NO_ROW */
 };
+
+#define STATUS_NO_ROW UINT32_MAX
 
 /* A status that was read. */
 struct status_index {

@@ -423,9 +423,9 @@ static void state_read_operations(struct state_reader *r, const struct pacemaker
 				  const struct status_news *news)
 {
 	const uint32_t *histories = news->histories.items;
-	bool all = news->whole || r->gap_ms <= 0;
+	const bool all = news->all_histories || r->gap_ms <= 0;
 	/* Failures have a reason, and are listed even without a history, for example if a node is about to be fenced. */
-	for (size_t i = 0; all && i < now->failure_count; i++) {
+	for (size_t i = 0; (all || news->whole) && i < now->failure_count; i++) {
 		const struct pcmk_failure *f = &now->failures[i];
 		const struct pcmk_operation failed = { .task = f->task,
 						       .last_change = f->last_change,
@@ -769,6 +769,9 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		r->watcher->take(r->watcher->user, source, section,
 				 last->status == NULL ? NULL : next_status_news(last->status));
 	if (document->form == PAST_STATUS && pcmk_is_starting(section->data.pacemaker)) {
+		/* The next status must be compared with the last one that was used. */
+		next_status_free(last->status);
+		last->status = NULL;
 		section_unref(section);
 		return true;
 	}
