@@ -345,6 +345,9 @@ static void text_add_again(const struct plan *plan, const struct preview *previe
 {
 	const struct interruption *again = preview->again.items;
 	char text[LINE_SIZE];
+	if (preview->back_skipped)
+		text_add(plan, lines, SEVERITY_INFO,
+			 "  downtime during the undo is unknown: too many actions to simulate");
 	for (size_t i = 0; i < preview->again.count && i < NAMED; i++)
 		text_add(plan, lines, SEVERITY_INFO, "  during the undo, %s",
 			 interruption_words(&again[i], text, sizeof(text)));

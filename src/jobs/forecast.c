@@ -40,6 +40,7 @@ struct job_forecast {
 	const char *node;
 	struct plan *plan;
 	bool returning; /* the preview includes the node's return */
+	bool return_skipped; /* simulating the return of some node would take too long */
 	struct preview_job *job;
 	struct vec warnings; /* of const char * */
 	struct vec sums; /* of struct sum */
@@ -184,6 +185,8 @@ static void job_forecast_on_preview(void *user, struct preview *preview)
 	f->job = NULL;
 	preview_judge(preview, f->plan, engine_cluster(f->options.engine));
 	bool again = !f->returning && preview->ok && f->options.returns;
+	f->return_skipped = f->return_skipped || (again && preview->back_skipped);
+	again = again && !f->return_skipped;
 	if (!f->returning)
 		job_forecast_report_preview(f, preview);
 	if (!again)
@@ -261,6 +264,8 @@ const char *job_forecast_total(const struct job_forecast *f, struct arena *arena
 {
 	const char *text = NULL;
 	size_t count = f->sums.count;
+	if (f->return_skipped)
+		return "unknown (too many actions to simulate)";
 	if (count == 0)
 		return NULL;
 	struct sum *sums = arena_copy(arena, f->sums.items, count, sizeof(*sums));

@@ -311,13 +311,18 @@ static bool check_copy(struct preview_job *job, struct error *err)
 	return job->check != NULL;
 }
 
-/* Asks what follows after all steps. The same run makes what the way back begins with. */
+/* A stop, a start and a monitor. */
+#define ACTIONS_PER_MOVE 3
+
+/* Asks what follows after all steps. The same run makes what the way back begins with, unless that could delay the answer. */
 static bool ask_for_end(struct preview_job *job, struct error *err)
 {
 	const char *reason;
+	const size_t most_actions = job->hastens ? 0 : job->preview->began.count * ACTIONS_PER_MOVE;
 	job->undo = plan_undo(job->plan, job->plan->steps.count, job->preview->arena,
 			      &job->undo_count, &reason);
-	job->settles = job->undo != NULL && !job->plan->supposed && is_here(job);
+	job->settles = job->undo != NULL && !job->plan->supposed && is_here(job) &&
+		       sandbox_settles_quickly(job->sandbox, most_actions);
 	return check_copy(job, err) && ask_scheduler(job, STAGE_END, err);
 }
 
@@ -334,14 +339,28 @@ static bool moves(const struct preview *preview)
 	return false;
 }
 
+/* The actions that the scheduler has listed last, without pseudo-actions; 0 if that is unknown. */
+static size_t preview_count_last_actions(const struct preview *preview)
+{
+	const struct transition *const *last = vec_last(&preview->transitions, sizeof(*last));
+	size_t count = 0;
+	for (size_t i = 0; *last != NULL && i < (*last)->count; i++)
+		count += !(*last)->actions[i].joins;
+	return count;
+}
+
 /* Begins to find out whether what moves comes back, and is interrupted once more, when the plan is undone. False: there is nothing to
- * find out. */
+ * find out, or it would take too long. */
 static bool look_back(struct preview_job *job)
 {
 	struct tool *tool = sandbox_tool(job->sandbox);
 	struct arena *arena = job->preview->arena;
 	struct error err;
 	if (job->undo == NULL || job->plan->supposed || !moves(job->preview))
+		return false;
+	job->preview->back_skipped =
+		!sandbox_settles_quickly(job->sandbox, preview_count_last_actions(job->preview));
+	if (job->preview->back_skipped)
 		return false;
 	job->argv[0] = "crm_simulate";
 	job->argv[1] = "--simulate";

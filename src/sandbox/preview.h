@@ -91,6 +91,7 @@ struct preview {
 		transitions; /* of const struct transition *: what follows, one after the other */
 	const struct transition *
 		back; /* what follows when it is undone afterwards; NULL: that is not known, or nothing moves */
+	bool back_skipped; /* `back` is NULL because it would take crm_simulate too long */
 	struct vec others; /* struct other_node: the same plan for other nodes */
 	struct durations durations; /* as the CIB has them */
 	struct forecast forecast; /* by preview_judge(), too */

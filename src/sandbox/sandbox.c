@@ -30,6 +30,7 @@ struct sandbox {
 	char *cib_path;
 	struct tool tool;
 	struct xml_edit *cib;
+	size_t cib_bytes; /* on disk */
 	sandbox_adapt_fn adapt;
 	void *adapt_user;
 	struct fenced fenced;
@@ -114,8 +115,18 @@ static bool write_cib(struct sandbox *sandbox, const struct xml_edit *cib, struc
 	struct bytes text = { 0 };
 	xml_edit_write(cib, &text);
 	bool ok = folder_write(sandbox->folder, TOOL_CIB, text.data, text.len, err);
+	if (ok)
+		sandbox->cib_bytes = text.len;
 	bytes_done(&text);
 	return ok;
+}
+
+/* To simulate an action, crm_simulate copies the whole CIB. That takes 2.1.5 about 0.1s per MB, so these are 5s. */
+#define SIMULATED_BYTES_MAX ((uint64_t)50 << 20)
+
+bool sandbox_settles_quickly(const struct sandbox *sandbox, size_t actions)
+{
+	return (uint64_t)actions * sandbox->cib_bytes <= SIMULATED_BYTES_MAX;
 }
 
 bool sandbox_save(struct sandbox *sandbox, struct error *err)

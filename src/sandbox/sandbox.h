@@ -92,6 +92,9 @@ bool sandbox_inject(struct sandbox *sandbox, const struct sandbox_injection *inj
 #define SANDBOX_RUNS_MAX 6
 bool sandbox_settle(struct sandbox *sandbox, sandbox_done_fn done, void *user, struct error *err);
 
+/* Whether crm_simulate can carry out this many actions on the CIB within a few seconds. Only listing them is always quick. */
+bool sandbox_settles_quickly(const struct sandbox *sandbox, size_t actions);
+
 /* What its scheduler has fenced since the start, for the source that reads its CIB. It lives as long as the sandbox. */
 const struct fenced *sandbox_fenced(const struct sandbox *sandbox);
 

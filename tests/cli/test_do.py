@@ -278,6 +278,17 @@ class Interruption(Do):
         self.assertNotIn("move database", run("do", "standby", "node2", *options).stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+    def test_the_undo_is_simulated_only_if_that_is_quick(self):
+        """The cost is the CIB's size times the number of actions, so long descriptions stand in for hundreds of resources."""
+        with open(os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "cib.xml"), encoding="utf-8") as file:
+            self.put("cib.xml", file.read().replace("<primitive ", f'<primitive description="{"x" * 600000}" '))
+        options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
+        shown = run("do", "standby", "node3", *options).stdout
+        self.assertIn("\n  downtime during the undo is unknown: too many actions to simulate\nEffects", shown)
+        self.assertIn("moves from node3", shown)
+        self.assertIn("\nTotal downtime: unknown (too many actions to simulate)\n", run("job", "patch", "node3", *options).stdout)
+
+    @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_another_node_that_interrupts_less_is_named(self):
         """What runs on node3 has to leave it for the web server, and what runs on node1 has not."""
         with open(os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "cib.xml"), encoding="utf-8") as file:
