@@ -122,7 +122,10 @@ def restored(lab, *commands):
     try:
         yield
     finally:
-        for command in commands:
+        for number, command in enumerate(commands):
+            # The commands before it can start a resource: see README.md.
+            if number > 0 and command.startswith("crm_resource --cleanup"):
+                lab.wait("stable")
             lab.run("node1", *shlex.split(command))
         lab.wait("stable")
 

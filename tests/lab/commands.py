@@ -4,6 +4,7 @@
 taken back as the journal says and seen again, or shown as what cannot be taken back. The table itself says which there
 are."""
 
+import contextlib
 import glob
 import re
 import xml.etree.ElementTree as ET
@@ -263,7 +264,18 @@ def failing(lab):
     assert crm_mon(lab).findall(".//failure")
 
 
-WELL = ("crm_resource --resource=batch --delete-parameter=state", "crm_resource --cleanup")
+@contextlib.contextmanager
+def batch_restored(lab):
+    """Fails if a cleanup has made a controller exit (README.md). That would otherwise show only in a later test, as a wrong fail count."""
+    def controllers():
+        return {node: lab.run(node, "pidof", "pacemaker-controld").stdout.strip() for node in NODES}
+
+    before = controllers()
+    try:
+        with restored(lab, "crm_resource --resource=batch --delete-parameter=state", "crm_resource --cleanup"):
+            yield
+    finally:
+        assert controllers() == before, f"pacemaker-controld has exited: its pids were {before}, and are {controllers()}"
 
 
 def forgotten(lab):
@@ -279,7 +291,7 @@ def forgotten(lab):
 
 
 def cleaned(lab, words):
-    with restored(lab, *WELL):
+    with batch_restored(lab):
         failing(lab)
         for_good(lab, words, "deleted history cannot be restored")
         forgotten(lab)
@@ -294,7 +306,7 @@ def command_cleanup(lab):
 
 @command("node-cleanup")
 def command_node_cleanup(lab):
-    with restored(lab, *WELL):
+    with batch_restored(lab):
         failing(lab)
         for_good(lab, ["node-cleanup", "node2"], "deleted history cannot be restored")
         same({failure.get("node") for failure in crm_mon(lab).findall(".//failure")}, {"node1", "node3"})
@@ -309,7 +321,7 @@ def command_fail_count_reset(lab):
 
 @command("fail-count show")
 def command_fail_count_show(lab):
-    with restored(lab, *WELL):
+    with batch_restored(lab):
         failing(lab)
         before = lab.out("node1", "cibadmin", "--query", "--scope=status")
         assert "batch: fail count INFINITY on" in Actor(lab).do("fail-count", "show", "batch")

@@ -148,6 +148,7 @@ def console_tells_why_a_resource_has_failed_and_no_secret(lab):
         finally:
             lab.out("node1", "crm_resource", "--resource", "batch", "--delete-parameter", "passwd")
             lab.out("node1", "crm_resource", "--resource", "batch", "--delete-parameter", "state")
+            lab.wait("stable")
             lab.out("node1", "crm_resource", "--cleanup")
         lab.wait("settled")
 

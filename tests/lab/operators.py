@@ -158,5 +158,6 @@ def a_change_is_taken_back_by_the_key_for_the_next_step(lab):
         until("batch to run", 30, lambda: lab.running("batch"))
     finally:
         lab.run("node1", "crm_resource", "--resource=batch", "--delete-parameter=state")
+        lab.wait("stable")
         lab.run("node1", "crm_resource", "--cleanup", "-r", "batch")
         lab.wait("settled")

@@ -191,6 +191,7 @@ def snapshot_of_trouble(lab):
         lab.out("node1", "crm_standby", "--node", "node3", "--delete")
         lab.out("node1", "cibadmin", "--delete", "--xpath", "//tickets")
         lab.out("node1", "crm_resource", "--resource", "web-cache", "--meta", "--delete-parameter", "is-managed")
+        lab.wait("stable")
         lab.out("node1", "crm_resource", "--cleanup")
         lab.wait("settled")
 

@@ -113,6 +113,7 @@ def nothing_runs_in_a_twin_cluster(lab):
             check_next_step(jump, PARTIAL, r"no verified host for node2: node2 is running Pacemaker in another cluster")
             check_next_step(jump, OWN, r"│.*pacemaker-controld")
             lab.out("node1", "crm_resource", "--clear", "--resource=batch")
+            lab.wait("stable")
             lab.out("node1", "crm_resource", "--cleanup", "--resource=batch")
             lab.wait("settled")
 
