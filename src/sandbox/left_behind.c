@@ -119,9 +119,7 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
 		/* The places of the resource's instances afterwards; NULL: the plan does not change them. */
-		const struct condition *conditions = preview->expected.items;
-		const struct condition *end =
-			FIND_BY(conditions, preview->expected.count, name, a->resource);
+		const struct condition *end = preview_find_expected(preview, a->resource);
 		const struct kind_judge *kind = FIND_BY(kinds, ARRAY_SIZE(kinds), kind, a->kind);
 		for (size_t n = 0; end != NULL && kind != NULL && n < a->node_count; n++) {
 			const struct application_node *node = &a->nodes[n];

@@ -6,28 +6,44 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/simulated.h"
+
+struct placement_entry {
+	struct placed_instance place; /* its node is NULL once it has left */
+	size_t earlier; /* the entry of the same id before this one, or MAP_NONE */
+};
 
 static const char *placement_base(struct arena *arena, const char *id)
 {
 	return arena_strndup(arena, id, name_base_len(id));
 }
 
-static struct placed_instance *placement_at(const struct placement *placement, size_t i)
+/* NULL for MAP_NONE. */
+static struct placement_entry *placement_at(const struct placement *placement, size_t i)
 {
-	struct placed_instance *places = placement->places.items;
-	return &places[i];
+	struct placement_entry *entries = placement->places.items;
+	return i == MAP_NONE ? NULL : &entries[i];
+}
+
+/* The last entry of an id, or NULL. */
+static struct placement_entry *placement_find(const struct placement *placement, const char *id)
+{
+	return placement_at(placement, map_get(&placement->latest, id));
 }
 
 static void placement_add_place(struct placement *placement, const char *id, const char *node,
 				bool promoted)
 {
-	VEC_ADD(&placement->places, struct placed_instance,
-		.id = placement_base(placement->arena, id),
-		.node = arena_strdup(placement->arena, node), .promoted = promoted);
+	const struct placed_instance place = { .id = placement_base(placement->arena, id),
+					       .node = arena_strdup(placement->arena, node),
+					       .promoted = promoted };
+	VEC_ADD(&placement->places, struct placement_entry, .place = place,
+		.earlier = map_get(&placement->latest, place.id));
+	map_set(&placement->latest, place.id, placement->places.count - 1);
 }
 
 void placement_init(struct placement *placement, struct arena *arena, const struct cluster *cluster)
@@ -55,36 +71,39 @@ void placement_add_stopped(const struct placement *placement, const struct clust
 
 void placement_copy(const struct placement *placement, struct vec *places)
 {
-	VEC_FOREACH (const struct placed_instance, place, &placement->places)
-		VEC_PUSH(places, struct placed_instance, *place);
+	VEC_FOREACH (const struct placement_entry, entry, &placement->places) {
+		if (entry->place.node != NULL)
+			VEC_PUSH(places, struct placed_instance, entry->place);
+	}
 }
 
 void placement_done(struct placement *placement)
 {
 	vec_done(&placement->places);
+	map_done(&placement->latest);
 }
 
 void placement_clear(struct placement *placement, const char *node)
 {
-	for (size_t i = placement->places.count; i-- > 0;) {
-		if (strcmp(placement_at(placement, i)->node, node) == 0)
-			*placement_at(placement, i) =
-				*placement_at(placement, --placement->places.count);
+	VEC_FOREACH (struct placement_entry, entry, &placement->places) {
+		if (same_text(entry->place.node, node))
+			entry->place.node = NULL;
 	}
 }
 
-/* Removes an instance from a node. Returns whether it was promoted there. */
+/* Removes an instance from a node, the oldest of several. Returns whether it was promoted there. */
 static bool placement_remove_place(struct placement *placement, const char *id, const char *node)
 {
-	for (size_t i = 0; node != NULL && i < placement->places.count; i++) {
-		struct placed_instance *place = placement_at(placement, i);
-		if (strcmp(place->id, id) != 0 || strcmp(place->node, node) != 0)
-			continue;
-		bool promoted = place->promoted;
-		*place = *placement_at(placement, --placement->places.count);
-		return promoted;
+	struct placed_instance *oldest = NULL;
+	for (struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier)) {
+		if (same_text(entry->place.node, node))
+			oldest = &entry->place;
 	}
-	return false;
+	if (oldest == NULL)
+		return false;
+	oldest->node = NULL;
+	return oldest->promoted;
 }
 
 void placement_apply(struct placement *placement, const struct simulated *simulated)
@@ -109,17 +128,23 @@ void placement_apply(struct placement *placement, const struct simulated *simula
 struct condition placement_condition(const struct placement *placement, const char *resource)
 {
 	struct arena *arena = placement->arena;
-	size_t room = placement->places.count + 1;
+	const char *id = placement_base(arena, resource);
+	size_t room = 1;
+	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier))
+		room++;
 	const char **nodes = arena_array(arena, room, sizeof(*nodes));
 	const char **promoted = arena_array(arena, room, sizeof(*promoted));
 	struct condition c = {
 		.kind = CONDITION_PLACED,
-		.name = placement_base(arena, resource),
+		.name = id,
 		.nodes = { .names = nodes },
 		.promoted = { .names = promoted },
 	};
-	VEC_FOREACH (const struct placed_instance, place, &placement->places) {
-		if (strcmp(place->id, c.name) != 0)
+	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier)) {
+		const struct placed_instance *place = &entry->place;
+		if (place->node == NULL)
 			continue;
 		place_set_add(nodes, &c.nodes.count, place->node);
 		if (place->promoted)

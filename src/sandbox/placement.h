@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+#include "base/map.h"
 #include "base/vec.h"
 #include "commands/condition.h"
 
@@ -23,7 +24,8 @@ struct placed_instance {
 
 struct placement {
 	struct arena *arena;
-	struct vec places; /* of struct placed_instance */
+	struct vec places; /* of struct placement_entry */
+	struct map latest; /* ids to their last entry */
 };
 
 /* Begins with the cluster's current places; all strings are copied. */

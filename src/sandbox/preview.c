@@ -11,9 +11,9 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/map.h"
 #include "base/mem.h"
 #include "base/num.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "commands/back.h"
@@ -87,6 +87,7 @@ void preview_free(struct preview *preview)
 	vec_done(&preview->changes);
 	vec_done(&preview->fencing);
 	vec_done(&preview->expected);
+	map_done(&preview->expected_ids);
 	vec_done(&preview->began);
 	vec_done(&preview->ended);
 	vec_done(&preview->backends);
@@ -104,35 +105,44 @@ void preview_free(struct preview *preview)
 	free(preview);
 }
 
-static bool is_same_action(const struct simulated_action *a, const struct simulated_action *b)
+/* Equal for two actions that differ at most in their reason and their present role. */
+static const char *preview_action_key(const struct simulated_action *a, struct arena *arena)
 {
-	return strcmp(a->action, b->action) == 0 && strcmp(a->resource, b->resource) == 0 &&
-	       same_or_none(a->from, b->from) && same_or_none(a->to, b->to) &&
-	       same_or_none(a->next_role, b->next_role) && a->blocked == b->blocked;
+	return arena_printf(arena, "%s\n%s\n%s\n%s\n%s\n%d", a->action, a->resource,
+			    text_or(a->from, ""), text_or(a->to, ""), text_or(a->next_role, ""),
+			    a->blocked);
 }
 
-/* What is blocked is so before each wait of the plan, and told once. */
-static bool is_told(const struct preview *preview, const struct simulated_action *action)
+static void preview_take_actions(struct preview *preview, const struct simulated *simulated,
+				 const struct simulated *before, unsigned phase)
 {
-	for (size_t i = 0; action->blocked && i < preview->changes.count; i++) {
-		if (is_same_action(&preview_change_at(preview, i)->action, action))
-			return true;
+	struct arena *arena = arena_new();
+	struct map pending = { 0 };
+	struct map blocked = { 0 };
+	for (size_t i = 0; i < before->action_count; i++)
+		map_add(&pending, preview_action_key(&before->actions[i], arena), i);
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		if (change->action.blocked)
+			map_add(&blocked, preview_action_key(&change->action, arena), 0);
 	}
-	return false;
+	for (size_t i = 0; i < simulated->action_count; i++) {
+		const struct simulated_action *action = &simulated->actions[i];
+		const char *key = preview_action_key(action, arena);
+		/* What is blocked is so before each wait of the plan, and is listed once. */
+		if (action->blocked && !map_add(&blocked, key, 0))
+			continue;
+		VEC_ADD(&preview->changes, struct preview_change, .action = *action,
+			.anyway = map_get(&pending, key) != MAP_NONE, .phase = phase);
+	}
+	map_done(&pending);
+	map_done(&blocked);
+	arena_free(arena);
 }
 
 void preview_take(struct preview *preview, const struct simulated *simulated,
 		  const struct simulated *before, unsigned phase)
 {
-	for (size_t i = 0; i < simulated->action_count; i++) {
-		if (is_told(preview, &simulated->actions[i]))
-			continue;
-		struct preview_change *change = vec_add(&preview->changes, sizeof(*change));
-		change->action = simulated->actions[i];
-		change->phase = phase;
-		for (size_t k = 0; k < before->action_count && !change->anyway; k++)
-			change->anyway = is_same_action(&change->action, &before->actions[k]);
-	}
+	preview_take_actions(preview, simulated, before, phase);
 	for (size_t i = 0; i < simulated->fencing_count; i++) {
 		struct preview_fencing *fencing = vec_add(&preview->fencing, sizeof(*fencing));
 		fencing->fencing = simulated->fencing[i];
@@ -142,24 +152,14 @@ void preview_take(struct preview *preview, const struct simulated *simulated,
 	}
 }
 
-static bool is_expected(const struct preview *preview, const char *resource)
-{
-	const struct condition *conditions = preview->expected.items;
-	for (size_t i = 0; i < preview->expected.count; i++) {
-		if (name_is_of(resource, conditions[i].name))
-			return true;
-	}
-	return false;
-}
-
 void preview_expect(struct preview *preview, const struct placement *placement)
 {
-	for (size_t i = 0; i < preview->changes.count; i++) {
-		const char *resource = preview_change_at(preview, i)->action.resource;
-		if (is_expected(preview, resource))
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		if (preview_find_expected(preview, change->action.resource) != NULL)
 			continue;
-		struct condition *c = vec_add(&preview->expected, sizeof(*c));
-		*c = placement_condition(placement, resource);
+		const struct condition end =
+			placement_condition(placement, change->action.resource);
+		preview_add_expected(preview, &end);
 	}
 }
 
@@ -195,7 +195,7 @@ static void preview_find_prevented(const struct preview_job *job)
 	for (size_t i = 0; pending != NULL && i < pending->action_count; i++) {
 		const struct simulated_action *action = &pending->actions[i];
 		if (action->blocked || strcmp(action->action, "start") != 0 ||
-		    is_expected(preview, action->resource))
+		    preview_find_expected(preview, action->resource) != NULL)
 			continue;
 		const struct condition end = placement_condition(&job->placement, action->resource);
 		if (end.nodes.count == 0 &&

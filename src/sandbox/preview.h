@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/map.h"
 #include "base/vec.h"
 #include "commands/plan.h"
 #include "interruption/forecast.h"
@@ -75,6 +76,7 @@ struct preview {
 	struct vec changes; /* of struct preview_change, in the scheduler's order */
 	struct vec fencing; /* of struct preview_fencing */
 	struct vec expected; /* of struct condition: where what changes will be */
+	struct map expected_ids; /* their names to their indices */
 	/* Of struct placed_instance (placement.h): where everything was when it began (node NULL: it was stopped), and is in the end. */
 	struct vec began;
 	struct vec ended;
@@ -150,6 +152,12 @@ void preview_take(struct preview *preview, const struct simulated *simulated,
 /* Adds a condition for each resource that a change names: where it is in the end. */
 struct placement;
 void preview_expect(struct preview *preview, const struct placement *placement);
+
+/* Adds one such condition. Its name has no instance number, and lives as long as the preview. */
+void preview_add_expected(struct preview *preview, const struct condition *condition);
+
+/* The condition for a resource or one of its instances; NULL if the plan does not change it, or `id` is NULL. */
+const struct condition *preview_find_expected(const struct preview *preview, const char *id);
 
 /* Works out what a preview means for HAProxy's servers and for addresses, and the warnings; `cluster` is the newest. For
  * the receiver of a preview, which may have come after the cluster that it began with was replaced. */

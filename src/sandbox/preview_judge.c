@@ -29,17 +29,17 @@ static void warn(struct preview *preview, const char *fmt, ...)
 	*warning = arena_strdup(preview->arena, text);
 }
 
-static const struct condition *expected_of(const struct preview *preview, const char *id)
+void preview_add_expected(struct preview *preview, const struct condition *condition)
+{
+	map_add(&preview->expected_ids, condition->name, preview->expected.count);
+	VEC_PUSH(&preview->expected, struct condition, *condition);
+}
+
+const struct condition *preview_find_expected(const struct preview *preview, const char *id)
 {
 	const struct condition *conditions = preview->expected.items;
-	if (id == NULL) /* a broken document has such */
-		return NULL;
-	size_t len = name_base_len(id);
-	for (size_t i = 0; i < preview->expected.count; i++) {
-		if (strlen(conditions[i].name) == len && memcmp(conditions[i].name, id, len) == 0)
-			return &conditions[i];
-	}
-	return NULL;
+	const size_t at = name_find_instance(&preview->expected_ids, id);
+	return at == MAP_NONE ? NULL : &conditions[at];
 }
 
 /* What becomes of a resource on a node: -1 where some leaf of it is there now, and is not afterwards; 1 where one gets
@@ -54,7 +54,8 @@ static int change_on_node(const struct preview *preview, const struct cluster *c
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (i != resource && r->depth <= depth)
 			break;
-		const struct condition *c = pcmk_is_leaf(r) ? expected_of(preview, r->id) : NULL;
+		const struct condition *c =
+			pcmk_is_leaf(r) ? preview_find_expected(preview, r->id) : NULL;
 		bool here = pcmk_is_on(r, node);
 		bool then = c != NULL && place_set_has(&c->nodes, node);
 		if (c != NULL && here && !then)
@@ -308,7 +309,7 @@ static void judge_balancers(struct preview *preview, const struct cluster *clust
 	bool remains = false;
 	for (size_t i = 0; i < cluster->balancer_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[cluster->balancers[i]].pcmk;
-		const struct condition *c = expected_of(preview, r->id);
+		const struct condition *c = preview_find_expected(preview, r->id);
 		remains = remains || (c == NULL ? r->node_count : c->nodes.count) > 0;
 		for (size_t n = 0; c != NULL && n < r->node_count; n++) {
 			if (place_set_has(&c->nodes, r->nodes[n]))
@@ -325,7 +326,7 @@ static void judge_addresses(struct preview *preview, const struct cluster *clust
 {
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		const struct cluster_vip *vip = &cluster->vips[i];
-		const struct condition *c = expected_of(preview, vip->id);
+		const struct condition *c = preview_find_expected(preview, vip->id);
 		const char *from =
 			vip->node == CLUSTER_NONE ? NULL : cluster->nodes[vip->node].name;
 		if (c == NULL || vip->again || (from != NULL && place_set_has(&c->nodes, from)))
@@ -360,7 +361,7 @@ static bool has_replicas_left(const struct preview *preview, const struct cluste
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (r->depth <= bundle->depth)
 			break;
-		const struct condition *c = expected_of(preview, r->id);
+		const struct condition *c = preview_find_expected(preview, r->id);
 		if (pcmk_is_leaf(r) && pcmk_is_running(r) && (c == NULL || c->nodes.count > 0))
 			return true;
 	}
@@ -370,23 +371,21 @@ static bool has_replicas_left(const struct preview *preview, const struct cluste
 static void judge_places(struct preview *preview, const struct plan *plan,
 			 const struct cluster *cluster)
 {
-	const struct condition *conditions = preview->expected.items;
-	for (size_t i = 0; i < preview->expected.count; i++) {
-		const struct condition *c = &conditions[i];
-		if (c->nodes.count > 0)
-			continue;
-		for (size_t r = 0; r < cluster->resource_count; r++) {
-			const struct pcmk_resource *resource = cluster->resources[r].pcmk;
-			if (resource->id != NULL && strcmp(resource->id, c->name) == 0 &&
-			    pcmk_is_running(resource) && !has_replicas_left(preview, cluster, r)) {
-				struct preview_stop *stop =
-					vec_push(&preview->stopped, sizeof(*stop));
-				stop->resource = arena_strdup(preview->arena, c->name);
-				stop->meant = is_meant_to_stop(plan, cluster, c->name);
-				break;
-			}
-		}
+	struct map stopping = { 0 }; /* ids of what is running, and leaves no replica behind */
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		const struct condition *c = preview_find_expected(preview, r->id);
+		if (c != NULL && c->nodes.count == 0 && pcmk_is_running(r) &&
+		    !has_replicas_left(preview, cluster, i))
+			map_add(&stopping, r->id, i);
 	}
+	VEC_FOREACH (const struct condition, c, &preview->expected) {
+		if (map_get(&stopping, c->name) != MAP_NONE)
+			VEC_ADD(&preview->stopped, struct preview_stop,
+				.resource = arena_strdup(preview->arena, c->name),
+				.meant = is_meant_to_stop(plan, cluster, c->name));
+	}
+	map_done(&stopping);
 }
 
 static void preview_judge_prevented(struct preview *preview, const struct plan *plan,
@@ -408,7 +407,7 @@ static bool gets_to(const struct preview *preview, const struct cluster *cluster
 	for (size_t i = index == CLUSTER_NONE ? index : lookup_first_leaf(cluster, index);
 	     i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i)) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		const struct condition *c = expected_of(preview, r->id);
+		const struct condition *c = preview_find_expected(preview, r->id);
 		if (c != NULL &&
 		    place_set_has(wanted->as_promoted ? &c->promoted : &c->nodes, wanted->place))
 			return true;
@@ -494,24 +493,24 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 static void judge_leaders(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster)
 {
-	const struct condition *conditions = preview->expected.items;
+	struct map leaders = { 0 }; /* names of conditions to a promoted leaf */
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		const struct condition *c = preview_find_expected(preview, r->id);
+		if (c != NULL && r->role == PCMK_ROLE_PROMOTED && pcmk_is_leaf(r))
+			map_set(&leaders, c->name, i);
+	}
 	preview->leaderless = 0;
-	for (size_t i = 0; i < preview->expected.count; i++) {
-		const struct condition *c = &conditions[i];
-		size_t leader = cluster->resource_count;
-		for (size_t r = 0; r < cluster->resource_count; r++) {
-			const struct pcmk_resource *resource = cluster->resources[r].pcmk;
-			if (resource->role == PCMK_ROLE_PROMOTED && pcmk_is_leaf(resource) &&
-			    expected_of(preview, resource->id) == c)
-				leader = r;
-		}
-		if (leader == cluster->resource_count || c->promoted.count > 0 ||
+	VEC_FOREACH (const struct condition, c, &preview->expected) {
+		const size_t leader = map_get(&leaders, c->name);
+		if (leader == MAP_NONE || c->promoted.count > 0 ||
 		    is_meant_to_stop(plan, cluster, c->name))
 			continue;
 		preview->leaderless += c->nodes.count > 0;
 		warn(preview, "this leaves %s with no promoted instance",
 		     cluster->resources[lookup_whole(cluster, leader)].pcmk->id);
 	}
+	map_done(&leaders);
 }
 
 /* The first that is promoted afterwards and is not now, or NULL. */
@@ -622,7 +621,7 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 	preview->data_loss = NULL;
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
-		const struct condition *c = expected_of(preview, a->resource);
+		const struct condition *c = preview_find_expected(preview, a->resource);
 		struct place_set nodes;
 		struct place_set promoted;
 		if (c == NULL || a->takeover == TAKEOVER_NONE)

@@ -1545,11 +1545,10 @@ static bool warned(const struct scene *scene, const char *const *promoted, size_
 	texts = arena_new();
 	struct cluster *cluster = play(scene);
 	struct preview preview = { .arena = arena_new() };
-	*(struct condition *)vec_push(&preview.expected, sizeof(struct condition)) =
-		(struct condition){ .kind = CONDITION_PLACED,
-				    .name = "app",
-				    .nodes = { promoted, count },
-				    .promoted = { promoted, count } };
+	preview_add_expected(&preview, &(struct condition){ .kind = CONDITION_PLACED,
+							    .name = "app",
+							    .nodes = { promoted, count },
+							    .promoted = { promoted, count } });
 	preview_judge_applications(&preview, cluster);
 	const char *const *warnings = preview.warnings.items;
 	if (expected == NULL)
@@ -1558,6 +1557,7 @@ static bool warned(const struct scene *scene, const char *const *promoted, size_
 		assert_string_equal(warnings[0], expected);
 	bool at_risk = preview.data_at_risk;
 	vec_done(&preview.expected);
+	map_done(&preview.expected_ids);
 	vec_done(&preview.warnings);
 	arena_free(preview.arena);
 	cluster_free(cluster);
@@ -1580,15 +1580,16 @@ static void a_replica_that_stops_is_no_outage(void **state)
 		    PCMK_ROLE_STARTED, "b");
 	struct snapshot *snapshot = builder_snapshot(b);
 	struct cluster *cluster = recorded_cluster(snapshot);
-	*(struct condition *)vec_push(&preview.expected, sizeof(struct condition)) =
-		(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-1" };
+	preview_add_expected(
+		&preview, &(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-1" });
 	preview_judge(&preview, &plan, cluster);
 	assert_int_equal(preview.stopped.count, 0);
-	*(struct condition *)vec_push(&preview.expected, sizeof(struct condition)) =
-		(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-0" };
+	preview_add_expected(
+		&preview, &(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-0" });
 	preview_judge(&preview, &plan, cluster);
 	assert_int_equal(preview.stopped.count, 2);
 	vec_done(&preview.expected);
+	map_done(&preview.expected_ids);
 	vec_done(&preview.stopped);
 	vec_done(&preview.warnings);
 	arena_free(preview.arena);
@@ -1660,11 +1661,11 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		struct cluster *cluster = play(&rows[i].scene);
 		struct preview preview = { .arena = arena_new() };
 		const struct plan plan = { .mends = i == 0 ? "other app" : NULL };
-		*(struct condition *)vec_push(&preview.expected, sizeof(struct condition)) =
-			(struct condition){ .kind = CONDITION_PLACED,
-					    .name = "app",
-					    .nodes = { on_b, rows[i].left },
-					    .promoted = { on_b, rows[i].left } };
+		preview_add_expected(&preview,
+				     &(struct condition){ .kind = CONDITION_PLACED,
+							  .name = "app",
+							  .nodes = { on_b, rows[i].left },
+							  .promoted = { on_b, rows[i].left } });
 		left_behind_judge(&preview, &plan, cluster);
 		const char *const *warnings = preview.warnings.items;
 		assert_int_equal(preview.warnings.count, 1);
@@ -1675,6 +1676,7 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		warnings = preview.warnings.items;
 		assert_null(strstr(warnings[preview.warnings.count - 1], "keeps running"));
 		vec_done(&preview.expected);
+		map_done(&preview.expected_ids);
 		vec_done(&preview.warnings);
 		arena_free(preview.arena);
 		cluster_free(cluster);

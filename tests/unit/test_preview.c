@@ -320,9 +320,9 @@ static void who_moves_takes_its_traffic_along(void **state)
 		const struct plan plan = { 0 };
 		struct preview *preview = xcalloc(1, sizeof(*preview));
 		preview->arena = arena_new();
-		struct condition *c = vec_add(&preview->expected, sizeof(*c));
-		c->name = "db";
-		c->nodes = (struct place_set){ .names = there, .count = nodes };
+		const struct condition end = { .name = "db",
+					       .nodes = { .names = there, .count = nodes } };
+		preview_add_expected(preview, &end);
 		preview_judge(preview, &plan, built.cluster);
 		assert_int_equal(preview->backends.count, nodes == 0 ? 1 : 0);
 		preview_free(preview);
@@ -352,9 +352,9 @@ static void a_haproxy_that_takes_over_lacks_the_same_servers(void **state)
 		const struct plan plan = { .steps = { .items = &lost, .count = 1 } };
 		struct preview *preview = xcalloc(1, sizeof(*preview));
 		preview->arena = arena_new();
-		struct condition *c = vec_add(&preview->expected, sizeof(*c));
-		c->name = "haproxy";
-		c->nodes = (struct place_set){ .names = there, .count = left };
+		const struct condition end = { .name = "haproxy",
+					       .nodes = { .names = there, .count = left } };
+		preview_add_expected(preview, &end);
 		preview_judge(preview, &plan, built.cluster);
 		assert_int_equal(preview->no_balancer, left == 0);
 		assert_int_equal(preview->backends.count, left);

@@ -150,6 +150,7 @@ static void actions_give_places(void **state)
 	vec_done(&preview.changes);
 	vec_done(&preview.fencing);
 	vec_done(&preview.expected);
+	map_done(&preview.expected_ids);
 	vec_done(&preview.ended);
 	vec_done(&again.changes);
 	vec_done(&again.fencing);
