@@ -184,27 +184,23 @@ static const char *text_plural_verb(const struct plan *plan, const struct previe
 	return change->anyway ? arena_printf(plan->arena, "%s (already pending)", many) : many;
 }
 
-/* Adds a change, or for several similar ones a common line at the first of them; `single` then gets each. */
-static void text_add_alike(const struct plan *plan, const struct preview *preview, size_t at,
-			   struct vec *lines, struct vec *single)
+/* Adds a common line for the change `at` and similar later ones, if they are enough, and marks them in `folded`. */
+static void text_fold_alike(const struct plan *plan, const struct preview *preview, size_t at,
+			    bool *folded, struct vec *lines)
 {
 	const struct preview_change *change = preview_change_at(preview, at);
 	struct name_list list = { 0 };
-	size_t before = 0;
-	for (size_t i = 0; i < preview->changes.count; i++) {
-		if (i != at && !text_is_alike(preview_change_at(preview, i), change))
-			continue;
-		before += i < at;
-		text_list_add(&list, preview_change_at(preview, i)->action.resource);
+	for (size_t i = at; i < preview->changes.count; i++) {
+		if (text_is_alike(preview_change_at(preview, i), change))
+			text_list_add(&list, preview_change_at(preview, i)->action.resource);
 	}
 	if (list.count < FOLD_FROM) {
-		text_add_change(plan, change, lines);
-	} else {
-		text_add_change(plan, change, single);
-		if (before == 0)
-			text_list_add_line(&list, plan, text_plural_verb(plan, change), lines);
+		bytes_done(&list.names);
+		return;
 	}
-	bytes_done(&list.names);
+	for (size_t i = at; i < preview->changes.count; i++)
+		folded[i] = folded[i] || text_is_alike(preview_change_at(preview, i), change);
+	text_list_add_line(&list, plan, text_plural_verb(plan, change), lines);
 }
 
 static void text_add_fencing(const struct plan *plan, const struct preview *preview,
@@ -228,14 +224,18 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 			     struct vec *lines, struct vec *single)
 {
 	unsigned phase = 0;
+	bool *folded = arena_array(plan->arena, preview->changes.count + 1, sizeof(*folded));
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Effects (computed by Pacemaker's scheduler)");
 	VEC_FOREACH (const struct preview_fencing, fencing, &preview->fencing)
 		text_add_fencing(plan, preview, fencing, lines);
 	for (size_t i = 0; i < preview->changes.count; i++) {
-		if (preview_change_at(preview, i)->phase != phase)
+		const struct preview_change *change = preview_change_at(preview, i);
+		if (change->phase != phase)
 			text_add(plan, lines, SEVERITY_INFO, "  then");
-		phase = preview_change_at(preview, i)->phase;
-		text_add_alike(plan, preview, i, lines, single);
+		phase = change->phase;
+		if (!folded[i] && !change->action.blocked)
+			text_fold_alike(plan, preview, i, folded, lines);
+		text_add_change(plan, change, folded[i] ? single : lines);
 	}
 	if (preview->changes.count + preview->fencing.count == 0)
 		text_add(plan, lines, SEVERITY_INFO,
