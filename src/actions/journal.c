@@ -164,13 +164,14 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 
 /* Reading. The fields of a line live in the journal's arena. */
 
-/* A copy of a list of an entry, with room for one more. */
+/* Returns a list of an entry with room for one more. A list that only this function has made is full when its count is a power of two. */
 static void *journal_grow(struct journal *journal, const void *items, size_t count, size_t size)
 {
-	void *more = arena_array(journal->arena, count + 1, size);
-	if (count > 0)
-		memcpy(more, items, count * size);
-	return more;
+	if (count == 0)
+		return arena_array(journal->arena, 1, size);
+	if ((count & (count - 1)) != 0)
+		return (void *)(uintptr_t)items;
+	return memcpy(arena_array(journal->arena, count * 2, size), items, count * size);
 }
 
 /* NULL where a field is empty. */
@@ -216,7 +217,8 @@ static bool read_step(struct journal *journal, struct journal_entry *entry, char
 	step->text = fields[1];
 	if (strcmp(fields[0], "tool") == 0) {
 		step->kind = STEP_TOOL;
-		step->argv = journal_grow(journal, &fields[2], count - 2, sizeof(*step->argv));
+		const char **argv = arena_array(journal->arena, count - 1, sizeof(*argv));
+		step->argv = memcpy(argv, &fields[2], (count - 2) * sizeof(*argv));
 	} else {
 		step->kind = STEP_SOCKET;
 		step->instance = fields[2];
