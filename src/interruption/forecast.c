@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "interruption/course.h"
@@ -99,13 +100,14 @@ static struct interruption forecast_conclude(const struct used_service *service,
 
 /* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
  * Sets `is_entry` and `is_vague`. */
-static const char *forecast_title(const struct cluster *c, struct interruption *item,
-				  struct arena *arena)
+static const char *forecast_title(const struct cluster *c, const struct used_services *services,
+				  struct interruption *item, struct arena *arena)
 {
 	const char *id = item->service;
-	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, id);
-	if (vip == NULL)
+	const size_t at = map_get(&services->addresses, id);
+	if (at == MAP_NONE)
 		return id;
+	const struct cluster_vip *vip = &c->vips[at];
 	item->is_entry = vip->proxy_count > 0 || placement_leads_to_haproxy(c, vip);
 	item->is_vague = item->is_entry && vip->proxy_count == 0;
 	if (vip->proxy_count == 0)
@@ -183,7 +185,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		struct interruption *item = vec_push(&items, sizeof(*item));
 		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
 					  &gaps[MOST][i]);
-		item->title = forecast_title(input->cluster, item, arena);
+		item->title = forecast_title(input->cluster, &services, item, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;

@@ -14,19 +14,8 @@ static const char helpers[] =
 	"ocf:pacemaker:Health|ocf:pacemaker:controld|ocf:pacemaker:remote|ocf:heartbeat:clvm|"
 	"ocf:heartbeat:lvmlockd|ocf:heartbeat:ethmonitor|ocf:heartbeat:MailTo";
 
-static bool service_is_address(const struct cluster *cluster, const struct pcmk_resource *r)
-{
-	for (size_t i = 0; i < cluster->vip_count; i++) {
-		const char *id = cluster->vips[i].id;
-		if (id != NULL && name_is_of(r->id, id))
-			return true;
-	}
-	return false;
-}
-
-static void service_add_use(struct used_services *s, const struct cluster *cluster,
-			    const struct pcmk_resource *leaf, uint32_t part, bool promoted,
-			    bool own)
+static void service_add_use(struct used_services *s, const struct pcmk_resource *leaf,
+			    uint32_t part, bool promoted, bool own)
 {
 	const char *id = arena_strndup(s->arena, leaf->id, name_base_len(leaf->id));
 	size_t last = map_get(&s->uses_of, id);
@@ -45,7 +34,7 @@ static void service_add_use(struct used_services *s, const struct cluster *clust
 		.part = part,
 		.own = own,
 		.promoted = promoted,
-		.address = service_is_address(cluster, leaf),
+		.address = map_get(&s->addresses, id) != MAP_NONE,
 		.next = last,
 	};
 }
@@ -83,7 +72,7 @@ static void service_add_parts(struct used_services *s, const struct cluster *clu
 		if (!pcmk_is_leaf(r) || r->id == NULL || (bundle && !service_is_container(r)) ||
 		    (leader && r->role != PCMK_ROLE_PROMOTED))
 			continue;
-		service_add_use(s, cluster, r, bundle ? first : service->parts, leader, own);
+		service_add_use(s, r, bundle ? first : service->parts, leader, own);
 		if (s->uses.count > before && (!bundle || service->parts == first))
 			service->parts++;
 	}
@@ -143,6 +132,10 @@ void service_find_used(struct used_services *out, const struct cluster *cluster,
 	const struct pacemaker *p = cluster->pacemaker;
 	size_t *numbers = arena_array(arena, cluster->resource_count + 1, sizeof(*numbers));
 	*out = (struct used_services){ .arena = arena };
+	for (size_t i = 0; i < cluster->vip_count; i++) {
+		if (cluster->vips[i].id != NULL)
+			map_add(&out->addresses, cluster->vips[i].id, i);
+	}
 	for (size_t i = 0; p != NULL && i < p->resource_count; i = pcmk_subtree_end(p, i)) {
 		/* People know a clone by the name of its resource. */
 		size_t named = i;
@@ -166,4 +159,5 @@ void service_free_used(struct used_services *services)
 	vec_done(&services->services);
 	vec_done(&services->uses);
 	map_done(&services->uses_of);
+	map_done(&services->addresses);
 }

@@ -41,6 +41,7 @@ struct used_services {
 	struct vec services; /* of struct used_service, in the cluster's order */
 	struct vec uses; /* of struct service_use */
 	struct map uses_of; /* ids of leaves to the index of their last use */
+	struct map addresses; /* ids of VIP resources to their index in cluster.vips */
 };
 
 /* All strings are copied into `arena`. */
