@@ -194,6 +194,18 @@ static void build_find_copies(struct path_builder *b)
 	map_done(&last);
 }
 
+static void build_find_replicated(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = 0; c->cib != NULL && i < c->application_count; i++) {
+		const struct cib_resource *r =
+			cib_resource_find(c->cib, c->applications[i].resource);
+		const char *address = r == NULL ? NULL : cib_value(&r->parameters, "master_ip");
+		if (address != NULL)
+			map_add(&b->replicated, address, i);
+	}
+}
+
 struct path_builder *path_build_begin(const struct cluster *cluster)
 {
 	struct path_builder *b = xcalloc(1, sizeof(*b));
@@ -221,6 +233,7 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 			entry->haproxy = path_add_holder(b, node);
 	}
 	build_find_copies(b);
+	build_find_replicated(b);
 	return b;
 }
 
@@ -410,6 +423,7 @@ struct path *path_build_end(struct path_builder *b)
 	vec_done(&b->watched);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);
+	map_done(&b->replicated);
 	arena_free(b->scratch);
 	free(b);
 	return path;

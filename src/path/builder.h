@@ -44,6 +44,7 @@ struct path_builder {
 	uint32_t *instance_hops;
 
 	struct map entry_keys; /* to an index into path.entries, by address_key() */
+	struct map replicated; /* the master_ip of an application to its index */
 	struct vec watched; /* uint32_t: resources from path_build_watch() */
 	bool *is_entry; /* per cluster.vips */
 	struct path_copy *copies; /* per cluster.services */

@@ -380,14 +380,8 @@ static size_t resources_find_primary(const struct path_builder *b, size_t vip_re
 /* The promotable clone whose replicas follow the primary at this address, as PostgreSQL's do; or CLUSTER_NONE. */
 static size_t resources_find_replicated(const struct path_builder *b, const char *address)
 {
-	const struct cluster *c = b->cluster;
-	for (size_t i = 0; i < c->application_count; i++) {
-		const struct cib_resource *r =
-			cib_resource_find(c->cib, c->applications[i].resource);
-		if (r != NULL && same_text(cib_value(&r->parameters, "master_ip"), address))
-			return c->applications[i].unit;
-	}
-	return CLUSTER_NONE;
+	const size_t at = map_get(&b->replicated, address);
+	return at == MAP_NONE ? CLUSTER_NONE : b->cluster->applications[at].unit;
 }
 
 /* A VIP on a replica accepts connections, and every write fails. */
