@@ -61,6 +61,25 @@ def scheduler_input(count, turn):
             f"</configuration><status>{states}</status></cib>")
 
 
+def schedulable(count):
+    """A CIB on which the scheduler of Pacemaker 2.1.5 and later moves resources: without a fence device, it would manage none."""
+    properties = (f'<crm_config><cluster_property_set id="p"><nvpair id="p-name" name="cluster-name" value="c{count}"/>'
+                  '<nvpair id="p-fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>')
+    return scheduler_input(count, 0).replace("<crm_config/>", properties).replace('"3.16.2"', '"3.16.1"')
+
+
+def journal(count, haproxy):
+    """node2 was restored, with one server of each backend. `haproxy` is the address of the instance lb. See src/actions/journal.c."""
+    backends = [f"b{backend}" for backend in range(count // SERVERS)]
+    lines = [("entry", f"{BEGUN}000", "done", "1", "1", "restore node2", "restore node2", "", "1000"),
+             *(("socket", f"disable {backend}/s1", "lb", f"set server {backend}/s1 state maint") for backend in backends),
+             ("tool", "put node2 in standby", "crm_attribute", "--node=node2", "--name=standby", "--update=on", "--lifetime=forever"),
+             ("on", "", "Pacemaker", os.uname().nodename), ("on", "lb", haproxy, os.uname().nodename),
+             ("command", "restore", "", "0", "node2"), ("by", "root", "node2"),
+             *(("left", "server", "s1", backend, "lb", "0", "up", "0") for backend in backends)]
+    return "holter-journal 1\n" + "".join("\t".join(line) + "\n" for line in lines)
+
+
 def statistics(count):
     """HAProxy with this many servers. Some backends have lost one server, and some all."""
     rows = ["# pxname,svname,scur,stot,status,weight,act,bck,lastchg,type,check_status,addr,mode,"]
@@ -113,10 +132,10 @@ def recording(count):
 
 
 def write(directory, count):
-    """Writes inputs/pe-input-1 and -2, status-1.xml and -2, haproxy-up.csv, haproxy.csv, logs/node2/journal.log and a recording."""
+    """Writes inputs/pe-input-1 and -2, cib.xml, status-1.xml and -2, haproxy-up.csv, haproxy.csv, logs/node2/journal.log and a recording."""
     files = {"inputs/pe-input-1": scheduler_input(count, 0), "inputs/pe-input-2": scheduler_input(count, 1),
              "status-1.xml": status(count, 0), "status-2.xml": status(count, 1), "haproxy-up.csv": statistics(count).replace("DOWN", "UP"),
-             "haproxy.csv": statistics(count), "logs/node2/journal.log": lost_node_log(count)}
+             "haproxy.csv": statistics(count), "cib.xml": schedulable(count), "logs/node2/journal.log": lost_node_log(count)}
     for name, text in files.items():
         os.makedirs(os.path.dirname(f"{directory}/{name}"), exist_ok=True)
         with open(f"{directory}/{name}", "w", encoding="ascii") as file:
