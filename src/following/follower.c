@@ -388,6 +388,14 @@ static void follower_parse_piece(struct follower *follower)
 	follower_drop_parsing(parsing);
 }
 
+/* Frees what only parsing needs, and lets other clusters connect. */
+static void follower_rest(struct follower *follower)
+{
+	stream_trim(follower->stream);
+	link_end_turn(follower->link);
+	link_end_turn(follower->counts);
+}
+
 static void follower_slice(void *user, int64_t budget_us)
 {
 	struct follower *follower = user;
@@ -398,7 +406,7 @@ static void follower_slice(void *user, int64_t budget_us)
 		} else if (!follower_begin_next(follower)) {
 			work_end(follower->work);
 			follower->work = NULL;
-			stream_trim(follower->stream);
+			follower_rest(follower);
 			follower_update(follower);
 			return;
 		}
@@ -446,8 +454,12 @@ static void follower_on_data(void *user)
 	}
 	if (follower->options.once)
 		link_stop(follower->link);
-	if (same)
+	if (same) {
+		/* Even a sign of life makes the stream allocate a decompressor. */
+		if (follower->work == NULL)
+			follower_rest(follower);
 		return;
+	}
 	/* Finds each shown source in the stream. */
 	VEC_FOREACH (struct shown_source, shown, &follower->sources)
 		shown->index = SIZE_MAX;

@@ -61,13 +61,14 @@ void link_set_error(const struct follow *follow, int status, const char *text, s
 #define PAUSE_LEAST_MS ((int64_t)1000)
 #define PAUSE_MOST_MS  ((int64_t)60000)
 
-/* Links that connect at once. A thousand would hold up each other, and keys. */
+/* Links that connect, or whose state is being parsed, at once. A thousand would hold up each other and keys, and their unparsed documents would
+ * leave holes all over the heap. */
 #define AT_ONCE 32
 /* A host that has not answered after this time lets others have their turn. */
 #define TURN_MS 3000
 
 enum stage {
-	STAGE_IDLE = 0, /* connected and has the state, or not connected */
+	STAGE_IDLE = 0, /* its turn is over, or it is not connected */
 	STAGE_WAITS, /* for its turn */
 	STAGE_BEGINS,
 };
@@ -92,7 +93,7 @@ struct link {
 /* The queue of all links of this process. */
 static struct {
 	TAILQ_HEAD(, link) queue;
-	unsigned begun; /* links that connect, and do not have the state yet */
+	unsigned begun; /* links whose turn it is */
 } turns = { .queue = TAILQ_HEAD_INITIALIZER(turns.queue) };
 
 static void link_leave_queue(struct link *link)
@@ -194,11 +195,9 @@ static bool link_on_data(void *user, const char *data, size_t len)
 		return true;
 	link->failures = 0;
 	link->trouble[0] = '\0';
-	if (link->stage == STAGE_BEGINS) {
-		link_leave_queue(link);
-		link_connect_next();
-	}
 	link->options.changed(link->options.user);
+	/* The callback may have stopped this link. */
+	link_connect_next();
 	return true;
 }
 
@@ -241,6 +240,15 @@ void link_start(struct link *link)
 		return;
 	link->stage = STAGE_WAITS;
 	TAILQ_INSERT_TAIL(&turns.queue, link, entry);
+	link_connect_next();
+}
+
+void link_end_turn(struct link *link)
+{
+	if (link == NULL || link->stage != STAGE_BEGINS ||
+	    stream_caught_up(link->options.stream) == link->caught_up)
+		return;
+	link_leave_queue(link);
 	link_connect_next();
 }
 

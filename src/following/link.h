@@ -33,6 +33,9 @@ void link_free(struct link *link); /* NULL is fine; ends the connection without 
 /* Connects now, unless there is a connection. */
 void link_start(struct link *link);
 
+/* Lets the next link connect, if this one has the state. Call it when the state has been parsed. NULL is fine. */
+void link_end_turn(struct link *link);
+
 /* Connects if a pause is over; call it each second. */
 void link_tick(struct link *link);
 
