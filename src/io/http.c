@@ -63,6 +63,9 @@ static const struct curl *curl_load(struct error *err)
 /* Of a connection that stays, and on which little comes. */
 #define SMALL_BUFFER 4096
 
+/* The least that libcurl accepts. It sends a request over TLS through this buffer, and keeps it until the transfer ends. */
+#define SMALL_UPLOAD_BUFFER 16384L
+
 static const struct curl *curl; /* loaded by the check of the first request */
 
 /* All transfers of an engine. */
@@ -393,6 +396,11 @@ static bool set_transfer(struct transfer *transfer)
 	}
 	if (request->endless)
 		good &= curl->easy_setopt(easy, CURLOPT_BUFFERSIZE, (long)SMALL_BUFFER) == CURLE_OK;
+#if LIBCURL_VERSION_NUM >= 0x073e00
+	/* The loaded libcurl may be older, and works without it. */
+	if (request->endless)
+		curl->easy_setopt(easy, CURLOPT_UPLOAD_BUFFERSIZE, SMALL_UPLOAD_BUFFER);
+#endif
 	/* The environment's proxies are for the outside world. */
 	good &= curl->easy_setopt(easy, CURLOPT_PROXY, "") == CURLE_OK;
 	return good;
