@@ -55,7 +55,7 @@ static void rivals_publish(void *user, struct snapshot *snapshot)
 		if (pid <= 0)
 			continue;
 		rivals->looked_ms = now_ms;
-		bool found = listeners_find_rival("/proc", pid, &rival);
+		bool found = listeners_may_share() && listeners_find_rival("/proc", pid, &rival);
 		history_rival(history, source->instance, found ? rival.pid : -1, rival.port);
 	}
 }

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The kernel's TCP sockets, from sock_diag(7), which needs no privileges. For listeners it takes microseconds, while each read of
+ * /proc/net/tcp scans the hash table of all connections. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct vec;
+
+/* A longer table is not read. */
+#define TCP_TABLE_MAX 2000
+
+enum tcp_table_state {
+	TCP_TABLE_LISTENING,
+	TCP_TABLE_ESTABLISHED,
+	TCP_TABLE_STATE_COUNT,
+};
+
+struct tcp_table_socket {
+	uint64_t cookie; /* never used for another socket */
+	uint32_t inode; /* 0: a connection that has not been accepted */
+	uint32_t address[4]; /* local, in network byte order; IPv4 has only the first */
+	uint16_t port; /* local */
+	bool is_ipv6;
+};
+
+/* Adds this network namespace's sockets in a state to a list of struct tcp_table_socket, which the caller frees. False if the list is
+ * incomplete: the kernel has no tcp_diag, or too many sockets. */
+bool tcp_table_read(enum tcp_table_state state, struct vec *out);
