@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/socket_list.h"
 
 #define CALLS_MAX 256
 #define PORTS_MAX 256
@@ -120,7 +121,9 @@ static struct vec calls_list_connections(const struct network_facts *facts, enum
 		"ss", "-tnH", "--cgroup", "state", "established", filter, NULL
 	};
 	const char *const by_process[] = { "ss", "-tnpH", "state", "established", filter, NULL };
-	char *rest = output_run_text(arena, quick);
+	struct bytes text = { 0 };
+	socket_list_run(TCP_TABLE_ESTABLISHED, quick, &text);
+	char *rest = arena_take(arena, &text);
 	/* See owner_list(). */
 	if (scope == CALLS_ALL && *rest != '\0' && strstr(rest, " cgroup:/") == NULL)
 		rest = output_run_text(arena, by_process);

@@ -20,6 +20,7 @@
 #include "base/vec.h"
 #include "helpers/output_read.h"
 #include "helpers/published_ports.h"
+#include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
 #include "model/names.h"
 #include "units/services.h"
@@ -366,7 +367,8 @@ void owner_list(struct arena *arena, struct vec *out)
 	static const char *const by_process[] = { "ss", "-ltnpeH", NULL };
 	struct bytes text = { 0 };
 	/* Before Linux 5.8, and with version 1 of control groups, ss prints no groups: root can find the processes. */
-	if (!output_run(quick, &text) || strstr(text.data, " cgroup:/") == NULL) {
+	if (!socket_list_run(TCP_TABLE_LISTENING, quick, &text) ||
+	    strstr(text.data, " cgroup:/") == NULL) {
 		bytes_reset(&text);
 		output_run(by_process, &text);
 	}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Lists TCP sockets with ss, and reuses its output while the kernel has the same sockets. Starting ss costs far more than the query itself. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/tcp_table.h"
+
+struct bytes;
+
+/* As output_run(), for an ss command that lists only sockets in this state. `out` must be empty. Read from it only what a socket keeps for its
+ * lifetime: addresses, inode and control group, but not queues or processes. */
+bool socket_list_run(enum tcp_table_state state, const char *const *argv, struct bytes *out);
