@@ -43,7 +43,7 @@ struct next_status {
 	struct pcmk_history *history;
 	struct pacemaker *model;
 	struct vec places; /* struct status_place, in the order of the text */
-	size_t replaced; /* rows since the last status that was parsed as a whole */
+	size_t replaced; /* rows since the model was new */
 	size_t earlier_bytes; /* of the sections that `section` keeps alive */
 	struct status_news news;
 	struct pacemaker_doc *doc; /* parses the changed elements; NULL: there were none yet */

@@ -19,10 +19,10 @@ struct source;
 
 /* The changes in a status. */
 struct status_news {
-	bool whole; /* the model is a new one, and anything but its history may have changed */
-	bool all_histories; /* else only the following */
-	struct vec histories; /* uint32_t: these rows of the model's history */
-	bool resources; /* some of the model's resources, in place */
+	bool whole; /* the model is a new one: anything may have changed */
+	bool all_histories; /* any history may be new; else only those in `histories` are */
+	struct vec histories; /* uint32_t: rows of the present model's history */
+	bool resources; /* some resources were changed in place; never set with `whole` */
 	bool renamed; /* one of these has another id */
 };
 

@@ -82,7 +82,7 @@ struct cluster_proxy {
 	/* A server that is up and gets no new clients: its weight is 0, or it is a backup and others serve. */
 	bool spare;
 	bool failing; /* a server that is still up, and its last checks have failed */
-	bool has_address; /* a server that was looked up by an address, which not every host has */
+	bool has_address; /* a server that was looked up by a non-local address, not by alias or name */
 	uint8_t mark; /* how its row stands: hap_mark() */
 };
 

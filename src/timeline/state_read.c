@@ -769,7 +769,7 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		r->watcher->take(r->watcher->user, source, section,
 				 last->status == NULL ? NULL : next_status_news(last->status));
 	if (document->form == PAST_STATUS && pcmk_is_starting(section->data.pacemaker)) {
-		/* The next status must be compared with the last one that was used. */
+		/* The next status would list only its changes from this one, whose operations are not read. */
 		next_status_free(last->status);
 		last->status = NULL;
 		section_unref(section);
