@@ -13,6 +13,7 @@
 #include "changes/history.h"
 #include "engine/joiner.h"
 #include "files/listeners.h"
+#include "network/tcp_table.h"
 
 #define AGAIN_MS ((int64_t)30000)
 
@@ -55,7 +56,8 @@ static void rivals_publish(void *user, struct snapshot *snapshot)
 		if (pid <= 0)
 			continue;
 		rivals->looked_ms = now_ms;
-		bool found = listeners_may_share() && listeners_find_rival("/proc", pid, &rival);
+		bool found =
+			tcp_table_may_share_address() && listeners_find_rival("/proc", pid, &rival);
 		history_rival(history, source->instance, found ? rival.pid : -1, rival.port);
 	}
 }

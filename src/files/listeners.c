@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "base/num.h"
-#include "base/tcp_table.h"
 #include "base/vec.h"
 
 /* A listening socket in /proc/net/tcp: "0100007F:1F90". */
@@ -57,26 +56,6 @@ static bool listeners_have_shared(const struct vec *listeners)
 		}
 	}
 	return false;
-}
-
-static bool listeners_is_same_address(const struct tcp_table_socket *a,
-				      const struct tcp_table_socket *b)
-{
-	return a->port == b->port && a->is_ipv6 == b->is_ipv6 &&
-	       memcmp(a->address, b->address, sizeof(a->address)) == 0;
-}
-
-bool listeners_may_share(void)
-{
-	struct vec sockets = { 0 };
-	bool may_share = !tcp_table_read(TCP_TABLE_LISTENING, &sockets);
-	const struct tcp_table_socket *all = sockets.items;
-	for (size_t i = 0; !may_share && i < sockets.count; i++) {
-		for (size_t k = 0; !may_share && k < i; k++)
-			may_share = listeners_is_same_address(&all[i], &all[k]);
-	}
-	vec_done(&sockets);
-	return may_share;
 }
 
 /* Adds the listening sockets of a process. */

@@ -13,9 +13,6 @@ struct listeners_rival {
 	int port;
 };
 
-/* False only if no two sockets of this machine listen on the same address. Far cheaper than listeners_find_rival(). */
-bool listeners_may_share(void);
-
 /* Finds another process of the same program that listens on an address of this one, and does not belong to it. `proc` is
  * "/proc". False if there is none, or this user may not see it. */
 bool listeners_find_rival(const char *proc, int64_t pid, struct listeners_rival *rival);

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "base/tcp_table.h"
+#include "network/tcp_table.h"
 
 struct bytes;
 

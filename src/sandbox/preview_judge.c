@@ -29,19 +29,6 @@ static void warn(struct preview *preview, const char *fmt, ...)
 	*warning = arena_strdup(preview->arena, text);
 }
 
-void preview_add_expected(struct preview *preview, const struct condition *condition)
-{
-	map_add(&preview->expected_ids, condition->name, preview->expected.count);
-	VEC_PUSH(&preview->expected, struct condition, *condition);
-}
-
-const struct condition *preview_find_expected(const struct preview *preview, const char *id)
-{
-	const struct condition *conditions = preview->expected.items;
-	const size_t at = name_find_instance(&preview->expected_ids, id);
-	return at == MAP_NONE ? NULL : &conditions[at];
-}
-
 /* What becomes of a resource on a node: -1 where some leaf of it is there now, and is not afterwards; 1 where one gets
  * there, and none was; else 0. */
 static int change_on_node(const struct preview *preview, const struct cluster *cluster,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "base/tcp_table.h"
+#include "network/tcp_table.h"
 
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
@@ -92,4 +92,24 @@ bool tcp_table_read(enum tcp_table_state state, struct vec *out)
 		progress = tcp_table_read_part(fd, out);
 	close(fd);
 	return progress == DUMP_COMPLETE;
+}
+
+static bool tcp_table_is_same_address(const struct tcp_table_socket *a,
+				      const struct tcp_table_socket *b)
+{
+	return a->port == b->port && a->is_ipv6 == b->is_ipv6 &&
+	       memcmp(a->address, b->address, sizeof(a->address)) == 0;
+}
+
+bool tcp_table_may_share_address(void)
+{
+	struct vec sockets = { 0 };
+	bool may_share = !tcp_table_read(TCP_TABLE_LISTENING, &sockets);
+	const struct tcp_table_socket *all = sockets.items;
+	for (size_t i = 0; !may_share && i < sockets.count; i++) {
+		for (size_t k = 0; !may_share && k < i; k++)
+			may_share = tcp_table_is_same_address(&all[i], &all[k]);
+	}
+	vec_done(&sockets);
+	return may_share;
 }

@@ -31,3 +31,6 @@ struct tcp_table_socket {
 /* Adds this network namespace's sockets in a state to a list of struct tcp_table_socket, which the caller frees. False if the list is
  * incomplete: the kernel has no tcp_diag, or too many sockets. */
 bool tcp_table_read(enum tcp_table_state state, struct vec *out);
+
+/* False only if no two sockets listen on the same address. */
+bool tcp_table_may_share_address(void);
