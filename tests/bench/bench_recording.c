@@ -50,15 +50,7 @@ struct cluster_kind {
 	int servers;
 	int changes; /* a day */
 	double most_mb;
-};
-
-static const struct cluster_kind kinds[] = {
-	{ "3 nodes, quiet", { "3x12", 3, 12, 1 }, 12, 10, 15 },
-	{ "16x500, 1,000 changes a day, 1,000 servers",
-	  { "16x500", 16, 500, 40 },
-	  1000,
-	  1000,
-	  250 },
+	void (*change_status)(struct bytes *status, const struct big_size *size, unsigned *seed);
 };
 
 static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
@@ -86,6 +78,65 @@ static void change(struct bytes *text, unsigned *seed)
 	if (from + digit < text->len)
 		text->data[from + digit] = (char)('1' + next_random(seed) % 9);
 }
+
+static char *find(const char *text, const char *part)
+{
+	char *found = strstr(text, part);
+	if (found == NULL)
+		die("bench_recording: the status has no %s", part);
+	return found;
+}
+
+/* A resource moves to a random node, and its history with it. Unlike a changed number, that changes the structure of the status. */
+static void move(struct bytes *status, const struct big_size *size, unsigned *seed)
+{
+	static const char history_end[] = "</resource_history>\n";
+	const unsigned resource = next_random(seed) % (unsigned)size->resources;
+	char node[16];
+	char tag[64];
+	struct bytes rest = { 0 };
+	struct bytes moved = { 0 };
+	const int len =
+		snprintf(node, sizeof(node), "node%03u", next_random(seed) % (unsigned)size->nodes);
+	snprintf(tag, sizeof(tag), "<resource id=\"rsc%05u\"", resource);
+	memcpy(find(find(status->data, tag), "\"node") + 1, node, (size_t)len);
+
+	snprintf(tag, sizeof(tag), "      <resource_history id=\"rsc%05u\"", resource);
+	const char *history = find(status->data, tag);
+	const char *after = find(history, history_end) + strlen(history_end);
+	bytes_append(&rest, status->data, (size_t)(history - status->data));
+	bytes_append_string(&rest, after);
+
+	snprintf(tag, sizeof(tag), "<node name=\"%s.example.org\">\n", node);
+	const char *target = find(rest.data, tag) + strlen(tag);
+	bytes_append(&moved, rest.data, (size_t)(target - rest.data));
+	bytes_append(&moved, history, (size_t)(after - history));
+	bytes_append_string(&moved, target);
+	bytes_done(&rest);
+	bytes_done(status);
+	*status = moved;
+}
+
+static void change_number(struct bytes *status, UNUSED const struct big_size *size, unsigned *seed)
+{
+	change(status, seed);
+}
+
+static const struct cluster_kind kinds[] = {
+	{ "3 nodes, quiet", { "3x12", 3, 12, 1 }, 12, 10, 15, change_number },
+	{ "16x500, 1,000 moves a day, 1,000 servers",
+	  { "16x500", 16, 500, 40 },
+	  1000,
+	  1000,
+	  250,
+	  move },
+	{ "16x500, 1,000 changes a day, 1,000 servers",
+	  { "16x500", 16, 500, 40 },
+	  1000,
+	  1000,
+	  250,
+	  change_number },
+};
 
 /* Writes other digits over those in the next value of this attribute. */
 static void renew(char *from, const char *attribute, unsigned *seed)
@@ -184,7 +235,7 @@ static void record_days(const char *folder, const struct cluster_kind *kind, str
 		int due =
 			(int)((minute + 1) * kind->changes / 1440 - minute * kind->changes / 1440);
 		for (int i = 0; i < due; i++) {
-			change(status, &seed);
+			kind->change_status(status, &kind->size, &seed);
 			say(keeper, minute * 60 + i, RECORDING_STATUS, status);
 			restart(cib, &seed);
 			say(keeper, minute * 60 + i, RECORDING_CIB, cib);
