@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/vec.h"
 #include "helpers/socket_list.h"
 #include "support/test.h"
 
@@ -33,8 +34,14 @@ static bool runs(enum tcp_table_state state, const char *const *argv)
 	return differs;
 }
 
+/* Skips the test on a kernel without tcp_diag, where ss runs each time. */
 static void wait_for_reuse(enum tcp_table_state state)
 {
+	struct vec sockets = { 0 };
+	const bool has_table = tcp_table_read(state, &sockets);
+	vec_done(&sockets);
+	if (!has_table)
+		skip();
 	for (int i = 0; runs(state, lister); i++)
 		assert_true(i < TRIES);
 }
