@@ -413,6 +413,12 @@ bool task_confirm(struct task *task, struct error *err)
 	return true;
 }
 
+void task_refuse(struct task *task, const struct error *reason)
+{
+	task->refusal = *reason;
+	task_set_stage(task, TASK_REFUSED);
+}
+
 void task_run(struct task *task)
 {
 	task_note_confirmed(task);

@@ -30,7 +30,7 @@ struct measured;
 
 enum task_stage {
 	TASK_PREVIEWING = 0,
-	TASK_REFUSED, /* the agent's metadata rules the command out: see `refusal` */
+	TASK_REFUSED, /* ruled out by the agent's metadata, or by a change in the cluster: see `refusal` */
 	TASK_ASKING, /* waits for confirmation */
 	TASK_CHECKING, /* confirmed; takes the lock, and previews again on the current cluster */
 	TASK_RUNNING,
@@ -111,6 +111,9 @@ void task_preview(struct task *task);
 
 /* The operator has confirmed: as task_run(), but false with `err` if the action can no longer be planned. */
 bool task_confirm(struct task *task, struct error *err);
+
+/* Ends a task that waits for confirmation in TASK_REFUSED. */
+void task_refuse(struct task *task, const struct error *reason);
 
 /* Takes the lock, plans and previews again, and runs the action if nothing differs. Otherwise the stage becomes TASK_ASKING again, with
  * `differs` set. */

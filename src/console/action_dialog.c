@@ -371,7 +371,7 @@ static void action_dialog_pressed(void *user, struct screen *screen, const struc
 		screen_message(screen, "another action is in progress: %s",
 			       d->act->running->task->plan->summary);
 	else if (!task_confirm(d->task, &err))
-		screen_message(screen, "%s", err.text);
+		task_refuse(d->task, &err);
 }
 
 static void action_dialog_closed(void *user)

@@ -83,6 +83,15 @@ class Console(Screen):
                    b"gone: vip moves from n1 to n2 (standby)", b"Type the name")
         self.assertEqual(self.acts(), [])
 
+    def test_a_command_that_no_longer_applies_is_refused_in_its_dialog(self):
+        terminal = self.open()
+        self.press(terminal, b":standby n1\r", b"Type the name")
+        self.put("standby")
+        terminal.read_until(lambda _: "n1 is in standby" in terminal.screen())
+        self.press(terminal, b"n1\r", b"Cannot run this action: n1 is already in standby", b"Close")
+        self.assertNotIn("Do it", terminal.screen())
+        self.assertEqual(self.acts(), [])
+
     def test_what_differs_is_confirmed_once_more_also_where_something_is_taken_back(self):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")

@@ -402,21 +402,30 @@ def offered(lab, actor, entry):
         yield console
 
 
+def continue_evacuation(lab, actor, entry):
+    """The cluster goes on without holter, and can finish first. False if it has done so between the preview and the confirmation."""
+    finished = "node3 is already evacuated"
+    with offered(lab, actor, entry) as console:
+        console.keys("Tab", "Enter")
+        if finished in console.see(f"Type the name to confirm: node3|{finished}"):
+            console.keys("Tab", "Tab", "Enter")
+            until("the entry to go", 20, lambda: not actor.journal())
+            return True
+        console.keys("node3", "Tab", "Tab", "Enter")
+        if finished in console.see(f"{TOLD}|Cannot run this action: {finished}", 90):
+            return False
+        same([entry["state"] for entry in actor.journal()], ["done"])
+        return True
+
+
 @test
 def a_killed_evacuation_is_offered_and_continued(lab):
     for step in (2, 5, 6):
         actor = Actor(lab)
-        with offered(lab, actor, killed_evacuation(lab, actor, step)) as console:
-            console.keys("Tab", "Enter")
-            if "node3 is already evacuated" in console.see("Type the name to confirm: node3|node3 is already evacuated"):
-                # The cluster went on without it: there is nothing left to continue.
-                console.keys("Tab", "Tab", "Enter")
-                until("the entry to go", 20, lambda: not actor.journal())
-            else:
-                console.keys("node3", "Tab", "Tab", "Enter")
-                console.see(TOLD, 90)
-                same([entry["state"] for entry in actor.journal()], ["done"])
-            assert evacuated(lab) and drained(lab)
+        entry = killed_evacuation(lab, actor, step)
+        if not continue_evacuation(lab, actor, entry):
+            assert continue_evacuation(lab, actor, entry)
+        assert evacuated(lab) and drained(lab)
         actor.do("restore", "node3", "--yes")
         lab.wait("stable")
 
