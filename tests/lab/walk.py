@@ -94,7 +94,8 @@ class Walk:
         _, rows = self.table()
         folded = next((i for i, line in enumerate(rows) if FOLDED in line and is_since(line, self.begun)), None)
         if folded is not None:
-            self.console.keys("Home", *["Down"] * folded, "+")
+            # Moving down holds the rows, and keeps later events out of sight until the first row is selected again.
+            self.console.keys("Home", *["Down"] * folded, "+", "Home")
 
     def shown(self, begun=None):
         """The events on the screen, newest first; those since a time of the day."""
@@ -137,8 +138,8 @@ class Walk:
         try:
             return until(f"the event '{severity} {text}'", seconds, look)
         except Timeout as timeout:
-            seen = "\n".join(" ".join(event) for event in self.news()) or f"none, of this screen:\n{self.console.screen()}"
-            raise Timeout(f"{timeout}; the events are:\n{seen}") from None
+            seen = "\n".join(" ".join(event) for event in self.news()) or "none"
+            raise Timeout(f"{timeout}; the events are:\n{seen}\non this screen:\n{self.console.screen()}") from None
 
     # --- problems ------------------------------------------------------------------------------------------------------
 
