@@ -227,12 +227,31 @@ static bool next_status_rows_fit(const struct next_status *status, const struct 
 	       rows[STATUS_HISTORY] == model->history_count;
 }
 
+/* Whether two primitives are the same, and in the same state on the same nodes. */
+static bool next_status_is_same_primitive(const struct pcmk_resource *a,
+					  const struct pcmk_resource *b)
+{
+	if (!same_or_none(a->id, b->id) || !same_or_none(a->agent, b->agent) ||
+	    !same_or_none(a->target_role, b->target_role) ||
+	    !same_or_none(a->pending, b->pending) || !same_or_none(a->locked_to, b->locked_to))
+		return false;
+	if (a->role != b->role || a->active != b->active || a->orphaned != b->orphaned ||
+	    a->blocked != b->blocked || a->managed != b->managed ||
+	    a->maintenance != b->maintenance || a->disabled != b->disabled ||
+	    a->failed != b->failed || a->failure_ignored != b->failure_ignored)
+		return false;
+	bool same = pcmk_is_running(a) == pcmk_is_running(b) && a->node_count == b->node_count;
+	for (uint32_t i = 0; same && i < a->node_count; i++)
+		same = same_or_none(a->nodes[i], b->nodes[i]);
+	return same;
+}
+
 /* Keeps the values that relate the row to the rows around it. */
 static void next_status_replace_resource(struct next_status *status, struct pcmk_resource *row,
 					 const struct pcmk_resource *is)
 {
 	const struct pcmk_resource old = *row;
-	status->news.renamed |= !same_text(old.id, is->id);
+	status->news.resources |= !next_status_is_same_primitive(&old, is);
 	*row = *is;
 	row->parent = old.parent;
 	row->depth = old.depth;
@@ -258,7 +277,6 @@ static void next_status_replace_rows(struct next_status *status, const struct ch
 		case STATUS_RESOURCE:
 			next_status_replace_resource(status, &status->resources[place->row],
 						     &model->resources[row]);
-			status->news.resources = true;
 			break;
 		case STATUS_HISTORY: {
 			const char *node = status->history[place->row].node;
@@ -396,7 +414,7 @@ static bool next_status_share_rows(struct next_status *status, const struct sour
 		return false;
 	}
 	next_status_list_histories(status, &places, section->data.pacemaker);
-	section->beside = section_ref(status->section);
+	section->earlier = section_ref(status->section);
 	next_status_set_section(status, section, text, len);
 	status->earlier_bytes = earlier_bytes;
 	vec_done(&status->places);
@@ -410,7 +428,6 @@ struct section *next_status_read(struct next_status *status, const struct source
 	status->news.whole = false;
 	status->news.all_histories = false;
 	status->news.resources = false;
-	status->news.renamed = false;
 	status->news.histories.count = 0;
 	if (next_status_can_continue(status) &&
 	    (next_status_apply_changes(status, source, text, len) ||

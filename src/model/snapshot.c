@@ -64,6 +64,7 @@ void section_unref(struct section *section)
 		return;
 	section_unref(section->whole);
 	section_unref(section->beside);
+	section_unref(section->earlier);
 	arena_free(section->arena);
 	free(section);
 }

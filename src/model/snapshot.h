@@ -96,8 +96,8 @@ struct section {
 	struct section *
 		whole; /* a reference: of what this one took over what was not asked for; else NULL */
 	struct section *
-		beside; /* another one: of what most of it is, where somebody told that (see struct collector);
-			 * in a recording, the earlier status whose rows it shares */
+		beside; /* another one: of what most of it is, where somebody told that (see struct collector) */
+	struct section *earlier; /* a reference to the status whose rows this one shares, or NULL */
 	const char *const *notes; /* what a reader must know of this data: "grouped_by_node" */
 	size_t note_count;
 	const char *

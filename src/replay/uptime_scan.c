@@ -37,7 +37,6 @@ struct uptime_scan {
 	size_t next; /* index of `moments` */
 	struct cluster *joined; /* the cluster at the last moment; NULL: there was none */
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
-	bool changed; /* something that the account reads has changed since the last moment */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	uint64_t seq;
 	struct account_delta *delta; /* of the current period, or NULL */
@@ -61,12 +60,13 @@ static bool uptime_scan_is_same(const struct snapshot *a, const struct snapshot 
 	return same;
 }
 
-/* Joins the cluster again only if something is new that the join reads. */
-static void uptime_scan_join(struct uptime_scan *scan)
+/* Joins the cluster again if something is new that the join reads, and returns whether it did. */
+static bool uptime_scan_join(struct uptime_scan *scan)
 {
 	struct snapshot *snapshot = scene_snapshot(scan->scene, ++scan->seq);
-	if (scan->joined == NULL || scan->stale ||
-	    !uptime_scan_is_same(snapshot, scan->joined->snapshot)) {
+	const bool is_new = scan->joined == NULL || scan->stale ||
+			    !uptime_scan_is_same(snapshot, scan->joined->snapshot);
+	if (is_new) {
 		snapshot->cluster_name = scan->cluster->name;
 		snapshot->rules = scan->cluster->applications;
 		snapshot->rule_count = scan->cluster->application_count;
@@ -74,9 +74,9 @@ static void uptime_scan_join(struct uptime_scan *scan)
 		scan->joined = join_cluster_build(snapshot, scan->cluster->aliases,
 						  scan->cluster->alias_count);
 		scan->stale = false;
-		scan->changed = true;
 	}
 	snapshot_unref(snapshot);
+	return is_new;
 }
 
 /* Only the CIB says which VIPs lead to which services. It is recorded with each status, so it is read only if its configuration has changed. */
@@ -107,12 +107,10 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 		scene_go_to(scan->scene, at_ms);
 		scene_read(scan->scene);
 		uptime_scan_read_configuration(scan);
-		uptime_scan_join(scan);
-		if (scan->changed)
+		if (uptime_scan_join(scan))
 			account_update(scan->account, scan->joined, at_ms);
 		else
 			account_repeat(scan->account, scan->joined, at_ms);
-		scan->changed = false;
 	}
 	if (gap != NULL && at_ms < scan->to_ms)
 		account_blind(scan->account, at_ms);
@@ -160,7 +158,7 @@ static bool uptime_scan_is_same_haproxy(const struct haproxy *a, const struct ha
 	return same;
 }
 
-/* A new status changes the cluster in place, except for the values that the join has computed from it. */
+/* A new status changes the cluster in place. The join derives values from the resources, so it must run again when one has changed. */
 static void uptime_scan_add_state(void *user, size_t document, struct section *section,
 				  const struct status_news *news)
 {
@@ -175,10 +173,8 @@ static void uptime_scan_add_state(void *user, size_t document, struct section *s
 		section = given;
 	scene_set_section(scan->scene, document, section);
 	if (news != NULL && joined != NULL &&
-	    (news->renamed || !is_plain || joined->unclean != CLUSTER_NONE))
+	    (news->resources || !is_plain || joined->unclean != CLUSTER_NONE))
 		scan->stale = true;
-	if (news != NULL && news->resources)
-		scan->changed = true;
 }
 
 static void uptime_scan_add_rows(void *user, size_t document, struct section *section,

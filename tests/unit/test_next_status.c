@@ -64,7 +64,14 @@ static void a_resource_that_stops_is_new_and_a_new_node_is_anything(void **state
 	read_next(status, &text);
 	assert_false(news->whole);
 	assert_true(news->resources);
-	assert_false(news->renamed);
+	replace(&text, "<resource ", "nodes_running_on=\"", "nodes_running_on=\"0");
+	read_next(status, &text);
+	assert_false(news->whole);
+	assert_false(news->resources);
+	replace(&text, "<resource ", "<node name=\"", "<node name=\"other-");
+	read_next(status, &text);
+	assert_false(news->whole);
+	assert_true(news->resources);
 	replace(&text, "<nodes>", "online=\"true\"", "online=\"false\"");
 	read_next(status, &text);
 	assert_true(news->whole);
