@@ -28,6 +28,7 @@
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "collectors/list.h"
+#include "collectors/next_status.h"
 #include "config/cluster.h"
 #include "config/config_file.h"
 #include "config/targets.h"
@@ -58,6 +59,7 @@
 #include "review/review.h"
 #include "rules/problems.h"
 #include "serve/messages_file.h"
+#include "support/pacemaker_dump.h"
 #include "timeline/audit_read.h"
 #include "timeline/timeline.h"
 
@@ -187,6 +189,57 @@ static void feed_source(const struct collector *c, enum source_kind kind, const 
 	}
 	section_unref(whole);
 	section_unref(pieces);
+}
+
+/* A status means the same alone as after the statuses that the reader has seen. */
+static void feed_next_status(struct next_status *reader, const struct bytes *text)
+{
+	static const struct source source = { .kind = SOURCE_FILE, .section = SECTION_PACEMAKER };
+	struct bytes expected = { 0 };
+	struct bytes found = { 0 };
+	struct section *alone =
+		collector_parse(&pacemaker_collector, &source, text->data, text->len, NULL, NULL);
+	const struct section *next = next_status_read(reader, &source, text->data, text->len, NULL);
+	if ((alone == NULL) != (next == NULL))
+		fail("the status before decides whether this one is refused");
+	if (alone == NULL)
+		return;
+	pacemaker_dump(alone->data.pacemaker, &expected);
+	pacemaker_dump(next->data.pacemaker, &found);
+	if (strcmp(expected.data, found.data) != 0)
+		fail("the status before changes the meaning of this one");
+	bytes_done(&expected);
+	bytes_done(&found);
+	section_unref(alone);
+}
+
+/* A status, and then as in a recording: with a changed digit, and with a line less, each at a few places. */
+static void feed_status(const char *data, size_t len)
+{
+	enum { PLACES = 4 };
+	feed_source(&pacemaker_collector, SOURCE_FILE, data, len);
+	struct next_status *reader = next_status_new();
+	struct bytes text = { 0 };
+	struct bytes shorter = { 0 };
+	bytes_append(&text, data, len);
+	feed_next_status(reader, &text);
+	for (size_t i = 0; i < PLACES && len > 0; i++) {
+		char *at = text.data + len * (2 * i + 1) / PLACES / 2;
+		at += strcspn(at, "012345678");
+		if (*at == '\0')
+			break;
+		++*at;
+		feed_next_status(reader, &text);
+		const char *line = strchrnul(at, '\n');
+		const char *rest = strchrnul(line + (*line == '\n'), '\n');
+		bytes_reset(&shorter);
+		bytes_append(&shorter, text.data, (size_t)(line - text.data));
+		bytes_append(&shorter, rest, len - (size_t)(rest - text.data));
+		feed_next_status(reader, &shorter);
+	}
+	bytes_done(&shorter);
+	bytes_done(&text);
+	next_status_free(reader);
 }
 
 /* Pacemaker's status as holter works it out of a CIB. */
@@ -677,6 +730,7 @@ static const struct {
 	{ "history", feed_history },
 	{ "simulate", feed_simulate },
 	{ "spec", feed_spec },
+	{ "status", feed_status },
 	{ "cib-status", feed_cib_status },
 	{ "messages", feed_messages },
 	{ "events", feed_events },
