@@ -227,7 +227,7 @@ static bool next_status_rows_fit(const struct next_status *status, const struct 
 	       rows[STATUS_HISTORY] == model->history_count;
 }
 
-/* Whether two primitives are the same, and in the same state on the same nodes. */
+/* Whether two primitives have the same id, agent, state and nodes. */
 static bool next_status_is_same_primitive(const struct pcmk_resource *a,
 					  const struct pcmk_resource *b)
 {

@@ -50,6 +50,7 @@ struct section *server_addresses_add(struct section *statistics, const struct se
 	section->arena = arena;
 	section->data.haproxy = haproxy;
 	section->whole = NULL;
+	section->earlier = NULL;
 	section->beside = section_ref(statistics);
 	return section;
 }
