@@ -112,7 +112,7 @@ void task_preview(struct task *task);
 /* The operator has confirmed: as task_run(), but false with `err` if the action can no longer be planned. */
 bool task_confirm(struct task *task, struct error *err);
 
-/* Ends a task that waits for confirmation in TASK_REFUSED. */
+/* Moves a task from TASK_ASKING to TASK_REFUSED. */
 void task_refuse(struct task *task, const struct error *reason);
 
 /* Takes the lock, plans and previews again, and runs the action if nothing differs. Otherwise the stage becomes TASK_ASKING again, with

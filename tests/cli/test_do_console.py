@@ -4,6 +4,7 @@
 """What the console does to the same cluster, by keys."""
 
 import os
+import re
 import subprocess
 
 import test_console
@@ -89,7 +90,7 @@ class Console(Screen):
         self.put("standby")
         terminal.read_until(lambda _: "n1 is in standby" in terminal.screen())
         self.press(terminal, b"n1\r", b"Cannot run this action: n1 is already in standby", b"Close")
-        self.assertNotIn("Do it", terminal.screen())
+        terminal.read_until(lambda _: not re.search("Do it|vip moves", terminal.screen()))
         self.assertEqual(self.acts(), [])
 
     def test_what_differs_is_confirmed_once_more_also_where_something_is_taken_back(self):

@@ -412,7 +412,7 @@ def continue_evacuation(lab, actor, entry):
             until("the entry to go", 20, lambda: not actor.journal())
             return True
         console.keys("node3", "Tab", "Tab", "Enter")
-        if finished in console.see(f"{TOLD}|Cannot run this action: {finished}", 90):
+        if finished in console.see(f"{TOLD}|(Cannot run this action|not done): {finished}", 90):
             return False
         same([entry["state"] for entry in actor.journal()], ["done"])
         return True
