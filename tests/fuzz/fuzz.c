@@ -236,6 +236,7 @@ static void feed_status(const char *data, size_t len)
 		bytes_append(&shorter, text.data, (size_t)(line - text.data));
 		bytes_append(&shorter, rest, len - (size_t)(rest - text.data));
 		feed_next_status(reader, &shorter);
+		feed_next_status(reader, &text);
 	}
 	bytes_done(&shorter);
 	bytes_done(&text);

@@ -9,8 +9,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <linux/inet_diag.h>
+#include <linux/netlink.h>
+#include <linux/sock_diag.h>
+
 #include "base/bytes.h"
-#include "base/vec.h"
 #include "helpers/socket_list.h"
 #include "support/test.h"
 
@@ -34,13 +37,33 @@ static bool runs(enum tcp_table_state state, const char *const *argv)
 	return differs;
 }
 
-/* Skips the test on a kernel without tcp_diag, where ss runs each time. */
+/* Asks for the TCP sockets in no state, which fails without tcp_diag. */
+static bool kernel_lists_sockets(void)
+{
+	const struct {
+		struct nlmsghdr head;
+		struct inet_diag_req_v2 query;
+	} request = {
+		{ sizeof(request), SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST | NLM_F_DUMP, 0, 0 },
+		{ .sdiag_family = AF_INET, .sdiag_protocol = IPPROTO_TCP },
+	};
+	struct {
+		struct nlmsghdr head;
+		int error;
+	} answer = { .error = -1 };
+	const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+	if (fd == -1)
+		return false;
+	const bool answered = send(fd, &request, sizeof(request), 0) != -1 &&
+			      recv(fd, &answer, sizeof(answer), MSG_DONTWAIT) != -1;
+	close(fd);
+	return answered && answer.error == 0;
+}
+
+/* Skips the test on a kernel where ss runs each time. */
 static void wait_for_reuse(enum tcp_table_state state)
 {
-	struct vec sockets = { 0 };
-	const bool has_table = tcp_table_read(state, &sockets);
-	vec_done(&sockets);
-	if (!has_table)
+	if (!kernel_lists_sockets())
 		skip();
 	for (int i = 0; runs(state, lister); i++)
 		assert_true(i < TRIES);
