@@ -22,7 +22,7 @@ struct status_news {
 	bool whole; /* the model is a new one: anything may have changed */
 	bool all_histories; /* any history may be new; else only those in `histories` are */
 	struct vec histories; /* uint32_t: rows of the present model's history */
-	bool resources; /* a resource has another id, state or node, in place; never set with `whole` */
+	bool resources; /* a resource's id, state or node changed in place; never set with `whole` */
 };
 
 struct next_status *next_status_new(void);

@@ -342,7 +342,7 @@ void action_page_write(void *user, struct page *page, bool ascii)
 		page_add(page, ROLE_WARNING, 0, who);
 	if (d->refusal.text[0] != '\0')
 		page_addf(page, ROLE_WARNING, 0, "Cannot run this action: %s.", d->refusal.text);
-	/* Its effects are out of date. */
+	/* The preview of a refused action is out of date. */
 	if (d->task->stage == TASK_REFUSED) {
 		d->layer->dialog.folds = false;
 		return;

@@ -174,7 +174,7 @@ static void uptime_scan_add_state(void *user, size_t document, struct section *s
 	scene_set_section(scan->scene, document, section);
 	if (news == NULL || joined == NULL)
 		return;
-	/* The history tells whether an address that a node still has is a stray VIP. */
+	/* A VIP's operation history determines whether an address left on a node is a stray VIP. */
 	const bool may_stray = news->histories.count > 0 && joined->snapshot->network_count > 0;
 	if (news->resources || may_stray || !is_plain || joined->unclean != CLUSTER_NONE)
 		scan->stale = true;

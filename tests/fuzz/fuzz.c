@@ -191,7 +191,7 @@ static void feed_source(const struct collector *c, enum source_kind kind, const 
 	section_unref(pieces);
 }
 
-/* A status means the same alone as after the statuses that the reader has seen. */
+/* Reading a status incrementally must give the same model as parsing it from scratch. */
 static void feed_next_status(struct next_status *reader, const struct bytes *text)
 {
 	static const struct source source = { .kind = SOURCE_FILE, .section = SECTION_PACEMAKER };
@@ -213,7 +213,7 @@ static void feed_next_status(struct next_status *reader, const struct bytes *tex
 	section_unref(alone);
 }
 
-/* A status, and then as in a recording: with a changed digit, and with a line less, each at a few places. */
+/* Parses a status, then reads variants of it as a recording would: a digit changed or a line removed, at a few places. */
 static void feed_status(const char *data, size_t len)
 {
 	enum { PLACES = 4 };

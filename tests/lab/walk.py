@@ -94,7 +94,7 @@ class Walk:
         _, rows = self.table()
         folded = next((i for i, line in enumerate(rows) if FOLDED in line and is_since(line, self.begun)), None)
         if folded is not None:
-            # Moving down holds the rows, and keeps later events out of sight until the first row is selected again.
+            # Home resumes following. Otherwise new events scroll off the top once the selection reaches the bottom.
             self.console.keys("Home", *["Down"] * folded, "+", "Home")
 
     def shown(self, begun=None):

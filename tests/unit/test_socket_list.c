@@ -37,7 +37,7 @@ static bool runs(enum tcp_table_state state, const char *const *argv)
 	return differs;
 }
 
-/* Asks for the TCP sockets in no state, which fails without tcp_diag. */
+/* Requests an empty dump of TCP sockets, which fails without tcp_diag. */
 static bool kernel_lists_sockets(void)
 {
 	const struct {
