@@ -28,12 +28,12 @@ AC_SUBST([CONFIG_STATUS_DEPENDENCIES])
 AC_SEARCH_LIBS([pow], [m])
 PKG_CHECK_MODULES([NCURSES], [ncursesw >= 6.0])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
-# Its headers: it is loaded when it is needed (src/io/http.c).
+# Its headers: it is loaded when it is needed (src/base/io/http.c).
 PKG_CHECK_MODULES([CURL], [libcurl >= 7.61])
-# The same (src/archives/archive.c).
+# The same (src/history/archives/archive.c).
 PKG_CHECK_MODULES([LIBARCHIVE], [libarchive >= 3.3])
 AC_SEARCH_LIBS([dlopen], [dl])
-# The same, of what `holter serve` needs (src/serve/server.c, src/serve/certificate.c).
+# The same, of what `holter serve` needs (src/cli/serve/server.c, src/cli/serve/certificate.c).
 PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.59])
 PKG_CHECK_MODULES([GNUTLS], [gnutls >= 3.6])
 PKG_CHECK_MODULES([QB], [libqb >= 1.0.3])

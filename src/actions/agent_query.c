@@ -7,12 +7,12 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "base/io/io.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "base/xml/edit.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
-#include "io/io.h"
-#include "xml/edit.h"
 
 #define TIMEOUT_MS ((int64_t)15000)
 #define OUTPUT_MAX ((size_t)1 << 20)

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-#include "commands/command.h"
+#include "actions/commands/command.h"
 
 struct agent_query;
 struct io;

@@ -17,10 +17,10 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/owned.h"
 #include "base/text.h"
 #include "base/user.h"
-#include "files/owned.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 
 #define SYSLOG_SOCKET "/dev/log"
 #define LINE_SIZE     4096

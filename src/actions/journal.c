@@ -35,11 +35,11 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/fields.h"
+#include "base/files/owned.h"
 #include "base/log.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "files/owned.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 
 #define HEADER "holter-journal 1"
 #define WRITER 0 /* the lock's place of who writes; ids are greater */

@@ -11,10 +11,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/plan.h"
 #include "base/error.h"
 #include "base/vec.h"
-#include "commands/command.h"
-#include "commands/plan.h"
 
 struct engine;
 

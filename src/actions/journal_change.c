@@ -5,14 +5,14 @@
 
 #include <string.h>
 
+#include "actions/commands/constraints.h"
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "commands/constraints.h"
+#include "base/xml/edit.h"
 #include "model/pacemaker.h"
-#include "xml/edit.h"
 
 static const struct step_change unknown = { .kind = CHANGE_OTHER };
 

@@ -6,8 +6,8 @@
 
 #pragma once
 
+#include "actions/commands/plan.h"
 #include "base/arena.h"
-#include "commands/plan.h"
 
 /* The change that a TOOL or SOCKET step makes, with strings in `arena` or borrowed from the step. CHANGE_OTHER if no release writes
  * such a step. */

@@ -13,17 +13,17 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/user.h"
+#include "base/xml/edit.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
-#include "io/io.h"
-#include "io/timer.h"
 #include "model/snapshot.h"
-#include "xml/edit.h"
 
-/* The value is "ORIGIN.PID/RENEWALS/USER@HOST/COMMAND", or empty when the lease is free. rights/rights.c has the same form. */
+/* The value is "ORIGIN.PID/RENEWALS/USER@HOST/COMMAND", or empty when the lease is free. helpers/rights/rights.c has the same form. */
 #define ATTRIBUTE  "holter-lock"
 #define WORD_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 

@@ -10,21 +10,21 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/plan.h"
 #include "actions/lease.h"
 #include "actions/socket_locks.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "collectors/source.h"
-#include "commands/command.h"
-#include "commands/plan.h"
 #include "engine/engine.h"
-#include "io/timer.h"
+#include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
-#include "stored/state.h"
 
 #define RETRY_MS ((int64_t)250)
 

@@ -9,12 +9,12 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/io/io.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
-#include "io/io.h"
 
 #define TIMEOUT_MS ((int64_t)30000)
 #define OUTPUT_MAX ((size_t)1 << 20)

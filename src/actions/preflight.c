@@ -6,11 +6,11 @@
 #include <stdlib.h>
 
 #include "actions/request.h"
+#include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "engine/engine.h"
-#include "io/io.h"
-#include "io/timer.h"
 
 #define TIMEOUT_MS ((int64_t)60000)
 #define ANSWER_MAX ((size_t)4096)

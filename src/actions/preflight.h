@@ -6,8 +6,8 @@
 
 #pragma once
 
+#include "actions/commands/plan.h"
 #include "base/error.h"
-#include "commands/plan.h"
 
 struct engine;
 struct io;

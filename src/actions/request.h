@@ -8,11 +8,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "actions/commands/plan.h"
+#include "actions/dialect/equivalent.h"
 #include "base/error.h"
+#include "base/io/request.h"
 #include "collectors/source.h"
-#include "commands/plan.h"
-#include "dialect/equivalent.h"
-#include "io/request.h"
 
 struct engine;
 struct simulation;

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "actions/audit.h"
+#include "actions/commands/command.h"
 #include "actions/journal.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
@@ -20,17 +21,16 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/error.h"
+#include "base/io/io.h"
+#include "base/io/request.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "base/vec.h"
 #include "collectors/source.h"
-#include "commands/command.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
-#include "io/io.h"
-#include "io/request.h"
-#include "io/timer.h"
 #include "model/tri.h"
 
 /* Writes to the journal. False with `err`; `*busy`: another process is writing, try again. */

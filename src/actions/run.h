@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "actions/commands/plan.h"
 #include "base/error.h"
-#include "commands/plan.h"
 
 struct engine;
 struct simulation;

@@ -8,18 +8,18 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "actions/commands/plan.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "commands/plan.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/path/needs.h"
+#include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
-#include "io/timer.h"
 #include "model/problem.h"
-#include "path/build.h"
-#include "path/needs.h"
-#include "wording/sentence.h"
 
 #define READ_EACH_MS 500
 

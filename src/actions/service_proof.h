@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "commands/condition.h"
+#include "actions/commands/condition.h"
 
 struct engine;
 struct io;

@@ -7,16 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/plan.h"
 #include "actions/request.h"
 #include "base/arena.h"
+#include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "collectors/collector.h"
 #include "collectors/source.h"
-#include "commands/plan.h"
-#include "io/io.h"
-#include "io/timer.h"
 
 #define EXIT_BUSY     75
 #define START_WAIT_MS ((int64_t)10000)

@@ -6,23 +6,23 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/constraints.h"
+#include "actions/commands/plan.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/io/process_tag.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/user.h"
-#include "commands/command.h"
-#include "commands/constraints.h"
-#include "commands/plan.h"
-#include "io/process_tag.h"
+#include "diagnosis/path/vip_ban.h"
+#include "engine/stored/stopgaps.h"
 #include "model/problem.h"
 #include "model/tri.h"
+#include "model/units/services.h"
 #include "model/world.h"
-#include "path/vip_ban.h"
-#include "stored/stopgaps.h"
-#include "units/services.h"
 
 /* A server stands out if it has this many times the errors, delay or sessions of each of its peers. */
 #define STANDS_OUT 4

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Notes the stopgaps of an action (changes/stopgap.h), so that a rule reports them if they stay. */
+/* Notes the stopgaps of an action (diagnosis/changes/stopgap.h), so that a rule reports them if they stay. */
 
 #pragma once
 
@@ -15,7 +15,7 @@ struct world_cluster;
 /* Finds the stopgaps among the steps of a plan, from the cluster as it is before they run. The plan is borrowed. */
 struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct world_cluster *world);
 
-/* Saves what a step has begun (stored/stopgaps.h), since the process may be killed before the action ends. */
+/* Saves what a step has begun (engine/stored/stopgaps.h), since the process may be killed before the action ends. */
 void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, size_t step);
 
 /* Notes that a step which removes a constraint was left out. */

@@ -7,7 +7,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "engine/engine.h"
-#include "rights/rights.h"
+#include "helpers/rights/rights.h"
 
 /* Returns the program that a step runs through sudo without a role that allows it, or NULL. */
 static const char *sudo_note_uncovered(const struct step *step, const struct engine *engine,

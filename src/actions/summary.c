@@ -5,13 +5,13 @@
 
 #include <string.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/plan.h"
+#include "actions/interruption/forecast.h"
+#include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/map.h"
 #include "base/text.h"
-#include "commands/command.h"
-#include "commands/plan.h"
-#include "interruption/forecast.h"
-#include "sandbox/preview.h"
 
 #define LINE_SIZE 1024
 

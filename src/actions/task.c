@@ -7,22 +7,22 @@
 #include <string.h>
 
 #include "actions/agent_query.h"
+#include "actions/commands/back.h"
+#include "actions/interruption/measured.h"
 #include "actions/lock.h"
 #include "actions/request.h"
 #include "actions/run.h"
+#include "actions/sandbox/baseline.h"
+#include "actions/sandbox/preview.h"
 #include "actions/sudo_note.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "commands/back.h"
 #include "engine/engine.h"
-#include "interruption/measured.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
-#include "sandbox/baseline.h"
-#include "sandbox/preview.h"
 
 /* How long a confirmed action waits for its sources to be read again. After that it goes by the CIB alone, which the preview reads. */
 #define REREAD_MS      ((int64_t)5000)

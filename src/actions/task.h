@@ -9,11 +9,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "actions/commands/command.h"
 #include "actions/journal.h"
 #include "base/error.h"
+#include "base/io/timer.h"
 #include "base/vec.h"
-#include "commands/command.h"
-#include "io/timer.h"
 
 struct action_lock;
 struct action_result;

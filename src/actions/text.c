@@ -7,7 +7,12 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "actions/commands/back.h"
+#include "actions/commands/command.h"
+#include "actions/dialect/equivalent.h"
+#include "actions/interruption/forecast.h"
 #include "actions/run.h"
+#include "actions/sandbox/preview.h"
 #include "actions/summary.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -17,13 +22,8 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "commands/back.h"
-#include "commands/command.h"
-#include "dialect/equivalent.h"
-#include "interruption/forecast.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/cluster.h"
-#include "sandbox/preview.h"
-#include "wording/sentence.h"
 
 #define LINE_SIZE 1024
 

@@ -10,8 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "actions/commands/plan.h"
 #include "base/vec.h"
-#include "commands/plan.h"
 #include "model/severity.h"
 
 struct action_result;

@@ -7,18 +7,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/balancers.h"
 #include "actions/progress.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
-#include "commands/balancers.h"
 #include "engine/engine.h"
-#include "io/io.h"
-#include "io/timer.h"
 #include "model/tri.h"
 #include "parsers/simulate.h"
 

@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "commands/condition.h"
-#include "commands/plan.h"
+#include "actions/commands/condition.h"
+#include "actions/commands/plan.h"
 
 struct engine;
 struct io;

@@ -7,16 +7,16 @@
 
 #include <stdlib.h>
 
+#include "actions/commands/command.h"
+#include "actions/sandbox/preview.h"
 #include "base/clock.h"
 #include "base/error.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "collectors/source.h"
-#include "commands/command.h"
 #include "engine/engine.h"
-#include "io/timer.h"
 #include "model/cluster.h"
 #include "model/names.h"
-#include "sandbox/preview.h"
 
 #define AGAIN_MS 1000
 

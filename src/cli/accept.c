@@ -14,8 +14,8 @@
 #include "base/text.h"
 #include "base/user.h"
 #include "config/settings.h"
-#include "review/review.h"
-#include "stored/accepted.h"
+#include "diagnosis/review/review.h"
+#include "engine/stored/accepted.h"
 
 enum { EXIT_NOT_WRITABLE = 2 };
 

@@ -13,16 +13,16 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/user.h"
-#include "changes/history.h"
 #include "cli/check_rules.h"
 #include "config/settings.h"
+#include "diagnosis/changes/history.h"
 #include "engine/read_once.h"
+#include "engine/stored/accepted.h"
+#include "engine/stored/acks.h"
+#include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/haproxy.h"
 #include "model/pacemaker.h"
-#include "stored/accepted.h"
-#include "stored/acks.h"
-#include "stored/state.h"
 
 #define TIMEOUT_MS 10000
 

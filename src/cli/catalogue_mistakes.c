@@ -5,12 +5,12 @@
 
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/text.h"
-#include "catalogue/lint.h"
-#include "commands/command.h"
-#include "timeline/clue.h"
-#include "wording/change.h"
+#include "diagnosis/wording/change.h"
+#include "history/timeline/clue.h"
+#include "parsers/catalogue/lint.h"
 
 /* holter-events/1 also names the kinds of causes. They have no effect here, but released versions accepted them. */
 static bool catalogue_mistakes_is_event(const char *name)

@@ -15,13 +15,13 @@
 #include "cli/check_groups.h"
 #include "cli/check_rules.h"
 #include "config/settings.h"
+#include "diagnosis/review/review.h"
+#include "diagnosis/wording/counted.h"
+#include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/unchecked.h"
 #include "engine/read_once.h"
 #include "model/world.h"
 #include "report/json_elements.h"
-#include "review/review.h"
-#include "wording/counted.h"
-#include "wording/sentence.h"
-#include "wording/unchecked.h"
 
 #define TIMEOUT_MS 10000
 

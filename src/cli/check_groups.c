@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "model/world.h"
-#include "tables/groups.h"
+#include "report/tables/groups.h"
 
 struct check_groups check_groups_find(const struct world *world, const enum mark *marks,
 				      struct arena *arena)

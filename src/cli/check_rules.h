@@ -10,7 +10,7 @@
 
 #include "base/error.h"
 #include "config/settings.h"
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
 
 struct arena;
 

@@ -5,14 +5,14 @@
 
 #include <string.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/host.h"
 #include "base/moment.h"
 #include "config/settings.h"
 #include "engine/collect_logs.h"
-#include "following/past.h"
-#include "stored/recordings.h"
+#include "engine/following/past.h"
+#include "engine/stored/recordings.h"
+#include "history/archives/past.h"
 
 size_t chosen_last_cib(const struct past *past)
 {

@@ -9,10 +9,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "actions/commands/lookup.h"
 #include "base/clock.h"
 #include "cli/list.h"
 #include "cli/saved_cluster.h"
-#include "commands/lookup.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
 

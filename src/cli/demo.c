@@ -11,17 +11,17 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
+#include "base/io/io.h"
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "cli/demo/demo.h"
+#include "cli/demo/demo_keeper.h"
 #include "config/settings.h"
 #include "console/console.h"
-#include "demo/demo.h"
-#include "demo/demo_keeper.h"
+#include "diagnosis/remedy/step.h"
 #include "engine/simulation.h"
-#include "files/private_folder.h"
-#include "io/io.h"
-#include "remedy/step.h"
 
 /* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 

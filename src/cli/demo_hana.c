@@ -11,9 +11,9 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "cli/demo/hana.h"
 #include "config/settings.h"
 #include "console/console.h"
-#include "demo/hana.h"
 #include "engine/simulation.h"
 
 #define TICK_MS 1000

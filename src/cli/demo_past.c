@@ -11,13 +11,13 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/io/main_loop.h"
 #include "base/vec.h"
+#include "cli/demo/demo.h"
+#include "cli/demo/demo_keeper.h"
+#include "cli/demo/random.h"
 #include "config/settings.h"
-#include "demo/demo.h"
-#include "demo/demo_keeper.h"
-#include "demo/random.h"
-#include "io/main_loop.h"
-#include "recording/segments.h"
+#include "history/recording/segments.h"
 
 #define DAYS_MS (72 * CLOCK_HOUR_MS)
 /* Interval between readings of HAProxy and corosync: CLOSE_MS until SETTLE_MS after a change, else QUIET_MS. */

@@ -7,14 +7,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/lookup.h"
 #include "actions/request.h"
 #include "actions/run.h"
+#include "actions/sandbox/baseline.h"
+#include "actions/sandbox/preview.h"
 #include "actions/task.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
 #include "base/find_text.h"
+#include "base/io/main_loop.h"
+#include "base/io/timer.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -22,18 +29,11 @@
 #include "cli/fix_guard.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
-#include "commands/command.h"
-#include "commands/lookup.h"
 #include "config/follow.h"
 #include "config/settings.h"
 #include "engine/engine.h"
 #include "engine/fleet.h"
-#include "files/private_folder.h"
-#include "io/main_loop.h"
-#include "io/timer.h"
-#include "network/network.h"
-#include "sandbox/baseline.h"
-#include "sandbox/preview.h"
+#include "model/network/network.h"
 
 enum {
 	EXIT_REFUSED = 1,

@@ -5,14 +5,14 @@
 
 #include "cli/json.h"
 
+#include "actions/commands/plan.h"
 #include "actions/request.h"
+#include "actions/sandbox/preview.h"
 #include "actions/task.h"
 #include "actions/text.h"
 #include "base/vec.h"
-#include "commands/plan.h"
 #include "model/tri.h"
 #include "report/json.h"
-#include "sandbox/preview.h"
 
 static void do_json_write_steps(struct emitter *e, const char *key, const struct task *task,
 				const struct step *steps, size_t count)

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "commands/lookup.h"
-#include "help/operator.h"
+#include "actions/commands/lookup.h"
+#include "cli/help/operator.h"
 
 bool do_words_find(const char *name, struct do_words *out, struct error *err)
 {

@@ -8,8 +8,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "commands/alias.h"
-#include "commands/command.h"
+#include "actions/commands/alias.h"
+#include "actions/commands/command.h"
 
 struct do_words {
 	const struct alias *alias; /* NULL: the command has its own name */

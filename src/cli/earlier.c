@@ -12,7 +12,6 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -21,16 +20,17 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cib_status/cib_status.h"
-#include "cib_status/print.h"
 #include "config.h"
 #include "config/settings.h"
 #include "engine/collect_logs.h"
-#include "recording/normalize.h"
-#include "recording/segments.h"
-#include "recording/writer.h"
-#include "stored/recordings.h"
-#include "stored/state.h"
+#include "engine/stored/recordings.h"
+#include "engine/stored/state.h"
+#include "history/archives/past.h"
+#include "history/recording/normalize.h"
+#include "history/recording/segments.h"
+#include "history/recording/writer.h"
+#include "parsers/cib_status/cib_status.h"
+#include "parsers/cib_status/print.h"
 
 enum { EXIT_NOT_TAKEN = 2 };
 

@@ -9,14 +9,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "archives/past.h"
 #include "base/clock.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
+#include "history/archives/past.h"
+#include "history/timeline/events_wire.h"
 #include "report/report.h"
 #include "report/timeline.h"
-#include "timeline/events_wire.h"
 
 /* `now_ms`: as for past_outages_read() */
 static int events_print(const struct settings *settings, struct past *past,

@@ -8,11 +8,11 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "diagnosis/review/finding.h"
 #include "report/grid.h"
 #include "report/json.h"
 #include "report/report.h"
 #include "report/sheet.h"
-#include "review/finding.h"
 
 /* The first findings of a check are printed in full, the next ones only by name. */
 #define WHOLE_MOST 3

@@ -23,13 +23,13 @@
 #include "cli/typed_answer.h"
 #include "config/follow.h"
 #include "config/settings.h"
+#include "diagnosis/remedy/sequence.h"
+#include "diagnosis/remedy/step.h"
 #include "engine/read_once.h"
+#include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/tri.h"
-#include "remedy/sequence.h"
-#include "remedy/step.h"
-#include "stored/state.h"
 
 enum fix_status {
 	FIX_HEALED = 0,

@@ -6,19 +6,19 @@
 #include <string.h>
 
 #include "actions/journal.h"
+#include "actions/sandbox/preview.h"
 #include "actions/task.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/remedy/step.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
+#include "model/placement/place.h"
 #include "model/tri.h"
-#include "placement/place.h"
-#include "remedy/step.h"
-#include "sandbox/preview.h"
-#include "units/services.h"
+#include "model/units/services.h"
 
 /* How long a failed step is not taken again. */
 #define FAILED_MS INT64_C(3600000)

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "actions/journal.h"
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -21,11 +20,12 @@
 #include "config/settings.h"
 #include "engine/collect_logs.h"
 #include "engine/read_once.h"
+#include "engine/replay/replay.h"
+#include "engine/stored/state.h"
+#include "history/archives/past.h"
+#include "history/timeline/audit_read.h"
 #include "model/problem.h"
-#include "replay/replay.h"
 #include "report/handover.h"
-#include "stored/state.h"
-#include "timeline/audit_read.h"
 
 #define TIMEOUT_MS 10000
 /* The default span. */

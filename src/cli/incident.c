@@ -10,7 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -22,12 +21,13 @@
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
-#include "incident/client_errors.h"
+#include "engine/replay/replay.h"
+#include "engine/replay/scene.h"
+#include "history/archives/past.h"
+#include "history/incident/client_errors.h"
+#include "history/recording/numbers.h"
 #include "model/day.h"
 #include "model/problem.h"
-#include "recording/numbers.h"
-#include "replay/replay.h"
-#include "replay/scene.h"
 #include "report/incident.h"
 
 /* Default span for a live cluster. */

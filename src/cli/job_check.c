@@ -6,6 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "actions/commands/lookup.h"
+#include "actions/jobs/checkup.h"
+#include "actions/jobs/proof.h"
+#include "actions/jobs/state_file.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -13,11 +17,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/json.h"
-#include "commands/lookup.h"
 #include "engine/engine.h"
-#include "jobs/checkup.h"
-#include "jobs/proof.h"
-#include "jobs/state_file.h"
 #include "model/cluster.h"
 #include "model/tri.h"
 

@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <sys/param.h>
 
-#include "archives/past.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "config/settings.h"
-#include "replay/uptime_scan.h"
+#include "engine/replay/uptime_scan.h"
+#include "history/archives/past.h"
 
 /* `recorded`: the outages of services, if a recording has them; else NULL. */
 static struct past_outages past_outages_make(struct past *past, const struct account *recorded,

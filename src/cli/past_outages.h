@@ -7,10 +7,10 @@
 
 #include <stdint.h>
 
-#include "incident/focus.h"
-#include "incident/incidents.h"
-#include "outages/account.h"
-#include "timeline/timeline.h"
+#include "history/incident/focus.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/timeline.h"
 
 struct cluster_settings;
 struct past;

@@ -3,18 +3,18 @@
 
 #include "cli/pasted_status.h"
 
-#include "archives/pasted.h"
 #include "base/clock.h"
 #include "cli/saved_cluster.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "join/join.h"
+#include "diagnosis/rules/problems.h"
+#include "engine/replay/scene.h"
+#include "history/archives/pasted.h"
 #include "model/cluster.h"
+#include "model/join/join.h"
 #include "model/world.h"
-#include "replay/scene.h"
 #include "report/sheet.h"
 #include "report/text_sections.h"
-#include "rules/problems.h"
 
 /* The status of 20,000 resources is shorter. */
 #define TEXT_MAX ((size_t)16 * 1024 * 1024)

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 #include "base/bytes.h"
-#include "status_text/entries.h"
+#include "parsers/status_text/entries.h"
 
 struct past;
 struct sheet;

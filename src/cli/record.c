@@ -15,6 +15,9 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/clock_watch.h"
+#include "base/files/decode.h"
+#include "base/files/private_folder.h"
+#include "base/io/main_loop.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "collectors/cluster_name.h"
@@ -22,12 +25,9 @@
 #include "config.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
-#include "files/decode.h"
-#include "files/private_folder.h"
-#include "io/main_loop.h"
-#include "recording/cib.h"
-#include "recording/keeper.h"
-#include "stored/recordings.h"
+#include "engine/stored/recordings.h"
+#include "history/recording/cib.h"
+#include "history/recording/keeper.h"
 
 #define TICK_MS      1000
 #define DISCOVERY_MS 30000

@@ -7,21 +7,21 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "actions/commands/plan.h"
+#include "actions/sandbox/carry.h"
+#include "actions/sandbox/sandbox.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/io.h"
 #include "base/log.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "collectors/list.h"
-#include "commands/plan.h"
 #include "config/settings.h"
 #include "console/console.h"
 #include "engine/simulation.h"
-#include "io/io.h"
-#include "sandbox/carry.h"
-#include "sandbox/sandbox.h"
 
 #define READ_TIMEOUT_MS ((int64_t)30000)
 #define CIB_MAX         ((size_t)64 << 20)

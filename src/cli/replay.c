@@ -10,14 +10,14 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "archives/past.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "cli/chosen_past.h"
 #include "config/settings.h"
 #include "console/console.h"
-#include "replay/replay.h"
-#include "timeline/timeline.h"
+#include "engine/replay/replay.h"
+#include "history/archives/past.h"
+#include "history/timeline/timeline.h"
 
 /* Pacemaker's folder for the inputs of its scheduler. */
 #define SCHEDULER_INPUTS "/var/lib/pacemaker/pengine"

@@ -11,8 +11,6 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "archives/past.h"
-#include "availability/uptime_report.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -22,16 +20,18 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cache/cache.h"
-#include "cache/report_key.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
-#include "recording/numbers.h"
-#include "replay/scene.h"
+#include "engine/replay/scene.h"
+#include "engine/stored/report_key.h"
+#include "engine/stored/state.h"
+#include "history/archives/past.h"
+#include "history/cache/cache.h"
+#include "history/recording/numbers.h"
+#include "history/timeline/audit_read.h"
+#include "report/availability/uptime_report.h"
 #include "report/report.h"
-#include "stored/state.h"
-#include "timeline/audit_read.h"
 
 #define MONTH_MS ((int64_t)30 * 24 * 3600 * 1000)
 /* A recording with fewer documents is read in a moment. */

@@ -8,13 +8,13 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
 #include "base/text.h"
 #include "cli/trials.h"
 #include "collectors/collector.h"
-#include "files/whole_file.h"
-#include "review/review.h"
-#include "sanitize/crm_show.h"
-#include "sanitize/haproxy_cfg.h"
+#include "diagnosis/review/review.h"
+#include "parsers/sanitize/crm_show.h"
+#include "parsers/sanitize/haproxy_cfg.h"
 
 /* Line numbers in a note. */
 #define LINES_NAMED 12

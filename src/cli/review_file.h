@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* For `holter review`: configuration files that are no CIB. They are untrusted, and reach other programs only through src/sanitize. */
+/* For `holter review`: configuration files that are no CIB. They are untrusted, and reach other programs only through src/parsers/sanitize. */
 
 #pragma once
 

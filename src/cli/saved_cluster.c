@@ -3,12 +3,12 @@
 
 #include "cli/saved_cluster.h"
 
-#include "archives/past.h"
 #include "base/clock.h"
 #include "config/settings.h"
-#include "join/join.h"
+#include "engine/replay/scene.h"
+#include "history/archives/past.h"
 #include "model/cluster.h"
-#include "replay/scene.h"
+#include "model/join/join.h"
 
 /* Time of the last state or configuration. */
 int64_t saved_cluster_last_ms(const struct past *past)

@@ -9,16 +9,16 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
 #include "base/log.h"
 #include "base/shell.h"
+#include "cli/serve/access.h"
+#include "cli/serve/certificate.h"
+#include "cli/serve/server.h"
+#include "cli/serve/service.h"
 #include "collectors/source.h"
 #include "config/secret.h"
 #include "config/settings.h"
-#include "files/whole_file.h"
-#include "serve/access.h"
-#include "serve/certificate.h"
-#include "serve/server.h"
-#include "serve/service.h"
 
 /* Enough for a certificate with those of its authorities. */
 #define PEM_MAX 1048576
@@ -115,7 +115,7 @@ static int serve_clusters(const struct settings *settings, const struct simulati
 	struct error err;
 	struct bytes pem[2] = { 0 };
 	struct arena *arena = arena_new();
-	log_to_errors("serve/messenger.c");
+	log_to_errors("cli/serve/messenger.c");
 	bool ok = serve_with_options(settings, simulation, arena, pem, &err);
 	bytes_done(&pem[0]);
 	bytes_done(&pem[1]);

@@ -11,10 +11,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/files/whole_file.h"
 #include "base/text.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
-#include "files/whole_file.h"
 #include "report/report.h"
 #include "report/table_report.h"
 

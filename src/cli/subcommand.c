@@ -8,21 +8,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/jobs/user_jobs.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
-#include "catalogue/catalogue.h"
 #include "cli/do.h"
 #include "cli/do_words.h"
+#include "cli/help/examples.h"
+#include "cli/help/options.h"
 #include "config.h"
 #include "config/option.h"
 #include "config/settings.h"
-#include "help/examples.h"
-#include "help/options.h"
-#include "jobs/user_jobs.h"
+#include "parsers/catalogue/catalogue.h"
 #include "report/report.h"
 
 static void subcommand_print_list(const struct subcommand *table)

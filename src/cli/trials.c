@@ -5,21 +5,21 @@
 
 #include <stdlib.h>
 
+#include "actions/sandbox/preview.h"
+#include "actions/sandbox/sandbox.h"
+#include "actions/sandbox/trial.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
+#include "base/files/whole_file.h"
+#include "base/io/main_loop.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "collectors/source.h"
-#include "files/private_folder.h"
-#include "files/whole_file.h"
-#include "io/main_loop.h"
-#include "io/timer.h"
-#include "review/experiments.h"
-#include "review/review.h"
-#include "sandbox/preview.h"
-#include "sandbox/sandbox.h"
-#include "sandbox/trial.h"
+#include "diagnosis/review/experiments.h"
+#include "diagnosis/review/review.h"
 
 #define NAME "cib.xml"
 

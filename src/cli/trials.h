@@ -37,7 +37,7 @@ bool trials_command(struct trials *trials, const char *const *argv, const char *
 /* The path of the CIB. */
 const char *trials_path(const struct trials *trials);
 
-/* Runs the experiments of a review (review/experiments.h) on the CIB, and notes there what was skipped. `has_status`: the CIB has one. */
+/* Runs the experiments of a review (diagnosis/review/experiments.h) on the CIB, and notes there what was skipped. `has_status`: the CIB has one. */
 void trials_experiment(struct trials *trials, struct review *review, bool has_status);
 
 /* The signal that ended the trials, or 0. */

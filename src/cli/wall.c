@@ -9,8 +9,8 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "config/settings.h"
-#include "display/display.h"
-#include "wall/board.h"
+#include "console/display/display.h"
+#include "console/wall/board.h"
 
 struct wall {
 	const struct settings *settings;

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 
 #include "base/error.h"
+#include "base/io/request.h"
 #include "collectors/source.h"
-#include "io/request.h"
 
 struct arena;
 

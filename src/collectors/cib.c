@@ -9,11 +9,11 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
-#include "cib_document/document.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/cib.h"
+#include "parsers/cib_document/document.h"
 #include "parsers/cib_model.h"
 
 #define TIMEOUT_MS ((int64_t)10000)

@@ -12,8 +12,8 @@
 
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/io/request.h"
 #include "collectors/source.h"
-#include "io/request.h"
 #include "model/snapshot.h"
 
 struct arena;
@@ -59,7 +59,7 @@ struct collector {
 	 * the reading has then failed, and parse_end is still called once. */
 	bool (*parse_feed)(void *parser, const char *data, size_t len, struct error *err);
 
-	/* It reads XML: of a text that somebody has saved it gets only the documents (xml/found.h). */
+	/* It reads XML: of a text that somebody has saved it gets only the documents (base/xml/found.h). */
 	bool reads_xml;
 
 	/* For a saved text without XML: parses each answer that is in it, and gives its section to `take`, with one reference. False if

@@ -10,17 +10,17 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/decode.h"
+#include "base/files/guess.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "base/xml/found.h"
 #include "collectors/source.h"
-#include "files/decode.h"
-#include "files/guess.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
-#include "xml/found.h"
 
 struct document {
 	const struct collector *collector;

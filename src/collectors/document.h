@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Passes the answer of a source to the parser of its collector. Answers of live sources are passed unchanged. A saved
- * document (files, and commands that print one) is decoded first (files/decode.h). Text before and after an XML
+ * document (files, and commands that print one) is decoded first (base/files/decode.h). Text before and after an XML
  * document is skipped, and of several documents the newest one counts. Without XML, the collector may read
  * the text itself. If a document cannot be read, the error names
  * its likely kind. */
@@ -13,8 +13,8 @@
 #include <stddef.h>
 
 #include "base/error.h"
+#include "base/io/request.h"
 #include "collectors/collector.h"
-#include "io/request.h"
 
 struct bytes;
 struct document;

@@ -4,13 +4,13 @@
 /* The file systems of the cluster. A live source is one node, and its subject has the directories, one on each line. A file is the
  * document of a recording, with those of all nodes. */
 
-#include "mounts/mounts.h"
+#include "model/mounts/mounts.h"
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "mounts/probe.h"
+#include "model/mounts/probe.h"
 
 #define INTERVAL_MS ((int64_t)30000)
 #define TIMEOUT_MS  ((int64_t)20000)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The network document of a host (network/facts.h), which holter-service-ask sends at each change. The source's subject has the helper's
+/* The network document of a host (model/network/facts.h), which holter-service-ask sends at each change. The source's subject has the helper's
  * arguments, one on each line. */
 
 #include "base/arena.h"
@@ -9,7 +9,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 static size_t network_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/xml/reader.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
@@ -18,7 +19,6 @@
 #include "model/tri.h"
 #include "parsers/corosync_build.h"
 #include "parsers/corosync_text.h"
-#include "xml/reader.h"
 
 #define INTERVAL_MS ((int64_t)5000)
 #define TIMEOUT_MS  ((int64_t)10000)

@@ -17,7 +17,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/zone.h"
-#include "cib_status/cib_status.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
@@ -28,6 +27,7 @@
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "parsers/cib_status/cib_status.h"
 #include "parsers/pacemaker_doc.h"
 
 /* The status that holter-cib-watch works out at each change (model/cib_wire.h). It is there sooner than crm_mon's, and

@@ -7,11 +7,11 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "cib_status/cib_status.h"
 #include "collectors/source.h"
 #include "model/pacemaker.h"
 #include "model/simulated.h"
 #include "model/tri.h"
+#include "parsers/cib_status/cib_status.h"
 
 /* A sandbox knows which nodes were fenced in it. A CIB does not contain that. */
 static void pacemaker_cib_add_fencing(struct pacemaker *model, const struct fenced *fenced,

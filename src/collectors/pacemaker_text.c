@@ -10,7 +10,7 @@
 #include "collectors/source.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
-#include "status_text/status_text.h"
+#include "parsers/status_text/status_text.h"
 
 /* Takes over `arena`. */
 static struct section *pacemaker_text_section(struct arena *arena,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Makes sections of Pacemaker's status in a saved text (status_text/status_text.h). */
+/* Makes sections of Pacemaker's status in a saved text (parsers/status_text/status_text.h). */
 
 #pragma once
 

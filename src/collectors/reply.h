@@ -11,11 +11,11 @@
 
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/io/request.h"
 #include "base/vec.h"
+#include "base/xml/reader.h"
 #include "collectors/source.h"
-#include "io/request.h"
 #include "model/why.h"
-#include "xml/reader.h"
 
 struct arena;
 struct intern;

@@ -4,14 +4,14 @@
 #include "config/chosen.h"
 
 #include "base/arena.h"
+#include "base/files/folder_files.h"
+#include "base/files/whole_file.h"
 #include "base/filter.h"
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/text.h"
 #include "config/follow.h"
 #include "config/targets.h"
-#include "files/folder_files.h"
-#include "files/whole_file.h"
 
 /* The clusters of all files and lists: of several sections with one name, the last one counts. */
 struct all_configured {

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "files/decode.h"
+#include "base/files/decode.h"
 
 #define MAX_BYTES ((size_t)512 * 1024)
 

@@ -8,7 +8,7 @@
 
 #include "base/error.h"
 #include "base/vec.h"
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 struct arena;
 

@@ -26,7 +26,7 @@ struct own_command {
 bool own_command_read(const char *name, const char *key, const char *run, struct arena *arena,
 		      struct own_command *out, struct error *err);
 
-/* A job from the configuration (holter.conf(5)), as written: jobs/user_jobs.h parses its stages. */
+/* A job from the configuration (holter.conf(5)), as written: actions/jobs/user_jobs.h parses its stages. */
 
 struct own_job {
 	const char *name;

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/files/folder_files.h"
 #include "base/find_text.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -17,7 +18,6 @@
 #include "config/chosen.h"
 #include "config/config_file.h"
 #include "config/follow.h"
-#include "files/folder_files.h"
 
 #define DEFAULT_ORIGIN "default"
 #define LINE_ORIGIN    "command line"

@@ -11,13 +11,13 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/files/decode.h"
+#include "base/files/whole_file.h"
 #include "base/hash.h"
 #include "base/labels.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/user.h"
-#include "files/decode.h"
-#include "files/whole_file.h"
 
 #define BLANKS " \t\r\n"
 

@@ -11,11 +11,11 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/user.h"
-#include "changes/history.h"
+#include "console/display/display.h"
 #include "console/palette_line.h"
 #include "console/screen_state.h"
-#include "display/display.h"
-#include "stored/acks.h"
+#include "diagnosis/changes/history.h"
+#include "engine/stored/acks.h"
 #include "views/view.h"
 
 static bool ack_verb_run(void *user, struct screen *screen, const struct world *world, size_t count,

@@ -7,20 +7,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/back.h"
 #include "actions/request.h"
 #include "actions/run.h"
+#include "actions/sandbox/preview.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "commands/back.h"
+#include "console/display/display.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
-#include "display/display.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
-#include "sandbox/preview.h"
 #include "ui/page.h"
 
 bool action_dialog_is_forbidden(const struct console_actions *act, const struct world *world)

@@ -10,13 +10,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "actions/commands/command.h"
 #include "actions/task.h"
 #include "base/bytes.h"
 #include "base/vec.h"
-#include "commands/command.h"
 #include "console/actor.h"
 #include "console/changes_by_others.h"
-#include "remedy/sequence.h"
+#include "diagnosis/remedy/sequence.h"
 
 struct act_verb;
 struct arena;

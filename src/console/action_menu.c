@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/lookup.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "commands/lookup.h"
 #include "config/own_command.h"
 #include "console/action_dialog.h"
 #include "console/screen_box.h"

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "actions/run.h"
+#include "actions/sandbox/preview.h"
 #include "actions/text.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -16,8 +17,7 @@
 #include "console/screen_box.h"
 #include "engine/engine.h"
 #include "model/field.h"
-#include "sandbox/preview.h"
-#include "tables/cell.h"
+#include "report/tables/cell.h"
 #include "ui/page.h"
 
 /* How long each service is interrupted, as bars on one scale: "16 s (6 to 31 s)" and "8 s (3 to 16 s)" are hard to compare. */

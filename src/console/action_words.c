@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/alias.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
-#include "commands/alias.h"
 #include "config/option.h"
 #include "console/action_dialog.h"
 #include "console/palette_line.h"

@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "display/display.h"
+#include "console/display/display.h"
 #include "engine/engine.h"
 #include "model/cib.h"
 #include "model/cluster.h"

@@ -17,14 +17,14 @@
 #include "base/vec.h"
 #include "config/settings.h"
 #include "console/act.h"
+#include "console/display/display.h"
 #include "console/filters.h"
 #include "console/last_activity.h"
 #include "console/saved_state.h"
 #include "console/screen.h"
 #include "console/screen_state.h"
-#include "display/display.h"
 #include "engine/fleet.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 #include "ui/keymap.h"
 
 /* The console connects the screen and its actions with the display. It keeps the screen's arrangement as text, for the next run and for

@@ -12,7 +12,7 @@
 #include "console/actor.h"
 #include "console/screen_state.h"
 #include "model/problem.h"
-#include "problems/finding.h"
+#include "report/problems/finding.h"
 
 static void copy_request_text(struct screen *screen, const char *text)
 {

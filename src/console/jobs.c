@@ -15,10 +15,10 @@
 #include "base/text.h"
 #include "collectors/source.h"
 #include "config/settings.h"
+#include "console/display/display.h"
 #include "console/palette_line.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
-#include "display/display.h"
 #include "engine/fleet.h"
 #include "views/view.h"
 

@@ -10,7 +10,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
 #include "views/view.h"
 
 #define WORD     "looked "

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/lookup.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
@@ -14,8 +16,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "commands/command.h"
-#include "commands/lookup.h"
 #include "config/theme_file.h"
 #include "console/actor.h"
 #include "console/filters.h"
@@ -23,7 +23,7 @@
 #include "console/screen_state.h"
 #include "model/cib_option.h"
 #include "model/problem.h"
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "ui/fuzzy.h"
 #include "ui/keymap.h"
 

@@ -7,17 +7,17 @@
 #include <string.h>
 #include <strings.h>
 
+#include "actions/commands/command.h"
+#include "actions/commands/lookup.h"
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "commands/command.h"
-#include "commands/lookup.h"
 #include "config/theme_file.h"
 #include "console/actor.h"
 #include "console/filters.h"
 #include "console/screen_state.h"
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "ui/keymap.h"
 
 #define LINE_SIZE 256

@@ -11,7 +11,7 @@
 #include "console/screen_parts.h"
 #include "model/problem.h"
 #include "model/world.h"
-#include "tables/verdict.h"
+#include "report/tables/verdict.h"
 #include "ui/chrome.h"
 #include "views/parts.h"
 

@@ -7,19 +7,19 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "actions/commands/script.h"
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/files/whole_file.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "collectors/source.h"
-#include "commands/script.h"
 #include "console/palette_line.h"
 #include "console/screen_state.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
-#include "files/whole_file.h"
 
 /* Whoever reads it should run it. */
 #define SCRIPT_MODE 0700

@@ -7,8 +7,8 @@
 #include "base/clock.h"
 #include "config/own_command.h"
 #include "console/action_dialog.h"
+#include "console/display/display.h"
 #include "console/screen_state.h"
-#include "display/display.h"
 #include "model/placeholder.h"
 #include "views/view.h"
 

@@ -8,13 +8,13 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/io/io.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "changes/history.h"
 #include "collectors/ask.h"
+#include "diagnosis/changes/history.h"
 #include "engine/joiner.h"
 #include "engine/list.h"
-#include "io/io.h"
 #include "parsers/machine.h"
 
 /* A renewed certificate is noticed after at most this time. */

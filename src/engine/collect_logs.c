@@ -9,13 +9,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/io/main_loop.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -27,11 +28,10 @@
 #include "engine/fleet.h"
 #include "engine/list.h"
 #include "engine/node_hosts.h"
-#include "files/private_folder.h"
-#include "io/main_loop.h"
+#include "engine/stored/service_notes.h"
+#include "history/archives/past.h"
 #include "model/haproxy.h"
 #include "model/snapshot.h"
-#include "stored/service_notes.h"
 
 /* Limit for one answer, in bytes. */
 #define ANSWER_MAX ((size_t)256 * 1024 * 1024)

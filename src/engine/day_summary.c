@@ -11,12 +11,12 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/io.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "io/io.h"
 #include "model/day.h"
 
 #define SCHEMA    "holter-report/1"

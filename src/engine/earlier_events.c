@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/csv.h"
+#include "base/io/io.h"
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -18,12 +19,11 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "changes/events.h"
-#include "changes/old_values.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
-#include "io/io.h"
-#include "timeline/events_wire.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/old_values.h"
+#include "history/timeline/events_wire.h"
 
 #define MAX_BYTES ((size_t)64 * 1024 * 1024)
 /* Only the newest rows are added: all are inserted at once, between two key presses. */
@@ -44,7 +44,7 @@ struct row {
 	int64_t lasted_ms;
 };
 
-/* The answer (timeline/events_wire.h), parsed while it arrives. */
+/* The answer (history/timeline/events_wire.h), parsed while it arrives. */
 struct rows {
 	struct arena *arena;
 	struct csv_reader reader;

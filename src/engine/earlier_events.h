@@ -38,6 +38,6 @@ bool earlier_events_is_done(const struct earlier_events *earlier);
 void earlier_events_give_up(struct earlier_events *earlier, const char *reason);
 void earlier_events_free(struct earlier_events *earlier); /* cancels the request; NULL is fine */
 
-/* Parses the answer of `holter events` (timeline/events_wire.h); false if it has another format. Also for tests. */
+/* Parses the answer of `holter events` (history/timeline/events_wire.h); false if it has another format. Also for tests. */
 bool earlier_events_read(const char *text, size_t len, struct event_list *past,
 			 struct event_cover *cover);

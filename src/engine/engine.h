@@ -12,11 +12,11 @@
 
 #include <qb/qbloop.h>
 
+#include "base/io/io.h"
+#include "config/dialect.h"
 #include "config/settings.h"
-#include "dialect/dialect.h"
 #include "engine/discover.h"
 #include "engine/document_hook.h"
-#include "io/io.h"
 #include "model/world.h"
 
 struct engine;
@@ -142,7 +142,7 @@ void engine_take_recording(struct engine *engine, const char *path);
 const struct source *engine_source(const struct engine *engine, enum section_kind section,
 				   const char *instance);
 
-/* Whether src/io refuses to act on the cluster: its section forbids it, or the process acts on none. */
+/* Whether src/base/io refuses to act on the cluster: its section forbids it, or the process acts on none. */
 bool engine_is_read_only(const struct engine *engine);
 
 /* The gate of a request for one of the cluster's nodes (request.gate). */

@@ -10,8 +10,8 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/io/io.h"
 #include "collectors/source.h"
-#include "io/io.h"
 #include "model/snapshot.h"
 
 struct fetch;

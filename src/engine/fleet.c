@@ -13,13 +13,13 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "config/chosen.h"
 #include "engine/discover.h"
-#include "files/private_folder.h"
-#include "stored/recordings.h"
+#include "engine/stored/recordings.h"
 
 /* How often the lists of clusters are checked for changes. */
 #define LISTS_MS 5000

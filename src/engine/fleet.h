@@ -10,10 +10,10 @@
 
 #include <qb/qbloop.h>
 
+#include "base/io/io.h"
 #include "config/settings.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
-#include "io/io.h"
 #include "model/world.h"
 
 struct fleet;

@@ -8,9 +8,9 @@
 
 #include <stdbool.h>
 
+#include "base/io/timer.h"
 #include "collectors/source.h"
 #include "engine/poller.h"
-#include "io/timer.h"
 #include "model/snapshot.h"
 
 struct cluster;

@@ -149,7 +149,7 @@ void saved_cibs_free(struct saved_cibs *saved);
 
 /* Finds out which unit or container serves each server of HAProxy. Asks the nodes that can be reached: rarely, and
  * again while a server is down there. Notes the listening services, because a stopped one cannot be found
- * (stored/service_notes.h). */
+ * (engine/stored/service_notes.h). */
 extern const struct follow_up_kind services_follow_up;
 struct services_asked;
 

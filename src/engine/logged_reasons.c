@@ -9,8 +9,8 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "changes/events.h"
-#include "changes/history.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
 #include "engine/earlier_events.h"
 #include "model/problem.h"
 

@@ -3,7 +3,7 @@
 
 /* Queries each node for the file systems that the cluster has mounted there, and publishes the answers as one section. */
 
-#include "mounts/mounts.h"
+#include "model/mounts/mounts.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -19,9 +19,9 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "engine/list.h"
+#include "engine/stored/state.h"
 #include "model/cluster.h"
-#include "network/network.h"
-#include "stored/state.h"
+#include "model/network/network.h"
 
 /* Each host takes a connection and a process. */
 #define HOSTS_MAX 16

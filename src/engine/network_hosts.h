@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Watches the hosts of a cluster through holter-service-ask (network/facts.h): those of its HAProxy sources, and if Pacemaker has VIPs, its
+/* Watches the hosts of a cluster through holter-service-ask (model/network/facts.h): those of its HAProxy sources, and if Pacemaker has VIPs, its
  * other configured hosts. A host that does not report is no failure: nothing is known of it. */
 #pragma once
 

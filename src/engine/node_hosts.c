@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/io/io.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -19,7 +20,6 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/identity.h"
-#include "io/io.h"
 
 #define QUERY_TIMEOUT_MS ((int64_t)18000)
 #define ANSWER_MAX       ((size_t)4 << 20)

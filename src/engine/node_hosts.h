@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Maps the nodes of one cluster to hosts by asking the hosts who they are (identity.h). This is the cluster's gate (io/gate.h), and so
+/* Maps the nodes of one cluster to hosts by asking the hosts who they are (identity.h). This is the cluster's gate (base/io/gate.h), and so
  * the only way to run a command on a node:
  *
  * - A request that names a node goes to the host that proves to be this node: this machine, a configured host or, failing these, the
@@ -14,9 +14,9 @@
 
 #include <stdbool.h>
 
+#include "base/io/gate.h"
 #include "collectors/source.h"
 #include "config/cluster.h"
-#include "io/gate.h"
 
 struct io;
 

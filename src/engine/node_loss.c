@@ -11,8 +11,8 @@
 
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
-#include "io/timer.h"
 #include "model/cluster.h"
 #include "model/loss.h"
 

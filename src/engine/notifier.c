@@ -9,9 +9,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "io/timer.h"
 
 /* After this many missed heartbeats a helper counts as silent. */
 #define SILENT_BEATS 3

@@ -9,12 +9,12 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "engine/fetch.h"
 #include "engine/hosts.h"
 #include "engine/timing.h"
-#include "io/timer.h"
 
 struct poller {
 	struct poller_options options;

@@ -15,10 +15,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/io/io.h"
 #include "collectors/collector.h"
 #include "engine/discover.h"
 #include "engine/document_hook.h"
-#include "io/io.h"
 #include "model/snapshot.h"
 
 struct notifier;

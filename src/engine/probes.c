@@ -16,9 +16,9 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "config/dependencies.h"
+#include "model/network/network.h"
+#include "model/network/postgresql.h"
 #include "model/tri.h"
-#include "network/network.h"
-#include "network/postgresql.h"
 
 #define INTERVAL_MS 1000
 #define TIMEOUT_MS  2000

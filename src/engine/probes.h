@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Runs the probes of a cluster's configuration, the only requests that holter sends to a service. Publishes their results and the
- * declared needs as a network document (network/facts.h). */
+ * declared needs as a network document (model/network/facts.h). */
 #pragma once
 
 #include "config/cluster.h"

@@ -10,17 +10,17 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/private_folder.h"
 #include "base/hash.h"
+#include "base/io/main_loop.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
-#include "changes/history.h"
-#include "changes/unstable.h"
 #include "config/settings.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/changes/unstable.h"
 #include "engine/fleet.h"
 #include "engine/simulation.h"
-#include "files/private_folder.h"
-#include "io/main_loop.h"
-#include "io/timer.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 
 enum state_found {
 	STATE_GOOD = 0, /* also without a file */

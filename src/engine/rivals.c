@@ -9,11 +9,11 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/files/listeners.h"
 #include "base/mem.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "engine/joiner.h"
-#include "files/listeners.h"
-#include "network/tcp_table.h"
+#include "model/network/tcp_table.h"
 
 #define AGAIN_MS ((int64_t)30000)
 

@@ -17,15 +17,15 @@
 #include "base/find_text.h"
 #include "base/hash.h"
 #include "base/host.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "causes/causes.h"
 #include "collectors/collector.h"
+#include "diagnosis/causes/causes.h"
 #include "engine/node_hosts.h"
-#include "io/timer.h"
+#include "engine/stored/service_notes.h"
 #include "model/cluster.h"
-#include "stored/service_notes.h"
-#include "units/services.h"
+#include "model/units/services.h"
 
 /* Questions that run at a time. */
 #define RUNNING_MAX 4
@@ -246,7 +246,7 @@ static bool services_is_suspect(const struct services_asked *asked, const struct
 	return false;
 }
 
-/* Appends one line of a question (units/service_wire.h). */
+/* Appends one line of a question (model/units/service_wire.h). */
 static void services_append_server(const struct services_asked *asked, const char *node,
 				   const struct hap_row *row, struct bytes *out)
 {

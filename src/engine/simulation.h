@@ -10,8 +10,8 @@
 #include <qb/qbloop.h>
 
 #include "base/error.h"
+#include "base/io/io.h"
 #include "config/settings.h"
-#include "io/io.h"
 
 struct bytes;
 struct events;

@@ -10,7 +10,7 @@
 #pragma once
 
 #include "config/cluster.h"
-#include "dialect/dialect.h"
+#include "config/dialect.h"
 #include "engine/discover.h"
 #include "engine/follow_up.h"
 

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "dialect/dialect.h"
+#include "config/dialect.h"
 
 struct arena;
 struct haproxy_here;

@@ -5,7 +5,7 @@
 
 #include <sys/param.h>
 
-#include "io/timer.h"
+#include "base/io/timer.h"
 
 #define BACKOFF_MAX_MS 30000
 

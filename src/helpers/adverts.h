@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 struct arena;
 

@@ -15,7 +15,7 @@
 #include "base/bytes.h"
 #include "base/program.h"
 #include "base/text.h"
-#include "rights/rights.h"
+#include "helpers/rights/rights.h"
 
 /* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
 static char *const *as_root_sudo_words(const char *option, const char *program,

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "base/vec.h"
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 /* Calls that were not seen for so long are forgotten. */
 #define CALLS_KEPT_DAYS 7

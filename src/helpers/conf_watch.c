@@ -10,7 +10,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "network/edits.h"
+#include "model/network/edits.h"
 
 /* Of a change before the first reading, only the time is known. An older one explains nothing. */
 #define UNSEEN_MS CLOCK_HOUR_MS

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 struct arena;
 

@@ -30,13 +30,13 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "cib_document/histories.h"
-#include "cib_status/cib_status.h"
-#include "cib_status/print.h"
+#include "base/xml/node.h"
 #include "helpers/frame.h"
 #include "model/cib_wire.h"
 #include "model/pacemaker.h"
-#include "xml/node.h"
+#include "parsers/cib_document/histories.h"
+#include "parsers/cib_status/cib_status.h"
+#include "parsers/cib_status/print.h"
 
 /* --once: prints the CIB, and then the status that follows from it, in crm_mon's XML. This is faster than crm_mon, for which
  * Pacemaker's scheduler looks at each resource. */

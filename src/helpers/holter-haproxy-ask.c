@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Sends one line to HAProxy's stats socket, and prints the answer: "holter-haproxy-ask /run/haproxy/admin.sock 'show info'". If
- * the socket refuses this user, continues as root, provided that the sudoers file allows exactly this. rights/rights.c has the
+ * the socket refuses this user, continues as root, provided that the sudoers file allows exactly this. helpers/rights/rights.c has the
  * allowed lines; this program checks none. */
 
 #include <errno.h>

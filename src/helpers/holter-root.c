@@ -19,7 +19,7 @@
 #include "helpers/as_root.h"
 #include "helpers/masked.h"
 #include "helpers/output_read.h"
-#include "rights/rights.h"
+#include "helpers/rights/rights.h"
 
 #define SBD_CONFIG_MAX ((size_t)1 << 20)
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "helpers/as_root.h"
-#include "rights/rights.h"
+#include "helpers/rights/rights.h"
 
 static bool holter_sudo_is_haclient(void)
 {

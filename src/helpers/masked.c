@@ -18,7 +18,7 @@
 #include "base/bytes.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "recording/cib.h"
+#include "history/recording/cib.h"
 
 #define BLOCK_BYTES ((size_t)1 << 20)
 

@@ -34,10 +34,10 @@
 #include "helpers/stop_requests.h"
 #include "helpers/token_keys.h"
 #include "model/names.h"
+#include "model/network/keepalived.h"
 #include "model/tri.h"
-#include "network/keepalived.h"
-#include "network/listening.h"
 #include "parsers/haproxy_conf.h"
+#include "parsers/listening.h"
 
 /* Addresses and the states of known processes are cheap to read. */
 #define TICK_MS 1000

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* "holter-service-ask network ARGUMENT…": sends this host's network document (network/facts.h) in a frame, and another one at each change,
+/* "holter-service-ask network ARGUMENT…": sends this host's network document (model/network/facts.h) in a frame, and another one at each change,
  * until its standard input is closed. The arguments:
  *
  *   socket=PATH                 the stats socket of the HAProxy that holter reads on this host

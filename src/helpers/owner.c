@@ -23,7 +23,7 @@
 #include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
 #include "model/names.h"
-#include "units/services.h"
+#include "model/units/services.h"
 
 #define OWNER_ANCESTORS    16
 #define OWNER_CONTAINER_ID 64

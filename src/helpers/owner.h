@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "units/holders.h"
+#include "model/units/holders.h"
 
 struct arena;
 

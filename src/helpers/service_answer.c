@@ -31,8 +31,8 @@
 #include "helpers/owner.h"
 #include "helpers/stop_requests.h"
 #include "model/names.h"
-#include "units/service_wire.h"
-#include "units/services.h"
+#include "model/units/service_wire.h"
+#include "model/units/services.h"
 
 /* Limits for the printed end of a log. */
 
@@ -162,7 +162,7 @@ static void service_log_print(const char *const *paths, size_t count, const stru
 
 #define SERVICE_LOGS_MAX 8
 
-/* One argument of holter-service-ask (units/service_wire.h). */
+/* One argument of holter-service-ask (model/units/service_wire.h). */
 struct service_asked {
 	const char *address;
 	bool down;
@@ -490,7 +490,7 @@ static void service_failures_find_exit(const struct service_asked *asked, const 
 		service_failures_print(asked, owner, state.since_ms, state.since_ms, arena);
 }
 
-/* "failures @SECONDS ARGUMENT…": prints each failure since then of the services behind these servers (units/service_wire.h).
+/* "failures @SECONDS ARGUMENT…": prints each failure since then of the services behind these servers (model/units/service_wire.h).
  * Skips servers on other nodes. False if an argument is invalid. */
 static bool service_failures(int argc, char **argv)
 {

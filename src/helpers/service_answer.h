@@ -7,5 +7,5 @@
 
 #include <stdbool.h>
 
-/* Answers the arguments of a program (units/service_wire.h). Prints nothing and returns false if they are invalid. */
+/* Answers the arguments of a program (model/units/service_wire.h). Prints nothing and returns false if they are invalid. */
 bool service_answer(int argc, char **argv);

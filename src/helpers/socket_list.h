@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "network/tcp_table.h"
+#include "model/network/tcp_table.h"
 
 struct bytes;
 

@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "helpers/output_read.h"
-#include "units/container_events.h"
+#include "model/units/container_events.h"
 
 /* A large journal can take long to search, and holter takes a host that is silent for 2.5s for lost. */
 #define WITH_DEADLINE "timeout", "--signal=KILL", "1"

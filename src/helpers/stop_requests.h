@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "units/stops.h"
+#include "model/units/stops.h"
 
 struct arena;
 

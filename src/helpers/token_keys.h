@@ -4,7 +4,7 @@
 /* Reads digests of the Fernet keys with which Keystone encrypts its tokens. Only root and Keystone can. */
 #pragma once
 
-#include "network/facts.h"
+#include "model/network/facts.h"
 
 struct arena;
 

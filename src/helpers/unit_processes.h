@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "units/holders.h"
+#include "model/units/holders.h"
 
 struct arena;
 

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The replicated databases and storage that Pacemaker runs, and whether another node would take over if the one that
- * serves were lost. Found by src/applications in the data of all sources. */
+ * serves were lost. Found by src/model/applications in the data of all sources. */
 
 #pragma once
 

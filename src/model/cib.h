@@ -32,7 +32,7 @@ struct cib_rule;
  * agent has a parameter of this name. */
 #define CIB_ALL_PRIVATE " CRM_meta_timeout "
 
-/* The id of the property set in which a job of holter's is noted (jobs/state.h): no option of Pacemaker's. */
+/* The id of the property set in which a job of holter's is noted (actions/jobs/state.h): no option of Pacemaker's. */
 #define CIB_JOB_SET "holter-job"
 
 /* A name with its value. */

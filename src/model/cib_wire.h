@@ -11,7 +11,7 @@
  * Where its environment has HOLTER_CIB_STATUS it speaks version 2 ("holter-cib 2"): behind a change, as soon as it is worked
  * out, and when it begins to watch, comes a frame of
  *
- *   status            and behind a newline the cluster's status, in crm_mon's XML (cib_status/print.h)
+ *   status            and behind a newline the cluster's status, in crm_mon's XML (parsers/cib_status/print.h)
  *
  * or, where the CIB does not tell enough,
  *

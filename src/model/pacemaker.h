@@ -258,7 +258,7 @@ struct pacemaker {
 	int8_t has_history; /* the document had a <node_history> */
 	int8_t fencing_unavailable; /* fence_history@status is not 0: it could not be fetched */
 	int8_t grouped_by_node; /* written by crm_mon -n */
-	bool is_text; /* read from text, which abridges clones and bundles (status_text/status_text.h) */
+	bool is_text; /* read from text, which abridges clones and bundles (parsers/status_text/status_text.h) */
 	unsigned omitted; /* enum pcmk_omitted */
 };
 

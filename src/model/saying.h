@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A statement about a thing, in parts, so that no code has to parse a sentence. wording/sentence.h joins as many parts
+/* A statement about a thing, in parts, so that no code has to parse a sentence. diagnosis/wording/sentence.h joins as many parts
  * as there is room for, and puts several things into one sentence if the same is true of each. */
 
 #pragma once

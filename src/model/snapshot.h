@@ -50,7 +50,7 @@ enum section_kind {
 	SECTION_OPINION,
 	/* Why servers of a HAProxy are out of use. */
 	SECTION_SERVER_STATES,
-	/* VIPs, keepalived and haproxy.cfg of a host, or the probes: network/facts.h. */
+	/* VIPs, keepalived and haproxy.cfg of a host, or the probes: model/network/facts.h. */
 	SECTION_NETWORK,
 	/* Of the name of a node. */
 	SECTION_ADDRESSES,
@@ -58,9 +58,9 @@ enum section_kind {
 	SECTION_TOOLS,
 	/* Stick tables and name servers of a HAProxy. */
 	SECTION_HAPROXY_TABLES,
-	/* The units and containers behind the servers of HAProxy on a node: units/services.h. */
+	/* The units and containers behind the servers of HAProxy on a node: model/units/services.h. */
 	SECTION_SERVICES,
-	/* The file systems that the cluster has mounted: mounts/mounts.h. */
+	/* The file systems that the cluster has mounted: model/mounts/mounts.h. */
 	SECTION_MOUNTS,
 	SECTION_KIND_COUNT
 };

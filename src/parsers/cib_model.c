@@ -16,12 +16,12 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "cib_document/cib_resolve.h"
-#include "cib_document/document.h"
-#include "cib_document/element.h"
 #include "model/cib.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
+#include "parsers/cib_document/cib_resolve.h"
+#include "parsers/cib_document/document.h"
+#include "parsers/cib_document/element.h"
 
 struct build {
 	struct arena *arena;

@@ -15,12 +15,12 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "base/xml/reader.h"
 #include "base/zone.h"
 #include "model/tri.h"
 #include "parsers/pacemaker_row.h"
 #include "parsers/pacemaker_value.h"
 #include "parsers/pacemaker_words.h"
-#include "xml/reader.h"
 
 /* The resources of a crm_mon document: nested elements become a list in which each knows its parent. */
 

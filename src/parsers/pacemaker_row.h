@@ -12,11 +12,11 @@
 #include <string.h>
 
 #include "base/intern.h"
+#include "base/xml/reader.h"
 #include "model/pacemaker.h"
 #include "model/stamp.h"
 #include "parsers/pacemaker_value.h"
 #include "parsers/pacemaker_words.h"
-#include "xml/reader.h"
 
 struct arena;
 struct zone;

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/tri.h"
-#include "units/service_wire.h"
+#include "model/units/service_wire.h"
 
 #define SERVICES_MAX 1000
 #define WORDS_MAX    256

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads the output of holter-service-ask (units/service_wire.h). */
+/* Reads the output of holter-service-ask (model/units/service_wire.h). */
 
 #pragma once
 
 #include <stdbool.h>
 
 #include "base/error.h"
-#include "units/services.h"
+#include "model/units/services.h"
 
 struct arena;
 

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/vec.h"
-#include "xml/reader.h"
+#include "base/xml/reader.h"
 
 enum word {
 	W_RESULT = 0,

@@ -9,7 +9,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "listing/selection.h"
+#include "diagnosis/listing/selection.h"
 
 struct configuration_report {
 	const char *cluster; /* its name, or the path of a file */

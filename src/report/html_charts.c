@@ -8,7 +8,7 @@
 #include <inttypes.h>
 #include <sys/param.h>
 
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "model/day.h"
 #include "report/html.h"
 

@@ -7,8 +7,8 @@
 
 #include "base/clock.h"
 #include "report/html.h"
-#include "tables/groups.h"
-#include "tables/tile.h"
+#include "report/tables/groups.h"
+#include "report/tables/tile.h"
 
 /* More clusters than this are shown in groups, and at most this many that are not OK have a tile of their own. */
 #define CLUSTERS_MOST 100

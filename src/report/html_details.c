@@ -8,13 +8,13 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "model/problem.h"
-#include "problems/concern.h"
-#include "problems/problem_card.h"
 #include "report/html.h"
 #include "report/html_parts.h"
+#include "report/problems/concern.h"
+#include "report/problems/problem_card.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "report/text_table.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 #define COLUMNS_MOST   12
 #define PROBLEMS_MOST  3

@@ -11,13 +11,13 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/text.h"
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
 #include "model/names.h"
 #include "model/problem.h"
 #include "report/html.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "report/text_table.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 /* Most things of a kind that have details. */
 #define THINGS_MOST 100

@@ -9,16 +9,16 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "diagnosis/wording/counted.h"
+#include "diagnosis/wording/first_problem.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
-#include "problems/problem_card.h"
-#include "problems/recovery.h"
 #include "report/html.h"
 #include "report/html_links.h"
-#include "tables/verdict.h"
-#include "tables/words.h"
-#include "wording/counted.h"
-#include "wording/first_problem.h"
-#include "wording/sentence.h"
+#include "report/problems/problem_card.h"
+#include "report/problems/recovery.h"
+#include "report/tables/verdict.h"
+#include "report/tables/words.h"
 
 /* Most problems on the first screen besides the worst. */
 #define OTHERS_MOST 3

@@ -8,13 +8,13 @@
 #include <string.h>
 
 #include "base/clock.h"
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
 #include "model/field.h"
 #include "report/html.h"
 #include "report/html_links.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "report/text_table.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 #define STORIES_MOST  60
 #define STORIES_FIRST 5 /* visible at once; the others are folded */

@@ -5,11 +5,11 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "diagnosis/path/graph.h"
 #include "model/problem.h"
-#include "path/graph.h"
-#include "problems/path_line.h"
 #include "report/html.h"
 #include "report/html_parts.h"
+#include "report/problems/path_line.h"
 
 /* Further paths are folded, so that the next step stays on the first screen. */
 #define UNFOLDED_MOST 3

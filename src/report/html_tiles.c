@@ -9,7 +9,7 @@
 #include "base/same.h"
 #include "report/html.h"
 #include "report/html_links.h"
-#include "tables/tile.h"
+#include "report/tables/tile.h"
 
 /* If there are more things, those that are not OK come first, and the ones without room are counted. */
 #define TILES_MOST 24

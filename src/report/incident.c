@@ -13,15 +13,15 @@
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "incident/client_errors.h"
-#include "incident/fold.h"
-#include "incident/incidents.h"
+#include "history/incident/client_errors.h"
+#include "history/incident/fold.h"
+#include "history/incident/incidents.h"
+#include "history/timeline/timeline.h"
 #include "model/cluster_log.h"
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
 #include "report/timeline.h"
-#include "timeline/timeline.h"
 
 /* Limits of the page: events, actions of people, and lines of each other part. */
 #define EVENTS_MAX  10

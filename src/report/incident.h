@@ -12,7 +12,7 @@
 
 #include "base/error.h"
 #include "base/vec.h"
-#include "incident/focus.h"
+#include "history/incident/focus.h"
 
 struct incident;
 struct incidents;

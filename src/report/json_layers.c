@@ -8,7 +8,7 @@
 
 #include "model/tri.h"
 #include "report/json_elements.h"
-#include "tables/words.h"
+#include "report/tables/words.h"
 
 /* The name of a member, or its id in digits. */
 static const char *member_name(const struct cluster *cluster, const struct coro_node *node,

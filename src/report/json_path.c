@@ -3,8 +3,8 @@
 
 /* The service path in the JSON snapshot. */
 
+#include "diagnosis/path/graph.h"
 #include "model/tri.h"
-#include "path/graph.h"
 #include "report/json_elements.h"
 
 static void json_path_emit_index(struct emitter *e, const char *key, uint32_t hop)

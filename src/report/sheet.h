@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
-#include "tables/table.h"
+#include "report/tables/table.h"
 
 #define SHEET_WIDTH 80
 

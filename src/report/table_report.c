@@ -14,9 +14,9 @@
 #include "base/zone.h"
 #include "report/html_links.h"
 #include "report/report.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "report/text_table.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 struct table_choice {
 	const char *name; /* NULL: that of the table */

@@ -11,11 +11,11 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
-#include "tables/cell.h"
-#include "tables/list.h"
-#include "tables/words.h"
 
 /* Lines of services before those that are well are only counted. */
 #define SERVICES_WHOLE 60

@@ -4,9 +4,9 @@
 /* What is to be known of a cluster at a glance: the facts, a line or more each. */
 
 #include "base/arena.h"
+#include "report/tables/facts.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
-#include "tables/facts.h"
 
 #define LABEL_WIDTH 12
 

@@ -10,13 +10,13 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "problems/author.h"
-#include "problems/problem_card.h"
-#include "problems/recovery.h"
+#include "diagnosis/wording/counted.h"
+#include "report/problems/author.h"
+#include "report/problems/problem_card.h"
+#include "report/problems/recovery.h"
+#include "report/tables/words.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
-#include "tables/words.h"
-#include "wording/counted.h"
 
 #define CAUSES_WHOLE       40
 #define SAME_RULE_WHOLE    4

@@ -10,10 +10,10 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "report/tables/cell.h"
+#include "report/tables/words.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
-#include "tables/cell.h"
-#include "tables/words.h"
 
 /* Rows of a tree that is printed whole, and of one that is not. */
 #define ROWS_WHOLE 150

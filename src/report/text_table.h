@@ -6,7 +6,7 @@
 #pragma once
 
 #include "report/sheet.h"
-#include "tables/table.h"
+#include "report/tables/table.h"
 
 /* Where a table's rows begin: a blank margin, the glyph, a blank. */
 #define TEXT_MARGIN 2

@@ -10,15 +10,15 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "incident/incidents.h"
+#include "diagnosis/wording/configured.h"
+#include "history/incident/incidents.h"
+#include "history/timeline/events_wire.h"
+#include "history/timeline/story.h"
+#include "history/timeline/timeline.h"
 #include "report/grid.h"
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
-#include "timeline/events_wire.h"
-#include "timeline/story.h"
-#include "timeline/timeline.h"
-#include "wording/configured.h"
 
 #define LINE_SIZE 1024
 
@@ -149,7 +149,7 @@ static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
 static const struct grid_column columns[] = { EVENTS_WIRE_COLUMNS(X) };
 #undef X
 
-/* Adds a row that is no event: see timeline/events_wire.h. */
+/* Adds a row that is no event: see history/timeline/events_wire.h. */
 static void timeline_put_wire(struct grid *grid, const char *kind, const char *time,
 			      const char *subject, const char *text, const char *reason)
 {

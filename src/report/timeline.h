@@ -27,5 +27,5 @@ void timeline_write_cover(const struct timeline *timeline, FILE *out);
 void timeline_put_zone(struct paper *paper, const struct timeline *timeline);
 void timeline_emit_zone(struct emitter *e, const struct timeline *timeline);
 
-/* Writes the answer for another holter, as timeline/events_wire.h describes it. Returns false with `err` if writing fails. */
+/* Writes the answer for another holter, as history/timeline/events_wire.h describes it. Returns false with `err` if writing fails. */
 bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct error *err);

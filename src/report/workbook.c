@@ -10,9 +10,9 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/zip.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "files/zip.h"
 #include "report/grid.h"
 #include "report/report.h"
 

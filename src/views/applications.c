@@ -3,7 +3,7 @@
 
 /* The view of applications: each database and storage with its nodes, and details of the selected row. */
 
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "views/details.h"
 #include "views/list.h"
 #include "views/parts.h"

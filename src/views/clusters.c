@@ -8,10 +8,10 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "tables/groups.h"
+#include "report/tables/groups.h"
 
-#include "tables/list.h"
-#include "tables/verdict.h"
+#include "report/tables/list.h"
+#include "report/tables/verdict.h"
 #include "ui/spacing.h"
 #include "views/list.h"
 #include "views/overview_problems.h"

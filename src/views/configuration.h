@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "listing/listing.h"
+#include "diagnosis/listing/listing.h"
 #include "model/cluster.h"
 #include "ui/page.h"
 

@@ -9,9 +9,9 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "tables/facts.h"
-#include "tables/list.h"
-#include "tables/words.h"
+#include "report/tables/facts.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "ui/page.h"
 #include "views/details.h"
 #include "views/event_lines.h"

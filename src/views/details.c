@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "ui/spacing.h"
 #include "views/details_page.h"
 #include "views/list.h"

@@ -10,8 +10,8 @@
 #include "base/clock.h"
 #include "base/vec.h"
 #include "model/tri.h"
-#include "tables/list.h"
-#include "tables/words.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "views/details_page.h"
 
 #define OPERATIONS_SHOWN 20

@@ -15,10 +15,10 @@
 #include "base/text.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
+#include "model/placement/place.h"
 #include "model/tri.h"
-#include "placement/place.h"
-#include "tables/list.h"
-#include "tables/words.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "views/details_page.h"
 
 /* Of a large cluster a page is long enough. */

@@ -9,10 +9,10 @@
 
 #include "base/clock.h"
 #include "base/text.h"
-#include "problems/problem_card.h"
-#include "tables/cell.h"
-#include "tables/verdict.h"
-#include "tables/words.h"
+#include "report/problems/problem_card.h"
+#include "report/tables/cell.h"
+#include "report/tables/verdict.h"
+#include "report/tables/words.h"
 #include "views/path_row.h"
 
 #define LABEL_INDENT 2

@@ -13,8 +13,8 @@
 #include "model/subject.h"
 #include "model/why.h"
 #include "model/world.h"
-#include "problems/concern.h"
-#include "tables/table.h"
+#include "report/problems/concern.h"
+#include "report/tables/table.h"
 #include "ui/page.h"
 
 /* A page that is being made. */
@@ -112,7 +112,7 @@ bool details_section_cib(struct details *d, const char *title);
 /* The command of the problem with this index, and the steps that follow it or stand in its place. */
 void details_steps(struct details *d, size_t index);
 
-/* The section of problems: those that name a thing, or those that problems/concern.h has chosen. */
+/* The section of problems: those that name a thing, or those that report/problems/concern.h has chosen. */
 void details_problems(struct details *d, const char *name);
 void details_problems_of(struct details *d, const enum concern *concerns);
 

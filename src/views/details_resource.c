@@ -9,9 +9,9 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/mounts/mounts.h"
 #include "model/tri.h"
-#include "mounts/mounts.h"
-#include "tables/words.h"
+#include "report/tables/words.h"
 #include "views/configuration.h"
 #include "views/details_page.h"
 

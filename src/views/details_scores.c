@@ -11,9 +11,9 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
+#include "model/placement/place.h"
 #include "model/tri.h"
-#include "placement/place.h"
-#include "tables/words.h"
+#include "report/tables/words.h"
 #include "views/details_page.h"
 
 #define NODES_IN_ORDER 12 /* of more they are not */

@@ -8,7 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/host.h"
-#include "units/services.h"
+#include "model/units/services.h"
 #include "views/details_page.h"
 
 static void details_service_words(struct details *d, const char *label,

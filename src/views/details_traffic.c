@@ -4,8 +4,8 @@
 /* What HAProxy has to do with a resource: its virtual address, the services behind which it is, the HAProxy that
  * it runs. */
 
-#include "tables/list.h"
-#include "tables/words.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "views/details_page.h"
 
 /* Servers of a service; the view of HAProxy has all. */

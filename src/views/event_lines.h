@@ -7,7 +7,7 @@
 
 #include <stdint.h>
 
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
 #include "model/world.h"
 #include "ui/surface.h"
 

@@ -8,13 +8,13 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "ui/keymap.h"
 #include "views/details.h"
 #include "views/list.h"
 #include "views/parts.h"
-#include "wording/sentence.h"
 
 #define PANES 3
 

@@ -4,15 +4,15 @@
 /* The view of jobs: the running job with its stages, or the jobs that can be started, and when things were last
  * tested. `holter job` runs them: the console lends it the terminal (console/jobs.c). */
 
+#include "actions/jobs/job.h"
+#include "actions/jobs/proof.h"
+#include "actions/jobs/recover.h"
+#include "actions/jobs/state.h"
+#include "actions/jobs/text.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "jobs/job.h"
-#include "jobs/proof.h"
-#include "jobs/recover.h"
-#include "jobs/state.h"
-#include "jobs/text.h"
 #include "ui/keymap.h"
 #include "ui/page.h"
 #include "views/list.h"

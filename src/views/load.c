@@ -10,7 +10,7 @@
 
 #include "base/clock.h"
 #include "base/text.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "model/day.h"
 #include "ui/graph.h"
 #include "ui/spacing.h"

@@ -12,12 +12,12 @@
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
+#include "model/units/services.h"
 #include "model/world.h"
-#include "problems/about.h"
-#include "tables/list.h"
-#include "tables/table.h"
+#include "report/problems/about.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "ui/page.h"
-#include "units/services.h"
 
 bool logs_service_find(const struct world_cluster *wc, const struct subject *subject,
 		       struct logs_service *out)

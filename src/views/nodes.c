@@ -8,8 +8,8 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
-#include "tables/list.h"
-#include "tables/words.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
 #include "ui/page.h"
 #include "views/details.h"
 #include "views/list.h"

@@ -8,7 +8,7 @@
 
 #include "base/attr.h"
 #include "base/text.h"
-#include "tables/verdict.h"
+#include "report/tables/verdict.h"
 #include "ui/keymap.h"
 #include "ui/page.h"
 #include "ui/spacing.h"

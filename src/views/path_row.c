@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "problems/path_line.h"
+#include "report/problems/path_line.h"
 #include "ui/page.h"
 #include "views/parts.h"
 

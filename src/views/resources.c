@@ -4,7 +4,7 @@
 /* All resources as a tree: groups, clones and bundles with what is in them; or by the node that they are on. */
 
 #include "base/attr.h"
-#include "tables/list.h"
+#include "report/tables/list.h"
 #include "views/details.h"
 #include "views/list.h"
 #include "views/parts.h"

@@ -3,7 +3,7 @@
 
 /* The view of a review: risks in the configuration. Findings that are problems now are listed there, and only counted here. */
 
-#include "review/review.h"
+#include "diagnosis/review/review.h"
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "model/problem.h"

@@ -17,7 +17,7 @@
 #include <stdint.h>
 
 #include "model/field.h"
-#include "tables/table.h"
+#include "report/tables/table.h"
 
 #define CHANGE_SHOWN_MS 6000
 

@@ -9,8 +9,8 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
-#include "changes/history.h"
-#include "tables/cell.h"
+#include "diagnosis/changes/history.h"
+#include "report/tables/cell.h"
 #include "ui/keymap.h"
 #include "ui/spacing.h"
 

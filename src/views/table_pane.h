@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
-#include "tables/table.h"
+#include "report/tables/table.h"
 #include "ui/key.h"
 #include "ui/list.h"
 #include "ui/surface.h"

@@ -12,7 +12,7 @@
 
 #include "base/error.h"
 #include "base/filter.h"
-#include "tables/table.h"
+#include "report/tables/table.h"
 #include "ui/keyset.h"
 
 #define TABLE_ROW_NONE ((size_t)-1)

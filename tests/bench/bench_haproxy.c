@@ -12,12 +12,12 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "bench/bench.h"
 #include "bench/documents.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "files/whole_file.h"
 
 #define ROUNDS 31
 #define LIMIT  10.0

@@ -12,11 +12,11 @@
 #include "base/mem.h"
 #include "bench/bench.h"
 #include "bench/big.h"
-#include "changes/diff.h"
-#include "changes/history.h"
-#include "join/join.h"
-#include "path/build.h"
-#include "rules/problems.h"
+#include "diagnosis/changes/diff.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/rules/problems.h"
+#include "model/join/join.h"
 
 #define ROUNDS         21
 #define WHOLE_MS       20

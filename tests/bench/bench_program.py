@@ -57,7 +57,7 @@ def snapshot(folder):
     if shutil.which("crm_mon") is None:
         skip("snapshot of a CIB file", "there is no crm_mon")
         return
-    shutil.copy(os.path.join(measure.SOURCE, "src", "demo", "demo_cib.xml"), cib)
+    shutil.copy(os.path.join(measure.SOURCE, "src", "cli", "demo", "demo_cib.xml"), cib)
     env = dict(measure.environment(folder), CIB_file=cib)
     peer, ours = [], []
     for _ in range(ROUNDS):

@@ -19,7 +19,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "archives/past.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -30,12 +29,13 @@
 #include "bench/documents.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
-#include "recording/cib.h"
-#include "recording/keeper.h"
-#include "recording/record.h"
-#include "recording/segments.h"
-#include "replay/uptime_scan.h"
-#include "timeline/timeline.h"
+#include "engine/replay/uptime_scan.h"
+#include "history/archives/past.h"
+#include "history/recording/cib.h"
+#include "history/recording/keeper.h"
+#include "history/recording/record.h"
+#include "history/recording/segments.h"
+#include "history/timeline/timeline.h"
 
 #define DAYS     1
 #define ALL_DAYS 90

@@ -11,12 +11,12 @@
 
 #include <bzlib.h>
 
-#include "archives/past.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "bench/bench.h"
 #include "bench/documents.h"
-#include "replay/scan.h"
+#include "engine/replay/scan.h"
+#include "history/archives/past.h"
 
 #define INPUTS   2
 #define SLICE_US 500

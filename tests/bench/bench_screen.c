@@ -15,8 +15,8 @@
 #include "bench/bench.h"
 #include "bench/big.h"
 #include "console/screen.h"
-#include "join/join.h"
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
+#include "model/join/join.h"
 
 #define ROUNDS     5
 #define LIMIT_MS   5

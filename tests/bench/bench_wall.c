@@ -12,9 +12,9 @@
 #include "base/mem.h"
 #include "bench/bench.h"
 #include "bench/big.h"
-#include "join/join.h"
-#include "rules/problems.h"
-#include "wall/board.h"
+#include "console/wall/board.h"
+#include "diagnosis/rules/problems.h"
+#include "model/join/join.h"
 
 #define CLUSTERS 100
 #define FRAMES   1000

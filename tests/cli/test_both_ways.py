@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What the console (whose comparison `holter diff` prints) and `holter events` report for the same change. Both take it from
-src/wording/compare.h. Their text and severity are identical except in the cases that DIFFERENCES lists, each with its reason."""
+src/diagnosis/wording/compare.h. Their text and severity are identical except in the cases that DIFFERENCES lists, each with its reason."""
 
 import json
 import os

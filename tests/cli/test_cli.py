@@ -375,7 +375,7 @@ class Demo(Case):
         self.assertEqual(result.returncode, 0, result.stderr)
         with open(log, encoding="utf-8") as text:
             said = [result.stdout, result.stderr, text.read()]
-        cib = os.path.join(SOURCE, "src/demo/demo_cib.xml")
+        cib = os.path.join(SOURCE, "src/cli/demo/demo_cib.xml")
         with open(cib, encoding="utf-8") as text:
             self.assertIn("not-a-password", text.read())
         for form in ("text", "json"):

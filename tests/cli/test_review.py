@@ -72,7 +72,7 @@ class Review(Case):
             self.assertEqual([f["command"] for f in self.review(cib, CONF)["findings"]], [f"holter do delete-property {name}"])
 
     def test_each_check_has_its_mistake_and_its_words(self):
-        with open(os.path.join(SOURCE, "src/review/list.h"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "src/diagnosis/review/list.h"), encoding="utf-8") as file:
             checks = re.findall(r'X\(\w+,\s*"([a-z0-9.-]+)",\s*SEVERITY_(\w+)', file.read().replace("\\\n", ""))
         found = {mistake.code for mistake in MISTAKES + AGENT_MISTAKES} | {mistake[0] for mistake in MACHINE_MISTAKES}
         elsewhere = {"corosync-conf-differs", "timeout-missing", "sbd-times", "lost-in-3.0", "agent-removed", "nowhere-without-node",

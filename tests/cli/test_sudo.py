@@ -59,7 +59,7 @@ def planned():
 
 def rules(alias):
     """The calls of one right: the program's name, and a pattern for its arguments."""
-    with open(os.path.join(SOURCE, "src", "rights", "rights.c"), encoding="utf-8") as file:
+    with open(os.path.join(SOURCE, "src", "helpers", "rights", "rights.c"), encoding="utf-8") as file:
         rows = re.findall(r'\{ RIGHTS_(\w+), "([^"]+)",((?:\s*"(?:[^"\\]|\\.)*")+) \}', file.read())
     found = []
     for right, program, strings in rows:

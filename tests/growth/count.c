@@ -15,11 +15,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "actions/sandbox/baseline.h"
 #include "base/mem.h"
 #include "engine/fleet.h"
 #include "growth/recorder.h"
 #include "growth/rounds.h"
-#include "sandbox/baseline.h"
 
 int holter_main(int argc, char **argv); /* main() of src/main.c */
 

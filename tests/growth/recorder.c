@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
 #include "base/mem.h"
-#include "files/whole_file.h"
-#include "recording/keeper.h"
+#include "history/recording/keeper.h"
 
 #define BEGUN_MS  ((int64_t)1797955200 * 1000) /* as in inputs.py */
 #define APART_MS  60000

@@ -8,13 +8,13 @@
 
 #include "base/find_text.h"
 #include "base/mem.h"
+#include "cli/serve/body.h"
+#include "cli/serve/pages.h"
 #include "config/settings.h"
 #include "console/screen.h"
+#include "console/wall/board.h"
+#include "console/wall/page.h"
 #include "engine/read_once.h"
-#include "serve/body.h"
-#include "serve/pages.h"
-#include "wall/board.h"
-#include "wall/page.h"
 
 #define WIDTH  160
 #define HEIGHT 50

@@ -47,7 +47,7 @@ def every_command_of_the_table_has_a_test(lab):
 def proposed():
     """The options of each program in the commands that the rules propose: {(program, option)}."""
     found = set()
-    for path in glob.glob(f"{HERE}/../../src/rules/*.c"):
+    for path in glob.glob(f"{HERE}/../../src/diagnosis/rules/*.c"):
         with open(path, encoding="utf-8") as file:
             calls = re.findall(r"rules_command\(\s*ctx,\s+((?:[^()]|\([^()]*\))*)\)", file.read())
         for words in (re.findall(r'"([^"]*)"', call) for call in calls):

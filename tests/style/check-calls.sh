@@ -7,16 +7,17 @@ set -eu
 cd "$HOLTER_BUILDDIR/src"
 # The helpers are programs of their own; an object whose source has moved is still there.
 objects=()
-for object in */*.o; do
+shopt -s globstar
+for object in */**/*.o; do
     source=${object%.o}.c
-    [[ $object == helpers/* || ! ( -f $HOLTER_SRCDIR/src/$source || -f $source ) ]] || objects+=("$object")
+    [[ ${object%/*} == helpers || ! ( -f $HOLTER_SRCDIR/src/$source || -f $source ) ]] || objects+=("$object")
 done
 if [ "${#objects[@]}" -eq 0 ] || ! command -v nm >/dev/null; then
     echo 'SKIP: no objects or no nm here'
     exit 77
 fi
 
-# nm prints "join/join.o:0000000000000010 T cluster_begin", and for a caller "engine/joiner.o:                 U cluster_begin".
+# nm prints "model/join/join.o:0000000000000010 T cluster_begin", and for a caller "engine/joiner.o:                 U cluster_begin".
 calls=$(nm -A -g "${objects[@]}" | sed 's/\.o:/ /' | awk '
     $3 == "T" { home[$4] = $1 }
     $2 == "U" { callers[$3] = callers[$3] " " $1 }

@@ -4,7 +4,7 @@ set -eu
 : "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 cd "$HOLTER_SRCDIR/src"
 failed=0
-for header in */*.h; do
+for header in $(find * -name '*.h'); do
     source=${header%.h}.c
     [ ! -f "$source" ] || [ "$(grep -m 1 '^#include' "$source")" != "#include \"$header\"" ] || continue
     if ! printf '#include "%s"\n' "$header" |

@@ -23,5 +23,5 @@ for word in $words; do
         { echo "FAIL: the manual lacks the palette's $word"; failed=1; }
 done
 
-"$HOLTER_SRCDIR/tests/manual.py" || failed=1
+"$HOLTER_SRCDIR/tests/style/manual.py" || failed=1
 exit $failed

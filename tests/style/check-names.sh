@@ -1,16 +1,17 @@
 #!/bin/bash
 # usage: check-names.sh [--update]
-# A function's name says where the function is: it is unique in the program, and begins with its module. For src/io/ssh_words.c, that is
+# A function's name says where the function is: it is unique in the program, and begins with its module. For src/base/io/ssh_words.c, that is
 # ssh_words_…, ssh_… or io_ssh_…, and for src/actions/run.c also action_run_…; a function that is not static can also begin with its folder,
 # as io_… does.
 # tests/style/old-names has the functions that are older than this rule. Nobody adds to it: --update removes those that are gone or have a good
 # name, and follows those that have moved.
 set -eu
+shopt -s globstar
 : "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 cd "$HOLTER_SRCDIR/src"
 old=../tests/style/old-names
 
-# Prints "io/ssh.c static ssh_begin" for each function. As clang-format has it, a definition's first line is not indented, and nothing
+# Prints "base/io/ssh.c static ssh_begin" for each function. As clang-format has it, a definition's first line is not indented, and nothing
 # but a brace is in the line after its parameters. Macros that define a function have its name as their parameter.
 functions() {
     awk '
@@ -34,7 +35,7 @@ functions() {
             sub(/[^a-zA-Z0-9_].*/, "", name)
             print FILENAME, FILENAME ~ /c$/ && head ~ /^(static|[A-Z_]+\()/ ? "static" : "public", name
         }
-        { head = "" }' ./*/*.[ch] | sed 's,^\./,,' | grep -v ' main$' | LC_ALL=C sort -u
+        { head = "" }' ./*/**/*.[ch] | sed 's,^\./,,' | grep -v ' main$' | LC_ALL=C sort -u
 }
 
 # judge FILE: prints what is wrong with the functions, and writes those of tests/style/old-names that are still needed to the file.
@@ -61,16 +62,17 @@ judge() {
         { file[++count] = $1; linkage[count] = $2; name[count] = $3; uses[$3]++ }
         END {
             for (i = 1; i <= count; i++) {
-                split(file[i], part, "/")
-                stem = part[2]
+                depth = split(file[i], part, "/")
+                directory = part[depth - 1]
+                stem = part[depth]
                 sub(/\.[ch]$/, "", stem)
                 gsub(/-/, "_", stem) # holter-root.c
-                good = is_good(name[i], part[1], stem, linkage[i])
+                good = is_good(name[i], directory, stem, linkage[i])
                 if (good && uses[name[i]] == 1)
                     continue
-                bad[i] = good ? part[1] "_" name[i] : stem "_" name[i]
+                bad[i] = good ? directory "_" name[i] : stem "_" name[i]
                 if (bad[i] in uses)
-                    bad[i] = part[1] "_" stem "_" name[i]
+                    bad[i] = directory "_" stem "_" name[i]
                 if ((file[i], name[i]) in old) {
                     olds[name[i]]--
                     print file[i], name[i] >kept

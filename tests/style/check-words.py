@@ -18,10 +18,10 @@ PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNO
 
 # Other programs' messages, and released values.
 KEPT = {
-    ("src/timeline/log_nodes.c", "A processor failed"),  # corosync
-    ("src/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
-    ("src/recording/cib.h", "not known"),  # stored in recordings
-    ("src/tables/words.c", "NOT KNOWN"),  # a status in CSV
+    ("src/history/timeline/log_nodes.c", "A processor failed"),  # corosync
+    ("src/actions/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
+    ("src/history/recording/cib.h", "not known"),  # stored in recordings
+    ("src/report/tables/words.c", "NOT KNOWN"),  # a status in CSV
 }
 
 LITERAL = r'"(?:\\.|[^"\\\n])*"'

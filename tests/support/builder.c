@@ -16,7 +16,7 @@
 #include "base/mem.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "model/tri.h"
 
 #define MOST          256

@@ -2,8 +2,8 @@
 /* Copyright The holter authors */
 
 #include "support/built.h"
-#include "join/join.h"
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
+#include "model/join/join.h"
 #include "support/next_steps.h"
 #include "support/test.h"
 

@@ -8,8 +8,8 @@
 #include <stddef.h>
 
 #include "model/world.h"
+#include "report/tables/table.h"
 #include "support/builder.h"
-#include "tables/table.h"
 
 struct built {
 	struct snapshot *snapshot;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An engine on a real loop for the tests of src/io, and what came of a request. */
+/* An engine on a real loop for the tests of src/base/io, and what came of a request. */
 
 #pragma once
 
@@ -14,8 +14,8 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/error.h"
-#include "io/io.h"
-#include "io/request.h"
+#include "base/io/io.h"
+#include "base/io/request.h"
 
 /* More than any answer takes, also under valgrind on a busy machine. */
 #define WATCHDOG_MS 120000

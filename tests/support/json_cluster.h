@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Compares a cluster of the JSON snapshot with its model, for the values that holter computes. tests/compare_json.py
+/* Compares a cluster of the JSON snapshot with its model, for the values that holter computes. tests/oracles/compare_json.py
  * compares the values that it only reads with independent readers. All of these functions fail the running cmocka
  * test. */
 

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "changes/history.h"
-#include "rules/problems.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/problems.h"
 #include "support/recorded.h"
 #include "support/test.h"
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "wall/impact_letters.h"
+#include "console/wall/impact_letters.h"
 
 static inline struct impact_letters letters_of(const struct problems *problems)
 {

@@ -5,17 +5,17 @@
 
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
-#include "commands/command.h"
+#include "diagnosis/remedy/step.h"
+#include "diagnosis/rules/problems.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
-#include "remedy/step.h"
-#include "rules/problems.h"
 #include "support/test.h"
 
 /* A node that was deleted is known by its fencing. */

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Prints the model of Pacemaker's status for CIBs that holter reads itself, and for the output of crm_mon, in the same
- * form. tests/compare_status.py compares them.
+ * form. tests/oracles/compare_status.py compares them.
  *
  * usage: pacemaker_states [--now=SECONDS] FILE...
  *
@@ -15,12 +15,12 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/whole_file.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "cib_status/cib_status.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "files/whole_file.h"
+#include "parsers/cib_status/cib_status.h"
 #include "support/pacemaker_dump.h"
 
 static bool dump_cib(const struct bytes *data, int64_t now_ms, struct bytes *out, struct error *err)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Prints whether each instance of a CIB may run on each node. tests/judge_places.py compares that with the scheduler.
+/* Prints whether each instance of a CIB may run on each node. tests/oracles/judge_places.py compares that with the scheduler.
  *
  * usage: places FILE...
  *
@@ -12,14 +12,14 @@
 #include <stdlib.h>
 
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "files/whole_file.h"
-#include "join/join.h"
 #include "model/cluster.h"
+#include "model/join/join.h"
+#include "model/placement/place.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
-#include "placement/place.h"
 
 #define X(reason, ...) #reason,
 static const char *const names[] = { "PLACE_OPEN", PLACE_REASONS(X) };

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "commands/command.h"
+#include "actions/commands/command.h"
 #include "support/builder.h"
 #include "support/built.h"
 

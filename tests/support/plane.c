@@ -7,9 +7,9 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "diagnosis/wording/sentence.h"
 #include "support/next_steps.h"
 #include "support/test.h"
-#include "wording/sentence.h"
 
 void assert_well_formed(const struct problems *problems)
 {

@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
 #include "support/builder.h"
 
 struct plane {

@@ -8,7 +8,7 @@
 
 #include "base/attr.h"
 #include "collectors/source.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "support/recorded.h"
 #include "support/test.h"
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "sandbox/preview.h"
+#include "actions/sandbox/preview.h"
 #include "support/io_run.h"
 #include "support/plan.h"
 

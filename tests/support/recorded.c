@@ -9,7 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "model/pacemaker.h"
 #include "support/fixture.h"
 #include "support/test.h"

@@ -8,13 +8,13 @@
 #include <dirent.h>
 
 #include "base/arena.h"
+#include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "cli/demo/demo.h"
+#include "cli/demo/demo_state.h"
 #include "collectors/list.h"
-#include "demo/demo.h"
-#include "demo/demo_state.h"
-#include "files/whole_file.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
 #include "support/io_run.h"

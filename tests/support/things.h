@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "tables/table.h"
+#include "report/tables/table.h"
 
 struct fake_row {
 	const char *name;

@@ -7,13 +7,13 @@
 
 #include "base/attr.h"
 #include "base/vec.h"
-#include "changes/events.h"
-#include "problems/about.h"
-#include "rules/problems.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/rules/problems.h"
+#include "report/problems/about.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 static void check_about(const struct built *built, const struct table *table, size_t row,
 			enum subject_kind kind, const char *key)

@@ -4,7 +4,7 @@
 /* The outages of one thing, from a series of its states. */
 
 #include "base/attr.h"
-#include "outages/account.h"
+#include "history/outages/account.h"
 #include "support/test.h"
 
 static void set(struct account *account, int64_t at_s, enum account_state state, const char *cause)

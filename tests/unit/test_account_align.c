@@ -4,7 +4,7 @@
 /* The outage of the service "web" takes its times from that of the resource "vip", which it needs. */
 
 #include "base/attr.h"
-#include "outages/account.h"
+#include "history/outages/account.h"
 #include "support/test.h"
 
 #define BEGIN_MS 100000

@@ -4,7 +4,7 @@
 /* Outages that states show, and outages that events show, as one account. */
 
 #include "base/attr.h"
-#include "outages/account.h"
+#include "history/outages/account.h"
 #include "support/test.h"
 
 #define BEGIN_S 100

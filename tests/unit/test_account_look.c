@@ -7,7 +7,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
-#include "outages/account.h"
+#include "history/outages/account.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"

@@ -15,7 +15,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 #include "support/built.h"
 #include "support/state_folder.h"
 #include "support/test.h"

@@ -3,10 +3,10 @@
 
 /* Texts of an action that are assembled from parts. */
 
+#include "actions/commands/plan.h"
+#include "actions/interruption/forecast.h"
+#include "actions/sandbox/preview.h"
 #include "actions/summary.h"
-#include "commands/plan.h"
-#include "interruption/forecast.h"
-#include "sandbox/preview.h"
 #include "support/test.h"
 
 static void only_a_socket_step_names_its_haproxy(void **state)

@@ -8,14 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/plan.h"
+#include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "commands/plan.h"
+#include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
-#include "rules/problems.h"
-#include "sandbox/preview.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"

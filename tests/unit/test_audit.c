@@ -12,10 +12,10 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/vec.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
+#include "history/timeline/audit_read.h"
 #include "support/state_folder.h"
 #include "support/test.h"
-#include "timeline/audit_read.h"
 
 #define NOW_MS INT64_C(1764000000000)
 

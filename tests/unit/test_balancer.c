@@ -5,10 +5,10 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "cli/demo/balancer.h"
+#include "cli/demo/membership.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "demo/balancer.h"
-#include "demo/membership.h"
 #include "model/haproxy.h"
 #include "model/snapshot.h"
 #include "support/test.h"

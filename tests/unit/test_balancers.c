@@ -5,9 +5,9 @@
 
 #include <string.h>
 
+#include "actions/commands/condition.h"
 #include "actions/verify.h"
 #include "base/attr.h"
-#include "commands/condition.h"
 #include "model/snapshot.h"
 #include "support/built.h"
 #include "support/plane.h"

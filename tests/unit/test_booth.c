@@ -11,7 +11,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "collectors/collector.h"
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
 #include "support/builder.h"
 #include "support/fixture.h"
 #include "support/recorded.h"

@@ -12,11 +12,11 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "catalogue/catalogue.h"
-#include "catalogue/fill.h"
-#include "catalogue/lint.h"
+#include "diagnosis/wording/change.h"
+#include "parsers/catalogue/catalogue.h"
+#include "parsers/catalogue/fill.h"
+#include "parsers/catalogue/lint.h"
 #include "support/test.h"
-#include "wording/change.h"
 
 /* The first name of a list, without the "*" at its end; a name without a class gets "ocf:heartbeat". */
 static const char *first_name(const char *names, struct arena *arena)

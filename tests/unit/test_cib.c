@@ -392,7 +392,7 @@ static void assert_nowhere(const struct cib_pairs *pairs, const char *word)
 
 static void the_demos_passwords_are_not_held(void **state)
 {
-	struct section *section = fixture("../../src/demo/demo_cib.xml");
+	struct section *section = fixture("../../src/cli/demo/demo_cib.xml");
 	const struct cib *cib = section->data.cib;
 	size_t devices = 0;
 	assert_int_equal(cib->masked, 6); /* three logins, three passwords */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The status that holter computes from a CIB. tests/compare_status.py compares it with crm_mon; here are the cases that it
+/* The status that holter computes from a CIB. tests/oracles/compare_status.py compares it with crm_mon; here are the cases that it
  * cannot show: other versions than the installed one, the document's own time, and unknown values. */
 
 #include <string.h>
@@ -10,9 +10,8 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "cib_document/histories.h"
-#include "cib_status/cib_status.h"
-#include "cib_status/print.h"
+#include "base/xml/edit.h"
+#include "base/xml/node.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/cib.h"
@@ -20,12 +19,13 @@
 #include "model/pacemaker.h"
 #include "model/simulated.h"
 #include "model/tri.h"
+#include "parsers/cib_document/histories.h"
+#include "parsers/cib_status/cib_status.h"
+#include "parsers/cib_status/print.h"
 #include "support/fixture.h"
 #include "support/pacemaker_dump.h"
 #include "support/pacemaker_read.h"
 #include "support/test.h"
-#include "xml/edit.h"
-#include "xml/node.h"
 
 /* The time of all documents here: 2026-11-24 20:00:00 UTC. */
 #define NOW_S 1795550400

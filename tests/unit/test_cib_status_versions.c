@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The results of Pacemaker's versions for the same CIB, where they differ, and cases that tests/compare_status.py does not
+/* The results of Pacemaker's versions for the same CIB, where they differ, and cases that tests/oracles/compare_status.py does not
  * meet with the installed version. The expected states are those of crm_mon 2.1.5, 2.1.8 and 3.0.2. */
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "cib_status/cib_status.h"
-#include "cib_status/result_words.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
+#include "parsers/cib_status/cib_status.h"
+#include "parsers/cib_status/result_words.h"
 #include "support/test.h"
 
 #define OLD   "3.16.1" /* Pacemaker 2.1.5 */

@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/find_text.h"
-#include "incident/client_errors.h"
+#include "history/incident/client_errors.h"
 #include "model/day.h"
 #include "support/test.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "join/join.h"
 #include "model/cluster.h"
+#include "model/join/join.h"
 #include "support/builder.h"
 #include "support/test.h"
 

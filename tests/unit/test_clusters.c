@@ -8,12 +8,12 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "console/screen.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/shown.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 enum { HEALTHY, LOST, FAILING, CLUSTERS };
 

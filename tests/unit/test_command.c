@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/attr.h"
-#include "commands/command.h"
 #include "support/recorded.h"
 #include "support/test.h"
 

@@ -5,11 +5,11 @@
 
 #include <string.h>
 
+#include "actions/commands/back.h"
 #include "actions/journal_change.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "commands/back.h"
 #include "model/tri.h"
 #include "support/plan.h"
 #include "support/test.h"

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "actions/commands/back.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "commands/back.h"
 #include "model/tri.h"
 #include "support/plan.h"
 #include "support/test.h"

@@ -4,17 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/servers.h"
 #include "actions/journal_change.h"
 #include "actions/request.h"
+#include "actions/sandbox/preview.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/io/request.h"
 #include "base/mem.h"
 #include "collectors/source.h"
-#include "commands/servers.h"
-#include "io/request.h"
 #include "model/tri.h"
-#include "sandbox/preview.h"
 #include "support/plan.h"
 #include "support/test.h"
 

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "actions/commands/lookup.h"
 #include "base/attr.h"
-#include "commands/lookup.h"
 #include "model/tri.h"
 #include "support/plan.h"
 #include "support/test.h"

@@ -6,7 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "commands/command.h"
+#include "actions/commands/command.h"
 #include "support/test.h"
 
 /* What a command acts on, which is the kind of row in whose menu it stands. */

@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-#include "requests/peers.h"
+#include "diagnosis/requests/peers.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"

@@ -14,7 +14,7 @@
 #include "base/text.h"
 #include "helpers/conf_watch.h"
 #include "helpers/host_tools.h"
-#include "network/edits.h"
+#include "model/network/edits.h"
 #include "support/test.h"
 
 #define GOOD \

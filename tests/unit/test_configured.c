@@ -7,12 +7,12 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "recording/cib.h"
+#include "diagnosis/wording/configured.h"
+#include "history/recording/cib.h"
+#include "history/timeline/cib_read.h"
+#include "history/timeline/reported.h"
 #include "support/fixture.h"
 #include "support/test.h"
-#include "timeline/cib_read.h"
-#include "timeline/reported.h"
-#include "wording/configured.h"
 
 /* Reports the differences of two CIBs. */
 static void compare(const struct bytes *before, const struct bytes *after,

@@ -10,7 +10,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "files/decode.h"
+#include "base/files/decode.h"
 #include "support/test.h"
 
 #define SOME ((size_t)1 << 20)

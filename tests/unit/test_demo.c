@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/plan.h"
+#include "actions/sandbox/sandbox.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/num.h"
-#include "commands/plan.h"
-#include "demo/demo.h"
-#include "demo/demo_state.h"
+#include "cli/demo/demo.h"
+#include "cli/demo/demo_state.h"
 #include "model/haproxy.h"
 #include "model/pacemaker.h"
-#include "sandbox/sandbox.h"
 #include "support/io_run.h"
 #include "support/stage.h"
 #include "support/test.h"

@@ -8,11 +8,11 @@
 
 #include <unistd.h>
 
-#include "demo/demo.h"
-#include "demo/demo_state.h"
-#include "files/private_folder.h"
+#include "actions/sandbox/sandbox.h"
+#include "base/files/private_folder.h"
+#include "cli/demo/demo.h"
+#include "cli/demo/demo_state.h"
 #include "model/haproxy.h"
-#include "sandbox/sandbox.h"
 #include "support/io_run.h"
 #include "support/stage.h"
 #include "support/test.h"

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 #include "base/bytes.h"
-#include "demo/demo.h"
+#include "cli/demo/demo.h"
 #include "support/stage.h"
 #include "support/test.h"
 

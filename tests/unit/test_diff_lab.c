@@ -5,8 +5,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "changes/diff.h"
-#include "changes/events.h"
+#include "diagnosis/changes/diff.h"
+#include "diagnosis/changes/events.h"
 #include "model/cluster.h"
 #include "support/golden.h"
 #include "support/recorded.h"

@@ -5,8 +5,8 @@
 
 #include <stdio.h>
 
-#include "changes/diff.h"
-#include "changes/events.h"
+#include "diagnosis/changes/diff.h"
+#include "diagnosis/changes/events.h"
 #include "model/cluster.h"
 #include "support/builder.h"
 #include "support/test.h"

@@ -4,8 +4,8 @@
 /* How a node went, by the fencing that a status tells of. */
 
 #include "base/attr.h"
-#include "changes/diff.h"
-#include "changes/events.h"
+#include "diagnosis/changes/diff.h"
+#include "diagnosis/changes/events.h"
 #include "model/cluster.h"
 #include "support/builder.h"
 #include "support/test.h"

@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "model/cluster.h"
-#include "placement/dlm.h"
+#include "model/placement/dlm.h"
 #include "support/plane.h"
 #include "support/test.h"
 

@@ -5,11 +5,11 @@
 
 #include <stdio.h>
 
+#include "actions/interruption/durations.h"
+#include "actions/sandbox/durations_from_past.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "interruption/durations.h"
-#include "recording/keeper.h"
-#include "sandbox/durations_from_past.h"
+#include "history/recording/keeper.h"
 #include "support/io_run.h"
 #include "support/test.h"
 

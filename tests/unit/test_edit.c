@@ -5,8 +5,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/xml/edit.h"
 #include "support/test.h"
-#include "xml/edit.h"
 
 static struct xml_edit *parse(const char *text)
 {

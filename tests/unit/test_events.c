@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "changes/events.h"
-#include "changes/history.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
 #include "support/test.h"
 
 #define NOW INT64_C(1764000000000)

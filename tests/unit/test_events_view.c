@@ -8,12 +8,12 @@
 #include <string.h>
 
 #include "base/bytes.h"
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/scenes.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 #include "ui/surface.h"
 #include "views/event_lines.h"
 #include "views/list.h"

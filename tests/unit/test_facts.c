@@ -9,13 +9,13 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "model/loss.h"
+#include "report/tables/facts.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/facts.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 /* A clone on two nodes, a primitive on the second, one that is stopped; node3 runs nothing. */
 static struct builder *placed(void)

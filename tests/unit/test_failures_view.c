@@ -5,10 +5,10 @@
 
 #include <stdlib.h>
 
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/scenes.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 #include "ui/surface.h"
 #include "views/list.h"
 #include "views/view.h"

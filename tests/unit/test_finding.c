@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/events.h"
+#include "diagnosis/changes/events.h"
 #include "model/problem.h"
-#include "problems/finding.h"
+#include "report/problems/finding.h"
 #include "support/built.h"
 #include "support/test.h"
 

@@ -14,10 +14,10 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/private_folder.h"
+#include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "files/private_folder.h"
-#include "files/whole_file.h"
 #include "support/test.h"
 
 #define PATH_SIZE 256

@@ -5,8 +5,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/xml/found.h"
 #include "support/test.h"
-#include "xml/found.h"
 
 #define ROUNDS 400
 

@@ -11,11 +11,11 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "console/wall/board.h"
+#include "report/tables/groups.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
-#include "tables/groups.h"
-#include "wall/board.h"
 
 #define CLUSTERS 1000
 #define SITES    4

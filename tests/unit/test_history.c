@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
-#include "join/join.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
-#include "rules/problems.h"
+#include "model/join/join.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 
 #include "base/attr.h"
-#include "changes/diff.h"
-#include "changes/history.h"
-#include "join/join.h"
+#include "diagnosis/changes/diff.h"
+#include "diagnosis/changes/history.h"
 #include "model/cluster.h"
+#include "model/join/join.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "rules/problems.h"
+#include "diagnosis/rules/problems.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/report_text.h"

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "actions/interruption/forecast.h"
+#include "actions/interruption/measured.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "interruption/forecast.h"
-#include "interruption/measured.h"
 #include "support/built.h"
 #include "support/test.h"
 

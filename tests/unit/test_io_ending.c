@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
-#include "io/io_job.h"
+#include "base/io/io_job.h"
 #include "support/io_run.h"
 #include "support/test.h"
 

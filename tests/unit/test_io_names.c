@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "io/resolve.h"
+#include "base/io/resolve.h"
 #include "support/io_run.h"
 #include "support/serve.h"
 #include "support/serve_http.h"

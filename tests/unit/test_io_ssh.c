@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "io/ssh_words.h"
+#include "base/io/ssh_words.h"
 #include "support/io_run.h"
 #include "support/serve.h"
 #include "support/test.h"

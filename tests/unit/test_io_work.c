@@ -5,7 +5,7 @@
 
 #include <sys/resource.h>
 
-#include "io/work.h"
+#include "base/io/work.h"
 #include "support/io_run.h"
 #include "support/test.h"
 

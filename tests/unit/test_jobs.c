@@ -8,15 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/jobs/conditions.h"
+#include "actions/jobs/job.h"
+#include "actions/jobs/order_next.h"
+#include "actions/jobs/remote_program.h"
+#include "actions/jobs/state.h"
+#include "actions/jobs/user_jobs.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "jobs/conditions.h"
-#include "jobs/job.h"
-#include "jobs/order_next.h"
-#include "jobs/remote_program.h"
-#include "jobs/state.h"
-#include "jobs/user_jobs.h"
 #include "model/world.h"
 #include "support/plane.h"
 #include "support/test.h"

@@ -5,14 +5,14 @@
 
 #include <string.h>
 
+#include "actions/jobs/job.h"
+#include "actions/jobs/list.h"
+#include "actions/jobs/recover.h"
+#include "actions/jobs/state.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "jobs/job.h"
-#include "jobs/list.h"
-#include "jobs/recover.h"
-#include "jobs/state.h"
+#include "model/placement/recovery.h"
 #include "model/tri.h"
-#include "placement/recovery.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/test.h"

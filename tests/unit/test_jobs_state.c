@@ -6,10 +6,10 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "actions/jobs/job.h"
+#include "actions/jobs/state.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "jobs/job.h"
-#include "jobs/state.h"
 #include "support/test.h"
 
 static void every_released_job_resumes_at_its_stage(UNUSED void **state)

@@ -12,7 +12,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "stored/state.h"
+#include "engine/stored/state.h"
 #include "support/state_folder.h"
 #include "support/test.h"
 

@@ -15,18 +15,18 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/vec.h"
+#include "history/archives/past.h"
+#include "history/recording/keeper.h"
+#include "history/recording/numbers.h"
+#include "history/recording/operations.h"
+#include "history/recording/segments.h"
+#include "history/recording/syncer.h"
 #include "model/day.h"
-#include "recording/keeper.h"
-#include "recording/numbers.h"
-#include "recording/operations.h"
-#include "recording/segments.h"
-#include "recording/syncer.h"
 #include "support/test.h"
 
 #define DAY_MS ((int64_t)86400000)

@@ -6,9 +6,9 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/zone.h"
-#include "changes/events.h"
-#include "changes/history.h"
 #include "console/last_activity.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
 #include "support/test.h"
 
 #define MINUTE_MS ((int64_t)60000)

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "report/tables/table.h"
 #include "support/test.h"
-#include "tables/table.h"
 
 static int total(const int *shown, size_t count)
 {

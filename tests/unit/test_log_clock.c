@@ -8,9 +8,9 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "history/timeline/log_clock.h"
+#include "history/timeline/log_line.h"
 #include "support/test.h"
-#include "timeline/log_clock.h"
-#include "timeline/log_line.h"
 
 /* A line with a local time. Its message can contain the same moment with a known zone. */
 struct timed_line {

@@ -13,9 +13,9 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/zone.h"
+#include "history/timeline/log_clock.h"
+#include "history/timeline/log_line.h"
 #include "support/test.h"
-#include "timeline/log_clock.h"
-#include "timeline/log_line.h"
 
 #define UNTIL_MS INT64_C(1772500000000) /* 2026-03-03 01:06:40 UTC */
 

@@ -14,8 +14,8 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "history/timeline/log_meaning.h"
 #include "support/test.h"
-#include "timeline/log_meaning.h"
 
 struct message {
 	const char *program; /* as in a log: "corosync", "IPaddr2(shop)" */

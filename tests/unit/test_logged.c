@@ -5,11 +5,11 @@
 
 #include <stdlib.h>
 
+#include "actions/interruption/durations.h"
+#include "actions/interruption/logged.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "interruption/durations.h"
-#include "interruption/logged.h"
 #include "support/fixture.h"
 #include "support/test.h"
 

@@ -9,10 +9,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "changes/history.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "join/join.h"
+#include "diagnosis/changes/history.h"
+#include "model/join/join.h"
 #include "model/loss.h"
 #include "parsers/simulate.h"
 #include "support/fixture.h"

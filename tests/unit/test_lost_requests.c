@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "requests/lost_requests.h"
+#include "diagnosis/requests/lost_requests.h"
 #include "support/test.h"
 
 #define SERVERS 2

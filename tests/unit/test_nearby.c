@@ -8,9 +8,9 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "catalogue/catalogue.h"
+#include "history/timeline/nearby.h"
+#include "parsers/catalogue/catalogue.h"
 #include "support/test.h"
-#include "timeline/nearby.h"
 
 #define MOMENT_MS INT64_C(1797756023000)
 

@@ -6,25 +6,25 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "changes/history.h"
-#include "commands/command.h"
 #include "config/dependencies.h"
-#include "join/join.h"
-#include "network/keepalived.h"
-#include "network/listening.h"
-#include "network/network.h"
-#include "network/postgresql.h"
-#include "outages/account.h"
-#include "path/build.h"
-#include "remedy/step.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/remedy/step.h"
+#include "diagnosis/wording/counted.h"
+#include "history/outages/account.h"
+#include "model/join/join.h"
+#include "model/network/keepalived.h"
+#include "model/network/network.h"
+#include "model/network/postgresql.h"
+#include "parsers/listening.h"
 #include "support/fixture.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
-#include "wording/counted.h"
 
 static const char *text_of(const char *name, struct arena *arena)
 {

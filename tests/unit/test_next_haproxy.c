@@ -11,8 +11,8 @@
 #include "base/same.h"
 #include "collectors/collector.h"
 #include "collectors/next_haproxy.h"
+#include "history/recording/haproxy_state.h"
 #include "model/snapshot.h"
-#include "recording/haproxy_state.h"
 #include "support/test.h"
 
 #define HEADER  "# pxname,svname,since,status,weight,type,last_chk,agent_status,last_agt\n"

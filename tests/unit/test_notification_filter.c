@@ -10,9 +10,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "cli/serve/messages_file.h"
+#include "cli/serve/notification_filter.h"
 #include "model/problem.h"
-#include "serve/messages_file.h"
-#include "serve/notification_filter.h"
 #include "support/test.h"
 
 #define START_MS INT64_C(1790000000000)

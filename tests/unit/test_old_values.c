@@ -9,12 +9,12 @@
 
 #include "base/attr.h"
 #include "base/vec.h"
-#include "changes/events.h"
-#include "changes/history.h"
-#include "join/join.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/remedy/step.h"
+#include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
-#include "remedy/step.h"
-#include "rules/problems.h"
+#include "model/join/join.h"
 #include "support/builder.h"
 #include "support/test.h"
 

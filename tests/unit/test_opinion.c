@@ -7,16 +7,16 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
 #include "collectors/collector.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/problems.h"
 #include "model/opinion.h"
 #include "model/world.h"
-#include "rules/problems.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 #define NOW BUILDER_NOW_MS
 

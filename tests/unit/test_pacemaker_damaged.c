@@ -18,14 +18,14 @@
 #include "console/screen.h"
 #include "report/list.h"
 #include "report/report.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/fixture.h"
 #include "support/pacemaker_read.h"
 #include "support/pictures.h"
 #include "support/report_text.h"
 #include "support/scenes.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 #include "views/view.h"
 
 #define ROUNDS 66

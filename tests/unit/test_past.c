@@ -13,11 +13,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "archives/parts_found.h"
-#include "archives/past.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "history/archives/parts_found.h"
+#include "history/archives/past.h"
 #include "support/test.h"
 
 #define CIB_AT(seconds) \

@@ -5,8 +5,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "path/build.h"
-#include "path/needs.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/path/needs.h"
 #include "support/judge.h"
 #include "support/recorded.h"
 #include "support/remedies.h"

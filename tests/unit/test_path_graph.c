@@ -4,8 +4,8 @@
 /* How states and root causes follow from faults and links. */
 
 #include "base/attr.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
-#include "path/graph.h"
 #include "support/test.h"
 
 static uint32_t add_hop(struct path *path, enum hop_kind kind, enum hop_fault fault)

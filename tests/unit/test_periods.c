@@ -9,18 +9,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "archives/past.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/text.h"
-#include "cache/cache.h"
 #include "cli/past_outages.h"
 #include "config/cluster.h"
-#include "recording/keeper.h"
+#include "history/archives/past.h"
+#include "history/cache/cache.h"
+#include "history/recording/keeper.h"
+#include "history/timeline/periods.h"
 #include "support/test.h"
-#include "timeline/periods.h"
 
 #define BEGIN_MS  ((int64_t)1797724800000)
 #define PERIODS   8

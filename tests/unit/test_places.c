@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "placement/place.h"
+#include "model/placement/place.h"
 #include "support/plane.h"
 #include "support/test.h"
 

@@ -7,22 +7,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/sandbox/placement.h"
+#include "actions/sandbox/preview.h"
+#include "actions/sandbox/trial.h"
 #include "actions/text.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/program.h"
+#include "base/xml/edit.h"
 #include "collectors/source.h"
-#include "join/join.h"
-#include "sandbox/placement.h"
-#include "sandbox/preview.h"
-#include "sandbox/trial.h"
+#include "model/join/join.h"
 #include "support/fixture.h"
 #include "support/golden.h"
 #include "support/preview_bench.h"
 #include "support/recorded.h"
 #include "support/test.h"
-#include "xml/edit.h"
 
 static void append_preview(struct preview_bench *bench, const char *line, struct bytes *out)
 {

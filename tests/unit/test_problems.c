@@ -6,7 +6,7 @@
 
 #include "base/attr.h"
 #include "base/map.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "support/plane.h"
 #include "support/test.h"
 

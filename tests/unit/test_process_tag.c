@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "io/process_tag.h"
+#include "base/io/process_tag.h"
 #include "support/test.h"
 
 static void a_process_is_dead_before_its_parent_has_waited_for_it(void **state)

@@ -6,14 +6,14 @@
 
 #include <string.h>
 
+#include "actions/jobs/checkup.h"
+#include "actions/jobs/job.h"
+#include "actions/jobs/proof.h"
+#include "actions/jobs/state.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/vec.h"
-#include "jobs/checkup.h"
-#include "jobs/job.h"
-#include "jobs/proof.h"
-#include "jobs/state.h"
 #include "model/cib.h"
 #include "support/plane.h"
 #include "support/test.h"

@@ -8,8 +8,8 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
-#include "recording/reader.h"
-#include "recording/writer.h"
+#include "history/recording/reader.h"
+#include "history/recording/writer.h"
 #include "support/test.h"
 
 #define DOCUMENTS 260

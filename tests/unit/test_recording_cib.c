@@ -10,17 +10,17 @@
 #include <ftw.h>
 #include <sys/stat.h>
 
-#include "archives/past.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "cib_status/cib_status.h"
-#include "cib_status/print.h"
 #include "collectors/collector.h"
+#include "engine/replay/scene.h"
+#include "history/archives/past.h"
+#include "history/recording/cib.h"
+#include "history/recording/keeper.h"
 #include "model/cib.h"
-#include "recording/cib.h"
-#include "recording/keeper.h"
-#include "replay/scene.h"
+#include "parsers/cib_status/cib_status.h"
+#include "parsers/cib_status/print.h"
 #include "support/fixture.h"
 #include "support/test.h"
 

@@ -12,12 +12,12 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/vec.h"
+#include "history/recording/cib.h"
+#include "history/recording/failed_requests.h"
+#include "history/recording/fencings.h"
+#include "history/recording/operations.h"
+#include "history/recording/traffic.h"
 #include "model/day.h"
-#include "recording/cib.h"
-#include "recording/failed_requests.h"
-#include "recording/fencings.h"
-#include "recording/operations.h"
-#include "recording/traffic.h"
 #include "support/test.h"
 
 #define MINUTE_MS ((int64_t)60000)

@@ -4,9 +4,9 @@
 /* Tests the note beside a cause that Pacemaker is already working on it. */
 
 #include "base/attr.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "model/problem.h"
-#include "problems/recovery.h"
+#include "report/problems/recovery.h"
 #include "support/built.h"
 #include "support/test.h"
 

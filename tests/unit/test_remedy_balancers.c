@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "diagnosis/path/vip_ban.h"
 #include "model/tri.h"
-#include "path/vip_ban.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/remedies.h"

@@ -5,8 +5,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "model/mounts/mounts.h"
 #include "model/tri.h"
-#include "mounts/mounts.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"

@@ -5,8 +5,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "diagnosis/remedy/sequence.h"
 #include "model/tri.h"
-#include "remedy/sequence.h"
 #include "support/plane.h"
 #include "support/test.h"
 

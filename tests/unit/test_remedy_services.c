@@ -5,10 +5,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "diagnosis/remedy/step.h"
+#include "model/network/network.h"
 #include "model/server_state.h"
 #include "model/tri.h"
-#include "network/network.h"
-#include "remedy/step.h"
 #include "support/builder.h"
 #include "support/judge.h"
 #include "support/recorded.h"

@@ -10,14 +10,14 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "changes/events.h"
-#include "changes/history.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
 #include "report/report.h"
 #include "report/table_report.h"
+#include "report/tables/table.h"
 #include "support/report_text.h"
 #include "support/test.h"
 #include "support/worlds.h"
-#include "tables/table.h"
 
 static void check_clean(char *text)
 {

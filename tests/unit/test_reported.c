@@ -3,9 +3,9 @@
 
 /* Nodes that report each other as lost: the reports of the node that was cut off are left out. */
 
+#include "history/timeline/reported.h"
+#include "history/timeline/steps.h"
 #include "support/test.h"
-#include "timeline/reported.h"
-#include "timeline/steps.h"
 
 #define MINUTE_MS ((int64_t)60000)
 

@@ -4,7 +4,7 @@
 /* What counts as an error between two readings of HAProxy's counters. */
 
 #include "base/attr.h"
-#include "requests/lost_requests.h"
+#include "diagnosis/requests/lost_requests.h"
 #include "support/test.h"
 
 static void read_row(struct served_readings *readings, const struct cluster_proxy *proxy,

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "requests/peers.h"
+#include "diagnosis/requests/peers.h"
 #include "support/test.h"
 
 #define SERVERS 3

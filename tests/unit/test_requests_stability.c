@@ -4,7 +4,7 @@
 /* What counts as a lapse of one server, and when it lags. */
 
 #include "base/attr.h"
-#include "requests/stability.h"
+#include "diagnosis/requests/stability.h"
 #include "support/test.h"
 
 static struct hap_row server_with(int64_t requests)

@@ -5,19 +5,19 @@
 
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/text.h"
 #include "collectors/collector.h"
-#include "commands/command.h"
-#include "rules/problems.h"
-#include "stored/service_notes.h"
+#include "diagnosis/rules/problems.h"
+#include "engine/stored/service_notes.h"
+#include "model/units/restartable.h"
+#include "model/units/services.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/state_folder.h"
 #include "support/test.h"
-#include "units/restartable.h"
-#include "units/services.h"
 
 #define LISTENS           "found listens\n"
 #define UNIT(name)        LISTENS "unit " name "\n"

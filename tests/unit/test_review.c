@@ -7,8 +7,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "diagnosis/review/review.h"
 #include "model/cluster.h"
-#include "review/review.h"
 #include "support/builder.h"
 #include "support/fixture.h"
 #include "support/test.h"

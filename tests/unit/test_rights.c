@@ -5,7 +5,7 @@
  * runs. */
 
 #include "base/attr.h"
-#include "rights/rights.h"
+#include "helpers/rights/rights.h"
 #include "support/test.h"
 
 #define JOURNAL "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise"

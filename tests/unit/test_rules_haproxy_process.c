@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"

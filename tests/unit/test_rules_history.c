@@ -8,11 +8,11 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
+#include "report/tables/words.h"
 #include "support/letters.h"
 #include "support/plane.h"
 #include "support/test.h"
-#include "tables/words.h"
 
 #define NOW BUILDER_NOW_MS
 

@@ -4,9 +4,9 @@
 /* The group "shop", a VIP and an application, moves from n1 to n2. */
 
 #include "base/attr.h"
-#include "changes/history.h"
-#include "outages/account.h"
-#include "remedy/step.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/remedy/step.h"
+#include "history/outages/account.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
-#include "network/network.h"
-#include "path/graph.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
+#include "model/network/network.h"
 #include "support/judge.h"
 #include "support/remedies.h"
 #include "support/test.h"

@@ -3,7 +3,7 @@
 
 /* Failed requests over time: when a loss is over, and when a database is blamed for it. */
 
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/test.h"

@@ -4,7 +4,7 @@
 /* Servers that are down by design, because a health check selects one role of a database. */
 
 #include "base/attr.h"
-#include "path/graph.h"
+#include "diagnosis/path/graph.h"
 #include "support/judge.h"
 #include "support/test.h"
 

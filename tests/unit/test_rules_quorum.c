@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "model/loss.h"
 #include "support/judge.h"
 #include "support/plane.h"

@@ -6,7 +6,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "support/judge.h"
 #include "support/letters.h"
 #include "support/plane.h"

@@ -4,7 +4,7 @@
 /* Causes, severities and impacts that follow from the service path. */
 
 #include "base/attr.h"
-#include "network/network.h"
+#include "model/network/network.h"
 #include "support/judge.h"
 #include "support/remedies.h"
 #include "support/test.h"

@@ -4,7 +4,7 @@
 /* A server that holter took out of rotation a minute ago, and has not put back. */
 
 #include "base/attr.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "support/judge.h"
 #include "support/next_steps.h"
 #include "support/remedies.h"

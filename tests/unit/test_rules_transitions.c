@@ -3,8 +3,8 @@
 
 /* Why Pacemaker is moving resources, and what a fenced node leaves behind. */
 
-#include "changes/history.h"
-#include "join/join.h"
+#include "diagnosis/changes/history.h"
+#include "model/join/join.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"

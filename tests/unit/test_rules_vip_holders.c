@@ -4,8 +4,8 @@
 /* Why a VIP is on no host, on two, or cannot fail over, by what the hosts report. */
 
 #include "base/attr.h"
-#include "changes/history.h"
-#include "network/network.h"
+#include "diagnosis/changes/history.h"
+#include "model/network/network.h"
 #include "support/judge.h"
 #include "support/remedies.h"
 #include "support/test.h"

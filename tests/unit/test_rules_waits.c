@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "join/join.h"
+#include "model/join/join.h"
 #include "support/plane.h"
 #include "support/test.h"
 

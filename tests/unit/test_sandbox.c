@@ -5,20 +5,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/sandbox/sandbox.h"
+#include "actions/sandbox/tool.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/private_folder.h"
+#include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/program.h"
-#include "demo/demo_cib.h"
-#include "files/private_folder.h"
-#include "files/whole_file.h"
+#include "base/xml/edit.h"
+#include "cli/demo/demo_cib.h"
 #include "model/simulated.h"
-#include "sandbox/sandbox.h"
-#include "sandbox/tool.h"
 #include "support/fixture.h"
 #include "support/io_run.h"
 #include "support/test.h"
-#include "xml/edit.h"
 
 /* A sandbox with what its last step said. */
 struct bench {

@@ -10,8 +10,8 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "sanitize/crm_show.h"
-#include "sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/crm_show.h"
+#include "parsers/sanitize/haproxy_cfg.h"
 
 #define ROUNDS 2000
 

@@ -7,8 +7,8 @@
 
 #include "base/attr.h"
 #include "collectors/collector.h"
+#include "diagnosis/rules/problems.h"
 #include "model/snapshot.h"
-#include "rules/problems.h"
 #include "support/builder.h"
 #include "support/judge.h"
 #include "support/recorded.h"

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "actions/commands/script.h"
 #include "base/bytes.h"
-#include "commands/script.h"
 #include "support/test.h"
 
 static const struct script_target here = { 0 };

@@ -9,8 +9,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/text.h"
+#include "diagnosis/wording/sentence.h"
 #include "support/test.h"
-#include "wording/sentence.h"
 
 static const char *const down[] = { "vip 10.0.0.9", "mail", "db" };
 

@@ -8,8 +8,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "serve/access.h"
-#include "serve/live.h"
+#include "cli/serve/access.h"
+#include "cli/serve/live.h"
 #include "support/test.h"
 
 static void the_address_to_listen_on_is_parsed(void **state)

@@ -9,16 +9,16 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
+#include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
 #include "model/server_state.h"
 #include "model/world.h"
-#include "rules/problems.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/fixture.h"
 #include "support/pieces.h"
 #include "support/recorded.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 #define HEAD \
 	"1\n# be_id be_name srv_id srv_name srv_addr srv_op_state srv_admin_state srv_uweight " \

@@ -8,19 +8,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "actions/journal.h"
+#include "actions/sandbox/preview.h"
 #include "actions/summary.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
-#include "commands/command.h"
+#include "diagnosis/rules/problems.h"
+#include "engine/stored/service_notes.h"
+#include "engine/stored/state.h"
 #include "helpers/failure_reason.h"
 #include "model/tri.h"
-#include "rules/problems.h"
-#include "sandbox/preview.h"
-#include "stored/service_notes.h"
-#include "stored/state.h"
+#include "model/units/services.h"
 #include "support/builder.h"
 #include "support/fixture.h"
 #include "support/golden.h"
@@ -28,7 +29,6 @@
 #include "support/state_folder.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
-#include "units/services.h"
 #include "views/list.h"
 #include "views/view.h"
 

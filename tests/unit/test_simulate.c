@@ -3,11 +3,11 @@
 
 #include <string.h>
 
+#include "actions/sandbox/placement.h"
+#include "actions/sandbox/preview.h"
+#include "actions/sandbox/tool.h"
 #include "base/arena.h"
 #include "parsers/simulate.h"
-#include "sandbox/placement.h"
-#include "sandbox/preview.h"
-#include "sandbox/tool.h"
 #include "support/built.h"
 #include "support/test.h"
 

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 
 #include "base/attr.h"
-#include "changes/history.h"
-#include "changes/unstable.h"
-#include "join/join.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/changes/unstable.h"
+#include "model/join/join.h"
 #include "support/plane.h"
 #include "support/test.h"
 

@@ -12,7 +12,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "model/pacemaker.h"
-#include "status_text/status_text.h"
+#include "parsers/status_text/status_text.h"
 
 #define ROUNDS    400
 #define NODES_MAX 12

@@ -8,9 +8,9 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "model/units/container_events.h"
+#include "model/units/stops.h"
 #include "support/test.h"
-#include "units/container_events.h"
-#include "units/stops.h"
 
 #define JOURNAL \
 	"1798345200.104233 oak systemd[1]: Stopped web.service.\n" \

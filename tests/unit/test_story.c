@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "demo/story.h"
+#include "cli/demo/story.h"
 #include "support/test.h"
 
 #define NODES  3

@@ -10,7 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "changes/history.h"
+#include "diagnosis/changes/history.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/things.h"

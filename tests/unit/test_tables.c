@@ -7,16 +7,16 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "diagnosis/wording/impact.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
+#include "report/tables/words.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/test.h"
 #include "support/worlds.h"
-#include "tables/cell.h"
-#include "tables/list.h"
-#include "tables/table.h"
-#include "tables/words.h"
 #include "views/table_rows.h"
-#include "wording/impact.h"
 
 /* Every table. */
 

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 
 #include "base/attr.h"
-#include "display/theme_choice.h"
+#include "console/display/theme_choice.h"
 #include "support/test.h"
 
 /* Themes night and day, one that is broken, and nothing else but what is built in. */

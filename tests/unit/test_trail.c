@@ -7,12 +7,12 @@
 
 #include "base/mem.h"
 #include "console/trail.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/test.h"
 #include "support/worlds.h"
-#include "tables/list.h"
-#include "tables/table.h"
 
 static const struct subject everything = { .kind = SUBJECT_NONE };
 

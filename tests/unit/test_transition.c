@@ -3,11 +3,11 @@
 
 #include <string.h>
 
+#include "actions/interruption/course.h"
+#include "actions/interruption/transition.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "interruption/course.h"
-#include "interruption/transition.h"
 #include "support/fixture.h"
 #include "support/test.h"
 

@@ -5,13 +5,13 @@
 
 #include <stdlib.h>
 
-#include "availability/uptime_figures.h"
 #include "base/attr.h"
-#include "incident/incidents.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/timeline.h"
 #include "model/tri.h"
-#include "outages/account.h"
+#include "report/availability/uptime_figures.h"
 #include "support/test.h"
-#include "timeline/timeline.h"
 
 #define END_S INT64_C(1100)
 

@@ -10,17 +10,17 @@
 #include <ftw.h>
 #include <sys/stat.h>
 
-#include "archives/past.h"
-#include "availability/uptime_report.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "config/cluster.h"
-#include "recording/keeper.h"
-#include "replay/uptime_scan.h"
+#include "engine/replay/uptime_scan.h"
+#include "history/archives/past.h"
+#include "history/recording/keeper.h"
+#include "history/timeline/timeline.h"
+#include "report/availability/uptime_report.h"
 #include "support/fixture.h"
 #include "support/test.h"
-#include "timeline/timeline.h"
 
 /* 2026-12-20T08:00:00Z */
 #define BEGIN_MS ((int64_t)1797753600000)

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "demo/random.h"
-#include "io/url.h"
+#include "base/io/url.h"
+#include "cli/demo/random.h"
 #include "support/test.h"
 
 static void a_url_has_a_host_and_a_port(UNUSED void **state)

@@ -3,8 +3,8 @@
 
 /* What users lose, and when that is unknown. */
 
-#include "join/join.h"
-#include "path/graph.h"
+#include "diagnosis/path/graph.h"
+#include "model/join/join.h"
 #include "support/plane.h"
 #include "support/test.h"
 

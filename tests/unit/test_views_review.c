@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "diagnosis/review/review.h"
 #include "model/problem.h"
-#include "review/review.h"
 #include "support/scenes.h"
 #include "support/test.h"
 #include "ui/page.h"

@@ -11,17 +11,17 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "rules/problems.h"
+#include "console/wall/board.h"
+#include "console/wall/cycle.h"
+#include "diagnosis/rules/problems.h"
+#include "report/tables/tile.h"
+#include "report/tables/words.h"
 #include "support/built.h"
 #include "support/letters.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
-#include "tables/tile.h"
-#include "tables/words.h"
 #include "ui/bigtext.h"
-#include "wall/board.h"
-#include "wall/cycle.h"
 
 #define PAGE_MS 15000
 

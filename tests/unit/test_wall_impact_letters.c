@@ -9,16 +9,16 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "console/wall/board.h"
+#include "console/wall/tiles.h"
 #include "model/day.h"
+#include "report/tables/tile.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
-#include "tables/tile.h"
 #include "ui/bigtext.h"
-#include "wall/board.h"
-#include "wall/tiles.h"
 
 #define LETTERS_MOST 7 /* lines of the largest block letters at 120x40 */
 

@@ -16,8 +16,8 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "changes/history.h"
 #include "collectors/collector.h"
+#include "diagnosis/changes/history.h"
 #include "engine/engine.h"
 #include "support/test.h"
 

@@ -4,9 +4,9 @@
 /* The operations that follow from two states of a resource. */
 
 #include "base/attr.h"
+#include "diagnosis/wording/compare.h"
 #include "model/tri.h"
 #include "support/test.h"
-#include "wording/compare.h"
 
 static const char *const nodes[] = { "node1", "node2" };
 

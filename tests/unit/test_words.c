@@ -7,12 +7,12 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
+#include "report/tables/words.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/test.h"
-#include "tables/list.h"
-#include "tables/table.h"
-#include "tables/words.h"
 
 static void leaf_words_flags_and_marks(void **state)
 {

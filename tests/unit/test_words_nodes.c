@@ -9,15 +9,15 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "model/problem.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/table.h"
+#include "report/tables/tile.h"
+#include "report/tables/words.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/scenes.h"
 #include "support/test.h"
-#include "tables/cell.h"
-#include "tables/list.h"
-#include "tables/table.h"
-#include "tables/tile.h"
-#include "tables/words.h"
 
 /* Without quorum, a node that is down looks the same as one that is only out of sight. */
 static void a_side_without_quorum_does_not_call_others_unclean(void **state)

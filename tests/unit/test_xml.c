@@ -5,8 +5,8 @@
 
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/xml/reader.h"
 #include "support/test.h"
-#include "xml/reader.h"
 
 enum { W_A, W_B, W_ID, W_NAME, W_STOP, W_TEXT, W_COUNT };
 static const char *const words[W_COUNT] = { "a", "b", "id", "name", "stop", "text" };

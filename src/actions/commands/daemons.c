@@ -1,0 +1,513 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Acts on the daemons that a host reports: HAProxy, keepalived, and the units and resources that listen on it. */
+
+#include <assert.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "actions/commands/command.h"
+#include "actions/commands/constraints.h"
+#include "actions/commands/list.h"
+#include "actions/commands/lookup.h"
+#include "actions/commands/servers.h"
+#include "base/attr.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cib.h"
+#include "model/haproxy.h"
+#include "model/network/network.h"
+#include "model/pacemaker.h"
+#include "model/server_state.h"
+#include "model/tri.h"
+#include "model/units/managed.h"
+#include "model/units/restartable.h"
+#include "model/units/services.h"
+#include "model/units/unit_name.h"
+
+/* A process that hangs is killed only after its stop timeout, which is 90 seconds by default. */
+#define DAEMON_STOP_MS ((int64_t)120000)
+
+/* A resumed process works off its backlog first, and then has to pass several health checks. */
+#define DAEMON_CHECKS_MS ((int64_t)20000)
+/* The checks of other backends and HAProxys follow within this time, unless the server is down there by design. */
+#define DAEMON_CHECKS_APART_MS ((int64_t)4000)
+
+static const struct network_host *daemons_find_host(const struct command_input *input,
+						    struct error *err)
+{
+	const struct network *network = network_of(input->cluster);
+	const struct network_host *host =
+		FIND_BY(network->hosts, network->host_count, name, input->values[0]);
+	if (host == NULL)
+		return error_null(err, "%s is not a load balancer that has reported to holter",
+				  input->values[0]);
+	return host;
+}
+
+/* The instance of Pacemaker's HAProxy on the node, or CLUSTER_NONE. */
+static size_t daemons_find_resource(const struct command_input *input)
+{
+	const struct cluster *c = input->cluster;
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct pcmk_resource *r = c->resources[c->balancers[i]].pcmk;
+		if (r->node_count > 0 && same_text(r->nodes[0], input->values[0]))
+			return c->balancers[i];
+	}
+	return CLUSTER_NONE;
+}
+
+/* False if Pacemaker runs HAProxy as something else than the unit "haproxy". */
+static bool daemons_is_haproxy_unit(const struct command_input *input)
+{
+	const size_t resource = daemons_find_resource(input);
+	return resource == CLUSTER_NONE ||
+	       text_is_choice("systemd:haproxy|service:haproxy",
+			      text_or(input->cluster->resources[resource].pcmk->agent, ""));
+}
+
+static bool daemons_check_config(const struct network_host *host, struct error *err)
+{
+	if (host == NULL || host->facts->haproxy_error == NULL)
+		return true;
+	return error_set(err, "fix haproxy.cfg on %s first: %s", host->name,
+			 host->facts->haproxy_error);
+}
+
+static bool daemons_check_balancer(const struct network_host *host, struct error *err)
+{
+	if (host->haproxy == NULL)
+		return error_set(err, "holter knows of no HAProxy on %s", host->name);
+	return daemons_check_config(host, err);
+}
+
+/* The host of a command that applies, and needs one. */
+static const struct network_host *daemons_known_host(const struct command_input *input)
+{
+	const struct network_host *host = daemons_find_host(input, NULL);
+	assert(host != NULL);
+	return host;
+}
+
+static bool daemons_needs_sudo(const struct cluster *cluster, const struct network_host *host)
+{
+	const struct snapshot_source *units = services_source(cluster->snapshot, host->name);
+	if (units != NULL && units->section != NULL)
+		return units->section->data.services->root == TRI_FALSE;
+	const char *login = text_or(host->login, "");
+	return strchr(login, '@') != NULL && !text_has_prefix(login, "root@");
+}
+
+/* Adds a step that runs a program on the host, as root or by sudo. */
+static struct step *daemons_add_tool(const struct command_input *input, struct plan *plan,
+				     const char *text, const char *const *words, size_t count)
+{
+	const struct network_host *host = daemons_known_host(input);
+	const char **argv = arena_array(plan->arena, count + 3, sizeof(*argv));
+	size_t len = 0;
+	if (daemons_needs_sudo(input->cluster, host)) {
+		argv[len++] = "sudo";
+		argv[len++] = "-n";
+	}
+	for (size_t i = 0; i < count; i++)
+		argv[len++] = arena_strdup(plan->arena, words[i]);
+	struct step *step = plan_tool(plan, arena_printf(plan->arena, "%s on %s", text, host->name),
+				      argv[0], NULL);
+	step->argv = argv;
+	step->trial = TRIAL_NOTHING;
+	step->trial_node = arena_strdup(plan->arena, host->name);
+	step->from_here = true;
+	step->host = arena_strdup(plan->arena, host->login);
+	return step;
+}
+
+#define DAEMONS_RUN(input, plan, text, ...) \
+	daemons_add_tool((input), (plan), (text), (const char *const[]){ __VA_ARGS__ }, \
+			 ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+static struct step *daemons_add_systemctl(const struct command_input *input, struct plan *plan,
+					  const char *verb, const char *unit)
+{
+	return DAEMONS_RUN(input, plan, arena_printf(plan->arena, "%s %s", verb, unit), "systemctl",
+			   verb, unit);
+}
+
+/* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
+static void daemons_kill_suspended(const struct command_input *input, struct plan *plan)
+{
+	const struct network_host *host = daemons_find_host(input, NULL);
+	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED)
+		return;
+	if (!daemons_is_haproxy_unit(input)) {
+		plan_warn(plan, "HAProxy is suspended; if its stop times out, Pacemaker fences %s",
+			  host->name);
+		return;
+	}
+	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill", "haproxy", "--signal=KILL");
+}
+
+static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
+{
+	const struct condition answers = {
+		.kind = CONDITION_ANSWERS,
+		.instance = arena_strdup(plan->arena, host->haproxy->instance),
+	};
+	plan_expect(plan, &answers);
+}
+
+/* A new process knows nothing of what was set on the runtime socket, unless it loads a server-state file. */
+static void daemons_warn_of_runtime_states(const struct cluster *c, struct plan *plan,
+					   const struct network_host *host)
+{
+	for (size_t i = 0; host != NULL && host->haproxy != NULL && i < c->odd_proxy_count; i++) {
+		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
+		const struct hap_row *row = proxy->row;
+		if (row->type != HAP_SERVER ||
+		    !same_text(proxy->instance, host->haproxy->instance) ||
+		    (row->state != HAP_STATE_MAINT && row->state != HAP_STATE_DRAIN) ||
+		    (proxy->state != NULL && (proxy->state->admin & SERVER_CONFIGURED_MAINT) != 0))
+			continue;
+		plan_warn(plan,
+			  "%s/%s was taken out of rotation at run time, and may get clients again",
+			  row->proxy, row->name);
+	}
+}
+
+static bool daemons_can_restart_haproxy(const struct command_input *input, struct error *err)
+{
+	const struct cluster *c = input->cluster;
+	if (c->balancer_count == 0) {
+		const struct network_host *host = daemons_find_host(input, err);
+		return host != NULL && daemons_check_balancer(host, err);
+	}
+	const size_t resource = daemons_find_resource(input);
+	if (resource == CLUSTER_NONE)
+		return error_set(err, "Pacemaker does not run HAProxy on %s", input->values[0]);
+	if (c->resources[resource].pcmk->managed == TRI_FALSE)
+		return error_set(err, "HAProxy on %s is unmanaged", input->values[0]);
+	return daemons_check_config(daemons_find_host(input, NULL), err);
+}
+
+/* Pacemaker has no restart of one instance of a clone, so it is banned from the node until it has stopped. */
+static void daemons_plan_ban(const struct command_input *input, struct plan *plan)
+{
+	const struct cluster *c = input->cluster;
+	const struct pcmk_resource *r = c->resources[daemons_find_resource(input)].pcmk;
+	while (r->parent >= 0)
+		r = c->resources[r->parent].pcmk;
+	const char *id = arena_strdup(plan->arena, r->id);
+	const char *node = plan->target;
+	const struct cib_constraint ban = {
+		.id = arena_printf(plan->arena, BAN "%s-on-%s", id, node),
+		.kind = CIB_LOCATION,
+		.resource = id,
+		.role = "Started",
+		.node = node,
+		.score = "-INFINITY",
+	};
+	struct condition there = { .kind = CONDITION_ON_NODE, .name = id, .place = node };
+	constraint_write(plan, arena_printf(plan->arena, "ban %s from %s", id, node), &ban,
+			 constraint_find(c, ban.id));
+	struct step *wait =
+		plan_wait(plan, arena_printf(plan->arena, "wait for %s to stop on %s", id, node),
+			  &there, DAEMON_STOP_MS);
+	wait->go_on = wait->needed = true;
+	struct step *last = constraint_delete(plan, &ban);
+	last->settles = plan->steps.count - 1;
+	last->undo = NULL;
+	last->undo_count = 0;
+	last->undo_reason = "a restart cannot be undone";
+	there.wanted = true;
+	if (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE)
+		plan_expect(plan, &there);
+}
+
+static bool daemons_plan_haproxy_restart(const struct command_input *input, struct plan *plan,
+					 UNUSED struct error *err)
+{
+	const struct network_host *host = daemons_find_host(input, NULL);
+	plan->summary = arena_printf(plan->arena, "restart HAProxy on %s", plan->target);
+	plan->slack_ms = DAEMON_STOP_MS;
+	if (host != NULL && !network_is_haproxy_down(host))
+		daemons_warn_of_runtime_states(input->cluster, plan, host);
+	daemons_kill_suspended(input, plan);
+	if (input->cluster->balancer_count > 0) {
+		daemons_plan_ban(input, plan);
+		return true;
+	}
+	host = daemons_known_host(input);
+	if (network_is_haproxy_down(host))
+		plan->risk = RISK_LOW;
+	else
+		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
+			  host->name);
+	daemons_add_systemctl(input, plan, "restart", "haproxy")->undo_reason =
+		"a restart cannot be undone";
+	daemons_expect_answer(plan, host);
+	return true;
+}
+
+static bool daemons_can_reload_haproxy(const struct command_input *input, struct error *err)
+{
+	const struct network_host *host = daemons_find_host(input, err);
+	if (host == NULL || !daemons_check_balancer(host, err))
+		return false;
+	if (network_is_haproxy_down(host))
+		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",
+				 host->name);
+	if (!daemons_is_haproxy_unit(input))
+		return error_set(err, "HAProxy on %s is not the unit haproxy; see haproxy-restart",
+				 host->name);
+	return true;
+}
+
+static bool daemons_plan_haproxy_reload(const struct command_input *input, struct plan *plan,
+					UNUSED struct error *err)
+{
+	const struct network_host *host = daemons_known_host(input);
+	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
+	daemons_add_systemctl(input, plan, "reload", "haproxy");
+	daemons_expect_answer(plan, host);
+	daemons_warn_of_runtime_states(input->cluster, plan, host);
+	plan_note_add(plan, "open connections finish in the old process; weights and limits that "
+			    "were set at run time are reset");
+	return true;
+}
+
+static bool daemons_can_restart_keepalived(const struct command_input *input, struct error *err)
+{
+	const struct network_host *host = daemons_find_host(input, err);
+	if (host != NULL && host->facts->instance_count == 0)
+		return error_set(err, "keepalived has no VRRP instance on %s", host->name);
+	return host != NULL;
+}
+
+static bool daemons_plan_keepalived_restart(const struct command_input *input, struct plan *plan,
+					    UNUSED struct error *err)
+{
+	const struct network *network = network_of(input->cluster);
+	const struct network_host *host = daemons_known_host(input);
+	plan->summary = arena_printf(plan->arena, "restart keepalived on %s", host->name);
+	plan->risk = RISK_LOW;
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (!vip->keepalived || vip->holding != HOLDING_ONE || vip->holder != host ||
+		    network_is_haproxy_down(host))
+			continue;
+		plan->risk = RISK_STOPS;
+		plan_warn(plan, "%s leaves %s, and its open connections are dropped", vip->address,
+			  host->name);
+	}
+	daemons_add_systemctl(input, plan, "restart", "keepalived");
+	return true;
+}
+
+/* The listener that is suspended, or else down: the one that was named, or the only one. */
+static const struct network_listener *daemons_find_listener(const struct command_input *input,
+							    bool is_suspended, struct error *err)
+{
+	const struct network *network = network_of(input->cluster);
+	const struct network_host *host =
+		FIND_BY(network->hosts, network->host_count, name, input->values[0]);
+	const char *name = input->values[1];
+	const char *state = is_suspended ? "suspended" : "down";
+	const struct network_listener *found = NULL;
+	if (host == NULL)
+		return error_null(err, "the state of the units on %s is unavailable",
+				  input->values[0]);
+	for (size_t i = 0; i < host->facts->listener_count; i++) {
+		const struct network_listener *one = &host->facts->listeners[i];
+		const bool is_down =
+			one->state == LISTENER_STOPPED || one->state == LISTENER_FAILED;
+		if ((is_suspended ? one->state != LISTENER_SUSPENDED : !is_down) ||
+		    (name != NULL && !unit_name_means(name, one->name)))
+			continue;
+		if (found != NULL && !same_text(found->name, one->name))
+			return error_null(err, "both %s and %s are %s on %s; specify one",
+					  found->name, one->name, state, host->name);
+		found = one;
+	}
+	if (found == NULL && name == NULL)
+		return error_null(err, "%s has reported no unit as %s", host->name, state);
+	if (found == NULL)
+		return error_null(err, "%s has not reported %s as %s", host->name, name, state);
+	return found;
+}
+
+static bool daemons_can_resume(const struct command_input *input, struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, true, err);
+	if (listener != NULL && listener->is_resource && listener->pid == 0)
+		return error_set(err, "the process of %s is unknown", listener->name);
+	return listener != NULL;
+}
+
+/* Whether a server on the host is at one of a unit's ports. */
+static bool daemons_serves(const struct network_facts *facts, const char *unit,
+			   const struct hap_row *server, struct arena *arena)
+{
+	struct network_endpoint at;
+	if (server->texts[HAP_ADDR] == NULL ||
+	    !facts_read_endpoint(server->texts[HAP_ADDR], arena, &at))
+		return false;
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		if (same_text(facts->listeners[i].name, unit) &&
+		    facts_accepts(&facts->listeners[i].at, at.address, at.port))
+			return true;
+	}
+	return false;
+}
+
+/* Until each HAProxy has noticed that a server is back, the next advice would be to restart it. */
+static void daemons_await_checks(const struct command_input *input, struct plan *plan,
+				 const struct network_listener *listener)
+{
+	const struct cluster *c = input->cluster;
+	const struct network_host *host = daemons_known_host(input);
+	int64_t limit_ms = DAEMON_CHECKS_MS;
+	for (size_t i = 0; host->node != CLUSTER_NONE && i < c->nodes[host->node].server_count;
+	     i++) {
+		const struct cluster_proxy *server = &c->proxies[c->nodes[host->node].servers[i]];
+		const struct hap_row *row = server->row;
+		if (row->state != HAP_STATE_DOWN ||
+		    !daemons_serves(host->facts, listener->name, row, plan->arena))
+			continue;
+		struct condition up = server_condition(plan, CONDITION_SERVER, server);
+		up.state = HAP_STATE_UP;
+		up.wanted = true;
+		const char *text =
+			arena_printf(plan->arena, "wait for %s/%s to be up in HAProxy %s",
+				     row->proxy, row->name, server->instance);
+		plan_wait(plan, text, &up, limit_ms)->go_on = true;
+		limit_ms = DAEMON_CHECKS_APART_MS;
+	}
+}
+
+static bool daemons_plan_resume(const struct command_input *input, struct plan *plan,
+				struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, true, err);
+	if (listener == NULL)
+		return false;
+	const char *text = arena_printf(plan->arena, "resume %s", listener->name);
+	const char *pid = arena_printf(plan->arena, "%" PRId64, listener->pid);
+	plan->summary = arena_printf(plan->arena, "%s on %s", text, plan->target);
+	if (listener->pid == 0) {
+		DAEMONS_RUN(input, plan, text, "systemctl", "kill", "--signal=CONT", "--",
+			    listener->name);
+		daemons_await_checks(input, plan, listener);
+		return true;
+	}
+	if (listener->has_children)
+		DAEMONS_RUN(input, plan,
+			    arena_printf(plan->arena, "resume the children of process %s", pid),
+			    "pkill", "-CONT", "-P", pid);
+	DAEMONS_RUN(input, plan, text, "kill", "-CONT", pid);
+	daemons_await_checks(input, plan, listener);
+	return true;
+}
+
+static bool daemons_can_start(const struct command_input *input, struct error *err)
+{
+	const struct cluster *c = input->cluster;
+	const struct network_listener *listener = daemons_find_listener(input, false, err);
+	if (listener == NULL)
+		return false;
+	const size_t resource =
+		managed_find(c, &(struct node_service){ .unit = listener->name }, input->values[0]);
+	if (resource != CLUSTER_NONE)
+		return error_set(err, "Pacemaker manages %s as resource %s", listener->name,
+				 c->resources[resource].pcmk->id);
+	return !restartable_lacks_status(c) ||
+	       error_set(err, "Pacemaker may manage %s, but its status is unavailable",
+			 listener->name);
+}
+
+static bool daemons_plan_start(const struct command_input *input, struct plan *plan,
+			       struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, false, err);
+	if (listener == NULL)
+		return false;
+	const char *unit = listener->name;
+	plan->summary = arena_printf(plan->arena, "start %s on %s", unit, plan->target);
+	if (listener->state == LISTENER_FAILED)
+		DAEMONS_RUN(input, plan,
+			    arena_printf(plan->arena, "reset the start limit of %s", unit),
+			    "systemctl", "reset-failed", "--", unit);
+	/* Unlike a restart, this leaves the unit alone if it has come up since the last reading. */
+	DAEMONS_RUN(input, plan, arena_printf(plan->arena, "start %s", unit), "systemctl", "start",
+		    "--", unit);
+	return true;
+}
+
+static const struct command commands[] = {
+	{
+		.name = "haproxy-restart",
+		.letters = "x",
+		.help = "Restart HAProxy on a node: through Pacemaker if that runs it, else with "
+			"systemctl",
+		.arguments = { { .kind = ARGUMENT_NODE } },
+		.risk = RISK_STOPS,
+		.unread = true,
+		.needs_host = true,
+		.applies = daemons_can_restart_haproxy,
+		.plan = daemons_plan_haproxy_restart,
+	},
+	{
+		.name = "haproxy-reload",
+		.letters = "b",
+		.help = "Reload HAProxy on a node, if its configuration is valid",
+		.arguments = { { .kind = ARGUMENT_NODE } },
+		.risk = RISK_LOW,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "a reload cannot be undone",
+		.applies = daemons_can_reload_haproxy,
+		.plan = daemons_plan_haproxy_reload,
+	},
+	{
+		.name = "keepalived-restart",
+		.letters = "v",
+		.help = "Restart keepalived on a node",
+		.arguments = { { .kind = ARGUMENT_NODE } },
+		.risk = RISK_STOPS,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "a restart cannot be undone",
+		.applies = daemons_can_restart_keepalived,
+		.plan = daemons_plan_keepalived_restart,
+	},
+	{
+		.name = "unit-resume",
+		.letters = "w",
+		.help = "Resume a suspended unit or resource on a node (SIGCONT)",
+		.arguments = { { .kind = ARGUMENT_NODE },
+			       { .kind = ARGUMENT_UNIT, .optional = true } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "holter does not suspend processes",
+		.applies = daemons_can_resume,
+		.plan = daemons_plan_resume,
+	},
+	{
+		.name = "unit-start",
+		.letters = "n",
+		.help = "Start a unit that was listening on a node, and has failed or was stopped",
+		.arguments = { { .kind = ARGUMENT_NODE },
+			       { .kind = ARGUMENT_UNIT, .optional = true } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "holter does not stop units",
+		.applies = daemons_can_start,
+		.plan = daemons_plan_start,
+	},
+};
+
+const struct command_family daemon_commands = { commands, ARRAY_SIZE(commands) };

@@ -1,0 +1,621 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Commands on a resource where it is: start, stop, restart, manage, unmanage, maintenance, cleanup, refresh, fail counts. */
+
+#include <string.h>
+
+#include "actions/commands/command.h"
+#include "actions/commands/list.h"
+#include "actions/commands/lookup.h"
+#include "actions/commands/resource_meta.h"
+#include "actions/commands/setting_check.h"
+#include "actions/commands/settings.h"
+#include "actions/commands/top_level.h"
+#include "base/attr.h"
+#include "base/text.h"
+#include "model/pacemaker.h"
+#include "model/tri.h"
+
+#define STOP_LIMIT_MS ((int64_t)120000)
+
+#define TARGET_ROLE "target-role"
+#define MAINTENANCE "maintenance"
+
+/* What of the named resource Pacemaker's settings are of: the clone, for one of its instances. CLUSTER_NONE with `err`. */
+static size_t find_whole(const struct command_input *input, const char **id, struct error *err)
+{
+	size_t named = lookup_resource(input->cluster, input->values[0], err);
+	if (named == CLUSTER_NONE)
+		return CLUSTER_NONE;
+	size_t whole = lookup_whole(input->cluster, named);
+	*id = input->cluster->resources[whole].pcmk->id;
+	return whole;
+}
+
+/* Makes that the plan's target. Returns its id. */
+static const char *aim_at_whole(const struct command_input *input, struct plan *plan, size_t *whole)
+{
+	const char *id = "";
+	size_t named = lookup_resource(input->cluster, input->values[0], NULL);
+	*whole = find_whole(input, &id, NULL);
+	plan->target = arena_strdup(plan->arena, id);
+	if (*whole != named)
+		plan_note_add(plan, "%s is part of %s; the command applies to all its members",
+			      input->cluster->resources[named].pcmk->id, id);
+	return plan->target;
+}
+
+static bool runs(const struct cluster *cluster, const char *id)
+{
+	const struct condition running = { .kind = CONDITION_RUNNING, .name = id };
+	return condition_judge(cluster, &running) == TRI_TRUE;
+}
+
+/* Whether a target role keeps it stopped, wherever that is said. */
+static bool is_kept_stopped(const struct cluster *cluster, size_t index, const char *id)
+{
+	const struct pcmk_resource *r = cluster->resources[index].pcmk;
+	if (lookup_cib(cluster, id) != NULL)
+		return resource_meta_is_stopped(cluster, id, NULL);
+	return cluster->cib == NULL &&
+	       (r->disabled == TRI_TRUE || value_role(r->target_role) == PCMK_ROLE_STOPPED);
+}
+
+/* Whether a rule of the CIB stops it for a time: no value of its own ends that for certain. */
+static bool is_stopped_by_rule(const struct cluster *cluster, size_t index, const char *id)
+{
+	const struct cib_resource *cib = lookup_cib(cluster, id);
+	const struct cib_pair *pair = cib == NULL ? NULL : cib_pair_find(&cib->meta, TARGET_ROLE);
+	bool stopped = pcmk_is_disabled(cluster->resources[index].pcmk);
+	return stopped && pair != NULL && pair->conditional;
+}
+
+static bool can_start(const struct command_input *input, struct error *err)
+{
+	const char *id;
+	size_t whole = find_whole(input, &id, err);
+	if (whole == CLUSTER_NONE)
+		return false;
+	if (is_stopped_by_rule(input->cluster, whole, id))
+		return error_set(err, "%s is stopped by a rule in the CIB", id);
+	return is_kept_stopped(input->cluster, whole, id) ||
+	       error_set(err, "%s is not disabled by target-role%s", id,
+			 runs(input->cluster, id) ? " and is already running"
+						  : "; see its problems for why it is not running");
+}
+
+static bool plan_start(const struct command_input *input, struct plan *plan,
+		       UNUSED struct error *err)
+{
+	size_t whole;
+	const char *id = aim_at_whole(input, plan, &whole);
+	plan->summary = arena_printf(plan->arena, "start %s", id);
+	top_level_start(input, plan, id);
+	return true;
+}
+
+static bool can_stop(const struct command_input *input, struct error *err)
+{
+	const char *id;
+	if (find_whole(input, &id, err) == CLUSTER_NONE)
+		return false;
+	return top_level_can_stop(input->cluster, id) ||
+	       error_set(err, "%s is already stopped (target-role=Stopped)", id);
+}
+
+static bool plan_stop(const struct command_input *input, struct plan *plan,
+		      UNUSED struct error *err)
+{
+	size_t whole;
+	const char *id = aim_at_whole(input, plan, &whole);
+	top_level_stop(input, plan, id);
+	plan->summary = arena_printf(plan->arena, "stop %s", id);
+	return true;
+}
+
+/* Whether a step sets a meta attribute of a resource that is `id` or within it. */
+static bool is_setting_of(const struct command_input *input, const struct step *step,
+			  const char *id)
+{
+	return step->change.kind == CHANGE_META &&
+	       lookup_is_within(input->cluster, step->change.thing, id);
+}
+
+/* Adds the steps that give back the roles which an interrupted restart took away. Returns how many. */
+static size_t add_interrupted(const struct command_input *input, struct plan *plan, const char *id)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < input->earlier_count; i++) {
+		if (!is_setting_of(input, &input->earlier[i], id))
+			continue;
+		plan_add_steps(plan, &input->earlier[i], 1);
+		count++;
+	}
+	return count;
+}
+
+static void await_stop(struct plan *plan, const char *id)
+{
+	const struct condition stopped = { .kind = CONDITION_STOPPED, .name = id };
+	struct step *step = plan_wait(plan, arena_printf(plan->arena, "wait for %s to stop", id),
+				      &stopped, STOP_LIMIT_MS);
+	step->go_on = step->needed = true;
+}
+
+/* The roles are given back whatever became of the stop, and with the last of them all is taken back. */
+static void end_restart(struct plan *plan, const char *id, size_t first)
+{
+	const struct condition running = { .kind = CONDITION_RUNNING, .name = id };
+	struct step *steps = plan->steps.items;
+	for (size_t i = first; i < plan->steps.count; i++) {
+		if (steps[i].undo_count == 0)
+			steps[i].undo_reason = NULL;
+	}
+	struct step *last = vec_last(&plan->steps, sizeof(*last));
+	last->undo_reason = "a restart cannot be undone";
+	last->settles = plan->steps.count - 1 - first;
+	plan_expect(plan, &running);
+}
+
+/* Whether it runs, and would stop and start now. */
+static bool check_restart(const struct cluster *cluster, size_t whole, const char *id,
+			  struct error *err)
+{
+	struct error why;
+	if (!runs(cluster, id))
+		return error_set(err, "%s is not running", id);
+	if (cluster->cib == NULL)
+		return error_set(err,
+				 "the CIB is unavailable, so the current target-role is unknown");
+	return !resource_meta_is_left_alone(cluster, whole, &why) ||
+	       error_set(err, "%s cannot stop yet: %s", id, why.text);
+}
+
+/* What was interrupted is judged by what is left of it. */
+static bool can_restart(const struct command_input *input, struct error *err)
+{
+	const char *id;
+	size_t whole = find_whole(input, &id, err);
+	return whole != CLUSTER_NONE &&
+	       (input->earlier_count > 0 || check_restart(input->cluster, whole, id, err));
+}
+
+/* Steps of our own: crm_resource --restart that is killed leaves the resource stopped. */
+static bool plan_restart(const struct command_input *input, struct plan *plan, struct error *err)
+{
+	size_t whole;
+	const char *id = aim_at_whole(input, plan, &whole);
+	plan->summary = arena_printf(plan->arena, "restart %s", id);
+	size_t first = plan->steps.count;
+	if (input->earlier_count > 0) {
+		await_stop(plan, id);
+		if (add_interrupted(input, plan, id) == 0)
+			plan->steps.count = first;
+		else if (input->cluster->cib != NULL &&
+			 !resource_meta_is_stopped(input->cluster, id, NULL))
+			return error_set(err, "%s is no longer disabled; nothing left to do", id);
+	}
+	if (plan->steps.count > first) {
+		end_restart(plan, id, first);
+		return true;
+	}
+	if (!check_restart(input->cluster, whole, id, err))
+		return false;
+	size_t stops = top_level_stop(input, plan, id);
+	await_stop(plan, id);
+	top_level_undo_settings(plan, first, stops, id);
+	end_restart(plan, id, first);
+	return true;
+}
+
+static bool can_change_managed(const struct command_input *input, bool managed, struct error *err)
+{
+	const char *id;
+	size_t whole = find_whole(input, &id, err);
+	if (whole == CLUSTER_NONE)
+		return false;
+	const struct condition wanted = { .kind = CONDITION_MANAGED,
+					  .name = id,
+					  .wanted = managed };
+	if (condition_judge(input->cluster, &wanted) == TRI_TRUE)
+		return error_set(err, "%s is already %s", id, managed ? "managed" : "unmanaged");
+	/* Pacemaker calls that unmanaged, too, though no setting says so. */
+	return !managed || top_level_is_set_unmanaged(input->cluster, id) ||
+	       !lookup_is_blocked(input->cluster, whole) ||
+	       error_set(err, "%s is blocked by a failure; clean up the failure instead", id);
+}
+
+static bool can_manage(const struct command_input *input, struct error *err)
+{
+	return can_change_managed(input, true, err);
+}
+
+static bool can_unmanage(const struct command_input *input, struct error *err)
+{
+	return can_change_managed(input, false, err);
+}
+
+static bool plan_managed(const struct command_input *input, struct plan *plan, bool managed)
+{
+	size_t whole;
+	const char *id = aim_at_whole(input, plan, &whole);
+	const struct condition wanted = { .kind = CONDITION_MANAGED,
+					  .name = id,
+					  .wanted = managed };
+	plan->summary = arena_printf(plan->arena, "%smanage %s", managed ? "" : "un", id);
+	top_level_manage(input, plan, id, managed);
+	plan_expect(plan, &wanted);
+	return true;
+}
+
+static bool plan_manage(const struct command_input *input, struct plan *plan,
+			UNUSED struct error *err)
+{
+	return plan_managed(input, plan, true);
+}
+
+static bool plan_unmanage(const struct command_input *input, struct plan *plan,
+			  UNUSED struct error *err)
+{
+	return plan_managed(input, plan, false);
+}
+
+static bool resource_can_maintenance(const struct command_input *input, struct error *err)
+{
+	const struct cluster *cluster = input->cluster;
+	bool on = strcmp(input->values[0], "on") == 0;
+	size_t named = lookup_resource(cluster, input->values[1], err);
+	if (named == CLUSTER_NONE || !setting_check_cib(cluster, err))
+		return false;
+	const char *id = cluster->resources[lookup_whole(cluster, named)].pcmk->id;
+	const struct cib_resource *whole = lookup_cib(cluster, id);
+	if (whole == NULL)
+		return error_set(err, "the configuration of %s is unknown", id);
+	bool differs = false;
+	for (const struct cib_resource *r = whole; r != NULL;
+	     r = resource_meta_next_member(cluster->cib, whole, r)) {
+		const struct cib_pair *own;
+		if (!setting_check_own(&r->meta, r->id, MAINTENANCE, &own, err))
+			return false;
+		differs = differs || value_true(cib_value(&r->meta, MAINTENANCE)) != on;
+	}
+	return differs || error_set(err, "%s is %s in maintenance", id, on ? "already" : "not");
+}
+
+static bool resource_plan_maintenance(const struct command_input *input, struct plan *plan,
+				      UNUSED struct error *err)
+{
+	struct command_input named = *input;
+	size_t whole;
+	bool on = strcmp(input->values[0], "on") == 0;
+	named.values[0] = input->values[1];
+	const char *id = aim_at_whole(&named, plan, &whole);
+	plan->summary = arena_printf(
+		plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", id);
+	top_level_maintain(input, plan, id, on);
+	return true;
+}
+
+/* More are counted, and not named. */
+#define PROBES_NAMED 8
+
+/* The next operation, at `at` or after it, that failed on a node, of the whole group, clone or bundle (NULL: of everything,
+ * everywhere); NULL: no more. */
+static const struct pcmk_failure *next_failure(const struct cluster *cluster, const char *whole,
+					       const char *node, size_t *at)
+{
+	while (*at < cluster->pacemaker->failure_count) {
+		const struct pcmk_failure *f = &cluster->pacemaker->failures[(*at)++];
+		if (f->node != NULL && (node == NULL || strcmp(f->node, node) == 0) &&
+		    (whole == NULL ||
+		     (f->resource != NULL && lookup_is_within(cluster, f->resource, whole))))
+			return f;
+	}
+	return NULL;
+}
+
+/* What a cleanup checks anew: the operations that failed. */
+static void note_probes(const struct cluster *cluster, struct plan *plan, const char *whole,
+			const char *node)
+{
+	size_t count = 0;
+	size_t at = 0;
+	for (const struct pcmk_failure *f; (f = next_failure(cluster, whole, node, &at)) != NULL;) {
+		const char *name = pcmk_failed_name(f);
+		if (count++ < PROBES_NAMED)
+			plan_note_add(plan, "%s will be re-probed on %s, where its %s failed",
+				      name == NULL ? "a resource" : name, f->node,
+				      f->task == NULL ? "operation" : f->task);
+	}
+	if (count > PROBES_NAMED)
+		plan_note_add(plan, "%zu more resources will be re-probed", count - PROBES_NAMED);
+}
+
+/* One run of crm_resource that forgets history: of a resource or all, on a node or every one. */
+static void forget(struct plan *plan, enum step_call_kind kind, const char *id, const char *node)
+{
+	const char *all = kind == STEP_CALL_CLEANUP ? "failed resources" : "all resources";
+	const char *what = id == NULL ? all : id;
+	const char *text =
+		node == NULL
+			? arena_printf(plan->arena,
+				       "clear the history of %s and re-probe on all nodes", what)
+			: arena_printf(plan->arena, "clear the history of %s and re-probe on %s",
+				       what, node);
+	const char **argv = arena_array(plan->arena, 5, sizeof(*argv));
+	size_t n = 0;
+	argv[n++] = "crm_resource";
+	argv[n++] = kind == STEP_CALL_CLEANUP ? "--cleanup" : "--refresh";
+	if (id != NULL)
+		argv[n++] = option_word(plan, "resource", id);
+	if (node != NULL)
+		argv[n++] = option_word(plan, "node", node);
+	struct step *step = plan_tool(plan, text, argv[0], NULL);
+	step->argv = argv;
+	step->trial = TRIAL_FORGET;
+	step->trial_resource = id;
+	step->trial_node = arena_strdup(plan->arena, node);
+	step->call = (struct step_call){ kind, id, step->trial_node };
+	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
+					.name = id,
+					.place = step->trial_node };
+	plan_expect(plan, &gone);
+}
+
+/* The tool forgets, for a member, what is known of its whole group, clone or bundle. */
+static void note_whole(const struct cluster *cluster, struct plan *plan, size_t index)
+{
+	size_t whole = lookup_outermost(cluster, index);
+	if (whole != index)
+		plan_note_add(plan, "this re-probes all of %s", cluster->resources[whole].pcmk->id);
+}
+
+/* Any resource and node can be asked to forget, also where nothing has failed. */
+static bool can_forget(const struct command_input *input, struct error *err)
+{
+	const char *resource = input->values[0];
+	const char *node = input->values[1];
+	return (resource == NULL ||
+		lookup_resource(input->cluster, resource, err) != CLUSTER_NONE) &&
+	       (node == NULL || lookup_node(input->cluster, node, err) != NULL);
+}
+
+static bool plan_forget(const struct command_input *input, struct plan *plan,
+			enum step_call_kind kind)
+{
+	const char *id = NULL;
+	const char *whole = NULL;
+	const char *node = input->values[1];
+	if (input->values[0] != NULL) {
+		size_t index = lookup_resource(input->cluster, input->values[0], NULL);
+		size_t len = strcspn(input->cluster->resources[index].pcmk->id, ":");
+		id = arena_strndup(plan->arena, input->cluster->resources[index].pcmk->id, len);
+		plan->risk = RISK_LOW;
+		note_whole(input->cluster, plan, index);
+		index = lookup_outermost(input->cluster, index);
+		whole = input->cluster->resources[index].pcmk->id;
+	}
+	plan->summary = arena_printf(plan->arena, "%s %s%s%s",
+				     kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
+				     id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
+				     node == NULL ? "" : node);
+	if (kind == STEP_CALL_CLEANUP)
+		note_probes(input->cluster, plan, whole, node);
+	forget(plan, kind, id, node);
+	return true;
+}
+
+static bool plan_cleanup(const struct command_input *input, struct plan *plan,
+			 UNUSED struct error *err)
+{
+	return plan_forget(input, plan, STEP_CALL_CLEANUP);
+}
+
+static bool can_node_cleanup(const struct command_input *input, struct error *err)
+{
+	const char *node = input->values[0];
+	size_t at = 0;
+	if (lookup_node(input->cluster, node, err) == NULL)
+		return false;
+	return next_failure(input->cluster, NULL, node, &at) != NULL ||
+	       error_set(err, "no failures are recorded on %s", node);
+}
+
+static bool plan_node_cleanup(const struct command_input *input, struct plan *plan,
+			      UNUSED struct error *err)
+{
+	const char *node = arena_strdup(plan->arena, input->values[0]);
+	note_probes(input->cluster, plan, NULL, node);
+	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
+	forget(plan, STEP_CALL_CLEANUP, NULL, node);
+	return true;
+}
+
+static bool plan_refresh(const struct command_input *input, struct plan *plan,
+			 UNUSED struct error *err)
+{
+	return plan_forget(input, plan, STEP_CALL_REFRESH);
+}
+
+/* The next history, at `at` or after it, with failures of this resource that count, on a node (NULL: on any); NULL: no
+ * more. */
+static const struct pcmk_history *next_counted(const struct cluster *cluster, const char *id,
+					       const char *node, size_t *at)
+{
+	while (*at < cluster->pacemaker->history_count) {
+		const struct pcmk_history *h = &cluster->pacemaker->history[(*at)++];
+		if (h->fail_count > 0 && h->node != NULL && h->resource != NULL &&
+		    lookup_is_within(cluster, h->resource, id) &&
+		    (node == NULL || strcmp(h->node, node) == 0))
+			return h;
+	}
+	return NULL;
+}
+
+static bool can_fail_count(const struct command_input *input, struct error *err)
+{
+	const struct cluster *cluster = input->cluster;
+	char lag[64];
+	const char *node = input->values[2];
+	size_t at = 0;
+	size_t named = lookup_resource(cluster, input->values[1], err);
+	if (named == CLUSTER_NONE || (node != NULL && lookup_node(cluster, node, err) == NULL))
+		return false;
+	const char *id = cluster->resources[named].pcmk->id;
+	return strcmp(input->values[0], "reset") != 0 ||
+	       next_counted(cluster, id, node, &at) != NULL ||
+	       error_set(err, "%s: fail count 0 on %s%s", id, text_or(node, "all nodes"),
+			 pcmk_history_lag(cluster->pacemaker, lag, sizeof(lag)));
+}
+
+static bool plan_fail_count(const struct command_input *input, struct plan *plan,
+			    UNUSED struct error *err)
+{
+	const struct cluster *cluster = input->cluster;
+	char lag[64];
+	bool reset = strcmp(input->values[0], "reset") == 0;
+	size_t named = lookup_resource(cluster, input->values[1], NULL);
+	const char *id = cluster->resources[named].pcmk->id;
+	size_t at = 0;
+	pcmk_history_lag(cluster->pacemaker, lag, sizeof(lag));
+	for (const struct pcmk_history *h;
+	     (h = next_counted(cluster, id, input->values[2], &at)) != NULL;) {
+		if (h->fail_count >= PCMK_INFINITY)
+			plan_note_add(plan, "%s: fail count INFINITY on %s%s", h->resource, h->node,
+				      lag);
+		else
+			plan_note_add(plan, "%s: fail count %d on %s%s", h->resource, h->fail_count,
+				      h->node, lag);
+		if (reset)
+			forget(plan, STEP_CALL_CLEANUP, arena_strdup(plan->arena, h->resource),
+			       h->node);
+	}
+	/* Fail counts and failed actions are cleared separately, so either can remain without the other. */
+	VEC_FOREACH (struct condition, no_failure, &plan->expected)
+		no_failure->wanted = true;
+	if (reset)
+		note_whole(cluster, plan, named);
+	if (plan->notes.count == 0)
+		plan_note_add(plan, "%s: fail count 0 on %s%s", id,
+			      text_or(input->values[2], "all nodes"), lag);
+	plan->summary =
+		arena_printf(plan->arena, "%s the fail count of %s", reset ? "reset" : "show", id);
+	return true;
+}
+
+static const struct command commands[] = {
+	{
+		.name = "start",
+		.letters = "s",
+		.help = "Start a resource that is disabled by target-role",
+		.arguments = { { .kind = ARGUMENT_RESOURCE } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.killable = true,
+		.applies = can_start,
+		.plan = plan_start,
+	},
+	{
+		.name = "stop",
+		.letters = "t",
+		.help = "Stop a resource and keep it stopped",
+		.arguments = { { .kind = ARGUMENT_RESOURCE } },
+		.risk = RISK_STOPS,
+		.killable = true,
+		.applies = can_stop,
+		.plan = plan_stop,
+	},
+	{
+		.name = "restart",
+		.letters = "r",
+		.help = "Stop a resource, wait for it to stop, then start it again",
+		.arguments = { { .kind = ARGUMENT_RESOURCE } },
+		.risk = RISK_STOPS,
+		.killable = true,
+		.keeps_risk = true,
+		.applies = can_restart,
+		.plan = plan_restart,
+	},
+	{
+		.name = "manage",
+		.letters = "n",
+		.help = "Return a resource to Pacemaker's control",
+		.arguments = { { .kind = ARGUMENT_RESOURCE } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.killable = true,
+		.applies = can_manage,
+		.plan = plan_manage,
+	},
+	{
+		.name = "unmanage",
+		.letters = "u",
+		.help = "Stop managing a resource",
+		.arguments = { { .kind = ARGUMENT_RESOURCE } },
+		.risk = RISK_LOW,
+		.killable = true,
+		.applies = can_unmanage,
+		.plan = plan_unmanage,
+	},
+	{
+		.name = "resource-maintenance",
+		.letters = "ix",
+		.help = "Put a resource in maintenance, where it is not monitored, or take it out",
+		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
+			       { .kind = ARGUMENT_RESOURCE } },
+		.ways = "Put it in maintenance|Take it out of maintenance",
+		.risk = RISK_LOW,
+		.killable = true,
+		.applies = resource_can_maintenance,
+		.plan = resource_plan_maintenance,
+	},
+	{
+		.name = "cleanup",
+		.letters = "l",
+		.help = "Clear a resource's failures and re-probe it",
+		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
+			       { .kind = ARGUMENT_NODE, .optional = true } },
+		.risk = RISK_STOPS,
+		.not_undoable = "deleted history cannot be restored",
+		.applies = can_forget,
+		.plan = plan_cleanup,
+	},
+	{
+		.name = "node-cleanup",
+		.letters = "l",
+		.help = "Clear all failures on a node and re-probe the resources",
+		.arguments = { { .kind = ARGUMENT_NODE } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.not_undoable = "deleted history cannot be restored",
+		.applies = can_node_cleanup,
+		.plan = plan_node_cleanup,
+	},
+	{
+		.name = "refresh",
+		.letters = "e",
+		.help = "Clear the operation history and re-probe",
+		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
+			       { .kind = ARGUMENT_NODE, .optional = true } },
+		.risk = RISK_STOPS,
+		.not_undoable = "deleted history cannot be restored",
+		.applies = can_forget,
+		.plan = plan_refresh,
+	},
+	{
+		.name = "fail-count",
+		.letters = "fo",
+		.help = "Show or reset a resource's fail count",
+		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "show|reset" },
+			       { .kind = ARGUMENT_RESOURCE },
+			       { .kind = ARGUMENT_NODE, .optional = true } },
+		.ways = "Show its fail count|Reset its fail count",
+		.risk = RISK_LOW,
+		.not_undoable = "deleted history cannot be restored",
+		.applies = can_fail_count,
+		.plan = plan_fail_count,
+	},
+};
+
+const struct command_family resource_commands = { commands, ARRAY_SIZE(commands) };

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/commands/servers.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "model/tri.h"
+
+/* How long a HAProxy is given to start. */
+#define ANSWER_LIMIT_MS ((int64_t)60000)
+
+static bool is_plain(const char *name)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "0123456789-_.:";
+	return name[0] != '\0' && name[strspn(name, plain)] == '\0';
+}
+
+bool server_check_names(const struct cluster_proxy *proxy, struct error *err)
+{
+	const char *bad = !is_plain(proxy->row->proxy)  ? proxy->row->proxy
+			  : !is_plain(proxy->row->name) ? proxy->row->name
+							: NULL;
+	return bad == NULL ||
+	       error_set(err, "'%s' is not a valid name for the HAProxy socket", bad);
+}
+
+struct condition server_condition(struct plan *plan, enum condition_kind kind,
+				  const struct cluster_proxy *proxy)
+{
+	return (struct condition){
+		.kind = kind,
+		.name = arena_strdup(plan->arena, kind == CONDITION_FRONTEND ? proxy->row->proxy
+									     : proxy->row->name),
+		.place = arena_strdup(plan->arena, proxy->row->proxy),
+		.instance = arena_strdup(plan->arena, proxy->instance),
+	};
+}
+
+struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy)
+{
+	return (struct step_change){ .kind = kind,
+				     .thing = proxy->row->proxy,
+				     .name = proxy->row->name };
+}
+
+static void server_undo(struct plan *plan, struct step *step, enum step_change_kind kind,
+			enum hap_state state)
+{
+	struct step_change undo = step->change;
+	undo.kind = kind;
+	undo.state = state;
+	plan_undo_socket(plan, step,
+			 arena_printf(plan->arena, "restore the previous state of %s/%s",
+				      undo.thing, undo.name),
+			 &undo);
+}
+
+void server_set_health(struct plan *plan, const struct cluster_proxy *proxy, const char *word)
+{
+	const struct hap_row *row = proxy->row;
+	bool was_up = row->state != HAP_STATE_DOWN && row->state != HAP_STATE_NOLB;
+	struct step_change change = server_change(CHANGE_SERVER_HEALTH, proxy);
+	change.state = step_change_state_of(change.kind, word);
+	struct step *step = plan_haproxy(plan,
+					 arena_printf(plan->arena, "set the health of %s/%s to %s",
+						      row->proxy, row->name, word),
+					 proxy->instance, &change);
+	server_undo(plan, step, change.kind, was_up ? HAP_STATE_UP : row->state);
+}
+
+bool server_check_state(const struct cluster_proxy *proxy, struct error *err)
+{
+	const struct hap_row *row = proxy->row;
+	if (!server_check_names(proxy, err))
+		return false;
+	return row->status == NULL || strstr(row->status, "(via ") == NULL ||
+	       error_set(err, "%s/%s tracks another server and is %s", row->proxy, row->name,
+			 row->status);
+}
+
+static const char *server_state_text(struct plan *plan, const char *name, enum hap_state state)
+{
+	if (state == HAP_STATE_DRAIN)
+		return arena_printf(plan->arena, "drain %s", name);
+	return arena_printf(plan->arena, "set %s to %s", name,
+			    state == HAP_STATE_MAINT ? "maintenance" : "ready");
+}
+
+bool server_set_state(struct plan *plan, const struct cluster *cluster,
+		      const struct cluster_proxy *proxy, enum hap_state state, struct error *err)
+{
+	const struct hap_row *row = proxy->row;
+	if (!server_check_state(proxy, err))
+		return false;
+	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
+	struct step_change change = server_change(CHANGE_SERVER_STATE, proxy);
+	change.state = state;
+	struct step *step =
+		plan_haproxy(plan, server_state_text(plan, name, state), proxy->instance, &change);
+	step->many = arena_printf(plan->arena, "%s in HAProxy %s",
+				  server_state_text(plan, "servers", state), proxy->instance);
+	server_undo(plan, step, change.kind, server_given_state(cluster, proxy));
+	/* Who comes out of maintenance is up, whatever it was before, and no check takes it down again. */
+	if (state == HAP_STATE_MAINT && row->state == HAP_STATE_DOWN &&
+	    server_is_unchecked(cluster, proxy))
+		server_undo(plan, step, CHANGE_SERVER_HEALTH, HAP_STATE_DOWN);
+	return true;
+}
+
+bool server_is_read_only(const struct cluster *cluster, const struct cluster_proxy *proxy)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
+		    same_text(source->instance, proxy->instance))
+			return source->section->data.haproxy->is_level_user;
+	}
+	return false;
+}
+
+bool server_has_cookie(const struct cluster_proxy *proxy)
+{
+	const char *cookie = proxy->row->texts[HAP_COOKIE];
+	return cookie != NULL && cookie[0] != '\0';
+}
+
+bool server_is_awaited(const struct cluster *cluster, const char *instance)
+{
+	const struct condition there = { .kind = CONDITION_ANSWERS, .instance = instance };
+	return condition_judge(cluster, &there) == TRI_FALSE;
+}
+
+void server_await(struct plan *plan, const char *instance)
+{
+	const struct condition there = { .kind = CONDITION_ANSWERS,
+					 .instance = arena_strdup(plan->arena, instance) };
+	plan_wait(plan, arena_printf(plan->arena, "wait for HAProxy %s to respond", instance),
+		  &there, ANSWER_LIMIT_MS)
+		->go_on = true;
+}

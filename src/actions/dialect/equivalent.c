@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/dialect/equivalent.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "actions/dialect/shells.h"
+#include "base/secret.h"
+#include "base/shell.h"
+#include "base/text.h"
+#include "model/cluster.h"
+
+/* Both shells take other characters in a name for their own syntax. NULL is fine. */
+static bool equivalent_is_plain(const char *name)
+{
+	if (name == NULL)
+		return true;
+	if (name[0] == '\0' || name[0] == '-')
+		return false;
+	while (isalnum((unsigned char)*name) || (*name != '\0' && strchr("_.-", *name) != NULL))
+		name++;
+	return *name == '\0';
+}
+
+/* An empty value deletes the setting in pcs, and a secret in crmsh's syntax would not be masked. */
+static bool equivalent_is_expressible(const struct step *step)
+{
+	const struct step_change *change = &step->change;
+	if (!equivalent_is_plain(change->thing) || !equivalent_is_plain(change->name) ||
+	    !equivalent_is_plain(step->call.resource) || !equivalent_is_plain(step->call.node))
+		return false;
+	if (step_change_constrains(change))
+		return !change->as_xml && equivalent_is_plain(change->value);
+	if (change->value == NULL || change->name == NULL)
+		return true;
+	return change->value[0] != '\0' && !secret_is_name(change->name, strlen(change->name));
+}
+
+const char *const *equivalent_argv(const struct equivalents *in, const struct step *step,
+				   struct arena *arena)
+{
+	if (in->dialect == DIALECT_PACEMAKER || step->kind != STEP_TOOL ||
+	    !equivalent_is_expressible(step))
+		return NULL;
+	const char *id = text_or(step->call.resource, step->change.thing);
+	const struct cib *cib = in->cluster == NULL ? NULL : in->cluster->cib;
+	const struct shell_step asked = {
+		.arena = arena,
+		.change = &step->change,
+		.call = &step->call,
+		.cib = cib,
+		.resource = cib == NULL || id == NULL ? NULL : cib_resource_find(cib, id),
+	};
+	return in->dialect == DIALECT_PCS ? pcs_equivalent(&asked) : crm_equivalent(&asked);
+}
+
+struct step equivalent_step(const struct equivalents *in, const struct step *step,
+			    struct arena *arena)
+{
+	struct step shown = *step;
+	const char *const *argv = equivalent_argv(in, step, arena);
+	if (argv != NULL)
+		shown.argv = argv;
+	return shown;
+}
+
+/* Whether pasting the step's command is all that holter would do for it. */
+static bool equivalent_is_pastable(const struct step *step)
+{
+	return step->kind == STEP_TOOL && step->silent == NULL && step->stay == NULL &&
+	       !step->from_here;
+}
+
+const char *equivalent_line(const struct equivalents *in, const struct plan *plan)
+{
+	const char *line = NULL;
+	bool any = false;
+	for (size_t i = 0; i < plan->steps.count; i++) {
+		const struct step *step = plan_step(plan, i);
+		if (!equivalent_is_pastable(step))
+			return NULL;
+		const struct step shown = equivalent_step(in, step, plan->arena);
+		size_t count = 0;
+		while (shown.argv[count] != NULL)
+			count++;
+		const char *command = shell_command(plan->arena, shown.argv, count);
+		if (command == NULL)
+			return NULL;
+		any = any || shown.argv != step->argv;
+		line = i == 0 ? command : arena_printf(plan->arena, "%s && %s", line, command);
+	}
+	return any ? line : NULL;
+}

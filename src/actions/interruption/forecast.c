@@ -1,0 +1,283 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/interruption/forecast.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "actions/interruption/course.h"
+#include "actions/interruption/predicted.h"
+#include "actions/interruption/services.h"
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/map.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/cluster.h"
+#include "model/placement/place.h"
+
+enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
+
+/* Time between two transitions of a plan: until holter sees the end of one and has taken the next step. */
+static const struct span between = { .least_ms = 200, .likely_ms = 700, .most_ms = 2000 };
+
+static int64_t forecast_span_at(const struct span *span, enum which which)
+{
+	return which == LEAST ? span->least_ms : which == LIKELY ? span->likely_ms : span->most_ms;
+}
+
+static struct taking *forecast_estimate(const struct forecast_input *input,
+					const struct transition *t, enum which which,
+					struct arena *arena)
+{
+	struct taking *takings = arena_array(arena, t->count + 1, sizeof(*takings));
+	for (size_t i = 0; i < t->count; i++) {
+		struct span span;
+		takings[i].guessed =
+			!durations_estimate(input->durations, &t->actions[i], t->fencing_ms, &span);
+		takings[i].ms = forecast_span_at(&span, which);
+		if (input->fences && t->actions[i].work == WORK_FENCE)
+			takings[i].ms += forecast_span_at(&input->notice, which);
+	}
+	return takings;
+}
+
+/* Simulates all transitions with the least, likely or most durations. */
+static struct run_transition *forecast_run_all(const struct forecast_input *input, enum which which,
+					       struct arena *arena)
+{
+	struct run_transition *runs =
+		arena_array(arena, input->transition_count + 1, sizeof(*runs));
+	struct moment now = MOMENT_NOW;
+	now.ms = input->lost_count > 0 ? forecast_span_at(&input->notice, which) : 0;
+	for (size_t i = 0; i < input->transition_count; i++) {
+		const struct transition *t = input->transitions[i];
+		struct course_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
+		now = course_run(t, forecast_estimate(input, t, which, arena), now, steps);
+		now.ms += forecast_span_at(&between, which);
+		runs[i] = (struct run_transition){ t, steps };
+	}
+	return runs;
+}
+
+/* HAProxy's default for the time between two checks, which its statistics do not have. */
+#define CHECK_MS 2000
+
+/* Time until HAProxy uses a server again: if it has marked the server as down, `rise` checks must succeed first. */
+static int64_t forecast_checks_ms(const struct used_service *service, int64_t gap_ms,
+				  enum which which)
+{
+	int64_t missed = which == MOST ? service->fall - 1 : service->fall;
+	if (service->rise <= 0 || which == LEAST || gap_ms < missed * CHECK_MS || gap_ms == 0)
+		return 0;
+	return service->rise * CHECK_MS - (which == LIKELY ? CHECK_MS / 2 : 0);
+}
+
+/* Longer operations can make an interruption shorter, so the range is sorted here. */
+static struct interruption forecast_conclude(const struct used_service *service,
+					     const struct predicted *least,
+					     const struct predicted *likely,
+					     const struct predicted *most)
+{
+	const struct predicted *seen = likely->count > 0 ? likely : most;
+	int64_t low = MIN(least->total_ms, most->total_ms);
+	int64_t high = MAX(least->total_ms, most->total_ms);
+	return (struct interruption){
+		.service = service->name,
+		.leader = service->leader,
+		.span = { .least_ms = MIN(low, likely->total_ms),
+			  .likely_ms = likely->total_ms,
+			  .most_ms = MAX(high, likely->total_ms) },
+		.begin_ms = seen->begin_ms,
+		.count = seen->count,
+		.lasts = likely->lasts || most->lasts,
+		.known = !most->guessed,
+	};
+}
+
+/* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
+ * Sets `is_entry` and `is_vague`. */
+static const char *forecast_title(const struct cluster *c, const struct used_services *services,
+				  struct interruption *item, struct arena *arena)
+{
+	const char *id = item->service;
+	const size_t at = map_get(&services->addresses, id);
+	if (at == MAP_NONE)
+		return id;
+	const struct cluster_vip *vip = &c->vips[at];
+	item->is_entry = vip->proxy_count > 0 || placement_leads_to_haproxy(c, vip);
+	item->is_vague = item->is_entry && vip->proxy_count == 0;
+	if (vip->proxy_count == 0)
+		return arena_printf(arena, "%s (%s)", id, item->is_entry ? "to HAProxy" : "VIP");
+	const char **items = arena_array(arena, vip->proxy_count, sizeof(*items));
+	struct names names = { items, 0 };
+	for (size_t i = 0; i < vip->proxy_count; i++) {
+		items[names.count] = c->proxies[vip->proxies[i]].row->proxy;
+		names.count += !text_is_among(items, names.count, items[names.count]);
+	}
+	return arena_printf(arena, "%s (to %s)", id, sentence_names_words(&names, 2, arena));
+}
+
+/* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. Names them, if such an
+ * address is interrupted. */
+static void forecast_name_services(const struct cluster *c, struct forecast *forecast,
+				   struct arena *arena)
+{
+	bool is_vague = false;
+	forecast->services = NULL;
+	forecast->service_count = 0;
+	for (size_t i = 0; i < forecast->count; i++)
+		is_vague = is_vague || forecast->items[i].is_vague;
+	if (!is_vague || c->service_count == 0)
+		return;
+	const char **items = arena_array(arena, c->service_count, sizeof(*items));
+	struct names names = { items, 0 };
+	for (size_t i = 0;
+	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++) {
+		/* HAProxy's own page of statistics has no servers. */
+		if (c->services[i].servers_total > 0)
+			items[names.count++] = c->services[i].name;
+	}
+	forecast->services = names.count == 0 ? NULL : sentence_names_words(&names, 3, arena);
+	forecast->service_count = names.count;
+}
+
+static int forecast_longest_first(const void *a, const void *b)
+{
+	const struct interruption *x = a;
+	const struct interruption *y = b;
+	if (x->lasts != y->lasts)
+		return x->lasts ? -1 : 1;
+	/* An unknown duration may be as long as its timeout. */
+	int64_t x_ms = x->known ? x->span.likely_ms : x->span.most_ms;
+	int64_t y_ms = y->known ? y->span.likely_ms : y->span.most_ms;
+	return x_ms != y_ms ? num_cmp(&y_ms, &x_ms) : strcmp(x->service, y->service);
+}
+
+void forecast_compute(const struct forecast_input *input, struct arena *arena, struct forecast *out)
+{
+	struct arena *scratch = arena_new();
+	struct used_services services;
+	struct predicted *gaps[WHICH_COUNT];
+	struct vec items = { 0 };
+	struct vec order = { 0 };
+	service_find_used(&services, input->cluster, arena);
+	size_t count = services.services.count;
+	for (int which = LEAST; which < WHICH_COUNT; which++) {
+		const struct run_transition *runs =
+			forecast_run_all(input, (enum which)which, scratch);
+		gaps[which] = arena_array(scratch, count + 1, sizeof(struct predicted));
+		predicted_find(input->cluster, &services, runs, input->transition_count,
+			       input->lost, input->lost_count, gaps[which]);
+		if (which == LIKELY)
+			order_describe(&services, runs, input->transition_count, arena, &order);
+	}
+	const struct used_service *all = services.services.items;
+	for (size_t i = 0; i < count; i++) {
+		if (gaps[LIKELY][i].count + gaps[MOST][i].count == 0)
+			continue;
+		for (int which = LEAST; which < WHICH_COUNT; which++)
+			gaps[which][i].total_ms += forecast_checks_ms(
+				&all[i], gaps[which][i].total_ms, (enum which)which);
+		struct interruption *item = vec_push(&items, sizeof(*item));
+		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
+					  &gaps[MOST][i]);
+		item->title = forecast_title(input->cluster, &services, item, arena);
+	}
+	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
+	out->count = items.count;
+	out->items = vec_give(&items, sizeof(struct interruption), arena);
+	forecast_name_services(input->cluster, out, arena);
+	out->order_count = order.count;
+	out->order = vec_give(&order, sizeof(struct order_line), arena);
+	service_free_used(&services);
+	arena_free(scratch);
+}
+
+const struct interruption *forecast_find(const struct forecast *forecast, const char *service)
+{
+	return FIND_BY(forecast->items, forecast->count, service, service);
+}
+
+/* A rounded time: whole seconds, from two minutes on whole minutes. */
+struct rounded_time {
+	int64_t number;
+	const char *unit;
+};
+
+static struct rounded_time forecast_round(int64_t ms, int64_t rounding_ms)
+{
+	if (ms < 120000)
+		return (struct rounded_time){ (ms + rounding_ms) / 1000, "s" };
+	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "m" };
+}
+
+/* The duration without its range: "about 4s". */
+static char *forecast_likely_text(const struct interruption *interruption, char *out, size_t size)
+{
+	struct rounded_time likely = forecast_round(interruption->span.likely_ms, 500);
+	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
+	if (interruption->lasts)
+		snprintf(out, size, "indefinitely");
+	else if (!interruption->known)
+		snprintf(out, size, "up to %lld%s", (long long)most.number, most.unit);
+	else if (interruption->span.most_ms <= 1000)
+		snprintf(out, size, "less than 1s");
+	else
+		snprintf(out, size, "about %lld%s",
+			 (long long)(likely.number == 0 ? 1 : likely.number), likely.unit);
+	return out;
+}
+
+char *interruption_duration(const struct interruption *interruption, char *out, size_t size)
+{
+	char likely[48];
+	struct rounded_time least = forecast_round(interruption->span.least_ms, 0);
+	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
+	forecast_likely_text(interruption, likely, sizeof(likely));
+	if (interruption->lasts || (interruption->known && interruption->span.most_ms <= 1000))
+		snprintf(out, size, "%s", likely);
+	else if (!interruption->known)
+		snprintf(out, size, "%s (no timings yet)", likely);
+	else if (least.number == 0)
+		snprintf(out, size, "%s (up to %lld%s)", likely, (long long)most.number, most.unit);
+	else
+		snprintf(out, size, "%s (%lld%s to %lld%s)", likely, (long long)least.number,
+			 least.unit, (long long)most.number, most.unit);
+	return out;
+}
+
+char *interruption_time(const struct interruption *interruption, char *out, size_t size)
+{
+	char duration[128];
+	interruption_duration(interruption, duration, sizeof(duration));
+	snprintf(out, size, "%s%s", interruption->lasts ? "" : "for ", duration);
+	return out;
+}
+
+char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size)
+{
+	char likely[48];
+	snprintf(out, size, "%s%s", interruption->lasts ? "" : "for ",
+		 forecast_likely_text(interruption, likely, sizeof(likely)));
+	return out;
+}
+
+const char *interruption_verb(const struct interruption *interruption)
+{
+	return interruption->leader  ? "accepts no writes"
+	       : interruption->lasts ? "is stopped"
+				     : "is down";
+}
+
+char *interruption_words(const struct interruption *interruption, char *out, size_t size)
+{
+	char time[136];
+	snprintf(out, size, "%s %s %s", interruption->title, interruption_verb(interruption),
+		 interruption->lasts ? "afterward"
+				     : interruption_time(interruption, time, sizeof(time)));
+	return out;
+}

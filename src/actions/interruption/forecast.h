@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Predicts how long each service will be interrupted, and the order of events, from Pacemaker's transitions and known
+ * durations. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "actions/interruption/durations.h"
+#include "actions/interruption/order_words.h"
+
+struct arena;
+struct cluster;
+
+/* All interruptions of one service. */
+struct interruption {
+	const char *service;
+	const char *title; /* for people; an address has what it leads to: "vip (to web and api)" */
+	bool is_entry; /* it is an address by which clients reach HAProxy */
+	bool is_vague; /* … and HAProxy does not tell which services are behind it */
+	bool leader; /* only its leader is missing; other instances may serve readers */
+	struct span span; /* in total */
+	int64_t begin_ms; /* of the first interruption */
+	uint32_t count; /* number of interruptions */
+	bool lasts; /* the service does not come back */
+	bool known; /* false: there is no history, and `span.most_ms` is the timeout */
+};
+
+struct forecast {
+	const struct interruption *items; /* permanent ones first, then the longest first */
+	size_t count;
+	/* The services that may be behind the addresses "to HAProxy": "web and api"; or NULL. */
+	const char *services;
+	size_t service_count; /* of these */
+	const struct order_line *order;
+	size_t order_count;
+};
+
+struct forecast_input {
+	const struct cluster *cluster; /* before the action */
+	const struct transition *const *transitions; /* in order */
+	size_t transition_count;
+	const struct durations *durations;
+	const char *const *lost; /* nodes that are lost at the start */
+	size_t lost_count;
+	/* A person fences a working node. Corosync then delivers nothing to the others until it has noticed that one is missing. */
+	bool fences;
+	struct span notice; /* time until the cluster notices a lost node */
+};
+
+/* All of `out` lives in `arena`. */
+void forecast_compute(const struct forecast_input *input, struct arena *arena,
+		      struct forecast *out);
+
+/* The interruption of a service, or NULL. */
+const struct interruption *forecast_find(const struct forecast *forecast, const char *service);
+
+/* "about 4s (1s to 8s)". Returns `out`. */
+char *interruption_duration(const struct interruption *interruption, char *out, size_t size);
+
+/* "for about 4s (1s to 8s)". Returns `out`. */
+char *interruption_time(const struct interruption *interruption, char *out, size_t size);
+
+/* The same without the range: "for about 4s". */
+char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size);
+
+/* "is down", "accepts no writes", "is stopped" */
+const char *interruption_verb(const struct interruption *interruption);
+
+/* "web is down for about 4s (1s to 8s)". Returns `out`. */
+char *interruption_words(const struct interruption *interruption, char *out, size_t size);

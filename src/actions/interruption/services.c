@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/interruption/services.h"
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/names.h"
+
+/* Agents that serve the cluster, not people. */
+static const char helpers[] =
+	"stonith:|ocf:pacemaker:ping|ocf:pacemaker:ClusterMon|ocf:pacemaker:SysInfo|"
+	"ocf:pacemaker:Health|ocf:pacemaker:controld|ocf:pacemaker:remote|ocf:heartbeat:clvm|"
+	"ocf:heartbeat:lvmlockd|ocf:heartbeat:ethmonitor|ocf:heartbeat:MailTo";
+
+static void service_add_use(struct used_services *s, const struct pcmk_resource *leaf,
+			    uint32_t part, bool promoted, bool own)
+{
+	const char *id = arena_strndup(s->arena, leaf->id, name_base_len(leaf->id));
+	size_t last = map_get(&s->uses_of, id);
+	const struct service_use *uses = s->uses.items;
+	uint32_t service = (uint32_t)s->services.count - 1;
+	/* All instances of a clone have the same id. */
+	for (size_t i = last; i != MAP_NONE && uses[i].service == service; i = uses[i].next) {
+		if (uses[i].promoted == promoted)
+			return;
+	}
+	map_set(&s->uses_of, last == MAP_NONE ? id : uses[last].resource, s->uses.count);
+	struct service_use *use = vec_push(&s->uses, sizeof(*use));
+	*use = (struct service_use){
+		.resource = id,
+		.service = service,
+		.part = part,
+		.own = own,
+		.promoted = promoted,
+		.address = map_get(&s->addresses, id) != MAP_NONE,
+		.next = last,
+	};
+}
+
+/* Whether a leaf of the unit is promoted. */
+static bool service_has_leader(const struct pacemaker *p, size_t unit)
+{
+	size_t end = pcmk_subtree_end(p, unit);
+	for (size_t i = unit; i < end; i++) {
+		if (p->resources[i].role == PCMK_ROLE_PROMOTED)
+			return true;
+	}
+	return false;
+}
+
+static bool service_is_container(const struct pcmk_resource *r)
+{
+	return text_is_choice("ocf:heartbeat:docker|ocf:heartbeat:podman|ocf:heartbeat:rkt",
+			      r->agent);
+}
+
+/* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the
+ * containers of a bundle. */
+static void service_add_parts(struct used_services *s, const struct cluster *cluster, size_t top,
+			      bool leader, bool own)
+{
+	const struct pacemaker *p = cluster->pacemaker;
+	struct used_service *service = vec_last(&s->services, sizeof(*service));
+	bool bundle = p->resources[top].kind == PCMK_BUNDLE && !leader;
+	uint32_t first = service->parts;
+	size_t end = pcmk_subtree_end(p, top);
+	for (size_t i = top; i < end; i++) {
+		const struct pcmk_resource *r = &p->resources[i];
+		size_t before = s->uses.count;
+		if (!pcmk_is_leaf(r) || r->id == NULL || (bundle && !service_is_container(r)) ||
+		    (leader && r->role != PCMK_ROLE_PROMOTED))
+			continue;
+		service_add_use(s, r, bundle ? first : service->parts, leader, own);
+		if (s->uses.count > before && (!bundle || service->parts == first))
+			service->parts++;
+	}
+}
+
+/* Adds the resources that must be on the same node as the latest service. */
+static void service_add_companions(struct used_services *s, const struct cluster *cluster,
+				   const char *id)
+{
+	for (size_t i = map_get(&cluster->ties_of, id); i != MAP_NONE;
+	     i = cluster->ties[i].next == 0 ? MAP_NONE : cluster->ties[i].next - 1) {
+		const struct cluster_tie *tie = &cluster->ties[i];
+		for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, tie->with[k]);
+			if (with != CLUSTER_NONE)
+				service_add_parts(s, cluster, with, tie->role == PCMK_ROLE_PROMOTED,
+						  false);
+		}
+	}
+}
+
+/* Of several HAProxys, the one that takes longest to use a server again counts. `numbers`: the service of each unit, plus 1. */
+static void service_add_checks(struct used_services *s, const struct cluster *cluster,
+			       const size_t *numbers)
+{
+	struct used_service *services = s->services.items;
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *behind = &cluster->services[i];
+		size_t number = behind->resource == CLUSTER_NONE
+					? 0
+					: numbers[pcmk_unit(cluster->pacemaker, behind->resource)];
+		for (size_t k = 0; number > 0 && k < behind->servers_total; k++) {
+			const struct hap_row *row = cluster->proxies[behind->first_server + k].row;
+			if (row->numbers[HAP_CHECK_RISE] <= services[number - 1].rise)
+				continue;
+			services[number - 1].rise = row->numbers[HAP_CHECK_RISE];
+			services[number - 1].fall = row->numbers[HAP_CHECK_FALL];
+		}
+	}
+}
+
+static bool service_serves_people(const struct pacemaker *p, size_t unit)
+{
+	size_t end = pcmk_subtree_end(p, unit);
+	for (size_t i = unit; i < end; i++) {
+		const struct pcmk_resource *r = &p->resources[i];
+		if (pcmk_is_leaf(r) && pcmk_is_running(r) &&
+		    !(r->agent != NULL && text_has_prefix_of(helpers, r->agent)))
+			return true;
+	}
+	return false;
+}
+
+void service_find_used(struct used_services *out, const struct cluster *cluster,
+		       struct arena *arena)
+{
+	const struct pacemaker *p = cluster->pacemaker;
+	size_t *numbers = arena_array(arena, cluster->resource_count + 1, sizeof(*numbers));
+	*out = (struct used_services){ .arena = arena };
+	for (size_t i = 0; i < cluster->vip_count; i++) {
+		if (cluster->vips[i].id != NULL)
+			map_add(&out->addresses, cluster->vips[i].id, i);
+	}
+	for (size_t i = 0; p != NULL && i < p->resource_count; i = pcmk_subtree_end(p, i)) {
+		/* People know a clone by the name of its resource. */
+		size_t named = i;
+		if (p->resources[i].kind == PCMK_CLONE && i + 1 < pcmk_subtree_end(p, i))
+			named = i + 1;
+		const char *name = p->resources[named].id;
+		if (name == NULL || !service_serves_people(p, i))
+			continue;
+		struct used_service *service = vec_add(&out->services, sizeof(*service));
+		service->name = arena_strndup(arena, name, name_base_len(name));
+		service->leader = service_has_leader(p, i);
+		service_add_parts(out, cluster, i, service->leader, true);
+		service_add_companions(out, cluster, p->resources[i].id);
+		numbers[i] = out->services.count;
+	}
+	service_add_checks(out, cluster, numbers);
+}
+
+void service_free_used(struct used_services *services)
+{
+	vec_done(&services->services);
+	vec_done(&services->uses);
+	map_done(&services->uses_of);
+	map_done(&services->addresses);
+}

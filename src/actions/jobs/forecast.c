@@ -1,0 +1,287 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/forecast.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "actions/commands/command.h"
+#include "actions/interruption/forecast.h"
+#include "actions/jobs/job.h"
+#include "actions/jobs/values.h"
+#include "actions/sandbox/preview.h"
+#include "actions/text.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "engine/engine.h"
+#include "model/cluster.h"
+
+/* Most services that job_forecast_total() names. */
+#define NAMED 3
+
+/* The interruptions of a service by all nodes together. */
+struct sum {
+	const char *service;
+	int64_t likely_ms;
+	size_t times;
+	bool known;
+};
+
+struct job_forecast {
+	struct job_forecast_options options;
+	struct arena *arena;
+	char *rest; /* the nodes still to do */
+	const char *node;
+	struct plan *plan;
+	bool returning; /* the preview includes the node's return */
+	bool return_skipped; /* simulating the return of some node would take too long */
+	struct preview_job *job;
+	struct vec warnings; /* of const char * */
+	struct vec sums; /* of struct sum */
+};
+
+static void job_forecast_next_node(struct job_forecast *f);
+
+void job_forecast_free(struct job_forecast *f)
+{
+	if (f == NULL)
+		return;
+	preview_cancel(f->job);
+	plan_free(f->plan);
+	vec_done(&f->warnings);
+	vec_done(&f->sums);
+	arena_free(f->arena);
+	free(f);
+}
+
+/* Whether two texts differ in their numbers only, such as ages. */
+static bool job_forecast_is_same_text(const char *a, const char *b)
+{
+	static const char digits[] = "0123456789";
+	while (*a != '\0' && *b != '\0') {
+		size_t number = strspn(a, digits);
+		size_t other = strspn(b, digits);
+		if ((number > 0) != (other > 0) || (number == 0 && *a != *b))
+			return false;
+		a += number > 0 ? number : 1;
+		b += other > 0 ? other : 1;
+	}
+	return *a == *b;
+}
+
+bool job_forecast_has(const char *const *known, size_t count, const char *warning)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (job_forecast_is_same_text(known[i], warning))
+			return true;
+	}
+	return false;
+}
+
+/* Reports a node without a preview: the command cannot be tried, or has nothing to do. */
+static void job_forecast_report(const struct job_forecast *f, bool known, const char *text)
+{
+	const struct job_foreseen foreseen = { .node = f->node, .known = known, .text = text };
+	f->options.foreseen(f->options.user, &foreseen);
+}
+
+static void job_forecast_keep_warning(struct job_forecast *f, const char *text)
+{
+	if (!text_is_among(f->warnings.items, f->warnings.count, text))
+		VEC_PUSH(&f->warnings, const char *, arena_strdup(f->arena, text));
+}
+
+const char *job_forecast_stop(const struct preview *preview, struct arena *arena)
+{
+	VEC_FOREACH (const struct preview_stop, stop, &preview->stopped) {
+		if (!stop->meant)
+			return arena_printf(arena, "%s stops and no other node takes it over",
+					    stop->resource);
+	}
+	return NULL;
+}
+
+static void job_forecast_add_times(struct job_forecast *f, const struct preview *preview)
+{
+	for (size_t i = 0; preview->foreseen && i < preview->forecast.count; i++) {
+		const struct interruption *item = &preview->forecast.items[i];
+		struct sum *sums = f->sums.items;
+		struct sum *sum = FIND_BY(sums, f->sums.count, service, item->service);
+		if (sum == NULL) {
+			sum = vec_add(&f->sums, sizeof(*sum));
+			sum->service = arena_strdup(f->arena, item->service);
+			sum->known = true;
+		}
+		sum->known = sum->known && item->known && !item->lasts;
+		sum->likely_ms += item->span.likely_ms;
+		sum->times += item->count;
+	}
+}
+
+static void job_forecast_report_preview(struct job_forecast *f, const struct preview *preview)
+{
+	struct vec lines = { 0 };
+	if (!preview->ok) {
+		job_forecast_report(f, false, preview->error.text);
+		return;
+	}
+	const size_t reported = f->warnings.count;
+	for (size_t i = 0; i < f->plan->warnings.count; i++)
+		job_forecast_keep_warning(f, plan_warning(f->plan, i));
+	VEC_FOREACH (const char *, warning, &preview->warnings)
+		job_forecast_keep_warning(f, *warning);
+	action_lines(f->plan, preview, &lines);
+	const struct action_line *first = lines.items;
+	const char *const *all = f->warnings.items;
+	const struct job_foreseen foreseen = {
+		.node = f->node,
+		.known = true,
+		.text = lines.count == 0 ? "no resources stop" : first->text,
+		.stops = job_forecast_stop(preview, f->arena),
+		.warnings = all == NULL ? NULL : all + reported,
+		.warning_count = f->warnings.count - reported,
+	};
+	f->options.foreseen(f->options.user, &foreseen);
+	vec_done(&lines);
+}
+
+/* Adds the undo steps to the plan, after a wait until the cluster has emptied the node. */
+static bool job_forecast_add_return(struct job_forecast *f)
+{
+	size_t count;
+	const char *reason;
+	const struct condition idle = { .kind = CONDITION_EMPTY, .name = f->node };
+	const struct step *undo =
+		plan_undo(f->plan, f->plan->steps.count, f->plan->arena, &count, &reason);
+	if (undo == NULL)
+		return false;
+	plan_wait(f->plan, "until the node is back", &idle, 0);
+	plan_add_steps(f->plan, undo, count);
+	return true;
+}
+
+static void job_forecast_on_preview(void *user, struct preview *preview);
+
+static void job_forecast_try_plan(struct job_forecast *f)
+{
+	const struct source *source = engine_source(f->options.engine, SECTION_PACEMAKER, NULL);
+	f->job = NULL;
+	struct preview_job *job =
+		preview_start(f->options.io, source, engine_recording(f->options.engine), f->plan,
+			      engine_cluster(f->options.engine), job_forecast_on_preview, f);
+	if (job != NULL)
+		f->job = job;
+}
+
+static void job_forecast_on_preview(void *user, struct preview *preview)
+{
+	struct job_forecast *f = user;
+	f->job = NULL;
+	preview_judge(preview, f->plan, engine_cluster(f->options.engine));
+	bool again = !f->returning && preview->ok && f->options.returns;
+	f->return_skipped = f->return_skipped || (again && preview->back_skipped);
+	again = again && !f->return_skipped;
+	if (!f->returning)
+		job_forecast_report_preview(f, preview);
+	if (!again)
+		job_forecast_add_times(f, preview);
+	preview_free(preview);
+	f->returning = again && job_forecast_add_return(f);
+	if (f->returning)
+		job_forecast_try_plan(f);
+	else
+		job_forecast_next_node(f);
+}
+
+static struct plan *job_forecast_plan(struct job_forecast *f, struct error *err)
+{
+	struct job_values values = { .arena = f->arena };
+	const struct job_stage stage = { .kind = JOB_DO, .words = f->options.command };
+	struct command_input input = { .cluster = engine_cluster(f->options.engine),
+				       .mends = f->options.mends,
+				       .now_ms = clock_wall_ms() };
+	job_value_set(&values, JOB_NODE, f->node);
+	bool ok = job_command(&stage, &values, f->arena, &input, err);
+	job_values_done(&values);
+	return ok ? command_plan(&input, err) : NULL;
+}
+
+static void job_forecast_next_node(struct job_forecast *f)
+{
+	struct error err;
+	do {
+		plan_free(f->plan);
+		f->plan = NULL;
+		f->node = strsep(&f->rest, " ");
+		if (f->node == NULL) {
+			f->options.done(f->options.user);
+			return;
+		}
+		f->plan = job_forecast_plan(f, &err);
+		/* The node is in the wanted state already. */
+		if (f->plan == NULL)
+			job_forecast_report(f, true, err.text);
+	} while (f->plan == NULL);
+	job_forecast_try_plan(f);
+}
+
+struct job_forecast *job_forecast_new(const struct job_forecast_options *options, const char *nodes)
+{
+	struct job_forecast *f = xcalloc(1, sizeof(*f));
+	f->options = *options;
+	f->arena = arena_new();
+	f->rest = arena_strdup(f->arena, nodes);
+	return f;
+}
+
+void job_forecast_start(struct job_forecast *f)
+{
+	job_forecast_next_node(f);
+}
+
+const char *const *job_forecast_warnings(const struct job_forecast *f, size_t *count)
+{
+	*count = f->warnings.count;
+	return f->warnings.items;
+}
+
+/* Unknown times come first, then the longest. */
+static int job_forecast_by_time(const void *a, const void *b)
+{
+	const struct sum *one = a;
+	const struct sum *other = b;
+	return one->known != other->known ? one->known - other->known
+					  : num_cmp(&other->likely_ms, &one->likely_ms);
+}
+
+const char *job_forecast_total(const struct job_forecast *f, struct arena *arena)
+{
+	const char *text = NULL;
+	size_t count = f->sums.count;
+	if (f->return_skipped)
+		return "unknown (too many actions to simulate)";
+	if (count == 0)
+		return NULL;
+	struct sum *sums = arena_copy(arena, f->sums.items, count, sizeof(*sums));
+	qsort(sums, count, sizeof(*sums), job_forecast_by_time);
+	for (size_t i = 0; i < count && i < NAMED; i++) {
+		bool timed = sums[i].known && sums[i].likely_ms >= CLOCK_SECOND_MS;
+		const char *time = CLOCK_DURATION(timed ? sums[i].likely_ms : CLOCK_SECOND_MS);
+		text = arena_printf(arena, "%s%s%s %zu time%s, for %s%s", text_or(text, ""),
+				    text == NULL ? "" : "; ", sums[i].service, sums[i].times,
+				    sums[i].times == 1 ? "" : "s",
+				    timed           ? "about "
+				    : sums[i].known ? "less than "
+						    : "an unknown time",
+				    sums[i].known ? time : "");
+	}
+	return count <= NAMED ? text
+			      : arena_printf(arena, "%s; %zu more with less downtime", text,
+					     count - NAMED);
+}

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/proof.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "actions/commands/lookup.h"
+#include "actions/commands/place_set.h"
+#include "actions/jobs/state.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "model/cluster.h"
+
+#define NAME_SIZE  320
+#define LINE_SIZE  1024
+#define SERVED_MAX 300 /* one command writes all of them, and its length is limited */
+
+static const char *const words[PROOF_KIND_COUNT] = {
+	[PROOF_NODE] = "node",
+	[PROOF_RESOURCE] = "resource",
+	[PROOF_CHECK] = "check",
+};
+
+/* The name and id of a pair. False if the thing has characters that an id cannot have. */
+static bool proof_pair_name(enum proof_kind kind, const char *thing, char out[static NAME_SIZE])
+{
+	static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				   "0123456789._-";
+	int len = snprintf(out, NAME_SIZE, PROOF_PREFIX "%s-%s", words[kind], thing);
+	return thing[strspn(thing, good)] == '\0' && len < NAME_SIZE;
+}
+
+/* "1790000000000 web was interrupted for 3.8 s". */
+static struct proof proof_read(const char *value, int64_t now_ms)
+{
+	struct proof proof = { .ms = -1 };
+	size_t digits = value == NULL ? 0 : strcspn(value, " ");
+	if (value == NULL || !num_i64_bytes(value, digits, 0, now_ms, &proof.ms))
+		return (struct proof){ .ms = -1 };
+	const char *text = value + digits + strspn(value + digits, " ");
+	proof.text = text[0] == '\0' ? NULL : text;
+	return proof;
+}
+
+/* `cib` may be NULL. Damaged records and those with a future time are ignored. */
+static struct proof proof_find(const struct cib *cib, enum proof_kind kind, const char *thing,
+			       int64_t now_ms)
+{
+	char name[NAME_SIZE];
+	bool named = cib != NULL && proof_pair_name(kind, thing, name);
+	return proof_read(named ? cib_value(&cib->job, name) : NULL, now_ms);
+}
+
+void proof_write(struct bytes *xml, enum proof_kind kind, const char *thing, int64_t now_ms,
+		 const char *text)
+{
+	char name[NAME_SIZE];
+	char value[LINE_SIZE];
+	if (!proof_pair_name(kind, thing, name))
+		return;
+	snprintf(value, sizeof(value), "%lld%s%s", (long long)now_ms, text == NULL ? "" : " ",
+		 text_or(text, ""));
+	text_trim_partial(value);
+	job_state_write_pair(xml, name, value);
+}
+
+/* The only node that runs the resource, or has it promoted; NULL: there are none or several. */
+static const char *proof_server(const struct cluster *cluster, size_t resource, struct arena *arena)
+{
+	struct place_set nodes;
+	bool led = cluster->resources[resource].pcmk->promotable == TRI_TRUE;
+	lookup_nodes(cluster, resource, led, arena, &nodes);
+	return nodes.count == 1 ? nodes.names[0] : NULL;
+}
+
+const char *proof_served(const struct cluster *cluster, const char *node, struct arena *arena)
+{
+	struct bytes names = { 0 };
+	for (size_t i = 0, count = 0; i < cluster->resource_count && count < SERVED_MAX; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		const struct cib_resource *cib = lookup_cib(cluster, r->id);
+		const char *server = r->parent < 0 ? proof_server(cluster, i, arena) : NULL;
+		if (!same_text(server, node) || (cib != NULL && cib_is_fencing(cib)))
+			continue;
+		bytes_printf(&names, "%s%s", count++ == 0 ? "" : " ", r->id);
+	}
+	return arena_take(arena, &names);
+}
+
+const char *proof_moved(const struct cluster *cluster, const char *resources, const char *node,
+			struct arena *arena)
+{
+	struct bytes moved = { 0 };
+	char *rest = arena_strdup(arena, resources);
+	for (const char *name; (name = strsep(&rest, " ")) != NULL;) {
+		size_t index = lookup_resource_id(cluster, name);
+		const char *server =
+			index == CLUSTER_NONE ? NULL : proof_server(cluster, index, arena);
+		if (server != NULL && strcmp(server, node) != 0)
+			bytes_printf(&moved, "%s%s", moved.len == 0 ? "" : " ", name);
+	}
+	return arena_take(arena, &moved);
+}
+
+/* The outermost resource of an application, or NULL. */
+static const char *proof_resource(const struct cluster *cluster, size_t application)
+{
+	size_t unit = cluster->applications[application].unit;
+	return unit == CLUSTER_NONE ? NULL
+				    : cluster->resources[lookup_outermost(cluster, unit)].pcmk->id;
+}
+
+static bool proof_is_listed(const struct cluster *cluster, const char *resource,
+			    size_t applications)
+{
+	for (size_t i = 0; i < applications; i++) {
+		if (same_text(proof_resource(cluster, i), resource))
+			return true;
+	}
+	return false;
+}
+
+/* Adds resources that have a record, but no application. Deleted ones are left out. */
+static void proof_add_others(const struct cluster *cluster, int64_t now_ms, struct vec *out)
+{
+	static const char prefix[] = PROOF_PREFIX "resource-";
+	const struct cib *cib = cluster->cib;
+	for (size_t i = 0; cib != NULL && i < cib->job.count; i++) {
+		const struct cib_pair *pair = &cib->job.items[i];
+		const char *id =
+			text_has_prefix(pair->name, prefix) ? pair->name + strlen(prefix) : NULL;
+		const struct proved proved = {
+			.kind = PROOF_RESOURCE,
+			.thing = id,
+			.failover = proof_read(pair->value, now_ms),
+			.check = { .ms = -1 },
+		};
+		if (id != NULL && proved.failover.ms >= 0 &&
+		    cluster_resource_first(cluster, id) != CLUSTER_NONE &&
+		    !proof_is_listed(cluster, id, cluster->application_count))
+			VEC_PUSH(out, struct proved, proved);
+	}
+}
+
+void proof_list(const struct cluster *cluster, int64_t now_ms, struct vec *out)
+{
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct cluster_node *node = &cluster->nodes[i];
+		const struct proved proved = {
+			.kind = PROOF_NODE,
+			.thing = node->name,
+			.failover = proof_find(cluster->cib, PROOF_NODE, node->name, now_ms),
+			.check = proof_find(cluster->cib, PROOF_CHECK, node->name, now_ms),
+		};
+		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER)
+			VEC_PUSH(out, struct proved, proved);
+	}
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const char *id = proof_resource(cluster, i);
+		if (id == NULL || proof_is_listed(cluster, id, i))
+			continue;
+		VEC_ADD(out, struct proved, .kind = PROOF_RESOURCE, .thing = id,
+			.failover = proof_find(cluster->cib, PROOF_RESOURCE, id, now_ms),
+			.check.ms = -1);
+	}
+	proof_add_others(cluster, now_ms, out);
+}
+
+/* "2 d ago (web was interrupted for 3.8 s)"; "never" */
+static const char *proof_text(const struct proof *proof, int64_t now_ms, struct arena *arena)
+{
+	if (proof->ms < 0)
+		return "never";
+	const char *ago = CLOCK_DURATION(now_ms - proof->ms);
+	return proof->text == NULL ? arena_printf(arena, "%s ago", ago)
+				   : arena_printf(arena, "%s ago (%s)", ago, proof->text);
+}
+
+void proof_lines(const struct cluster *cluster, int64_t now_ms, struct arena *arena,
+		 struct vec *lines)
+{
+	char clean[LINE_SIZE * 3];
+	struct vec list = { 0 };
+	proof_list(cluster, now_ms, &list);
+	VEC_FOREACH (const struct proved, p, &list) {
+		const char *line = arena_printf(
+			arena, "%s: failover %s%s%s", p->thing,
+			proof_text(&p->failover, now_ms, arena),
+			p->kind == PROOF_NODE ? "; check " : "",
+			p->kind == PROOF_NODE ? proof_text(&p->check, now_ms, arena) : "");
+		VEC_PUSH(lines, const char *,
+			 arena_strdup(arena, text_clean(line, clean, sizeof(clean))));
+	}
+	vec_done(&list);
+}

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/remote_program.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/host.h"
+#include "base/io/io.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "collectors/collector.h"
+#include "engine/engine.h"
+
+#define TIMEOUT_MS ((int64_t)20000)
+#define ANSWER_MAX ((size_t)64 << 10)
+
+/* $1: the key, $2: the boot_id that the node must have to start the program in the other arguments. mkdir succeeds only once, so nothing
+ * runs twice; the directory is named after the boot, since a home directory outlives it. All is one line, since csh allows no others in
+ * quotes. */
+#define SCRIPT \
+	"b=$(cat /proc/sys/kernel/random/boot_id); d=/run; [ -w $d ] || d=$HOME; " \
+	"d=$d/.holter-job-$1-$b; want=$2; shift 2; echo \"boot $b\"; " \
+	"if [ $# -gt 0 ] && [ \"$b\" = \"$want\" ] && mkdir -m 700 \"$d\" 2>/dev/null; then " \
+	"D=$d setsid sh -c '" BEGIN "' holter \"$@\" </dev/null >\"$d/output\" 2>&1 & " \
+	"while [ ! -s \"$d/pid\" ] && kill -0 $! 2>/dev/null; do sleep 0.1; done; fi; " \
+	"p=$(cat \"$d/pid\" 2>/dev/null); r=0; [ -n \"$p\" ] && kill -0 $p 2>/dev/null && r=1; " \
+	"if [ ! -d \"$d\" ]; then echo none; " \
+	"elif [ -s \"$d/status\" ]; then echo \"ended $(cat \"$d/status\")\"; " \
+	"elif [ $r = 1 ]; then echo runs; else echo lost; fi; " \
+	"tail -n 4 \"$d/output\" 2>/dev/null; exit 0"
+
+/* Renames the status file when it is complete. */
+#define BEGIN "echo $$ >\"$D/pid\"; \"$@\"; echo $? >\"$D/part\"; mv \"$D/part\" \"$D/status\""
+
+struct job_program_run {
+	struct job_program_options options;
+	struct arena *arena; /* of one question */
+	struct request request;
+	struct io_job *job;
+	struct bytes answer;
+};
+
+struct job_program_run *job_program_new(const struct job_program_options *options)
+{
+	struct job_program_run *away = xcalloc(1, sizeof(*away));
+	away->options = *options;
+	return away;
+}
+
+void job_program_free(struct job_program_run *away)
+{
+	if (away == NULL)
+		return;
+	io_cancel(away->job);
+	bytes_done(&away->answer);
+	arena_free(away->arena);
+	free(away);
+}
+
+bool job_program_is_asking(const struct job_program_run *away)
+{
+	return away->job != NULL;
+}
+
+/* Returns the first line, and moves `text` behind it. */
+static const char *remote_program_read_line(const char **text, const char *end, size_t *len)
+{
+	const char *line = *text;
+	const char *newline = line == end ? NULL : memchr(line, '\n', (size_t)(end - line));
+	*len = newline == NULL ? (size_t)(end - line) : (size_t)(newline - line);
+	*text = newline == NULL ? end : newline + 1;
+	return line;
+}
+
+static bool remote_program_begins(const char *line, size_t len, const char *word)
+{
+	return len >= strlen(word) && memcmp(line, word, strlen(word)) == 0;
+}
+
+void job_program_read(const char *text, size_t len, struct job_program_answer *out)
+{
+	const char *end = text + len;
+	size_t line_len;
+	int64_t status;
+	*out = (struct job_program_answer){ .reached = true };
+	const char *line = remote_program_read_line(&text, end, &line_len);
+	if (remote_program_begins(line, line_len, "boot ") && line_len - 5 < sizeof(out->boot))
+		memcpy(out->boot, line + 5, line_len - 5);
+	line = remote_program_read_line(&text, end, &line_len);
+	if (remote_program_begins(line, line_len, "ended ") &&
+	    num_i64_bytes(line + 6, line_len - 6, 0, INT32_MAX, &status)) {
+		out->program = JOB_PROGRAM_ENDED;
+		out->status = (int)status;
+	} else {
+		out->program = remote_program_begins(line, line_len, "runs")   ? JOB_PROGRAM_RUNS
+			       : remote_program_begins(line, line_len, "none") ? JOB_PROGRAM_NONE
+									       : JOB_PROGRAM_LOST;
+	}
+	text_one_line(text, (size_t)(end - text), out->output, sizeof(out->output));
+}
+
+static void remote_program_on_done(void *user, const struct outcome *outcome)
+{
+	struct job_program_run *away = user;
+	struct job_program_answer answer;
+	struct error err;
+	away->job = NULL;
+	if (collector_outcome_check(outcome, 0, &err)) {
+		job_program_read(text_or(away->answer.data, ""), away->answer.len, &answer);
+	} else {
+		answer = (struct job_program_answer){ .program = JOB_PROGRAM_LOST,
+						      .unproven = outcome->unproven };
+		text_clean(err.text, answer.output, sizeof(answer.output));
+	}
+	away->options.done(away->options.user, &answer);
+}
+
+bool job_program_ask(struct job_program_run *away, const char *node, const char *key,
+		     const char *boot, const char *const *program, struct error *err)
+{
+	static const struct io_callbacks callbacks = { .done = remote_program_on_done };
+	size_t count = 0;
+	while (program != NULL && program[count] != NULL)
+		count++;
+	if (!host_check(node, strlen(node), err))
+		return false;
+	io_cancel(away->job);
+	away->job = NULL;
+	arena_free(away->arena);
+	away->arena = arena_new();
+	bytes_reset(&away->answer);
+	const char *const first[] = { "sh",
+				      "-c",
+				      SCRIPT,
+				      "holter",
+				      arena_strdup(away->arena, key),
+				      arena_strdup(away->arena, boot) };
+	const char **argv = arena_array(away->arena, ARRAY_SIZE(first) + count + 1, sizeof(*argv));
+	memcpy(argv, first, sizeof(first));
+	for (size_t i = 0; i < count; i++)
+		argv[ARRAY_SIZE(first) + i] = arena_strdup(away->arena, program[i]);
+	away->request = (struct request){
+		.kind = REQUEST_COMMAND,
+		.effect = count == 0 ? EFFECT_READ : EFFECT_ACT,
+		.cluster = engine_io_cluster(away->options.engine),
+		.argv = argv,
+		.node = arena_strdup(away->arena, node),
+		.gate = engine_gate(away->options.engine),
+		.timeout_ms = TIMEOUT_MS,
+		.max_bytes = ANSWER_MAX,
+		.answer = &away->answer,
+	};
+	away->job = io_start(away->options.io, &away->request, &callbacks, away, err);
+	return away->job != NULL;
+}

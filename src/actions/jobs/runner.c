@@ -1,0 +1,394 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Runs the stages of a job (run.h). Stages with operator commands and programs are in stage_do.c and stage_run.c. */
+
+#include "actions/jobs/run.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "actions/jobs/order_next.h"
+#include "actions/jobs/proof.h"
+#include "actions/jobs/stage.h"
+#include "actions/jobs/state_file.h"
+#include "actions/jobs/text.h"
+#include "actions/run.h"
+#include "actions/task.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/io/process_tag.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "base/user.h"
+#include "engine/engine.h"
+#include "model/cluster.h"
+#include "model/tri.h"
+
+#define TICK_MS   1000
+#define SPREAD_MS ((int64_t)2000) /* until every node has the written state */
+
+static bool runner_runs_programs(const struct job_run *run)
+{
+	for (size_t i = 0; i < run->job->stage_count; i++) {
+		if (run->job->stages[i].kind == JOB_RUN &&
+		    !job_skips_stage(&run->job->stages[i], &run->state.values))
+			return true;
+	}
+	return false;
+}
+
+/* Unsets the values that belong to the node of the last round. */
+static void runner_reset_round(struct job_run *run)
+{
+	static const char *const names[] = { "boot",   "gone",      "moved",
+					     JOB_LATE, STAGE_AGAIN, STAGE_BOOTED };
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		job_value_set(&run->state.values, names[i], NULL);
+	for (size_t i = 0; i < run->job->stage_count; i++) {
+		char *rest = arena_strdup(run->arena, run->job->stages[i].tells);
+		for (const char *name; (name = strsep(&rest, " ")) != NULL;)
+			job_value_set(&run->state.values, name, NULL);
+	}
+}
+
+static void runner_work_each(struct job_run *run)
+{
+	struct job_values *values = &run->state.values;
+	const struct cluster *cluster = engine_cluster(run->options.engine);
+	const char *todo = job_value(values, JOB_TODO);
+	if (!stage_is_fresh(run))
+		return;
+	if (stage_node(run) == NULL) {
+		const char *node = job_order_next(cluster, text_or(todo, ""), run->arena);
+		if (node[0] == '\0') {
+			stage_finish(run);
+			return;
+		}
+		stage_report(run, "%s: %s%s", node, job_order_reason(cluster, node, run->arena),
+			     job_reboot_warning(run->job, values, node));
+		job_value_set(values, JOB_NODE, node);
+		job_value_set(values, JOB_TODO, job_words_without(todo, node, run->arena));
+		runner_reset_round(run);
+		/* "boot" is not set yet: it is unknown whether holter can log in there. */
+		job_begin_round(run->job, cluster, values);
+		run->state.round_ms = clock_wall_ms();
+		run->since_ms = run->state.round_ms;
+	}
+	/* A new boot_id proves a reboot; without ssh, the node's absence has to do. */
+	if (!run->answered)
+		stage_ask_node(run, stage_node(run));
+	if (!run->answered || run->at != AT_WORK)
+		return;
+	if (!run->answer.reached && runner_runs_programs(run)) {
+		stage_stop_unreached(run, stage_node(run));
+		return;
+	}
+	job_value_set(values, "boot", stage_boot(run));
+	job_begin_round(run->job, cluster, values);
+	stage_next(run);
+}
+
+static void runner_work_require(struct job_run *run)
+{
+	const struct job_stage *stage = stage_now(run);
+	const struct job_verdict verdict = stage_judge(run, stage->words);
+	if (run->at != AT_WORK)
+		return;
+	if (verdict.holds == TRI_TRUE)
+		stage_next(run);
+	else if (stage_is_late(run, stage->limit_ms > 0 ? stage->limit_ms : SETTLE_MS))
+		stage_stop(run, "%s",
+			   verdict.why[0] == '\0' ? "cluster status is unavailable" : verdict.why);
+	else
+		stage_report_wait(run, verdict.why);
+}
+
+/* Continues, stops or waits, according to the verdict. */
+static void runner_apply_verdict(struct job_run *run, const struct job_verdict *verdict)
+{
+	if (run->at != AT_WORK)
+		return;
+	if (verdict->holds == TRI_TRUE)
+		stage_next(run);
+	else if (verdict->hopeless)
+		stage_stop(run, "%s", verdict->why);
+	else if (!stage_is_late(run, stage_now(run)->limit_ms))
+		stage_report_wait(run, verdict->why);
+	else if (stage_now(run)->goes_on)
+		stage_go_on_late(run, verdict->why);
+	else
+		stage_stop_late(run, verdict->why);
+}
+
+static void runner_work_wait(struct job_run *run)
+{
+	const struct job_stage *stage = stage_now(run);
+	const struct job_verdict verdict = stage_judge(run, stage->words);
+	int64_t now_ms = clock_mono_ms();
+	if (verdict.holds != TRI_TRUE)
+		run->holds_ms = 0;
+	else if (run->holds_ms == 0)
+		run->holds_ms = now_ms;
+	if (verdict.holds != TRI_TRUE || now_ms - run->holds_ms >= stage->steady_ms)
+		runner_apply_verdict(run, &verdict);
+}
+
+static void runner_work_ask(struct job_run *run)
+{
+	const struct job_stage *stage = stage_now(run);
+	const struct job_question question = {
+		.text = stage_text(run, stage->words),
+		.shows = stage_text(run, stage->shows),
+		.sentence = stage_text(run, stage->sentence),
+	};
+	if (stage->until == NULL) {
+		run->at = AT_QUESTION;
+		run->options.asked(run->options.user, &question);
+		return;
+	}
+	const struct job_verdict verdict = stage_judge(run, stage->until);
+	if (!run->begun && run->at == AT_WORK && verdict.holds != TRI_TRUE)
+		stage_report(run, "Now %s%s%s", question.text, question.shows == NULL ? "" : ": ",
+			     text_or(question.shows, ""));
+	run->begun = true;
+	runner_apply_verdict(run, &verdict);
+}
+
+/* The job continues if the record cannot be written: the failover itself has worked. */
+static void runner_on_proof_written(void *user, enum job_kept kept, const char *why)
+{
+	struct job_run *run = user;
+	if (kept != JOB_KEPT)
+		stage_report(run, "could not record the result in the CIB: %s", why);
+	if (run->at == AT_WORK)
+		stage_next(run);
+}
+
+static void runner_prove(struct job_run *run)
+{
+	struct error err;
+	struct bytes proofs = { 0 };
+	const struct job_values *values = &run->state.values;
+	const char *thing = stage_text(run, stage_now(run)->words);
+	const char *away = job_value(values, "away");
+	const char *back = job_value(values, "back");
+	const char *moved = job_value(values, "moved");
+	int64_t now_ms = clock_wall_ms();
+	if (run->begun)
+		return;
+	const struct job_state_file_options prover = { .io = run->options.io,
+						       .engine = run->options.engine,
+						       .cluster = run->options.cluster,
+						       .done = runner_on_proof_written,
+						       .user = run };
+	run->prover = job_state_file_new(&prover);
+	run->begun = true;
+	stage_report(run, "%s failed over and back:", thing);
+	stage_report(run, "  away: %s", text_or(away, "not measured"));
+	stage_report(run, "  back: %s", text_or(back, "not measured"));
+	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, thing, now_ms,
+		    away);
+	char *rest = arena_strdup(run->arena, moved);
+	for (const char *name; (name = strsep(&rest, " ")) != NULL;)
+		proof_write(&proofs, PROOF_RESOURCE, name, now_ms, NULL);
+	if (!job_state_file_prove(run->prover, text_or(proofs.data, ""), &err))
+		runner_on_proof_written(run, JOB_NOT_KEPT, err.text);
+	bytes_done(&proofs);
+}
+
+static void runner_work(struct job_run *run)
+{
+	static void (*const works[])(struct job_run * run) = {
+		[JOB_EACH] = runner_work_each, [JOB_REQUIRE] = runner_work_require,
+		[JOB_DO] = stage_do,           [JOB_RUN] = stage_run,
+		[JOB_ASK] = runner_work_ask,   [JOB_WAIT] = runner_work_wait,
+		[JOB_PROVE] = runner_prove,
+	};
+	/* Notes that the node of the round was away: without ssh, this is the sign of a reboot. */
+	struct job_values *values = &run->state.values;
+	const struct cluster_node *node =
+		stage_node(run) == NULL
+			? NULL
+			: cluster_node_find(engine_cluster(run->options.engine), stage_node(run));
+	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
+	    run->at == AT_WORK && job_value(values, "boot") == NULL &&
+	    job_value(values, "gone") == NULL) {
+		job_value_set(values, "gone", "yes");
+		stage_write(run, AT_WRITING);
+	}
+	if (run->at == AT_WORK)
+		works[stage_now(run)->kind](run);
+}
+
+static void runner_enter_stage(struct job_run *run)
+{
+	const struct job_stage *stage = stage_now(run);
+	/* A question with a sentence is never skipped: the next stages rely on it. */
+	bool skips = run->skips && stage->sentence == NULL;
+	run->skips = false;
+	if (skips || job_skips_stage(stage, &run->state.values)) {
+		stage_next(run);
+		return;
+	}
+	run->at = AT_WORK;
+	/* Stages that only read need no record: a resumed job repeats them. */
+	if (run->kept && (stage->kind == JOB_EACH || stage->kind == JOB_REQUIRE))
+		runner_work(run);
+	else
+		stage_write(run, AT_WRITING);
+}
+
+/* Why the job is no longer this run's, according to a CIB that was read after the last writing; NULL: it is. */
+static const char *runner_taken(const struct job_run *run)
+{
+	const struct cluster *cluster = engine_cluster(run->options.engine);
+	const struct section *cib = cluster->snapshot->cib;
+	if (!run->kept || cluster->cib == NULL || cib == NULL || run->keep_since_ms != 0 ||
+	    cib->begun_mono_ms <= run->kept_mono_ms + SPREAD_MS)
+		return NULL;
+	const struct cib_pairs *job = &cluster->cib->job;
+	const char *owner = cib_value(job, "holter-job-owner");
+	const char *by = cib_value(job, "holter-job-by");
+	if (owner == NULL)
+		return "the job is no longer in the CIB: it was stopped from elsewhere";
+	return strcmp(owner, run->state.owner) == 0
+		       ? NULL
+		       : arena_printf(run->arena, "%s has taken over the job",
+				      text_or(by, "another operator"));
+}
+
+static void runner_free_task(struct job_run *run)
+{
+	task_free(run->task);
+	run->task = NULL;
+	run->task_over = false;
+}
+
+static void runner_tick(void *data)
+{
+	struct job_run *run = data;
+	if (run->at == AT_OVER) {
+		run->options.done(run->options.user, run->outcome, run->text);
+		return;
+	}
+	stage_arm(run, TICK_MS);
+	arena_free(run->arena);
+	run->arena = arena_new();
+	if (run->task_over)
+		runner_free_task(run);
+	if (run->keep_since_ms != 0 && !job_state_file_is_writing(run->keeper))
+		stage_write_again(run);
+	else if (run->at == AT_ENTER)
+		runner_enter_stage(run);
+	else if (run->at == AT_WORK)
+		runner_work(run);
+}
+
+/* Ends the run from outside; a running command ends before its next step. */
+static void runner_interrupt(struct job_run *run, enum job_outcome outcome, const char *why)
+{
+	bool running = run->task != NULL && !run->task_over && run->task->stage == TASK_RUNNING;
+	if (run->at == AT_ENDING || run->at == AT_OVER || run->ended_by != NULL)
+		return;
+	if (!running) {
+		/* At once: a preview that ends later would start its command. */
+		runner_free_task(run);
+		stage_end(run, outcome, why);
+		return;
+	}
+	run->outcome = outcome;
+	run->ended_by = arena_strdup(run->lasting, why);
+	action_run_stop(run->task->run);
+}
+
+void job_run_update(struct job_run *run)
+{
+	if (run->at == AT_OVER || engine_cluster(run->options.engine) == NULL)
+		return;
+	if (run->task != NULL && !run->task_over)
+		task_update(run->task);
+	const char *taken = runner_taken(run);
+	if (taken != NULL)
+		runner_interrupt(run, JOB_TAKEN, taken);
+	else if (run->at == AT_WORK)
+		runner_work(run);
+}
+
+void job_run_stop(struct job_run *run, const char *why)
+{
+	runner_interrupt(run, JOB_STOPPED, why);
+}
+
+void job_run_answer(struct job_run *run, bool yes)
+{
+	if (run->at != AT_QUESTION)
+		return;
+	run->at = AT_WORK;
+	if (!yes) {
+		stage_stop(run, "not confirmed");
+	} else if (run->task != NULL && !run->task_over) {
+		struct error err;
+		run->at = AT_TASK;
+		/* Much may have changed since the question: if the command is no longer possible, the stage begins anew. */
+		if (!task_confirm(run->task, &err)) {
+			run->task_over = true;
+			run->at = AT_WORK;
+		}
+	} else {
+		stage_next(run);
+	}
+}
+
+const struct job_state *job_run_state(const struct job_run *run)
+{
+	return &run->state;
+}
+
+struct job_run *job_run_new(const struct job_run_options *options, const struct job *job,
+			    const struct job_state *state, bool skip)
+{
+	struct job_run *run = xcalloc(1, sizeof(*run));
+	run->options = *options;
+	run->job = job;
+	run->arena = arena_new();
+	job_state_init(&run->state);
+	job_state_copy(&run->state, state);
+	run->lasting = arena_new();
+	run->options.cluster = arena_strdup(run->lasting, options->cluster);
+	run->owner_before = arena_strdup(run->lasting, state->owner);
+	/* Sets a unique owner, and a description for a person. They are used in an XPath and on a screen. */
+	struct job_state *own = &run->state;
+	struct utsname here = { 0 };
+	uname(&here);
+	own->owner = process_tag_make(own->arena);
+	own->by = arena_printf(own->arena, "%s on %s (process %lld)", user_name(), here.nodename,
+			       (long long)getpid());
+	own->stopped = NULL;
+	run->tick = runner_tick;
+	stage_open(run);
+	/* A person who resumes a stopped job has seen earlier failures. If the process of the job died, failures since the beginning of the
+	 * round count. */
+	run->since_ms = state->stopped != NULL ? clock_wall_ms() : state->round_ms;
+	run->skips = skip;
+	stage_enter(run, run->state.stage);
+	return run;
+}
+
+void job_run_free(struct job_run *run)
+{
+	if (run == NULL)
+		return;
+	timer_stop(&run->timer);
+	task_free(run->task);
+	job_state_file_free(run->keeper);
+	job_state_file_free(run->prover);
+	job_program_free(run->away);
+	job_state_done(&run->state);
+	arena_free(run->arena);
+	arena_free(run->lasting);
+	free(run);
+}

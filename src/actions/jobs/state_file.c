@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/state_file.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "actions/jobs/proof.h"
+#include "actions/jobs/state.h"
+#include "actions/request.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/io/io.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "collectors/collector.h"
+#include "engine/engine.h"
+#include "engine/stored/state.h"
+#include "model/snapshot.h"
+
+struct job_state_file {
+	struct job_state_file_options options;
+	char *cluster; /* a copy, since the engine's name lasts only until the next reading */
+	struct arena *arena; /* of one writing */
+	struct request request;
+	struct io_job *job;
+	/* the copy for this host, written after the cluster has accepted the state */
+	struct bytes copy;
+	bool proves; /* writes records of proofs, not a state */
+};
+
+struct job_state_file *job_state_file_new(const struct job_state_file_options *options)
+{
+	struct job_state_file *keeper = xcalloc(1, sizeof(*keeper));
+	keeper->options = *options;
+	keeper->cluster = xstrdup(options->cluster);
+	return keeper;
+}
+
+void job_state_file_free(struct job_state_file *keeper)
+{
+	if (keeper == NULL)
+		return;
+	io_cancel(keeper->job);
+	bytes_done(&keeper->copy);
+	arena_free(keeper->arena);
+	free(keeper->cluster);
+	free(keeper);
+}
+
+bool job_state_file_is_writing(const struct job_state_file *keeper)
+{
+	return keeper->job != NULL;
+}
+
+/* The copy is only for people while the cluster does not answer: the job does not depend on it. */
+static void job_state_file_write_copy(const struct job_state_file *keeper)
+{
+	struct error err = { "" };
+	struct arena *arena = arena_new();
+	const char *path = state_path("job-", keeper->cluster, arena, &err);
+	if (path != NULL && keeper->copy.len == 0)
+		unlink(path);
+	else if (path != NULL)
+		state_write_text(path, keeper->copy.data, keeper->copy.len, &err);
+	if (err.text[0] != '\0')
+		log_warning("no local copy of the job state: %s", err.text);
+	arena_free(arena);
+}
+
+static void job_state_file_on_done(void *user, const struct outcome *outcome)
+{
+	struct job_state_file *keeper = user;
+	struct error err = { "" };
+	keeper->job = NULL;
+	/* Another process was faster: the state exists already, or the one to replace does not. */
+	bool conflict = outcome->transport == TRANSPORT_OK &&
+			(strstr(outcome->stderr_text, "File exists") != NULL ||
+			 strstr(outcome->stderr_text, "No such device or address") != NULL);
+	enum job_kept kept = collector_outcome_check(outcome, 0, &err) ? JOB_KEPT
+			     : conflict                                ? JOB_KEPT_BY_OTHER
+								       : JOB_NOT_KEPT;
+	if (kept == JOB_KEPT && !keeper->proves)
+		job_state_file_write_copy(keeper);
+	keeper->options.done(keeper->options.user, kept, err.text);
+}
+
+static bool job_state_file_start(struct job_state_file *keeper, const char *const *argv,
+				 struct error *err)
+{
+	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
+	const struct engine *engine = keeper->options.engine;
+	const struct step step = { .kind = STEP_TOOL, .argv = argv };
+	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
+			    engine_gate(engine), true, keeper->arena, &keeper->request, err))
+		return false;
+	keeper->request.cluster = engine_io_cluster(engine);
+	keeper->job = io_start(keeper->options.io, &keeper->request, &callbacks, keeper, err);
+	return keeper->job != NULL;
+}
+
+/* Prepares a writing: the arguments of cibadmin, which are valid until the next one. */
+static const char **state_file_prepare(struct job_state_file *keeper, const struct job_state *state)
+{
+	struct bytes xml = { 0 };
+	arena_free(keeper->arena);
+	keeper->arena = arena_new();
+	bytes_reset(&keeper->copy);
+	keeper->proves = false;
+	const char **argv = arena_array(keeper->arena, 6, sizeof(*argv));
+	argv[0] = "cibadmin";
+	if (state != NULL) {
+		job_state_write_text(state, &keeper->copy);
+		job_state_write(state, &xml);
+		argv[3] = arena_printf(keeper->arena, "--xml-text=%s", xml.data);
+	}
+	bytes_done(&xml);
+	return argv;
+}
+
+bool job_state_file_begin(struct job_state_file *keeper, const struct job_state *state,
+			  struct error *err)
+{
+	const char **argv = state_file_prepare(keeper, state);
+	argv[1] = "--create";
+	argv[2] = "--scope=crm_config";
+	return job_state_file_start(keeper, argv, err);
+}
+
+bool job_state_file_write(struct job_state_file *keeper, const struct job_state *state,
+			  const char *owner, struct error *err)
+{
+	const char **argv = state_file_prepare(keeper, state);
+	argv[1] = "--replace";
+	argv[2] = arena_printf(keeper->arena, "--xpath=%s", job_state_xpath(owner, keeper->arena));
+	return job_state_file_start(keeper, argv, err);
+}
+
+bool job_state_file_remove(struct job_state_file *keeper, const char *owner, struct error *err)
+{
+	const char **argv = state_file_prepare(keeper, NULL);
+	argv[1] = "--delete";
+	argv[2] = arena_printf(keeper->arena, "--xpath=%s", job_state_xpath(owner, keeper->arena));
+	return job_state_file_start(keeper, argv, err);
+}
+
+bool job_state_file_prove(struct job_state_file *keeper, const char *proofs, struct error *err)
+{
+	const char **argv = state_file_prepare(keeper, NULL);
+	keeper->proves = true;
+	argv[1] = "--modify";
+	argv[2] = "--allow-create";
+	argv[3] = "--scope=crm_config";
+	argv[4] = arena_printf(keeper->arena,
+			       "--xml-text=<cluster_property_set id=\"" PROOF_SET
+			       "\">%s</cluster_property_set>",
+			       proofs);
+	return job_state_file_start(keeper, argv, err);
+}
+
+bool job_copy_read(const char *cluster, struct job_state *state, struct error *err)
+{
+	struct bytes text = { 0 };
+	const char *path = state_path("job-", cluster, state->arena, err);
+	bool ok = path != NULL && state_read_text(path, &text, err) &&
+		  job_state_read_text(state, text_or(text.data, ""), text.len, err);
+	bytes_done(&text);
+	return ok;
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/takeover.h"
+
+#include <string.h>
+
+#include "actions/jobs/values.h"
+#include "base/attr.h"
+#include "base/same.h"
+#include "base/shell.h"
+#include "collectors/source.h"
+#include "model/cluster.h"
+
+const char *takeover_registration(const char *command, const char *node, struct arena *arena)
+{
+	const char *const *words = command == NULL ? NULL : shell_split(command, arena, NULL);
+	bool is_ssh = words != NULL && strcmp(words[0], "ssh") == 0 && same_text(words[1], node);
+	return is_ssh ? words[2] : NULL;
+}
+
+/* The application whose primary on this node (NULL: any) has a successor; NULL: there is none. */
+static const struct application *takeover_find(const struct cluster *cluster, const char *node,
+					       const struct application_node **leader)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		for (size_t n = 0; a->unit != CLUSTER_NONE && n < a->node_count; n++) {
+			*leader = &a->nodes[n];
+			if ((*leader)->successor != NULL &&
+			    (node == NULL || strcmp((*leader)->node, node) == 0))
+				return a;
+		}
+	}
+	return NULL;
+}
+
+void takeover_set_values(const struct cluster *cluster, struct job_values *values)
+{
+	static const char *const names[] = { TAKEOVER, "takes", "register", "asynchronous" };
+	const char *node = job_value(values, JOB_NODE);
+	const char *known = job_value(values, node == NULL ? JOB_TODO : "boot");
+	const struct application_node *leader;
+	const struct application *a = takeover_find(cluster, node, &leader);
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		job_value_set(values, names[i], NULL);
+	/* A job for one resource has no nodes. */
+	if (a == NULL || (node == NULL && known == NULL))
+		return;
+	const char *line = takeover_registration(leader->rejoin, leader->node, values->arena);
+	job_value_set(values, TAKEOVER, cluster->resources[a->unit].pcmk->id);
+	job_value_set(values, "takes", node == NULL ? "the other site" : leader->successor);
+	job_value_add(values, JOB_MENDS, a->resource);
+	if (known == NULL || line == NULL)
+		return;
+	job_value_set(values, "register", line);
+	if (strstr(line, "--replicationMode=async") != NULL)
+		job_value_set(values, "asynchronous", "yes");
+}

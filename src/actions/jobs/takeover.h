@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Stages for a planned takeover of SAP HANA, for jobs in which the node of its primary leaves. The other site takes over when the primary
+ * is stopped, which a ban does and standby does not. The old primary is then registered as secondary before it starts again, or its agent
+ * would wait for a person, or for hours. Source: SUSE/SAPHanaSR, man/SAPHanaSR_maintenance_examples.7. */
+
+#pragma once
+
+#include "actions/jobs/job.h"
+
+struct cluster;
+struct job_values;
+
+/* A value: the clone; unset: the node has no primary that is in sync with another. */
+#define TAKEOVER "hana"
+
+/* Before the node is emptied, once its copies are in sync. */
+/* clang-format off */
+#define TAKEOVER_BEGINS \
+	{ .kind = JOB_DO, \
+	  .text = "if {node} is primary for {" TAKEOVER "}, stop it there so that {takes} takes over", \
+	  .words = "ban {" TAKEOVER "} {node}", \
+	  .until = "online {takes}", \
+	  .given = TAKEOVER }, \
+	{ .kind = JOB_WAIT, \
+	  .text = "wait until {takes} is primary for {" TAKEOVER "}", \
+	  .words = "on {" TAKEOVER "}@{takes}; idle", \
+	  .given = TAKEOVER, \
+	  .limit_ms = 2 * CLOCK_HOUR_MS, \
+	  .late = "see SAPHanaSR-showAttr" }
+
+/* While the node is empty. */
+#define TAKEOVER_ENDS \
+	{ .kind = JOB_DO, \
+	  .text = "allow {" TAKEOVER "} on {node} again", \
+	  .words = "clear {" TAKEOVER "} {node}", \
+	  .until = "online {takes}", \
+	  .given = TAKEOVER }, \
+	TAKEOVER_FOLLOWS
+
+#define TAKEOVER_FOLLOWS \
+	{ .kind = JOB_ASK, \
+	  .text = "confirm replacing the data on the former primary", \
+	  .words = "{takes} has taken over {" TAKEOVER "}, but replication was asynchronous: the last transactions on {node} may exist nowhere else. They will be lost when it resyncs from {takes}", \
+	  .sentence = "replace the data of {node}", \
+	  .given = "asynchronous" }, \
+	{ .kind = JOB_RUN, \
+	  .text = "register the former primary on {node} as secondary of {takes}", \
+	  .words = "sh -c {register}", \
+	  .on = "{node}", \
+	  .given = "register", \
+	  .limit_ms = CLOCK_HOUR_MS }
+/* clang-format on */
+
+/* Sets the values of these stages, for `begin_round` of a job. A node where holter cannot log in is not registered. */
+void takeover_set_values(const struct cluster *cluster, struct job_values *values);
+
+/* Extracts the command that registers a node from the one for a person: "ssh NODE 'su - qasadm -c …' && …". In `arena`; NULL: unknown. */
+const char *takeover_registration(const char *command, const char *node, struct arena *arena);

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/sandbox/placement.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "model/cluster.h"
+#include "model/names.h"
+#include "model/pacemaker.h"
+#include "model/simulated.h"
+
+struct placement_entry {
+	struct placed_instance place; /* its node is NULL once it has left */
+	size_t earlier; /* the entry of the same id before this one, or MAP_NONE */
+};
+
+static const char *placement_base(struct arena *arena, const char *id)
+{
+	return arena_strndup(arena, id, name_base_len(id));
+}
+
+/* NULL for MAP_NONE. */
+static struct placement_entry *placement_at(const struct placement *placement, size_t i)
+{
+	struct placement_entry *entries = placement->places.items;
+	return i == MAP_NONE ? NULL : &entries[i];
+}
+
+/* The last entry of an id, or NULL. */
+static struct placement_entry *placement_find(const struct placement *placement, const char *id)
+{
+	return placement_at(placement, map_get(&placement->latest, id));
+}
+
+static void placement_add_place(struct placement *placement, const char *id, const char *node,
+				bool promoted)
+{
+	const struct placed_instance place = { .id = placement_base(placement->arena, id),
+					       .node = arena_strdup(placement->arena, node),
+					       .promoted = promoted };
+	VEC_ADD(&placement->places, struct placement_entry, .place = place,
+		.earlier = map_get(&placement->latest, place.id));
+	map_set(&placement->latest, place.id, placement->places.count - 1);
+}
+
+void placement_init(struct placement *placement, struct arena *arena, const struct cluster *cluster)
+{
+	*placement = (struct placement){ .arena = arena };
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		bool runs = r->id != NULL && pcmk_is_leaf(r) && pcmk_is_running(r);
+		for (size_t n = 0; runs && n < r->node_count; n++)
+			placement_add_place(placement, r->id, r->nodes[n],
+					    r->role == PCMK_ROLE_PROMOTED);
+	}
+}
+
+void placement_add_stopped(const struct placement *placement, const struct cluster *cluster,
+			   struct vec *places)
+{
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (r->id != NULL && pcmk_is_leaf(r) && !pcmk_is_running(r))
+			VEC_ADD(places, struct placed_instance,
+				.id = placement_base(placement->arena, r->id));
+	}
+}
+
+void placement_copy(const struct placement *placement, struct vec *places)
+{
+	VEC_FOREACH (const struct placement_entry, entry, &placement->places) {
+		if (entry->place.node != NULL)
+			VEC_PUSH(places, struct placed_instance, entry->place);
+	}
+}
+
+void placement_done(struct placement *placement)
+{
+	vec_done(&placement->places);
+	map_done(&placement->latest);
+}
+
+void placement_clear(struct placement *placement, const char *node)
+{
+	VEC_FOREACH (struct placement_entry, entry, &placement->places) {
+		if (same_text(entry->place.node, node))
+			entry->place.node = NULL;
+	}
+}
+
+/* Removes an instance from a node, the oldest of several. Returns whether it was promoted there. */
+static bool placement_remove_place(struct placement *placement, const char *id, const char *node)
+{
+	struct placed_instance *oldest = NULL;
+	for (struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier)) {
+		if (same_text(entry->place.node, node))
+			oldest = &entry->place;
+	}
+	if (oldest == NULL)
+		return false;
+	oldest->node = NULL;
+	return oldest->promoted;
+}
+
+void placement_apply(struct placement *placement, const struct simulated *simulated)
+{
+	for (size_t i = 0; i < simulated->action_count; i++) {
+		const struct simulated_action *a = &simulated->actions[i];
+		if (a->blocked)
+			continue;
+		const char *id = placement_base(placement->arena, a->resource);
+		bool promoted = placement_remove_place(placement, id, a->from);
+		if (a->next_role != NULL)
+			promoted = value_is_promoted(a->next_role);
+		else if (strcmp(a->action, "promote") == 0)
+			promoted = true;
+		else if (strcmp(a->action, "demote") == 0)
+			promoted = false;
+		if (a->to != NULL && strcmp(a->action, "stop") != 0)
+			placement_add_place(placement, id, a->to, promoted);
+	}
+}
+
+struct condition placement_condition(const struct placement *placement, const char *resource)
+{
+	struct arena *arena = placement->arena;
+	const char *id = placement_base(arena, resource);
+	size_t room = 1;
+	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier))
+		room++;
+	const char **nodes = arena_array(arena, room, sizeof(*nodes));
+	const char **promoted = arena_array(arena, room, sizeof(*promoted));
+	struct condition c = {
+		.kind = CONDITION_PLACED,
+		.name = id,
+		.nodes = { .names = nodes },
+		.promoted = { .names = promoted },
+	};
+	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
+	     entry = placement_at(placement, entry->earlier)) {
+		const struct placed_instance *place = &entry->place;
+		if (place->node == NULL)
+			continue;
+		place_set_add(nodes, &c.nodes.count, place->node);
+		if (place->promoted)
+			place_set_add(promoted, &c.promoted.count, place->node);
+	}
+	return c;
+}

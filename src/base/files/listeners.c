@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/files/listeners.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "base/vec.h"
+
+/* A listening socket in /proc/net/tcp: "0100007F:1F90". */
+struct listener {
+	char address[48];
+	uint64_t inode;
+};
+
+/* The kernel lists these sockets before all connections, of which there may be many. */
+#define LISTENS "0A"
+
+static void listeners_read(const char *proc, const char *table, struct vec *listeners)
+{
+	char path[PATH_MAX];
+	char line[512];
+	snprintf(path, sizeof(path), "%s/net/%s", proc, table);
+	FILE *in = fopen(path, "re");
+	if (in == NULL)
+		return;
+	const bool has_head = fgets(line, sizeof(line), in) != NULL;
+	while (has_head && fgets(line, sizeof(line), in) != NULL) {
+		struct listener one;
+		char state[3];
+		/* The fields: number, address, the other side, state, five others, and the inode. */
+		if (sscanf(line, "%*s %47s %*s %2s %*s %*s %*s %*s %*s %" SCNu64, one.address,
+			   state, &one.inode) != 3 ||
+		    strcmp(state, LISTENS) != 0)
+			break;
+		VEC_PUSH(listeners, struct listener, one);
+	}
+	fclose(in);
+}
+
+/* Whether two sockets listen on the same address. This is rare, so it is checked before the slower search. */
+static bool listeners_have_shared(const struct vec *listeners)
+{
+	const struct listener *all = listeners->items;
+	for (size_t i = 0; i < listeners->count; i++) {
+		for (size_t k = 0; k < i; k++) {
+			if (strcmp(all[i].address, all[k].address) == 0)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Adds the listening sockets of a process. */
+static void listeners_list_own(const char *proc, int64_t pid, const struct vec *listeners,
+			       struct vec *found)
+{
+	char path[PATH_MAX];
+	char target[64];
+	uint64_t inode;
+	snprintf(path, sizeof(path), "%s/%" PRId64 "/fd", proc, pid);
+	DIR *folder = opendir(path);
+	for (struct dirent *e; folder != NULL && (e = readdir(folder)) != NULL;) {
+		ssize_t len = readlinkat(dirfd(folder), e->d_name, target, sizeof(target) - 1);
+		if (len <= 0)
+			continue;
+		target[len] = '\0';
+		if (sscanf(target, "socket:[%" SCNu64 "]", &inode) != 1)
+			continue;
+		VEC_FOREACH (const struct listener, one, listeners) {
+			if (one->inode == inode)
+				VEC_PUSH(found, struct listener, *one);
+		}
+	}
+	if (folder != NULL)
+		closedir(folder);
+}
+
+struct identity {
+	char name[32];
+	int64_t parent;
+};
+
+static bool listeners_identify(const char *proc, int64_t pid, struct identity *identity)
+{
+	char path[PATH_MAX];
+	snprintf(path, sizeof(path), "%s/%" PRId64 "/stat", proc, pid);
+	FILE *in = fopen(path, "re");
+	bool known = in != NULL && fscanf(in, "%*d (%31[^)]) %*c %" SCNd64, identity->name,
+					  &identity->parent) == 2;
+	if (in != NULL)
+		fclose(in);
+	return known;
+}
+
+/* Finds an address of both whose sockets are different: a process that inherits a socket takes no clients away. */
+static const struct listener *listeners_find_shared(const struct vec *own, const struct vec *other)
+{
+	VEC_FOREACH (const struct listener, a, own) {
+		VEC_FOREACH (const struct listener, b, other) {
+			if (strcmp(a->address, b->address) == 0 && a->inode != b->inode)
+				return a;
+		}
+	}
+	return NULL;
+}
+
+/* Whether two processes belong together: one has started the other, or another process of that program has started both. */
+static bool listeners_are_kin(const char *proc, const struct identity *a, int64_t a_pid,
+			      const struct identity *b, int64_t b_pid)
+{
+	struct identity parent;
+	return a->parent == b_pid || b->parent == a_pid ||
+	       (a->parent == b->parent && listeners_identify(proc, a->parent, &parent) &&
+		strcmp(parent.name, a->name) == 0);
+}
+
+static bool listeners_is_rival(const char *proc, int64_t pid, int64_t other,
+			       const struct vec *listeners, struct listeners_rival *rival)
+{
+	struct identity mine;
+	struct identity its;
+	if (other == pid || !listeners_identify(proc, pid, &mine) ||
+	    !listeners_identify(proc, other, &its) || strcmp(mine.name, its.name) != 0 ||
+	    listeners_are_kin(proc, &mine, pid, &its, other))
+		return false;
+	struct vec own = { 0 };
+	struct vec found = { 0 };
+	listeners_list_own(proc, pid, listeners, &own);
+	listeners_list_own(proc, other, listeners, &found);
+	const struct listener *both = listeners_find_shared(&own, &found);
+	if (both != NULL)
+		*rival = (struct listeners_rival){
+			.pid = other,
+			.port = (int)strtol(strrchr(both->address, ':') + 1, NULL, 16),
+		};
+	vec_done(&own);
+	vec_done(&found);
+	return both != NULL;
+}
+
+bool listeners_find_rival(const char *proc, int64_t pid, struct listeners_rival *rival)
+{
+	struct vec listeners = { 0 };
+	int64_t other;
+	bool is_found = false;
+	listeners_read(proc, "tcp", &listeners);
+	listeners_read(proc, "tcp6", &listeners);
+	DIR *folder = listeners_have_shared(&listeners) ? opendir(proc) : NULL;
+	for (struct dirent *e; !is_found && folder != NULL && (e = readdir(folder)) != NULL;)
+		is_found = num_i64(e->d_name, 1, INT32_MAX, &other) &&
+			   listeners_is_rival(proc, pid, other, &listeners, rival);
+	if (folder != NULL)
+		closedir(folder);
+	vec_done(&listeners);
+	return is_found;
+}

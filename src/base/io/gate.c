@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/gate.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/host.h"
+#include "base/io/io_job.h"
+#include "base/io/list.h"
+
+static bool gate_check(const struct request *request, struct error *err)
+{
+	if (request->gate == NULL)
+		return error_set(err, "refused: no host is known for node %s", request->node);
+	if (request->kind == REQUEST_SOCKET && request->node == NULL)
+		return remote_kind.check(request, err);
+	if (request->kind != REQUEST_COMMAND && request->kind != REQUEST_STREAM)
+		return error_set(err, "only commands can be run on a node");
+	const char *name = request->node != NULL ? request->node : request->host;
+	return host_check(name, strlen(name), err) && command_check(request, err);
+}
+
+/* The job's state is its gate for as long as it waits there. */
+static void gate_start(struct io_job *job)
+{
+	struct io_gate *gate = job->request->gate;
+	job->state = gate;
+	job->doing = "verifying the host over ssh";
+	gate->ask(gate, job, job->request);
+}
+
+static void gate_stop(struct io_job *job)
+{
+	struct io_gate *gate = job->state;
+	if (gate != NULL)
+		gate->withdraw(gate, job);
+}
+
+const struct job_kind gate_kind = {
+	.name = "gate",
+	.check = gate_check,
+	.start = gate_start,
+	.stop = gate_stop,
+};
+
+void io_gate_pass(struct io_job *job, const char *host)
+{
+	job->state = NULL;
+	job->doing = NULL;
+	job->passed = *job->request;
+	job->passed.host = NULL;
+	job->request = &job->passed;
+	if (host == NULL) {
+		job->kind = job->passed.kind == REQUEST_STREAM ? &stream_kind : &command_kind;
+	} else if (strlen(host) < sizeof(job->passed_host)) {
+		snprintf(job->passed_host, sizeof(job->passed_host), "%s", host);
+		job->passed.host = job->passed_host;
+		job->kind = &remote_kind;
+	} else {
+		io_job_fail_soon(job, "the host name is too long");
+		return;
+	}
+	job->kind->start(job);
+}
+
+void io_gate_refuse(struct io_job *job, const char *reason, bool unproven)
+{
+	job->state = NULL;
+	job->outcome.unproven = unproven;
+	io_job_fail_soon(job, "%s", reason);
+}

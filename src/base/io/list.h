@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The kinds of jobs, each in a file of its own, and the other functions of these files that io.c needs. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+#include "base/io/request.h"
+
+struct http;
+struct io;
+struct job_kind;
+
+/* A child whose standard output is the answer. */
+extern const struct job_kind command_kind;
+
+/* A child that keeps running and prints frames: a decimal length, a newline, that many bytes. */
+extern const struct job_kind stream_kind;
+
+/* Checks a request of one of these two kinds. */
+bool command_check(const struct request *request, struct error *err);
+
+/* One question and one answer over a UNIX or TCP socket. */
+extern const struct job_kind socket_kind;
+
+/* A file, or standard input, read to its end. */
+extern const struct job_kind file_kind;
+
+/* One GET, by libcurl on the engine's loop. http.c is the only file that knows libcurl. */
+extern const struct job_kind http_kind;
+
+/* Closes the connections that were kept for the next request. No job may be left. NULL is fine. */
+void http_free(struct http *http);
+
+/* Requests for other hosts. Jobs wait until the host is connected, and then go through ssh as ordinary jobs. Each host
+ * has one connection, held by a child of ours (an ssh master) whose standard input is a pipe: it ends with this
+ * process, however that ends, and the commands on the host end with it. */
+extern const struct job_kind remote_kind;
+
+/* Requests that wait for their gate, and then go on as one of the other kinds. */
+extern const struct job_kind gate_kind;
+
+/* See io_host_connection(). */
+unsigned ssh_connection(const struct io *io, const char *host);
+
+/* Closes all connections. No job may be left. */
+void ssh_free(struct io *io);

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/process_tag.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hash.h"
+
+static unsigned long long process_tag_host(void)
+{
+	struct utsname here = { 0 };
+	uname(&here);
+	return hash_text(0, here.nodename) & 0xffffffff;
+}
+
+const char *process_tag_make(struct arena *arena)
+{
+	return arena_printf(arena, "%lld.%lld.%08llx", (long long)clock_wall_ms(),
+			    (long long)getpid(), process_tag_host());
+}
+
+/* Whether a process has exited, and its parent has not waited for it yet. */
+static bool process_tag_is_zombie(long long pid)
+{
+	char text[512];
+	snprintf(text, sizeof(text), "/proc/%lld/stat", pid);
+	const int fd = open(text, O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	const ssize_t len = read(fd, text, sizeof(text) - 1);
+	close(fd);
+	text[len < 0 ? 0 : len] = '\0';
+	const char *name_end = strrchr(text, ')');
+	return name_end != NULL && strncmp(name_end, ") Z", 3) == 0;
+}
+
+bool process_tag_is_dead(const char *tag)
+{
+	const char *dot = tag == NULL ? NULL : strchr(tag, '.');
+	if (dot == NULL)
+		return false;
+	char *end;
+	const long long pid = strtoll(dot + 1, &end, 10);
+	if (pid <= 0 || pid > INT_MAX || *end != '.' ||
+	    strtoull(end + 1, NULL, 16) != process_tag_host())
+		return false;
+	return (kill((pid_t)pid, 0) == -1 && errno == ESRCH) || process_tag_is_zombie(pid);
+}

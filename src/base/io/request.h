@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What to ask of the outside world, and what came of it. Pure data: a collector or a command makes
+ * a request, src/base/io carries it out, the parser judges by the outcome. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct bytes;
+struct io_gate;
+
+enum request_kind {
+	REQUEST_COMMAND = 0, /* a child; its standard output is the answer */
+	REQUEST_STREAM, /* a child that keeps running and prints frames */
+	REQUEST_HTTP, /* one GET */
+	REQUEST_SOCKET, /* connect, send the payload, read to the end */
+	REQUEST_FILE, /* read a file to its end */
+};
+
+/* What the request does to the cluster. ACT is refused where the process, or the cluster, is read-only. */
+enum request_effect {
+	EFFECT_READ = 0,
+	EFFECT_ACT,
+};
+
+/* All pointers are borrowed and must stay valid until the job is done or cancelled. */
+struct request {
+	enum request_kind kind;
+	enum request_effect effect;
+	unsigned cluster; /* ACT: the number of the one that it is for (io_add_cluster()) */
+
+	const char *const
+		*argv; /* COMMAND, STREAM: NULL-terminated; argv[0] is looked up on PATH */
+	const char *const *env; /* COMMAND, STREAM: NULL-terminated "NAME=VALUE" besides our own
+				  * LC_ALL=C.UTF-8 and TZ=UTC, or NULL */
+	int nice; /* COMMAND, STREAM: added to the child's nice value */
+	bool outlives; /* COMMAND: runs to its end though nobody waits for it any more, since half of what
+			* it does would do harm */
+
+	bool ends_with_output; /* COMMAND: who has answered and closes its output has ended well: its exit takes
+				* time that somebody waits for */
+
+	const char *host; /* COMMAND, STREAM, SOCKET: "[USER@]HOST" on which all this is, asked
+			   * over ssh; NULL: this one */
+
+	/* COMMAND, STREAM: the node to run on, instead of `host`. Only the gate knows its host. */
+	const char *node;
+	bool configured_only; /* never log in to the name of `node`, only to configured hosts */
+	/* Finds the host of `node`, or checks that `host` is in the cluster (base/io/gate.h). NULL: `host` is taken as it is. */
+	struct io_gate *gate;
+
+	const char *
+		mark; /* COMMAND, STREAM: a line behind which the answer begins: what comes before it is not
+			   * ours. NULL: all is */
+
+	const char *target; /* HTTP: the URL. FILE: a path, "-" is standard input.
+				  * SOCKET: "unix:PATH" or "tcp:HOST:PORT" ("tcp:[::1]:9999") */
+	const char *payload; /* SOCKET: what to send. COMMAND: its standard input, or NULL */
+	size_t payload_len;
+
+	const char *user; /* HTTP: Basic authentication, or NULL */
+	const char *password;
+	const char *ca_file; /* HTTP: trust this authority, or NULL for the system's */
+	const char *cert; /* HTTP: client certificate and key, or NULL */
+	const char *key;
+	bool tls_insecure; /* HTTP: the configuration switched verification off */
+
+	bool is_probe; /* HTTP: uses a new connection. SOCKET: ends when it is connected */
+	bool endless; /* HTTP: the answer goes on for as long as somebody listens */
+
+	int64_t timeout_ms; /* from start to end; of an endless answer from piece to piece; a STREAM has none */
+	size_t max_bytes; /* more than this ends the job as too large; STREAM: one frame */
+	struct bytes *answer; /* the answer is appended to it; or NULL */
+};
+
+/* A command that only reads, and leaves the first turn to the cluster and the screen. */
+static inline struct request request_in_background(const char *const *argv, int64_t timeout_ms,
+						   size_t max_bytes)
+{
+	return (struct request){ .kind = REQUEST_COMMAND,
+				 .effect = EFFECT_READ,
+				 .argv = argv,
+				 .nice = 10,
+				 .timeout_ms = timeout_ms,
+				 .max_bytes = max_bytes };
+}
+
+enum transport {
+	TRANSPORT_OK = 0, /* it ran to its end; look at the status */
+	TRANSPORT_FAILED, /* could not start, connect, open or read; see reason */
+	TRANSPORT_TIMEOUT, /* not done in timeout_ms */
+	TRANSPORT_TOO_LARGE, /* more than max_bytes; the reason names the limit */
+};
+
+#define OUTCOME_STDERR_SIZE 4096
+
+struct outcome {
+	enum transport transport;
+	int exit_status; /* a child's, or -1 */
+	int signal; /* that ended the child, or 0 */
+	int http_status; /* or 0 */
+	char content_type[64]; /* HTTP, lower case, without parameters */
+	int64_t took_ms;
+	size_t bytes; /* of the answer */
+	char reason[256]; /* why the transport failed, in words; "" otherwise */
+	bool refused; /* a socket: this user may not ask it; over ssh it may also be missing */
+	bool no_listener; /* a socket: the connection was refused */
+	bool unreached; /* a socket: the connection was neither accepted nor refused */
+	bool unproven; /* the gate refused the hosts that responded; nothing has run */
+	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
+};

@@ -1,0 +1,671 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/list.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/host.h"
+#include "base/io/io_job.h"
+#include "base/io/ssh_words.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/text.h"
+
+/* A server takes ten sessions on a connection unless it is told otherwise, and the master has one. */
+#define SESSIONS_MAX 8
+
+/* A server may take fewer (MaxSessions). What it refuses waits for others to end, or so long, where none runs. */
+#define REFUSED_WAIT_MS 200
+#define REFUSED_MAX     20
+
+/* ConnectTimeout does not bound what comes after the first words of the other side. */
+#define CONNECT_LIMIT_MS   20000
+#define FORWARD_LIMIT_MS   10000
+#define SAID_MAX_BYTES     4096
+#define SETTINGS_MAX_BYTES 65536
+#define EXIT_SSH_FAILED    255
+
+enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
+
+enum forward_state { FORWARD_ABSENT = 0, FORWARD_ASKED, FORWARD_THERE, FORWARD_PROBED };
+
+/* A socket of a host that is forwarded to a local UNIX socket. */
+struct forward {
+	struct forward *next;
+	struct link *link;
+	const char *remote; /* a path, or "ADDRESS:PORT" as the host resolves it */
+	const char *local;
+	const char *target; /* "unix:LOCAL" */
+	enum forward_state state;
+	unsigned connection; /* for which the requests were made */
+	struct request request;
+	struct request probe; /* whether the socket is there */
+	struct io_job *job; /* of either */
+};
+
+/* The connection with a host. */
+struct link {
+	struct link *next;
+	struct io *io;
+	struct arena *arena; /* its strings */
+	struct arena *words; /* of the connection: command lines */
+	unsigned connection; /* its number */
+	const char *host;
+	const char *control;
+	const char *own_control; /* where our own master has it */
+	char refusal[256]; /* why that was not let in */
+	const char *doing;
+	enum link_state state;
+	enum ssh_way way;
+	bool greets; /* its shell says something before each answer */
+	struct request settings; /* asks where the person's own master is */
+	struct io_job *asking;
+	struct bytes said; /* the answer */
+	struct request request;
+	struct io_job *master;
+	struct timer limit;
+	struct remote *first; /* jobs that wait, in their order */
+	struct remote *last;
+	size_t sessions; /* that run */
+	size_t streams; /* of them, which do not end by themselves */
+	size_t room; /* how many may run at once */
+	struct timer again;
+	struct forward *forwards;
+};
+
+/* A job for another host. */
+struct remote {
+	struct link *link;
+	struct io_job *job;
+	struct remote *prev;
+	struct remote *next;
+	bool waits;
+	bool session; /* it runs, and is counted */
+	bool stream;
+	unsigned refused; /* so often */
+	struct forward *forward; /* of a SOCKET */
+	const struct request *asked;
+	struct request carried;
+	struct arena *arena; /* the words of `carried` */
+};
+
+static void pump(struct link *link);
+
+static void unqueue(struct remote *remote)
+{
+	struct link *link = remote->link;
+	if (remote->prev != NULL)
+		remote->prev->next = remote->next;
+	else
+		link->first = remote->next;
+	if (remote->next != NULL)
+		remote->next->prev = remote->prev;
+	else
+		link->last = remote->prev;
+	remote->waits = false;
+}
+
+static void enqueue(struct remote *remote)
+{
+	struct link *link = remote->link;
+	remote->waits = true;
+	remote->prev = link->last;
+	remote->next = NULL;
+	if (link->last != NULL)
+		link->last->next = remote;
+	else
+		link->first = remote;
+	link->last = remote;
+}
+
+/* Fails those that wait: all, or those for a forward. They are called back in the next turn. */
+static void fail_waiting(struct link *link, const struct forward *forward, const char *reason,
+			 bool refused)
+{
+	struct remote *next;
+	for (struct remote *remote = link->first; remote != NULL; remote = next) {
+		next = remote->next;
+		if (forward != NULL && remote->forward != forward)
+			continue;
+		unqueue(remote);
+		remote->job->outcome.refused = refused;
+		io_job_fail_soon(remote->job, "ssh %s: %s", link->host, reason);
+	}
+}
+
+/* Why a child of ssh's ended. */
+static const char *explain(const struct outcome *outcome, char *out, size_t size)
+{
+	if (outcome->transport != TRANSPORT_OK)
+		return text_clean(outcome->reason, out, size);
+	if (ssh_reason(outcome->stderr_text, out, size)[0] != '\0')
+		return out;
+	if (outcome->signal != 0)
+		snprintf(out, size, "killed by signal %d", outcome->signal);
+	else
+		snprintf(out, size, "exited with status %d", outcome->exit_status);
+	return out;
+}
+
+static void link_down(struct link *link, const char *reason)
+{
+	log_info("ssh %s: %s", link->host, reason);
+	timer_stop(&link->limit);
+	timer_stop(&link->again);
+	link->state = LINK_DOWN;
+	link->master = NULL;
+	if (link->way == SSH_WAY_THEIRS) {
+		link->way = SSH_WAY_OWN;
+		link->control = link->own_control;
+	}
+	for (struct forward *forward = link->forwards; forward != NULL; forward = forward->next) {
+		io_job_cancel(forward->job);
+		forward->job = NULL;
+		forward->state = FORWARD_ABSENT;
+	}
+	fail_waiting(link, NULL, reason, false);
+}
+
+static void link_connect(struct link *link);
+
+/* A host that lets nobody in without a person may have a connection of that person's. */
+static void settings_done(void *user, const struct outcome *outcome)
+{
+	struct link *link = user;
+	link->asking = NULL;
+	bytes_append(&link->said, "", 1);
+	const char *path = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0
+				   ? ssh_control_path(link->said.data, link->words)
+				   : NULL;
+	bytes_reset(&link->said);
+	if (path == NULL) {
+		link_down(link, link->refusal);
+		return;
+	}
+	link->way = SSH_WAY_THEIRS;
+	link->control = path;
+	link_connect(link);
+}
+
+static void ask_settings(struct link *link)
+{
+	static const struct io_callbacks callbacks = { .done = settings_done };
+	struct error err;
+	link->settings = (struct request){
+		.kind = REQUEST_COMMAND,
+		.argv = ssh_settings_argv(link->host, link->words),
+		.timeout_ms = FORWARD_LIMIT_MS,
+		.max_bytes = SETTINGS_MAX_BYTES,
+		.answer = &link->said,
+	};
+	link->asking =
+		io_job_begin(link->io, &command_kind, &link->settings, &callbacks, link, &err);
+	if (link->asking == NULL)
+		die("cannot query the ssh configuration: %s", err.text);
+}
+
+/* Where the first way does not lead there, another one may. */
+static void master_done(void *user, const struct outcome *outcome)
+{
+	struct link *link = user;
+	char reason[sizeof(link->refusal)];
+	bool connecting = link->state == LINK_CONNECTING && !link->io->ending;
+	explain(outcome, reason, sizeof(reason));
+	link->master = NULL;
+	if (connecting && link->way == SSH_WAY_OWN &&
+	    strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
+		link->way = SSH_WAY_OLD;
+		link_connect(link);
+	} else if (connecting && link->way != SSH_WAY_THEIRS &&
+		   strstr(outcome->stderr_text, "Permission denied") != NULL) {
+		snprintf(link->refusal, sizeof(link->refusal), "%s", reason);
+		ask_settings(link);
+	} else if (link->way == SSH_WAY_THEIRS) {
+		/* What their master says is that there is none. */
+		link_down(link, connecting ? link->refusal : reason);
+	} else {
+		link_down(link, reason);
+	}
+}
+
+/* The empty frame: the connection stands, and the host does what it is told. */
+static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
+{
+	struct link *link = user;
+	if (link->state != LINK_CONNECTING)
+		return true;
+	log_info("ssh %s: connected", link->host);
+	link->greets = link->master->greeting.len > 0;
+	link->room = SESSIONS_MAX;
+	timer_stop(&link->limit);
+	link->state = LINK_UP;
+	pump(link);
+	return true;
+}
+
+static void connect_limit(void *user)
+{
+	struct link *link = user;
+	io_job_cancel(link->master);
+	io_job_cancel(link->asking);
+	link->asking = NULL;
+	link_down(link, "connection timed out after 20s");
+}
+
+static void link_connect(struct link *link)
+{
+	static const struct io_callbacks callbacks = { .frame = master_frame, .done = master_done };
+	struct error err;
+	/* A master that was killed has left its socket there, and the next one would hold no connection. */
+	unlink(link->own_control);
+	link->state = LINK_CONNECTING;
+	link->request = (struct request){
+		.kind = REQUEST_STREAM,
+		.argv = ssh_master_argv(link->way, link->host, link->control, link->words),
+		.mark = ssh_mark,
+		.max_bytes = SAID_MAX_BYTES,
+	};
+	link->master = io_job_begin(link->io, &stream_kind, &link->request, &callbacks, link, &err);
+	if (link->master == NULL)
+		die("cannot open a connection: %s", err.text);
+	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
+}
+
+static struct link *link_new(struct io *io, const char *host)
+{
+	struct link *link = xcalloc(1, sizeof(*link));
+	link->io = io;
+	link->arena = arena_new();
+	link->host = arena_strdup(link->arena, host);
+	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
+	link->control = arena_printf(link->arena, "%s/%zu", io->folder, ++io->folder_files);
+	link->own_control = link->control;
+	link->room = SESSIONS_MAX;
+	link->next = io->links;
+	io->links = link;
+	return link;
+}
+
+static struct link *link_find(struct io *io, const char *host)
+{
+	for (struct link *link = io->links; link != NULL; link = link->next) {
+		if (strcmp(link->host, host) == 0)
+			return link;
+	}
+	return NULL;
+}
+
+static void forward_done(void *user, const struct outcome *outcome)
+{
+	struct forward *forward = user;
+	char reason[sizeof(outcome->reason)];
+	forward->job = NULL;
+	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0) {
+		forward->state = FORWARD_THERE;
+		pump(forward->link);
+		return;
+	}
+	forward->state = FORWARD_ABSENT;
+	fail_waiting(forward->link, forward, explain(outcome, reason, sizeof(reason)), false);
+}
+
+/* The command lines of a connection are made once for it. */
+static void forward_prepare(struct forward *forward)
+{
+	const struct link *link = forward->link;
+	if (forward->connection == link->connection)
+		return;
+	forward->connection = link->connection;
+	forward->request = (struct request){
+		.kind = REQUEST_COMMAND,
+		.argv = ssh_forward_argv(link->host, link->control, forward->local, forward->remote,
+					 link->words),
+		.timeout_ms = FORWARD_LIMIT_MS,
+		.max_bytes = SAID_MAX_BYTES,
+	};
+	forward->probe = (struct request){
+		.kind = REQUEST_COMMAND,
+		.argv = ssh_probe_argv(forward->remote, link->words),
+		.host = link->host,
+		.timeout_ms = FORWARD_LIMIT_MS,
+		.max_bytes = SAID_MAX_BYTES,
+	};
+}
+
+static void forward_ask(struct forward *forward)
+{
+	static const struct io_callbacks callbacks = { .done = forward_done };
+	struct error err;
+	forward_prepare(forward);
+	forward->state = FORWARD_ASKED;
+	forward->job = io_job_begin(forward->link->io, &command_kind, &forward->request, &callbacks,
+				    forward, &err);
+	if (forward->job == NULL)
+		die("cannot set up ssh forwarding: %s", err.text);
+}
+
+/* The forward of a socket of the host; made where it is the first one's that asks. */
+static struct forward *forward_for(struct link *link, const char *target)
+{
+	const char *remote = strchr(target, ':') + 1;
+	struct forward *forward;
+	for (forward = link->forwards; forward != NULL; forward = forward->next) {
+		if (strcmp(forward->remote, remote) == 0)
+			return forward;
+	}
+	forward = arena_alloc(link->arena, sizeof(*forward));
+	forward->link = link;
+	forward->remote = arena_strdup(link->arena, remote);
+	forward->local =
+		arena_printf(link->arena, "%s/%zu", link->io->folder, ++link->io->folder_files);
+	forward->target = arena_printf(link->arena, "unix:%s", forward->local);
+	forward->next = link->forwards;
+	link->forwards = forward;
+	return forward;
+}
+
+/* Whether a job that waits can be carried out now. What never ends leaves room for the others. */
+static bool is_ready(const struct remote *remote)
+{
+	const struct link *link = remote->link;
+	if (remote->forward == NULL)
+		return link->sessions < link->room &&
+		       (!remote->stream || link->streams + 1 < link->room);
+	if (remote->forward->state == FORWARD_ABSENT)
+		forward_ask(remote->forward);
+	return remote->forward->state == FORWARD_THERE;
+}
+
+/* The job goes on as one of this host that asks through ssh. */
+static void carry_out(struct remote *remote)
+{
+	struct io_job *job = remote->job;
+	struct request *carried = &remote->carried;
+	*carried = *remote->asked;
+	carried->host = NULL;
+	if (remote->forward != NULL) {
+		carried->target = remote->forward->target;
+		job->kind = &socket_kind;
+	} else {
+		carried->mark = remote->link->greets ? ssh_mark : NULL;
+		carried->argv = ssh_client_argv(remote->link->host, remote->link->control, carried,
+						remote->arena);
+		carried->env = NULL;
+		carried->nice = 0;
+		job->kind = carried->kind == REQUEST_STREAM ? &stream_kind : &command_kind;
+		remote->session = true;
+		remote->link->sessions++;
+		remote->link->streams += remote->stream;
+	}
+	job->doing = NULL;
+	job->request = carried;
+	job->kind->start(job);
+}
+
+static void pump(struct link *link)
+{
+	struct remote *next;
+	if (link->state != LINK_UP)
+		return;
+	for (struct remote *remote = link->first; remote != NULL; remote = next) {
+		next = remote->next;
+		if (is_ready(remote)) {
+			unqueue(remote);
+			carry_out(remote);
+		}
+	}
+}
+
+static bool remote_check(const struct request *request, struct error *err)
+{
+	if (!host_check(request->host, strlen(request->host), err))
+		return false;
+	switch (request->kind) {
+	case REQUEST_COMMAND:
+	case REQUEST_STREAM: return command_check(request, err);
+	case REQUEST_SOCKET:
+		if (request->target != NULL && (text_has_prefix(request->target, "unix:/") ||
+						text_has_prefix(request->target, "tcp:")))
+			return socket_kind.check(request, err);
+		return error_set(err, "over ssh, a UNIX socket needs an absolute path");
+	default: return error_set(err, "only commands and sockets are supported over ssh");
+	}
+}
+
+static bool goes_on(struct io_job *job);
+static void leave(struct io_job *job);
+
+static const struct remote_end away = { .goes_on = goes_on, .leave = leave };
+
+static void remote_start(struct io_job *job)
+{
+	struct io *io = job->io;
+	if (io->folder == NULL) {
+		io_job_fail_soon(job, "no private directory for ssh connections");
+		return;
+	}
+	struct link *link = link_find(io, job->request->host);
+	if (link == NULL)
+		link = link_new(io, job->request->host);
+
+	struct remote *remote = xcalloc(1, sizeof(*remote));
+	remote->link = link;
+	remote->job = job;
+	remote->asked = job->request;
+	remote->arena = arena_new();
+	remote->stream = job->request->kind == REQUEST_STREAM;
+	if (job->request->kind == REQUEST_SOCKET)
+		remote->forward = forward_for(link, job->request->target);
+	job->remote = remote;
+	job->away = &away;
+	job->doing = link->doing;
+	enqueue(remote);
+	if (link->state == LINK_DOWN) {
+		arena_free(link->words);
+		link->words = arena_new();
+		link->connection++;
+		link_connect(link);
+	} else {
+		pump(link);
+	}
+}
+
+static void remote_stop(struct io_job *job UNUSED)
+{
+}
+
+/* What a job's end says of ssh, and not of what was asked. */
+static void judge_end(const struct remote *remote, struct outcome *outcome)
+{
+	const char *host = remote->link->host;
+	if (remote->session && outcome->transport == TRANSPORT_OK &&
+	    outcome->exit_status == EXIT_SSH_FAILED) {
+		char reason[sizeof(outcome->reason) / 2];
+		explain(outcome, reason, sizeof(reason));
+		outcome->transport = TRANSPORT_FAILED;
+		snprintf(outcome->reason, sizeof(outcome->reason), "ssh %.100s: %s", host, reason);
+	}
+}
+
+static void leave_session(struct remote *remote)
+{
+	if (!remote->session)
+		return;
+	remote->session = false;
+	remote->link->sessions--;
+	remote->link->streams -= remote->stream;
+}
+
+static void try_again(void *user)
+{
+	pump(user);
+}
+
+/* One that never ends has the only session: it gives way, and whoever wanted it goes on without. */
+static void end_stream(struct link *link)
+{
+	for (struct io_job *job = link->io->jobs; job != NULL; job = job->next) {
+		struct remote *remote = job->remote;
+		if (remote == NULL || remote->link != link || !remote->session || !remote->stream)
+			continue;
+		io_job_fail_soon(job,
+				 "ssh %s: the remote sshd allows too few sessions (MaxSessions)",
+				 link->host);
+		return;
+	}
+}
+
+/* The server takes no more sessions than those that run: the job waits until one of them has ended. */
+static void wait_for_room(struct remote *remote)
+{
+	struct link *link = remote->link;
+	link->room = link->sessions > 0 ? link->sessions : 1;
+	if (++remote->refused > REFUSED_MAX) {
+		io_job_fail_soon(remote->job,
+				 "ssh %s: the remote sshd allows only one session (MaxSessions)",
+				 link->host);
+		return;
+	}
+	enqueue(remote);
+	if (!remote->stream && link->sessions > 0 && link->streams == link->sessions)
+		end_stream(link);
+	if (link->sessions == 0)
+		timer_start(link->io, &link->again, REFUSED_WAIT_MS, try_again, link);
+}
+
+static void probe_done(void *user, const struct outcome *outcome)
+{
+	struct forward *forward = user;
+	char reason[sizeof(outcome->reason)];
+	forward->job = NULL;
+	forward->state = FORWARD_ABSENT;
+	if (forward->remote[0] != '/') {
+		snprintf(reason, sizeof(reason),
+			 "cannot connect to %.80s: no process is listening, or sshd forbids "
+			 "forwarding (AllowTcpForwarding)",
+			 forward->remote);
+		fail_waiting(forward->link, forward, reason, false);
+		return;
+	}
+	bool exists = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
+	if (exists)
+		snprintf(reason, sizeof(reason),
+			 "%.80s exists, but sshd cannot forward to it: forwarding may be disabled "
+			 "(AllowStreamLocalForwarding), or no process is listening",
+			 forward->remote);
+	else
+		snprintf(reason, sizeof(reason),
+			 "cannot connect to %.80s; check that the socket exists and that this user "
+			 "can open it",
+			 forward->remote);
+	fail_waiting(forward->link, forward, reason, !exists);
+}
+
+/* A connection is taken here before it is known whether anybody takes it there. Who waits for the forward is told what the
+ * host says of the socket. */
+static void probe(struct remote *remote)
+{
+	static const struct io_callbacks callbacks = { .done = probe_done };
+	struct forward *forward = remote->forward;
+	struct link *link = remote->link;
+	struct error err;
+	enqueue(remote);
+	if (forward->state == FORWARD_PROBED)
+		return;
+	forward->state = FORWARD_PROBED;
+	forward->job =
+		io_job_begin(link->io, &remote_kind, &forward->probe, &callbacks, forward, &err);
+	if (forward->job == NULL)
+		die("cannot check the socket: %s", err.text);
+}
+
+static bool is_refused(const struct outcome *outcome)
+{
+	return outcome->exit_status == EXIT_SSH_FAILED &&
+	       strstr(outcome->stderr_text, "Session open refused by peer") != NULL;
+}
+
+/* A server that takes no further session means "wait", and of a socket that answered nothing it is asked first whether it is
+ * there. */
+static bool goes_on(struct io_job *job)
+{
+	struct remote *remote = job->remote;
+	struct outcome *outcome = &job->outcome;
+	bool forwarded = remote->forward != NULL && !remote->waits &&
+			 (remote->forward->state == FORWARD_THERE ||
+			  remote->forward->state == FORWARD_PROBED);
+	bool over = outcome->transport == TRANSPORT_OK || outcome->transport == TRANSPORT_FAILED;
+	if (outcome->bytes > 0 || !over || remote->link->state != LINK_UP ||
+	    (!forwarded && !remote->session))
+		return false;
+	/* What the transport has to say is told when it stops. */
+	job->kind->stop(job);
+	job->kind = &remote_kind;
+	if (!forwarded && (outcome->transport != TRANSPORT_OK || !is_refused(outcome)))
+		return false;
+	leave_session(remote);
+	*outcome = (struct outcome){ .exit_status = -1 };
+	bytes_reset(&job->greeting);
+	job->begun = false;
+	job->request = remote->asked;
+	job->doing = remote->link->doing;
+	if (forwarded)
+		probe(remote);
+	else
+		wait_for_room(remote);
+	return true;
+}
+
+static void leave(struct io_job *job)
+{
+	struct remote *remote = job->remote;
+	struct link *link = remote->link;
+	judge_end(remote, &job->outcome);
+	if (remote->waits)
+		unqueue(remote);
+	leave_session(remote);
+	job->request = remote->asked;
+	job->remote = NULL;
+	job->away = NULL;
+	arena_free(remote->arena);
+	free(remote);
+	if (!job->io->ending)
+		pump(link);
+}
+
+unsigned ssh_connection(const struct io *io, const char *host)
+{
+	for (const struct link *link = io->links; link != NULL; link = link->next) {
+		if (strcmp(link->host, host) == 0)
+			return link->state == LINK_UP ? link->connection : 0;
+	}
+	return 0;
+}
+
+void ssh_free(struct io *io)
+{
+	struct link *next;
+	for (struct link *link = io->links; link != NULL; link = next) {
+		next = link->next;
+		timer_stop(&link->limit);
+		timer_stop(&link->again);
+		bytes_done(&link->said);
+		arena_free(link->words);
+		arena_free(link->arena);
+		free(link);
+	}
+	io->links = NULL;
+}
+
+const struct job_kind remote_kind = {
+	.name = "ssh",
+	.check = remote_check,
+	.start = remote_start,
+	.stop = remote_stop,
+};

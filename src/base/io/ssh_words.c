@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/ssh_words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/text.h"
+
+/* Time enough for two tries on a network that loses one. */
+#define CONNECT_TIMEOUT "ConnectTimeout=4"
+
+/* Where packages put holter-sudo under the name of sudo (base/program.h). SUSE has it below /usr/lib. */
+#define SUDO_FOLDERS "/usr/libexec/holter/path:/usr/lib/holter/path:"
+
+/* Begins each remote command. Who logs in without being root may have no sbin on the path, where the tools
+ * are. The colon stands outside of the quotes for csh, to which it would mean something. */
+#define REMOTE_ENVIRONMENT "env LC_ALL=C TZ=UTC PATH=" SUDO_FOLDERS "\"$PATH\":/usr/sbin:/sbin"
+
+#define SAFE \
+	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789" \
+	"@_+:,./-"
+
+/* A proxy command that fails is how a client is kept from connecting by itself. */
+#define THROUGH_MASTER(control) \
+	"ssh", "-F", "none", "-S", escape(control, "", arena), "-oControlMaster=no", \
+		"-oProxyCommand=false", "-oBatchMode=yes", "-oLogLevel=ERROR"
+
+/* The path as ssh reads it, to which "%" begins a token. */
+static const char *escape(const char *path, const char *special, struct arena *arena)
+{
+	char *out = arena_alloc(arena, strlen(path) * 2 + 1);
+	size_t len = 0;
+	for (; *path != '\0'; path++) {
+		if (*path == '%')
+			out[len++] = '%';
+		else if (strchr(special, *path) != NULL)
+			out[len++] = '\\';
+		out[len++] = *path;
+	}
+	return out;
+}
+
+const char ssh_mark[] = "holter-begins-here";
+
+#define MASTER_COMMAND "env LC_ALL=C TZ=UTC sh -c 'echo holter-begins-here; echo 0; exec cat'"
+
+/* What would keep the master from running a command, or from holding the connection. */
+#define PLAIN_SESSION "-oSessionType=default", "-oStdinNull=no", "-oForkAfterAuthentication=no"
+#define PLAIN_FIRST   4
+#define PLAIN_COUNT   3
+
+static const char *const *copy_words(const char *const *words, size_t count, struct arena *arena)
+{
+	const char **argv = arena_array(arena, count, sizeof(*argv));
+	memcpy(argv, words, count * sizeof(*words));
+	return argv;
+}
+
+/* As a client of an open master the connection needs nobody who could log in. */
+static const char *const *through_theirs(const char *host, const char *control, struct arena *arena)
+{
+	const char *const words[] = {
+		THROUGH_MASTER(control), "-T", "-a", "-x", "--", host, MASTER_COMMAND, NULL,
+	};
+	return copy_words(words, ARRAY_SIZE(words), arena);
+}
+
+const char *const *ssh_master_argv(enum ssh_way way, const char *host, const char *control,
+				   struct arena *arena)
+{
+	if (way == SSH_WAY_THEIRS)
+		return through_theirs(host, control, arena);
+	const char *const words[] = {
+		"ssh",
+		"-M",
+		"-S",
+		escape(control, "", arena),
+		PLAIN_SESSION,
+		"-T",
+		"-a",
+		"-x",
+		"-oBatchMode=yes",
+		"-o" CONNECT_TIMEOUT,
+		"-oServerAliveInterval=5",
+		"-oServerAliveCountMax=3",
+		"-oControlPersist=no",
+		"-oClearAllForwardings=yes",
+		"-oPermitLocalCommand=no",
+		"-oRemoteCommand=none",
+		"-oStreamLocalBindUnlink=yes",
+		"-oLogLevel=ERROR",
+		"--",
+		host,
+		MASTER_COMMAND,
+		NULL,
+	};
+	if (way == SSH_WAY_OWN)
+		return copy_words(words, ARRAY_SIZE(words), arena);
+	const char *old[ARRAY_SIZE(words)];
+	size_t count = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
+		if (i < PLAIN_FIRST || i >= PLAIN_FIRST + PLAIN_COUNT)
+			old[count++] = words[i];
+	}
+	return copy_words(old, count, arena);
+}
+
+const char *const *ssh_settings_argv(const char *host, struct arena *arena)
+{
+	const char *const words[] = { "ssh", "-G", "--", host, NULL };
+	return copy_words(words, ARRAY_SIZE(words), arena);
+}
+
+const char *ssh_control_path(const char *settings, struct arena *arena)
+{
+	static const char name[] = "controlpath ";
+	const char *at = settings;
+	while (at != NULL && !text_has_prefix(at, name)) {
+		at = strchr(at, '\n');
+		at = at == NULL ? NULL : at + 1;
+	}
+	if (at == NULL)
+		return NULL;
+	at += strlen(name);
+	const char *path = arena_strndup(arena, at, strcspn(at, "\r\n"));
+	return path[0] == '\0' || strcmp(path, "none") == 0 ? NULL : path;
+}
+
+const char *const *ssh_probe_argv(const char *path, struct arena *arena)
+{
+	const char *const words[] = {
+		"sh", "-c", "test -S \"$1\" && test -r \"$1\" && test -w \"$1\"", "sh", path, NULL,
+	};
+	return copy_words(words, ARRAY_SIZE(words), arena);
+}
+
+const char *const *ssh_client_argv(const char *host, const char *control,
+				   const struct request *request, struct arena *arena)
+{
+	const char *const words[] = {
+		THROUGH_MASTER(control),          "-T", "-a", "-x", "--", host,
+		ssh_command_line(request, arena), NULL,
+	};
+	const char **argv = arena_array(arena, ARRAY_SIZE(words), sizeof(*argv));
+	memcpy(argv, words, sizeof(words));
+	return argv;
+}
+
+const char *const *ssh_forward_argv(const char *host, const char *control, const char *local,
+				    const char *remote, struct arena *arena)
+{
+	const char *const words[] = {
+		THROUGH_MASTER(control),
+		"-oStreamLocalBindUnlink=yes",
+		"-O",
+		"forward",
+		"-L",
+		arena_printf(arena, "%s:%s", escape(local, ":\\", arena),
+			     remote[0] == '/' ? escape(remote, ":\\", arena) : remote),
+		"--",
+		host,
+		NULL,
+	};
+	const char **argv = arena_array(arena, ARRAY_SIZE(words), sizeof(*argv));
+	memcpy(argv, words, sizeof(words));
+	return argv;
+}
+
+/* Appends a blank and a word. Quote and backslash stand outside of the quotes: fish gives the backslash a
+ * meaning within them, too. */
+static void add_word(struct bytes *line, const char *word)
+{
+	bytes_append_string(line, " ");
+	if (word[0] != '\0' && word[strspn(word, SAFE)] == '\0') {
+		bytes_append_string(line, word);
+		return;
+	}
+	bytes_append_string(line, "'");
+	for (; *word != '\0'; word++) {
+		if (*word == '\'' || *word == '\\')
+			bytes_printf(line, "'\\%c'", *word);
+		else
+			bytes_append(line, word, 1);
+	}
+	bytes_append_string(line, "'");
+}
+
+static void add_variable(struct bytes *line, const char *variable)
+{
+	size_t name = strcspn(variable, "=");
+	bytes_printf(line, " %.*s=", (int)name, variable);
+	if (variable[name] == '=') {
+		struct bytes value = { 0 };
+		add_word(&value, variable + name + 1);
+		bytes_append(line, value.data + 1, value.len - 1);
+		bytes_done(&value);
+	}
+}
+
+const char *ssh_command_line(const struct request *request, struct arena *arena)
+{
+	struct bytes line = { 0 };
+	if (request->mark != NULL)
+		bytes_printf(&line, "echo %s; ", request->mark);
+	bytes_append_string(&line, REMOTE_ENVIRONMENT);
+	for (size_t i = 0; request->env != NULL && request->env[i] != NULL; i++)
+		add_variable(&line, request->env[i]);
+	if (request->kind == REQUEST_COMMAND && request->effect == EFFECT_READ)
+		bytes_printf(&line, " timeout -k 1 %lld",
+			     (long long)(request->timeout_ms + 999) / 1000);
+	if (request->nice > 0)
+		bytes_printf(&line, " nice -n %d", request->nice);
+	for (size_t i = 0; request->argv[i] != NULL; i++)
+		add_word(&line, request->argv[i]);
+	return arena_take(arena, &line);
+}
+
+/* The last line of `said` before `*end`, without its blanks; moves `*end` to its beginning. */
+static size_t last_line(const char *said, size_t *end, size_t *begin)
+{
+	while (*end > 0 && strchr(" \t\r\n", said[*end - 1]) != NULL)
+		--*end;
+	size_t to = *end;
+	while (*end > 0 && said[*end - 1] != '\n')
+		--*end;
+	*begin = *end + strspn(said + *end, " \t");
+	return to - *begin;
+}
+
+const char *ssh_reason(const char *said, char *out, size_t size)
+{
+	char text[OUTCOME_STDERR_SIZE];
+	size_t end = strlen(said);
+	size_t at;
+	size_t before;
+	size_t len = last_line(said, &end, &at);
+	size_t before_len = last_line(said, &end, &before);
+	bool two = before_len > 0 && said[before] != '@';
+	snprintf(text, sizeof(text), "%.*s%s%.*s", two ? (int)before_len : 0, said + before,
+		 two ? "; " : "", (int)len, said + at);
+	return text_clean(text, out, size);
+}

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The state of an I/O engine, for src/base/io only. Each part belongs to the file with its name. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include <qb/qbloop.h>
+
+#include "base/vec.h"
+
+struct child;
+struct http;
+struct io_job;
+struct link;
+struct work;
+
+/* Most bytes of one read: a parser needs about a millisecond for them. */
+#define IO_CHUNK 65536
+
+/* A descriptor that is waited for (base/io/wait.h). */
+struct watch {
+	int fd; /* -1 while nothing is watched */
+	void (*ready)(void *user, int fd, uint32_t events);
+	void *user;
+};
+
+struct io {
+	qb_loop_t *loop;
+	int epoll_fd;
+	qb_loop_signal_handle sigchld;
+	bool read_only;
+	bool *clusters; /* whether each is read-only; the first has the number 1 */
+	unsigned cluster_count;
+	size_t refused;
+	struct vec timers; /* struct timer *, as base/io/timer.c sorts them */
+	uint64_t timers_started;
+	qb_loop_timer_handle timer_handle; /* 0: none of the loop's timers runs */
+	int64_t timer_due_us; /* of the loop's timer */
+	struct io_job *jobs;
+	size_t job_count;
+	struct child *children; /* of jobs, and those that are being ended */
+	struct http *http; /* NULL until the first HTTP request */
+	const char *folder; /* private, for ssh's sockets; NULL: none was given */
+	size_t folder_files; /* names that were given out in it */
+	TAILQ_HEAD(works, work) works; /* under way, the next first (base/io/work.h) */
+	struct watch
+		work_watch; /* of a descriptor that is always ready; unused while there is no work */
+	struct link *links; /* connections with other hosts */
+	bool ending;
+	char chunk[IO_CHUNK]; /* of the last read; no two reads run at once */
+};

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/xml/mend.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/num.h"
+
+#define LAST(a, b, c, d) \
+	((uint32_t)(a) << 24 | (uint32_t)(b) << 16 | (uint32_t)(c) << 8 | (uint32_t)(d))
+
+static bool xml_mend_is_control(char c)
+{
+	return (unsigned char)c < ' ' && c != '\t' && c != '\n' && c != '\r';
+}
+
+static bool xml_mend_is_blank(char c)
+{
+	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
+}
+
+/* Updates the place by one character. */
+static void xml_mend_step(struct xml_mend *mend, char c)
+{
+	mend->last = mend->last << 8 | (unsigned char)c;
+	if (!xml_mend_is_blank(c))
+		mend->before = c;
+	switch (mend->place) {
+	case XML_MEND_TEXT:
+		if (c == '<')
+			mend->place = XML_MEND_TAG;
+		break;
+	case XML_MEND_TAG:
+		if (c == '>') {
+			mend->place = XML_MEND_TEXT;
+		} else if (c == '"' || c == '\'') {
+			mend->place = XML_MEND_VALUE;
+			mend->quote = c;
+			mend->has_tag = false;
+		} else if (mend->last == LAST('<', '!', '-', '-')) {
+			mend->place = XML_MEND_COMMENT;
+		}
+		break;
+	case XML_MEND_VALUE:
+		if (c == mend->quote)
+			mend->place = XML_MEND_TAG;
+		break;
+	case XML_MEND_COMMENT:
+		if ((mend->last & 0xffffff) == LAST(0, '-', '-', '>'))
+			mend->place = XML_MEND_TEXT;
+		break;
+	}
+}
+
+enum reference { REFERENCE_NONE, REFERENCE_WHOLE, REFERENCE_CUT };
+
+/* Whether a numeric reference is a character that XML allows. */
+static bool xml_mend_is_allowed(const char *digits, size_t len, unsigned base)
+{
+	uint32_t code = 0;
+	for (size_t i = 0; i < len; i++) {
+		unsigned digit = (unsigned)num_hex(digits[i]);
+		if (digit >= base || code > 0x10ffff)
+			return false;
+		code = code * base + digit;
+	}
+	return len > 0 && code <= 0x10ffff && code != 0xfffe && code != 0xffff &&
+	       (code < 0xd800 || code > 0xdfff) && (code >= ' ' || xml_mend_is_blank((char)code));
+}
+
+static bool xml_mend_is_name(const char *s, size_t len)
+{
+	for (size_t i = 0; i < len; i++) {
+		bool is_letter = (s[i] >= 'a' && s[i] <= 'z') || (s[i] >= 'A' && s[i] <= 'Z');
+		if (!is_letter && (i == 0 || s[i] < '0' || s[i] > '9'))
+			return false;
+	}
+	return len > 0;
+}
+
+/* The kind of reference that begins with this "&". A name that XML does not know counts as one: the parser refuses it. */
+static enum reference xml_mend_reference(const char *s, size_t len)
+{
+	size_t most = MIN(len, XML_MEND_HELD);
+	const char *end = memchr(s, ';', most);
+	const char *other = memchr(s, '"', most);
+	if (end == NULL)
+		return len < XML_MEND_HELD && other == NULL ? REFERENCE_CUT : REFERENCE_NONE;
+	const char *name = s + 1;
+	size_t len_of_name = (size_t)(end - name);
+	bool is_good = xml_mend_is_name(name, len_of_name);
+	if (len_of_name > 2 && name[0] == '#' && name[1] == 'x')
+		is_good = xml_mend_is_allowed(name + 2, len_of_name - 2, 16);
+	else if (len_of_name > 1 && name[0] == '#')
+		is_good = xml_mend_is_allowed(name + 1, len_of_name - 1, 10);
+	return is_good ? REFERENCE_WHOLE : REFERENCE_NONE;
+}
+
+/* The replacement of a character in a value, or NULL. */
+static const char *xml_mend_replacement(struct xml_mend *mend, const char *s, size_t len)
+{
+	if (*s == '<') {
+		mend->has_tag = mend->has_tag || mend->before != '>';
+		return mend->has_tag ? "&lt;" : NULL;
+	}
+	if (*s == '&' && xml_mend_reference(s, len) == REFERENCE_NONE)
+		return "&amp;";
+	return xml_mend_is_control(*s) ? " " : NULL;
+}
+
+static size_t xml_mend_text(struct xml_mend *mend, const char *data, size_t len, size_t most,
+			    struct bytes *out)
+{
+	size_t end = out->len + most;
+	size_t i = 0;
+	for (; i < len && out->len < end; i++) {
+		bool in_value = mend->place == XML_MEND_VALUE;
+		if (in_value && data[i] == '&' &&
+		    xml_mend_reference(data + i, len - i) == REFERENCE_CUT) {
+			mend->held = len - i;
+			memcpy(mend->hold, data + i, mend->held);
+			return len;
+		}
+		const char *other = in_value ? xml_mend_replacement(mend, data + i, len - i) : NULL;
+		if (other != NULL) {
+			bytes_append_string(out, other);
+			mend->count++;
+		} else {
+			bytes_append(out, data + i, 1);
+		}
+		xml_mend_step(mend, data[i]);
+	}
+	return i;
+}
+
+size_t xml_mend_piece(struct xml_mend *mend, const char *data, size_t len, size_t most,
+		      struct bytes *out)
+{
+	if (mend->held == 0)
+		return xml_mend_text(mend, data, len, most, out);
+	struct bytes joined = { 0 };
+	size_t held = mend->held;
+	mend->held = 0;
+	bytes_append(&joined, mend->hold, held);
+	bytes_append(&joined, data, len);
+	size_t done = xml_mend_text(mend, joined.data, joined.len, most, out);
+	bytes_done(&joined);
+	return done < held ? 0 : done - held;
+}
+
+/* Whether a "<" may be in a value or a comment. In a CIB, a tag follows a tag: other text before "<" shows that. */
+static bool xml_mend_may_have_stray_tag(const struct xml_mend *mend, const char *data, size_t len)
+{
+	const char *end = data + len;
+	for (const char *s = data; (s = memchr(s, '<', (size_t)(end - s))) != NULL; s++) {
+		const char *at = s;
+		while (at > data && xml_mend_is_blank(at[-1]))
+			at--;
+		char before = at == data ? mend->before : at[-1];
+		if ((before != '>' && before != '\0') || s + 1 == end || s[1] == '!')
+			return true;
+	}
+	return false;
+}
+
+static bool xml_mend_has_broken_reference(const char *data, size_t len)
+{
+	const char *end = data + len;
+	for (const char *s = data; (s = memchr(s, '&', (size_t)(end - s))) != NULL; s++) {
+		if (xml_mend_reference(s, (size_t)(end - s)) != REFERENCE_WHOLE)
+			return true;
+	}
+	return false;
+}
+
+/* Checks eight characters at a time. */
+static bool xml_mend_has_control(const char *data, size_t len)
+{
+	size_t i = 0;
+	for (; i + 8 <= len; i += 8) {
+		uint64_t all;
+		memcpy(&all, data + i, sizeof(all));
+		if (((all - UINT64_C(0x2020202020202020)) & ~all & UINT64_C(0x8080808080808080)) ==
+		    0)
+			continue;
+		for (size_t k = 0; k < 8; k++) {
+			if (xml_mend_is_control(data[i + k]))
+				return true;
+		}
+	}
+	for (; i < len; i++) {
+		if (xml_mend_is_control(data[i]))
+			return true;
+	}
+	return false;
+}
+
+bool xml_mend_is_clean(struct xml_mend *mend, const char *data, size_t len)
+{
+	bool is_known = mend->held == 0 && mend->place != XML_MEND_COMMENT &&
+			(mend->place != XML_MEND_VALUE || !mend->has_tag);
+	if (!is_known || xml_mend_may_have_stray_tag(mend, data, len) ||
+	    xml_mend_has_broken_reference(data, len) || xml_mend_has_control(data, len))
+		return false;
+	/* The last tag determines the place at the end. */
+	const char *last = memrchr(data, '<', len);
+	if (last != NULL)
+		mend->place = XML_MEND_TEXT;
+	for (const char *s = last == NULL ? data : last; s < data + len; s++)
+		xml_mend_step(mend, *s);
+	return true;
+}

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* `holter demo`: a cluster to look at without a cluster. Three files in a private folder (a CIB, a HAProxy's
+ * statistics, what corosync's tools print) are read by the ordinary collectors; Pacemaker's scheduler works
+ * on the CIB, and a story of failures and recoveries, the same for the same seed, happens to it. Everything
+ * heals within a few events.
+ *
+ * The caller owns time: it calls demo_tick() about once a second and demo_event() when the next event of the
+ * story is due. All calls return at once; the scheduler runs on the loop of `io`. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "cli/demo/options.h"
+#include "cli/demo/story.h"
+
+struct demo;
+struct io;
+struct pacemaker;
+
+/* The --pacemaker, --corosync and --haproxy of the demo. */
+struct demo_sources {
+	const char *pacemaker; /* "cib:PATH" */
+	const char *corosync; /* "file:PATH" */
+	const char *haproxy; /* "vip=file:PATH" */
+	const char *inputs; /* the folder with its scheduler inputs */
+	const struct fenced *fenced; /* what the CIB does not hold (collectors/source.h) */
+};
+
+/* Makes the folder and its files, so that all sources can be read at once; the CIB is then still one in
+ * which nothing runs. `options` is copied; `io` is borrowed and outlives the demo. NULL with `err` where
+ * Pacemaker's command line tools are not installed or no folder can be made. */
+struct demo *demo_new(struct io *io, const struct demo_options *options, struct error *err);
+
+/* Lets the scheduler start everything (about a tenth of a second). `done` is called once from the loop:
+ * `err` is NULL where the cluster is up, else it says why not. Collectors that begin to read in `done`
+ * never see the stopped cluster. */
+bool demo_start(struct demo *demo, demo_done_fn done, void *user, struct error *err);
+
+/* Ends what runs and removes the files. NULL is fine. */
+void demo_free(struct demo *demo);
+
+/* Valid until demo_free(). */
+struct demo_sources demo_sources(const struct demo *demo);
+
+/* Time has passed: moves sessions and counters, carries the present event on, and writes the files of
+ * HAProxy and corosync again. `now_ms`: wall clock; one that steps back is taken as no time. */
+void demo_tick(struct demo *demo, int64_t now_ms);
+
+/* The next event of the story begins. One that is not over yet ends first, quickly. */
+void demo_event(struct demo *demo, int64_t now_ms);
+
+/* Whether a step of a plan is one that it carries out, else false with `err`. */
+struct step;
+bool demo_can(const struct step *step, struct error *err);
+
+/* Carries a step of a plan out: on the CIB by the very tool and the scheduler, on the HAProxy as it would. `done` is called
+ * once, later; the step is borrowed until then. False with `err` where that cannot be, as while another is. */
+bool demo_carry(struct demo *demo, const struct step *step, demo_done_fn done, void *user,
+		struct error *err);
+
+/* True while an event is being carried out or steps of it are still due. */
+bool demo_is_busy(const struct demo *demo);
+
+/* For who says himself what happens when, as days do that pass in a moment (cli/demo_past.c). An incident of this kind begins with the next tick.
+ * False where it can happen to nobody. */
+bool demo_incident(struct demo *demo, enum story_kind kind);
+/* The last one ends. */
+void demo_incident_end(struct demo *demo);
+/* Whether the scheduler is at work: its end comes from the loop, and `changed` tells of it. */
+bool demo_is_acting(const struct demo *demo);
+/* How much HAProxy has to do (balancer_set_usual()). */
+void demo_set_load(struct demo *demo, int load);
+/* What Pacemaker says, from the end of demo_start() on; valid until the loop runs again. */
+const struct pacemaker *demo_status(const struct demo *demo);
+
+/* Ends an incident of this kind with the next tick, as if the user had repaired it. `node` may be NULL. */
+void demo_repair(struct demo *demo, enum story_kind kind, const char *node);

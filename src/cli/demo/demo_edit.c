@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/demo/demo_state.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "base/xml/edit.h"
+#include "cli/demo/demo_pairs.h"
+
+/* What crm_simulate writes into the operations that it invents, and what a controller writes. */
+#define ORIGIN_SIMULATED "crm_simulate"
+#define ORIGIN_REAL      "controld_update_resource_history"
+
+#define FEATURE_SET "#feature-set"
+
+/* Transient attributes that the agents of the databases set while they run, and what they set them to. */
+static const struct {
+	const char *name, *value;
+	bool names_node; /* behind the value */
+} told[] = {
+	{ "master-galera", "100", false },
+	{ "master-redis", "1", false },
+	{ "rmq-node-attr-rabbitmq", "rabbit@", true },
+};
+
+/* How resources fail, by the beginning of their id; what is not here is found not running (7). */
+static const struct {
+	const char *prefix;
+	int rc;
+	const char *reason;
+} failures[] = {
+	{ "galera", 1, "local node is started, but not in primary mode. Unknown state." },
+	{ "redis", 7, "redis-server does not answer" },
+	{ "stonith-", 1, "Fence agent did not complete in time" },
+};
+
+int demo_failure_rc(const char *resource)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		if (text_has_prefix(resource, failures[i].prefix))
+			return failures[i].rc;
+	}
+	return 7;
+}
+
+static const char *failure_reason(const char *resource)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		if (text_has_prefix(resource, failures[i].prefix))
+			return failures[i].reason;
+	}
+	return "";
+}
+
+static struct xml_element *configuration_of(const struct xml_edit *cib, const char *section)
+{
+	struct xml_element *configuration = xml_edit_need(xml_edit_root(cib), "configuration");
+	return xml_edit_need(configuration, section);
+}
+
+static struct xml_element *node_state_of(const struct demo *demo, const struct xml_edit *cib,
+					 size_t node)
+{
+	return xml_edit_child_with(xml_edit_need(xml_edit_root(cib), "status"), "node_state",
+				   "uname", demo->nodes[node].name);
+}
+
+/* The CIB's own note of its last change; a tool of this name made it now. */
+static void note_change(const struct demo *demo, struct xml_edit *cib, const char *client)
+{
+	struct xml_element *root = xml_edit_root(cib);
+	char text[CLOCK_RFC3339_SIZE];
+	int64_t epoch = 0;
+	num_i64(xml_edit_get(root, "epoch"), 0, INT32_MAX, &epoch);
+	snprintf(text, sizeof(text), "%" PRId64, epoch + 1);
+	xml_edit_set(root, "epoch", text);
+	xml_edit_set(root, "cib-last-written", clock_ctime(demo->now_ms, text, sizeof(text)));
+	xml_edit_set(root, "update-client", client);
+	xml_edit_set(root, "update-user", "root");
+	for (size_t node = DEMO_NODES; node-- > 0;) {
+		if (demo->nodes[node].member)
+			xml_edit_set(root, "update-origin", demo->nodes[node].name);
+	}
+}
+
+void demo_edit_ready(const struct demo *demo, struct xml_edit *cib, size_t node, bool ready)
+{
+	struct xml_element *state = node_state_of(demo, cib, node);
+	if (state == NULL)
+		return;
+	for (size_t i = 0; i < ARRAY_SIZE(told); i++) {
+		char value[STORY_NAME_SIZE];
+		snprintf(value, sizeof(value), "%s%s", told[i].value,
+			 told[i].names_node ? demo->nodes[node].name : "");
+		demo_pairs_set(demo_pairs_transient(state), told[i].name, ready ? value : NULL);
+	}
+}
+
+void demo_edit_begin(const struct demo *demo, struct xml_edit *cib)
+{
+	char text[CLOCK_RFC3339_SIZE];
+	for (size_t node = 0; node < DEMO_NODES; node++)
+		demo_edit_ready(demo, cib, node, true);
+	xml_edit_set(xml_edit_root(cib), "cib-last-written",
+		     clock_ctime(demo->acted_ms, text, sizeof(text)));
+}
+
+void demo_edit_standby(const struct demo *demo, struct xml_edit *cib, size_t node, bool standby)
+{
+	struct xml_element *element = xml_edit_child_with(configuration_of(cib, "nodes"), "node",
+							  "uname", demo->nodes[node].name);
+	if (element == NULL)
+		return;
+	demo_pairs_set(xml_edit_need(element, "instance_attributes"), "standby",
+		       standby ? "on" : NULL);
+	note_change(demo, cib, "crm_attribute");
+}
+
+void demo_edit_ban(const struct demo *demo, struct xml_edit *cib, size_t node, const char *resource,
+		   bool ban)
+{
+	struct xml_element *constraints = configuration_of(cib, "constraints");
+	char id[2 * STORY_NAME_SIZE];
+	snprintf(id, sizeof(id), "cli-ban-%s-on-%s", resource, demo->nodes[node].name);
+	struct xml_element *constraint = xml_edit_child_with(constraints, "rsc_location", "id", id);
+	if (!ban && constraint != NULL) {
+		xml_edit_remove(constraint);
+	} else if (ban && constraint == NULL) {
+		constraint = xml_edit_add(constraints, "rsc_location");
+		xml_edit_set(constraint, "id", id);
+		xml_edit_set(constraint, "rsc", resource);
+		xml_edit_set(constraint, "role", "Started");
+		xml_edit_set(constraint, "node", demo->nodes[node].name);
+		xml_edit_set(constraint, "score", "-INFINITY");
+	}
+	note_change(demo, cib, "crm_resource");
+}
+
+/* Whether an attribute is this resource's fail count or last failure: "PREFIXRESOURCE#monitor_10000". */
+static bool is_of(const char *name, const char *prefix, const char *resource)
+{
+	size_t len = strlen(resource);
+	if (name == NULL || !text_has_prefix(name, prefix) ||
+	    !text_has_prefix(name + strlen(prefix), resource))
+		return false;
+	char after = name[strlen(prefix) + len];
+	return after == '\0' || after == '#';
+}
+
+void demo_edit_clean_up(const struct demo *demo, struct xml_edit *cib, size_t node,
+			const char *resource)
+{
+	struct xml_element *state = node_state_of(demo, cib, node);
+	if (state == NULL)
+		return;
+	struct xml_element *pair = xml_edit_child(demo_pairs_transient(state), "nvpair");
+	while (pair != NULL) {
+		struct xml_element *next = xml_edit_next(pair, "nvpair");
+		const char *name = xml_edit_get(pair, "name");
+		if (is_of(name, "fail-count-", resource) || is_of(name, "last-failure-", resource))
+			xml_edit_remove(pair);
+		pair = next;
+	}
+	char id[STORY_NAME_SIZE + 20];
+	snprintf(id, sizeof(id), "%s_last_failure_0", resource);
+	struct xml_element *operation = xml_edit_by_id(state, "lrm_rsc_op", id);
+	if (operation != NULL)
+		xml_edit_remove(operation);
+}
+
+static void set_number(struct xml_element *element, const char *attribute, int64_t number)
+{
+	char text[32];
+	snprintf(text, sizeof(text), "%" PRId64, number);
+	xml_edit_set(element, attribute, text);
+}
+
+/* The scheduler's simulation gives each operation the real time, no duration and its own words for a
+ * failure. Ours get the demo's time, so that the same seed and clock give the same bytes. */
+static void adapt_operation(struct demo *demo, const struct xml_element *state,
+			    struct xml_element *operation, const char *resource)
+{
+	const char *origin = xml_edit_get(operation, "crm-debug-origin");
+	if (origin == NULL || strcmp(origin, ORIGIN_SIMULATED) != 0)
+		return;
+	const char *name = xml_edit_get(operation, "operation");
+	xml_edit_set(operation, "crm-debug-origin", ORIGIN_REAL);
+	set_number(operation, "last-rc-change", demo->acted_ms / 1000);
+	set_number(operation, "exec-time",
+		   days_before_duration(&demo->random, name == NULL ? "" : name));
+	const char *reason = xml_edit_get(operation, "exit-reason");
+	if (reason == NULL || reason[0] == '\0')
+		return;
+	xml_edit_set(operation, "exit-reason", failure_reason(resource));
+	/* A failure is dated in the node's attributes too. */
+	const struct xml_element *set = xml_edit_child(
+		xml_edit_child(state, "transient_attributes"), "instance_attributes");
+	for (struct xml_element *pair = xml_edit_child(set, "nvpair"); pair != NULL;
+	     pair = xml_edit_next(pair, "nvpair")) {
+		if (is_of(xml_edit_get(pair, "name"), "last-failure-", resource))
+			set_number(pair, "value", demo->acted_ms / 1000);
+	}
+}
+
+/* The feature set that the tools here write, which each member announces as its own. */
+static const char *feature_set_of(const struct xml_edit *cib)
+{
+	const struct xml_element *operation = xml_edit_walk(xml_edit_root(cib), NULL, "lrm_rsc_op");
+	return operation == NULL ? NULL : xml_edit_get(operation, "crm_feature_set");
+}
+
+/* A lost coordinator is followed by the first member that is left. */
+static void elect(const struct demo *demo, struct xml_edit *cib)
+{
+	struct xml_element *root = xml_edit_root(cib);
+	const char *dc = xml_edit_get(root, "dc-uuid");
+	for (size_t pass = 0; pass < 2; pass++) {
+		for (size_t node = 0; node < DEMO_NODES; node++) {
+			const struct xml_element *state = node_state_of(demo, cib, node);
+			const char *id = state == NULL ? NULL : xml_edit_get(state, "id");
+			if (id == NULL || !demo->nodes[node].member)
+				continue;
+			if (pass == 0 && dc != NULL && strcmp(id, dc) == 0)
+				return;
+			if (pass == 1) {
+				xml_edit_set(root, "dc-uuid", id);
+				return;
+			}
+		}
+	}
+}
+
+void demo_edit_adapt(void *user, struct xml_edit *cib)
+{
+	struct demo *demo = user;
+	const char *feature_set = feature_set_of(cib);
+	for (size_t node = 0; node < DEMO_NODES; node++) {
+		struct xml_element *state = node_state_of(demo, cib, node);
+		if (state == NULL)
+			continue;
+		struct xml_element *resource = NULL;
+		while ((resource = xml_edit_walk(state, resource, "lrm_resource")) != NULL) {
+			const char *id = xml_edit_get(resource, "id");
+			for (struct xml_element *operation = xml_edit_child(resource, "lrm_rsc_op");
+			     operation != NULL; operation = xml_edit_next(operation, "lrm_rsc_op"))
+				adapt_operation(demo, state, operation, id == NULL ? "" : id);
+		}
+		if (feature_set != NULL && demo->nodes[node].member)
+			demo_pairs_set(demo_pairs_transient(state), FEATURE_SET, feature_set);
+	}
+	elect(demo, cib);
+}

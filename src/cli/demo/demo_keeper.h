@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Records a demo, as `holter record` records a cluster. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+#include "history/recording/writer.h"
+
+struct demo;
+struct demo_keeper;
+
+/* Continues the recording in this folder, or begins one. NULL with `err` if it cannot be written. The demo is
+ * borrowed, and must have started. */
+struct demo_keeper *demo_keeper_open(const struct demo *demo, const char *folder,
+				     struct record_time now, struct error *err);
+void demo_keeper_close(struct demo_keeper *keeper, struct record_time now); /* NULL is fine */
+
+/* Records the demo's current state; call it only between two steps of the demo. `is_new`: Pacemaker's status has
+ * changed since the last call. False with `err` if the demo's files cannot be read. */
+bool demo_keeper_record(struct demo_keeper *keeper, bool is_new, struct record_time now,
+			struct error *err);
+
+/* Records that the demo was being watched: call it at least once a minute. */
+void demo_keeper_tick(struct demo_keeper *keeper, struct record_time now);

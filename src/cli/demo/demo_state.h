@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The state of the demo, which demo.c owns, and what the files beside it do with that. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "actions/sandbox/sandbox.h"
+#include "base/io/request.h"
+#include "cli/demo/balancer.h"
+#include "cli/demo/membership.h"
+#include "cli/demo/options.h"
+#include "cli/demo/story.h"
+#include "collectors/collector.h"
+
+struct folder;
+
+#define DEMO_NODES        BALANCER_NODES
+#define DEMO_SERVICES_MAX 32
+
+struct arena;
+struct carry;
+struct demo;
+struct step;
+struct io_job;
+struct section;
+struct xml_edit;
+
+/* What a step of an event does. */
+enum demo_act {
+	ACT_SETTLE = 0, /* the scheduler reacts */
+	ACT_FAIL, /* the operation of the event fails */
+	ACT_CLEAN_UP, /* the failure is taken out of the history */
+	ACT_LOSE_NODE,
+	ACT_RAISE_NODE,
+	ACT_READY_NODE, /* its agents set their promotion scores */
+	ACT_STANDBY,
+	ACT_UNSTANDBY,
+	ACT_BAN,
+	ACT_CLEAR,
+	ACT_SERVER_FAIL,
+	ACT_SERVER_MEND,
+	ACT_READ_ONLY,
+	ACT_WRITABLE,
+	ACT_LINK_CUT,
+	ACT_LINK_MEND,
+};
+
+struct demo_step {
+	int after_s; /* the step before */
+	enum demo_act act;
+	enum severity severity;
+	const char *subject; /* of the words; NULL where the step is done without any */
+	const char *text; /* {node}, {resource}, {service} stand for those of the event */
+};
+
+struct demo_script {
+	const struct demo_step *steps;
+	size_t count;
+};
+
+/* `err` NULL: demo->status is new. */
+typedef void (*demo_read_fn)(struct demo *demo, const struct error *err);
+
+/* A reading of the sandbox's status by the ordinary collector. */
+struct demo_reading {
+	demo_read_fn done;
+	struct arena *arena; /* of the source */
+	struct arena *asked; /* of the last request; NULL: none yet */
+	struct source source;
+	struct request request;
+	struct io_job *job; /* NULL: none */
+	void *parser; /* NULL: none */
+	bool refused; /* the parser wants no more */
+	struct error error; /* why */
+};
+
+struct demo {
+	struct io *io;
+	struct demo_options options;
+	struct sandbox *sandbox;
+	struct balancer *balancer;
+	struct story story;
+	struct random random; /* of durations, apart from the story */
+	struct membership_node nodes[DEMO_NODES];
+	bool standby[DEMO_NODES];
+	bool server_failed[DEMO_SERVICES_MAX][DEMO_NODES];
+	bool read_only; /* galera, on all nodes: clustercheck returns 503 */
+	int64_t service_since_ms[DEMO_SERVICES_MAX]
+				[DEMO_NODES]; /* its container was started then */
+	uint64_t ring_seq;
+	char *pacemaker_spec, *corosync_spec, *haproxy_spec;
+
+	int64_t now_ms; /* as the caller said last */
+	int64_t ticked_ms; /* up to here the balancer has run */
+	int64_t acted_ms; /* the time that new operations of the CIB get */
+
+	struct demo_reading reading;
+	struct section *status; /* what crm_mon said last; NULL at first */
+
+	/* The event under way. */
+	struct demo_script script;
+	size_t step; /* the next one, script.count: none */
+	struct story_event event;
+	int64_t due_ms; /* when the next step may begin */
+	bool working; /* a step is under way */
+	bool waiting; /* another event is due: what is under way ends without delays */
+
+	/* A person's step: from demo_carry() until its end has been told. */
+	const struct step *order; /* NULL: none */
+	struct carry *carry; /* it is under way on the CIB */
+	demo_done_fn ordered;
+	void *ordered_user;
+	bool order_begun;
+	bool fences; /* it fences a node: the event under way is its, up to the end of the script */
+	bool order_over; /* its end is to be told with the next tick */
+	struct error order_error; /* "" where it is done */
+
+	demo_done_fn done; /* of demo_start(), until the cluster is up */
+	void *done_user;
+	bool broken; /* it could not be mended: nothing happens any more */
+	bool mending; /* it was set up anew and has not settled yet */
+	bool write_failed; /* which was said */
+};
+
+/* demo_read.c: what is running, where the ordinary collector tells: it is what the screen shows. `done` is called after each reading. */
+void demo_read_init(struct demo *demo, demo_read_fn done);
+void demo_read_done(struct demo *demo);
+
+/* Begins a reading. False with `err`: it could not begin, and is not told of. */
+bool demo_read(struct demo *demo, struct error *err);
+
+/* Makes the servers agree with members, resources and what the story does to them. */
+void demo_place_faults(struct demo *demo);
+
+/* What the story may choose from; the arrays are in `arena`. */
+struct story_world demo_world(const struct demo *demo, struct arena *arena);
+
+/* demo_edit.c: changes the CIB as agents, daemons and operators would. `node` is the index of a controller. */
+void demo_edit_begin(const struct demo *demo, struct xml_edit *cib);
+void demo_edit_adapt(void *user, struct xml_edit *cib);
+void demo_edit_ready(const struct demo *demo, struct xml_edit *cib, size_t node, bool ready);
+void demo_edit_standby(const struct demo *demo, struct xml_edit *cib, size_t node, bool standby);
+void demo_edit_ban(const struct demo *demo, struct xml_edit *cib, size_t node, const char *resource,
+		   bool ban);
+void demo_edit_clean_up(const struct demo *demo, struct xml_edit *cib, size_t node,
+			const char *resource);
+
+/* demo_read.c: writes the answers of the controllers about their services, into files with this prefix. */
+#define DEMO_SERVICES "services-"
+bool demo_services_write(const struct demo *demo, struct error *err);
+
+/* Restarts the service of which a person's step is, and so ends its failure. False where it is none of the demo's. */
+bool demo_service_order(struct demo *demo, const struct step *step);
+
+/* The exit status of the agent of this resource where it fails in the demo. */
+int demo_failure_rc(const char *resource);
+
+/* demo_script.c: the steps of an event, and those that start the cluster. */
+struct demo_script demo_script_of(const struct story_event *event);
+struct demo_script demo_script_start(void);
+
+/* Carries out what a step does to the CIB, the members and the servers, but for the scheduler's part. True
+ * where the sandbox works on it now and calls `ended` with the demo, false where it is done (`err` empty) or failed. */
+bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn ended,
+	      struct error *err);
+
+/* Tells the caller what the step did. */
+void demo_say_step(const struct demo *demo, const struct demo_step *step);
+
+/* Writes the demo cluster's history: a scheduler input, as Pacemaker saves them, from which previews learn how long
+ * operations take. */
+
+/* Writes one start, stop, promotion and demotion of each resource of `cib`. */
+bool days_before_write(const struct folder *folder, const struct xml_edit *cib,
+		       struct random random, int64_t at_ms, struct error *err);
+
+/* How long an operation of this name takes in the demo, in milliseconds. */
+int64_t days_before_duration(struct random *random, const char *operation);

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/help/options.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+
+#define NAME_COLUMNS 28
+#define TEXT_COLUMNS 50
+
+static void options_print_wrapped(const char *text)
+{
+	int column = 0;
+	while (*text != '\0') {
+		int len = (int)strcspn(text, " ");
+		if (column > 0 && column + 1 + len > TEXT_COLUMNS) {
+			printf("\n  %*s", NAME_COLUMNS, "");
+			column = 0;
+		}
+		column += printf("%s%.*s", column > 0 ? " " : "", len, text);
+		text += len + (text[len] == ' ');
+	}
+}
+
+void help_print_option(enum option_id id)
+{
+	const struct option_row *row = option_row(id);
+	char left[64];
+	if (row->argument == NULL)
+		snprintf(left, sizeof(left), "--%s", row->name);
+	else if (row->type == OPTION_TEXT && row->argument[0] == '[')
+		snprintf(left, sizeof(left), "--%s[=%s", row->name, row->argument + 1);
+	else
+		snprintf(left, sizeof(left), "--%s=%s", row->name, row->argument);
+	if (text_width(left) >= NAME_COLUMNS)
+		printf("  %s\n  %*s", left, NAME_COLUMNS, "");
+	else
+		printf("  %s%*s", left, NAME_COLUMNS - text_width(left), "");
+
+	options_print_wrapped(row->help);
+	if (row->fallback != NULL && row->type != OPTION_SWITCH)
+		printf(" [%s]", row->fallback);
+	putchar('\n');
+}
+
+enum help_group help_group_of(enum option_id id)
+{
+	const struct option_row *row = option_row(id);
+	if (row->commands == FOR_ALL || id == OPT_TIMEOUT || id == OPT_ASCII)
+		return HELP_GENERAL;
+	if (row->type == OPTION_SOURCE || row->commands == FOR_FOLLOWING || id == OPT_CLUSTER ||
+	    id == OPT_FILTER || id == OPT_GROUP_BY)
+		return HELP_CLUSTER;
+	return HELP_OWN;
+}
+
+void help_print_options(unsigned command, enum help_group group)
+{
+	static const char *const headings[] = {
+		[HELP_OWN] = "Options",
+		[HELP_CLUSTER] = "Cluster options",
+		[HELP_GENERAL] = "General options",
+	};
+	bool is_first = true;
+	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
+		if ((option_row(id)->commands & command) == 0 || help_group_of(id) != group)
+			continue;
+		if (is_first)
+			printf("\n%s:\n", headings[group]);
+		is_first = false;
+		help_print_option(id);
+	}
+}

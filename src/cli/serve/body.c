@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/serve/body.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <zlib.h>
+
+#include "base/hash.h"
+#include "base/mem.h"
+
+/* Smaller bodies fit into one packet, and are not compressed. */
+#define PACKED_LEAST 1400
+
+struct body *body_new(const char *type, const char *policy, const char *data, size_t len)
+{
+	struct body *page = xcalloc(1, sizeof(*page) + len + 1);
+	page->references = 1;
+	page->type = type;
+	snprintf(page->policy, sizeof(page->policy), "%s", policy);
+	page->len = len;
+	memcpy(page->data, data, len);
+	body_tag(page, data, len);
+	return page;
+}
+
+void body_tag(struct body *page, const char *data, size_t len)
+{
+	snprintf(page->tag, sizeof(page->tag), "\"%08x-%zx\"", hash_bytes(data, len), len);
+}
+
+/* Level 1: metrics repeat so much that higher levels save little. */
+static size_t body_pack(struct body *page, unsigned char *out, size_t room)
+{
+	enum { GZIP = 16, MEMORY = 8 };
+	z_stream stream = { 0 };
+	if (page->len > UINT_MAX || deflateInit2(&stream, 1, Z_DEFLATED, MAX_WBITS + GZIP, MEMORY,
+						 Z_DEFAULT_STRATEGY) != Z_OK)
+		return 0;
+	stream.next_in = (unsigned char *)page->data;
+	stream.avail_in = (unsigned)page->len;
+	stream.next_out = out;
+	stream.avail_out = (unsigned)room;
+	bool whole = deflate(&stream, Z_FINISH) == Z_STREAM_END;
+	deflateEnd(&stream);
+	return whole ? room - stream.avail_out : 0;
+}
+
+struct body *body_packed(struct body *page)
+{
+	if (page->packed != NULL || page->len < PACKED_LEAST)
+		return page->packed != NULL ? page->packed : page;
+	size_t room = page->len / 2;
+	unsigned char *data = xcalloc(room, 1);
+	size_t len = body_pack(page, data, room);
+	if (len > 0) {
+		page->packed = body_new(page->type, page->policy, (const char *)data, len);
+		page->packed->is_packed = true;
+		snprintf(page->packed->tag, sizeof(page->packed->tag), "%.*s-z\"",
+			 (int)strlen(page->tag) - 1, page->tag);
+	}
+	free(data);
+	return len > 0 ? page->packed : page;
+}
+
+struct body *body_keep(struct body *page)
+{
+	page->references++;
+	return page;
+}
+
+void body_drop(struct body *page)
+{
+	if (page == NULL || --page->references > 0)
+		return;
+	body_drop(page->packed);
+	free(page);
+}
+
+struct body *body_of_data(void *data)
+{
+	return (struct body *)((char *)data - offsetof(struct body, data));
+}

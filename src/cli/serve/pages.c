@@ -1,0 +1,477 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/serve/pages.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/labels.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "cli/serve/body.h"
+#include "cli/serve/events_json.h"
+#include "cli/serve/live.h"
+#include "cli/serve/live_script.h"
+#include "config/cluster.h"
+#include "report/html_report.h"
+#include "report/report.h"
+
+/* Selects the clusters that have some labels, as for "/?site=berlin". Pure. */
+
+static bool pages_is_label_known(const struct world *world, const char *name)
+{
+	for (size_t i = 0; i < world->count; i++) {
+		const struct labels *labels = world->clusters[i].labels;
+		if (labels != NULL && labels_value(labels, name) != NULL)
+			return true;
+	}
+	return false;
+}
+
+static bool pages_is_label_among(const struct label *items, size_t count, const struct label *label)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(items[i].name, label->name) == 0 &&
+		    strcmp(items[i].value, label->value) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Returns the arguments of a URL that are labels of a cluster, in the arena. */
+static struct labels pages_labels(const struct world *world, const struct labels *asked,
+				  struct arena *arena)
+{
+	struct label *items = arena_array(arena, asked->count, sizeof(*items));
+	size_t count = 0;
+	struct labels known;
+	struct error err;
+	for (size_t i = 0; i < asked->count; i++) {
+		if (pages_is_label_known(world, asked->items[i].name) &&
+		    !pages_is_label_among(items, count, &asked->items[i]))
+			items[count++] = asked->items[i];
+	}
+	/* Two values of one label are an error, which is ignored: no cluster has both. */
+	labels_make(items, count, arena, &known, &err);
+	return known;
+}
+
+static bool pages_has_labels(const struct labels *labels, const struct labels *wanted)
+{
+	for (size_t i = 0; i < wanted->count; i++) {
+		const struct label *label = &wanted->items[i];
+		if (labels == NULL || !same_text(labels_value(labels, label->name), label->value))
+			return false;
+	}
+	return true;
+}
+
+/* Returns the part of the world that has all these labels, in the arena. `count` is 0 if no cluster has them. */
+static struct world *pages_select(const struct world *world, const struct labels *labels,
+				  struct arena *arena)
+{
+	struct world *part = arena_copy(arena, world, 1, sizeof(*world));
+	struct world_cluster *clusters = arena_array(arena, world->count, sizeof(*clusters));
+	size_t *order = arena_array(arena, world->count, sizeof(*order));
+	part->count = 0;
+	part->current = 0;
+	/* Sorts the clusters by gravity, so that the index is the rank. */
+	for (size_t i = 0; i < world->count; i++) {
+		const size_t at = world->worst_first == NULL ? i : world->worst_first[i];
+		if (!pages_has_labels(world->clusters[at].labels, labels))
+			continue;
+		clusters[part->count] = world->clusters[at];
+		clusters[part->count].world = part;
+		order[part->count] = part->count;
+		part->count++;
+	}
+	part->clusters = clusters;
+	part->worst_first = order;
+	return part;
+}
+
+/* Pause between two writings of a page, in ms, and as a multiple of the time that the last one took: it limits the cost,
+ * however many clients ask and however often the data changes. */
+#define APART_MS 100
+#define COST     10
+
+/* A page counts as being read for this long after a request. A browser without scripts reloads it after ten seconds. */
+#define READ_MS 15000
+
+/* Number of selections of clusters that are kept. All together they cost no more than one other page. */
+#define SELECTIONS 8
+
+#define TEXT "text/plain; charset=utf-8"
+
+/* Policy for content that is no page for a browser. */
+#define NOTHING "default-src 'none'; frame-ancestors 'none'"
+
+/* Of rows with the same path, the first that fits the request is used. */
+struct kind {
+	const char *path;
+	const char *accept; /* only for clients that accept this type; NULL: for all */
+	const char *format; /* a report format … */
+	bool (*write)(const struct world *world, FILE *out,
+		      struct error *err); /* … or a function … */
+	/* … or a function for one cluster, whose name ends the path */
+	bool (*write_one)(const struct world *world, size_t index, FILE *out, struct error *err);
+	const char *type;
+	int64_t keep_ms; /* how long the ages in it stay right */
+	bool live; /* has the script that updates it */
+};
+
+static const struct kind kinds[] = {
+	{
+		.path = "/",
+		.write = html_first_page,
+		.type = "text/html; charset=utf-8",
+		.keep_ms = 10000,
+		.live = true,
+	},
+	{
+		.path = "/" HTML_CLUSTER_PATH,
+		.write_one = html_cluster_page,
+		.type = "text/html; charset=utf-8",
+		.keep_ms = 10000,
+		.live = true,
+	},
+	{
+		.path = "/metrics",
+		.accept = "application/openmetrics-text",
+		.format = "openmetrics",
+		.type = "application/openmetrics-text; version=1.0.0; charset=utf-8",
+		.keep_ms = 1000,
+	},
+	{
+		.path = "/metrics",
+		.format = "prometheus",
+		.type = "text/plain; version=0.0.4; charset=utf-8",
+		.keep_ms = 1000,
+	},
+	{
+		.path = "/snapshot.json",
+		.format = "json",
+		.type = "application/json",
+		.keep_ms = 1000,
+	},
+	{
+		.path = "/events.json",
+		.write = events_json_write,
+		.type = "application/json",
+		.keep_ms = 60000,
+	},
+};
+
+/* The last written version of a page. */
+struct written {
+	struct body *page; /* NULL: never */
+	uint64_t change; /* number of the last change in it */
+	int64_t at_ms;
+	int64_t took_ms;
+	int64_t asked_ms; /* a cluster's page: last request; 0: never */
+};
+
+struct pages {
+	struct pages_options options;
+	bool open;
+	uint64_t change; /* number of the last change */
+	struct written written[ARRAY_SIZE(kinds)];
+	struct selection {
+		char *labels; /* "site:berlin"; NULL: unused */
+		struct written written;
+	} selections[SELECTIONS]; /* of the first page */
+	struct written *of_clusters; /* of the kind that has a page for each cluster */
+	size_t cluster_count;
+	unsigned listing; /* of the world that they belong to */
+	struct incident_pages *incidents;
+	struct body *script;
+	struct body *note; /* the last answer that is not in the table */
+};
+
+struct pages *pages_new(const struct pages_options *options)
+{
+	struct pages *pages = xcalloc(1, sizeof(*pages));
+	pages->options = *options;
+	pages->incidents = incident_pages_new(options->io);
+	pages->script = body_new("text/javascript; charset=utf-8", NOTHING, live_script,
+				 strlen(live_script));
+	return pages;
+}
+
+static void pages_drop_clusters(struct pages *pages)
+{
+	for (size_t i = 0; pages->of_clusters != NULL && i < pages->cluster_count; i++)
+		body_drop(pages->of_clusters[i].page);
+	free(pages->of_clusters);
+	pages->of_clusters = NULL;
+	pages->cluster_count = 0;
+}
+
+void pages_free(struct pages *pages)
+{
+	if (pages == NULL)
+		return;
+	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++)
+		body_drop(pages->written[i].page);
+	for (size_t i = 0; i < SELECTIONS; i++) {
+		body_drop(pages->selections[i].written.page);
+		free(pages->selections[i].labels);
+	}
+	pages_drop_clusters(pages);
+	incident_pages_free(pages->incidents);
+	body_drop(pages->script);
+	body_drop(pages->note);
+	free(pages);
+}
+
+void pages_open(struct pages *pages)
+{
+	pages->open = true;
+}
+
+void pages_changed(struct pages *pages)
+{
+	pages->change++;
+}
+
+static struct body *pages_make_note(struct pages *pages, unsigned *status, unsigned as,
+				    const char *words)
+{
+	*status = as;
+	body_drop(pages->note);
+	pages->note = body_new(TEXT, NOTHING, words, strlen(words));
+	return pages->note;
+}
+
+static struct body *pages_make_live_page(const struct kind *kind, const char *data, size_t len)
+{
+	char nonce[33];
+	char policy[BODY_POLICY_SIZE];
+	struct bytes whole = { 0 };
+	uint64_t random[2];
+	if (getrandom(random, sizeof(random), GRND_NONBLOCK) != sizeof(random))
+		return NULL;
+	snprintf(nonce, sizeof(nonce), "%016" PRIx64 "%016" PRIx64, random[0], random[1]);
+	live_page(data, len, nonce, &whole);
+	live_policy(nonce, policy, sizeof(policy));
+	struct body *page = body_new(kind->type, policy, whole.data, whole.len);
+	/* The tag is without the nonce, which always differs: the page is the same. */
+	body_tag(page, data, len);
+	bytes_done(&whole);
+	return page;
+}
+
+/* The content of a page: all clusters, or a part of them. */
+struct subject_of_page {
+	const struct world *selected; /* NULL: all clusters */
+	const char *labels; /* of the selected clusters */
+	size_t cluster; /* index, for a kind that has a page for each cluster */
+};
+
+static struct body *pages_write_page(const struct pages *pages, const struct kind *kind,
+				     const struct subject_of_page *of)
+{
+	struct error err = { "out of memory" };
+	struct body *page = NULL;
+	char *data = NULL;
+	size_t len;
+	FILE *out = open_memstream(&data, &len);
+	if (out == NULL)
+		return NULL;
+	const struct world world = pages->options.look(pages->options.user);
+	bool ok;
+	if (of->selected != NULL)
+		ok = html_selected_page(of->selected, of->labels, out, &err);
+	else if (kind->write_one != NULL)
+		ok = kind->write_one(&world, of->cluster, out, &err);
+	else if (kind->write != NULL)
+		ok = kind->write(&world, out, &err);
+	else
+		ok = report_format_find(kind->format)->write(&world, out, &err);
+	if (fclose(out) == 0 && ok)
+		page = kind->live ? pages_make_live_page(kind, data, len)
+				  : body_new(kind->type, NOTHING, data, len);
+	else
+		log_error("cannot generate %s: %s", kind->path, err.text);
+	free(data);
+	return page;
+}
+
+/* Whether it is too early to write the page again. `alike`: number of pages that share the cost of one. */
+static bool pages_is_recent(const struct written *written, size_t alike, int64_t now_ms)
+{
+	int64_t age_ms = now_ms - written->at_ms;
+	return written->page != NULL &&
+	       (age_ms < APART_MS || age_ms < written->took_ms * COST * (int64_t)alike);
+}
+
+static struct body *pages_renew(struct pages *pages, const struct kind *kind,
+				struct written *written, size_t alike,
+				const struct subject_of_page *of)
+{
+	int64_t now_ms = clock_mono_ms();
+	written->asked_ms = now_ms;
+	if (pages_is_recent(written, alike, now_ms) ||
+	    (written->page != NULL && written->change == pages->change &&
+	     now_ms - written->at_ms < kind->keep_ms))
+		return written->page;
+	/* Freed before the next one is written, since a page may be large. */
+	body_drop(written->page);
+	written->page = pages_write_page(pages, kind, of);
+	if (written->page == NULL)
+		return NULL;
+	written->change = pages->change;
+	written->at_ms = now_ms;
+	written->took_ms = clock_mono_ms() - now_ms;
+	return written->page;
+}
+
+/* `cluster`: index, for a kind that has a page for each cluster. */
+static struct body *pages_get(struct pages *pages, size_t index, size_t cluster)
+{
+	const struct kind *kind = &kinds[index];
+	const struct subject_of_page of = { .cluster = cluster };
+	if (kind->write_one != NULL)
+		return pages_renew(pages, kind, &pages->of_clusters[cluster], pages->cluster_count,
+				   &of);
+	return pages_renew(pages, kind, &pages->written[index], 1, &of);
+}
+
+/* Returns the entry of a selection: its own, or the oldest. NULL: all were written just now. */
+static struct selection *pages_find_selection(struct pages *pages, const char *labels)
+{
+	struct selection *oldest = &pages->selections[0];
+	for (size_t i = 0; i < SELECTIONS; i++) {
+		struct selection *selection = &pages->selections[i];
+		if (same_text(selection->labels, labels))
+			return selection;
+		if (selection->written.at_ms < oldest->written.at_ms)
+			oldest = selection;
+	}
+	if (pages_is_recent(&oldest->written, SELECTIONS, clock_mono_ms()))
+		return NULL;
+	body_drop(oldest->written.page);
+	free(oldest->labels);
+	*oldest = (struct selection){ .labels = xstrdup(labels) };
+	return oldest;
+}
+
+/* Returns the first page with only those clusters that have these labels. */
+static struct body *pages_selected_page(struct pages *pages, const struct world *world,
+					const struct labels *labels, struct arena *arena,
+					unsigned *status)
+{
+	const struct subject_of_page of = {
+		.selected = pages_select(world, labels, arena),
+		.labels = labels->text,
+	};
+	if (of.selected->count == 0)
+		return pages_make_note(pages, status, 404, "no cluster has these labels\n");
+	struct selection *selection = pages_find_selection(pages, labels->text);
+	if (selection == NULL)
+		return pages_make_note(
+			pages, status, 503,
+			"too many different label filters are in use; try again later\n");
+	return pages_renew(pages, &kinds[0], &selection->written, SELECTIONS, &of);
+}
+
+static struct body *pages_first_page(struct pages *pages, const struct labels *asked,
+				     unsigned *status)
+{
+	struct arena *arena = arena_new();
+	const struct world world = pages->options.look(pages->options.user);
+	const struct labels labels = pages_labels(&world, asked, arena);
+	struct body *page = labels.count == 0
+				    ? pages_get(pages, 0, 0)
+				    : pages_selected_page(pages, &world, &labels, arena, status);
+	arena_free(arena);
+	return page;
+}
+
+/* Finds a cluster by its name, and makes room for the pages of all clusters. */
+static bool pages_find_cluster(struct pages *pages, const char *name, size_t *index)
+{
+	const struct world world = pages->options.look(pages->options.user);
+	if (pages->of_clusters == NULL || pages->listing != world.listing) {
+		pages_drop_clusters(pages);
+		pages->of_clusters = xcalloc(world.count, sizeof(*pages->of_clusters));
+		pages->cluster_count = world.count;
+		pages->listing = world.listing;
+	}
+	const struct world_cluster *wc = FIND_BY(world.clusters, world.count, name, name);
+	if (wc == NULL && world.count == 1 && cluster_settings_is_unnamed(name))
+		wc = world.clusters;
+	*index = wc == NULL ? world.count : (size_t)(wc - world.clusters);
+	return wc != NULL;
+}
+
+bool pages_is_read(const struct pages *pages, size_t cluster)
+{
+	const int64_t asked_ms =
+		cluster < pages->cluster_count ? pages->of_clusters[cluster].asked_ms : 0;
+	return asked_ms != 0 && clock_mono_ms() - asked_ms < READ_MS;
+}
+
+/* Returns the page of an incident, which has the path of its cluster's page. */
+static struct body *pages_find_incident(struct pages *pages, const struct kind *kind,
+					size_t cluster, const char *time, unsigned *status)
+{
+	const struct world world = pages->options.look(pages->options.user);
+	const char *recording = kind->write_one != NULL || world.count == 1
+					? pages->options.recording(pages->options.user, cluster)
+					: NULL;
+	int64_t at_ms;
+	if (recording == NULL || !clock_parse(time, NULL, &at_ms))
+		return pages_make_note(pages, status, 404, "no recording covers this incident\n");
+	return incident_pages_find(pages->incidents, recording, at_ms, status);
+}
+
+static bool pages_fits_query(struct pages *pages, const struct kind *kind,
+			     const struct server_query *query, size_t *cluster)
+{
+	if (!(kind->format == NULL || report_format_find(kind->format) != NULL) ||
+	    (kind->accept != NULL && strstr(query->accept, kind->accept) == NULL))
+		return false;
+	if (kind->write_one == NULL)
+		return strcmp(kind->path, query->path) == 0;
+	return text_has_prefix(query->path, kind->path) &&
+	       pages_find_cluster(pages, query->path + strlen(kind->path), cluster);
+}
+
+struct body *pages_find(void *user, const struct server_query *query, unsigned *status)
+{
+	struct pages *pages = user;
+	bool health = strcmp(query->path, "/healthz") == 0;
+	size_t cluster = 0;
+	size_t i = 0;
+	if (strcmp(query->path, LIVE_SCRIPT_PATH) == 0)
+		return pages->script;
+	while (i < ARRAY_SIZE(kinds) && !pages_fits_query(pages, &kinds[i], query, &cluster))
+		i++;
+	if (i == ARRAY_SIZE(kinds) && !health)
+		return pages_make_note(pages, status, 404,
+				       "page not found; available pages: /, /cluster/NAME, "
+				       "/metrics, /snapshot.json, /events.json and /healthz\n");
+	if (!pages->open)
+		return pages_make_note(pages, status, 503,
+				       "waiting for the first poll of the cluster\n");
+	if (!health && kinds[i].live && query->incident[0] != '\0')
+		return pages_find_incident(pages, &kinds[i], cluster, query->incident, status);
+	const bool first = i == 0 && query->labels != NULL && query->labels->count > 0;
+	struct body *page = health  ? pages_make_note(pages, status, 200, "ok\n")
+			    : first ? pages_first_page(pages, query->labels, status)
+				    : pages_get(pages, i, cluster);
+	return page != NULL ? page
+			    : pages_make_note(pages, status, 500, "cannot generate the page\n");
+}

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/serve/service.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "base/clock_watch.h"
+#include "base/files/private_folder.h"
+#include "base/io/main_loop.h"
+#include "base/map.h"
+#include "base/mem.h"
+#include "cli/serve/messenger.h"
+#include "cli/serve/pages.h"
+#include "cli/serve/streams.h"
+#include "config/settings.h"
+#include "engine/fleet.h"
+#include "model/world.h"
+
+#define TICK_MS      1000
+#define DISCOVERY_MS 60000
+
+/* Limits of the pause between two checks for messages. */
+#define LOOK_LEAST_MS 20
+#define LOOK_MOST_MS  1000
+
+struct service {
+	struct main_loop loop;
+	struct fleet *fleet;
+	struct pages *pages;
+	struct streams *streams; /* NULL: a simulation has no recording */
+	struct server *server;
+	struct clock_watch clock;
+	char clock_words[CLOCK_WATCH_SIZE];
+	bool settled; /* each source has answered or failed once */
+	struct messenger_options messages; /* `argv` is NULL without on-problem */
+	struct messenger **messengers; /* one for each cluster */
+	size_t messenger_count;
+	int64_t look_ms; /* pause between two checks for messages */
+};
+
+static void service_changed(void *user)
+{
+	struct service *service = user;
+	pages_changed(service->pages);
+	if (service->settled || !fleet_is_settled(service->fleet))
+		return;
+	service->settled = true;
+	pages_open(service->pages);
+}
+
+/* Call it before ages are shown or judged. */
+static void service_check_clock(struct service *service)
+{
+	if (clock_watch(&service->clock, clock_wall_ms(), clock_mono_ms()) != 0)
+		fleet_clock_set(service->fleet);
+}
+
+static struct world service_world(void *user)
+{
+	struct service *service = user;
+	service_check_clock(service);
+	struct world world = fleet_world(service->fleet);
+	world.clock_trouble = clock_watch_words(&service->clock, service->clock_words);
+	return world;
+}
+
+static const char *service_recording(void *user, size_t cluster)
+{
+	const struct service *service = user;
+	return engine_recording(fleet_engine(service->fleet, cluster));
+}
+
+static void service_discovery_due(void *data)
+{
+	struct service *service = data;
+	qb_loop_timer_handle timer;
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)DISCOVERY_MS * 1000000, service,
+			  service_discovery_due, &timer);
+	fleet_discover(service->fleet);
+	fleet_read_acks(service->fleet);
+}
+
+static void service_messages_due(void *data)
+{
+	struct service *service = data;
+	qb_loop_timer_handle timer;
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)service->look_ms * 1000000,
+			  service, service_messages_due, &timer);
+	if (!service->settled)
+		return;
+	const struct world world = service_world(service);
+	for (size_t i = 0; i < world.count; i++)
+		messenger_run(service->messengers[i], &world.clusters[i], world.now_ms);
+}
+
+static void service_drop_messengers(struct service *service)
+{
+	for (size_t i = 0; i < service->messenger_count; i++)
+		messenger_free(service->messengers[i]);
+	free(service->messengers);
+}
+
+/* Makes a messenger for each cluster, and keeps those that exist. */
+static void service_make_messengers(struct service *service)
+{
+	const size_t count = fleet_count(service->fleet);
+	struct messenger **messengers = xcalloc(count, sizeof(struct messenger *));
+	struct map before = { 0 };
+	for (size_t i = 0; i < service->messenger_count; i++)
+		map_add(&before, messenger_cluster(service->messengers[i]), i);
+	for (size_t i = 0; i < count; i++) {
+		const char *name = fleet_name(service->fleet, i);
+		const size_t at = map_get(&before, name);
+		if (at == MAP_NONE) {
+			messengers[i] = messenger_new(&service->messages, name);
+		} else {
+			messengers[i] = service->messengers[at];
+			service->messengers[at] = NULL;
+		}
+	}
+	map_done(&before);
+	service_drop_messengers(service);
+	service->messengers = messengers;
+	service->messenger_count = count;
+}
+
+static void service_begin_messages(struct service *service, const struct settings *settings,
+				   const char *const *command)
+{
+	if (command == NULL)
+		return;
+	const int64_t settle_ms = settings_ms(settings, OPT_ON_PROBLEM_AFTER, 0);
+	const int64_t look_ms = MIN(settle_ms / 2, LOOK_MOST_MS);
+	service->messages = (struct messenger_options){ service->loop.io, command, settle_ms };
+	service->look_ms = MAX(look_ms, LOOK_LEAST_MS);
+	service_make_messengers(service);
+	service_messages_due(service);
+}
+
+static void service_tick(void *data)
+{
+	struct service *service = data;
+	qb_loop_timer_handle timer;
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, service,
+			  service_tick, &timer);
+	service_check_clock(service);
+	fleet_tick(service->fleet);
+	if (fleet_look_at_lists(service->fleet) == LISTS_TAKEN) {
+		if (service->messages.argv != NULL)
+			service_make_messengers(service);
+		streams_clusters_changed(service->streams);
+	}
+	/* HAProxy's counters of followed clusters are read only while their pages are read. A single cluster is always open. */
+	const size_t count = fleet_count(service->fleet);
+	for (size_t i = 0; count > 1 && i < count; i++)
+		fleet_open(service->fleet, i, pages_is_read(service->pages, i));
+	server_tick(service->server);
+}
+
+static void service_loop(struct service *service, bool simulated)
+{
+	main_loop_stop_on_signals(&service->loop, true);
+	printf("holter serves %s\n", server_url(service->server));
+	fflush(stdout);
+	if (!simulated) {
+		fleet_start(service->fleet);
+		service_discovery_due(service);
+	}
+	service_tick(service);
+	qb_loop_run(service->loop.qb);
+}
+
+/* Called when a simulation has new data. */
+static void service_simulation_news(void *user)
+{
+	struct service *service = user;
+	fleet_refresh(service->fleet);
+}
+
+bool service_run(const struct settings *settings, const struct service_options *options,
+		 struct error *err)
+{
+	const struct simulation *simulation = options->simulation;
+	const bool has_past = simulation == NULL || simulation->recording != NULL;
+	struct service service = { 0 };
+	const struct engine_options engine_options = {
+		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
+		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
+		.recalls = has_past,
+		.patient = true,
+		.tells_day = has_past,
+		.tells_month = has_past,
+		.exports = true,
+		.changed = service_changed,
+		.user = &service,
+	};
+	struct server_options server_options = options->server;
+	main_loop_init(&service.loop, true);
+	struct folder *folder = fleet_ssh_folder_new(settings, service.loop.io);
+	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
+							   &service, service.loop.io });
+	server_options.find = pages_find;
+	server_options.user = service.pages;
+	if (simulation == NULL) {
+		service.streams = streams_new(service.loop.qb, settings);
+		server_options.streams = streams_offer(service.streams);
+	}
+	service.server = server_new(service.loop.qb, &server_options, err);
+	bool ok = service.server != NULL &&
+		  (simulation == NULL ||
+		   simulation->start(simulation->user, service.loop.qb, service.loop.io,
+				     service_simulation_news, &service, err));
+	if (ok) {
+		service.fleet = fleet_new(service.loop.qb, service.loop.io, settings, simulation,
+					  &engine_options);
+		if (service.streams != NULL)
+			streams_begin(service.streams, service.server, service.loop.io,
+				      service.fleet);
+		service_begin_messages(&service, settings, options->on_problem);
+		service_loop(&service, simulation != NULL);
+		service_drop_messengers(&service);
+	}
+	server_free(service.server);
+	streams_free(service.streams);
+	pages_free(service.pages);
+	fleet_free(service.fleet);
+	if (simulation != NULL && service.server != NULL)
+		simulation->stop(simulation->user);
+	main_loop_done(&service.loop);
+	folder_free(folder);
+	return ok;
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A grid of tiles, as large as their place allows. Where all fit, each keeps its place, which people learn;
+ * where they do not, the bad ones come first, and the last tile says how many are missing. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "console/wall/page.h"
+#include "report/tables/tile.h"
+#include "ui/surface.h"
+
+struct tile_list {
+	struct tile *items;
+	size_t count;
+	/* Tiles are at least so wide: TILE_NAMED for a name and a state, TILE_TOLD for its text beside them. */
+	int width;
+	bool quiet; /* nothing in block letters: they say what is wrong, and that stands above */
+	bool only_wrong; /* healthy tiles have no block letters: they would outshine the problem in the header */
+	bool told; /* the text of each matters more than a large name */
+};
+
+#define TILE_NAMED 24
+#define TILE_TOLD  76
+
+/* Lines that all of them need at least in so many columns. */
+int tiles_height(const struct tile_list *list, int width);
+
+/* Whether the rectangle has a place for each. */
+bool tiles_fit(const struct tile_list *list, int width, int height);
+
+/* Draws them and returns the lines that they took. */
+int tiles_draw(const struct tile_list *list, struct surface *surface, struct rect rect);
+
+/* What there are tiles of, each told how it stands by the words of the tables, and whether what is known of it
+ * is old. */
+
+/* The nodes of the picture's cluster. */
+struct tile_list tiles_nodes(const struct picture *picture);
+
+/* What HAProxy serves: a tile for each backend, whatever the number of instances that have it. */
+struct tile_list tiles_services(const struct picture *picture);
+
+/* What Pacemaker runs: a tile for each resource that is in no other. */
+struct tile_list tiles_resources(const struct picture *picture);
+
+/* What the cluster is for: a tile for each database and storage. */
+struct tile_list tiles_applications(const struct picture *picture);
+
+/* One cluster, with the age of what is wrong. */
+struct tile tiles_cluster(const struct picture *picture, size_t cluster);
+
+/* All clusters. */
+struct tile_list tiles_clusters(const struct picture *picture);
+
+/* Draws them below a title, which says where what is known of them, its layer, is old. Returns the
+ * lines that this took. */
+int tiles_draw_titled(const struct picture *picture, const struct tile_list *list, enum layer layer,
+		      const char *title, struct surface *surface, struct rect rect);
+
+/* A page of tiles and nothing else. */
+void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
+		     struct surface *surface, struct rect rect);

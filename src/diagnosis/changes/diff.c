@@ -1,0 +1,413 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/changes/diff.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "diagnosis/changes/diff_common.h"
+
+static void diff_sources(struct diff *d)
+{
+	for (size_t i = 0; i < d->now->snapshot->source_count; i++) {
+		const struct snapshot_source *now = &d->now->snapshot->sources[i];
+		const struct snapshot_source *before =
+			snapshot_source_find(d->before->snapshot, now->name, i);
+		if (before == NULL || before->status.state == now->status.state ||
+		    before->status.state == FETCH_NEVER)
+			continue;
+		struct statement said = { .kind = "source", .name = now->name };
+		if (now->status.state == FETCH_FAILED) {
+			said.verb = VERB_FAILED;
+			said.why = now->status.reason[0] == '\0' ? "reason unknown"
+								 : now->status.reason;
+		} else if (now->status.state == FETCH_STALE) {
+			said.verb = VERB_DOES_NOT;
+			said.state = "respond in time";
+		} else if (now->status.state == FETCH_OK) {
+			said.verb = VERB_IS;
+			said.state = "back";
+		} else {
+			continue;
+		}
+		event_add_statement(d->out, EVENT_SOURCE,
+				    now->status.state == FETCH_OK ? SEVERITY_OK : SEVERITY_WARNING,
+				    now->name, &said)
+			->change = true;
+	}
+}
+
+static void diff_dc(struct diff *d, const struct summary_change *change,
+		    const struct pcmk_summary *before, const struct pcmk_summary *now)
+{
+	bool moved = before->dc_present != TRI_FALSE;
+	struct statement said = change_statement(TIMELINE_NEW_DC, diff_name(now->dc));
+	if (change->has_lost_dc) {
+		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_CRITICAL, "",
+			       "%s is no longer the DC; the cluster has no DC",
+			       diff_name(before->dc))
+			->change = true;
+	} else if (change->has_new_dc) {
+		if (moved)
+			said.reason = arena_printf(d->arena, "previously %s", before->dc);
+		event_list_change(d->out, TIMELINE_NEW_DC, "", &said)->severity =
+			moved ? SEVERITY_INFO : SEVERITY_OK;
+	}
+}
+
+static void diff_option(struct diff *d, int8_t now, int8_t bad, const char *on, const char *off)
+{
+	if (!d->configured && now != TRI_UNKNOWN)
+		event_list_add(d->out, EVENT_CLUSTER, now == bad ? SEVERITY_WARNING : SEVERITY_OK,
+			       "", "%s", now == TRI_TRUE ? on : off);
+}
+
+static void diff_summary(struct diff *d)
+{
+	if (!diff_pacemaker(d))
+		return;
+	const struct pcmk_summary *before = &d->before->pacemaker->summary;
+	const struct pcmk_summary *now = &d->now->pacemaker->summary;
+	const struct summary_change change = compare_summary(before, now);
+	diff_dc(d, &change, before, now);
+	diff_option(d, change.maintenance_mode, TRI_TRUE, "maintenance mode enabled",
+		    "maintenance mode disabled");
+	diff_option(d, change.stop_all_resources, TRI_TRUE,
+		    "stop-all-resources is set: all resources will stop",
+		    "resources are allowed to run again");
+	diff_option(d, change.stonith_enabled, TRI_FALSE, "fencing enabled", "fencing disabled");
+	if (!d->configured && change.has_new_quorum_policy)
+		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, "",
+			       "no-quorum-policy changed to %s (was %s)", now->no_quorum_policy,
+			       before->no_quorum_policy);
+	if (change.is_by_user && !cluster_is_agent(d->now, now->change_user, now->change_client) &&
+	    !d->is_set_alike)
+		event_add_statement(d->out, EVENT_CHANGE, SEVERITY_INFO, "",
+				    &(struct statement){ .name = now->change_user == NULL
+									 ? "an unknown user"
+									 : now->change_user,
+							 .state = "changed the configuration",
+							 .place = now->change_origin,
+							 .reason = now->change_client });
+}
+
+static const char *fencing_key(struct diff *d, const struct pcmk_fencing *f)
+{
+	return arena_printf(d->arena, "%s %s %s %s %s", diff_name(f->target), diff_name(f->action),
+			    diff_name(f->status), diff_name(f->client),
+			    f->completed.text == NULL || f->outcome == PCMK_FENCING_PENDING
+				    ? "-"
+				    : f->completed.text);
+}
+
+static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
+{
+	const char *target = diff_name(f->target);
+	const char *action = diff_name(f->action);
+	const char *by = f->delegate != NULL ? f->delegate : f->origin;
+	const char *why =
+		f->exit_reason != NULL && f->exit_reason[0] != '\0' ? f->exit_reason : NULL;
+	bool done = pacemaker_fencing_is_down(f);
+	if (f->outcome == PCMK_FENCING_UNFENCED) {
+		event_list_add(d->out, EVENT_FENCING, SEVERITY_INFO, target, "%s was unfenced",
+			       target);
+		return;
+	}
+	if (f->outcome == PCMK_FENCING_PENDING) {
+		event_list_add(d->out, EVENT_FENCING, SEVERITY_WARNING, target,
+			       "fencing of %s (%s) started, requested by %s", target, action,
+			       diff_name(f->client));
+		return;
+	}
+	struct statement said =
+		change_statement(done ? TIMELINE_FENCED : TIMELINE_FENCING_FAILED, target);
+	said.reason =
+		arena_printf(d->arena, "%s%s%s%s%s", action, by == NULL ? "" : " by ",
+			     by == NULL ? "" : by, why == NULL ? "" : ": ", why == NULL ? "" : why);
+	event_add_statement(d->out, EVENT_FENCING, done ? SEVERITY_WARNING : SEVERITY_CRITICAL,
+			    target, &said);
+}
+
+/* A node that has only just joined has no history of fencing yet: what it learns then is no news. */
+static bool is_learned(const struct diff *d, const struct pcmk_fencing *f)
+{
+	return d->before->pacemaker->fencing_count == 0 && cluster_is_fenced_before(d->before, f);
+}
+
+/* What was done is told oldest first, and stands newest first. */
+static void diff_fencing(struct diff *d)
+{
+	if (!diff_pacemaker(d))
+		return;
+	const struct pacemaker *before = d->before->pacemaker;
+	const struct pacemaker *now = d->now->pacemaker;
+	struct map known = { 0 };
+	if (before->fencing_unavailable > 0 || now->fencing_unavailable > 0)
+		return;
+	for (size_t i = 0; i < before->fencing_count; i++)
+		map_add(&known, fencing_key(d, &before->fencing[i]), i);
+	for (size_t i = now->fencing_count; i-- > 0;) {
+		if (map_get(&known, fencing_key(d, &now->fencing[i])) == MAP_NONE &&
+		    !is_learned(d, &now->fencing[i]))
+			add_fencing(d, &now->fencing[i]);
+	}
+	map_done(&known);
+}
+
+/* Tells the bans of one cluster that the other has not. */
+static void tell_bans(struct diff *d, const struct pacemaker *in, const struct pacemaker *not_in,
+		      enum verb verb, enum severity severity)
+{
+	struct map known = { 0 };
+	for (size_t i = 0; i < not_in->ban_count; i++)
+		map_add(&known, diff_name(not_in->bans[i].id), i);
+	for (size_t i = 0; i < in->ban_count; i++) {
+		const struct pcmk_ban *ban = &in->bans[i];
+		const char *resource = diff_name(ban->resource);
+		const char *node = diff_name(ban->node);
+		bool promoted = ban->promoted_only == TRI_TRUE;
+		if (map_get(&known, diff_name(ban->id)) == MAP_NONE)
+			event_add_statement(
+				d->out, EVENT_RESOURCE, severity, resource,
+				&(struct statement){
+					.name = resource,
+					.verb = verb,
+					.state = promoted ? "banned from the Promoted role"
+							  : "banned",
+					.from = promoted ? NULL : node,
+					.place = promoted ? node : NULL });
+	}
+	map_done(&known);
+}
+
+static const struct pcmk_ticket *find_ticket(const struct pacemaker *in, const char *id)
+{
+	for (size_t i = 0; i < in->ticket_count; i++) {
+		if (strcmp(diff_name(in->tickets[i].id), id) == 0)
+			return &in->tickets[i];
+	}
+	return NULL;
+}
+
+static void tell_ticket(struct diff *d, const struct pcmk_ticket *now)
+{
+	const char *id = diff_name(now->id);
+	const struct pcmk_ticket *before = find_ticket(d->before->pacemaker, id);
+	if (now->status != NULL && (before == NULL || !same_or_none(before->status, now->status)))
+		event_list_add(d->out, EVENT_CLUSTER,
+			       strcmp(now->status, "granted") == 0 ? SEVERITY_OK : SEVERITY_WARNING,
+			       id, "ticket %s %s", id, now->status);
+	if (before != NULL && tri_changed(before->standby, now->standby))
+		event_list_add(d->out, EVENT_CLUSTER,
+			       now->standby == TRI_TRUE ? SEVERITY_WARNING : SEVERITY_OK, id,
+			       now->standby == TRI_TRUE ? "ticket %s in standby"
+							: "ticket %s out of standby",
+			       id);
+}
+
+static bool diff_is_omitted(const struct diff *d, unsigned part)
+{
+	return pacemaker_omits(d->before->pacemaker, part) ||
+	       pacemaker_omits(d->now->pacemaker, part);
+}
+
+static void diff_tickets(struct diff *d)
+{
+	if (!diff_pacemaker(d) || diff_is_omitted(d, PCMK_OMITS_TICKETS))
+		return;
+	const struct pacemaker *before = d->before->pacemaker;
+	for (size_t i = 0; i < d->now->pacemaker->ticket_count; i++)
+		tell_ticket(d, &d->now->pacemaker->tickets[i]);
+	for (size_t i = 0; i < before->ticket_count; i++) {
+		const char *id = diff_name(before->tickets[i].id);
+		if (find_ticket(d->now->pacemaker, id) == NULL)
+			event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, id,
+				       "ticket %s no longer exists", id);
+	}
+}
+
+static void diff_bans(struct diff *d)
+{
+	const struct pacemaker *before = d->before->pacemaker;
+	const struct pacemaker *now = d->now->pacemaker;
+	if (!diff_pacemaker(d) || d->configured || diff_is_omitted(d, PCMK_OMITS_BANS))
+		return;
+	tell_bans(d, now, before, VERB_IS, SEVERITY_WARNING);
+	tell_bans(d, before, now, VERB_IS_NO_LONGER, SEVERITY_INFO);
+}
+
+/* Quorum by Pacemaker and corosync: lost if one of them reports that. */
+static int8_t diff_corosync_quorum(const struct cluster *c)
+{
+	if (cluster_lacks_quorum(c))
+		return TRI_FALSE;
+	if (c->corosync != NULL && c->corosync->quorate != TRI_UNKNOWN)
+		return c->corosync->quorate;
+	return c->pacemaker == NULL ? TRI_UNKNOWN : c->pacemaker->summary.quorate;
+}
+
+static void diff_qdevice(struct diff *d)
+{
+	const struct coro_qdevice *before = d->before->corosync->qdevice;
+	const struct coro_qdevice *now = d->now->corosync->qdevice;
+	if (before == NULL || now == NULL)
+		return;
+	bool was = before->alive != TRI_FALSE && before->casts_vote != TRI_FALSE;
+	bool is = now->alive != TRI_FALSE && now->casts_vote != TRI_FALSE;
+	if (was != is)
+		event_list_add(d->out, EVENT_QUORUM, is ? SEVERITY_OK : SEVERITY_WARNING, "",
+			       is ? "quorum device is voting again" : "quorum device lost")
+			->change = true;
+}
+
+static void diff_quorum(struct diff *d)
+{
+	enum timeline_kind kind =
+		compare_quorum(diff_corosync_quorum(d->before), diff_corosync_quorum(d->now));
+	if (kind != TIMELINE_KIND_COUNT) {
+		const struct statement said = change_statement(kind, NULL);
+		event_list_change(d->out, kind, "", &said);
+	}
+	const struct corosync *before = d->before->corosync;
+	const struct corosync *now = d->now->corosync;
+	if (before == NULL || now == NULL || before == now)
+		return;
+	if (before->expected_votes >= 0 && now->expected_votes >= 0 &&
+	    before->expected_votes != now->expected_votes)
+		event_list_add(d->out, EVENT_QUORUM, SEVERITY_INFO, "",
+			       "expected votes changed to %d (was %d)", now->expected_votes,
+			       before->expected_votes);
+	diff_qdevice(d);
+}
+
+/* The cluster's name of a node: it knows more names than corosync. */
+static const char *diff_corosync_name(struct diff *d, const struct coro_node *node)
+{
+	for (size_t i = 0; i < d->now->node_count; i++) {
+		if (d->now->nodes[i].coro == node)
+			return d->now->nodes[i].name;
+	}
+	return node->name != NULL ? node->name
+				  : arena_printf(d->arena, "node %lld", (long long)node->id);
+}
+
+static void diff_corosync_add_link(void *user, const struct corosync *now,
+				   const struct coro_link *link, const struct coro_node *peer)
+{
+	struct diff *d = user;
+	const struct coro_node *local = corosync_local_node(now);
+	bool up = link->connected == TRI_TRUE;
+	/* A node that is gone has no links: this is no news. */
+	bool gone = peer != NULL && peer->member == TRI_FALSE;
+	const char *subject = peer == NULL ? arena_printf(d->arena, "link%d", link->id)
+					   : arena_printf(d->arena, "%s/link%d",
+							  diff_corosync_name(d, peer), link->id);
+	const char *name = peer == NULL ? arena_printf(d->arena, "link %d", link->id)
+					: arena_printf(d->arena, "link %d to %s", link->id,
+						       diff_corosync_name(d, peer));
+	enum timeline_kind change = up ? TIMELINE_LINK_UP : TIMELINE_LINK_DOWN;
+	struct statement said = change_statement(change, name);
+	if (local != NULL)
+		said.reason =
+			arena_printf(d->arena, "reported by %s", diff_corosync_name(d, local));
+	struct event *event = event_list_change(d->out, change, subject, &said);
+	if (gone && !up)
+		event->severity = SEVERITY_INFO;
+}
+
+static void diff_links(struct diff *d)
+{
+	if (d->now->corosync != NULL && d->before->corosync != d->now->corosync)
+		corosync_compare_links(d->before->corosync, d->now->corosync,
+				       diff_corosync_add_link, d);
+}
+
+/* In this order: what explains comes before what it explains. */
+static void (*const steps[])(struct diff *d) = {
+	diff_sources,  diff_quorum,    diff_summary,   diff_nodes,     diff_links,
+	diff_fencing,  diff_tickets,   diff_bans,      diff_resources, diff_resources_gone,
+	diff_failures, diff_instances, diff_pair_rows, diff_rows,
+};
+
+static void take_step(void *work, size_t step)
+{
+	steps[step](work);
+}
+
+struct diff *diff_begin(const struct cluster *before, const struct cluster *now,
+			struct event_list *out)
+{
+	struct diff *d = xcalloc(1, sizeof(*d));
+	*d = (struct diff){ .before = before, .now = now, .out = out, .arena = arena_new() };
+	return d;
+}
+
+bool diff_step(struct diff *d, int64_t budget_us)
+{
+	return slices_run(&d->slices, ARRAY_SIZE(steps), take_step, d, budget_us);
+}
+
+void diff_cancel(struct diff *d)
+{
+	map_done(&d->told);
+	map_done(&d->failures);
+	map_done(&d->leaf_keys);
+	map_done(&d->leaf_ids[0]);
+	map_done(&d->leaf_ids[1]);
+	hap_finder_done(&d->rows);
+	arena_free(d->arena);
+	free(d);
+}
+
+void diff_end(struct diff *d)
+{
+	assert(d->slices.step == ARRAY_SIZE(steps));
+	diff_cancel(d);
+}
+
+/* For `holter diff`: the live console only reports who changed the configuration. */
+static void diff_configuration_add(void *user, const struct configured_item *item,
+				   enum configured_edit what, const struct configured_item *before)
+{
+	static const enum event_kind kinds[] = {
+		[OWNED_BY_CLUSTER] = EVENT_CLUSTER,
+		[OWNED_BY_NODE] = EVENT_NODE,
+		[OWNED_BY_RESOURCE] = EVENT_RESOURCE,
+		[OWNED_BY_NONE] = EVENT_CLUSTER,
+	};
+	struct diff *d = user;
+	char words[CONFIGURED_WORDS];
+	char name[CONFIGURED_WORDS];
+	bool pair = strcmp(item->element, "nvpair") == 0;
+	configured_words(item, what, before, words, sizeof(words));
+	configured_item_name(item, name, sizeof(name));
+	if (strcmp(item->element, "node") == 0)
+		snprintf(name, sizeof(name), "node@%s", diff_name(item->owner));
+	map_add(&d->told, arena_strdup(d->arena, name), 0);
+	event_list_add(d->out, kinds[item->owned_by], configured_severity(item, what),
+		       item->owner != NULL ? item->owner
+		       : pair              ? ""
+					   : item->id,
+		       "%s", words);
+}
+
+void diff_documents(const struct cluster *before, const struct cluster *now,
+		    const struct configured configured[2], struct event_list *out)
+{
+	struct diff *d = diff_begin(before, now, out);
+	if (configured != NULL) {
+		size_t count = out->count;
+		configured_each(&configured[0], &configured[1], diff_configuration_add, d);
+		d->configured = true;
+		d->is_set_alike = out->count == count;
+	}
+	while (diff_step(d, INT64_C(1000000)))
+		;
+	diff_end(d);
+}

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Compares HAProxy, each instance by itself, since each has its own view of the servers. */
+
+#include "base/attr.h"
+#include "base/text.h"
+#include "diagnosis/changes/diff_common.h"
+#include "diagnosis/changes/process.h"
+
+/* One instance, before and now. */
+struct diff_instance {
+	const char *name;
+	const struct haproxy *before; /* NULL: it is not compared */
+	const struct haproxy *now;
+	size_t first; /* the index of its first row among those of all instances */
+	const struct hap_row **pairs; /* per row now: its row before, or NULL */
+	bool *found; /* per row before: it still exists */
+	struct process_signs signs;
+	bool reloaded;
+	bool another; /* of several processes another one has answered (nbproc): its counters are its own */
+	bool several; /* there are other instances, so a text names this one */
+};
+
+/* Returns the instance of a row. Call it for the rows in order. */
+static struct diff_instance *diff_proxies_instance(struct diff *d, size_t row)
+{
+	const struct diff_instance *last = &d->instances[d->instance];
+	if (row == 0)
+		d->instance = 0;
+	else if (row == last->first + last->now->row_count)
+		d->instance++;
+	return &d->instances[d->instance];
+}
+
+void diff_pair_rows(struct diff *d)
+{
+	for (size_t i; slices_next(&d->slices, d->now->proxy_count, &i);) {
+		struct diff_instance *in = diff_proxies_instance(d, i);
+		if (in->before == NULL)
+			continue;
+		if (i == in->first) {
+			hap_finder_done(&d->rows);
+			d->rows = (struct hap_finder){ .rows = in->before->rows,
+						       .count = in->before->row_count };
+		}
+		const struct hap_row *row = &in->now->rows[i - in->first];
+		const struct hap_row *old = hap_find(&d->rows, row);
+		in->pairs[i - in->first] = old;
+		if (old == NULL)
+			continue;
+		in->found[old - in->before->rows] = true;
+		const int64_t *was = old->numbers;
+		const int64_t *is = row->numbers;
+		if (was[HAP_PID] >= 0 && is[HAP_PID] >= 0 && was[HAP_PID] != is[HAP_PID])
+			in->another = true;
+		process_signs_add(&in->signs, row, was[HAP_STOT], was[HAP_LASTCHG]);
+	}
+}
+
+static struct process_id diff_proxies_process(const struct haproxy *haproxy)
+{
+	const struct hap_info *info = haproxy->info;
+	return info == NULL ? (struct process_id){ -1, -1 }
+			    : (struct process_id){ info->pid, info->uptime_s };
+}
+
+static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
+{
+	in->signs.was = diff_proxies_process(in->before);
+	in->signs.is = diff_proxies_process(in->now);
+	in->reloaded = !in->another && process_is_another(&in->signs);
+	if (in->reloaded)
+		event_set_place(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name,
+						    &(struct statement){ .name = "HAProxy",
+									 .state = "reloaded",
+									 .place = in->name,
+									 .why = "counters reset" }),
+				in->name);
+}
+
+static struct statement diff_proxies_describe_state(struct diff *d, const struct diff_instance *in,
+						    const struct hap_row *row,
+						    enum hap_state before, enum severity *severity)
+{
+	enum timeline_kind change = change_row_kind(row);
+	struct statement said = { .verb = VERB_IS, .state = diff_name(row->status) };
+	bool undone = in->reloaded && (before == HAP_STATE_DRAIN || before == HAP_STATE_MAINT);
+	*severity = SEVERITY_INFO;
+	if (change != TIMELINE_KIND_COUNT) {
+		said = change_statement(change, NULL);
+		*severity = change_kind_severity(change);
+	}
+	switch (row->state) {
+	case HAP_STATE_NO_CHECK: said.state = "in use with no health check"; FALLTHROUGH;
+	case HAP_STATE_UP:
+		if (undone) {
+			*severity = SEVERITY_WARNING;
+			said.why = "the reload cleared its drain or maintenance state";
+		}
+		break;
+	case HAP_STATE_DOWN:
+		said.why = row->type == HAP_SERVER ? change_check_words(row, d->arena) : NULL;
+		break;
+	case HAP_STATE_MAINT: said.state = "in maintenance"; break;
+	case HAP_STATE_DRAIN: said.why = "no new connections"; break;
+	case HAP_STATE_NOLB:
+		said.state = "not accepting new connections";
+		said.reason = "NOLB";
+		break;
+	case HAP_STATE_OPEN:
+		said.state = "open";
+		*severity = SEVERITY_OK;
+		break;
+	case HAP_STATE_FULL:
+		said.state = "full";
+		*severity = SEVERITY_CRITICAL;
+		break;
+	default: break;
+	}
+	return said;
+}
+
+static const char *diff_proxies_row_subject(struct diff *d, const struct hap_row *row)
+{
+	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
+		return arena_printf(d->arena, "%s/%s", diff_name(row->proxy), diff_name(row->name));
+	return diff_name(row->proxy);
+}
+
+static struct event *diff_proxies_add(struct diff *d, const struct diff_instance *in,
+				      const struct hap_row *row, enum severity severity,
+				      struct statement said)
+{
+	said.kind = hap_type_name(row->type);
+	said.name = diff_proxies_row_subject(d, row);
+	struct event *event = event_add_statement(d->out, EVENT_PROXY, severity, said.name, &said);
+	event_set_instance(event, in->name, in->several);
+	return event;
+}
+
+static void diff_proxies_compare_row(struct diff *d, const struct diff_instance *in, size_t i)
+{
+	const struct hap_row *row = &in->now->rows[i];
+	const struct hap_row *old = in->pairs[i];
+	const enum row_edit edit = compare_row(old, row).edit;
+	enum severity severity;
+	if (edit == ROW_ADDED && row->type != HAP_LISTENER && diff_room(d)) {
+		diff_proxies_add(d, in, row, SEVERITY_INFO,
+				 (struct statement){ .verb = VERB_IS, .state = "new" });
+	} else if (edit == ROW_NEW_STATE && diff_room(d)) {
+		const struct statement said =
+			diff_proxies_describe_state(d, in, row, old->state, &severity);
+		diff_proxies_add(d, in, row, severity, said)->change = true;
+	}
+}
+
+/* Reports rows that are gone, and the number of changes that were left out. */
+static void diff_proxies_add_rest(struct diff *d, const struct diff_instance *in)
+{
+	for (size_t i = 0; i < in->before->row_count; i++) {
+		const struct hap_row *row = &in->before->rows[i];
+		if (!in->found[i] && row->type != HAP_LISTENER && diff_room(d))
+			diff_proxies_add(d, in, row, SEVERITY_INFO,
+					 (struct statement){ .verb = VERB_IS_NO_LONGER,
+							     .state = "configured" });
+	}
+	if (d->more > 0)
+		event_set_place(event_list_add(d->out, EVENT_PROXY, SEVERITY_WARNING, in->name,
+					       "and %zu more changes in %s", d->more, in->name),
+				in->name);
+}
+
+void diff_rows(struct diff *d)
+{
+	for (size_t i; slices_next(&d->slices, d->now->proxy_count, &i);) {
+		struct diff_instance *in = diff_proxies_instance(d, i);
+		if (in->before == NULL)
+			continue;
+		if (i == in->first) {
+			d->room = DIFF_TOLD_MAX;
+			d->more = 0;
+			diff_proxies_check_reload(d, in);
+		}
+		diff_proxies_compare_row(d, in, i - in->first);
+		if (i + 1 == in->first + in->now->row_count)
+			diff_proxies_add_rest(d, in);
+	}
+}
+
+/* The former data of a source's instance. NULL: there is none, or it is the very same section. */
+static const struct haproxy *diff_proxies_find_before(const struct diff *d, size_t source)
+{
+	const struct snapshot_source *now = &d->now->snapshot->sources[source];
+	const struct snapshot_source *old =
+		snapshot_source_find(d->before->snapshot, now->name, source);
+	if (old == NULL || old->section == NULL || old->section == now->section ||
+	    old->section->kind != SECTION_HAPROXY || old->section->data.haproxy->row_count == 0)
+		return NULL;
+	return old->section->data.haproxy;
+}
+
+void diff_instances(struct diff *d)
+{
+	const struct haproxy *now;
+	size_t cap = 0;
+	size_t rows = 0;
+	for (size_t i = 0; (now = snapshot_haproxy(d->now->snapshot, &i)) != NULL; i++) {
+		const struct snapshot_source *source = &d->now->snapshot->sources[i];
+		const struct haproxy *before = diff_proxies_find_before(d, i);
+		if (now->row_count == 0)
+			continue;
+		d->instances = arena_grow(d->arena, d->instances, d->instance_count, &cap,
+					  sizeof(*d->instances));
+		d->instances[d->instance_count++] = (struct diff_instance){
+			.name = text_or(source->instance, source->name),
+			.before = before,
+			.now = now,
+			.first = rows,
+			.pairs = arena_array(d->arena, now->row_count, sizeof(struct hap_row *)),
+			.found = arena_array(d->arena, before == NULL ? 0 : before->row_count,
+					     sizeof(bool)),
+			.several = now->row_count < d->now->proxy_count,
+		};
+		rows += now->row_count;
+	}
+}

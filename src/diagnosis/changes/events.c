@@ -1,0 +1,546 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/changes/events.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/problem.h"
+
+/* Events of one thing within this time are compared, and at most this many. */
+#define TOGETHER_MS  60000
+#define TOGETHER_MAX 256
+
+/* The length of a shorter stop is not reported. */
+#define MOMENT_MS   5000
+#define OUTAGE_SIZE 40
+
+/* The outages of an incident leave this much room for its headline and reason. */
+#define HEADLINE_ROOM 128
+
+/* Pacemaker may still probe a resource this long after a cleanup. */
+#define LOOK_MS 10000
+
+/* More changes than these within the window are flapping. */
+#define FLAP_CHANGES   5
+#define FLAP_WINDOW_MS 600000
+
+static void event_copy(char *out, size_t size, const char *text)
+{
+	snprintf(out, size, "%s", text == NULL ? "" : text);
+	text_trim_partial(out);
+}
+
+static struct event *event_add(struct event_list *list, enum event_kind kind,
+			       enum severity severity, const char *subject)
+{
+	if (list->count == list->cap) {
+		list->cap = list->cap == 0 ? 16 : list->cap * 2;
+		list->items = xreallocarray(list->items, list->cap, sizeof(*list->items));
+	}
+	struct event *event = &list->items[list->count++];
+	*event = (struct event){ .kind = kind, .severity = severity };
+	event_copy(event->subject, sizeof(event->subject), subject);
+	return event;
+}
+
+/* The kind of event for each change; the cluster, if there is no row. */
+static const enum event_kind kinds[TIMELINE_KIND_COUNT + 1] = {
+	[TIMELINE_START] = EVENT_STARTED,
+	[TIMELINE_STOP] = EVENT_STOPPED,
+	[TIMELINE_PROMOTE] = EVENT_RESOURCE,
+	[TIMELINE_DEMOTE] = EVENT_RESOURCE,
+	[TIMELINE_RELOAD] = EVENT_RESOURCE,
+	[TIMELINE_FAILURE] = EVENT_RESOURCE,
+	[TIMELINE_NODE_LOST] = EVENT_NODE,
+	[TIMELINE_NODE_LEFT] = EVENT_NODE,
+	[TIMELINE_NODE_JOINED] = EVENT_NODE,
+	[TIMELINE_PACEMAKER_STARTED] = EVENT_NODE,
+	[TIMELINE_PACEMAKER_STOPPED] = EVENT_NODE,
+	[TIMELINE_ATTRIBUTE] = EVENT_NODE,
+	[TIMELINE_FENCED] = EVENT_FENCING,
+	[TIMELINE_FENCING_FAILED] = EVENT_FENCING,
+	[TIMELINE_LINK_DOWN] = EVENT_LINK,
+	[TIMELINE_LINK_UP] = EVENT_LINK,
+	[TIMELINE_QUORUM_LOST] = EVENT_QUORUM,
+	[TIMELINE_QUORUM_GAINED] = EVENT_QUORUM,
+	[TIMELINE_SERVER_DOWN] = EVENT_PROXY,
+	[TIMELINE_SERVER_UP] = EVENT_PROXY,
+	[TIMELINE_SERVER_MAINTENANCE] = EVENT_PROXY,
+	[TIMELINE_SERVER_DRAIN] = EVENT_PROXY,
+	[TIMELINE_BACKEND_DOWN] = EVENT_PROXY,
+	[TIMELINE_BACKEND_UP] = EVENT_PROXY,
+	[TIMELINE_SERVER_REMOVED] = EVENT_PROXY,
+	[TIMELINE_SERVER_ADDED] = EVENT_PROXY,
+	[TIMELINE_RAN_TWICE] = EVENT_RESOURCE,
+	[TIMELINE_CLIENTS_FAILED] = EVENT_PROXY,
+	[TIMELINE_SERVICE_DOWN] = EVENT_PROXY,
+};
+
+enum event_kind event_kind_for(enum timeline_kind change)
+{
+	return kinds[change];
+}
+
+struct event *event_list_add(struct event_list *list, enum event_kind kind, enum severity severity,
+			     const char *subject, const char *fmt, ...)
+{
+	struct event *event = event_add(list, kind, severity, subject);
+	TEXT_FORMAT(event->text, fmt);
+	return event;
+}
+
+/* The texts of a statement, which an event stores one after the other. */
+enum part {
+	PART_KIND,
+	PART_NAME,
+	PART_STATE,
+	PART_FROM,
+	PART_PLACE,
+	PART_REASON,
+	PART_WHY,
+	PART_COUNT,
+};
+
+/* A statement whose texts do not fit, or that has numbers of its own, is not stored: the event cannot be merged with others. */
+void event_set_statement(struct event *event, const struct statement *said)
+{
+	const char *const parts[PART_COUNT] = {
+		[PART_KIND] = said->kind, [PART_NAME] = said->name,   [PART_STATE] = said->state,
+		[PART_FROM] = said->from, [PART_PLACE] = said->place, [PART_REASON] = said->reason,
+		[PART_WHY] = said->why,
+	};
+	size_t used = 0;
+	event->verb = said->verb;
+	event->digest = hash_mix(hash_mix(said->verb, (uint64_t)said->some), (uint64_t)said->all);
+	for (size_t i = 0; i < PART_COUNT; i++)
+		event->digest = hash_text(event->digest, parts[i]);
+	memset(event->parts, 0, sizeof(event->parts));
+	for (size_t i = 0; i < PART_COUNT && said->all == 0; i++) {
+		size_t len = parts[i] == NULL ? 0 : strlen(parts[i]);
+		if (used + len >= sizeof(event->parts)) {
+			memset(event->parts, 0, sizeof(event->parts));
+			return;
+		}
+		if (len > 0)
+			memcpy(event->parts + used, parts[i], len);
+		used += len + 1;
+	}
+}
+
+struct statement event_statement(const struct event *event)
+{
+	const char *parts[PART_COUNT];
+	const char *at = event->parts;
+	for (size_t i = 0; i < PART_COUNT; i++) {
+		parts[i] = at[0] == '\0' ? NULL : at;
+		at += strlen(at) + 1;
+	}
+	if (parts[PART_NAME] == NULL && parts[PART_STATE] == NULL)
+		return (struct statement){ .state = event->text };
+	return (struct statement){
+		.kind = parts[PART_KIND],
+		.name = parts[PART_NAME],
+		.verb = event->verb,
+		.state = parts[PART_STATE],
+		.from = parts[PART_FROM],
+		.place = parts[PART_PLACE],
+		.reason = parts[PART_REASON],
+		.why = parts[PART_WHY],
+	};
+}
+
+static void event_set_text(struct event *event, const struct statement *said)
+{
+	/* A statement on several things is similar to no other. */
+	if (said->also.count + said->also_on.count == 0)
+		event_set_statement(event, said);
+	sentence_print(said, event->text, sizeof(event->text));
+}
+
+struct event *event_add_statement(struct event_list *list, enum event_kind kind,
+				  enum severity severity, const char *subject,
+				  const struct statement *said)
+{
+	struct event *event = event_add(list, kind, severity, subject);
+	event_set_text(event, said);
+	return event;
+}
+
+struct event *event_list_change(struct event_list *list, enum timeline_kind change,
+				const char *subject, const struct statement *said)
+{
+	struct event *event = event_add_statement(list, kinds[change], change_kind_severity(change),
+						  subject, said);
+	event->change = true;
+	return event;
+}
+
+void event_set_place(struct event *event, const char *place)
+{
+	event_copy(event->place, sizeof(event->place), place);
+}
+
+void event_set_changed(struct event *event, const char *changed)
+{
+	event_copy(event->changed, sizeof(event->changed), changed);
+}
+
+/* Returns the offset in `pieces` of the string with this index. */
+static size_t event_piece_offset(const struct event *event, size_t index)
+{
+	size_t offset = 0;
+	for (size_t i = 0; i < index; i++)
+		offset += strlen(event->pieces + offset) + 1;
+	return offset;
+}
+
+static const char *event_piece(const struct event *event, size_t index)
+{
+	return event->pieces + event_piece_offset(event, index);
+}
+
+/* Stores the next piece, cut so that `spare` bytes are left for later ones. */
+static void event_set_piece(struct event *event, size_t index, const char *text, size_t spare)
+{
+	const size_t offset = event_piece_offset(event, index);
+	assert(offset + spare < sizeof(event->pieces));
+	event_copy(event->pieces + offset, sizeof(event->pieces) - offset - spare, text);
+}
+
+void event_set_incident(struct event *event, const struct event_incident *incident)
+{
+	const size_t count = MIN(incident->outage_count, EVENT_OUTAGES_MAX);
+	event->is_incident = true;
+	event->outage_count = count;
+	for (size_t i = 0; i < count; i++)
+		event_set_piece(event, i, incident->outages[i], HEADLINE_ROOM + count - i);
+	event_set_piece(event, count, incident->headline, 1);
+	event_set_piece(event, count + 1, incident->reason, 0);
+}
+
+struct event_incident event_incident(const struct event *event)
+{
+	if (!event->is_incident)
+		return (struct event_incident){ .headline = event->text, .reason = "" };
+	struct event_incident incident = {
+		.headline = event_piece(event, event->outage_count),
+		.reason = event_piece(event, event->outage_count + 1),
+		.outage_count = event->outage_count,
+	};
+	for (size_t i = 0; i < event->outage_count; i++)
+		incident.outages[i] = event_piece(event, i);
+	return incident;
+}
+
+/* Names one more instance in the text: "… (in lb1, lb2)". False if there is no room for it. */
+static bool event_add_instance(struct event *event, const char *instance)
+{
+	struct bytes text = { 0 };
+	bytes_printf(&text, "%s (in ", event_piece(event, 0));
+	for (size_t i = 1; i <= event->instance_count; i++)
+		bytes_printf(&text, "%s, ", event_piece(event, i));
+	bytes_printf(&text, "%s)", instance);
+	const bool fits = text.len < sizeof(event->text);
+	if (fits) {
+		event_set_piece(event, ++event->instance_count, instance, 0);
+		event_copy(event->text, sizeof(event->text), text.data);
+	}
+	bytes_done(&text);
+	return fits;
+}
+
+void event_set_instance(struct event *event, const char *instance, bool named)
+{
+	event_set_place(event, instance);
+	if (!named)
+		return;
+	event_set_piece(event, 0, event->text, 0);
+	event_add_instance(event, event->place);
+}
+
+void event_list_done(struct event_list *list)
+{
+	free(list->items);
+	*list = (struct event_list){ 0 };
+}
+
+struct events *events_new(void)
+{
+	struct events *events = xcalloc(1, sizeof(*events));
+	events->cover.since_ms = CLOCK_UNKNOWN;
+	ring_init(&events->ring, EVENTS_MAX, sizeof(struct event));
+	return events;
+}
+
+struct events *events_copy(const struct events *events)
+{
+	if (events == NULL)
+		return NULL;
+	struct events *copied = xcalloc(1, sizeof(*copied));
+	copied->last_number = events->last_number;
+	copied->cover = events->cover;
+	ring_init_copy(&copied->ring, &events->ring);
+	return copied;
+}
+
+struct events *events_until(const struct events *events, int64_t wall_ms)
+{
+	struct events *copied = events_copy(events);
+	while (copied->ring.count > 0 && events_newest(copied, 0)->wall_ms > wall_ms)
+		copied->ring.count--;
+	return copied;
+}
+
+void events_free(struct events *events)
+{
+	if (events == NULL)
+		return;
+	ring_done(&events->ring);
+	free(events);
+}
+
+const struct event *events_newest(const struct events *events, size_t index)
+{
+	assert(index < events->ring.count);
+	return ring_get(&events->ring, events->ring.count - 1 - index);
+}
+
+static void event_push(struct events *events, struct event *event)
+{
+	event->number = ++events->last_number;
+	ring_push(&events->ring, event);
+}
+
+static bool event_is_placing(const struct event *event)
+{
+	return event->kind == EVENT_STARTED || event->kind == EVENT_STOPPED;
+}
+
+/* Returns the index, from the newest, of the last event about the same subject if it is recent; else MAP_NONE. */
+static size_t event_find_recent(const struct events *events, const struct event *event)
+{
+	for (size_t i = 0; i < events->ring.count && i < TOGETHER_MAX; i++) {
+		const struct event *other = events_newest(events, i);
+		if (event->wall_ms - other->wall_ms > TOGETHER_MS)
+			break;
+		if ((other->kind == event->kind ||
+		     (event_is_placing(other) && event_is_placing(event))) &&
+		    strcmp(other->subject, event->subject) == 0)
+			return i;
+	}
+	return MAP_NONE;
+}
+
+/* Whether another HAProxy has reported the same of this server. Adds the instance to that event. */
+static bool event_is_repeated(struct events *events, const struct event *event)
+{
+	size_t index = event->kind == EVENT_PROXY ? event_find_recent(events, event) : MAP_NONE;
+	if (index == MAP_NONE)
+		return false;
+	const struct event *other = events_newest(events, index);
+	if (event->digest == 0 || other->digest != event->digest ||
+	    strcmp(other->place, event->place) == 0)
+		return false;
+	struct event both = *other;
+	if (both.instance_count > 0 && event_add_instance(&both, event->place))
+		ring_set(&events->ring, events->ring.count - 1 - index, &both);
+	return true;
+}
+
+/* Whether Pacemaker has just deleted the history of a resource where it runs: until the next probe, the resource counts
+ * as stopped. A resource that has failed since was restarted. */
+static bool event_is_probed_again(const struct events *events, const struct event *event)
+{
+	if (!event_is_placing(event))
+		return false;
+	for (size_t i = 0; i < events->ring.count && i < TOGETHER_MAX; i++) {
+		const struct event *other = events_newest(events, i);
+		size_t len = strlen(other->subject);
+		if (event->wall_ms - other->wall_ms > LOOK_MS)
+			break;
+		if (!event_is_placing(other) && strncmp(event->subject, other->subject, len) == 0 &&
+		    (event->subject[len] == '\0' || event->subject[len] == '@'))
+			return other->kind == EVENT_FORGOTTEN &&
+			       strcmp(other->place, event->place) == 0;
+	}
+	return false;
+}
+
+/* Returns when a resource stopped. If its node was lost, that is the time of the loss: Pacemaker lists it as running
+ * there until the node is fenced. */
+static int64_t event_stopped_since_ms(const struct events *events, const struct event *stopped)
+{
+	for (size_t i = 0; i < events->ring.count && i < TOGETHER_MAX; i++) {
+		const struct event *other = events_newest(events, i);
+		/* Later events of the node, such as its return, do not count. */
+		if (other->number > stopped->number || other->kind != EVENT_NODE ||
+		    strcmp(other->subject, stopped->place) != 0)
+			continue;
+		if (other->severity == SEVERITY_CRITICAL)
+			return other->wall_ms;
+		if (other->severity == SEVERITY_OK)
+			break;
+	}
+	return stopped->wall_ms;
+}
+
+/* Merges a start with a recent stop into one move or restart, or drops both. False if there is nothing to report. */
+static bool event_merge_stop(struct events *events, struct event *event)
+{
+	size_t index = event->kind == EVENT_STARTED ? event_find_recent(events, event) : MAP_NONE;
+	if (index == MAP_NONE || events_newest(events, index)->kind != EVENT_STOPPED)
+		return true;
+	const struct event stopped = *events_newest(events, index);
+	const struct event started = *event;
+	bool restarted = strcmp(stopped.place, started.place) == 0;
+	int64_t outage_ms = event->wall_ms - event_stopped_since_ms(events, &stopped);
+	char span[32];
+	char outage[OUTAGE_SIZE];
+	ring_remove(&events->ring, events->ring.count - 1 - index);
+	if (restarted && event_is_probed_again(events, event))
+		return false;
+	if (!restarted)
+		event->severity = SEVERITY_INFO; /* as for a move that is seen in one step */
+	snprintf(outage, sizeof(outage), "down for %s",
+		 clock_duration(outage_ms, span, sizeof(span)));
+	event_set_text(event, &(struct statement){
+				      .name = event_statement(&started).name,
+				      .state = restarted ? "restarted" : "moved",
+				      .from = restarted ? NULL : stopped.place,
+				      .place = started.place,
+				      .why = outage_ms > MOMENT_MS ? outage : NULL,
+			      });
+	return true;
+}
+
+/* Reports once that a thing changes all the time. Only changes of HAProxy's servers get a lower severity from then on: a
+ * node that is lost for the sixth time is lost. */
+static void event_check_flapping(struct events *events, struct event *event,
+				 struct history *history, int64_t now_ms)
+{
+	if (!event->change || history == NULL || event_is_probed_again(events, event))
+		return;
+	char thing[EVENT_SUBJECT_SIZE + EVENT_INSTANCE_SIZE + 2];
+	bool proxy = event->kind == EVENT_PROXY;
+	snprintf(thing, sizeof(thing), "%c%s %s",
+		 event_is_placing(event) ? 'a' + EVENT_RESOURCE : 'a' + (int)event->kind,
+		 event->subject, proxy ? event->place : "");
+	bool first;
+	if (!history_flapped(history, thing, FLAP_CHANGES, FLAP_WINDOW_MS, now_ms, &first))
+		return;
+	if (proxy && event->severity < SEVERITY_CRITICAL)
+		event->severity = SEVERITY_INFO;
+	if (!first)
+		return;
+	char window[32];
+	struct event_list said = { 0 };
+	char why[64];
+	snprintf(why, sizeof(why), "more than %d changes in %s", FLAP_CHANGES,
+		 clock_duration(FLAP_WINDOW_MS, window, sizeof(window)));
+	struct event *flapping = event_add_statement(
+		&said, EVENT_FLAPPING, SEVERITY_WARNING, event->subject,
+		&(struct statement){
+			.name = event->subject, .verb = VERB_IS, .state = "flapping", .why = why });
+	flapping->wall_ms = now_ms;
+	event_set_place(flapping, proxy ? event->place : "");
+	event_push(events, flapping);
+	event_list_done(&said);
+}
+
+static void event_process(struct events *events, struct event event, struct history *history,
+			  int64_t now_ms)
+{
+	event.wall_ms = now_ms;
+	if (event_is_repeated(events, &event))
+		return;
+	event_check_flapping(events, &event, history, now_ms);
+	if (event_merge_stop(events, &event))
+		event_push(events, &event);
+}
+
+void events_add(struct events *events, const struct event_list *list, struct history *history,
+		int64_t now_ms)
+{
+	/* The newest event is read first: a lost node comes before its links. */
+	for (int links = 1; links >= 0; links--) {
+		for (size_t i = 0; i < list->count; i++) {
+			if ((list->items[i].kind == EVENT_LINK) == links)
+				event_process(events, list->items[i], history, now_ms);
+		}
+	}
+}
+
+void events_add_past(struct events *events, const struct event_list *past,
+		     const struct event_cover *cover)
+{
+	struct ring seen = events->ring;
+	ring_init(&events->ring, EVENTS_MAX, sizeof(struct event));
+	for (size_t i = 0; i < past->count; i++)
+		event_push(events, &past->items[i]);
+	for (size_t i = 0; i < seen.count; i++)
+		ring_push(&events->ring, ring_get(&seen, i));
+	ring_done(&seen);
+	events->cover = *cover;
+}
+
+const char *events_coverage(const struct events *events, char *text, size_t size)
+{
+	char since[32];
+	text[0] = '\0';
+	if (events != NULL && events->cover.since_ms != CLOCK_UNKNOWN)
+		snprintf(text, size, "history since %s from %s",
+			 clock_local(events->cover.since_ms, CLOCK_DAY_MINUTES, since,
+				     sizeof(since)),
+			 events->cover.text);
+	return text;
+}
+
+bool events_can_explain(const struct problem *problem, const char *word)
+{
+	static const struct {
+		enum problem_code code;
+		const char *word;
+	} rows[] = {
+		{ PROBLEM_NODE_UNCLEAN, "node-lost" },
+		{ PROBLEM_NODE_OFFLINE, "node-lost" },
+		{ PROBLEM_SERVER_DOWN, "server-down" },
+		{ PROBLEM_BACKEND_DOWN, "backend-down" },
+		{ PROBLEM_FENCING_FAILED, "fencing-failed" },
+		{ PROBLEM_NODE_UNCLEAN, "fencing-failed" },
+		{ PROBLEM_NO_QUORUM, "quorum-lost" },
+	};
+	if (problem->lacks_reason)
+		return word == NULL || strcmp(word, "failure") == 0;
+	for (size_t i = 0; problem->said.reason == NULL && i < ARRAY_SIZE(rows); i++) {
+		if (problem->id == rows[i].code &&
+		    (word == NULL || strcmp(word, rows[i].word) == 0))
+			return true;
+	}
+	return false;
+}
+
+bool event_has_hit(const struct event *event)
+{
+	return event->outage_count > 0 ||
+	       (event->part != EVENT_BELOW &&
+		same_text(event->word, change_kind_name(TIMELINE_CLIENTS_FAILED)));
+}
+
+bool event_may_have_hit(const struct event *event)
+{
+	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
+	       !event_has_hit(event);
+}

@@ -1,0 +1,621 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Saves and loads the history. The file has for each cluster a line "holter-history 1 NAME", lines of fields with a tab
+ * between them, the first being the kind of the line, and a line "end COUNT" with their number. Characters that would end a
+ * field are written as %XX. Lines of unknown kinds are from a later version, and are kept unchanged. */
+
+#include "diagnosis/changes/history.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/fields.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+
+#define TITLE   "holter-history"
+#define VERSION "1"
+
+/* A state and its word. Version 0.1.0 wrote its index in this table instead, so the order must never change. */
+struct word {
+	const char *word;
+	int value;
+};
+
+static const struct word types[] = {
+	{ "frontend", HAP_FRONTEND },
+	{ "backend", HAP_BACKEND },
+	{ "server", HAP_SERVER },
+	{ "listener", HAP_LISTENER },
+};
+_Static_assert(ARRAY_SIZE(types) == HAP_TYPE_COUNT, "each type has its word");
+
+static const struct word states[] = {
+	{ "unknown", HAP_STATE_UNKNOWN },   { "up", HAP_STATE_UP },
+	{ "down", HAP_STATE_DOWN },         { "maint", HAP_STATE_MAINT },
+	{ "drain", HAP_STATE_DRAIN },       { "nolb", HAP_STATE_NOLB },
+	{ "no-check", HAP_STATE_NO_CHECK }, { "open", HAP_STATE_OPEN },
+	{ "full", HAP_STATE_FULL },         { "paused", HAP_STATE_PAUSED },
+	{ "stopped", HAP_STATE_STOPPED },   { "waiting", HAP_STATE_WAITING },
+};
+_Static_assert(ARRAY_SIZE(states) == HAP_STATE_COUNT, "each state has its word");
+
+static const struct word lefts[] = {
+	{ "unseen", HISTORY_UNSEEN },
+	{ "here", HISTORY_HERE },
+	{ "stopped", HISTORY_STOPPED },
+	{ "lost", HISTORY_LOST },
+	{ "without-pacemaker", HISTORY_WITHOUT_PACEMAKER },
+};
+_Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has its word");
+
+/* The numbers of each kind of line, as members of `item`: PUT writes them, and SET gives them the numbers that were read from `n` on. */
+#define SEEN(X)       X(observed_ms) X(judged_ms)
+#define FAILS(X)      X(first) X(count) X(begun_ms) X(last_ms)
+#define INSTANCE(X)   X(pid) X(uptime_s) X(confirmed_ms) X(reloaded_ms) X(process)
+#define TALLY(X, of)  X(of.count) X(of.grown_ms)
+#define TALLIES(X)    TALLY(X, full) TALLY(X, unresolved)
+#define SPELL(X, of)  X(of.from_ms) X(of.to_ms)
+#define STRAIN(X)     TALLY(X, memory) SPELL(X, busy) SPELL(X, apart)
+#define COUNTERS(X)   X(read_ms) X(sessions_total) X(bytes_in) X(bytes_out) X(check_downs)
+#define ROW(X)        COUNTERS(X) X(queue) X(queue_rising) X(drain_lost_ms)
+#define ANSWER(X, of) X(of.ms) X(of.all) X(of.errors)
+#define ANSWERS(X)    ANSWER(X, answers[0]) ANSWER(X, answers[1])
+#define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
+
+#define PEER_COUNTS(X, of) \
+	X(of.ms) X(of.requests) X(of.slow_ms) X(of.bad[0]) X(of.bad[1]) X(of.bad[2]) X(of.bad[3])
+#define PEER(X) \
+	PEER_COUNTS(X, base) \
+	PEER_COUNTS(X, next) PEER_COUNTS(X, last) X(mean_ms) X(recent_ms) X(bad_ms) X(bad_requests)
+#define PEER_NUMBERS 25
+
+#define PUT(member) file_put_number(w, item->member);
+#define SET(member) item->member = (__typeof__(item->member))*n++;
+
+/* False if the field is neither a word nor an index of `words`. */
+static bool file_read_word(const char *field, const struct word *words, size_t count, int *value)
+{
+	int64_t place;
+	if (num_i64(field, 0, (int64_t)count - 1, &place)) {
+		*value = words[place].value;
+		return true;
+	}
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(field, words[i].word) != 0)
+			continue;
+		*value = words[i].value;
+		return true;
+	}
+	return false;
+}
+
+struct writing {
+	FILE *out;
+	size_t lines; /* after the title */
+};
+
+/* Ends the line before, and begins one of this kind. */
+static void file_begin_line(struct writing *w, const char *kind)
+{
+	fprintf(w->out, "\n%s", kind);
+	w->lines++;
+}
+
+static void file_put_text(struct writing *w, const char *text)
+{
+	putc('\t', w->out);
+	fields_put(w->out, text);
+}
+
+static void file_put_number(struct writing *w, int64_t number)
+{
+	fprintf(w->out, "\t%" PRId64, number);
+}
+
+static void file_put_word(struct writing *w, const struct word *words, int value)
+{
+	while (words->value != value)
+		words++;
+	file_put_text(w, words->word);
+}
+
+static void file_save_instance(struct writing *w, const struct history_instance *item)
+{
+	file_begin_line(w, "instance");
+	file_put_text(w, item->name);
+	INSTANCE(PUT)
+	file_begin_line(w, "tallies");
+	file_put_text(w, item->name);
+	TALLIES(PUT)
+	file_begin_line(w, "strain");
+	file_put_text(w, item->name);
+	STRAIN(PUT)
+}
+
+static void file_begin_row(struct writing *w, const char *kind, const struct history_row *row)
+{
+	file_begin_line(w, kind);
+	file_put_text(w, row->instance);
+	file_put_text(w, row->proxy);
+	file_put_text(w, row->name);
+	file_put_word(w, types, (int)row->type);
+}
+
+static void file_save_row(struct writing *w, const struct history_row *item)
+{
+	file_begin_row(w, "row", item);
+	file_put_word(w, states, (int)item->state);
+	ROW(PUT)
+	if (item->down_count > 0)
+		file_begin_line(w, "downs"); /* of the row above */
+	for (uint32_t k = 0; k < item->down_count; k++)
+		file_put_number(w, item->downs[k]);
+}
+
+/* The answers of a row, from which the recent ones are computed. */
+static void file_save_answers(struct writing *w, const struct history_row *item)
+{
+	if (item->answers[0].ms < 0)
+		return;
+	file_begin_row(w, "answers", item);
+	ANSWERS(PUT)
+}
+
+static void file_save_silence(struct writing *w, const struct history_row *item)
+{
+	if (item->silence.ms < 0)
+		return;
+	file_begin_row(w, "silence", item);
+	SILENCE(PUT)
+}
+
+static void file_save_peer(struct writing *w, const struct history_row *row)
+{
+	const struct peer_readings *item = row->peer;
+	if (item == NULL)
+		return;
+	file_begin_row(w, "peer", row);
+	PEER(PUT)
+}
+
+/* The last reading is not saved: it is `next`, or was less than a minute after that. */
+static void file_save_served(struct writing *w, const struct history_row *row)
+{
+	if (row->served == NULL || row->served->first.ms < 0)
+		return;
+	const struct served_counts *kept[] = { &row->served->first, &row->served->next };
+	file_begin_row(w, "served", row);
+	for (size_t k = 0; k < ARRAY_SIZE(kept); k++) {
+		file_put_number(w, kept[k]->ms);
+		for (size_t n = 0; n < SERVED_COUNT; n++)
+			file_put_number(w, kept[k]->of[n]);
+	}
+}
+
+static void file_save_nodes(struct writing *w, const struct history_nodes *nodes)
+{
+	for (size_t i = 0; i < nodes->count; i++) {
+		file_begin_line(w, "node");
+		file_put_text(w, nodes->items[i].name);
+		file_put_word(w, lefts, (int)nodes->items[i].left);
+		file_put_number(w, nodes->items[i].fenced_ms);
+	}
+	for (size_t i = 0; i < nodes->fails.count; i++) {
+		const struct history_fails *item = nodes->fails.items[i];
+		file_begin_line(w, "fails");
+		file_put_text(w, item->key);
+		FAILS(PUT)
+	}
+}
+
+/* Prefix of the key of a finding that was only held back: a program that does not know the prefix reads a problem that
+ * is over. */
+#define HELD "held:"
+
+static void file_save_findings(struct writing *w, const struct history *item)
+{
+	file_begin_line(w, "seen");
+	SEEN(PUT)
+	for (size_t i = 0; i < item->since.count; i++) {
+		const struct history_since *since = item->since.items[i];
+		file_begin_line(w, "since");
+		file_put_text(w, since->told ? "" : HELD);
+		fields_put(w->out, since->key);
+		file_put_number(w, since->seen_ms);
+		file_put_number(w, since->exact);
+	}
+	for (size_t i = 0; i < item->ack_count; i++) {
+		const struct history_ack *ack = &item->acks[i];
+		file_begin_line(w, ack->subject == NULL ? "ack-all" : "ack");
+		file_put_text(w, ack->code);
+		file_put_text(w, text_or(ack->subject, ""));
+		file_put_number(w, ack->until_ms);
+		file_put_text(w, text_or(ack->by, ""));
+	}
+}
+
+bool file_history_save(const struct history *history, const char *cluster, FILE *out)
+{
+	const struct keyed *rows = &history->rows;
+	struct writing w = { .out = out };
+	fputs(TITLE "\t" VERSION, out);
+	file_put_text(&w, cluster);
+	/* A single reading does not need these. */
+	if (!history->single) {
+		file_save_findings(&w, history);
+		file_save_nodes(&w, &history->nodes);
+		for (size_t i = 0; i < rows->count; i++)
+			file_save_row(&w, rows->items[i]);
+		for (size_t i = 0; i < rows->count; i++)
+			file_save_answers(&w, rows->items[i]);
+	}
+	for (size_t i = 0; i < history->instance_count; i++)
+		file_save_instance(&w, &history->instances[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_served(&w, rows->items[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_silence(&w, rows->items[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_peer(&w, rows->items[i]);
+	VEC_FOREACH (char *const, line, &history->kept)
+		file_begin_line(&w, *line);
+	fprintf(out, "\nend\t%zu\n", w.lines);
+	return ferror(out) == 0;
+}
+
+struct reading {
+	struct history *history;
+	struct fields line; /* the current one */
+	int64_t numbers[PEER_NUMBERS]; /* numbers of the line: no line has more */
+	struct history_row *row; /* the last one */
+	bool wanted; /* the lines belong to the cluster that is asked for */
+	size_t lines; /* read for it */
+	size_t number; /* of the current line in the file */
+	bool damaged;
+	struct error *err; /* of the first damage */
+};
+
+/* Reads numbers from field `first` on; there must be exactly `count` of them. NULL: one is missing or invalid. */
+static const int64_t *file_read_numbers(struct reading *r, size_t first, size_t count)
+{
+	bool good = r->line.count == first + count && count <= ARRAY_SIZE(r->numbers) &&
+		    fields_numbers(&r->line, first, r->numbers, count);
+	return good ? r->numbers : NULL;
+}
+
+static bool file_read_seen(struct reading *r)
+{
+	struct history *item = r->history;
+	const int64_t *n = file_read_numbers(r, 1, 2);
+	if (n == NULL)
+		return false;
+	SEEN(SET)
+	return true;
+}
+
+static bool file_read_since(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 2, 2);
+	if (n == NULL || n[1] < 0 || n[1] > 1)
+		return false;
+	char *code = r->line.items[1];
+	bool held = text_has_prefix(code, HELD);
+	if (held)
+		code += strlen(HELD);
+	char *subject = strchr(code, ':');
+	if (subject == NULL)
+		return false;
+	*subject++ = '\0';
+	history_add_since(r->history, code, subject, n[0], !held)->exact = n[1] == 1;
+	return true;
+}
+
+static bool file_read_ack(struct reading *r)
+{
+	int64_t until;
+	if (r->line.count != 5 || !num_i64(r->line.items[3], 0, INT64_MAX, &until))
+		return false;
+	bool all = strcmp(r->line.items[0], "ack-all") == 0;
+	history_acknowledge(r->history, r->line.items[1], all ? NULL : r->line.items[2], until,
+			    r->line.items[4], -1);
+	return true;
+}
+
+static bool file_read_node(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 3, 1);
+	int left;
+	if (n == NULL || !file_read_word(r->line.items[2], lefts, ARRAY_SIZE(lefts), &left))
+		return false;
+	struct history_node *node = nodes_history_add(&r->history->nodes, r->line.items[1]);
+	node->left = (enum history_left)left;
+	node->fenced_ms = n[0];
+	return true;
+}
+
+static bool file_read_fails(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 2, 4);
+	char *node = n == NULL ? NULL : strrchr(r->line.items[1], '@');
+	if (node == NULL || n[0] < 0 || n[1] < n[0] || n[1] > INT32_MAX)
+		return false;
+	*node++ = '\0';
+	struct history_fails *item = nodes_add_fails(&r->history->nodes, r->line.items[1], node);
+	FAILS(SET)
+	return true;
+}
+
+static bool file_read_instance(struct reading *r)
+{
+	/* Older files have no process. */
+	size_t count = r->line.count == 6 ? 4 : 5;
+	const int64_t *n = file_read_numbers(r, 2, count);
+	if (n == NULL)
+		return false;
+	r->numbers[4] = count == 4 ? -1 : n[4];
+	struct history_instance *item = history_instance_add(r->history, r->line.items[1]);
+	INSTANCE(SET)
+	return true;
+}
+
+static bool file_read_tallies(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 2, 4);
+	if (n == NULL)
+		return false;
+	struct history_instance *item = history_instance_add(r->history, r->line.items[1]);
+	TALLIES(SET)
+	return true;
+}
+
+static bool file_read_strain(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 2, 6);
+	if (n == NULL)
+		return false;
+	struct history_instance *item = history_instance_add(r->history, r->line.items[1]);
+	STRAIN(SET)
+	return true;
+}
+
+/* The row of a line with at least five fields: its instance, its two names and its type; NULL: the type is not known. */
+static struct history_row *file_row(struct reading *r)
+{
+	int type;
+	if (!file_read_word(r->line.items[4], types, ARRAY_SIZE(types), &type))
+		return NULL;
+	const struct hap_row as = {
+		.type = (enum hap_type)type,
+		.proxy = r->line.items[2],
+		.name = r->line.items[3],
+	};
+	return history_row_add(r->history, r->line.items[1], &as);
+}
+
+static bool file_read_row(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 6, 8);
+	int state;
+	r->row = NULL;
+	if (n == NULL || !file_read_word(r->line.items[5], states, ARRAY_SIZE(states), &state) ||
+	    n[6] < 0 || n[6] > UINT32_MAX)
+		return false;
+	struct history_row *item = file_row(r);
+	if (item == NULL)
+		return false;
+	item->state = (enum hap_state)state;
+	ROW(SET)
+	r->row = item;
+	return true;
+}
+
+static bool file_read_answers(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 6);
+	struct history_row *item = n == NULL ? NULL : file_row(r);
+	if (item == NULL)
+		return false;
+	ANSWERS(SET)
+	return true;
+}
+
+/* Release cf3f8bcd wrote numbers below -1 for a server with more open sessions than HAProxy had counted. */
+static bool file_read_silence(struct reading *r)
+{
+	if (r->line.count != 5 + 4)
+		return false;
+	for (size_t i = 0; i < 4; i++) {
+		int64_t number;
+		if (!num_i64(r->line.items[5 + i], INT64_MIN, INT64_MAX, &number))
+			return false;
+		r->numbers[i] = MIN(MAX(number, -1), SERVED_MOST);
+	}
+	const int64_t *n = r->numbers;
+	struct history_row *item = file_row(r);
+	if (item == NULL)
+		return false;
+	SILENCE(SET)
+	return true;
+}
+
+static bool file_read_peer(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, PEER_NUMBERS);
+	struct history_row *row = n == NULL ? NULL : file_row(r);
+	if (row == NULL)
+		return false;
+	for (size_t i = 0; i < PEER_NUMBERS; i++)
+		r->numbers[i] = MIN(r->numbers[i], SERVED_MOST);
+	struct peer_readings *item = history_row_peer(row);
+	PEER(SET)
+	return true;
+}
+
+/* Another version may save fewer counters, or more after them. */
+static bool file_read_served(struct reading *r)
+{
+	size_t half = r->line.count < 5 ? 0 : (r->line.count - 5) / 2;
+	struct history_row *row = half == 0 || 5 + 2 * half != r->line.count ? NULL : file_row(r);
+	if (row == NULL)
+		return false;
+	struct served_readings *served = history_row_served(row);
+	struct served_counts *kept[] = { &served->first, &served->next };
+	for (size_t k = 0; k < ARRAY_SIZE(kept); k++) {
+		size_t count = half - 1 < SERVED_COUNT ? half - 1 : SERVED_COUNT;
+		memset(kept[k]->of, 0xff, sizeof(kept[k]->of)); /* all -1 */
+		if (!fields_numbers(&r->line, 5 + k * half, &kept[k]->ms, 1) ||
+		    !fields_numbers(&r->line, 6 + k * half, kept[k]->of, count))
+			return false;
+		requests_bound(kept[k]);
+	}
+	served->last = served->next;
+	return true;
+}
+
+static bool file_read_downs(struct reading *r)
+{
+	size_t count = r->line.count - 1;
+	const int64_t *n =
+		r->row == NULL || count > HISTORY_DOWNS ? NULL : file_read_numbers(r, 1, count);
+	if (n == NULL)
+		return false;
+	r->row->down_count = 0;
+	for (size_t i = 0; i < count; i++)
+		history_row_down(r->row, n[i]);
+	return true;
+}
+
+/* Notes that a line is damaged; the others are still read. */
+static void file_report_damage(struct reading *r, const char *what)
+{
+	if (!r->damaged)
+		error_set(r->err, "line %zu of the history %s", r->number, what);
+	r->damaged = true;
+}
+
+static bool file_read_end(struct reading *r)
+{
+	const int64_t *lines = file_read_numbers(r, 1, 1);
+	r->wanted = false;
+	return lines != NULL && (size_t)*lines == r->lines - 1;
+}
+
+/* Reads a line of the cluster that is asked for. */
+static void file_read_line(struct reading *r, const char *line, size_t len)
+{
+	static const struct {
+		const char *name;
+		bool (*read)(struct reading *r);
+	} kinds[] = {
+		{ "seen", file_read_seen },         { "since", file_read_since },
+		{ "ack", file_read_ack },           { "ack-all", file_read_ack },
+		{ "instance", file_read_instance }, { "row", file_read_row },
+		{ "downs", file_read_downs },       { "node", file_read_node },
+		{ "end", file_read_end },           { "fails", file_read_fails },
+		{ "answers", file_read_answers },   { "served", file_read_served },
+		{ "tallies", file_read_tallies },   { "silence", file_read_silence },
+		{ "strain", file_read_strain },     { "peer", file_read_peer },
+	};
+	const char *tab = memchr(line, '\t', len);
+	size_t word = tab == NULL ? len : (size_t)(tab - line);
+	r->lines++;
+	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
+		if (strlen(kinds[i].name) != word || memcmp(line, kinds[i].name, word) != 0)
+			continue;
+		if (!fields_read(&r->line, line, len) || !kinds[i].read(r))
+			file_report_damage(r, "is damaged");
+		return;
+	}
+	/* A line from a later version also begins with a word. */
+	size_t letters = 0;
+	while (letters < word &&
+	       ((line[letters] >= 'a' && line[letters] <= 'z') || line[letters] == '-'))
+		letters++;
+	if (tab == NULL || word < 2 || letters < word || memchr(line, '\0', len) != NULL)
+		file_report_damage(r, "is damaged");
+	else
+		VEC_PUSH(&r->history->kept, char *, memcpy(xcalloc(len + 1, 1), line, len));
+}
+
+/* The decoded name of the cluster whose part begins with this line, or NULL. */
+static const char *file_title(struct reading *r, const char *line, size_t len)
+{
+	static const char title[] = TITLE "\t";
+	if (len < sizeof(title) || memcmp(line, title, sizeof(title) - 1) != 0 ||
+	    !fields_read(&r->line, line, len) || r->line.count < 3)
+		return NULL;
+	return r->line.items[2];
+}
+
+/* Returns the line at offset `*at` and its length without the newline, and moves on to the next line. */
+static const char *file_next_line(const char *data, size_t len, size_t *at, size_t *line_len)
+{
+	const char *line = data + *at;
+	const char *end = memchr(line, '\n', len - *at);
+	*line_len = end == NULL ? len - *at : (size_t)(end - line);
+	*at += *line_len + 1;
+	return line;
+}
+
+bool file_history_load(const char *data, size_t len, const char *cluster, struct history **out,
+		       struct error *err)
+{
+	struct reading r = { .history = history_new(), .err = err };
+	bool any = len == 0;
+	for (size_t at = 0, line_len; at < len;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
+		r.number++;
+		const char *name = file_title(&r, line, line_len);
+		if (name != NULL) {
+			if (r.wanted)
+				file_report_damage(&r, "follows a truncated section");
+			r.wanted = strcmp(name, cluster) == 0;
+			r.lines = 0;
+			any = true;
+		} else if (!any) {
+			file_report_damage(&r, "is damaged");
+		} else if (r.wanted) {
+			file_read_line(&r, line, line_len);
+		}
+	}
+	if (r.wanted)
+		file_report_damage(&r, "is the last line of a truncated section");
+	fields_done(&r.line);
+	*out = r.history;
+	return !r.damaged;
+}
+
+bool file_history_has(const char *data, size_t len, const char *cluster)
+{
+	struct reading r = { 0 };
+	bool has = false;
+	for (size_t at = 0, line_len; at < len && !has;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
+		has = same_text(file_title(&r, line, line_len), cluster);
+	}
+	fields_done(&r.line);
+	return has;
+}
+
+bool file_history_copy_others(const char *data, size_t len, const char *const *clusters,
+			      size_t count, FILE *out)
+{
+	struct reading r = { 0 };
+	bool copy = false;
+	for (size_t at = 0, line_len; at < len;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
+		const char *name = file_title(&r, line, line_len);
+		if (name != NULL)
+			copy = !text_is_among(clusters, count, name);
+		if (copy)
+			fprintf(out, "%.*s\n", (int)line_len, line);
+	}
+	fields_done(&r.line);
+	return ferror(out) == 0;
+}

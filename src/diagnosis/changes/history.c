@@ -1,0 +1,758 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The history as a whole, and its observation of HAProxy. history_problems.c and nodes.c have the other parts. */
+
+#include "diagnosis/changes/history.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/slices.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "diagnosis/changes/process.h"
+#include "model/cluster.h"
+
+/* An instance of HAProxy in the cluster that is observed. */
+struct seen_instance {
+	size_t first; /* the index of its first row in cluster.proxies */
+	size_t kept; /* index into history.instances */
+	struct process_signs signs;
+	bool is_new; /* this reading was not observed before */
+	int64_t read_ms;
+	bool reloaded;
+	bool comparable; /* its counters continue those of the last reading */
+	int64_t saved_uptime_ms; /* of a saved answer that is read alone; -1: there will be others */
+	bool is_same_moment; /* this saved answer has the uptime of the last one */
+};
+
+struct observation {
+	struct history *history;
+	const struct cluster *cluster;
+	struct history_moment moment;
+	struct slices slices;
+	struct vec instances; /* of struct seen_instance, in the order of the rows */
+	size_t begun; /* number of instances whose rows are being read or were read */
+};
+
+struct history *history_new(void)
+{
+	struct history *history = xcalloc(1, sizeof(*history));
+	history->observed_ms = -1;
+	history->judged_ms = -1;
+	return history;
+}
+
+/* The rows and processes of HAProxy. Most rows have the index that they had the last time, so that only the others are
+ * looked up by name. */
+
+/* Separates the parts of a row's key. */
+#define KEY_GAP '\x1f'
+
+/* Frees what a row owns besides its key. */
+static void history_row_done(struct history_row *row)
+{
+	free(row->served);
+	free(row->peer);
+	free(row->sessions);
+	free(row->rates);
+}
+
+/* NULL stays NULL. */
+static void *history_copy_bytes(const void *data, size_t size)
+{
+	return data == NULL ? NULL : memcpy(xcalloc(1, size), data, size);
+}
+
+static void history_row_copy(struct keyed *rows, const struct history_row *row)
+{
+	char *key = history_copy_bytes(row->key,
+				       (size_t)(row->name - row->key) + strlen(row->name) + 1);
+	struct history_row *copy = keyed_add(rows, key, sizeof(*copy));
+	*copy = *row;
+	copy->key = key;
+	copy->instance = key + (row->instance - row->key);
+	copy->proxy = key + (row->proxy - row->key);
+	copy->name = key + (row->name - row->key);
+	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
+	copy->peer = NULL;
+	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
+	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
+}
+
+struct history *history_copy_rows(const struct history *history)
+{
+	struct history *copy = history_new();
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_row_copy(&copy->rows, history->rows.items[i]);
+	for (size_t i = 0; i < history->nodes.count; i++) {
+		const struct history_node *node = &history->nodes.items[i];
+		nodes_history_add(&copy->nodes, node->name)->changed_ms = node->changed_ms;
+	}
+	return copy;
+}
+
+/* Returns the key of a row. Behind its NUL are the three names, each with a NUL. The caller frees it. */
+static char *history_row_key(const char *instance, const struct hap_row *row)
+{
+	const char *names[] = { instance, text_or(row->proxy, ""), text_or(row->name, "") };
+	size_t total = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		total += strlen(names[i]) + 1;
+	char *key = xcalloc(2 * total + 1, 1);
+	char *at = key;
+	char *copy = key + total + 1;
+	*at++ = (char)('a' + (int)row->type);
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		size_t len = strlen(names[i]);
+		memcpy(at, names[i], len);
+		memcpy(copy, names[i], len + 1);
+		at += len;
+		copy += len + 1;
+		if (i + 1 < ARRAY_SIZE(names))
+			*at++ = KEY_GAP;
+	}
+	return key;
+}
+
+struct history_row *history_row_add(struct history *history, const char *instance,
+				    const struct hap_row *as)
+{
+	char *key = history_row_key(instance, as);
+	struct history_row *row = keyed_find(&history->rows, key);
+	if (row != NULL) {
+		free(key);
+		return row;
+	}
+	row = keyed_add(&history->rows, key, sizeof(*row));
+	*row = (struct history_row){
+		.key = key,
+		.instance = key + strlen(key) + 1,
+		.type = as->type,
+		.state = HAP_STATE_UNKNOWN,
+		.read_ms = -1,
+		.sessions_total = -1,
+		.bytes_in = -1,
+		.bytes_out = -1,
+		.check_downs = -1,
+		.queue = -1,
+		.session_rate = -1,
+		.drain_lost_ms = -1,
+		.state_s = -1,
+		.answers = { { .ms = -1 }, { .ms = -1 } },
+		.silence = { .ms = -1 },
+	};
+	row->proxy = row->instance + strlen(row->instance) + 1;
+	row->name = row->proxy + strlen(row->proxy) + 1;
+	return row;
+}
+
+static bool history_is_row(const struct history_row *row, const char *instance,
+			   const struct hap_row *as)
+{
+	return row != NULL && row->type == as->type &&
+	       strcmp(row->name, text_or(as->name, "")) == 0 &&
+	       strcmp(row->proxy, text_or(as->proxy, "")) == 0 &&
+	       strcmp(row->instance, instance) == 0;
+}
+
+struct history_instance *history_instance_add(struct history *history, const char *name)
+{
+	struct history_instance *known =
+		FIND_BY(history->instances, history->instance_count, name, name);
+	if (known != NULL)
+		return known;
+	history->instances = xreallocarray(history->instances, history->instance_count + 1,
+					   sizeof(*history->instances));
+	struct history_instance *instance = &history->instances[history->instance_count++];
+	*instance = (struct history_instance){
+		.name = xstrdup(name),
+		.process = -1,
+		.pid = -1,
+		.uptime_s = -1,
+		.confirmed_ms = -1,
+		.reloaded_ms = -1,
+		.rival = -1,
+		.full = { -1, -1 },
+		.unresolved = { -1, -1 },
+		.memory = { -1, -1 },
+		.busy = { -1, -1 },
+		.apart = { -1, -1 },
+	};
+	return instance;
+}
+
+void history_certificate_ended(struct history *history, const char *instance, const char *file,
+			       int64_t ended_ms)
+{
+	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
+	free(kept->ended);
+	kept->ended = xstrdup(file);
+	kept->ended_ms = ended_ms;
+}
+
+void history_rival(struct history *history, const char *instance, int64_t pid, int port)
+{
+	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
+	kept->rival = pid;
+	kept->rival_port = port;
+}
+
+/* Growth per 1000 seconds; -1: not known. */
+static int64_t history_rate(int64_t before, int64_t now, int64_t elapsed_ms)
+{
+	if (before < 0 || now < before || elapsed_ms <= 0 || now - before > INT64_MAX / 1000000)
+		return -1;
+	return (now - before) * 1000000 / elapsed_ms;
+}
+
+void history_row_down(struct history_row *row, int64_t now_ms)
+{
+	if (row->down_count == HISTORY_DOWNS) {
+		memmove(row->downs, row->downs + 1, (HISTORY_DOWNS - 1) * sizeof(row->downs[0]));
+		row->down_count--;
+	}
+	row->downs[row->down_count++] = now_ms;
+}
+
+/* HAProxy counts each time that a check has taken a server down, also those between two readings. */
+static void history_count_downs(struct history_row *row, const struct hap_row *now, int64_t now_ms)
+{
+	int64_t downs = now->numbers[HAP_CHKDOWN];
+	int64_t fell = 0;
+	if (row->check_downs >= 0 && downs >= row->check_downs)
+		fell = downs - row->check_downs;
+	if (fell == 0 && row->state == HAP_STATE_UP && now->state == HAP_STATE_DOWN)
+		fell = 1;
+	for (int64_t i = 0; i < fell && i < HISTORY_DOWNS; i++)
+		history_row_down(row, now_ms);
+}
+
+static bool history_is_idle(enum hap_state state)
+{
+	return state == HAP_STATE_DRAIN || state == HAP_STATE_MAINT;
+}
+
+#define ANSWERS_WINDOW_MS INT64_C(300000)
+
+static struct history_answers history_count_row_answers(const struct hap_row *row, int64_t ms)
+{
+	if (row->numbers[HAP_HRSP_5XX] < 0)
+		return (struct history_answers){ .ms = -1 };
+	struct history_answers answers = { .ms = ms,
+					   .all = hap_answered(row),
+					   .errors = row->numbers[HAP_HRSP_5XX] };
+	if (row->type == HAP_SERVER) {
+		int64_t unanswered = hap_unanswered(row);
+		answers.all += unanswered;
+		answers.errors += unanswered;
+	}
+	return answers;
+}
+
+/* Begins a new window if this one is full, or if the counters cannot be compared. */
+static void history_count_answers(struct history_row *row, const struct hap_row *now,
+				  bool comparable, int64_t ms)
+{
+	bool counting = comparable && row->answers[1].ms >= 0;
+	if (counting && ms - row->answers[1].ms < ANSWERS_WINDOW_MS)
+		return;
+	const struct history_answers newest = history_count_row_answers(now, ms);
+	row->answers[0] = counting ? row->answers[1] : newest;
+	row->answers[1] = newest;
+}
+
+int64_t history_answers(const struct history_row *row, const struct hap_row *now, int64_t *all,
+			int64_t *errors)
+{
+	const struct history_answers newest = history_count_row_answers(now, row->read_ms);
+	const struct history_answers *before = &row->answers[0];
+	*all = newest.all - before->all;
+	*errors = newest.errors - before->errors;
+	return newest.ms < 0 || before->ms < 0 || newest.ms <= before->ms || *all < 0 || *errors < 0
+		       ? -1
+		       : newest.ms - before->ms;
+}
+
+struct served_readings *history_row_served(struct history_row *row)
+{
+	if (row->served == NULL) {
+		row->served = xcalloc(1, sizeof(*row->served));
+		*row->served = requests_readings_none();
+	}
+	return row->served;
+}
+
+struct peer_readings *history_row_peer(struct history_row *row)
+{
+	if (row->peer == NULL)
+		row->peer = xcalloc(1, sizeof(*row->peer));
+	return row->peer;
+}
+
+static void history_row_read(struct history_row *row, const struct hap_row *now,
+			     const struct seen_instance *seen, int64_t now_ms)
+{
+	bool comparable = row->read_ms >= 0 && seen->comparable;
+	int64_t elapsed = comparable ? seen->read_ms - row->read_ms : -1;
+	row->session_rate = history_rate(row->sessions_total, now->numbers[HAP_STOT], elapsed);
+	history_count_answers(row, now, comparable, seen->read_ms);
+	if (now->type == HAP_SERVER)
+		stability_add(&row->stability, now, elapsed);
+
+	int64_t queue = now->numbers[HAP_QCUR];
+	if (queue <= 0 || queue < row->queue || row->queue < 0)
+		row->queue_rising = 0;
+	else if (queue > row->queue)
+		row->queue_rising++;
+
+	if (!seen->comparable)
+		row->check_downs = -1;
+	history_count_downs(row, now, now_ms);
+	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state))
+		row->drain_lost_ms = now_ms;
+	else if (history_is_idle(now->state))
+		row->drain_lost_ms = -1;
+	if (row->sessions == NULL) {
+		row->sessions = xcalloc(1, sizeof(*row->sessions));
+		row->rates = xcalloc(1, sizeof(*row->rates));
+	}
+	series_push(row->sessions, now->numbers[HAP_SCUR]);
+	series_push(row->rates,
+		    row->session_rate < 0 ? now->numbers[HAP_RATE] : row->session_rate / 1000);
+
+	row->state = now->state;
+	row->read_ms = seen->read_ms;
+	row->sessions_total = now->numbers[HAP_STOT];
+	row->bytes_in = now->numbers[HAP_BIN];
+	row->bytes_out = now->numbers[HAP_BOUT];
+	row->check_downs = now->numbers[HAP_CHKDOWN];
+	row->queue = queue;
+	row->state_s = now->numbers[HAP_LASTCHG];
+}
+
+static const struct snapshot_source *history_source(const struct snapshot *snapshot,
+						    const char *instance)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY &&
+		    same_text(source->instance, instance) && source->section != NULL)
+			return source;
+	}
+	return NULL;
+}
+
+static void history_make_room(struct history *history, size_t count)
+{
+	if (count > history->proxy_count) {
+		history->by_proxy =
+			xreallocarray(history->by_proxy, count, sizeof(*history->by_proxy));
+		for (size_t i = history->proxy_count; i < count; i++)
+			history->by_proxy[i] = NULL;
+	}
+	history->proxy_count = count;
+}
+
+/* The steps of an observation for rows, in order. */
+static void history_rows_find(struct observation *o)
+{
+	struct history *history = o->history;
+	const struct cluster_proxy *proxies = o->cluster->proxies;
+	if (o->slices.at == 0)
+		history_make_room(history, o->cluster->proxy_count);
+	for (size_t i; slices_next(&o->slices, o->cluster->proxy_count, &i);) {
+		const char *name = text_or(proxies[i].instance, "");
+		if (i == 0 || proxies[i].instance != proxies[i - 1].instance) {
+			const struct history_instance *kept = history_instance_add(history, name);
+			VEC_ADD(&o->instances, struct seen_instance, .first = i,
+				.kept = (size_t)(kept - history->instances));
+		}
+		struct seen_instance *seen = vec_last(&o->instances, sizeof(*seen));
+		struct history_row *row = history->by_proxy[i];
+		if (!history_is_row(row, name, proxies[i].row))
+			row = history_row_add(history, name, proxies[i].row);
+		history->by_proxy[i] = row;
+		row->turn = history->turn;
+		process_signs_add(&seen->signs, proxies[i].row, row->sessions_total, row->state_s);
+	}
+}
+
+static void history_update_tally(struct history_tally *tally, const struct hap_info *info,
+				 enum hap_process_number number, const struct seen_instance *seen)
+{
+	/* A process that does not report the counter has counted nothing yet. */
+	int64_t count = info == NULL ? -1 : MAX(info->numbers[number], 0);
+	if (seen->comparable && tally->count >= 0 && count > tally->count)
+		tally->grown_ms = seen->read_ms;
+	tally->count = count;
+}
+
+/* HAProxy connects to a missing peer again and again, and the attempts count only while they last. */
+#define SPELL_APART_MS ((int64_t)300000)
+
+static void history_update_spell(struct history_spell *spell, bool found,
+				 const struct seen_instance *seen)
+{
+	if (!seen->comparable || seen->read_ms - spell->to_ms > SPELL_APART_MS)
+		*spell = (struct history_spell){ -1, -1 };
+	if (!found)
+		return;
+	spell->from_ms = spell->from_ms < 0 ? seen->read_ms : spell->from_ms;
+	spell->to_ms = seen->read_ms;
+}
+
+#define BUSY_IDLE_PERCENT 10
+
+static void history_update_strain(struct history_instance *kept, const struct hap_info *info,
+				  const struct seen_instance *seen)
+{
+	history_update_tally(&kept->memory, info, HAP_PROCESS_POOLFAILED, seen);
+	if (info == NULL)
+		return;
+	bool busy = info->idle_percent >= 0 && info->idle_percent < BUSY_IDLE_PERCENT;
+	if (!busy)
+		kept->busy = (struct history_spell){ -1, -1 };
+	history_update_spell(&kept->busy, busy, seen);
+	history_update_spell(&kept->apart,
+			     info->numbers[HAP_PROCESS_ACTIVEPEERS] >
+				     info->numbers[HAP_PROCESS_CONNECTEDPEERS],
+			     seen);
+}
+
+/* Finds out by all rows of an instance whether its reading is new, and whether HAProxy was reloaded; then stores its present
+ * state. */
+static void history_begin_instance(struct observation *o, struct seen_instance *seen)
+{
+	struct history_instance *kept = &o->history->instances[seen->kept];
+	const struct snapshot_source *source = history_source(o->cluster->snapshot, kept->name);
+	const struct hap_info *info = source == NULL ? NULL : source->section->data.haproxy->info;
+	int64_t pid = info == NULL ? -1 : info->pid;
+	int64_t uptime = info == NULL ? -1 : info->uptime_s;
+	int64_t confirmed = source == NULL ? o->moment.now_ms : source->status.confirmed_ms;
+	seen->is_new = confirmed < 0 || confirmed != kept->confirmed_ms;
+	if (!seen->is_new)
+		return;
+	seen->read_ms = confirmed < 0 ? o->moment.now_ms : confirmed;
+	int64_t process = o->cluster->proxies[seen->first].row->numbers[HAP_PID];
+	bool another = process >= 0 && kept->process >= 0 && process != kept->process;
+	seen->signs.was = (struct process_id){ kept->pid, kept->uptime_s };
+	seen->signs.is = (struct process_id){ pid, uptime };
+	seen->reloaded = !another && process_is_another(&seen->signs);
+	seen->comparable = !another && !seen->reloaded;
+	seen->saved_uptime_ms = o->history->single && source != NULL && uptime > 0 &&
+						strcmp(source->kind, "file") == 0
+					? clock_span_ms(uptime)
+					: -1;
+	seen->is_same_moment = seen->saved_uptime_ms >= 0 && kept->uptime_s == uptime;
+	history_update_tally(&kept->full, info, HAP_PROCESS_MAXCONN_REACHED, seen);
+	history_update_tally(&kept->unresolved, info, HAP_PROCESS_FAILEDRESOLUTIONS, seen);
+	history_update_strain(kept, info, seen);
+	kept->process = process;
+	kept->pid = pid;
+	kept->uptime_s = uptime;
+	kept->confirmed_ms = confirmed;
+	if (seen->reloaded)
+		kept->reloaded_ms = o->moment.now_ms;
+}
+
+static void history_read_peers(struct history_row *const *rows, const struct cluster_proxy *backend,
+			       size_t servers, const struct seen_instance *seen)
+{
+	struct peer_readings *readings[PEERS_MAX];
+	if (!peers_are_comparable(backend, servers))
+		return;
+	/* An idle backend keeps no readings: all its counters were zero at the last one. */
+	const struct served_counts *last = &history_row_served(*rows)->last;
+	const bool was_idle = last->ms > 0 && last->of[SERVED_BEGUN] == 0;
+	for (size_t i = 0; i < servers; i++) {
+		struct peer_readings *r = readings[i] = history_row_peer((rows - servers)[i]);
+		if (was_idle && r->last.ms == 0)
+			r->base.ms = r->next.ms = r->last.ms = last->ms;
+	}
+	peers_add(&(struct peer_group){ backend - servers, readings, servers }, seen->read_ms,
+		  seen->comparable);
+}
+
+/* Notes the rate of a row whose HAProxy was reloaded, if it had sessions until then. */
+static void history_note_rate(struct history_row *row, const struct served_readings *served)
+{
+	const int64_t span_ms = requests_span_ms(served);
+	const int64_t sessions = requests_more(served, SERVED_BEGUN);
+	row->rate_before_reload =
+		row->was_busy && span_ms > 0 ? history_rate(0, sessions, span_ms) : 0;
+}
+
+/* `rows` is the place of the history of this proxy, behind that of its servers. */
+static void history_read_served(struct history_row *const *rows, const struct cluster_proxy *proxy,
+				size_t in_front, const struct seen_instance *seen)
+{
+	struct served_readings *served = history_row_served(*rows);
+	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
+	bool again =
+		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
+	if (seen->reloaded)
+		history_note_rate(*rows, served);
+	(*rows)->was_busy = proxy->row->numbers[HAP_RATE] > 0 || (*rows)->session_rate > 0;
+	history_read_peers(rows, proxy, requests_count_servers(proxy, in_front), seen);
+	if (seen->saved_uptime_ms >= 0)
+		served->first = served->next;
+	requests_note_delay(served, &counts, seen->comparable && !again);
+	requests_add(served, &counts, seen->comparable && !again);
+	if (requests_span_ms(served) < 0)
+		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
+	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
+		requests_count_from_start(served, seen->saved_uptime_ms);
+	for (size_t i = requests_count_servers(proxy, in_front); i > 0; i--)
+		requests_add_server(served, &rows[-(ptrdiff_t)i]->silence, proxy[-(ptrdiff_t)i].row,
+				    seen->comparable);
+}
+
+static void history_rows_read(struct observation *o)
+{
+	struct seen_instance *all = o->instances.items;
+	for (size_t i; slices_next(&o->slices, o->cluster->proxy_count, &i);) {
+		if (o->begun < o->instances.count && all[o->begun].first == i)
+			history_begin_instance(o, &all[o->begun++]);
+		const struct seen_instance *seen = &all[o->begun - 1];
+		if (!seen->is_new)
+			continue;
+		const struct cluster_proxy *proxy = &o->cluster->proxies[i];
+		history_row_read(o->history->by_proxy[i], proxy->row, seen, o->moment.now_ms);
+		if (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND)
+			continue;
+		history_read_served(&o->history->by_proxy[i], proxy, i - seen->first, seen);
+	}
+}
+
+/* Drops rows that no longer exist, once they are as many as the others. */
+static void history_rows_sweep(struct observation *o)
+{
+	struct history *history = o->history;
+	if (history->rows.count <= 2 * history->proxy_count + 64)
+		return;
+	for (size_t i = 0; i < history->rows.count; i++) {
+		struct history_row *row = history->rows.items[i];
+		if (row->turn == history->turn)
+			continue;
+		history_row_done(row);
+		keyed_drop(&history->rows, i);
+	}
+	keyed_compact(&history->rows);
+}
+
+const struct history_row *history_proxy(const struct history *history,
+					const struct cluster *cluster, size_t index)
+{
+	const struct cluster_proxy *proxy = &cluster->proxies[index];
+	const char *instance = text_or(proxy->instance, "");
+	if (index < history->proxy_count &&
+	    history_is_row(history->by_proxy[index], instance, proxy->row))
+		return history->by_proxy[index];
+	char *key = history_row_key(instance, proxy->row);
+	const struct history_row *row = keyed_find(&history->rows, key);
+	free(key);
+	return row;
+}
+
+struct served_side history_side(const struct history *history, const struct cluster *cluster,
+				size_t index)
+{
+	const struct history_row *row =
+		history == NULL ? NULL : history_proxy(history, cluster, index);
+	return (struct served_side){
+		.proxy = &cluster->proxies[index],
+		.servers = requests_count_servers(&cluster->proxies[index], index),
+		.readings = row == NULL ? NULL : row->served,
+	};
+}
+
+struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
+				const struct cluster_service *service,
+				struct peer_readings *readings[static PEERS_MAX])
+{
+	struct peer_group group = { &cluster->proxies[service->first_server], readings, 0 };
+	if (!peers_are_comparable(&cluster->proxies[service->backend_row], service->servers_total))
+		return group;
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct history_row *row =
+			history_proxy(history, cluster, service->first_server + i);
+		if (row == NULL || row->peer == NULL)
+			return group;
+		readings[i] = row->peer;
+	}
+	group.count = service->servers_total;
+	return group;
+}
+
+const struct history_instance *history_instance(const struct history *history, const char *name)
+{
+	return FIND_BY(history->instances, history->instance_count, name, name);
+}
+
+size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t now_ms)
+{
+	size_t count = 0;
+	for (uint32_t i = 0; i < row->down_count; i++)
+		count += row->downs[i] > now_ms - window_ms;
+	return count;
+}
+
+void history_reason_done(struct history_reason *reason)
+{
+	free(reason->resource);
+	free(reason->node);
+	free(reason->text);
+}
+
+void history_free(struct history *history)
+{
+	if (history == NULL)
+		return;
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_row_done(history->rows.items[i]);
+	keyed_done(&history->rows);
+	free(history->by_proxy);
+	for (size_t i = 0; i < history->instance_count; i++) {
+		free(history->instances[i].name);
+		free(history->instances[i].ended);
+	}
+	free(history->instances);
+	nodes_done(&history->nodes);
+	old_values_done(&history->old_values);
+	history_problems_done(history);
+	VEC_FOREACH (struct history_reason, reason, &history->reasons)
+		history_reason_done(reason);
+	vec_done(&history->reasons);
+	VEC_FOREACH (char *, line, &history->kept)
+		free(*line);
+	vec_done(&history->kept);
+	free(history);
+}
+
+static void history_observe_nodes(struct observation *o)
+{
+	nodes_observe(&o->history->nodes, o->cluster, &o->moment);
+}
+
+static void history_observe_operations(struct observation *o)
+{
+	nodes_observe_operations(&o->history->nodes, o->cluster, &o->slices, &o->moment);
+}
+
+/* In this order: each step uses the results of those before. */
+static void (*const steps[])(struct observation *o) = {
+	history_observe_nodes, history_observe_operations, history_rows_find,
+	history_rows_read,     history_rows_sweep,
+};
+
+static void history_run_step(void *work, size_t step)
+{
+	steps[step](work);
+}
+
+static void history_shift(int64_t *time_ms, int64_t by_ms)
+{
+	if (*time_ms >= 0 && *time_ms < CLOCK_END_MS)
+		*time_ms += by_ms;
+}
+
+static void history_shift_row(struct history_row *row, int64_t by_ms)
+{
+	history_shift(&row->read_ms, by_ms);
+	history_shift(&row->drain_lost_ms, by_ms);
+	for (uint32_t i = 0; i < row->down_count; i++)
+		history_shift(&row->downs[i], by_ms);
+	for (size_t i = 0; i < ARRAY_SIZE(row->answers); i++)
+		history_shift(&row->answers[i].ms, by_ms);
+	history_shift(&row->silence.ms, by_ms);
+	if (row->peer != NULL)
+		peers_shift(row->peer, by_ms);
+	if (row->served == NULL)
+		return;
+	history_shift(&row->served->first.ms, by_ms);
+	history_shift(&row->served->next.ms, by_ms);
+	history_shift(&row->served->last.ms, by_ms);
+	history_shift(&row->served->success.ms, by_ms);
+	if (row->served->calm_ms > 0)
+		history_shift(&row->served->calm_ms, by_ms);
+	if (row->served->relapse_ms > 0)
+		history_shift(&row->served->relapse_ms, by_ms);
+}
+
+/* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */
+void history_clock_set(struct history *history, int64_t by_ms)
+{
+	history_shift(&history->observed_ms, by_ms);
+	history_shift(&history->judged_ms, by_ms);
+	nodes_set_clock(&history->nodes, by_ms);
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_shift_row(history->rows.items[i], by_ms);
+	for (size_t i = 0; i < history->instance_count; i++) {
+		history_shift(&history->instances[i].confirmed_ms, by_ms);
+		history_shift(&history->instances[i].reloaded_ms, by_ms);
+		history_shift(&history->instances[i].full.grown_ms, by_ms);
+		history_shift(&history->instances[i].unresolved.grown_ms, by_ms);
+		history_shift(&history->instances[i].memory.grown_ms, by_ms);
+		history_shift(&history->instances[i].busy.from_ms, by_ms);
+		history_shift(&history->instances[i].busy.to_ms, by_ms);
+		history_shift(&history->instances[i].apart.from_ms, by_ms);
+		history_shift(&history->instances[i].apart.to_ms, by_ms);
+	}
+	for (size_t i = 0; i < history->since.count; i++) {
+		struct history_since *since = history->since.items[i];
+		history_shift(&since->seen_ms, by_ms);
+	}
+	for (size_t i = 0; i < history->flaps.count; i++) {
+		struct history_flap *flap = history->flaps.items[i];
+		history_shift(&flap->begun_ms, by_ms);
+		history_shift(&flap->last_ms, by_ms);
+	}
+}
+
+struct observation *history_observe_begin(struct history *history, const struct cluster *cluster,
+					  int64_t now_ms)
+{
+	struct observation *o = xcalloc(1, sizeof(*o));
+	/* The times in a file may be from before the clock was set back. */
+	if (history->observed_ms > now_ms)
+		history_clock_set(history, now_ms - history->observed_ms);
+	o->history = history;
+	o->cluster = cluster;
+	o->moment = (struct history_moment){ ++history->turn, history->observed_ms, now_ms };
+	history->observed_ms = now_ms;
+	return o;
+}
+
+bool history_observe_step(struct observation *o, int64_t budget_us)
+{
+	return slices_run(&o->slices, ARRAY_SIZE(steps), history_run_step, o, budget_us);
+}
+
+void history_observe_cancel(struct observation *o)
+{
+	vec_done(&o->instances);
+	free(o);
+}
+
+void history_observe_end(struct observation *o)
+{
+	assert(o->slices.step == ARRAY_SIZE(steps));
+	history_observe_cancel(o);
+}
+
+void history_observe(struct history *history, const struct cluster *cluster, int64_t now_ms)
+{
+	struct observation *o = history_observe_begin(history, cluster, now_ms);
+	while (history_observe_step(o, INT64_C(1000000)))
+		;
+	history_observe_end(o);
+}

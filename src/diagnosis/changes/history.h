@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The history of a cluster: the start of its problems, the frequency of changes, the growth of counters, and the
+ * acknowledgements. Plain data, kept by the engine; the time is an argument. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/map.h"
+#include "base/vec.h"
+#include "diagnosis/changes/keyed.h"
+#include "diagnosis/changes/nodes.h"
+#include "diagnosis/changes/old_values.h"
+#include "diagnosis/changes/stopgap.h"
+#include "diagnosis/requests/counts.h"
+#include "diagnosis/requests/lost_requests.h"
+#include "diagnosis/requests/peers.h"
+#include "diagnosis/requests/stability.h"
+#include "model/haproxy.h"
+#include "model/series.h"
+
+struct cluster;
+struct problems;
+
+#define HISTORY_DOWNS 8
+
+/* The history of a row of HAProxy. Counters are those of the last reading; -1: unknown. */
+struct history_row {
+	char *key; /* it holds the three names, too */
+	const char *instance;
+	const char *proxy;
+	const char *name;
+	enum hap_type type;
+	enum hap_state state;
+	uint64_t turn; /* the last observation that had the row */
+	int64_t read_ms; /* of the counters */
+	int64_t sessions_total;
+	int64_t bytes_in;
+	int64_t bytes_out;
+	int64_t check_downs;
+	int64_t queue;
+	/* Per 1000 seconds between the last two readings; -1 if there are no two of one process: after a restart of the
+	 * counter there is no rate, and so never a negative one. */
+	int64_t session_rate;
+	uint32_t queue_rising; /* readings in a row in which the queue has grown */
+	uint32_t down_count; /* entries of `downs` */
+	int64_t downs[HISTORY_DOWNS]; /* the last times that it went down, oldest first */
+	int64_t state_s; /* how long it had been in its state, by HAProxy; -1: not known */
+	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
+	/* The numbers of HTTP answers at the start of the last window of some minutes, and of the current one. */
+	struct history_answers {
+		int64_t ms; /* -1: none yet */
+		int64_t all;
+		int64_t errors; /* 5xx */
+	} answers[2];
+	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
+	struct served_silence silence; /* of a server */
+	struct stability stability; /* of a server; it is not saved */
+	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
+	bool was_busy; /* a backend had new sessions at the last reading */
+	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
+	struct series *sessions; /* at each reading; NULL before the first */
+	struct series *rates; /* sessions per second; NULL before the first */
+};
+
+/* A counter of a process, and when it last grew between two readings. */
+struct history_tally {
+	int64_t count; /* -1: not reported */
+	int64_t grown_ms; /* -1: not yet */
+};
+
+/* A HAProxy process. */
+struct history_instance {
+	char *name;
+	int64_t process; /* the last one, if several answer in turn on one socket (nbproc) */
+	int64_t pid;
+	int64_t uptime_s;
+	int64_t confirmed_ms; /* of the last reading */
+	int64_t reloaded_ms; /* when its counters restarted; -1: not seen */
+	struct history_tally full; /* times that it had as many connections as it may have */
+	char *ended; /* the file of an expired certificate; NULL: none is known */
+	int64_t ended_ms;
+	int64_t rival; /* another HAProxy that listens on a port of this one; -1: none is known */
+	int rival_port;
+	struct history_tally unresolved; /* names whose address was not found */
+	struct history_tally memory; /* times that it had none left */
+	/* Findings of one reading after the other. */
+	struct history_spell {
+		int64_t from_ms; /* -1: not found */
+		int64_t to_ms; /* when it was found last */
+	} busy, apart; /* its threads have no rest; a peer does not answer */
+};
+
+/* A problem, or a finding that becomes one only if it lasts. */
+struct history_since {
+	char *key; /* "CODE:SUBJECT" */
+	int64_t seen_ms; /* for the first time */
+	bool exact; /* the check before did not find it */
+	bool told; /* it was reported as a problem, and not only held back */
+	uint64_t turn;
+};
+
+struct history_ack {
+	char *key; /* "CODE:SUBJECT", or "CODE" for every subject */
+	char *code;
+	char *subject; /* NULL: every subject */
+	char *by;
+	int64_t until_ms;
+};
+
+/* The reason of a failure that only the nodes' logs have. */
+struct history_reason {
+	char *resource;
+	char *node;
+	char *text;
+	int64_t at_ms;
+};
+
+/* How often a thing has changed its state recently. */
+struct history_flap {
+	char *key;
+	uint32_t count; /* changes in the window that began at `begun_ms` */
+	int64_t begun_ms;
+	int64_t last_ms;
+	bool told;
+};
+
+struct history {
+	/* For a single reading: has only the acknowledgements, and HAProxy's earlier counters. All other rules work as
+	 * without a history. */
+	bool single;
+	uint64_t turn; /* number of observations */
+	uint64_t note_turn;
+	int64_t observed_ms; /* the last one, -1: none */
+	int64_t judged_ms; /* when problems were noted or confirmed last, -1: never */
+	struct keyed rows; /* struct history_row */
+	/* By the index in cluster.proxies of the cluster that was observed last. */
+	struct history_row **by_proxy;
+	size_t proxy_count;
+	struct history_instance *instances;
+	size_t instance_count;
+	struct history_nodes nodes;
+	struct old_values old_values;
+	struct stopgaps stopgaps; /* borrowed from whoever has read them */
+	struct vec reasons; /* struct history_reason: those that were read last */
+	struct keyed since; /* struct history_since */
+	struct history_ack *acks;
+	size_t ack_count;
+	struct map ack_keys;
+	struct keyed flaps; /* struct history_flap */
+	/* char *: lines from the file of a later version, which are written back unchanged */
+	struct vec kept;
+};
+
+struct history *history_new(void);
+void history_free(struct history *history); /* NULL is fine */
+void history_reason_done(struct history_reason *reason);
+void history_problems_done(struct history *history); /* for history_free() */
+
+/* Copies the displayed parts of the history, HAProxy's rows and the times of the nodes: only for a paused console. */
+struct history *history_copy_rows(const struct history *history);
+
+/* Adjusts all times after the wall clock was set by `by_ms`. */
+void history_clock_set(struct history *history, int64_t by_ms);
+
+struct observation;
+
+/* Begins to observe a cluster, once after each join and before the rules run. Both are borrowed until the end. */
+struct observation *history_observe_begin(struct history *history, const struct cluster *cluster,
+					  int64_t now_ms);
+
+/* Works for about `budget_us` microseconds (at least a piece). True: more to do. */
+bool history_observe_step(struct observation *observation, int64_t budget_us);
+
+/* Ends an observation whose step returned false. */
+void history_observe_end(struct observation *observation);
+
+/* Drops an observation that is not needed any more. Its results so far remain. */
+void history_observe_cancel(struct observation *observation);
+
+void history_observe(struct history *history, const struct cluster *cluster, int64_t now_ms);
+
+/* Notes the present problems, and the findings that are held back until they have lasted; forgets those that are over. */
+void history_note(struct history *history, const struct problems *problems, int64_t now_ms);
+
+/* Notes that the cluster was still the same at this time, which counts as a check: see rules_settles(). */
+void history_confirm(struct history *history, int64_t now_ms);
+
+/* When a problem, or a finding that is held back, was first seen; -1: it is new. */
+int64_t history_seen_ms(const struct history *history, const char *code, const char *subject);
+
+/* The same, but -1 also if the first check found it: then its start is unknown. */
+int64_t history_since_ms(const struct history *history, const char *code, const char *subject);
+
+/* Whether the last check reported this problem: it lasts until it is seen to be over. */
+bool history_was_reported(const struct history *history, const char *code, const char *subject);
+
+/* The history of cluster->proxies[index], or NULL. Fast for the cluster that was observed last; otherwise the row is looked
+ * up by its name, as for the cluster on the screen while the next one is being observed. */
+const struct history_row *history_proxy(const struct history *history,
+					const struct cluster *cluster, size_t index);
+
+/* A frontend or backend of the cluster, with the readings of its counters. `history` may be NULL. */
+struct served_side history_side(const struct history *history, const struct cluster *cluster,
+				size_t index);
+
+/* The servers of a backend with their readings, which are put into `readings`; none if they have not been compared. */
+struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
+				const struct cluster_service *service,
+				struct peer_readings *readings[static PEERS_MAX]);
+
+/* Counts the answers of a row in the last minutes, and the errors among them (5xx, or no answer from a server). Returns
+ * the length of that time, or -1 if it is not known yet. `now` is the row's newest reading. */
+int64_t history_answers(const struct history_row *row, const struct hap_row *now, int64_t *all,
+			int64_t *errors);
+
+/* The process of this instance, or NULL. */
+const struct history_instance *history_instance(const struct history *history, const char *name);
+
+/* How often the row went down in the last `window_ms`. */
+size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t now_ms);
+
+/* Notes that a thing changed its state. True if it has done so more than `most` times within `window_ms`: it is flapping;
+ * `first` is set if it has just begun to. */
+bool history_flapped(struct history *history, const char *thing, unsigned most, int64_t window_ms,
+		     int64_t now_ms, bool *first);
+
+/* Acknowledges a problem until a time; `subject` NULL means every subject. Replaces an earlier acknowledgement with the same
+ * key, and deletes it if `until_ms` is past. */
+void history_acknowledge(struct history *history, const char *code, const char *subject,
+			 int64_t until_ms, const char *by, int64_t now_ms);
+
+/* Exchanges the acknowledgements of two histories. */
+void history_swap_acks(struct history *a, struct history *b);
+
+/* The acknowledgement of a problem that is valid now, or NULL. */
+const struct history_ack *history_ack(const struct history *history, const char *code,
+				      const char *subject, int64_t now_ms);
+
+/* For loading saved history: adds a finding, or notes that it is still there; returns the row (`as` has its type and names)
+ * or instance, added if missing. An instance is valid until the next call. */
+struct history_since *history_add_since(struct history *history, const char *code,
+					const char *subject, int64_t seen_ms, bool told);
+struct history_row *history_row_add(struct history *history, const char *instance,
+				    const struct hap_row *as);
+void history_row_down(struct history_row *row, int64_t now_ms);
+struct served_readings *history_row_served(struct history_row *row);
+struct peer_readings *history_row_peer(struct history_row *row);
+/* Other findings on a HAProxy: a certificate that clients do not accept any more (NULL: it has none), and another HAProxy on
+ * one of its ports. */
+void history_certificate_ended(struct history *history, const char *instance, const char *file,
+			       int64_t ended_ms);
+void history_rival(struct history *history, const char *instance, int64_t pid, int port);
+struct history_instance *history_instance_add(struct history *history, const char *name);
+
+/* file.c */
+
+/* Writes the history as lines of text, under the name of its cluster; a file can have several. The series are not saved.
+ * False if the stream failed. */
+bool file_history_save(const struct history *history, const char *cluster, FILE *out);
+
+/* Reads the history that file_history_save() wrote for this cluster, from the bytes of a whole file, into a new one. It
+ * is empty if the file does not have this cluster. False if a line is damaged: `err` names the first one, and `*out`
+ * has the others. */
+bool file_history_load(const char *data, size_t len, const char *cluster, struct history **out,
+		       struct error *err);
+
+/* Whether a file has a part of this cluster. */
+bool file_history_has(const char *data, size_t len, const char *cluster);
+
+/* Copies the parts of all other clusters unchanged. False if the stream failed. */
+bool file_history_copy_others(const char *data, size_t len, const char *const *clusters,
+			      size_t count, FILE *out);

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The part of a history on problems: since when each exists, who has acknowledged it, and which things flap. */
+
+#include "diagnosis/changes/history.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "model/problem.h"
+
+static void history_ack_done(struct history_ack *ack)
+{
+	free(ack->key);
+	free(ack->code);
+	free(ack->subject);
+	free(ack->by);
+}
+
+void history_problems_done(struct history *history)
+{
+	for (size_t i = 0; i < history->ack_count; i++)
+		history_ack_done(&history->acks[i]);
+	free(history->acks);
+	map_done(&history->ack_keys);
+	keyed_done(&history->since);
+	keyed_done(&history->flaps);
+}
+
+static struct history_since *history_find_since(const struct history *history, const char *code,
+						const char *subject)
+{
+	char *key = keyed_join(code, ':', subject);
+	struct history_since *since = keyed_find(&history->since, key);
+	free(key);
+	return since;
+}
+
+struct history_since *history_add_since(struct history *history, const char *code,
+					const char *subject, int64_t seen_ms, bool told)
+{
+	struct history_since *since = history_find_since(history, code, subject);
+	if (since == NULL) {
+		since = keyed_add(&history->since, keyed_join(code, ':', subject), sizeof(*since));
+		since->seen_ms = seen_ms;
+		since->exact = history->judged_ms >= 0;
+	}
+	since->turn = history->note_turn;
+	since->told = told;
+	return since;
+}
+
+void history_note(struct history *history, const struct problems *problems, int64_t now_ms)
+{
+	history->note_turn++;
+	/* A finding that one rule holds back and another one reports counts as reported. */
+	for (size_t i = 0; i < problems->held_count; i++)
+		history_add_since(history, problem_code_name(problems->held[i].id),
+				  problems->held[i].subject, now_ms, false);
+	for (size_t i = 0; i < problems->count; i++)
+		history_add_since(history, problems->items[i].code, problems->items[i].subject,
+				  now_ms, true);
+	history->judged_ms = now_ms;
+
+	for (size_t i = 0; i < history->since.count; i++) {
+		const struct history_since *since = history->since.items[i];
+		if (since->turn != history->note_turn)
+			keyed_drop(&history->since, i);
+	}
+	keyed_compact(&history->since);
+}
+
+void history_confirm(struct history *history, int64_t now_ms)
+{
+	if (history->judged_ms >= 0)
+		history->judged_ms = now_ms;
+}
+
+int64_t history_seen_ms(const struct history *history, const char *code, const char *subject)
+{
+	const struct history_since *since = history_find_since(history, code, subject);
+	return since == NULL ? -1 : since->seen_ms;
+}
+
+int64_t history_since_ms(const struct history *history, const char *code, const char *subject)
+{
+	const struct history_since *since = history_find_since(history, code, subject);
+	return since == NULL || !since->exact ? -1 : since->seen_ms;
+}
+
+bool history_was_reported(const struct history *history, const char *code, const char *subject)
+{
+	const struct history_since *since = history_find_since(history, code, subject);
+	return since != NULL && since->told;
+}
+
+#define FLAPS_SWEPT_FROM 1024
+
+/* Forgets things that have been stable for a window, so that names that come and go do not pile up. */
+static void history_sweep_flaps(struct keyed *flaps, int64_t window_ms, int64_t now_ms)
+{
+	for (size_t i = 0; i < flaps->count; i++) {
+		const struct history_flap *flap = flaps->items[i];
+		if (now_ms - flap->last_ms > window_ms)
+			keyed_drop(flaps, i);
+	}
+	keyed_compact(flaps);
+}
+
+bool history_flapped(struct history *history, const char *thing, unsigned most, int64_t window_ms,
+		     int64_t now_ms, bool *first)
+{
+	struct keyed *flaps = &history->flaps;
+	bool doubled = (flaps->count & (flaps->count - 1)) == 0;
+	if (flaps->count >= FLAPS_SWEPT_FROM && doubled)
+		history_sweep_flaps(flaps, window_ms, now_ms);
+	struct history_flap *flap = keyed_find(flaps, thing);
+	if (flap == NULL) {
+		flap = keyed_add(flaps, xstrdup(thing), sizeof(*flap));
+		flap->begun_ms = flap->last_ms = now_ms;
+	}
+	/* A thing flaps until it has been stable for a window. Before that, changes are counted for a window from the first
+	 * one on. */
+	bool calm = now_ms - flap->last_ms > window_ms;
+	bool over = !flap->told && now_ms - flap->begun_ms > window_ms;
+	if (calm || over) {
+		flap->count = 0;
+		flap->begun_ms = now_ms;
+		flap->told = false;
+	}
+	flap->count++;
+	flap->last_ms = now_ms;
+	*first = flap->count > most && !flap->told;
+	flap->told = flap->told || flap->count > most;
+	return flap->told;
+}
+
+/* The caller frees the key. */
+static char *history_ack_key(const char *code, const char *subject)
+{
+	return subject == NULL ? xstrdup(code) : keyed_join(code, ':', subject);
+}
+
+/* The acknowledgement with exactly this key, however old it is, or NULL. */
+static struct history_ack *history_find_ack(const struct history *history, const char *code,
+					    const char *subject)
+{
+	char *key = history_ack_key(code, subject);
+	size_t known = map_get(&history->ack_keys, key);
+	free(key);
+	return known == MAP_NONE ? NULL : &history->acks[known];
+}
+
+void history_acknowledge(struct history *history, const char *code, const char *subject,
+			 int64_t until_ms, const char *by, int64_t now_ms)
+{
+	char *key = history_ack_key(code, subject);
+	size_t index = map_add_or_get(&history->ack_keys, key, history->ack_count);
+	if (index < history->ack_count) {
+		free(key);
+	} else {
+		/* The array doubles when its count is a power of two. */
+		if ((index & (index - 1)) == 0)
+			history->acks =
+				xreallocarray(history->acks, 2 * index + 1, sizeof(*history->acks));
+		history->acks[history->ack_count++] = (struct history_ack){
+			.key = key, .code = xstrdup(code), .subject = xstrdup(subject)
+		};
+	}
+	struct history_ack *ack = &history->acks[index];
+	free(ack->by);
+	ack->by = xstrdup(by);
+	ack->until_ms = until_ms;
+	/* While a file is loaded, the time is unknown, and the file may have many acknowledgements. */
+	if (now_ms < 0)
+		return;
+	map_done(&history->ack_keys);
+	size_t kept = 0;
+	for (size_t i = 0; i < history->ack_count; i++) {
+		if (history->acks[i].until_ms <= now_ms) {
+			history_ack_done(&history->acks[i]);
+			continue;
+		}
+		map_add(&history->ack_keys, history->acks[i].key, kept);
+		history->acks[kept++] = history->acks[i];
+	}
+	history->ack_count = kept;
+}
+
+void history_swap_acks(struct history *a, struct history *b)
+{
+	struct history_ack *acks = a->acks;
+	struct map keys = a->ack_keys;
+	size_t count = a->ack_count;
+	a->acks = b->acks;
+	a->ack_keys = b->ack_keys;
+	a->ack_count = b->ack_count;
+	b->acks = acks;
+	b->ack_keys = keys;
+	b->ack_count = count;
+}
+
+const struct history_ack *history_ack(const struct history *history, const char *code,
+				      const char *subject, int64_t now_ms)
+{
+	const struct history_ack *own = history_find_ack(history, code, subject);
+	const struct history_ack *all = history_find_ack(history, code, NULL);
+	if (own == NULL || (all != NULL && all->until_ms > own->until_ms))
+		own = all;
+	return own == NULL || own->until_ms <= now_ms ? NULL : own;
+}

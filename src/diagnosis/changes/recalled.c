@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Fills the history from the events before holter's start: former values of settings, and logged reasons of failures. */
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+
+/* Whether the last event of a resource before this time is a failure. */
+static bool recalled_is_failing(const struct event_list *past, const char *resource, int64_t at_ms)
+{
+	const struct event *last = NULL;
+	for (size_t i = 0; i < past->count; i++) {
+		const struct event *event = &past->items[i];
+		if (event->word != NULL && event->wall_ms < at_ms &&
+		    (last == NULL || event->wall_ms >= last->wall_ms) &&
+		    strcmp(event->subject, resource) == 0 &&
+		    text_has_prefix_of("start|failure", event->word))
+			last = event;
+	}
+	return last != NULL && strcmp(last->word, "failure") == 0;
+}
+
+void recalled_old_values(struct old_values *old_values, const struct event_list *past,
+			 const struct vec *settings)
+{
+	VEC_FOREACH (const struct old_value, setting, settings) {
+		struct old_value change = *setting;
+		change.is_recalled = true;
+		change.was_failing = (change.kind == OLD_VALUE_PARAMETER ||
+				      change.kind == OLD_VALUE_OPERATION) &&
+				     change.owner != NULL &&
+				     recalled_is_failing(past, change.owner, change.at_ms);
+		old_values_note(old_values, &change);
+	}
+}
+
+/* Beyond this many reasons, the oldest is dropped. */
+#define RECALLED_REASONS_MOST 200
+
+/* Clocks differ, and Pacemaker notes a failure after its agent has logged the reason. */
+#define RECALLED_BEFORE_MS INT64_C(60000)
+
+void recalled_reasons(struct history *history, const struct event_list *past)
+{
+	for (size_t i = 0; i < past->count; i++) {
+		const struct event *event = &past->items[i];
+		const char *why = event_statement(event).why;
+		if (!same_text(event->word, "failure") || why == NULL || why[0] == '\0')
+			continue;
+		if (history->reasons.count == RECALLED_REASONS_MOST) {
+			struct history_reason *oldest = history->reasons.items;
+			history_reason_done(oldest);
+			memmove(oldest, oldest + 1, --history->reasons.count * sizeof(*oldest));
+		}
+		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
+			xstrdup(event->place), xstrdup(why), event->wall_ms);
+		history->old_values.is_new = true; /* the rules must run again */
+	}
+}
+
+const char *recalled_reason(const struct history *history, const char *resource, const char *node,
+			    int64_t failed_ms)
+{
+	const struct history_reason *best = NULL;
+	bool is_here = false;
+	VEC_FOREACH (const struct history_reason, reason, &history->reasons) {
+		const bool same = same_text(reason->node, node);
+		if (reason->at_ms + RECALLED_BEFORE_MS < failed_ms ||
+		    !same_text(reason->resource, resource) || (is_here && !same) ||
+		    (is_here == same && best != NULL && reason->at_ms < best->at_ms))
+			continue;
+		best = reason;
+		is_here = same;
+	}
+	return best == NULL ? NULL : best->text;
+}

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/listing/depends.h"
+
+#include "base/arena.h"
+#include "base/vec.h"
+
+/* A bond, seen from the resource at one of its ends. */
+struct edge {
+	const struct bond *bond;
+	uint32_t near;
+	uint32_t far;
+	struct edge *next; /* of the same outermost resource */
+	bool is_listed;
+};
+
+struct walk {
+	const struct cib *cib;
+	enum depends_direction direction;
+	struct arena *arena;
+	struct edge **edges; /* by the outermost resource around `near` */
+	bool *is_listed; /* by resource */
+	size_t *child_of; /* by resource: its index among the children that are being collected, plus 1 */
+	struct vec tree; /* struct dependency */
+};
+
+struct child {
+	struct dependency item;
+	struct vec bonds; /* struct bond */
+	bool is_new; /* it is nowhere else in the tree */
+};
+
+bool depends_is_within(const struct cib *cib, const struct cib_resource *r,
+		       const struct cib_resource *whole)
+{
+	while (r != whole && r->parent >= 0)
+		r = &cib->resources[r->parent];
+	return r == whole;
+}
+
+static uint32_t depends_outermost(const struct cib *cib, uint32_t at)
+{
+	while (cib->resources[at].parent >= 0)
+		at = (uint32_t)cib->resources[at].parent;
+	return at;
+}
+
+static void depends_index(struct walk *w, enum cib_constraint_kind kind)
+{
+	const struct bonds bonds = bond_expand(w->cib, kind, w->arena);
+	struct edge *edges = arena_array(w->arena, bonds.count, sizeof(*edges));
+	/* `first` is the dependent resource of a colocation, `then` that of an order. */
+	bool from_first = (kind == CIB_COLOCATION) == (w->direction == DEPENDS_ON);
+	for (size_t i = bonds.count; i-- > 0;) {
+		const struct bond *bond = &bonds.items[i];
+		struct edge *edge = &edges[i];
+		edge->bond = bond;
+		edge->near = from_first ? bond->first : bond->then;
+		edge->far = from_first ? bond->then : bond->first;
+		struct edge **head = &w->edges[depends_outermost(w->cib, edge->near)];
+		edge->next = *head;
+		*head = edge;
+	}
+}
+
+/* The child for a resource, which is added if it is missing. Valid until the next call. */
+static struct child *depends_child(struct walk *w, struct vec *children, size_t resource)
+{
+	if (w->child_of[resource] == 0) {
+		VEC_ADD(children, struct child, .item.resource = &w->cib->resources[resource],
+			.is_new = !w->is_listed[resource]);
+		w->child_of[resource] = children->count;
+		w->is_listed[resource] = true;
+	}
+	return &((struct child *)children->items)[w->child_of[resource] - 1];
+}
+
+/* A member of a group depends on all before it. */
+static void depends_add_members(struct walk *w, const struct cib_resource *r, struct vec *children)
+{
+	const struct cib *cib = w->cib;
+	const struct cib_resource *group = r->parent < 0 ? NULL : &cib->resources[r->parent];
+	if (group == NULL || group->kind != CIB_GROUP ||
+	    (value_tri(cib_own_value(&group->meta, "ordered")) == TRI_FALSE &&
+	     value_tri(cib_value(&group->meta, "collocated")) == TRI_FALSE))
+		return;
+	ptrdiff_t step = w->direction == DEPENDS_ON ? -1 : 1;
+	for (ptrdiff_t at = r - cib->resources + step;
+	     at < (ptrdiff_t)cib->resource_count && cib->resources[at].parent == r->parent &&
+	     !w->is_listed[at];
+	     at += step)
+		depends_child(w, children, (size_t)at)->item.group = group;
+}
+
+/* The constraints of a group, clone or bundle hold for its members, and those of a member hold up the whole. */
+static void depends_add_bonds(struct walk *w, const struct cib_resource *r, struct vec *children)
+{
+	const struct cib *cib = w->cib;
+	for (struct edge *edge = w->edges[depends_outermost(cib, (uint32_t)(r - cib->resources))];
+	     edge != NULL; edge = edge->next) {
+		const struct cib_resource *near = &cib->resources[edge->near];
+		bool is_related =
+			depends_is_within(cib, r, near) || depends_is_within(cib, near, r);
+		if (edge->is_listed || !is_related ||
+		    depends_is_within(cib, &cib->resources[edge->far], r))
+			continue;
+		edge->is_listed = true;
+		VEC_PUSH(&depends_child(w, children, edge->far)->bonds, struct bond, *edge->bond);
+	}
+}
+
+static void depends_walk(struct walk *w, const struct cib_resource *r, int depth)
+{
+	struct vec children = { 0 };
+	size_t done = 0;
+	depends_add_members(w, r, &children);
+	depends_add_bonds(w, r, &children);
+	VEC_FOREACH (const struct child, child, &children)
+		w->child_of[child->item.resource - w->cib->resources] = 0;
+	VEC_FOREACH (struct child, child, &children) {
+		struct dependency item = child->item;
+		item.depth = depth;
+		item.is_last = ++done == children.count;
+		item.is_cut = child->is_new && depth + 1 == DEPENDS_DEPTH_MAX;
+		item.bond_count = child->bonds.count;
+		item.bonds = vec_give(&child->bonds, sizeof(struct bond), w->arena);
+		VEC_PUSH(&w->tree, struct dependency, item);
+		if (child->is_new && !item.is_cut)
+			depends_walk(w, item.resource, depth + 1);
+	}
+	vec_done(&children);
+}
+
+struct dependencies depends_tree(const struct cib *cib, const struct cib_resource *root,
+				 enum depends_direction direction, struct arena *arena)
+{
+	struct walk w = {
+		.cib = cib,
+		.direction = direction,
+		.arena = arena,
+		.edges = arena_array(arena, cib->resource_count, sizeof(struct edge *)),
+		.is_listed = arena_array(arena, cib->resource_count, sizeof(*w.is_listed)),
+		.child_of = arena_array(arena, cib->resource_count, sizeof(*w.child_of)),
+	};
+	depends_index(&w, CIB_COLOCATION);
+	depends_index(&w, CIB_ORDER);
+	w.is_listed[root - cib->resources] = true;
+	depends_walk(&w, root, 0);
+	struct dependencies tree = { .count = w.tree.count };
+	tree.items = vec_give(&w.tree, sizeof(struct dependency), arena);
+	return tree;
+}

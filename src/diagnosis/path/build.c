@@ -1,0 +1,439 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the services, and the routes by which clients reach each of them. */
+
+#include "diagnosis/path/build.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/mem.h"
+#include "base/slices.h"
+#include "base/text.h"
+#include "diagnosis/path/builder.h"
+#include "model/names.h"
+#include "model/network/network.h"
+#include "model/placement/place.h"
+
+/* Without Pacemaker's current view of the cluster, nobody knows where its VIPs are. */
+static const struct pacemaker *build_current_status(const struct cluster *c)
+{
+	for (size_t i = 0; c->pacemaker != NULL && i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER && source->section != NULL)
+			return source->status.state == FETCH_FAILED ||
+					       pcmk_is_starting(c->pacemaker)
+				       ? NULL
+				       : c->pacemaker;
+	}
+	return NULL;
+}
+
+/* Without the CIB: if Pacemaker runs HAProxy and a single VIP, they belong together. */
+static void build_guess_entry(struct path_builder *b)
+{
+	const struct pacemaker *pacemaker = b->pacemaker;
+	size_t only = CLUSTER_NONE;
+	for (size_t i = 0; i < pacemaker->resource_count; i++) {
+		if (!cib_is_address_agent(pacemaker->resources[i].agent))
+			continue;
+		if (only != CLUSTER_NONE)
+			return;
+		only = i;
+	}
+	if (only != CLUSTER_NONE)
+		path_add_entry(b, path_add_vip_resource(b, only), true);
+}
+
+static void build_find_entries(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	if (c->cib == NULL && b->pacemaker != NULL && c->balancer_count > 0)
+		build_guess_entry(b);
+	for (size_t i = 0; i < c->vip_count; i++) {
+		const struct cluster_vip *vip = &c->vips[i];
+		char key[ADDRESS_KEY_SIZE];
+		if ((vip->resource != CLUSTER_NONE && b->pacemaker == NULL) ||
+		    !placement_leads_to_haproxy(c, vip))
+			continue;
+		b->is_entry[i] = true;
+		if (address_key(vip->address, key) &&
+		    !map_add(&b->entry_keys, arena_strdup(b->scratch, key), b->path->entries.count))
+			continue;
+		path_add_entry(b, path_add_vip(b, i), false);
+	}
+}
+
+/* The key of the address that a frontend or listener is bound to. False: it reports none, or a wildcard. */
+static bool build_bound_key(const struct hap_row *row, char key[static ADDRESS_KEY_SIZE])
+{
+	char host[NAMES_MAX];
+	return address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
+	       strcmp(host, "0.0.0.0") != 0 && strcmp(host, "::") != 0 && address_key(host, key);
+}
+
+/* The row behind a frontend's listeners, which follow it. */
+static size_t build_listeners_end(const struct cluster *c, size_t frontend)
+{
+	size_t end = frontend + 1;
+	while (end < c->proxy_count && c->proxies[end].row->type == HAP_LISTENER)
+		end++;
+	return end;
+}
+
+static bool build_is_bound(const struct cluster *c, size_t frontend)
+{
+	char key[ADDRESS_KEY_SIZE];
+	const size_t end = build_listeners_end(c, frontend);
+	if (path_find_binds(c, frontend) != NULL)
+		return true;
+	for (size_t i = frontend + 1; i < end; i++) {
+		if (!build_bound_key(c->proxies[i].row, key))
+			return false;
+	}
+	return end > frontend + 1 || build_bound_key(c->proxies[frontend].row, key);
+}
+
+/* The frontends of one HAProxy. The statistics do not say which backends they use. */
+struct frontends {
+	struct map named; /* rows by their own name, as in a section "listen" */
+	struct map defaults; /* rows by their default_backend; SEVERAL if it has more than one */
+	size_t sole; /* the only one without a backend of its name, or CLUSTER_NONE, or SEVERAL */
+};
+
+#define SEVERAL (CLUSTER_NONE - 1)
+
+/* Whether a frontend serves HAProxy's own pages, by a word of its name: "stats" and "haproxy.stats" do, "statsd" does not. */
+static bool build_is_for_operators(const char *frontend)
+{
+	char name[NAMES_MAX];
+	if (text_is_choice("metrics|health|monitor", frontend))
+		return true;
+	if (name_fold(frontend, name) == 0)
+		return false;
+	for (char *rest = name, *word; (word = strsep(&rest, "_-.")) != NULL;) {
+		if (text_is_choice("stats|statistics|prometheus", word))
+			return true;
+	}
+	return false;
+}
+
+/* `backends`: the names of those that this HAProxy has. */
+static void build_note_frontend(struct frontends *all, const struct cluster *c, size_t row,
+				const struct map *backends)
+{
+	const struct hap_row *frontend = c->proxies[row].row;
+	const bool is_named = map_get(backends, frontend->proxy) != MAP_NONE;
+	map_add(&all->named, frontend->proxy, row);
+	if (is_named)
+		return;
+	const struct network_proxy *conf =
+		network_find_proxy(c, c->proxies[row].instance, frontend->proxy);
+	if (conf != NULL && conf->backend != NULL && !map_add(&all->defaults, conf->backend, row))
+		map_set(&all->defaults, conf->backend, SEVERAL);
+	if (!build_is_for_operators(frontend->proxy))
+		all->sole = all->sole == CLUSTER_NONE ? row : SEVERAL;
+}
+
+static size_t build_find_frontend(const struct frontends *all, const char *backend)
+{
+	size_t row = map_get(&all->named, backend);
+	if (row == MAP_NONE)
+		row = map_get(&all->defaults, backend);
+	if (row == MAP_NONE)
+		row = all->sole;
+	return row == SEVERAL ? CLUSTER_NONE : row;
+}
+
+/* Finds the frontend of each backend of one HAProxy. `service` and `row` are its first ones, and advance to those of the next. */
+static void build_match_frontends(struct path_builder *b, size_t instance, size_t *service,
+				  size_t *row)
+{
+	const struct cluster *c = b->cluster;
+	const char *name = c->instances[instance].name;
+	struct frontends frontends = { .sole = CLUSTER_NONE };
+	struct map backends = { 0 };
+	size_t end = *service;
+	for (; end < c->service_count && c->services[end].instance == name; end++)
+		map_add(&backends, c->services[end].backend, end);
+	for (; *row < c->proxy_count && c->proxies[*row].instance == name; ++*row) {
+		/* The first test skips the servers without a cache miss for each row. */
+		if (c->proxies[*row].service == 0 && c->proxies[*row].row->type == HAP_FRONTEND)
+			build_note_frontend(&frontends, c, *row, &backends);
+	}
+	for (; *service < end; ++*service) {
+		struct path_copy *copy = &b->copies[*service];
+		copy->instance = instance;
+		copy->frontend = build_find_frontend(&frontends, c->services[*service].backend);
+		copy->is_bound =
+			copy->frontend != CLUSTER_NONE && build_is_bound(c, copy->frontend);
+	}
+	map_done(&backends);
+	map_done(&frontends.named);
+	map_done(&frontends.defaults);
+}
+
+static void build_find_copies(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	struct map last = { 0 };
+	for (size_t i = 0, service = 0, row = 0; i < c->instance_count; i++)
+		build_match_frontends(b, i, &service, &row);
+	for (size_t i = 0; i < c->service_count; i++) {
+		b->copies[i].next = CLUSTER_NONE;
+		if (c->instance_count == 1)
+			continue;
+		const size_t before = map_get(&last, c->services[i].backend);
+		b->copies[i].follows = before != MAP_NONE;
+		if (before != MAP_NONE)
+			b->copies[before].next = i;
+		map_set(&last, c->services[i].backend, i);
+	}
+	map_done(&last);
+}
+
+static void build_find_replicated(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = 0; c->cib != NULL && i < c->application_count; i++) {
+		const struct cib_resource *r =
+			cib_resource_find(c->cib, c->applications[i].resource);
+		const char *address = r == NULL ? NULL : cib_value(&r->parameters, "master_ip");
+		if (address != NULL)
+			map_add(&b->replicated, address, i);
+	}
+}
+
+struct path_builder *path_build_begin(const struct cluster *cluster)
+{
+	struct path_builder *b = xcalloc(1, sizeof(*b));
+	struct arena *scratch = arena_new();
+	*b = (struct path_builder){
+		.path = path_new(cluster),
+		.cluster = cluster,
+		.scratch = scratch,
+		.pacemaker = build_current_status(cluster),
+		.node_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
+		.resource_hops = arena_array(scratch, cluster->resource_count, sizeof(uint32_t)),
+		.backend_hops = arena_array(scratch, cluster->service_count, sizeof(uint32_t)),
+		.vip_hops = arena_array(scratch, cluster->vip_count, sizeof(uint32_t)),
+		.holder_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
+		.instance_hops = arena_array(scratch, cluster->instance_count, sizeof(uint32_t)),
+	};
+	b->copies = arena_array(scratch, cluster->service_count, sizeof(*b->copies));
+	b->is_entry = arena_array(scratch, cluster->vip_count, sizeof(*b->is_entry));
+	path_find_balancers(b);
+	build_find_entries(b);
+	path_add_network_entries(b);
+	VEC_FOREACH (struct path_entry, entry, &b->path->entries) {
+		const uint32_t node = path_hop(b->path, entry->vip)->node;
+		if (node != PATH_NONE)
+			entry->haproxy = path_add_holder(b, node);
+	}
+	build_find_copies(b);
+	build_find_replicated(b);
+	return b;
+}
+
+/* Links a route to the frontend and backend of one HAProxy, unless its data is outdated. */
+static void build_link_proxies(struct path_builder *b, uint32_t route, size_t service)
+{
+	const struct path_copy *copy = &b->copies[service];
+	const size_t node = b->cluster->instances[copy->instance].node;
+	if (!path_is_readable(b, copy->instance))
+		return;
+	if (copy->frontend != CLUSTER_NONE)
+		path_need(b->path, route, LINK_ALL, path_add_frontend(b, copy->frontend, node));
+	path_need(b->path, route, LINK_ALL, path_add_backend(b, service, node));
+}
+
+/* The HAProxys of a cluster check the same servers. So if the one in use is not read, another one stands in for it. */
+static void build_link_stand_in(struct path_builder *b, uint32_t route, size_t first)
+{
+	size_t best = CLUSTER_NONE;
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next) {
+		if (path_is_readable(b, b->copies[i].instance) &&
+		    (best == CLUSTER_NONE ||
+		     b->cluster->services[i].servers_up > b->cluster->services[best].servers_up))
+			best = i;
+	}
+	if (best == CLUSTER_NONE)
+		return;
+	const size_t node = b->cluster->instances[b->copies[best].instance].node;
+	path_need_probably(b->path, route, LINK_ALL, path_add_backend(b, best, node));
+}
+
+/* The copy of a backend in a HAProxy on this node, or CLUSTER_NONE. */
+static size_t build_find_copy(const struct path_builder *b, size_t first, size_t node)
+{
+	size_t i = first;
+	while (i != CLUSTER_NONE && b->cluster->instances[b->copies[i].instance].node != node)
+		i = b->copies[i].next;
+	return i;
+}
+
+static size_t build_count_copies(const struct path_builder *b, size_t first)
+{
+	size_t copies = 0;
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next)
+		copies += b->cluster->instances[b->copies[i].instance].node != CLUSTER_NONE;
+	return copies;
+}
+
+/* Whether a backend may be meant for the clients of its own node only: one HAProxy has it, and nothing binds it to a VIP. */
+static bool build_may_be_local(const struct path_builder *b, size_t first)
+{
+	return !b->copies[first].is_bound && build_count_copies(b, first) == 1;
+}
+
+/* Returns the route; the caller links the service to it. */
+static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
+				    const struct path_entry *entry)
+{
+	const size_t first = path_hop(b->path, service)->at;
+	const char *name = b->cluster->services[first].backend;
+	const uint32_t holder = path_hop(b->path, entry->vip)->node;
+	const size_t node = holder == PATH_NONE ? CLUSTER_NONE : holder;
+	const size_t copy = node == CLUSTER_NONE ? CLUSTER_NONE : build_find_copy(b, first, node);
+	const uint32_t route = path_add(b->path, HOP_ROUTE, name, copy, node);
+	path_need(b->path, route, LINK_ALL, entry->vip);
+	if (node == CLUSTER_NONE) {
+		build_link_stand_in(b, route, first);
+		return route;
+	}
+	path_need(b->path, route, LINK_ALL, entry->haproxy);
+	const size_t instance = b->balancers[node].instance;
+	if (instance == CLUSTER_NONE || !path_is_readable(b, instance)) {
+		build_link_stand_in(b, route, first);
+	} else if (copy != CLUSTER_NONE) {
+		build_link_proxies(b, route, copy);
+	} else {
+		const uint32_t missing = path_add(b->path, HOP_BACKEND, name, CLUSTER_NONE, node);
+		path_hop(b->path, missing)->fault = FAULT_MISSING;
+		path_hop(b->path, missing)->suspected = build_may_be_local(b, first);
+		path_need(b->path, route, LINK_ALL, missing);
+	}
+	return route;
+}
+
+/* Adds a route for each VIP that a frontend is bound to. Each one is needed: its clients do not know the others. */
+static void build_add_bound_routes(struct path_builder *b, uint32_t service, size_t frontend)
+{
+	const struct cluster *c = b->cluster;
+	const struct path_entry *entries = b->path->entries.items;
+	const size_t end = build_listeners_end(c, frontend);
+	size_t last = MAP_NONE; /* one address often has two ports */
+	const struct network_proxy *conf = path_find_binds(c, frontend);
+	for (size_t i = 0; i < (conf != NULL ? conf->bind_count : end - frontend); i++) {
+		char key[ADDRESS_KEY_SIZE];
+		if (conf != NULL ? !address_key(conf->binds[i].address, key)
+				 : !build_bound_key(c->proxies[frontend + i].row, key))
+			continue;
+		const size_t entry = map_get(&b->entry_keys, key);
+		if (entry != MAP_NONE && entry != last)
+			path_need(b->path, service, LINK_ALL,
+				  build_add_vip_route(b, service, &entries[entry]));
+		last = entry;
+	}
+}
+
+/* Whether clients are using a backend on a node without a VIP. */
+static bool build_is_used_directly(const struct path_builder *b, size_t service)
+{
+	const struct cluster *c = b->cluster;
+	const int64_t *numbers = c->proxies[c->services[service].backend_row].row->numbers;
+	const size_t node = c->instances[b->copies[service].instance].node;
+	return node != CLUSTER_NONE && b->holder_hops[node] == 0 &&
+	       (numbers[HAP_RATE] > 0 || numbers[HAP_SCUR] > 0);
+}
+
+/* Whether the VIPs of the cluster are meant to lead to a backend: at least half of the HAProxys on its nodes have it. */
+static bool build_is_shared(const struct path_builder *b, size_t first)
+{
+	const struct cluster *c = b->cluster;
+	const size_t copies = build_count_copies(b, first);
+	const size_t all = c->instance_count - c->unjoined.instances;
+	if (copies < all && build_may_be_local(b, first) && build_is_used_directly(b, first))
+		return false;
+	return copies > 0 && 2 * copies >= all;
+}
+
+static void build_add_service(struct path_builder *b, size_t first)
+{
+	const struct cluster_service *s = &b->cluster->services[first];
+	const struct path_copy *copy = &b->copies[first];
+	if (copy->follows || s->servers_total == 0)
+		return;
+	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
+	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);
+	if (is_shared && copy->is_bound) {
+		build_add_bound_routes(b, service, copy->frontend);
+	} else if (is_shared) {
+		VEC_FOREACH (const struct path_entry, entry, &b->path->entries) {
+			const uint32_t route = build_add_vip_route(b, service, entry);
+			if (entry->inferred)
+				path_need_probably(b->path, service, LINK_ANY, route);
+			else
+				path_need(b->path, service, LINK_ANY, route);
+		}
+	}
+
+	/* Without a VIP, clients may use any HAProxy. One outside of the cluster has its own addresses in any case. */
+	const bool has_vip = path_hop(b->path, service)->first_link != PATH_NONE;
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next) {
+		const size_t instance = b->copies[i].instance;
+		const size_t node = b->cluster->instances[instance].node;
+		if (has_vip && node != CLUSTER_NONE)
+			continue;
+		const uint32_t route = path_add(b->path, HOP_ROUTE, s->backend, i, node);
+		path_need(b->path, service, LINK_ANY, route);
+		path_need(b->path, route, LINK_ALL, path_add_instance(b, instance));
+		build_link_proxies(b, route, i);
+	}
+}
+
+void path_build_step(struct path_builder *b, struct slices *slices)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i; slices_next(slices, c->service_count + c->vip_count, &i);) {
+		const size_t vip = i - c->service_count;
+		if (i < c->service_count)
+			build_add_service(b, i);
+		else if (!b->is_entry[vip] && !c->vips[vip].again)
+			path_add_direct_service(b, vip);
+	}
+}
+
+void path_build_watch(struct path_builder *b, size_t resource)
+{
+	if (b->pacemaker != NULL)
+		VEC_PUSH(&b->watched, uint32_t, (uint32_t)pcmk_unit(b->pacemaker, resource));
+}
+
+struct path *path_build_end(struct path_builder *b)
+{
+	struct path *path = b->path;
+	path_link_network(b);
+	path_link_listeners(b);
+	path_follow_constraints(b);
+	path_correct_resources(b);
+	path_add_watched(b);
+	vec_done(&b->watched);
+	vec_done(&b->unexplained);
+	map_done(&b->entry_keys);
+	map_done(&b->replicated);
+	arena_free(b->scratch);
+	free(b);
+	return path;
+}
+
+struct path *path_build(const struct cluster *cluster)
+{
+	struct path_builder *b = path_build_begin(cluster);
+	path_build_step(b, &(struct slices){ .room = SIZE_MAX });
+	struct path *path = path_build_end(b);
+	path_solve(path);
+	return path;
+}

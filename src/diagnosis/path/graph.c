@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/path/graph.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "model/cluster.h"
+
+static const struct {
+	const char *word;
+	enum hop_state state;
+	bool intended;
+	enum verb verb;
+	const char *predicate;
+} faults[] = {
+#define X(id, ...) [id] = { __VA_ARGS__ },
+	HOP_FAULTS(X)
+#undef X
+};
+
+struct path *path_new(const struct cluster *cluster)
+{
+	struct path *path = xcalloc(1, sizeof(*path));
+	path->cluster = cluster;
+	return path;
+}
+
+void path_free(struct path *path)
+{
+	if (path == NULL)
+		return;
+	vec_done(&path->hops);
+	vec_done(&path->links);
+	vec_done(&path->services);
+	vec_done(&path->vips);
+	vec_done(&path->entries);
+	vec_done(&path->listeners);
+	vec_done(&path->down_resources);
+	map_done(&path->service_names);
+	free(path);
+}
+
+uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node)
+{
+	const uint32_t hop = (uint32_t)path->hops.count;
+	/* The casts turn CLUSTER_NONE into PATH_NONE. */
+	VEC_ADD(&path->hops, struct hop, .name = name, .kind = kind, .at = (uint32_t)at,
+		.node = (uint32_t)node, .first_link = PATH_NONE, .last_link = PATH_NONE,
+		.via = PATH_NONE, .root = hop);
+	if (kind == HOP_SERVICE) {
+		VEC_PUSH(&path->services, uint32_t, hop);
+		map_add(&path->service_names, name, hop);
+	} else if (kind == HOP_VIP) {
+		VEC_PUSH(&path->vips, uint32_t, hop);
+	}
+	return hop;
+}
+
+static void graph_append_link(struct path *path, uint32_t from, struct path_link link)
+{
+	if (link.to == PATH_NONE || link.to == from)
+		return;
+	struct hop *hop = path_hop(path, from);
+	const uint32_t index = (uint32_t)path->links.count;
+	link.next = PATH_NONE;
+	VEC_PUSH(&path->links, struct path_link, link);
+	if (hop->last_link == PATH_NONE)
+		hop->first_link = index;
+	else
+		((struct path_link *)path->links.items)[hop->last_link].next = index;
+	hop->last_link = index;
+}
+
+void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
+{
+	graph_append_link(path, from, (struct path_link){ .to = to, .kind = kind });
+}
+
+void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
+{
+	graph_append_link(path, from,
+			  (struct path_link){ .to = to, .kind = kind, .inferred = true });
+}
+
+/* A state, and the link that leads to its cause. */
+struct finding {
+	enum hop_state state;
+	const struct path_link *link; /* NULL: the hop's own fault */
+};
+
+/* The hops of which any one is enough. */
+struct alternatives {
+	size_t works;
+	size_t unknown;
+	size_t down;
+	struct finding worst; /* without those that are down on purpose */
+	const struct path_link *intended; /* the first of those */
+	bool differ; /* those that are down unintentionally have different root causes */
+};
+
+static void graph_keep_worse(struct finding *finding, enum hop_state state,
+			     const struct path_link *link)
+{
+	if (state > finding->state)
+		*finding = (struct finding){ state, link };
+}
+
+static void graph_add_alternative(const struct path *path, struct alternatives *any,
+				  const struct path_link *link)
+{
+	const enum hop_state state = path_hop(path, link->to)->state;
+	any->works += state == HOP_OK || state == HOP_DEGRADED;
+	any->unknown += state == HOP_UNKNOWN;
+	any->down += state == HOP_DOWN;
+	if (state == HOP_DOWN && path_is_intended(path, link->to)) {
+		if (any->intended == NULL)
+			any->intended = link;
+		return;
+	}
+	if (state == HOP_DOWN && any->worst.state == HOP_DOWN && any->worst.link != NULL &&
+	    path_root_cause(path, link->to) != path_root_cause(path, any->worst.link->to))
+		any->differ = true;
+	graph_keep_worse(&any->worst, state, link);
+}
+
+static struct finding graph_judge_alternatives(const struct alternatives *any)
+{
+	const struct finding worst = any->worst;
+	if (any->works + any->unknown == 0 && any->down > 0)
+		return (struct finding){ HOP_DOWN,
+					 worst.link != NULL ? worst.link : any->intended };
+	if (worst.state == HOP_DOWN)
+		return (struct finding){ HOP_DEGRADED, worst.link };
+	if (worst.state == HOP_UNKNOWN && any->works > 0)
+		return (struct finding){ HOP_OK, NULL };
+	return worst;
+}
+
+/* Whether a finding only says that something fails, and not why. */
+static bool graph_is_unexplained(const struct path *path, const struct hop *hop,
+				 const struct finding *found)
+{
+	const struct hop *root =
+		found->link == NULL ? hop : path_hop(path, path_root_cause(path, found->link->to));
+	return root->kind == HOP_PROBE || root->fault == FAULT_DOWN ||
+	       root->fault == FAULT_ERRORS || root->fault == FAULT_SOME_ERRORS;
+}
+
+enum progress { UNVISITED = 0, VISITING, SOLVED };
+
+/* Solves a hop after those that it needs. One that is not solved by now closes a cycle, and is left out. */
+static void graph_solve_hop(const struct path *path, uint32_t index, const uint8_t *progress)
+{
+	struct hop *hop = path_hop(path, index);
+	struct finding all = { HOP_OK, NULL };
+	struct alternatives any = { 0 };
+	const struct path_link *cause = NULL;
+	PATH_FOREACH_LINK (link, path, index) {
+		const enum hop_state state = path_hop(path, link->to)->state;
+		if (progress[link->to] != SOLVED ||
+		    (path_hop(path, link->to)->kind == HOP_SERVICE && state != HOP_DOWN))
+			continue;
+		if (link->kind == LINK_ANY)
+			graph_add_alternative(path, &any, link);
+		else if (link->kind == LINK_ALL)
+			graph_keep_worse(&all, state, link);
+		else if (state == HOP_DOWN && cause == NULL)
+			cause = link;
+	}
+	struct finding found = graph_judge_alternatives(&any);
+	graph_keep_worse(&found, all.state, all.link);
+
+	/* A backend whose servers are down for different reasons is the cause itself. */
+	const enum hop_state own = faults[hop->fault].state;
+	if (own > found.state || (own == found.state && any.differ))
+		found = (struct finding){ own, NULL };
+	if (found.state >= HOP_DEGRADED && cause != NULL && !faults[hop->fault].intended &&
+	    (!cause->inferred || graph_is_unexplained(path, hop, &found)))
+		found.link = cause;
+
+	hop->state = found.state;
+	hop->via = found.link == NULL ? PATH_NONE : found.link->to;
+	hop->root = found.link == NULL ? index : path_root_cause(path, hop->via);
+	if (found.link == NULL || (own == found.state && !found.link->inferred))
+		hop->probable = hop->suspected;
+	else
+		hop->probable = found.link->inferred || path_hop(path, hop->via)->probable;
+}
+
+/* A hop on the stack of the search, and the next of its links to follow. */
+struct visit {
+	uint32_t hop;
+	uint32_t link;
+};
+
+/* Most hops are servers that need nothing: these are solved at once. */
+static inline void graph_visit(const struct path *path, uint32_t index, uint8_t *progress,
+			       struct vec *stack)
+{
+	struct hop *hop = path_hop(path, index);
+	if (hop->first_link != PATH_NONE) {
+		progress[index] = VISITING;
+		VEC_ADD(stack, struct visit, index, hop->first_link);
+		return;
+	}
+	hop->state = faults[hop->fault].state;
+	hop->probable = hop->suspected;
+	hop->via = PATH_NONE;
+	hop->root = index;
+	progress[index] = SOLVED;
+}
+
+/* Depth first with a stack of its own: a chain of constraints can be as long as the cluster is large. */
+void path_solve(struct path *path)
+{
+	uint8_t *progress = xcalloc(path->hops.count + 1, sizeof(*progress));
+	struct vec stack = { 0 };
+	for (uint32_t start = 0; start < path->hops.count; start++) {
+		if (progress[start] != UNVISITED)
+			continue;
+		graph_visit(path, start, progress, &stack);
+		while (stack.count > 0) {
+			struct visit *visit = vec_last(&stack, sizeof(*visit));
+			const struct path_link *link = path_link_at(path, visit->link);
+			if (link == NULL) {
+				graph_solve_hop(path, visit->hop, progress);
+				progress[visit->hop] = SOLVED;
+				stack.count--;
+				continue;
+			}
+			visit->link = link->next;
+			if (progress[link->to] != UNVISITED)
+				continue;
+			graph_visit(path, link->to, progress, &stack);
+		}
+	}
+	vec_done(&stack);
+	free(progress);
+}
+
+uint32_t path_service(const struct path *path, const char *name)
+{
+	return path == NULL ? PATH_NONE : (uint32_t)map_get(&path->service_names, name);
+}
+
+uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind)
+{
+	if (hop == PATH_NONE)
+		return PATH_NONE;
+	PATH_FOREACH_LINK (link, path, hop) {
+		if (path_hop(path, link->to)->kind == kind)
+			return link->to;
+	}
+	return PATH_NONE;
+}
+
+uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind kind)
+{
+	while (hop != PATH_NONE && path_hop(path, hop)->kind != kind)
+		hop = path_hop(path, hop)->via;
+	return hop;
+}
+
+bool path_is_intended(const struct path *path, uint32_t hop)
+{
+	return faults[path_hop(path, path_root_cause(path, hop))->fault].intended;
+}
+
+const char *path_node_name(const struct path *path, uint32_t hop)
+{
+	const uint32_t node = path_hop(path, hop)->node;
+	return node == PATH_NONE ? NULL : path->cluster->nodes[node].name;
+}
+
+struct statement path_statement(const struct path *path, uint32_t index)
+{
+	static const char *const nouns[HOP_KIND_COUNT] = {
+		[HOP_VIP] = "VIP",       [HOP_FRONTEND] = "frontend", [HOP_BACKEND] = "backend",
+		[HOP_SERVER] = "server", [HOP_UNIT] = "unit",
+	};
+	const struct hop *hop = path_hop(path, index);
+	struct statement said = { .kind = nouns[hop->kind],
+				  .name = hop->name,
+				  .verb = faults[hop->fault].verb,
+				  .state = faults[hop->fault].predicate };
+	if (hop->kind == HOP_HAPROXY)
+		said.name = "HAProxy";
+	if (hop->kind == HOP_HAPROXY || hop->kind == HOP_FRONTEND || hop->kind == HOP_UNIT ||
+	    hop->fault == FAULT_MISSING)
+		said.place = path_node_name(path, index);
+	return said;
+}
+
+#define X(id, word) [id] = (word),
+
+const char *path_kind_word(enum hop_kind kind)
+{
+	static const char *const words[] = { HOP_KINDS(X) };
+	return words[kind];
+}
+
+const char *path_state_word(enum hop_state state)
+{
+	static const char *const words[] = { HOP_STATES(X) };
+	return words[state];
+}
+
+const char *path_link_word(enum link_kind kind)
+{
+	static const char *const words[] = { LINK_KINDS(X) };
+	return words[kind];
+}
+
+#undef X
+
+const char *path_fault_word(enum hop_fault fault)
+{
+	return faults[fault].word;
+}

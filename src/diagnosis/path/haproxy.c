@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The hops that HAProxy reports, from the process to the units behind its servers. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/builder.h"
+#include "diagnosis/path/impact.h"
+#include "model/application.h"
+#include "model/units/services.h"
+
+/* The node of a HAProxy that has never responded: by its name or host, or the local node. */
+static size_t path_haproxy_find_source_node(const struct cluster *c,
+					    const struct snapshot_source *source)
+{
+	size_t node = map_get(&c->names, source->instance);
+	if (node == MAP_NONE)
+		node = map_get(&c->names, source->host);
+	if (node != MAP_NONE || !text_is_choice("unix|local|auto", source->kind) ||
+	    source->host != NULL || c->corosync == NULL)
+		return node;
+	const struct coro_node *local = corosync_local_node(c->corosync);
+	for (size_t i = 0; local != NULL && i < c->node_count; i++) {
+		if (c->nodes[i].coro == local)
+			return i;
+	}
+	return CLUSTER_NONE;
+}
+
+void path_find_balancers(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	b->balancers = arena_array(b->scratch, c->node_count, sizeof(*b->balancers));
+	b->instance_sources = arena_array(b->scratch, c->instance_count, sizeof(size_t));
+	for (size_t i = 0; i < c->node_count; i++)
+		b->balancers[i] =
+			(struct path_balancer){ CLUSTER_NONE, CLUSTER_NONE, CLUSTER_NONE };
+
+	/* The instances are the sources that have responded, in the same order. */
+	size_t instances = 0;
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY)
+			continue;
+		size_t instance = CLUSTER_NONE;
+		size_t node = CLUSTER_NONE;
+		if (source->section != NULL && instances < c->instance_count) {
+			instance = instances++;
+			b->instance_sources[instance] = i;
+			node = c->instances[instance].node;
+		} else if (source->status.state != FETCH_OFF) {
+			node = path_haproxy_find_source_node(c, source);
+		}
+		if (node != CLUSTER_NONE && b->balancers[node].instance == CLUSTER_NONE)
+			b->balancers[node] = (struct path_balancer){ i, instance, CLUSTER_NONE };
+	}
+
+	for (size_t i = 0; b->pacemaker != NULL && i < c->balancer_count; i++) {
+		const struct pcmk_resource *leaf = &b->pacemaker->resources[c->balancers[i]];
+		for (size_t k = 0; pcmk_is_running(leaf) && k < leaf->node_count; k++) {
+			const size_t node = map_get(&c->names, leaf->nodes[k]);
+			if (node != MAP_NONE)
+				b->balancers[node].leaf = c->balancers[i];
+		}
+	}
+}
+
+bool path_is_readable(const struct path_builder *b, size_t instance)
+{
+	const struct snapshot *snapshot = b->cluster->snapshot;
+	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
+	return source->status.state != FETCH_FAILED && !snapshot_is_silent(source);
+}
+
+static bool path_haproxy_has_response(const struct snapshot_source *sources, size_t count,
+				      const struct snapshot_source *haproxy, const char *node)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (sources[i].status.state == FETCH_OK &&
+		    (same_text(sources[i].host, haproxy->host) || same_text(sources[i].name, node)))
+			return true;
+	}
+	return false;
+}
+
+/* Whether holter reaches the host of a HAProxy, so that a failure to read it is not one of the network. */
+static bool path_haproxy_is_host_reached(const struct snapshot *s,
+					 const struct snapshot_source *haproxy, const char *node)
+{
+	return (haproxy->host == NULL && text_is_choice("unix|local|auto", haproxy->kind)) ||
+	       path_haproxy_has_response(s->sources, s->source_count, haproxy, node) ||
+	       path_haproxy_has_response(s->opinions, s->opinion_count, haproxy, node) ||
+	       path_haproxy_has_response(s->services, s->service_count, haproxy, node);
+}
+
+/* One event loop serves the socket and the clients. So a HAProxy that accepts a connection to its socket and does not respond serves
+ * nobody, and neither does one that has left its socket behind, unless Pacemaker is just moving things. */
+static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *hop,
+					  const struct snapshot_source *source)
+{
+	const bool is_reached = path_haproxy_is_host_reached(b->cluster->snapshot, source,
+							     b->cluster->nodes[hop->node].name);
+	const bool is_late = snapshot_is_silent(source);
+	hop->fault = FAULT_UNREADABLE;
+	if (is_late && (is_reached || source->section != NULL)) {
+		hop->fault = FAULT_NOT_RESPONDING;
+		hop->suspected = !is_reached;
+	} else if (is_reached && source->host == NULL && b->cluster->under_way == 0 &&
+		   source->status.failure == FAILURE_NO_LISTENER) {
+		hop->fault = FAULT_NOT_RESPONDING;
+	}
+}
+
+static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
+				      const struct path_balancer *here)
+{
+	const struct cluster *c = b->cluster;
+	const struct snapshot_source *source =
+		here->source == CLUSTER_NONE ? NULL : &c->snapshot->sources[here->source];
+	if (path_judge_process(b, hop) ||
+	    (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance)))
+		return;
+	if (b->pacemaker != NULL && c->balancer_count > 0 && here->leaf == CLUSTER_NONE)
+		hop->fault = FAULT_STOPPED;
+	else if (here->leaf != CLUSTER_NONE && c->resources[here->leaf].pcmk->failed == TRI_TRUE)
+		hop->fault = FAULT_FAILED;
+	else if (source != NULL &&
+		 (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
+		path_haproxy_judge_unreadable(b, hop, source);
+	else
+		hop->fault = FAULT_NOT_MONITORED;
+}
+
+uint32_t path_add_holder(struct path_builder *b, size_t node)
+{
+	if (b->holder_hops[node] != 0)
+		return b->holder_hops[node] - 1;
+	const struct cluster *c = b->cluster;
+	const struct path_balancer *here = &b->balancers[node];
+	const char *name = here->instance == CLUSTER_NONE ? c->nodes[node].name
+							  : c->instances[here->instance].name;
+	const uint32_t hop = path_add(b->path, HOP_HAPROXY, name, here->source, node);
+	b->holder_hops[node] = hop + 1;
+	path_haproxy_judge_holder(b, path_hop(b->path, hop), here);
+	if (c->balancer_count > 0)
+		path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, c->balancers[0]));
+	return hop;
+}
+
+uint32_t path_add_instance(struct path_builder *b, size_t instance)
+{
+	if (b->instance_hops[instance] == 0) {
+		const struct cluster_instance *read = &b->cluster->instances[instance];
+		const uint32_t hop = path_add(b->path, HOP_HAPROXY, read->name,
+					      b->instance_sources[instance], read->node);
+		if (!path_is_readable(b, instance))
+			path_hop(b->path, hop)->fault = FAULT_UNREADABLE;
+		b->instance_hops[instance] = hop + 1;
+	}
+	return b->instance_hops[instance] - 1;
+}
+
+uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
+{
+	const struct hap_row *frontend = b->cluster->proxies[row].row;
+	const uint32_t hop = path_add(b->path, HOP_FRONTEND, frontend->proxy, row, node);
+	if (frontend->state == HAP_STATE_PAUSED || frontend->state == HAP_STATE_STOPPED)
+		path_hop(b->path, hop)->fault = FAULT_CLOSED;
+	return hop;
+}
+
+static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *server)
+{
+	const struct hap_row *row = server->row;
+	/* The first test spares most servers a cache miss for their weight. */
+	if ((row->state == HAP_STATE_UP && !server->spare) || hap_gets_clients(row))
+		return FAULT_NONE;
+	if (row->state == HAP_STATE_UNKNOWN)
+		return FAULT_UNREADABLE;
+	/* No operator has taken out a server whose name does not resolve, or whose agent has disabled it. */
+	if (row->state == HAP_STATE_DOWN || hap_has_no_address(row) ||
+	    (row->status != NULL && strstr(row->status, "(agent)") != NULL))
+		return FAULT_DOWN;
+	return FAULT_OUT_OF_ROTATION;
+}
+
+/* The unit or container behind a server, or PATH_NONE if its node has reported none. */
+static uint32_t path_haproxy_add_unit(struct path_builder *b, size_t row)
+{
+	const struct cluster_proxy *server = &b->cluster->proxies[row];
+	const struct node_service *unit = service_behind(b->cluster, server);
+	if (unit == NULL || unit->pacemaker || (unit->unit == NULL && unit->container == NULL))
+		return PATH_NONE;
+	const uint32_t hop =
+		path_add(b->path, HOP_UNIT, service_owner_name(unit), row, server->node);
+	if (service_is_down(unit))
+		path_hop(b->path, hop)->fault =
+			same_text(unit->active, "inactive") ? FAULT_STOPPED : FAULT_FAILED;
+	path_hop(b->path, hop)->suspected = unit->found == SERVICE_GUESSED;
+	return hop;
+}
+
+static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size_t resource)
+{
+	const struct cluster_proxy *server = &b->cluster->proxies[row];
+	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
+	const enum hop_fault fault = path_haproxy_server_fault(server);
+	path_hop(b->path, hop)->fault = fault;
+	if (server->row->state == HAP_STATE_NO_CHECK && fault == FAULT_NONE &&
+	    b->pacemaker != NULL && path_impact_is_unchecked_and_gone(b->cluster, server)) {
+		path_hop(b->path, hop)->fault = FAULT_UNCHECKED;
+		path_hop(b->path, hop)->suspected = true;
+		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, server->node));
+	}
+	if (fault != FAULT_DOWN)
+		return hop;
+	/* Standby stops only what Pacemaker runs. */
+	const uint32_t node = path_add_node(b, server->node);
+	if (node != PATH_NONE &&
+	    (resource != CLUSTER_NONE || path_hop(b->path, node)->fault != FAULT_STANDBY))
+		path_need(b->path, hop, LINK_CAUSE, node);
+	path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_unit(b, row));
+	return hop;
+}
+
+/* Pacemaker's monitor accepts a Galera node that is read-only, and the health check of HAProxy does not. Returns a hop for that, or
+ * PATH_NONE. */
+static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct cluster_service *s)
+{
+	const struct cluster *c = b->cluster;
+	const struct application *galera = NULL;
+	for (size_t i = 0; s->resource != CLUSTER_NONE && i < c->application_count; i++) {
+		if (c->applications[i].unit == s->resource && c->applications[i].equals &&
+		    c->applications[i].class == APPLICATION_HEALTHY)
+			galera = &c->applications[i];
+	}
+	if (galera == NULL || b->pacemaker == NULL || !same_text(galera->kind, "galera"))
+		return PATH_NONE;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = c->proxies[i].row;
+		if (row->state != HAP_STATE_DOWN || row->numbers[HAP_CHECK_CODE] != 503)
+			return PATH_NONE;
+	}
+	const uint32_t hop =
+		path_add(b->path, HOP_RESOURCE, galera->label, s->resource, CLUSTER_NONE);
+	path_hop(b->path, hop)->fault = FAULT_READ_ONLY;
+	path_hop(b->path, hop)->suspected = true;
+	return hop;
+}
+
+uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
+{
+	if (b->backend_hops[service] != 0)
+		return b->backend_hops[service] - 1;
+	const struct cluster *c = b->cluster;
+	const struct cluster_service *s = &c->services[service];
+	const uint32_t hop = path_add(b->path, HOP_BACKEND, s->backend, service, node);
+	b->backend_hops[service] = hop + 1;
+	if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN)
+		path_hop(b->path, hop)->fault = FAULT_DOWN;
+	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		/* A free slot of a server-template is no server. */
+		if (!has_servers_up || !hap_has_no_address(c->proxies[i].row))
+			path_need(b->path, hop, LINK_ANY,
+				  path_haproxy_add_server(b, i, s->resource));
+	}
+	path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, s->resource));
+	if (path_hop(b->path, hop)->fault == FAULT_DOWN)
+		path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_read_only(b, s));
+	return hop;
+}

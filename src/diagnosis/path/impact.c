@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/path/impact.h"
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "diagnosis/path/needs.h"
+#include "model/cib.h"
+
+void path_impact_add_name(struct arena *arena, struct impact_list *list, const char *name)
+{
+	list->items = arena_grow(arena, list->items, list->count, &list->cap, sizeof(name));
+	list->items[list->count++] = name;
+}
+
+struct names path_impact_names(const struct impact_list *list)
+{
+	return (struct names){ list->items, list->count };
+}
+
+/* The address that a resource provides, or its id if the CIB was not read. NULL: it is no VIP. */
+static const char *path_impact_address(const struct path *path, const struct hop *hop)
+{
+	const struct cluster_resource *r = &path->cluster->resources[hop->at];
+	/* A cloned VIP has its address on the instances. */
+	if (r->pcmk->kind == PCMK_CLONE &&
+	    pcmk_subtree_end(path->cluster->pacemaker, hop->at) > hop->at + 1)
+		r++;
+	if (r->pcmk->orphaned == TRI_TRUE)
+		return NULL;
+	if (r->cib != NULL && r->cib->address != NULL)
+		return r->cib->address;
+	return cib_is_address_agent(r->pcmk->agent) ? hop->name : NULL;
+}
+
+struct names path_impact_down_vips(const struct path *path, struct arena *arena)
+{
+	struct impact_list down = { 0 };
+	struct map seen = { 0 };
+	/* An address may stay on its node although its resource is down, or have a second resource. */
+	VEC_FOREACH (const uint32_t, vip, &path->vips) {
+		if (path_hop(path, *vip)->state == HOP_OK)
+			map_add(&seen, path_hop(path, *vip)->name, 0);
+	}
+	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
+		const struct hop *hop = path_hop(path, *resource);
+		const char *address = hop->suspected ? NULL : path_impact_address(path, hop);
+		if (address != NULL && map_add(&seen, address, 0))
+			path_impact_add_name(arena, &down, address);
+	}
+	map_done(&seen);
+	return path_impact_names(&down);
+}
+
+struct names path_impact_down_entries(const struct path *path, struct arena *arena)
+{
+	struct impact_list down = { 0 };
+	struct map seen = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		PATH_FOREACH_LINK (route, path, *service) {
+			const uint32_t vip = path_needed(path, route->to, HOP_VIP);
+			if (vip != PATH_NONE && path_hop(path, vip)->state == HOP_DOWN &&
+			    map_add(&seen, path_hop(path, vip)->name, 0))
+				path_impact_add_name(arena, &down, path_hop(path, vip)->name);
+		}
+	}
+	map_done(&seen);
+	return path_impact_names(&down);
+}
+
+/* The hop in front of its backend at which the path of a service is broken, or PATH_NONE. */
+static uint32_t path_impact_find_break(const struct path *path, uint32_t service)
+{
+	const uint32_t route = path_hop(path, service)->via;
+	if (route == PATH_NONE || path_hop(path, route)->kind != HOP_ROUTE ||
+	    path_hop(path, route)->state != HOP_DOWN)
+		return PATH_NONE;
+	const uint32_t hop = path_hop(path, route)->via;
+	const struct hop *broken = path_hop(path, hop);
+	return broken->kind != HOP_BACKEND || broken->fault == FAULT_MISSING ? hop : PATH_NONE;
+}
+
+enum reach path_impact_reach(const struct path *path, uint32_t service,
+			     const struct names *down_vips)
+{
+	const uint32_t route = path_needed(path, service, HOP_ROUTE);
+	/* Without quorum, other nodes may run what is stopped here. */
+	if (route == PATH_NONE || cluster_lacks_quorum(path->cluster))
+		return REACH_WELL;
+	const struct hop *hop = path_hop(path, service);
+	if (path_impact_find_break(path, service) != PATH_NONE)
+		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
+	/* If no VIP is known to lead to a HAProxy on a node, any may. */
+	if (down_vips->count > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
+	    path_hop(path, route)->node != PATH_NONE)
+		return REACH_UNSURE;
+	return REACH_WELL;
+}
+
+struct impact path_impact_find_unreachable(const struct path *path, const struct names *down_vips,
+					   struct arena *arena, uint32_t *broken)
+{
+	struct impact_list sure = { 0 };
+	struct impact_list unsure = { 0 };
+	size_t all = 0;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const enum reach reach = path_impact_reach(path, *service, down_vips);
+		all += hop->at != PATH_NONE;
+		if (reach == REACH_WELL)
+			continue;
+		if (sure.count == 0 && (reach == REACH_NONE || unsure.count == 0))
+			*broken = path_impact_find_break(path, *service);
+		path_impact_add_name(arena, reach == REACH_NONE ? &sure : &unsure, hop->name);
+	}
+	const struct names hit =
+		sure.count > 0 ? path_impact_names(&sure) : path_impact_names(&unsure);
+	return (struct impact){ .hit = hit,
+				.hits_all = hit.count == all,
+				.certainty = sure.count > 0 ? IMPACT_CERTAIN : IMPACT_POSSIBLE };
+}
+
+struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
+{
+	struct impact impact = { .certainty = IMPACT_CERTAIN };
+	struct impact_list hit = { 0 };
+	uint32_t first = PATH_NONE;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t need = path_failed_need(path, *service);
+		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
+		    (first != PATH_NONE && need != first))
+			continue;
+		first = need;
+		path_impact_add_name(arena, &hit, path_hop(path, *service)->name);
+		if (path_hop(path, *service)->probable)
+			impact.certainty = IMPACT_LIKELY;
+	}
+	if (first == PATH_NONE)
+		return impact;
+	const uint32_t root = path_root_cause(path, first);
+	impact.kind = IMPACT_DEPENDENTS;
+	impact.hit = path_impact_names(&hit);
+	impact.cause = (struct statement){ .name = path_hop(path, first)->name,
+					   .verb = VERB_IS,
+					   .state = "down" };
+	if (path_hop(path, root)->kind == HOP_RESOURCE)
+		impact.cause = path_statement(path, root);
+	return impact;
+}
+
+bool path_impact_is_unchecked_and_gone(const struct cluster *cluster,
+				       const struct cluster_proxy *server)
+{
+	if (server->row->state != HAP_STATE_NO_CHECK || server->spare ||
+	    server->node == CLUSTER_NONE)
+		return false;
+	const struct cluster_node *node = &cluster->nodes[server->node];
+	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
+	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && !is_member &&
+	       node->servers_up == 0;
+}
+
+/* Notes the nodes of a backend's unchecked servers in the impact. Returns whether it has any. */
+static bool path_impact_note_unchecked(const struct path *path, uint32_t backend,
+				       struct impact *impact)
+{
+	bool found = false;
+	if (backend == PATH_NONE || path_hop(path, backend)->state != HOP_DEGRADED)
+		return false;
+	PATH_FOREACH_LINK (link, path, backend) {
+		if (path_hop(path, link->to)->fault != FAULT_UNCHECKED)
+			continue;
+		const char *node = path_node_name(path, link->to);
+		impact->node = impact->kind == IMPACT_UNKNOWN || impact->node == node ? node : NULL;
+		impact->kind = IMPACT_UNCHECKED;
+		found = true;
+	}
+	return found;
+}
+
+struct impact path_impact_of_unchecked(const struct path *path, struct arena *arena)
+{
+	struct impact impact = { .kind = IMPACT_UNKNOWN };
+	struct impact_list hit = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		PATH_FOREACH_LINK (route, path, *service) {
+			if (path_impact_note_unchecked(
+				    path, path_needed(path, route->to, HOP_BACKEND), &impact)) {
+				path_impact_add_name(arena, &hit, path_hop(path, *service)->name);
+				break;
+			}
+		}
+	}
+	impact.hit = path_impact_names(&hit);
+	return impact;
+}
+
+bool path_impact_is_database_down(const struct path *path)
+{
+	bool is_down = false;
+	bool has_others = false;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->state != HOP_DOWN)
+			has_others = has_others || hop->at != PATH_NONE;
+		else if (!is_down)
+			is_down = path_is_database(path, *service);
+	}
+	return is_down && has_others;
+}
+
+uint32_t path_impact_only_vip(const struct path *path, uint32_t service)
+{
+	uint32_t only = PATH_NONE;
+	if (service == PATH_NONE)
+		return only;
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t vip = path_needed(path, route->to, HOP_VIP);
+		if (vip == PATH_NONE || path_node_name(path, vip) == NULL || route->inferred ||
+		    path_hop(path, route->to)->kind != HOP_ROUTE)
+			continue;
+		if (only != PATH_NONE)
+			return PATH_NONE;
+		only = vip;
+	}
+	return only;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What clients lose, according to a solved path. Lists are allocated in `arena`. */
+
+#pragma once
+
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
+#include "model/problem.h"
+
+/* Collects the names of an impact. Zero-initialize it. */
+struct impact_list {
+	const char **items;
+	size_t count;
+	size_t cap;
+};
+
+void path_impact_add_name(struct arena *arena, struct impact_list *list, const char *name);
+struct names path_impact_names(const struct impact_list *list);
+
+/* Pacemaker's VIPs that are down, without those that another partition or site may have. */
+struct names path_impact_down_vips(const struct path *path, struct arena *arena);
+
+/* The VIPs in front of HAProxy that are down, keepalived's included. */
+struct names path_impact_down_entries(const struct path *path, struct arena *arena);
+
+/* Whether clients get as far as the backend of a service, which may be PATH_NONE. */
+enum reach path_impact_reach(const struct path *path, uint32_t service,
+			     const struct names *down_vips);
+
+/* The services that clients cannot reach, or else those that they may not reach. Sets `broken` to the hop at which the path of the first
+ * one is broken. The caller chooses the kind. */
+struct impact path_impact_find_unreachable(const struct path *path, const struct names *down_vips,
+					   struct arena *arena, uint32_t *broken);
+
+/* The services that fail because one that they need is down, or IMPACT_UNKNOWN. */
+struct impact path_impact_of_needs(const struct path *path, struct arena *arena);
+
+/* Whether HAProxy sends clients to a server that it does not check, on a host that may be off. Pacemaker alone may have stopped
+ * there, so corosync must have left too, and no checked server may be up. */
+bool path_impact_is_unchecked_and_gone(const struct cluster *cluster,
+				       const struct cluster_proxy *server);
+
+/* The services that have such a server, or IMPACT_UNKNOWN. */
+struct impact path_impact_of_unchecked(const struct path *path, struct arena *arena);
+
+/* Whether a database is down that other services may need without holter knowing. */
+bool path_impact_is_database_down(const struct path *path);
+
+/* The VIP of a service if it has just one that is on a node, else PATH_NONE. `service` may be PATH_NONE. */
+uint32_t path_impact_only_vip(const struct path *path, uint32_t service);

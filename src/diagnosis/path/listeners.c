@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The hops for listeners that their hosts report as suspended or down. A suspended process passes a TCP check, since its kernel still
+ * accepts connections, and Pacemaker's monitor waits for it until its timeout. */
+
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/builder.h"
+#include "model/application.h"
+#include "model/names.h"
+#include "model/network/network.h"
+#include "model/units/managed.h"
+#include "model/units/services.h"
+
+static enum hop_fault listeners_fault(const struct network_listener *listener)
+{
+	switch (listener->state) {
+	case LISTENER_SUSPENDED: return FAULT_SUSPENDED;
+	case LISTENER_STOPPED: return FAULT_STOPPED;
+	case LISTENER_FAILED: return FAULT_FAILED;
+	default: return FAULT_NONE;
+	}
+}
+
+static uint32_t listeners_get_hop(struct path *path, struct path_listener *broken)
+{
+	if (broken->hop == PATH_NONE) {
+		broken->hop = path_add(path, HOP_UNIT, broken->listener->name, broken->server,
+				       broken->host->node);
+		path_hop(path, broken->hop)->fault = listeners_fault(broken->listener);
+	}
+	return broken->hop;
+}
+
+/* Whether a hop is a server that HAProxy reaches at this endpoint of a host. */
+static bool listeners_is_server(const struct path_builder *b, uint32_t index,
+				const struct network_host *host, const struct network_endpoint *at)
+{
+	const struct hop *hop = path_hop(b->path, index);
+	struct network_endpoint server;
+	if (hop->kind != HOP_SERVER || hop->node == PATH_NONE || hop->node != host->node)
+		return false;
+	const char *address = b->cluster->proxies[hop->at].row->texts[HAP_ADDR];
+	return address != NULL && facts_read_endpoint(address, b->scratch, &server) &&
+	       facts_accepts(at, server.address, server.port);
+}
+
+/* Returns whether a server leads to the listener. HAProxy's checks find one that is down. */
+static bool listeners_link_servers(struct path_builder *b, struct path_listener *broken,
+				   const struct network_endpoint *at)
+{
+	bool is_found = false;
+	for (uint32_t i = 0; i < b->path->hops.count; i++) {
+		if (!listeners_is_server(b, i, broken->host, at))
+			continue;
+		is_found = true;
+		if (broken->listener->state != LISTENER_SUSPENDED ||
+		    path_hop(b->path, i)->fault == FAULT_OUT_OF_ROTATION)
+			continue;
+		if (broken->server == CLUSTER_NONE)
+			broken->server = path_hop(b->path, i)->at;
+		path_need(b->path, i, LINK_ALL, listeners_get_hop(b->path, broken));
+	}
+	return is_found;
+}
+
+/* Whether a connection of a host leads to a unit of this name, on any host. */
+static bool listeners_is_called(const struct network *network, const struct network_host *from,
+				const struct network_endpoint *to, const char *name)
+{
+	char key[ADDRESS_KEY_SIZE];
+	const bool is_local = address_key(to->address, key) && address_key_is_local(key);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->listener_count; k++) {
+			if (facts_accepts(&facts->listeners[k].at, to->address, to->port) &&
+			    same_text(facts->listeners[k].name, name) &&
+			    (is_local ? facts == from->facts
+				      : facts_has_address(&facts->addresses, to->address)))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Links the services of the unit that listens on `from`. They may work without what they call, as without one of several caches. */
+static void listeners_link_caller(struct path_builder *b, struct path_listener *broken,
+				  const struct network_host *host,
+				  const struct network_endpoint *from)
+{
+	struct path *path = b->path;
+	for (uint32_t i = 0; i < path->hops.count; i++) {
+		if (!listeners_is_server(b, i, host, from))
+			continue;
+		const uint32_t service =
+			path_service(path, b->cluster->proxies[path_hop(path, i)->at].row->proxy);
+		if (service == PATH_NONE)
+			continue;
+		const uint32_t hop = listeners_get_hop(path, broken);
+		const struct path_link *last =
+			path_link_at(path, path_hop(path, service)->last_link);
+		if (last == NULL || last->to != hop)
+			path_need_probably(path, service, LINK_CAUSE, hop);
+	}
+}
+
+static void listeners_link_callers(struct path_builder *b, struct path_listener *broken)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		for (size_t k = 0; k < host->facts->call_count; k++) {
+			const struct network_call *call = &host->facts->calls[k];
+			if (listeners_is_called(network, host, &call->to, broken->listener->name))
+				listeners_link_caller(b, broken, host, &call->from);
+		}
+	}
+}
+
+/* The primitive that runs a listener, or would; of a clone, the instance on its node. CLUSTER_NONE: there is none. */
+static size_t listeners_find_resource(const struct cluster *c, const struct path_listener *broken)
+{
+	const char *name = broken->listener->name;
+	if (!broken->listener->is_resource)
+		return managed_find(c, &(struct node_service){ .unit = name }, broken->host->name);
+	const size_t first = cluster_resource_first(c, name);
+	if (first == CLUSTER_NONE)
+		return CLUSTER_NONE;
+	const size_t end = pcmk_subtree_end(c->pacemaker, pcmk_unit(c->pacemaker, first));
+	for (size_t i = first; i < end; i++) {
+		const struct pcmk_resource *r = &c->pacemaker->resources[i];
+		if (pcmk_is_on(r, broken->host->name) && cluster_resource_first(c, r->id) == first)
+			return i;
+	}
+	return first;
+}
+
+static bool listeners_is_synchronous(const struct cluster *c, size_t unit, const char *node)
+{
+	for (size_t i = 0; i < c->application_count; i++) {
+		const struct application_node *copy =
+			c->applications[i].unit == unit ? application_on(&c->applications[i], node)
+							: NULL;
+		if (copy != NULL && copy->is_synchronous)
+			return true;
+	}
+	return false;
+}
+
+/* A resource is down with the one instance that serves it. */
+static void listeners_link_resource(struct path_builder *b, struct path_listener *broken)
+{
+	const size_t unit = pcmk_unit(b->pacemaker, broken->resource);
+	if (b->resource_hops[unit] == 0)
+		return;
+	const uint32_t resource = b->resource_hops[unit] - 1;
+	if (path_hop(b->path, resource)->node == broken->host->node ||
+	    listeners_is_synchronous(b->cluster, unit, broken->host->name))
+		path_need(b->path, resource, LINK_ALL, listeners_get_hop(b->path, broken));
+}
+
+/* `first` is the first of the unit's listeners on its host. */
+static void listeners_add_broken(struct path_builder *b, const struct network_host *host,
+				 const struct network_listener *first)
+{
+	const struct network_listener *end = host->facts->listeners + host->facts->listener_count;
+	struct path_listener broken = { host, first, CLUSTER_NONE, CLUSTER_NONE, PATH_NONE };
+	const bool is_suspended = first->state == LISTENER_SUSPENDED;
+	bool has_server = false;
+	for (const struct network_listener *one = first; one < end; one++) {
+		if (same_text(one->name, first->name))
+			has_server = listeners_link_servers(b, &broken, &one->at) || has_server;
+	}
+	const size_t resource = listeners_find_resource(b->cluster, &broken);
+	if (!is_suspended && (has_server || resource != CLUSTER_NONE))
+		return;
+	if (resource != CLUSTER_NONE && b->pacemaker != NULL &&
+	    pcmk_is_on(&b->pacemaker->resources[resource], host->name)) {
+		broken.resource = resource;
+		listeners_link_resource(b, &broken);
+	}
+	listeners_link_callers(b, &broken);
+	if (broken.hop != PATH_NONE || broken.resource != CLUSTER_NONE)
+		VEC_PUSH(&b->path->listeners, struct path_listener, broken);
+}
+
+void path_link_listeners(struct path_builder *b)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		struct map seen = { 0 };
+		for (size_t k = 0; k < facts->listener_count; k++) {
+			const struct network_listener *listener = &facts->listeners[k];
+			if (listeners_fault(listener) != FAULT_NONE &&
+			    map_add(&seen, listener->name, 0))
+				listeners_add_broken(b, &network->hosts[i], listener);
+		}
+		map_done(&seen);
+	}
+}

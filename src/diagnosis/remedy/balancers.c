@@ -1,0 +1,382 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Remedies for HAProxy's process and configuration, for keepalived, and for the VIPs in front of them. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/host.h"
+#include "base/same.h"
+#include "base/shell.h"
+#include "base/text.h"
+#include "diagnosis/remedy/advice.h"
+#include "diagnosis/remedy/finder.h"
+#include "model/haproxy.h"
+#include "model/network/network.h"
+#include "model/pacemaker.h"
+#include "model/placement/place.h"
+#include "model/tri.h"
+
+#define KEEPALIVED_CONF "/etc/keepalived/keepalived.conf"
+
+/* Reloads one HAProxy, or with NULL each one that responds. */
+static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
+{
+	const struct network *network = network_of(f->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct snapshot_source *haproxy = network->hosts[i].haproxy;
+		if (haproxy != NULL && haproxy->status.state == FETCH_OK &&
+		    (instance == NULL || same_text(haproxy->instance, instance)))
+			remedy_do(f, "haproxy-reload", network->hosts[i].name);
+	}
+}
+
+/* Whether clients get through a member of a VIP. */
+static bool balancers_serves(const struct network_member *member)
+{
+	return member->holds && !network_is_haproxy_down(member->host);
+}
+
+/* Whether a host that comes back takes a VIP from one that serves, which breaks the open connections. */
+static bool balancers_would_preempt(const struct cluster *c, const struct network_host *host)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		const struct vrrp_instance *own = NULL;
+		const struct vrrp_instance *holder = NULL;
+		for (size_t k = 0; k < vip->member_count; k++) {
+			if (vip->members[k].host == host)
+				own = vip->members[k].vrrp;
+			else if (balancers_serves(&vip->members[k]))
+				holder = vip->members[k].vrrp;
+		}
+		if (own != NULL && holder != NULL && !own->nopreempt &&
+		    own->priority >= holder->priority)
+			return true;
+	}
+	return false;
+}
+
+/* Returns whether something keeps stopping a daemon of a host. */
+static bool balancers_put_interference(struct remedy_finder *f, const struct network_host *host,
+				       enum network_program program)
+{
+	if ((program == EDIT_HAPROXY && f->cluster->balancer_count > 0) ||
+	    !stops_recur(&host->facts->stops[program], f->now_ms))
+		return false;
+	remedy_put_interference(f, program == EDIT_HAPROXY ? "haproxy" : "keepalived", host->name);
+	return true;
+}
+
+/* Brings back the HAProxy of a host on which it is stopped or hangs. */
+static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct network_host *host)
+{
+	const bool is_stopped = host->facts->haproxy == PROCESS_STOPPED;
+	const bool is_managed = f->cluster->balancer_count > 0;
+	balancers_put_interference(f, host, EDIT_HAPROXY);
+	if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
+		remedy_put_config_fix(f, host->haproxy->instance, NULL);
+	/* Pacemaker has a reason, and a problem that names it. */
+	if (is_stopped && is_managed)
+		return;
+	struct remedy_step *step = remedy_do(f, "haproxy-restart", host->name);
+	step->overrules = is_stopped;
+	/* If Pacemaker cannot stop it, the node is fenced. */
+	if (is_managed || balancers_would_preempt(f->cluster, host))
+		step->risk = REMEDY_RISK_STOPS;
+}
+
+void remedy_for_source(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct snapshot_source *source =
+		snapshot_source_find(c->snapshot, f->problem->about.name, 0);
+	if (source == NULL || source->section_kind != SECTION_HAPROXY)
+		return;
+	const struct network_host *host = network_find_host(c, source->instance);
+	if (host != NULL && network_is_haproxy_down(host))
+		balancers_put_haproxy_restart(f, host);
+	else if (host == NULL && source->host != NULL && f->problem->cause == PROBLEM_NO_CAUSE &&
+		 remedy_host_responds(c, host_name(source->host)) == TRI_FALSE)
+		remedy_put_silent_host(f, host_name(source->host));
+}
+
+void remedy_for_unreachable_cluster(struct remedy_finder *f)
+{
+	const struct network *network = network_of(f->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network_is_haproxy_down(&network->hosts[i]))
+			balancers_put_haproxy_restart(f, &network->hosts[i]);
+	}
+}
+
+void remedy_for_down_haproxy(struct remedy_finder *f)
+{
+	const struct network_host *host = network_find_host(f->cluster, f->problem->about.name);
+	if (host != NULL)
+		balancers_put_haproxy_restart(f, host);
+}
+
+void remedy_for_hung_haproxy(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const struct network_host *host = network_find_host(f->cluster, p->about.name);
+	/* holter does not reach the host, and clients may. */
+	if (f->advice.count > 0 && f->advice.items[0].kind != REMEDY_ACT)
+		return;
+	/* A move breaks all connections, and a busy HAProxy is late on its socket too. */
+	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
+	    host->haproxy->status.state == FETCH_STALE) {
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  "wait until HAProxy responds or the query times out"));
+		return;
+	}
+	remedy_put_vip_moves(f, map_get(&f->cluster->names, p->about.node), REMEDY_RISK_LOW);
+	if (p->steps.count == 0)
+		remedy_put_advice(f);
+	else if (host != NULL)
+		balancers_put_haproxy_restart(f, host);
+	else
+		remedy_do(f, "haproxy-restart", p->about.node)->risk = REMEDY_RISK_STOPS;
+}
+
+void remedy_for_invalid_config(struct remedy_finder *f)
+{
+	const char *instance = f->problem->about.name;
+	const struct network_host *host = network_find_host(f->cluster, instance);
+	if (host == NULL)
+		return;
+	remedy_put_inspections(f);
+	remedy_put_config_fix(f, instance, NULL);
+	if (network_is_haproxy_down(host))
+		balancers_put_haproxy_restart(f, host);
+	else
+		balancers_put_reloads(f, instance);
+}
+
+/* A limit or rule of HAProxy's. The reload also ends one that was set at run time. */
+void remedy_for_haproxy_setting(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const struct snapshot_source *source =
+		p->about.kind == THING_SOURCE
+			? snapshot_source_find(f->cluster->snapshot, p->about.name, 0)
+			: NULL;
+	if (p->over)
+		return;
+	remedy_put_inspections(f);
+	remedy_put_config_fix(f, NULL, p->otherwise);
+	balancers_put_reloads(f, source == NULL ? NULL : source->instance);
+}
+
+void remedy_for_missing_backend(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct thing *about = &f->problem->about;
+	const size_t node = map_get(&c->names, about->node);
+	if (f->advice.count > 0 && f->advice.items[0].kind == REMEDY_ACT)
+		remedy_put(f, f->advice.items[0]);
+	for (size_t i = 0; i < c->instance_count; i++) {
+		if (c->instances[i].node != node)
+			continue;
+		remedy_put_config_fix(
+			f, c->instances[i].name,
+			remedy_text(f, "add %s to haproxy.cfg on %s", about->name, about->node));
+		balancers_put_reloads(f, c->instances[i].name);
+	}
+}
+
+/* A frontend that was shut down has released its port, and only a reload opens it again. */
+void remedy_for_closed_frontend(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	if (remedy_advises_change(f))
+		return;
+	for (size_t i = 0; i < c->odd_proxy_count; i++) {
+		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
+		if (proxy->row->type == HAP_FRONTEND && proxy->row->state == HAP_STATE_STOPPED &&
+		    same_text(proxy->row->proxy, f->problem->about.name))
+			balancers_put_reloads(f, proxy->instance);
+	}
+}
+
+static void balancers_put_keepalived_fix(struct remedy_finder *f, const char *host,
+					 const char *text)
+{
+	remedy_ask(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, host, text)->goal = GOAL_PROBLEM_GONE;
+}
+
+/* Repairs what keeps a host from taking or releasing a VIP of keepalived. */
+static void balancers_put_member_repair(struct remedy_finder *f, const struct network_member *m)
+{
+	const struct network_host *host = m->host;
+	const enum network_process keepalived = host->facts->keepalived;
+	if (m->vrrp == NULL)
+		return;
+	const bool loses_haproxy = balancers_put_interference(f, host, EDIT_HAPROXY);
+	balancers_put_interference(f, host, EDIT_KEEPALIVED);
+	if (network_is_haproxy_down(host))
+		balancers_put_haproxy_restart(f, host);
+	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED) {
+		struct remedy_step *step = remedy_do(f, "keepalived-restart", host->name);
+		/* keepalived removes its addresses unless it is killed. */
+		step->overrules = keepalived == PROCESS_STOPPED && !m->holds;
+		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
+			step->risk = REMEDY_RISK_STOPS;
+	} else if (m->vrrp->state == VRRP_FAULT && m->vrrp->trouble == VRRP_INTERFACE_DOWN) {
+		remedy_ask(f, MANUAL_REPAIR_LINK, host->name, host->name,
+			   remedy_text(f, "bring up %s on %s",
+				       text_or(m->vrrp->interface, "the VRRP interface"),
+				       host->name))
+			->goal = GOAL_PROBLEM_GONE;
+	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
+		   !loses_haproxy) {
+		balancers_put_keepalived_fix(
+			f, host->name,
+			remedy_text(f, "fix track script %s or what it checks on %s",
+				    text_or(m->vrrp->script, "?"), host->name));
+	}
+}
+
+/* Whether the holders of a VIP are configured so that they ignore each other's adverts. */
+static bool balancers_holders_differ(const struct network_vip *vip)
+{
+	const struct vrrp_instance *first = NULL;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct vrrp_instance *vrrp = vip->members[i].vrrp;
+		if (vrrp == NULL || !vip->members[i].holds)
+			continue;
+		if (first == NULL)
+			first = vrrp;
+		if (vrrp->router_id != first->router_id || vrrp->trouble == VRRP_WRONG_PASSWORD ||
+		    vrrp->password_digest != first->password_digest)
+			return true;
+	}
+	return false;
+}
+
+static void balancers_put_vrrp_repair(struct remedy_finder *f, const struct network_vip *vip)
+{
+	const struct problem *p = f->problem;
+	const size_t count = p->steps.count;
+	/* The holders first, since clients are with them. */
+	for (size_t i = 0; i < 2 * vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i % vip->member_count];
+		if (m->holds == (i < vip->member_count) &&
+		    (p->id != PROBLEM_VRRP_FAULT || same_text(m->host->name, p->said.place)))
+			balancers_put_member_repair(f, m);
+	}
+	if (p->steps.count > count || p->id != PROBLEM_VIP_SHARED)
+		return;
+	remedy_put_inspections(f);
+	if (balancers_holders_differ(vip))
+		balancers_put_keepalived_fix(f, NULL,
+					     "make virtual_router_id and auth_pass the same on all "
+					     "hosts, and reload keepalived");
+	else
+		remedy_ask(f, MANUAL_UNBLOCK, vip->address, NULL,
+			   "allow IP protocol 112 (VRRP) between the hosts")
+			->goal = GOAL_PROBLEM_GONE;
+}
+
+/* A probe finds the second copy, and Pacemaker then restarts the VIP on one node. */
+static void balancers_put_stray_removal(struct remedy_finder *f, const struct network_vip *vip)
+{
+	const struct cluster_vip *own = &f->cluster->vips[vip->vip];
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_host *host = vip->members[i].host;
+		if (!vip->members[i].holds || host->node == own->node)
+			continue;
+		if (host->node != CLUSTER_NONE)
+			remedy_do(f, "refresh", own->id, host->name)->risk = REMEDY_RISK_STOPS;
+		struct remedy_step *step =
+			remedy_ask(f, MANUAL_RUN_COMMAND, NULL, host->name,
+				   remedy_text(f, "remove %s from %s", vip->address, host->name));
+		step->command = SHELL_COMMAND(f->arena, "ssh", text_or(host->login, host->name),
+					      "ip", "address", "flush", "to", vip->address);
+		step->risk = REMEDY_RISK_STOPS;
+		step->goal = GOAL_PROBLEM_GONE;
+	}
+}
+
+/* HAProxy listens on an address that no resource has. If only one VIP of HAProxy's has no frontend, that one is meant. */
+static void balancers_put_address_fix(struct remedy_finder *f, const struct network_vip *unowned)
+{
+	const struct cluster *c = f->cluster;
+	const struct cluster_vip *only = NULL;
+	for (size_t i = 0; i < c->vip_count; i++) {
+		const struct network_vip *known = network_find_vip(c, c->vips[i].address);
+		if (known == NULL || known->frontends.count > 0 ||
+		    !placement_leads_to_haproxy(c, &c->vips[i]))
+			continue;
+		if (only != NULL)
+			return;
+		only = &c->vips[i];
+	}
+	if (only == NULL)
+		return;
+	remedy_do(f, "set-parameter", only->id, "ip", unowned->address)->text =
+		remedy_text(f, "change the address of %s from %s to %s", only->id, only->address,
+			    unowned->address);
+	remedy_put_config_fix(f, NULL, "fix the bind lines in haproxy.cfg");
+}
+
+static const struct network_vip *balancers_find_vip(const struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct thing *about = &f->problem->about;
+	const struct cluster_vip *own = about->kind == THING_RESOURCE
+						? FIND_BY(c->vips, c->vip_count, id, about->name)
+						: NULL;
+	return network_find_vip(c, own == NULL ? about->name : own->address);
+}
+
+void remedy_for_repeated_stops(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	if (p->about.kind == THING_HAPROXY) {
+		const struct network_host *host = network_find_host(f->cluster, p->about.name);
+		if (host != NULL && network_is_haproxy_down(host))
+			balancers_put_haproxy_restart(f, host);
+		else if (host != NULL)
+			balancers_put_interference(f, host, EDIT_HAPROXY);
+		return;
+	}
+	const struct network_vip *vip = balancers_find_vip(f);
+	for (size_t i = 0; vip != NULL && i < vip->member_count; i++) {
+		if (same_text(vip->members[i].host->name, p->said.place))
+			balancers_put_member_repair(f, &vip->members[i]);
+	}
+}
+
+void remedy_for_vip(struct remedy_finder *f)
+{
+	const struct network_vip *vip = balancers_find_vip(f);
+	if (vip == NULL)
+		return;
+	if (vip->keepalived) {
+		balancers_put_vrrp_repair(f, vip);
+	} else if (vip->vip == CLUSTER_NONE) {
+		balancers_put_address_fix(f, vip);
+	} else if (vip->holding == HOLDING_SEVERAL) {
+		balancers_put_stray_removal(f, vip);
+	} else {
+		const struct cluster_vip *own = &f->cluster->vips[vip->vip];
+		if (own->resource != CLUSTER_NONE && remedy_put_maintenance_end(f, own->resource))
+			remedy_do(f, "refresh", own->id);
+	}
+}
+
+void remedy_for_vip_without_haproxy(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, f->problem->about.name);
+	if (vip == NULL || c->balancer_count == 0 ||
+	    placement_role(c, pcmk_unit(c->pacemaker, c->balancers[0]), NULL) == PCMK_ROLE_STOPPED)
+		return;
+	remedy_put_vip_moves(f, vip->node, REMEDY_RISK_LOW);
+	remedy_put_advice(f);
+}

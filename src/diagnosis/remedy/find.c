@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/find.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/needs.h"
+#include "diagnosis/remedy/advice.h"
+#include "diagnosis/remedy/finder.h"
+#include "diagnosis/remedy/inspection.h"
+#include "model/cib.h"
+
+/* The remedy for each kind of root cause. A problem that is not here keeps its rule's advice, unless it is about a service. */
+static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
+	[PROBLEM_JOB] = remedy_for_job,
+	[PROBLEM_NODE_UNCLEAN] = remedy_for_unclean_node,
+	[PROBLEM_NODE_OFFLINE] = remedy_for_offline_node,
+	[PROBLEM_NODE_HEALTH] = remedy_for_unhealthy_node,
+	[PROBLEM_NO_QUORUM] = remedy_for_lost_quorum,
+	[PROBLEM_VOTES_MISSING] = remedy_for_missing_votes,
+	[PROBLEM_QUORUM_MARGIN] = remedy_for_missing_votes,
+	[PROBLEM_LINK_DOWN] = remedy_for_link,
+	[PROBLEM_LINK_ALL_DOWN] = remedy_for_link,
+	[PROBLEM_NODE_NOT_FENCEABLE] = remedy_for_unfenceable_node,
+
+	[PROBLEM_RESOURCE_FAILED] = remedy_for_failure,
+	[PROBLEM_RESOURCE_LOOPING] = remedy_for_failure,
+	[PROBLEM_FAILED_ACTION] = remedy_for_failure,
+	[PROBLEM_FAIL_COUNT_BAN] = remedy_for_failure,
+	[PROBLEM_FAILED_ACTION_OLD] = remedy_for_old_failure,
+	[PROBLEM_FAIL_COUNT_NEAR] = remedy_for_old_failure,
+	[PROBLEM_RESOURCE_STOPPED] = remedy_for_stopped_resource,
+	[PROBLEM_TARGET_ROLE_UNPROMOTED] = remedy_for_unpromoted_role,
+	[PROBLEM_DATA_UNPROTECTED] = remedy_for_replica,
+	[PROBLEM_REPLICATION_DEGRADED] = remedy_for_replica,
+	[PROBLEM_FILESYSTEM_FULL] = remedy_for_file_system,
+	[PROBLEM_FILESYSTEM_NEARLY_FULL] = remedy_for_file_system,
+	[PROBLEM_FILESYSTEM_READ_ONLY] = remedy_for_file_system,
+	[PROBLEM_FILESYSTEM_UNRESPONSIVE] = remedy_for_file_system,
+
+	[PROBLEM_VIP_UNHELD] = remedy_for_vip,
+	[PROBLEM_VIP_SHARED] = remedy_for_vip,
+	[PROBLEM_HAPROXY_DOWN] = remedy_for_down_haproxy,
+	[PROBLEM_VRRP_FAULT] = remedy_for_vip,
+	[PROBLEM_STOPPED_REPEATEDLY] = remedy_for_repeated_stops,
+	[PROBLEM_VIP_WITHOUT_PROXY] = remedy_for_vip_without_haproxy,
+	[PROBLEM_CLUSTER_UNREACHABLE] = remedy_for_unreachable_cluster,
+	[PROBLEM_SOURCE_FAILED] = remedy_for_source,
+	[PROBLEM_HAPROXY_NOT_RESPONDING] = remedy_for_hung_haproxy,
+	[PROBLEM_HAPROXY_CONF_INVALID] = remedy_for_invalid_config,
+	[PROBLEM_BACKEND_MISSING] = remedy_for_missing_backend,
+	[PROBLEM_FRONTEND_CLOSED] = remedy_for_closed_frontend,
+	[PROBLEM_HAPROXY_FULL] = remedy_for_haproxy_setting,
+	[PROBLEM_HAPROXY_LIMITED] = remedy_for_haproxy_setting,
+	[PROBLEM_FRONTEND_FULL] = remedy_for_haproxy_setting,
+	[PROBLEM_FRONTEND_ERRORS] = remedy_for_haproxy_setting,
+	[PROBLEM_RATE_LIMITED] = remedy_for_haproxy_setting,
+	[PROBLEM_NO_BACKEND] = remedy_for_haproxy_setting,
+	[PROBLEM_BACKEND_WITHOUT_SERVERS] = remedy_for_haproxy_setting,
+	[PROBLEM_REQUESTS_DENIED] = remedy_for_haproxy_setting,
+	[PROBLEM_CONNECTIONS_DENIED] = remedy_for_haproxy_setting,
+	[PROBLEM_ANSWERS_WITHHELD] = remedy_for_haproxy_setting,
+	[PROBLEM_QUEUE_FULL] = remedy_for_haproxy_setting,
+
+	[PROBLEM_SERVER_MAINT] = remedy_for_idle_server,
+	[PROBLEM_SERVER_DRAIN] = remedy_for_idle_server,
+	[PROBLEM_SERVER_UNREACHABLE] = remedy_for_unreachable_server,
+	[PROBLEM_SERVER_FLAPPING] = remedy_for_flapping_server,
+	[PROBLEM_NODE_SERVERS_DOWN] = remedy_for_node_servers,
+	[PROBLEM_NODE_UNSTABLE] = remedy_for_node_servers,
+};
+
+/* With these problems nobody knows what runs where, so even a cleanup may start a second copy or stop the only one. */
+static bool find_is_uncertain(enum problem_code code)
+{
+	return code == PROBLEM_RESOURCE_BLOCKED || code == PROBLEM_RESOURCE_MULTIPLE_ACTIVE ||
+	       code == PROBLEM_RESOURCE_ORPHANED || code == PROBLEM_SHUTDOWN_LOCK ||
+	       code == PROBLEM_TWO_PRIMARIES || code == PROBLEM_NODE_UNCLEAN;
+}
+
+static void find_on_demand(struct remedy_finder *f, const struct problem *problem);
+
+static void find_init(struct remedy_finder *f, struct problem *problems, size_t count,
+		      const struct path *path, int64_t now_ms, struct arena *arena,
+		      struct arena *scratch)
+{
+	*f = (struct remedy_finder){
+		.on_demand = { find_on_demand, f },
+		.cluster = path->cluster,
+		.path = path,
+		.arena = arena,
+		.scratch = scratch,
+		.now_ms = now_ms,
+		.problems = problems,
+		.is_found = arena_array(scratch, count, sizeof(*f->is_found)),
+	};
+	for (size_t i = 0; i < count; i++) {
+		const struct problem *p = &problems[i];
+		if (p->id == PROBLEM_SERVER_UNREACHABLE) {
+			f->cut_off = arena_grow(scratch, f->cut_off, f->cut_off_count,
+						&f->cut_off_cap, sizeof(*f->cut_off));
+			f->cut_off[f->cut_off_count++] = p;
+		}
+		if (p->about.kind != THING_SERVER || p->over ||
+		    (p->id != PROBLEM_SERVER_FAILS_REQUESTS && p->id != PROBLEM_SERVER_OUTLIER &&
+		     p->id != PROBLEM_SERVER_FLAPPING))
+			continue;
+		f->suspects = arena_grow(scratch, f->suspects, f->suspect_count, &f->suspect_cap,
+					 sizeof(*f->suspects));
+		f->suspects[f->suspect_count++] = p;
+	}
+}
+
+struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
+					const struct path *path, int64_t now_ms,
+					struct arena *arena, struct arena *scratch)
+{
+	struct remedy_finder *f = arena_alloc(arena, sizeof(*f));
+	find_init(f, problems, count, path, now_ms, arena, scratch);
+	return f;
+}
+
+void remedy_find_end(struct remedy_finder *f, struct problem *problems, size_t count)
+{
+	find_init(f, problems, count, f->path, f->now_ms, f->arena, f->arena);
+	for (size_t i = 0; i < count; i++)
+		f->is_found[i] = problems[i].on_demand == NULL;
+}
+
+static size_t find_root(const struct remedy_finder *f, size_t problem)
+{
+	while (f->problems[problem].cause != PROBLEM_NO_CAUSE)
+		problem = f->problems[problem].cause;
+	return problem;
+}
+
+static bool find_is_job_running(const struct cluster *cluster)
+{
+	const struct cib *cib = cluster->cib;
+	return cib != NULL && cib_value(&cib->job, "holter-job-name") != NULL &&
+	       cib_value(&cib->job, "holter-job-stopped") == NULL &&
+	       !cluster->snapshot->is_job_orphaned;
+}
+
+static bool find_fails_clients(const struct problem *p)
+{
+	return p->cause == PROBLEM_NO_CAUSE && p->severity == SEVERITY_CRITICAL &&
+	       (p->kind == PROBLEM_LOSS || p->service != NULL);
+}
+
+/* Whether a node that starts behind a broken link cannot fence the others, since it has no quorum there. */
+static bool find_is_start_safe(const struct cluster *c)
+{
+	const char *policy = c->pacemaker == NULL ? NULL : c->pacemaker->summary.no_quorum_policy;
+	return c->corosync != NULL && c->corosync->expected_votes > 2 && policy != NULL &&
+	       !same_text(policy, "ignore");
+}
+
+static void find_assess_act(struct remedy_finder *f, const struct problem *root,
+			    struct remedy_step *step)
+{
+	const struct problem *p = f->problem;
+	if (step->risk < REMEDY_RISK_STOPS &&
+	    (find_is_uncertain(p->id) || find_is_uncertain(root->id)))
+		step->risk = REMEDY_RISK_STOPS;
+	if (step->goal == GOAL_NODE_ONLINE && !find_is_start_safe(f->cluster))
+		step->risk = REMEDY_RISK_STOPS;
+	/* Whatever lets Pacemaker go on may let it fence the node. */
+	if (root->id == PROBLEM_NODE_UNCLEAN && step->goal != GOAL_SERVER_UP)
+		step->risk = REMEDY_RISK_DATA;
+	if (step->confirm == NULL && step->words.count > 1 && same_text(step->words.items[0], "do"))
+		step->confirm = advice_target(&step->words, f->cluster->name, f->arena);
+	step->unattended = step->risk == REMEDY_RISK_LOW && p->acked_until_ms == 0 &&
+			   root->acked_until_ms == 0 && !find_is_job_running(f->cluster) &&
+			   (!step->overrules || find_fails_clients(p));
+	/* Clients fail for a moment in every evacuation, and the node may be about to reboot. */
+	if (root->id == PROBLEM_NODE_STANDBY && step->overrules)
+		step->unattended = false;
+}
+
+/* An action is repeated only after an operator has done something. */
+static void find_drop_repeated(struct remedy *steps)
+{
+	size_t kept = 0;
+	size_t since = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		const struct remedy_step *step = &steps->items[i];
+		size_t k = step->kind == REMEDY_ACT ? since : 0;
+		while (k < kept && !remedy_is_same(&steps->items[k], step))
+			k++;
+		if (k < kept)
+			continue;
+		steps->items[kept++] = *step;
+		if (step->kind == REMEDY_MANUAL)
+			since = kept;
+	}
+	steps->count = kept;
+}
+
+/* The short form of the steps behind the first command: the next request to the operator, and the command after it. */
+static void find_summarize_rest(struct remedy_finder *f)
+{
+	struct problem *p = f->problem;
+	const struct remedy_step *steps = p->steps.items;
+	size_t i = steps[0].command != NULL;
+	p->otherwise = p->otherwise_command = NULL;
+	if (i == p->steps.count)
+		return;
+	if (steps[i].command != NULL) {
+		p->otherwise = steps[i].kind == REMEDY_MANUAL ? steps[i].text : "then";
+		p->otherwise_command = steps[i].command;
+		return;
+	}
+	const bool is_fallback = i > 0 && steps[0].kind == REMEDY_ACT;
+	if (i + 1 < p->steps.count && steps[i + 1].kind == REMEDY_ACT && !is_fallback)
+		p->otherwise_command = steps[i + 1].command;
+	p->otherwise = remedy_text(f, "%s%s%s", is_fallback ? "if that is not enough, " : "",
+				   steps[i].text, p->otherwise_command == NULL ? "" : ", then");
+}
+
+/* A rule's own summary stays if it begins with the same command, since it knows more of the circumstances. */
+static void find_summarize(struct remedy_finder *f)
+{
+	struct problem *p = f->problem;
+	if (p->steps.count == 0)
+		return;
+	const struct remedy_step *first = &p->steps.items[0];
+	if (same_or_none(first->command, p->command) && p->otherwise != NULL)
+		return;
+	if (!same_or_none(first->command, p->command))
+		p->command_does = NULL;
+	p->command = first->command;
+	p->command_looks = first->kind == REMEDY_INSPECT;
+	find_summarize_rest(f);
+}
+
+static void find_remedy(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const size_t own = p->steps.count;
+	if (remedies[p->id] != NULL)
+		remedies[p->id](f);
+	else if (p->about.proxy != NULL && p->severity >= SEVERITY_WARNING && !p->over)
+		remedy_for_service(f);
+	if (p->steps.count == own)
+		remedy_put_advice(f);
+}
+
+/* Whether a problem is about a service that fails because it needs another one: nothing that is done to it helps. */
+static bool find_is_dependent(const struct remedy_finder *f, const struct problem *p)
+{
+	const uint32_t service = path_service(f->path, p->about.proxy);
+	return p->cause != PROBLEM_NO_CAUSE && service != PATH_NONE &&
+	       path_failed_need(f->path, service) != PATH_NONE;
+}
+
+static void find_complete(struct remedy_finder *f, size_t problem, const struct problem *root)
+{
+	struct problem *p = f->problem = &f->problems[problem];
+	if (f->is_found[problem])
+		return;
+	f->is_found[problem] = true;
+	p->on_demand = NULL;
+	if (find_is_dependent(f, p) && root->steps.count > 0) {
+		for (size_t i = 0; i < root->steps.count; i++)
+			remedy_put(f, root->steps.items[i]);
+	} else {
+		f->advice = advice_steps(p, f->arena);
+		find_remedy(f);
+	}
+	inspection_drop_useless(f->cluster, p);
+	find_drop_repeated(&p->steps);
+	for (size_t i = 0; i < p->steps.count; i++) {
+		if (p->steps.items[i].kind == REMEDY_ACT)
+			find_assess_act(f, root, &p->steps.items[i]);
+	}
+	find_summarize(f);
+}
+
+/* Nothing is wrong with a node that is recovering. If waiting does not help, the steps are those of its most severe effect. */
+static void find_adopt_steps(struct remedy_finder *f, size_t root)
+{
+	struct problem *p = &f->problems[root];
+	size_t effect = PROBLEM_NO_CAUSE;
+	if (f->is_found[root] || p->id != PROBLEM_NODE_RECOVERING)
+		return;
+	/* Its rule runs after theirs. */
+	for (size_t i = 0; i < root; i++) {
+		if (f->problems[i].cause == root && f->problems[i].acked_until_ms == 0 &&
+		    (effect == PROBLEM_NO_CAUSE ||
+		     f->problems[i].severity > f->problems[effect].severity))
+			effect = i;
+	}
+	if (effect != PROBLEM_NO_CAUSE)
+		find_complete(f, effect, p);
+	f->problem = p;
+	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait for its resources to start"));
+	for (size_t i = 0; effect != PROBLEM_NO_CAUSE && i < f->problems[effect].steps.count; i++)
+		remedy_put(f, f->problems[effect].steps.items[i]);
+}
+
+static void find_with_root(struct remedy_finder *f, size_t problem)
+{
+	const size_t root = find_root(f, problem);
+	find_adopt_steps(f, root);
+	find_complete(f, root, &f->problems[root]);
+	find_complete(f, problem, &f->problems[root]);
+}
+
+static void find_on_demand(struct remedy_finder *f, const struct problem *problem)
+{
+	find_with_root(f, (size_t)(problem - f->problems));
+}
+
+void remedy_find_steps(struct remedy_finder *f, size_t problem)
+{
+	struct problem *p = &f->problems[problem];
+	/* find_adopt_steps() depends on the order of the rules, which the final array does not have. */
+	if (f->begun[p->id]++ < REMEDY_AT_ONCE || p->id == PROBLEM_NODE_RECOVERING)
+		find_with_root(f, problem);
+	else if (!f->is_found[problem])
+		p->on_demand = &f->on_demand;
+}

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/finder.h"
+
+#include <stdarg.h>
+
+#include "base/arena.h"
+#include "base/host.h"
+#include "base/text.h"
+#include "model/network/network.h"
+#include "model/tri.h"
+
+#define HAPROXY_CONF "/etc/haproxy/haproxy.cfg"
+
+const char *remedy_text(struct remedy_finder *f, const char *fmt, ...)
+{
+	char text[512];
+	TEXT_FORMAT(text, fmt);
+	return arena_strdup(f->arena, text);
+}
+
+struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step)
+{
+	struct remedy *steps = &f->problem->steps;
+	const size_t count = steps->count;
+	remedy_add(steps, f->arena, step);
+	if (steps->count > count)
+		return &steps->items[count];
+	return arena_copy(f->scratch, &step, 1, sizeof(step));
+}
+
+struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
+			       const char *node, const char *text)
+{
+	return remedy_put(f, remedy_manual(task, subject, node, text));
+}
+
+void remedy_set_goal(struct remedy_step *step, enum remedy_goal goal, const char *subject)
+{
+	step->goal = goal;
+	step->goal_subject = subject;
+}
+
+void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text)
+{
+	const struct network *network = network_of(f->cluster);
+	const struct network_host *host = network_find_host(f->cluster, instance);
+	const struct network_host *any = network->host_count == 0 ? NULL : &network->hosts[0];
+	const struct network_host *known = host == NULL ? any : host;
+	const char *path =
+		known == NULL ? HAPROXY_CONF : text_or(known->facts->haproxy_conf, HAPROXY_CONF);
+	const char *node = host == NULL ? instance : host->name;
+	if (text == NULL)
+		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));
+	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, path, node, text);
+	if (host != NULL && host->facts->haproxy_error != NULL)
+		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
+}
+
+void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node)
+{
+	remedy_ask(f, MANUAL_STOP_INTERFERENCE, name, node,
+		   remedy_text(f,
+			       "find and disable what keeps stopping %s%s%s (a timer, cron job, "
+			       "script or configuration management)",
+			       name, node == NULL ? "" : " on ", text_or(node, "")));
+}
+
+static size_t finder_count_inspections(const struct remedy_finder *f)
+{
+	size_t count = 0;
+	while (count < f->advice.count && f->advice.items[count].kind == REMEDY_INSPECT)
+		count++;
+	return count;
+}
+
+static void finder_put_range(struct remedy_finder *f, size_t first, size_t end)
+{
+	for (size_t i = first; i < end; i++)
+		remedy_put(f, f->advice.items[i]);
+}
+
+void remedy_put_advice(struct remedy_finder *f)
+{
+	finder_put_range(f, 0, f->advice.count);
+}
+
+void remedy_put_inspections(struct remedy_finder *f)
+{
+	finder_put_range(f, 0, finder_count_inspections(f));
+}
+
+void remedy_put_rest(struct remedy_finder *f)
+{
+	finder_put_range(f, finder_count_inspections(f), f->advice.count);
+}
+
+bool remedy_advises_change(const struct remedy_finder *f)
+{
+	for (size_t i = 0; i < f->advice.count; i++) {
+		if (f->advice.items[i].kind != REMEDY_INSPECT && f->advice.items[i].command != NULL)
+			return true;
+	}
+	return false;
+}
+
+/* Adds what the sources that are read from a host over ssh show to `known`. */
+static int8_t finder_judge_sources(const struct snapshot_source *sources, size_t count,
+				   const char *name, int8_t known)
+{
+	for (size_t i = 0; i < count && known != TRI_TRUE; i++) {
+		const struct snapshot_source *source = &sources[i];
+		if (source->host == NULL || !host_is_same(host_name(source->host), name))
+			continue;
+		if (source->status.state == FETCH_OK || snapshot_was_denied(&source->status))
+			known = TRI_TRUE;
+		else if (source->status.state == FETCH_FAILED)
+			known = TRI_FALSE;
+	}
+	return known;
+}
+
+int8_t remedy_host_responds(const struct cluster *cluster, const char *name)
+{
+	const struct snapshot *s = cluster->snapshot;
+	const struct cluster_node *node = cluster_node_find(cluster, name);
+	if (node != NULL && node->coro != NULL && node->coro->member == TRI_TRUE)
+		return TRI_TRUE;
+	int8_t known = finder_judge_sources(s->sources, s->source_count, name, TRI_UNKNOWN);
+	known = finder_judge_sources(s->opinions, s->opinion_count, name, known);
+	return finder_judge_sources(s->services, s->service_count, name, known);
+}

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What the files that find remedies share. A remedy adds its steps in order, and may add none: the rule's advice is used then. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/attr.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/remedy/step.h"
+#include "model/cluster.h"
+#include "model/problem.h"
+
+struct network_host;
+
+/* What problems say of a server that passes its health checks. */
+enum remedy_suspicion {
+	SUSPICION_NONE = 0,
+	SUSPICION_OUTLIER, /* it flaps, or does worse than its peers */
+	SUSPICION_FAILING, /* it fails nearly every request */
+};
+
+struct remedy_finder {
+	const struct cluster *cluster;
+	const struct path *path;
+	struct arena *arena;
+	struct arena *scratch;
+	int64_t now_ms;
+	struct problem *problems;
+	bool *is_found; /* per problem */
+	const struct problem **suspects; /* the problems of such servers */
+	size_t suspect_count;
+	size_t suspect_cap;
+	const struct problem **cut_off; /* those of HAProxys that cannot reach servers */
+	size_t cut_off_count;
+	size_t cut_off_cap;
+	bool *failed_stops; /* per resource; NULL: not needed yet */
+	size_t begun[PROBLEM_CODE_COUNT]; /* problems of each code so far */
+	struct remedy_on_demand on_demand;
+
+	struct problem *problem; /* the current one */
+	struct remedy advice; /* its rule's command, condition and second command, as steps */
+};
+
+/* finder.c */
+
+const char *remedy_text(struct remedy_finder *f, const char *fmt, ...) PRINTF_LIKE(2, 3);
+
+/* Each returns the added step, which is valid until the next one. */
+struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step);
+struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
+			       const char *node, const char *text);
+
+/* An operator command with its usual text and risk (diagnosis/remedy/advice.h). */
+#define remedy_do(f, ...) \
+	remedy_put((f), advice_command((f)->arena, (const char *const[]){ __VA_ARGS__ }, \
+				       ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ }))))
+
+void remedy_set_goal(struct remedy_step *step, enum remedy_goal goal, const char *subject);
+
+/* Add the advice: all of it, the inspections that it begins with, or what follows these. */
+void remedy_put_advice(struct remedy_finder *f);
+void remedy_put_inspections(struct remedy_finder *f);
+void remedy_put_rest(struct remedy_finder *f);
+
+/* Asks for a fix of haproxy.cfg: that of one instance, or with NULL of all. */
+void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text);
+
+/* Asks to end whatever keeps stopping a unit, container or daemon. `node` NULL: on several. */
+void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node);
+
+/* Whether the advice has a step that changes something. */
+bool remedy_advises_change(const struct remedy_finder *f);
+
+/* Whether holter reaches a host over ssh (TRI_*), or corosync sees it. */
+int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
+
+/* nodes.c */
+void remedy_for_unclean_node(struct remedy_finder *f);
+void remedy_for_offline_node(struct remedy_finder *f);
+void remedy_for_unhealthy_node(struct remedy_finder *f);
+void remedy_for_lost_quorum(struct remedy_finder *f);
+void remedy_for_missing_votes(struct remedy_finder *f);
+void remedy_for_link(struct remedy_finder *f);
+void remedy_for_unfenceable_node(struct remedy_finder *f);
+void remedy_for_job(struct remedy_finder *f);
+void remedy_put_silent_host(struct remedy_finder *f, const char *host);
+
+/* resources.c */
+void remedy_for_failure(struct remedy_finder *f);
+void remedy_for_old_failure(struct remedy_finder *f);
+void remedy_for_stopped_resource(struct remedy_finder *f);
+void remedy_for_unpromoted_role(struct remedy_finder *f);
+void remedy_for_replica(struct remedy_finder *f);
+void remedy_for_file_system(struct remedy_finder *f);
+
+/* Ends the maintenance that hides a resource's failure from Pacemaker. False if there is none. */
+bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource);
+
+/* Moves the VIPs that lead to HAProxy away from a node, if Pacemaker runs them. */
+void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk risk);
+
+/* balancers.c */
+void remedy_for_source(struct remedy_finder *f);
+void remedy_for_unreachable_cluster(struct remedy_finder *f);
+void remedy_for_hung_haproxy(struct remedy_finder *f);
+void remedy_for_invalid_config(struct remedy_finder *f);
+void remedy_for_haproxy_setting(struct remedy_finder *f);
+void remedy_for_missing_backend(struct remedy_finder *f);
+void remedy_for_closed_frontend(struct remedy_finder *f);
+void remedy_for_down_haproxy(struct remedy_finder *f);
+void remedy_for_repeated_stops(struct remedy_finder *f);
+void remedy_for_vip(struct remedy_finder *f);
+void remedy_for_vip_without_haproxy(struct remedy_finder *f);
+
+/* services.c */
+void remedy_for_service(struct remedy_finder *f);
+void remedy_for_idle_server(struct remedy_finder *f);
+void remedy_for_unreachable_server(struct remedy_finder *f);
+void remedy_for_flapping_server(struct remedy_finder *f);
+void remedy_for_node_servers(struct remedy_finder *f);

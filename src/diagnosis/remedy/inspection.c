@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/inspection.h"
+
+#include "base/same.h"
+#include "base/text.h"
+#include "model/network/network.h"
+
+static bool inspection_host_can_run(const struct network_facts *facts, const struct names *words)
+{
+	const struct names *lacks = &facts->lacks;
+	if (facts->logs_no_requests &&
+	    text_is_among(words->items, words->count, "--identifier=haproxy"))
+		return false;
+	const char *last = words->items[words->count - 1];
+	return !text_is_among(lacks->items, lacks->count, words->items[0]) &&
+	       (last[0] != '/' || !text_is_among(lacks->items, lacks->count, last));
+}
+
+bool inspection_is_useful(const struct cluster *cluster, const struct remedy_step *step)
+{
+	const struct network *network = network_of(cluster);
+	bool is_known = false;
+	if (step->kind != REMEDY_INSPECT || step->words.count == 0)
+		return true;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (step->node != NULL && !same_text(step->node, host->name) &&
+		    !same_text(step->node, host->login))
+			continue;
+		if (inspection_host_can_run(host->facts, &step->words))
+			return true;
+		is_known = true;
+	}
+	return !is_known;
+}
+
+void inspection_drop_useless(const struct cluster *cluster, struct problem *problem)
+{
+	struct remedy *steps = &problem->steps;
+	size_t kept = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		const struct remedy_step step = steps->items[i];
+		if (inspection_is_useful(cluster, &step)) {
+			steps->items[kept++] = step;
+		} else if (same_text(step.command, problem->command) ||
+			   same_text(step.command, problem->otherwise_command)) {
+			problem->command = problem->otherwise = problem->otherwise_command = NULL;
+			problem->command_looks = false;
+		}
+	}
+	steps->count = kept;
+}

@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Remedies for nodes, quorum, corosync links and fencing. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/remedy/advice.h"
+#include "diagnosis/remedy/finder.h"
+#include "model/cib.h"
+#include "model/corosync.h"
+#include "model/fencing.h"
+#include "model/pacemaker.h"
+#include "model/tri.h"
+
+/* The node that the current problem is about, if it runs corosync itself; else NULL. */
+static const struct cluster_node *nodes_find_member(const struct remedy_finder *f, const char *name)
+{
+	const struct cluster_node *node = cluster_node_find(f->cluster, name);
+	return node != NULL && (node->pcmk == NULL || node->pcmk->type == PCMK_NODE_MEMBER) ? node
+											    : NULL;
+}
+
+static void nodes_put_power_on(struct remedy_finder *f, const char *node)
+{
+	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node,
+				   remedy_text(f, "power on %s, or reset it if it hangs", node)),
+			GOAL_NODE_UP, node);
+}
+
+static void nodes_put_network_check(struct remedy_finder *f, const char *node)
+{
+	remedy_set_goal(
+		remedy_ask(f, MANUAL_REPAIR_LINK, node, node,
+			   remedy_text(f, "check the cables, switch ports and interfaces of %s",
+				       node)),
+		GOAL_PROBLEM_GONE, NULL);
+}
+
+void remedy_put_silent_host(struct remedy_finder *f, const char *host)
+{
+	nodes_put_power_on(f, host);
+	nodes_put_network_check(f, host);
+}
+
+/* Whether the last attempt to fence a node has failed. The history has the newest first. */
+static bool nodes_has_fencing_failed(const struct pacemaker *pacemaker, const char *node)
+{
+	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
+		const struct pcmk_fencing *fencing = &pacemaker->fencing[i];
+		if (same_text(fencing->target, node) && !pacemaker_is_unfencing(fencing) &&
+		    fencing->outcome != PCMK_FENCING_PENDING)
+			return fencing->outcome == PCMK_FENCING_FAILED;
+	}
+	return false;
+}
+
+/* Whether the configuration of each fence device is known. */
+static bool nodes_knows_devices(const struct cluster *c)
+{
+	for (size_t i = 0; i < c->fencing_count; i++) {
+		if (c->resources[c->fencing[i]].cib == NULL)
+			return false;
+	}
+	return c->cib != NULL;
+}
+
+/* Enables the disabled fence devices of a node that has no usable one. */
+static bool nodes_put_device_start(struct remedy_finder *f, const char *node)
+{
+	const struct cluster *c = f->cluster;
+	if (!nodes_knows_devices(c))
+		return false;
+	const struct fencing fencing = fencing_find(c, c->cib, f->scratch);
+	const struct fencing_cover cover = fencing_cover(&fencing, node);
+	const size_t device = cluster_resource_first(c, cover.device);
+	if (cover.fenceable != TRI_FALSE || device == CLUSTER_NONE ||
+	    !pcmk_is_kept_stopped(c->pacemaker, device))
+		return false;
+	remedy_do(f, "start", c->resources[pcmk_unit(c->pacemaker, device)].pcmk->id);
+	return true;
+}
+
+void remedy_for_unclean_node(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct cluster_node *node = nodes_find_member(f, f->problem->about.name);
+	if (node == NULL || node->pcmk == NULL || node->pcmk->online == TRI_TRUE ||
+	    cluster_lacks_quorum(c))
+		return;
+	const char *name = node->name;
+	const bool can_fence =
+		c->pacemaker->summary.stonith_enabled != TRI_FALSE && cluster_can_fence(c);
+	const bool enables = nodes_put_device_start(f, name);
+	if (!enables)
+		remedy_put_inspections(f);
+	if (can_fence && (enables || !nodes_has_fencing_failed(c->pacemaker, name)))
+		remedy_put(f, remedy_wait(GOAL_NODE_FENCED, name,
+					  remedy_text(f, "wait until %s is fenced", name)));
+	if (can_fence) {
+		remedy_ask(f, MANUAL_REPAIR_FENCING, name, NULL,
+			   remedy_text(f, "repair the fence device of %s", name));
+		remedy_do(f, "fence", name);
+	}
+	remedy_ask(f, MANUAL_POWER_OFF, name, name,
+		   remedy_text(f, "power off %s, and VERIFY that it is off", name))
+		->risk = REMEDY_RISK_STOPS;
+	remedy_do(f, "confirm-fenced", name);
+}
+
+static bool nodes_is_start(const struct remedy_step *step)
+{
+	return step->goal == GOAL_NODE_ONLINE;
+}
+
+/* Whether the rule knows of something that must be done before Pacemaker can start, such as a rebuild of a database. */
+static bool nodes_has_obstacle(const struct remedy_finder *f)
+{
+	const struct remedy_step *first = f->advice.items;
+	return remedy_advises_change(f) && !f->problem->starts_pacemaker && !nodes_is_start(first);
+}
+
+static bool nodes_is_being_fenced(const struct cluster *c, const char *node)
+{
+	const struct pcmk_fencing *pending =
+		c->pacemaker == NULL ? NULL
+				     : pcmk_fencing_of(c->pacemaker, node, PCMK_FENCING_PENDING);
+	return pending != NULL && !pacemaker_is_unfencing(pending);
+}
+
+void remedy_for_offline_node(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const struct cluster_node *node = nodes_find_member(f, p->about.name);
+	if (node == NULL || p->cause != PROBLEM_NO_CAUSE ||
+	    nodes_is_being_fenced(f->cluster, node->name))
+		return;
+	const int8_t responds = remedy_host_responds(f->cluster, node->name);
+	if (nodes_has_obstacle(f)) {
+		remedy_put_inspections(f);
+		if (responds == TRI_FALSE)
+			nodes_put_power_on(f, node->name);
+		remedy_put_rest(f);
+		return;
+	}
+	/* Servers without a health check are taken out of rotation first. */
+	if (p->starts_pacemaker && f->advice.count > 0 &&
+	    (responds != TRI_FALSE || !nodes_is_start(f->advice.items)))
+		remedy_put(f, f->advice.items[0]);
+	else if (responds == TRI_UNKNOWN)
+		remedy_put_inspections(f);
+	if (responds != TRI_TRUE)
+		nodes_put_power_on(f, node->name);
+	remedy_do(f, "pacemaker-start", node->name);
+	if (responds == TRI_TRUE)
+		remedy_put_inspections(f);
+	nodes_put_network_check(f, node->name);
+}
+
+/* A health agent sets a transient attribute, and resets it. A permanent one stays until it is deleted. */
+void remedy_for_unhealthy_node(struct remedy_finder *f)
+{
+	const struct cluster_node *node = cluster_node_find(f->cluster, f->problem->about.name);
+	if (node == NULL || node->cib == NULL)
+		return;
+	for (size_t i = 0; i < node->cib->attributes.count; i++) {
+		const struct cib_pair *pair = &node->cib->attributes.items[i];
+		if (!text_has_prefix(pair->name, "#health") ||
+		    !text_is_choice("red|yellow", pair->value))
+			continue;
+		struct remedy_step *step = remedy_do(f, "delete-attribute", node->name, pair->name);
+		step->text = remedy_text(f, "if %s is healthy again, delete its attribute %s",
+					 node->name, pair->name);
+		step->node = node->name;
+		step->overrules = true;
+	}
+}
+
+static bool nodes_is_unseen(const struct cluster_node *node)
+{
+	if (node->coro != NULL)
+		return node->coro->member == TRI_FALSE;
+	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER &&
+	       node->pcmk->online == TRI_FALSE;
+}
+
+/* More nodes are not listed: the steps are found again once these are back. */
+#define UNSEEN_LISTED 4
+
+void remedy_for_lost_quorum(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const char *unseen[UNSEEN_LISTED];
+	size_t count = 0;
+	for (size_t i = 0; i < c->node_count && count < UNSEEN_LISTED; i++) {
+		if (nodes_is_unseen(&c->nodes[i]))
+			unseen[count++] = c->nodes[i].name;
+	}
+	if (count == 0)
+		return;
+	remedy_put_inspections(f);
+	for (size_t i = 0; i < count; i++) {
+		if (remedy_host_responds(c, unseen[i]) != TRI_TRUE)
+			nodes_put_power_on(f, unseen[i]);
+	}
+	remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
+				   "repair the network between the nodes"),
+			GOAL_PROBLEM_GONE, NULL);
+	/* A node that starts on the other side of a partition may get quorum there. */
+	for (size_t i = 0; i < count; i++)
+		remedy_do(f, "pacemaker-start", unseen[i])->risk = REMEDY_RISK_STOPS;
+	if (remedy_advises_change(f))
+		remedy_put_rest(f);
+}
+
+/* Votes that no node has are left from a removed node, or from `corosync-quorumtool -e`. */
+void remedy_for_missing_votes(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct corosync *corosync = c->corosync;
+	if (f->problem->cause != PROBLEM_NO_CAUSE || c->pacemaker == NULL || corosync == NULL ||
+	    corosync->qdevice != NULL || corosync->total_votes >= corosync->expected_votes)
+		return;
+	for (size_t i = 0; i < c->node_count; i++) {
+		if (nodes_is_unseen(&c->nodes[i]))
+			return;
+	}
+	remedy_put_inspections(f);
+	struct remedy_step *step =
+		remedy_ask(f, MANUAL_RUN_COMMAND, NULL, NULL,
+			   remedy_text(f, "if the cluster has no other node, expect %d votes",
+				       corosync->total_votes));
+	step->command = remedy_text(f, "corosync-quorumtool -e %d", corosync->total_votes);
+	step->risk = REMEDY_RISK_STOPS;
+	step->goal = GOAL_PROBLEM_GONE;
+}
+
+void remedy_for_link(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const char *node = text_or(subject_node(&p->about), p->about.node);
+	if (p->cause != PROBLEM_NO_CAUSE)
+		return;
+	remedy_put_inspections(f);
+	remedy_ask(f, MANUAL_REPAIR_LINK, p->subject, node,
+		   remedy_text(f, "check the cable, switch port and interface of %s", p->subject))
+		->goal = GOAL_PROBLEM_GONE;
+	remedy_ask(f, MANUAL_UNBLOCK, p->subject, node,
+		   "check that no firewall blocks corosync's UDP ports")
+		->goal = GOAL_PROBLEM_GONE;
+}
+
+/* Adds a node to the host list of the cluster's only fence device. */
+static void nodes_put_host_list(struct remedy_finder *f, const char *node)
+{
+	const struct cluster *c = f->cluster;
+	const struct fencing fencing = fencing_find(c, c->cib, f->scratch);
+	if (fencing.count != 1 || c->cib->level_count > 0 ||
+	    fencing_cover(&fencing, node).devices > 0)
+		return;
+	const struct cib_resource *device = fencing.devices[0].cib;
+	const char *list = cib_value(&device->parameters, "pcmk_host_list");
+	if (list == NULL)
+		return;
+	remedy_do(f, "set-parameter", device->id, "pcmk_host_list",
+		  arena_printf(f->arena, "%s,%s", list, node))
+		->text =
+		remedy_text(f, "if %s can fence %s, add it to pcmk_host_list", device->id, node);
+}
+
+void remedy_for_unfenceable_node(struct remedy_finder *f)
+{
+	const char *node = subject_node(&f->problem->about);
+	if (f->problem->cause != PROBLEM_NO_CAUSE || remedy_advises_change(f))
+		return;
+	remedy_put_advice(f);
+	if (node != NULL && nodes_knows_devices(f->cluster))
+		nodes_put_host_list(f, node);
+	remedy_ask(f, MANUAL_REPAIR_FENCING, node, NULL,
+		   remedy_text(f, "configure or repair a fence device for %s",
+			       text_or(node, "each node")))
+		->goal = GOAL_PROBLEM_GONE;
+}
+
+void remedy_for_job(struct remedy_finder *f)
+{
+	static const char *const resume[] = { "job", "resume" };
+	if (f->problem->severity < SEVERITY_WARNING)
+		return;
+	/* A job that has stopped by itself has said why; one whose process is gone has not failed. */
+	if (!f->cluster->snapshot->is_job_orphaned)
+		remedy_put_advice(f);
+	remedy_put(f, remedy_act(f->arena, REMEDY_RISK_STOPS, "resume the job", resume,
+				 ARRAY_SIZE(resume)));
+}

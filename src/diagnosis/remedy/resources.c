@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Remedies for Pacemaker's resources, databases and file systems. */
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/remedy/advice.h"
+#include "diagnosis/remedy/finder.h"
+#include "model/application.h"
+#include "model/mounts/mounts.h"
+#include "model/network/network.h"
+#include "model/pacemaker.h"
+#include "model/placement/place.h"
+#include "model/tri.h"
+
+/* Whether the advice ends with a cleanup or a refresh, after which Pacemaker tries again. */
+static const struct remedy_step *resources_find_retry(const struct remedy_finder *f)
+{
+	if (f->advice.count == 0)
+		return NULL;
+	const struct remedy_step *last = &f->advice.items[f->advice.count - 1];
+	return last->kind == REMEDY_ACT && text_is_choice("cleanup|refresh", last->words.items[1])
+		       ? last
+		       : NULL;
+}
+
+/* A cleanup makes Pacemaker repeat a stop that has failed, and a second failure gets the node fenced. */
+static bool resources_has_failed_stop(struct remedy_finder *f, size_t resource)
+{
+	const struct cluster *c = f->cluster;
+	/* The last entry stands for all resources that the status does not list. */
+	const size_t unlisted = c->resource_count;
+	if (f->failed_stops == NULL) {
+		f->failed_stops = arena_array(f->scratch, unlisted + 1, sizeof(*f->failed_stops));
+		for (size_t i = 0; i < c->pacemaker->failure_count; i++) {
+			const struct pcmk_failure *failure = &c->pacemaker->failures[i];
+			if (!text_is_choice("stop|demote", failure->task))
+				continue;
+			const size_t failed = cluster_resource_first(c, failure->resource);
+			f->failed_stops[MIN(failed, unlisted)] = true;
+		}
+	}
+	return f->failed_stops[MIN(resource, unlisted)];
+}
+
+static bool resources_is_application(const struct cluster *c, size_t resource)
+{
+	return resource != CLUSTER_NONE &&
+	       c->resources[pcmk_unit(c->pacemaker, resource)].application != 0;
+}
+
+static void resources_put_retry(struct remedy_finder *f, const struct remedy_step *retry)
+{
+	const struct cluster *c = f->cluster;
+	const size_t resource = cluster_resource_first(c, retry->words.items[2]);
+	struct remedy_step *step = remedy_put(f, *retry);
+	/* A former primary that starts again may have diverged from the new one. */
+	if (resources_has_failed_stop(f, resource) || resources_is_application(c, resource))
+		step->risk = REMEDY_RISK_STOPS;
+}
+
+/* Asks for a fix of each haproxy.cfg that keeps this resource from starting. */
+static bool resources_put_config_fixes(struct remedy_finder *f, const char *resource)
+{
+	const struct cluster *c = f->cluster;
+	const struct network *network = network_of(c);
+	const size_t count = f->problem->steps.count;
+	const size_t own = cluster_resource_first(c, resource);
+	if (own == CLUSTER_NONE || c->balancer_count == 0 ||
+	    pcmk_unit(c->pacemaker, own) != pcmk_unit(c->pacemaker, c->balancers[0]))
+		return false;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
+			remedy_put_config_fix(f, host->haproxy->instance, NULL);
+	}
+	return f->problem->steps.count > count;
+}
+
+/* The catalog's advice for an exit reason is more precise than a request to fix the cause. */
+static void resources_put_cause_fix(struct remedy_finder *f, const char *resource, const char *node)
+{
+	const struct remedy_step *advised = &f->advice.items[f->advice.count - 2];
+	const bool is_precise = advised->task == MANUAL_OTHER && !f->problem->lacks_reason;
+	remedy_ask(f, MANUAL_FIX_FILE, resource, node,
+		   is_precise ? advised->text : remedy_text(f, "fix what makes %s fail", resource));
+}
+
+/* A cleanup aborts the transition in which Pacemaker recovers a database, and makes it forget which instance has failed. */
+static void resources_await_recovery(struct remedy_finder *f, const char *resource)
+{
+	const struct cluster *c = f->cluster;
+	const size_t first = cluster_resource_first(c, resource);
+	if (!resources_is_application(c, first))
+		return;
+	const size_t unit = pcmk_unit(c->pacemaker, first);
+	for (size_t i = c->resources[unit].application - 1;
+	     i < c->application_count && c->applications[i].unit == unit; i++) {
+		if (c->applications[i].class != APPLICATION_TRANSITIONAL)
+			continue;
+		remedy_put_inspections(f);
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  remedy_text(f, "wait for Pacemaker to recover %s",
+						      resource)));
+	}
+}
+
+void remedy_for_failure(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const struct remedy_step *retry = resources_find_retry(f);
+	if (retry == NULL && p->id == PROBLEM_RESOURCE_LOOPING) {
+		remedy_put_advice(f);
+		remedy_ask(f, MANUAL_FIX_FILE, p->about.name, p->about.node,
+			   remedy_text(f, "fix what makes %s fail", p->about.name));
+		remedy_do(f, "cleanup", p->about.name, p->about.node);
+	}
+	if (retry == NULL)
+		return;
+	const char *resource = retry->words.items[2];
+	resources_await_recovery(f, resource);
+	if (f->advice.items[0].kind == REMEDY_ACT) {
+		for (const struct remedy_step *step = f->advice.items; step < retry; step++)
+			remedy_put(f, *step);
+	} else if (!resources_put_config_fixes(f, resource)) {
+		remedy_put_inspections(f);
+		/* Without a reason, the failure may have been transient. */
+		if (p->lacks_reason)
+			resources_put_retry(f, retry);
+		if (f->advice.count > 1)
+			resources_put_cause_fix(f, resource, retry->node);
+	}
+	resources_put_retry(f, retry);
+}
+
+/* The resource has recovered, so nothing is left to fix. */
+void remedy_for_old_failure(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const struct remedy_step *retry = resources_find_retry(f);
+	resources_await_recovery(f, p->about.name);
+	remedy_put_inspections(f);
+	if (retry != NULL &&
+	    resources_has_failed_stop(f, cluster_resource_first(f->cluster, retry->words.items[2])))
+		resources_put_retry(f, retry);
+	else if (retry != NULL)
+		remedy_put(f, *retry);
+	else if (p->id == PROBLEM_FAIL_COUNT_NEAR)
+		remedy_do(f, "cleanup", p->about.name, p->about.node);
+}
+
+/* Clears all bans that moves have left on a resource. A ban may be all that keeps a stale replica from being promoted. */
+static void resources_put_ban_removal(struct remedy_finder *f, size_t resource)
+{
+	const struct cluster *c = f->cluster;
+	if (c->cib == NULL || resources_is_application(c, resource))
+		return;
+	for (size_t n = 0; n < c->node_count; n++) {
+		const struct pcmk_ban *ban = placement_ban(c, resource, c->nodes[n].name, false);
+		if (ban != NULL && ban->id != NULL && text_has_prefix(ban->id, "cli-ban-") &&
+		    placement_is_open(c, c->nodes[n].pcmk, resource))
+			remedy_do(f, "clear", ban->resource);
+	}
+}
+
+void remedy_for_stopped_resource(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const size_t resource = cluster_resource_first(f->cluster, p->about.name);
+	if (resources_find_retry(f) != NULL) {
+		remedy_for_failure(f);
+	} else if (p->under_way && f->advice.count == 0) {
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  remedy_text(f, "wait for Pacemaker to start %s",
+						      p->subject)));
+	} else if (resource != CLUSTER_NONE && !remedy_advises_change(f) && !p->still_runs) {
+		resources_put_ban_removal(f, resource);
+		remedy_put_advice(f);
+	}
+}
+
+/* The rule's command is that of `holter do start`, which leaves any role but Stopped alone. */
+void remedy_for_unpromoted_role(struct remedy_finder *f)
+{
+	const struct remedy_step *start = f->advice.items;
+	if (f->advice.count == 0 || start->kind != REMEDY_ACT)
+		return;
+	const char *resource = start->words.items[2];
+	struct remedy_step *step = remedy_do(f, "set-meta", resource, "target-role", "Started");
+	step->text = remedy_text(f, "allow %s to be promoted", resource);
+	step->command = start->command;
+}
+
+void remedy_for_replica(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct application *a =
+		FIND_BY(c->applications, c->application_count, resource, f->problem->about.name);
+	if (a == NULL || f->problem->cause != PROBLEM_NO_CAUSE || remedy_advises_change(f))
+		return;
+	remedy_put_advice(f);
+	for (size_t i = 0; i < a->node_count; i++) {
+		const char *node = a->nodes[i].node;
+		if (a->nodes[i].copy == COPY_BAD && a->nodes[i].out_of_sync)
+			remedy_ask(f, MANUAL_UNBLOCK, a->resource, node,
+				   remedy_text(f, "check that %s can reach the primary", node))
+				->goal = GOAL_PROBLEM_GONE;
+	}
+}
+
+static const char *resources_find_mount_point(const struct remedy_finder *f)
+{
+	const struct section *section = f->cluster->snapshot->mounts;
+	const struct thing *about = &f->problem->about;
+	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
+		const struct mount *mount = &section->data.mounts->items[i];
+		if (same_text(mount->resource, about->name) && same_text(mount->node, about->node))
+			return mount->directory;
+	}
+	return about->name;
+}
+
+void remedy_for_file_system(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const char *directory = resources_find_mount_point(f);
+	const char *node = p->about.node;
+	struct remedy_step *step;
+	if (p->cause != PROBLEM_NO_CAUSE && p->id == PROBLEM_FILESYSTEM_UNRESPONSIVE)
+		return;
+	remedy_put_inspections(f);
+	if (p->id == PROBLEM_FILESYSTEM_FULL || p->id == PROBLEM_FILESYSTEM_NEARLY_FULL)
+		step = remedy_ask(f, MANUAL_FREE_SPACE, directory, node,
+				  remedy_text(f, "free space in %s on %s", directory, node));
+	else
+		step = remedy_ask(
+			f, MANUAL_REPAIR_STORAGE, directory, node,
+			remedy_text(f, "repair the storage of %s on %s", directory, node));
+	step->goal = GOAL_PROBLEM_GONE;
+	remedy_put_rest(f);
+}
+
+bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource)
+{
+	const struct cluster *c = f->cluster;
+	const struct pcmk_resource *r = c->resources[resource].pcmk;
+	const struct cluster_node *node =
+		r->node_count == 0 ? NULL : cluster_node_find(c, r->nodes[0]);
+	if (c->pacemaker->summary.maintenance_mode == TRI_TRUE)
+		remedy_do(f, "maintenance-mode", "off");
+	else if (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE)
+		remedy_do(f, "node-maintenance", "off", node->name);
+	else if (r->managed == TRI_FALSE)
+		remedy_do(f, "manage", c->resources[pcmk_unit(c->pacemaker, resource)].pcmk->id);
+	else
+		return false;
+	return true;
+}
+
+static bool resources_runs_only_on(const struct cluster *c, size_t top, const char *node)
+{
+	for (size_t i = top; i < pcmk_subtree_end(c->pacemaker, top); i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		if (pcmk_is_leaf(r) && r->node_count > 0 && !pcmk_is_on(r, node))
+			return false;
+	}
+	return true;
+}
+
+void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk risk)
+{
+	const struct cluster *c = f->cluster;
+	for (size_t i = 0; node != CLUSTER_NONE && i < c->vip_count; i++) {
+		const struct cluster_vip *vip = &c->vips[i];
+		if (vip->node != node || vip->resource == CLUSTER_NONE ||
+		    !placement_leads_to_haproxy(c, vip))
+			continue;
+		size_t top = vip->resource;
+		while (c->resources[top].pcmk->parent >= 0)
+			top = (size_t)c->resources[top].pcmk->parent;
+		if (!resources_runs_only_on(c, top, c->nodes[node].name))
+			continue;
+		const struct pcmk_resource *r = c->resources[top].pcmk;
+		struct remedy_step *step = remedy_do(f, "move", r->id);
+		step->text = remedy_text(f, "move %s away from %s", r->id, c->nodes[node].name);
+		step->risk = risk;
+	}
+}

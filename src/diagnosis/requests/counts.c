@@ -1,0 +1,373 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/requests/counts.h"
+
+#include "base/attr.h"
+#include "base/clock.h"
+
+#include <sys/param.h>
+
+#define WINDOW_MS 60000
+
+enum whose { OWN, SERVERS, FULL_SERVERS, SILENT_SERVERS };
+
+static const struct {
+	uint8_t whose;
+	uint8_t column;
+} counted[] = {
+#define X(id, whose, column) [id] = { whose, column },
+	SERVED_COUNTS(X)
+#undef X
+};
+_Static_assert(HAP_ALL_COUNT < UINT8_MAX, "a column has its place");
+
+static int64_t counts_bounded(int64_t count)
+{
+	return MIN(count, SERVED_MOST);
+}
+
+/* Bytes are only compared. */
+void requests_bound(struct served_counts *counts)
+{
+	for (size_t i = 0; i < SERVED_COUNT; i++) {
+		if (i != SERVED_BYTES_IN && i != SERVED_BYTES_OUT)
+			counts->of[i] = counts_bounded(counts->of[i]);
+	}
+}
+
+static bool counts_includes(const struct hap_row *server, enum whose whose)
+{
+	const int64_t *numbers = server->numbers;
+	if (whose == FULL_SERVERS)
+		return requests_queue_was_full(server);
+	/* Only for TCP: with HTTP a missing answer counts as an error. */
+	if (whose == SILENT_SERVERS)
+		return numbers[HAP_HRSP_5XX] < 0 && numbers[HAP_BOUT] == 0 &&
+		       numbers[HAP_ECON] == 0;
+	return true;
+}
+
+static int64_t counts_sum_servers(const struct cluster_proxy *servers, size_t count,
+				  enum whose whose, enum hap_number column)
+{
+	int64_t sum = 0;
+	for (size_t i = 0; i < count; i++) {
+		int64_t number = counts_bounded(hap_number(servers[i].row, column));
+		/* HAProxy counts the bytes of a session when it ends. */
+		if (whose == SILENT_SERVERS && servers[i].row->numbers[HAP_SCUR] > 0)
+			number -= servers[i].row->numbers[HAP_SCUR];
+		if (number > 0 && counts_includes(servers[i].row, whose))
+			sum += number;
+	}
+	return sum;
+}
+
+size_t requests_count_servers(const struct cluster_proxy *proxy, size_t in_front)
+{
+	size_t servers = 0;
+	while (proxy->row->type == HAP_BACKEND && servers < in_front &&
+	       (proxy - servers - 1)->row->type == HAP_SERVER)
+		servers++;
+	return servers;
+}
+
+struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
+{
+	struct served_counts counts = { .ms = ms };
+	size_t servers = requests_count_servers(proxy, in_front);
+	for (size_t i = 0; i < SERVED_COUNT; i++) {
+		enum hap_number column = (enum hap_number)counted[i].column;
+		enum whose whose = (enum whose)counted[i].whose;
+		counts.of[i] =
+			whose == OWN ? hap_number(proxy->row, column)
+				     : counts_sum_servers(proxy - servers, servers, whose, column);
+	}
+	requests_bound(&counts);
+	if (proxy->row->numbers[HAP_HRSP_5XX] < 0) {
+		counts.of[SERVED_REQUESTS] = counts.of[SERVED_BEGUN];
+		counts.of[SERVED_GOOD] =
+			requests_count_answered(&counts) - counts.of[SERVED_DENIED];
+	}
+	return counts;
+}
+
+struct served_readings requests_readings_none(void)
+{
+	return (struct served_readings){ .first = { .ms = -1 },
+					 .next = { .ms = -1 },
+					 .last = { .ms = -1 },
+					 .success = { .ms = -1 },
+					 .success_rate = -1 };
+}
+
+/* The time of an answer, limited to a day, since somebody may have changed the file. */
+static int64_t counts_answer_ms(const struct served_counts *counts)
+{
+	int64_t ms = counts->of[SERVED_USUAL_MS];
+	return ms < 0 ? 0 : MIN(ms, CLOCK_DAY_MS);
+}
+
+/* Fewer requests make no average. */
+#define USUAL_LEAST 10
+/* Long polling takes this long by design. If a fault causes such times, some answers never come, and clients leave. */
+#define PATIENT_MS 15000
+
+int64_t requests_first_usual(const struct served_counts *counts)
+{
+	int64_t requests = counts->of[SERVED_REQUESTS];
+	int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
+	if (requests < USUAL_LEAST)
+		return -1;
+	return counts_answer_ms(counts) < PATIENT_MS || lost * 20 > requests
+		       ? 0
+		       : counts_answer_ms(counts);
+}
+
+/* Each reading counts for the time since the one before, if there were requests. */
+static int64_t counts_update_usual(const struct served_counts *before,
+				   const struct served_counts *now)
+{
+	int64_t usual = counts_answer_ms(before);
+	int64_t span_ms = before->ms < 0 || now->ms < before->ms ? 0 : now->ms - before->ms;
+	if (now->of[SERVED_REQUESTS] == before->of[SERVED_REQUESTS])
+		return usual;
+	return usual + (counts_answer_ms(now) - usual) * MIN(span_ms, SERVED_OLD_MS) / CLOCK_DAY_MS;
+}
+
+/* More good answers per 1000 s than any HAProxy gives: a bound for a file that somebody has changed. */
+#define GOOD_MOST ((int64_t)1000000000000)
+
+int64_t requests_good_rate(const struct served_counts *before, const struct served_counts *now)
+{
+	int64_t span_ms = now->ms - before->ms;
+	int64_t good = now->of[SERVED_GOOD] - before->of[SERVED_GOOD];
+	if (before->ms < 0 || span_ms <= 0 || before->of[SERVED_GOOD] < 0 || good < 0)
+		return -1;
+	int64_t rate = good < GOOD_MOST ? good * 1000000 / span_ms : GOOD_MOST;
+	return MIN(rate, GOOD_MOST);
+}
+
+/* The first rate counts whole, each further one for its time. */
+static int64_t counts_update_good(const struct served_counts *before,
+				  const struct served_counts *now)
+{
+	int64_t usual = before->of[SERVED_USUAL_GOOD];
+	int64_t rate = requests_good_rate(before, now);
+	int64_t span_ms = now->ms - before->ms;
+	if (before->ms < 0 || usual < 0 || usual > GOOD_MOST)
+		return rate;
+	return rate < 0 ? usual
+			: usual + (rate - usual) * MIN(span_ms, CLOCK_HOUR_MS) / CLOCK_HOUR_MS;
+}
+
+int64_t requests_count_answered(const struct served_counts *counts)
+{
+	return counts->of[SERVED_ERRORS] >= 0 ? counts->of[SERVED_ANSWERED]
+					      : counts->of[SERVED_BEGUN] - counts->of[SERVED_OPEN];
+}
+
+static bool counts_has_new_failures(const struct served_counts *before,
+				    const struct served_counts *now)
+{
+	static const enum requests_count failures[] = {
+		SERVED_ERRORS, SERVED_WITHHELD, SERVED_UNCONNECTED, SERVED_UNANSWERED,
+		SERVED_CUT,    SERVED_INTERNAL, SERVED_SILENT,
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		if (now->of[failures[i]] != before->of[failures[i]])
+			return true;
+	}
+	/* TCP sessions that end without a response are not counted as errors. */
+	return now->of[SERVED_REQUESTS] > before->of[SERVED_REQUESTS] &&
+	       now->of[SERVED_BYTES_OUT] == before->of[SERVED_BYTES_OUT];
+}
+
+static struct served_quiet counts_quiet(int64_t ms, int64_t requests)
+{
+	return (struct served_quiet){ (uint32_t)MIN(MAX(ms, 0), UINT32_MAX),
+				      (uint32_t)MIN(MAX(requests, 0), UINT32_MAX) };
+}
+
+static void counts_note_quiet(struct served_readings *readings, const struct served_counts *now,
+			      bool anew)
+{
+	const struct served_counts *last = &readings->last;
+	const int64_t requests = now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS];
+	for (size_t i = 0; i < SERVED_COUNT; i++) {
+		struct served_quiet *quiet = &readings->quiet[i];
+		if (anew || now->of[i] != last->of[i])
+			*quiet = (struct served_quiet){ 0 };
+		else
+			*quiet = counts_quiet(now->ms - last->ms + quiet->ms,
+					      requests + quiet->requests);
+	}
+}
+
+/* The time and the requests since the last failure of any kind. */
+static struct served_quiet counts_calm(const struct served_readings *readings)
+{
+	if (readings->calm_ms <= 0)
+		return (struct served_quiet){ 0 };
+	return counts_quiet(readings->last.ms - readings->calm_ms,
+			    readings->last.of[SERVED_REQUESTS] - readings->calm_requests);
+}
+
+/* So many successes in a row separate two series of failures. */
+#define RELAPSE_AFTER 10
+
+static void counts_note_calm(struct served_readings *readings, const struct served_counts *now,
+			     bool anew)
+{
+	const bool is_calm = !anew && !counts_has_new_failures(&readings->last, now);
+	if (is_calm && readings->calm_ms > 0)
+		return;
+	const struct served_quiet calm = counts_calm(readings);
+	if (!anew && calm.ms >= SERVED_PAUSE_MS && calm.requests >= RELAPSE_AFTER)
+		readings->relapse_ms = now->ms;
+	const struct served_counts *since = is_calm ? &readings->last : now;
+	readings->calm_ms = since->ms;
+	readings->calm_requests = since->of[SERVED_REQUESTS];
+}
+
+/* For TCP only the bytes of the responses show a success. */
+static int64_t counts_successes(const struct served_counts *counts)
+{
+	if (counts->of[SERVED_ERRORS] < 0)
+		return counts->of[SERVED_BYTES_OUT];
+	return counts->of[SERVED_GOOD] + MAX(counts->of[SERVED_REDIRECTED], 0);
+}
+
+/* A reload resets the counters, but the rate before it still counts if it is no older than this. */
+#define RELOAD_MS 10000
+
+static void counts_note_success(struct served_readings *readings, const struct served_counts *now,
+				bool anew)
+{
+	const int64_t age_ms = now->ms - readings->success.ms;
+	if (anew) {
+		readings->success = *now;
+		if (age_ms > RELOAD_MS)
+			readings->success_rate = -1;
+	} else if (counts_successes(now) != counts_successes(&readings->last)) {
+		readings->success = *now;
+		readings->success_rate = requests_good_rate(&readings->first, now);
+	} else if (readings->success.ms < 0 || age_ms > 2 * WINDOW_MS) {
+		readings->success = readings->first;
+		return;
+	} else {
+		return;
+	}
+	readings->never_succeeded = false;
+}
+
+void requests_note_start(struct served_readings *readings, int64_t uptime_ms)
+{
+	if (uptime_ms < 0 || uptime_ms > 2 * WINDOW_MS || counts_successes(&readings->last) != 0)
+		return;
+	readings->success = (struct served_counts){ .ms = readings->last.ms - uptime_ms };
+	readings->never_succeeded = true;
+}
+
+/* Of the requests since the last failure, so many would have failed if the loss went on. */
+#define RECOVERED_AFTER 5
+
+bool requests_is_long_quiet(struct served_quiet quiet, const struct served_loss *loss)
+{
+	return quiet.ms >= SERVED_PAUSE_MS &&
+	       (double)quiet.requests * (double)loss->lost >=
+		       RECOVERED_AFTER * (double)(loss->all - quiet.requests);
+}
+
+bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss)
+{
+	return readings != NULL && requests_is_long_quiet(counts_calm(readings), loss);
+}
+
+bool requests_are_succeeding(const struct served_readings *readings)
+{
+	if (readings == NULL || readings->last.of[SERVED_ERRORS] < 0 || readings->calm_ms <= 0)
+		return false;
+	return readings->calm_ms < readings->success.ms &&
+	       readings->last.ms - readings->success.ms < SERVED_PAUSE_MS;
+}
+
+void requests_add(struct served_readings *readings, const struct served_counts *now,
+		  bool comparable)
+{
+	struct served_counts read = *now;
+	read.of[SERVED_USUAL_MS] = readings->next.ms < 0 || readings->next.of[SERVED_USUAL_MS] == -1
+					   ? requests_first_usual(now)
+					   : counts_update_usual(&readings->next, now);
+	bool anew = !comparable || readings->last.ms < 0 || now->ms < readings->last.ms ||
+		    now->ms - readings->last.ms > SERVED_OLD_MS ||
+		    now->of[SERVED_REQUESTS] < readings->last.of[SERVED_REQUESTS];
+	read.of[SERVED_USUAL_GOOD] =
+		readings->next.ms < 0 ? -1 : readings->next.of[SERVED_USUAL_GOOD];
+	if (anew || now->ms - readings->next.ms >= WINDOW_MS) {
+		if (!anew)
+			read.of[SERVED_USUAL_GOOD] = counts_update_good(&readings->next, now);
+		readings->first = anew ? read : readings->next;
+		readings->next = read;
+	}
+	counts_note_quiet(readings, &read, anew);
+	counts_note_calm(readings, &read, anew);
+	counts_note_success(readings, &read, anew);
+	readings->last = read;
+	readings->silent = (struct served_loss){ 0 };
+}
+
+void requests_add_server(struct served_readings *backend, struct served_silence *silence,
+			 const struct hap_row *server, bool comparable)
+{
+	const int64_t *numbers = server->numbers;
+	int64_t begun = counts_bounded(numbers[HAP_STOT]);
+	int64_t closed = MAX(begun - counts_bounded(numbers[HAP_SCUR]), -1);
+	const struct served_silence now = {
+		.ms = backend->last.ms,
+		.begun = begun,
+		.answered =
+			numbers[HAP_HRSP_5XX] < 0 ? closed : counts_bounded(hap_answered(server)),
+		.all = backend->last.of[SERVED_BEGUN],
+	};
+	int64_t more = begun - silence->begun;
+	int64_t answered = now.answered - silence->answered;
+	int64_t open = counts_bounded(numbers[HAP_SCUR]); /* the others have failed */
+	int64_t waiting = MIN(more - answered, open);
+	int64_t span_ms = now.ms - silence->ms;
+	struct served_loss *silent = &backend->silent;
+	if (!comparable || silence->ms < 0 || waiting <= 0 || answered > more / 10) {
+		*silence = now;
+		return;
+	}
+	/* Those that came in the last second may still be answered. */
+	waiting -= counts_bounded(numbers[HAP_RATE]);
+	/* If no other clients come, a few may poll or upload something. */
+	bool used = numbers[HAP_LASTSESS] <= span_ms / 4000;
+	if (span_ms < SERVED_PAUSE_MS || waiting <= 0 || !used ||
+	    (answered > 0 && span_ms < WINDOW_MS))
+		return;
+	silent->lost += waiting;
+	if (span_ms > silent->span_ms) {
+		silent->span_ms = span_ms;
+		silent->all = now.all - silence->all;
+	}
+}
+
+void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms)
+{
+	readings->first = (struct served_counts){ .ms = readings->last.ms - uptime_ms };
+}
+
+int64_t requests_span_ms(const struct served_readings *readings)
+{
+	int64_t span_ms = readings->last.ms - readings->first.ms;
+	return readings->first.ms < 0 || span_ms <= 0 ? -1 : span_ms;
+}
+
+int64_t requests_more(const struct served_readings *readings, enum requests_count count)
+{
+	int64_t before = readings->first.of[count];
+	int64_t now = readings->last.of[count];
+	return before < 0 || now < before ? 0 : now - before;
+}

@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/review/check.h"
+
+#include <ctype.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "diagnosis/review/agents.h"
+#include "model/cib_option.h"
+#include "model/pacemaker.h"
+
+/* The most names in a sentence. */
+#define NAMED_MOST 3
+
+static const char *PRINTF_LIKE(2, 0)
+	review_check_format(struct review *review, const char *fmt, va_list args)
+{
+	char text[512];
+	if (vsnprintf(text, sizeof(text), fmt, args) >= (int)sizeof(text))
+		text_trim_partial(text);
+	return arena_strdup(review->arena, text);
+}
+
+struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
+{
+	struct finding *finding = vec_add(&review->findings, sizeof(*finding));
+	va_list args;
+	va_start(args, fmt);
+	finding->text = review_check_format(review, fmt, args);
+	va_end(args);
+	finding->code = review->check->code;
+	finding->severity = review->check->severity;
+	finding->effect = review->check->effect;
+	finding->source = review->check->source;
+	finding->problem = review->check->problem;
+	finding->subject = text_or(subject, "");
+	return finding;
+}
+
+void review_report_refusals(struct review *review, enum review_program program)
+{
+	VEC_FOREACH (const struct review_refusal, refusal, &review->refusals) {
+		if (refusal->program != program)
+			continue;
+		struct finding *finding = review_add(
+			review, refusal->subject, "%s refuses the file: %s",
+			program == REVIEW_HAPROXY ? "HAProxy" : "corosync", refusal->text);
+		finding->evidence = refusal->evidence;
+		finding->remedy = program == REVIEW_HAPROXY
+					  ? "correct it, then run haproxy -c on its host"
+					  : "correct it, then run corosync -t on its node";
+	}
+}
+
+const char *review_text(struct review *review, const char *fmt, ...)
+{
+	va_list args;
+	va_start(args, fmt);
+	const char *text = review_check_format(review, fmt, args);
+	va_end(args);
+	return text;
+}
+
+const char *review_names(struct review *review, const char *const *names, size_t count)
+{
+	struct bytes text = { 0 };
+	size_t shown = count > NAMED_MOST + 1 ? NAMED_MOST : count;
+	for (size_t i = 0; i < shown; i++) {
+		bool last = i + 1 == count;
+		bytes_append_string(&text, i == 0 ? "" : last ? " and " : ", ");
+		bytes_append_string(&text, names[i]);
+	}
+	if (shown < count)
+		bytes_printf(&text, " and %zu more", count - shown);
+	return arena_take(review->arena, &text);
+}
+
+const char *review_time(struct review *review, int64_t ms)
+{
+	if (ms >= 120000 && ms % 60000 == 0)
+		return review_text(review, "%lldm", (long long)ms / 60000);
+	if (ms % 1000 == 0 || ms >= 100000)
+		return review_text(review, "%llds", (long long)ms / 1000);
+	return review_text(review, "%.1fs", (double)ms / 1000);
+}
+
+const struct machine **review_machines(struct review *review, enum machine_text what, size_t *count)
+{
+	const struct machine **found =
+		arena_array(review->arena, review->machines.count, sizeof(*found));
+	*count = 0;
+	VEC_FOREACH (const struct machine, machine, &review->machines) {
+		if (machine->has[what])
+			found[(*count)++] = machine;
+	}
+	return found;
+}
+
+const char *review_option(const struct review *review, const char *name, const char *other)
+{
+	return review->cib == NULL ? other : text_or(cib_option_value(review->cib, name), other);
+}
+
+/* Whether two names have the same digits in the same order. */
+static bool review_check_same_digits(const char *a, const char *b)
+{
+	for (;; a++, b++) {
+		while (*a != '\0' && !isdigit((unsigned char)*a))
+			a++;
+		while (*b != '\0' && !isdigit((unsigned char)*b))
+			b++;
+		if (*a != *b)
+			return false;
+		if (*a == '\0')
+			return true;
+	}
+}
+
+const char *review_nearest_name(const char *name, const char *const *known)
+{
+	size_t len = strcspn(name, ".");
+	/* One host may have a name with its domain and one without. */
+	for (size_t i = 0; len > 0 && known[i] != NULL; i++) {
+		if (len == strcspn(known[i], ".") && strncasecmp(name, known[i], len) == 0 &&
+		    (name[len] == '\0') != (known[i][len] == '\0'))
+			return known[i];
+	}
+	const char *near = strlen(name) < 4 ? NULL : text_nearest(name, known);
+	return near != NULL && review_check_same_digits(name, near) ? near : NULL;
+}
+
+bool review_is_agent(const struct cib_resource *resource, const char *agent)
+{
+	const char *own = resource->agent;
+	if (own != NULL && text_has_prefix(own, "ocf:") && !text_has_prefix(agent, "ocf:"))
+		own += strlen("ocf:");
+	return same_text(own, agent);
+}
+
+bool review_is_any_agent(const struct cib_resource *resource, const char *agents)
+{
+	const char *own = text_or(resource->agent, "");
+	return text_is_choice(agents, text_has_prefix(own, "ocf:") ? own + strlen("ocf:") : own);
+}
+
+const struct review_agent *review_find_agent(const struct cib_resource *resource)
+{
+	static const struct review_agent agents[] = {
+#define X(name, limits) { name, limits },
+		REVIEW_AGENTS(X)
+#undef X
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(agents); i++) {
+		if (review_is_agent(resource, agents[i].name))
+			return &agents[i];
+	}
+	return NULL;
+}
+
+const struct cib_resource *review_top(const struct review *review,
+				      const struct cib_resource *resource)
+{
+	while (resource->parent >= 0)
+		resource = &review->cib->resources[resource->parent];
+	return resource;
+}
+
+const struct cib_resource *review_find_clone(const struct review *review,
+					     const struct cib_resource *resource)
+{
+	const struct cib_resource *top = review_top(review, resource);
+	return top->kind == CIB_CLONE || top->kind == CIB_BUNDLE ? top : NULL;
+}
+
+bool review_is_promotable(const struct review *review, const struct cib_resource *resource)
+{
+	const struct cib_resource *clone = review_find_clone(review, resource);
+	if (clone == NULL)
+		return false;
+	return clone->kind == CIB_BUNDLE
+		       ? clone->promoted_max != NULL
+		       : value_true(cib_value(&clone->meta, "promotable")) || clone->is_master;
+}
+
+bool review_is_promoted_once(const struct review *review, const struct cib_resource *resource)
+{
+	const struct cib_resource *clone = review_top(review, resource);
+	const char *most = clone->kind == CIB_BUNDLE ? clone->promoted_max
+						     : cib_value(&clone->meta, "promoted-max");
+	most = most == NULL ? cib_value(&clone->meta, "master-max") : most;
+	return most == NULL || strcmp(most, "1") == 0;
+}
+
+bool review_is_managed(const struct cib_resource *resource)
+{
+	const char *managed = cib_value(&resource->meta, "is-managed");
+	return resource->kind != CIB_TEMPLATE && (managed == NULL || value_true(managed));
+}
+
+bool review_is_disabled(const struct cib_resource *resource)
+{
+	return value_role(cib_value(&resource->meta, "target-role")) == PCMK_ROLE_STOPPED;
+}
+
+const char *const *review_active_nodes(const struct review *review,
+				       const struct cib_resource *resource, size_t *count)
+{
+	const struct cluster *cluster = review->cluster;
+	size_t at = cluster_resource_first(cluster, resource->id);
+	*count = 0;
+	if (at == CLUSTER_NONE || cluster->resources[at].last_known ||
+	    !pcmk_is_running(cluster->resources[at].pcmk))
+		return NULL;
+	*count = cluster->resources[at].pcmk->node_count;
+	return cluster->resources[at].pcmk->nodes;
+}
+
+/* Whether a name is that of a node in a bundle's replica: "BUNDLE-0". */
+static bool review_check_is_replica(const struct review *review, const char *name)
+{
+	const char *dash = strrchr(name, '-');
+	if (dash == NULL || dash[1] == '\0' || dash[1 + strspn(dash + 1, "0123456789")] != '\0')
+		return false;
+	const struct cib_resource *bundle = cib_resource_find(
+		review->cib, arena_strndup(review->arena, name, (size_t)(dash - name)));
+	return bundle != NULL && bundle->kind == CIB_BUNDLE;
+}
+
+const char *const *review_nodes(struct review *review)
+{
+	const struct cib *cib = review->cib;
+	if (review->nodes != NULL)
+		return review->nodes;
+	const char **names = arena_array(review->arena, cib->node_count + cib->connection_count + 1,
+					 sizeof(*names));
+	size_t count = 0;
+	for (size_t i = 0; i < cib->node_count; i++) {
+		if (cib->nodes[i].name != NULL)
+			names[count++] = cib->nodes[i].name;
+	}
+	for (size_t i = 0; i < cib->connection_count; i++)
+		names[count++] = cib_connected_node(review_resource(review, cib->connections[i]));
+	for (size_t i = 0; i < count; i++)
+		map_add(&review->node_names, value_fold(names[i], review->arena), i);
+	review->nodes = names;
+	return names;
+}
+
+bool review_is_node(struct review *review, const char *name)
+{
+	review_nodes(review);
+	return map_get(&review->node_names, value_fold(name, review->arena)) != MAP_NONE ||
+	       review_check_is_replica(review, name);
+}

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Problems of clones, and of resources that need a promoted instance. */
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/review/check.h"
+#include "diagnosis/review/list.h"
+#include "model/pacemaker.h"
+
+/* Whether a clone has only one instance. */
+static bool clones_is_single(const struct cib_resource *clone)
+{
+	return same_text(cib_value(&clone->meta, "clone-max"), "1");
+}
+
+void check_not_interleaved(struct review *review)
+{
+	const struct cib_resource *reported = NULL;
+	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
+		const struct bond *bond = &review->orders.items[i];
+		const struct cib_resource *first = review_resource(review, bond->first);
+		const struct cib_resource *then = review_resource(review, bond->then);
+		if (bond->score == 0 || first->kind != CIB_CLONE || then->kind != CIB_CLONE ||
+		    clones_is_single(first) || clones_is_single(then) ||
+		    value_true(cib_value(&then->meta, "interleave")) || then == reported)
+			continue;
+		reported = then;
+		struct finding *finding =
+			review_add(review, then->id, "%s starts after %s but is not interleaved",
+				   then->id, first->id);
+		finding->evidence = review_text(
+			review, "cib: order constraint %s; interleave is not true for %s",
+			review_id(bond->constraint->id), then->id);
+		finding->effect = review_text(
+			review, "if one node leaves or rejoins, %s restarts on all nodes",
+			then->id);
+		finding->command = mend_meta(review, then->id, "interleave", "true");
+	}
+}
+
+void check_notify_missing(struct review *review)
+{
+	static const char agents[] = "linbit:drbd|heartbeat:pgsql|heartbeat:pgsqlms|mssql:ag|"
+				     "heartbeat:redis|heartbeat:mysql|heartbeat:mariadb";
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const struct cib_resource *around = review_find_clone(review, r);
+		if (!review_is_any_agent(r, agents) || !review_is_promotable(review, r) ||
+		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
+					 "notify")) ||
+		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
+			continue;
+		const char *clone = around->id;
+		struct finding *finding =
+			review_add(review, clone, "clone notifications are disabled for %s", clone);
+		finding->evidence = review_text(
+			review, "cib: notify is not true, but the %s agent requires it", r->type);
+		finding->command = mend_meta(review, clone, "notify", "true");
+	}
+}
+
+/* Whether an agent, with its parameters, never serves unless Pacemaker promotes it. */
+static bool clones_needs_promotion(const struct cib_resource *r)
+{
+	static const char agents[] =
+		"linbit:drbd|heartbeat:pgsqlms|heartbeat:galera|heartbeat:redis|heartbeat:SAPHana|"
+		"heartbeat:SAPHanaController|suse:SAPHana|suse:SAPHanaController|mssql:ag|"
+		"ovn:ovndb-servers";
+	if (review_is_agent(r, "heartbeat:pgsql"))
+		return text_is_choice("sync|async", cib_value(&r->parameters, "rep_mode"));
+	return review_is_any_agent(r, agents);
+}
+
+void clones_check_promotable(struct review *review)
+{
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const struct cib_resource *clone = review_find_clone(review, r);
+		if (clone == NULL || clone->kind != CIB_CLONE || !clones_needs_promotion(r) ||
+		    review_is_promotable(review, r))
+			continue;
+		struct finding *finding = review_add(review, clone->id,
+						     "%s is not promotable, but %s needs promotion",
+						     clone->id, r->id);
+		finding->evidence =
+			review_text(review, "cib: %s in a clone without promotable=true", r->agent);
+		/* Pacemaker 1.1 has an element for this. */
+		if (text_has_prefix_of("pacemaker-1.|pacemaker-2.",
+				       text_or(review->cib->schema, "")))
+			finding->remedy = "recreate it as a master/slave resource";
+		else
+			finding->command = mend_meta(review, clone->id, "promotable", "true");
+	}
+}
+
+void check_galera_one_promoted(struct review *review)
+{
+	for (uint32_t i = 0; review->member_count > 1 && i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const struct cib_resource *clone = review_find_clone(review, r);
+		if (!review_is_agent(r, "heartbeat:galera") || !review_is_promotable(review, r) ||
+		    clone->kind != CIB_CLONE)
+			continue;
+		const char *most = cib_value(&clone->meta, "promoted-max");
+		most = most == NULL ? cib_value(&clone->meta, "master-max") : most;
+		if (most != NULL && strcmp(most, "1") != 0)
+			continue;
+		struct finding *finding = review_add(
+			review, clone->id, "%s can be promoted on only one node", clone->id);
+		finding->evidence = most == NULL ? "cib: promoted-max is not set and defaults to 1"
+						 : "cib: promoted-max=1";
+		finding->command = mend_meta(review, clone->id, "promoted-max",
+					     review_text(review, "%zu", review->member_count));
+	}
+}
+
+/* The promotable DRBD in a resource, or NULL. */
+static const struct cib_resource *clones_find_drbd(const struct review *review, uint32_t resource)
+{
+	for (uint32_t i = resource; i < review->ends[resource]; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		if (review_is_agent(r, "linbit:drbd") && review_is_promotable(review, r))
+			return r;
+	}
+	return NULL;
+}
+
+/* The file system, volume group or pool in a resource, or NULL. */
+static const struct cib_resource *clones_find_mount(const struct review *review, uint32_t resource)
+{
+	static const char agents[] =
+		"heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|heartbeat:ZFS";
+	for (uint32_t i = resource; i < review->ends[resource]; i++) {
+		if (review_is_any_agent(review_resource(review, i), agents))
+			return review_resource(review, i);
+	}
+	return NULL;
+}
+
+void check_order_before_promotion(struct review *review)
+{
+	for (size_t i = 0; i < review->orders.count; i++) {
+		const struct bond *bond = &review->orders.items[i];
+		const struct cib_resource *drbd = clones_find_drbd(review, bond->first);
+		const struct cib_resource *mount = clones_find_mount(review, bond->then);
+		if (bond->score == 0 || drbd == NULL || mount == NULL ||
+		    !review_is_promoted_once(review, drbd) ||
+		    (bond->first_role != NULL && strcasecmp(bond->first_role, "start") != 0))
+			continue;
+		const char *id = bond->constraint->id;
+		struct finding *finding =
+			review_add(review, id, "%s waits for %s to start, not to be promoted",
+				   mount->id, drbd->id);
+		finding->evidence =
+			review_text(review, "cib: first-action of %s is %s", review_id(id),
+				    text_or(bond->first_role, "not set"));
+		if (bond->constraint->set_count == 0)
+			finding->command = mend_both(
+				review,
+				mend_attribute(review, "rsc_order", id, "first-action", "promote"),
+				mend_attribute(review, "rsc_order", id, "then-action", "start"));
+		if (finding->command == NULL)
+			finding->remedy = "set action=promote on the device's resource set";
+	}
+}
+
+/* Reports a resource that may run where the device is not promoted. `role`: the attribute that is missing. */
+static struct finding *clones_report_unpromoted(struct review *review, const struct bond *bond,
+						const struct cib_resource *mount,
+						const struct cib_resource *drbd, const char *role)
+{
+	const struct cib_constraint *c = bond->constraint;
+	struct finding *finding =
+		review_add(review, c->id, "%s can run on a node where %s is not promoted",
+			   mount->id, drbd->id);
+	finding->evidence = review_text(review, "cib: %s of %s is not %s", role, review_id(c->id),
+					mend_promoted(review));
+	if (c->set_count == 0)
+		finding->command = mend_attribute(review, "rsc_colocation", c->id, role,
+						  mend_promoted(review));
+	if (finding->command == NULL)
+		finding->remedy =
+			review_text(review, "set role=%s on the resource set that contains %s",
+				    mend_promoted(review), drbd->id);
+	return finding;
+}
+
+const struct cib_resource *clones_find_primary(const struct review *review, uint32_t resource)
+{
+	static const char agents[] =
+		"heartbeat:pgsqlms|heartbeat:pgsql|heartbeat:mysql|heartbeat:mariadb|"
+		"heartbeat:redis|heartbeat:db2|heartbeat:SAPHana|heartbeat:SAPHanaController|"
+		"suse:SAPHana|suse:SAPHanaController|mssql:ag";
+	for (uint32_t i = resource; i < review->ends[resource]; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		if (review_is_any_agent(r, agents) && review_is_promotable(review, r) &&
+		    review_is_promoted_once(review, r))
+			return r;
+	}
+	return NULL;
+}
+
+static const struct cib_resource *clones_find_address(const struct review *review,
+						      uint32_t resource)
+{
+	for (uint32_t i = resource; i < review->ends[resource]; i++) {
+		if (cib_is_address_agent(review_resource(review, i)->agent))
+			return review_resource(review, i);
+	}
+	return NULL;
+}
+
+/* An address for readers may run with any instance, but one address at least must run with the promoted one. */
+static void clones_check_addresses(struct review *review)
+{
+	const struct bonds *all = &review->colocations;
+	uint8_t *is_led_to = arena_array(review->arena, review->cib->resource_count, 1);
+	for (size_t i = 0; i < all->count; i++)
+		is_led_to[all->items[i].then] |= value_is_promoted(all->items[i].then_role);
+	for (size_t i = 0; i < all->count; i++) {
+		const struct bond *bond = &all->items[i];
+		if (bond->score <= 0 || bond->then_role != NULL || is_led_to[bond->then] != 0)
+			continue;
+		const struct cib_resource *primary = clones_find_primary(review, bond->then);
+		const struct cib_resource *address = clones_find_address(review, bond->first);
+		if (primary == NULL || address == NULL)
+			continue;
+		struct finding *finding =
+			clones_report_unpromoted(review, bond, address, primary, "with-rsc-role");
+		is_led_to[bond->then] = true;
+		finding->severity = SEVERITY_WARNING;
+		finding->evidence =
+			review_text(review, "cib: no VIP is colocated with the %s role of %s",
+				    mend_promoted(review), review_resource(review, bond->then)->id);
+		finding->effect = "clients reach an instance that rejects writes";
+	}
+}
+
+/* In most colocations the storage runs with the device. In the opposite direction the device may itself need the other resource: then it
+ * does not start first, and is not reported. */
+void check_with_unpromoted(struct review *review)
+{
+	clones_check_addresses(review);
+	for (size_t i = 0; i < review->colocations.count; i++) {
+		const struct bond *bond = &review->colocations.items[i];
+		const struct cib_resource *drbd = clones_find_drbd(review, bond->then);
+		const struct cib_resource *mount = clones_find_mount(review, bond->first);
+		const char *role = bond->then_role;
+		bool turned = drbd == NULL;
+		if (turned) {
+			drbd = clones_find_drbd(review, bond->first);
+			mount = clones_find_mount(review, bond->then);
+			role = bond->first_role;
+		}
+		if (bond->score != PCMK_INFINITY || drbd == NULL || mount == NULL || role != NULL ||
+		    !review_is_promoted_once(review, drbd) ||
+		    (turned && !bonds_has_path(review, bond->first, bond->then)))
+			continue;
+		clones_report_unpromoted(review, bond, mount, drbd,
+					 turned ? "rsc-role" : "with-rsc-role");
+	}
+}
+
+static const char *clones_sap_instance(const struct cib_resource *resource)
+{
+	const char *name = cib_value(&resource->parameters, "InstanceName");
+	return review_is_agent(resource, "heartbeat:SAPInstance") && name != NULL &&
+			       strlen(name) > 4
+		       ? name
+		       : NULL;
+}
+
+/* Whether a colocation keeps two resources apart, if it can. */
+static bool clones_are_apart(const struct review *review, uint32_t a, uint32_t b)
+{
+	for (size_t i = 0; i < review->colocations.count; i++) {
+		const struct bond *bond = &review->colocations.items[i];
+		uint32_t first = review->tops[bond->first];
+		uint32_t then = review->tops[bond->then];
+		if (bond->score < 0 && ((first == review->tops[a] && then == review->tops[b]) ||
+					(first == review->tops[b] && then == review->tops[a])))
+			return true;
+	}
+	return false;
+}
+
+/* Reports an ERS that may run on the node of the ASCS whose locks it replicates. */
+static void clones_check_ers(struct review *review, uint32_t ers)
+{
+	const struct cib_resource *copy = review_resource(review, ers);
+	const char *own = clones_sap_instance(copy);
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const char *name = clones_sap_instance(r);
+		if (name == NULL || own == NULL || strncmp(name, own, 3) != 0 ||
+		    strstr(name, "_ASCS") == NULL)
+			continue;
+		if (clones_are_apart(review, ers, i))
+			return;
+		const char *with = mend_escape(review, review_top(review, r)->id);
+		const char *id = mend_escape(review, review_top(review, copy)->id);
+		struct finding *finding = review_add(
+			review, copy->id, "%s can run on the same node as %s", copy->id, r->id);
+		finding->evidence = "cib: no colocation constraint keeps them apart";
+		const char *xml = arena_printf(
+			review->arena,
+			"<rsc_colocation id=\"apart-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
+			"score=\"-5000\"/>",
+			id, with, id, with);
+		finding->command = mend_add_constraint(review, xml);
+		return;
+	}
+}
+
+/* Limits the work: a host has few instances of SAP. */
+#define ERS_MOST 64
+
+void check_ascs_with_ers(struct review *review)
+{
+	size_t looked = 0;
+	for (uint32_t i = 0; i < review->cib->resource_count && looked < ERS_MOST; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const char *name = clones_sap_instance(r);
+		if (name == NULL || (!value_true(cib_value(&r->parameters, "IS_ERS")) &&
+				     strstr(name, "_ERS") == NULL))
+			continue;
+		clones_check_ers(review, i);
+		looked++;
+	}
+}

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Problems in haproxy.cfg: missing timeouts, addresses that a node does not have, files that differ. */
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "diagnosis/review/list.h"
+
+/* "frontend www", or "defaults". */
+static const char *haproxy_conf_title(struct review *review, const struct haproxy_proxy *proxy)
+{
+	return *proxy->name == '\0' ? proxy->kind
+				    : review_text(review, "%s %s", proxy->kind, proxy->name);
+}
+
+static const char *haproxy_conf_timeout_names(struct review *review, unsigned timeouts)
+{
+	const char *names[3];
+	size_t count = 0;
+	if ((timeouts & HAPROXY_TIMEOUT_CLIENT) != 0)
+		names[count++] = "client";
+	if ((timeouts & HAPROXY_TIMEOUT_CONNECT) != 0)
+		names[count++] = "connect";
+	if ((timeouts & HAPROXY_TIMEOUT_SERVER) != 0)
+		names[count++] = "server";
+	return review_names(review, names, count);
+}
+
+void haproxy_conf_check_refused(struct review *review)
+{
+	review_report_refusals(review, REVIEW_HAPROXY);
+}
+
+void check_timeout_missing(struct review *review)
+{
+	size_t count;
+	struct map reported = { 0 };
+	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
+	for (size_t i = 0; i < count; i++) {
+		for (size_t p = 0; p < machines[i]->haproxy.count; p++) {
+			const struct haproxy_proxy *proxy = &machines[i]->haproxy.items[p];
+			unsigned missing = haproxy_timeouts_missing(proxy);
+			/* Most balancers have the same file: report each section once. */
+			if (missing == 0 ||
+			    !map_add(&reported, haproxy_conf_title(review, proxy), i))
+				continue;
+			const char *names = haproxy_conf_timeout_names(review, missing);
+			struct finding *finding =
+				review_add(review, proxy->name, "%s has no timeout %s",
+					   haproxy_conf_title(review, proxy), names);
+			finding->evidence = review_text(
+				review,
+				"haproxy.cfg on %s: not set in this section or its defaults",
+				review_machine_name(machines[i]));
+			finding->remedy = "add timeout client, connect and server to the defaults "
+					  "section, then reload HAProxy";
+		}
+	}
+	map_done(&reported);
+}
+
+/* Whether HAProxy also runs where its address may be missing: started by the system, or as a clone. */
+static bool haproxy_conf_runs_everywhere(const struct review *review, const struct machine *machine)
+{
+	for (size_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = &review->cib->resources[i];
+		if (r->kind == CIB_PRIMITIVE && r->type != NULL &&
+		    strstr(r->type, "haproxy") != NULL)
+			return review_find_clone(review, r) != NULL;
+	}
+	return text_is_among(machine->units, machine->unit_count, "haproxy");
+}
+
+/* The virtual address that a proxy listens on, or NULL. */
+static const struct cluster_vip *haproxy_conf_find_vip(const struct cluster *cluster,
+						       const struct haproxy_bind *bind)
+{
+	const char *address =
+		text_has_prefix(bind->address, "ipv4@") ? bind->address + 5 : bind->address;
+	size_t len = strcspn(address, ":");
+	for (size_t i = 0; len > 0 && !bind->transparent && i < cluster->vip_count; i++) {
+		const char *vip = cluster->vips[i].address;
+		if (vip != NULL && strlen(vip) == len && memcmp(vip, address, len) == 0)
+			return &cluster->vips[i];
+	}
+	return NULL;
+}
+
+void check_bind_without_address(struct review *review)
+{
+	size_t count;
+	struct map reported = { 0 };
+	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
+	for (size_t i = 0; i < count; i++) {
+		const struct haproxy_proxies *proxies = &machines[i]->haproxy;
+		if (machines[i]->binds_foreign != TRI_FALSE ||
+		    !haproxy_conf_runs_everywhere(review, machines[i]))
+			continue;
+		for (size_t p = 0; p < proxies->count; p++) {
+			for (size_t b = 0; b < proxies->items[p].bind_count; b++) {
+				const struct cluster_vip *vip = haproxy_conf_find_vip(
+					review->cluster, &proxies->items[p].binds[b]);
+				if (vip == NULL || !map_add(&reported, vip->address, i))
+					continue;
+				struct finding *finding = review_add(
+					review, vip->id,
+					"HAProxy cannot start on a node that does not hold VIP %s",
+					vip->address);
+				finding->evidence =
+					review_text(review,
+						    "haproxy.cfg on %s: %s binds to it; "
+						    "net.ipv4.ip_nonlocal_bind is 0",
+						    review_machine_name(machines[i]),
+						    haproxy_conf_title(review, &proxies->items[p]));
+				finding->remedy = "on all nodes, set net.ipv4.ip_nonlocal_bind=1 "
+						  "in /etc/sysctl.d, then run: sysctl --system";
+			}
+		}
+	}
+	map_done(&reported);
+}
+
+/* Removes the name of the line's machine from it. */
+static const char *haproxy_conf_without_name(struct review *review, const char *line,
+					     const char *name)
+{
+	struct bytes text = { 0 };
+	const char *at = name == NULL || *name == '\0' ? NULL : strstr(line, name);
+	if (at == NULL)
+		return line;
+	for (; at != NULL; at = strstr(line, name)) {
+		bytes_append(&text, line, (size_t)(at - line));
+		line = at + strlen(name);
+	}
+	bytes_append_string(&text, line);
+	return arena_take(review->arena, &text);
+}
+
+static int haproxy_conf_by_line(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+struct lines {
+	const char **items;
+	size_t count;
+};
+
+static struct lines haproxy_conf_sort_lines(struct review *review, const char *const *items,
+					    size_t count, const char *name)
+{
+	struct lines lines = { arena_array(review->arena, count, sizeof(const char *)), 0 };
+	for (size_t i = 0; i < count; i++) {
+		/* These lines may differ from node to node. */
+		if (!text_has_prefix_of("bind |description |log |id ", items[i]))
+			lines.items[lines.count++] =
+				haproxy_conf_without_name(review, items[i], name);
+	}
+	if (lines.count > 1)
+		qsort(lines.items, lines.count, sizeof(const char *), haproxy_conf_by_line);
+	return lines;
+}
+
+/* Removes the lines that two sorted lists have in common. */
+static void haproxy_conf_drop_common(struct lines *a, struct lines *b)
+{
+	size_t i = 0;
+	size_t k = 0;
+	struct lines only_a = { a->items, 0 };
+	struct lines only_b = { b->items, 0 };
+	while (i < a->count || k < b->count) {
+		int order = i == a->count   ? 1
+			    : k == b->count ? -1
+					    : strcmp(a->items[i], b->items[k]);
+		if (order < 0)
+			only_a.items[only_a.count++] = a->items[i];
+		if (order > 0)
+			only_b.items[only_b.count++] = b->items[k];
+		i += order <= 0;
+		k += order >= 0;
+	}
+	*a = only_a;
+	*b = only_b;
+}
+
+/* A line that only one of two proxies has, or NULL; sets `*owner` to its side. Each may contain the name of its machine. */
+static const char *haproxy_conf_find_difference(struct review *review,
+						const struct haproxy_proxy *const sides[2],
+						const struct machine *const machines[2],
+						size_t *owner)
+{
+	struct lines lines[2] = { { NULL, 0 }, { NULL, 0 } };
+	for (int n = 0; n < 2; n++)
+		lines[n] = haproxy_conf_sort_lines(review, sides[n]->lines, sides[n]->line_count,
+						   NULL);
+	haproxy_conf_drop_common(&lines[0], &lines[1]);
+	for (int n = 0; n < 2; n++)
+		lines[n] = haproxy_conf_sort_lines(review, lines[n].items, lines[n].count,
+						   machines[n]->name);
+	haproxy_conf_drop_common(&lines[0], &lines[1]);
+	*owner = lines[0].count > 0 ? 0 : 1;
+	return lines[*owner].count > 0 ? lines[*owner].items[0] : NULL;
+}
+
+/* The first two words of a line: the rest may be a password. */
+static const char *haproxy_conf_first_words(struct review *review, const char *line)
+{
+	size_t len = strcspn(line, " ");
+	len += line[len] == ' ' ? 1 + strcspn(line + len + 1, " ") : 0;
+	return review_text(review, "%.*s", (int)MIN(len, 100), line);
+}
+
+/* The backends that check_balancers_differ() has reported. */
+static struct map haproxy_conf_find_reported(struct review *review)
+{
+	struct map reported = { 0 };
+	VEC_FOREACH (const struct finding, finding, &review->findings) {
+		size_t len = strcspn(finding->subject, "/");
+		if (strcmp(finding->code, "balancers-differ") == 0)
+			map_add(&reported, arena_strndup(review->arena, finding->subject, len), 0);
+	}
+	return reported;
+}
+
+struct comparison {
+	const struct machine *machines[2];
+	const struct map *reported; /* names of proxies whose lines are not compared */
+	const char *first; /* title of the first section that differs, or NULL */
+	const char *evidence;
+	size_t count;
+	size_t common; /* proxies that both have */
+};
+
+static void haproxy_conf_note_difference(struct comparison *c, const char *what,
+					 const char *evidence)
+{
+	if (c->count++ > 0)
+		return;
+	c->first = what;
+	c->evidence = evidence;
+}
+
+/* Compares the proxies of one machine with those of the other. `back`: only finds proxies that the other one lacks. */
+static void haproxy_conf_compare_proxies(struct review *review, struct comparison *c, int from,
+					 bool back)
+{
+	const struct machine *machine = c->machines[from];
+	const struct machine *other = c->machines[1 - from];
+	struct map titles = { 0 };
+	for (size_t i = 0; i < other->haproxy.count; i++)
+		map_add(&titles, haproxy_conf_title(review, &other->haproxy.items[i]), i);
+	for (size_t i = 0; i < machine->haproxy.count; i++) {
+		const struct haproxy_proxy *proxy = &machine->haproxy.items[i];
+		const char *title = haproxy_conf_title(review, proxy);
+		size_t at = map_get(&titles, title);
+		if (at == MAP_NONE) {
+			haproxy_conf_note_difference(c, title,
+						     review_text(review, "only %s has it",
+								 review_machine_name(machine)));
+			continue;
+		}
+		c->common += strcmp(proxy->kind, "defaults") != 0;
+		size_t owner;
+		const struct haproxy_proxy *const sides[] = { proxy, &other->haproxy.items[at] };
+		const char *line =
+			back || map_get(c->reported, proxy->name) != MAP_NONE
+				? NULL
+				: haproxy_conf_find_difference(review, sides, c->machines, &owner);
+		if (line != NULL)
+			haproxy_conf_note_difference(
+				c, title,
+				review_text(review, "only %s has this line: %s …",
+					    review_machine_name(c->machines[owner]),
+					    haproxy_conf_first_words(review, line)));
+	}
+	map_done(&titles);
+}
+
+void check_haproxy_conf_differs(struct review *review)
+{
+	size_t count;
+	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
+	struct map reported = haproxy_conf_find_reported(review);
+	for (size_t i = 1; i < count; i++) {
+		struct comparison c = { .machines = { machines[0], machines[i] },
+					.reported = &reported };
+		haproxy_conf_compare_proxies(review, &c, 0, false);
+		haproxy_conf_compare_proxies(review, &c, 1, true);
+		/* Balancers without a common proxy have different tasks. */
+		if (c.count == 0 || c.common == 0)
+			continue;
+		const char *name = review_machine_name(machines[i]);
+		struct finding *finding =
+			review_add(review, name, "haproxy.cfg differs between %s and %s", name,
+				   review_machine_name(machines[0]));
+		finding->evidence = review_text(
+			review, "haproxy.cfg, %s: %s%s", c.first, c.evidence,
+			c.count == 1 ? ""
+				     : review_text(review, "; %zu more section%s", c.count - 1,
+						   c.count == 2 ? " differs" : "s differ"));
+		finding->remedy =
+			"copy the correct haproxy.cfg to all load balancers, then reload them";
+	}
+	map_done(&reported);
+}

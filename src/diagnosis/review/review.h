@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reviews a configuration for future problems; present ones are found by src/diagnosis/rules. Pure: it gets all data from its caller, and returns
+ * findings. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "diagnosis/review/finding.h"
+#include "model/cluster.h"
+#include "model/problem.h"
+#include "parsers/machine.h"
+
+struct review;
+
+/* Begins a review of a cluster, which is borrowed until the end. `now_ms` is the time of its state, or CLOCK_UNKNOWN. */
+struct review *review_new(const struct cluster *cluster, int64_t now_ms);
+
+/* Adds the corosync.conf of a node (`host` NULL: not known which). The first one counts, the others are compared with it. False, with the
+ * line in `err`, if the text is no corosync.conf. */
+bool review_add_conf(struct review *review, const char *host, const char *text, size_t len,
+		     struct error *err);
+
+/* Adds a machine's data about itself. Of two texts of one kind, the first one counts. */
+void review_add_machine(struct review *review, const char *host, enum machine_text what,
+			const char *text, size_t len);
+
+/* Adds a certificate that a machine uses and no HAProxy reports. Copies the texts. */
+void review_add_certificate(struct review *review, const char *host,
+			    const struct machine_certificate *certificate);
+
+/* Adds a trial, with copies of its texts. Those of one node must follow one another. */
+void review_add_trial(struct review *review, const struct review_trial *trial);
+
+/* Adds a refusal, with copies of its texts. */
+void review_add_refusal(struct review *review, const struct review_refusal *refusal);
+
+/* Also checks how long actions took in an earlier status. */
+void review_add_earlier(struct review *review, const struct pacemaker *pacemaker);
+
+/* Marks these findings as accepted. Copies the texts. */
+void review_accept(struct review *review, const struct accepted *accepted);
+
+bool review_has_check(const char *code);
+
+/* Adds a note, a sentence, on data that could not be read for the review. */
+void review_note(struct review *review, const char *text);
+
+/* Indexes the CIB, once. The first step does this, too; diagnosis/review/experiments.h needs it earlier. */
+void review_prepare(struct review *review);
+
+struct review_wish {
+	bool all; /* also findings of severity INFO */
+	bool upgrade; /* only the effects of an upgrade to Pacemaker 3.0 */
+};
+
+/* Works for about this long, for callers that must not wait. True: there is more to do. The wish must be that of review_end(). */
+bool review_step(struct review *review, const struct review_wish *wish, int64_t budget_us);
+
+/* Finishes and frees the review. Returns the findings, which the caller frees. */
+struct findings *review_end(struct review *review, const struct review_wish *wish);
+
+/* Frees an unfinished review. Its cluster may be gone already. NULL is fine. */
+void review_cancel(struct review *review);
+
+void review_findings_free(struct findings *findings); /* NULL is fine */

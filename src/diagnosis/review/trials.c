@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Problems that the trials show: the actions of Pacemaker's scheduler on a copy of the CIB while a node was lost, and
+ * when it came back. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/vec.h"
+#include "diagnosis/review/list.h"
+#include "model/names.h"
+
+/* The resource of a trial, or NULL. The scheduler adds the number of an instance to its name. */
+static const struct cib_resource *trials_find_resource(const struct review *review,
+						       const struct review_trial *trial)
+{
+	size_t at = name_find_instance(&review->cib->resource_ids, trial->resource);
+	return at == MAP_NONE ? NULL : &review->cib->resources[at];
+}
+
+/* The location constraint of a resource, or of one that contains it, or NULL. `ban`: only one that forbids a node. */
+static const struct cib_constraint *
+trials_find_location(const struct review *review, const struct cib_resource *resource, bool ban)
+{
+	for (size_t i = 0; i < review->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &review->cib->constraints[i];
+		for (const struct cib_resource *up = resource;
+		     c->kind == CIB_LOCATION && (!ban || pcmk_infinity(c->score) < 0) &&
+		     c->resource != NULL && up != NULL;
+		     up = up->parent < 0 ? NULL : &review->cib->resources[up->parent]) {
+			if (same_text(up->id, c->resource))
+				return c;
+		}
+	}
+	return NULL;
+}
+
+/* The scheduler's action, with its reason if it gave one. */
+static const char *trials_evidence(struct review *review, const char *action, const char *resource,
+				   const char *reason)
+{
+	return reason == NULL
+		       ? review_text(review, "scheduler: %s %s", action, resource)
+		       : review_text(review, "scheduler: %s %s (%s)", action, resource, reason);
+}
+
+void check_nowhere_without_node(struct review *review)
+{
+	VEC_FOREACH (const struct review_trial, trial, &review->trials) {
+		const struct cib_resource *r = trials_find_resource(review, trial);
+		if (trial->outcome != REVIEW_NOWHERE || r == NULL || cib_is_fencing(r) ||
+		    review_find_clone(review, r) != NULL || cib_connected_node(r) != NULL)
+			continue;
+		const struct cib_constraint *c = trials_find_location(review, r, true);
+		struct finding *finding = review_add(
+			review, r->id, "%s cannot fail over if %s is lost", r->id, trial->node);
+		finding->evidence = trials_evidence(review, "stop", r->id, trial->reason);
+		finding->command = c == NULL ? NULL : mend_delete(review, "rsc_location", c->id);
+		finding->remedy = c == NULL ? "allow it on another node, or accept the risk" : NULL;
+	}
+}
+
+/* Whether check_not_interleaved() has reported why a clone restarts. */
+static bool trials_is_reported(const struct review *review, const struct cib_resource *clone)
+{
+	if (clone == NULL)
+		return false;
+	VEC_FOREACH (const struct finding, finding, &review->findings) {
+		if (strcmp(finding->code, "not-interleaved") == 0 &&
+		    same_text(finding->subject, clone->id))
+			return true;
+	}
+	return false;
+}
+
+/* Reports the resources that restart, or those that move, when a node comes back. */
+static void trials_check_return(struct review *review, size_t first, enum review_outcome outcome)
+{
+	const struct review_trial *trials = review->trials.items;
+	const char *node = trials[first].node;
+	const char **names = arena_array(review->arena, review->trials.count, sizeof(*names));
+	const char *reason = NULL;
+	size_t count = 0;
+	for (size_t i = first; i < review->trials.count && strcmp(trials[i].node, node) == 0; i++) {
+		const struct cib_resource *r = trials_find_resource(review, &trials[i]);
+		if (trials[i].outcome != outcome || r == NULL || cib_is_fencing(r) ||
+		    trials_is_reported(review, review_find_clone(review, r)) ||
+		    trials_find_location(review, r, false) != NULL)
+			continue;
+		reason = reason == NULL ? trials[i].reason : reason;
+		if (count == 0 || strcmp(names[count - 1], r->id) != 0)
+			names[count++] = r->id;
+	}
+	if (count == 0)
+		return;
+	bool moves = outcome == REVIEW_MOVES;
+	struct finding *finding = review_add(review, node, "when %s rejoins, %s %s%s", node,
+					     review_names(review, names, count),
+					     moves ? "move" : "restart", count == 1 ? "s" : "");
+	finding->severity = moves ? SEVERITY_INFO : SEVERITY_WARNING;
+	finding->evidence = trials_evidence(review, moves ? "move" : "restart", names[0], reason);
+	finding->command =
+		moves ? mend_default(review, MEND_DEFAULTS, "resource-stickiness", "100") : NULL;
+	finding->remedy =
+		moves ? NULL : "check the order and colocation constraints of these resources";
+}
+
+void check_return_interrupts(struct review *review)
+{
+	const struct review_trial *trials = review->trials.items;
+	for (size_t i = 0; i < review->trials.count; i++) {
+		if (i > 0 && strcmp(trials[i].node, trials[i - 1].node) == 0)
+			continue;
+		trials_check_return(review, i, REVIEW_RESTARTS);
+		trials_check_return(review, i, REVIEW_MOVES);
+	}
+}

@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on the databases and storage of the cluster: no node serves them, or no other node could take over. A state that is
+ * so by design, or that a person has caused for a while, is no problem. */
+
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/no_node.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "model/placement/dlm.h"
+#include "model/placement/place.h"
+
+/* The states of the nodes that led to the class: "sued1 secondary SFAIL". */
+static const char *applications_evidence(struct rule_context *ctx, const struct application *a)
+{
+	struct bytes text = { 0 };
+	const char *separator = "";
+	bytes_append_string(&text, "pacemaker:");
+	for (size_t i = 0; i < a->node_count && text.len < 300; i++) {
+		const struct application_node *node = &a->nodes[i];
+		if (node->role == APPLICATION_NONE)
+			continue;
+		bytes_printf(&text, "%s %s %s", separator, node->node,
+			     application_role_word(node->role));
+		separator = ",";
+		if (node->sync != NULL)
+			bytes_printf(&text, " %s", node->sync);
+	}
+	const char *words = rules_text(ctx, "%s", text.data);
+	bytes_done(&text);
+	return words;
+}
+
+static bool applications_needs_person(const struct application *a)
+{
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].needs_person)
+			return true;
+	}
+	return false;
+}
+
+/* The cause is the loss of a node with a copy, or the problem of the resource there. If the agent refuses to start the
+ * resource for a reason that needs a person, this problem is the cause of the failure instead. */
+static void applications_explain(struct rule_context *ctx, struct problem *p,
+				 const struct application *a)
+{
+	size_t failure = rules_find(&ctx->causes.resource_problems, a->resource);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	if (applications_needs_person(a)) {
+		rules_set_cause_to_last(ctx, failure);
+		return;
+	}
+	for (size_t i = 0; i < a->node_count; i++) {
+		const struct application_node *node = &a->nodes[i];
+		size_t at = map_get(&ctx->cluster->names, node->node);
+		if (at == MAP_NONE || (node->copy != COPY_BAD && node->copy != COPY_PLANNED))
+			continue;
+		rules_set_cause(ctx, p, ctx->causes.node_lost[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_standby[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_maintenance[at]);
+		rules_set_cause(ctx, p, ctx->causes.node_health[at]);
+		rules_set_cause(ctx, p,
+				rules_find(&ctx->causes.action_problems,
+					   rules_words(ctx, a->resource, "@", node->node)));
+	}
+	rules_set_cause(ctx, p, failure);
+}
+
+/* The wall names the one copy that leaves an application without failover: "sued1 OUT OF SYNC". NULL: there is no such one. */
+static const char *applications_brief(struct rule_context *ctx, const struct application *a)
+{
+	const struct application_node *bad = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].copy != COPY_BAD)
+			continue;
+		bad = &a->nodes[i];
+		count++;
+	}
+	if (a->class != APPLICATION_UNPROTECTED || count != 1)
+		return NULL;
+	return rules_words(ctx, bad->node, bad->out_of_sync ? " OUT OF SYNC" : " NOT READY");
+}
+
+static struct problem *applications_add(struct rule_context *ctx, const struct application *a,
+					const char *state)
+{
+	struct problem *p = rules_add(ctx, THING_APPLICATION, a->resource);
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){
+		.name = a->title, .verb = VERB_COLON, .state = state, .why = a->why
+	};
+	p->evidence = applications_evidence(ctx, a);
+	p->brief = applications_brief(ctx, a);
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].role != APPLICATION_NONE)
+			rules_concern(ctx, p, THING_NODE, a->nodes[i].node);
+	}
+	const char *job = resource_facts_recovery_command(ctx, a->resource, NULL);
+	/* The job asks before it deletes data, and waits until all is well. */
+	p->command = job != NULL ? job : a->command;
+	p->command_looks = job == NULL && a->command_looks;
+	if (a->command != NULL && job != NULL) {
+		p->otherwise =
+			text_or(a->by_hand, a->command_looks ? "or look first" : "or manually");
+		p->otherwise_command = a->command;
+	} else {
+		p->otherwise = a->otherwise;
+		p->otherwise_command = a->otherwise_command;
+	}
+	p->since_ms = a->since_ms;
+	applications_explain(ctx, p, a);
+	if (a->unit != CLUSTER_NONE)
+		map_add(&ctx->causes.application_problems,
+			resource_facts_id(&ctx->pacemaker->resources[a->unit]), rules_last(ctx));
+	return p;
+}
+
+/* Other resources need connectivity, and it has a rule of its own. */
+static bool applications_is_connectivity(const struct application *a)
+{
+	return strcmp(a->kind, "ping") == 0;
+}
+
+/* Without the configuration the state of a healthy application is often not known; a copy that is known to be bad is
+ * reported all the same. */
+static bool applications_is_reported(const struct rule_context *ctx, const struct application *a)
+{
+	bool bad = false;
+	for (size_t i = 0; i < a->node_count; i++)
+		bad = bad || a->nodes[i].copy == COPY_BAD;
+	return a->class != APPLICATION_UNKNOWN ? !applications_is_connectivity(a)
+					       : ctx->cluster->cib != NULL || bad;
+}
+
+/* Nothing is known of any copy while the cluster starts, and in a CIB without a status. */
+static size_t applications_known(const struct rule_context *ctx)
+{
+	bool known = !ctx->starting && ctx->pacemaker != NULL && ctx->pacemaker->node_count > 0;
+	return known ? ctx->cluster->application_count : 0;
+}
+
+/* If the cluster is checked repeatedly, the rule waits for the end of a move. */
+static bool applications_settles(struct rule_context *ctx, const struct application *a)
+{
+	if (rules_settles(ctx, a->resource, ctx->limits->stopped_ms))
+		return true;
+	rules_hold_for_resource(ctx, a->resource);
+	return false;
+}
+
+static void applications_add_class(struct rule_context *ctx, enum application_class class)
+{
+	for (size_t i = 0; i < applications_known(ctx); i++) {
+		const struct application *a = &ctx->cluster->applications[i];
+		if (a->class == class && applications_is_reported(ctx, a) &&
+		    applications_settles(ctx, a))
+			applications_add(ctx, a, a->state);
+	}
+}
+
+void rule_two_primaries(struct rule_context *ctx)
+{
+	applications_add_class(ctx, APPLICATION_TWO_PRIMARIES);
+}
+
+void rule_application_down(struct rule_context *ctx)
+{
+	applications_add_class(ctx, APPLICATION_NOT_SERVED);
+}
+
+void rule_data_unprotected(struct rule_context *ctx)
+{
+	applications_add_class(ctx, APPLICATION_UNPROTECTED);
+}
+
+void rule_replication_degraded(struct rule_context *ctx)
+{
+	applications_add_class(ctx, APPLICATION_DEGRADED);
+}
+
+void rule_application_unknown(struct rule_context *ctx)
+{
+	applications_add_class(ctx, APPLICATION_UNKNOWN);
+}
+
+/* The node attribute in which the agent reports how many hosts a node reaches. */
+static const char *applications_ping_attribute(const struct rule_context *ctx,
+					       const struct application *a)
+{
+	size_t i = cluster_resource_first(ctx->cluster, a->resource);
+	const struct cib_resource *r = i == CLUSTER_NONE ? NULL : ctx->cluster->resources[i].cib;
+	const char *name = r == NULL ? NULL : cib_value(&r->parameters, "name");
+	return text_or(name, "pingd");
+}
+
+static bool applications_is_kept_off_by(const struct rule_context *ctx, size_t resource,
+					const char *attribute)
+{
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		const struct pcmk_ban *ban =
+			placement_ban(ctx->cluster, resource, ctx->cluster->nodes[n].name, false);
+		if (ban != NULL && no_node_is_ban_by(ctx, ban, attribute))
+			return true;
+	}
+	return false;
+}
+
+/* If a resource is down because constraints keep it off nodes without connectivity, this problem is the cause, and as grave. */
+static void applications_explain_kept_off(struct rule_context *ctx, const char *attribute)
+{
+	size_t cause = rules_last(ctx);
+	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+		size_t i = ctx->resources.abnormal[k];
+		size_t stopped =
+			rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[i].id);
+		if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
+		    ctx->items[stopped].cause != PROBLEM_NO_CAUSE ||
+		    !applications_is_kept_off_by(ctx, i, attribute))
+			continue;
+		ctx->items[cause].severity =
+			severity_worse(ctx->items[cause].severity, ctx->items[stopped].severity);
+		rules_set_cause(ctx, &ctx->items[stopped], cause);
+	}
+}
+
+void rule_connectivity_lost(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < applications_known(ctx); i++) {
+		const struct application *a = &ctx->cluster->applications[i];
+		bool cut = a->class == APPLICATION_NOT_SERVED;
+		if (!applications_is_connectivity(a) ||
+		    (!cut && a->class != APPLICATION_DEGRADED) || !applications_settles(ctx, a))
+			continue;
+		struct problem *p = applications_add(ctx, a, a->state);
+		if (p == NULL)
+			continue;
+		if (!cut)
+			p->severity = SEVERITY_WARNING;
+		applications_explain_kept_off(ctx, applications_ping_attribute(ctx, a));
+	}
+}
+
+/* The mount point of the first shared file system of a running resource; NULL: none. */
+static const char *applications_mount_point(const struct rule_context *ctx, size_t unit)
+{
+	size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
+	for (size_t i = unit; i < end; i++) {
+		const struct cluster_resource *r = &ctx->cluster->resources[i];
+		if (r->cib != NULL && pcmk_is_running(r->pcmk) && dlm_is_needed(ctx->cluster, i) &&
+		    cib_value(&r->cib->parameters, "fstype") != NULL)
+			return cib_value(&r->cib->parameters, "directory");
+	}
+	return NULL;
+}
+
+void rule_storage_waits(struct rule_context *ctx)
+{
+	size_t lost;
+	enum locks state = ctx->starting ? LOCKS_GIVEN : dlm_state(ctx->cluster, &lost);
+	if (state == LOCKS_GIVEN)
+		return;
+	bool fencing = state == LOCKS_WAIT_FOR_FENCING;
+	const char *event =
+		fencing ? rules_words(ctx, "for ", ctx->cluster->nodes[lost].name, " to be fenced")
+			: "for quorum";
+	for (size_t i = 0; i < ctx->pacemaker->resource_count;
+	     i = pcmk_subtree_end(ctx->pacemaker, i)) {
+		const char *directory = applications_mount_point(ctx, i);
+		struct problem *p =
+			directory == NULL
+				? NULL
+				: rules_add(ctx, THING_RESOURCE,
+					    resource_facts_id(&ctx->pacemaker->resources[i]));
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "file system",
+					      .name = directory,
+					      .verb = VERB_IS,
+					      .state = "blocked on all nodes",
+					      .why = rules_words(ctx, "waiting ", event) };
+		p->evidence = rules_text(ctx, "pacemaker: %s is started; DLM is waiting %s",
+					 p->subject, event);
+		p->command = rules_command(ctx, "dlm_tool", "ls");
+		if (fencing)
+			rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[lost].name);
+		rules_set_cause(ctx, p,
+				fencing ? ctx->causes.node_lost[lost] : ctx->causes.no_quorum);
+	}
+}
+
+static bool applications_is_longer(const struct application *a, int64_t from_ms, int64_t to_ms)
+{
+	return from_ms >= 0 && to_ms - from_ms > a->normal_ms;
+}
+
+/* If no source reports when a change began, the history times it. Without one, or if a saved document has no time, the rule
+ * reports the change if it may last too long. */
+void rule_application_changing_long(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < applications_known(ctx); i++) {
+		const struct application *a = &ctx->cluster->applications[i];
+		if (a->class != APPLICATION_TRANSITIONAL)
+			continue;
+		int64_t from_ms = a->since_ms < 0 ? a->after_ms : a->since_ms;
+		bool late = applications_is_longer(a, a->since_ms, ctx->status_ms);
+		bool is_untimed = from_ms < 0 && ctx->status_ms < 0;
+		if (a->since_ms < 0 && ctx->history != NULL)
+			late = rules_lasts(ctx, a->resource, a->normal_ms);
+		if (late)
+			applications_add(ctx, a,
+					 rules_text(ctx, "%s for more than %s", a->state,
+						    CLOCK_DURATION(a->normal_ms)));
+		else if (ctx->history == NULL &&
+			 (is_untimed || applications_is_longer(a, from_ms, a->read_ms)))
+			applications_add(ctx, a,
+					 rules_text(ctx, "%s (duration unknown)", a->state));
+	}
+}

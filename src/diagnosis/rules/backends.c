@@ -1,0 +1,510 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on backends that are down, have lost servers, or have only one in rotation. */
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/impact.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/server_facts.h"
+#include "diagnosis/rules/service_path.h"
+#include "diagnosis/wording/sentence.h"
+
+/* Why a server takes no requests, or NULL if it does. */
+static const char *backends_down_words(struct rule_context *ctx, const struct hap_row *row)
+{
+	const char *code = row->texts[HAP_CHECK_STATUS];
+	/* While a check runs, the text of the last one is missing. */
+	if (row->state == HAP_STATE_DOWN && row->check_running == TRI_TRUE && code != NULL &&
+	    row->texts[HAP_LAST_CHK] == NULL)
+		return code;
+	if (row->state == HAP_STATE_DOWN)
+		return proxy_views_check_words(ctx, row);
+	if (row->state == HAP_STATE_NOLB && row->numbers[HAP_CHECK_CODE] > 0)
+		return rules_text(ctx, "health check returned %" PRId64 ": no new sessions",
+				  row->numbers[HAP_CHECK_CODE]);
+	if (row->state == HAP_STATE_NOLB)
+		return "health check allows no new sessions";
+	return NULL;
+}
+
+/* The common reason of some servers of a backend that is down: of the regular ones, or of the backups. */
+struct reason {
+	const char *words; /* the text of all checks; "": they differ; NULL: they have none */
+	const char *command; /* to check the first */
+	size_t row; /* of the first; CLUSTER_NONE: none is down */
+	size_t idle; /* in maintenance or drained */
+	size_t maint;
+	size_t by_agent; /* of the idle ones */
+	size_t weightless; /* up, but of weight 0: they get no new clients */
+	size_t nameless; /* whose name has no address: HAProxy shows them in maintenance */
+	bool refused; /* one refuses connections */
+	bool rejected; /* one answers its check with an error */
+	const struct hap_row *first; /* of all, with an address if one has it */
+	const struct hap_row *weighted; /* the first of weight 0 */
+	size_t count;
+};
+
+/* The text that two checks share, or "". HAProxy reports only the code of a check that is running. */
+static const char *backends_common_words(const char *a, const char *b)
+{
+	if (a == NULL || (a[0] != '\0' && text_has_prefix(b, a)))
+		return b;
+	return text_has_prefix(a, b) ? a : "";
+}
+
+static bool backends_is_rejected(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_DOWN && !server_facts_is_set_by_agent(row) &&
+	       text_is_choice("L7STS|L7RSP", row->texts[HAP_CHECK_STATUS]);
+}
+
+static void backends_add_reason(struct rule_context *ctx, struct reason *reason, size_t at)
+{
+	const struct hap_row *row = ctx->cluster->proxies[at].row;
+	const char *words = backends_down_words(ctx, row);
+	bool weightless = (row->state == HAP_STATE_UP || row->state == HAP_STATE_NO_CHECK) &&
+			  !hap_gets_clients(row);
+	reason->count++;
+	reason->idle += row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN;
+	reason->maint += row->state == HAP_STATE_MAINT;
+	reason->by_agent += server_facts_is_set_by_agent(row);
+	reason->weightless += weightless;
+	reason->nameless += hap_has_no_address(row);
+	if (reason->first == NULL || !hap_has_no_address(row))
+		reason->first = row;
+	if (weightless)
+		reason->weighted = row;
+	if (words == NULL)
+		return;
+	reason->words = backends_common_words(reason->words, words);
+	reason->refused = reason->refused || server_facts_is_refused(row);
+	reason->rejected = reason->rejected || backends_is_rejected(row);
+	reason->command = server_facts_check_command(ctx, at);
+	reason->row = at;
+}
+
+static bool backends_checks_agree(const struct reason *reason)
+{
+	return reason->words != NULL && reason->words[0] != '\0';
+}
+
+static bool backends_all_refuse(const struct reason *reason)
+{
+	return backends_checks_agree(reason) && reason->refused;
+}
+
+/* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
+static const char *backends_refusal_hint(const struct rule_context *ctx, const struct problem *p,
+					 const struct reason *reason)
+{
+	if (!backends_all_refuse(reason) || p->said.why != NULL || !ctx->pacemaker_now ||
+	    ctx->pacemaker == NULL || ctx->resources.abnormal_count > 0 ||
+	    ctx->pacemaker->failure_count > 0 ||
+	    ctx->cluster->counts.nodes.online != ctx->cluster->counts.nodes.total)
+		return "";
+	return "; Pacemaker reports no failure, so check the application and the firewall";
+}
+
+/* What to do if MySQL rejects the login of "option mysql-check" rather than being down; else NULL. By its error numbers. */
+static const char *backends_login_advice(const struct hap_row *server)
+{
+	switch (server->numbers[HAP_CHECK_CODE]) {
+	case 1043: /* ER_HANDSHAKE_ERROR */
+	case 1251: /* ER_NOT_SUPPORTED_AUTH_MODE */
+		return "MySQL is up but rejects the check's login: add post-41 to option "
+		       "mysql-check, "
+		       "and give its user the plugin mysql_native_password";
+	case 1045: /* ER_ACCESS_DENIED_ERROR */
+	case 1130: /* ER_HOST_NOT_PRIVILEGED */
+		return "MySQL is up but rejects the check's login: create the user of option "
+		       "mysql-check for HAProxy's hosts, without a password";
+	default: return NULL;
+	}
+}
+
+/* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
+static void backends_offer_check(struct rule_context *ctx, struct problem *p,
+				 const struct reason *reason)
+{
+	const struct cluster_proxy *server = &ctx->cluster->proxies[reason->row];
+	const char *port = server_facts_check_port(ctx, server);
+	const char *does = "this tests server ";
+	if (backends_all_refuse(reason) && server->node != CLUSTER_NONE && port != NULL) {
+		p->command = rules_command(ctx, "ssh", ctx->cluster->nodes[server->node].name, "ss",
+					   "-ltnp", "sport", "=", rules_words(ctx, ":", port));
+		does = "this shows what is listening for server ";
+	}
+	p->otherwise = rules_words(ctx, does, proxy_views_server_subject(ctx, server->row),
+				   backends_refusal_hint(ctx, p, reason));
+}
+
+/* Explains why a backend is down by the checks of its servers, if they agree, with a command to check the first. Backups
+ * matter only in a backend without other servers. */
+static void backends_explain_down(struct rule_context *ctx, size_t backend, struct problem *p)
+{
+	const struct cluster_proxy *all = ctx->cluster->proxies;
+	/* regular servers, backups */
+	struct reason reasons[2] = { { .row = CLUSTER_NONE }, { .row = CLUSTER_NONE } };
+	/* A backend's row follows those of its servers. */
+	for (size_t i = backend; i-- > 0 && strcmp(all[i].row->proxy, p->subject) == 0 &&
+				 strcmp(all[i].instance, all[backend].instance) == 0;) {
+		if (all[i].row->type == HAP_SERVER)
+			backends_add_reason(ctx, &reasons[all[i].row->numbers[HAP_BCK] > 0], i);
+	}
+	const struct reason *reason = &reasons[reasons[0].count == 0];
+	p->command = reason->command;
+	p->said.reason = reason->words;
+	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
+			    (reason->refused || reason->rejected);
+	if (!backends_checks_agree(reason))
+		p->said.why = "no server is available";
+	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
+		server_facts_add_unit(ctx, p, reason->row);
+		rules_set_cause(ctx, p, proxy_views_unreachable_cause(ctx, reason->row));
+	}
+	if (reason->weightless == 0 && same_text(p->command, reason->command))
+		backends_offer_check(ctx, p, reason);
+	if (reason->row != CLUSTER_NONE && p->command == NULL)
+		p->otherwise = backends_login_advice(all[reason->row].row);
+	if (reason->weightless > 0) {
+		p->by_person = true;
+		p->said.reason = NULL;
+		p->said.why = reason->weightless == reason->count ? "all servers have weight 0"
+								  : "all UP servers have weight 0";
+		p->command =
+			rules_command(ctx, "holter", "do", "server-weight",
+				      proxy_views_server_subject(ctx, reason->weighted), "100%");
+		return;
+	}
+	if (reason->words != NULL || reason->idle == 0 || reason->idle < reason->count)
+		return;
+	if (reason->nameless == reason->count) {
+		p->said.why = reason->count == 1 ? "its server's name does not resolve"
+						 : "its servers' names do not resolve";
+		p->otherwise = HAPROXY_ASK_NAMES;
+		return;
+	}
+	if (reason->by_agent == reason->count) {
+		p->said.why = "agent checks have disabled its servers";
+		p->otherwise = "query the agents as agent-check does: nc ADDRESS AGENT-PORT";
+		return;
+	}
+	/* The node's own tools have no command that is as short. */
+	p->by_person = true;
+	p->command = rules_command(ctx, "holter", "do", "server-ready",
+				   proxy_views_server_subject(ctx, reason->first));
+	/* A server without an address cannot be made ready. */
+	size_t others = reason->count - reason->nameless - 1;
+	if (others > 0)
+		p->otherwise =
+			others == 1 ? "repeat for the other server"
+				    : rules_text(ctx, "repeat for the other %zu servers", others);
+	p->said.why = reason->maint < reason->count || reason->nameless > 0
+			      ? "all servers are out of rotation"
+		      : reason->count == 1 ? "its server is in maintenance"
+					   : rules_text(ctx, "all %zu servers are in maintenance",
+							reason->count);
+}
+
+/* The hop of the resource behind a backend's servers if it is down, else NULL. */
+static const struct hop *backends_find_down_resource(const struct path *path, const char *backend)
+{
+	const uint32_t route = path_needed(path, path_service(path, backend), HOP_ROUTE);
+	const uint32_t resource =
+		path_needed(path, path_needed(path, route, HOP_BACKEND), HOP_RESOURCE);
+	if (resource == PATH_NONE || path_hop(path, resource)->state != HOP_DOWN)
+		return NULL;
+	return path_hop(path, resource);
+}
+
+static bool backends_lacks_primary(const struct rule_context *ctx, const struct cluster_service *s)
+{
+	if (s->resource == CLUSTER_NONE ||
+	    ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, s->resource)].promotable !=
+		    TRI_TRUE)
+		return false;
+	const struct hop *clone = backends_find_down_resource(ctx->path, s->backend);
+	/* A primary that is suspended or waiting for its standby is still promoted. */
+	return clone != NULL && clone->fault != FAULT_NONE && clone->fault != FAULT_AWAITS_REPLICA;
+}
+
+static void backends_blame_read_only(struct rule_context *ctx, struct problem *p)
+{
+	const uint32_t service = path_service(ctx->path, p->subject);
+	const uint32_t root =
+		service == PATH_NONE ? PATH_NONE : path_root_cause(ctx->path, service);
+	if (root == PATH_NONE || path_hop(ctx->path, root)->fault != FAULT_READ_ONLY)
+		return;
+	const struct statement said = path_statement(ctx->path, root);
+	p->said.why = sentence_head(&said, ctx->arena);
+	rules_concern(ctx, p, THING_RESOURCE,
+		      resource_facts_id(&ctx->pacemaker->resources[path_hop(ctx->path, root)->at]));
+}
+
+void rule_backend_down(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->haproxy.backends_down.count; i++) {
+		const struct sighting *s = &ctx->haproxy.backends_down.items[i];
+		struct problem *p = proxy_views_add_row(ctx, s->row);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "backend",
+					      .name = s->subject,
+					      .verb = VERB_IS,
+					      .state = "down",
+					      .is_down = true,
+					      .then = proxy_views_seen_in(ctx, s) };
+		p->evidence = server_facts_evidence(ctx, s->row);
+		const bool is_idle = service_path_is_served(ctx, s->subject);
+		if (is_idle) {
+			p->severity = SEVERITY_WARNING;
+			p->kind = PROBLEM_RISK;
+		}
+		backends_explain_down(ctx, s->row, p);
+		backends_blame_read_only(ctx, p);
+		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
+		if ((p->by_person || backends_find_down_resource(ctx->path, s->subject) == NULL) &&
+		    !proxy_views_do_servers_refuse(ctx, p))
+			p->said.state = rules_words(ctx, "down", proxy_views_only_here(ctx));
+		if (is_idle)
+			p->said.state = "down in an idle HAProxy";
+		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
+		map_add(&ctx->haproxy.backend_problems, s->subject, rules_last(ctx));
+	}
+}
+
+/* Servers of a service that are down and should not be. */
+struct down_servers {
+	size_t count;
+	size_t first; /* row of the first */
+	size_t cause; /* the first cause if each has one, or PROBLEM_NO_CAUSE */
+};
+
+static struct down_servers backends_count_down(const struct rule_context *ctx, size_t service)
+{
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	struct down_servers down = { .cause = PROBLEM_NO_CAUSE };
+	bool explained = true;
+	const struct cluster *c = ctx->cluster;
+	for (size_t k = proxy_views_odd_from(ctx, s->first_server);
+	     k < c->odd_proxy_count && c->odd_proxies[k] < s->first_server + s->servers_total;
+	     k++) {
+		size_t i = c->odd_proxies[k];
+		if (c->proxies[i].row->state != HAP_STATE_DOWN ||
+		    proxy_views_down_by_design(ctx, service, i))
+			continue;
+		if (down.count++ == 0)
+			down.first = i;
+		size_t cause = proxy_views_down_cause(ctx, i);
+		explained = explained && cause != PROBLEM_NO_CAUSE;
+		down.cause = down.cause == PROBLEM_NO_CAUSE ? cause : down.cause;
+	}
+	if (!explained)
+		down.cause = PROBLEM_NO_CAUSE;
+	return down;
+}
+
+/* The current rule's problem of a backend, added if it is new; NULL: the rule has reached its limit. */
+static struct problem *backends_problem(struct rule_context *ctx, const struct cluster_service *s)
+{
+	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
+	if (p == NULL)
+		return rules_added(ctx, s->backend);
+	map_add(&ctx->haproxy.backend_problems, s->backend, rules_last(ctx));
+	return p;
+}
+
+/* The servers of a service, without free slots. */
+static size_t backends_count_servers(const struct rule_context *ctx,
+				     const struct cluster_service *s)
+{
+	size_t free_slots = proxy_views_free_slots(ctx, s->backend);
+	return s->servers_total > free_slots ? s->servers_total - free_slots : 0;
+}
+
+/* With "option allbackups" a backend has the weight of all its backup servers together, else that of the first. */
+static bool backends_shares_backups(const struct rule_context *ctx, const struct cluster_service *s)
+{
+	int64_t most = 0;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[i].row;
+		if (hap_is_backup(row) && row->numbers[HAP_WEIGHT] > most)
+			most = row->numbers[HAP_WEIGHT];
+	}
+	return s->backups_ready > 1 &&
+	       ctx->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] > most;
+}
+
+/* Which servers are left if only one takes requests; NULL: several do. A server of weight 0 gets none, and is no backup. */
+static const char *backends_left_words(struct rule_context *ctx, const struct cluster_service *s)
+{
+	/* If all are backups, as in TripleO, one at a time is in use by design. */
+	if (s->backups == s->servers_total)
+		return s->backups_ready == 1 ? "only one left" : NULL;
+	if (s->servers_serving == 0 && s->backups_ready > 0)
+		return backends_shares_backups(ctx, s)
+			       ? rules_text(ctx, "%zu backup servers are handling requests",
+					    s->backups_ready)
+			       : "only a backup server is handling requests";
+	if (s->servers_serving != 1)
+		return NULL;
+	if (s->backups_ready == 0)
+		return "only one left";
+	return s->backups_ready == 1
+		       ? "one server and one backup left"
+		       : rules_text(ctx, "one server and %zu backups left", s->backups_ready);
+}
+
+/* Whether users still get answers: the first question once the cause is known. NULL: they do not. */
+static const struct statement *backends_still_up(struct rule_context *ctx,
+						 const struct cluster_service *s)
+{
+	size_t serving = s->servers_serving;
+	size_t backups = s->backups;
+	size_t backups_up = s->backups_ready;
+	size_t wanted = s->servers_total - backups;
+	bool has_slots = proxy_views_free_slots(ctx, s->backend) > 0;
+	for (size_t i = 0; has_slots && i < s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[s->first_server + i].row;
+		if (!hap_has_no_address(row))
+			continue;
+		wanted -= !hap_is_backup(row);
+		backups -= hap_is_backup(row);
+	}
+	if (serving + backups_up == 0)
+		return NULL;
+	struct statement *statement = arena_alloc(ctx->arena, sizeof(*statement));
+	*statement = (struct statement){
+		.kind = "backend", .name = s->backend, .verb = VERB_IS, .each = true
+	};
+	/* The check only shows that a server answers, which unpromoted instances do, too. */
+	if (backends_lacks_primary(ctx, s)) {
+		statement->state = "up, but none of its servers is promoted";
+		statement->each = false;
+	} else if (wanted == 0) {
+		statement->state =
+			rules_text(ctx, "still up, with %zu of %zu servers", backups_up, backups);
+	} else if (serving == 0) {
+		statement->state = backups_up == 1 ? "still up, on a backup server"
+						   : "still up, on backup servers";
+	} else if (serving == wanted) {
+		statement->state =
+			rules_text(ctx, "still up, but has lost %zu of %zu backup servers",
+				   backups - backups_up, backups);
+	} else {
+		statement->state = rules_words(ctx, "still up, with ", rules_count(ctx, serving),
+					       " of ", rules_count(ctx, wanted), " servers",
+					       backups_up == 0   ? ""
+					       : backups_up == 1 ? " and a backup server"
+								 : " and backup servers");
+	}
+	return statement;
+}
+
+/* Reports the servers that a service has lost, unless another HAProxy has lost more of them. */
+static void backends_add_degraded(struct rule_context *ctx, const struct cluster_service *s,
+				  struct down_servers down)
+{
+	const struct sighting *most = proxy_views_sight_most(ctx, &ctx->run.sightings, s->backend,
+							     s->backend_row, down.count);
+	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.kind = "backend",
+		.name = s->backend,
+		.verb = VERB_HAS,
+		.state = rules_words(ctx, "lost ", rules_count(ctx, down.count), " of ",
+				     rules_count(ctx, backends_count_servers(ctx, s)), " servers"),
+		.why = backends_left_words(ctx, s),
+		.then = proxy_views_seen_in(ctx, most),
+		.each = true,
+	};
+	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
+	if (ctx->haproxy_now && ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
+	    ctx->impact.down_vips.count == 0 &&
+	    path_impact_reach(ctx->path, path_service(ctx->path, s->backend),
+			      &ctx->impact.down_vips) == REACH_WELL)
+		p->effect = backends_still_up(ctx, s);
+	p->evidence = server_facts_evidence(ctx, most->row);
+	p->haproxy = ctx->cluster->proxies[most->row].instance;
+	p->command = server_facts_check_command(ctx, down.first);
+	if (down.cause == PROBLEM_NO_CAUSE)
+		server_facts_add_unit(ctx, p, down.first);
+	/* A cause counts only if it explains the loss in every HAProxy. */
+	if (most->count == 1 || down.cause == PROBLEM_NO_CAUSE)
+		p->cause = PROBLEM_NO_CAUSE;
+	if (most->count == 1)
+		rules_set_cause(ctx, p, down.cause);
+}
+
+void rule_backend_degraded(struct rule_context *ctx)
+{
+	size_t count = ctx->haproxy.down.count > 0 ? ctx->cluster->service_count : 0;
+	for (size_t i; slices_next(&ctx->slices, count, &i);) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (s->servers_up + s->servers_no_check == s->servers_total ||
+		    ctx->cluster->proxies[s->backend_row].row->state == HAP_STATE_DOWN)
+			continue;
+		struct down_servers down = backends_count_down(ctx, i);
+		if (down.count > 0)
+			backends_add_degraded(ctx, s, down);
+	}
+}
+
+/* Whether one server takes requests, and the others are out of use on purpose. One that is down by design comes back by
+ * itself, and one of unknown state proves nothing. */
+static bool backends_is_alone(const struct rule_context *ctx, const struct cluster_service *s)
+{
+	size_t able = 0;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[i].row;
+		if (row->state == HAP_STATE_DOWN || row->state == HAP_STATE_UNKNOWN)
+			return false;
+		/* A backup counts, too: it can replace the others. */
+		able += hap_gets_clients(row);
+	}
+	return able == 1 && backends_count_servers(ctx, s) >= 2;
+}
+
+/* As for lost servers, only the HAProxies with the most servers out of use count. */
+static void backends_add_margin(struct rule_context *ctx, const struct cluster_service *s)
+{
+	const struct sighting *most =
+		proxy_views_sight_most(ctx, &ctx->run.sightings, s->backend, s->backend_row,
+				       backends_count_servers(ctx, s));
+	struct problem *p = most == NULL ? NULL : backends_problem(ctx, s);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.kind = "backend",
+		.name = s->backend,
+		.verb = VERB_HAS,
+		.state = rules_text(ctx, "only one of %zu servers in rotation",
+				    backends_count_servers(ctx, s)),
+		.then = proxy_views_seen_in(ctx, most),
+		.each = true,
+	};
+	p->evidence = server_facts_evidence(ctx, most->row);
+	p->haproxy = ctx->cluster->proxies[most->row].instance;
+}
+
+void rule_backend_margin(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->service_count, &i);) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (s->servers_serving + s->backups_ready == 1 && backends_is_alone(ctx, s) &&
+		    (rules_added(ctx, s->backend) != NULL ||
+		     rules_find(&ctx->haproxy.backend_problems, s->backend) == PROBLEM_NO_CAUSE))
+			backends_add_margin(ctx, s);
+	}
+}

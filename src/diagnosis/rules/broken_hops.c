@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on faults that no component reports, because each one looks healthy by itself: they only show on the service path. */
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/remedy/step.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
+#include "model/network/network.h"
+
+/* A route on which a hop has a fault. */
+struct broken_route {
+	uint32_t service;
+	uint32_t vip;
+	uint32_t hop;
+};
+
+/* Calls `report` for each route on which the hop of a kind has this fault. */
+static void broken_hops_find(struct rule_context *ctx, enum hop_kind kind, enum hop_fault fault,
+			     void (*report)(struct rule_context *, const struct broken_route *))
+{
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
+		return;
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		if (path_hop(ctx->path, *service)->state < HOP_DEGRADED)
+			continue;
+		PATH_FOREACH_LINK (link, ctx->path, *service) {
+			const struct broken_route route = {
+				.service = *service,
+				.vip = path_needed(ctx->path, link->to, HOP_VIP),
+				.hop = path_needed(ctx->path, link->to, kind),
+			};
+			if (route.vip != PATH_NONE && route.hop != PATH_NONE &&
+			    path_hop(ctx->path, route.hop)->fault == fault)
+				report(ctx, &route);
+		}
+	}
+}
+
+/* The command that moves a VIP away from its node; NULL if Pacemaker does not manage it. */
+static const char *broken_hops_move_command(struct rule_context *ctx, uint32_t vip)
+{
+	const uint32_t managed = path_needed(ctx->path, vip, HOP_RESOURCE);
+	if (managed == PATH_NONE)
+		return NULL;
+	const struct pcmk_resource *r =
+		&ctx->pacemaker->resources[path_hop(ctx->path, managed)->at];
+	if (r->parent >= 0)
+		r = &ctx->pacemaker->resources[r->parent];
+	return rules_command(ctx, "holter", "do", "move", resource_facts_id(r));
+}
+
+static void broken_hops_report_haproxy(struct rule_context *ctx, const struct broken_route *route)
+{
+	const struct hop *hop = path_hop(ctx->path, route->hop);
+	/* vip_holders.c reports the HAProxy behind a VIP of keepalived. */
+	if (hop->at == PATH_NONE || path_needed(ctx->path, route->vip, HOP_RESOURCE) == PATH_NONE)
+		return;
+	const struct snapshot_source *source = &ctx->cluster->snapshot->sources[hop->at];
+	const char *node = path_node_name(ctx->path, route->hop);
+	struct problem *p = rules_add_balancer(ctx, text_or(source->instance, source->name));
+	if (p == NULL)
+		return;
+	p->said = path_statement(ctx->path, route->hop);
+	p->said.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
+	p->about.node = node;
+	p->evidence =
+		rules_words(ctx, source->name, ": state=", fetch_state_name(source->status.state),
+			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
+	if (source->status.state == FETCH_OK)
+		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
+	if (hop->suspected) {
+		/* It may be only holter's connection, and a move would interrupt working services. */
+		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
+		p->otherwise = "try a service from a client; if it fails, move the VIP";
+		p->otherwise_command = broken_hops_move_command(ctx, route->vip);
+	} else {
+		p->command = broken_hops_move_command(ctx, route->vip);
+		p->otherwise = rules_words(ctx, "then restart HAProxy on ", node);
+	}
+	rules_set_hop_problem(ctx, route->hop);
+	for (size_t i = 0; i < ctx->count; i++) {
+		if ((ctx->items[i].id == PROBLEM_SOURCE_FAILED ||
+		     ctx->items[i].id == PROBLEM_SOURCE_STALE) &&
+		    same_text(ctx->items[i].subject, source->name))
+			rules_set_cause_to_last(ctx, i);
+	}
+}
+
+void rule_haproxy_not_responding(struct rule_context *ctx)
+{
+	broken_hops_find(ctx, HOP_HAPROXY, FAULT_NOT_RESPONDING, broken_hops_report_haproxy);
+}
+
+static void broken_hops_report_missing(struct rule_context *ctx, const struct broken_route *route)
+{
+	const char *name = path_hop(ctx->path, route->hop)->name;
+	const char *vip = path_hop(ctx->path, route->vip)->name;
+	const char *node = path_node_name(ctx->path, route->hop);
+	const struct thing about = { THING_BACKEND, name, node, name };
+	/* HAProxys are reloaded one after the other. */
+	struct problem *p = rules_settles(ctx, name, ctx->limits->reload_ms)
+				    ? rules_add_about(ctx, name, about)
+				    : NULL;
+	if (p == NULL)
+		return;
+	if (path_hop(ctx->path, route->service)->state != HOP_DOWN ||
+	    path_hop(ctx->path, route->hop)->suspected)
+		p->severity = SEVERITY_WARNING;
+	p->said = path_statement(ctx->path, route->hop);
+	p->said.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
+	p->said.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
+	p->evidence =
+		rules_text(ctx, "haproxy:%s has backend %s, the HAProxy on %s does not",
+			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
+			   name, node);
+	p->command = broken_hops_move_command(ctx, route->vip);
+	p->otherwise = rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it");
+	rules_set_hop_problem(ctx, route->hop);
+}
+
+void rule_backend_missing(struct rule_context *ctx)
+{
+	broken_hops_find(ctx, HOP_BACKEND, FAULT_MISSING, broken_hops_report_missing);
+}
+
+/* The colocation that keeps a VIP with the replicas of a clone, or NULL. */
+static const struct cib_constraint *
+broken_hops_find_misplacement(const struct rule_context *ctx, const char *vip, const char *clone)
+{
+	const struct cib *cib = rules_cib(ctx);
+	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cib->constraints[i];
+		if (c->kind == CIB_COLOCATION && c->id != NULL && same_text(c->resource, vip) &&
+		    same_text(c->with, clone) && value_score(c->score) > 0 &&
+		    value_role_named(c->with_role) == PCMK_ROLE_UNPROMOTED)
+			return c;
+	}
+	return NULL;
+}
+
+/* No move overrides such a colocation. */
+static void broken_hops_blame_colocation(struct rule_context *ctx, struct problem *p,
+					 const struct cib_constraint *c)
+{
+	const char *role = same_text(c->with_role, "Slave") ? "Master" : "Promoted";
+	struct remedy_step step = remedy_manual(
+		MANUAL_RUN_COMMAND, NULL, NULL,
+		rules_words(ctx, "colocate ", c->resource, " with the promoted ", c->with));
+	step.command = rules_command(ctx, "cibadmin", "--modify", "--xml-text",
+				     rules_words(ctx, "<rsc_colocation id=\"", c->id,
+						 "\" with-rsc-role=\"", role, "\"/>"));
+	step.risk = REMEDY_RISK_STOPS;
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, ctx->arena, step);
+	p->said.then = rules_words(ctx, "colocation ", c->id, " keeps it there");
+	p->evidence = rules_words(ctx, "cib: ", c->id, " with-rsc-role=", c->with_role);
+}
+
+void rule_vip_on_replica(struct rule_context *ctx)
+{
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
+		if (!ctx->pacemaker_now || vip == PATH_NONE ||
+		    path_hop(ctx->path, vip)->fault != FAULT_WRONG_NODE)
+			continue;
+		const char *id = ctx->cluster->vips[path_hop(ctx->path, vip)->at].id;
+		/* Its first link is to its own resource. */
+		const struct path_link *last =
+			path_link_at(ctx->path, path_hop(ctx->path, vip)->last_link);
+		if (last == NULL)
+			continue;
+		const uint32_t primary = last->to;
+		struct problem *p =
+			interrupted_is_noticed(ctx, id) ? rules_add(ctx, THING_RESOURCE, id) : NULL;
+		if (p == NULL)
+			continue;
+		const char *clone = path_hop(ctx->path, primary)->name;
+		const char *node = path_node_name(ctx->path, primary);
+		p->said = (struct statement){
+			.name = id,
+			.verb = VERB_IS,
+			.state = "on a replica",
+			.place = path_node_name(ctx->path, vip),
+			.why = rules_words(ctx, "writes to ", path_hop(ctx->path, vip)->name,
+					   " fail"),
+		};
+		p->evidence =
+			rules_text(ctx,
+				   "pacemaker: %s is promoted on %s; cib: %s is meant for the "
+				   "primary, and no colocation keeps it there",
+				   clone, text_or(node, "other nodes"), id);
+		rules_concern(ctx, p, THING_RESOURCE, clone);
+		rules_set_hop_problem(ctx, vip);
+		const struct cib_constraint *wrong = broken_hops_find_misplacement(ctx, id, clone);
+		if (wrong != NULL) {
+			broken_hops_blame_colocation(ctx, p, wrong);
+			continue;
+		}
+		p->command = rules_command(ctx, "holter", "do", "move", id, text_or(node, "NODE"));
+		p->otherwise = rules_words(ctx, "then colocate ", id, " with the promoted ", clone);
+	}
+}
+
+static void broken_hops_ask(struct rule_context *ctx, struct problem *p, enum remedy_task task,
+			    const char *text)
+{
+	struct remedy_step step = remedy_manual(task, p->subject, p->said.place, text);
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, ctx->arena, step);
+}
+
+static void broken_hops_ask_unblock(struct rule_context *ctx, struct problem *p, const char *node)
+{
+	broken_hops_ask(
+		ctx, p, MANUAL_UNBLOCK,
+		rules_words(ctx, "check the firewalls, routes and ARP entries between clients and ",
+			    node));
+}
+
+static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip, uint32_t probe)
+{
+	const struct network_probe *failed =
+		&network_of(ctx->cluster)->probes[path_hop(ctx->path, probe)->at];
+	const struct cluster_vip *own = &ctx->cluster->vips[path_hop(ctx->path, vip)->at];
+	const char *node = path_node_name(ctx->path, vip);
+	const char *probed = network_probe_address(failed, ctx->scratch);
+	struct problem *p = rules_add(ctx, THING_RESOURCE, own->id);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .kind = "VIP",
+				      .name = text_or(own->address, own->id),
+				      .verb = VERB_IS,
+				      .state = "unreachable",
+				      .place = node,
+				      .reason = failed->reason,
+				      .why = "connections are neither accepted nor refused" };
+	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
+				  "; probe: ", failed->url, ": no TCP connection");
+	rules_set_cause_to_last(ctx, service_path_problem_of(ctx, probe));
+	if (probed != NULL && own->address != NULL &&
+	    !facts_is_same_address(probed, own->address)) {
+		p->said.name = arena_strdup(ctx->arena, probed);
+		p->said.place = NULL;
+		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
+		broken_hops_ask(ctx, p, MANUAL_OTHER,
+				rules_words(ctx, "check the ip parameter of ", own->id));
+	}
+	broken_hops_ask_unblock(ctx, p, node);
+}
+
+/* A probe that has timed out twice would have arrived within this time. */
+#define UNREACHED_S 2
+
+/* Whether a HAProxy has neither new nor open connections for a route. */
+static bool broken_hops_is_unreached(const struct rule_context *ctx, uint32_t route)
+{
+	const struct cluster *c = ctx->cluster;
+	const uint32_t frontend = path_needed(ctx->path, route, HOP_FRONTEND);
+	const uint32_t backend = path_needed(ctx->path, route, HOP_BACKEND);
+	if (path_hop(ctx->path, route)->state != HOP_OK || frontend == PATH_NONE ||
+	    backend == PATH_NONE)
+		return false;
+	const int64_t *front = c->proxies[path_hop(ctx->path, frontend)->at].row->numbers;
+	const int64_t *back =
+		c->proxies[c->services[path_hop(ctx->path, backend)->at].backend_row].row->numbers;
+	return front[HAP_SCUR] == 0 && front[HAP_RATE] == 0 &&
+	       (back[HAP_STOT] == 0 || back[HAP_LASTSESS] >= UNREACHED_S);
+}
+
+/* The first route of a service, if each has a VIP and none is reached; else PATH_NONE. */
+static uint32_t broken_hops_find_unreached(const struct rule_context *ctx, uint32_t service)
+{
+	PATH_FOREACH_LINK (link, ctx->path, service) {
+		if (path_hop(ctx->path, link->to)->kind == HOP_ROUTE &&
+		    (link->inferred || path_needed(ctx->path, link->to, HOP_VIP) == PATH_NONE ||
+		     path_node_name(ctx->path, link->to) == NULL ||
+		     !broken_hops_is_unreached(ctx, link->to)))
+			return PATH_NONE;
+	}
+	return path_needed(ctx->path, service, HOP_ROUTE);
+}
+
+static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t service, uint32_t route,
+				       size_t probe)
+{
+	const char *name = path_hop(ctx->path, service)->name;
+	const uint32_t vip = path_needed(ctx->path, route, HOP_VIP);
+	const char *address = path_hop(ctx->path, vip)->name;
+	const char *node = path_node_name(ctx->path, vip);
+	struct problem *p = rules_add(ctx, THING_VIP, address);
+	if (p != NULL) {
+		p->said = (struct statement){
+			.kind = "VIP",
+			.name = address,
+			.verb = VERB_IS,
+			.state = "unreachable",
+			.place = node,
+			.why = rules_words(ctx, "requests for ", name,
+					   " time out before they reach HAProxy"),
+		};
+		p->evidence = rules_words(ctx, ctx->items[probe].evidence, "; haproxy on ", node,
+					  ": ", name, " scur=0 rate=0");
+		broken_hops_ask_unblock(ctx, p, node);
+	} else {
+		p = rules_added(ctx, address);
+	}
+	if (p == NULL)
+		return;
+	rules_concern(ctx, p, THING_BACKEND, name);
+	service_path_set_cause(ctx, probe, (size_t)(p - ctx->items));
+}
+
+static void broken_hops_check_proxied(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->probe_count; i++) {
+		const struct network_probe *probe = &network->probes[i];
+		const uint32_t service = path_service(ctx->path, probe->service);
+		if (!probe->has_timed_out || service == PATH_NONE)
+			continue;
+		const uint32_t route = broken_hops_find_unreached(ctx, service);
+		const size_t problem = service_path_find(ctx, PROBLEM_PROBE_FAILED, probe->service);
+		if (route != PATH_NONE && problem != PROBLEM_NO_CAUSE &&
+		    ctx->items[problem].cause == PROBLEM_NO_CAUSE)
+			broken_hops_report_blocked(ctx, service, route, problem);
+	}
+}
+
+void rule_vip_unreachable(struct rule_context *ctx)
+{
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const uint32_t root = path_root_cause(ctx->path, *service);
+		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
+		if (ctx->pacemaker_now && vip != PATH_NONE &&
+		    path_node_name(ctx->path, vip) != NULL &&
+		    path_hop(ctx->path, root)->kind == HOP_PROBE &&
+		    network_of(ctx->cluster)->probes[path_hop(ctx->path, root)->at].is_unreached)
+			broken_hops_report_unreached(ctx, vip, root);
+	}
+	broken_hops_check_proxied(ctx);
+}

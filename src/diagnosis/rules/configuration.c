@@ -1,0 +1,405 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules that need the configuration, in part or in all: on nodes without a fencing device, and on constraints that moves and
+ * bans have left behind. */
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/vip_ban.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "model/cib.h"
+#include "model/cib_option.h"
+#include "model/fencing.h"
+
+/* The fencing devices, if none of them works. */
+struct useless {
+	size_t devices;
+	size_t failed; /* but still used */
+	const char *device; /* one that has failed, else any */
+	const char *trouble;
+	bool disabled; /* all are */
+};
+
+/* Whether there are fencing devices, and none works. */
+static bool configuration_find_useless(struct rule_context *ctx, struct useless *found)
+{
+	const char *last = NULL;
+	*found = (struct useless){ .disabled = true };
+	for (size_t i = 0; i < ctx->pacemaker->resource_count; i++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		const char *trouble;
+		if (!pcmk_is_leaf(r) || r->id == NULL || !pacemaker_is_fence_device(r))
+			continue;
+		int8_t works = fencing_device_works(ctx->cluster, i, NULL, &trouble);
+		if (works == TRI_TRUE)
+			return false;
+		/* The instances of a clone are one device. */
+		bool is_new = !same_text(last, r->id);
+		found->disabled = found->disabled && pcmk_is_kept_stopped(ctx->pacemaker, i);
+		found->devices += is_new;
+		found->failed += is_new && works == TRI_UNKNOWN;
+		last = r->id;
+		if (found->failed == 0 || works == TRI_UNKNOWN) {
+			found->device = r->id;
+			found->trouble = trouble;
+		}
+	}
+	return found->devices > 0;
+}
+
+static struct statement configuration_describe_useless(struct rule_context *ctx,
+						       const struct useless *found)
+{
+	struct statement statement = { .name = found->device,
+				       .state = found->trouble,
+				       .why = "no node can be fenced" };
+	if (found->failed == 1) {
+		statement.why = "Pacemaker still uses it, but fencing may fail";
+	} else if (found->failed > 1) {
+		statement.name = rules_text(ctx, "each of the %zu fence devices", found->failed);
+		statement.why = "Pacemaker still uses them, but fencing may fail";
+	} else if (found->devices > 1 && found->disabled) {
+		statement.name = NULL;
+		statement.state =
+			rules_text(ctx, "all %zu fence devices are disabled", found->devices);
+	} else if (found->devices > 1) {
+		statement.name = NULL;
+		statement.state =
+			rules_text(ctx, "none of the %zu fence devices is usable", found->devices);
+		statement.then = rules_words(ctx, found->device, " ", found->trouble);
+	}
+	return statement;
+}
+
+/* Adds to the problems of lost nodes why nothing can fence them. */
+static void configuration_mark_lost_nodes(struct rule_context *ctx, const char *why)
+{
+	size_t cause = ctx->items[rules_last(ctx)].cause;
+	for (size_t n = 0; n < ctx->cluster->node_count; n++)
+		nodes_mark_unfenceable(ctx, ctx->cluster->nodes[n].name, why, cause);
+}
+
+/* Reports that no fencing device works. False: one works, or there is none. */
+static bool configuration_none_works(struct rule_context *ctx)
+{
+	struct useless found;
+	if (!configuration_find_useless(ctx, &found))
+		return false;
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return true;
+	p->said = configuration_describe_useless(ctx, &found);
+	rules_concern(ctx, p, THING_RESOURCE, found.device);
+	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
+				 found.device, found.trouble);
+	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, found.device));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, found.device));
+	if (found.failed == 0)
+		configuration_mark_lost_nodes(ctx,
+					      rules_words(ctx, found.device, " ", found.trouble));
+	return true;
+}
+
+static bool configuration_is_fencing_configured(const struct cib *cib)
+{
+	for (size_t i = 0; i < cib->resource_count; i++) {
+		if (cib_is_fencing(&cib->resources[i]))
+			return true;
+	}
+	return false;
+}
+
+static struct statement configuration_describe_cover(struct rule_context *ctx,
+						     const struct fencing_cover *cover,
+						     const char *node)
+{
+	struct statement statement = { .name = node, .verb = VERB_CANNOT, .state = "be fenced" };
+	if (cover->doubtful)
+		statement = (struct statement){ .name = rules_words(ctx, "fencing of ", node),
+						.verb = VERB_MAY,
+						.state = "fail" };
+	if (cover->doubtful && cover->by_level) {
+		statement.why = rules_words(ctx, "a device in fencing level ", cover->device,
+					    " has failed on every eligible node");
+	} else if (cover->device != NULL && cover->by_level) {
+		statement.why = rules_words(ctx, "no usable fencing level; a device in level ",
+					    cover->device, " is unusable");
+	} else if (cover->device != NULL) {
+		statement.why = rules_words(ctx, cover->device, " ", text_or(cover->trouble, ""));
+	} else if (!cover->doubtful) {
+		statement.why = "no fence device covers it";
+		statement.whys = "no fence device covers them";
+	}
+	return statement;
+}
+
+static void configuration_check_node(struct rule_context *ctx, const struct fencing *fencing,
+				     const char *node)
+{
+	const struct fencing_cover cover = fencing_cover(fencing, node);
+	if (cover.fenceable != TRI_FALSE && !cover.doubtful) {
+		sbd_check_node(ctx, fencing, node);
+		return;
+	}
+	struct problem *p = rules_add(ctx, THING_NODE, node);
+	if (p == NULL)
+		return;
+	p->said = configuration_describe_cover(ctx, &cover, node);
+	rules_concern(ctx, p, THING_RESOURCE, cover.device);
+	p->evidence = rules_text(ctx, "cib: %zu %s for %s; pacemaker: none %s", cover.devices,
+				 fencing->cib->level_count > 0 ? "fence devices or levels"
+							       : "fence devices",
+				 node, cover.doubtful ? "is known to work" : "is usable");
+	p->command = rules_command(ctx, "stonith_admin", "--list", node);
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, cover.device));
+	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, cover.device));
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	rules_set_cause(ctx, p, ctx->causes.stop_all);
+	if (!cover.doubtful)
+		nodes_mark_unfenceable(ctx, node, p->said.why, p->cause);
+}
+
+/* Pacemaker starts nothing before there is a fencing device. */
+static void configuration_explain_stopped(struct rule_context *ctx, struct problem *device)
+{
+	size_t cause = rules_last(ctx);
+	for (size_t i = 0; i < cause && !ctx->cluster->has_fence_device; i++) {
+		if (ctx->items[i].cause != PROBLEM_NO_CAUSE ||
+		    ctx->items[i].id != PROBLEM_RESOURCE_STOPPED)
+			continue;
+		device->severity = severity_worse(device->severity, ctx->items[i].severity);
+		rules_set_cause(ctx, &ctx->items[i], cause);
+		if (ctx->items[i].cause == cause)
+			ctx->items[i].command = device->command;
+	}
+}
+
+/* Reports that no fencing device is configured, and nothing else fences. `cib` is NULL for a status text. */
+static void configuration_none_configured(struct rule_context *ctx, const struct cib *cib)
+{
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	bool watchdog = cib != NULL && fencing_misses_watchdog(cib);
+	if (watchdog) {
+		p->said.state = "no node can be fenced";
+		p->said.why = "watchdog fencing is configured, but SBD is not running";
+		p->evidence = rules_text(
+			ctx, "cib: no stonith resource, %s is set, have-watchdog is not true",
+			cib_option_name(ctx->cluster, "fencing-watchdog-timeout"));
+	} else {
+		p->said.state = "no fence device is configured";
+		p->said.why = "no node can be fenced";
+		p->evidence = cib == NULL
+				      ? "pcs: no stonith devices and stonith-enabled is not false"
+				      : "pacemaker: stonith_enabled=true; cib: no stonith "
+					"resource, no watchdog";
+	}
+	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
+	configuration_mark_lost_nodes(ctx, watchdog ? p->said.why : p->said.state);
+	configuration_explain_stopped(ctx, p);
+}
+
+void rule_not_fenceable(struct rule_context *ctx)
+{
+	const struct cib *cib = rules_cib(ctx);
+	if (ctx->pacemaker == NULL || ctx->pacemaker->node_count == 0 || ctx->starting ||
+	    ctx->pacemaker->summary.stonith_enabled != TRI_TRUE ||
+	    (cib != NULL && fencing_by_watchdog(cib)) || configuration_none_works(ctx))
+		return;
+	/* A text shows that fencing is enabled only by the warning of pcs that there is neither a device nor SBD. */
+	if (cib == NULL && ctx->pacemaker->is_text)
+		configuration_none_configured(ctx, NULL);
+	if (cib == NULL)
+		return;
+	const struct fencing fencing = fencing_find(ctx->cluster, cib, ctx->scratch);
+	if (!configuration_is_fencing_configured(cib))
+		configuration_none_configured(ctx, cib);
+	/* Guests and bundles are fenced by stopping their container. */
+	for (size_t i = 0; fencing.count > 0 && i < ctx->cluster->node_count; i++) {
+		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
+		if (node != NULL && node->name != NULL &&
+		    (node->type == PCMK_NODE_MEMBER || node->type == PCMK_NODE_REMOTE))
+			configuration_check_node(ctx, &fencing, node->name);
+	}
+}
+
+static bool configuration_is_left_over(const char *id)
+{
+	return id != NULL &&
+	       (text_has_prefix(id, "cli-ban-") || text_has_prefix(id, "cli-prefer-"));
+}
+
+/* The indexes of constraints in the CIB by id. The caller frees the map. */
+static struct map configuration_constraint_places(const struct cib *cib)
+{
+	struct map places = { 0 };
+	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
+		if (cib->constraints[i].id != NULL)
+			map_add(&places, cib->constraints[i].id, i);
+	}
+	return places;
+}
+
+/* A constraint that ends by itself is only worth knowing; one that has ended has no effect. */
+static void configuration_describe_expiry(struct rule_context *ctx, struct problem *p,
+					  const struct cib_constraint *c)
+{
+	if (c == NULL || c->expires.text == NULL)
+		return;
+	p->severity = SEVERITY_INFO;
+	if (c->expires.ms == CLOCK_UNKNOWN)
+		p->said.then = rules_words(ctx, "it expires at ", c->expires.text);
+	else
+		p->said.then = rules_words(
+			ctx, c->expires.ms < ctx->now_ms ? "it expired at " : "it expires at ",
+			CLOCK_RFC3339(c->expires.ms));
+}
+
+/* crm_resource does not find a node that has gone, nor its constraints. */
+static const char *configuration_clear_command(struct rule_context *ctx, const char *id,
+					       const char *resource, const char *node)
+{
+	const struct cluster_node *known = cluster_node_find(ctx->cluster, node);
+	if (known != NULL && known->pcmk != NULL)
+		return rules_command(ctx, "crm_resource", "--clear", "-r", resource, "-N", node);
+	const char *xml = rules_text(ctx, "<rsc_location id=\"%s\"/>", id);
+	return rules_command(ctx, "cibadmin", "--delete", "--scope=constraints", "--xml-text", xml);
+}
+
+/* The state of a banned resource: "it runs on ctl2", "it does not run"; NULL if it has several instances. */
+static const char *configuration_place_words(struct rule_context *ctx, struct problem *p,
+					     const char *resource)
+{
+	size_t i = cluster_resource_first(ctx->cluster, resource);
+	if (i == CLUSTER_NONE || ctx->pacemaker->resources[i].kind == PCMK_CLONE ||
+	    ctx->pacemaker->resources[i].kind == PCMK_BUNDLE)
+		return NULL;
+	size_t end = pcmk_subtree_end(ctx->pacemaker, i);
+	for (size_t leaf = i; leaf < end; leaf++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || r->node_count != 1)
+			continue;
+		rules_concern(ctx, p, THING_NODE, r->nodes[0]);
+		return rules_words(ctx, "it is running on ", r->nodes[0]);
+	}
+	return "it is not running";
+}
+
+/* A ban may be all that keeps a stale replica from being promoted: the next step is then to fix the replica. */
+static void configuration_keep_stale_banned(struct rule_context *ctx, struct problem *p,
+					    const struct pcmk_ban *ban)
+{
+	size_t unit = cluster_resource_first(ctx->cluster, ban->resource);
+	for (size_t i = 0; unit != CLUSTER_NONE && i < ctx->cluster->application_count; i++) {
+		const struct application *a = &ctx->cluster->applications[i];
+		const struct application_node *part =
+			a->unit == unit ? application_on(a, ban->node) : NULL;
+		if (part == NULL || !part->out_of_sync)
+			continue;
+		p->said.then = rules_words(ctx, "keep it until ", ban->node, " is in sync");
+		p->command = a->command;
+		p->command_looks = a->command_looks;
+	}
+}
+
+static void configuration_keep_vip_banned(struct rule_context *ctx, struct problem *p,
+					  const struct pcmk_ban *ban)
+{
+	if (!vip_ban_protects(ctx->cluster, ban->resource, ban->node))
+		return;
+	p->severity = SEVERITY_INFO;
+	p->said.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
+	p->command = NULL;
+}
+
+/* A replica is missing where it is banned. */
+static void configuration_explain_replica(struct rule_context *ctx, const struct pcmk_ban *ban)
+{
+	const size_t missing = rules_find(&ctx->causes.application_problems, ban->resource);
+	if (!rules_has_code(ctx, missing, PROBLEM_REPLICATION_DEGRADED) ||
+	    ban->promoted_only == TRI_TRUE)
+		return;
+	const struct application *a =
+		FIND_BY(ctx->cluster->applications, ctx->cluster->application_count, resource,
+			ctx->items[missing].about.name);
+	const struct application_node *replica = a == NULL ? NULL : application_on(a, ban->node);
+	if (replica != NULL && replica->copy == COPY_BAD)
+		rules_set_cause_to_last(ctx, missing);
+}
+
+static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ban *ban,
+				  const struct cib_constraint *constraint)
+{
+	struct problem *p = rules_add_about(
+		ctx, ban->id, (struct thing){ .kind = THING_RESOURCE, .name = ban->resource });
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = ban->resource,
+		.verb = VERB_IS,
+		.state = ban->promoted_only == TRI_TRUE ? "banned from promotion" : "banned",
+		.place = ban->node,
+		.why = "leftover move or ban constraint",
+		.then = configuration_place_words(ctx, p, ban->resource),
+	};
+	p->evidence = rules_text(ctx, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
+				 ban->resource, ban->node, ban->score);
+	p->command = configuration_clear_command(ctx, ban->id, ban->resource, ban->node);
+	configuration_keep_stale_banned(ctx, p, ban);
+	configuration_keep_vip_banned(ctx, p, ban);
+	configuration_describe_expiry(ctx, p, constraint);
+	configuration_explain_replica(ctx, ban);
+}
+
+/* A constraint that the status does not list: it prefers a node, or has ended. */
+static void configuration_add_constraint(struct rule_context *ctx, const struct cib_constraint *c)
+{
+	bool ban = text_has_prefix(c->id, "cli-ban-");
+	struct problem *p = rules_add_about(
+		ctx, c->id, (struct thing){ .kind = THING_RESOURCE, .name = c->resource });
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = c->resource,
+		.verb = VERB_IS,
+		.state = ban ? "banned" : "pinned",
+		.place = c->node,
+		.to_place = !ban,
+		.why = ban ? "leftover move or ban constraint" : "leftover move constraint",
+	};
+	p->evidence = rules_text(ctx, "cib: rsc_location %s rsc=%s node=%s score=%s", c->id,
+				 c->resource, c->node, text_or(c->score, "?"));
+	p->command = configuration_clear_command(ctx, c->id, c->resource, c->node);
+	configuration_describe_expiry(ctx, p, c);
+}
+
+void rule_leftover_constraint(struct rule_context *ctx)
+{
+	const struct cib *cib = rules_cib(ctx);
+	struct map places = configuration_constraint_places(cib);
+	for (size_t i = 0; ctx->pacemaker != NULL && i < ctx->pacemaker->ban_count; i++) {
+		const struct pcmk_ban *ban = &ctx->pacemaker->bans[i];
+		size_t place = map_get(&places, ban->id);
+		if (configuration_is_left_over(ban->id) && ban->resource != NULL &&
+		    ban->node != NULL)
+			configuration_add_ban(ctx, ban,
+					      place == MAP_NONE ? NULL : &cib->constraints[place]);
+	}
+	map_done(&places);
+	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cib->constraints[i];
+		/* A constraint that is among the bans has been added already, and is not added again. */
+		if (c->kind == CIB_LOCATION && configuration_is_left_over(c->id) &&
+		    c->resource != NULL && c->node != NULL)
+			configuration_add_constraint(ctx, c);
+	}
+}

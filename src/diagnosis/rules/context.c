@@ -1,0 +1,405 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/context.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+
+/* Problems of one rule beyond this limit are only counted. An operator reads the first ten, and a lost cluster of 20,000
+ * resources must not take a second to check. */
+#define PROBLEMS_PER_RULE_MAX 1000
+
+/* Problems are large, and arena_grow() would touch four times the memory that they need. */
+static void rule_context_grow(struct rule_context *ctx)
+{
+	ctx->cap = ctx->cap == 0 ? 16 : ctx->cap * 4;
+	struct problem *items = xreallocarray(NULL, ctx->cap, sizeof(*items));
+	if (ctx->count > 0)
+		memcpy(items, ctx->items, ctx->count * sizeof(*items));
+	ctx->items = arena_adopt(ctx->scratch, items, ctx->cap * sizeof(*items));
+}
+
+struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about)
+{
+	if (!map_add(&ctx->run.subjects, subject, ctx->count))
+		return NULL;
+	if (ctx->run.added == PROBLEMS_PER_RULE_MAX) {
+		ctx->run.omitted++;
+		return NULL;
+	}
+	ctx->run.added++;
+	if (ctx->count == ctx->cap)
+		rule_context_grow(ctx);
+	struct problem *problem = &ctx->items[ctx->count++];
+	*problem = (struct problem){
+		.severity = ctx->rule->severity,
+		.id = ctx->rule->id,
+		.about = about,
+		.code = problem_code_name(ctx->rule->id),
+		.subject = subject,
+		.kind = ctx->rule->kind,
+		.said = { .state = ctx->rule->help },
+		.evidence = "",
+		.since_ms = -1,
+		.cause = PROBLEM_NO_CAUSE,
+	};
+	return problem;
+}
+
+struct problem *rules_add(struct rule_context *ctx, enum thing_kind kind, const char *name)
+{
+	return rules_add_about(ctx, name, (struct thing){ .kind = kind, .name = name });
+}
+
+struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource, const char *node)
+{
+	const struct thing about = { .kind = THING_RESOURCE, .name = resource, .node = node };
+	return rules_add_about(ctx, arena_printf(ctx->arena, "%s@%s", resource, text_or(node, "?")),
+			       about);
+}
+
+/* The name of the node that a HAProxy runs on, or NULL. */
+static const char *rule_context_haproxy_node(const struct cluster *c, const char *instance)
+{
+	if (instance == NULL)
+		return NULL;
+	const struct cluster_instance *found =
+		FIND_BY(c->instances, c->instance_count, name, instance);
+	return found == NULL || found->node == CLUSTER_NONE ? NULL : c->nodes[found->node].name;
+}
+
+static struct problem *rule_context_add_of_haproxy(struct rule_context *ctx, enum thing_kind kind,
+						   const char *name, const char *instance)
+{
+	struct problem *p = rules_add(ctx, kind, name);
+	if (p == NULL)
+		return NULL;
+	p->haproxy = instance;
+	p->about.node = rule_context_haproxy_node(ctx->cluster, instance);
+	return p;
+}
+
+struct problem *rules_add_source(struct rule_context *ctx, const struct snapshot_source *source)
+{
+	return rule_context_add_of_haproxy(ctx, THING_SOURCE, source->name, source->instance);
+}
+
+struct problem *rules_add_haproxy(struct rule_context *ctx, const char *instance)
+{
+	return rule_context_add_of_haproxy(ctx, THING_HAPROXY, instance, instance);
+}
+
+struct problem *rules_add_balancer(struct rule_context *ctx, const char *instance)
+{
+	const struct thing about = { .kind = THING_HAPROXY,
+				     .name = instance,
+				     .node = rule_context_haproxy_node(ctx->cluster, instance) };
+	struct problem *p = rules_add_about(
+		ctx, arena_printf(ctx->arena, "haproxy:%s", text_or(instance, "?")), about);
+	if (p != NULL)
+		p->haproxy = instance;
+	return p;
+}
+
+void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
+		   const char *name)
+{
+	subject_add_thing(&p->also, (struct thing){ .kind = kind, .name = name }, ctx->arena);
+}
+
+void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_t other)
+{
+	if (other != PROBLEM_NO_CAUSE && ctx->items[other].about.kind != THING_CLUSTER)
+		subject_add_thing(&p->also, ctx->items[other].about, ctx->arena);
+}
+
+struct problem *rules_added(struct rule_context *ctx, const char *subject)
+{
+	size_t at = map_get(&ctx->run.subjects, subject);
+	/* A problem that was kept back has the index of another one. */
+	return at < ctx->count && strcmp(ctx->items[at].subject, subject) == 0 ? &ctx->items[at]
+									       : NULL;
+}
+
+void rules_skip(struct rule_context *ctx)
+{
+	ctx->skipped[ctx->skipped_count++] = problem_code_name(ctx->rule->id);
+}
+
+size_t rules_last(const struct rule_context *ctx)
+{
+	assert(ctx->count > 0);
+	return ctx->count - 1;
+}
+
+void rules_set_cause(struct rule_context *ctx, struct problem *problem, size_t cause)
+{
+	/* A grave problem is not hidden below a lesser one. */
+	if (cause == PROBLEM_NO_CAUSE || problem->cause != PROBLEM_NO_CAUSE ||
+	    ctx->items[cause].severity < problem->severity)
+		return;
+	size_t self = (size_t)(problem - ctx->items);
+	for (size_t up = cause; up != PROBLEM_NO_CAUSE; up = ctx->items[up].cause) {
+		if (up == self)
+			return;
+	}
+	problem->cause = cause;
+}
+
+void rules_set_cause_to_last(struct rule_context *ctx, size_t effect)
+{
+	if (effect != PROBLEM_NO_CAUSE)
+		rules_set_cause(ctx, &ctx->items[effect], rules_last(ctx));
+}
+
+void rules_set_hop_problem(struct rule_context *ctx, uint32_t hop)
+{
+	if (ctx->hop_problems == NULL)
+		ctx->hop_problems =
+			arena_array(ctx->scratch, ctx->path->hops.count, sizeof(uint32_t));
+	ctx->hop_problems[hop] = (uint32_t)rules_last(ctx) + 1;
+}
+
+unsigned rules_rank(const struct problem *problem)
+{
+	const bool lacks_data = problem->id == PROBLEM_SOURCE_STALE ||
+				(problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL);
+	if (problem->over)
+		return 3 * problem->severity;
+	return 3 * problem->severity + (lacks_data ? 1 : 2);
+}
+
+size_t rules_root(const struct rule_context *ctx, size_t problem)
+{
+	while (problem != PROBLEM_NO_CAUSE && ctx->items[problem].cause != PROBLEM_NO_CAUSE)
+		problem = ctx->items[problem].cause;
+	return problem;
+}
+
+bool rules_has_code(const struct rule_context *ctx, size_t problem, enum problem_code code)
+{
+	return problem != PROBLEM_NO_CAUSE && ctx->items[problem].id == code;
+}
+
+/* A source can send names of any length, but a person has to read the text. */
+#define TEXT_MAX 512
+
+const char *rules_text(struct rule_context *ctx, const char *fmt, ...)
+{
+	char text[TEXT_MAX];
+	va_list args;
+	va_start(args, fmt);
+	int len = vsnprintf(text, sizeof(text), fmt, args);
+	va_end(args);
+	if (len >= (int)sizeof(text)) {
+		text_trim_partial(text);
+		len = (int)strlen(text);
+	}
+	return arena_strndup(ctx->arena, text, len < 0 ? 0 : (size_t)len);
+}
+
+const char *rules_join(struct rule_context *ctx, const char *const *words, size_t count)
+{
+	char text[TEXT_MAX];
+	size_t used = 0;
+	for (size_t i = 0; i < count; i++) {
+		size_t len = strlen(words[i]);
+		bool fits = len < sizeof(text) - used;
+		memcpy(text + used, words[i], fits ? len : sizeof(text) - used - 1);
+		used += fits ? len : sizeof(text) - used - 1;
+		if (fits)
+			continue;
+		text[used] = '\0';
+		text_trim_partial(text);
+		used = strlen(text);
+		break;
+	}
+	return arena_strndup(ctx->arena, text, used);
+}
+
+const char *rules_count(struct rule_context *ctx, size_t count)
+{
+	char digits[24];
+	size_t at = sizeof(digits);
+	do {
+		digits[--at] = (char)('0' + count % 10);
+		count /= 10;
+	} while (count > 0);
+	return arena_strndup(ctx->scratch, digits + at, sizeof(digits) - at);
+}
+
+void rules_in_turn(struct problem *p, const char *first, const char *second)
+{
+	bool both = first != NULL && second != NULL;
+	p->command = first;
+	p->otherwise = both ? "then" : NULL;
+	p->otherwise_command = both ? second : NULL;
+}
+
+void rules_put_first(struct problem *p, const char *first, const char *then)
+{
+	p->otherwise = then;
+	p->otherwise_command = p->command;
+	p->command = first;
+}
+
+void rules_copy_steps(struct problem *p, const struct problem *from)
+{
+	if (from->command == NULL)
+		return;
+	p->command = from->command;
+	p->otherwise = from->otherwise;
+	p->otherwise_command = from->otherwise_command;
+}
+
+const char *rules_log_command(struct rule_context *ctx, const char *node, const char *resource,
+			      const char *words)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	const char *log = NULL;
+	for (size_t i = 0; i < snapshot->source_count && log == NULL; i++)
+		log = snapshot->sources[i].log;
+	if (log != NULL && strcmp(log, "none") == 0)
+		return rules_command(ctx, "ssh", node, "journalctl", "-u", "pacemaker", "-g",
+				     words == NULL ? resource : words);
+	if (log == NULL)
+		log = PCMK_LOG;
+	if (resource == NULL)
+		return rules_command(ctx, "ssh", node, "grep", words, log);
+	const char *agent = rules_words(ctx, "(", resource, ")");
+	/* "db_start_0[812] error output", "db_start_0@node1 output", "key=db_start_0 rc=1", but not each change of the CIB with this key. */
+	return words == NULL ? rules_command(ctx, "ssh", node, "grep", agent, log)
+			     : rules_command(ctx, "ssh", node, "grep", "-e", agent, "-e",
+					     rules_words(ctx, words, "[[@ ]"), log);
+}
+
+size_t rules_find(const struct map *map, const char *key)
+{
+	size_t problem = map_get(map, key);
+	return problem == MAP_NONE ? PROBLEM_NO_CAUSE : problem;
+}
+
+size_t rules_of_node(const struct rule_context *ctx, const size_t *problems, const char *node)
+{
+	size_t n = map_get(&ctx->cluster->names, node);
+	return n == MAP_NONE ? PROBLEM_NO_CAUSE : problems[n];
+}
+
+int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject)
+{
+	if (ctx->history == NULL)
+		return CLOCK_UNKNOWN;
+	return history_since_ms(ctx->history, problem_code_name(code), subject);
+}
+
+int64_t rules_seen_ms(const struct rule_context *ctx, const char *subject)
+{
+	return history_seen_ms(ctx->history, problem_code_name(ctx->rule->id), subject);
+}
+
+bool rules_was_reported(const struct rule_context *ctx, enum problem_code code, const char *subject)
+{
+	return history_was_reported(ctx->history, problem_code_name(code), subject);
+}
+
+const struct cib *rules_cib(const struct rule_context *ctx)
+{
+	return ctx->cluster->snapshot->cib_status.state == FETCH_OK ? ctx->cluster->cib : NULL;
+}
+
+void rules_hold_problem(struct rule_context *ctx, const char *subject)
+{
+	ctx->held = arena_grow(ctx->arena, ctx->held, ctx->held_count, &ctx->held_cap,
+			       sizeof(*ctx->held));
+	ctx->held[ctx->held_count++] =
+		(struct problem_held){ .id = ctx->rule->id, .subject = subject };
+}
+
+void rules_hold_for_resource(struct rule_context *ctx, const char *resource)
+{
+	assert(ctx->held_count > 0);
+	ctx->held[ctx->held_count - 1].resource = resource;
+}
+
+bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms)
+{
+	if (ctx->history == NULL)
+		return true;
+	int64_t seen = rules_seen_ms(ctx, subject);
+	if ((seen >= 0 && ctx->now_ms - seen >= limit_ms) ||
+	    rules_was_reported(ctx, ctx->rule->id, subject))
+		return true;
+	rules_hold_problem(ctx, subject);
+	return false;
+}
+
+bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms)
+{
+	return ctx->history != NULL && ctx->history->judged_ms >= 0 &&
+	       ctx->now_ms - ctx->history->judged_ms < within_ms;
+}
+
+bool rules_settles(struct rule_context *ctx, const char *subject, int64_t limit_ms)
+{
+	return !rules_looks_again(ctx, limit_ms) || rules_lasts(ctx, subject, limit_ms);
+}
+
+bool rules_is_trace(const struct rule_context *ctx, size_t i)
+{
+	const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
+	return node != NULL && node->type == PCMK_NODE_REMOTE && node->online == TRI_FALSE &&
+	       ctx->resources.node_connection[i] == CLUSTER_NONE &&
+	       ctx->pacemaker->resource_count > 0 &&
+	       !pacemaker_omits(ctx->pacemaker, PCMK_OMITS_RESOURCES | PCMK_OMITS_INACTIVE);
+}
+
+/* The time at which Pacemaker last started, stopped or probed a resource on a node; -1: not known. */
+static int64_t rule_context_last_done_ms(const struct pacemaker *pacemaker, const char *node)
+{
+	int64_t last_ms = -1;
+	for (size_t i = 0; i < pacemaker->history_count; i++) {
+		const struct pcmk_history *h = &pacemaker->history[i];
+		if (h->node == NULL || strcmp(h->node, node) != 0)
+			continue;
+		for (size_t k = 0; k < h->operation_count; k++) {
+			if (h->operations[k].last_change.ms > last_ms)
+				last_ms = h->operations[k].last_change.ms;
+		}
+	}
+	return last_ms;
+}
+
+bool rules_is_without_pacemaker(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	if (node->pcmk == NULL || !pcmk_is_without_pacemaker(node->pcmk))
+		return false;
+	enum history_left left = ctx->history == NULL
+					 ? HISTORY_UNSEEN
+					 : nodes_left(&ctx->history->nodes, node->name);
+	if (left != HISTORY_UNSEEN)
+		return left == HISTORY_WITHOUT_PACEMAKER;
+	if (node->cib != NULL && node->cib->without_pacemaker != TRI_UNKNOWN)
+		return node->cib->without_pacemaker == TRI_TRUE;
+	/* Without history we do not know when Pacemaker stopped there. If it has run no operation for longer than a join
+	 * takes, treat it as stopped. */
+	int64_t last_ms = rule_context_last_done_ms(ctx->pacemaker, node->name);
+	return last_ms >= 0 && ctx->now_ms - last_ms >= ctx->limits->node_pending_ms;
+}
+
+bool rules_is_joining(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	/* Pacemaker reports a leaving node as pending, too. */
+	return node->pcmk != NULL && node->pcmk->pending == TRI_TRUE &&
+	       node->pcmk->unclean != TRI_TRUE && node->pcmk->shutdown != TRI_TRUE &&
+	       !rules_is_without_pacemaker(ctx, node);
+}

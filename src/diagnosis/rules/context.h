@@ -1,0 +1,371 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The state of a run through all rules, and the functions that they share. Those named rules_*() are in context.c. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/attr.h"
+#include "base/map.h"
+#include "base/shell.h"
+#include "base/slices.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/requests/lost_requests.h"
+#include "diagnosis/rules/rule.h"
+#include "model/cluster.h"
+#include "model/placement/recovery.h"
+#include "model/problem.h"
+
+struct arena;
+struct fencing;
+struct path_builder;
+
+/* Servers, or backends, of one name that have the same state in several instances. */
+struct sighting {
+	const char *subject;
+	size_t row; /* of the first: index into cluster.proxies */
+	size_t count; /* instances that report it */
+	const char *instances; /* their names, the first few */
+	const char *reason; /* why a server is out of use, if all of them say the same; else "" */
+	size_t amount; /* that proxy_views_sight_most() compares */
+};
+
+struct sightings {
+	struct map subjects;
+	struct sighting *items;
+	size_t count;
+	size_t cap;
+};
+
+/* Servers of a backend without an address. */
+struct free_slots {
+	size_t row; /* the first: index into cluster.proxies */
+	size_t count;
+};
+
+/* Problems that explain others, or PROBLEM_NO_CAUSE. */
+struct rule_causes {
+	size_t unreachable;
+	size_t corosync_down;
+	size_t maintenance_mode;
+	size_t stop_all;
+	size_t loopback; /* corosync reaches no other node, by its own fault */
+	size_t no_quorum;
+	size_t qdevice_lost;
+	size_t node_unclean; /* the first */
+	size_t *node_lost; /* per node */
+	size_t *node_standby;
+	size_t *node_maintenance;
+	size_t *node_health; /* if it keeps resources off the node */
+	size_t *node_servers; /* most of its servers are down */
+	struct map application_problems; /* by the id of its clone, bundle or resource */
+	struct map resource_problems; /* by id: the gravest one */
+	struct map action_problems; /* by "RESOURCE@NODE" */
+	struct map disabled; /* ids that target-role keeps stopped */
+	struct map unpromoted; /* ids that target-role keeps from being promoted */
+	struct map not_promoted; /* by id: the problem that no instance is promoted */
+	struct map unattended; /* ids of unmanaged resources that are down or not promoted */
+	struct map unwritable; /* by id: the problem that its file system is full or read-only */
+	struct map tickets; /* that are not granted */
+	struct map kept_down; /* by id: the problem that keeps it, or a part, stopped */
+	struct map waiting; /* by id: the problem that keeps a needed resource stopped */
+};
+
+/* What rules have found out about the impact on users. */
+struct rule_impact {
+	struct impact partition; /* if only other nodes know the impact; else IMPACT_UNKNOWN */
+	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
+	struct map named_down; /* ids of resources that a node's problem names as down */
+	bool moving_named; /* a node's problem names the resources that are moving */
+	struct names down_vips; /* path_impact_down_vips() */
+	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
+};
+
+/* Indexes of Pacemaker's resources, from resource_facts.c. */
+struct rule_resources {
+	size_t *node_container; /* per node: the resource that a guest or bundle node runs in */
+	size_t *node_connection; /* per node: the resource that connects a remote node */
+	uint32_t *abnormal; /* leaves that are not simply running, in order */
+	size_t abnormal_count;
+	size_t leaf_count;
+	uint32_t *units; /* clones and bundles that are in no other resource, in order */
+	size_t unit_count;
+	size_t unit_cap;
+	struct recoveries recoveries; /* that the state calls for, found on demand */
+	bool recoveries_known;
+	struct map failures; /* by resource: its first failed action */
+	size_t *failure_next; /* the next of the same resource, or MAP_NONE */
+	uint8_t *failure_old; /* per failed action: the resource has succeeded since */
+};
+
+/* What the HAProxy instances report, and the problems about it. */
+struct rule_haproxy {
+	uint8_t *down_by_design; /* per proxy: proxy_views_down_by_design(); 0: not asked yet */
+	uint8_t *up_where_it_serves; /* the same per service, for all of its servers */
+	struct sightings down; /* servers */
+	struct sightings maint;
+	struct sightings drain;
+	struct sightings backends_down;
+	struct sightings near; /* their limit of sessions */
+	struct sightings full;
+	struct sightings closed; /* frontends */
+	struct free_slots *free_slots;
+	size_t free_slot_count;
+	size_t free_slot_cap;
+	struct map free_slots_of; /* by backend */
+	struct served_side *sides; /* frontends and backends */
+	size_t side_count;
+	size_t side_cap;
+	struct map backend_problems; /* by backend: down, degraded or with one server in use */
+	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
+	struct map server_problems; /* by "backend/server" */
+};
+
+/* What the current rule keeps between its slices. It is cleared for the next rule. */
+struct rule_run {
+	size_t added; /* problems */
+	size_t omitted; /* problems beyond the limit */
+	struct map subjects; /* of its problems */
+	struct map servers; /* its problems by "backend/server", if it needs them */
+	struct sightings sightings; /* if it merges the reports of several HAProxys itself */
+	void *state; /* of a type that only the rule knows, in `scratch`; NULL at first */
+};
+
+struct rule_context {
+	const struct cluster *cluster;
+	const struct pacemaker *pacemaker; /* of the cluster; NULL: never read */
+	const struct corosync *corosync;
+	const struct history *history; /* NULL: none */
+	const struct history *acks; /* acknowledgements, and old counters of HAProxy; or NULL */
+	const struct problem_limits *limits;
+	int64_t now_ms;
+	int64_t status_ms; /* the time of Pacemaker's status, if a saved document has it; or CLOCK_UNKNOWN */
+	struct arena *arena; /* of the problems */
+	struct arena *scratch;
+	struct remedy_finder *remedies; /* in `scratch`; NULL until all problems are found */
+	struct slices slices; /* of problems_step() */
+	const struct problem_rule *rule; /* the current one */
+	struct rule_run run;
+
+	struct problem *items;
+	size_t count;
+	size_t cap;
+	struct problem_held *held;
+	size_t held_count;
+	size_t held_cap;
+	const char **skipped; /* codes of rules that had no data */
+	size_t skipped_count;
+	size_t uncounted; /* the last ones that need two readings of HAProxy's counters … */
+	size_t uncounted_first; /* … and the index of the first */
+
+	struct path_builder *path_builder; /* until the path is complete */
+	struct path *path; /* solved before the rules run */
+	uint32_t *hop_problems; /* per hop: the problem that reports its fault, plus 1; or NULL */
+
+	bool starting;
+	bool pacemaker_now; /* its source answers: the data is current */
+	bool corosync_now;
+	bool haproxy_now; /* each HAProxy that was read answers */
+
+	struct rule_causes causes;
+	struct rule_impact impact;
+	struct rule_resources resources;
+	struct rule_haproxy haproxy;
+};
+
+/* Adds a problem of the current rule about a thing, with its severity and nothing else; NULL if the rule has reached its limit,
+ * or has one on this subject. Valid until the next call. */
+struct problem *rules_add(struct rule_context *ctx, enum thing_kind kind, const char *name);
+
+/* The same, if the subject in reports is not just the name of the thing. */
+struct problem *rules_add_about(struct rule_context *ctx, const char *subject, struct thing about);
+
+/* The same about a resource on a node, which may be unknown (NULL): "galera@node2". */
+struct problem *rules_add_on_node(struct rule_context *ctx, const char *resource, const char *node);
+
+/* The same about a source, and about a HAProxy process. */
+struct problem *rules_add_source(struct rule_context *ctx, const struct snapshot_source *source);
+struct problem *rules_add_haproxy(struct rule_context *ctx, const char *instance);
+
+/* The same with the subject "haproxy:node1", which cannot be mistaken for the node. */
+struct problem *rules_add_balancer(struct rule_context *ctx, const char *instance);
+
+/* Notes another thing that a problem concerns: the thing's page lists the problem, and the web page links its name. A NULL name
+ * is ignored. */
+void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
+		   const char *name);
+
+/* The same for the thing that another problem, which may be PROBLEM_NO_CAUSE, is about. */
+void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_t other);
+
+/* The current rule's problem on this subject, or NULL. Valid until the next rules_add(). */
+struct problem *rules_added(struct rule_context *ctx, const char *subject);
+
+/* Notes that the current rule has no data to check: a source could not report it. */
+void rules_skip(struct rule_context *ctx);
+
+/* The index of the problem that rules_add() returned last. */
+size_t rules_last(const struct rule_context *ctx);
+
+/* Sets the cause of a problem, unless it has one or `cause` is less grave. */
+void rules_set_cause(struct rule_context *ctx, struct problem *problem, size_t cause);
+
+/* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
+void rules_set_cause_to_last(struct rule_context *ctx, size_t effect);
+
+/* Notes that the last problem reports the fault of a hop, so that the path can arrange it. */
+void rules_set_hop_problem(struct rule_context *ctx, uint32_t hop);
+
+/* Problems of a higher rank are listed first. With the same severity, a fault ranks above a lack of data, and that above what is over. */
+unsigned rules_rank(const struct problem *problem);
+#define RULES_RANK_COUNT (3 * SEVERITY_COUNT)
+
+/* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
+size_t rules_root(const struct rule_context *ctx, size_t problem);
+
+/* Whether a problem, which may be PROBLEM_NO_CAUSE, comes from the rule with this code. */
+bool rules_has_code(const struct rule_context *ctx, size_t problem, enum problem_code code);
+
+/* Formats a text in the arena of the problems. */
+const char *rules_text(struct rule_context *ctx, const char *fmt, ...) PRINTF_LIKE(2, 3);
+
+/* Joins strings to such a text: with thousands of problems printf takes most of the time. */
+const char *rules_join(struct rule_context *ctx, const char *const *words, size_t count);
+#define rules_words(ctx, ...) \
+	rules_join((ctx), (const char *const[]){ __VA_ARGS__ }, \
+		   ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+/* A number for rules_words(). */
+const char *rules_count(struct rule_context *ctx, size_t count);
+
+#define rules_command(ctx, ...) SHELL_COMMAND((ctx)->arena, __VA_ARGS__)
+
+/* Sets two next steps that are both needed; only the first if `second` is NULL. */
+void rules_in_turn(struct problem *p, const char *first, const char *second);
+
+/* Puts a command, or NULL, before the problem's. That one follows after the words `then`. */
+void rules_put_first(struct problem *p, const char *first, const char *then);
+
+/* Gives a problem the next steps of another one, if that has a command. */
+void rules_copy_steps(struct problem *p, const struct problem *from);
+
+/* The command that finds lines with these words in Pacemaker's log on a node, or in the journal if it has none. `resource`: the lines that
+ * its agent logs, and with `words` also those that this operation prints; NULL: no resource's. */
+const char *rules_log_command(struct rule_context *ctx, const char *node, const char *resource,
+			      const char *words);
+
+/* The CIB if it is current, else NULL. */
+const struct cib *rules_cib(const struct rule_context *ctx);
+
+/* The problem of a key in one of the maps above, or PROBLEM_NO_CAUSE. */
+size_t rules_find(const struct map *map, const char *key);
+
+/* The problem of a node, by its name (NULL: none), in one of the arrays above; or PROBLEM_NO_CAUSE. */
+size_t rules_of_node(const struct rule_context *ctx, const size_t *problems, const char *node);
+
+/* When a problem began, according to the history; or CLOCK_UNKNOWN. */
+int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject);
+
+/* When the current rule first had this finding, and whether the last run reported a problem. Both need a history. */
+int64_t rules_seen_ms(const struct rule_context *ctx, const char *subject);
+bool rules_was_reported(const struct rule_context *ctx, enum problem_code code,
+			const char *subject);
+
+/* Whether a finding has lasted for `limit_ms`. If not, it is held back, so that the history notes it. Without a history
+ * nothing is held back. */
+bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms);
+
+/* The same for a finding of this rule that may be a moment of a change: if the next check comes soon, the rule waits for its
+ * end; a single check reports what it sees. */
+bool rules_settles(struct rule_context *ctx, const char *subject, int64_t limit_ms);
+
+/* Whether the cluster will be judged again within this time, going by the last judgment. */
+bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms);
+
+/* Holds a finding back whatever its age, so that the history notes it though it is not the subject of a problem. */
+void rules_hold_problem(struct rule_context *ctx, const char *subject);
+
+/* Notes the resource that the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
+void rules_hold_for_resource(struct rule_context *ctx, const char *resource);
+
+/* Whether a node is only the remnant of a removed remote node. */
+bool rules_is_trace(const struct rule_context *ctx, size_t i);
+
+/* Whether an unfinished job of holter works on a node. */
+bool jobs_is_working_on(const struct rule_context *ctx, const char *node);
+
+bool rules_is_joining(const struct rule_context *ctx, const struct cluster_node *node);
+
+/* Whether Pacemaker neither runs nor starts on a node. */
+bool rules_is_without_pacemaker(const struct rule_context *ctx, const struct cluster_node *node);
+
+/* The node that was queried, according to corosync, or CLUSTER_NONE. */
+size_t quorum_node_here(const struct rule_context *ctx);
+
+/* Its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
+const char *quorum_name_here(const struct rule_context *ctx);
+
+/* Notes that a problem concerns that node. */
+void quorum_concern_here(struct rule_context *ctx, struct problem *p);
+
+/* Makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
+void nodes_set_guest_causes(struct rule_context *ctx);
+
+/* Adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
+ * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
+void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
+			    size_t cause);
+
+/* Reports an online node that SBD cannot fence, or that has lost a device. A node that is off needs nothing. */
+void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, const char *node);
+
+/* Adds a fencing message in a node's slot, and the command that clears it, to the problem that Pacemaker is not running there. Runs
+ * after all rules. */
+void sbd_explain_slots(struct rule_context *ctx);
+
+/* Adds which site holds a ticket to the problem that it is not granted here. Runs after all rules. */
+void booth_explain_tickets(struct rule_context *ctx);
+
+/* Adds resources that are down, and that Pacemaker does not start because it does not manage them. */
+void kept_stopped_find_left_down(struct rule_context *ctx);
+
+/* Makes the problem that a resource is down the cause of its failure. */
+void resources_set_failure_causes(struct rule_context *ctx);
+
+/* Makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
+void listeners_set_causes(struct rule_context *ctx);
+
+/* Makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
+void transitions_explain_moves(struct rule_context *ctx);
+
+/* If a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
+void sources_set_causes(struct rule_context *ctx);
+
+/* Finds frontends and backends, with their counters; before the rules. */
+void lost_requests_prepare(struct rule_context *ctx);
+
+/* The container or connection of a guest or remote node, or CLUSTER_NONE. */
+size_t nodes_carrier(const struct rule_context *ctx, size_t i);
+
+/* Adds the effect of a node that takes no resources: it is lost, stopped or in standby. */
+void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node);
+
+/* Whether or not the stop of a node was planned, clients fail until HAProxy stops using its unchecked servers: puts that step before
+ * the start of the node. It is called after all rules, since other problems copy the start. */
+void nodes_protect_clients(struct rule_context *ctx);
+#include <stddef.h>
+
+struct rule_context;
+
+/* The last part of rule_resource_stopped(): reports the services that are down during a move or restart, unless a problem explains them. */
+void interrupted_report(struct rule_context *ctx);
+
+/* As rules_settles(), for the short time in which clients do not notice that a service is down. */
+bool interrupted_is_noticed(struct rule_context *ctx, const char *subject);
+
+/* Whether a stopped leaf is a VIP that clients miss, so that there is no move or reprobe to wait out. */
+bool interrupted_is_vip_lost(const struct rule_context *ctx, size_t leaf);

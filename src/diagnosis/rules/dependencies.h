@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds why a resource is stopped that is neither disabled nor broken: one that it needs is kept stopped, or a ticket is not
+ * granted. The status shows this for groups and guests, the CIB for constraints. Source: "Pacemaker Explained", constraints and
+ * multi-site clusters. */
+
+#pragma once
+
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/no_node.h"
+
+/* Finds resources that need one that is kept stopped. Runs after the rules that report those. */
+void dependencies_prepare_waiting(struct rule_context *ctx);
+
+/* Makes the problem of a needed resource the cause of those that need it. Runs after the rules that report both. */
+void dependencies_set_causes(struct rule_context *ctx);
+
+/* The key of a promoted resource in the map `waiting`. */
+const char *dependencies_promoted_key(const struct rule_context *ctx, const char *id);
+
+/* The problem that keeps leaf `i` stopped though nobody has stopped it, or PROBLEM_NO_CAUSE. */
+size_t dependencies_waits_for(struct rule_context *ctx, size_t i);
+
+/* Adds a warning for a resource that waits for another one or for a ticket: somebody wants it so, or this is the passive
+ * site. `node`: the only node on which it is down, or NULL. False: it waits for nothing. */
+bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node);
+
+/* The problem of a ticket that is not granted and may keep leaf `i` down, or PROBLEM_NO_CAUSE. Only for a cluster whose CIB
+ * was not read, which has the resources that need a ticket, and only if no other reason is known. */
+size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t i, enum place_kind kind);

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds similar problems, so that one line reports them all: when a node is lost, each of its 13 servers is down. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/sentence.h"
+
+/* One line for this many problems is easier to read than all of them. If they have one reason, two are enough. */
+#define GROUP_LEAST              3
+#define GROUP_LEAST_OF_ONE_CAUSE 2
+
+/* A problem is compared with this many groups, the latest ones. If there are more, few problems are alike. */
+#define GROUPS_TRIED 8
+
+struct similar_group {
+	size_t first;
+	size_t last;
+	enum likeness likeness; /* of its members; UNLIKE: it has one */
+};
+
+struct met {
+	struct similar_group groups[GROUPS_TRIED];
+	size_t count;
+};
+
+static enum likeness group_similar_compare(const struct problem *a, const struct problem *b)
+{
+	bool same = a->severity == b->severity && a->id == b->id &&
+		    (a->acked_until_ms > 0) == (b->acked_until_ms > 0);
+	return same ? sentence_compare(&a->said, &b->said) : UNLIKE;
+}
+
+/* Adds a problem to the group of similar ones, or begins a group. */
+static void group_similar_join(const struct problem *items, struct problem_group *groups,
+			       struct met *met, size_t cause)
+{
+	size_t tried = met->count < GROUPS_TRIED ? met->count : GROUPS_TRIED;
+	for (size_t i = 0; i < tried; i++) {
+		struct similar_group *group = &met->groups[i];
+		enum likeness likeness = group_similar_compare(&items[group->first], &items[cause]);
+		if (likeness == UNLIKE ||
+		    (group->likeness != UNLIKE && group->likeness != likeness))
+			continue;
+		group->likeness = likeness;
+		groups[cause].first = group->first;
+		groups[group->last].next = cause;
+		groups[group->first].size++;
+		group->last = cause;
+		return;
+	}
+	met->groups[met->count++ % GROUPS_TRIED] = (struct similar_group){ cause, cause, UNLIKE };
+}
+
+/* Describes all problems of a group in one sentence. */
+static void group_similar_describe(const struct problem *items, struct problem_group *groups,
+				   size_t first, struct arena *arena)
+{
+	size_t count = groups[first].size;
+	const struct statement **all = arena_array(arena, count, sizeof(const struct statement *));
+	for (size_t i = 0, next = first; i < count; i++, next = groups[next].next)
+		all[i] = &items[next].said;
+	struct statement *statement = arena_alloc(arena, sizeof(*statement));
+	*statement = sentence_merge(all, count, sentence_compare(all[0], all[1]), arena);
+	groups[first].said = statement;
+	groups[first].words = sentence_whole(statement, arena);
+}
+
+static size_t group_similar_least_size(const struct problem *items,
+				       const struct problem_group *groups, size_t first)
+{
+	const struct problem *a = &items[first];
+	const struct problem *b = groups[first].size < 2 ? a : &items[groups[first].next];
+	return same_text(a->said.why, b->said.why) ? GROUP_LEAST_OF_ONE_CAUSE : GROUP_LEAST;
+}
+
+void group_similar_find(struct problems *problems, struct arena *arena)
+{
+	const struct problem *items = problems->items;
+	struct problem_group *groups = arena_array(arena, problems->count, sizeof(*groups));
+	struct met met = { .count = 0 };
+	for (size_t i = 0; i < problems->count; i++) {
+		groups[i] = (struct problem_group){ i, PROBLEM_NO_CAUSE, 1, NULL, NULL };
+		if (items[i].cause == PROBLEM_NO_CAUSE)
+			group_similar_join(items, groups, &met, i);
+	}
+	memset(problems->lines, 0, sizeof(problems->lines));
+	for (size_t i = 0; i < problems->count; i++) {
+		size_t first = groups[i].first;
+		if (first == i && groups[i].size >= group_similar_least_size(items, groups, i) &&
+		    groups[i].size > 1)
+			group_similar_describe(items, groups, i, arena);
+		else if (first == i || groups[first].words == NULL)
+			groups[i].size = 1;
+		else
+			groups[i].size = groups[first].size;
+		if (items[i].cause == PROBLEM_NO_CAUSE && (first == i || groups[i].size == 1))
+			problems->lines[items[i].severity]++;
+	}
+	problems->groups = groups;
+}

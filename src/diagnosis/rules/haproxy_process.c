@@ -1,0 +1,471 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on problems that the states of HAProxy's rows do not show: the process takes no more connections, or servers that
+ * are up answer with errors. */
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/find_text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+
+/* NULL: the source is no HAProxy, or does not report this. */
+static const struct hap_info *haproxy_process_info(const struct snapshot_source *source)
+{
+	return source->section == NULL || source->section->kind != SECTION_HAPROXY
+		       ? NULL
+		       : source->section->data.haproxy->info;
+}
+
+void rule_process_full(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		const struct hap_info *info = haproxy_process_info(source);
+		if (info == NULL || !hap_is_full(info))
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = source->name,
+			.verb = VERB_IS_NOT,
+			.state = "accepting new connections",
+			.why = rules_text(ctx, "%" PRId64 " open, maxconn is %" PRId64,
+					  info->connections, info->max_connections),
+		};
+		p->evidence = rules_text(ctx, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
+					 source->name, info->connections, info->max_connections);
+		p->command = proxy_views_clients_command(ctx, source->instance);
+		p->command_does = p->command == NULL
+					  ? NULL
+					  : "shows which clients are holding the connections";
+		p->otherwise = "raise maxconn in the global section and reload HAProxy; if one "
+			       "client holds most connections, block it";
+	}
+}
+
+/* Limits of a whole process besides maxconn: connections beyond one wait for the next second, or for a free place. */
+static const struct process_limit {
+	enum hap_process_number now;
+	enum hap_process_number limit;
+	const char *of; /* what is limited */
+	const char *setting; /* in the section global */
+} process_limits[] = {
+	{ HAP_PROCESS_CURRSSLCONNS, HAP_PROCESS_MAXSSLCONNS, "TLS connections", "maxsslconn" },
+	{ HAP_PROCESS_MAXCONNRATE, HAP_PROCESS_CONNRATELIMIT, "new connections per second",
+	  "maxconnrate" },
+	{ HAP_PROCESS_MAXSESSRATE, HAP_PROCESS_SESSRATELIMIT, "new sessions per second",
+	  "maxsessrate" },
+	{ HAP_PROCESS_SSLRATE, HAP_PROCESS_SSLRATELIMIT, "new TLS connections per second",
+	  "maxsslrate" },
+};
+
+static int64_t haproxy_process_rate(const struct hap_info *info, enum hap_process_number number)
+{
+	return number == HAP_PROCESS_MAXCONNRATE   ? info->connection_rate
+	       : number == HAP_PROCESS_MAXSESSRATE ? info->session_rate
+						   : info->numbers[number];
+}
+
+static void haproxy_process_check_limit(struct rule_context *ctx,
+					const struct snapshot_source *source,
+					const struct process_limit *limit)
+{
+	const struct hap_info *info = haproxy_process_info(source);
+	int64_t now = haproxy_process_rate(info, limit->now);
+	int64_t most = info->numbers[limit->limit];
+	struct problem *p = most <= 0 || now < most ? NULL : rules_add_source(ctx, source);
+	if (p == NULL)
+		return;
+	p->of_clients = true;
+	p->said = (struct statement){
+
+		.name = source->name,
+		.verb = VERB_COLON,
+		.state = "new clients are waiting",
+		.why = rules_text(ctx, "limit of %" PRId64 " %s (%s)", most, limit->of,
+				  limit->setting),
+	};
+	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
+				 limit->of, limit->setting, most);
+	p->command = proxy_views_clients_command(ctx, source->instance);
+	p->otherwise = rules_words(ctx, "if the traffic is legitimate, raise ", limit->setting,
+				   " in the global section");
+}
+
+void rule_process_limited(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (haproxy_process_info(&snapshot->sources[i]) == NULL)
+			continue;
+		for (size_t k = 0; k < ARRAY_SIZE(process_limits); k++)
+			haproxy_process_check_limit(ctx, &snapshot->sources[i], &process_limits[k]);
+	}
+}
+
+/* Somebody who looks every few minutes should see a past event once. */
+#define PASSED_MS ((int64_t)300000)
+
+/* Whether a counter of a process has grown in the last minutes. */
+static bool haproxy_process_has_grown(const struct rule_context *ctx,
+				      const struct history_tally *tally)
+{
+	return tally->grown_ms >= 0 && ctx->now_ms - tally->grown_ms < PASSED_MS;
+}
+
+static const struct history_instance *haproxy_process_history(const struct rule_context *ctx,
+							      size_t instance)
+{
+	return ctx->acks == NULL
+		       ? NULL
+		       : history_instance(ctx->acks, ctx->cluster->instances[instance].name);
+}
+
+/* Resources that a process has lacked in the last minutes. */
+static const struct process_want {
+	enum problem_code code;
+	size_t tally; /* in struct history_instance */
+	const char *key; /* of "show info" */
+	const char *state;
+	const char *why;
+	const char *step;
+} process_wants[] = {
+	{ PROBLEM_HAPROXY_WAS_FULL, offsetof(struct history_instance, full), "MaxconnReached",
+	  "new clients recently had to wait", "maxconn was reached",
+	  "raise maxconn in the global section, or find out who is opening the connections" },
+	{ PROBLEM_HAPROXY_NO_MEMORY, offsetof(struct history_instance, memory), "PoolFailed",
+	  "connections recently failed", "out of memory",
+	  "check the host with free -m; if it has memory left, raise the unit's MemoryMax or "
+	  "HAProxy's -m option" },
+};
+
+void rule_process_lacked(struct rule_context *ctx)
+{
+	const struct process_want *want = process_wants;
+	while (want->code != ctx->rule->id)
+		want++;
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		if (kept == NULL)
+			continue;
+		const struct history_tally *tally =
+			(const void *)((const char *)kept + want->tally);
+		struct problem *p =
+			haproxy_process_has_grown(ctx, tally)
+				? rules_add_haproxy(ctx, ctx->cluster->instances[i].name)
+				: NULL;
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "HAProxy",
+					      .kinds = "HAProxy",
+					      .name = p->subject,
+					      .verb = VERB_COLON,
+					      .state = want->state,
+					      .why = want->why };
+		p->evidence = rules_text(ctx, "haproxy:%s: %s=%" PRId64, kept->name, want->key,
+					 tally->count);
+		p->otherwise = want->step;
+		p->since_ms = tally->grown_ms;
+	}
+}
+
+/* Whether something was found for this long, until now. */
+static bool haproxy_process_lasts(const struct rule_context *ctx, const struct history_spell *spell,
+				  int64_t least_ms)
+{
+	return spell->from_ms >= 0 && spell->to_ms - spell->from_ms >= least_ms &&
+	       ctx->now_ms - spell->to_ms < PASSED_MS;
+}
+
+/* A second without rest may be a burst, or a large page of statistics. */
+#define BUSY_MS 10000
+
+void rule_process_busy(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p =
+			kept == NULL || !haproxy_process_lasts(ctx, &kept->busy, BUSY_MS)
+				? NULL
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "HAProxy",
+					      .kinds = "HAProxy",
+					      .name = p->subject,
+					      .verb = VERB_COLON,
+					      .state = "all clients are delayed",
+					      .why = "not enough CPU" };
+		p->evidence = rules_text(ctx, "haproxy:%s: Idle_pct is below 10", kept->name);
+		p->otherwise = "check with top -H which process is using the CPU; give HAProxy "
+			       "more threads (nbthread) or fewer regular expressions";
+		p->since_ms = kept->busy.from_ms;
+	}
+}
+
+/* After a reload, peers need some seconds. */
+#define PEERS_APART_MS 60000
+
+void rule_peers_apart(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p =
+			kept == NULL || !haproxy_process_lasts(ctx, &kept->apart, PEERS_APART_MS)
+				? NULL
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "HAProxy",
+			.name = p->subject,
+			.verb = VERB_CANNOT,
+			.state = "reach one of its peers",
+			.why = "clients lose stickiness if another HAProxy takes over",
+		};
+		p->evidence = rules_text(ctx, "haproxy:%s: ConnectedPeers is below ActivePeers",
+					 kept->name);
+		p->otherwise = "find the peer with \"show peers\" on the HAProxy socket, then: nc "
+			       "-zv PEER PORT";
+		p->since_ms = kept->apart.from_ms;
+	}
+}
+
+void rule_certificate_ended(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p = kept == NULL || kept->ended == NULL
+					    ? NULL
+					    : rules_add(ctx, THING_CERTIFICATE,
+							rules_text(ctx, "%s", kept->ended));
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "certificate",
+			.name = p->subject,
+			.verb = VERB_HAS,
+			.state = "expired",
+			.why = "clients refuse to connect",
+			.then = rules_words(ctx, "seen in ", ctx->cluster->instances[i].name),
+		};
+		p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s",
+					 ctx->cluster->instances[i].name, p->subject);
+		p->otherwise = "renew it on all load balancers, then reload HAProxy";
+		p->haproxy = ctx->cluster->instances[i].name;
+		p->since_ms = kept->ended_ms;
+	}
+}
+
+void rule_port_shared(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		struct problem *p =
+			kept == NULL || kept->rival < 0
+				? NULL
+				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "HAProxy",
+			.kinds = "HAProxy",
+			.name = p->subject,
+			.verb = VERB_COLON,
+			.state = "some clients reach another HAProxy",
+			.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
+					  kept->rival, kept->rival_port),
+		};
+		p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival,
+					 kept->rival_port);
+		p->command = rules_command(ctx, "ss", "-ltnp",
+					   rules_text(ctx, "sport = :%d", kept->rival_port));
+		p->otherwise = "stop the process that does not belong to the unit (systemctl "
+			       "status haproxy)";
+	}
+}
+
+/* One name may be missing for a moment. */
+#define UNRESOLVED_MS ((int64_t)60000)
+
+void rule_names_unresolved(struct rule_context *ctx)
+{
+	/* Free slots of a template are looked up again and again. */
+	for (size_t i = 0; ctx->haproxy.free_slot_count == 0 && i < ctx->cluster->instance_count;
+	     i++) {
+		const struct history_instance *kept = haproxy_process_history(ctx, i);
+		if (kept == NULL || !haproxy_process_has_grown(ctx, &kept->unresolved) ||
+		    !rules_lasts(ctx, kept->name, UNRESOLVED_MS))
+			continue;
+		struct problem *p = rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "HAProxy",
+			.name = p->subject,
+			.verb = VERB_CANNOT,
+			.state = "resolve server names",
+			.why = "servers without an address get no requests",
+		};
+		p->evidence = rules_text(ctx, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
+					 kept->unresolved.count);
+		p->otherwise = HAPROXY_ASK_NAMES;
+	}
+}
+
+/* Fewer requests may only show that a server was used before it had started. */
+#define TRIED_LEAST 10
+
+/* The results of the requests that a server got. */
+struct tried {
+	int64_t all;
+	int64_t failed; /* refused, not answered in time, or answered with an error of the server */
+};
+
+/* Counts the last minutes if they had enough requests, else the time since HAProxy's start. */
+static struct tried haproxy_process_count_tried(const struct rule_context *ctx, size_t server)
+{
+	const struct hap_row *row = ctx->cluster->proxies[server].row;
+	const struct history_row *kept =
+		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
+	struct tried tried;
+	if (kept != NULL && history_answers(kept, row, &tried.all, &tried.failed) > 0 &&
+	    tried.all >= TRIED_LEAST)
+		return tried;
+	int64_t unanswered = hap_unanswered(row);
+	/* Each attempt to connect is a session. */
+	int64_t sessions = row->numbers[HAP_STOT] - MAX(row->numbers[HAP_WRETR], 0);
+	tried.failed = unanswered + MAX(row->numbers[HAP_HRSP_5XX], 0);
+	tried.all = MAX(row->numbers[HAP_LBTOT], sessions);
+	/* Some versions count an unanswered request twice. */
+	if (hap_answered(row) + unanswered > tried.all)
+		tried.all = hap_answered(row) + unanswered;
+	return tried;
+}
+
+static bool haproxy_process_nearly_all_failed(const struct tried *tried)
+{
+	return tried->all > 0 && tried->failed >= tried->all - tried->all / 10;
+}
+
+/* A cheap test that rules out most servers. */
+static bool haproxy_process_has_errors(const struct hap_row *server)
+{
+	return server->numbers[HAP_HRSP_5XX] > 0 || hap_unanswered(server) > 0;
+}
+
+/* Whether HAProxy keeps sending requests to a server that fails them. */
+static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
+{
+	const struct hap_row *row = ctx->cluster->proxies[at].row;
+	if (row->type != HAP_SERVER || !haproxy_process_has_errors(row))
+		return false;
+	if (!hap_gets_clients(row) || requests_queue_was_full(row))
+		return false;
+	const struct tried tried = haproxy_process_count_tried(ctx, at);
+	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
+}
+
+static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t at)
+{
+	const struct hap_row *row = ctx->cluster->proxies[at].row;
+	bool checked = row->state != HAP_STATE_NO_CHECK;
+	struct problem *p = proxy_views_add_row(ctx, at);
+	if (p == NULL)
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){
+		.kind = "server",
+		.name = p->subject,
+		.verb = VERB_IS,
+		.state = "failing nearly every request",
+		.why = checked ? "its health check passes, so it stays in rotation"
+			       : "it has no health check, so it stays in rotation",
+		.whys = checked ? "their health checks pass, so they stay in rotation"
+				: "they have no health check, so they stay in rotation",
+	};
+	p->evidence = proxy_views_error_counters(ctx, &ctx->cluster->proxies[at]);
+	p->otherwise = checked ? "check the server's own log; \"option httpchk\" on a URL that "
+				 "exercises the application would detect this"
+			       : "add \"check\" to the server line so that HAProxy detects this";
+	const size_t node = ctx->cluster->proxies[at].node;
+	rules_set_cause(ctx, p,
+			node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[node]);
+	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
+}
+
+/* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were
+ * too few requests, as for a backend that only announces that all is closed. */
+static const char *haproxy_process_unnoticed(const struct rule_context *ctx, size_t first,
+					     size_t backend)
+{
+	int64_t all = 0;
+	bool checked = false;
+	for (size_t i = first; i < backend; i++) {
+		const struct hap_row *server = ctx->cluster->proxies[i].row;
+		if (!hap_gets_clients(server))
+			continue;
+		const struct tried tried = haproxy_process_count_tried(ctx, i);
+		if (requests_queue_was_full(server) ||
+		    (tried.all > 0 && !haproxy_process_nearly_all_failed(&tried)))
+			return NULL;
+		all += tried.all > 0 ? tried.all : 0;
+		checked = checked || (tried.all > 0 && server->state != HAP_STATE_NO_CHECK);
+	}
+	return all < TRIED_LEAST ? NULL
+	       : checked         ? "all of its servers are failing, yet pass their health checks"
+				 : "all of its servers are failing and have no health check";
+}
+
+/* A backend's row follows those of its servers. */
+static void haproxy_process_check_backend(struct rule_context *ctx, size_t backend)
+{
+	const struct cluster_proxy *all = ctx->cluster->proxies;
+	const struct hap_row *row = all[backend].row;
+	const uint32_t service = backend == 0 ? 0 : all[backend - 1].service;
+	if (service == 0)
+		return;
+	const size_t first = ctx->cluster->services[service - 1].first_server;
+	size_t with_errors = first;
+	while (with_errors < backend && !haproxy_process_has_errors(all[with_errors].row))
+		with_errors++;
+	if (with_errors == backend)
+		return;
+	const char *why = haproxy_process_unnoticed(ctx, first, backend);
+	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
+	if (p == NULL)
+		return;
+	size_t cause = rules_last(ctx);
+	p->said = (struct statement){ .kind = "backend",
+				      .name = row->proxy,
+				      .verb = VERB_IS,
+				      .state = "failing nearly every request",
+				      .why = why };
+	p->evidence = proxy_views_error_counters(ctx, &all[backend]);
+	for (size_t i = first; i < backend; i++) {
+		struct problem *server =
+			rules_added(ctx, proxy_views_server_subject(ctx, all[i].row));
+		if (server != NULL)
+			rules_set_cause(ctx, server, cause);
+	}
+}
+
+void rule_server_fails(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
+		if (c->proxies[i].row->type == HAP_BACKEND)
+			haproxy_process_check_backend(ctx, i);
+		else if (haproxy_process_is_failing_server(ctx, i))
+			haproxy_process_add_failing_server(ctx, i);
+	}
+}

@@ -1,0 +1,352 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on states that last, grow or repeat. They run only with a history that has observed this cluster; the first also if
+ * the CIB has enough. */
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "base/zone.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "model/names.h"
+#include "model/placement/pending.h"
+
+/* A saved CIB may be dated by its last write, in a time zone that is not known. */
+#define ZONE_MOST_MS ((int64_t)14 * 3600 * 1000)
+
+/* The earliest time that the status can be from: not before the last operation in it. */
+static int64_t history_earliest_ms(const struct rule_context *ctx)
+{
+	int64_t written_ms;
+	const char *written = rules_cib(ctx)->last_written.text;
+	if (written == NULL || !clock_parse(written, &zone_utc, &written_ms) ||
+	    written_ms != ctx->status_ms)
+		return ctx->status_ms;
+	int64_t sure_ms = written_ms - ZONE_MOST_MS;
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct pcmk_operation *done = ctx->cluster->nodes[i].done;
+		if (done != NULL && done->last_change.ms > sure_ms)
+			sure_ms = done->last_change.ms;
+	}
+	return sure_ms;
+}
+
+/* The time at which a node began to join, if that takes too long; else -1. Without a history only the CIB has it, which is
+ * as new as the status then. */
+static int64_t history_joining_since_ms(struct rule_context *ctx, const struct cluster_node *node)
+{
+	int64_t limit_ms = ctx->limits->node_pending_ms;
+	if (ctx->history != NULL)
+		return rules_lasts(ctx, node->name, limit_ms) ? rules_seen_ms(ctx, node->name) : -1;
+	int64_t came_ms = rules_cib(ctx) == NULL || node->cib == NULL ? -1 : node->cib->came_ms;
+	return came_ms >= 0 && history_earliest_ms(ctx) - came_ms >= limit_ms ? came_ms : -1;
+}
+
+void rule_node_pending_long(struct rule_context *ctx)
+{
+	if (ctx->history == NULL && rules_cib(ctx) == NULL)
+		rules_skip(ctx);
+	for (size_t i = 0; i < ctx->cluster->node_count && !ctx->starting; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		int64_t seen =
+			rules_is_joining(ctx, node) ? history_joining_since_ms(ctx, node) : -1;
+		struct problem *p = seen < 0 ? NULL : rules_add(ctx, THING_NODE, node->name);
+		if (p == NULL)
+			continue;
+		const char *age = CLOCK_DURATION(
+			(ctx->history == NULL ? ctx->status_ms : ctx->now_ms) - seen);
+		p->said = (struct statement){
+			.name = node->name,
+			.verb = VERB_HAS,
+			.state = rules_words(ctx, "been joining the cluster for ", age),
+			.then = pcmk_is_without_pacemaker(node->pcmk)
+					? "or Pacemaker is not running there"
+					: NULL,
+		};
+		p->evidence = rules_text(ctx, "pacemaker: %s pending=true", node->name);
+		p->command =
+			rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+		p->since_ms = seen;
+	}
+}
+
+void rule_operation_pending_long(struct rule_context *ctx)
+{
+	size_t left = ctx->cluster->under_way;
+	for (size_t i = 0; left > 0; i++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		if (!pcmk_is_under_way(r))
+			continue;
+		left--;
+		const char *subject = resource_facts_instance(ctx, i);
+		if (!rules_lasts(ctx, subject, ctx->limits->operation_pending_ms)) {
+			rules_hold_for_resource(ctx, r->id);
+			continue;
+		}
+		struct problem *p = resource_facts_add_leaf(ctx, i);
+		if (p == NULL)
+			continue;
+		int64_t seen = rules_seen_ms(ctx, subject);
+		const char *what = r->pending != NULL && r->pending[0] != '\0'
+					   ? r->pending
+					   : pcmk_role_name(r->role);
+		const char *age = CLOCK_DURATION(ctx->now_ms - seen);
+		p->said = (struct statement){ .name = subject,
+					      .verb = VERB_HAS,
+					      .state = rules_words(ctx, "been ", what, " for ",
+								   age) };
+		p->evidence =
+			rules_text(ctx, "pacemaker: %s role=%s pending=%s", resource_facts_id(r),
+				   pcmk_role_name(r->role), text_or(r->pending, ""));
+		p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", r->id);
+		if (pending_is_abandoned(ctx->cluster, i)) {
+			p->said.why =
+				"the monitor was removed while it ran, and only its record is left";
+			p->command = rules_command(ctx, "crm_resource", "--refresh", "--resource",
+						   resource_facts_base(ctx, r->id));
+		}
+		p->since_ms = seen;
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
+	}
+}
+
+/* Whether failures continue at their pace: the next one is not overdue by much. */
+static bool history_keeps_failing(const struct rule_context *ctx, const struct history_fails *fails,
+				  int64_t times)
+{
+	int64_t apart_ms = (fails->last_ms - fails->begun_ms) / times;
+	return ctx->now_ms - fails->last_ms < MAX(3 * apart_ms, 30000);
+}
+
+static void history_add_looping(struct rule_context *ctx, const struct pcmk_history *h)
+{
+	const struct history_fails *fails = nodes_fails(&ctx->history->nodes, h->resource, h->node);
+	if (fails == NULL)
+		return;
+	int64_t times = fails->count - fails->first;
+	if (times < (int64_t)ctx->limits->flap_downs || !history_keeps_failing(ctx, fails, times))
+		return;
+	struct problem *p = rules_add_on_node(ctx, h->resource, h->node);
+	if (p == NULL)
+		return;
+	const char *span = CLOCK_DURATION(fails->last_ms - fails->begun_ms);
+	p->said = (struct statement){
+		.name = h->resource,
+		.verb = VERB_HAS,
+		.state = rules_text(ctx, "failed %" PRId64 " times in %s", times, span),
+		.place = h->node,
+		.why = "restart loop",
+
+	};
+	p->evidence = rules_text(ctx, "pacemaker: %s on %s fail-count=%d, was %d", h->resource,
+				 h->node, fails->count, fails->first);
+	p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", h->resource);
+	p->since_ms = fails->begun_ms;
+	rules_set_cause_to_last(ctx, rules_find(&ctx->causes.action_problems, p->subject));
+}
+
+void rule_resource_looping(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->fail_counted_count, &i);) {
+		const struct cluster_resource *r =
+			&ctx->cluster->resources[ctx->cluster->fail_counted[i]];
+		for (size_t k = 0; k < r->fail_count_count; k++) {
+			if (r->fail_counts[k]->node != NULL)
+				history_add_looping(ctx, r->fail_counts[k]);
+		}
+	}
+}
+
+/* How often a flapping server went down recently; 0: it does not flap. It does until it has been stable for the whole
+ * window. */
+static size_t history_flapping_downs(const struct rule_context *ctx, const struct history_row *row,
+				     const char *subject)
+{
+	size_t downs = history_downs(row, ctx->limits->flap_window_ms, ctx->now_ms);
+	bool flaps = downs >= ctx->limits->flap_downs ||
+		     (downs > 0 && rules_was_reported(ctx, ctx->rule->id, subject));
+	return flaps ? downs : 0;
+}
+
+/* A server that flapped is no longer a warning once it has been up for this long. */
+#define STABLE_MS (2 * CLOCK_MINUTE_MS)
+
+static bool history_is_stable(const struct rule_context *ctx, const struct history_row *row)
+{
+	return row->state == HAP_STATE_UP &&
+	       ctx->now_ms - row->downs[row->down_count - 1] >= STABLE_MS &&
+	       (row->state_s < 0 || row->state_s >= STABLE_MS / CLOCK_SECOND_MS);
+}
+
+static void history_add_flapping(struct rule_context *ctx, size_t i, const char *subject,
+				 size_t downs)
+{
+	const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
+	const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
+	struct problem *p = proxy_views_add_proxy(ctx, proxy);
+	if (p == NULL)
+		return;
+	/* For a server that is up the check only reports success. */
+	bool up = proxy->row->state == HAP_STATE_UP;
+	p->said = (struct statement){
+		.kind = "server",
+		.name = subject,
+		.verb = VERB_WENT,
+		.state = rules_words(ctx, "down ",
+				     downs == 1 ? "once" : rules_text(ctx, "%zu times", downs),
+				     " in the last ", CLOCK_DURATION(ctx->limits->flap_window_ms)),
+		.reason = up ? "now up" : proxy_views_check_words(ctx, proxy->row),
+	};
+	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64,
+				 proxy->instance, subject, text_or(proxy->row->status, "?"),
+				 proxy->row->numbers[HAP_CHKDOWN]);
+	p->since_ms = row->downs[row->down_count - downs];
+	if (history_is_stable(ctx, row)) {
+		p->severity = SEVERITY_INFO;
+		p->said.reason = "now stable";
+	}
+	rules_set_cause(ctx, p, proxy_views_down_cause(ctx, i));
+	map_add(&ctx->run.servers, subject, i);
+}
+
+/* The machine of a server: its node, else its address, else its name, which is mostly the host's. */
+static const char *history_machine(const struct rule_context *ctx,
+				   const struct cluster_proxy *server)
+{
+	char host[NAMES_MAX];
+	if (server->node != CLUSTER_NONE)
+		return ctx->cluster->nodes[server->node].name;
+	return address_host(server->row->texts[HAP_ADDR], host, sizeof(host))
+		       ? arena_strdup(ctx->scratch, host)
+		       : server->row->name;
+}
+
+static int64_t history_reported_ms(const struct rule_context *ctx, const struct problem *p)
+{
+	int64_t seen_ms = history_seen_ms(ctx->history, p->code, p->subject);
+	return seen_ms < 0 ? ctx->now_ms : seen_ms;
+}
+
+/* A machine that comes and goes does so in every backend: that is one problem, and the first one that was reported stands
+ * for it. */
+static void history_join_flapping(struct rule_context *ctx)
+{
+	struct map first_of = { 0 };
+	size_t begin = ctx->count - ctx->run.added;
+	const char **machines = arena_array(ctx->scratch, ctx->run.added, sizeof(*machines));
+	for (size_t i = begin; i < ctx->count; i++) {
+		size_t row = map_get(&ctx->run.servers, ctx->items[i].subject);
+		const char *machine = history_machine(ctx, &ctx->cluster->proxies[row]);
+		size_t first = map_add_or_get(&first_of, machine, i);
+		if (history_reported_ms(ctx, &ctx->items[i]) <
+		    history_reported_ms(ctx, &ctx->items[first]))
+			map_set(&first_of, machine, i);
+		machines[i - begin] = machine;
+	}
+	for (size_t i = begin; i < ctx->count; i++)
+		rules_set_cause(ctx, &ctx->items[i], map_get(&first_of, machines[i - begin]));
+	map_done(&first_of);
+}
+
+void rule_server_flapping(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
+		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
+		if (proxy->row->type != HAP_SERVER || row == NULL || row->down_count == 0)
+			continue;
+		const char *subject = proxy_views_server_subject(ctx, proxy->row);
+		size_t downs = history_flapping_downs(ctx, row, subject);
+		if (downs > 0)
+			history_add_flapping(ctx, i, subject, downs);
+	}
+	if (ctx->slices.at == 0)
+		history_join_flapping(ctx);
+}
+
+void rule_queue_growing(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
+		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
+		if ((proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND) ||
+		    row == NULL || row->queue_rising < ctx->limits->queue_readings)
+			continue;
+		struct problem *p = proxy_views_add_proxy(ctx, proxy);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = p->subject,
+			.verb = VERB_HAS,
+			.state = "a growing queue",
+			.why = rules_text(ctx, "%" PRId64 " requests queued", row->queue),
+		};
+		p->evidence = rules_text(
+			ctx, "haproxy:%s: %s/%s qcur=%" PRId64 ", up in each of the last %u polls",
+			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue,
+			row->queue_rising);
+		rules_set_cause(ctx, p,
+				rules_find(&ctx->haproxy.backend_problems, proxy->row->proxy));
+	}
+}
+
+void rule_drain_lost(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
+		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
+		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
+		    ctx->now_ms - row->drain_lost_ms >= ctx->limits->drain_lost_ms)
+			continue;
+		struct problem *p = proxy_views_add_proxy(ctx, proxy);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "server",
+			.name = p->subject,
+			.verb = VERB_IS,
+			.state = "back in rotation",
+			.why = "an HAProxy reload cleared the drain or maintenance state",
+		};
+		p->evidence =
+			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a reload",
+				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
+		p->since_ms = row->drain_lost_ms;
+	}
+}
+
+void rule_haproxy_reloaded(struct rule_context *ctx)
+{
+	const char *last = NULL;
+	for (size_t i = 0; i < ctx->cluster->proxy_count; i++) {
+		const char *name = ctx->cluster->proxies[i].instance;
+		if (name == NULL || name == last)
+			continue;
+		last = name;
+		const struct history_instance *instance = history_instance(ctx->history, name);
+		if (instance == NULL || instance->reloaded_ms < 0 ||
+		    ctx->now_ms - instance->reloaded_ms >= ctx->limits->news_ms)
+			continue;
+		struct problem *p = rules_add_haproxy(ctx, name);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "HAProxy",
+					      .name = name,
+					      .verb = VERB_WAS,
+					      .state = "reloaded or restarted",
+					      .why = "counters were reset" };
+		p->evidence = rules_text(ctx,
+					 "haproxy:%s: counters or uptime decreased, or the process "
+					 "changed: pid %" PRId64,
+					 name, instance->pid);
+		p->since_ms = instance->reloaded_ms;
+	}
+}

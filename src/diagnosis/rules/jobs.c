@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reports a job of holter: it explains what is out of use meanwhile, and is easily forgotten once it has stopped. */
+
+#include "base/same.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "model/cib.h"
+
+/* Why the job has stopped, or NULL. */
+static const char *jobs_find_stop(const struct rule_context *ctx)
+{
+	if (ctx->cluster->snapshot->is_job_orphaned)
+		return "its process is gone";
+	return cib_value(&rules_cib(ctx)->job, "holter-job-stopped");
+}
+
+void rule_job(struct rule_context *ctx)
+{
+	const struct cib *cib = rules_cib(ctx);
+	const char *name = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-name");
+	struct problem *p = name == NULL ? NULL : rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	const char *by = cib_value(&cib->job, "holter-job-by");
+	const char *stopped = jobs_find_stop(ctx);
+	const char *node = cib_value(&cib->job, "holter-job-value-node");
+	if (stopped == NULL)
+		p->severity = SEVERITY_INFO;
+	p->said = (struct statement){
+		.kind = "job",
+		.name = name,
+		.verb = stopped == NULL ? VERB_IS : VERB_HAS,
+		.state = stopped != NULL ? "stopped"
+			 : node != NULL  ? rules_words(ctx, "running on ", node)
+					 : "running",
+		.why = stopped != NULL ? stopped : by,
+	};
+	p->evidence = rules_text(ctx, "pacemaker: cluster_property_set %s", CIB_JOB_SET);
+	rules_concern(ctx, p, THING_NODE, node);
+	p->command = "holter job";
+}
+
+bool jobs_is_working_on(const struct rule_context *ctx, const char *node)
+{
+	const struct cib *cib = rules_cib(ctx);
+	const char *at = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-value-node");
+	return same_text(at, node) && cib_value(&cib->job, "holter-job-name") != NULL &&
+	       jobs_find_stop(ctx) == NULL;
+}

@@ -1,0 +1,381 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on requests that clients of HAProxy lose: one for each way in which that happens (diagnosis/requests/lost_requests.h). */
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/requests/lost_requests.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/server_facts.h"
+#include "model/network/network.h"
+
+/* Counts the requests that go astray, which takes all sides of a HAProxy. */
+static void lost_requests_count_astray(struct rule_context *ctx)
+{
+	for (size_t first = 0, end = 0; first < ctx->haproxy.side_count; first = end) {
+		while (end < ctx->haproxy.side_count &&
+		       ctx->haproxy.sides[end].proxy->instance ==
+			       ctx->haproxy.sides[first].proxy->instance)
+			end++;
+		int64_t astray = requests_astray(&ctx->haproxy.sides[first], end - first);
+		for (size_t i = first; i < end; i++)
+			ctx->haproxy.sides[i].astray = astray;
+	}
+}
+
+void lost_requests_prepare(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
+		/* Only servers have a service, and reading their rows costs a cache miss each. */
+		if (ctx->cluster->proxies[i].service != 0)
+			continue;
+		enum hap_type type = ctx->cluster->proxies[i].row->type;
+		if (type != HAP_FRONTEND && type != HAP_BACKEND)
+			continue;
+		ctx->haproxy.sides =
+			arena_grow(ctx->scratch, ctx->haproxy.sides, ctx->haproxy.side_count,
+				   &ctx->haproxy.side_cap, sizeof(*ctx->haproxy.sides));
+		ctx->haproxy.sides[ctx->haproxy.side_count++] =
+			history_side(ctx->acks, ctx->cluster, i);
+	}
+	if (ctx->slices.at == 0)
+		lost_requests_count_astray(ctx);
+}
+
+/* "minute", "12 s"; "second" if the readings follow each other at once. */
+static const char *lost_requests_span_words(struct rule_context *ctx, int64_t span_ms)
+{
+	int64_t ago_ms = clock_ago_ms(span_ms);
+	return ago_ms == 60000 ? "minute"
+	       : ago_ms < 2000 ? "second"
+			       : rules_words(ctx, CLOCK_AGO(span_ms));
+}
+
+/* The node that has the log of a HAProxy; CLUSTER_NONE: this machine has it, or the node is not known. */
+static size_t lost_requests_node(const struct rule_context *ctx, const char *instance)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
+		    same_text(snapshot->sources[i].instance, instance) &&
+		    same_text(snapshot->sources[i].kind, "unix"))
+			return CLUSTER_NONE;
+	}
+	const struct cluster_instance *found =
+		FIND_BY(ctx->cluster->instances, ctx->cluster->instance_count, name, instance);
+	return found == NULL ? CLUSTER_NONE : found->node;
+}
+
+/* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
+static const char *lost_requests_log_command(struct rule_context *ctx, const struct served_way *way,
+					     const struct served_side *side)
+{
+	const char *status =
+		way->fate == SERVED_BLAMED_CLIENT ? "/[^ ]+ [^ ]+ 4" : "/[^ ]+ [^ ]+ 5";
+	const struct hap_row *row = side->proxy->row;
+	const char *pattern =
+		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
+	size_t node = lost_requests_node(ctx, side->proxy->instance);
+	const char *const words[] = {
+		"ssh",         node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
+		"journalctl",  "--identifier=haproxy",
+		"--since=-1h", rules_words(ctx, "--grep=", pattern)
+	};
+	size_t here = node == CLUSTER_NONE ? 2 : 0;
+	return shell_command(ctx->arena, words + here, ARRAY_SIZE(words) - here);
+}
+
+static struct problem *lost_requests_add_problem(struct rule_context *ctx,
+						 const struct served_way *way,
+						 const struct served_side *side, const char *state)
+{
+	const struct hap_row *row = side->proxy->row;
+	struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+	if (p == NULL)
+		return NULL;
+	p->of_clients = true;
+	p->said = (struct statement){
+		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
+	};
+	ctx->impact.clients_lose = ctx->impact.clients_lose || ctx->rule->severity > SEVERITY_INFO;
+	p->otherwise = way->step;
+	if (way->step == NULL)
+		p->command = lost_requests_log_command(ctx, way, side);
+	rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
+	return p;
+}
+
+/* Names the server that is silent, or says how many are. */
+static void lost_requests_add_silent(struct rule_context *ctx, const struct served_side *side,
+				     struct problem *p)
+{
+	size_t silent = 0;
+	size_t last = 0;
+	size_t others = 0; /* that can answer */
+	for (size_t i = 1; i <= side->servers; i++) {
+		size_t row = (size_t)(side->proxy - ctx->cluster->proxies) - i;
+		const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
+		if (kept == NULL || kept->silence.ms < 0 ||
+		    kept->read_ms - kept->silence.ms < SERVED_PAUSE_MS) {
+			others += hap_gets_clients(ctx->cluster->proxies[row].row);
+			continue;
+		}
+		silent++;
+		last = row;
+	}
+	if (silent > 1 && others > 0)
+		p->said.why = rules_text(
+			ctx, "%zu of %zu servers accept them but have stopped responding", silent,
+			side->servers);
+	if (silent != 1)
+		return;
+	const struct hap_row *server = ctx->cluster->proxies[last].row;
+	proxy_views_concern_server(ctx, p, last);
+	p->said.why = rules_words(ctx, "server ", server->name,
+				  " accepts them but has stopped responding");
+	if (others > 0)
+		p->command = rules_command(ctx, "holter", "do", "server-maint",
+					   proxy_views_server_subject(ctx, server));
+	server_facts_add_unit(ctx, p, last);
+}
+
+struct loss_end {
+	int64_t ms; /* CLOCK_UNKNOWN: the loss continues */
+	bool may_still_fail; /* requests, in another way */
+};
+
+static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
+				   const struct served_side *side, const struct served_loss *loss,
+				   struct loss_end end)
+{
+	const bool clients_lost = ctx->impact.clients_lose;
+	enum severity severity = requests_loss_severity(loss);
+	if (severity > ctx->rule->severity && !loss->is_total)
+		severity = ctx->rule->severity;
+	if (severity == SEVERITY_OK)
+		return;
+	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
+	struct problem *p = lost_requests_add_problem(
+		ctx, way, side,
+		rules_text(ctx, "%s %s in the last %s", tcp ? "connections" : "requests",
+			   requests_fate_words(way->fate),
+			   lost_requests_span_words(ctx, loss->span_ms)));
+	if (p == NULL)
+		return;
+	p->said.some = loss->lost;
+	p->said.all = loss->all;
+	p->severity = severity;
+	if (loss->is_total) {
+		p->kind = PROBLEM_LOSS;
+		ctx->impact.clients_lose = true;
+	} else if (end.ms != CLOCK_UNKNOWN) {
+		p->over = true;
+		p->severity = MIN(severity, SEVERITY_WARNING);
+		p->since_ms = end.ms;
+		p->said.then =
+			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
+		ctx->impact.clients_lose = clients_lost;
+	}
+	/* A lost node is the cause if clients lose requests to its servers. */
+	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
+	for (size_t i = 1; i <= side->servers; i++)
+		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row - i));
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->haproxy.backend_problems, side->proxy->row->proxy));
+	p->evidence = proxy_views_error_counters(ctx, side->proxy);
+	if (way->of == SERVED_HANGING)
+		lost_requests_add_silent(ctx, side, p);
+	/* The problem of a server that fails its requests is listed below that of its clients. */
+	for (size_t i = 1; i <= side->servers; i++) {
+		const char *server =
+			proxy_views_server_subject(ctx, ctx->cluster->proxies[row - i].row);
+		rules_set_cause_to_last(ctx, rules_find(&ctx->haproxy.server_problems, server));
+	}
+}
+
+/* The frontend was full between two readings, and is not full now. */
+void rule_frontend_was_full(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		const int64_t *numbers = side->proxy->row->numbers;
+		int64_t limit = numbers[HAP_SLIM];
+		if (side->proxy->row->type != HAP_FRONTEND || side->readings == NULL ||
+		    requests_span_ms(side->readings) > SERVED_OLD_MS || limit <= 0 ||
+		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
+		    requests_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
+			continue;
+		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+		if (p == NULL)
+			continue;
+		p->of_clients = true;
+		p->said = (struct statement){
+
+			.name = p->subject,
+			.verb = VERB_COLON,
+			.state = rules_words(
+				ctx, "new clients had to wait in the last ",
+				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
+			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
+		};
+		p->evidence =
+			rules_text(ctx, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
+				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
+		p->command = proxy_views_clients_command(ctx, side->proxy->instance);
+		p->otherwise = "if the traffic is legitimate, raise this frontend's maxconn";
+	}
+}
+
+#define TLS_FAILED_LEAST 20
+/* A HAProxy must have run this long to show how many handshakes usually fail … */
+#define TLS_BEFORE_MS ((int64_t)300000)
+/* … and a problem has this many times as many. Another balancer that only checks the port causes the usual ones. */
+#define TLS_TIMES 5
+
+static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
+					 const struct served_side *side)
+{
+	const struct history_instance *kept =
+		side->readings == NULL || ctx->acks == NULL
+			? NULL
+			: history_instance(ctx->acks, side->proxy->instance);
+	int64_t span_ms = kept == NULL ? -1 : requests_span_ms(side->readings);
+	int64_t before_ms = span_ms < 0 ? -1 : kept->uptime_s * 1000 - span_ms;
+	if (before_ms < TLS_BEFORE_MS)
+		return false;
+	int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
+	int64_t good = requests_more(side->readings, SERVED_TLS);
+	double usual = (double)side->readings->first.of[SERVED_TLS_FAILED] * (double)span_ms /
+		       (double)before_ms;
+	return failed >= TLS_FAILED_LEAST && failed * 5 >= failed + good &&
+	       (double)failed >= TLS_TIMES * usual;
+}
+
+void rule_tls_refused(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		if (side->proxy->row->type != HAP_FRONTEND ||
+		    !lost_requests_tls_fails_anew(ctx, side))
+			continue;
+		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
+		if (p == NULL)
+			continue;
+		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
+		int64_t good = requests_more(side->readings, SERVED_TLS);
+		ctx->impact.clients_lose = true;
+		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		p->of_clients = true;
+		p->said = (struct statement){
+
+			.name = p->subject,
+			.verb = VERB_COLON,
+			.state = rules_text(
+				ctx,
+				"%" PRId64 " of %" PRId64 " TLS handshakes failed in the last %s",
+				failed, failed + good,
+				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
+			.why = "certificate rejected, or no common TLS version",
+		};
+		p->evidence =
+			rules_text(ctx, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
+				   side->proxy->instance, p->subject,
+				   side->proxy->row->numbers[HAP_TLS_FAILURES]);
+		p->otherwise =
+			"to find out which: openssl s_client -connect ADDRESS:443 -servername NAME";
+	}
+}
+
+/* Whether there were requests, and no HAProxy was read twice: what became of them is not known. */
+static bool lost_requests_is_uncounted(const struct rule_context *ctx)
+{
+	bool any = false;
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		if (ctx->haproxy.sides[i].readings != NULL &&
+		    requests_span_ms(ctx->haproxy.sides[i].readings) >= 0)
+			return false;
+		any = any || ctx->haproxy.sides[i].proxy->row->numbers[HAP_STOT] != 0;
+	}
+	return any;
+}
+
+/* Adds up the losses of a name in all HAProxys that serve it. */
+void rule_requests_lost(struct rule_context *ctx)
+{
+	const struct served_way *way = requests_way_find(ctx->rule->id);
+	if (lost_requests_is_uncounted(ctx)) {
+		ctx->uncounted_first =
+			ctx->uncounted++ == 0 ? ctx->skipped_count : ctx->uncounted_first;
+		rules_skip(ctx);
+		return;
+	}
+	struct served_loss *losses =
+		arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*losses));
+	struct loss_end *ends = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ends));
+	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		if (side->proxy->row->type != way->type)
+			continue;
+		const struct served_loss loss = requests_count_loss(way, side);
+		size_t first = loss.all == 0 ? i
+					     : map_add_or_get(&ctx->run.servers,
+							      side->proxy->row->proxy, i);
+		requests_loss_add(&losses[first], &loss);
+		if (loss.lost == 0 || ends[first].ms == CLOCK_UNKNOWN)
+			continue;
+		int64_t ms = requests_loss_stopped_ms(way, side->readings, &loss);
+		if (is_failure && requests_has_recovered(side->readings, &loss))
+			ms = side->readings->calm_ms;
+		else
+			ends[first].may_still_fail = true;
+		ends[first].ms = ms == CLOCK_UNKNOWN ? ms : MAX(ends[first].ms, ms);
+	}
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++)
+		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ends[i]);
+}
+
+/* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
+static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
+					 const struct served_way *way,
+					 const struct served_side *side)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; way->level == HAP_RTIME && i < network->probe_count; i++) {
+		if (network->probes[i].has_timed_out && side->proxy->row->type == way->type &&
+		    same_text(network->probes[i].service, side->proxy->row->proxy))
+			return requests_slow_mean_ms(side);
+	}
+	return -1;
+}
+
+void rule_clients_wait(struct rule_context *ctx)
+{
+	const struct served_way *way = requests_way_find(ctx->rule->id);
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct hap_row *row = ctx->haproxy.sides[i].proxy->row;
+		int64_t level = requests_level(way, &ctx->haproxy.sides[i]);
+		if (level < 0)
+			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
+		if (level < 0)
+			continue;
+		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
+						    : rules_text(ctx, "%" PRId64, level);
+		struct problem *p = lost_requests_add_problem(
+			ctx, way, &ctx->haproxy.sides[i],
+			rules_words(ctx, way->around[0], value, way->around[1]));
+		if (p != NULL)
+			p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
+						 ctx->haproxy.sides[i].proxy->instance, row->proxy,
+						 row->name, hap_number_column(way->level), level);
+	}
+}

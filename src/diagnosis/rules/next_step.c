@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/next_step.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "model/cib.h"
+#include "model/pacemaker.h"
+#include "parsers/catalogue/fill.h"
+
+struct step_names {
+	struct rule_context *ctx;
+	const struct pcmk_failure *failure;
+	size_t resource; /* the failed one, or CLUSTER_NONE */
+	const char *reason; /* that its agent gave, or else has logged; NULL: none is known */
+	struct catalogue_found found;
+};
+
+/* The resource in the current CIB, or NULL. */
+static const struct cib_resource *next_step_cib(const struct step_names *names)
+{
+	return resource_facts_cib(names->ctx, names->resource);
+}
+
+/* The parameter whose value is a path in the reason, or NULL. */
+static const char *next_step_parameter_with_path(const struct step_names *names)
+{
+	const struct cib_resource *cib = next_step_cib(names);
+	const struct cib_pair *found = NULL;
+	for (size_t i = 0; cib != NULL && i < cib->parameters.count; i++) {
+		const struct cib_pair *pair = &cib->parameters.items[i];
+		/* A folder can be a parameter, and a file in it another one. */
+		if (pair->value != NULL && pair->value[0] == '/' && pair->value[1] != '\0' &&
+		    (found == NULL || strlen(pair->value) > strlen(found->value)) &&
+		    strstr(names->reason, pair->value) != NULL)
+			found = pair;
+	}
+	return found == NULL ? NULL : found->name;
+}
+
+static const char *next_step_find_name(void *user, const char *name)
+{
+	const struct step_names *names = user;
+	const struct pacemaker *pacemaker = names->ctx->pacemaker;
+	const struct pcmk_resource *r = &pacemaker->resources[names->resource];
+	size_t unit = pcmk_unit(pacemaker, names->resource);
+	if (strcmp(name, "resource") == 0)
+		return resource_facts_base(names->ctx, r->id);
+	if (strcmp(name, "node") == 0)
+		return names->failure->node;
+	if (strcmp(name, "clone") == 0)
+		return unit == names->resource ? NULL : pacemaker->resources[unit].id;
+	if (strcmp(name, "agent") == 0)
+		return r->agent;
+	if (strcmp(name, "unit") == 0)
+		return r->agent != NULL && text_has_prefix(r->agent, "systemd:")
+			       ? r->agent + strlen("systemd:")
+			       : NULL;
+	if (strcmp(name, "parameter") == 0)
+		return names->found.row->parameter != NULL ? names->found.row->parameter
+							   : next_step_parameter_with_path(names);
+	const struct cib_resource *cib = next_step_cib(names);
+	return cib == NULL ? NULL : cib_value(&cib->parameters, name);
+}
+
+/* Whether holter can set or delete the parameter that a step names: "set-parameter RESOURCE NAME [VALUE]". */
+static bool next_step_is_settable(const struct rule_context *ctx, const char *const *words,
+				  size_t count)
+{
+	const struct cib_resource *r = rules_cib(ctx) == NULL || count < 3
+					       ? NULL
+					       : cib_resource_find(ctx->cluster->cib, words[1]);
+	if (r == NULL || !cib_is_setting(r, words[2]))
+		return false;
+	const struct cib_pair *pair = cib_pair_find(cib_settings(r), words[2]);
+	if (strcmp(words[0], "delete-parameter") == 0)
+		return pair != NULL && !pair->conditional && pair->from == NULL;
+	return pair == NULL ? !secret_is_name(words[2], strlen(words[2]))
+			    : !pair->masked && !pair->conditional &&
+				      (count == 3 || strcmp(pair->value, words[3]) != 0);
+}
+
+/* The command line of a step, or NULL if a name in it is not known. */
+static const char *next_step_command(struct rule_context *ctx, const struct catalogue_step *step,
+				     const struct catalogue_names *names)
+{
+	const struct step_names *known = names->user;
+	size_t count;
+	const char *const *words = catalogue_fill_command(step->words, names, ctx->scratch, &count);
+	if (words == NULL || count == 0 ||
+	    (text_has_prefix_of("set-parameter|delete-parameter", words[0]) &&
+	     !next_step_is_settable(ctx, words, count)))
+		return NULL;
+	const char *const on_node[] = { "ssh", known->failure->node };
+	const char *const change[] = { "holter", "do" };
+	bool is_change = step->kind == CATALOGUE_CHANGE;
+	/* Pacemaker's tools show the same on each node. */
+	bool is_anywhere =
+		text_has_prefix(words[0], "crm") || strcmp(words[0], "stonith_admin") == 0;
+	size_t before = is_change || !is_anywhere ? 2 : 0;
+	const char **line = arena_array(ctx->scratch, count + before, sizeof(*line));
+	memcpy(line, is_change ? change : on_node, before * sizeof(*line));
+	memcpy(line + before, words, count * sizeof(*line));
+	return shell_command(ctx->arena, line, count + before);
+}
+
+/* Finds the reason of a failure in the catalogue. */
+static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *failure,
+			   struct step_names *names)
+{
+	*names = (struct step_names){ .ctx = ctx, .failure = failure, .resource = CLUSTER_NONE };
+	if (failure == NULL)
+		return false;
+	names->resource = cluster_resource_first(ctx->cluster, failure->resource);
+	names->reason = resource_facts_exit_reason(failure);
+	if (names->reason == NULL && ctx->acks != NULL)
+		names->reason =
+			recalled_reason(ctx->acks, resource_facts_base(ctx, failure->resource),
+					failure->node, failure->last_change.ms);
+	if (names->resource == CLUSTER_NONE || names->reason == NULL ||
+	    ctx->pacemaker->resources[names->resource].agent == NULL)
+		return false;
+	const struct catalogue_said message = {
+		.agent = ctx->pacemaker->resources[names->resource].agent,
+		.operation = failure->task,
+		.code = failure->rc,
+		.text = names->reason,
+		.len = strlen(names->reason),
+	};
+	return catalogue_find(catalogue_shared(), &message, &names->found);
+}
+
+/* Puts the first step whose names are all known before the problem's command. `is_over`: only a step that changes nothing. */
+static void next_step_offer(struct rule_context *ctx, struct problem *p,
+			    const struct catalogue_names *names, bool is_over)
+{
+	const struct catalogue_row *row = names->found->row;
+	const char *command = NULL;
+	const char *advice = NULL;
+	bool looks = false;
+	for (size_t i = 0; i < row->step_count; i++) {
+		const struct catalogue_step *step = &row->steps[i];
+		if (step->kind == CATALOGUE_ADVICE && advice == NULL)
+			advice = catalogue_fill(step->words, names, ctx->scratch);
+		if (step->kind == CATALOGUE_ADVICE || command != NULL ||
+		    (is_over && step->kind != CATALOGUE_LOOK))
+			continue;
+		command = next_step_command(ctx, step, names);
+		looks = step->kind == CATALOGUE_LOOK;
+	}
+	if (command == NULL && (advice == NULL || is_over))
+		return;
+	/* A single reading has read no events, and so knows no earlier value. */
+	bool is_open = ctx->history == NULL && names->find(names->user, "parameter") != NULL;
+	rules_put_first(p, command,
+			advice == NULL ? "once the cause is fixed"
+			: is_open      ? rules_words(ctx, advice,
+						     " (see holter events for recent changes), then")
+				       : rules_words(ctx, advice, ", then"));
+	p->command_looks = command != NULL && looks;
+}
+
+/* Puts the log before a cleanup if nothing is known of the reason: the resource would fail again. */
+static void next_step_offer_log(struct rule_context *ctx, struct problem *p,
+				const struct step_names *names)
+{
+	const struct pcmk_failure *failure = names->failure;
+	if (p->command == NULL ||
+
+	    failure->key == NULL || failure->node == NULL)
+		return;
+	const char *log = rules_log_command(
+		ctx, failure->node, resource_facts_base(ctx, failure->resource), failure->key);
+	rules_put_first(p, log,
+			names->reason == NULL ? "once you know the cause"
+					      : "once the cause is fixed");
+}
+
+void next_step_offer_look(struct rule_context *ctx, struct problem *p,
+			  const struct pcmk_failure *failure)
+{
+	struct step_names known;
+	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
+	if (next_step_find(ctx, failure, &known))
+		next_step_offer(ctx, p, &names, true);
+	else if (known.reason == NULL)
+		next_step_offer_log(ctx, p, &known);
+}
+
+static void next_step_offer_any(struct rule_context *ctx, struct problem *p, const char *resource,
+				const char *node, const struct pcmk_failure *failure, bool retries)
+{
+	const char *recovery = resource_facts_recovery_command(ctx, resource, node);
+	struct step_names known;
+	bool is_known = next_step_find(ctx, failure, &known);
+	if (recovery != NULL)
+		p->command = recovery;
+	if (known.resource == CLUSTER_NONE)
+		return;
+	p->lacks_reason = resource_facts_exit_reason(failure) == NULL;
+	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
+	/* Explains the agent's message, which was written for its author. A sign is listed below a problem that has the
+	 * explanation already. */
+	if (is_known && p->said.why == NULL && p->kind != PROBLEM_SIGN &&
+	    known.found.row->means != NULL)
+		p->said.why = catalogue_fill(known.found.row->means, &names, ctx->arena);
+	if (recovery != NULL)
+		return;
+	if (is_known)
+		next_step_offer(ctx, p, &names, false);
+	else if (retries)
+		next_step_offer_log(ctx, p, &known);
+}
+
+void next_step_offer_fix(struct rule_context *ctx, struct problem *p, const char *resource,
+			 const char *node, const struct pcmk_failure *failure)
+{
+	next_step_offer_any(ctx, p, resource, node, failure, true);
+}
+
+void next_step_offer_known(struct rule_context *ctx, struct problem *p, const char *resource,
+			   const char *node, const struct pcmk_failure *failure)
+{
+	next_step_offer_any(ctx, p, resource, node, failure, false);
+}

@@ -1,0 +1,897 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on nodes that are lost or stopped, as Pacemaker sees them, or corosync if Pacemaker was not read. */
+
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/impact.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/cib.h"
+#include "model/names.h"
+#include "model/opinion.h"
+#include "model/placement/place.h"
+#include "model/placement/recovery.h"
+
+static const char *nodes_tri_word(int8_t value)
+{
+	return value == TRI_UNKNOWN ? "?" : value == TRI_TRUE ? "true" : "false";
+}
+
+static const char *nodes_evidence(struct rule_context *ctx, const struct cluster_node *node)
+{
+	return rules_text(ctx, "pacemaker: %s online=%s unclean=%s expected_up=%s", node->name,
+			  nodes_tri_word(node->pcmk->online), nodes_tri_word(node->pcmk->unclean),
+			  nodes_tri_word(node->pcmk->expected_up));
+}
+
+static bool nodes_is_guest_node(const struct pcmk_node *node)
+{
+	return node != NULL && (node->type == PCMK_NODE_GUEST || node->type == PCMK_NODE_BUNDLE);
+}
+
+size_t nodes_carrier(const struct rule_context *ctx, size_t i)
+{
+	return nodes_is_guest_node(ctx->cluster->nodes[i].pcmk) ? ctx->resources.node_container[i]
+								: ctx->resources.node_connection[i];
+}
+
+static const char *nodes_why_command(struct rule_context *ctx, size_t resource)
+{
+	if (resource == CLUSTER_NONE)
+		return NULL;
+	const char *id = ctx->pacemaker->resources[resource].id;
+	return resource_facts_next_command(ctx, id, resource_facts_failure(ctx, id, NULL) != NULL);
+}
+
+enum fencing_stage {
+	FENCING_OFF = 0, /* a person has to do it */
+	FENCING_DUE,
+	FENCING_PENDING,
+	FENCING_FAILED, /* Pacemaker does not retry */
+	FENCING_FAILS, /* Pacemaker retries */
+};
+
+static enum fencing_stage nodes_fencing_stage(const struct rule_context *ctx, const char *node)
+{
+	const struct pacemaker *p = ctx->pacemaker;
+	const struct pcmk_fencing *last = pcmk_last_fenced(p, node);
+	if (p->summary.stonith_enabled == TRI_FALSE)
+		return FENCING_OFF;
+	bool pending = false;
+	/* The history has the newest first. */
+	for (size_t i = 0; i < p->fencing_count && &p->fencing[i] != last; i++) {
+		const struct pcmk_fencing *f = &p->fencing[i];
+		if (!same_text(f->target, node) || pacemaker_is_unfencing(f))
+			continue;
+		pending = pending || f->outcome == PCMK_FENCING_PENDING;
+		if (f->outcome == PCMK_FENCING_FAILED)
+			return pending ? FENCING_FAILS : FENCING_FAILED;
+	}
+	return pending ? FENCING_PENDING : FENCING_DUE;
+}
+
+/* The state of fencing for unclean nodes. `one`: there is only one. */
+static const char *nodes_unclean_words(enum fencing_stage stage, bool one)
+{
+	switch (stage) {
+	case FENCING_OFF:
+		return one ? "fencing is disabled, so verify manually that it is down"
+			   : "fencing is disabled, so verify manually that they are down";
+	case FENCING_DUE:
+		return one ? "waiting for Pacemaker to fence it"
+			   : "waiting for Pacemaker to fence them";
+	case FENCING_PENDING: return "fencing in progress";
+	case FENCING_FAILED: return "fencing failed, so failover is blocked";
+	case FENCING_FAILS: break;
+	}
+	return "fencing has failed so far";
+}
+
+/* If no device can fence the node, a person who has seen that it is off can confirm that. Otherwise there is only waiting. */
+static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, const char *node,
+				enum fencing_stage stage)
+{
+	const char *command = stage >= FENCING_FAILED
+				      ? rules_command(ctx, "holter", "do", "confirm-fenced", node)
+				      : NULL;
+	p->otherwise_command = command;
+	const char *again =
+		stage == FENCING_FAILED ? rules_command(ctx, "holter", "do", "fence", node) : NULL;
+	if (again != NULL)
+		/* Pacemaker has given up, and does not retry when the device works again. */
+		p->otherwise = rules_text(ctx,
+					  "once the device works again: %s; or power off %s, "
+					  "VERIFY that it is off, then",
+					  again, node);
+	else if (command != NULL)
+		p->otherwise = rules_text(
+			ctx, "if fencing keeps failing, power off %s, VERIFY that it is off, then",
+			node);
+	else if (stage == FENCING_PENDING)
+		p->otherwise = rules_text(
+			ctx, "wait until %s is fenced, then find out why it was lost", node);
+}
+
+/* The resource whose failure gets the node fenced (on-fail=fence), or NULL. */
+static const char *nodes_fenced_for(const struct rule_context *ctx, const char *node)
+{
+	for (size_t i = 0; rules_cib(ctx) != NULL && i < ctx->pacemaker->failure_count; i++) {
+		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
+		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
+		if (same_text(f->node, node) && resource != CLUSTER_NONE &&
+		    ctx->resources.failure_old[i] == 0 &&
+		    resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "fence"))
+			return f->resource;
+	}
+	return NULL;
+}
+
+/* An online node is mostly unclean because a resource could not be stopped on it. */
+static const char *nodes_unclean_state(struct rule_context *ctx, struct problem *p,
+				       const struct pcmk_node *node)
+{
+	if (node->online != TRI_TRUE)
+		return "UNCLEAN";
+	const struct pcmk_failure *f = pcmk_failed_stop(ctx->pacemaker, node->name);
+	const char *failed = f != NULL ? f->resource : nodes_fenced_for(ctx, node->name);
+	rules_concern(ctx, p, THING_RESOURCE, failed);
+	if (f != NULL)
+		return rules_words(ctx, "UNCLEAN because ", failed, " failed to stop");
+	return failed == NULL ? "UNCLEAN (online)"
+			      : rules_words(ctx, "UNCLEAN because ", failed, " failed");
+}
+
+/* The lifetime of a request to fence the node, for crm_attribute -l; NULL: no request is known. */
+static const char *nodes_condemned_until(const struct rule_context *ctx,
+					 const struct cluster_node *node)
+{
+	if (rules_cib(ctx) == NULL || node->cib == NULL)
+		return NULL;
+	if (node->cib->is_condemned)
+		return "reboot";
+	return cib_condemns(cib_value(&node->cib->attributes, "terminate")) ? "forever" : NULL;
+}
+
+/* "crm node fence" and other tools request this: the node may be healthy. */
+static void nodes_explain_condemned(struct rule_context *ctx, struct problem *p,
+				    const struct cluster_node *node, enum fencing_stage stage)
+{
+	static const char asked[] = "fencing was requested";
+	const char *until = nodes_condemned_until(ctx, node);
+	if (until == NULL)
+		return;
+	p->said.why = stage == FENCING_DUE ? asked : rules_words(ctx, asked, "; ", p->said.why);
+	p->said.whys = NULL;
+	p->evidence = rules_words(ctx, p->evidence, "; cib: terminate=true");
+	const char *take_back = rules_command(ctx, "crm_attribute", "--delete", "-N", node->name,
+					      "-n", "terminate", "-l", until);
+	if (take_back == NULL || p->otherwise != NULL)
+		return;
+	p->otherwise = "to cancel the request";
+	p->otherwise_command = take_back;
+}
+
+static struct statement nodes_not_seen(struct rule_context *ctx, struct problem *p,
+				       const struct cluster_node *node)
+{
+	ctx->impact.may_run_unseen = true;
+	quorum_concern_here(ctx, p);
+	return (struct statement){
+		.name = node->name,
+		.verb = VERB_IS_NOT,
+		.state = rules_words(ctx, "visible from ", quorum_name_here(ctx)),
+		.then = "its resources may still be running",
+	};
+}
+
+static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
+				   const struct cluster_node *node)
+{
+	bool away = node->pcmk->online != TRI_TRUE;
+	enum fencing_stage stage = nodes_fencing_stage(ctx, node->name);
+	p->said = (struct statement){
+		.name = node->name,
+		.verb = VERB_IS,
+		.state = nodes_unclean_state(ctx, p, node->pcmk),
+		.why = nodes_unclean_words(stage, true),
+		.whys = nodes_unclean_words(stage, false),
+	};
+	p->under_way = stage == FENCING_PENDING;
+	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	if (away) {
+		struct names without_primary =
+			down_resources_primaries_lost_with(ctx, node, &p->also);
+		p->said.missed = down_resources_of_node(ctx, node, &p->down);
+		p->said.then = down_resources_unwritable(ctx, &without_primary);
+		nodes_offer_way_out(ctx, p, node->name, stage);
+	}
+	nodes_explain_condemned(ctx, p, node, stage);
+}
+
+/* The report of a node that can be reached, but whose corosync does not answer; else NULL. */
+static const struct opinion *nodes_find_silent(const struct rule_context *ctx, size_t i)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t k = 0; k < snapshot->opinion_count; k++) {
+		const struct snapshot_source *source = &snapshot->opinions[k];
+		if (source->status.state == FETCH_OK && source->section != NULL &&
+		    source->section->data.opinion->corosync == NULL &&
+		    map_get(&ctx->cluster->names, source->name) == i)
+			return source->section->data.opinion;
+	}
+	return NULL;
+}
+
+/* Explains why corosync is silent on a lost or stopped node, as far as the node itself shows it. */
+static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, size_t i)
+{
+	const char *node = ctx->cluster->nodes[i].name;
+	const struct opinion *opinion = nodes_find_silent(ctx, i);
+	if (opinion == NULL || (opinion->conf_error == NULL && !opinion->corosync_hangs))
+		return;
+	p->said.whys = NULL;
+	if (opinion->conf_error == NULL) {
+		static const char hangs[] = "the host responds, but corosync does not";
+		p->said.why =
+			p->said.why == NULL ? hangs : rules_words(ctx, hangs, "; ", p->said.why);
+		return;
+	}
+	p->said.why = rules_words(ctx, "corosync cannot start there: ", opinion->conf_error);
+	p->command = rules_command(ctx, "ssh", node, "cat", "-n", "/etc/corosync/corosync.conf");
+	p->command_looks = p->command != NULL;
+	p->command_does = NULL;
+	p->starts_pacemaker = false;
+	p->otherwise = "once the file is fixed";
+	p->otherwise_command = rules_command(ctx, "ssh", node, "systemctl", "start", "pacemaker");
+}
+
+static void nodes_add_unclean(struct rule_context *ctx, size_t i)
+{
+	const struct cluster_node *node = &ctx->cluster->nodes[i];
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	p->evidence = nodes_evidence(ctx, node);
+	if (nodes_is_guest_node(node->pcmk)) {
+		p->said = (struct statement){
+			.kind = "guest",
+			.name = node->name,
+			.verb = VERB_IS,
+			.state = "UNCLEAN",
+			.why = "waiting for Pacemaker to recover its container",
+			.whys = "waiting for Pacemaker to recover their containers"
+		};
+		p->command = nodes_why_command(ctx, ctx->resources.node_container[i]);
+	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
+		p->said = nodes_not_seen(ctx, p, node);
+		p->command = rules_command(ctx, "ssh", node->name, "crm_mon", "-1");
+		rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	} else {
+		nodes_describe_unclean(ctx, p, node);
+		nodes_explain_corosync(ctx, p, i);
+		rules_set_cause(ctx, p,
+				node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE
+							       : ctx->causes.loopback);
+		if (ctx->causes.node_unclean == PROBLEM_NO_CAUSE)
+			ctx->causes.node_unclean = rules_last(ctx);
+	}
+	ctx->causes.node_lost[i] = rules_last(ctx);
+}
+
+void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
+			    size_t cause)
+{
+	size_t n = map_get(&ctx->cluster->names, node);
+	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[n];
+	if (!rules_has_code(ctx, lost, PROBLEM_NODE_UNCLEAN) ||
+	    ctx->cluster->nodes[n].pcmk->online == TRI_TRUE ||
+	    nodes_is_guest_node(ctx->cluster->nodes[n].pcmk) ||
+	    cluster_lacks_quorum(ctx->cluster) || nodes_fencing_stage(ctx, node) != FENCING_DUE)
+		return;
+	struct problem *p = &ctx->items[lost];
+	p->said.why = rules_words(ctx, "fencing is required, but ", why);
+	p->said.whys = NULL;
+	rules_concern_subject_of(ctx, p, cause);
+	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].command != NULL)
+		p->command = ctx->items[cause].command;
+	nodes_offer_way_out(ctx, p, node, FENCING_FAILED);
+	if (!ctx->cluster->has_fence_device)
+		p->otherwise = rules_text(ctx, "power off %s, VERIFY that it is off, then", node);
+}
+
+void rule_node_unclean(struct rule_context *ctx)
+{
+	if (ctx->starting)
+		return;
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
+		if (node != NULL && node->unclean == TRI_TRUE)
+			nodes_add_unclean(ctx, i);
+	}
+}
+
+/* A node that the cluster fenced, or that a person confirmed to be off, counts as lost for one hour after that. After an
+ * hour without history it may have returned and been stopped cleanly. */
+#define FENCED_AWAY_MS ((int64_t)3600 * 1000)
+
+static bool nodes_was_lost_lately(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *f = pcmk_last_fenced(ctx->pacemaker, node->name);
+	return f != NULL && f->client != NULL &&
+	       (text_has_prefix_of("pacemaker-controld|crmd", f->client) ||
+		f->outcome == PCMK_FENCING_CONFIRMED) &&
+	       f->completed.ms >= 0 && ctx->now_ms - f->completed.ms < FENCED_AWAY_MS;
+}
+
+/* Whether a node that is expected to be down was lost, and did not come back. */
+static bool nodes_stays_away(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	enum history_left left = ctx->history == NULL
+					 ? HISTORY_UNSEEN
+					 : nodes_left(&ctx->history->nodes, node->name);
+	return node->pcmk->expected_up != TRI_TRUE &&
+	       (left == HISTORY_LOST ||
+		(left == HISTORY_UNSEEN && nodes_was_lost_lately(ctx, node)));
+}
+
+/* A node takes minutes to boot. */
+#define BOOT_MS ((int64_t)600 * 1000)
+
+static bool nodes_may_be_booting(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	return nodes_stays_away(ctx, node) && fenced != NULL &&
+	       fenced->outcome != PCMK_FENCING_CONFIRMED && fenced->completed.ms >= 0 &&
+	       ctx->now_ms - fenced->completed.ms < BOOT_MS;
+}
+
+/* Names the resources that were unmanaged when Pacemaker stopped on the node: they may still run there. NULL: none. */
+static const char *nodes_left_alone(struct rule_context *ctx, struct problem *p,
+				    const struct cluster_node *node)
+{
+	size_t first = node->first_placed;
+	if (node->pcmk->online != TRI_FALSE || node->instances == 0 ||
+	    !ctx->cluster->resources[ctx->cluster->placed[first]].last_known)
+		return NULL;
+	struct names left = down_resources_of_node(ctx, node, &p->also);
+	if (left.count == 0)
+		return NULL;
+	ctx->impact.may_run_unseen = true;
+	return rules_words(ctx, "unknown whether ", sentence_names_words(&left, 2, ctx->arena),
+			   left.count == 1 ? " is still running there"
+					   : " are still running there");
+}
+
+void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node)
+{
+	const char *alone = nodes_left_alone(ctx, p, node);
+	if (alone != NULL) {
+		p->said.then = alone;
+		return;
+	}
+	struct names moving = { .count = 0 };
+	if (!ctx->impact.moving_named)
+		moving = down_resources_moving(ctx, &p->down);
+	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
+	bool is_known = node->instances == 0 && ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE;
+	p->said.missed = moving;
+	/* This is true of a clone, too, though it has one instance less. */
+	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
+		       : is_known && down_resources_all_run(ctx)
+			       ? "resources are running on other nodes"
+			       : NULL;
+}
+
+/* Whether a lost node was fenced by a device, and has not come back. */
+static bool nodes_is_fenced(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	return nodes_stays_away(ctx, node) &&
+	       nodes_fencing_stage(ctx, node->name) != FENCING_PENDING && fenced != NULL &&
+	       fenced->outcome != PCMK_FENCING_CONFIRMED;
+}
+
+static void nodes_describe_lost(const struct rule_context *ctx, const struct cluster_node *node,
+				const struct pcmk_fencing *fenced, struct statement *statement)
+{
+	static const struct {
+		const char *state;
+		const char *states;
+	} words[] = {
+		{ "lost and is being fenced", "lost and are being fenced" },
+		{ "lost and is still offline", "lost and are still offline" },
+		{ "lost and manually confirmed down", "lost and manually confirmed down" },
+		{ "fenced and has not rejoined yet", "fenced and have not rejoined yet" },
+		{ "fenced and is still offline", "fenced and are still offline" },
+	};
+	size_t how = nodes_fencing_stage(ctx, node->name) == FENCING_PENDING ? 0
+		     : fenced == NULL                                        ? 1
+		     : fenced->outcome == PCMK_FENCING_CONFIRMED             ? 2
+		     : nodes_may_be_booting(ctx, node)                       ? 3
+									     : 4;
+	statement->verb = VERB_WAS;
+	statement->state = words[how].state;
+	statement->states = words[how].states;
+}
+
+static bool nodes_went_soon(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	return ctx->history != NULL && node->pcmk != NULL &&
+	       nodes_left_soon(&ctx->history->nodes, node->name);
+}
+
+/* Pacemaker expects a node to be down after a clean stop and after a fencing. If the history did not see it leave and there
+ * was a fencing, either may be the reason: the fencing may be older than the stop. */
+static struct statement nodes_why_offline(const struct rule_context *ctx,
+					  const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	struct statement statement = { .name = node->name, .verb = VERB_IS, .state = "offline" };
+	if (node->pcmk->expected_up == TRI_TRUE) {
+		statement.state = "unexpectedly offline";
+	} else if (nodes_stays_away(ctx, node)) {
+		nodes_describe_lost(ctx, node, fenced, &statement);
+	} else if (node->pcmk->expected_up == TRI_FALSE) {
+		bool stopped = ctx->history != NULL &&
+			       nodes_left(&ctx->history->nodes, node->name) == HISTORY_STOPPED;
+		/* A shutdown of the host stops Pacemaker, too. */
+		bool is_corosync_up = node->coro != NULL && node->coro->member == TRI_TRUE;
+		statement.why = fenced != NULL && !stopped ? "it was fenced or stopped"
+				: is_corosync_up           ? "Pacemaker was stopped there"
+							   : "the host or Pacemaker was stopped";
+		statement.whys = fenced != NULL && !stopped ? "they were fenced or stopped" : NULL;
+		if (nodes_went_soon(ctx, node))
+			statement.why = "Pacemaker exited soon after it started";
+	}
+	return statement;
+}
+
+/* corosync misses a fenced node only when its token times out. Until then, the node looks like one that runs corosync alone. */
+#define TOKEN_MAX_MS ((int64_t)30000)
+
+static bool nodes_was_just_fenced(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	return fenced != NULL && fenced->completed.ms >= 0 &&
+	       ctx->now_ms - fenced->completed.ms < TOKEN_MAX_MS;
+}
+
+static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
+{
+	const struct cluster_node *node = &ctx->cluster->nodes[i];
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){ .name = node->name,
+				      .verb = VERB_IS,
+				      .state = "running corosync but not Pacemaker" };
+	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
+	p->command = rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+	ctx->causes.node_lost[i] = rules_last(ctx);
+}
+
+/* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
+ * answer: the scheduler has logged why it was fenced. */
+static const char *nodes_offline_command(struct rule_context *ctx, struct problem *p,
+					 const struct cluster_node *node)
+{
+	/* Another start would end like the last one. */
+	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node))
+		return rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+	if (node->pcmk == NULL || ctx->pacemaker == NULL)
+		return rules_command(ctx, "ssh", node->name, "systemctl", "status", "corosync",
+				     "pacemaker");
+	if (p->severity == SEVERITY_WARNING) {
+		p->starts_pacemaker = true;
+		return rules_command(ctx, "ssh", node->name, "systemctl", "start", "pacemaker");
+	}
+	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING)
+		return rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	const char *dc = ctx->pacemaker->summary.dc;
+	if (dc != NULL && nodes_may_be_booting(ctx, node)) {
+		const char *log = rules_log_command(
+			ctx, dc, NULL, rules_text(ctx, "%s.will.be.fenced", node->name));
+		p->command_does = log == NULL ? NULL : "shows why it was fenced";
+		return log;
+	}
+	return rules_command(ctx, "ssh", node->name, "systemctl", "status", "corosync",
+			     "pacemaker");
+}
+
+/* Advice for the case that the command does not bring the node back, or NULL. */
+static const char *nodes_way_back(struct rule_context *ctx, const struct cluster_node *node,
+				  const struct problem *p)
+{
+	if (node->pcmk == NULL || p->command == NULL)
+		return NULL;
+	if (p->severity == SEVERITY_WARNING)
+		return rules_text(ctx, "if %s does not respond, power it on", node->name);
+	/* A node that is being fenced again is not starting yet. */
+	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING ||
+	    !nodes_may_be_booting(ctx, node))
+		return NULL;
+	return rules_text(ctx, "%s may still be booting; if it stays off, power it on", node->name);
+}
+
+/* Replaces a step that would start Pacemaker, and the advice to power the node on, if a database there must be rebuilt first. */
+static void nodes_offer_rebuild(struct rule_context *ctx, struct problem *p, const char *node)
+{
+	const struct application *crashed = recovery_blocks_rejoin(ctx->cluster, node);
+	const char *job = crashed == NULL
+				  ? NULL
+				  : resource_facts_recovery_command(ctx, crashed->resource, node);
+	if (job == NULL)
+		return;
+	if (p->starts_pacemaker) {
+		p->starts_pacemaker = false;
+		p->command = job;
+		p->otherwise = NULL;
+		return;
+	}
+	p->otherwise = "to rebuild its database and rejoin";
+	p->otherwise_command = job;
+}
+
+static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
+{
+	const struct cluster_node *node = &ctx->cluster->nodes[i];
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	if (node->pcmk == NULL) { /* corosync cannot tell left from lost */
+		p->severity = SEVERITY_WARNING;
+		p->said = (struct statement){ .kind = "node",
+					      .name = node->name,
+					      .verb = VERB_IS_NOT,
+					      .state = "in the corosync membership" };
+		p->evidence =
+			rules_text(ctx, "corosync: node %lld is in the nodelist but not a member",
+				   (long long)node->coro->id);
+	} else {
+		bool meant = node->pcmk->expected_up != TRI_TRUE && !nodes_stays_away(ctx, node);
+		p->severity = meant ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+		if (node->pcmk->expected_up == TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
+			p->said = nodes_not_seen(ctx, p, node);
+		} else {
+			p->said = nodes_why_offline(ctx, node);
+			nodes_add_effect(ctx, p, node);
+			if (nodes_is_fenced(ctx, node))
+				p->brief = rules_words(ctx, node->name, " FENCED");
+		}
+		p->evidence = nodes_evidence(ctx, node);
+	}
+	p->command = nodes_offline_command(ctx, p, node);
+	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node)) {
+		p->otherwise = "once the cause is fixed";
+		p->otherwise_command =
+			rules_command(ctx, "ssh", node->name, "systemctl", "start", "pacemaker");
+	} else {
+		p->otherwise = nodes_way_back(ctx, node, p);
+	}
+	nodes_offer_rebuild(ctx, p, node->name);
+	nodes_explain_corosync(ctx, p, i);
+	rules_set_cause(ctx, p, ctx->causes.loopback);
+	ctx->causes.node_lost[i] = rules_last(ctx);
+}
+
+/* Reports a remote node that Pacemaker still lists after its resource was removed. */
+static void nodes_add_trace(struct rule_context *ctx, const struct cluster_node *node)
+{
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){ .kind = "remote node",
+				      .name = node->name,
+				      .verb = VERB_IS,
+				      .state = "orphaned",
+				      .why = "its connection resource no longer exists",
+				      .whys = "their connection resources no longer exist" };
+	p->evidence = nodes_evidence(ctx, node);
+	p->command = rules_command(ctx, "crm_node", "--force", "--remove", node->name);
+}
+
+/* Explains why the cluster cannot reach a remote node. The user fixes the node first, then cleans up the failure. */
+static void nodes_explain_connection(struct rule_context *ctx, struct problem *p, const char *node,
+				     size_t connection)
+{
+	const struct pcmk_failure *failure =
+		resource_facts_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
+	const char *look =
+		rules_command(ctx, "ssh", node, "systemctl", "status", "pacemaker_remote");
+	p->said.reason = resource_facts_failure_reason(ctx, failure);
+	if (failure != NULL && look != NULL)
+		rules_put_first(p, look, "once the cause is fixed");
+}
+
+/* A remote or guest node is offline while its connection or container is down. */
+static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
+{
+	const struct cluster_node *node = &ctx->cluster->nodes[i];
+	size_t resource = nodes_carrier(ctx, i);
+	if (rules_is_trace(ctx, i)) {
+		nodes_add_trace(ctx, node);
+		return;
+	}
+	bool on_purpose =
+		resource != CLUSTER_NONE && pcmk_is_kept_stopped(ctx->pacemaker, resource);
+	if (on_purpose && nodes_is_guest_node(node->pcmk))
+		return;
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
+	if (on_purpose || clean || ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+		p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){ .kind = nodes_is_guest_node(node->pcmk) ? "guest"
+									      : "remote node",
+				      .name = node->name,
+				      .verb = VERB_IS,
+				      .state = "offline" };
+	if (on_purpose)
+		p->said.why = "its connection is disabled";
+	else if (resource != CLUSTER_NONE && nodes_is_guest_node(node->pcmk))
+		p->said.why = rules_words(ctx, "its container is ",
+					  resource_facts_id(&ctx->pacemaker->resources[resource]));
+	p->evidence = nodes_evidence(ctx, node);
+	if (resource != CLUSTER_NONE)
+		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
+	p->command = nodes_why_command(ctx, resource);
+	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
+		nodes_explain_connection(ctx, p, node->name, resource);
+	ctx->causes.node_lost[i] = rules_last(ctx);
+}
+
+void rule_node_offline(struct rule_context *ctx)
+{
+	if (ctx->starting)
+		return;
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		if (node->pcmk == NULL) {
+			if (ctx->pacemaker == NULL && node->coro != NULL &&
+			    node->coro->member == TRI_FALSE)
+				nodes_add_offline_member(ctx, i);
+		} else if (rules_is_without_pacemaker(ctx, node)) {
+			if (nodes_was_just_fenced(ctx, node))
+				nodes_add_offline_member(ctx, i);
+			else
+				nodes_add_without_pacemaker(ctx, i);
+		} else if (node->pcmk->online == TRI_FALSE && node->pcmk->unclean != TRI_TRUE &&
+			   node->pcmk->pending != TRI_TRUE && node->pcmk->type != PCMK_NODE_PING) {
+			if (nodes_is_guest_node(node->pcmk) || node->pcmk->type == PCMK_NODE_REMOTE)
+				nodes_add_offline_remote(ctx, i);
+			else
+				nodes_add_offline_member(ctx, i);
+		}
+	}
+}
+
+/* The gravest problem of the nodes that could host a bundle's stopped container but are lost or in standby; all others have
+ * a replica already. PROBLEM_NO_CAUSE: a node is left, or this is not known, or there are more replicas than nodes
+ * (`too_many`). */
+static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t container, bool *too_many)
+{
+	size_t unit = pcmk_unit(ctx->pacemaker, container);
+	size_t gravest = PROBLEM_NO_CAUSE;
+	size_t needed;
+	*too_many = false;
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[n];
+		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
+		    placement_is_barred(ctx->cluster, container, node->name, &needed) ||
+		    place_judge_after(ctx->cluster, container, n, PLACE_RUNNING, PLACE_NOT_LEADING)
+				    .reason == PLACE_NOT_LET)
+			continue;
+		if (placement_role(ctx->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
+			*too_many = gravest == PROBLEM_NO_CAUSE;
+			continue;
+		}
+		size_t cause = ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE
+				       ? ctx->causes.node_lost[n]
+				       : ctx->causes.node_standby[n];
+		*too_many = false;
+		if (cause == PROBLEM_NO_CAUSE)
+			return PROBLEM_NO_CAUSE;
+		if (gravest == PROBLEM_NO_CAUSE ||
+		    ctx->items[cause].severity > ctx->items[gravest].severity)
+			gravest = cause;
+	}
+	return gravest;
+}
+
+/* Limits the severity of a problem. Graver problems are no longer listed below it. */
+static void nodes_lower(struct rule_context *ctx, struct problem *p, enum severity most)
+{
+	size_t self = (size_t)(p - ctx->items);
+	if (p->severity <= most)
+		return;
+	p->severity = most;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].cause == self && ctx->items[i].severity > most)
+			ctx->items[i].cause = PROBLEM_NO_CAUSE;
+	}
+}
+
+/* A guest without a host is no graver than the problem that took the host away. */
+static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, size_t container)
+{
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[container];
+	if (p->cause != PROBLEM_NO_CAUSE || r->node_count > 0 ||
+	    resource_facts_failure(ctx, r->id, NULL) != NULL)
+		return;
+	bool too_many;
+	size_t cause = nodes_no_host_cause(ctx, container, &too_many);
+	if (too_many) {
+		nodes_lower(ctx, p, SEVERITY_WARNING);
+		p->said.why = "no node is left for another replica";
+		p->said.whys = "no node is left for more replicas";
+	}
+	if (cause == PROBLEM_NO_CAUSE)
+		return;
+	nodes_lower(ctx, p, ctx->items[cause].severity);
+	rules_set_cause(ctx, p, cause);
+}
+
+/* A remote node is unreachable while its connection is down: takes the reason and the severity from there. */
+static void nodes_explain_by_connection(struct rule_context *ctx, struct problem *p,
+					const char *connection)
+{
+	size_t stopped = rules_find(&ctx->causes.resource_problems, connection);
+	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
+	    p->said.reason != NULL)
+		return;
+	const struct problem *why = &ctx->items[stopped];
+	p->said.why = why->said.why;
+	p->said.whys = why->said.whys;
+	p->command = why->command;
+	nodes_lower(ctx, p, why->severity);
+}
+
+/* Whether the container of a guest was started, but Pacemaker found no pacemaker_remote in it. */
+static bool nodes_does_not_answer(const struct rule_context *ctx, size_t guest, size_t container)
+{
+	const struct pcmk_failure *f =
+		resource_facts_failure(ctx, ctx->cluster->nodes[guest].name, NULL);
+	return ctx->cluster->nodes[guest].pcmk->type == PCMK_NODE_GUEST && f != NULL &&
+	       ctx->resources.failure_old[f - ctx->pacemaker->failures] == 0 &&
+	       same_text(f->task, "start") &&
+	       resource_facts_failure(ctx, ctx->pacemaker->resources[container].id, NULL) == NULL;
+}
+
+/* Pacemaker stops a container whose guest does not answer: the guest is the cause. */
+static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p, size_t guest,
+				     size_t container)
+{
+	const char *name = ctx->cluster->nodes[guest].name;
+	const struct pcmk_failure *f = resource_facts_failure(ctx, name, NULL);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
+	size_t self = (size_t)(p - ctx->items);
+	p->said.verb = VERB_IS_NOT;
+	p->said.state = "responding";
+	p->said.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
+	p->command = rules_log_command(ctx, f->node, NULL, rules_words(ctx, name, "_start_0"));
+	p->otherwise = rules_words(ctx, "start pacemaker_remote in ", id,
+				   ", open port 3121, compare /etc/pacemaker/authkey, then");
+	p->otherwise_command = rules_command(ctx, "crm_resource", "--cleanup", "-r", name);
+	p->since_ms = f->last_change.ms;
+	size_t down =
+		rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[container].id);
+	if (down != PROBLEM_NO_CAUSE && down != self)
+		rules_set_cause(ctx, &ctx->items[down], self);
+}
+
+void nodes_set_guest_causes(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
+		if (ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE || node == NULL ||
+		    (!nodes_is_guest_node(node) && node->type != PCMK_NODE_REMOTE))
+			continue;
+		size_t resource = nodes_carrier(ctx, i);
+		struct problem *p = &ctx->items[ctx->causes.node_lost[i]];
+		if (resource == CLUSTER_NONE)
+			continue;
+		if (nodes_does_not_answer(ctx, i, resource)) {
+			nodes_describe_no_answer(ctx, p, i, resource);
+			continue;
+		}
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[resource];
+		if (node->type == PCMK_NODE_REMOTE)
+			nodes_explain_by_connection(ctx, p, r->id);
+		for (uint32_t n = 0; n < r->node_count; n++)
+			rules_set_cause(ctx, p,
+					rules_of_node(ctx, ctx->causes.node_lost, r->nodes[n]));
+		if (r->node_count == 0)
+			rules_set_cause(ctx, p, ctx->causes.no_quorum);
+		size_t unit = pcmk_unit(ctx->pacemaker, resource);
+		size_t whole = rules_find(&ctx->causes.resource_problems,
+					  ctx->pacemaker->resources[unit].id);
+		/* A guest is as grave as its container, which may wait for a ticket. */
+		if (nodes_is_guest_node(node) && r->node_count == 0 &&
+		    rules_has_code(ctx, whole, PROBLEM_RESOURCE_STOPPED))
+			nodes_lower(ctx, p, ctx->items[whole].severity);
+		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
+		rules_set_cause(ctx, p, whole);
+		if (r->node_count == 0)
+			rules_set_cause(ctx, p, ctx->causes.node_unclean);
+		if (node->type == PCMK_NODE_BUNDLE)
+			nodes_explain_by_host(ctx, p, resource);
+	}
+}
+
+/* Corosync reports no addresses of an offline node, so a second server on its host may belong to no node. */
+static bool nodes_is_same_host(const struct hap_row *a, const struct hap_row *b)
+{
+	char hosts[2][NAMES_MAX];
+	return a->texts[HAP_ADDR] != NULL && b->texts[HAP_ADDR] != NULL &&
+	       address_host(a->texts[HAP_ADDR], hosts[0], sizeof(hosts[0])) &&
+	       address_host(b->texts[HAP_ADDR], hosts[1], sizeof(hosts[1])) &&
+	       strcmp(hosts[0], hosts[1]) == 0;
+}
+
+/* Whether HAProxy has a server on another host for the clients of this one; a backup counts. */
+static bool nodes_is_replaceable(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	if (server->service == 0)
+		return false;
+	const struct cluster_service *service = &cluster->services[server->service - 1];
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct cluster_proxy *other = &cluster->proxies[service->first_server + i];
+		if (other->node != server->node && !nodes_is_same_host(other->row, server->row) &&
+		    hap_gets_clients(other->row) &&
+		    !path_impact_is_unchecked_and_gone(cluster, other))
+			return true;
+	}
+	return false;
+}
+
+static void nodes_offer_server_maint(struct rule_context *ctx, const struct cluster_node *node,
+				     struct problem *p)
+{
+	const struct cluster_proxy *first = NULL;
+	bool has_others = false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
+		if (!path_impact_is_unchecked_and_gone(ctx->cluster, server) ||
+		    !nodes_is_replaceable(ctx->cluster, server))
+			continue;
+		first = first == NULL ? server : first;
+		has_others = has_others || (server != first && server->instance == first->instance);
+	}
+	const char *command = first == NULL
+				      ? NULL
+				      : rules_command(ctx, "holter", "do", "server-maint",
+						      proxy_views_server_subject(ctx, first->row));
+	if (command == NULL)
+		return;
+	rules_put_first(
+		p, command,
+		rules_words(ctx,
+			    has_others ? "repeat for its other servers without a health check; "
+				       : "",
+			    "if the shutdown was a mistake, power ", node->name, " on, or"));
+	p->command_does = "takes it out of rotation";
+}
+
+void nodes_protect_clients(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		struct problem *p = ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE
+					    ? NULL
+					    : &ctx->items[ctx->causes.node_lost[i]];
+		/* Only a checked server that is down shows that the host is off. */
+		if (p != NULL && node->servers_mark >= MARK_WARNING && p->starts_pacemaker)
+			nodes_offer_server_maint(ctx, node, p);
+	}
+}

@@ -1,0 +1,495 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/problems.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "diagnosis/causes/causes.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/remedy/find.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/dependencies.h"
+#include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
+#include "diagnosis/rules/user_impact.h"
+#include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/sentence.h"
+
+#define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
+	{ \
+		.id = code_, .severity = severity_, .kind = kind_, .brief = brief_, .help = help_, \
+		.find = find_, __VA_ARGS__ \
+	}
+#define X(...) RULE(__VA_ARGS__),
+#define H(...) RULE(__VA_ARGS__, .needs_history = true),
+#define S(...) RULE(__VA_ARGS__, .needs_scheduler = true),
+static const struct problem_rule rules[] = { PROBLEM_RULES(X) PROBLEM_HISTORY_RULES(H)
+						     PROBLEM_SCHEDULER_RULES(S) };
+#undef S
+#undef H
+#undef X
+#undef RULE
+
+const struct problem_limits problem_limits_default = {
+	.differ_ms = 10000,
+	.node_pending_ms = 180000,
+	.operation_pending_ms = 180000,
+	.stopped_ms = 10000,
+	.reload_ms = 4000,
+	.unread_ms = 15000,
+	.flap_window_ms = 600000,
+	.flap_downs = 3,
+	.queue_readings = 4,
+	.news_ms = 600000,
+	.drain_lost_ms = 3600000,
+};
+
+const struct problem_rule *problem_rules(size_t *count)
+{
+	*count = ARRAY_SIZE(rules);
+	return rules;
+}
+
+_Static_assert(ARRAY_SIZE(rules) == PROBLEM_CODE_COUNT - 1, "each code has one rule");
+
+const struct problem_rule *problem_rule_of(enum problem_code id)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
+		if (rules[i].id == id)
+			return &rules[i];
+	}
+	return NULL;
+}
+
+const struct problem_rule *problem_rule_find(const char *code)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
+		if (strcmp(problem_code_name(rules[i].id), code) == 0)
+			return &rules[i];
+	}
+	return NULL;
+}
+
+static size_t *no_causes(struct rule_context *ctx, size_t count)
+{
+	size_t *causes = arena_array(ctx->scratch, count, sizeof(*causes));
+	for (size_t i = 0; i < count; i++)
+		causes[i] = PROBLEM_NO_CAUSE;
+	return causes;
+}
+
+/* Whether the source of a kind answers: what it says can be held against what another says. */
+static bool is_current(const struct snapshot *snapshot, enum section_kind kind)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == kind && source->section != NULL)
+			return source->status.state == FETCH_OK;
+	}
+	return false;
+}
+
+/* Whether each HAProxy that was read still answers. */
+static bool are_balancers_current(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
+		    source->status.state != FETCH_OK)
+			return false;
+	}
+	return true;
+}
+
+/* A saved document is of some time, whenever it is read: at least of the latest that it tells. */
+static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	for (size_t i = 0; cluster->pacemaker != NULL && i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
+			continue;
+		bool saved = strcmp(source->kind, "file") == 0 || strcmp(source->kind, "cib") == 0;
+		return saved || source->status.state != FETCH_OK
+			       ? cluster->pacemaker->summary.last_update.ms
+			       : now_ms;
+	}
+	return CLOCK_UNKNOWN;
+}
+
+struct rule_context *problems_begin(const struct cluster *cluster, const struct history *history,
+				    int64_t now_ms, const struct problem_limits *limits)
+{
+	struct rule_context *ctx = xcalloc(1, sizeof(*ctx));
+	*ctx = (struct rule_context){
+		.cluster = cluster,
+		.pacemaker = cluster->pacemaker,
+		.corosync = cluster->corosync,
+		.history = history != NULL && history->single ? NULL : history,
+		.acks = history,
+		.limits = limits == NULL ? &problem_limits_default : limits,
+		.now_ms = now_ms,
+		.status_ms = status_ms(cluster, now_ms),
+		.arena = arena_new(),
+		.scratch = arena_new(),
+		.pacemaker_now = is_current(cluster->snapshot, SECTION_PACEMAKER),
+		.corosync_now = is_current(cluster->snapshot, SECTION_COROSYNC),
+		.haproxy_now = are_balancers_current(cluster->snapshot),
+		.causes.unreachable = PROBLEM_NO_CAUSE,
+		.causes.corosync_down = PROBLEM_NO_CAUSE,
+		.causes.maintenance_mode = PROBLEM_NO_CAUSE,
+		.causes.stop_all = PROBLEM_NO_CAUSE,
+		.causes.loopback = PROBLEM_NO_CAUSE,
+		.causes.no_quorum = PROBLEM_NO_CAUSE,
+		.causes.qdevice_lost = PROBLEM_NO_CAUSE,
+		.causes.node_unclean = PROBLEM_NO_CAUSE,
+	};
+	ctx->skipped = arena_array(ctx->arena, ARRAY_SIZE(rules), sizeof(*ctx->skipped));
+	ctx->causes.node_lost = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_standby = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_maintenance = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_health = no_causes(ctx, cluster->node_count);
+	ctx->causes.node_servers = no_causes(ctx, cluster->node_count);
+	ctx->haproxy.down_by_design = arena_array(ctx->scratch, cluster->proxy_count,
+						  sizeof(*ctx->haproxy.down_by_design));
+	ctx->haproxy.up_where_it_serves = arena_array(ctx->scratch, cluster->service_count,
+						      sizeof(*ctx->haproxy.up_where_it_serves));
+	return ctx;
+}
+
+static void problems_clear_run(struct rule_run *run)
+{
+	map_done(&run->subjects);
+	map_done(&run->servers);
+	map_done(&run->sightings.subjects);
+	*run = (struct rule_run){ 0 };
+}
+
+/* Gives back all but the problems. */
+static void judgement_free(struct rule_context *ctx)
+{
+	struct sightings *sightings[] = { &ctx->haproxy.down,  &ctx->haproxy.maint,
+					  &ctx->haproxy.drain, &ctx->haproxy.backends_down,
+					  &ctx->haproxy.near,  &ctx->haproxy.full,
+					  &ctx->haproxy.closed };
+	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
+		map_done(&sightings[i]->subjects);
+	problems_clear_run(&ctx->run);
+	map_done(&ctx->causes.application_problems);
+	map_done(&ctx->causes.resource_problems);
+	map_done(&ctx->causes.action_problems);
+	map_done(&ctx->causes.disabled);
+	map_done(&ctx->causes.unpromoted);
+	map_done(&ctx->causes.unattended);
+	map_done(&ctx->causes.not_promoted);
+	map_done(&ctx->causes.unwritable);
+	map_done(&ctx->causes.tickets);
+	map_done(&ctx->causes.kept_down);
+	map_done(&ctx->causes.waiting);
+	map_done(&ctx->resources.failures);
+	map_done(&ctx->impact.named_down);
+	map_done(&ctx->haproxy.free_slots_of);
+	map_done(&ctx->haproxy.backend_problems);
+	map_done(&ctx->haproxy.unreachable_servers);
+	map_done(&ctx->haproxy.server_problems);
+	arena_free(ctx->scratch);
+	free(ctx);
+}
+
+void problems_cancel(struct rule_context *context)
+{
+	if (context->path_builder != NULL)
+		context->path = path_build_end(context->path_builder);
+	path_free(context->path);
+	arena_free(context->arena);
+	judgement_free(context);
+}
+
+static void end_rule(struct rule_context *ctx)
+{
+	if (ctx->run.omitted == 0)
+		return;
+	size_t kept = ctx->run.omitted;
+	ctx->run.added = 0; /* room for one more */
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p != NULL)
+		p->said = (struct statement){ .state = rules_text(
+						      ctx, "%zu more like this not listed", kept) };
+}
+
+static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
+{
+	ctx->rule = rule;
+	if ((rule->needs_history && ctx->history == NULL) ||
+	    (rule->needs_scheduler && ctx->cluster->snapshot->losses.count == 0)) {
+		rules_skip(ctx);
+		return;
+	}
+	if (ctx->slices.at == 0)
+		problems_clear_run(&ctx->run);
+	rule->find(ctx);
+	if (ctx->slices.at == 0)
+		end_rule(ctx);
+}
+
+/* The problems as a forest, to write them down with consequences behind their causes. */
+struct forest {
+	const struct problem *items;
+	size_t *first; /* child, PROBLEM_NO_CAUSE: none */
+	size_t *next; /* sibling */
+	struct problem *out;
+	struct arena *arena;
+	size_t count;
+};
+
+static void write_down(struct forest *forest, size_t i, size_t cause)
+{
+	size_t place = forest->count++;
+	struct problem *p = &forest->out[place];
+	*p = forest->items[i];
+	p->cause = cause;
+	if (cause != PROBLEM_NO_CAUSE && p->effect != NULL)
+		p->said = *p->effect;
+	assert(p->text == NULL); /* rules give parts */
+	p->text = sentence_whole(&p->said, forest->arena);
+	for (size_t c = forest->first[i]; c != PROBLEM_NO_CAUSE; c = forest->next[c])
+		write_down(forest, c, place);
+}
+
+/* Puts grave problems first and keeps the order of the rules among equals, at each level. */
+static struct problem *ordered(struct rule_context *ctx)
+{
+	struct forest forest = {
+		.items = ctx->items,
+		.first = no_causes(ctx, ctx->count + 1),
+		.next = no_causes(ctx, ctx->count + 1),
+		.out = arena_array(ctx->arena, ctx->count, sizeof(*forest.out)),
+		.arena = ctx->arena,
+	};
+	size_t root = ctx->count; /* the parent of all that nothing explains */
+	unsigned *ranks = arena_array(ctx->scratch, ctx->count, sizeof(*ranks));
+	for (size_t i = 0; i < ctx->count; i++)
+		ranks[i] = rules_rank(&ctx->items[i]);
+	for (unsigned rank = 0; rank < RULES_RANK_COUNT; rank++) {
+		for (size_t i = ctx->count; i-- > 0;) {
+			if (ranks[i] != rank)
+				continue;
+			size_t cause = ctx->items[i].cause;
+			size_t parent = cause == PROBLEM_NO_CAUSE ? root : cause;
+			forest.next[i] = forest.first[parent];
+			forest.first[parent] = i;
+		}
+	}
+	for (size_t c = forest.first[root]; c != PROBLEM_NO_CAUSE; c = forest.next[c])
+		write_down(&forest, c, PROBLEM_NO_CAUSE);
+	ctx->count = forest.count;
+	return forest.out;
+}
+
+static enum severity verdict(const struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	bool read = false;
+	for (size_t i = 0; i < snapshot->source_count; i++)
+		read = read || snapshot->sources[i].section != NULL;
+
+	enum severity worst = read ? SEVERITY_OK : SEVERITY_UNKNOWN;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].severity != SEVERITY_INFO)
+			worst = severity_worse(worst, ctx->items[i].severity);
+	}
+	return worst;
+}
+
+/* What is known of each problem from before. */
+static void remember(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count && ctx->acks != NULL; i++) {
+		struct problem *p = &ctx->items[i];
+		if (p->since_ms < 0 && ctx->history != NULL)
+			p->since_ms = history_since_ms(ctx->history, p->code, p->subject);
+		const struct history_ack *ack =
+			history_ack(ctx->acks, p->code, p->subject, ctx->now_ms);
+		if (ack == NULL)
+			continue;
+		p->acked_until_ms = ack->until_ms;
+		p->acked_by = arena_strdup(ctx->arena, ack->by == NULL ? "" : ack->by);
+	}
+}
+
+/* A problem concerns the nodes in its statement, so no rule has to list them again. */
+static void problems_concern_places(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		struct problem *p = &ctx->items[i];
+		if (cluster_node_find(ctx->cluster, p->said.place) != NULL)
+			rules_concern(ctx, p, THING_NODE, p->said.place);
+		for (size_t k = 0; k < p->said.also_on.count; k++)
+			rules_concern(ctx, p, THING_NODE, p->said.also_on.items[k]);
+	}
+}
+
+static void problems_add_causes(struct rule_context *ctx)
+{
+	const struct causes causes = {
+		.cluster = ctx->cluster,
+		.history = ctx->acks,
+		.problems = ctx->items,
+		.count = ctx->count,
+		.now_ms = ctx->now_ms,
+		.arena = ctx->arena,
+		.scratch = ctx->scratch,
+	};
+	causes_blame_changes(&causes);
+	causes_quote_logs(&causes);
+}
+
+static void problems_find_steps(struct rule_context *ctx)
+{
+	if (ctx->remedies == NULL)
+		ctx->remedies = remedy_find_begin(ctx->items, ctx->count, ctx->path, ctx->now_ms,
+						  ctx->arena, ctx->scratch);
+	for (size_t i; slices_next(&ctx->slices, ctx->count, &i);)
+		remedy_find_steps(ctx->remedies, i);
+}
+
+/* What comes before the rules; each is a step, as a rule is. */
+static void (*const preparations[])(struct rule_context *ctx) = {
+	resource_facts_prepare_nodes,
+	resource_facts_prepare_leaves,
+	resource_facts_prepare_remotes,
+	resource_facts_prepare_failures,
+	proxy_views_prepare,
+	lost_requests_prepare,
+	service_path_prepare,
+};
+
+/* What comes behind them. */
+static void (*const conclusions[])(struct rule_context *ctx) = {
+	resources_set_failure_causes,
+	dependencies_set_causes,
+	nodes_set_guest_causes,
+	transitions_explain_moves,
+	service_path_conclude,
+	listeners_set_causes,
+	sources_set_causes,
+	sbd_explain_slots,
+	booth_explain_tickets,
+	down_resources_name_missed,
+	nodes_protect_clients,
+	problems_concern_places,
+	remember,
+	problems_add_causes,
+	problems_find_steps,
+};
+
+#define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))
+#define STEPS     (RULES_END + ARRAY_SIZE(conclusions))
+
+static void take_step(void *work, size_t step)
+{
+	struct rule_context *ctx = work;
+	if (step < ARRAY_SIZE(preparations))
+		preparations[step](ctx);
+	else if (step < RULES_END)
+		try_rule(ctx, &rules[step - ARRAY_SIZE(preparations)]);
+	else
+		conclusions[step - RULES_END](ctx);
+}
+
+bool problems_step(struct rule_context *ctx, int64_t budget_us)
+{
+	return slices_run(&ctx->slices, STEPS, take_step, ctx, budget_us);
+}
+
+void problems_find_leftovers(struct problems *problems, struct arena *arena)
+{
+	size_t *leftovers = arena_array(arena, problems->count, sizeof(*leftovers));
+	bool is_leftover[PROBLEM_CODE_COUNT] = { false };
+	size_t count = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
+		is_leftover[rules[i].id] = rules[i].is_leftover;
+	for (size_t i = 0; i < problems->count; i++) {
+		if (is_leftover[problems->items[i].id])
+			leftovers[count++] = i;
+	}
+	problems->leftovers = leftovers;
+	problems->leftover_count = count;
+}
+
+/* For each application, the start of the first of its problems that has one. */
+static const int64_t *problems_date_applications(struct rule_context *ctx,
+						 const struct problem *items)
+{
+	const struct cluster *c = ctx->cluster;
+	struct map dated = { 0 }; /* by resource */
+	int64_t *since_ms = arena_array(ctx->arena, c->application_count, sizeof(*since_ms));
+	for (size_t i = 0; c->application_count > 0 && i < ctx->count; i++) {
+		const char *resource = subject_resource(&items[i].about);
+		if (resource != NULL && items[i].since_ms >= 0)
+			map_add(&dated, resource, i);
+	}
+	for (size_t i = 0; i < c->application_count; i++) {
+		const size_t problem = map_get(&dated, c->applications[i].resource);
+		since_ms[i] = problem == MAP_NONE ? CLOCK_UNKNOWN : items[problem].since_ms;
+	}
+	map_done(&dated);
+	return since_ms;
+}
+
+struct problems *problems_end(struct rule_context *ctx)
+{
+	assert(ctx->slices.step == STEPS);
+	struct problems *problems = xcalloc(1, sizeof(*problems));
+	problems->arena = ctx->arena;
+	struct problem *items = ordered(ctx);
+	remedy_find_end(ctx->remedies, items, ctx->count);
+	problems->items = items;
+	problems->count = ctx->count;
+	problems->verdict = verdict(ctx);
+	problems->path = ctx->path;
+	if (ctx->count > 0)
+		problems->impact = user_impact_find(ctx, &problems->items[0]);
+	problems->users = impact_sentence(&problems->impact, problems->arena);
+	problems->reaches = user_impact_reaches(ctx);
+	problems->request_losses = user_impact_request_losses(ctx);
+	problems->application_since_ms = problems_date_applications(ctx, items);
+	problems_find_leftovers(problems, problems->arena);
+	group_similar_find(problems, problems->arena);
+	problems->held = ctx->held;
+	problems->held_count = ctx->held_count;
+	problems->skipped = ctx->skipped;
+	problems->skipped_count = ctx->skipped_count;
+	problems->uncounted_first = ctx->uncounted_first;
+	problems->uncounted = ctx->uncounted;
+	judgement_free(ctx);
+	return problems;
+}
+
+struct problems *problems_judge(const struct cluster *cluster, const struct history *history,
+				int64_t now_ms, const struct problem_limits *limits)
+{
+	struct rule_context *context = problems_begin(cluster, history, now_ms, limits);
+	while (problems_step(context, INT64_C(1000000)))
+		;
+	return problems_end(context);
+}
+
+void problems_free(struct problems *problems)
+{
+	if (problems == NULL)
+		return;
+	path_free(problems->path);
+	arena_free(problems->arena);
+	free(problems);
+}

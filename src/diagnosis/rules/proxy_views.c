@@ -1,0 +1,521 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/proxy_views.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/unchecked.h"
+#include "model/placement/place.h"
+
+/* The backends for two roles of a database are at most this far apart. */
+#define ROLES_APART 8
+
+/* Instances that a text names before it only counts. */
+#define INSTANCES_NAMED 3
+
+static const char *proxy_views_reason(struct rule_context *ctx, size_t row)
+{
+	const struct cluster_proxy *proxy = &ctx->cluster->proxies[row];
+	char reason[SERVER_REASON_SIZE];
+	server_reason(proxy->row, proxy->state, reason);
+	return reason[0] == '\0' ? "" : arena_strdup(ctx->arena, reason); /* a problem keeps it */
+}
+
+static struct sighting proxy_views_first_sighting(struct rule_context *ctx, const char *subject,
+						  size_t row)
+{
+	return (struct sighting){
+		.subject = subject,
+		.row = row,
+		.count = 1,
+		.instances = ctx->cluster->proxies[row].instance,
+		.reason = proxy_views_reason(ctx, row),
+	};
+}
+
+void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
+		       size_t row)
+{
+	const char *instance = ctx->cluster->proxies[row].instance;
+	size_t known = map_get(&sightings->subjects, subject);
+	if (known == MAP_NONE) {
+		sightings->items = arena_grow(ctx->scratch, sightings->items, sightings->count,
+					      &sightings->cap, sizeof(*sightings->items));
+		map_add(&sightings->subjects, subject, sightings->count);
+		sightings->items[sightings->count++] =
+			proxy_views_first_sighting(ctx, subject, row);
+		return;
+	}
+	struct sighting *s = &sightings->items[known];
+	if (s->count < INSTANCES_NAMED)
+		s->instances = arena_printf(ctx->scratch, "%s, %s", s->instances, instance);
+	else if (s->count == INSTANCES_NAMED)
+		s->instances = arena_printf(ctx->scratch, "%s …", s->instances);
+	if (strcmp(s->reason, proxy_views_reason(ctx, row)) != 0)
+		s->reason = "";
+	s->count++;
+}
+
+const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct sightings *sightings,
+					      const char *subject, size_t row, size_t amount)
+{
+	size_t known = map_get(&sightings->subjects, subject);
+	if (known != MAP_NONE && amount < sightings->items[known].amount)
+		return NULL;
+	if (known != MAP_NONE && amount > sightings->items[known].amount)
+		sightings->items[known] = proxy_views_first_sighting(ctx, subject, row);
+	else
+		proxy_views_sight(ctx, sightings, subject, row);
+	struct sighting *s = &sightings->items[map_get(&sightings->subjects, subject)];
+	s->amount = amount;
+	return s;
+}
+
+static bool proxy_views_has_several_instances(const struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	return c->proxy_count > 0 &&
+	       c->proxies[0].instance != c->proxies[c->proxy_count - 1].instance;
+}
+
+const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting)
+{
+	return proxy_views_has_several_instances(ctx)
+		       ? rules_words(ctx, "seen in ", sighting->instances)
+		       : NULL;
+}
+
+const char *proxy_views_clients_command(struct rule_context *ctx, const char *instance)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_instance *read =
+		FIND_BY(c->instances, c->instance_count, name, instance);
+	if (read != NULL && read->node != CLUSTER_NONE)
+		return rules_command(ctx, "ssh", c->nodes[read->node].name, "ss", "-tn");
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (same_text(source->instance, instance) && same_text(source->kind, "unix"))
+			return "ss -tn";
+	}
+	return NULL;
+}
+
+const char *proxy_views_only_here(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	if (c->instance_count != 1 || c->instances[0].node == CLUSTER_NONE ||
+	    unchecked_count_haproxies(ctx->cluster) == 0)
+		return "";
+	return rules_words(ctx, " in ", c->nodes[c->instances[0].node].name, "'s HAProxy");
+}
+
+bool proxy_views_is_balancer_on(const struct cluster *c, size_t node)
+{
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
+			return true;
+	}
+	return false;
+}
+
+const char *proxy_views_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy)
+{
+	const struct hap_row *row = proxy->row;
+	return rules_text(ctx,
+			  "haproxy:%s: %s/%s econ=%" PRId64 " eresp=%" PRId64 " hrsp_5xx=%" PRId64
+			  " stot=%" PRId64,
+			  proxy->instance, row->proxy, row->name, row->numbers[HAP_ECON],
+			  row->numbers[HAP_ERESP], row->numbers[HAP_HRSP_5XX],
+			  row->numbers[HAP_STOT]);
+}
+
+const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row)
+{
+	/* Not by rules_words(): there may be thousands, and it cuts long names, which must stay unique. */
+	size_t proxy_len = strlen(row->proxy);
+	size_t name_size = strlen(row->name) + 1;
+	char *subject = arena_alloc(ctx->arena, proxy_len + 1 + name_size);
+	memcpy(subject, row->proxy, proxy_len);
+	subject[proxy_len] = '/';
+	memcpy(subject + proxy_len + 1, row->name, name_size);
+	return subject;
+}
+
+static struct thing proxy_views_thing(struct rule_context *ctx, const struct cluster_proxy *proxy)
+{
+	const struct hap_row *row = proxy->row;
+	struct thing thing = { .name = row->proxy, .proxy = row->proxy };
+	if (row->type == HAP_FRONTEND || row->type == HAP_BACKEND) {
+		thing.kind = row->type == HAP_FRONTEND ? THING_FRONTEND : THING_BACKEND;
+		return thing;
+	}
+	thing.kind = row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER;
+	thing.name = proxy_views_server_subject(ctx, row);
+	if (proxy->node != CLUSTER_NONE)
+		thing.node = ctx->cluster->nodes[proxy->node].name;
+	return thing;
+}
+
+struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
+{
+	const struct thing about = proxy_views_thing(ctx, proxy);
+	struct problem *p = rules_add_about(ctx, about.name, about);
+	if (p != NULL)
+		p->haproxy = proxy->instance;
+	return p;
+}
+
+struct problem *proxy_views_add_row(struct rule_context *ctx, size_t row)
+{
+	return proxy_views_add_proxy(ctx, &ctx->cluster->proxies[row]);
+}
+
+void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, size_t row)
+{
+	subject_add_thing(&p->also, proxy_views_thing(ctx, &ctx->cluster->proxies[row]),
+			  ctx->arena);
+}
+
+/* Whether a server that is down passes its checks again: HAProxy waits for some in a row. */
+static bool proxy_views_is_coming_up(const struct hap_row *row)
+{
+	const char *status = row->texts[HAP_CHECK_STATUS];
+	size_t len = status == NULL ? 0 : strlen(status);
+	return row->state == HAP_STATE_DOWN && len > 2 && strcmp(status + len - 2, "OK") == 0;
+}
+
+const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row)
+{
+	const char *status = row->texts[HAP_CHECK_STATUS];
+	const char *words = row->texts[HAP_LAST_CHK];
+	if (words == NULL || words[0] == '\0')
+		words = row->texts[HAP_CHECK_DESC];
+	/* The agent has taken the server down, and the check itself may succeed. */
+	if (row->status != NULL && strstr(row->status, "(agent)") != NULL &&
+	    row->texts[HAP_LAST_AGT] != NULL) {
+		status = row->texts[HAP_AGENT_STATUS];
+		words = row->texts[HAP_LAST_AGT];
+	} else if (proxy_views_is_coming_up(row)) {
+		return "health checks are passing again";
+	}
+	if (words != NULL)
+		words += strspn(words, " ");
+	bool coded = status != NULL && status[0] != '\0';
+	bool worded = words != NULL && words[0] != '\0';
+	if (!coded && !worded)
+		return "";
+	if (coded && worded && strcmp(status, words) == 0)
+		worded = false;
+	return rules_words(ctx, coded ? status : "", coded && worded ? ", " : "",
+			   worded ? words : "");
+}
+
+bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p)
+{
+	if (!p->servers_refuse)
+		return false;
+	const struct cluster_service *service = FIND_BY(
+		ctx->cluster->services, ctx->cluster->service_count, backend, p->about.name);
+	return service != NULL && service->node_count > 1;
+}
+
+size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row)
+{
+	size_t low = 0;
+	size_t high = ctx->cluster->odd_proxy_count;
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+		if (ctx->cluster->odd_proxies[middle] < row)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+size_t proxy_views_service(const struct rule_context *ctx, size_t row)
+{
+	uint32_t service = ctx->cluster->proxies[row].service;
+	return service == 0 ? CLUSTER_NONE : service - 1;
+}
+
+size_t proxy_views_node_cause(const struct rule_context *ctx, size_t row)
+{
+	size_t node = ctx->cluster->proxies[row].node;
+	if (node == CLUSTER_NONE)
+		return PROBLEM_NO_CAUSE;
+	return ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ? ctx->causes.node_lost[node]
+							       : ctx->causes.node_standby[node];
+}
+
+/* The problem of the resource behind a server, if it does not run on the server's node; or PROBLEM_NO_CAUSE. */
+static size_t proxy_views_stopped_cause(const struct rule_context *ctx, size_t row)
+{
+	const struct cluster *c = ctx->cluster;
+	size_t service = proxy_views_service(ctx, row);
+	size_t resource = service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
+	if (resource == CLUSTER_NONE || !ctx->pacemaker_now)
+		return PROBLEM_NO_CAUSE;
+	size_t cause = rules_find(&ctx->causes.resource_problems, c->resources[resource].pcmk->id);
+	const char *node = c->nodes[c->proxies[row].node].name;
+	return cause != PROBLEM_NO_CAUSE && placement_role(c, resource, node) == PCMK_ROLE_STOPPED
+		       ? cause
+		       : PROBLEM_NO_CAUSE;
+}
+
+size_t proxy_views_unreachable_cause(const struct rule_context *ctx, size_t row)
+{
+	const struct hap_row *server = ctx->cluster->proxies[row].row;
+	if (ctx->cluster->instance_count < 2)
+		return PROBLEM_NO_CAUSE;
+	return rules_find(&ctx->haproxy.unreachable_servers,
+			  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
+}
+
+size_t proxy_views_down_cause(const struct rule_context *ctx, size_t row)
+{
+	size_t node = ctx->cluster->proxies[row].node;
+	size_t cause = proxy_views_node_cause(ctx, row);
+	if (cause == PROBLEM_NO_CAUSE)
+		cause = proxy_views_unreachable_cause(ctx, row);
+	if (cause != PROBLEM_NO_CAUSE || node == CLUSTER_NONE)
+		return cause;
+	cause = proxy_views_stopped_cause(ctx, row);
+	return cause != PROBLEM_NO_CAUSE ? cause : ctx->causes.node_servers[node];
+}
+
+/* Whether all instances of a resource run. */
+static bool proxy_views_is_whole(const struct pacemaker *pacemaker, size_t i)
+{
+	size_t end = pcmk_subtree_end(pacemaker, i);
+	for (; i < end; i++) {
+		if (pcmk_is_leaf(&pacemaker->resources[i]) &&
+		    pacemaker->resources[i].role == PCMK_ROLE_STOPPED)
+			return false;
+	}
+	return true;
+}
+
+/* A cached answer. */
+enum answer { UNASKED = 0, NO, YES };
+
+/* Whether a service has servers that are up, all of them where its resource is in the role that serves. */
+static bool proxy_views_is_up_where_it_serves(const struct rule_context *ctx, size_t service,
+					      enum pcmk_role serving)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_service *s = &c->services[service];
+	uint8_t *answer = &ctx->haproxy.up_where_it_serves[service];
+	if (*answer != UNASKED)
+		return *answer == YES;
+	*answer = NO;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct cluster_proxy *server = &c->proxies[i];
+		if (server->row->state != HAP_STATE_UP || server->node == CLUSTER_NONE)
+			continue;
+		*answer = placement_role(c, s->resource, c->nodes[server->node].name) == serving
+				  ? YES
+				  : NO;
+		if (*answer == NO)
+			break;
+	}
+	return *answer == YES;
+}
+
+static bool proxy_views_is_down_by_design(const struct rule_context *ctx, size_t service,
+					  size_t row)
+{
+	const struct cluster *c = ctx->cluster;
+	size_t node = c->proxies[row].node;
+	if (service == CLUSTER_NONE || node == CLUSTER_NONE || !ctx->pacemaker_now ||
+	    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
+	    ctx->causes.node_standby[node] != PROBLEM_NO_CAUSE)
+		return false;
+	const struct cluster_service *s = &c->services[service];
+	if (s->resource == CLUSTER_NONE)
+		return false;
+	enum pcmk_role here = placement_role(c, s->resource, c->nodes[node].name);
+	if (here != PCMK_ROLE_UNPROMOTED && here != PCMK_ROLE_STOPPED)
+		return false;
+	enum pcmk_role serving = placement_role(c, s->resource, NULL);
+	bool follows = serving == PCMK_ROLE_PROMOTED && here == PCMK_ROLE_UNPROMOTED;
+	bool elsewhere =
+		here == PCMK_ROLE_STOPPED && proxy_views_is_whole(ctx->pacemaker, s->resource);
+	return (follows || elsewhere) && proxy_views_is_up_where_it_serves(ctx, service, serving);
+}
+
+static size_t proxy_views_find_up(const struct rule_context *ctx, size_t service,
+				  const char *address)
+{
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[i].row;
+		if (row->state == HAP_STATE_UP && same_text(row->texts[HAP_ADDR], address))
+			return i;
+	}
+	return CLUSTER_NONE;
+}
+
+/* Whether no server is up in both backends: each check asks for a role, and a server has only one. */
+static bool proxy_views_are_roles(const struct rule_context *ctx, size_t service, size_t other)
+{
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	size_t up = 0;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[i].row;
+		if (row->state != HAP_STATE_UP)
+			continue;
+		up++;
+		if (proxy_views_find_up(ctx, other, row->texts[HAP_ADDR]) != CLUSTER_NONE)
+			return false;
+	}
+	return up > 0;
+}
+
+/* One backend is for the primary of a database, the other for its replicas or for all, by Patroni's answers to their checks: a
+ * server that answers one with 503 is up in the other. */
+static bool proxy_views_has_other_role(const struct rule_context *ctx, size_t service, size_t row)
+{
+	const struct hap_row *server = ctx->cluster->proxies[row].row;
+	if (service == CLUSTER_NONE || server->numbers[HAP_CHECK_CODE] != 503 ||
+	    server->texts[HAP_ADDR] == NULL)
+		return false;
+	bool for_primary = same_text(server->texts[HAP_MODE], "tcp") &&
+			   ctx->cluster->services[service].servers_up == 1;
+	/* The two are neighbours in nearly every configuration. */
+	size_t first = service < ROLES_APART ? 0 : service - ROLES_APART;
+	for (size_t i = first; i < ctx->cluster->service_count && i <= service + ROLES_APART; i++) {
+		size_t up = i == service ? CLUSTER_NONE
+					 : proxy_views_find_up(ctx, i, server->texts[HAP_ADDR]);
+		if (up != CLUSTER_NONE &&
+		    (proxy_views_are_roles(ctx, service, i) ||
+		     (for_primary &&
+		      ctx->cluster->proxies[up].row->numbers[HAP_CHECK_CODE] == 200)))
+			return true;
+	}
+	return false;
+}
+
+/* Whether this service also has the server, and is not the same backend in another HAProxy. */
+static bool proxy_views_also_has(const struct rule_context *ctx, size_t service,
+				 const struct hap_row *server)
+{
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = ctx->cluster->proxies[i].row;
+		if (same_text(row->texts[HAP_ADDR], server->texts[HAP_ADDR]) &&
+		    !same_text(row->proxy, server->proxy))
+			return true;
+	}
+	return false;
+}
+
+/* A PostgreSQL has one primary, and Patroni's replicas answer the check for it with 503. With a second backend, which is for
+ * replicas, a replica must be up there. */
+static bool proxy_views_is_postgres_replica(const struct rule_context *ctx, size_t service,
+					    size_t row)
+{
+	const struct hap_row *server = ctx->cluster->proxies[row].row;
+	const char *address = server->texts[HAP_ADDR];
+	const char *port = address == NULL ? NULL : strrchr(address, ':');
+	if (service == CLUSTER_NONE || server->numbers[HAP_CHECK_CODE] != 503 || port == NULL ||
+	    (strcmp(port, ":5432") != 0 && strcmp(port, ":6432") != 0) ||
+	    ctx->cluster->services[service].servers_up != 1)
+		return false;
+	size_t first = service < ROLES_APART ? 0 : service - ROLES_APART;
+	for (size_t i = first; i < ctx->cluster->service_count && i <= service + ROLES_APART; i++) {
+		if (proxy_views_also_has(ctx, i, server))
+			return false;
+	}
+	return true;
+}
+
+bool proxy_views_down_by_design(const struct rule_context *ctx, size_t service, size_t row)
+{
+	uint8_t *answer = &ctx->haproxy.down_by_design[row];
+	if (*answer == UNASKED)
+		*answer = proxy_views_is_down_by_design(ctx, service, row) ||
+					  proxy_views_has_other_role(ctx, service, row) ||
+					  proxy_views_is_postgres_replica(ctx, service, row)
+				  ? YES
+				  : NO;
+	return *answer == YES;
+}
+
+static void proxy_views_note_free_slot(struct rule_context *ctx, const struct hap_row *row,
+				       size_t at)
+{
+	size_t known = map_get(&ctx->haproxy.free_slots_of, row->proxy);
+	if (known == MAP_NONE) {
+		known = ctx->haproxy.free_slot_count;
+		ctx->haproxy.free_slots = arena_grow(
+			ctx->scratch, ctx->haproxy.free_slots, ctx->haproxy.free_slot_count,
+			&ctx->haproxy.free_slot_cap, sizeof(*ctx->haproxy.free_slots));
+		ctx->haproxy.free_slots[ctx->haproxy.free_slot_count++] =
+			(struct free_slots){ .row = at };
+		map_add(&ctx->haproxy.free_slots_of, row->proxy, known);
+	}
+	ctx->haproxy.free_slots[known].count++;
+}
+
+size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend)
+{
+	size_t known = map_get(&ctx->haproxy.free_slots_of, backend);
+	size_t count = known == MAP_NONE ? 0 : ctx->haproxy.free_slots[known].count;
+	return count > 1 ? count : 0;
+}
+
+static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_row *row, size_t at)
+{
+	struct sightings *sightings =
+		row->state == HAP_STATE_DOWN    ? &ctx->haproxy.down
+		: row->state == HAP_STATE_MAINT ? &ctx->haproxy.maint
+		: row->state == HAP_STATE_DRAIN || row->state == HAP_STATE_NOLB
+			? &ctx->haproxy.drain
+			: NULL;
+	if (sightings == NULL)
+		return;
+	const char *subject = proxy_views_server_subject(ctx, row);
+	/* Counts each slot once, however many HAProxies report it. */
+	if (hap_has_no_address(row) && map_get(&ctx->haproxy.maint.subjects, subject) == MAP_NONE)
+		proxy_views_note_free_slot(ctx, row, at);
+	proxy_views_sight(ctx, sightings, subject, at);
+}
+
+static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
+{
+	int64_t limit = row->numbers[HAP_SLIM];
+	int64_t sessions = row->numbers[HAP_SCUR];
+	bool taking = row->type == HAP_FRONTEND || row->type == HAP_LISTENER;
+	bool full = taking && (row->state == HAP_STATE_FULL || (limit > 0 && sessions >= limit));
+	if (!full && !hap_is_near_limit(row))
+		return;
+	const char *subject =
+		row->type == HAP_FRONTEND ? row->proxy : proxy_views_server_subject(ctx, row);
+	proxy_views_sight(ctx, full ? &ctx->haproxy.full : &ctx->haproxy.near, subject, at);
+}
+
+void proxy_views_prepare(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t k; slices_next(&ctx->slices, c->odd_proxy_count, &k);) {
+		size_t i = c->odd_proxies[k];
+		const struct hap_row *row = c->proxies[i].row;
+		if (row->proxy[0] == '\0' || row->name[0] == '\0')
+			continue;
+		if (row->type == HAP_SERVER)
+			proxy_views_sight_server(ctx, row, i);
+		else if (row->type == HAP_BACKEND && row->state == HAP_STATE_DOWN)
+			proxy_views_sight(ctx, &ctx->haproxy.backends_down, row->proxy, i);
+		else if (row->type == HAP_FRONTEND &&
+			 (row->state == HAP_STATE_PAUSED || row->state == HAP_STATE_STOPPED))
+			proxy_views_sight(ctx, &ctx->haproxy.closed, row->proxy, i);
+		proxy_views_sight_limit(ctx, row, i);
+	}
+}

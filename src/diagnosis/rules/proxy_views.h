@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Merges the reports of several HAProxies: if three of them see the same server down, that is one problem. */
+
+#pragma once
+
+#include "diagnosis/rules/context.h"
+
+/* The command that shows who is connected to a HAProxy, on its node; NULL: nobody can log in there. */
+const char *proxy_views_clients_command(struct rule_context *ctx, const char *instance);
+
+#define HAPROXY_ASK_NAMES \
+	"query each name server in the resolvers section for one of the names (dig NAME @SERVER)"
+
+/* Collects the reports of the HAProxies on each server and backend; before the rules. */
+void proxy_views_prepare(struct rule_context *ctx);
+
+/* Notes that an instance reports the state of a server or backend. */
+void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
+		       size_t row);
+
+/* The same, but only for the instances with the highest amount so far: a higher one starts anew, and a lower one is ignored
+ * and returns NULL. The result is valid until the next call. */
+const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct sightings *sightings,
+					      const char *subject, size_t row, size_t amount);
+
+/* The row in the first instance that reports it. */
+static inline const struct hap_row *proxy_views_row(const struct rule_context *ctx,
+						    const struct sighting *s)
+{
+	return ctx->cluster->proxies[s->row].row;
+}
+
+/* The index in odd_proxies of the first one at or after `row`, or their number. */
+size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row);
+
+/* "seen in ctl1, ctl2" if there are several instances, else NULL. */
+const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting);
+
+/* " in node1's HAProxy" if only that one of several was read, else "". */
+const char *proxy_views_only_here(struct rule_context *ctx);
+
+/* Whether Pacemaker runs a HAProxy on a node. */
+bool proxy_views_is_balancer_on(const struct cluster *c, size_t node);
+
+/* The evidence for failed requests: the counters of a row's errors and sessions. */
+const char *proxy_views_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy);
+
+/* "backend/server" of a row. */
+const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row);
+
+/* The result of a server's check: "L4CON, Connection refused", or "". */
+const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row);
+
+/* Whether the servers of a backend that is down answer their checks with a refusal, which other HAProxys then get, too. A timeout may be a
+ * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */
+bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p);
+
+/* Whether a server is down by design: its resource serves on another node, and is up there. */
+bool proxy_views_down_by_design(const struct rule_context *ctx, size_t service, size_t row);
+
+/* The number of free slots among a backend's servers. A single server without an address is none: its name does not
+ * resolve. */
+size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend);
+
+/* The problem of a row's node: lost or in standby. The second function also returns that of its resource, if it does not run
+ * there, or that most servers of the node are down. */
+size_t proxy_views_node_cause(const struct rule_context *ctx, size_t row);
+size_t proxy_views_down_cause(const struct rule_context *ctx, size_t row);
+
+/* The problem that a server is down from one HAProxy only, or PROBLEM_NO_CAUSE. */
+size_t proxy_views_unreachable_cause(const struct rule_context *ctx, size_t row);
+
+/* The service that a server's row belongs to, or CLUSTER_NONE. */
+size_t proxy_views_service(const struct rule_context *ctx, size_t row);
+
+/* rules_add() about a frontend, backend, server or listener; the second takes its index in cluster.proxies. */
+struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy);
+struct problem *proxy_views_add_row(struct rule_context *ctx, size_t row);
+
+/* Notes that a problem concerns a server, by its index in cluster.proxies, and so the server's node. */
+void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, size_t row);

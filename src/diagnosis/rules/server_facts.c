@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/server_facts.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/needs.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "model/names.h"
+#include "model/network/network.h"
+#include "model/units/restartable.h"
+#include "model/units/services.h"
+
+const char *server_facts_evidence(struct rule_context *ctx, size_t at)
+{
+	const struct cluster_proxy *proxy = &ctx->cluster->proxies[at];
+	const char *check = proxy_views_check_words(ctx, proxy->row);
+	const char *admin = proxy->state == NULL || proxy->state->admin == 0
+				    ? ""
+				    : rules_text(ctx, " admin_state=%" PRIu32, proxy->state->admin);
+	return rules_words(ctx, "haproxy:", proxy->instance, ": ", proxy->row->proxy, "/",
+			   proxy->row->name, " status=\"", text_or(proxy->row->status, "?"), "\"",
+			   admin, check[0] == '\0' ? "" : " check: ", check);
+}
+
+int64_t server_facts_since_ms(const struct rule_context *ctx, const struct hap_row *row)
+{
+	int64_t span_ms = clock_span_ms(row->numbers[HAP_LASTCHG]);
+	return span_ms < 0 || span_ms > ctx->now_ms ? -1 : ctx->now_ms - span_ms;
+}
+
+const char *server_facts_check_port(struct rule_context *ctx, const struct cluster_proxy *server)
+{
+	if (server->state != NULL && server->state->check_port > 0)
+		return rules_text(ctx, "%" PRId64, server->state->check_port);
+	const char *address = server->row->texts[HAP_ADDR];
+	const char *port = address == NULL ? NULL : strrchr(address, ':');
+	bool is_number =
+		port != NULL && port[1] != '\0' && port[1 + strspn(port + 1, "0123456789")] == '\0';
+	return is_number ? port + 1 : NULL;
+}
+
+#define HTTP_STATUS_MOST 599
+
+/* The command that repeats a check which got an answer: by HTTP if its code is an HTTP status, with TLS if HAProxy uses it
+ * for the server. A database counts each further attempt as an error of this host, and blocks it in the end. */
+static const char *server_facts_answer_command(struct rule_context *ctx,
+					       const struct cluster_proxy *proxy, const char *host,
+					       const char *at_host)
+{
+	const struct hap_row *server = proxy->row;
+	const struct network_proxy *conf =
+		network_find_proxy(ctx->cluster, proxy->instance, server->proxy);
+	const char *words = server->texts[HAP_LAST_CHK];
+	bool secured = server->numbers[HAP_TLS_SESSIONS] > 0;
+	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
+				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
+	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
+	/* A database does not speak HTTP: its check has another port, which only the server's state shows. */
+	struct network_endpoint to;
+	if (by_http && proxy->state == NULL && facts_read_endpoint(at_host, ctx->scratch, &to) &&
+	    path_is_database_port(to.port))
+		return NULL;
+	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
+		return rules_command(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol",
+				     url);
+	if (by_http)
+		return rules_command(ctx, "curl", secured ? "-ik" : "-i", url);
+	return words != NULL && strstr(words, "flush-hosts") != NULL
+		       ? rules_command(ctx, "ssh", host, "mysqladmin", "flush-hosts")
+		       : NULL;
+}
+
+const char *server_facts_check_command(struct rule_context *ctx, size_t at)
+{
+	const struct cluster_proxy *server = &ctx->cluster->proxies[at];
+	const char *address = server->row->texts[HAP_ADDR];
+	const char *port = server_facts_check_port(ctx, server);
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	if (address == NULL || port == NULL || !address_host(address, host, sizeof(host)) ||
+	    !address_key(host, key))
+		return NULL;
+	const char *status = server->row->texts[HAP_CHECK_STATUS];
+	const char *at_host = rules_words(
+		ctx, strchr(host, ':') == NULL ? host : rules_words(ctx, "[", host, "]"), ":",
+		port);
+	if (status != NULL && strncmp(status, "L6", 2) == 0)
+		return rules_command(ctx, "openssl", "s_client", "-connect", at_host);
+	if (same_text(status, "L7STS"))
+		return server_facts_answer_command(ctx, server, host, at_host);
+	return rules_command(ctx, "nc", "-zv", host, port);
+}
+
+bool server_facts_is_set_by_agent(const struct hap_row *row)
+{
+	return row->status != NULL && strstr(row->status, "(agent)") != NULL;
+}
+
+bool server_facts_is_refused(const struct hap_row *row)
+{
+	const char *result = row->texts[HAP_LAST_CHK];
+	return result != NULL && strstr(result, "Connection refused") != NULL &&
+	       !server_facts_is_set_by_agent(row);
+}
+
+/* "container nova_api on ctl2 exited 3m ago" */
+static const char *server_facts_unit_words(struct rule_context *ctx,
+					   const struct node_service *service, const char *node)
+{
+	char ago[64] = "";
+	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
+		clock_ago(ctx->now_ms - service->since_ms, ago, sizeof(ago));
+	const char *when = "";
+	if (ago[0] != '\0' && same_text(service->active, "activating"))
+		when = rules_words(ctx, " (last change ", ago, " ", clock_ago_word(), ")");
+	else if (ago[0] != '\0')
+		when = rules_words(ctx, " ", ago, " ", clock_ago_word());
+	bool listens = service->found == SERVICE_LISTENS && !service_is_down(service);
+	return rules_words(ctx, service->container == NULL ? "unit " : "container ",
+			   service_name(service, ctx->arena), " on ", node,
+			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
+			   service_state_words(service),
+			   listens ? " but failing its health check" : "", when);
+}
+
+/* "; ctl2: tripleo_nova_api.service state=failed result=exit-code" */
+static const char *server_facts_unit_evidence(struct rule_context *ctx,
+					      const struct node_service *service, const char *node)
+{
+	return rules_words(ctx, "; ", node, ": ",
+			   service->unit == NULL ? service->container : service->unit,
+			   service->active == NULL ? "" : " state=", text_or(service->active, ""),
+			   service->result == NULL ? "" : " result=", text_or(service->result, ""));
+}
+
+static void server_facts_add_cause(struct rule_context *ctx, struct problem *problem,
+				   const char *words)
+{
+	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
+				    ? words
+				    : rules_words(ctx, problem->said.why, "; ", words);
+}
+
+void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, size_t row)
+{
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	const struct restartable restartable = restartable_judge(ctx->cluster, server);
+	const struct node_service *service = restartable.service;
+	/* A unit that serves other HAProxys is not at fault. */
+	if (service == NULL || proxy_views_unreachable_cause(ctx, row) != PROBLEM_NO_CAUSE)
+		return;
+	const char *node = ctx->cluster->nodes[server->node].name;
+	if (service->intruder != NULL)
+		server_facts_add_cause(
+			ctx, problem,
+			rules_words(ctx, service->intruder, " is using the port on ", node));
+	if (service->pacemaker || service_name(service, ctx->scratch) == NULL)
+		return;
+	const char *why = service_reason(service, ctx->arena);
+	server_facts_add_cause(ctx, problem, server_facts_unit_words(ctx, service, node));
+	if (service_keeps_being_stopped(service, ctx->now_ms))
+		server_facts_add_cause(ctx, problem,
+				       rules_words(ctx, "something stops it ",
+						   stops_pace_text(&service->stopped, ctx->arena)));
+	if (service->found != SERVICE_LISTENS && service->shares.count > 0)
+		server_facts_add_cause(
+			ctx, problem, rules_words(ctx, "it listens on ", service->shares.items[0]));
+	if (why != NULL)
+		problem->said.reason = why;
+	problem->evidence =
+		rules_words(ctx, problem->evidence, server_facts_unit_evidence(ctx, service, node));
+	if (restartable.answer == RESTARTABLE_YES &&
+	    (service->found != SERVICE_GUESSED || problem->command == NULL))
+		problem->command = rules_command(ctx, "holter", "do", "service-restart",
+						 proxy_views_server_subject(ctx, server->row));
+}

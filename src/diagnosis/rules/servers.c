@@ -1,0 +1,413 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on HAProxy servers. One that is down is listed below its cause: its node, its backend, or the server that it tracks. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/server_facts.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/placement/place.h"
+
+/* Servers of a node that are down and should serve, as one HAProxy sees them. */
+struct node_down {
+	size_t count;
+	size_t first; /* row of the first */
+	bool alike; /* all checks fail in the same way */
+};
+
+struct node_servers {
+	struct node_down here; /* in the HAProxy whose rows are read now */
+	struct node_down most; /* in the HAProxy that has the most of them down */
+};
+
+#define NODE_SERVERS_LEAST 2 /* a single one is reported with its backend */
+
+/* Whether a server counts for its node. A backend that is down as a whole has another cause. */
+static bool servers_counts_for_node(const struct rule_context *ctx, size_t at)
+{
+	const struct cluster *c = ctx->cluster;
+	enum hap_state state = c->proxies[at].row->state;
+	size_t service = proxy_views_service(ctx, at);
+	return (state == HAP_STATE_UP || state == HAP_STATE_DOWN) && service != CLUSTER_NONE &&
+	       c->proxies[c->services[service].backend_row].row->state != HAP_STATE_DOWN &&
+	       !(state == HAP_STATE_DOWN && proxy_views_down_by_design(ctx, service, at));
+}
+
+static void servers_note_down(struct rule_context *ctx, struct node_servers *by_node, size_t at)
+{
+	const struct cluster_proxy *all = ctx->cluster->proxies;
+	size_t node = all[at].node;
+	if (all[at].row->state != HAP_STATE_DOWN || node == CLUSTER_NONE ||
+	    proxy_views_node_cause(ctx, at) != PROBLEM_NO_CAUSE ||
+	    !servers_counts_for_node(ctx, at) ||
+	    proxy_views_unreachable_cause(ctx, at) != PROBLEM_NO_CAUSE)
+		return;
+	struct node_servers *servers = &by_node[node];
+	struct node_down *here = &servers->here;
+	if (here->count == 0 || all[here->first].instance != all[at].instance)
+		*here = (struct node_down){ .first = at, .alike = true };
+	here->alike = here->alike && same_text(all[here->first].row->texts[HAP_CHECK_STATUS],
+					       all[at].row->texts[HAP_CHECK_STATUS]);
+	here->count++;
+	if (here->count >= servers->most.count)
+		servers->most = *here;
+}
+
+/* How many servers of a node the same HAProxy checks. Stops as soon as most of them are known to be up. */
+static size_t servers_count_checked(const struct rule_context *ctx, const struct cluster_node *node,
+				    const struct node_down *down)
+{
+	const struct cluster_proxy *all = ctx->cluster->proxies;
+	size_t checked = 0;
+	for (size_t i = 0; i < node->server_count && checked < 2 * down->count; i++)
+		checked += all[node->servers[i]].instance == all[down->first].instance &&
+			   servers_counts_for_node(ctx, node->servers[i]);
+	return checked;
+}
+
+/* Whether a server on the node has no check, and may be down unnoticed. */
+static bool servers_has_unchecked(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	for (size_t i = 0; i < node->server_count; i++) {
+		if (ctx->cluster->proxies[node->servers[i]].row->state == HAP_STATE_NO_CHECK)
+			return true;
+	}
+	return false;
+}
+
+#define PORTS_NAMED 3
+
+/* "ports 8080 and 8081": where the node's servers that are down should listen; NULL: HAProxy does not report each port. */
+static const char *servers_ports_words(struct rule_context *ctx, const struct cluster_node *node,
+				       const struct node_down *down)
+{
+	const char *ports[PORTS_NAMED] = { NULL };
+	size_t count = 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
+		if (server->instance != ctx->cluster->proxies[down->first].instance ||
+		    server->row->state != HAP_STATE_DOWN ||
+		    !servers_counts_for_node(ctx, node->servers[i]))
+			continue;
+		/* A check can have a port of its own, which the statistics lack. */
+		bool has_check_port = server->state != NULL && server->state->check_port >= 0;
+		const char *port = has_check_port ? server_facts_check_port(ctx, server) : NULL;
+		if (port == NULL)
+			return NULL;
+		if (text_is_among(ports, count, port))
+			continue;
+		if (count == PORTS_NAMED)
+			return rules_words(ctx, "ports ", ports[0], ", ", ports[1], " and others");
+		ports[count++] = port;
+	}
+	if (count == 0)
+		return NULL;
+	const struct names names = { ports, count };
+	return rules_words(ctx, count == 1 ? "port " : "ports ",
+			   sentence_names_words(&names, count, ctx->arena));
+}
+
+/* Nothing listens on a port that refuses connections. The journal of systemd shows which unit has failed or was stopped
+ * there. */
+static void servers_describe_refusal(struct rule_context *ctx, struct problem *p, const char *ports)
+{
+	if (ports != NULL)
+		p->said = (struct statement){ .name = p->subject,
+					      .verb = VERB_IS,
+					      .state = rules_words(ctx, "refusing connections on ",
+								   ports) };
+	p->command =
+		rules_command(ctx, "ssh", p->subject, "journalctl", "-t", "systemd", "-n", "20");
+	p->otherwise = "if it shows a stopped unit, restart that unit";
+}
+
+static void servers_check_node(struct rule_context *ctx, const struct node_servers *by_node,
+			       size_t n)
+{
+	const struct cluster_node *node = &ctx->cluster->nodes[n];
+	const struct node_down *down = &by_node[n].most;
+	if (down->count < NODE_SERVERS_LEAST)
+		return;
+	size_t checked = servers_count_checked(ctx, node, down);
+	const struct hap_row *row = ctx->cluster->proxies[down->first].row;
+	struct problem *p =
+		checked < 2 * down->count ? rules_add(ctx, THING_NODE, node->name) : NULL;
+	if (p == NULL)
+		return;
+	const char *check = down->alike ? proxy_views_check_words(ctx, row) : "";
+	const char *count = down->count < checked
+				    ? rules_text(ctx, "%zu of %zu", down->count, checked)
+			    : down->count == 2 ? "both"
+					       : rules_text(ctx, "all %zu", down->count);
+	const char *kind = servers_has_unchecked(ctx, node) ? " checked" : " backend";
+	p->said = (struct statement){
+		.name = node->name,
+		.verb = VERB_HAS,
+		.state = rules_words(ctx, count, kind, " servers down"),
+		.reason = check,
+	};
+	p->evidence = server_facts_evidence(ctx, down->first);
+	p->haproxy = ctx->cluster->proxies[down->first].instance;
+	if (down->alike && server_facts_is_refused(row))
+		servers_describe_refusal(ctx, p, servers_ports_words(ctx, node, down));
+	else
+		p->command = server_facts_check_command(ctx, down->first);
+	server_facts_add_unit(ctx, p, down->first);
+	p->since_ms = server_facts_since_ms(ctx, row);
+	ctx->causes.node_servers[n] = rules_last(ctx);
+}
+
+/* Goes through all servers that are down first, then through their nodes. */
+void rule_node_servers(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	if (ctx->haproxy.down.count < NODE_SERVERS_LEAST)
+		return;
+	if (ctx->run.state == NULL)
+		ctx->run.state =
+			arena_array(ctx->scratch, c->node_count, sizeof(struct node_servers));
+	for (size_t i; slices_next(&ctx->slices, c->odd_proxy_count + c->node_count, &i);) {
+		if (i < c->odd_proxy_count)
+			servers_note_down(ctx, ctx->run.state, c->odd_proxies[i]);
+		else
+			servers_check_node(ctx, ctx->run.state, i - c->odd_proxy_count);
+	}
+}
+
+void rule_server_started(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	size_t count = ctx->pacemaker_now ? ctx->haproxy.down.count : 0;
+	for (size_t i; slices_next(&ctx->slices, count, &i);) {
+		const struct sighting *s = &ctx->haproxy.down.items[i];
+		size_t service = proxy_views_service(ctx, s->row);
+		size_t node = c->proxies[s->row].node;
+		if (service == CLUSTER_NONE || node == CLUSTER_NONE ||
+		    c->services[service].resource == CLUSTER_NONE ||
+		    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
+		    proxy_views_down_by_design(ctx, service, s->row))
+			continue;
+		size_t resource = c->services[service].resource;
+		enum pcmk_role role = placement_role(ctx->cluster, resource, c->nodes[node].name);
+		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
+		    role != PCMK_ROLE_UNPROMOTED)
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, s->row);
+		if (p == NULL)
+			continue;
+		const struct hap_row *row = proxy_views_row(ctx, s);
+		const char *check = proxy_views_check_words(ctx, row);
+		const char *id = resource_facts_id(c->resources[resource].pcmk);
+		p->said = (struct statement){
+			.kind = "server",
+			.name = s->subject,
+			.verb = VERB_IS,
+			.state = "down in HAProxy",
+			.reason = check,
+			.why = rules_words(ctx, "but Pacemaker reports ", id, " ",
+					   pcmk_role_name(role), " on ", c->nodes[node].name),
+		};
+		p->evidence = rules_words(ctx, server_facts_evidence(ctx, s->row),
+					  "; pacemaker: ", id, " role=", pcmk_role_name(role));
+		rules_concern(ctx, p, THING_RESOURCE, id);
+		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", id);
+		p->since_ms = server_facts_since_ms(ctx, row);
+		rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
+	}
+}
+
+/* The server that this one tracks, from "MAINT (via b/s)" or from its own column. */
+static const char *servers_tracked(struct rule_context *ctx, const struct hap_row *row)
+{
+	const char *via = row->status == NULL ? NULL : strstr(row->status, "(via ");
+	if (via != NULL)
+		return arena_strndup(ctx->scratch, via + 5, strcspn(via + 5, ")"));
+	return row->texts[HAP_TRACKED];
+}
+
+/* Takes two passes, since a server that tracks another must come after it. */
+void rule_server_down(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, 2 * ctx->haproxy.down.count, &i);) {
+		bool tracking = i >= ctx->haproxy.down.count;
+		const struct sighting *s = &ctx->haproxy.down.items[i % ctx->haproxy.down.count];
+		const struct hap_row *row = proxy_views_row(ctx, s);
+		const char *other = servers_tracked(ctx, row);
+		if ((other != NULL && other[0] != '\0') != tracking)
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, s->row);
+		if (p == NULL)
+			continue;
+		bool design =
+			proxy_views_down_by_design(ctx, proxy_views_service(ctx, s->row), s->row);
+		if (design)
+			p->severity = SEVERITY_INFO;
+		p->said = (struct statement){
+			.kind = "server",
+			.name = s->subject,
+			.verb = VERB_IS,
+			.state = "down in HAProxy",
+			.reason = proxy_views_check_words(ctx, row),
+			.why = !design ? s->reason
+			       : row->numbers[HAP_CHECK_CODE] == 503
+				       ? "expected, since it is serving in another role"
+				       : "expected, since its resource is active elsewhere",
+			.then = proxy_views_seen_in(ctx, s),
+		};
+		p->evidence = server_facts_evidence(ctx, s->row);
+		p->command = server_facts_check_command(ctx, s->row);
+		p->since_ms = server_facts_since_ms(ctx, row);
+		if (!design) {
+			server_facts_add_unit(ctx, p, s->row);
+			rules_set_cause(ctx, p, rules_find(&ctx->haproxy.server_problems, other));
+			rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));
+			rules_set_cause(ctx, p,
+					rules_find(&ctx->haproxy.backend_problems, row->proxy));
+		}
+		map_add(&ctx->haproxy.server_problems, s->subject, rules_last(ctx));
+	}
+}
+
+/* Servers of a lost node, or of a resource that has stopped, are not reported before they are down. */
+void rule_server_checks(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i;
+	     slices_next(&ctx->slices, c->servers_failing > 0 ? c->proxy_count : 0, &i);) {
+		const struct hap_row *row = c->proxies[i].row;
+		if (!c->proxies[i].failing || proxy_views_down_cause(ctx, i) != PROBLEM_NO_CAUSE)
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, i);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "server",
+			.name = p->subject,
+			.verb = VERB_IS,
+			.state = "still up but failing health checks",
+
+			.reason = proxy_views_check_words(ctx, row),
+		};
+		p->evidence = server_facts_evidence(ctx, i);
+		p->command = server_facts_check_command(ctx, i);
+		if (p->command == NULL)
+			p->otherwise = "check the server's own log";
+	}
+}
+
+void rule_server_standby(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t n = 0; n < c->node_count && ctx->pacemaker_now; n++) {
+		if (ctx->causes.node_standby[n] == PROBLEM_NO_CAUSE)
+			continue;
+		for (size_t i = 0; i < c->nodes[n].server_count; i++) {
+			size_t at = c->nodes[n].servers[i];
+			const struct hap_row *row = c->proxies[at].row;
+			if (row->state != HAP_STATE_UP || c->proxies[at].spare)
+				continue;
+			struct problem *p = proxy_views_add_row(ctx, at);
+			if (p == NULL)
+				continue;
+			p->said = (struct statement){
+				.kind = "server",
+				.name = p->subject,
+				.verb = VERB_IS,
+				.state = "still in rotation in HAProxy",
+				.why = rules_words(ctx, "drain it before you stop ",
+						   c->nodes[n].name),
+				.whys = rules_words(ctx, "drain them before you stop ",
+						    c->nodes[n].name),
+			};
+			p->evidence =
+				rules_words(ctx, server_facts_evidence(ctx, at),
+					    "; pacemaker: ", c->nodes[n].name, " standby=true");
+			rules_set_cause(ctx, p, ctx->causes.node_standby[n]);
+		}
+	}
+}
+
+/* Why a server is out of use, or NULL if that is not known. */
+static const char *servers_idle_reason(struct rule_context *ctx, const struct sighting *s)
+{
+	const struct hap_row *row = proxy_views_row(ctx, s);
+	const char *other = servers_tracked(ctx, row);
+	if (s->reason[0] != '\0')
+		return s->reason;
+	if (row->status != NULL && strstr(row->status, "(resolution)") != NULL)
+		return "its name does not resolve";
+	return other == NULL || other[0] == '\0' ? NULL : rules_words(ctx, "tracks ", other);
+}
+
+static void servers_add_idle(struct rule_context *ctx, const struct sightings *sightings,
+			     const char *state)
+{
+	for (size_t i; slices_next(&ctx->slices, sightings->count, &i);) {
+		const struct sighting *s = &sightings->items[i];
+		const struct hap_row *row = proxy_views_row(ctx, s);
+		const char *other = servers_tracked(ctx, row);
+		bool is_free_slot =
+			hap_has_no_address(row) && proxy_views_free_slots(ctx, row->proxy) > 0;
+		struct problem *p = is_free_slot ? NULL : proxy_views_add_row(ctx, s->row);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "server",
+					      .name = s->subject,
+					      .verb = VERB_IS,
+					      .state = state,
+					      .reason = servers_idle_reason(ctx, s),
+					      .then = proxy_views_seen_in(ctx, s) };
+		p->evidence = server_facts_evidence(ctx, s->row);
+		p->since_ms = server_facts_since_ms(ctx, row);
+		rules_set_cause(ctx, p, rules_find(&ctx->run.servers, other));
+		/* Servers are drained before their node is taken out of service. */
+		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, s->row));
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
+		map_add(&ctx->run.servers, s->subject, rules_last(ctx));
+	}
+}
+
+void rule_server_no_address(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->haproxy.free_slot_count; i++) {
+		const struct free_slots *slots = &ctx->haproxy.free_slots[i];
+		const struct hap_row *row = ctx->cluster->proxies[slots->row].row;
+		const struct thing backend = { .kind = THING_BACKEND,
+					       .name = row->proxy,
+					       .proxy = row->proxy };
+		struct problem *p =
+			slots->count < 2 ? NULL : rules_add_about(ctx, row->proxy, backend);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "backend",
+			.name = row->proxy,
+			.verb = VERB_HAS,
+			.state = rules_text(ctx, "%zu servers without an address", slots->count),
+			.why = rules_words(ctx, "starting with ", row->name),
+			.each = true,
+		};
+		p->evidence = server_facts_evidence(ctx, slots->row);
+		p->haproxy = ctx->cluster->proxies[slots->row].instance;
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
+	}
+}
+
+void rule_server_maint(struct rule_context *ctx)
+{
+	servers_add_idle(ctx, &ctx->haproxy.maint, "in maintenance");
+}
+
+void rule_server_drain(struct rule_context *ctx)
+{
+	servers_add_idle(ctx, &ctx->haproxy.drain, "draining");
+}

@@ -1,0 +1,506 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on the sources themselves, and on a cluster that has not formed yet. */
+
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "model/cib_option.h"
+#include "model/daemon.h"
+#include "model/network/network.h"
+
+static bool sources_has_failed(const struct snapshot_source *source)
+{
+	return source->status.state == FETCH_FAILED;
+}
+
+static const char *sources_reason(const struct snapshot_source *source)
+{
+	return source->status.reason[0] == '\0' ? "reason unknown" : source->status.reason;
+}
+
+static const char *sources_state_evidence(struct rule_context *ctx,
+					  const struct snapshot_source *source)
+{
+	return rules_text(ctx, "%s: state=%s, %s", source->name,
+			  fetch_state_name(source->status.state), sources_reason(source));
+}
+
+/* Returns the first source if all have failed, else NULL. Sets `count` to their number. */
+static const struct snapshot_source *sources_all_failed(const struct snapshot *snapshot,
+							size_t *count)
+{
+	const struct snapshot_source *first = NULL;
+	*count = 0;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->status.state == FETCH_OFF)
+			continue;
+		if (!sources_has_failed(source))
+			return NULL;
+		if ((*count)++ == 0)
+			first = source;
+	}
+	return first;
+}
+
+static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    snapshot_was_denied(&source->status))
+			return true;
+	}
+	return false;
+}
+
+/* If Pacemaker refuses this user, the cluster is running, and an ambiguous error of another source is a refusal as well. */
+static bool sources_is_denied(const struct snapshot *snapshot, const struct snapshot_source *source)
+{
+	return snapshot_was_denied(&source->status) ||
+	       (sources_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
+		sources_is_pacemaker_denied(snapshot));
+}
+
+/* What a user needs to read a source that denied access. */
+static const char *sources_permission_advice(const struct snapshot_source *source)
+{
+	if (source->status.failure == FAILURE_SUDO_DENIED)
+		return "sudo denied access; add this user to the group haclient or the sudo role "
+		       "HOLTER_READ";
+	if (source->section_kind == SECTION_PACEMAKER)
+		return "add this user to the group haclient or the sudo role HOLTER_READ";
+	if (source->section_kind == SECTION_COROSYNC)
+		return "add this user to the group haclient and install holter-node's sudo rules";
+	return "add this user to the group that owns the HAProxy socket and configuration, or to "
+	       "haclient with holter-node's sudo rules";
+}
+
+void rule_permission_denied(struct rule_context *ctx)
+{
+	size_t failed;
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	const struct snapshot_source *first = sources_all_failed(snapshot, &failed);
+	if (first == NULL || !snapshot_was_denied(&first->status))
+		return;
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .state = "permission denied",
+				      .why = sources_permission_advice(first) };
+	if (first->section_kind == SECTION_PACEMAKER)
+		p->said.then = "with ACLs enabled, the user also needs an ACL role";
+	p->evidence = sources_state_evidence(ctx, first);
+	ctx->causes.unreachable = rules_last(ctx);
+}
+
+static bool sources_is_vip_known(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding == HOLDING_ELSEWHERE || vip->holding == HOLDING_NONE ||
+		    (vip->holder != NULL && vip->frontends.count > 0 &&
+		     network_is_haproxy_down(vip->holder)))
+			return true;
+	}
+	return false;
+}
+
+void rule_cluster_unreachable(struct rule_context *ctx)
+{
+	size_t failed;
+	const struct snapshot_source *first = sources_all_failed(ctx->cluster->snapshot, &failed);
+	/* The hosts of a keepalived pair respond, although their HAProxys do not. */
+	if (first == NULL || snapshot_was_denied(&first->status) ||
+	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(ctx->cluster)))
+		return;
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	bool too_large = first->status.failure == FAILURE_TOO_LARGE;
+	p->said = (struct statement){ .name = "the cluster",
+				      .verb = VERB_CANNOT,
+				      .state = too_large ? "be read" : "be reached",
+				      .why = sources_reason(first) };
+	if (failed > 1)
+		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
+	p->evidence = sources_state_evidence(ctx, first);
+	ctx->causes.unreachable = rules_last(ctx);
+}
+
+static const char *sources_host_words(const struct snapshot_source *source)
+{
+	if (source->host != NULL)
+		return source->host;
+	return strcmp(source->kind, "local") == 0 ? "this host" : "the monitored host";
+}
+
+/* Reports the first source of a kind whose daemon does not run. False: there is none. */
+static bool sources_add_not_running(struct rule_context *ctx, enum section_kind kind,
+				    const char *name, const char *unit)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != kind || !daemon_is_not_running(source))
+			continue;
+		struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+		if (p == NULL)
+			return false;
+		p->said = (struct statement){ .name = name,
+					      .verb = VERB_IS_NOT,
+					      .state = "running",
+					      .place = sources_host_words(source) };
+		p->evidence = sources_state_evidence(ctx, source);
+		p->command = rules_command(ctx, "systemctl", "status", unit);
+		rules_set_cause(ctx, p, ctx->causes.corosync_down);
+		rules_set_cause(ctx, p, ctx->causes.unreachable);
+		return true;
+	}
+	return false;
+}
+
+void rule_corosync_down(struct rule_context *ctx)
+{
+	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
+	if (!ctx->pacemaker_now && !sources_is_pacemaker_denied(ctx->cluster->snapshot) &&
+	    sources_add_not_running(ctx, SECTION_COROSYNC, "corosync", "corosync"))
+		ctx->causes.corosync_down = rules_last(ctx);
+}
+
+void rule_pacemaker_not_running(struct rule_context *ctx)
+{
+	sources_add_not_running(ctx, SECTION_PACEMAKER, "Pacemaker", "pacemaker");
+}
+
+/* The command that shows why a daemon of this host does not answer; NULL: the error is another one. */
+static const char *sources_daemon_command(struct rule_context *ctx,
+					  const struct snapshot_source *source)
+{
+	if (strcmp(source->kind, "local") != 0 || source->status.failure != FAILURE_LATE)
+		return NULL;
+	return source->section_kind == SECTION_PACEMAKER
+		       ? rules_command(ctx, "systemctl", "status", "pacemaker")
+	       : source->section_kind == SECTION_COROSYNC
+		       ? rules_command(ctx, "systemctl", "status", "corosync")
+		       : NULL;
+}
+
+/* ssh reports a stopped HAProxy like a socket that it may not forward to. Its host knows better. */
+static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
+				    const struct network_host *host)
+{
+	if (host == NULL || host->facts->haproxy != PROCESS_STOPPED)
+		return;
+	p->severity = ctx->rule->severity;
+	p->said.reason = NULL;
+	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
+	p->command = host->login == NULL ? rules_command(ctx, "systemctl", "status", "haproxy")
+					 : rules_command(ctx, "ssh", host->login, "systemctl",
+							 "status", "haproxy");
+}
+
+void rule_source_failed(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
+		bool corosync = source->section_kind == SECTION_COROSYNC;
+		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
+		    (corosync && ctx->causes.corosync_down != PROBLEM_NO_CAUSE &&
+		     daemon_is_not_running(source)))
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = source->name,
+			.verb = VERB_CANNOT,
+			.state = "be read",
+			.why = sources_reason(source),
+			.then = source->section == NULL ? NULL : "showing older data",
+		};
+		if (sources_is_denied(snapshot, source)) {
+			p->severity = SEVERITY_UNKNOWN;
+			p->said.reason = "permission denied";
+			p->said.why = sources_permission_advice(source);
+		}
+		p->evidence = sources_state_evidence(ctx, source);
+		p->command = sources_daemon_command(ctx, source);
+		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
+		rules_set_cause(ctx, p, ctx->causes.unreachable);
+	}
+}
+
+/* The status alone shows no constraints, addresses or mistakes: without the configuration nobody can say that all is well. */
+void rule_configuration_unread(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	const char *why = NULL;
+	for (size_t i = 0; i < snapshot->source_count && why == NULL; i++)
+		why = snapshot_cib_error(snapshot, &snapshot->sources[i]);
+	if (why == NULL || !rules_settles(ctx, "", ctx->limits->unread_ms))
+		return;
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = "Pacemaker's configuration",
+		.verb = VERB_CANNOT,
+		.state = snapshot->cib == NULL ? "be read" : "be refreshed",
+		.why = why,
+	};
+	p->evidence = rules_text(ctx, "cib: state=failed, %s", why);
+	p->command = rules_command(ctx, "cibadmin", "--query");
+}
+
+/* The node of a HAProxy is known from its last answer. If it has not answered yet, its name or host has it, or it is read on
+ * the host itself. */
+static size_t sources_find_node(const struct rule_context *ctx,
+				const struct snapshot_source *source)
+{
+	for (size_t i = 0; i < ctx->cluster->instance_count && source->instance != NULL; i++) {
+		const struct cluster_instance *instance = &ctx->cluster->instances[i];
+		if (instance->node != CLUSTER_NONE && strcmp(instance->name, source->instance) == 0)
+			return instance->node;
+	}
+	const char *const names[] = { source->instance, source->host };
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		size_t node = map_get(&ctx->cluster->names, names[i]);
+		if (node != MAP_NONE)
+			return node;
+	}
+	bool local = source->host == NULL &&
+		     (strcmp(source->kind, "local") == 0 || strcmp(source->kind, "unix") == 0 ||
+		      strcmp(source->kind, "auto") == 0);
+	return local ? quorum_node_here(ctx) : CLUSTER_NONE;
+}
+
+static void sources_explain_source(struct rule_context *ctx, struct problem *p)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	size_t node = CLUSTER_NONE;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY &&
+		    strcmp(source->name, p->subject) == 0)
+			node = sources_find_node(ctx, source);
+	}
+	/* Pacemaker has a resource for HAProxy, and it does not run on this node. */
+	if (node == CLUSTER_NONE || ctx->cluster->balancer_count == 0 ||
+	    proxy_views_is_balancer_on(ctx->cluster, node))
+		return;
+	rules_set_cause(ctx, p, ctx->causes.node_lost[node]);
+	rules_set_cause(ctx, p, ctx->causes.node_standby[node]);
+	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	size_t balancer = ctx->cluster->balancers[0];
+	rules_set_cause(ctx, p,
+			rules_find(&ctx->causes.kept_down,
+				   resource_facts_id(&ctx->pacemaker->resources[balancer])));
+}
+
+void sources_set_causes(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == PROBLEM_SOURCE_FAILED)
+			sources_explain_source(ctx, &ctx->items[i]);
+	}
+}
+
+/* Other tools of Pacemaker list the nodes, too, but not their state. */
+static bool sources_has_node_state(const struct pacemaker *pacemaker)
+{
+	for (size_t i = 0; i < pacemaker->node_count; i++) {
+		if (pacemaker->nodes[i].online != TRI_UNKNOWN)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a document has no state of any node, backend or server. */
+static bool sources_is_empty(const struct section *section)
+{
+	if (section->kind == SECTION_PACEMAKER)
+		return !section->data.pacemaker->is_text && /* rule_status_partial() reports that */
+		       !sources_has_node_state(section->data.pacemaker);
+	if (section->kind == SECTION_COROSYNC)
+		return section->data.corosync->node_count == 0 &&
+		       section->data.corosync->quorate == TRI_UNKNOWN;
+	if (section->kind != SECTION_HAPROXY)
+		return false;
+	const struct haproxy *haproxy = section->data.haproxy;
+	for (size_t i = 0; i < haproxy->row_count; i++) {
+		const struct hap_row *row = &haproxy->rows[i];
+		/* A socket lists all proxies, so frontends without a backend answer by themselves, such as with redirects. */
+		if ((row->type == HAP_BACKEND || row->type == HAP_SERVER ||
+		     haproxy->info != NULL) &&
+		    row->state != HAP_STATE_UNKNOWN)
+			return false;
+	}
+	return true;
+}
+
+/* Whether corosync-cfgtool is the only source: connected links do not prove quorum. */
+static bool sources_has_only_links(const struct rule_context *ctx, const struct section *section)
+{
+	return section->kind == SECTION_COROSYNC && ctx->pacemaker == NULL &&
+	       section->data.corosync->quorate == TRI_UNKNOWN;
+}
+
+void rule_source_empty(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section == NULL || sources_has_failed(source))
+			continue;
+		bool nothing = sources_is_empty(source->section);
+		if (!nothing && !sources_has_only_links(ctx, source->section))
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		bool haproxy = source->section_kind == SECTION_HAPROXY;
+		p->said = (struct statement){ .name = source->name,
+					      .verb = VERB_REPORTS,
+					      .state = haproxy ? "no backend or server with a state"
+							       : "no nodes",
+					      .why = source->section->why_empty };
+		if (!nothing) {
+			p->said.state = "only links";
+			p->said.then = "quorum state unknown";
+		}
+		p->evidence = rules_text(ctx, "%s: state=%s, %s", source->name,
+					 fetch_state_name(source->status.state),
+					 nothing ? "empty" : "no quorum state");
+	}
+}
+
+void rule_rows_malformed(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		const struct section *section = source->section;
+		if (section == NULL || section->kind != SECTION_HAPROXY ||
+		    section->data.haproxy->malformed_count == 0)
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		const struct haproxy *haproxy = section->data.haproxy;
+		p->said = (struct statement){
+			.name = source->name,
+			.verb = VERB_HAS,
+			.state = rules_text(ctx, "%zu malformed rows in its statistics",
+					    haproxy->malformed_count),
+			.why = "they are ignored",
+		};
+		p->evidence = rules_text(ctx, "%s: line %zu is malformed: %.60s", source->name,
+					 haproxy->malformed[0].line, haproxy->malformed[0].text);
+	}
+}
+
+void rule_source_stale(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->status.state != FETCH_STALE)
+			continue;
+		/* On a busy node, crm_mon can take longer than three intervals. The status line shows the age meanwhile. */
+		if (source->section_kind == SECTION_PACEMAKER && snapshot_is_silent(source) &&
+		    !rules_settles(ctx, source->name, ctx->limits->unread_ms))
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, ctx->now_ms));
+		p->said = (struct statement){
+			.name = source->name,
+			.verb = VERB_HAS,
+			.state = strcmp(source->kind, "file") == 0
+					 ? rules_words(ctx, "data that is ", age, " old")
+					 : "not responded in time",
+			.why = "what is shown may be out of date",
+		};
+		p->evidence = rules_text(ctx, "%s: state=stale", source->name);
+		p->since_ms = source->status.confirmed_ms;
+	}
+}
+
+void rule_cluster_starting(struct rule_context *ctx)
+{
+	struct problem *p = ctx->starting ? rules_add(ctx, THING_CLUSTER, "") : NULL;
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .name = "the cluster",
+				      .verb = VERB_IS,
+				      .state = "starting",
+				      .why = "no DC has been elected and no node has joined yet" };
+	p->evidence = rules_text(ctx,
+				 "pacemaker: current_dc present=false, %lld nodes unclean=true "
+				 "online=false expected_up=%s",
+				 (long long)ctx->cluster->counts.nodes.unclean,
+				 ctx->pacemaker->is_text ? "?" : "false");
+	p->command = rules_command(ctx, "crmadmin", "-D");
+}
+
+static void sources_add_option(struct rule_context *ctx, const char *option, const char *value,
+			       const struct statement *statement)
+{
+	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	p->said = *statement;
+	p->evidence = rules_text(ctx, "pacemaker: cluster_options %s=%s", option, value);
+	/* An option that is true here is false by default, so it is deleted. */
+	p->command = rules_command(ctx, "crm_attribute", "--type=crm_config",
+				   rules_text(ctx, "--name=%s", option),
+				   strcmp(value, "true") == 0 ? "--delete" : "--update=true");
+}
+
+void rule_maintenance_mode(struct rule_context *ctx)
+{
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.maintenance_mode != TRI_TRUE)
+		return;
+	sources_add_option(
+		ctx, "maintenance-mode", "true",
+		&(struct statement){ .name = "the cluster",
+				     .verb = VERB_IS,
+				     .state = "in maintenance mode",
+				     .why = "new failures will not be detected or recovered" });
+	ctx->causes.maintenance_mode = rules_last(ctx);
+}
+
+void rule_stop_all(struct rule_context *ctx)
+{
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.stop_all_resources != TRI_TRUE)
+		return;
+	sources_add_option(ctx, "stop-all-resources", "true",
+			   &(struct statement){ .state = "all resources are stopped",
+						.why = "stop-all-resources is set" });
+	ctx->causes.stop_all = rules_last(ctx);
+}
+
+void rule_stonith_disabled(struct rule_context *ctx)
+{
+	if (ctx->pacemaker == NULL || ctx->pacemaker->summary.stonith_enabled != TRI_FALSE)
+		return;
+	sources_add_option(ctx, cib_option_name(ctx->cluster, "fencing-enabled"), "false",
+			   &(struct statement){ .state = "fencing is disabled",
+						.why = "a node failure can corrupt data" });
+	/* With fencing and no device, Pacemaker manages no resource. */
+	if (!cluster_can_fence(ctx->cluster))
+		rules_put_first(&ctx->items[rules_last(ctx)], NULL,
+				"configure a fence device first, then");
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Temporary changes by holter that nothing else would revert: servers out of rotation, and constraints. */
+
+#include <inttypes.h>
+
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/remedy/step.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "model/application.h"
+#include "model/cib.h"
+#include "model/units/restartable.h"
+#include "model/units/services.h"
+
+/* An action takes effect within this time. A later maintenance is somebody else's. */
+#define ACTED_MS CLOCK_MINUTE_MS
+
+/* A change of the CIB is seen within this time. */
+#define SEEN_MS (3 * CLOCK_SECOND_MS)
+
+/* Servers. */
+
+static bool stopgaps_holds(const struct rule_context *ctx, const struct stopgap *stopgap,
+			   const struct cluster_proxy *server)
+{
+	const struct hap_row *row = server->row;
+	const int64_t age_ms = clock_span_ms(row->numbers[HAP_LASTCHG]);
+	switch (stopgap->kind) {
+	case STOPGAP_MAINT:
+		return row->state == HAP_STATE_MAINT &&
+		       (age_ms < 0 || ctx->now_ms - age_ms <= stopgap->at_ms + ACTED_MS);
+	case STOPGAP_DRAIN: return row->state == HAP_STATE_DRAIN;
+	default: return row->numbers[HAP_WEIGHT] == 0;
+	}
+}
+
+/* The row of a server that is still out of rotation in some HAProxy, or CLUSTER_NONE. */
+static size_t stopgaps_find_row(const struct rule_context *ctx, const struct stopgap *stopgap)
+{
+	for (size_t i = 0; i < ctx->cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &ctx->cluster->proxies[i];
+		if (server->row->type == HAP_SERVER &&
+		    hap_is_called(server->row, stopgap->subject) &&
+		    stopgaps_holds(ctx, stopgap, server))
+			return i;
+	}
+	return CLUSTER_NONE;
+}
+
+/* Whether the fault is gone, or was at least dealt with. */
+static bool stopgaps_is_repaired(const struct stopgap *stopgap, const struct node_service *service)
+{
+	if (stopgap->is_repaired)
+		return true;
+	if (service != NULL && service_is_down(service))
+		return false;
+	return stopgap->reason == STOPGAP_NODE_DOWN ||
+	       (service != NULL && service->since_ms > stopgap->at_ms);
+}
+
+static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,
+			       const struct stopgap *stopgap, const struct restartable *unit)
+{
+	const char *server = p->subject;
+	const bool is_repaired = stopgaps_is_repaired(stopgap, unit->service);
+	if (!is_repaired && unit->answer == RESTARTABLE_YES)
+		remedy_add(&p->steps, ctx->arena,
+			   REMEDY_DO(ctx->arena, REMEDY_RISK_LOW,
+				     rules_words(ctx, "restart the service of ", server),
+				     "service-restart", server));
+	else if (!is_repaired)
+		remedy_add(&p->steps, ctx->arena,
+			   remedy_manual(MANUAL_OTHER, NULL, p->about.node,
+					 rules_words(ctx, "fix the service of ", server)));
+	const char *text = rules_words(ctx, "put ", server, " back in rotation");
+	remedy_add(&p->steps, ctx->arena,
+		   stopgap->kind == STOPGAP_WEIGHT
+			   ? REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-weight", server,
+				       rules_text(ctx, "%" PRId64, stopgap->weight))
+			   : REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-ready", server));
+	/* Its operator may still be looking for the fault. */
+	for (size_t i = 0; i < p->steps.count; i++)
+		p->steps.items[i].overrules = p->steps.items[i].kind == REMEDY_ACT;
+}
+
+static const char *stopgaps_why(struct rule_context *ctx, const struct stopgap *stopgap,
+				const struct node_service *service)
+{
+	if (stopgap->reason == STOPGAP_UNFINISHED)
+		return "holter took it out for a restart that did not finish";
+	if (stopgap->reason == STOPGAP_NODE_DOWN)
+		return "holter took it out while its node was down, and the node is back";
+	return rules_words(ctx, "holter took it out because it was failing, and it has ",
+			   stopgaps_is_repaired(stopgap, service) ? "" : "not ",
+			   "been restarted since");
+}
+
+static void stopgaps_report(struct rule_context *ctx, const struct stopgap *stopgap, size_t row)
+{
+	static const char *const states[STOPGAP_KIND_COUNT] = { "still in maintenance",
+								"still draining",
+								"still at weight 0" };
+	const struct restartable unit =
+		restartable_judge(ctx->cluster, &ctx->cluster->proxies[row]);
+	struct problem *p = proxy_views_add_row(ctx, row);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .kind = "server",
+				      .name = p->subject,
+				      .verb = VERB_IS,
+				      .state = states[stopgap->kind],
+				      .why = stopgaps_why(ctx, stopgap, unit.service) };
+	p->evidence = rules_text(ctx, "holter: %s took %s out of rotation at %s", stopgap->by,
+				 p->subject, CLOCK_RFC3339(stopgap->at_ms));
+	stopgaps_add_steps(ctx, p, stopgap, &unit);
+	for (size_t i = 0; i < rules_last(ctx); i++) {
+		if ((ctx->items[i].id == PROBLEM_SERVER_MAINT ||
+		     ctx->items[i].id == PROBLEM_SERVER_DRAIN) &&
+		    subject_thing_is(&ctx->items[i].about, THING_SERVER, stopgap->subject))
+			rules_set_cause_to_last(ctx, i);
+	}
+}
+
+static void stopgaps_check_server(struct rule_context *ctx, const struct stopgap *stopgap)
+{
+	const size_t row = stopgaps_find_row(ctx, stopgap);
+	/* While its node is lost or in standby, the stopgap still serves its purpose. */
+	if (row == CLUSTER_NONE || proxy_views_node_cause(ctx, row) != PROBLEM_NO_CAUSE)
+		return;
+	/* A job puts its servers back when it is resumed. */
+	const size_t node = ctx->cluster->proxies[row].node;
+	if (stopgap->reason != STOPGAP_UNFINISHED || node == CLUSTER_NONE ||
+	    !jobs_is_working_on(ctx, ctx->cluster->nodes[node].name))
+		stopgaps_report(ctx, stopgap, row);
+}
+
+/* Constraints. */
+
+/* An operator's ban has the same ID as holter's, and may have replaced it. So it takes proof that nobody has written the constraint since:
+ * the CIB has not changed at all, or the constraint's last change is known. Without proof, it is an ordinary leftover constraint. */
+static bool stopgaps_is_own(const struct rule_context *ctx, const struct stopgap *stopgap,
+			    const struct cib *cib)
+{
+	const struct old_values *changes = &ctx->acks->old_values;
+	if (cib->epoch == stopgap->epoch)
+		return true;
+	for (size_t i = 0; i < old_values_count(changes); i++) {
+		const struct old_value *change = old_values_at(changes, i);
+		if (change->kind == OLD_VALUE_CONSTRAINT &&
+		    same_text(change->name, stopgap->subject))
+			return change->at_ms >= stopgap->at_ms - ACTED_MS &&
+			       change->at_ms <= stopgap->at_ms + SEEN_MS &&
+			       old_values_is_in_effect(change, cib);
+	}
+	return false;
+}
+
+/* The problem of a leftover constraint, unless that expires or is still needed; else PROBLEM_NO_CAUSE. */
+static size_t stopgaps_find_leftover(const struct rule_context *ctx, const char *id)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->id == PROBLEM_LEFTOVER_CONSTRAINT && p->severity >= SEVERITY_WARNING &&
+		    same_text(p->subject, id))
+			return i;
+	}
+	return PROBLEM_NO_CAUSE;
+}
+
+/* The copy of a database or storage that a constraint is about, or NULL. */
+static const struct application_node *stopgaps_find_copy(const struct cluster *cluster,
+							 const struct cib_constraint *c)
+{
+	const size_t unit = cluster_resource_first(cluster, c->resource);
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		if (cluster->applications[i].unit == unit)
+			return application_on(&cluster->applications[i], c->node);
+	}
+	return NULL;
+}
+
+/* Whether `clear` would remove another constraint too, such as an operator's preference for the node of a ban. */
+static bool stopgaps_has_sibling(const struct cib *cib, const struct cib_constraint *c)
+{
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		const struct cib_constraint *other = &cib->constraints[i];
+		if (other != c && text_has_prefix(text_or(other->id, ""), "cli-") &&
+		    same_text(other->resource, c->resource) && same_text(other->node, c->node))
+			return true;
+	}
+	return false;
+}
+
+static struct remedy_step stopgaps_removal(struct rule_context *ctx, const struct stopgap *stopgap,
+					   const struct cib *cib, const struct cib_constraint *c)
+{
+	const char *text = rules_words(ctx, "remove constraint ", c->id);
+	if (stopgaps_has_sibling(cib, c))
+		return REMEDY_DO(ctx->arena, REMEDY_RISK_STOPS, text, "delete-constraint", c->id);
+	/* A former primary that starts again may have diverged from the new one. */
+	const bool has_data = stopgaps_find_copy(ctx->cluster, c) != NULL;
+	/* The move has kept this ban because the VIP would return without it. */
+	const bool moves_back = stopgap->reason == STOPGAP_HAPROXY_DOWN;
+	return REMEDY_DO(ctx->arena, has_data || moves_back ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
+			 text, "clear", c->resource, c->node);
+}
+
+/* The problem keeps its code, which scripts know, and gets holter's reason and step. */
+static void stopgaps_check_constraint(struct rule_context *ctx, const struct stopgap *stopgap)
+{
+	const struct cib *cib = rules_cib(ctx);
+	const size_t leftover = stopgaps_find_leftover(ctx, stopgap->subject);
+	if (cib == NULL || leftover == PROBLEM_NO_CAUSE || !stopgaps_is_own(ctx, stopgap, cib))
+		return;
+	const struct cib_constraint *c =
+		FIND_BY(cib->constraints, cib->constraint_count, id, stopgap->subject);
+	if (c == NULL || c->resource == NULL || c->node == NULL)
+		return;
+	const struct application_node *copy = stopgaps_find_copy(ctx->cluster, c);
+	if (copy != NULL && copy->out_of_sync)
+		return;
+	struct problem *p = &ctx->items[leftover];
+	p->said.why = stopgap->reason == STOPGAP_HAPROXY_DOWN
+			      ? "holter moved it away while HAProxy was down there"
+			      : "holter added the constraint for an action that did not finish";
+	p->command = NULL;
+	p->evidence = rules_text(ctx, "holter: %s added constraint %s at %s", stopgap->by, c->id,
+				 CLOCK_RFC3339(stopgap->at_ms));
+	remedy_add(&p->steps, ctx->arena, stopgaps_removal(ctx, stopgap, cib, c));
+}
+
+void rule_stopgap_left(struct rule_context *ctx)
+{
+	for (size_t i = 0; ctx->acks != NULL && i < ctx->acks->stopgaps.count; i++) {
+		const struct stopgap *stopgap = &ctx->acks->stopgaps.items[i];
+		if (stopgap->owner != NULL)
+			continue;
+		if (stopgap->kind == STOPGAP_CONSTRAINT)
+			stopgaps_check_constraint(ctx, stopgap);
+		else
+			stopgaps_check_server(ctx, stopgap);
+	}
+}

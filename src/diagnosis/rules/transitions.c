@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds out why Pacemaker is moving or restarting resources. While it does, they are down without a fault of their own, and the first
+ * problem would otherwise be whichever one it happens to be working on. */
+
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "base/same.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
+
+/* Between two operations of a transition, none is pending for at most this long. */
+#define PAUSE_MS INT64_C(5000)
+
+/* A stop that is older belongs to an earlier transition, and so does a fencing. */
+#define TRANSITION_MS INT64_C(600000)
+
+/* What stops this long after a failure, or is still down this long after its node has rejoined, has another cause. */
+#define RECOVERY_MS INT64_C(60000)
+
+/* The resource of a problem that only says that it is down everywhere, without a failure; else CLUSTER_NONE. */
+static size_t transitions_find_waiting(const struct rule_context *ctx, const struct problem *p)
+{
+	if (p->id != PROBLEM_RESOURCE_STOPPED || p->still_runs || p->about.kind != THING_RESOURCE ||
+	    resource_facts_failure(ctx, p->about.name, NULL) != NULL)
+		return CLUSTER_NONE;
+	return cluster_resource_first(ctx->cluster, p->about.name);
+}
+
+/* Where and when the current transition has stopped a resource. */
+struct departure {
+	const char *node; /* NULL: it has not */
+	int64_t ms;
+};
+
+/* The last operation of a kind that has ended since a time. */
+static struct departure transitions_find_operation(const struct rule_context *ctx, size_t resource,
+						   const char *task, int64_t since_ms)
+{
+	struct departure last = { .ms = since_ms };
+	for (size_t h = cluster_history_first(ctx->cluster, resource); h != CLUSTER_NONE;
+	     h = cluster_history_next(ctx->cluster, h)) {
+		const struct pcmk_history *history = &ctx->pacemaker->history[h];
+		for (size_t i = 0; i < history->operation_count; i++) {
+			const struct pcmk_operation *o = &history->operations[i];
+			if (same_text(o->task, task) && pcmk_done_ms(o) >= last.ms)
+				last = (struct departure){ history->node, pcmk_done_ms(o) };
+		}
+	}
+	return last;
+}
+
+/* Whether Pacemaker is working, or has just stopped or started a member that the resource comes after in its group. */
+static bool transitions_is_under_way(const struct rule_context *ctx, size_t resource)
+{
+	const int64_t since_ms = ctx->status_ms - PAUSE_MS;
+	if (ctx->cluster->under_way > 0)
+		return true;
+	for (size_t i = resource_facts_first_member(ctx, resource); i < resource; i++) {
+		if (transitions_find_operation(ctx, i, "stop", since_ms).node != NULL ||
+		    transitions_find_operation(ctx, i, "start", since_ms).node != NULL)
+			return true;
+	}
+	return false;
+}
+
+static struct departure transitions_find_departure(const struct rule_context *ctx, size_t resource)
+{
+	const struct departure start = transitions_find_operation(ctx, resource, "start", 0);
+	/* The operations can be older than the status, and lack the stop. */
+	if (start.node != NULL && ctx->pacemaker->resources[resource].role != PCMK_ROLE_STARTING &&
+	    transitions_find_operation(ctx, resource, "stop", start.ms).node == NULL)
+		return (struct departure){ start.node, ctx->status_ms };
+	const int64_t span_ms = transitions_is_under_way(ctx, resource) ? TRANSITION_MS : PAUSE_MS;
+	return transitions_find_operation(ctx, resource, "stop", ctx->status_ms - span_ms);
+}
+
+/* The problem of a member of the same group whose failure has made Pacemaker stop the resource. That member may be running again. */
+static size_t transitions_find_failed_member(struct rule_context *ctx, size_t resource,
+					     const struct departure *left)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	const int32_t group = all[resource].parent;
+	if (group < 0 || all[group].kind != PCMK_GROUP || ctx->causes.action_problems.used == 0)
+		return PROBLEM_NO_CAUSE;
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
+	for (size_t i = (size_t)group + 1; i < end; i++) {
+		const struct pcmk_failure *failure =
+			resource_facts_failure(ctx, all[i].id, left->node);
+		if (failure == NULL || failure->last_change.ms < left->ms - RECOVERY_MS)
+			continue;
+		const size_t down = rules_find(&ctx->causes.resource_problems, all[i].id);
+		if (down != PROBLEM_NO_CAUSE)
+			return down;
+		return rules_find(&ctx->causes.action_problems,
+				  rules_words(ctx, all[i].id, "@", left->node));
+	}
+	return PROBLEM_NO_CAUSE;
+}
+
+/* The problem of a node that Pacemaker empties, or PROBLEM_NO_CAUSE. */
+static size_t transitions_find_evacuation(const struct rule_context *ctx, const char *node)
+{
+	const size_t *const reasons[] = { ctx->causes.node_standby, ctx->causes.node_health,
+					  ctx->causes.node_lost };
+	for (size_t i = 0; i < ARRAY_SIZE(reasons); i++) {
+		const size_t problem = rules_of_node(ctx, reasons[i], node);
+		if (problem != PROBLEM_NO_CAUSE)
+			return problem;
+	}
+	return PROBLEM_NO_CAUSE;
+}
+
+static void transitions_explain_move(struct rule_context *ctx, size_t problem)
+{
+	const struct problem *p = &ctx->items[problem];
+	const size_t resource =
+		p->cause == PROBLEM_NO_CAUSE ? transitions_find_waiting(ctx, p) : CLUSTER_NONE;
+	if (resource == CLUSTER_NONE)
+		return;
+	const struct departure left = transitions_find_departure(ctx, resource);
+	if (left.node == NULL)
+		return;
+	const size_t failed = transitions_find_failed_member(ctx, resource, &left);
+	if (failed == PROBLEM_NO_CAUSE) {
+		service_path_set_cause(ctx, problem, transitions_find_evacuation(ctx, left.node));
+		return;
+	}
+	/* A later member is listed below those before it. */
+	if (rules_root(ctx, failed) == problem)
+		ctx->items[failed].cause = PROBLEM_NO_CAUSE;
+	ctx->items[failed].over = false;
+	service_path_set_cause(ctx, problem, failed);
+}
+
+void transitions_explain_moves(struct rule_context *ctx)
+{
+	if (!ctx->pacemaker_now || ctx->status_ms < 0 || ctx->causes.resource_problems.used == 0)
+		return;
+	for (size_t i = 0; i < ctx->count; i++)
+		transitions_explain_move(ctx, i);
+}
+
+/* A node that has rejoined after it was fenced. */
+
+/* When it rejoined, as far as that is known: Pacemaker drops the operations of a fenced node. */
+static int64_t transitions_rejoined_ms(const struct rule_context *ctx, const char *node,
+				       int64_t fenced_ms)
+{
+	const int64_t seen_ms =
+		ctx->history == NULL ? -1 : nodes_came_ms(&ctx->history->nodes, node);
+	if (seen_ms >= fenced_ms)
+		return seen_ms;
+	int64_t first_ms = INT64_MAX;
+	for (size_t h = 0; h < ctx->pacemaker->history_count; h++) {
+		const struct pcmk_history *history = &ctx->pacemaker->history[h];
+		for (size_t i = 0; same_text(history->node, node) && i < history->operation_count;
+		     i++)
+			first_ms = MIN(first_ms, history->operations[i].last_change.ms);
+	}
+	return first_ms == INT64_MAX ? fenced_ms : MAX(first_ms, fenced_ms);
+}
+
+/* Whether an application lacks its copy on a node, and will get it back without an operator. */
+static bool transitions_lacks_copy(const struct rule_context *ctx, const struct problem *p,
+				   const char *node)
+{
+	for (size_t i = 0; i < ctx->cluster->application_count; i++) {
+		const struct application *a = &ctx->cluster->applications[i];
+		for (size_t k = 0; same_text(a->resource, p->about.name) && k < a->node_count;
+		     k++) {
+			if (same_text(a->nodes[k].node, node))
+				return a->nodes[k].note != NULL && !a->nodes[k].needs_person &&
+				       resource_facts_failure(ctx, a->resource, node) == NULL;
+		}
+	}
+	return false;
+}
+
+/* Whether an orderly stop took a resource down, and not the loss of its node. A fencing erases the operations on that node, so the last
+ * stop may be that of an earlier move. */
+static bool transitions_was_stopped(const struct rule_context *ctx, const struct problem *p,
+				    size_t resource)
+{
+	const int64_t stopped_ms = ctx->cluster->resources[resource].since_ms;
+	return stopped_ms >= 0 && stopped_ms + PAUSE_MS >= rules_since_ms(ctx, p->id, p->subject);
+}
+
+/* Whether a problem is one that the loss of a node leaves behind until all has started again. */
+static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
+				     const char *node)
+{
+	if (p->cause != PROBLEM_NO_CAUSE || p->over)
+		return false;
+	switch (p->id) {
+	case PROBLEM_NODE_PENDING:
+	case PROBLEM_NODE_SERVERS_DOWN:
+	case PROBLEM_NODE_UNSTABLE:
+	case PROBLEM_MEMBERSHIP_DIFFERS: return same_text(p->about.name, node);
+	case PROBLEM_SOURCE_FAILED:
+	case PROBLEM_SOURCE_STALE: return same_text(p->about.node, node);
+	case PROBLEM_DATA_UNPROTECTED:
+	case PROBLEM_REPLICATION_DEGRADED: return transitions_lacks_copy(ctx, p, node);
+	case PROBLEM_RESOURCE_STOPPED:
+	case PROBLEM_RESOURCE_NOT_PROMOTED: break;
+	default: return false;
+	}
+	const size_t resource = cluster_resource_first(ctx->cluster, p->about.name);
+	if (resource == CLUSTER_NONE)
+		return false;
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		if (resource_facts_failure(ctx, ctx->pacemaker->resources[i].id, NULL) != NULL)
+			return false;
+	}
+	if (p->still_runs)
+		return same_text(p->said.place, node);
+	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED || !transitions_was_stopped(ctx, p, resource);
+}
+
+/* Whether Pacemaker is working on the node, or has yet to start a clone instance. */
+static bool transitions_is_starting(const struct rule_context *ctx, const struct cluster_node *node)
+{
+	if (rules_is_joining(ctx, node))
+		return true;
+	for (size_t i = 0; i < node->instances; i++) {
+		const size_t leaf = ctx->cluster->placed[node->first_placed + i];
+		if (ctx->pacemaker->resources[leaf].role == PCMK_ROLE_STARTING)
+			return true;
+	}
+	for (size_t i = 0; i < ctx->held_count; i++) {
+		if (ctx->held[i].id == PROBLEM_RESOURCE_STOPPED ||
+		    ctx->held[i].id == PROBLEM_RESOURCE_NOT_PROMOTED)
+			return true;
+	}
+	return false;
+}
+
+static void transitions_check_node(struct rule_context *ctx, const struct cluster_node *node,
+				   int64_t fenced_ms)
+{
+	if (ctx->status_ms - transitions_rejoined_ms(ctx, node->name, fenced_ms) > RECOVERY_MS)
+		return;
+	size_t first = 0;
+	while (first < ctx->count && !transitions_is_aftermath(ctx, &ctx->items[first], node->name))
+		first++;
+	struct problem *p = first < ctx->count || transitions_is_starting(ctx, node)
+				    ? rules_add(ctx, THING_NODE, node->name)
+				    : NULL;
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .name = node->name,
+				      .verb = VERB_WAS,
+				      .state = "fenced and is still recovering",
+				      .states = "fenced and are still recovering" };
+	p->evidence = rules_words(ctx, "pacemaker: ", node->name, " was fenced ",
+				  CLOCK_DURATION(MAX(ctx->status_ms - fenced_ms, 0)),
+				  " ago, and has rejoined");
+	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	p->since_ms = fenced_ms;
+	for (size_t i = first; i < rules_last(ctx); i++) {
+		if (transitions_is_aftermath(ctx, &ctx->items[i], node->name))
+			service_path_set_cause(ctx, i, rules_last(ctx));
+	}
+}
+
+void rule_node_recovering(struct rule_context *ctx)
+{
+	if (!ctx->pacemaker_now || ctx->starting || ctx->status_ms < 0 ||
+	    ctx->pacemaker->fencing_count == 0)
+		return;
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+		if (fenced != NULL && fenced->completed.ms >= ctx->status_ms - TRANSITION_MS &&
+		    node->pcmk != NULL && ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE &&
+		    ctx->causes.node_standby[i] == PROBLEM_NO_CAUSE)
+			transitions_check_node(ctx, node, fenced->completed.ms);
+	}
+}

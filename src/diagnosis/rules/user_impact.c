@@ -1,0 +1,545 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/user_impact.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/impact.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
+#include "diagnosis/wording/unchecked.h"
+#include "model/placement/place.h"
+#include "model/snapshot.h"
+
+#define NAMED_MAX 8
+
+/* The services and resources that are affected. */
+struct loss_list {
+	struct impact_list names;
+	bool has_more; /* than NAMED_MAX */
+	bool are_named; /* the first problem explains all of them */
+};
+
+/* The problem that is listed first. */
+static size_t user_impact_worst(const struct rule_context *ctx)
+{
+	size_t worst = PROBLEM_NO_CAUSE;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].cause == PROBLEM_NO_CAUSE &&
+		    (worst == PROBLEM_NO_CAUSE ||
+		     rules_rank(&ctx->items[i]) > rules_rank(&ctx->items[worst])))
+			worst = i;
+	}
+	return worst;
+}
+
+/* Whether a cause is listed first, alone or with others of the same fault. */
+static bool user_impact_is_read_first(const struct rule_context *ctx, size_t cause)
+{
+	size_t worst = user_impact_worst(ctx);
+	return cause == worst || (cause != PROBLEM_NO_CAUSE && worst != PROBLEM_NO_CAUSE &&
+				  ctx->items[cause].id == ctx->items[worst].id);
+}
+
+/* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
+static void user_impact_add_loss(const struct rule_context *ctx, struct loss_list *losses,
+				 const char *name, size_t problem)
+{
+	if (text_is_among(losses->names.items, losses->names.count, name))
+		return;
+	if (losses->names.count == NAMED_MAX)
+		losses->has_more = true;
+	else
+		path_impact_add_name(ctx->arena, &losses->names, name);
+	losses->are_named =
+		losses->are_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
+}
+
+/* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
+static const char *user_impact_unit_name(const struct rule_context *ctx, const char *name)
+{
+	size_t first = cluster_resource_first(ctx->cluster, name);
+	return first == CLUSTER_NONE ? name : resource_facts_unit_id(ctx, first);
+}
+
+/* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
+static const char *user_impact_lost_name(const struct rule_context *ctx, size_t problem)
+{
+	const char *subject = ctx->items[problem].subject;
+	const char *unit = user_impact_unit_name(ctx, subject);
+	return rules_find(&ctx->causes.application_problems, unit) == problem ? unit : subject;
+}
+
+/* Whether a HAProxy has not given its first answer yet. */
+static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->section == NULL &&
+		    source->status.state == FETCH_NEVER)
+			return true;
+	}
+	return false;
+}
+
+/* Whether every source is current, so that nothing can be down unnoticed. */
+static bool user_impact_is_known(const struct rule_context *ctx)
+{
+	if (ctx->pacemaker == NULL || ctx->pacemaker->resource_count == 0 || ctx->starting)
+		return false;
+	if (!ctx->pacemaker_now || !ctx->haproxy_now ||
+	    user_impact_is_balancer_awaited(ctx->cluster->snapshot))
+		return false;
+	if (ctx->causes.unreachable != PROBLEM_NO_CAUSE ||
+	    ctx->causes.corosync_down != PROBLEM_NO_CAUSE)
+		return false;
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].severity >= SEVERITY_UNKNOWN &&
+		    ctx->items[i].kind >= PROBLEM_DOUBT)
+			return false;
+	}
+	return true;
+}
+
+/* Adds what is down on the path, whether or not a problem reports it yet. */
+static void user_impact_add_down_hops(const struct rule_context *ctx, struct loss_list *losses)
+{
+	const struct path *path = ctx->path;
+	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
+		const struct pcmk_resource *r =
+			&ctx->pacemaker->resources[path_hop(path, *resource)->at];
+		if (losses->has_more)
+			return;
+		if (!pacemaker_is_fence_device(r) && r->orphaned != TRI_TRUE &&
+		    !resource_facts_is_connection(ctx, r->id))
+			user_impact_add_loss(ctx, losses, resource_facts_id(r),
+					     service_path_explain(ctx, *resource));
+	}
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (losses->has_more)
+			return;
+		/* A service without HAProxy goes by its resources, and errors count as lost requests. */
+		if (hop->state == HOP_DOWN && hop->at != PATH_NONE &&
+		    path_hop(path, hop->root)->fault != FAULT_ERRORS)
+			user_impact_add_loss(ctx, losses, hop->name,
+					     service_path_explain(ctx, *service));
+	}
+}
+
+/* A problem may also harm something that is up on the path, as an expired certificate or a second primary does. */
+static struct loss_list user_impact_find_losses(const struct rule_context *ctx)
+{
+	struct loss_list losses = { .are_named = true };
+	for (size_t i = 0; i < ctx->count && !losses.has_more; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->kind != PROBLEM_LOSS || p->severity < SEVERITY_WARNING || p->over)
+			continue;
+		if (!service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
+		    !resource_facts_is_connection(ctx, subject_resource(&p->about)))
+			user_impact_add_loss(ctx, &losses, user_impact_lost_name(ctx, i), i);
+	}
+	user_impact_add_down_hops(ctx, &losses);
+	return losses;
+}
+
+/* The backends of a kind; each HAProxy has the same ones. */
+static struct names user_impact_find_backends(struct rule_context *ctx,
+					      bool (*fits)(const struct cluster *,
+							   const struct cluster_service *))
+{
+	const struct cluster *c = ctx->cluster;
+	struct impact_list names = { 0 };
+	const char *instance = NULL;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		if ((instance != NULL && instance != s->instance) || !fits(c, s))
+			continue;
+		instance = s->instance;
+		path_impact_add_name(ctx->arena, &names, s->name);
+	}
+	return path_impact_names(&names);
+}
+
+const uint8_t *user_impact_reaches(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	uint8_t *reaches = arena_array(ctx->arena, c->service_count, sizeof(*reaches));
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
+		return reaches;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const uint32_t service = path_service(ctx->path, c->services[i].backend);
+		reaches[i] = (uint8_t)path_impact_reach(ctx->path, service, &ctx->impact.down_vips);
+	}
+	return reaches;
+}
+
+/* Resources without a promoted instance, since it was on a lost node. An unclean node that is online still has its own. */
+static struct names user_impact_find_unwritten(struct rule_context *ctx)
+{
+	struct names names = { .count = 0 };
+	for (size_t n = 0; n < ctx->cluster->node_count && names.count == 0; n++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[n];
+		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
+		    node->pcmk->online != TRI_TRUE)
+			names = down_resources_primaries_lost_with(ctx, node, NULL);
+	}
+	return names;
+}
+
+/* The impact of a break in front of the backends, or IMPACT_UNKNOWN. */
+static struct impact user_impact_of_routes(struct rule_context *ctx)
+{
+	uint32_t broken = PATH_NONE;
+	struct impact impact = path_impact_find_unreachable(ctx->path, &ctx->impact.down_vips,
+							    ctx->arena, &broken);
+	if (broken != PATH_NONE && service_path_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
+		impact.kind = IMPACT_UNREACHABLE;
+		impact.cause = path_statement(ctx->path, broken);
+	} else if (ctx->impact.down_vips.count > 0) {
+		impact.kind = IMPACT_VIP_DOWN;
+		impact.others = path_impact_down_entries(ctx->path, ctx->arena);
+		if (impact.others.count == 0)
+			impact.others = ctx->impact.down_vips;
+		impact.unwritable = user_impact_find_unwritten(ctx);
+	}
+	return impact;
+}
+
+static bool user_impact_has_problem(const struct rule_context *ctx, enum problem_code code)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == code)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
+static bool user_impact_is_unwatched(const struct rule_context *ctx)
+{
+	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE ||
+	    user_impact_has_problem(ctx, PROBLEM_NODE_MAINTENANCE))
+		return true;
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count; k++) {
+		if (ctx->pacemaker->resources[ctx->resources.abnormal[k]].maintenance == TRI_TRUE)
+			return true;
+	}
+	return false;
+}
+
+/* The event that the cluster would not survive. */
+static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
+					      const struct problem *worst)
+{
+	if (worst->id == PROBLEM_MAINTENANCE_MODE)
+		return RISK_OF_NO_FAILOVER;
+	if (worst->severity < SEVERITY_CRITICAL)
+		return RISK_OF_NOTHING;
+	if (user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN))
+		return RISK_OF_QUORUM;
+	if (user_impact_has_problem(ctx, PROBLEM_FENCING_FAILED))
+		return RISK_OF_FENCING;
+	return user_impact_has_problem(ctx, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES
+								  : RISK_OF_UNKNOWN;
+}
+
+/* Resources that users may miss for a moment. Those that are being stopped on purpose do not count: users miss them for longer. */
+static struct impact user_impact_of_moves(struct rule_context *ctx)
+{
+	struct impact_list moving = { 0 };
+	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count &&
+			   moving.count < NAMED_MAX;
+	     k++) {
+		size_t i = ctx->resources.abnormal[k];
+		const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
+		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
+		if (id != NULL && !again &&
+		    ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
+		    !pcmk_is_kept_stopped(ctx->pacemaker, i))
+			path_impact_add_name(ctx->arena, &moving, id);
+	}
+	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
+				.hit = path_impact_names(&moving),
+				.hits_more = moving.count == NAMED_MAX };
+}
+
+/* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
+static const struct application *user_impact_find_takeover(const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		bool promotes = false;
+		bool serves = false;
+		for (size_t k = 0; a->class == APPLICATION_TRANSITIONAL && k < a->part_count; k++) {
+			promotes = promotes || a->nodes[a->parts[k]].role == APPLICATION_PROMOTING;
+			serves = serves || a->nodes[a->parts[k]].copy == COPY_SERVES;
+		}
+		if (promotes && !serves)
+			return a;
+	}
+	return NULL;
+}
+
+static bool user_impact_passes_checks(UNUSED const struct cluster *c,
+				      const struct cluster_service *s)
+{
+	return s->servers_up > 0;
+}
+
+static bool user_impact_lacks_checks(UNUSED const struct cluster *c,
+				     const struct cluster_service *s)
+{
+	return s->servers_up == 0 && s->servers_no_check > 0;
+}
+
+/* The impact if nothing is lost. */
+static struct impact user_impact_without_losses(struct rule_context *ctx,
+						const struct problem *worst)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct application *a = user_impact_find_takeover(c);
+	if (a != NULL)
+		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
+	if (!down_resources_all_run(ctx))
+		return user_impact_of_moves(ctx);
+	const bool is_unwatched = user_impact_is_unwatched(ctx);
+	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
+		a = FIND_BY(c->applications, c->application_count, resource, worst->about.name);
+	if (a != NULL && a->class == APPLICATION_UNPROTECTED)
+		return (struct impact){ .kind = IMPACT_UNPROTECTED, .application = a };
+	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
+	impact.others = user_impact_find_backends(ctx, user_impact_lacks_checks);
+	impact.has_backends = c->service_count > 0;
+	impact.risk = user_impact_find_risk(ctx, worst);
+	if (is_unwatched)
+		impact.hit = user_impact_find_backends(ctx, user_impact_passes_checks);
+	else
+		impact.lacks_spare_node = impact.others.count == 0 &&
+					  worst->id == PROBLEM_NODE_OFFLINE &&
+					  user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN);
+	return impact;
+}
+
+static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].id == PROBLEM_BACKEND_DOWN &&
+		    !proxy_views_do_servers_refuse(ctx, &ctx->items[i]))
+			return false;
+	}
+	return true;
+}
+
+/* Each HAProxy has its own view of the servers: a backend that is down in one may be up in those that are not monitored. */
+static struct impact user_impact_of_backends(struct rule_context *ctx, struct impact impact,
+					     const char *backend)
+{
+	const struct cluster *c = ctx->cluster;
+	const size_t read = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
+	const uint32_t vip = path_impact_only_vip(ctx->path, path_service(ctx->path, backend));
+	impact.kind = IMPACT_BACKEND_DOWN;
+	impact.unread = unchecked_count_haproxies(c);
+	impact.servers_refuse = user_impact_do_servers_refuse(ctx);
+	if (read != CLUSTER_NONE && vip != PATH_NONE) {
+		const struct hop *hop = path_hop(ctx->path, vip);
+		impact.certainty = hop->node == read ? IMPACT_CERTAIN : IMPACT_POSSIBLE;
+		impact.node = path_node_name(ctx->path, vip);
+		impact.address = hop->name;
+		return impact;
+	}
+	impact.certainty = impact.servers_refuse ? IMPACT_LIKELY : IMPACT_POSSIBLE;
+	impact.node = read == CLUSTER_NONE ? NULL : c->nodes[read].name;
+	return impact;
+}
+
+/* New clients of a full HAProxy wait until their program gives up. */
+static struct impact user_impact_of_limit(struct rule_context *ctx, const char *instance)
+{
+	const struct cluster *c = ctx->cluster;
+	struct impact_list hit = { 0 };
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (same_text(c->services[i].instance, instance))
+			path_impact_add_name(ctx->arena, &hit, c->services[i].name);
+	}
+	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
+				.hit = path_impact_names(&hit) };
+}
+
+/* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
+static struct impact user_impact_of_instance(struct rule_context *ctx, struct impact impact,
+					     const char *down)
+{
+	const char *id = impact.hit.items[0];
+	const size_t unit = cluster_resource_first(ctx->cluster, id);
+	impact.kind = IMPACT_CLONE_UP;
+	for (size_t n = 0; unit != CLUSTER_NONE && n < ctx->cluster->node_count; n++) {
+		const char *node = ctx->cluster->nodes[n].name;
+		if (same_text(node, down) ||
+		    placement_role(ctx->cluster, unit, node) != PCMK_ROLE_PROMOTED)
+			continue;
+		impact.kind = IMPACT_PRIMARY_UP;
+		impact.node = node;
+		if (rules_has_code(ctx, rules_find(&ctx->causes.application_problems, id),
+				   PROBLEM_DATA_UNPROTECTED))
+			impact.risk = RISK_OF_NO_FAILOVER;
+		break;
+	}
+	return impact;
+}
+
+/* The service of a problem about requests: "web" for the server "web/node1". */
+static const char *user_impact_service_of(const struct problem *problem)
+{
+	return text_or(problem->about.proxy, problem->subject);
+}
+
+/* The services that are up and lose requests. */
+static struct names user_impact_find_failing(struct rule_context *ctx,
+					     const struct loss_list *losses)
+{
+	const char **items = arena_array(ctx->arena, ctx->count + 1, sizeof(*items));
+	struct names names = { items, 0 };
+	struct map seen = { 0 };
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
+			continue;
+		const char *service = user_impact_service_of(p);
+		if (!text_is_among(losses->names.items, losses->names.count, service) &&
+		    map_add(&seen, service, 0))
+			items[names.count++] = service;
+	}
+	map_done(&seen);
+	return names;
+}
+
+const uint8_t *user_impact_request_losses(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	struct map gravest = { 0 }; /* severities by backend */
+	uint8_t *losses = NULL;
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (!service_path_loses_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
+			continue;
+		const char *service = user_impact_service_of(p);
+		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
+			map_set(&gravest, service, p->severity);
+		if (losses == NULL)
+			losses = arena_array(ctx->arena, c->service_count + 1, sizeof(*losses));
+	}
+	for (size_t i = 0; losses != NULL && i < c->service_count; i++) {
+		const size_t severity = map_get(&gravest, c->services[i].backend);
+		losses[i] = severity == MAP_NONE ? SEVERITY_OK : (uint8_t)severity;
+	}
+	map_done(&gravest);
+	return losses;
+}
+
+/* Whether a service has a server on the node that is still in use, and whose checks fail. */
+static bool user_impact_is_failing_on(const struct cluster *c, const struct cluster_node *node,
+				      const char *service)
+{
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		if (server->failing && strcmp(server->row->proxy, service) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Whether an offline node explains the lost requests of all services, and HAProxy's checks are about to notice it. */
+static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct cluster_node *node)
+{
+	if (node == NULL || node->pcmk == NULL || node->pcmk->online != TRI_FALSE)
+		return false;
+	const size_t lost = ctx->causes.node_lost[node - ctx->cluster->nodes];
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
+		    (rules_root(ctx, i) != lost ||
+		     !user_impact_is_failing_on(ctx->cluster, node, user_impact_service_of(p))))
+			return false;
+	}
+	return true;
+}
+
+/* Services lose requests, and nothing is down. IMPACT_UNKNOWN if the first problem says so already. */
+static struct impact user_impact_of_requests(struct rule_context *ctx, const struct problem *worst,
+					     const struct names *failing)
+{
+	if (failing->count == 0 || worst->of_clients)
+		return (struct impact){ .kind = IMPACT_UNKNOWN };
+	const struct cluster_node *node =
+		cluster_node_find(ctx->cluster, subject_node(&worst->about));
+	return (struct impact){ .kind = IMPACT_REQUESTS_FAIL,
+				.hit = *failing,
+				.node = user_impact_is_being_dropped(ctx, node) ? node->name
+										: NULL };
+}
+
+/* The impact of what is down. "Only" takes a first problem that explains all of it, and no reason to suspect more. */
+static struct impact user_impact_of_losses(struct rule_context *ctx, const struct problem *worst,
+					   const struct loss_list *losses,
+					   const struct names *failing)
+{
+	struct impact impact = { .kind = IMPACT_AT_LEAST,
+				 .hit = path_impact_names(&losses->names),
+				 .hits_more = losses->has_more,
+				 .others = *failing };
+	if (ctx->impact.clients_lose || failing->count > 0 || !losses->are_named ||
+	    impact.hits_more || user_impact_is_unwatched(ctx) ||
+	    path_impact_of_unchecked(ctx->path, ctx->arena).kind != IMPACT_UNKNOWN)
+		return impact;
+	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
+		return user_impact_of_backends(ctx, impact, worst->about.proxy);
+	/* This problem has a place only if its clone runs elsewhere. */
+	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
+	    worst->said.place != NULL && down_resources_all_run(ctx))
+		return user_impact_of_instance(ctx, impact, worst->said.place);
+	if (!path_impact_is_database_down(ctx->path))
+		impact.kind = IMPACT_ONLY;
+	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);
+	return impact;
+}
+
+struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst)
+{
+	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
+	struct impact impact = ctx->impact.partition;
+	if (impact.kind == IMPACT_UNKNOWN && worst->id == PROBLEM_HAPROXY_FULL)
+		impact = user_impact_of_limit(ctx, worst->haproxy);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+	if (worst->severity < SEVERITY_WARNING || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
+	    ctx->impact.may_run_unseen || ctx->causes.no_quorum != PROBLEM_NO_CAUSE)
+		return unknown;
+
+	impact = user_impact_of_routes(ctx);
+	if (impact.kind == IMPACT_UNKNOWN)
+		impact = path_impact_of_needs(ctx->path, ctx->arena);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+
+	if (!user_impact_is_known(ctx))
+		return unknown;
+	const struct loss_list losses = user_impact_find_losses(ctx);
+	const struct names failing = user_impact_find_failing(ctx, &losses);
+	if (losses.names.count > 0)
+		return user_impact_of_losses(ctx, worst, &losses, &failing);
+	if (ctx->impact.clients_lose || failing.count > 0)
+		return user_impact_of_requests(ctx, worst, &failing);
+	return user_impact_without_losses(ctx, worst);
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds what the problems mean for users (struct impact), if all sources that show it were read. */
+
+#pragma once
+
+#include "diagnosis/rules/context.h"
+
+/* `worst`: the first problem. */
+struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
+
+/* See problems.reaches and problems.request_losses. */
+const uint8_t *user_impact_reaches(struct rule_context *ctx);
+const uint8_t *user_impact_request_losses(struct rule_context *ctx);

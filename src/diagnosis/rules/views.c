@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The rule on what nodes say of the cluster themselves. Two readings at different moments are no difference: what
+ * changes in between is the same on all nodes in the next round, so only what lasts counts. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "model/opinion.h"
+
+#define WORDS_SIZE 512
+
+/* What a node says, NULL where it says nothing of this; `scratch` has WORDS_SIZE bytes. */
+typedef const char *(*saying)(const struct cluster *cluster, const struct opinion *opinion,
+			      char *scratch);
+
+static const char *say_members(const struct cluster *cluster, const struct opinion *opinion,
+			       char *scratch)
+{
+	return opinion_members(cluster, opinion, scratch, WORDS_SIZE);
+}
+
+static const char *say_quorum(const struct cluster *cluster, const struct opinion *opinion,
+			      char *scratch)
+{
+	(void)cluster, (void)scratch;
+	return opinion_quorum(opinion);
+}
+
+static const char *say_dc(const struct cluster *cluster, const struct opinion *opinion,
+			  char *scratch)
+{
+	(void)scratch;
+	return opinion_dc(cluster, opinion);
+}
+
+static const char *say_version(const struct cluster *cluster, const struct opinion *opinion,
+			       char *scratch)
+{
+	(void)cluster;
+	return opinion_version(opinion, scratch, WORDS_SIZE);
+}
+
+static const struct aspect {
+	const char *subject;
+	const char *text;
+	saying say;
+	const char *command[2];
+} aspects[] = {
+	{ "membership",
+	  "nodes disagree on membership",
+	  say_members,
+	  { "corosync-quorumtool", "-l" } },
+	{ "quorum", "nodes disagree on quorum", say_quorum, { "corosync-quorumtool", "-s" } },
+	{ "DC", "nodes disagree on which node is the DC", say_dc, { "crmadmin", "-D" } },
+	{ "configuration",
+	  "nodes have different configuration versions",
+	  say_version,
+	  { "cibadmin", "--query" } },
+};
+
+/* Nodes that say the same. */
+struct camp {
+	const char *words;
+	struct bytes nodes;
+	size_t count;
+};
+
+/* Puts each node that answers now to those that say the same. Returns the number of camps. */
+static size_t find_camps(const struct rule_context *ctx, const struct aspect *aspect,
+			 struct camp *camps)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	size_t count = 0;
+	for (size_t i = 0; i < snapshot->opinion_count; i++) {
+		const struct snapshot_source *source = &snapshot->opinions[i];
+		char scratch[WORDS_SIZE];
+		if (source->section == NULL || source->status.state != FETCH_OK)
+			continue;
+		const char *words =
+			aspect->say(ctx->cluster, source->section->data.opinion, scratch);
+		size_t c = 0;
+		if (words == NULL)
+			continue;
+		while (c < count && strcmp(camps[c].words, words) != 0)
+			c++;
+		if (c == count)
+			camps[count++] =
+				(struct camp){ .words = arena_strdup(ctx->scratch, words) };
+		bytes_printf(&camps[c].nodes, "%s%s", camps[c].count++ > 0 ? ", " : "",
+			     source->name);
+	}
+	return count;
+}
+
+static const char *evidence(struct rule_context *ctx, const struct camp *camps, size_t count)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < count; i++)
+		bytes_printf(&text, "%s%s: %s", i > 0 ? "; " : "", camps[i].nodes.data,
+			     camps[i].words[0] == '\0' ? "none" : camps[i].words);
+	const char *kept = rules_text(ctx, "%s", text.data);
+	bytes_done(&text);
+	return kept;
+}
+
+/* Whether these very camps have stood for a while: every node was asked again in that time, and said the same. */
+static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, const char *camps)
+{
+	const char *key = arena_printf(ctx->arena, "%s: %s", aspect->subject, camps);
+	if (!rules_lasts(ctx, key, ctx->limits->differ_ms))
+		return false;
+	rules_hold_problem(ctx, key);
+	return true;
+}
+
+void rule_views_differ(struct rule_context *ctx)
+{
+	size_t most = ctx->cluster->snapshot->opinion_count;
+	if (most < 2)
+		return;
+	struct camp *camps = arena_array(ctx->scratch, most, sizeof(*camps));
+	size_t first = PROBLEM_NO_CAUSE;
+	for (size_t a = 0; a < ARRAY_SIZE(aspects); a++) {
+		const struct aspect *aspect = &aspects[a];
+		size_t count = find_camps(ctx, aspect, camps);
+		struct problem *p = NULL;
+		const char *said = count > 1 ? evidence(ctx, camps, count) : NULL;
+		if (said != NULL && has_lasted(ctx, aspect, said))
+			p = rules_add_about(ctx, aspect->subject,
+					    (struct thing){ .kind = THING_CLUSTER });
+		if (p != NULL) {
+			p->said.state = aspect->text;
+			p->evidence = said;
+			p->command = rules_command(ctx, aspect->command[0], aspect->command[1]);
+			rules_set_cause(ctx, p, first);
+			if (first == PROBLEM_NO_CAUSE)
+				first = rules_last(ctx);
+		}
+		for (size_t c = 0; c < count; c++)
+			bytes_done(&camps[c].nodes);
+	}
+}

@@ -1,0 +1,522 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on what the hosts and the probes report (model/network/network.h): who holds a VIP, who could take it over, which units have died, and
+ * what clients get. */
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/network/network.h"
+
+/* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
+#define MOVE_MS 2000
+
+/* Pacemaker's status may be older than the report of a node. */
+#define PACEMAKER_MOVE_MS 3000
+
+#define NAMED_MAX 3
+
+#define vip_holders_command(ctx, host, ...) \
+	vip_holders_run_on((ctx), (host), (const char *const[]){ __VA_ARGS__ }, \
+			   ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+static const char *vip_holders_run_on(struct rule_context *ctx, const struct network_host *host,
+				      const char *const *words, size_t count)
+{
+	if (host->login == NULL)
+		return shell_command(ctx->arena, words, count);
+	return shell_command_on(ctx->arena, host->login, words, count);
+}
+
+static const char *vip_holders_log_command(struct rule_context *ctx,
+					   const struct network_host *host)
+{
+	return vip_holders_command(ctx, host, "journalctl", "-u", "keepalived", "-n", "30");
+}
+
+/* "lb1: holds it, keepalived MASTER priority=101; lb2: keepalived FAULT priority=100" */
+static const char *vip_holders_evidence(struct rule_context *ctx, const struct network_vip *vip)
+{
+	const char *text = "";
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i];
+		text = rules_words(ctx, text, i == 0 ? "" : "; ", m->host->name,
+				   m->holds ? ": has the address" : ": does not have the address");
+		if (m->vrrp != NULL && m->host->facts->keepalived == PROCESS_STOPPED)
+			text = rules_words(ctx, text, ", keepalived stopped");
+		else if (m->vrrp != NULL)
+			text = rules_text(ctx, "%s, %s state=%s priority=%" PRId64, text,
+					  m->vrrp->name, facts_state_name(m->vrrp->state),
+					  m->vrrp->priority);
+	}
+	if (vip->advertiser != NULL)
+		return rules_words(ctx, text, "; VRRP adverts from ", vip->advertiser);
+	return vip->member_count > 0 ? text : "ip address: not on any monitored node";
+}
+
+static struct problem *vip_holders_add(struct rule_context *ctx, const struct network_vip *vip,
+				       const char *subject)
+{
+	struct thing about = { .kind = THING_VIP, .name = vip->address };
+	if (vip->vip != CLUSTER_NONE)
+		about = (struct thing){ .kind = THING_RESOURCE,
+					.name = ctx->cluster->vips[vip->vip].id };
+	struct problem *p = rules_add_about(ctx, subject, about);
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){ .kind = "VIP", .name = vip->address, .verb = VERB_IS };
+	p->evidence = vip_holders_evidence(ctx, vip);
+	for (size_t i = 0; i < vip->frontends.count; i++)
+		rules_concern(ctx, p, THING_FRONTEND, vip->frontends.items[i]);
+	return p;
+}
+
+/* Why a host cannot take a VIP over; NULL: it can, as far as is known. */
+static const char *vip_holders_why_unable(struct rule_context *ctx, const struct network_member *m)
+{
+	const char *host = m->host->name;
+	if (m->vrrp == NULL)
+		return NULL;
+	if (m->host->facts->keepalived == PROCESS_STOPPED)
+		return rules_words(ctx, "keepalived is not running on ", host);
+	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
+		return rules_words(ctx, "keepalived is suspended on ", host);
+	if (m->vrrp->state != VRRP_FAULT)
+		return NULL;
+
+	const char *detail = "";
+	if (network_is_haproxy_down(m->host))
+		detail = " (HAProxy is down)";
+	else if (m->vrrp->trouble == VRRP_SCRIPT_FAILED)
+		detail = rules_words(ctx, " (script ", text_or(m->vrrp->script, "?"), " failed)");
+	else if (m->vrrp->trouble == VRRP_INTERFACE_DOWN)
+		detail = rules_words(ctx, " (", text_or(m->vrrp->interface, "its interface"),
+				     " is down)");
+	return rules_words(ctx, "keepalived is in FAULT on ", host, detail);
+}
+
+static const char *vip_holders_repair(struct rule_context *ctx, const struct network_host *host)
+{
+	if (host->facts->keepalived == PROCESS_STOPPED ||
+	    host->facts->keepalived == PROCESS_SUSPENDED)
+		return vip_holders_command(ctx, host, "systemctl", "restart", "keepalived");
+	if (network_is_haproxy_down(host))
+		return vip_holders_command(ctx, host, "systemctl", "restart", "haproxy");
+	return vip_holders_log_command(ctx, host);
+}
+
+/* The problem that makes keepalived on a host give up a VIP: that its HAProxy is down. Or PROBLEM_NO_CAUSE. */
+static size_t vip_holders_fault_cause(const struct rule_context *ctx,
+				      const struct network_member *m)
+{
+	if (m->vrrp == NULL || m->vrrp->state != VRRP_FAULT || m->host->haproxy == NULL ||
+	    m->host->facts->keepalived != PROCESS_RUNNING)
+		return PROBLEM_NO_CAUSE;
+	return service_path_find(ctx, PROBLEM_HAPROXY_DOWN, m->host->haproxy->instance);
+}
+
+/* The resource of a VIP that Pacemaker reports as started and is not working on; else NULL. */
+static const struct cluster_resource *vip_holders_started(const struct rule_context *ctx,
+							  const struct network_vip *vip)
+{
+	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
+	if (!ctx->pacemaker_now || own->node == CLUSTER_NONE || ctx->cluster->under_way > 0)
+		return NULL;
+	const struct cluster_resource *resource = &ctx->cluster->resources[own->resource];
+	return resource->pcmk->failed == TRI_TRUE ? NULL : resource;
+}
+
+static void vip_holders_add_vanished(struct rule_context *ctx, const struct network_vip *vip)
+{
+	const struct cluster_resource *resource = vip_holders_started(ctx, vip);
+	if (resource == NULL || !rules_settles(ctx, vip->address, PACEMAKER_MOVE_MS))
+		return;
+	struct problem *p = vip_holders_add(ctx, vip, vip->address);
+	if (p == NULL)
+		return;
+	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
+	p->said.state = "missing";
+	p->said.place = ctx->cluster->nodes[own->node].name;
+	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
+				  resource->unwatched ? " but is not monitoring it" : "");
+	p->command = rules_command(ctx, "crm_resource", "--refresh", "--resource", own->id);
+	if (resource->unwatched)
+		p->otherwise = "Pacemaker restores it only after the maintenance has ended";
+}
+
+static void vip_holders_add_abandoned(struct rule_context *ctx, const struct network_vip *vip)
+{
+	struct problem *p = vip_holders_add(ctx, vip, vip->address);
+	if (p == NULL)
+		return;
+	p->said.state = "not on any host";
+	if (!vip->keepalived) {
+		p->said.why =
+			rules_words(ctx, "HAProxy listens on it for ",
+				    sentence_names_words(&vip->frontends, NAMED_MAX, ctx->arena),
+				    ", but no resource has this address");
+		p->otherwise = "compare the VIP resources' ip parameter with the bind lines in "
+			       "haproxy.cfg";
+		return;
+	}
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const char *why = vip_holders_why_unable(ctx, &vip->members[i]);
+		if (why != NULL && p->command == NULL)
+			p->command = vip_holders_repair(ctx, vip->members[i].host);
+		if (why != NULL)
+			p->said.why = p->said.why == NULL
+					      ? why
+					      : rules_words(ctx, p->said.why, ", ", why);
+	}
+	if (p->command == NULL)
+		p->command = vip_holders_log_command(ctx, vip->members[0].host);
+	for (size_t i = 0; i < vip->member_count; i++)
+		service_path_set_cause(ctx, rules_last(ctx),
+				       vip_holders_fault_cause(ctx, &vip->members[i]));
+}
+
+void rule_vip_unheld(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding != HOLDING_NONE)
+			continue;
+		if (vip->vip != CLUSTER_NONE)
+			vip_holders_add_vanished(ctx, vip);
+		else if (rules_settles(ctx, vip->address, MOVE_MS))
+			vip_holders_add_abandoned(ctx, vip);
+	}
+}
+
+/* Why one holder does not give way to another; NULL: unknown. */
+static const char *vip_holders_why_both(struct rule_context *ctx, const struct network_member *m,
+					const struct network_member *other)
+{
+	if (m->vrrp == NULL)
+		return rules_words(ctx, "keepalived does not manage it on ", m->host->name);
+	if (m->host->facts->keepalived == PROCESS_STOPPED)
+		return rules_words(ctx, "keepalived exited on ", m->host->name,
+				   " without removing it");
+	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
+		return rules_words(ctx, "keepalived is suspended on ", m->host->name);
+	if (other->vrrp == NULL || other->host->facts->keepalived != PROCESS_RUNNING)
+		return NULL;
+	if (m->vrrp->router_id != other->vrrp->router_id)
+		return rules_text(ctx, "virtual_router_id differs (%" PRId64 " and %" PRId64 ")",
+				  m->vrrp->router_id, other->vrrp->router_id);
+	if (m->vrrp->password_digest != other->vrrp->password_digest ||
+	    m->vrrp->trouble == VRRP_WRONG_PASSWORD)
+		return "their VRRP passwords differ";
+	if (m->vrrp->state == VRRP_BACKUP || m->vrrp->state == VRRP_FAULT)
+		return rules_words(ctx, "keepalived is not the master on ", m->host->name);
+	return NULL;
+}
+
+static void vip_holders_explain_shared(struct rule_context *ctx, const struct network_vip *vip,
+				       const struct network_member *const holders[2],
+				       struct problem *p)
+{
+	for (size_t i = 0; vip->keepalived && i < 2; i++) {
+		p->said.why = vip_holders_why_both(ctx, holders[i], holders[1 - i]);
+		p->command = vip_holders_repair(ctx, holders[i]->host);
+		if (p->said.why != NULL)
+			return;
+	}
+	if (vip->keepalived) {
+		p->said.why = "each is master, so VRRP adverts are probably not getting through";
+		p->otherwise = "check that the firewalls allow IP protocol 112 between them";
+		return;
+	}
+	size_t node = ctx->cluster->vips[vip->vip].node;
+	const struct network_host *stray = holders[holders[0]->host->node == node]->host;
+	p->said.why = rules_words(ctx, "Pacemaker does not run it on ", stray->name);
+	p->command = vip_holders_command(ctx, stray, "ip", "address", "show", "to", vip->address);
+	p->otherwise = "remove it there with ip address del";
+}
+
+static void vip_holders_add_shared(struct rule_context *ctx, const struct network_vip *vip)
+{
+	const struct network_member *holders[2] = { NULL };
+	const char **names = arena_array(ctx->arena, vip->member_count + 1, sizeof(*names));
+	size_t count = 0;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (!vip->members[i].holds)
+			continue;
+		holders[count > 0] = &vip->members[i];
+		names[count++] = vip->members[i].host->name;
+	}
+	struct problem *p = holders[0] == NULL ? NULL : vip_holders_add(ctx, vip, vip->address);
+	if (p == NULL)
+		return;
+	if (holders[1] == NULL)
+		holders[1] = holders[0];
+	if (vip->advertiser != NULL)
+		names[count++] = vip->advertiser;
+	p->said.state = "active";
+	p->said.place = names[0];
+	p->said.also_on = (struct names){ names + 1, count - 1 };
+	vip_holders_explain_shared(ctx, vip, holders, p);
+}
+
+void rule_vip_shared(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding != HOLDING_SEVERAL ||
+		    (!vip->keepalived && vip_holders_started(ctx, vip) == NULL))
+			continue;
+		if (rules_settles(ctx, vip->address, vip->keepalived ? MOVE_MS : PACEMAKER_MOVE_MS))
+			vip_holders_add_shared(ctx, vip);
+	}
+}
+
+/* Makes the last problem the cause of the failures to read a host's HAProxy. */
+static void vip_holders_explain_source(struct rule_context *ctx, const struct network_host *host)
+{
+	for (size_t i = 0; host->haproxy != NULL && i + 1 < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if ((p->id == PROBLEM_SOURCE_FAILED || p->id == PROBLEM_SOURCE_STALE) &&
+		    strcmp(p->subject, host->haproxy->name) == 0)
+			rules_set_cause_to_last(ctx, i);
+	}
+}
+
+static const char *vip_holders_why_stays(const struct vrrp_instance *vrrp)
+{
+	if (vrrp == NULL)
+		return NULL;
+	if (vrrp->tracked == 0)
+		return "keepalived does not track HAProxy";
+	if (vrrp->weight > 0 && vrrp->nopreempt)
+		return "with nopreempt, a lower priority does not move the VIP";
+	return NULL;
+}
+
+static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct network_vip *vip,
+					 const struct network_member *m)
+{
+	const struct network_host *host = m->host;
+	const char *instance = host->haproxy == NULL ? host->name : host->haproxy->instance;
+	const bool is_stopped = host->facts->haproxy == PROCESS_STOPPED;
+	struct problem *p = rules_add_balancer(ctx, instance);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .name = "HAProxy",
+				      .verb = VERB_IS_NOT,
+				      .state = is_stopped ? "running" : "responding",
+				      .place = host->name };
+	p->evidence = vip_holders_evidence(ctx, vip);
+	p->command = vip_holders_command(ctx, host, "systemctl", "restart", "haproxy");
+	rules_concern(ctx, p, THING_VIP, vip->address);
+	if (m->holds) {
+		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
+		p->said.then = vip_holders_why_stays(m->vrrp);
+		p->otherwise = "or move the VIP away with";
+		p->otherwise_command =
+			vip_holders_command(ctx, host, "systemctl", "stop", "keepalived");
+	} else {
+		p->severity = SEVERITY_WARNING;
+		p->kind = PROBLEM_RISK;
+	}
+	vip_holders_explain_source(ctx, host);
+	if (is_stopped)
+		service_path_set_cause(
+			ctx, rules_last(ctx),
+			service_path_find(ctx, PROBLEM_HAPROXY_CONF_INVALID, instance));
+}
+
+/* Without haproxy.cfg, the service path assumes so if any HAProxy has responded. */
+static bool vip_holders_leads_to_haproxy(const struct rule_context *ctx,
+					 const struct network_vip *vip)
+{
+	if (vip->frontends.count > 0)
+		return true;
+	if (ctx->cluster->service_count == 0)
+		return false;
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (same_text(path_hop(ctx->path, entry->vip)->name, vip->address))
+			return true;
+	}
+	return false;
+}
+
+/* A host has one problem. The first pass is for those that hold a VIP. */
+void rule_haproxy_down(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < 2 * network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i % network->vip_count];
+		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
+			const struct network_member *m = &vip->members[k];
+			if (m->holds == (i < network->vip_count) &&
+			    network_is_haproxy_down(m->host) &&
+			    vip_holders_leads_to_haproxy(ctx, vip))
+				vip_holders_add_haproxy_down(ctx, vip, m);
+		}
+	}
+}
+
+void rule_vrrp_fault(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding == HOLDING_NONE || vip->holding == HOLDING_SEVERAL)
+			continue;
+		for (size_t k = 0; k < vip->member_count; k++) {
+			const struct network_member *m = &vip->members[k];
+			const char *why = vip_holders_why_unable(ctx, m);
+			const char *subject = rules_words(ctx, vip->address, "@", m->host->name);
+			struct problem *p = why == NULL ? NULL : vip_holders_add(ctx, vip, subject);
+			if (p == NULL)
+				continue;
+			p->said.verb = VERB_CANNOT;
+			p->said.state = m->holds ? "be released" : "fail over";
+			p->said.place = m->host->name;
+			p->said.to_place = !m->holds;
+			p->said.why = why;
+			if (vip->holding == HOLDING_UNKNOWN)
+				p->said.then = "its holder is unknown";
+			p->command = vip_holders_repair(ctx, m->host);
+			rules_set_cause(ctx, p, vip_holders_fault_cause(ctx, m));
+		}
+	}
+}
+
+void rule_haproxy_conf_invalid(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		const struct network_facts *facts = host->facts;
+		if (facts->haproxy_error == NULL || host->haproxy == NULL)
+			continue;
+		struct problem *p = rules_add_balancer(ctx, host->haproxy->instance);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = "haproxy.cfg",
+			.verb = VERB_IS,
+			.state = "invalid",
+			.place = host->name,
+			.reason = facts->haproxy_error,
+			.why = facts->haproxy == PROCESS_STOPPED
+				       ? "HAProxy cannot start"
+				       : "HAProxy is using the previous configuration and would "
+					 "not restart",
+		};
+		p->evidence = rules_words(ctx, host->name, ": haproxy -c: ", facts->haproxy_error);
+		p->command = vip_holders_command(ctx, host, "haproxy", "-c", "-f",
+						 text_or(facts->haproxy_conf, "haproxy.cfg"));
+		p->command_looks = true;
+		vip_holders_explain_source(ctx, host);
+	}
+}
+
+static bool vip_holders_is_on_path(const struct path *path, size_t leaf)
+{
+	VEC_FOREACH (const struct hop, hop, &path->hops) {
+		if (hop->kind == HOP_RESOURCE && hop->at == leaf && hop->fault == FAULT_FAILED)
+			return true;
+	}
+	return false;
+}
+
+static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
+				 size_t leaf, const char *unit)
+{
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[leaf]);
+	struct problem *p = resource_facts_add_leaf(ctx, leaf);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = id,
+		.verb = VERB_IS,
+		.state = "down",
+		.is_down = true,
+		.place = host->name,
+		.why = rules_words(ctx, unit, " has stopped, and Pacemaker is not monitoring it"),
+	};
+	p->evidence = rules_words(ctx, host->name, ": ", unit, " is not active; pacemaker: ", id,
+				  " is started and in maintenance");
+	p->command = vip_holders_command(ctx, host, "systemctl", "start", unit);
+	p->otherwise = "or end the maintenance, so that Pacemaker recovers it";
+	if (!vip_holders_is_on_path(ctx->path, leaf))
+		p->severity = SEVERITY_WARNING;
+	else
+		resource_facts_note_problem(ctx, leaf);
+}
+
+void rule_resource_dead(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; ctx->pacemaker_now && i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		for (size_t k = 0; k < host->facts->dead_units.count; k++) {
+			const size_t leaf = network_find_dead_resource(ctx->cluster, host, k);
+			if (leaf != CLUSTER_NONE)
+				vip_holders_add_dead(ctx, host, leaf,
+						     host->facts->dead_units.items[k]);
+		}
+	}
+}
+
+static const char *vip_holders_probe_command(struct rule_context *ctx, const char *url)
+{
+	if (text_has_prefix(url, "postgresql:"))
+		return rules_command(ctx, "pg_isready", "--dbname", url);
+	if (text_has_prefix(url, "http"))
+		return rules_command(ctx, "curl", "-i", url);
+	return rules_command(ctx, "curl", "-v", "--max-time", "2",
+			     rules_words(ctx, "telnet", url + strcspn(url, ":")));
+}
+
+void rule_probe_failed(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->probe_count; i++) {
+		const struct network_probe *probe = &network->probes[i];
+		if ((probe->works == TRI_TRUE && !probe->is_intermittent) || probe->reason == NULL)
+			continue;
+		const struct thing about = { .kind = THING_BACKEND,
+					     .name = probe->service,
+					     .proxy = probe->service };
+		struct problem *p = rules_add_about(ctx, probe->service, about);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .name = probe->service,
+					      .verb = VERB_IS,
+					      .state = "not responding to clients",
+					      .reason = probe->reason,
+					      .why = rules_words(ctx, "the probe of ", probe->url,
+								 " failed"),
+					      .whys = "their probes failed" };
+		if (probe->works == TRI_UNKNOWN) {
+			p->severity = SEVERITY_UNKNOWN;
+			p->said.verb = VERB_CANNOT;
+			p->said.state = "be probed";
+			p->said.why = p->said.whys = NULL;
+		} else if (probe->works == TRI_TRUE) {
+			p->severity = SEVERITY_WARNING;
+			p->kind = PROBLEM_LESS;
+			p->said.state = "failing intermittently";
+		}
+		p->evidence = rules_words(ctx, "probe: ", probe->url, ": ", probe->reason);
+		p->command = vip_holders_probe_command(ctx, probe->url);
+		p->command_looks = true;
+		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, probe->service));
+	}
+}

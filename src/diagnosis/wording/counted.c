@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/counted.h"
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/unchecked.h"
+#include "model/network/network.h"
+
+void counted_running(struct bytes *out, const struct cluster_counts *counts)
+{
+	int64_t running = counts->resources.running - counts->resources.faulty;
+	int64_t unwatched = counts->resources.unwatched;
+	/* In maintenance no monitor sees an instance fail. */
+	bool none_is_seen = unwatched > 0 && unwatched == counts->resources.running;
+	bytes_printf(out, "%" PRId64 " of %" PRId64 " instances %s", running,
+		     counts->resources.instances,
+		     none_is_seen ? "running when last monitored" : "running");
+	if (unwatched > 0 && !none_is_seen)
+		bytes_printf(out, ", %" PRId64 " of them unmonitored", unwatched);
+}
+
+int64_t counted_checked(const struct cluster_counts *counts)
+{
+	int64_t unchecked = counts->haproxy.servers_no_check;
+	return counts->haproxy.servers - MAX(unchecked, 0);
+}
+
+void counted_servers(struct bytes *out, const struct cluster_counts *counts, int64_t doubtful)
+{
+	int64_t checked = counted_checked(counts);
+	int64_t unchecked = counts->haproxy.servers - checked;
+	int64_t up = counts->haproxy.servers_up - doubtful;
+	const char *what = unchecked > 0 ? "checked servers" : "servers";
+	if (checked == 0)
+		bytes_printf(out, "servers up: unknown (%" PRId64 " without a health check)",
+			     unchecked);
+	else if (up == checked && checked > 1)
+		bytes_printf(out, "all %" PRId64 " %s up", checked, what);
+	else
+		bytes_printf(out, "%" PRId64 " of %" PRId64 " %s up", up, checked, what);
+}
+
+/* Without servers, counts the backends; without these, the frontends, which answer requests themselves. */
+static void counted_proxies(struct bytes *out, const struct cluster *cluster, const char *sep)
+{
+	size_t total[HAP_TYPE_COUNT] = { 0 };
+	size_t up[HAP_TYPE_COUNT] = { 0 };
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct hap_row *row = cluster->proxies[i].row;
+		total[row->type]++;
+		up[row->type] += row->state == HAP_STATE_UP || row->state == HAP_STATE_OPEN;
+	}
+	enum hap_type type = total[HAP_BACKEND] > 0 ? HAP_BACKEND : HAP_FRONTEND;
+	if (total[type] > 0)
+		bytes_printf(out, "%s%zu of %zu %s", sep, up[type], total[type],
+			     type == HAP_BACKEND ? "backends up" : "frontends open");
+}
+
+/* Only keepalived's: Pacemaker's are among its resources. */
+static void counted_vips(struct bytes *out, const struct cluster *cluster, const char *sep)
+{
+	const struct network *network = network_of(cluster);
+	const struct network_vip *first = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < network->vip_count; i++) {
+		if (network->vips[i].keepalived && count++ == 0)
+			first = &network->vips[i];
+	}
+	if (first != NULL)
+		bytes_printf(out, "%sVIP %s %s%s", sep, first->address,
+			     network_holder_name(first) == NULL ? "not on a monitored host" : "on ",
+			     text_or(network_holder_name(first), ""));
+	if (count > 1)
+		bytes_printf(out, " and %zu more", count - 1);
+}
+
+void counted_cluster(struct bytes *out, const struct cluster *cluster)
+{
+	const struct cluster_counts *counts = &cluster->counts;
+	const size_t before = out->len;
+	const char *sep = "";
+	if (counts->nodes.total > 0) {
+		bytes_printf(out, "%lld of %lld nodes online, ", (long long)counts->nodes.joined,
+			     (long long)counts->nodes.total);
+		counted_running(out, counts);
+		if (counts->resources.unknown > 0)
+			bytes_printf(out, ", %" PRId64 " unknown", counts->resources.unknown);
+		sep = ", ";
+	}
+	if (counts->haproxy.servers > 0) {
+		bytes_append_string(out, sep);
+		counted_servers(out, counts, 0);
+		sep = ", ";
+	} else {
+		const size_t sofar = out->len;
+		counted_proxies(out, cluster, sep);
+		sep = out->len > sofar ? ", " : sep;
+	}
+	if (cluster->corosync != NULL && cluster->corosync->quorate == TRI_TRUE)
+		bytes_printf(out, "%squorate", sep);
+	counted_vips(out, cluster, out->len > before ? ", " : "");
+	if (out->len == before)
+		bytes_append_string(out, "no data for this cluster");
+}
+
+#define HOSTS_NAMED 3
+
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy",
+							      "file systems", "keepalived" };
+
+const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
+{
+	const struct unchecked found = unchecked_find(cluster);
+	const char *names = NULL;
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		const char *name = part_names[part];
+		if (!found.parts[part])
+			continue;
+		if (part == UNCHECKED_KEEPALIVED)
+			name = arena_printf(arena, "keepalived on %s",
+					    sentence_names_words(&network_of(cluster)->unreported,
+								 HOSTS_NAMED, arena));
+		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
+			name = "active HAProxy";
+		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
+			name = arena_printf(arena, "%zu of %zu HAProxy instances",
+					    found.other_haproxies,
+					    found.other_haproxies + cluster->instance_count);
+		names = names == NULL ? name : arena_printf(arena, "%s and %s", names, name);
+	}
+	return names == NULL ? NULL : arena_printf(arena, "%s not checked", names);
+}
+
+const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)
+{
+	size_t counts[UNCHECKED_PART_COUNT] = { 0 };
+	const char *text = NULL;
+	for (size_t i = 0; i < world->count; i++) {
+		const struct unchecked found = unchecked_find(world->clusters[i].cluster);
+		for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++)
+			counts[part] += found.parts[part];
+	}
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		const char *name = part_names[part];
+		if (counts[part] == 0)
+			continue;
+		text = text == NULL
+			       ? arena_printf(arena, "%s not checked in %zu", name, counts[part])
+			       : arena_printf(arena, "%s, %s in %zu", text, name, counts[part]);
+	}
+	return text;
+}
+
+void counted_problems(struct bytes *out, const struct problems *problems,
+		      const struct problem *told)
+{
+	static const struct {
+		enum severity severity;
+		const char *one;
+		const char *many;
+	} words[] = {
+		{ SEVERITY_CRITICAL, "critical", "critical" },
+		{ SEVERITY_WARNING, "warning", "warnings" },
+		{ SEVERITY_UNKNOWN, "unknown", "unknown" },
+	};
+	bool first = true;
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
+		bool more = told != NULL && told->severity == words[i].severity;
+		size_t count = problems->lines[words[i].severity] - more;
+		if (count == 0)
+			continue;
+		bytes_printf(out, "%s%zu %s%s", first ? "" : ", ", count, more ? "more " : "",
+			     count == 1 ? words[i].one : words[i].many);
+		first = false;
+	}
+}

@@ -1,0 +1,339 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/sentence.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+
+/* The most names in a list, and the least columns of a name that are worth their room. */
+#define NAMED_MOST       4
+#define SHORT_NAME_LEAST 8
+
+/* The optional parts after the shortest statement. */
+enum part {
+	PART_REASON = 1,
+	PART_WHY = 2,
+	PART_MISSED = 4,
+	PART_THEN = 8,
+	PARTS_ALL = 15,
+};
+
+struct form {
+	unsigned parts;
+	size_t named; /* names of each list */
+};
+
+static const char *const verbs[][2] = {
+#define X(id, one, several) [id] = { one, several },
+	VERBS(X)
+#undef X
+};
+
+/* Adds the first names of a list, and the number of the others. `last` comes before the last one. */
+static void sentence_add_list(struct bytes *out, const char *first, const struct names *others,
+			      size_t most, const char *last)
+{
+	size_t count = others->count + (first != NULL);
+	/* "and 1 more" takes as much room as the name. */
+	size_t named = count <= most + 1 && most > 1 ? count : most < count ? most : count;
+	for (size_t i = 0; i < named; i++) {
+		const char *name = first == NULL ? others->items[i]
+				   : i == 0      ? first
+						 : others->items[i - 1];
+		const char *joint = i == 0 ? "" : i + 1 == count ? last : ", ";
+		bytes_append_string(out, joint);
+		bytes_append_string(out, name);
+	}
+	if (named < count)
+		bytes_printf(out, "%s%zu more", last, count - named);
+}
+
+const char *sentence_names_words(const struct names *names, size_t most, struct arena *arena)
+{
+	struct bytes out = { 0 };
+	sentence_add_list(&out, NULL, names, most, " and ");
+	return arena_take(arena, &out);
+}
+
+/* With thousands of problems, printf would take most of the time. */
+static void sentence_append(struct bytes *out, const char *separator, const char *words)
+{
+	if (out->len > 0)
+		bytes_append_string(out, separator);
+	bytes_append_string(out, words);
+}
+
+static void sentence_add_head(struct bytes *out, const struct statement *saying, size_t named)
+{
+	bool several = saying->also.count > 0;
+	const char *verb = verbs[saying->verb][several];
+	if (several && saying->kinds != NULL)
+		bytes_printf(out, "%s ", saying->kinds);
+	else if (saying->kind != NULL)
+		bytes_printf(out, "%s%s ", saying->kind, several && !saying->either ? "s" : "");
+	if (saying->name != NULL)
+		sentence_add_list(out, saying->name, &saying->also, named,
+				  saying->either ? " or " : " and ");
+	if (verb[0] != '\0')
+		sentence_append(out, saying->verb == VERB_COLON ? "" : " ", verb);
+	const char *state = several && saying->states != NULL ? saying->states : saying->state;
+	if (saying->all > 0)
+		bytes_printf(out, "%s%" PRId64 " of %" PRId64, out->len == 0 ? "" : " ",
+			     saying->some, saying->all);
+	if (state != NULL && state[0] != '\0')
+		sentence_append(out, " ", state);
+	if (saying->each && several)
+		bytes_append_string(out, " each");
+	if (saying->from != NULL)
+		bytes_printf(out, " from %s", saying->from);
+	if (saying->place == NULL)
+		return;
+	bytes_append_string(out, saying->from != NULL || saying->to_place ? " to " : " on ");
+	sentence_add_list(out, saying->place, &saying->also_on, named, " and ");
+}
+
+static bool sentence_has_text(const char *text)
+{
+	return text != NULL && text[0] != '\0';
+}
+
+/* Adds the optional parts, without a separator if nothing is before them. */
+static void sentence_add_parts(struct bytes *out, const struct statement *saying,
+			       const struct form *form)
+{
+	const char *why =
+		saying->also.count > 0 && saying->whys != NULL ? saying->whys : saying->why;
+	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason))
+		bytes_printf(out, " (%s)", saying->reason);
+	/* A second colon would be hard to read. */
+	const char *before_why = saying->verb == VERB_COLON ? "; " : ": ";
+	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
+		sentence_append(out, before_why, why);
+	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
+		bytes_append_string(out, out->len == 0 ? "" : "; ");
+		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
+		bytes_printf(out, " %s %sdown", verbs[VERB_IS][saying->missed.count > 1],
+			     saying->is_down ? "also " : "");
+	}
+	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
+		sentence_append(out, "; ", saying->then);
+}
+
+static const char *sentence_make(const struct statement *saying, const struct form *form,
+				 struct arena *arena)
+{
+	struct bytes out = { 0 };
+	sentence_add_head(&out, saying, form->named);
+	sentence_add_parts(&out, saying, form);
+	return arena_take(arena, &out);
+}
+
+static const struct form whole = { PARTS_ALL, NAMED_MOST };
+
+const char *sentence_whole(const struct statement *saying, struct arena *arena)
+{
+	return sentence_make(saying, &whole, arena);
+}
+
+char *sentence_print(const struct statement *saying, char *out, size_t size)
+{
+	struct bytes words = { 0 };
+	sentence_add_head(&words, saying, whole.named);
+	sentence_add_parts(&words, saying, &whole);
+	snprintf(out, size, "%s", words.len == 0 ? "" : words.data);
+	text_trim_partial(out);
+	bytes_done(&words);
+	return out;
+}
+
+const char *sentence_head(const struct statement *saying, struct arena *arena)
+{
+	const struct form head = { 0, NAMED_MOST };
+	return sentence_make(saying, &head, arena);
+}
+
+const char *sentence_rest(const struct statement *saying, struct arena *arena)
+{
+	struct form rest = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };
+	struct bytes out = { 0 };
+	if (sentence_has_text(saying->reason)) {
+		/* Some agents give a whole sentence, which goes on here. */
+		size_t len = strlen(saying->reason);
+		bytes_append(&out, saying->reason, len - (saying->reason[len - 1] == '.'));
+	}
+	sentence_add_parts(&out, saying, &rest);
+	return arena_take(arena, &out);
+}
+
+/* The shortest statement with its name cut in the middle, since names differ at their ends. */
+static const char *sentence_with_short_name(const struct statement *saying, int columns,
+					    struct arena *arena)
+{
+	struct statement shorter = *saying;
+	const char *head = sentence_head(saying, arena);
+	if (saying->name == NULL || text_width(head) <= columns)
+		return head;
+	int room = text_width(saying->name) - (text_width(head) - columns);
+	size_t size = strlen(saying->name) + sizeof("…");
+	char *name = arena_alloc(arena, size);
+	shorter.name = text_shorten(saying->name, MAX(room, SHORT_NAME_LEAST), false, name, size);
+	return sentence_head(&shorter, arena);
+}
+
+const char *sentence_within(const struct statement *saying, int columns, struct arena *arena)
+{
+	/* The least important part is left out first, and as a whole: half a reason says nothing, or something else. */
+	static const unsigned fewer[] = { PARTS_ALL,
+					  PARTS_ALL & ~PART_THEN,
+					  PART_REASON | PART_MISSED,
+					  PART_WHY | PART_MISSED,
+					  PART_MISSED,
+					  0 };
+	for (size_t i = 0; i < ARRAY_SIZE(fewer); i++) {
+		struct form form = { fewer[i], NAMED_MOST };
+		const char *words = sentence_make(saying, &form, arena);
+		if (text_width(words) <= columns)
+			return words;
+		/* Fewer names are better than none. */
+		while (fewer[i] <= PART_MISSED && --form.named > 0) {
+			words = sentence_make(saying, &form, arena);
+			if (text_width(words) <= columns)
+				return words;
+		}
+	}
+	return sentence_with_short_name(saying, columns, arena);
+}
+
+enum likeness sentence_compare(const struct statement *a, const struct statement *b)
+{
+	if (a->name == NULL || b->name == NULL || a->verb != b->verb ||
+	    !same_or_none(a->kind, b->kind) || !same_or_none(a->state, b->state) ||
+	    !same_or_none(a->from, b->from))
+		return UNLIKE;
+	/* Resources that have left the same node are reported together, wherever each went. */
+	if (same_or_none(a->place, b->place) || a->from != NULL)
+		return ALIKE_BUT_FOR_NAME;
+	return a->place != NULL && b->place != NULL && strcmp(a->name, b->name) == 0
+		       ? ALIKE_BUT_FOR_PLACE
+		       : UNLIKE;
+}
+
+/* A list of names without duplicates, while it is made. */
+struct gathering {
+	const char **items;
+	size_t count;
+	struct map known;
+};
+
+static void sentence_gather(struct gathering *gathering, const char *name)
+{
+	if (map_add(&gathering->known, name, gathering->count))
+		gathering->items[gathering->count++] = name;
+}
+
+/* Ends the list, and returns the names from an index on. */
+static struct names sentence_end_gathering(struct gathering *gathering, size_t from)
+{
+	map_done(&gathering->known);
+	return (struct names){ gathering->items + from, gathering->count - from };
+}
+
+static struct names sentence_missed_by_all(const struct statement *const *all, size_t count,
+					   struct arena *arena)
+{
+	size_t most = 0;
+	for (size_t i = 0; i < count; i++)
+		most += all[i]->missed.count;
+	struct gathering missed = { .items = arena_array(arena, most, sizeof(*missed.items)) };
+	for (size_t i = 0; i < count; i++) {
+		for (size_t k = 0; k < all[i]->missed.count; k++)
+			sentence_gather(&missed, all[i]->missed.items[k]);
+	}
+	return sentence_end_gathering(&missed, 0);
+}
+
+/* The common part of two reasons: one may only add to the other, "Connection refused at initial connection step". */
+static const char *sentence_shared_reason(const char *a, const char *b)
+{
+	if (a == NULL || b == NULL)
+		return NULL;
+	size_t common = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
+	const char *shorter = a[common] == '\0' ? a : b;
+	char next = shorter == a ? b[common] : a[common];
+	return strncmp(a, b, common) == 0 && (next == '\0' || next == ' ') ? shorter : NULL;
+}
+
+struct statement sentence_merge(const struct statement *const *all, size_t count,
+				enum likeness likeness, struct arena *arena)
+{
+	struct statement together = *all[0];
+	struct gathering names = { .items = arena_array(arena, count, sizeof(*names.items)) };
+	for (size_t i = 0; i < count; i++) {
+		sentence_gather(&names,
+				likeness == ALIKE_BUT_FOR_PLACE ? all[i]->place : all[i]->name);
+		together.some += i > 0 ? all[i]->some : 0;
+		together.all += i > 0 ? all[i]->all : 0;
+		if (likeness != ALIKE_BUT_FOR_PLACE && !same_or_none(together.place, all[i]->place))
+			together.place = NULL;
+		together.reason = sentence_shared_reason(together.reason, all[i]->reason);
+		if (!same_or_none(together.why, all[i]->why))
+			together.why = together.whys = NULL;
+		if (!same_or_none(together.then, all[i]->then))
+			together.then = NULL;
+	}
+	together.missed = sentence_missed_by_all(all, count, arena);
+	if (likeness == ALIKE_BUT_FOR_PLACE)
+		together.also_on = sentence_end_gathering(&names, 1);
+	else
+		together.also = sentence_end_gathering(&names, 1);
+	return together;
+}
+
+/* Merges all statements that are similar to the first one into one. */
+static const char *sentence_merge_similar(const struct statement *all, size_t count,
+					  bool *is_merged, size_t first, struct arena *arena)
+{
+	const struct statement **alike =
+		arena_array(arena, count, sizeof(const struct statement *));
+	enum likeness likeness = UNLIKE;
+	size_t found = 0;
+	for (size_t i = first; i < count; i++) {
+		enum likeness same = i == first ? UNLIKE : sentence_compare(&all[first], &all[i]);
+		if (is_merged[i] ||
+		    (i != first && (same == UNLIKE || (likeness != UNLIKE && same != likeness))))
+			continue;
+		likeness = same;
+		is_merged[i] = true;
+		alike[found++] = &all[i];
+	}
+	const struct statement said =
+		found == 1 ? all[first] : sentence_merge(alike, found, likeness, arena);
+	return sentence_head(&said, arena);
+}
+
+const char *sentence_join(const struct statement *all, size_t count, size_t most,
+			  struct arena *arena)
+{
+	bool *is_merged = arena_array(arena, count, sizeof(*is_merged));
+	struct bytes out = { 0 };
+	size_t sentences = 0;
+	for (size_t i = 0; i < count; i++) {
+		if (is_merged[i])
+			continue;
+		const char *sentence = sentence_merge_similar(all, count, is_merged, i, arena);
+		if (sentences++ < most)
+			bytes_printf(&out, "%s%s", out.len == 0 ? "" : "; ", sentence);
+	}
+	if (sentences > most)
+		bytes_printf(&out, "; and %zu more", sentences - most);
+	return arena_take(arena, &out);
+}

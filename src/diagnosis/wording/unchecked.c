@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/unchecked.h"
+
+#include "model/cluster.h"
+#include "model/mounts/mounts.h"
+#include "model/network/network.h"
+#include "model/pacemaker.h"
+
+size_t unchecked_count_haproxies(const struct cluster *cluster)
+{
+	size_t running = 0;
+	for (size_t i = 0; i < cluster->balancer_count; i++)
+		running += pcmk_is_running(cluster->resources[cluster->balancers[i]].pcmk);
+	return running > cluster->instance_count ? running - cluster->instance_count : 0;
+}
+
+static bool unchecked_has_mount(const struct section *section)
+{
+	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
+		enum mount_state state = section->data.mounts->items[i].facts.state;
+		if (state == MOUNT_UNKNOWN || state == MOUNT_DENIED)
+			return true;
+	}
+	return false;
+}
+
+/* A host that has not reported may be a second master. If none has, HAProxys without Pacemaker probably share a VIP by keepalived. */
+static bool unchecked_has_vrrp_host(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	if (network->host_count == 0)
+		return network->unreported.count > 1 && cluster->pacemaker == NULL;
+	for (size_t i = 0; network->unreported.count > 0 && i < network->vip_count; i++) {
+		if (network->vips[i].keepalived)
+			return true;
+	}
+	return false;
+}
+
+static bool unchecked_reads_idle(const struct cluster *cluster)
+{
+	bool has_vip = false;
+	for (size_t i = 0; i < cluster->vip_count; i++) {
+		const size_t node = cluster->vips[i].node;
+		has_vip = has_vip || node != CLUSTER_NONE;
+		for (size_t k = 0; node != CLUSTER_NONE && k < cluster->instance_count; k++) {
+			if (cluster->instances[k].node == node ||
+			    cluster->instances[k].node == CLUSTER_NONE)
+				return false;
+		}
+	}
+	return has_vip;
+}
+
+struct unchecked unchecked_find(const struct cluster *cluster)
+{
+	struct unchecked found = { .other_haproxies = 0 };
+	if (cluster == NULL || cluster->snapshot == NULL)
+		return found;
+	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
+	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
+	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
+	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
+	if (cluster->instance_count == 0) {
+		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
+	} else {
+		found.other_haproxies = unchecked_count_haproxies(cluster);
+		found.parts[UNCHECKED_HAPROXY] = found.other_haproxies > 0;
+		found.reads_idle = found.other_haproxies > 0 && unchecked_reads_idle(cluster);
+	}
+	return found;
+}
+
+size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
+{
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy",
+							       "filesystems", "keepalived" };
+	const struct unchecked found = unchecked_find(cluster);
+	size_t count = 0;
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		if (found.parts[part])
+			keys[count++] = all[part];
+	}
+	return count;
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/following/past.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/files/private_folder.h"
+#include "base/io/main_loop.h"
+#include "base/mem.h"
+#include "base/vec.h"
+#include "config/follow.h"
+#include "engine/following/link.h"
+#include "history/archives/list.h"
+#include "history/archives/past.h"
+#include "history/recording/past_files.h"
+
+/* A recording and its files, which are removed with it. */
+struct fetched {
+	void *recording; /* of past_store_recording */
+	struct folder *folder;
+};
+
+static bool past_fetched_read(void *user, size_t number, struct bytes *out, struct error *err)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.read(fetched->recording, number, out, err);
+}
+
+static bool past_fetched_read_later(void *user, size_t number, int64_t at_ms, struct bytes *out,
+				    struct error *err)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.read_later(fetched->recording, number, at_ms, out, err);
+}
+
+static const struct bytes *past_fetched_peek(void *user, size_t number, struct bytes *room,
+					     struct error *err)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.peek(fetched->recording, number, room, err);
+}
+
+static bool past_fetched_read_changes(void *user, size_t before, size_t number, struct bytes *out)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.read_changes(fetched->recording, before, number, out);
+}
+
+static void past_fetched_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
+				      const struct numbers_taker *taker)
+{
+	const struct fetched *fetched = user;
+	past_store_recording.read_numbers(fetched->recording, from_ms, to_ms, taker);
+}
+
+static void past_fetched_free(void *user)
+{
+	struct fetched *fetched = user;
+	past_store_recording.free(fetched->recording);
+	folder_free(fetched->folder);
+	free(fetched);
+}
+
+static const struct past_store store = {
+	.read = past_fetched_read,
+	.read_later = past_fetched_read_later,
+	.peek = past_fetched_peek,
+	.read_changes = past_fetched_read_changes,
+	.read_numbers = past_fetched_read_numbers,
+	.free = past_fetched_free,
+	.watched = true,
+};
+
+/* Takes ownership of the folder. */
+static struct past *past_open_folder(struct folder *folder, struct error *err)
+{
+	struct past_list list = { .arena = arena_new() };
+	void *recording = past_store_recording.open(folder_path(folder), &list, err);
+	if (recording != NULL && list.documents.count > 0) {
+		struct fetched *fetched = xcalloc(1, sizeof(*fetched));
+		*fetched = (struct fetched){ recording, folder };
+		return past_make(&store, fetched, &list);
+	}
+	if (recording != NULL) {
+		error_set(err, "nothing was recorded in this period");
+		past_store_recording.free(recording);
+	}
+	vec_done(&list.documents);
+	vec_done(&list.notes);
+	vec_done(&list.silences);
+	arena_free(list.arena);
+	folder_free(folder);
+	return NULL;
+}
+
+struct fetching {
+	struct main_loop loop;
+	const struct follow *follow;
+	struct past_taker *taker;
+	struct bytes words; /* the beginning of the answer, which may be an error */
+	struct error error; /* "": none */
+};
+
+static bool past_on_data(void *user, const char *data, size_t len)
+{
+	struct fetching *fetching = user;
+	if (fetching->words.len < FOLLOW_WORDS_MAX)
+		bytes_append(&fetching->words, data, MIN(len, FOLLOW_WORDS_MAX));
+	if (fetching->error.text[0] == '\0')
+		past_taker_feed(fetching->taker, data, len, &fetching->error);
+	return true;
+}
+
+static void past_on_done(void *user, const struct outcome *outcome)
+{
+	struct fetching *fetching = user;
+	const struct bytes *words = &fetching->words;
+	if (outcome->transport != TRANSPORT_OK)
+		error_set(&fetching->error, "%s", outcome->reason);
+	else if (outcome->http_status != 200)
+		link_set_error(fetching->follow, outcome->http_status, words->data, words->len,
+			       &fetching->error);
+	qb_loop_stop(fetching->loop.qb);
+}
+
+static void past_fetch(struct fetching *fetching, int64_t since_ms)
+{
+	static const struct io_callbacks callbacks = { .data = past_on_data, .done = past_on_done };
+	struct bytes target = { 0 };
+	bytes_printf(&target, "%s?since=%" PRId64, fetching->follow->target, since_ms);
+	const struct request request = link_request(fetching->follow, target.data);
+	main_loop_init(&fetching->loop, true);
+	main_loop_stop_on_signals(&fetching->loop, false);
+	if (io_start(fetching->loop.io, &request, &callbacks, fetching, &fetching->error) != NULL)
+		qb_loop_run(fetching->loop.qb);
+	main_loop_done(&fetching->loop);
+	bytes_done(&target);
+}
+
+struct past *past_read_followed(const struct follow *follow, int64_t since_ms, int *signal,
+				struct error *err)
+{
+	struct folder *folder = folder_new(err);
+	struct fetching fetching = { .follow = follow };
+	*signal = 0;
+	if (folder == NULL)
+		return NULL;
+	fetching.taker = past_taker_new(folder_path(folder));
+	past_fetch(&fetching, MAX(since_ms, 0));
+	bool whole = past_taker_end(fetching.taker);
+	*signal = fetching.loop.signal;
+	bytes_done(&fetching.words);
+	if (fetching.error.text[0] == '\0' && !whole)
+		error_set(&fetching.error, "the connection was closed");
+	if (fetching.error.text[0] == '\0' && fetching.loop.signal == 0)
+		return past_open_folder(folder, err);
+	folder_free(folder);
+	return error_null(err, "%s: %s", follow->host, fetching.error.text);
+}

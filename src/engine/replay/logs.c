@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/replay/logs.h"
+
+#include <stdlib.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/vec.h"
+#include "history/archives/past.h"
+#include "history/timeline/log_clock.h"
+#include "history/timeline/log_line.h"
+#include "history/timeline/sorted.h"
+
+/* Only the last part of a longer log is read. */
+#define LOG_MAX ((size_t)64 << 20)
+
+struct logs_line {
+	int64_t at_ms;
+	size_t begin; /* offset in `text` */
+	size_t len; /* with its newline */
+};
+
+struct replay_logs {
+	struct bytes text;
+	struct vec lines; /* struct logs_line */
+	struct time_zones offsets; /* as the logs so far show them */
+	struct assumed_zone assumed;
+};
+
+/* A line without a time belongs to the line before it. */
+static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_t until_ms)
+{
+	const char *text = logs->text.data + begin;
+	const char *end = logs->text.data + logs->text.len;
+	struct log_clock clock;
+	struct logs_line *last = NULL;
+	log_clock_begin(&clock, text, (size_t)(end - text), until_ms,
+			time_zones_zone(&logs->offsets), &logs->assumed);
+	while (text < end) {
+		struct log_line split;
+		const struct log_piece line = log_next_line(&text, end);
+		if (log_line_split(line.s, line.len, &split)) {
+			last = vec_add(&logs->lines, sizeof(*last));
+			last->at_ms = log_clock_next(&clock, &split);
+			last->begin = (size_t)(line.s - logs->text.data);
+		}
+		if (last != NULL)
+			last->len += (size_t)(text - line.s);
+	}
+	log_clock_share_zone(&clock, &logs->offsets);
+	log_clock_done(&clock);
+}
+
+static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index)
+{
+	struct error err;
+	struct bytes text = { 0 };
+	size_t begin = logs->text.len;
+	/* A damaged log is read up to the damage. */
+	(void)past_read(past, index, &text, &err);
+	if (text.len > 0) {
+		size_t from = text.len > LOG_MAX ? text.len - LOG_MAX : 0;
+		bytes_append(&logs->text, text.data + from, text.len - from);
+		if (text.data[text.len - 1] != '\n')
+			bytes_append(&logs->text, "\n", 1);
+		/* The time of the file, with a day's margin because its zone is unknown. */
+		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + CLOCK_DAY_MS);
+	}
+	bytes_done(&text);
+}
+
+static int replay_logs_by_time(const void *a, const void *b)
+{
+	const struct logs_line *x = a;
+	const struct logs_line *y = b;
+	if (x->at_ms != y->at_ms)
+		return x->at_ms < y->at_ms ? -1 : 1;
+	return (x->begin > y->begin) - (x->begin < y->begin);
+}
+
+void replay_logs_free(struct replay_logs *logs)
+{
+	if (logs == NULL)
+		return;
+	bytes_done(&logs->text);
+	vec_done(&logs->lines);
+	time_zones_done(&logs->offsets);
+	arena_free(logs->assumed.arena);
+	free(logs);
+}
+
+struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone)
+{
+	struct replay_logs *logs = xcalloc(1, sizeof(*logs));
+	/* The journal comes first, since it mostly names its zone. */
+	static const enum past_form forms[] = { PAST_JOURNAL, PAST_LOG, PAST_COROSYNC_LOG };
+	logs->assumed = time_zones_assume(zone, arena_new());
+	for (size_t k = 0; k < ARRAY_SIZE(forms); k++) {
+		for (size_t i = 0; i < past->document_count; i++) {
+			if (past->documents[i].form == forms[k])
+				replay_logs_add(logs, past, i);
+		}
+	}
+	if (logs->lines.count == 0) {
+		replay_logs_free(logs);
+		return NULL;
+	}
+	vec_sort(&logs->lines, sizeof(struct logs_line), replay_logs_by_time);
+	return logs;
+}
+
+const char *replay_logs_zone_note(const struct replay_logs *logs)
+{
+	return time_zones_describe(&logs->assumed);
+}
+
+int64_t replay_logs_last_ms(const struct replay_logs *logs)
+{
+	const struct logs_line *last = vec_last(&logs->lines, sizeof(*last));
+	return last->at_ms;
+}
+
+void replay_logs_append(const struct replay_logs *logs, int64_t at_ms, size_t size,
+			struct bytes *out)
+{
+	const struct logs_line *lines = logs->lines.items;
+	const struct logs_line later = { .at_ms = at_ms + 1 };
+	size_t end =
+		sorted_find(&later, lines, logs->lines.count, sizeof(later), replay_logs_by_time);
+	size_t sum = 0;
+	size_t first = end;
+	while (first > 0 && sum < size)
+		sum += lines[--first].len;
+	for (; first < end; first++)
+		bytes_append(out, logs->text.data + lines[first].begin, lines[first].len);
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/stored/recordings.h"
+
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "config/settings.h"
+#include "engine/stored/state.h"
+
+/* The folder of the recording service in contrib. */
+#define SERVICE "/var/lib/holter"
+
+static const char *recordings_below(const char *folder, const char *cluster, struct arena *arena)
+{
+	return arena_printf(arena, "%s/%s", folder, state_file_name(cluster, arena));
+}
+
+const char *recordings_path(const struct settings *settings, const char *cluster,
+			    struct arena *arena, struct error *err)
+{
+	const char *folder = settings_text(settings, OPT_RECORDINGS);
+	if (folder != NULL)
+		return recordings_below(folder, cluster, arena);
+	if (geteuid() == 0)
+		return recordings_below(SERVICE, cluster, arena);
+	return state_path("recordings/", cluster, arena, err);
+}
+
+const char *recordings_find(const struct settings *settings, const char *cluster,
+			    struct arena *arena, struct error *err)
+{
+	const char *own = recordings_path(settings, cluster, arena, err);
+	if (own == NULL || access(own, F_OK) == 0)
+		return own;
+	const char *service = recordings_below(SERVICE, cluster, arena);
+	if (settings_text(settings, OPT_RECORDINGS) == NULL && access(service, R_OK | X_OK) == 0)
+		return service;
+	return error_null(err, "no recording in %s: start one with holter record, or give a PATH",
+			  own);
+}
+
+const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena)
+{
+	struct error unused;
+	char target[sizeof(CLUSTER_UNNAMED) + 1] = "";
+	const char *path = recordings_path(settings, name, arena, &unused);
+	if (path == NULL)
+		return NULL;
+	if (symlink(CLUSTER_UNNAMED, path) == 0)
+		return path;
+	bool is_ours = readlink(path, target, sizeof(target) - 1) > 0 &&
+		       cluster_settings_is_unnamed(target);
+	return is_ours ? path : NULL;
+}

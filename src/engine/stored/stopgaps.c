@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The file has a line of fields for each stopgap: "stopgap SUBJECT KIND USER TIME WEIGHT REASON REPAIRED EPOCH OWNER". Other lines and
+ * further fields are from a later version. */
+
+#include "engine/stored/stopgaps.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/fields.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "engine/stored/state.h"
+
+#define NAME "stopgaps-"
+
+static const char *const kind_words[STOPGAP_KIND_COUNT] = { "maint", "drain", "weight",
+							    "constraint" };
+
+static void stopgaps_read_line(const struct fields *line, struct arena *arena, struct vec *out)
+{
+	int64_t numbers[4];
+	int64_t epoch = -1;
+	if (line->count < 4 || strcmp(line->items[0], "stopgap") != 0 ||
+	    !fields_numbers(line, 4, numbers, ARRAY_SIZE(numbers)) || numbers[0] > CLOCK_END_MS ||
+	    numbers[2] < 0 || numbers[2] >= STOPGAP_REASON_COUNT ||
+	    (line->count > 8 && !fields_numbers(line, 8, &epoch, 1)))
+		return;
+	const char *owner = line->count > 9 && line->items[9][0] != '\0' ? line->items[9] : NULL;
+	for (enum stopgap_kind kind = 0; kind < STOPGAP_KIND_COUNT; kind++) {
+		if (strcmp(line->items[2], kind_words[kind]) == 0)
+			VEC_ADD(out, struct stopgap, .subject = arena_strdup(arena, line->items[1]),
+				.kind = kind, .by = arena_strdup(arena, line->items[3]),
+				.at_ms = numbers[0], .weight = numbers[1],
+				.reason = (enum stopgap_reason)numbers[2],
+				.is_repaired = numbers[3] > 0, .epoch = epoch,
+				.owner = arena_strdup(arena, owner));
+	}
+}
+
+struct stopgaps stopgaps_read(const char *cluster, struct arena *arena)
+{
+	struct error err;
+	struct bytes text = { 0 };
+	struct fields line = { 0 };
+	struct vec items = { 0 };
+	const char *path = state_path(NAME, cluster, arena, &err);
+	char *rest = path != NULL && state_read_text(path, &text, &err) ? text.data : NULL;
+	for (const char *next; (next = strsep(&rest, "\n")) != NULL;) {
+		if (fields_read(&line, next, strlen(next)))
+			stopgaps_read_line(&line, arena, &items);
+	}
+	fields_done(&line);
+	bytes_done(&text);
+	const size_t count = items.count;
+	return (struct stopgaps){ vec_give(&items, sizeof(struct stopgap), arena), count };
+}
+
+bool stopgaps_write(const char *cluster, const struct stopgaps *stopgaps, struct error *err)
+{
+	struct arena *arena = arena_new();
+	struct bytes text = { 0 };
+	FIELDS_PUT(&text, NULL, "holter-stopgaps", "1");
+	for (size_t i = 0; i < stopgaps->count; i++) {
+		const struct stopgap *s = &stopgaps->items[i];
+		FIELDS_PUT(&text, NULL, "stopgap", s->subject, kind_words[s->kind], s->by,
+			   arena_printf(arena, "%" PRId64, s->at_ms),
+			   arena_printf(arena, "%" PRId64, s->weight),
+			   arena_printf(arena, "%d", (int)s->reason), s->is_repaired ? "1" : "0",
+			   arena_printf(arena, "%" PRId64, s->epoch), s->owner);
+	}
+	const char *path = state_path(NAME, cluster, arena, err);
+	const bool ok = path != NULL && state_write_text(path, text.data, text.len, err);
+	bytes_done(&text);
+	arena_free(arena);
+	return ok;
+}
+
+uint64_t stopgaps_stamp(const char *cluster)
+{
+	return state_stamp(NAME, cluster);
+}

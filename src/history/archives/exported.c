@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/archives/exported.h"
+
+#include <ctype.h>
+#include <endian.h>
+#include <jansson.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/num.h"
+
+/* The time of an entry is within its first bytes. */
+#define HEAD ((size_t)4096)
+
+/* The fields of a log line. FIELD_PROGRAM is preferred to FIELD_FILE. */
+enum field {
+	FIELD_TIME = 0,
+	FIELD_HOST,
+	FIELD_PROGRAM,
+	FIELD_FILE,
+	FIELD_PROCESS,
+	FIELD_MESSAGE,
+	FIELD_COUNT
+};
+
+static const char *const names[FIELD_COUNT] = {
+	[FIELD_TIME] = "__REALTIME_TIMESTAMP",
+	[FIELD_HOST] = "_HOSTNAME",
+	[FIELD_PROGRAM] = "SYSLOG_IDENTIFIER",
+	[FIELD_FILE] = "_COMM",
+	[FIELD_PROCESS] = "_PID",
+	[FIELD_MESSAGE] = "MESSAGE",
+};
+
+struct piece {
+	const char *s;
+	size_t len;
+};
+
+struct entry {
+	struct piece fields[FIELD_COUNT]; /* len 0: missing */
+	struct piece head; /* the time in the format of `-o verbose` */
+};
+
+static bool exported_has(const char *text, size_t len, const char *word)
+{
+	return memmem(text, len, word, strlen(word)) != NULL;
+}
+
+/* The time in the line above the fields of `-o verbose`, "Sat 2026-03-21 04:20:31.123456 CET [s=…;i=…]", or nothing. */
+static struct piece exported_verbose_time(const char *line, size_t len)
+{
+	static const char mark[] = " [s=";
+	const char *end = len == 0 || isspace((unsigned char)*line)
+				  ? NULL
+				  : memmem(line, len, mark, sizeof(mark) - 1);
+	return (struct piece){ line, end == NULL ? 0 : (size_t)(end - line) };
+}
+
+/* Keys of the time and the line in JSON of collected logs: Docker's files, Fluent Bit, Loki, Grafana, which has the time twice,
+ * Elasticsearch, CloudWatch and Vector, and Google's cloud. */
+static const struct {
+	const char *time;
+	const char *line;
+} collected[] = {
+	{ "time", "log" },
+	{ "date", "log" },
+	{ "date", "line" },
+	{ "timestamp", "line" },
+	{ "@timestamp", "message" },
+	{ "timestamp", "message" },
+	{ "timestamp", "textPayload" },
+	{ "stream", "values" }, /* see exported_append_streams() */
+};
+
+/* Whether a text is JSON of collected logs. */
+static bool exported_is_collected(const char *text, size_t len)
+{
+	char time[16];
+	char line[16];
+	while (len > 0 && (isspace((unsigned char)*text) || *text == '[')) {
+		text++;
+		len--;
+	}
+	for (size_t i = 0; len > 0 && *text == '{' && i < ARRAY_SIZE(collected); i++) {
+		snprintf(time, sizeof(time), "\"%s\"", collected[i].time);
+		snprintf(line, sizeof(line), "\"%s\"", collected[i].line);
+		if (exported_has(text, len, time) && exported_has(text, len, line))
+			return true;
+	}
+	return false;
+}
+
+bool exported_detect(const char *text, size_t len)
+{
+	const char *newline = len == 0 ? NULL : memchr(text, '\n', len);
+	if (len > HEAD)
+		len = HEAD;
+	return exported_has(text, len, "__REALTIME_TIMESTAMP") ||
+	       exported_is_collected(text, len) ||
+	       (newline != NULL && exported_verbose_time(text, (size_t)(newline - text)).len > 0 &&
+		exported_has(text, len, "_HOSTNAME="));
+}
+
+/* Indents the further lines of a message, as journalctl does. */
+static void exported_append_message(struct piece message, struct bytes *out)
+{
+	while (message.len > 0) {
+		const char *newline = memchr(message.s, '\n', message.len);
+		size_t len = newline == NULL ? message.len : (size_t)(newline - message.s);
+		bytes_append(out, message.s, len);
+		len += newline != NULL;
+		message = (struct piece){ message.s + len, message.len - len };
+		if (message.len > 0)
+			bytes_append_string(out, "\n    ");
+	}
+	bytes_append_string(out, "\n");
+}
+
+static void exported_append_line(const struct entry *entry, struct bytes *out)
+{
+	const struct piece *f = entry->fields;
+	const struct piece program = f[f[FIELD_PROGRAM].len > 0 ? FIELD_PROGRAM : FIELD_FILE];
+	char at[CLOCK_MOMENT_SIZE];
+	struct piece time = entry->head;
+	int64_t us;
+	if (num_i64_bytes(f[FIELD_TIME].s, f[FIELD_TIME].len, 0, INT64_MAX, &us)) {
+		time.s = clock_moment(us / 1000, at);
+		time.len = strlen(at);
+	}
+	const struct piece host = f[FIELD_HOST];
+	if (time.len == 0 || f[FIELD_MESSAGE].len == 0 || (program.len == 0 && host.len > 0))
+		return;
+	bytes_append(out, time.s, time.len);
+	/* With --output-fields, the host and the program can be missing. */
+	if (host.len > 0)
+		bytes_printf(out, " %.*s", (int)host.len, host.s);
+	if (program.len > 0)
+		bytes_printf(out, " %.*s", (int)program.len, program.s);
+	if (program.len > 0 && f[FIELD_PROCESS].len > 0)
+		bytes_printf(out, "[%.*s]", (int)f[FIELD_PROCESS].len, f[FIELD_PROCESS].s);
+	bytes_append_string(out, program.len > 0 ? ": " : " {} ");
+	exported_append_message(f[FIELD_MESSAGE], out);
+}
+
+/* In JSON a field is a string, an array of bytes if it is not UTF-8, or an array of these if the entry has several. */
+static struct piece exported_field_text(const json_t *value, struct bytes *room)
+{
+	if (json_is_array(value) && !json_is_integer(json_array_get(value, 0)))
+		value = json_array_get(value, 0);
+	if (json_is_string(value))
+		return (struct piece){ json_string_value(value), json_string_length(value) };
+	bytes_reset(room);
+	for (size_t i = 0; i < json_array_size(value); i++) {
+		char byte = (char)json_integer_value(json_array_get(value, i));
+		bytes_append(room, &byte, 1);
+	}
+	return (struct piece){ room->data, room->len };
+}
+
+/* Appends a line of a collected log with its time, in the format that Loki prints to a terminal. */
+static bool exported_append_collected(const json_t *object, struct bytes *out)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(collected); i++) {
+		const json_t *at = json_object_get(object, collected[i].time);
+		const char *time = json_string_value(at);
+		const char *line = json_string_value(json_object_get(object, collected[i].line));
+		char moment[CLOCK_MOMENT_SIZE];
+		/* Seconds or milliseconds since 1970 */
+		double number = json_number_value(at);
+		if (number > 0 && number < CLOCK_END_MS)
+			time = clock_moment((int64_t)(number < 1e11 ? number * 1000 : number),
+					    moment);
+		/* A time without "-" is a number of nanoseconds. */
+		if (time == NULL || line == NULL || strchr(time, '-') == NULL)
+			continue;
+		bytes_printf(out, "%s {} %.*s\n", time, (int)strcspn(line, "\n"), line);
+		return true;
+	}
+	return false;
+}
+
+/* Appends the lines of an answer of Loki itself: each stream has pairs of a time in nanoseconds and a line. */
+static bool exported_append_streams(const json_t *object, struct bytes *out)
+{
+	const json_t *streams = json_object_get(json_object_get(object, "data"), "result");
+	const json_t *stream;
+	const json_t *pair;
+	size_t i;
+	size_t k;
+	json_array_foreach(streams, i, stream)
+	{
+		json_array_foreach(json_object_get(stream, "values"), k, pair)
+		{
+			const char *time = json_string_value(json_array_get(pair, 0));
+			const char *line = json_string_value(json_array_get(pair, 1));
+			char at[CLOCK_MOMENT_SIZE];
+			int64_t ns;
+			if (time != NULL && line != NULL && num_i64(time, 0, INT64_MAX, &ns))
+				bytes_printf(out, "%s {} %.*s\n", clock_moment(ns / 1000000, at),
+					     (int)strcspn(line, "\n"), line);
+		}
+	}
+	return streams != NULL;
+}
+
+/* Appends the lines in a value, which may be several levels deep in an answer. */
+static void exported_append_object(json_t *object, struct bytes *out)
+{
+	const char *key;
+	json_t *member;
+	for (size_t i = 0; i < json_array_size(object); i++)
+		exported_append_object(json_array_get(object, i), out);
+	if (!json_is_object(object) || exported_append_collected(object, out) ||
+	    exported_append_streams(object, out))
+		return;
+	if (json_object_get(object, names[FIELD_TIME]) == NULL) {
+		json_object_foreach(object, key, member) exported_append_object(member, out);
+		return;
+	}
+	struct bytes rooms[FIELD_COUNT] = { 0 };
+	struct entry entry = { .head = { NULL, 0 } };
+	for (size_t i = 0; i < FIELD_COUNT; i++)
+		entry.fields[i] = exported_field_text(json_object_get(object, names[i]), &rooms[i]);
+	exported_append_line(&entry, out);
+	for (size_t i = 0; i < FIELD_COUNT; i++)
+		bytes_done(&rooms[i]);
+}
+
+/* Objects follow one another, with newlines, commas or marks between them. */
+static void exported_append_json(const char *text, const char *end, struct bytes *out)
+{
+	while (text < end && (text = memchr(text, '{', (size_t)(end - text))) != NULL) {
+		json_error_t at;
+		json_t *object = json_loadb(text, (size_t)(end - text),
+					    JSON_DISABLE_EOF_CHECK | JSON_ALLOW_NUL, &at);
+		if (object != NULL) {
+			exported_append_object(object, out);
+			json_decref(object);
+			text += at.position;
+			continue;
+		}
+		text = memchr(text, '\n', (size_t)(end - text));
+		if (text == NULL)
+			return;
+	}
+}
+
+static void exported_set_field(struct entry *entry, struct piece name, struct piece value)
+{
+	for (size_t i = 0; i < FIELD_COUNT; i++) {
+		if (strlen(names[i]) == name.len && memcmp(names[i], name.s, name.len) == 0)
+			entry->fields[i] = value;
+	}
+}
+
+/* Reads a binary field: a line with its name, its length in eight bytes, and the value, which may contain newlines. */
+static const char *exported_read_binary(struct entry *entry, struct piece name, const char *text,
+					const char *end)
+{
+	uint64_t len;
+	if ((size_t)(end - text) < sizeof(len))
+		return end;
+	memcpy(&len, text, sizeof(len));
+	len = le64toh(len);
+	text += sizeof(len);
+	if (len > (uint64_t)(end - text))
+		return end;
+	exported_set_field(entry, name, (struct piece){ text, (size_t)len });
+	text += len;
+	return text + (text < end);
+}
+
+/* Reads lines "NAME=value". An entry ends at an empty line or at the time line of the next one. */
+static void exported_append_fields(const char *text, const char *end, struct bytes *out)
+{
+	struct entry entry = { .head = { NULL, 0 } };
+	while (text < end) {
+		const char *newline = memchr(text, '\n', (size_t)(end - text));
+		struct piece line = { text, (size_t)((newline == NULL ? end : newline) - text) };
+		const struct piece time = exported_verbose_time(line.s, line.len);
+		text = newline == NULL ? end : newline + 1;
+		if (line.len == 0 || time.len > 0) {
+			exported_append_line(&entry, out);
+			entry = (struct entry){ .head = time };
+			continue;
+		}
+		while (line.len > 0 && *line.s == ' ') {
+			line.s++;
+			line.len--;
+		}
+		const char *equals = memchr(line.s, '=', line.len);
+		const struct piece name = { line.s,
+					    equals == NULL ? line.len : (size_t)(equals - line.s) };
+		if (equals == NULL)
+			text = exported_read_binary(&entry, name, text, end);
+		else
+			exported_set_field(&entry, name,
+					   (struct piece){ equals + 1, line.len - name.len - 1 });
+	}
+	exported_append_line(&entry, out);
+}
+
+void exported_convert(struct bytes *text, size_t from)
+{
+	if (text->len == from || !exported_detect(text->data + from, text->len - from))
+		return;
+	struct bytes lines = { 0 };
+	const char *begin = text->data + from;
+	const char *end = text->data + text->len;
+	/* json-sse begins entries with "data: ", json-seq with \x1e. */
+	while (begin < end && (isspace((unsigned char)*begin) || *begin == '\x1e' || *begin == '['))
+		begin++;
+	if (begin < end &&
+	    (*begin == '{' || ((size_t)(end - begin) > 6 && memcmp(begin, "data: ", 6) == 0)))
+		exported_append_json(begin, end, &lines);
+	else
+		exported_append_fields(text->data + from, end, &lines);
+	bytes_truncate(text, from);
+	bytes_append(text, lines.data, lines.len);
+	bytes_done(&lines);
+}

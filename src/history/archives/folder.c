@@ -1,0 +1,373 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads a folder with cluster files or support archives, or a single such file. Follows links only inside the folder. */
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/files/decode.h"
+#include "base/files/guess.h"
+#include "base/files/unpack.h"
+#include "base/files/whole_file.h"
+#include "base/mem.h"
+#include "history/archives/archive.h"
+#include "history/archives/intake.h"
+#include "history/archives/list.h"
+#include "history/archives/parts_found.h"
+
+/* An unpacked sosreport has some ten thousand files. */
+#define FILES_MAX 200000
+#define DEPTH_MAX 16
+/* Logs often have arbitrary names: such files are checked by their contents. Those here and one level below (a folder per node) are
+ * preferred. */
+#define OTHERS_DEPTH 1
+/* Documents in archives are numbered from here. */
+#define ARCHIVED (SIZE_MAX / 2)
+/* A scheduler input is read several times, and bzip2 takes longer than all the rest. So those up to this size stay unpacked … */
+#define UNPACKED_FILE_MAX ((size_t)1 << 20)
+/* … as long as they fit into this much memory. */
+#define UNPACKED_MAX ((size_t)32 << 20)
+
+struct folder_file {
+	const char *path;
+	const char *unpacked; /* its contents, or NULL */
+	size_t len;
+};
+
+struct folder_state {
+	struct arena *arena; /* the list's */
+	char *top; /* real path of the folder; NULL: a single document */
+	struct intake intake;
+	struct vec files; /* struct folder_file, indexed by file number */
+	size_t unpacked_room; /* what is left of UNPACKED_MAX */
+	struct archive_state *archives; /* those in the folder itself; NULL: none */
+	struct vec others; /* const char *: files with unknown names */
+	bool more_others; /* there are more than UNNAMED_MAX */
+	size_t seen;
+};
+
+static bool folder_append(void *user, const char *data, size_t len, UNUSED struct error *err)
+{
+	bytes_append(user, data, len);
+	return true;
+}
+
+/* Keeps a packed file unpacked, if it is whole and there is room. A failed attempt uses up room, too, because it has taken time. */
+static void folder_keep_unpacked(struct folder_state *state, const struct bytes *packed,
+				 struct folder_file *file)
+{
+	const struct unpack_kind *kind = unpack_detect(packed->data, packed->len);
+	if (kind == NULL || state->unpacked_room < UNPACKED_FILE_MAX)
+		return;
+	struct bytes text = { 0 };
+	struct error ignored;
+	struct unpack *unpack = unpack_new(kind, UNPACKED_FILE_MAX, folder_append, &text);
+	if (unpack_feed(unpack, packed->data, packed->len, &ignored) &&
+	    unpack_end(unpack, &ignored) && text.len > 0) {
+		file->unpacked = arena_copy(state->arena, text.data, text.len + 1, 1);
+		file->len = text.len;
+	}
+	state->unpacked_room -= MIN(text.len, UNPACKED_FILE_MAX);
+	unpack_free(unpack);
+	bytes_done(&text);
+}
+
+/* Adds a file. Reads it if its time is in its contents, because copying changes the time of the file. */
+static void folder_add_file(struct folder_state *state, const char *path, const struct part *part,
+			    const struct stat *st)
+{
+	struct bytes bytes = { 0 };
+	struct error err;
+	if (intake_needs_data(part) && !whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, &err)) {
+		store_note(state->intake.list, "%s", err.text);
+		return;
+	}
+	struct folder_file kept = { .path = arena_strdup(state->arena, path) };
+	if (part->form == PAST_CIB && bytes.len > 0)
+		folder_keep_unpacked(state, &bytes, &kept);
+	const struct intake_file file = {
+		.part = *part,
+		.number = state->files.count,
+		.modified_ms = (int64_t)st->st_mtim.tv_sec * 1000 + st->st_mtim.tv_nsec / 1000000,
+		.data = kept.unpacked != NULL ? kept.unpacked : bytes.data,
+		.len = kept.unpacked != NULL ? kept.len : bytes.len,
+	};
+	VEC_PUSH(&state->files, struct folder_file, kept);
+	intake_add_file(&state->intake, &file);
+	bytes_done(&bytes);
+}
+
+/* Whether a path is inside the folder after all links are resolved. */
+static bool folder_is_inside(const struct folder_state *state, const char *path)
+{
+	char real[PATH_MAX];
+	size_t len = strlen(state->top);
+	return realpath(path, real) != NULL && strncmp(real, state->top, len) == 0 &&
+	       (real[len] == '/' || strcmp(state->top, "/") == 0);
+}
+
+/* Adds an archive as if it were unpacked into a folder of its name: each host may have sent its own. */
+static void folder_add_archive(struct folder_state *state, struct past_list *list, const char *path)
+{
+	struct error err;
+	if (state->archives == NULL)
+		state->archives = archive_state_new();
+	const char *name = strrchr(path, '/') + 1;
+	if (!archive_keep_file(state->archives, list, arena_printf(state->arena, "%s/", name), path,
+			       &err))
+		store_note(list, "%s", err.text);
+}
+
+static void folder_list_archives(struct folder_state *state, struct past_list *list)
+{
+	size_t own = list->documents.count;
+	if (state->archives == NULL)
+		return;
+	archive_add_documents(state->archives, list, archive_top_length(state->archives));
+	struct past_document *documents = list->documents.items;
+	for (size_t i = own; i < list->documents.count; i++)
+		documents[i].number += ARCHIVED;
+}
+
+static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
+			int depth);
+
+static void folder_add_entry(struct folder_state *state, struct past_list *list, const char *path,
+			     int depth)
+{
+	struct stat st;
+	struct part part;
+	if (lstat(path, &st) == -1)
+		return;
+	if (S_ISDIR(st.st_mode)) {
+		folder_walk(state, list, path, depth + 1);
+		return;
+	}
+	if (!part_recognise(path + strlen(state->top) + (strcmp(state->top, "/") != 0), &part)) {
+		if (depth == 0 && S_ISREG(st.st_mode) && archive_is_named(path)) {
+			folder_add_archive(state, list, path);
+		} else if (S_ISREG(st.st_mode) && st.st_size > 0 &&
+			   (depth <= OTHERS_DEPTH || state->others.count < UNNAMED_MAX / 2)) {
+			state->more_others = state->others.count == UNNAMED_MAX;
+			if (!state->more_others)
+				VEC_PUSH(&state->others, const char *,
+					 arena_strdup(state->arena, path));
+		}
+		return;
+	}
+	if (S_ISLNK(st.st_mode)) {
+		if (!folder_is_inside(state, path)) {
+			store_note(list, "skipped %s: the link points outside the directory", path);
+			return;
+		}
+		if (stat(path, &st) == -1)
+			return;
+	}
+	if (S_ISREG(st.st_mode) && st.st_size > 0)
+		folder_add_file(state, path, &part, &st);
+}
+
+static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
+			int depth)
+{
+	if (depth > DEPTH_MAX) {
+		store_note(list, "skipped %s: more than %d directories deep", path, DEPTH_MAX);
+		return;
+	}
+	DIR *dir = opendir(path);
+	if (dir == NULL) {
+		store_note(list, "cannot read %s: %s", path, strerror(errno));
+		return;
+	}
+	const struct dirent *entry;
+	while ((entry = readdir(dir)) != NULL) {
+		char below[PATH_MAX];
+		if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
+			continue;
+		if (state->seen++ >= FILES_MAX) {
+			store_note(list, "the directory has too many files: only %d were read",
+				   FILES_MAX);
+			break;
+		}
+		const char *slash = strcmp(path, "/") == 0 ? "" : "/";
+		if (snprintf(below, sizeof(below), "%s%s%s", path, slash, entry->d_name) <
+		    (int)sizeof(below))
+			folder_add_entry(state, list, below, depth);
+	}
+	closedir(dir);
+}
+
+static bool folder_begins_as_text(const char *path)
+{
+	char head[UNNAMED_HEAD];
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	ssize_t len = fd == -1 ? -1 : read(fd, head, sizeof(head));
+	if (fd != -1)
+		close(fd);
+	return len > 0 && intake_is_text(head, (size_t)len);
+}
+
+/* Adds the useful files among those with unknown names. */
+static void folder_list_others(struct folder_state *state, struct past_list *list)
+{
+	const struct unnamed_known known = intake_find_known(list);
+	if (state->more_others && !known.has_log)
+		store_note(list,
+			   "no file is named like a log; only %d of the other files were read",
+			   UNNAMED_MAX);
+	VEC_FOREACH (const char *const, path, &state->others) {
+		struct stat st;
+		struct bytes bytes = { 0 };
+		struct part part = { .name = strrchr(*path, '/') + 1 };
+		bool wanted = stat(*path, &st) == 0 && folder_begins_as_text(*path) &&
+			      whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, NULL) &&
+			      intake_is_useful(&known, *path, bytes.data, bytes.len, &part.form);
+		bytes_done(&bytes);
+		if (wanted)
+			folder_add_file(state, *path, &part, &st);
+	}
+}
+
+/* Sets the error for a file that is no document of the past: it names the kind of the file. */
+static void folder_refuse(const char *path, const struct bytes *bytes, struct error *err)
+{
+	struct bytes text = { 0 };
+	decode_whole(bytes->data, bytes->len, PAST_DOCUMENT_MAX, &text, NULL);
+	const struct guess *guess =
+		text.len == 0 ? NULL : guess_text(text.data, MIN(text.len, GUESS_HEAD));
+	if (guess != NULL && guess->readable == READ_LOG)
+		error_set(err,
+			  "%s is a log without dates: export it with \"journalctl -o short-iso\"",
+			  path);
+	/* The file has a format that holter reads, so it is damaged. */
+	else if (guess == NULL || guess->readable == READ_STATUS || guess->readable == READ_CIB)
+		error_set(err, "%s is damaged, or is not a CIB, crm_mon XML, a log or an archive",
+			  path);
+	else
+		error_set(err, "%s is %s: use a CIB, crm_mon XML, a log, or an archive of these",
+			  path, guess->what);
+	bytes_done(&text);
+}
+
+static bool folder_add_document(struct folder_state *state, const char *path, const struct stat *st,
+				struct error *err)
+{
+	struct bytes bytes = { 0 };
+	struct part part;
+	const char *slash = strrchr(path, '/');
+	const char *name = slash == NULL ? path : slash + 1;
+	if (part_recognise(name, &part) && !part.is_date && part.form != PAST_CIB &&
+	    part.form != PAST_STATUS) {
+		folder_add_file(state, path, &part, st);
+		return true;
+	}
+	part = (struct part){ .name = name };
+	if (st->st_size == 0)
+		return error_set(err, "%s is empty", path);
+	bool read = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err);
+	bool known = read && intake_detect_form(bytes.data, bytes.len, &part.form);
+	if (known)
+		folder_add_file(state, path, &part, st);
+	else if (read)
+		folder_refuse(path, &bytes, err);
+	bytes_done(&bytes);
+	return known;
+}
+
+static void folder_state_free(void *user)
+{
+	struct folder_state *state = user;
+	vec_done(&state->files);
+	vec_done(&state->others);
+	intake_done(&state->intake);
+	if (state->archives != NULL)
+		archive_state_free(state->archives);
+	free(state->top);
+	free(state);
+}
+
+static void *folder_open(const char *path, struct past_list *list, struct error *err)
+{
+	struct stat st;
+	if (stat(path, &st) == -1)
+		return error_null(err, "cannot open %s: %s", path, strerror(errno));
+	struct folder_state *state = xcalloc(1, sizeof(*state));
+	state->arena = list->arena;
+	state->intake.list = list;
+	state->unpacked_room = UNPACKED_MAX;
+	if (!S_ISDIR(st.st_mode)) {
+		if (folder_add_document(state, path, &st, err))
+			return state;
+		folder_state_free(state);
+		return NULL;
+	}
+	state->top = realpath(path, NULL);
+	if (state->top == NULL) {
+		error_set(err, "cannot open %s: %s", path, strerror(errno));
+		folder_state_free(state);
+		return NULL;
+	}
+	folder_walk(state, list, state->top, 0);
+	folder_list_archives(state, list);
+	folder_list_others(state, list);
+	return state;
+}
+
+static bool folder_read_piece(const struct folder_state *state, size_t number, bool packed,
+			      struct bytes *out, struct error *err)
+{
+	if (number >= ARCHIVED && packed)
+		return archive_read_packed(state->archives, number - ARCHIVED, out, err);
+	if (number >= ARCHIVED)
+		return archive_read_document(state->archives, number - ARCHIVED, out, err);
+	const struct intake_piece *piece =
+		(const struct intake_piece *)state->intake.pieces.items + number;
+	const struct folder_file *file =
+		(const struct folder_file *)state->files.items + piece->file;
+	const char *path = file->path;
+	if (file->unpacked != NULL)
+		return intake_read_piece(piece, packed, file->unpacked, file->len, out, err) ||
+		       error_prefix(err, "%s", path);
+	struct bytes bytes = { 0 };
+	bool ok = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err) &&
+		  ((!packed && intake_adopt_piece(piece, &bytes, out)) ||
+		   intake_read_piece(piece, packed, bytes.data, bytes.len, out, err) ||
+		   error_prefix(err, "%s", path));
+	bytes_done(&bytes);
+	return ok;
+}
+
+static bool folder_read_document(void *state, size_t number, struct bytes *out, struct error *err)
+{
+	return folder_read_piece(state, number, false, out, err);
+}
+
+static bool folder_read_packed(void *state, size_t number, struct bytes *out, struct error *err)
+{
+	return folder_read_piece(state, number, true, out, err);
+}
+
+static bool folder_knows(UNUSED const char *path, UNUSED const struct stat *st,
+			 UNUSED const char *head, UNUSED size_t len)
+{
+	return true;
+}
+
+const struct past_store past_store_folder = {
+	.knows = folder_knows,
+	.open = folder_open,
+	.read = folder_read_document,
+	.read_packed = folder_read_packed,
+	.free = folder_state_free,
+};

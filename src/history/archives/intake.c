@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/archives/intake.h"
+
+#include <ctype.h>
+#include <fnmatch.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/files/decode.h"
+#include "base/files/unpack.h"
+#include "base/text.h"
+#include "base/xml/found.h"
+#include "history/archives/exported.h"
+#include "history/archives/pasted.h"
+
+bool intake_is_text(const char *head, size_t len)
+{
+	size_t others = 0; /* control characters that a text does not have */
+	size_t letters = 0;
+	if (unpack_detect(head, len) != NULL)
+		return true;
+	/* Zero bytes are no sign of a binary file: logs may contain some, and the journal's export has binary lengths. */
+	for (size_t i = 0; i < len && i < UNNAMED_HEAD; i++) {
+		unsigned char c = (unsigned char)head[i];
+		letters += c >= ' ';
+		others += c != '\0' && c < ' ' && strchr("\t\n\f\r\b\033", c) == NULL;
+	}
+	return letters > 16 * others;
+}
+
+/* A time must be in one of the first lines of a log, and within the first LOG_FRONT bytes of that line. People write some lines above a
+ * log, but other documents also have times further down. */
+#define LOG_LINES      100
+#define DOCUMENT_LINES 10
+#define LOG_FRONT      60
+
+/* Whether a line has a time ("08:40:23", of HAProxy "353/084023"), or begins with seconds since 1970. */
+static bool intake_unnamed_has_time(const char *line, size_t len)
+{
+	for (size_t i = 0; i + 8 <= len && i < LOG_FRONT; i++) {
+		/* fnmatch() on the line itself would scan to the end of the log. */
+		char time[9] = "";
+		memcpy(time, line + i, 8);
+		if (fnmatch("[0-2][0-9]:[0-5][0-9]:[0-6][0-9]", time, 0) == 0 ||
+		    fnmatch("[0-3][0-9][0-9]/[0-2][0-9][0-5][0-9]", time, 0) == 0)
+			return true;
+	}
+	return len > 12 && strspn(line, "0123456789") == 10 && line[10] == '.';
+}
+
+/* Whether a text is a log: one of its first lines has a time. */
+static bool intake_unnamed_begins_as_log(const struct bytes *text)
+{
+	const char *line = text->data;
+	const char *end = text->data + text->len;
+	bool found = exported_detect(text->data, text->len);
+	size_t most = strchr("<{[", *line) != NULL ? DOCUMENT_LINES : LOG_LINES;
+	for (size_t i = 0; !found && i < most && line < end; i++) {
+		const char *newline = memchr(line, '\n', (size_t)(end - line));
+		size_t line_len = (size_t)((newline == NULL ? end : newline) - line);
+		found = intake_unnamed_has_time(line, line_len);
+		line += line_len + (newline != NULL);
+	}
+	return found;
+}
+
+/* A status must begin within this many bytes of a file with an unknown name. */
+#define STATUS_FRONT ((size_t)256 * 1024)
+
+/* `wants_status`: a log with a status in it counts as a status. It is listed as both. */
+static bool intake_detect(const char *data, size_t len, bool wants_status, enum past_form *form)
+{
+	struct part_head head;
+	struct bytes text = { 0 };
+	if (len == 0)
+		return false;
+	if (part_read_head(data, len, &head, NULL)) {
+		*form = head.is_cib ? PAST_CIB : PAST_STATUS;
+		return head.is_cib || head.is_status;
+	}
+	decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
+	const struct pasted pasted = pasted_find(text.data, MIN(text.len, STATUS_FRONT), 0);
+	*form = pasted.has_status && (wants_status || !pasted.has_log) ? PAST_STATUS : PAST_JOURNAL;
+	bool known = pasted.has_status || (text.len > 0 && intake_unnamed_begins_as_log(&text));
+	bytes_done(&text);
+	return known;
+}
+
+bool intake_detect_form(const char *data, size_t len, enum past_form *form)
+{
+	return intake_detect(data, len, true, form);
+}
+
+static bool intake_unnamed_is_log(enum past_form form)
+{
+	return form == PAST_LOG || form == PAST_JOURNAL || form == PAST_COROSYNC_LOG;
+}
+
+/* If there are logs with known names, only another *.log to which a cluster daemon writes is useful: reports also hold
+ * extracts. */
+static bool intake_unnamed_is_daemon_log(const char *path, const char *data, size_t len)
+{
+	static const char *const daemons[] = { "pacemaker", "corosync[", "crmd" };
+	struct bytes text = { 0 };
+	bool found = false;
+	if (fnmatch("*.log", path, FNM_CASEFOLD) == 0)
+		decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
+	for (size_t i = 0; i < ARRAY_SIZE(daemons) && text.len > 0; i++)
+		found = found ||
+			memmem(text.data, text.len, daemons[i], strlen(daemons[i])) != NULL;
+	bytes_done(&text);
+	return found;
+}
+
+struct unnamed_known intake_find_known(const struct past_list *list)
+{
+	struct unnamed_known known = { .has_log = false };
+	VEC_FOREACH (const struct past_document, document, &list->documents) {
+		known.has_log = known.has_log || intake_unnamed_is_log(document->form);
+		known.has_state = known.has_state || document->form == PAST_CIB ||
+				  (document->form == PAST_STATUS && !document->is_text);
+	}
+	return known;
+}
+
+bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
+		      size_t len, enum past_form *form)
+{
+	return intake_detect(data, len, !known->has_state, form) &&
+	       (intake_unnamed_is_log(*form)
+			? !known->has_log || intake_unnamed_is_daemon_log(path, data, len)
+			: !known->has_state);
+}
+
+/* Beginning of a section of supportconfig: "#==[ Command ]====", then a line "# WHAT". */
+#define SECTION "\n#==["
+
+static const struct {
+	const char *what; /* in the section's second line */
+	enum past_form form;
+} sections[] = {
+	{ "cibadmin -Q", PAST_CIB },
+	{ "crm_mon -r -1", PAST_STATUS },
+	{ "/cib.xml", PAST_CONFIGURATION },
+	{ "/corosync.conf", PAST_COROSYNC_CONF },
+	{ "/haproxy.cfg", PAST_HAPROXY_CONF },
+	{ "/pacemaker.log", PAST_LOG },
+	{ "/corosync.log", PAST_COROSYNC_LOG },
+	{ "/var/log/messages", PAST_JOURNAL },
+	{ "journalctl", PAST_JOURNAL },
+};
+
+void intake_done(struct intake *intake)
+{
+	vec_done(&intake->pieces);
+}
+
+bool intake_needs_data(const struct part *part)
+{
+	return part->has_sections || part->is_date || part->form == PAST_CIB ||
+	       part->form == PAST_STATUS;
+}
+
+static void intake_add(struct intake *intake, const struct intake_file *file, enum past_form form,
+		       int64_t at_ms, size_t begin, size_t len)
+{
+	const struct part *part = &file->part;
+	struct arena *arena = intake->list->arena;
+	const struct past_document document = {
+		.at_ms = at_ms,
+		.form = form,
+		.node = part->node_len == 0 ? NULL
+					    : arena_strndup(arena, part->node, part->node_len),
+		.source = file->part.name,
+		.has_sos_file_time = part->is_in_sos && at_ms == file->modified_ms,
+		.number = intake->pieces.count,
+	};
+	bool is_xml = form == PAST_CIB || form == PAST_CONFIGURATION || form == PAST_STATUS ||
+		      form == PAST_FENCING;
+	VEC_ADD(&intake->pieces, struct intake_piece, file->number, begin, len, is_xml);
+	store_add_document(intake->list, &document);
+}
+
+/* A scheduler input contains the time at which it was made; any other CIB has the time of its file. */
+static void intake_add_cib(struct intake *intake, const struct intake_file *file)
+{
+	struct part_head head;
+	struct error err;
+	if (!part_read_head(file->data, file->len, &head, &err)) {
+		store_note(intake->list, "cannot read %s: %s", file->part.name, err.text);
+		return;
+	}
+	if (!head.is_cib) {
+		store_note(intake->list, "%s is not a CIB", file->part.name);
+		return;
+	}
+	if (head.execution_ms != CLOCK_UNKNOWN)
+		intake_add(intake, file, PAST_CIB, head.execution_ms, 0, SIZE_MAX);
+	else
+		intake_add(intake, file,
+			   part_has_status(file->data, file->len) ? PAST_CIB : PAST_CONFIGURATION,
+			   file->modified_ms, 0, SIZE_MAX);
+	struct past_document *added = vec_last(&intake->list->documents, sizeof(*added));
+	added->version = head.version;
+	added->dc = head.dc;
+	added->inquorate = !head.quorate;
+}
+
+/* Adds the status in a part of a text, if there is one. `len` as in struct intake_piece. */
+static struct pasted intake_add_status_text(struct intake *intake, const struct intake_file *file,
+					    const struct bytes *text, size_t begin, size_t len)
+{
+	const struct pasted pasted =
+		pasted_find(text->data + begin, MIN(len, text->len), file->modified_ms);
+	if (!pasted.has_status)
+		return pasted;
+	intake_add(intake, file, PAST_STATUS, pasted.status_ms, begin, len);
+	struct past_document *added = vec_last(&intake->list->documents, sizeof(*added));
+	added->is_text = true;
+	return pasted;
+}
+
+/* Adds the XML of crm_mon, which may follow other text. Without it, adds the text of a status and a log that is pasted with it. */
+static void intake_add_status(struct intake *intake, const struct intake_file *file,
+			      struct bytes *text)
+{
+	static const char *const roots[][2] = {
+		{ "<pacemaker-result", "</pacemaker-result>" },
+		{ "<crm_mon", "</crm_mon>" },
+	};
+	xml_found_keep_last(text, 0);
+	size_t len = text->len;
+	while (len > 0 && isspace((unsigned char)text->data[len - 1]))
+		len--;
+	for (size_t i = 0; i < ARRAY_SIZE(roots); i++) {
+		size_t end = strlen(roots[i][1]);
+		if (text_has_prefix(text->data, roots[i][0]) && len > end &&
+		    memcmp(text->data + len - end, roots[i][1], end) == 0) {
+			intake_add(intake, file, PAST_STATUS,
+				   part_status_ms(text->data, text->len, file->modified_ms), 0,
+				   SIZE_MAX);
+			return;
+		}
+	}
+	if (intake_add_status_text(intake, file, text, 0, SIZE_MAX).has_log)
+		intake_add(intake, file, PAST_JOURNAL, file->modified_ms, 0, SIZE_MAX);
+}
+
+static void intake_add_section(struct intake *intake, const struct intake_file *file,
+			       const struct bytes *text, const char *what, const char *end)
+{
+	const char *line_end = memchr(what, '\n', (size_t)(end - what));
+	for (size_t i = 0; line_end != NULL && i < ARRAY_SIZE(sections); i++) {
+		if (memmem(what, (size_t)(line_end - what), sections[i].what,
+			   strlen(sections[i].what)) == NULL)
+			continue;
+		size_t begin = (size_t)(line_end + 1 - text->data);
+		size_t len = (size_t)(end - line_end - 1);
+		if (sections[i].form == PAST_STATUS)
+			intake_add_status_text(intake, file, text, begin, len);
+		else if (len > 0)
+			intake_add(intake, file, sections[i].form, file->modified_ms, begin, len);
+		return;
+	}
+}
+
+static void intake_add_sections(struct intake *intake, const struct intake_file *file,
+				const struct bytes *text)
+{
+	const char *end = text->data + text->len;
+	const char *s = memmem(text->data, text->len, SECTION, strlen(SECTION));
+	while (s != NULL) {
+		const char *title_end = memchr(s + 1, '\n', (size_t)(end - s - 1));
+		if (title_end == NULL)
+			return;
+		const char *next =
+			memmem(title_end, (size_t)(end - title_end), SECTION, strlen(SECTION));
+		/* The next section may begin where the second line of this one should be. */
+		if (next != title_end)
+			intake_add_section(intake, file, text, title_end + 1,
+					   next == NULL ? end : next);
+		s = next;
+	}
+}
+
+/* 2000-01-01: some archives give their files no time, or one of 1970 or 1980. */
+#define FIRST_MS INT64_C(946684800000)
+
+void intake_add_file(struct intake *intake, const struct intake_file *given)
+{
+	struct bytes text = { 0 };
+	struct error err;
+	struct intake_file dated = *given;
+	const struct intake_file *file = &dated;
+	if (file->part.is_date) {
+		int64_t at_ms;
+		if (file->len > 0 && part_read_date(file->data, file->len, &at_ms) &&
+		    at_ms > intake->list->collected_ms)
+			intake->list->collected_ms = at_ms;
+		return;
+	}
+	if (dated.modified_ms < FIRST_MS)
+		dated.modified_ms = clock_wall_ms();
+	if (!intake_needs_data(&file->part)) {
+		intake_add(intake, file, file->part.form, file->modified_ms, 0, SIZE_MAX);
+		return;
+	}
+	if (file->part.form == PAST_CIB && !file->part.has_sections) {
+		intake_add_cib(intake, file);
+		return;
+	}
+	if (!decode_whole(file->data, file->len, PAST_DOCUMENT_MAX, &text, &err))
+		store_note(intake->list, "cannot read %s to the end: %s", file->part.name,
+			   err.text);
+	if (text.len > 0 && file->part.has_sections)
+		intake_add_sections(intake, file, &text);
+	else if (text.len > 0)
+		intake_add_status(intake, file, &text);
+	bytes_done(&text);
+}
+
+bool intake_adopt_piece(const struct intake_piece *piece, struct bytes *file, struct bytes *out)
+{
+	if (piece->len != SIZE_MAX || piece->is_xml || out->len > 0 || file->len == 0 ||
+	    !decode_is_text(file->data, file->len))
+		return false;
+	bytes_done(out);
+	*out = *file;
+	*file = (struct bytes){ 0 };
+	exported_convert(out, 0);
+	return true;
+}
+
+bool intake_read_piece(const struct intake_piece *piece, bool packed, const char *data, size_t len,
+		       struct bytes *out, struct error *err)
+{
+	size_t before = out->len;
+	if (len == 0)
+		return true;
+	if (packed && piece->len == SIZE_MAX) {
+		bytes_append(out, data, len);
+		return true;
+	}
+	bool whole = decode_whole(data, len, PAST_DOCUMENT_MAX, out, err);
+	/* An incomplete last line could mean something else than the whole line. */
+	if (!whole && out->len > before) {
+		const char *newline = memrchr(out->data + before, '\n', out->len - before);
+		bytes_truncate(out, newline == NULL ? before : (size_t)(newline + 1 - out->data));
+	}
+	if (piece->len == SIZE_MAX) {
+		if (piece->is_xml)
+			xml_found_keep_last(out, before);
+		else
+			exported_convert(out, before);
+		return whole;
+	}
+	if (out->len - before < piece->begin + piece->len)
+		return error_set(err, "the file has changed");
+	memmove(out->data + before, out->data + before + piece->begin, piece->len);
+	bytes_truncate(out, before + piece->len);
+	return true;
+}

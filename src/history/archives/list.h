@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The kinds of stores, in the order in which past_open() tries them. */
+
+#pragma once
+
+#include "history/archives/store.h"
+
+#define PAST_STORES(X) \
+	X(past_store_snapshot) /* JSON written by holter snapshot */ \
+	X(past_store_archive) /* a tar, packed or not */ \
+	X(past_store_recording) /* written by holter record */ \
+	X(past_store_folder) /* a folder, also with subfolders; or a single document */
+
+#define X(name) extern const struct past_store name;
+PAST_STORES(X)
+#undef X

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The past of a cluster from any kind of store: folders of scheduler inputs, a folder for each node, support archives,
+ * recordings. A kind of store is a file of this folder and a row in list.h. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/vec.h"
+#include "history/archives/document.h"
+
+struct bytes;
+struct gathered;
+struct failed_requests;
+struct stash;
+struct traffic;
+struct silences;
+
+/* Without a recorder, a state holds only this long: a cluster writes nothing while nothing changes, but also nothing while it
+ * is stopped, and its files can be lost. */
+#define PAST_HOLDS_MS ((int64_t)24 * 3600 * 1000)
+
+struct past {
+	const struct past_document *documents; /* by time; those without a time are first */
+	size_t document_count;
+	/* From the first state to the last moment with a known state: in a recording that is its end. CLOCK_UNKNOWN: there are
+	 * only logs. */
+	int64_t from_ms;
+	int64_t until_ms;
+	/* A recorder watched all the time: a state holds until the next one, except in silences. Without a recorder, it holds
+	 * until the next one, but no longer than a day. */
+	bool watched;
+	const char *cluster; /* recorded name of the cluster; NULL: unknown */
+	uint64_t stamp; /* changes with the files of a recording; 0: the store has none */
+	const struct stash *stash; /* for its readers; the owner may set it if there is a stamp */
+	const struct past_silence *silences; /* by start */
+	size_t silence_count;
+	const char *const *notes; /* sentences about missing or unreadable data */
+	size_t note_count;
+};
+
+/* Opens a folder, an archive or a single document. NULL with `err` if it contains nothing readable. */
+struct past *past_open(const char *path, struct error *err);
+
+/* Adds the states that followed each scheduler input, as far as the next input shows them: for callers that display or add up
+ * states. This reads each input; after `budget_us` (-1: no limit) the times for the older ones are approximate. */
+void past_settle(struct past *past, int64_t budget_us);
+
+/* Drops the documents of a recording that are too late to say anything about the time up to `until_ms`. Its stamp then stays the same
+ * while a recorder adds segments. */
+void past_cut(struct past *past, int64_t until_ms);
+
+/* A number that changes with the text or time of a document. The past must have a stamp. */
+uint64_t past_stamp_document(const struct past *past, size_t index);
+
+/* Index of the CIB before (`step` -1) or after (1) documents[index], which past_settle() added. */
+size_t past_neighbour(const struct past *past, size_t index, int step);
+
+/* Appends the text of documents[index], computed from the texts of these two CIBs. */
+void past_write_settled(const struct past *past, size_t index, const struct bytes *before,
+			const struct bytes *after, struct bytes *out);
+
+/* Appends the unpacked text of documents[index] to `out`. False with `err` if it cannot be read to its end: `out` then has the
+ * part before that, which is useful in a log. The other documents remain readable. */
+bool past_read(const struct past *past, size_t index, struct bytes *out, struct error *err);
+
+/* Returns the text without a copy if the store can, and else in `room`. It is valid until the next read. NULL with `err`.
+ * A recorded CIB stays in its short form (history/recording/cib.h). */
+const struct bytes *past_peek(const struct past *past, size_t index, struct bytes *room,
+			      struct error *err);
+
+/* Appends the header and the changed rows of a HAProxy's table, compared with its earlier document `before`. False if the store cannot
+ * tell, or more than the values of rows has changed: then the document must be read whole. */
+bool past_read_changes(const struct past *past, size_t before, size_t index, struct bytes *out);
+
+/* The same as past_read() for a later moment at which the state still held: the ages in the text are greater. */
+bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
+		     struct error *err);
+
+/* The same, but packed if the store has it so: for callers that unpack it in pieces (base/files/decode.h). */
+bool past_read_packed(const struct past *past, size_t index, struct bytes *out, struct error *err);
+
+/* Whether a document is a state of the cluster, not a log or only a configuration. */
+bool past_is_state(const struct past_document *document);
+
+/* Calls `take` with HAProxy's errors and its backends' counters from `from_ms` to `to_ms`, and `take_failed` with its bursts of failures, in the order of time; nothing if the past has no counters. `haproxy` is the
+ * name of its source. */
+void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
+		       void (*take)(void *user, const char *haproxy, const struct traffic *items,
+				    size_t count),
+		       void (*take_failed)(void *user, const char *haproxy,
+					   const struct failed_requests *failed),
+		       void *user);
+
+void past_free(struct past *past); /* NULL is fine */
+
+struct past_list;
+struct past_store;
+
+/* Makes a past of a store's state. Takes ownership of the list and the state. */
+struct past *past_make(const struct past_store *store, void *state, struct past_list *list);
+
+/* Finds the silences of sources at a moment of a past. Moving forward looks at each silence only once. */
+struct silences *past_silences_new(const struct past *past); /* borrowed */
+void past_silences_free(struct silences *silences); /* NULL is fine */
+
+/* Moves to a moment, forward or back. */
+void past_silences_move(struct silences *silences, int64_t at_ms);
+
+/* Returns the silence of a source at that moment. For `source` NULL: a span in which nothing was recorded. Returns NULL
+ * if there is none. */
+const struct past_silence *past_silences_find(const struct silences *silences, const char *source);
+
+/* Builds a past in memory from the answers of a live cluster's nodes. */
+struct gathered *past_gather(void);
+
+/* Adds a file of a node. `name` determines its type, as in an archive: "journal.log", "cib.xml". Takes ownership of `data`. */
+void past_gather_file(struct gathered *gathered, const char *node, const char *name, int64_t at_ms,
+		      struct bytes *data);
+
+bool past_gather_tar(struct gathered *gathered, const char *node, const char *data, size_t len,
+		     struct error *err);
+
+/* Adds a sentence about missing data. */
+void past_gather_note(struct gathered *gathered, const char *text);
+
+/* Returns the past and frees `gathered`. Never NULL: the past may have only notes. */
+struct past *past_gathered(struct gathered *gathered);
+
+/* Computes the state of a cluster some time after a scheduler input. An input is the state on which the cluster is about to
+ * act. The next input may come days later, and contains the operations that were done meanwhile. Pure. */
+
+/* Appends the CIB `before` with the operations from `after`, except those that failed after `since_s` (seconds since 1970):
+ * such a failure leads to another input. A resource whose start, stop or the like ended on a node after `until_ms` keeps its
+ * old state there. */
+void settled_cib(const struct bytes *before, const struct bytes *after, int64_t since_s,
+		 int64_t until_ms, struct bytes *out);
+
+/* Returns the times between `from_ms` and `to_ms` (ms since 1970) at which resources were started, stopped or the like, as
+ * int64_t in order; of close ones only the last. `cib` is from the end of that span. The caller calls vec_done(). */
+struct vec settled_times(const struct bytes *cib, int64_t from_ms, int64_t to_ms);

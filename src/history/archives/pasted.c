@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/archives/pasted.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "history/archives/parts_found.h"
+#include "model/pacemaker.h"
+#include "parsers/status_text/entries.h"
+#include "parsers/status_text/status_text.h"
+
+static bool pasted_has_log(const char *text, size_t len)
+{
+	for (size_t at = 0; at < len;) {
+		const char *newline = memchr(text + at, '\n', len - at);
+		size_t line = newline == NULL ? len - at : (size_t)(newline - text) - at;
+		if (status_text_entries_is_log(text + at, line))
+			return true;
+		at += line + 1;
+	}
+	return false;
+}
+
+struct pasted pasted_find(const char *text, size_t len, int64_t modified_ms)
+{
+	struct pasted pasted = { .status_ms = modified_ms };
+	struct status_text *statuses = status_text_new(text, len, NULL);
+	struct status_text_sample sample;
+	struct arena *arena = arena_new();
+	while (status_text_next(statuses, arena, &sample)) {
+		pasted.has_status = true;
+		pasted.status_ms =
+			part_time_ms(sample.model->summary.last_update.text, pasted.status_ms);
+	}
+	arena_free(arena);
+	status_text_free(statuses);
+	pasted.has_log = pasted.has_status && pasted_has_log(text, len);
+	return pasted;
+}

@@ -1,0 +1,627 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads recordings of `holter record`: the folder of a cluster, the folder above it if it has only one cluster, or one
+ * segment. */
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "history/archives/store.h"
+#include "history/recording/haproxy_state.h"
+#include "history/recording/normalize.h"
+#include "history/recording/numbers.h"
+#include "history/recording/reader.h"
+#include "history/recording/segments.h"
+
+/* The recorder writes a mark each minute: a longer gap was not recorded. */
+#define GAP_MS ((int64_t)125000)
+/* Maximum number of gaps with a note of their own. */
+#define GAP_NOTES_MAX 20
+
+/* Maximum number of open segments: 90 days have more than a process should hold. */
+#define SEGMENTS_OPEN 4
+
+struct segment {
+	const char *path;
+	struct reader *reader;
+	int fd; /* -1: closed */
+	uint64_t read; /* value of recording.reads when it was last read */
+	int64_t begun_ms; /* time of its first record */
+	uint64_t stamp; /* of the recording up to its end */
+	uint64_t own_stamp;
+	bool is_checked; /* for `is_intact` */
+	bool is_intact;
+};
+
+/* The position of a document. */
+struct place {
+	uint32_t segment;
+	uint32_t record;
+	enum recording_form form;
+	int64_t at_ms; /* in the record */
+	int64_t moved_ms; /* how much later the document counts */
+	uint64_t sums; /* recording.sums at its record */
+};
+
+/* Whether a source answers. Its name is the same in all segments. */
+struct voice {
+	const char *name;
+	int64_t silent_ms; /* since when it does not answer; CLOCK_UNKNOWN: it does */
+	const char *reason; /* … and why, or NULL */
+	bool awaited; /* a new recorder has not heard from it yet */
+};
+
+struct recording {
+	struct vec segments; /* struct segment * */
+	uint64_t reads;
+	uint64_t sums; /* hash of the times and checksums in the current segment so far */
+	struct vec places; /* struct place */
+	struct vec last; /* int64_t: time of the last document of each source */
+	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
+	size_t gap; /* index of the last gap among the silences, plus 1; 0: there is none */
+	bool gap_is_inferred; /* from missing records: it may have begun later */
+	bool skipped; /* segments are missing before the next record */
+	struct vec voices; /* struct voice */
+	struct bytes recorder; /* text of the last BEGIN: it differs between processes */
+	bool ended; /* the last record is an END */
+	/* The first document and silence since the recorder began or its clock was set. */
+	size_t first_document;
+	size_t first_silence;
+	const char *from; /* source of a segment that was not recorded live, or NULL */
+};
+
+static void recording_close_segment(struct segment *segment)
+{
+	if (segment->fd == -1)
+		return;
+	reader_trim(segment->reader);
+	close(segment->fd);
+	segment->fd = -1;
+}
+
+/* Opens the file of a segment. If too many are open, closes the one that was read longest ago. */
+static bool recording_open_segment(struct recording *recording, struct segment *segment,
+				   struct error *err)
+{
+	struct segment **segments = recording->segments.items;
+	struct segment *oldest = NULL;
+	size_t open_count = 0;
+	segment->read = ++recording->reads;
+	if (segment->fd != -1)
+		return true;
+	for (size_t i = 0; i < recording->segments.count; i++) {
+		if (segments[i]->fd == -1)
+			continue;
+		open_count++;
+		if (oldest == NULL || segments[i]->read < oldest->read)
+			oldest = segments[i];
+	}
+	if (open_count >= SEGMENTS_OPEN)
+		recording_close_segment(oldest);
+	segment->fd = open(segment->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	return segment->fd != -1 ||
+	       error_set(err, "cannot open %s: %s", segment->path, strerror(errno));
+}
+
+static void recording_free(void *user)
+{
+	struct recording *recording = user;
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		recording_close_segment(*segment);
+		reader_free((*segment)->reader);
+	}
+	vec_done(&recording->segments);
+	vec_done(&recording->places);
+	vec_done(&recording->last);
+	vec_done(&recording->voices);
+	bytes_done(&recording->recorder);
+	free(recording);
+}
+
+/* The forms that are recorded. Others are from a later version of holter. */
+static const enum past_form past_forms[] = {
+	[RECORDING_STATUS] = PAST_STATUS,   [RECORDING_COROSYNC] = PAST_COROSYNC,
+	[RECORDING_HAPROXY] = PAST_HAPROXY, [RECORDING_CIB] = PAST_CONFIGURATION,
+	[RECORDING_MOUNTS] = PAST_MOUNTS,   [RECORDING_NETWORK] = PAST_NETWORK,
+};
+
+/* The instance of a HAProxy source, or NULL. */
+static const char *recording_instance(const struct reader_source *source)
+{
+	const char *colon = strchr(source->name, ':');
+	return source->form == RECORDING_HAPROXY && colon != NULL ? colon + 1 : NULL;
+}
+
+/* Whether a document was read before: a segment begins with copies of the last documents of the one before. */
+static bool recording_is_known(struct recording *recording, uint16_t source, int64_t at_ms)
+{
+	while (recording->last.count <= source)
+		VEC_PUSH(&recording->last, int64_t, CLOCK_UNKNOWN);
+	int64_t *last = (int64_t *)recording->last.items + source;
+	bool known = *last == at_ms;
+	*last = at_ms;
+	return known;
+}
+
+/* The last gap if it lasts until `at_ms` or later, else NULL. */
+static struct past_silence *recording_find_gap(const struct recording *recording,
+					       struct past_list *list, int64_t at_ms)
+{
+	if (recording->gap == 0)
+		return NULL;
+	struct past_silence *gap = (struct past_silence *)list->silences.items + recording->gap - 1;
+	return gap->to_ms >= at_ms ? gap : NULL;
+}
+
+/* Adds a time in which nothing was recorded. Gaps that touch are one. */
+static void recording_add_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
+			      int64_t to_ms, bool is_inferred)
+{
+	struct past_silence *last = recording_find_gap(recording, list, from_ms);
+	if (from_ms >= to_ms)
+		return;
+	if (last != NULL && last->from_ms <= to_ms) {
+		last->from_ms = MIN(last->from_ms, from_ms);
+		last->to_ms = MAX(last->to_ms, to_ms);
+		recording->gap_is_inferred = recording->gap_is_inferred && is_inferred;
+		return;
+	}
+	store_add_silence(list, from_ms, to_ms, NULL, NULL);
+	recording->gap = list->silences.count;
+	recording->gap_is_inferred = is_inferred;
+}
+
+/* Notes the time of a record, and a gap if marks or segments are missing before it. */
+static void recording_advance(struct recording *recording, struct past_list *list, int64_t at_ms)
+{
+	if (recording->seen_ms != CLOCK_UNKNOWN && recording->from == NULL &&
+	    (recording->skipped || at_ms - recording->seen_ms >= GAP_MS))
+		recording_add_gap(recording, list, recording->seen_ms, at_ms, true);
+	recording->skipped = false;
+	/* A record can have the time of what it reports, which is no sign that the recorder paused since. */
+	recording->seen_ms = MAX(recording->seen_ms, at_ms);
+}
+
+/* The recorder knows better than its marks show when a gap began. */
+static void recording_read_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
+			       int64_t to_ms)
+{
+	struct past_silence *last = recording_find_gap(recording, list, from_ms + 1);
+	if (last != NULL && recording->gap_is_inferred && last->from_ms < from_ms &&
+	    from_ms - last->from_ms < GAP_MS)
+		last->from_ms = from_ms;
+	recording_add_gap(recording, list, from_ms, to_ms, false);
+}
+
+static void recording_note_gaps(struct past_list *list)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct past_silence, gap, &list->silences) {
+		if (gap->source == NULL && ++count <= GAP_NOTES_MAX)
+			store_note(list, "nothing was recorded from %s to %s",
+				   CLOCK_RFC3339(gap->from_ms), CLOCK_RFC3339(gap->to_ms));
+	}
+	if (count > GAP_NOTES_MAX)
+		store_note(list, "nothing was recorded in %zu more periods", count - GAP_NOTES_MAX);
+}
+
+static struct voice *recording_get_voice(struct recording *recording, const char *name)
+{
+	struct voice *voice = FIND_BY((struct voice *)recording->voices.items,
+				      recording->voices.count, name, name);
+	if (voice != NULL)
+		return voice;
+	voice = vec_add(&recording->voices, sizeof(*voice));
+	*voice = (struct voice){ .name = name, .silent_ms = CLOCK_UNKNOWN };
+	return voice;
+}
+
+static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char *reason)
+{
+	if (voice->silent_ms == CLOCK_UNKNOWN)
+		voice->silent_ms = at_ms;
+	voice->reason = text_or(reason, voice->reason);
+}
+
+/* Until a new recorder has heard from a source, the last document of the old one proves nothing. */
+static void recording_mark_answering(struct recording *recording, struct past_list *list,
+				     struct voice *voice, int64_t at_ms)
+{
+	/* A brief silence of HAProxy may be an outage, while one of Pacemaker is mostly an election. */
+	const bool is_haproxy = !voice->awaited && text_has_prefix(voice->name, "haproxy");
+	if (voice->silent_ms != CLOCK_UNKNOWN &&
+	    at_ms - voice->silent_ms >= (is_haproxy ? 1 : RECORDING_START_MS))
+		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
+	else if (voice->awaited)
+		recording_add_gap(recording, list, voice->silent_ms, at_ms, false);
+	voice->awaited = false;
+	voice->silent_ms = CLOCK_UNKNOWN;
+	voice->reason = NULL;
+}
+
+/* A copy of a value in the text of a BEGIN, or NULL. */
+static const char *recording_copy_value(const struct bytes *about, const char *name,
+					struct arena *arena)
+{
+	const char *value = record_find_value(about->data, name);
+	return value == NULL ? NULL : arena_strndup(arena, value, strcspn(value, "\n"));
+}
+
+/* From here on the clock counts as right. */
+static void recording_trust_clock(struct recording *recording, const struct past_list *list)
+{
+	recording->first_document = list->documents.count;
+	recording->first_silence = list->silences.count;
+}
+
+/* If the clock of the recorder was set back, it was wrong before: moves an earlier time back with it, but not before
+ * `least_ms`. */
+static int64_t recording_move(int64_t at_ms, int64_t by_ms, int64_t least_ms)
+{
+	return at_ms <= least_ms ? at_ms : MAX(at_ms + by_ms, least_ms);
+}
+
+static void recording_set_clock(struct recording *recording, struct past_list *list, int64_t by_ms)
+{
+	struct past_document *documents = list->documents.items;
+	struct past_silence *silences = list->silences.items;
+	struct place *places = recording->places.items;
+	size_t first = recording->first_document;
+	int64_t least_ms = first == 0 ? 0 : documents[first - 1].at_ms;
+	for (size_t i = first; i < list->documents.count; i++) {
+		documents[i].at_ms = recording_move(places[i].at_ms, by_ms, least_ms);
+		places[i].moved_ms = documents[i].at_ms - places[i].at_ms;
+	}
+	for (size_t i = recording->first_silence; i < list->silences.count; i++) {
+		silences[i].from_ms = recording_move(silences[i].from_ms, by_ms, least_ms);
+		silences[i].to_ms = recording_move(silences[i].to_ms, by_ms, least_ms);
+	}
+	VEC_FOREACH (struct voice, voice, &recording->voices)
+		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
+}
+
+/* Nothing was recorded between two processes, and the new one has no answers yet; the same process continues in the next segment. */
+static void recording_read_begin(struct recording *recording, struct past_list *list,
+				 struct reader *reader, size_t index, int64_t at_ms)
+{
+	struct bytes text = { 0 };
+	bool same = reader_text(reader, index, &text, NULL) &&
+		    text.len == recording->recorder.len &&
+		    (text.len == 0 || memcmp(text.data, recording->recorder.data, text.len) == 0);
+	if (!same) {
+		if (recording->seen_ms != CLOCK_UNKNOWN)
+			recording_add_gap(recording, list, recording->seen_ms, at_ms, false);
+		VEC_FOREACH (struct voice, voice, &recording->voices) {
+			recording_mark_silent(voice, at_ms, NULL);
+			voice->awaited = true;
+		}
+		recording_trust_clock(recording, list);
+	}
+	bytes_done(&recording->recorder);
+	recording->recorder = text;
+	recording->from = recording_copy_value(&text, "from", list->arena);
+	const char *cluster = recording_copy_value(&text, "cluster", list->arena);
+	/* A cluster without a name is recorded as "local". */
+	list->cluster = cluster == NULL || strcmp(cluster, "local") == 0 ? NULL : cluster;
+}
+
+/* The last state of a segment made from scheduler inputs holds until the live recording begins: that is no gap. */
+static void recording_end_segment(struct recording *recording, struct past_list *list)
+{
+	if (recording->from == NULL)
+		return;
+	store_note(list, "history before %s is available only from %s",
+		   CLOCK_RFC3339(recording->seen_ms), recording->from);
+	recording->from = NULL;
+	recording->seen_ms = CLOCK_UNKNOWN;
+}
+
+/* Sets the end of the recording and adds the silences that last. A running recorder wrote a mark within the last minute. */
+static void recording_end_silences(struct recording *recording, struct past_list *list,
+				   bool is_idle)
+{
+	int64_t since_ms = clock_wall_ms() - recording->seen_ms;
+	if (recording->seen_ms == CLOCK_UNKNOWN)
+		return;
+	list->until_ms = recording->seen_ms;
+	if (recording->ended || is_idle || since_ms >= GAP_MS || since_ms < -GAP_MS)
+		store_add_silence(list, recording->seen_ms, INT64_MAX, NULL, NULL);
+	VEC_FOREACH (const struct voice, voice, &recording->voices) {
+		if (voice->silent_ms != CLOCK_UNKNOWN)
+			store_add_silence(list, voice->silent_ms, INT64_MAX, voice->name,
+					  voice->reason);
+	}
+}
+
+/* Returns NULL if the record has no text. */
+static const char *recording_read_text(struct reader *reader, size_t index, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	const char *kept = reader_text(reader, index, &text, NULL) && text.len > 0
+				   ? arena_strndup(arena, text.data, text.len)
+				   : NULL;
+	bytes_done(&text);
+	return kept;
+}
+
+/* `voice`: of the source that the record is about, or NULL. */
+static void recording_add_note(struct recording *recording, struct past_list *list,
+			       struct reader *reader, size_t index, const struct record *record,
+			       struct voice *voice)
+{
+	const int64_t at_ms = record->wall_ms;
+	int64_t by_ms;
+	if (record->kind == RECORD_BEGIN)
+		recording_read_begin(recording, list, reader, index, at_ms);
+	recording_advance(recording, list, at_ms);
+	if (record->kind == RECORD_BEGIN || record->kind == RECORD_CLOCK)
+		recording->seen_ms = at_ms;
+	recording->ended = record->kind == RECORD_END;
+	if (record->kind == RECORD_GAP &&
+	    num_i64(recording_read_text(reader, index, list->arena), 0, at_ms, &by_ms))
+		recording_read_gap(recording, list, at_ms - by_ms, at_ms);
+	else if (record->kind == RECORD_LOST && voice != NULL)
+		recording_mark_silent(voice, at_ms,
+				      recording_read_text(reader, index, list->arena));
+	else if (record->kind == RECORD_BACK && voice != NULL)
+		recording_mark_answering(recording, list, voice, at_ms);
+	if (record->kind != RECORD_CLOCK)
+		return;
+	if (num_i64(recording_read_text(reader, index, list->arena), -CLOCK_END_MS, 0, &by_ms))
+		recording_set_clock(recording, list, by_ms);
+	recording_trust_clock(recording, list);
+}
+
+static void recording_add_record(struct recording *recording, struct past_list *list,
+				 struct reader *reader, size_t index, const struct record *record)
+{
+	const struct reader_source source = reader_source(reader, record->source);
+	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
+	/* These belong to the status before them, and do not prove that a source answered. */
+	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK;
+	struct voice *voice = is_named && source.form != RECORDING_CIB && !is_extra
+				      ? recording_get_voice(recording, source.name)
+				      : NULL;
+	if (record->kind != RECORD_DOCUMENT) {
+		recording_add_note(recording, list, reader, index, record, voice);
+		return;
+	}
+	/* Several CIBs can have the time of one status: the last one counts. */
+	if (!is_named ||
+	    (voice != NULL && recording_is_known(recording, record->source, record->wall_ms)))
+		return;
+	if (voice != NULL) {
+		recording_advance(recording, list, record->wall_ms);
+		recording_mark_answering(recording, list, voice, record->wall_ms);
+	} else if (is_extra && record->wall_ms > recording->seen_ms) {
+		recording_advance(recording, list, record->wall_ms);
+	}
+	const struct past_document document = {
+		.at_ms = record->wall_ms,
+		.form = past_forms[source.form],
+		.node = recording_instance(&source),
+		.source = source.name,
+		.number = recording->places.count,
+	};
+	store_add_kept(list, &document);
+	VEC_ADD(&recording->places, struct place,
+		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
+		.form = source.form, .at_ms = record->wall_ms, .sums = recording->sums);
+}
+
+static bool recording_add_segment(struct recording *recording, struct past_list *list,
+				  const char *path, struct error *err)
+{
+	size_t count;
+	struct segment *segment = arena_alloc(list->arena, sizeof(*segment));
+	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
+	if (!recording_open_segment(recording, segment, err))
+		return false;
+	const uint64_t file_stamp = segments_stamp_file(segment->fd);
+	const struct scanner_input input = { segments_read_file, &segment->fd };
+	struct reader *reader = segment->reader = reader_open(&input, err);
+	if (reader == NULL) {
+		close(segment->fd);
+		return error_prefix(err, "%s", path);
+	}
+	VEC_PUSH(&recording->segments, struct segment *, segment);
+	const struct reader_record *records = reader_records(reader, &count);
+	recording->sums = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct record *record = &records[i].record;
+		recording->sums = hash_mix(hash_mix(recording->sums, record->payload_sum),
+					   (uint64_t)record->wall_ms);
+		recording_add_record(recording, list, reader, i, record);
+	}
+	segment->own_stamp = reader_stamp(reader, file_stamp);
+	list->stamp = hash_mix(hash_text(list->stamp, path), segment->own_stamp);
+	segment->begun_ms = count == 0 ? INT64_MAX : records[0].record.wall_ms;
+	segment->stamp = list->stamp;
+	if (reader_lost_bytes(reader) > 0)
+		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
+			   reader_lost_bytes(reader));
+	recording_end_segment(recording, list);
+	return true;
+}
+
+/* Reads the segments of a folder. Adds a note for each unreadable one. */
+static bool recording_add_folder(struct recording *recording, struct past_list *list,
+				 const char *folder, struct error *err)
+{
+	struct vec files = { 0 };
+	bool ok = segments_list(folder, &files, err);
+	const struct segment_file *file = files.items;
+	uint32_t number = 0;
+	for (size_t i = 0; ok && i < files.count; i++) {
+		char path[PATH_MAX];
+		struct error own;
+		/* The recorder could not write to it. */
+		if (file[i].size == 0)
+			continue;
+		recording->skipped = file[i].number != number + 1;
+		number = file[i].number;
+		int len = snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
+		if (len < 0 || (size_t)len >= sizeof(path))
+			store_note(list, "%s: path too long", file[i].name);
+		else if (!recording_add_segment(recording, list, path, &own))
+			store_note(list, "%s", own.text);
+	}
+	vec_done(&files);
+	return ok;
+}
+
+static void *recording_open(const char *path, struct past_list *list, struct error *err)
+{
+	char folder[PATH_MAX];
+	struct recording *recording = xcalloc(1, sizeof(*recording));
+	recording->seen_ms = CLOCK_UNKNOWN;
+	const bool is_folder = segments_find(path, folder);
+	bool ok = is_folder ? recording_add_folder(recording, list, folder, err)
+			    : recording_add_segment(recording, list, path, err);
+	const bool locks = record_find_value(recording->recorder.data, RECORD_BEGIN_LOCK) != NULL;
+	recording_note_gaps(list);
+	recording_end_silences(recording, list, is_folder && locks && segments_is_idle(folder));
+	if (ok)
+		return recording;
+	recording_free(recording);
+	return NULL;
+}
+
+static const struct place *recording_place(const struct recording *recording, size_t number)
+{
+	return (const struct place *)recording->places.items + number;
+}
+
+/* The text of a document as it is recorded, valid until the next read. NULL with `err`. */
+static const struct bytes *recording_peek_kept(struct recording *recording,
+					       const struct place *place, struct error *err)
+{
+	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
+	if (!recording_open_segment(recording, segment, err))
+		return NULL;
+	return reader_peek(segment->reader, place->record, err);
+}
+
+static bool recording_read_later(void *user, size_t number, int64_t at_ms, struct bytes *out,
+				 struct error *err)
+{
+	const struct place *place = recording_place(user, number);
+	const struct bytes *kept = recording_peek_kept(user, place, err);
+	return kept != NULL &&
+	       recording_restore(place->form, kept, at_ms - place->moved_ms, out, err);
+}
+
+static bool recording_read(void *user, size_t number, struct bytes *out, struct error *err)
+{
+	const struct place *place = recording_place(user, number);
+	return recording_read_later(user, number, place->at_ms + place->moved_ms, out, err);
+}
+
+static const struct bytes *recording_peek(void *user, size_t number, struct bytes *room,
+					  struct error *err)
+{
+	const struct place *place = recording_place(user, number);
+	if (place->form == RECORDING_STATUS || place->form == RECORDING_CIB)
+		return recording_peek_kept(user, place, err);
+	return recording_read(user, number, room, err) ? room : NULL;
+}
+
+static bool recording_read_changes(void *user, size_t before, size_t number, struct bytes *out)
+{
+	const struct place *earlier = recording_place(user, before);
+	const struct place *place = recording_place(user, number);
+	struct bytes old = { 0 };
+	struct bytes changes = { 0 };
+	struct error ignored;
+	/* After the clock was set, the ages of unchanged rows do not follow from the times of the documents. */
+	if (place->form != RECORDING_HAPROXY || place->moved_ms != earlier->moved_ms)
+		return false;
+	const struct bytes *kept = recording_peek_kept(user, earlier, &ignored);
+	if (kept == NULL)
+		return false;
+	bytes_append(&old, kept->data, kept->len);
+	kept = recording_peek_kept(user, place, &ignored);
+	const bool ok = kept != NULL && haproxy_state_find_changes(&old, kept, &changes);
+	if (ok)
+		haproxy_state_restore(changes.data, changes.len, place->at_ms, out);
+	bytes_done(&changes);
+	bytes_done(&old);
+	return ok;
+}
+
+static uint64_t recording_stamp_until(const void *user, int64_t until_ms)
+{
+	const struct recording *recording = user;
+	uint64_t stamp = 0;
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		if ((*segment)->begun_ms <= until_ms)
+			stamp = (*segment)->stamp;
+	}
+	return stamp;
+}
+
+/* The last segment changes all the time. If it is intact, the checksums up to a document identify it. */
+static uint64_t recording_stamp_document(void *user, size_t number)
+{
+	struct recording *recording = user;
+	const struct place *place = recording_place(recording, number);
+	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
+	if (place->segment == recording->segments.count - 1 && !segment->is_checked) {
+		segment->is_checked = true;
+		segment->is_intact = recording_open_segment(recording, segment, NULL) &&
+				     reader_is_intact(segment->reader);
+	}
+	return segment->is_intact ? place->sums : hash_mix(segment->own_stamp, place->sums);
+}
+
+static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
+				   const struct numbers_taker *taker)
+{
+	struct recording *recording = user;
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		if (recording_open_segment(recording, *segment, NULL))
+			numbers_read_open((*segment)->reader, (*segment)->own_stamp, from_ms, to_ms,
+					  taker);
+	}
+}
+
+static bool recording_knows(const char *path, const struct stat *st, const char *head, size_t len)
+{
+	char folder[PATH_MAX];
+	if (S_ISDIR(st->st_mode))
+		return segments_find(path, folder);
+	return len >= RECORDING_NAME_LEN && record_check_segment(head, RECORDING_NAME_LEN, NULL);
+}
+
+const struct past_store past_store_recording = {
+	.knows = recording_knows,
+	.open = recording_open,
+	.read = recording_read,
+	.read_later = recording_read_later,
+	.peek = recording_peek,
+	.read_changes = recording_read_changes,
+	.stamp_until = recording_stamp_until,
+	.stamp_document = recording_stamp_document,
+	.read_numbers = recording_read_numbers,
+	.free = recording_free,
+	.watched = true,
+};

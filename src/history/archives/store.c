@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/archives/store.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "history/recording/record.h"
+
+void store_add_kept(struct past_list *list, const struct past_document *document)
+{
+	struct past_document *added = vec_push(&list->documents, sizeof(*added));
+	*added = *document;
+	if (added->at_ms < 0 || added->at_ms >= CLOCK_END_MS)
+		added->at_ms = CLOCK_UNKNOWN;
+}
+
+void store_add_document(struct past_list *list, const struct past_document *document)
+{
+	struct past_document copy = *document;
+	copy.node = arena_strdup(list->arena, document->node);
+	copy.source = arena_strdup(list->arena, document->source);
+	store_add_kept(list, &copy);
+}
+
+void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, const char *source,
+		       const char *reason)
+{
+	struct past_silence *silence = vec_push(&list->silences, sizeof(*silence));
+	*silence = (struct past_silence){ .from_ms = from_ms,
+					  .to_ms = to_ms,
+					  .source = arena_strdup(list->arena, source),
+					  .reason = arena_strdup(list->arena, reason) };
+	silence->is_late = reason != NULL && record_is_late(reason, &silence->late_ms);
+}
+
+void store_note(struct past_list *list, const char *fmt, ...)
+{
+	char text[512];
+	TEXT_FORMAT(text, fmt);
+	if (!text_is_among(list->notes.items, list->notes.count, text))
+		VEC_PUSH(&list->notes, const char *, arena_strdup(list->arena, text));
+}

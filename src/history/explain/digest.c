@@ -1,0 +1,418 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/explain/digest.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "history/timeline/log_meaning.h"
+
+/* Maximum scratch memory for lines before it is freed. */
+#define SCRATCH_MAX_BYTES (1 << 20)
+
+/* Maximum number of known entries, the same of unknown ones, and their size: a hostile log could contain any number. */
+#define ENTRIES_MAX       1000
+#define ENTRIES_MAX_BYTES (32 << 20)
+
+/* Longer lines are cut when quoted. */
+#define QUOTE_SIZE 4096
+
+/* Lines this long before or after a failure can belong to it. */
+#define NEAR_MS INT64_C(30000)
+
+/* A line, and what is known about it. */
+struct item {
+	const struct paste_line *line;
+	struct log_meaning meaning;
+	struct failure_word word;
+	bool has_word;
+};
+
+struct digest *digest_new(const struct catalogue *catalogue)
+{
+	struct digest *digest = xcalloc(1, sizeof(*digest));
+	digest->catalogue = catalogue;
+	digest->arena = arena_new();
+	digest->scratch = arena_new();
+	return digest;
+}
+
+void digest_free(struct digest *digest)
+{
+	vec_done(&digest->entries);
+	map_done(&digest->keys);
+	map_done(&digest->latest);
+	arena_free(digest->scratch);
+	arena_free(digest->arena);
+	free(digest);
+}
+
+/* NULL for MAP_NONE. */
+static struct digest_entry *digest_at(const struct digest *digest, size_t index)
+{
+	struct digest_entry **entries = digest->entries.items;
+	return index < digest->entries.count ? entries[index] : NULL;
+}
+
+/* A masked copy; NULL if the text is empty. */
+static const char *digest_quote(struct arena *arena, struct log_piece text)
+{
+	char masked[QUOTE_SIZE];
+	if (text.len == 0)
+		return NULL;
+	return arena_strdup(arena, secret_mask_line(text.s, text.len, masked, sizeof(masked)));
+}
+
+static const char *digest_keep(struct digest *digest, const char *text)
+{
+	return text == NULL ? NULL : arena_strdup(digest->arena, text);
+}
+
+static struct digest_help digest_help(struct digest *digest, const struct log_meaning *meaning)
+{
+	struct digest_help help = { .means = digest_keep(digest, meaning->means) };
+	if (meaning->row != NULL)
+		help.steps = log_meaning_steps(meaning, digest->arena, &help.step_count);
+	return help;
+}
+
+/* A name without the number of a clone instance, or a host without its domain. NULL if it is empty. */
+static const char *digest_name(struct digest *digest, struct log_piece name, const char *end)
+{
+	return digest_quote(digest->scratch, log_before(name, end));
+}
+
+static const char *digest_subject(struct digest *digest, const struct item *item)
+{
+	const struct log_piece program = item->line->parts.program;
+	const char *named = text_or(item->meaning.resource, item->meaning.unit);
+	if (item->has_word)
+		return digest_name(digest, item->word.speaker, ":");
+	if (named != NULL)
+		return digest_name(digest, log_piece_of(named), ":");
+	return digest_name(digest, log_before(log_after(program, "("), ")"), ":");
+}
+
+static const char *digest_node(struct digest *digest, const struct item *item)
+{
+	const char *node = item->meaning.node;
+	return digest_name(digest, node != NULL ? log_piece_of(node) : item->line->parts.host, ".");
+}
+
+static void digest_touch(struct digest *digest, struct digest_entry *entry)
+{
+	entry->count++;
+	entry->at_ms = digest->at_ms;
+}
+
+/* Returns the index of a new entry; MAP_NONE: there are too many. */
+static size_t digest_add_entry(struct digest *digest, const struct item *item,
+			       enum digest_kind kind)
+{
+	const size_t unknown = digest->unknown_entries;
+	const size_t count = kind == DIGEST_UNKNOWN ? unknown : digest->entries.count - unknown;
+	if (count == ENTRIES_MAX || arena_size(digest->arena) > ENTRIES_MAX_BYTES) {
+		digest->counts.left_out++;
+		return MAP_NONE;
+	}
+	struct digest_entry *entry = arena_alloc(digest->arena, sizeof(*entry));
+	*entry = (struct digest_entry){
+		.kind = kind,
+		.line = digest_quote(digest->arena, item->line->whole),
+		.help = digest_help(digest, &item->meaning),
+		.subject = digest_keep(digest, digest_subject(digest, item)),
+		.node = digest_keep(digest, digest_node(digest, item)),
+		.is_of_unit = item->meaning.unit != NULL,
+	};
+	digest_touch(digest, entry);
+	digest->unknown_entries += kind == DIGEST_UNKNOWN;
+	VEC_PUSH(&digest->entries, struct digest_entry *, entry);
+	return digest->entries.count - 1;
+}
+
+/* A text without its numbers, in which the lines of one message differ. */
+static const char *digest_shape(struct digest *digest, struct log_piece text)
+{
+	const size_t len = text.len < QUOTE_SIZE ? text.len : QUOTE_SIZE;
+	char *shape = arena_alloc(digest->scratch, len + 1);
+	size_t used = 0;
+	for (size_t i = 0; i < len; i++) {
+		if (!isdigit((unsigned char)text.s[i]))
+			shape[used++] = text.s[i];
+	}
+	shape[used] = '\0';
+	return shape;
+}
+
+/* What distinguishes lines of the same row: the meaning, or else the first step. NULL if the line yields neither. */
+static const char *digest_gist(struct digest *digest, const struct log_meaning *meaning)
+{
+	size_t count;
+	if (meaning->row == NULL)
+		return NULL;
+	if (meaning->means != NULL)
+		return meaning->means;
+	const struct catalogue_step *steps = log_meaning_steps(meaning, digest->scratch, &count);
+	return count == 0 ? NULL : steps[0].words;
+}
+
+/* What the lines of an entry share. An agent logs its exit reason, and Pacemaker quotes it twice more. */
+static const char *digest_key(struct digest *digest, const struct item *item, const char *gist)
+{
+	const struct log_line *parts = &item->line->parts;
+	struct arena *arena = digest->scratch;
+	if (item->has_word && (gist == NULL || item->word.voice != FAILURE_SERVICE))
+		return arena_printf(arena, "%s %s %s", text_or(digest_subject(digest, item), ""),
+				    text_or(digest_node(digest, item), ""),
+				    digest_shape(digest, item->word.text));
+	if (gist != NULL) {
+		/* Several daemons report one event, each in its own words. A kind's meaning is too general to show that. */
+		const struct catalogue_row *row = item->meaning.row;
+		bool is_specific = row->kind == NULL && item->meaning.means != NULL;
+		return arena_printf(arena, "%s %s %s", is_specific ? "" : row->origin,
+				    text_or(item->meaning.resource, ""), gist);
+	}
+	return arena_printf(arena, "%.*s %s", (int)parts->program.len,
+			    text_or(parts->program.s, ""), digest_shape(digest, parts->text));
+}
+
+static bool digest_is_near(const struct digest *digest, const struct digest_entry *entry,
+			   const char *node)
+{
+	return llabs(digest->at_ms - entry->at_ms) <= NEAR_MS &&
+	       (entry->node == NULL || node == NULL || strcmp(entry->node, node) == 0);
+}
+
+/* Puts the scheduler's reaction, and output that comes after the result, into the story of their resource. */
+static void digest_follow(struct digest *digest, const struct item *item,
+			  struct digest_entry *entry)
+{
+	const struct log_piece daemon = log_daemon(item->line->parts.program);
+	if (entry->subject == NULL || (item->has_word && !log_is(daemon, "pacemaker-controld")))
+		return;
+	const char *key = arena_printf(
+		digest->scratch, "%s %s", entry->subject,
+		text_or(item->meaning.node == NULL && !item->has_word ? NULL : entry->node, ""));
+	struct digest_entry *story = digest_at(digest, map_get(&digest->latest, key));
+	if (story != NULL && !story->is_printed && digest_is_near(digest, story, NULL))
+		entry->story = story;
+}
+
+/* Counts a line for the entry of its message. Returns the index of that; MAP_NONE: there are too many. */
+static size_t digest_add_message(struct digest *digest, const struct item *item, const char *gist)
+{
+	const char *key = digest_key(digest, item, gist);
+	size_t index = map_get(&digest->keys, key);
+	struct digest_entry *entry = digest_at(digest, index);
+	enum digest_kind kind = DIGEST_UNKNOWN;
+	if (gist != NULL)
+		kind = item->meaning.row->role == CATALOGUE_HARMLESS ? DIGEST_HARMLESS
+								     : DIGEST_KNOWN;
+	if (entry != NULL) {
+		digest_touch(digest, entry);
+		kind = entry->kind;
+	} else {
+		index = digest_add_entry(digest, item, kind);
+		entry = digest_at(digest, index);
+		if (entry != NULL) {
+			map_add(&digest->keys, digest_keep(digest, key), index);
+			digest_follow(digest, item, entry);
+		}
+	}
+	digest->counts.explained += kind == DIGEST_KNOWN;
+	digest->counts.harmless += kind == DIGEST_HARMLESS;
+	digest->counts.unknown += kind == DIGEST_UNKNOWN;
+	return index;
+}
+
+/* Takes the entries of the resource, of its unit, and of the program that gave the reason into a story. */
+static void digest_adopt(struct digest *digest, struct digest_entry *story,
+			 const struct failure_answer *answer)
+{
+	VEC_FOREACH (struct digest_entry *, at, &digest->entries) {
+		struct digest_entry *entry = *at;
+		if (entry->kind == DIGEST_STORY || entry->kind == DIGEST_HARMLESS ||
+		    entry->story != NULL || entry->subject == NULL || entry->is_printed)
+			continue;
+		const bool is_speaker = answer->speaker != NULL &&
+					strcmp(entry->subject, answer->speaker->name) == 0;
+		if (story->subject == NULL) {
+			if (is_speaker && digest_is_near(digest, entry, NULL))
+				entry->story = story;
+			continue;
+		}
+		const bool is_own = is_speaker || strcmp(entry->subject, story->subject) == 0 ||
+				    (entry->is_of_unit &&
+				     failure_words_is_service(log_piece_of(entry->subject),
+							      story->subject, answer->agent));
+		if (is_own && digest_is_near(digest, entry, story->node))
+			entry->story = story;
+	}
+}
+
+/* Takes the meaning of a line before the failure as its cause, unless it has one. */
+static void digest_take_words(struct digest *digest, struct digest_entry *story,
+			      const struct failure_quote *quote)
+{
+	struct digest_entry *entry = quote == NULL ? NULL : digest_at(digest, quote->tag);
+	if (entry == NULL)
+		return;
+	if (story->reason_line == NULL) {
+		story->reason = digest_quote(digest->arena, log_piece_of(quote->text));
+		story->reason_line = entry->line;
+	}
+	if (story->cause.means == NULL && entry->kind == DIGEST_KNOWN)
+		story->cause = entry->help;
+	if (entry->story == NULL)
+		entry->story = story;
+}
+
+/* Completes a story with what one report of its failure adds. */
+static void digest_tell(struct digest *digest, const struct item *item, struct digest_entry *story,
+			const struct failure_answer *answer, const char *exit_reason)
+{
+	struct log_meaning cause;
+	digest_take_words(digest, story, answer->first);
+	digest_take_words(digest, story, answer->reason);
+	if (exit_reason != NULL && story->exit_reason == NULL) {
+		story->exit_reason = digest_keep(digest, exit_reason);
+		story->reason = text_or(story->reason, story->exit_reason);
+		if (story->cause.means == NULL &&
+		    log_meaning_find_exit_reason(digest->catalogue, &item->meaning, answer->agent,
+						 digest->scratch, &cause))
+			story->cause = digest_help(digest, &cause);
+	}
+	digest_adopt(digest, story, answer);
+}
+
+/* Whether a failure that has a story has happened again for another reason. */
+static bool digest_is_other(struct digest *digest, const struct digest_entry *story,
+			    const struct failure_answer *answer, const char *exit_reason)
+{
+	const struct failure_quote *quote = answer->first != NULL ? answer->first : answer->reason;
+	const struct digest_entry *words = quote == NULL ? NULL : digest_at(digest, quote->tag);
+	if (answer->is_new && words != NULL && words->line != story->reason_line)
+		return story->reason != NULL || digest->at_ms - story->at_ms > FAILURE_OUTPUT_MS;
+	return exit_reason != NULL && story->exit_reason != NULL &&
+	       strcmp(digest_shape(digest, log_piece_of(exit_reason)),
+		      digest_shape(digest, log_piece_of(story->exit_reason))) != 0;
+}
+
+static void digest_set_latest(struct digest *digest, const char *key, size_t index)
+{
+	map_set(&digest->latest, digest_keep(digest, key), index);
+}
+
+/* Returns a new story, which later lines find by its failure or resource; NULL: there are too many. */
+static struct digest_entry *digest_add_story(struct digest *digest, const struct item *item,
+					     const char *failure)
+{
+	const size_t index = digest_add_entry(digest, item, DIGEST_STORY);
+	struct digest_entry *story = digest_at(digest, index);
+	if (story == NULL)
+		return NULL;
+	digest_set_latest(digest, failure, index);
+	if (story->subject == NULL)
+		return story;
+	digest_set_latest(digest, arena_printf(digest->scratch, "%s ", story->subject), index);
+	digest_set_latest(
+		digest,
+		arena_printf(digest->scratch, "%s %s", story->subject, text_or(story->node, "")),
+		index);
+	return story;
+}
+
+/* Reads a report of a failed operation or fencing. Several daemons report each, and the scheduler does so again and again. */
+static void digest_add_failure(struct digest *digest, const struct item *item)
+{
+	const struct log_meaning *meaning = &item->meaning;
+	const struct log_line *parts = &item->line->parts;
+	const bool is_fencing = meaning->row->role == CATALOGUE_FAILED_FENCING;
+	const struct failure_question question = {
+		.operation = is_fencing ? "fence" : text_or(meaning->operation, "monitor"),
+		.resource = is_fencing ? NULL : text_or(digest_subject(digest, item), ""),
+		.node = digest_node(digest, item),
+		.host = parts->host,
+		.result = log_piece_of(is_fencing ? "" : text_or(meaning->result, "")),
+		.at_ms = digest->at_ms,
+	};
+	const char *failure =
+		arena_printf(digest->scratch, "%s %s %s", text_or(question.resource, ""),
+			     text_or(question.node, ""), question.operation);
+	const char *exit_reason =
+		digest_quote(digest->scratch, failure_words_exit_reason(question.result));
+	struct digest_entry *story = digest_at(digest, map_get(&digest->latest, failure));
+	struct failure_answer answer = { 0 };
+	if (story == NULL || !log_is(log_daemon(parts->program), "pacemaker-schedulerd"))
+		answer = failure_words_find(&digest->words, &question);
+	digest->counts.explained++;
+	if (story == NULL || digest_is_other(digest, story, &answer, exit_reason)) {
+		story = digest_add_story(digest, item, failure);
+	} else {
+		digest_touch(digest, story);
+		if (!answer.is_new && (exit_reason == NULL || story->exit_reason != NULL))
+			return;
+	}
+	if (story != NULL)
+		digest_tell(digest, item, story, &answer, exit_reason);
+}
+
+/* Whether a line that the catalogue does not have is a warning or an error. Without a level, only its words can show that. */
+static bool digest_is_trouble(struct digest *digest, const struct item *item, enum log_level level)
+{
+	if (item->meaning.found.row != NULL && item->meaning.found.row->role == CATALOGUE_ROUTINE)
+		return false;
+	if (level >= LOG_WARNS || (item->has_word && item->word.is_error))
+		return true;
+	if (level == LOG_ROUTINE)
+		return false;
+	if (item->meaning.found.is_suspect && !log_line_is_request(&item->line->parts))
+		return true;
+	digest->counts.unmarked++;
+	return false;
+}
+
+static void digest_read(struct digest *digest, const struct paste_line *line)
+{
+	struct item item;
+	const struct log_line *parts = &line->parts;
+	item.line = line;
+	log_meaning_find(digest->catalogue, parts, digest->scratch, &item.meaning);
+	item.has_word = failure_words_parse(parts, &item.word);
+	const struct catalogue_row *row = item.meaning.row;
+	if (row != NULL &&
+	    (row->role == CATALOGUE_FAILED_OPERATION || row->role == CATALOGUE_FAILED_FENCING)) {
+		digest_add_failure(digest, &item);
+		return;
+	}
+	const char *gist = digest_gist(digest, &item.meaning);
+	if (item.has_word && item.word.text.len == 0)
+		return;
+	if (gist == NULL && !digest_is_trouble(digest, &item, parts->level))
+		return;
+	const size_t index = digest_add_message(digest, &item, gist);
+	if (item.has_word)
+		failure_words_add(&digest->words, parts, &item.word, digest->at_ms, index);
+}
+
+void digest_add(struct digest *digest, const struct paste_line *line)
+{
+	digest->counts.lines++;
+	digest->counts.logged +=
+		line->has_time || line->parts.program.len > 0 || line->parts.level != LOG_UNMARKED;
+	if (line->has_time)
+		digest->at_ms = line->parts.local_ms;
+	if (line->parts.text.len > 0)
+		digest_read(digest, line);
+	if (arena_size(digest->scratch) < SCRATCH_MAX_BYTES)
+		return;
+	arena_free(digest->scratch);
+	digest->scratch = arena_new();
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Sums up the lines of a log: one entry for each distinct message, and one story for each failure, which takes in the entries that lead to
+ * it and follow from it. Warnings and errors that the catalogue does not have are entries, too. Memory is limited, whatever the log. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/map.h"
+#include "base/vec.h"
+#include "history/explain/paste.h"
+#include "history/timeline/failure_words.h"
+
+struct arena;
+struct catalogue;
+struct catalogue_step;
+
+enum digest_kind {
+	DIGEST_KNOWN,
+	DIGEST_HARMLESS,
+	DIGEST_STORY,
+	DIGEST_UNKNOWN,
+};
+
+struct digest_help {
+	const char *means; /* or NULL */
+	const struct catalogue_step *steps;
+	size_t step_count;
+};
+
+/* Its texts are hostile, and have no secrets. */
+struct digest_entry {
+	enum digest_kind kind;
+	const char *line; /* the first of its lines */
+	size_t count; /* of its lines */
+	struct digest_help help;
+	struct digest_entry *story; /* that it is part of, or NULL */
+	bool is_printed; /* for the caller */
+
+	/* Only for a story; each can be NULL. */
+	const char *reason; /* the first specific words */
+	const char *reason_line; /* their line, unless it is `line` */
+	struct digest_help cause; /* what the reason means */
+	const char *exit_reason;
+
+	/* For finding the story. */
+	const char *subject; /* a resource, program or unit; or NULL */
+	const char *node; /* or NULL */
+	int64_t at_ms; /* of its last line */
+	bool is_of_unit;
+};
+
+struct digest_counts {
+	size_t lines;
+	size_t logged; /* with a time, a program or a level */
+	size_t explained;
+	size_t harmless;
+	size_t unknown;
+	size_t unmarked; /* other lines without a level, which may be errors all the same */
+	size_t left_out; /* beyond the limits for entries */
+};
+
+struct digest {
+	struct vec entries; /* struct digest_entry *, in the order of their first lines */
+	struct digest_counts counts;
+
+	const struct catalogue *catalogue;
+	struct arena *arena; /* for the entries */
+	struct arena *scratch; /* for the current line */
+	struct map keys; /* index of an entry, by what its lines share */
+	struct map latest; /* index of the last story, by its resource or failure */
+	size_t unknown_entries;
+	int64_t at_ms; /* of the last line with a time */
+	struct failure_words words;
+};
+
+struct digest *digest_new(const struct catalogue *catalogue); /* borrowed */
+void digest_free(struct digest *digest);
+
+void digest_add(struct digest *digest, const struct paste_line *line);

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/incident/client_errors.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/map.h"
+#include "base/text.h"
+#include "model/day.h"
+
+/* Errors are counted from this long before the loss of a node is known until HAProxy uses a server again. */
+#define AROUND_MS 10000
+
+/* The number of sessions in some time. */
+struct visits {
+	int64_t sessions;
+	int64_t ms;
+};
+
+/* How many sessions fewer than usual there were; 0 if that can be chance: the number is small, or less than a quarter is missing. */
+static int64_t client_errors_count_fewer(const struct visits *before,
+					 const struct visits *meanwhile)
+{
+	if (before->ms < FAILED_BEFORE_MS / 4 || meanwhile->ms == 0)
+		return 0;
+	int64_t usual = before->sessions * (meanwhile->ms / 1000) / (before->ms / 1000);
+	int64_t fewer = usual - meanwhile->sessions;
+	return fewer * 4 >= usual && fewer * fewer > 9 * usual ? fewer : 0;
+}
+
+/* The sums of a service. */
+struct tally {
+	const char *service;
+	struct visits before;
+	struct visits meanwhile;
+	int64_t requests;
+	int64_t answers; /* with status 5xx */
+	int64_t connections; /* that failed */
+};
+
+static void client_errors_add(struct tally *tally, const struct traffic *item, int64_t from_ms,
+			      int64_t to_ms)
+{
+	bool within = item->to_ms > from_ms - AROUND_MS && item->from_ms < to_ms + AROUND_MS;
+	struct visits *visits = within ? &tally->meanwhile : &tally->before;
+	int64_t answers = MAX(item->counts[TRAFFIC_ANSWERS_5XX], 0);
+	tally->requests += MAX(item->counts[TRAFFIC_REQUESTS], 0) + answers;
+	if (item->counts[TRAFFIC_SESSIONS] >= 0 &&
+	    (within || (item->to_ms > from_ms - FAILED_BEFORE_MS && item->to_ms <= from_ms))) {
+		visits->sessions += item->counts[TRAFFIC_SESSIONS];
+		visits->ms += item->to_ms - item->from_ms;
+	}
+	if (!within)
+		return;
+	tally->answers += answers;
+	tally->connections += MAX(item->counts[TRAFFIC_CONNECTION_ERRORS], 0) +
+			      MAX(item->counts[TRAFFIC_RESPONSE_ERRORS], 0);
+}
+
+static int client_errors_most_first(const void *a, const void *b)
+{
+	const struct client_errors *x = a;
+	const struct client_errors *y = b;
+	int64_t more = y->count + y->fewer - x->count - x->fewer;
+	return more != 0 ? (more > 0) - (more < 0) : strcmp(x->service, y->service);
+}
+
+struct vec client_errors_find(const struct traffic *items, size_t count, int64_t from_ms,
+			      int64_t to_ms)
+{
+	struct map places = { 0 };
+	struct vec tallies = { 0 };
+	struct vec found = { 0 };
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(items[i].name, "BACKEND") != 0)
+			continue;
+		size_t at = map_add_or_get(&places, items[i].proxy, tallies.count);
+		struct tally *tally = at < tallies.count ? (struct tally *)tallies.items + at
+							 : vec_add(&tallies, sizeof(*tally));
+		tally->service = items[i].proxy;
+		client_errors_add(tally, &items[i], from_ms, to_ms);
+	}
+	VEC_FOREACH (const struct tally, sums, &tallies) {
+		/* A failed connection is a 5xx response, too, if the service is HTTP. */
+		bool requests = sums->requests > 0;
+		const struct client_errors failed = {
+			.service = sums->service,
+			.count = requests ? sums->answers : sums->connections,
+			.requests = requests,
+			.fewer = client_errors_count_fewer(&sums->before, &sums->meanwhile),
+		};
+		if (failed.count > 0 || sums->meanwhile.ms > 0)
+			VEC_PUSH(&found, struct client_errors, failed);
+	}
+	map_done(&places);
+	vec_done(&tallies);
+	vec_sort(&found, sizeof(struct client_errors), client_errors_most_first);
+	return found;
+}
+
+const char *client_errors_words(const struct client_errors *failed, struct arena *arena)
+{
+	const char *what = failed->requests ? "request" : "connection";
+	const char *fewer = NULL;
+	if (failed->fewer != 0)
+		fewer = arena_printf(arena, "about %" PRId64 " fewer sessions than usual",
+				     failed->fewer);
+	if (failed->count == 0)
+		return fewer;
+	return arena_printf(arena, "%" PRId64 " %s%s failed%s%s", failed->count, what,
+			    failed->count == 1 ? "" : "s", fewer == NULL ? "" : ", ",
+			    text_or(fewer, ""));
+}

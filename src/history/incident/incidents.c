@@ -1,0 +1,880 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/incident/incidents.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/timeline/sorted.h"
+#include "history/timeline/timeline.h"
+
+/* Something that begins this soon after the end of an incident belongs to it. */
+#define TOGETHER_MS 5000
+/* Clocks of nodes differ by this much. */
+#define CLOCKS_MS 2000
+/* An incident ends when nothing happens for longer than this, even if something stays away for hours. */
+#define PAUSE_MS 60000
+/* An operator's work is an incident if a resource was down for this long, or a service for that long. */
+#define PLANNED_MS 30000
+#define NOTICED_MS 500
+/* A clue for an incident is at most this much older than its first event … */
+#define EARLIER_MS ((int64_t)2 * 60 * 1000)
+/* … or logged this much later: a machine that went down has to boot first. */
+#define BOOT_MS ((int64_t)15 * 60 * 1000)
+/* A time refers to the next incident if that begins within this time. */
+#define LATER_MS ((int64_t)60 * 1000)
+
+/* An event and all its effects. */
+struct episode {
+	int64_t from_ms; /* INT64_MAX: the event is no root */
+	int64_t busy_ms; /* the end of its activity */
+	int64_t to_ms; /* when everything was back */
+	int rank; /* of the gravest event; 0: nothing was wrong */
+	enum severity severity;
+	enum severity shown;
+	bool missed; /* something was unavailable for long, or still is */
+	size_t root;
+	size_t incident;
+};
+
+/* The extent of an incident while episodes are added to it. */
+struct grouped {
+	int rank;
+	int64_t end_ms;
+	int64_t latest_ms; /* the latest end of this incident and all before it, where a search stops */
+};
+
+struct finder {
+	const struct timeline *timeline;
+	struct incidents *incidents;
+	const struct account *services; /* the states of their paths */
+	/* By backend: of the events so far, the one that keeps it or a server down for longest. */
+	struct map weakened;
+	struct episode *episodes; /* one for each event; only those of roots are used */
+};
+
+enum severity incident_event_severity(const struct timeline_event *event)
+{
+	bool is_grave = event->kind == TIMELINE_FAILURE &&
+			(event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
+	return is_grave ? SEVERITY_CRITICAL : event->severity;
+}
+
+/* Ranks an event by how well it describes the trouble; 0: nothing was wrong. */
+static int incident_rank(const struct timeline_event *event)
+{
+	switch (event->kind) {
+	case TIMELINE_RAN_TWICE: return 10;
+	case TIMELINE_NODE_LOST: return 9;
+	case TIMELINE_QUORUM_LOST: return 8;
+	case TIMELINE_FENCED:
+	case TIMELINE_FENCING_FAILED: return 7;
+	case TIMELINE_SERVICE_DOWN:
+	case TIMELINE_BACKEND_DOWN: return 6;
+	case TIMELINE_FAILURE: return 5;
+	case TIMELINE_STOP: return event->severity >= SEVERITY_WARNING ? 4 : 0;
+	/* The log gives a reason only if the change was not requested. */
+	case TIMELINE_PACEMAKER_STARTED:
+	case TIMELINE_PACEMAKER_STOPPED: return event->detail != NULL ? 4 : 0;
+	case TIMELINE_SERVER_DOWN: return 2;
+	case TIMELINE_LINK_DOWN: return 1;
+	default: return 0;
+	}
+}
+
+/* Lower ranks can be effects of planned work, which takes servers and links down. */
+#define RANK_OF_TROUBLE 3
+/* Requests that fail while every server is up. */
+#define RANK_OF_FAILURES 2
+
+static bool incident_is_work(const struct timeline_event *root)
+{
+	switch (root->kind) {
+	case TIMELINE_CONFIGURATION:
+	case TIMELINE_NODE_LEFT:
+	case TIMELINE_SERVER_MAINTENANCE:
+	case TIMELINE_SERVER_DRAIN: return true;
+	case TIMELINE_PACEMAKER_STOPPED: return root->detail == NULL;
+	default: return false;
+	}
+}
+
+/* The index of the first event from a time on. */
+static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
+{
+	size_t low = 0;
+	size_t high = t->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (t->events[middle].at_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+/* The backend that an event takes down, or takes a server from; else NULL. */
+static const char *incident_weakened_backend(const struct timeline_event *event)
+{
+	return KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) ? event->backend : NULL;
+}
+
+static int64_t incident_away_until_ms(const struct finder *f, size_t at)
+{
+	const int64_t back_ms = f->incidents->back[at];
+	return back_ms == CLOCK_UNKNOWN ? INT64_MAX : MAX(back_ms, f->timeline->events[at].at_ms);
+}
+
+static void incident_note_weakened(struct finder *f, size_t at)
+{
+	const char *backend = incident_weakened_backend(&f->timeline->events[at]);
+	const size_t last = map_get(&f->weakened, backend);
+	if (backend != NULL &&
+	    (last == MAP_NONE || incident_away_until_ms(f, at) > incident_away_until_ms(f, last)))
+		map_set(&f->weakened, backend, at);
+}
+
+/* Whether failed requests begin while a server or a node is away, or shortly before that is noticed. */
+static bool incident_are_failures_explained(const struct finder *f, size_t at)
+{
+	const struct timeline *t = f->timeline;
+	const struct timeline_event *failed = &t->events[at];
+	const size_t last = map_get(&f->weakened, failed->backend);
+	if (last != MAP_NONE && incident_away_until_ms(f, last) >= failed->at_ms)
+		return true;
+	const int64_t until_ms = failed->at_ms + failed->within_ms + TOGETHER_MS;
+	for (size_t i = incident_first_since(t, failed->at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (event->kind == TIMELINE_NODE_LOST)
+			return true;
+		if (i > at && same_text(incident_weakened_backend(event), failed->backend))
+			return true;
+	}
+	return false;
+}
+
+/* An operator who stops most of the nodes, or the last server, knows what happens to the quorum or the backend. */
+static int incident_rank_in_story(const struct timeline_event *event,
+				  const struct timeline_event *root)
+{
+	if (incident_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
+		return 0;
+	if (incident_is_work(root) && event->kind == TIMELINE_BACKEND_DOWN)
+		return RANK_OF_FAILURES;
+	return incident_rank(event);
+}
+
+static void incident_make_episodes(struct finder *f)
+{
+	const struct timeline *t = f->timeline;
+	for (size_t i = 0; i < t->count; i++)
+		f->episodes[i] =
+			(struct episode){ .from_ms = INT64_MAX, .incident = INCIDENT_NONE };
+	for (size_t i = 0; i < t->count; i++) {
+		const struct timeline_event *event = &t->events[i];
+		size_t root = f->incidents->stories.roots[i];
+		struct episode *episode = &f->episodes[root];
+		int rank = incident_rank_in_story(event, &t->events[root]);
+		incident_note_weakened(f, i);
+		int64_t end_ms = MAX(f->incidents->back[i], event->at_ms);
+		if (event->kind == TIMELINE_CLIENTS_FAILED &&
+		    !incident_are_failures_explained(f, i)) {
+			rank = RANK_OF_FAILURES;
+			end_ms = event->at_ms + event->failures.span_ms;
+		}
+		episode->root = root;
+		if (episode->from_ms == INT64_MAX)
+			episode->from_ms = event->at_ms;
+		if (episode->busy_ms == 0 || event->at_ms - episode->busy_ms <= PAUSE_MS)
+			episode->busy_ms = event->at_ms;
+		episode->to_ms = MAX(end_ms, episode->to_ms);
+		episode->rank = MAX(rank, episode->rank);
+		if (rank == 0)
+			continue;
+		episode->severity = severity_worse(episode->severity, event->severity);
+		episode->shown = severity_worse(episode->shown, incident_event_severity(event));
+	}
+}
+
+/* The event with which an outage of a service began: the closest one within a few seconds that is about HAProxy, or any other
+ * trouble. TIMELINE_NO_CAUSE: there is none. */
+static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
+{
+	size_t found = TIMELINE_NO_CAUSE;
+	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (incident_rank(event) > 0 &&
+		    (found == TIMELINE_NO_CAUSE ||
+		     incident_rank(event) > incident_rank(&t->events[found])))
+			found = i;
+	}
+	return found;
+}
+
+/* The last event of these kinds, and with these traits, from a few seconds before a time until `later_ms` after it; or TIMELINE_NO_CAUSE. */
+static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_t later_ms,
+				 unsigned kinds, unsigned traits)
+{
+	size_t found = TIMELINE_NO_CAUSE;
+	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= at_ms + later_ms; i++) {
+		if (KIND_IN(t->events[i].kind, kinds) && (t->events[i].traits & traits) == traits)
+			found = i;
+	}
+	return found;
+}
+
+/* Whether the outage of a service is that of a resource, which stands for all its services. */
+static bool incident_is_of_resource(const struct timeline *t, const struct account_outage *outage)
+{
+	if (outage->of_resource && !outage->is_unlogged)
+		return true;
+	return outage->of_vip && incident_find_near(t, outage->from_ms, CLOCKS_MS, KIND(STOP),
+						    TIMELINE_ADDRESS) != TIMELINE_NO_CAUSE;
+}
+
+/* Whether an outage has no event that explains it. Failed requests are only its symptom. */
+static bool incident_lacks_event(const struct timeline *t, const struct account *states,
+				 const struct account_outage *outage)
+{
+	if (!outage->is_unlogged || outage->from_ms <= states->begun_ms ||
+	    outage->to_ms - outage->from_ms < NOTICED_MS || incident_is_of_resource(t, outage))
+		return false;
+	const size_t trigger = incident_find_trigger(t, outage->from_ms);
+	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_TROUBLE;
+}
+
+void incidents_add_service_events(struct timeline *timeline, const struct account *states)
+{
+	struct vec added = { 0 };
+	VEC_FOREACH (const struct account_thing, service, &states->things) {
+		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
+			if (!incident_lacks_event(timeline, states, outage))
+				continue;
+			VEC_ADD(&added, struct timeline_event, .at_ms = outage->from_ms,
+				.began_ms = outage->from_ms, .within_ms = CLOCKS_MS / 2,
+				.kind = TIMELINE_SERVICE_DOWN, .severity = SEVERITY_CRITICAL,
+				.subject = service->name, .text = outage->cause, .source_count = 1,
+				.cause = incident_find_near(timeline, outage->from_ms, 0,
+							    KIND(CONFIGURATION), 0));
+		}
+	}
+	timeline_insert(timeline, added.items, added.count);
+	vec_done(&added);
+}
+
+/* The event that an outage of a service's path belongs to, or TIMELINE_NO_CAUSE. */
+static size_t incident_find_beginning(const struct timeline *t, const struct account_outage *outage)
+{
+	const size_t trigger = incident_find_trigger(t, outage->from_ms);
+	if (trigger != TIMELINE_NO_CAUSE || !outage->planned)
+		return trigger;
+	return incident_find_near(t, outage->from_ms, CLOCKS_MS,
+				  KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN), 0);
+}
+
+/* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows. */
+static void incident_add_path_outages(struct finder *f)
+{
+	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+		if (service->kind != ACCOUNT_SERVICE)
+			continue;
+		const struct account_thing *by_events =
+			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
+		VEC_FOREACH (const struct account_outage, o, &service->outages) {
+			if (incident_is_of_resource(f->timeline, o) ||
+			    account_has_outage(f->services, by_events, o))
+				continue;
+			const size_t event = incident_find_beginning(f->timeline, o);
+			if (event == TIMELINE_NO_CAUSE)
+				continue;
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
+				.name = service->name, .from_ms = o->from_ms,
+				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
+				.lost_ms = o->to_ms - o->from_ms, .times = 1,
+				.cause = arena_strdup(f->incidents->arena, o->cause),
+				.at_most = o->at_most, .event = event);
+		}
+	}
+}
+
+/* Marks the episodes in which a resource was down during an outage of a service that needs it. `resource` may be NULL. */
+static void incident_mark_needed(struct finder *f, const struct account_thing *service,
+				 const struct account_thing *resource)
+{
+	if (resource == NULL)
+		return;
+	VEC_FOREACH (const struct account_outage, o, &service->outages) {
+		ACCOUNT_FOREACH_DURING (down, &resource->outages, o->from_ms - CLOCKS_MS,
+					o->to_ms + CLOCKS_MS) {
+			if (MAX(down->to_ms - down->from_ms, o->to_ms - o->from_ms) >= NOTICED_MS)
+				f->episodes[f->incidents->stories.roots[down->event]].missed = true;
+		}
+	}
+}
+
+static void incident_mark_services(struct finder *f)
+{
+	const struct account *events = &f->incidents->account;
+	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+		VEC_FOREACH (const struct account_need, need, &service->needs) {
+			const char *id = account_thing_at(f->services, need->resource)->name;
+			incident_mark_needed(f, service,
+					     account_find(events, ACCOUNT_RESOURCE, id));
+			incident_mark_needed(f, service,
+					     account_find(events, ACCOUNT_PROMOTED, id));
+		}
+	}
+}
+
+/* Lists the outages of the account, each on its own. */
+static void incident_list_outages(struct finder *f)
+{
+	VEC_FOREACH (const struct account_thing, thing, &f->incidents->account.things) {
+		if (thing->kind == ACCOUNT_NODE)
+			continue;
+		VEC_FOREACH (struct account_outage, o, &thing->outages) {
+			/* The resource may have run on a node without logs. */
+			o->at_most = f->timeline->partial && o->from_within_ms != -1 &&
+				     thing->kind != ACCOUNT_SERVICE;
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = thing->kind,
+				.name = thing->name, .from_ms = o->from_ms,
+				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
+				.lost_ms = o->to_ms - o->from_ms, .times = 1,
+				.within_ms = o->from_within_ms, .cause = o->cause,
+				.at_most = o->at_most, .event = o->event);
+		}
+	}
+}
+
+static void incident_add_outages(struct finder *f)
+{
+	VEC_FOREACH (const struct outage, outage, &f->incidents->missed) {
+		struct episode *episode = &f->episodes[f->incidents->stories.roots[outage->event]];
+		int64_t ms = outage->lost_ms;
+		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
+				  (ms >= NOTICED_MS && outage->kind == ACCOUNT_SERVICE);
+		/* An outage begins with a stop, whose event is at its end. */
+		episode->from_ms = MIN(episode->from_ms, outage->from_ms);
+		episode->to_ms = MAX(episode->to_ms, outage->from_ms + ms);
+	}
+}
+
+static bool incident_is_trouble(const struct finder *f, const struct episode *episode)
+{
+	bool is_work = incident_is_work(&f->timeline->events[episode->root]);
+	return episode->from_ms != INT64_MAX &&
+	       (episode->missed || episode->rank >= (is_work ? RANK_OF_TROUBLE : 1));
+}
+
+static int incident_by_beginning(const void *a, const void *b)
+{
+	const struct episode *x = *(const struct episode *const *)a;
+	const struct episode *y = *(const struct episode *const *)b;
+	if (x->from_ms != y->from_ms)
+		return x->from_ms < y->from_ms ? -1 : 1;
+	return (x->root > y->root) - (x->root < y->root);
+}
+
+/* Whether the event is about a node as a whole, or about quorum. */
+static bool incident_is_of_node(const struct timeline_event *event)
+{
+	return (event->kind >= TIMELINE_NODE_LOST && event->kind <= TIMELINE_PACEMAKER_STOPPED) ||
+	       event->kind == TIMELINE_QUORUM_LOST;
+}
+
+static bool incident_is_of_proxy(const struct timeline_event *event)
+{
+	return event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_UP;
+}
+
+/* Whether an event is about the service that is down, or about its backend or one of its servers: their checks fail later. */
+static bool incident_is_of_service(const struct timeline_event *down,
+				   const struct timeline_event *event)
+{
+	const char *service = event->kind == TIMELINE_SERVICE_DOWN
+				      ? event->subject
+				      : incident_weakened_backend(event);
+	return down->kind == TIMELINE_SERVICE_DOWN && same_text(down->subject, service);
+}
+
+/* Whether the agents of two resources, or the logs, give the same reason: an NFS server that is not responding. */
+static bool incident_has_same_reason(const struct timeline_event *a, const struct timeline_event *b)
+{
+	if (a->resource == NULL || (a->exit_reason == NULL && a->reasons.items[0] == NULL))
+		return false;
+	return same_or_none(a->exit_reason, b->exit_reason) &&
+	       clue_reasons_equal(&a->reasons, &b->reasons);
+}
+
+/* Whether two things that went wrong at one time have one cause, judging by their kinds. Several nodes that are lost at once do, such as a
+ * power cut; so do servers of HAProxy, which go down with their node. */
+static bool incident_has_same_cause(const struct timeline_event *a, const struct timeline_event *b)
+{
+	bool wide_a = incident_is_of_node(a) || incident_is_of_proxy(a);
+	bool wide_b = incident_is_of_node(b) || incident_is_of_proxy(b);
+	if (incident_is_work(a) != incident_is_work(b))
+		return false;
+	/* They are counted by the minute, and services fail together with the database that they need. */
+	if (a->kind == TIMELINE_CLIENTS_FAILED || b->kind == TIMELINE_CLIENTS_FAILED)
+		return a->kind == b->kind ||
+		       KIND_IN(a->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN)) ||
+		       KIND_IN(b->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN));
+	if ((a->kind == TIMELINE_SERVICE_DOWN && b->kind == a->kind) ||
+	    incident_is_of_service(a, b) || incident_is_of_service(b, a))
+		return true;
+	/* A daemon that was restarted took nothing away. */
+	if (a->kind == TIMELINE_PACEMAKER_STARTED || b->kind == TIMELINE_PACEMAKER_STARTED)
+		return a->kind == b->kind;
+	if (a->kind == TIMELINE_NODE_LOST && b->kind == a->kind && !same_text(a->node, b->node))
+		return llabs(a->at_ms - b->at_ms) <= TOGETHER_MS;
+	if (a->kind == TIMELINE_LINK_DOWN || b->kind == TIMELINE_LINK_DOWN)
+		return a->kind == b->kind || (wide_a && wide_b && same_text(a->node, b->node));
+	if (wide_a && wide_b)
+		return true;
+	if (same_text(a->resource, b->resource))
+		return true;
+	return same_text(a->node, b->node) && (wide_a || wide_b || incident_has_same_reason(a, b));
+}
+
+/* Finds the last incident with the same cause that was still going on when the episode began; NULL: none. */
+static struct grouped *incident_find_open(const struct finder *f, const struct vec *open,
+					  const struct episode *episode)
+{
+	struct grouped *items = open->items;
+	const struct incident *found = f->incidents->found.items;
+	const struct timeline_event *events = f->timeline->events;
+	for (size_t i = open->count;
+	     i-- > 0 && episode->from_ms <= items[i].latest_ms + PAUSE_MS;) {
+		const struct timeline_event *main = &events[found[i].main];
+		const struct timeline_event *root = &events[episode->root];
+		/* Repeated failures of a resource have one cause. */
+		bool again = same_text(main->resource, root->resource);
+		/* A server that goes down after the lost node was back has another cause. */
+		if (main->kind == TIMELINE_NODE_LOST && incident_is_of_proxy(root) &&
+		    root->at_ms > f->incidents->back[found[i].main] + CLOCKS_MS &&
+		    f->incidents->back[found[i].main] != CLOCK_UNKNOWN)
+			continue;
+		again = again || incident_is_of_service(main, root);
+		again = again || main->kind == TIMELINE_CLIENTS_FAILED ||
+			root->kind == TIMELINE_CLIENTS_FAILED;
+		if (episode->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&
+		    incident_has_same_cause(main, root))
+			return &items[i];
+	}
+	return NULL;
+}
+
+static void incident_add_episode(struct finder *f, struct vec *open, struct episode *episode)
+{
+	struct vec *found = &f->incidents->found;
+	struct grouped *of = incident_find_open(f, open, episode);
+	if (of == NULL) {
+		VEC_ADD(found, struct incident, .from_ms = episode->from_ms, .main = episode->root,
+			.planned = true);
+		of = vec_push(open, sizeof(*of));
+		*of = (struct grouped){ episode->rank, episode->busy_ms,
+					open->count > 1 ? of[-1].latest_ms : 0 };
+	}
+	episode->incident = (size_t)(of - (struct grouped *)open->items);
+	struct incident *incident = (struct incident *)found->items + episode->incident;
+	if (episode->rank > of->rank) {
+		of->rank = episode->rank;
+		incident->main = episode->root;
+	}
+	of->end_ms = MAX(episode->busy_ms, of->end_ms);
+	for (struct grouped *later = of; later != vec_end(open, sizeof(*of)); later++)
+		later->latest_ms = MAX(later->latest_ms, of->end_ms);
+	incident->to_ms = MAX(episode->to_ms, incident->to_ms);
+	incident->severity = severity_worse(incident->severity, episode->severity);
+	incident->shown = severity_worse(incident->shown, episode->shown);
+	incident->planned = incident->planned &&
+			    incident_is_work(&f->timeline->events[episode->root]) &&
+			    episode->rank < RANK_OF_TROUBLE;
+}
+
+/* Makes incidents from episodes that overlap and have one cause. The gravest of them names the incident. */
+static void incident_group(struct finder *f)
+{
+	struct vec wrong = { 0 };
+	struct vec open = { 0 };
+	for (size_t i = 0; i < f->timeline->count; i++) {
+		if (incident_is_trouble(f, &f->episodes[i]))
+			VEC_PUSH(&wrong, struct episode *, &f->episodes[i]);
+	}
+	vec_sort(&wrong, sizeof(struct episode *), incident_by_beginning);
+	VEC_FOREACH (struct episode *, episode, &wrong)
+		incident_add_episode(f, &open, *episode);
+	vec_done(&open);
+	vec_done(&wrong);
+}
+
+/* An incident is not over while something is away. */
+static void incident_assign_events(struct finder *f)
+{
+	size_t count = f->timeline->count;
+	struct incident *items = f->incidents->found.items;
+	size_t *of = xcalloc(count, sizeof(*of));
+	size_t *next = xcalloc(count, sizeof(*next));
+	for (size_t i = 0; i < f->incidents->found.count; i++)
+		items[i].first = INCIDENT_NONE;
+	for (size_t i = 0; i < count; i++) {
+		of[i] = f->episodes[f->incidents->stories.roots[i]].incident;
+		next[i] = INCIDENT_NONE;
+		if (items == NULL || of[i] == INCIDENT_NONE)
+			continue;
+		struct incident *incident = &items[of[i]];
+		if (incident->first == INCIDENT_NONE)
+			incident->first = i;
+		else
+			next[incident->last] = i;
+		incident->last = i;
+		if (f->incidents->back[i] == CLOCK_UNKNOWN)
+			incident->to_ms = CLOCK_UNKNOWN;
+	}
+	f->incidents->of = of;
+	f->incidents->next = next;
+}
+
+static int incident_by_kind(const struct outage *x, const struct outage *y)
+{
+	if (x->incident != y->incident)
+		return x->incident < y->incident ? -1 : 1;
+	return (int)x->kind - (int)y->kind;
+}
+
+static int incident_by_thing(const void *a, const void *b)
+{
+	const struct outage *x = a;
+	const struct outage *y = b;
+	int order = incident_by_kind(x, y);
+	if (order == 0)
+		order = strcmp(x->name, y->name);
+	return order != 0 ? order : (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
+}
+
+static int incident_by_length(const void *a, const void *b)
+{
+	const struct outage *x = a;
+	const struct outage *y = b;
+	int order = incident_by_kind(x, y);
+	return order != 0 ? order : (x->lost_ms < y->lost_ms) - (x->lost_ms > y->lost_ms);
+}
+
+/* Merges the outages of one thing in one incident, and drops those that are in none. */
+static void incident_merge_outages(struct vec *missed)
+{
+	struct outage *items = missed->items;
+	size_t kept = 0;
+	vec_sort(missed, sizeof(*items), incident_by_thing);
+	for (size_t i = 0; i < missed->count && items[i].incident != INCIDENT_NONE; i++) {
+		struct outage *last = kept == 0 ? NULL : &items[kept - 1];
+		if (last == NULL || last->incident != items[i].incident ||
+		    last->kind != items[i].kind || strcmp(last->name, items[i].name) != 0) {
+			items[kept++] = items[i];
+			continue;
+		}
+		last->to_ms = items[i].to_ms;
+		last->lost_ms += items[i].lost_ms;
+		last->times++;
+	}
+	missed->count = kept;
+	vec_sort(missed, sizeof(*items), incident_by_length);
+}
+
+static size_t incident_count_services(const struct account *states)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct account_thing, thing, &states->things)
+		count += thing->kind == ACCOUNT_SERVICE && !thing->is_direct;
+	return count;
+}
+
+/* `services`: the number that HAProxy has. Events do not tell what a companion runs, but its name mostly does. */
+static void incident_mark_addresses(const struct timeline *timeline, size_t services,
+				    struct vec *missed)
+{
+	struct map addresses = { 0 };
+	for (size_t i = 0; i < timeline->count; i++) {
+		const struct timeline_event *event = &timeline->events[i];
+		if ((event->traits & TIMELINE_ADDRESS) != 0 && event->resource != NULL)
+			map_set(&addresses, event->resource, i);
+	}
+	VEC_FOREACH (struct outage, outage, missed) {
+		size_t at = outage->kind == ACCOUNT_RESOURCE ? map_get(&addresses, outage->name)
+							     : MAP_NONE;
+		outage->is_address = at != MAP_NONE;
+		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
+		outage->services = strcasestr(text_or(outage->companion, ""), "haproxy") != NULL
+					   ? services
+					   : 0;
+	}
+	map_done(&addresses);
+}
+
+static void incident_assign_outages(struct finder *f)
+{
+	struct vec *missed = &f->incidents->missed;
+	struct incident *found = f->incidents->found.items;
+	struct outage *items = missed->items;
+	for (size_t i = 0; i < missed->count; i++)
+		items[i].incident = f->incidents->of[items[i].event];
+	incident_merge_outages(missed);
+	for (size_t i = 0; found != NULL && i < missed->count; i++) {
+		struct incident *incident = &found[items[i].incident];
+		if (incident->outage_count++ == 0)
+			incident->outages = &items[i];
+		if (items[i].to_ms == CLOCK_UNKNOWN)
+			incident->to_ms = CLOCK_UNKNOWN;
+	}
+}
+
+static void incident_add_reason(struct incident *incident, struct incident_reason reason)
+{
+	for (size_t i = 0; i < incident->why_count; i++) {
+		if (strcmp(incident->why[i].text, reason.text) != 0)
+			continue;
+		if (incident->why[i].clue == NULL)
+			incident->why[i].clue = reason.clue;
+		return;
+	}
+	if (incident->why_count < INCIDENT_REASONS)
+		incident->why[incident->why_count++] = reason;
+}
+
+/* Finds the nodes that had a problem in the incident. */
+static struct map incident_find_hit(const struct finder *f, const struct incident *incident)
+{
+	struct map hit = { 0 };
+	INCIDENT_EVENTS(f->incidents, incident, i)
+	{
+		const struct timeline_event *event = &f->timeline->events[i];
+		/* Reporters of a server or link that is down are not hit. But if only links are down, both ends are. */
+		bool is_hit = event->kind == TIMELINE_LINK_DOWN
+				      ? f->timeline->events[incident->main].kind == event->kind
+				      : incident_rank(event) >= RANK_OF_TROUBLE &&
+						event->kind != TIMELINE_BACKEND_DOWN;
+		if (is_hit && event->node != NULL)
+			map_add(&hit, event->node, i);
+	}
+	return hit;
+}
+
+/* Whether several nodes report such an event, or are part of it. */
+static bool incident_is_shared(enum timeline_kind kind)
+{
+	return KIND_IN(kind, KIND(LINK_DOWN) | KIND(QUORUM_LOST) | KIND(SERVER_DOWN) |
+				     KIND(BACKEND_DOWN));
+}
+
+/* Whether the clue can explain the event. If a resource was stopped on request, only a command can. */
+static bool incident_explains(const struct timeline_clue *clue, const struct timeline_event *event)
+{
+	if (event->kind == TIMELINE_STOP && event->severity < SEVERITY_WARNING)
+		return clue->kind == CLUE_COMMAND;
+	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
+		return false;
+	if ((clue->kind == CLUE_KILLED && event->exit_reason != NULL) ||
+	    clue_is_other_backend(clue, event->backend))
+		return false;
+	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
+	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);
+}
+
+/* Whether the clue can be the reason for the incident. Trouble on another node at the same time is no reason; but a
+ * command for the cluster can be typed on any node, and names its target. */
+static bool incident_is_reason(const struct timeline_event *main, const struct map *hit,
+			       const struct timeline_clue *clue)
+{
+	bool command = clue->kind == CLUE_COMMAND;
+	bool near = clue->node == NULL || same_text(clue->node, main->node) ||
+		    ((command || incident_is_shared(main->kind)) &&
+		     map_get(hit, clue->node) != MAP_NONE);
+	/* "pcs cluster stop --all", "pcs node standby --all"; but "drbdadm adjust --all" is for one node. */
+	bool named =
+		command && ((strstr(clue->text, " --all") != NULL &&
+			     (strstr(clue->text, " cluster ") != NULL ||
+			      strstr(clue->text, " node ") != NULL)) ||
+			    (main->node != NULL && text_has_word(clue->text, main->node)) ||
+			    (main->resource != NULL && text_has_word(clue->text, main->resource)));
+	return incident_explains(clue, main) && (near || named);
+}
+
+/* When the node of the event, or a daemon there, was last back before it; 0: not within the time of clues. */
+static int64_t incident_back_ms(const struct timeline *t, size_t at)
+{
+	const struct timeline_event *event = &t->events[at];
+	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= EARLIER_MS;) {
+		if (KIND_IN(t->events[i].kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)) &&
+		    same_text(t->events[i].node, event->node))
+			return t->events[i].at_ms;
+	}
+	return 0;
+}
+
+/* Adds one clue of each kind: the one that the event quotes, else the first. The order is that of the kinds, in which a person's command
+ * comes last. */
+static void incident_find_clues(const struct finder *f, struct incident *incident)
+{
+	const struct timeline *t = f->timeline;
+	const struct timeline_event *main = &t->events[incident->main];
+	const struct timeline_clue *first[CLUE_KIND_COUNT] = { NULL };
+	struct map hit = incident_find_hit(f, incident);
+	int64_t back_ms = incident_is_of_node(main) ? incident_back_ms(t, incident->main) : 0;
+	const struct timeline_clue from = { .at_ms = incident->from_ms - EARLIER_MS };
+	for (size_t i = sorted_find(&from, t->clues, t->clue_count, sizeof(from), clues_by_time);
+	     i < t->clue_count && t->clues[i].at_ms <= incident->from_ms + BOOT_MS; i++) {
+		const struct timeline_clue *clue = &t->clues[i];
+		bool in_time = clue->kind == CLUE_COMMAND
+				       ? clue->at_ms <= incident->from_ms
+				       : clue->at_ms > back_ms &&
+						 clue->to_ms >= incident->from_ms - CLOCKS_MS;
+		if (!in_time || clue->from_ms > main->at_ms + CLOCKS_MS)
+			continue;
+		const struct timeline_clue *known = first[clue->kind];
+		bool better = known == NULL || (!timeline_event_quotes(main, known) &&
+						timeline_event_quotes(main, clue));
+		if (better && incident_is_reason(main, &hit, clue))
+			first[clue->kind] = clue;
+	}
+	map_done(&hit);
+	clues_drop_effects(first);
+	for (size_t i = 0; i < CLUE_KIND_COUNT; i++) {
+		if (first[i] != NULL)
+			incident_add_reason(
+				incident,
+				(struct incident_reason){ first[i]->text, first[i],
+							  timeline_event_quotes(main, first[i]) });
+	}
+}
+
+/* A program that has ended without a word often says why when it cannot start again. */
+static void incident_find_later_reason(const struct finder *f, struct incident *incident)
+{
+	const struct timeline_event *main = &f->timeline->events[incident->main];
+	INCIDENT_EVENTS(f->incidents, incident, i)
+	{
+		const struct timeline_event *event = &f->timeline->events[i];
+		if (incident->why_count == 0 && event->exit_reason != NULL &&
+		    same_text(event->resource, main->resource) &&
+		    same_text(event->node, main->node))
+			incident_add_reason(incident,
+					    (struct incident_reason){ .text = event->text,
+								      .is_stated = event == main });
+	}
+}
+
+static void incident_explain(const struct finder *f, struct incident *incident)
+{
+	const struct timeline_event *main = &f->timeline->events[incident->main];
+	if (main->kind == TIMELINE_CONFIGURATION)
+		incident_add_reason(incident, (struct incident_reason){ .text = main->text,
+									.is_stated = true });
+	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
+		incident_add_reason(incident, (struct incident_reason){ .text = main->detail,
+									.is_stated = true });
+	const struct timeline_event *change = incident_changed_find(f->incidents, incident);
+	if (change != NULL && main->kind != TIMELINE_CONFIGURATION)
+		incident_add_reason(incident, (struct incident_reason){ .text = change->text });
+	incident_find_clues(f, incident);
+	incident_find_later_reason(f, incident);
+	/* Nothing went wrong, and a person typed a command for it. */
+	if (incident->severity == SEVERITY_OK && incident->why_count > 0 &&
+	    incident->why[0].clue != NULL && incident->why[0].clue->kind == CLUE_COMMAND)
+		incident->planned = true;
+}
+
+/* Explains the outages for which no state shows a cause: by the event that led to all the others. In a state, a fenced node looks like one
+ * that was stopped. */
+static void incident_explain_outages(struct incidents *incidents)
+{
+	const struct timeline_event *events = incidents->timeline->events;
+	VEC_FOREACH (const struct account_thing, thing, &incidents->account.things) {
+		VEC_FOREACH (struct account_outage, outage, &thing->outages) {
+			size_t incident = incidents->of[outage->event];
+			size_t root = incidents->stories.roots[outage->event];
+			bool is_lost = events[outage->event].kind == TIMELINE_NODE_LOST;
+			if (!outage->unexplained && !(is_lost && outage->planned))
+				continue;
+			outage->planned =
+				incident == INCIDENT_NONE || incidents->items[incident].planned;
+			snprintf(outage->cause, sizeof(outage->cause), "%s", events[root].text);
+		}
+	}
+}
+
+struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
+				const struct account *states, const struct account *services)
+{
+	struct incidents incidents = { .timeline = timeline,
+				       .stories = story_make_all(timeline),
+				       .arena = arena_new(),
+				       .back = xcalloc(timeline->count, sizeof(*incidents.back)) };
+	struct finder f = {
+		.timeline = timeline,
+		.incidents = &incidents,
+		.services = services,
+		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
+	};
+	still_missing_find(timeline, incidents.back);
+	outages_find(timeline, incidents.back, now_ms, &incidents.account);
+	account_complete(&incidents.account, states, services);
+	incident_list_outages(&f);
+	incident_add_path_outages(&f);
+	incident_make_episodes(&f);
+	incident_add_outages(&f);
+	incident_mark_services(&f);
+	incident_group(&f);
+	incident_assign_events(&f);
+	incident_assign_outages(&f);
+	incident_mark_addresses(timeline, incident_count_services(services), &incidents.missed);
+	VEC_FOREACH (struct incident, incident, &incidents.found)
+		incident_explain(&f, incident);
+	incidents.items = incidents.found.items;
+	incidents.count = incidents.found.count;
+	incident_explain_outages(&incidents);
+	free(f.episodes);
+	map_done(&f.weakened);
+	return incidents;
+}
+
+void incidents_done(struct incidents *incidents)
+{
+	account_done(&incidents->account);
+	vec_done(&incidents->missed);
+	vec_done(&incidents->found);
+	story_done_all(&incidents->stories);
+	free(incidents->of);
+	free(incidents->next);
+	free(incidents->back);
+	arena_free(incidents->arena);
+}
+
+const struct incident *incidents_at(const struct incidents *incidents, int64_t at_ms)
+{
+	const struct incident *during = NULL;
+	for (size_t i = 0; i < incidents->count; i++) {
+		const struct incident *incident = &incidents->items[i];
+		if (incident->from_ms / 1000 == at_ms / 1000)
+			return incident;
+		if (incident->from_ms <= at_ms &&
+		    (incident->to_ms == CLOCK_UNKNOWN || incident->to_ms >= at_ms))
+			during = incident;
+		if (during == NULL && incident->from_ms > at_ms &&
+		    incident->from_ms - at_ms <= LATER_MS)
+			during = incident;
+	}
+	return during;
+}

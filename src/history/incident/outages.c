@@ -1,0 +1,564 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Fills an account of outages from the events of a time line, which show where resources run and are promoted, which backends of HAProxy
+ * have a server, and which nodes are there. */
+
+#include "history/incident/incidents.h"
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/timeline/timeline.h"
+
+/* The lost node is searched among this many causes of an event. */
+#define CAUSES_MAX 8
+/* A lost node is fenced within this time. */
+#define FENCING_MS ((int64_t)10 * 60 * 1000)
+/* A resource that fails this soon after its start has never worked. */
+#define WORKS_MS 3000
+/* Links and servers go down at most this long before their node is lost. */
+#define SIGN_MS 15000
+/* A node that has only missed the token is back within this time. */
+#define REJOIN_MS 15000
+
+enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
+
+/* A resource on a node, or a backend in one HAProxy. */
+struct place {
+	size_t thing;
+	const char *node;
+	enum state state;
+	bool promoted;
+	bool returns; /* it keeps running on a lost node that is about to rejoin */
+	bool returns_promoted;
+	bool role_known; /* also before its first promotion or demotion */
+	size_t next; /* the next place on the same node, or MAP_NONE */
+	bool has_companion; /* it is an address, and in the list of its companion */
+	size_t next_address; /* the next place in that list, or MAP_NONE */
+};
+
+struct thing {
+	const char *name;
+	const char *unit; /* the outermost group or clone around it, or its name */
+	const char *companion; /* of an address: see struct timeline_event */
+	bool backend;
+	bool cloned;
+	size_t running; /* nodes where it runs; backend: HAProxys that have a server for it */
+	size_t failed; /* backend: HAProxys that have none */
+	size_t promoted;
+	size_t earlier_place; /* of its last event before the span, or MAP_NONE */
+	bool promotes;
+	bool doubtful; /* it is down for a failure that had no effect yet */
+	int64_t events_since_ms; /* since when events have each of its starts; INT64_MAX: they do not */
+};
+
+struct walk {
+	const struct timeline *timeline;
+	struct account *account;
+	struct arena *arena; /* for the keys */
+	struct vec things;
+	struct vec places;
+	struct map thing_places; /* by name */
+	struct map place_places; /* by name and node */
+	struct map nodes; /* by node: its first place */
+	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
+	int64_t sign_ms;
+	struct map companions; /* by unit: the first place of an address that must run with it */
+	int64_t *
+		within_ms; /* by event: outages_within_ms(); a lost node begins thousands of outages */
+};
+
+static struct thing *outages_thing_at(struct walk *w, size_t at)
+{
+	return (struct thing *)w->things.items + at;
+}
+
+static struct place *outages_place_at(struct walk *w, size_t at)
+{
+	return (struct place *)w->places.items + at;
+}
+
+/* `event`: of a resource; NULL for a backend, which can have the same name. */
+static size_t outages_find_thing(struct walk *w, const char *name,
+				 const struct timeline_event *event)
+{
+	const bool backend = event == NULL;
+	const char *key = arena_printf(w->arena, "%d %s", backend, name);
+	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
+	if (at == w->things.count)
+		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX,
+			.earlier_place = MAP_NONE);
+	struct thing *thing = outages_thing_at(w, at);
+	thing->name = name;
+	thing->backend = backend;
+	if (event != NULL) {
+		thing->unit = text_or(event->unit, name);
+		thing->companion = event->companion;
+		thing->cloned = (event->traits & TIMELINE_CLONED) != 0;
+	}
+	return at;
+}
+
+static size_t outages_find_place(struct walk *w, size_t thing, const char *node)
+{
+	const char *key = arena_printf(w->arena, "%zu %s", thing, node);
+	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
+	if (at == w->places.count) {
+		VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
+			.next = map_get(&w->nodes, node));
+		map_set(&w->nodes, node, at);
+	}
+	struct place *place = outages_place_at(w, at);
+	const char *companion = outages_thing_at(w, thing)->companion;
+	if (companion != NULL && !place->has_companion) {
+		place->has_companion = true;
+		place->next_address = map_get(&w->companions, companion);
+		map_set(&w->companions, companion, at);
+	}
+	return at;
+}
+
+/* How exactly the beginning of an outage is known; -1: it had begun earlier. A fenced node was lost before, and a resource that does not
+ * start ran nowhere. A node without power looks like one whose corosync hangs, on which everything works until the node is fenced. */
+static int64_t outages_within_ms(const struct timeline *t, size_t event)
+{
+	const struct timeline_event *begun = &t->events[event];
+	if ((begun->traits & (TIMELINE_EARLIER | TIMELINE_DID_NOT_START)) != 0 ||
+	    (begun->kind == TIMELINE_FENCED && begun->cause == TIMELINE_NO_CAUSE &&
+	     (begun->traits & TIMELINE_WANTED) == 0))
+		return -1;
+	for (size_t i = event + 1; begun->kind == TIMELINE_NODE_LOST && i < t->count &&
+				   t->events[i].at_ms <= begun->at_ms + FENCING_MS;
+	     i++) {
+		if (t->events[i].kind == TIMELINE_FENCED &&
+		    same_text(t->events[i].node, begun->node))
+			return t->events[i].at_ms - begun->at_ms + begun->within_ms;
+	}
+	return begun->within_ms;
+}
+
+static bool outages_is_down(const struct walk *w, enum account_kind kind, const char *name)
+{
+	const struct account_thing *known = account_find(w->account, kind, name);
+	return known != NULL && known->state >= ACCOUNT_PLANNED;
+}
+
+/* When a lost node had stopped responding to corosync or to a health check; 0 for any other event. */
+static int64_t outages_sign_ms(struct walk *w, size_t event)
+{
+	const struct timeline_event *events = w->timeline->events;
+	if (events[event].kind != TIMELINE_NODE_LOST)
+		return 0;
+	if (w->loss == event)
+		return w->sign_ms;
+	w->loss = event;
+	w->sign_ms = events[event].at_ms;
+	for (size_t i = event; i-- > 0 && events[event].at_ms - events[i].at_ms <= SIGN_MS;) {
+		if (events[i].cause == event &&
+		    KIND_IN(events[i].kind, KIND(LINK_DOWN) | KIND(SERVER_DOWN)))
+			w->sign_ms = events[i].at_ms;
+	}
+	return w->sign_ms;
+}
+
+/* The first event of an outage is the one that counts. */
+static void outages_begin(struct walk *w, enum account_kind kind, const char *name, size_t event,
+			  int64_t at_ms)
+{
+	const struct timeline_event *why = &w->timeline->events[event];
+	if (outages_is_down(w, kind, name))
+		return;
+	w->account->event = event;
+	/* If a node is lost, a resource that had just started there counts as working. */
+	w->account->works_ms = why->resource == NULL ? 0 : WORKS_MS;
+	account_set_time(w->account, at_ms,
+			 kind == ACCOUNT_NODE ? why->within_ms : w->within_ms[event]);
+	account_set(w->account, kind, name,
+		    why->severity < SEVERITY_WARNING ? ACCOUNT_PLANNED : ACCOUNT_DOWN, why->text,
+		    NULL);
+	struct account_outage *outage = account_current_outage(w->account, kind, name);
+	if (outage != NULL && outage->event == event) {
+		outage->is_assumed = (why->traits & TIMELINE_EARLIER) != 0;
+		outage->sign_ms = outages_sign_ms(w, event);
+	}
+}
+
+static void outages_end(struct walk *w, enum account_kind kind, const char *name, int64_t at_ms)
+{
+	if (!outages_is_down(w, kind, name))
+		return;
+	account_set_time(w->account, at_ms, 0);
+	account_set(w->account, kind, name, ACCOUNT_UP, NULL, NULL);
+}
+
+/* Nobody can use an address without the resource that it must run with, such as HAProxy. */
+static void outages_set_addresses(struct walk *w, const struct place *companion, size_t event,
+				  int64_t at_ms)
+{
+	const char *unit = outages_thing_at(w, companion->thing)->unit;
+	for (size_t i = map_get(&w->companions, unit); i != MAP_NONE;
+	     i = outages_place_at(w, i)->next_address) {
+		const struct place *place = outages_place_at(w, i);
+		struct thing *address = outages_thing_at(w, place->thing);
+		if (place->state != STATE_RUNS || !same_text(place->node, companion->node) ||
+		    !same_text(address->companion, unit))
+			continue;
+		address->doubtful = companion->state == STATE_FAILED;
+		if (companion->state == STATE_RUNS)
+			outages_end(w, ACCOUNT_RESOURCE, address->name, at_ms);
+		else
+			outages_begin(w, ACCOUNT_RESOURCE, address->name, event, at_ms);
+	}
+}
+
+/* Sets the state of a resource on a node. */
+static void outages_set(struct walk *w, size_t at, enum state state, size_t event, int64_t at_ms)
+{
+	struct place *place = outages_place_at(w, at);
+	struct thing *t = outages_thing_at(w, place->thing);
+	bool ran = place->state == STATE_RUNS;
+	place->state = state;
+	place->returns = false;
+	outages_set_addresses(w, place, event, at_ms);
+	if (state == STATE_RUNS) {
+		t->running += !ran;
+		t->doubtful = false;
+		t->events_since_ms = MIN(t->events_since_ms, at_ms);
+		outages_end(w, ACCOUNT_RESOURCE, t->name, at_ms);
+		return;
+	}
+	t->running -= ran;
+	if (place->promoted && state != STATE_FAILED) {
+		place->promoted = false;
+		if (--t->promoted == 0)
+			outages_begin(w, ACCOUNT_PROMOTED, t->name, event, at_ms);
+	}
+	if (ran && t->running == 0 && !(t->cloned && t->promotes)) {
+		outages_begin(w, ACCOUNT_RESOURCE, t->name, event, at_ms);
+		t->doubtful = state == STATE_FAILED;
+	} else if (state == STATE_OFF) {
+		t->doubtful = false;
+	}
+}
+
+static void outages_set_promoted(struct walk *w, size_t at, bool promoted, size_t event,
+				 int64_t at_ms)
+{
+	struct place *place = outages_place_at(w, at);
+	struct thing *t = outages_thing_at(w, place->thing);
+	place->returns_promoted = promoted;
+	if (place->promoted == promoted)
+		return;
+	place->promoted = promoted;
+	t->promoted += promoted ? 1 : (size_t)-1;
+	if (promoted)
+		outages_end(w, ACCOUNT_PROMOTED, t->name, at_ms);
+	else if (t->promoted == 0)
+		outages_begin(w, ACCOUNT_PROMOTED, t->name, event, at_ms);
+}
+
+/* Fencing devices and the connections to remote nodes have no users. */
+static bool outages_is_used(const struct timeline_event *event)
+{
+	return event->resource != NULL && event->node != NULL &&
+	       (event->traits & (TIMELINE_DEVICE | TIMELINE_CONNECTION)) == 0;
+}
+
+/* The place of the backend that an event of HAProxy is about: "web" for the server "web/node3". */
+static size_t outages_find_backend(struct walk *w, const struct timeline_event *event)
+{
+	return outages_find_place(w, outages_find_thing(w, event->backend, NULL), event->node);
+}
+
+/* Concludes the earlier state of a resource or backend on a node from its first event there. */
+static void outages_infer_before(struct walk *w, const struct timeline_event *event)
+{
+	/* One that loses a server had some. */
+	if (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_DOWN &&
+	    event->kind != TIMELINE_SERVER_UP && event->node != NULL) {
+		struct place *place = outages_place_at(w, outages_find_backend(w, event));
+		outages_thing_at(w, place->thing)->running += place->state == STATE_UNKNOWN;
+		place->state = STATE_RUNS;
+	}
+	if (event->kind > TIMELINE_FAILURE || !outages_is_used(event))
+		return;
+	size_t thing = outages_find_thing(w, event->resource, event);
+	struct place *place = outages_place_at(w, outages_find_place(w, thing, event->node));
+	struct thing *t = outages_thing_at(w, thing);
+	/* A resource that is demoted first was promoted before, whatever had failed there. */
+	bool demoted =
+		event->kind == TIMELINE_DEMOTE || (event->traits & TIMELINE_NOT_DEMOTED) != 0;
+	if (!place->role_known && (event->kind == TIMELINE_PROMOTE || demoted ||
+				   (event->traits & TIMELINE_NOT_PROMOTED) != 0)) {
+		place->role_known = t->promotes = true;
+		place->promoted = demoted;
+		t->promoted += demoted;
+	}
+	if (place->state != STATE_UNKNOWN)
+		return;
+	bool off = event->kind == TIMELINE_START ||
+		   (event->traits & (TIMELINE_DID_NOT_START | TIMELINE_PROBED)) != 0;
+	place->state = off ? STATE_OFF : STATE_RUNS;
+	t->running += !off;
+	if (!off)
+		t->events_since_ms = INT64_MIN;
+}
+
+/* Finds where addresses ran before the first event: they can have run there for weeks when their HAProxy fails. */
+static void outages_infer_earlier(struct walk *w)
+{
+	for (size_t i = 0; i < w->timeline->earlier_count; i++) {
+		const struct timeline_event *event = &w->timeline->earlier[i];
+		if (event->companion == NULL ||
+		    (event->kind != TIMELINE_START && event->kind != TIMELINE_STOP))
+			continue;
+		size_t thing = outages_find_thing(w, event->resource, event);
+		size_t place = outages_find_place(w, thing, event->node);
+		struct thing *address = outages_thing_at(w, thing);
+		if (address->earlier_place != MAP_NONE)
+			outages_place_at(w, address->earlier_place)->state = STATE_OFF;
+		address->earlier_place = place;
+		address->running = event->kind == TIMELINE_START;
+		outages_place_at(w, place)->state = address->running > 0 ? STATE_RUNS : STATE_OFF;
+	}
+}
+
+/* Finds the loss of the node for which the cluster did this; or TIMELINE_NO_CAUSE. */
+static size_t outages_find_loss(const struct timeline *t, size_t at)
+{
+	const char *node = t->events[at].node;
+	for (size_t i = 0; i < CAUSES_MAX && t->events[at].cause != TIMELINE_NO_CAUSE; i++) {
+		at = t->events[at].cause;
+		const struct timeline_event *event = &t->events[at];
+		if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0 &&
+		    event->node != NULL && !same_text(event->node, node))
+			return at;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* A resource that is started or promoted because a node was lost was on that node, unless it is somewhere else. */
+static void outages_infer_from_loss(struct walk *w, const struct thing *t, size_t at,
+				    enum account_kind kind)
+{
+	bool anywhere = kind == ACCOUNT_PROMOTED ? t->promoted > 0 : t->running > 0 || t->cloned;
+	size_t loss = anywhere ? TIMELINE_NO_CAUSE : outages_find_loss(w->timeline, at);
+	if (loss != TIMELINE_NO_CAUSE)
+		outages_begin(w, kind, t->name, loss, w->timeline->events[loss].at_ms);
+}
+
+/* When a resource became unavailable: at the beginning of its stop, however long that takes; but an address answers until the end. */
+static int64_t outages_gone_ms(const struct timeline_event *event)
+{
+	if (event->kind == TIMELINE_STOP && (event->traits & TIMELINE_ADDRESS) != 0)
+		return event->at_ms;
+	bool takes_time = (event->traits & TIMELINE_ATTEMPT) != 0 ||
+			  KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE));
+	return takes_time ? event->began_ms : event->at_ms;
+}
+
+static void outages_apply_resource(struct walk *w, size_t at)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	size_t thing = outages_find_thing(w, event->resource, event);
+	size_t place = outages_find_place(w, thing, event->node);
+	const struct thing *t = outages_thing_at(w, thing);
+	int64_t gone_ms = outages_gone_ms(event);
+	switch (event->kind) {
+	case TIMELINE_START:
+		outages_infer_from_loss(w, t, at, ACCOUNT_RESOURCE);
+		outages_set(w, place, STATE_RUNS, at, event->at_ms);
+		break;
+	case TIMELINE_STOP: outages_set(w, place, STATE_OFF, at, gone_ms); break;
+	case TIMELINE_PROMOTE:
+		outages_infer_from_loss(w, t, at, ACCOUNT_PROMOTED);
+		outages_set_promoted(w, place, true, at, event->at_ms);
+		break;
+	case TIMELINE_DEMOTE: outages_set_promoted(w, place, false, at, gone_ms); break;
+	case TIMELINE_FAILURE:
+		/* A resource that the cluster tries to start runs nowhere. */
+		if ((event->traits & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
+			outages_begin(w, ACCOUNT_RESOURCE, t->name, at, gone_ms);
+		/* After a failed demotion the role is unknown. */
+		if ((event->traits & TIMELINE_NOT_DEMOTED) != 0)
+			outages_set_promoted(w, place, false, at, gone_ms);
+		/* After a failed stop the resource is unusable; after a failed promotion or migration it still runs. */
+		bool is_stuck = (event->traits & TIMELINE_DID_NOT_STOP) != 0;
+		if (outages_place_at(w, place)->state == STATE_RUNS &&
+		    (is_stuck || (event->traits & TIMELINE_ATTEMPT) == 0))
+			outages_set(w, place, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);
+		break;
+	default: break;
+	}
+}
+
+/* A backend works while one of the HAProxys that have it has a server for it. A HAProxy on a lost node does not count. */
+static void outages_set_backend(struct walk *w, size_t at, enum state state, size_t event,
+				int64_t at_ms)
+{
+	struct place *place = outages_place_at(w, at);
+	struct thing *t = outages_thing_at(w, place->thing);
+	t->running -= place->state == STATE_RUNS;
+	t->running += state == STATE_RUNS;
+	t->failed -= place->state == STATE_FAILED;
+	t->failed += state == STATE_FAILED;
+	place->state = state;
+	if (t->running == 0 && t->failed > 0)
+		outages_begin(w, ACCOUNT_SERVICE, t->name, event, at_ms);
+	else
+		outages_end(w, ACCOUNT_SERVICE, t->name, at_ms);
+}
+
+static bool outages_has_log(const struct timeline *t, const char *node, int64_t from_ms,
+			    int64_t to_ms)
+{
+	for (size_t i = 0; i < t->cover_count; i++) {
+		const struct timeline_cover *cover = &t->covers[i];
+		if (same_text(cover->node, node) && cover->from_ms <= from_ms &&
+		    cover->to_ms >= to_ms)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a lost node rejoined with its resources still running: it was not fenced for this loss, and its log shows no new start. */
+static bool outages_has_survived(const struct timeline *t, size_t at)
+{
+	const struct timeline_event *loss = &t->events[at];
+	int64_t back_ms = INT64_MAX;
+	if (loss->kind != TIMELINE_NODE_LOST)
+		return false;
+	for (size_t i = at + 1; i < t->count && t->events[i].at_ms <= loss->at_ms + FENCING_MS;
+	     i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (!same_text(event->node, loss->node))
+			continue;
+		if (event->kind == TIMELINE_NODE_LOST)
+			break;
+		if (event->kind == TIMELINE_FENCED ||
+		    (event->kind == TIMELINE_PACEMAKER_STARTED &&
+		     event->at_ms <= loss->at_ms + 2 * (int64_t)REJOIN_MS))
+			return false;
+		if (event->kind == TIMELINE_NODE_JOINED)
+			back_ms = MIN(back_ms, event->at_ms);
+	}
+	return back_ms <= loss->at_ms + REJOIN_MS &&
+	       outages_has_log(t, loss->node, loss->at_ms, back_ms);
+}
+
+/* Ends everything on the lost node, and the reports of its HAProxy. */
+static void outages_apply_loss(struct walk *w, size_t at)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	const bool has_survived = outages_has_survived(w->timeline, at);
+	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
+	     i = outages_place_at(w, i)->next) {
+		struct place *place = outages_place_at(w, i);
+		const struct place before = *place;
+		if (outages_thing_at(w, place->thing)->backend) {
+			outages_set_backend(w, i, STATE_UNKNOWN, at, event->at_ms);
+			continue;
+		}
+		if (place->state == STATE_RUNS || place->state == STATE_FAILED)
+			outages_set(w, i, STATE_OFF, at, event->at_ms);
+		place->returns = has_survived && before.state == STATE_RUNS;
+		place->returns_promoted = before.promoted;
+	}
+}
+
+/* No start ends the outage of a resource that has kept running: it is back with its node. */
+static void outages_apply_return(struct walk *w, size_t at)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	for (size_t i = map_get(&w->nodes, event->node); i != MAP_NONE;
+	     i = outages_place_at(w, i)->next) {
+		const struct place *place = outages_place_at(w, i);
+		if (!place->returns)
+			continue;
+		outages_set(w, i, STATE_RUNS, at, event->at_ms);
+		outages_set_promoted(w, i, place->returns_promoted, at, event->at_ms);
+	}
+}
+
+static void outages_apply(struct walk *w, size_t at)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
+		outages_apply_loss(w, at);
+	else if (event->kind == TIMELINE_NODE_JOINED)
+		outages_apply_return(w, at);
+	else if (event->kind == TIMELINE_BACKEND_DOWN && event->node != NULL)
+		outages_set_backend(w, outages_find_backend(w, event), STATE_FAILED, at,
+				    event->at_ms);
+	/* A backend is back with its first server. */
+	else if (KIND_IN(event->kind, KIND(SERVER_UP) | KIND(BACKEND_UP)) && event->node != NULL)
+		outages_set_backend(w, outages_find_backend(w, event), STATE_RUNS, at,
+				    event->at_ms);
+	else if (event->kind <= TIMELINE_FAILURE && outages_is_used(event))
+		outages_apply_resource(w, at);
+}
+
+/* A lost node is down until it is back, whatever events it has meanwhile. */
+static void outages_apply_node(struct walk *w, size_t at, int64_t back_ms)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	if (event->kind != TIMELINE_NODE_LOST || event->node == NULL)
+		return;
+	outages_begin(w, ACCOUNT_NODE, event->node, at, event->at_ms);
+	if (back_ms != CLOCK_UNKNOWN)
+		outages_end(w, ACCOUNT_NODE, event->node, back_ms);
+}
+
+static void outages_conclude(struct walk *w, const struct thing *t)
+{
+	/* The cluster did not react to the last failed monitor: nothing was unavailable. */
+	if (t->doubtful)
+		account_take_back(w->account, ACCOUNT_RESOURCE, t->name);
+	/* Not each instance of a clone has events. */
+	if (t->cloned && !t->promotes)
+		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, INT64_MAX);
+	else if (t->events_since_ms != INT64_MAX)
+		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, t->events_since_ms);
+}
+
+void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
+		  struct account *account)
+{
+	struct walk w = { .timeline = timeline,
+			  .account = account,
+			  .arena = arena_new(),
+			  .loss = TIMELINE_NO_CAUSE };
+	/* Notes for each node with a log the time from which on its events are complete. */
+	for (size_t i = 0; i < timeline->cover_count && !timeline->partial; i++) {
+		const struct timeline_cover *cover = &timeline->covers[i];
+		if (cover->node == NULL)
+			continue;
+		account_set_events_since(account, ACCOUNT_NODE, cover->node, cover->from_ms);
+		account->events_since_ms = MAX(account->events_since_ms, cover->from_ms);
+	}
+	outages_infer_earlier(&w);
+	w.within_ms = arena_array(w.arena, timeline->count + 1, sizeof(*w.within_ms));
+	for (size_t i = 0; i < timeline->count; i++) {
+		w.within_ms[i] = outages_within_ms(timeline, i);
+		outages_infer_before(&w, &timeline->events[i]);
+	}
+	for (size_t i = 0; i < timeline->count; i++) {
+		outages_apply(&w, i);
+		outages_apply_node(&w, i, back[i]);
+	}
+	VEC_FOREACH (const struct thing, thing, &w.things)
+		outages_conclude(&w, thing);
+	account_end(account, now_ms);
+	vec_done(&w.things);
+	vec_done(&w.places);
+	map_done(&w.thing_places);
+	map_done(&w.place_places);
+	map_done(&w.nodes);
+	map_done(&w.companions);
+	arena_free(w.arena);
+}

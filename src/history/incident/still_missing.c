@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds out when each lost node, server of HAProxy, link and instance of a clone was back, or that it is still missing at
+ * the end of the time line. */
+
+#include "history/incident/incidents.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/text.h"
+#include "history/timeline/timeline.h"
+
+/* A node joins at most this long after Pacemaker, or a resource, was started there. */
+#define JOINS_MS 300000
+
+struct walk {
+	const struct timeline *timeline;
+	struct arena *arena; /* for the keys */
+	struct map away; /* by thing: the event that took it away; MAP_NONE: it is back */
+	int64_t *back;
+};
+
+/* The thing that an event makes unavailable or brings back. */
+struct change {
+	const char *what; /* NULL: nothing */
+	bool away;
+};
+
+static struct change still_missing_change(const struct walk *w, const struct timeline_event *event)
+{
+	const char *node = text_or(event->node, "");
+	switch (event->kind) {
+	case TIMELINE_NODE_LOST:
+	case TIMELINE_NODE_LEFT:
+	case TIMELINE_PACEMAKER_STOPPED: return (struct change){ node, true };
+	case TIMELINE_NODE_JOINED:
+	case TIMELINE_PACEMAKER_STARTED:
+	case TIMELINE_START: return (struct change){ node, false };
+	case TIMELINE_SERVER_DOWN:
+	case TIMELINE_LINK_DOWN:
+	case TIMELINE_SERVER_UP:
+	case TIMELINE_SERVER_MAINTENANCE:
+	case TIMELINE_SERVER_DRAIN:
+	case TIMELINE_SERVER_REMOVED:
+	case TIMELINE_LINK_UP:
+		return (struct change){ arena_printf(w->arena, "%s %s", node, event->subject),
+					KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(LINK_DOWN)) };
+	default: return (struct change){ NULL, false };
+	}
+}
+
+/* A clone continues elsewhere, but its instance is missing until it works there again: a failed start does not end that. */
+static void still_missing_find_instances(struct walk *w)
+{
+	const struct timeline *t = w->timeline;
+	struct map away = { 0 }; /* by instance: the event that began it */
+	struct map nodes = { 0 }; /* by node: its last loss */
+	for (size_t i = 0; i < t->count; i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (event->node == NULL)
+			continue;
+		if (event->kind == TIMELINE_NODE_LOST || event->kind == TIMELINE_NODE_LEFT)
+			map_set(&nodes, event->node, i);
+		if (event->kind > TIMELINE_FAILURE || (event->traits & TIMELINE_CLONED) == 0)
+			continue;
+		const char *what = arena_printf(w->arena, "%s %s", event->resource, event->node);
+		size_t since = map_get(&away, what);
+		size_t gone = map_get(&nodes, event->node);
+		bool ends = (event->kind == TIMELINE_STOP && event->severity >= SEVERITY_WARNING) ||
+			    (event->traits & TIMELINE_DID_NOT_START) != 0;
+		/* From then on the instance is missing because of its node. */
+		if (since != MAP_NONE && gone != MAP_NONE && gone > since) {
+			w->back[since] = t->events[gone].at_ms;
+			since = MAP_NONE;
+		}
+		if (since != MAP_NONE && event->kind == TIMELINE_START) {
+			w->back[since] = event->at_ms;
+			since = MAP_NONE;
+		} else if (since == MAP_NONE && ends) {
+			w->back[i] = CLOCK_UNKNOWN;
+			since = i;
+		}
+		map_set(&away, what, since);
+	}
+	map_done(&away);
+	map_done(&nodes);
+}
+
+void still_missing_find(const struct timeline *timeline, int64_t *back)
+{
+	struct walk w = { .timeline = timeline, .arena = arena_new(), .back = back };
+	for (size_t i = 0; i < timeline->count; i++) {
+		const struct timeline_event *event = &timeline->events[i];
+		struct change change = still_missing_change(&w, event);
+		size_t since = map_get(&w.away, change.what);
+		back[i] = change.away ? CLOCK_UNKNOWN : 0;
+		if (change.what == NULL)
+			continue;
+		/* Clocks differ a little: a resource can seem to start while its node is being lost. */
+		if (since != MAP_NONE && event->kind == TIMELINE_START &&
+		    event->at_ms - timeline->events[since].at_ms < 2000)
+			continue;
+		/* A node is back when it joins, which can be logged a moment after its first start. */
+		bool joins = event->kind == TIMELINE_NODE_JOINED;
+		if (since != MAP_NONE && (back[since] == CLOCK_UNKNOWN ||
+					  (joins && event->at_ms - back[since] < JOINS_MS)))
+			back[since] = event->at_ms;
+		map_set(&w.away, change.what, change.away ? i : joins ? MAP_NONE : since);
+	}
+	/* After a node was fenced, its reports of lost servers and links are no longer valid. */
+	struct map fenced = { 0 };
+	for (size_t i = timeline->count; i-- > 0;) {
+		const struct timeline_event *event = &timeline->events[i];
+		size_t last = map_get(&fenced, event->node);
+		if (event->kind == TIMELINE_FENCED && event->node != NULL)
+			map_set(&fenced, event->node, i);
+		if (back[i] == CLOCK_UNKNOWN && last != MAP_NONE &&
+		    (event->kind == TIMELINE_SERVER_DOWN || event->kind == TIMELINE_LINK_DOWN))
+			back[i] = timeline->events[last].at_ms;
+	}
+	map_done(&fenced);
+	still_missing_find_instances(&w);
+	map_done(&w.away);
+	arena_free(w.arena);
+}

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The sentences about an incident, which lists, pages and handovers share. */
+
+#include "history/incident/incidents.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/timeline/timeline.h"
+
+/* Below this, a time is exact for people. */
+#define ABOUT_MS 2000
+
+/* Appends to `out`, and cuts the text if there is no room. */
+static void PRINTF_LIKE(3, 4) words_add(char *out, size_t size, const char *fmt, ...)
+{
+	size_t len = strlen(out);
+	va_list args;
+	va_start(args, fmt);
+	vsnprintf(out + len, size - len, fmt, args);
+	va_end(args);
+	text_trim_partial(out);
+}
+
+/* "n1 was lost, and so was n2": a failed switch or power cut can hit several. */
+static void words_add_other_losses(const struct incidents *incidents,
+				   const struct incident *incident, char *out, size_t size)
+{
+	const struct timeline_event *events = incidents->timeline->events;
+	const struct timeline_event *main = &events[incident->main];
+	struct map lost = { 0 };
+	const char *other = NULL;
+	size_t count = 0;
+	if (main->kind != TIMELINE_NODE_LOST)
+		return;
+	map_add(&lost, main->node, 0);
+	INCIDENT_EVENTS(incidents, incident, at)
+	{
+		if (events[at].kind != TIMELINE_NODE_LOST || !map_add(&lost, events[at].node, 0))
+			continue;
+		other = events[at].node;
+		count++;
+	}
+	if (count == 1)
+		words_add(out, size, ", as was %s", other);
+	else if (count > 1)
+		words_add(out, size, ", as were %zu other nodes", count);
+	map_done(&lost);
+}
+
+char *incident_what(const struct incidents *incidents, const struct incident *incident, char *out,
+		    size_t size)
+{
+	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ROOT, out, size);
+	words_add_other_losses(incidents, incident, out, size);
+	return out;
+}
+
+char *incident_headline(const struct incidents *incidents, const struct incident *incident,
+			char *out, size_t size)
+{
+	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out,
+		   size);
+	words_add_other_losses(incidents, incident, out, size);
+	return out;
+}
+
+char *incident_effects(const struct incidents *incidents, const struct incident *incident,
+		       char *out, size_t size)
+{
+	return story_part(incidents->timeline, &incidents->stories, incident->main, STORY_EFFECTS,
+			  out, size);
+}
+
+char *words_outage_name(const struct outage *outage, char *out, size_t size)
+{
+	snprintf(out, size, "%s%s", outage->name,
+		 outage->kind == ACCOUNT_PROMOTED ? " primary" : "");
+	return out;
+}
+
+const char *words_exactness(int64_t within_ms, bool at_most)
+{
+	return at_most                 ? "at most "
+	       : within_ms == -1       ? "at least "
+	       : within_ms >= ABOUT_MS ? "about "
+				       : "";
+}
+
+/* An outage in a sentence. */
+struct mention {
+	const struct outage *outage;
+	size_t addresses; /* that it stands for, as the longest of them; 0 or 1: it stands for itself */
+	const char *companion; /* of all these addresses, or NULL */
+};
+
+/* Whether a mention is of services, which people know better than resources. */
+static bool words_is_of_services(const struct mention *mention)
+{
+	return mention->outage->kind == ACCOUNT_SERVICE || mention->addresses > 1;
+}
+
+/* Services stand first; then the longest outage. */
+static int words_compare_mentions(const void *a, const void *b)
+{
+	const struct outage *x = ((const struct mention *)a)->outage;
+	const struct outage *y = ((const struct mention *)b)->outage;
+	if (words_is_of_services(a) != words_is_of_services(b))
+		return words_is_of_services(a) ? -1 : 1;
+	return x->lost_ms != y->lost_ms ? num_cmp(&y->lost_ms, &x->lost_ms) : (x > y) - (x < y);
+}
+
+static char *words_mention_name(const struct mention *mention, char *out, size_t size)
+{
+	const char *whose = mention->companion;
+	if (mention->addresses <= 1)
+		return words_outage_name(mention->outage, out, size);
+	if (whose != NULL && mention->outage->services > 1)
+		snprintf(out, size, "up to %zu HAProxy services", mention->outage->services);
+	else
+		snprintf(out, size, "%s%sservices on %zu VIPs", text_or(whose, ""),
+			 whose == NULL ? "" : " ", mention->addresses);
+	return out;
+}
+
+/* If not all outages can be named, several addresses are one mention: they would leave no room for the others. */
+static struct vec words_find_mentions(const struct incident *incident)
+{
+	struct vec mentions = { 0 };
+	struct mention folded = { .addresses = 0 };
+	for (size_t i = 0; i < incident->outage_count; i++) {
+		const struct outage *outage = &incident->outages[i];
+		if (!outage->is_address || incident->outage_count <= INCIDENT_NAMED_MAX)
+			VEC_ADD(&mentions, struct mention, .outage = outage);
+		else if (folded.addresses++ == 0)
+			folded = (struct mention){ outage, 1, outage->companion };
+		else if (!same_text(folded.companion, outage->companion))
+			folded.companion = NULL;
+	}
+	if (folded.outage != NULL)
+		VEC_PUSH(&mentions, struct mention, folded);
+	vec_sort(&mentions, sizeof(struct mention), words_compare_mentions);
+	return mentions;
+}
+
+void incident_list_missed(const struct incident *incident, struct incident_missed *out)
+{
+	char name[256];
+	struct vec mentions = words_find_mentions(incident);
+	const struct mention *items = mentions.items;
+	out->count = 0;
+	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
+		const struct outage *outage = items[i].outage;
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s%s",
+			 words_mention_name(&items[i], name, sizeof(name)),
+			 words_exactness(outage->within_ms, outage->at_most),
+			 STORY_SECONDS(outage->lost_ms));
+	}
+	const size_t others = mentions.count - out->count;
+	if (others > 0)
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%zu other%s", others,
+			 others == 1 ? "" : "s");
+	vec_done(&mentions);
+}
+
+char *incident_missed(const struct incident *incident, char *out, size_t size)
+{
+	struct incident_missed missed;
+	incident_list_missed(incident, &missed);
+	const char *last_link = missed.count > INCIDENT_NAMED_MAX ? ", and " : " and ";
+	out[0] = '\0';
+	for (size_t i = 0; i < missed.count; i++) {
+		const char *link = i + 1 == missed.count ? last_link : ", ";
+		words_add(out, size, "%s%s", i == 0 ? "" : link, missed.items[i]);
+	}
+	return out;
+}
+
+char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out, size_t size)
+{
+	bool over = incident->to_ms != CLOCK_UNKNOWN;
+	int64_t ms = (over ? incident->to_ms : now_ms) - incident->from_ms;
+	snprintf(out, size, "%s%s", STORY_SECONDS(ms), over ? "" : ", ongoing");
+	return out;
+}
+
+char *words_clue(const struct timeline_clue *clue, char *out, size_t size)
+{
+	bool named = clue->node == NULL || clue->names_node;
+	snprintf(out, size, "%s%s%s%s%s", text_or(clue->user, ""), clue->user == NULL ? "" : " on ",
+		 named && clue->user == NULL ? "" : clue->node,
+		 named && clue->user == NULL ? "" : ": ", clue->text);
+	return out;
+}
+
+/* Whether the sentence about an incident with this main event names the node. */
+static bool words_is_node_named(const struct timeline_event *main, const char *node)
+{
+	if (node == NULL || main->kind == TIMELINE_QUORUM_LOST)
+		return false;
+	/* Servers are often named after their nodes. */
+	if (KIND_IN(main->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)))
+		return strstr(main->subject, node) != NULL;
+	return same_text(main->node, node) || same_text(main->peer, node);
+}
+
+char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
+		   size_t size)
+{
+	const struct timeline_event *main = &incidents->timeline->events[incident->main];
+	char words[512];
+	out[0] = '\0';
+	for (size_t i = 0; i < incident->why_count; i++) {
+		const struct incident_reason *why = &incident->why[i];
+		const struct timeline_clue *clue = why->clue;
+		if (why->is_stated)
+			continue;
+		bool is_clear = clue == NULL ||
+				(clue->user == NULL && words_is_node_named(main, clue->node));
+		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
+			  is_clear ? why->text : words_clue(clue, words, sizeof(words)));
+	}
+	return out;
+}
+
+void incident_drop_full_stop(char *words)
+{
+	for (size_t len = strlen(words); len > 0 && words[len - 1] == '.'; len--)
+		words[len - 1] = '\0';
+}
+
+char *incident_explanation(const struct incidents *incidents, const struct incident *incident,
+			   char *out, size_t size)
+{
+	const struct timeline_event *main = &incidents->timeline->events[incident->main];
+	char why[1024];
+	out[0] = '\0';
+	words_add(out, size, "%s", text_or(main->explanation, ""));
+	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
+		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ": ", why);
+	incident_drop_full_stop(out);
+	return out;
+}
+
+char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
+		    size_t size)
+{
+	char why[1024];
+	char missed[1024];
+	incident_what(incidents, incident, out, size);
+	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
+		words_add(out, size, ": %s", why);
+	incident_drop_full_stop(out);
+	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
+		words_add(out, size, "; %s", missed);
+	return out;
+}

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/account.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/graph.h"
+
+const char *account_kind_word(enum account_kind kind)
+{
+#define X(id, word) [id] = word,
+	static const char *const words[] = { ACCOUNT_KINDS(X) };
+#undef X
+	return words[kind];
+}
+
+void account_done(struct account *account)
+{
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		free(thing->key);
+		free(thing->place);
+		free(thing->resource);
+		vec_done(&thing->outages);
+		vec_done(&thing->needs);
+		vec_done(&thing->unknown);
+	}
+	vec_done(&account->things);
+	vec_done(&account->blind);
+	vec_done(&account->silent);
+	vec_done(&account->stopped);
+	path_free(account->path);
+	free(account->cluster);
+	free(account->changed);
+	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++)
+		map_done(&account->names[i]);
+}
+
+/* A damaged status can have an element without a name. */
+#define NO_NAME "(null)"
+
+const struct account_thing *account_find(const struct account *account, enum account_kind kind,
+					 const char *name)
+{
+	size_t index = map_get(&account->names[kind], text_or(name, NO_NAME));
+	return index == MAP_NONE ? NULL : (struct account_thing *)account->things.items + index;
+}
+
+struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
+					  const char *name)
+{
+	name = text_or(name, NO_NAME);
+	struct account_thing *things = account->things.items;
+	size_t index = account->next;
+	if (index >= account->things.count || things[index].kind != kind ||
+	    strcmp(things[index].name, name) != 0)
+		index = map_get(&account->names[kind], name);
+	account->next = index + 1;
+	if (index != MAP_NONE)
+		return &things[index];
+	struct bytes key = { 0 };
+	bytes_printf(&key, "%s:%s", account_kind_word(kind), name);
+	struct account_thing *thing = vec_add(&account->things, sizeof(*thing));
+	thing->kind = kind;
+	thing->events_since_ms = INT64_MAX;
+	thing->key = key.data;
+	thing->name = strchr(key.data, ':') + 1;
+	map_add(&account->names[kind], thing->name, account->things.count - 1);
+	return thing;
+}
+
+void account_add(struct account *account, enum account_kind kind, const char *name)
+{
+	size_t count = account->things.count;
+	struct account_thing *thing = account_find_or_add(account, kind, name);
+	if (account->things.count > count)
+		thing->known_ms = thing->up_ms = account->looked_ms - account->begun_ms;
+}
+
+void account_set_events_since(struct account *account, enum account_kind kind, const char *name,
+			      int64_t since_ms)
+{
+	struct account_thing *thing = account_find_or_add(account, kind, name);
+	thing->partial = since_ms == INT64_MAX;
+	thing->events_since_ms = MIN(thing->events_since_ms, since_ms);
+}
+
+static bool account_is_interrupted(enum account_state state)
+{
+	return state >= ACCOUNT_PLANNED;
+}
+
+/* Begins and ends the times in which the state of a thing is unknown, though it is there. */
+static void account_note_unknown(struct account_thing *thing, bool unknown, const char *cause,
+				 int64_t now_ms)
+{
+	if (thing->in_unknown) {
+		struct account_unknown *last = vec_last(&thing->unknown, sizeof(*last));
+		last->to_ms = now_ms;
+	}
+	if (unknown && !thing->in_unknown) {
+		struct account_unknown *begun = vec_add(&thing->unknown, sizeof(*begun));
+		begun->from_ms = begun->to_ms = now_ms;
+		snprintf(begun->cause, sizeof(begun->cause), "%s", cause);
+	}
+	thing->in_unknown = unknown;
+}
+
+/* The cause of an outage can be seen this much later than its beginning. */
+#define EXPLAINED_MS 5000
+
+/* Whether an outage gets a new cause. A planned one becomes unplanned when something else goes wrong. */
+static bool account_is_explained(const struct account_outage *last, enum account_state state,
+				 int64_t now_ms)
+{
+	return (last->planned && state == ACCOUNT_DOWN) ||
+	       (last->unexplained && state != ACCOUNT_MOVED &&
+		now_ms - last->from_ms <= EXPLAINED_MS);
+}
+
+static void account_set_state(const struct account *account, struct account_thing *thing,
+			      enum account_state state, const char *cause)
+{
+	int64_t now_ms = MAX(account->looked_ms, thing->since_ms);
+	struct account_outage *last =
+		thing->outages.count == 0 ? NULL : vec_last(&thing->outages, sizeof(*last));
+	bool was = last != NULL && account_is_interrupted(thing->state);
+	bool is = account_is_interrupted(state);
+	/* Whether a thing is down again that has not worked since its last outage. */
+	bool begins = is && !was &&
+		      !(last != NULL && now_ms - last->to_ms < account->works_ms &&
+			(state == ACCOUNT_DOWN || !last->planned));
+	if (thing->state != ACCOUNT_UNKNOWN) {
+		if (thing->seen_to_ms == 0)
+			thing->seen_from_ms = thing->since_ms;
+		thing->seen_to_ms = now_ms;
+		thing->known_ms += now_ms - thing->since_ms;
+	}
+	if (thing->state == ACCOUNT_UP)
+		thing->up_ms += now_ms - thing->since_ms;
+	thing->since_ms = now_ms;
+	thing->state = state;
+	if (was) {
+		last->to_ms = now_ms;
+		last->to_within_ms = account->within_ms;
+		last->open = state != ACCOUNT_UP;
+	} else if (begins) {
+		last = vec_add(&thing->outages, sizeof(*last));
+		last->from_ms = last->to_ms = now_ms;
+		last->from_within_ms = account->within_ms;
+		last->open = true;
+		last->event = account->event;
+	}
+	if (begins || (was && is && account_is_explained(last, state, now_ms))) {
+		last->planned = state == ACCOUNT_PLANNED;
+		last->unexplained = state == ACCOUNT_MOVED;
+		last->guessed = account->guesses;
+		snprintf(last->cause, sizeof(last->cause), "%s", text_or(cause, ""));
+	}
+}
+
+size_t account_first_until(const struct vec *outages, int64_t at_ms)
+{
+	const struct account_outage *items = outages->items;
+	size_t low = 0;
+	size_t high = outages->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (items[middle].to_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
+					      const char *name)
+{
+	const struct account_thing *thing = account_find(account, kind, name);
+	if (thing == NULL || !account_is_interrupted(thing->state) || thing->outages.count == 0)
+		return NULL;
+	return vec_last(&thing->outages, sizeof(struct account_outage));
+}
+
+void account_take_back(struct account *account, enum account_kind kind, const char *name)
+{
+	struct account_thing *thing = account_find_or_add(account, kind, name);
+	if (!account_is_interrupted(thing->state))
+		return;
+	thing->outages.count--;
+	thing->state = ACCOUNT_UNKNOWN;
+}
+
+/* Counts a change of the node: as a failover if something was wrong, else as a move. */
+static void account_note_place(struct account_thing *thing, const char *place, bool interrupted)
+{
+	if (place == NULL || same_text(place, thing->place))
+		return;
+	const struct account_outage *last =
+		interrupted ? vec_last(&thing->outages, sizeof(*last)) : NULL;
+	if (thing->place != NULL && last != NULL && !last->planned)
+		thing->failovers++;
+	else if (thing->place != NULL)
+		thing->moves++;
+	free(thing->place);
+	thing->place = xstrdup(place);
+}
+
+void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
+{
+	account->looked_ms = at_ms;
+	account->within_ms = within_ms;
+}
+
+void account_look_back(struct account *account, int64_t at_ms)
+{
+	struct account_lookback *lookback = &account->lookback;
+	if (at_ms < account->begun_ms - CLOCK_SECOND_MS)
+		lookback->outside_ms = MAX(lookback->outside_ms, at_ms);
+	else
+		lookback->earliest_ms = MIN(lookback->earliest_ms, at_ms);
+}
+
+void account_set(struct account *account, enum account_kind kind, const char *name,
+		 enum account_state state, const char *cause, const char *place)
+{
+	struct account_thing *thing = account_find_or_add(account, kind, name);
+	bool interrupted = account_is_interrupted(thing->state);
+	thing->turn = account->turn;
+	account_note_unknown(thing, state == ACCOUNT_UNKNOWN && cause != NULL, cause,
+			     account->looked_ms);
+	if (state != thing->state || account_is_interrupted(state))
+		account_set_state(account, thing, state, cause);
+	if (state == ACCOUNT_UP)
+		account_note_place(thing, place, interrupted);
+}
+
+void account_set_resource(struct account *account, const char *application, const char *resource)
+{
+	size_t index = map_get(&account->names[ACCOUNT_APPLICATION], text_or(application, NO_NAME));
+	struct account_thing *things = account->things.items;
+	if (index != MAP_NONE && things[index].resource == NULL)
+		things[index].resource = xstrdup(resource);
+}
+
+void account_set_direct(struct account *account, const char *service)
+{
+	account_find_or_add(account, ACCOUNT_SERVICE, service)->is_direct = true;
+}
+
+void account_end(struct account *account, int64_t at_ms)
+{
+	account_set_time(account, at_ms, 0);
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		account_note_unknown(thing, false, NULL, at_ms);
+		account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
+	}
+	if (account->is_blind) {
+		struct account_unknown *span = vec_last(&account->blind, sizeof(*span));
+		span->to_ms = at_ms;
+	}
+	account->is_blind = false;
+}
+
+void account_blind(struct account *account, int64_t at_ms)
+{
+	if (account->is_blind)
+		return;
+	account_end(account, at_ms);
+	account->is_blind = true;
+	VEC_ADD(&account->blind, struct account_unknown, .from_ms = at_ms, .to_ms = at_ms);
+}
+
+static int64_t account_sum_ms(const struct vec *unknown)
+{
+	int64_t sum = 0;
+	VEC_FOREACH (const struct account_unknown, span, unknown)
+		sum += span->to_ms - span->from_ms;
+	return sum;
+}
+
+int64_t account_blind_ms(const struct account *account)
+{
+	return account_sum_ms(&account->blind);
+}
+
+int64_t account_unknown_ms(const struct account *account, const struct account_thing *thing)
+{
+	return account_sum_ms(&account->blind) + account_sum_ms(&thing->unknown);
+}
+
+int64_t account_lost_ms(const struct account_thing *thing, bool planned)
+{
+	int64_t sum = 0;
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		if (outage->planned == planned)
+			sum += outage->to_ms - outage->from_ms;
+	}
+	return sum;
+}
+
+struct account_range account_lost_range(const struct account_thing *thing)
+{
+	struct account_range sum = { 0, 0 };
+	VEC_FOREACH (const struct account_outage, o, &thing->outages) {
+		int64_t least_ms = o->to_ms - o->to_within_ms - o->from_ms;
+		if (o->open)
+			continue;
+		sum.least_ms += MAX(least_ms, 0);
+		sum.most_ms += o->to_ms - o->from_ms + o->from_within_ms;
+	}
+	return sum;
+}
+
+char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *source,
+			     const char *reason)
+{
+	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not respond%s%.160s", source,
+		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
+	return out;
+}

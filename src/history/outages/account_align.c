@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A status shows a resource as running while it stops, and arrives late when the cluster is busy. Operations have the exact times, so a
+ * service that was down with a resource takes them from there. */
+
+#include <stdio.h>
+#include <sys/param.h>
+
+#include "history/outages/account.h"
+
+/* Clocks of nodes differ by this much. */
+#define SLACK_MS 2000
+/* A status is at most this late. */
+#define LATE_MS 15000
+/* A stop takes at most this long. A resource that went down earlier was not needed then. */
+#define STOP_MS ((int64_t)10 * 60 * 1000)
+/* Pacemaker looks at a systemd unit 2s after it has started it, and most units serve within the first half second. */
+#define SYSTEMD_LAG_MS 1500
+
+/* The outages of the resources of a service, during one of its own. */
+struct behind {
+	const struct account_thing *resource; /* that went down first; NULL: none did */
+	const struct account_outage *first;
+	int64_t to_ms; /* when the last one was back; INT64_MAX: it was not */
+	bool planned; /* all of them */
+};
+
+static struct behind account_align_find(const struct account *account,
+					const struct account_thing *service,
+					const struct account_outage *outage)
+{
+	struct behind behind = { .planned = true };
+	const int64_t from_ms = outage->from_ms - SLACK_MS;
+	const int64_t to_ms = outage->to_ms + SLACK_MS;
+	VEC_FOREACH (const struct account_need, need, &service->needs) {
+		if (need->seen_ms < outage->from_ms)
+			continue;
+		const struct account_thing *resource = account_thing_at(account, need->resource);
+		ACCOUNT_FOREACH_DURING (down, &resource->outages, from_ms, to_ms) {
+			if (behind.first == NULL || down->from_ms < behind.first->from_ms) {
+				behind.resource = resource;
+				behind.first = down;
+			}
+			const int64_t back_ms =
+				down->to_ms - (need->is_systemd ? SYSTEMD_LAG_MS : 0);
+			behind.to_ms = MAX(behind.to_ms, down->open ? INT64_MAX : back_ms);
+			behind.planned = behind.planned && down->planned;
+		}
+	}
+	return behind;
+}
+
+static void account_align_outage(const struct account *account, const struct behind *behind,
+				 struct account_outage *outage)
+{
+	const struct account_outage *first = behind->first;
+	/* A move to a broken HAProxy begins an outage, and only a later one ends it. */
+	const int64_t begun_ms = MAX(outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS),
+				     outage->other_fault_ms);
+	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
+	    outage->to_ms - behind->to_ms <= LATE_MS)
+		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
+	if (first->from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
+		return;
+	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
+	if (outage->of_vip || (outage->of_start && outage->ends_with_resource)) {
+		outage->planned = behind->planned;
+		outage->unexplained = false;
+		snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
+			 behind->resource->name, first->cause);
+	}
+	const int64_t from_ms =
+		first->sign_ms != 0 ? MIN(first->sign_ms, first->from_ms) : first->from_ms;
+	if (from_ms >= outage->from_ms || outage->from_ms - from_ms > STOP_MS ||
+	    outage->from_ms <= account->begun_ms)
+		return;
+	outage->from_ms = MAX(from_ms, account->begun_ms);
+	outage->from_within_ms = first->from_within_ms;
+}
+
+/* Adds an outage to those that are in order, and merges those that it reaches back to. */
+static void account_align_add(struct vec *outages, struct account_outage outage)
+{
+	while (outages->count > 0) {
+		struct account_outage last =
+			*(struct account_outage *)vec_last(outages, sizeof(last));
+		if (last.to_ms < outage.from_ms || last.open)
+			break;
+		last.from_ms = MIN(last.from_ms, outage.from_ms);
+		last.to_ms = MAX(last.to_ms, outage.to_ms);
+		last.to_within_ms = outage.to_within_ms;
+		last.open = outage.open;
+		last.planned = last.planned && outage.planned;
+		outage = last;
+		outages->count--;
+	}
+	/* After one whose end was not seen, the state was unknown. */
+	if (outages->count > 0) {
+		const struct account_outage *last = vec_last(outages, sizeof(*last));
+		outage.from_ms = MAX(outage.from_ms, last->to_ms);
+	}
+	VEC_PUSH(outages, struct account_outage, outage);
+}
+
+static int account_align_order(const void *a, const void *b)
+{
+	const struct account_outage *x = a;
+	const struct account_outage *y = b;
+	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
+}
+
+/* Whether an outage of a resource has passed between two statuses, as a restart can, while a service that needs it seemed to be up. */
+static bool account_align_is_missed(const struct account_thing *service,
+				    const struct account_need *need,
+				    const struct account_outage *down)
+{
+	const size_t first = account_first_until(&service->outages, down->from_ms - SLACK_MS);
+	return !down->open && down->to_ms - down->from_ms <= LATE_MS &&
+	       down->from_ms >= service->seen_from_ms && down->to_ms <= need->seen_ms &&
+	       account_begun_by(&service->outages, first, down->to_ms + SLACK_MS) == NULL;
+}
+
+static void account_align_add_missed(const struct account *account, struct account_thing *service)
+{
+	struct vec missed = { 0 };
+	VEC_FOREACH (const struct account_need, need, &service->needs) {
+		const struct account_thing *resource = account_thing_at(account, need->resource);
+		VEC_FOREACH (const struct account_outage, down, &resource->outages) {
+			if (!account_align_is_missed(service, need, down))
+				continue;
+			struct account_outage *outage = vec_add(&missed, sizeof(*outage));
+			*outage = *down;
+			outage->of_resource = true;
+			snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
+				 resource->name, down->cause);
+		}
+	}
+	VEC_FOREACH (const struct account_outage, outage, &missed)
+		VEC_PUSH(&service->outages, struct account_outage, *outage);
+	if (missed.count > 0)
+		vec_sort(&service->outages, sizeof(struct account_outage), account_align_order);
+	vec_done(&missed);
+}
+
+void account_align(const struct account *account, struct account_thing *service)
+{
+	if (service->needs.count == 0)
+		return;
+	if (service->is_direct)
+		account_align_add_missed(account, service);
+	struct vec aligned = { 0 };
+	VEC_FOREACH (struct account_outage, outage, &service->outages) {
+		const struct behind behind = account_align_find(account, service, outage);
+		/* Its resources were only missing from the status, as during a refresh. */
+		if (behind.first == NULL && outage->of_resource && outage->ends_with_resource &&
+		    !outage->of_vip && !outage->is_unlogged &&
+		    (outage->unexplained || outage->guessed))
+			continue;
+		if (behind.first != NULL)
+			account_align_outage(account, &behind, outage);
+		account_align_add(&aligned, *outage);
+	}
+	vec_done(&service->outages);
+	service->outages = aligned;
+}

@@ -1,0 +1,421 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/recording/haproxy_state.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "model/server_state.h"
+
+void haproxy_state_begin(struct statistics *answer, const char *text, size_t len)
+{
+	*answer = (struct statistics){
+		.reader = { .separator = ',' },
+		.cells = { .separator = ',', .max = STATISTICS_CELLS_MAX },
+		.text = text,
+		.end = text + len,
+	};
+	answer->cells.ends = answer->ends;
+}
+
+void haproxy_state_done(struct statistics *answer)
+{
+	csv_reader_done(&answer->reader);
+	bytes_done(&answer->scratch);
+}
+
+static bool haproxy_state_next(struct statistics *answer)
+{
+	return csv_reader_next(&answer->reader, &answer->text, answer->end, &answer->record) ||
+	       csv_reader_end(&answer->reader, &answer->record);
+}
+
+static bool haproxy_state_begins(const char *text, size_t len, const char *word)
+{
+	return len >= strlen(word) && memcmp(text, word, strlen(word)) == 0;
+}
+
+/* Whether the record is the header with the column names. Before it are the lines of `show info`, where quotes have no meaning. */
+static bool haproxy_state_read_header(struct statistics *answer)
+{
+	const struct csv_record *record = &answer->record;
+	answer->reader.quoting = haproxy_state_begins(record->text, record->len, "# pxname,") ||
+				 haproxy_state_begins(record->text, record->len, "pxname,");
+	return answer->reader.quoting;
+}
+
+/* Splits the record; returns the number of its cells. */
+static size_t haproxy_state_split(struct statistics *answer)
+{
+	csv_split(&answer->record, &answer->cells, &answer->scratch);
+	return MIN(answer->cells.count, STATISTICS_CELLS_MAX);
+}
+
+/* Appends a line of `show info` if it stays the same while the process lives. */
+static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *out)
+{
+	static const char *const facts[] = {
+		"Name:",    "Version:", "Nbthread:", "Nbproc:",      "Process_num:",    "Pid:",
+		"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:"
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(facts); i++) {
+		if (haproxy_state_begins(line->text, line->len, facts[i])) {
+			bytes_append(out, line->text, line->len);
+			bytes_append(out, "\n", 1);
+		}
+	}
+}
+
+bool haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
+				size_t *at, struct bytes *facts)
+{
+	bool found;
+	while ((found = haproxy_state_next(answer)) && !haproxy_state_read_header(answer)) {
+		if (facts != NULL)
+			haproxy_state_put_fact(&answer->record, facts);
+	}
+	size_t cells = found ? haproxy_state_split(answer) : 0;
+	for (size_t i = 0; i < count; i++) {
+		at[i] = STATISTICS_CELLS_MAX;
+		for (size_t k = 0; k < cells && at[i] == STATISTICS_CELLS_MAX; k++) {
+			struct csv_cell cell = csv_cell(&answer->cells, k);
+			if (k == 0 && cell.text[0] == '#')
+				cell = (struct csv_cell){ cell.text + 2, cell.len - 2 };
+			if (haproxy_state_cell_is(cell, names[i]))
+				at[i] = k;
+		}
+	}
+	return found;
+}
+
+/* The length of the first `count` cells with their commas. A quoted cell may contain commas, so such a record counts as a whole. */
+static size_t haproxy_state_cells_len(const struct csv_record *record, size_t count)
+{
+	size_t len = 0;
+	for (; count > 0 && len < record->len; len++) {
+		if (record->text[len] == '"')
+			return record->len;
+		count -= record->text[len] == ',';
+	}
+	return len;
+}
+
+bool haproxy_state_next_cells(struct statistics *answer, size_t count)
+{
+	while (haproxy_state_next(answer)) {
+		if (answer->record.len == 0)
+			continue;
+		if (count < STATISTICS_CELLS_MAX)
+			answer->record.len = haproxy_state_cells_len(&answer->record, count);
+		haproxy_state_split(answer);
+		return true;
+	}
+	return false;
+}
+
+bool haproxy_state_next_row(struct statistics *answer)
+{
+	return haproxy_state_next_cells(answer, STATISTICS_CELLS_MAX);
+}
+
+struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at)
+{
+	return at < MIN(answer->cells.count, STATISTICS_CELLS_MAX) ? csv_cell(&answer->cells, at)
+								   : (struct csv_cell){ "", 0 };
+}
+
+bool haproxy_state_cell_is(struct csv_cell cell, const char *word)
+{
+	return cell.len == strlen(word) && memcmp(cell.text, word, cell.len) == 0;
+}
+
+uint32_t haproxy_state_key(struct csv_cell proxy, struct csv_cell name)
+{
+	return hash_bytes(proxy.text, proxy.len) * 31 + hash_bytes(name.text, name.len);
+}
+
+/* Tolerance for the time of a state, since HAProxy reports its age in whole seconds. */
+#define GRAIN_S 2
+
+/* The recorded columns, in this order. */
+enum column {
+	COLUMN_PROXY = 0,
+	COLUMN_NAME,
+	COLUMN_SINCE, /* lastchg in HAProxy's answer */
+	COLUMN_CHECK_STATUS,
+	COLUMN_CHECK_CODE,
+	COLUMN_LAST_CHECK,
+	COLUMN_FIRST_OTHER,
+	COLUMN_ADDRESS = 21,
+};
+
+static const char *const columns[] = { "pxname",       "svname",   "lastchg",      "check_status",
+				       "check_code",   "last_chk", "status",       "weight",
+				       "act",          "bck",      "chkdown",      "pid",
+				       "iid",          "sid",      "type",         "slim",
+				       "qlimit",       "rate_lim", "tracked",      "check_desc",
+				       "check_rise",   "addr",     "cookie",       "check_fall",
+				       "check_health", "mode",     "agent_status", "agent_code",
+				       "algo",         "uweight",  "last_agt" };
+
+#define SINCE "since"
+
+/* A row of the previous answer. */
+struct table_row {
+	uint32_t key; /* hash of its names */
+	int64_t since_s; /* -1: unknown */
+	char check[160]; /* status, code and text of its last finished check, as cells */
+};
+
+void haproxy_state_memory_done(struct haproxy_state_memory *memory)
+{
+	vec_done(&memory->rows);
+	map_done(&memory->addresses);
+	arena_free(memory->arena);
+}
+
+void haproxy_state_set_addresses(struct haproxy_state_memory *memory,
+				 const struct server_states *states)
+{
+	map_done(&memory->addresses);
+	arena_free(memory->arena);
+	memory->arena = arena_new();
+	memory->address_texts = arena_array(memory->arena, states->count, sizeof(const char *));
+	for (size_t i = 0; i < states->count; i++) {
+		const struct server_state *state = &states->rows[i];
+		memory->address_texts[i] = arena_strdup(memory->arena, state->address);
+		if (state->address != NULL)
+			map_add(&memory->addresses,
+				arena_printf(memory->arena, "%s/%s", state->proxy, state->name), i);
+	}
+}
+
+static void haproxy_state_fill_address(const struct haproxy_state_memory *memory,
+				       struct csv_cell *cells)
+{
+	char name[512];
+	if (memory->arena == NULL || cells[COLUMN_ADDRESS].len > 0)
+		return;
+	snprintf(name, sizeof(name), "%.*s/%.*s", (int)cells[COLUMN_PROXY].len,
+		 cells[COLUMN_PROXY].text, (int)cells[COLUMN_NAME].len, cells[COLUMN_NAME].text);
+	size_t known = map_get(&memory->addresses, name);
+	if (known != MAP_NONE)
+		cells[COLUMN_ADDRESS] = (struct csv_cell){ memory->address_texts[known],
+							   strlen(memory->address_texts[known]) };
+}
+
+/* Appends a cell, in quotes if it has special characters. */
+static void haproxy_state_put_cell(struct bytes *out, struct csv_cell cell)
+{
+	static const char signs[] = { '"', ',', '\n' };
+	const char *end = cell.text + cell.len;
+	size_t plain = 0;
+	while (plain < cell.len && memchr(signs, cell.text[plain], sizeof(signs)) == NULL)
+		plain++;
+	if (plain == cell.len) {
+		bytes_append(out, cell.text, cell.len);
+		return;
+	}
+	bytes_append(out, "\"", 1);
+	for (const char *s = cell.text; s < end; s++) {
+		if (*s == '"')
+			bytes_append(out, "\"", 1);
+		bytes_append(out, s, 1);
+	}
+	bytes_append(out, "\"", 1);
+}
+
+/* Returns when the row entered its state. Since ages are rounded, a small difference to the previous answer is ignored. */
+static int64_t haproxy_state_since(struct csv_cell age, int64_t at_ms, int64_t before_s)
+{
+	int64_t age_s;
+	if (!num_i64_bytes(age.text, age.len, 0, INT32_MAX, &age_s))
+		return -1;
+	int64_t since_s = at_ms / 1000 - age_s;
+	int64_t moved_s = since_s - before_s;
+	return before_s != -1 && moved_s <= GRAIN_S && moved_s >= -GRAIN_S ? before_s : since_s;
+}
+
+/* Appends the last check. While another one runs ("* L7OK"), HAProxy leaves out the last result, which is still valid. */
+static void haproxy_state_put_check(struct table_row *row, const struct csv_cell *cells, bool known,
+				    struct bytes *out)
+{
+	struct csv_cell status = cells[COLUMN_CHECK_STATUS];
+	struct bytes check = { 0 };
+	bool running = haproxy_state_begins(status.text, status.len, "* ");
+	if (running && known) {
+		bytes_append_string(out, row->check);
+		return;
+	}
+	for (size_t i = COLUMN_CHECK_STATUS; i <= COLUMN_LAST_CHECK; i++) {
+		size_t sign = running && i == COLUMN_CHECK_STATUS ? 2 : 0;
+		bytes_append(&check, ",", 1);
+		haproxy_state_put_cell(
+			&check, (struct csv_cell){ cells[i].text + sign, cells[i].len - sign });
+	}
+	bool fits = check.len < sizeof(row->check);
+	memcpy(row->check, fits ? check.data : ",,,", fits ? check.len + 1 : 4);
+	bytes_append(out, check.data, check.len);
+	bytes_done(&check);
+}
+
+static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t number,
+				  const struct csv_cell *cells, int64_t at_ms, struct bytes *out)
+{
+	uint32_t key = haproxy_state_key(cells[COLUMN_PROXY], cells[COLUMN_NAME]);
+	if (number == memory->rows.count)
+		vec_add(&memory->rows, sizeof(struct table_row));
+	struct table_row *row = (struct table_row *)memory->rows.items + number;
+	bool known = row->key == key && row->check[0] != '\0';
+	row->since_s = haproxy_state_since(cells[COLUMN_SINCE], at_ms, known ? row->since_s : -1);
+	row->key = key;
+	haproxy_state_put_cell(out, cells[COLUMN_PROXY]);
+	bytes_append(out, ",", 1);
+	haproxy_state_put_cell(out, cells[COLUMN_NAME]);
+	bytes_append(out, ",", 1);
+	if (row->since_s != -1)
+		bytes_printf(out, "%lld", (long long)row->since_s);
+	haproxy_state_put_check(row, cells, known, out);
+	for (size_t i = COLUMN_FIRST_OTHER; i < ARRAY_SIZE(columns); i++) {
+		bytes_append(out, ",", 1);
+		haproxy_state_put_cell(out, cells[i]);
+	}
+	bytes_append(out, "\n", 1);
+}
+
+bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, size_t len,
+			int64_t at_ms, struct bytes *out)
+{
+	struct statistics answer;
+	struct csv_cell kept[ARRAY_SIZE(columns)];
+	size_t at[ARRAY_SIZE(columns)];
+	size_t before = out->len;
+	haproxy_state_begin(&answer, text, len);
+	bool found = haproxy_state_find_columns(&answer, columns, ARRAY_SIZE(columns), at, out);
+	if (found) {
+		bytes_append_string(out, out->len > before ? "\n# " : "# ");
+		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
+			bytes_printf(out, "%s%s", i == COLUMN_SINCE ? SINCE : columns[i],
+				     i + 1 < ARRAY_SIZE(columns) ? "," : "\n");
+	}
+	for (size_t number = 0; found && haproxy_state_next_row(&answer); number++) {
+		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
+			kept[i] = haproxy_state_cell(&answer, at[i]);
+		haproxy_state_fill_address(memory, kept);
+		haproxy_state_put_row(memory, number, kept, at_ms, out);
+	}
+	haproxy_state_done(&answer);
+	return found;
+}
+
+/* Appends how long the row has been in its state. */
+static void haproxy_state_put_age(struct csv_cell since, int64_t at_ms, struct bytes *out)
+{
+	int64_t since_s;
+	if (!num_i64_bytes(since.text, since.len, 0, INT64_MAX, &since_s))
+		return;
+	int64_t age_s = at_ms / 1000 > since_s ? at_ms / 1000 - since_s : 0;
+	/* A report of weeks writes millions of these: printf() takes ten times as long. */
+	char digits[24];
+	size_t at = sizeof(digits);
+	do
+		digits[--at] = (char)('0' + age_s % 10);
+	while ((age_s /= 10) > 0);
+	bytes_append(out, digits + at, sizeof(digits) - at);
+}
+
+/* Copies a row without quotes, and replaces its third cell: splitting and joining the others takes most of the time. False if it has quotes. */
+static bool haproxy_state_put_plain(const struct csv_record *record, int64_t at_ms,
+				    struct bytes *out)
+{
+	const char *end = record->text + record->len;
+	const char *from = record->text; /* the third cell */
+	for (int i = 0; i < COLUMN_SINCE && from != NULL; i++) {
+		from = memchr(from, ',', (size_t)(end - from));
+		from = from == NULL ? NULL : from + 1;
+	}
+	if (from == NULL || record->quotes)
+		return false;
+	const char *to = memchr(from, ',', (size_t)(end - from));
+	to = to == NULL ? end : to;
+	bytes_append(out, record->text, (size_t)(from - record->text));
+	haproxy_state_put_age((struct csv_cell){ from, (size_t)(to - from) }, at_ms, out);
+	bytes_append(out, to, (size_t)(end - to));
+	bytes_append(out, "\n", 1);
+	return true;
+}
+
+void haproxy_state_restore(const char *kept, size_t len, int64_t at_ms, struct bytes *out)
+{
+	struct statistics answer;
+	bool rows = false;
+	haproxy_state_begin(&answer, kept, len);
+	while (haproxy_state_next(&answer)) {
+		if (rows && haproxy_state_put_plain(&answer.record, at_ms, out))
+			continue;
+		bool header = !rows && haproxy_state_read_header(&answer);
+		size_t count = rows || header ? haproxy_state_split(&answer) : 0;
+		if (count <= COLUMN_SINCE)
+			bytes_append(out, answer.record.text, answer.record.len);
+		for (size_t i = 0; count > COLUMN_SINCE && i < count; i++) {
+			struct csv_cell cell = csv_cell(&answer.cells, i);
+			if (i > 0)
+				bytes_append(out, ",", 1);
+			if (i != COLUMN_SINCE)
+				haproxy_state_put_cell(out, cell);
+			else if (header)
+				bytes_append_string(out, columns[COLUMN_SINCE]);
+			else
+				haproxy_state_put_age(cell, at_ms, out);
+		}
+		bytes_append(out, "\n", 1);
+		rows = rows || header;
+	}
+	haproxy_state_done(&answer);
+}
+
+/* Appends the current record of `now` if it is the header or a changed row. False if it is not the counterpart of the one in `old`. */
+static bool haproxy_state_put_change(struct statistics *old, struct statistics *now,
+				     struct bytes *out)
+{
+	const struct csv_record *was = &old->record;
+	const struct csv_record *is = &now->record;
+	const bool is_row = now->reader.quoting;
+	if (was->len != is->len || memcmp(was->text, is->text, is->len) != 0) {
+		const size_t names = haproxy_state_cells_len(is, COLUMN_SINCE);
+		if (!is_row || names == is->len || names >= was->len ||
+		    memcmp(was->text, is->text, names) != 0)
+			return false;
+	} else if (is_row || !haproxy_state_read_header(now)) {
+		return true;
+	} else if (!haproxy_state_begins(is->text, is->len, "# pxname,svname,")) {
+		return false;
+	}
+	old->reader.quoting = true;
+	bytes_append(out, is->text, is->len);
+	bytes_append(out, "\n", 1);
+	return true;
+}
+
+bool haproxy_state_find_changes(const struct bytes *before, const struct bytes *kept,
+				struct bytes *out)
+{
+	struct statistics old;
+	struct statistics now;
+	bool ok = true;
+	haproxy_state_begin(&old, text_or(before->data, ""), before->len);
+	haproxy_state_begin(&now, text_or(kept->data, ""), kept->len);
+	while (ok && haproxy_state_next(&now))
+		ok = haproxy_state_next(&old) && haproxy_state_put_change(&old, &now, out);
+	ok = ok && now.reader.quoting && !haproxy_state_next(&old);
+	haproxy_state_done(&old);
+	haproxy_state_done(&now);
+	return ok;
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Records the sources of one cluster: each new document, and marks that the recorder is running. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "history/recording/normalize.h"
+#include "history/recording/writer.h"
+
+struct keeper;
+struct server_states;
+
+struct keeper_options {
+	const char *folder; /* of the cluster */
+	const char *about; /* text of a segment's BEGIN: the recorder and its cluster */
+	uint64_t max_bytes;
+	int64_t max_age_ms;
+};
+
+/* Begins to record. NULL with `err` if that fails, or another process records there. */
+struct keeper *keeper_open(const struct keeper_options *options, struct record_time now,
+			   struct error *err);
+
+/* Ends the recording, and writes the reason unless that is NULL. NULL is fine. */
+void keeper_close(struct keeper *keeper, struct record_time now, const char *reason);
+
+/* Takes the answer of a source. True if it is new. An empty CIB means that it is not known. */
+bool keeper_document(struct keeper *keeper, struct record_time now, enum recording_form form,
+		     const char *name, const char *text, size_t len);
+
+/* A source does not answer, for this reason. */
+void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name, const char *reason);
+
+/* The same for a source that has not responded for this long. */
+void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name, int64_t silent_ms);
+
+/* A lost source answers again, with the same document. */
+void keeper_back(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name);
+
+/* The wall clock was set. */
+void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_ms);
+
+/* The process has not run for this long, so it has seen nothing. */
+void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms);
+
+/* Writes a mark each minute, tries again after a failed write, and flushes new records to the disk. Call this each second. */
+void keeper_tick(struct keeper *keeper, struct record_time now);
+
+/* Why the last record could not be written; NULL: it was. */
+const char *keeper_trouble(const struct keeper *keeper);
+
+/* Sets the addresses of the servers of a HAProxy whose statistics lack them. */
+void keeper_set_addresses(struct keeper *keeper, const char *name,
+			  const struct server_states *states);

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/recording/segments.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/files/owned.h"
+#include "base/hash.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/vec.h"
+#include "history/recording/syncer.h"
+
+/* Limits for a segment: its size, and its part of all that is kept, since the oldest is removed as a whole. */
+#define SEGMENT_BYTES ((uint64_t)16 << 20)
+#define SEGMENTS_KEPT 8
+
+struct segments {
+	char *folder;
+	int folder_fd;
+	int lock;
+	uint64_t max_bytes;
+	int64_t max_age_ms;
+	uint32_t number; /* of the last segment */
+	int fd; /* of that, or -1 */
+	struct syncer *syncer;
+	uint64_t size;
+	int64_t begun_ms;
+};
+
+static bool segments_read_name(const char *name, uint32_t *number, int64_t *begun_ms)
+{
+	char rest[8] = "";
+	struct tm utc = { 0 };
+	if (sscanf(name, "%8u-%4d%2d%2dT%2d%2d%2dZ.%7s", number, &utc.tm_year, &utc.tm_mon,
+		   &utc.tm_mday, &utc.tm_hour, &utc.tm_min, &utc.tm_sec, rest) != 8 ||
+	    strcmp(rest, "rec") != 0)
+		return false;
+	utc.tm_year -= 1900;
+	utc.tm_mon -= 1;
+	*begun_ms = (int64_t)timegm(&utc) * 1000;
+	return true;
+}
+
+static int segments_compare(const void *a, const void *b)
+{
+	const struct segment_file *x = a;
+	const struct segment_file *y = b;
+	return (x->number > y->number) - (x->number < y->number);
+}
+
+bool segments_list(const char *folder, struct vec *files, struct error *err)
+{
+	DIR *dir = opendir(folder);
+	if (dir == NULL)
+		return error_set(err, "cannot read %s: %s", folder, strerror(errno));
+	const struct dirent *entry;
+	while ((entry = readdir(dir)) != NULL) {
+		struct stat st;
+		uint32_t number;
+		int64_t begun_ms;
+		if (!segments_read_name(entry->d_name, &number, &begun_ms) ||
+		    strlen(entry->d_name) >= sizeof(((struct segment_file *)0)->name) ||
+		    fstatat(dirfd(dir), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == -1 ||
+		    !S_ISREG(st.st_mode))
+			continue;
+		struct segment_file *file = vec_add(files, sizeof(*file));
+		memcpy(file->name, entry->d_name, strlen(entry->d_name) + 1);
+		file->number = number;
+		file->size = (uint64_t)st.st_size;
+		file->begun_ms = begun_ms;
+		file->changed_ms = (int64_t)st.st_mtime * 1000;
+	}
+	closedir(dir);
+	vec_sort(files, sizeof(struct segment_file), segments_compare);
+	return true;
+}
+
+static bool segments_has(const char *folder)
+{
+	struct vec files = { 0 };
+	bool has = segments_list(folder, &files, NULL) && files.count > 0;
+	vec_done(&files);
+	return has;
+}
+
+static bool segments_is_same_directory(const char *a, const char *b)
+{
+	struct stat first;
+	struct stat second;
+	return stat(a, &first) == 0 && stat(b, &second) == 0 && first.st_dev == second.st_dev &&
+	       first.st_ino == second.st_ino;
+}
+
+bool segments_find(const char *path, char out[static PATH_MAX])
+{
+	char below[PATH_MAX];
+	size_t found = 0;
+	snprintf(out, PATH_MAX, "%s", path);
+	if (segments_has(path))
+		return true;
+	DIR *dir = opendir(path);
+	const struct dirent *entry;
+	while (dir != NULL && (entry = readdir(dir)) != NULL) {
+		if (entry->d_name[0] == '.' ||
+		    snprintf(below, sizeof(below), "%s/%s", path, entry->d_name) >=
+			    (int)sizeof(below) ||
+		    !segments_has(below))
+			continue;
+		/* A cluster's own name may be a link to its recording. */
+		if (found > 0 && segments_is_same_directory(out, below))
+			continue;
+		memcpy(out, below, sizeof(below));
+		found++;
+	}
+	if (dir != NULL)
+		closedir(dir);
+	return found == 1;
+}
+
+size_t segments_read_file(void *user, uint64_t offset, void *out, size_t len)
+{
+	const int *fd = user;
+	size_t done = 0;
+	while (done < len) {
+		ssize_t n = pread(*fd, (char *)out + done, len - done, (off_t)(offset + done));
+		if (n == -1 && errno == EINTR)
+			continue;
+		if (n <= 0)
+			break;
+		done += (size_t)n;
+	}
+	return done;
+}
+
+/* Opens and locks the folder, which is made if it is missing. */
+static bool segments_lock_folder(struct segments *segments, struct error *err)
+{
+	char path[PATH_MAX];
+	const char *folder = segments->folder;
+	if (snprintf(path, sizeof(path), "%s/", folder) >= (int)sizeof(path))
+		return error_set(err, "directory name too long");
+	if (!owned_make_folders(path, err))
+		return false;
+	segments->folder_fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (segments->folder_fd == -1)
+		return error_set(err, "cannot open %s: %s", folder, strerror(errno));
+	segments->lock = owned_open(segments->folder_fd, "lock", O_RDWR | O_NOFOLLOW);
+	if (segments->lock == -1)
+		return error_set(err, "cannot write to %s: %s", folder, strerror(errno));
+	if (flock(segments->lock, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	return errno == EWOULDBLOCK
+		       ? error_set(err, "another holter is already recording to %s", folder)
+		       : error_set(err, "cannot lock %s/lock: %s", folder, strerror(errno));
+}
+
+struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t max_age_ms,
+			       struct error *err)
+{
+	struct segments *segments = xcalloc(1, sizeof(*segments));
+	struct vec files = { 0 };
+	segments->folder = xstrdup(folder);
+	segments->folder_fd = -1;
+	segments->lock = -1;
+	segments->fd = -1;
+	segments->max_bytes = max_bytes;
+	segments->max_age_ms = max_age_ms;
+	segments->syncer = syncer_new();
+	bool ok = segments_lock_folder(segments, err) && segments_list(folder, &files, err);
+	VEC_FOREACH (const struct segment_file, file, &files)
+		segments->number = file->number;
+	vec_done(&files);
+	if (ok)
+		return segments;
+	segments_close(segments);
+	return NULL;
+}
+
+static void segments_close_file(struct segments *segments)
+{
+	if (segments->fd == -1)
+		return;
+	segments_sync(segments);
+	close(segments->fd);
+	segments->fd = -1;
+}
+
+void segments_close(struct segments *segments)
+{
+	if (segments == NULL)
+		return;
+	segments_close_file(segments);
+	syncer_free(segments->syncer);
+	if (segments->lock != -1)
+		close(segments->lock);
+	if (segments->folder_fd != -1)
+		close(segments->folder_fd);
+	free(segments->folder);
+	free(segments);
+}
+
+static bool segments_remove_file(const struct segments *segments, const struct segment_file *file)
+{
+	if (unlinkat(segments->folder_fd, file->name, 0) == 0)
+		return true;
+	log_warning("cannot remove %s/%s: %s", segments->folder, file->name, strerror(errno));
+	return false;
+}
+
+/* Removes the oldest segments until `room` more bytes fit, segments that are too old, and empty ones, whose writing
+ * failed. On a full disk removes at least `least`, but none of the last day: whatever has filled the disk may take the
+ * space again, and the day of the incident is the one that matters. Returns the number of removed segments. */
+static size_t segments_clean_up(const struct segments *segments, uint64_t room, int64_t wall_ms,
+				size_t least)
+{
+	struct vec files = { 0 };
+	struct error err;
+	size_t removed = 0;
+	uint64_t sum = room;
+	if (!segments_list(segments->folder, &files, &err))
+		log_warning("%s", err.text);
+	VEC_FOREACH (const struct segment_file, file, &files)
+		sum += file->size;
+	VEC_FOREACH (const struct segment_file, file, &files) {
+		bool old = wall_ms - file->changed_ms > segments->max_age_ms;
+		bool spare = removed < least && wall_ms - file->changed_ms > CLOCK_DAY_MS;
+		if (segments->fd != -1 && file->number == segments->number)
+			break;
+		if (!old && !spare && file->size > 0 && sum <= segments->max_bytes)
+			continue;
+		removed += segments_remove_file(segments, file);
+		sum -= file->size;
+	}
+	vec_done(&files);
+	return removed;
+}
+
+static uint64_t segments_size_limit(const struct segments *segments)
+{
+	uint64_t part = segments->max_bytes / SEGMENTS_KEPT;
+	return MIN(part, SEGMENT_BYTES);
+}
+
+bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *err)
+{
+	char name[48];
+	struct tm utc;
+	time_t now = (time_t)(wall_ms / 1000);
+	segments_close_file(segments);
+	segments_clean_up(segments, segments_size_limit(segments), wall_ms, 0);
+	gmtime_r(&now, &utc);
+	size_t len = (size_t)snprintf(name, sizeof(name), "%08u-", segments->number + 1);
+	strftime(name + len, sizeof(name) - len, "%Y%m%dT%H%M%SZ.rec", &utc);
+	int fd = owned_open(segments->folder_fd, name, O_WRONLY | O_EXCL | O_APPEND | O_NOFOLLOW);
+	if (fd == -1)
+		return error_set(err, "cannot write to %s: %s", segments->folder, strerror(errno));
+	segments->fd = fd;
+	segments->number++;
+	segments->size = 0;
+	segments->begun_ms = wall_ms;
+	syncer_flush(segments->syncer, segments->folder_fd);
+	return true;
+}
+
+bool segments_is_full(const struct segments *segments, int64_t wall_ms)
+{
+	return segments->fd == -1 || segments->size >= segments_size_limit(segments) ||
+	       wall_ms / CLOCK_DAY_MS != segments->begun_ms / CLOCK_DAY_MS;
+}
+
+bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err)
+{
+	for (;;) {
+		int why = owned_write(segments->fd, data, len);
+		if (why == 0)
+			break;
+		/* Remove the incomplete record. */
+		if (ftruncate(segments->fd, (off_t)segments->size) == -1)
+			log_warning("cannot truncate an incomplete record: %s", strerror(errno));
+		bool full = why == ENOSPC || why == EDQUOT;
+		if (full && segments_clean_up(segments, 0, clock_wall_ms(), 1) > 0)
+			continue;
+		return error_set(err, "cannot write to %s: %s", segments->folder, strerror(why));
+	}
+	segments->size += len;
+	return true;
+}
+
+void segments_set_writing(struct segments *segments, bool writing)
+{
+	struct flock first = { .l_type = writing ? F_WRLCK : F_UNLCK, .l_len = 1 };
+	if (fcntl(segments->lock, F_OFD_SETLK, &first) == -1)
+		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
+}
+
+bool segments_is_idle(const char *folder)
+{
+	char path[PATH_MAX];
+	struct flock first = { .l_type = F_RDLCK, .l_len = 1 };
+	snprintf(path, sizeof(path), "%s/lock", folder);
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY);
+	if (fd == -1)
+		return false;
+	bool idle = fcntl(fd, F_OFD_GETLK, &first) == 0 && first.l_type == F_UNLCK;
+	close(fd);
+	return idle;
+}
+
+bool segments_sync(struct segments *segments)
+{
+	int failure = syncer_failure(segments->syncer);
+	if (failure != 0)
+		log_warning("%s: %s", segments->folder, strerror(failure));
+	return segments->fd == -1 || syncer_flush(segments->syncer, segments->fd);
+}
+
+uint64_t segments_stamp_file(int fd)
+{
+	struct stat st = { 0 };
+	(void)fstat(fd, &st);
+	const uint64_t stamp = hash_mix(hash_mix(0, (uint64_t)st.st_ino), (uint64_t)st.st_size);
+	return hash_mix(hash_mix(stamp, (uint64_t)st.st_ctim.tv_sec), (uint64_t)st.st_ctim.tv_nsec);
+}

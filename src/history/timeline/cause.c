@@ -1,0 +1,707 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the cause of each event among the earlier ones. */
+
+#include "history/timeline/steps.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/timeline/event.h"
+
+/* The cluster acts for one reason until it pauses for longer than this. */
+#define PAUSE_MS 20000
+/* The cluster reacts to a changed configuration within this time. */
+#define CHANGE_MS 5000
+/* HAProxy notices the loss of a node this much before or after the cluster. */
+#define SIGHT_MS 15000
+/* A fenced node is back within this time. */
+#define BOOT_MS ((int64_t)30 * 60 * 1000)
+/* A lost node may wait this long for a person to confirm that it is off. */
+#define LOST_MS ((int64_t)24 * 3600 * 1000)
+/* Fencing is retried for this long. */
+#define FENCING_MS ((int64_t)10 * 60 * 1000)
+
+/* How many events back the failure of a server is searched. */
+#define LOOKED_AT_MAX 5000
+/* If decisions are unknown, actions of one decision are no further apart than this. */
+#define TOGETHER_MS 10000
+
+/* How many possible triggers are remembered. */
+#define TRIGGERS_MAX 8
+
+/* The most earlier events of a resource that are searched for its last place, or for a failure that it repeats. */
+#define EARLIER_MAX 8
+
+/* Clocks of nodes differ by this much. */
+#define SLACK_MS 2000
+
+/* An event that made the cluster act. */
+struct trigger {
+	size_t at; /* index of the event */
+	int64_t acted_ms; /* when the cluster last acted for it */
+};
+
+struct finder {
+	struct timeline_event *events;
+	size_t count;
+	/* For each event, its neighbour of the same resource, or TIMELINE_NO_CAUSE. */
+	size_t *earlier;
+	size_t *later;
+	size_t *above; /* … its cause, or a cause of that; itself if it has none */
+	size_t *earlier_in_backend; /* … the event before it of its backend or one of its servers */
+	/* Events that can take a server down are chained by cause_suspect_key(). */
+	size_t *next_suspect;
+	struct map first_suspects; /* by that key: the first one that is not too old */
+	struct map decided; /* by decision: its last action with a cause */
+	struct map presence; /* by node: its last event of being lost or joining */
+	size_t quorum_lost; /* the last such event, or TIMELINE_NO_CAUSE */
+	struct trigger triggers[TRIGGERS_MAX]; /* the newest first */
+	size_t trigger_count;
+};
+
+static bool cause_is_action(enum timeline_kind kind)
+{
+	return kind == TIMELINE_START || kind == TIMELINE_STOP || kind == TIMELINE_PROMOTE ||
+	       kind == TIMELINE_DEMOTE || kind == TIMELINE_RELOAD;
+}
+
+static size_t cause_first_near(const struct finder *f, size_t at)
+{
+	size_t i = at;
+	while (i > 0 && f->events[at].at_ms - f->events[i - 1].at_ms <= SIGHT_MS)
+		i--;
+	return i;
+}
+
+static bool cause_is_near(const struct finder *f, size_t at, size_t i)
+{
+	return i < f->count && f->events[i].at_ms - f->events[at].at_ms <= SIGHT_MS;
+}
+
+/* Finds an event of the kind and node shortly before or after `at`. */
+static size_t cause_find_near(const struct finder *f, size_t at, enum timeline_kind kind,
+			      const char *node)
+{
+	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
+		if (f->events[i].kind == kind && same_text(f->events[i].node, node))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+static size_t cause_find_before(const struct finder *f, size_t at, unsigned kinds, const char *node,
+				int64_t within_ms)
+{
+	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= within_ms;) {
+		if (KIND_IN(f->events[i].kind, kinds) && same_text(f->events[i].node, node))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* The cluster acts after these, whatever their cause is. */
+#define KINDS_OF_TRIGGERS (KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE))
+
+/* Finds the last event of the same resource on the same node within a time before `at` began. */
+static size_t cause_find_last_there(const struct finder *f, size_t at, int64_t within_ms)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = f->earlier[at];
+	     i != TIMELINE_NO_CAUSE && event->began_ms - f->events[i].at_ms <= within_ms;
+	     i = f->earlier[i]) {
+		if (same_text(f->events[i].node, event->node))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* A resource that fails, is started and fails again is in a loop. Returns the first failure of the loop, or TIMELINE_NO_CAUSE if `at` is
+ * the first. */
+static size_t cause_find_loop(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t i = f->earlier[at];
+	for (int n = 0; n < EARLIER_MAX && i != TIMELINE_NO_CAUSE &&
+			event->began_ms - f->events[i].at_ms <= PAUSE_MS;
+	     n++, i = f->earlier[i]) {
+		const struct timeline_event *before = &f->events[i];
+		if (!timeline_event_repeats(before, event))
+			continue;
+		size_t first = before->cause;
+		bool repeats = first != TIMELINE_NO_CAUSE &&
+			       timeline_event_repeats(&f->events[first], event);
+		return repeats ? first : i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* Agents set attributes when they start or promote a resource, and nodes do when they join. */
+static size_t cause_find_attribute(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = at; i-- > 0 && event->at_ms - f->events[i].at_ms <= PAUSE_MS;) {
+		const struct timeline_event *before = &f->events[i];
+		if (!same_text(before->node, event->node))
+			continue;
+		if (before->kind == TIMELINE_NODE_JOINED ||
+		    before->kind == TIMELINE_PACEMAKER_STARTED)
+			return i;
+		if (cause_is_action(before->kind))
+			return before->cause != TIMELINE_NO_CAUSE ? before->cause : i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* Whether the server's name contains the node's: "node2-http". */
+static bool cause_is_server_on(const char *server, const char *node)
+{
+	size_t len = strlen(node);
+	for (const char *s = strstr(server, node); s != NULL; s = strstr(s + 1, node)) {
+		/* "node1" is not in "node12". */
+		if (s[len] < '0' || s[len] > '9')
+			return true;
+	}
+	return false;
+}
+
+/* Whether a resource serves a backend, by their names: "redis" and "redis", "galera" and "mysql". */
+static bool cause_is_behind(const char *resource, const char *backend)
+{
+	if (strstr(resource, "galera") != NULL && text_has_prefix_of("mysql|mariadb", backend))
+		return true;
+	return strcmp(resource, backend) == 0;
+}
+
+#define KINDS_OF_ENDS    (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
+#define SUSPECTED_NODES  "/nodes"
+#define SUSPECTED_GALERA "/galera"
+
+/* NULL: the event cannot take a server down. */
+static const char *cause_suspect_key(const struct timeline_event *event)
+{
+	if (KIND_IN(event->kind, KINDS_LOSS))
+		return SUSPECTED_NODES;
+	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
+		return NULL;
+	return strstr(event->resource, "galera") != NULL ? SUSPECTED_GALERA : event->resource;
+}
+
+/* Whether an event takes a server away: its node goes, or its resource there. */
+static bool cause_takes_server(const struct timeline_event *event,
+			       const struct timeline_event *server)
+{
+	if (event->node == NULL || !cause_is_server_on(server->server, event->node))
+		return false;
+	return KIND_IN(event->kind, KINDS_LOSS) ||
+	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&
+		event->resource != NULL && cause_is_behind(event->resource, server->backend));
+}
+
+/* The first event of one chain, from `since_ms` on, that took the server down. Call it for events in their order. */
+static size_t cause_find_suspect(struct finder *f, size_t at, const char *key, int64_t since_ms)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t i = map_get(&f->first_suspects, key);
+	while (i != MAP_NONE && event->at_ms - f->events[i].at_ms > SIGHT_MS)
+		i = f->next_suspect[i];
+	map_set(&f->first_suspects, key, i);
+	for (; cause_is_near(f, at, i); i = f->next_suspect[i]) {
+		if (f->events[i].at_ms >= since_ms && cause_takes_server(&f->events[i], event))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* The event that took the server away, near in time. If the server was up since then, it has another cause. */
+static size_t cause_find_server(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t last = f->earlier[at];
+	int64_t up_ms = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_SERVER_UP
+				? f->events[last].at_ms
+				: INT64_MIN;
+	const char *const keys[] = { SUSPECTED_NODES, SUSPECTED_GALERA, event->backend };
+	size_t first = TIMELINE_NO_CAUSE;
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		const size_t found = cause_find_suspect(f, at, keys[i], up_ms);
+		if (found < first)
+			first = found;
+	}
+	return first;
+}
+
+/* The cause of a server's or link's return is the event that took it down. */
+static size_t cause_find_server_down(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t end = at > LOOKED_AT_MAX ? at - LOOKED_AT_MAX : 0;
+	for (size_t i = at; i-- > end;) {
+		const struct timeline_event *before = &f->events[i];
+		if (same_text(before->subject, event->subject) &&
+		    same_text(before->node, event->node))
+			return before->kind == event->kind ? TIMELINE_NO_CAUSE : i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+static size_t cause_find_backend(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = f->earlier_in_backend[at];
+	     i != MAP_NONE && event->at_ms - f->events[i].at_ms <= SIGHT_MS;
+	     i = f->earlier_in_backend[i]) {
+		const struct timeline_event *before = &f->events[i];
+		if (KIND_IN(before->kind,
+			    KIND(SERVER_DOWN) | KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN)) &&
+		    same_text(before->node, event->node))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* Requests fail until HAProxy notices that a node is lost, or that a server of their backend is down. */
+static size_t cause_find_failed_requests(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t server = TIMELINE_NO_CAUSE;
+	for (size_t i = cause_first_near(f, at);
+	     event->failures.is_exact && cause_is_near(f, at, i); i++) {
+		const struct timeline_event *near = &f->events[i];
+		if (near->kind == TIMELINE_NODE_LOST)
+			return i;
+		if (server == TIMELINE_NO_CAUSE && near->kind == TIMELINE_SERVER_DOWN &&
+		    cause_is_behind(event->subject, near->backend))
+			server = i;
+	}
+	return server;
+}
+
+/* Links go down a moment before the cluster notices the loss of a node: those to the node, and its own if it is cut off. */
+static size_t cause_find_link(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
+		if (KIND_IN(f->events[i].kind, KINDS_LOSS) &&
+		    (same_text(event->peer, f->events[i].node) ||
+		     same_text(event->node, f->events[i].node)))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* After a failure the cluster acts for the resource and for what depends on it: by one decision or, if decisions are unknown, at about the
+ * same time. */
+static bool cause_follows_failure(const struct finder *f, size_t trigger, size_t at)
+{
+	const struct timeline_event *failure = &f->events[trigger];
+	const struct timeline_event *event = &f->events[at];
+	if (same_text(failure->resource, event->resource))
+		return true;
+	for (size_t i = f->later[trigger];
+	     i != TIMELINE_NO_CAUSE && f->events[i].began_ms - event->at_ms <= PAUSE_MS;
+	     i = f->later[i]) {
+		const struct timeline_event *own = &f->events[i];
+		bool known = event->decision != NULL && own->decision != NULL;
+		bool acted = cause_is_action(own->kind) || (own->traits & TIMELINE_ATTEMPT) != 0;
+		if (acted && (known ? event->decision == own->decision
+				    : own->began_ms - event->at_ms <= TOGETHER_MS &&
+					      event->began_ms - own->at_ms <= TOGETHER_MS))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the resource ran again after the trigger, and a newer trigger stops it now. */
+static bool cause_is_over(const struct finder *f, const struct trigger *trigger, size_t at)
+{
+	const struct trigger *newest = &f->triggers[0];
+	size_t last = f->earlier[at];
+	return f->events[at].kind == TIMELINE_STOP && last != TIMELINE_NO_CAUSE &&
+	       f->events[last].kind == TIMELINE_START &&
+	       f->events[last].at_ms > f->events[trigger->at].at_ms &&
+	       f->events[newest->at].at_ms > f->events[last].at_ms &&
+	       f->events[newest->at].at_ms <= f->events[at].began_ms + SLACK_MS;
+}
+
+/* The latest trigger that fits in time. One that concerns the resource itself, or its node, goes first. */
+static struct trigger *cause_find_trigger(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (int own = 1; own >= 0; own--) {
+		for (size_t i = 0; i < f->trigger_count; i++) {
+			struct trigger *trigger = &f->triggers[i];
+			const struct timeline_event *why = &f->events[trigger->at];
+			bool failure = why->kind == TIMELINE_FAILURE;
+			bool concerns = failure ? same_text(why->resource, event->resource) &&
+							  !cause_is_over(f, trigger, at)
+						: why->kind == TIMELINE_PACEMAKER_STOPPED &&
+							  same_text(why->node, event->node);
+			if (event->began_ms - trigger->acted_ms <= PAUSE_MS &&
+			    why->at_ms <= event->began_ms + SLACK_MS &&
+			    (own ? concerns
+				 : !failure || cause_follows_failure(f, trigger->at, at)))
+				return trigger;
+		}
+	}
+	return NULL;
+}
+
+/* The latest change that a person has just made to the resource itself, whatever else the same decision is for; NULL: none. After a newer
+ * change of something else, or when Pacemaker stops on the node, it counts only if the resource has not started since. */
+static struct trigger *cause_find_own_change(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	const struct timeline_event *newest =
+		f->trigger_count == 0 ? event : &f->events[f->triggers[0].at];
+	bool is_newer = newest->kind == TIMELINE_CONFIGURATION ||
+			(newest->kind == TIMELINE_PACEMAKER_STOPPED &&
+			 same_text(newest->node, event->node));
+	for (size_t i = 0; event->resource != NULL && i < f->trigger_count; i++) {
+		struct trigger *trigger = &f->triggers[i];
+		const struct timeline_event *why = &f->events[trigger->at];
+		if (why->kind == TIMELINE_CONFIGURATION &&
+		    (same_text(why->resource, event->resource) ||
+		     same_text(why->resource, event->unit)) &&
+		    event->began_ms - why->at_ms <= CHANGE_MS &&
+		    why->at_ms <= event->began_ms + SLACK_MS &&
+		    !(is_newer && cause_is_over(f, trigger, at)))
+			return trigger;
+	}
+	return NULL;
+}
+
+/* A resource that stops and starts at once is moved or restarted, even if no source says why. */
+static size_t cause_find_move(const struct finder *f, size_t at)
+{
+	size_t last = f->earlier[at];
+	bool moved = f->events[at].kind == TIMELINE_START && last != TIMELINE_NO_CAUSE &&
+		     f->events[last].kind == TIMELINE_STOP &&
+		     f->events[at].began_ms - f->events[last].at_ms <= PAUSE_MS;
+	return moved ? last : TIMELINE_NO_CAUSE;
+}
+
+/* A resource that ran or was promoted on a lost node starts or is promoted elsewhere after the fencing, which takes time and is not in all
+ * sources. */
+static size_t cause_find_lost_place(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	enum timeline_kind end = event->kind == TIMELINE_START ? TIMELINE_STOP : TIMELINE_DEMOTE;
+	size_t i = f->earlier[at];
+	if (event->kind != TIMELINE_START && event->kind != TIMELINE_PROMOTE)
+		return TIMELINE_NO_CAUSE;
+	for (int n = 0; n < EARLIER_MAX && i != TIMELINE_NO_CAUSE && f->events[i].kind != end;
+	     n++, i = f->earlier[i]) {
+		size_t last = map_get(&f->presence, f->events[i].node);
+		if (f->events[i].kind == event->kind && last != MAP_NONE && last > i &&
+		    f->events[last].kind == TIMELINE_NODE_LOST &&
+		    !same_text(f->events[i].node, event->node) &&
+		    event->began_ms - f->events[last].at_ms <= FENCING_MS)
+			return last;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* An action follows from the last trigger, until the cluster has been quiet for a while. */
+static size_t cause_find_action(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	struct trigger *changed = cause_find_own_change(f, at);
+	if (changed != NULL) {
+		changed->acted_ms = event->at_ms;
+		return changed->at;
+	}
+	size_t decided = map_get(&f->decided, event->decision);
+	if (decided != MAP_NONE && event->at_ms - f->events[decided].at_ms <= FENCING_MS) {
+		for (size_t i = 0; i < f->trigger_count; i++) {
+			if (f->triggers[i].at == f->events[decided].cause)
+				f->triggers[i].acted_ms = event->at_ms;
+		}
+		return f->events[decided].cause;
+	}
+	if (event->kind == TIMELINE_START && (event->traits & TIMELINE_CONNECTION) != 0) {
+		size_t gone = cause_find_before(f, at, KIND(NODE_LOST), event->resource, BOOT_MS);
+		if (gone != TIMELINE_NO_CAUSE)
+			return gone;
+	}
+	struct trigger *trigger = cause_find_trigger(f, at);
+	if (trigger == NULL) {
+		size_t lost = cause_find_lost_place(f, at);
+		return lost != TIMELINE_NO_CAUSE ? lost : cause_find_move(f, at);
+	}
+	trigger->acted_ms = event->at_ms;
+	return trigger->at;
+}
+
+/* A failed attempt of the cluster has a trigger, too. */
+static size_t cause_find_failure(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t cause = TIMELINE_NO_CAUSE;
+	size_t last = cause_find_last_there(f, at, FENCING_MS);
+	const struct timeline_event *before = &f->events[last == TIMELINE_NO_CAUSE ? at : last];
+	/* The connection to a remote node fails when that node is lost, and a monitor if its resource has ended. */
+	if ((event->traits & TIMELINE_CONNECTION) != 0)
+		cause = cause_find_near(f, at, TIMELINE_NODE_LOST, event->resource);
+	else if (before->kind == TIMELINE_STOP && before->severity == SEVERITY_WARNING)
+		cause = last;
+	/* The reaction to a failure can fail, too. */
+	if (cause == TIMELINE_NO_CAUSE && before->kind == TIMELINE_FAILURE &&
+	    event->began_ms - before->at_ms <= PAUSE_MS)
+		cause = last;
+	return cause == TIMELINE_NO_CAUSE && (event->traits & TIMELINE_ATTEMPT) != 0
+		       ? cause_find_action(f, at)
+		       : cause;
+}
+
+static void cause_add_trigger(struct finder *f, size_t trigger, size_t at)
+{
+	memmove(&f->triggers[1], &f->triggers[0], sizeof(f->triggers) - sizeof(f->triggers[0]));
+	f->trigger_count += f->trigger_count < TRIGGERS_MAX;
+	f->triggers[0] = (struct trigger){ trigger, f->events[at].at_ms };
+}
+
+/* Finds a resource that could not be stopped on the node since the node joined: the reason for fencing. */
+static size_t cause_find_unstopped(const struct finder *f, size_t at)
+{
+	const char *node = f->events[at].node;
+	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= FENCING_MS;) {
+		const struct timeline_event *before = &f->events[i];
+		if (!same_text(before->node, node))
+			continue;
+		if (before->kind == TIMELINE_NODE_JOINED || before->kind == TIMELINE_NODE_LOST)
+			return TIMELINE_NO_CAUSE;
+		if ((before->traits & TIMELINE_DID_NOT_STOP) != 0)
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* Finds a loss of the node for which it has not been fenced yet, although it is back: SBD reports success only after msgwait, and a node
+ * can boot in less. */
+static size_t cause_find_unfenced_loss(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	if ((event->traits & TIMELINE_WANTED) != 0)
+		return TIMELINE_NO_CAUSE;
+	size_t last =
+		cause_find_before(f, at, KIND(NODE_LOST) | KIND(FENCED), event->node, FENCING_MS);
+	bool is_lost = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_NODE_LOST;
+	return is_lost ? last : TIMELINE_NO_CAUSE;
+}
+
+/* A node is fenced because it was lost, because a resource could not be stopped there, or for a failure just before if the cluster is
+ * configured to fence for that. */
+static size_t cause_find_fencing(const struct finder *f, size_t at)
+{
+	const char *node = f->events[at].node;
+	size_t last = map_get(&f->presence, node);
+	if (last != MAP_NONE && f->events[last].kind == TIMELINE_NODE_LOST &&
+	    f->events[at].at_ms - f->events[last].at_ms <= LOST_MS)
+		return last;
+	size_t cause = cause_find_unstopped(f, at);
+	if (cause == TIMELINE_NO_CAUSE)
+		cause = cause_find_before(f, at, KIND(FAILURE), node, PAUSE_MS);
+	return cause != TIMELINE_NO_CAUSE ? cause : cause_find_unfenced_loss(f, at);
+}
+
+/* The other nodes see a fenced node go a moment before they learn that the fencing succeeded. */
+static size_t cause_find_loss(const struct finder *f, size_t at)
+{
+	size_t fenced = cause_find_before(f, at, KIND(FENCED), f->events[at].node, PAUSE_MS);
+	size_t near = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
+	if (fenced != TIMELINE_NO_CAUSE || near == TIMELINE_NO_CAUSE)
+		return fenced;
+	/* If a person wanted the fencing, nothing was wrong with the node. */
+	size_t unstopped = cause_find_unstopped(f, at);
+	return unstopped == TIMELINE_NO_CAUSE && (f->events[near].traits & TIMELINE_WANTED) != 0
+		       ? near
+		       : unstopped;
+}
+
+/* Nodes that come and go change the DC and quorum. */
+static size_t cause_find_node_change(const struct finder *f, size_t at)
+{
+	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= PAUSE_MS;) {
+		if (KIND_IN(f->events[i].kind,
+			    KINDS_LOSS | KIND(NODE_JOINED) | KIND(PACEMAKER_STOPPED)))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* Finds the event that took the node away, since its last return. */
+static size_t cause_find_absence(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t last =
+		cause_find_before(f, at, KINDS_GONE | 1U << event->kind, event->node, BOOT_MS);
+	bool is_gone = last != TIMELINE_NO_CAUSE && f->events[last].kind != event->kind;
+	return is_gone ? last : TIMELINE_NO_CAUSE;
+}
+
+/* DRBD adds its fencing constraint in the course of a failover from a lost node. Any other change is a trigger itself. */
+static size_t cause_find_configuration(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = 0; (event->traits & TIMELINE_BY_DRBD) != 0 && i < f->trigger_count; i++) {
+		const struct trigger *trigger = &f->triggers[i];
+		if (KIND_IN(f->events[trigger->at].kind, KINDS_GONE) &&
+		    event->at_ms - trigger->acted_ms <= PAUSE_MS)
+			return trigger->at;
+	}
+	cause_add_trigger(f, at, at);
+	return TIMELINE_NO_CAUSE;
+}
+
+static size_t cause_find_of_event(struct finder *f, size_t at)
+{
+	struct timeline_event *event = &f->events[at];
+	size_t cause;
+	switch (event->kind) {
+	case TIMELINE_FENCED:
+	case TIMELINE_FENCING_FAILED:
+		cause = cause_find_fencing(f, at);
+		/* A failure concerns its own resource, fencing everything on the node. */
+		bool is_of_node =
+			cause != TIMELINE_NO_CAUSE && f->events[cause].kind != TIMELINE_FAILURE;
+		cause_add_trigger(f, is_of_node ? cause : at, at);
+		return cause;
+	case TIMELINE_NODE_LOST: return cause_find_loss(f, at);
+	case TIMELINE_NODE_LEFT:
+		return cause_find_before(f, at, KIND(PACEMAKER_STOPPED), event->node, FENCING_MS);
+	case TIMELINE_PACEMAKER_STARTED:
+	case TIMELINE_NODE_JOINED: return cause_find_absence(f, at);
+	case TIMELINE_FAILURE:
+		cause = cause_find_failure(f, at);
+		return cause != TIMELINE_NO_CAUSE ? cause : cause_find_loop(f, at);
+	case TIMELINE_ATTRIBUTE:
+		cause = cause_find_attribute(f, at);
+		if (cause == TIMELINE_NO_CAUSE)
+			cause_add_trigger(f, at, at);
+		return cause;
+	case TIMELINE_PACEMAKER_STOPPED:
+		/* A node that learns of its own fencing stops Pacemaker. */
+		cause = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
+		if (cause == TIMELINE_NO_CAUSE)
+			cause_add_trigger(f, at, at);
+		return cause;
+	case TIMELINE_CONFIGURATION: return cause_find_configuration(f, at);
+	case TIMELINE_NEW_DC: return cause_find_node_change(f, at);
+	case TIMELINE_QUORUM_LOST:
+	case TIMELINE_QUORUM_GAINED:
+		cause = cause_find_node_change(f, at);
+		if (cause == TIMELINE_NO_CAUSE && event->kind == TIMELINE_QUORUM_GAINED)
+			cause = f->quorum_lost;
+		cause_add_trigger(f, cause != TIMELINE_NO_CAUSE ? cause : at, at);
+		return cause;
+	case TIMELINE_SERVER_DOWN: return cause_find_server(f, at);
+	case TIMELINE_SERVER_UP: return cause_find_server_down(f, at);
+	case TIMELINE_BACKEND_DOWN: return cause_find_backend(f, at);
+	case TIMELINE_CLIENTS_FAILED: return cause_find_failed_requests(f, at);
+	case TIMELINE_LINK_DOWN:
+		cause = cause_find_link(f, at);
+		/* A node that is gone has no links: that needs no warning. */
+		if (cause != TIMELINE_NO_CAUSE)
+			event->severity = SEVERITY_INFO;
+		return cause;
+	case TIMELINE_LINK_UP:
+		cause = cause_find_server_down(f, at);
+		return cause != TIMELINE_NO_CAUSE
+			       ? cause
+			       : cause_find_near(f, at, TIMELINE_NODE_JOINED, event->node);
+	default:
+		/* The cluster did not decide on a stop that happened by itself. */
+		if (!cause_is_action(event->kind))
+			return TIMELINE_NO_CAUSE;
+		if (event->kind == TIMELINE_STOP && event->severity == SEVERITY_WARNING)
+			return cause_find_loop(f, at);
+		return cause_find_action(f, at);
+	}
+}
+
+/* The first cause of an event. Shortens the way to it: a resource that fails each second has a chain of thousands. */
+static size_t cause_find_first(size_t *above, size_t at)
+{
+	while (above[at] != at)
+		at = above[at] = above[above[at]];
+	return at;
+}
+
+/* Thousands of resources may change at once: no event may search those of all others. */
+static void cause_link_resources(struct finder *f)
+{
+	struct map last = { 0 };
+	f->earlier = xreallocarray(NULL, f->count + 1, sizeof(*f->earlier));
+	f->later = xreallocarray(NULL, f->count + 1, sizeof(*f->later));
+	f->above = xreallocarray(NULL, f->count + 1, sizeof(*f->above));
+	for (size_t i = 0; i < f->count; i++) {
+		const char *resource = f->events[i].resource;
+		f->earlier[i] = map_get(&last, resource);
+		f->later[i] = TIMELINE_NO_CAUSE;
+		f->above[i] = i;
+		if (f->earlier[i] != MAP_NONE)
+			f->later[f->earlier[i]] = i;
+		if (resource != NULL)
+			map_set(&last, resource, i);
+	}
+	map_done(&last);
+}
+
+/* So may thousands of servers. */
+static void cause_link_servers(struct finder *f)
+{
+	struct map last = { 0 };
+	f->earlier_in_backend = xcalloc(f->count + 1, sizeof(*f->earlier_in_backend));
+	f->next_suspect = xcalloc(f->count + 1, sizeof(*f->next_suspect));
+	for (size_t i = 0; i < f->count; i++) {
+		const char *backend = f->events[i].backend;
+		f->earlier_in_backend[i] = map_get(&last, backend);
+		if (backend != NULL)
+			map_set(&last, backend, i);
+	}
+	map_done(&last);
+	for (size_t i = f->count; i-- > 0;) {
+		const char *key = cause_suspect_key(&f->events[i]);
+		f->next_suspect[i] = map_get(&f->first_suspects, key);
+		if (key != NULL)
+			map_set(&f->first_suspects, key, i);
+	}
+}
+
+void cause_find(struct timeline_event *events, size_t count)
+{
+	struct finder f = { .events = events, .count = count, .quorum_lost = TIMELINE_NO_CAUSE };
+	cause_link_resources(&f);
+	cause_link_servers(&f);
+	for (size_t i = 0; i < count; i++) {
+		size_t cause = cause_find_of_event(&f, i);
+		if (KIND_IN(events[i].kind, KINDS_OF_TRIGGERS))
+			cause_add_trigger(&f, i, i);
+		/* An effect of the event as its cause would close a circle. */
+		if (cause != TIMELINE_NO_CAUSE && cause_find_first(f.above, cause) != i)
+			events[i].cause = f.above[i] = cause;
+		if (cause_is_action(events[i].kind) && events[i].decision != NULL &&
+		    events[i].cause != TIMELINE_NO_CAUSE)
+			map_set(&f.decided, events[i].decision, i);
+		if (events[i].kind == TIMELINE_QUORUM_LOST)
+			f.quorum_lost = i;
+		if (KIND_IN(events[i].kind, KIND(NODE_LOST) | KIND(NODE_JOINED)) &&
+		    events[i].node != NULL)
+			map_set(&f.presence, events[i].node, i);
+	}
+	map_done(&f.decided);
+	map_done(&f.presence);
+	map_done(&f.first_suspects);
+	free(f.next_suspect);
+	free(f.earlier_in_backend);
+	free(f.earlier);
+	free(f.later);
+	free(f.above);
+}

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Drops events that only repeat a known state. */
+
+#include "history/timeline/steps.h"
+
+#include "base/arena.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "history/timeline/event.h"
+#include "history/timeline/reported.h"
+
+/* Other sources report an event within this time. Before a later report, events can be missing, for example if only one node has logs. */
+#define SIGHT_MS 60000
+
+/* The scheduler repeats a state that lasts every 15 minutes, and with each other decision. */
+#define AGAIN_MS ((int64_t)20 * 60 * 1000)
+
+/* Things that have a state. */
+enum thing {
+	THING_NONE = 0,
+	THING_NODE,
+	THING_QUORUM,
+	THING_DC,
+	THING_LINK,
+	THING_SERVER,
+	THING_DAEMON,
+	THING_TWICE
+};
+
+static enum thing drop_thing(enum timeline_kind kind)
+{
+	switch (kind) {
+	case TIMELINE_NODE_LOST:
+	case TIMELINE_NODE_LEFT:
+	case TIMELINE_NODE_JOINED: return THING_NODE;
+	case TIMELINE_QUORUM_LOST:
+	case TIMELINE_QUORUM_GAINED: return THING_QUORUM;
+	case TIMELINE_NEW_DC: return THING_DC;
+	case TIMELINE_PACEMAKER_STARTED:
+	case TIMELINE_PACEMAKER_STOPPED: return THING_DAEMON;
+	case TIMELINE_RAN_TWICE: return THING_TWICE;
+	case TIMELINE_LINK_DOWN:
+	case TIMELINE_LINK_UP: return THING_LINK;
+	case TIMELINE_SERVER_DOWN:
+	case TIMELINE_SERVER_UP:
+	case TIMELINE_SERVER_MAINTENANCE:
+	case TIMELINE_SERVER_DRAIN:
+	case TIMELINE_BACKEND_DOWN:
+	case TIMELINE_BACKEND_UP: return THING_SERVER;
+	default: return THING_NONE;
+	}
+}
+
+struct sieve {
+	const struct reported *said;
+	struct timeline_event *events; /* the kept ones come first */
+	struct map lasts; /* by thing: its last kept event */
+	struct map gone; /* by node: the last kept event that shows its absence */
+};
+
+static int drop_by_time(const void *a, const void *b)
+{
+	const struct timeline_event *x = a;
+	const struct timeline_event *y = b;
+	if (x->at_ms != y->at_ms)
+		return x->at_ms < y->at_ms ? -1 : 1;
+	return (x->kind > y->kind) - (x->kind < y->kind);
+}
+
+static const char *drop_key(const struct sieve *sieve, enum thing thing,
+			    const struct timeline_event *event)
+{
+	if (thing == THING_QUORUM || thing == THING_DC)
+		return thing == THING_DC ? "DC" : "quorum";
+	return arena_printf(sieve->said->arena, "%d %s %s", (int)thing, text_or(event->node, ""),
+			    thing == THING_NODE || thing == THING_DAEMON ? "" : event->subject);
+}
+
+static bool drop_is_gone_since(const struct sieve *sieve, const char *node,
+			       const struct timeline_event *last)
+{
+	size_t gone = map_get(&sieve->gone, node);
+	return gone != MAP_NONE && sieve->events[gone].at_ms > last->at_ms;
+}
+
+/* Whether a node was there all the time since `last`, and so knew the state. */
+static bool drop_somebody_stayed(const struct sieve *sieve, const struct timeline_event *last)
+{
+	VEC_FOREACH (const char *const, name, &sieve->said->members) {
+		if (!drop_is_gone_since(sieve, *name, last))
+			return true;
+	}
+	return false;
+}
+
+static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
+			       const struct timeline_event *last,
+			       const struct timeline_event *event)
+{
+	if (thing == THING_DC)
+		return same_text(last->node, event->node) &&
+		       !drop_is_gone_since(sieve, event->node, last);
+	if (thing == THING_NODE && event->kind != TIMELINE_NODE_JOINED)
+		return last->kind != TIMELINE_NODE_JOINED && event->at_ms - last->at_ms <= SIGHT_MS;
+	if (last->kind != event->kind)
+		return false;
+	if (thing == THING_TWICE)
+		return event->at_ms - last->at_ms <= AGAIN_MS;
+	/* After a power cut nothing reports a stop, so a second start is real. A stop is reported twice: when it begins, and when all
+	 * daemons have stopped. */
+	if (thing == THING_DAEMON) {
+		size_t at = map_get(&sieve->lasts, drop_key(sieve, THING_NODE, event));
+		return event->kind == TIMELINE_PACEMAKER_STOPPED &&
+		       (at == MAP_NONE || sieve->events[at].kind != TIMELINE_NODE_JOINED ||
+			sieve->events[at].at_ms <= last->at_ms);
+	}
+	/* A controller that starts anew sees all members for the first time. */
+	return event->at_ms - last->at_ms <= SIGHT_MS ||
+	       (event->kind == TIMELINE_QUORUM_GAINED && drop_somebody_stayed(sieve, last)) ||
+	       (event->kind == TIMELINE_NODE_JOINED &&
+		!drop_is_gone_since(sieve, event->node, last) && drop_somebody_stayed(sieve, last));
+}
+
+/* HAProxy does not log that a backend is back: its servers show that, and its next outage is no repetition. */
+static void drop_forget_backend(struct sieve *sieve, const struct timeline_event *server)
+{
+	struct timeline_event backend = *server;
+	if (server->kind != TIMELINE_SERVER_UP || same_text(server->backend, server->subject))
+		return;
+	backend.subject = server->backend;
+	map_set(&sieve->lasts, drop_key(sieve, THING_SERVER, &backend), MAP_NONE);
+}
+
+void drop_repeated(const struct reported *said, struct vec *events)
+{
+	struct sieve sieve = { .said = said, .events = events->items };
+	size_t kept = 0;
+	vec_sort(events, sizeof(*sieve.events), drop_by_time);
+	for (size_t i = 0; i < events->count; i++) {
+		const struct timeline_event event = sieve.events[i];
+		enum thing thing = drop_thing(event.kind);
+		const char *name = thing == THING_NONE ? NULL : drop_key(&sieve, thing, &event);
+		size_t last = map_get(&sieve.lasts, name);
+		if (last != MAP_NONE &&
+		    drop_is_repetition(&sieve, thing, &sieve.events[last], &event)) {
+			sieve.events[last].source_count += event.source_count;
+			continue;
+		}
+		if (name != NULL)
+			map_set(&sieve.lasts, name, kept);
+		drop_forget_backend(&sieve, &event);
+		/* A warning is about a single daemon that was restarted: the node was there. */
+		bool started = event.kind == TIMELINE_PACEMAKER_STARTED &&
+			       event.severity < SEVERITY_WARNING;
+		if (event.node != NULL && (KIND_IN(event.kind, KINDS_GONE) || started))
+			map_set(&sieve.gone, event.node, kept);
+		sieve.events[kept++] = event;
+	}
+	events->count = kept;
+	map_done(&sieve.lasts);
+	map_done(&sieve.gone);
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/timeline/event.h"
+
+#include <string.h>
+
+#include "base/same.h"
+
+bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b)
+{
+	if (a->kind != b->kind || a->severity != b->severity || a->traits != b->traits)
+		return false;
+	if (!same_or_none(a->node, b->node) || !same_or_none(a->subject, b->subject))
+		return false;
+	return same_or_none(a->attribute, b->attribute) && same_or_none(a->detail, b->detail) &&
+	       clue_reasons_equal(&a->reasons, &b->reasons);
+}
+
+bool timeline_event_quotes(const struct timeline_event *event, const struct timeline_clue *clue)
+{
+	for (size_t i = 0; i < CLUES_TOLD; i++) {
+		if (same_text(event->reasons.items[i], clue->text))
+			return true;
+	}
+	/* An agent's exit reason can repeat a line that its program has logged. */
+	return event->kind == TIMELINE_FAILURE && event->detail != NULL &&
+	       strstr(event->detail, clue->text) != NULL;
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads the edits of haproxy.cfg and keepalived.conf from the recorded reports of the hosts. */
+
+#include "history/timeline/steps.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "diagnosis/causes/words.h"
+#include "history/timeline/clue.h"
+#include "history/timeline/reported.h"
+#include "model/network/facts.h"
+
+/* Each report repeats the last edit. */
+static bool file_edits_is_known(const struct reported *said, const struct timeline_clue *clue)
+{
+	VEC_FOREACH (const struct timeline_clue, known, &said->clues) {
+		if (known->kind == CLUE_EDITED && known->at_ms == clue->at_ms &&
+		    same_text(known->text, clue->text))
+			return true;
+	}
+	return false;
+}
+
+static void file_edits_add(struct reported *said, const char *host, const struct network_edit *edit,
+			   uint32_t source, struct arena *scratch)
+{
+	const struct old_value change = { .kind = OLD_VALUE_FILE,
+					  .owner = host,
+					  .part = edit->section,
+					  .name = edit->file,
+					  .was = edit->was,
+					  .is = edit->is };
+	struct timeline_clue clue = {
+		.kind = CLUE_EDITED,
+		.at_ms = edit->at_ms,
+		.from_ms = edit->at_ms,
+		.to_ms = edit->at_ms + CLOCK_MINUTE_MS / 2,
+		.text = reported_text(said, causes_change_words(&change, NULL, scratch)),
+		.names_node = true,
+		.source = source,
+		.count = 1,
+	};
+	if (edit->section != NULL && text_has_prefix_of("backend |listen ", edit->section))
+		clue.resource = reported_text(said, strchr(edit->section, ' ') + 1);
+	if (!file_edits_is_known(said, &clue))
+		VEC_PUSH(&said->clues, struct timeline_clue, clue);
+}
+
+void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source)
+{
+	static const char mark[] = "\nedit\t";
+	struct network_facts facts;
+	struct error err;
+	if (memmem(text, len, mark, strlen(mark)) == NULL)
+		return;
+	struct arena *scratch = arena_new();
+	const bool ok = facts_read(text, len, scratch, &facts, &err) && facts.host != NULL;
+	/* The first line of an edit stands for the others in its section. */
+	for (size_t i = 0; ok && i < facts.edit_count; i++) {
+		const struct network_edit *edit = &facts.edits[i];
+		if (edit->is_loaded && (i == 0 || edit[-1].program != edit->program ||
+					!same_or_none(edit[-1].section, edit->section)))
+			file_edits_add(said, facts.host, edit, source, scratch);
+	}
+	arena_free(scratch);
+}

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/timeline/log_meaning.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/secret.h"
+#include "base/shell.h"
+#include "base/text.h"
+#include "history/timeline/failure_words.h"
+#include "model/operation_key.h"
+#include "parsers/catalogue/catalogue.h"
+#include "parsers/catalogue/fill.h"
+#include "parsers/catalogue/row.h"
+
+/* The exit code with which Pacemaker itself reports a missing agent. */
+#define NOT_INSTALLED 5
+
+/* Names for a meaning or step, besides the parts of the message. */
+struct log_names {
+	const struct log_meaning *meaning;
+	struct arena *arena;
+};
+
+static const char *log_meaning_copy(struct log_piece piece, struct arena *arena)
+{
+	return piece.len == 0 ? NULL : arena_strndup(arena, piece.s, piece.len);
+}
+
+static const char *log_meaning_find_name(void *user, const char *name)
+{
+	const struct log_names *names = user;
+	const struct log_meaning *meaning = names->meaning;
+	if (strcmp(name, "resource") == 0)
+		return meaning->resource;
+	if (strcmp(name, "parameter") == 0)
+		return meaning->row->parameter;
+	if (strcmp(name, "sender") == 0)
+		return log_meaning_copy(meaning->sender, names->arena);
+	/* An agent speaks of its own node. */
+	if (strcmp(name, "node") == 0 && meaning->row->agent != NULL)
+		return text_or(meaning->node, log_meaning_copy(meaning->host, names->arena));
+	return NULL;
+}
+
+static const char *log_meaning_fill(const struct log_meaning *meaning, const char *words,
+				    struct arena *arena)
+{
+	struct log_names own = { meaning, arena };
+	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
+	return words == NULL ? NULL : catalogue_fill(words, &names, arena);
+}
+
+/* The part of the message with this name, or NULL. */
+static const char *log_meaning_part(const struct log_meaning *meaning, const char *name,
+				    struct arena *arena)
+{
+	for (size_t i = 0; i < CATALOGUE_PARTS_MAX; i++) {
+		const struct catalogue_part *part = &meaning->found.parts[i];
+		if (part->len > 0 && log_is((struct log_piece){ part->name, part->name_len }, name))
+			return arena_strndup(arena, part->s, part->len);
+	}
+	return NULL;
+}
+
+/* Sets what the message names, itself or in the key of an operation ("db_monitor_10000"). */
+static void log_meaning_set_subjects(struct log_meaning *meaning, struct arena *arena)
+{
+	const char *key = log_meaning_part(meaning, "key", arena);
+	struct pcmk_key parts;
+	meaning->node = text_or(log_meaning_part(meaning, "node", arena), meaning->node);
+	meaning->unit = log_meaning_part(meaning, "unit", arena);
+	meaning->result = log_meaning_part(meaning, "result", arena);
+	meaning->operation = log_meaning_part(meaning, "operation", arena);
+	meaning->resource =
+		text_or(log_meaning_part(meaning, "resource", arena), meaning->resource);
+	if (key != NULL && operation_key_split(key, strlen(key), &parts)) {
+		meaning->resource = arena_strndup(arena, key, parts.resource_len);
+		if (parts.task != NULL)
+			meaning->operation = arena_strndup(arena, parts.task, parts.task_len);
+	}
+	/* "probe", "10s-interval monitor" */
+	if (meaning->operation != NULL && (strcmp(meaning->operation, "probe") == 0 ||
+					   strstr(meaning->operation, "monitor") != NULL))
+		meaning->operation = "monitor";
+}
+
+/* Masks the parts of a message, so that nothing that is made of them shows a secret. */
+static void log_meaning_mask(struct catalogue_found *found, struct log_piece text,
+			     struct arena *arena)
+{
+	if (found->parts[0].s == NULL || !secret_is_pair("", 0, text.s, text.len))
+		return;
+	for (size_t i = 0; i < CATALOGUE_PARTS_MAX; i++) {
+		struct catalogue_part *part = &found->parts[i];
+		struct bytes masked = { 0 };
+		if (part->len == 0)
+			continue;
+		secret_mask_part(&masked, text.s, text.len, part->s, part->len);
+		part->len = masked.len;
+		part->s = arena_take(arena, &masked);
+	}
+}
+
+/* A sentence, or a command line for a shell. NULL if the line lacks a name for it. */
+static const char *log_meaning_step(const struct catalogue_step *step,
+				    const struct catalogue_names *names, struct arena *arena)
+{
+	size_t count;
+	if (step->kind == CATALOGUE_ADVICE)
+		return catalogue_fill(step->words, names, arena);
+	const char *const *words = catalogue_fill_command(step->words, names, arena, &count);
+	const char *command = words == NULL ? NULL : shell_command(arena, words, count);
+	if (command == NULL || step->kind == CATALOGUE_LOOK)
+		return command;
+	return arena_printf(arena, "holter do %s", command);
+}
+
+const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,
+					       struct arena *arena, size_t *count)
+{
+	const struct catalogue_row *row = meaning->row;
+	struct log_names own = { meaning, arena };
+	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
+	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
+	*count = 0;
+	for (size_t i = 0; i < row->step_count; i++) {
+		const char *words = log_meaning_step(&row->steps[i], &names, arena);
+		if (words != NULL)
+			steps[(*count)++] = (struct catalogue_step){ row->steps[i].kind, words };
+	}
+	return steps;
+}
+
+/* Completes a meaning by its row. */
+static bool log_meaning_complete(struct log_meaning *meaning, const struct catalogue_said *said,
+				 struct arena *arena)
+{
+	const struct catalogue_row *row = meaning->found.row;
+	if (row->role == CATALOGUE_ROUTINE) {
+		meaning->found.is_suspect = false;
+		return false;
+	}
+	meaning->row = row;
+	log_meaning_mask(&meaning->found, (struct log_piece){ said->text, said->len }, arena);
+	log_meaning_set_subjects(meaning, arena);
+	meaning->means = log_meaning_fill(meaning, row->means, arena);
+	return true;
+}
+
+/* Who has logged a line. The scheduler's messages also come from crm_verify and other tools. */
+static struct catalogue_said log_meaning_said(const struct log_line *line, struct arena *arena)
+{
+	struct log_piece program = line->program;
+	if (log_begins(program, "crm_") || log_is(program, "cibadmin"))
+		program = log_piece_of("pacemaker");
+	else if (log_is(program, "stonithd"))
+		program = log_daemon(program);
+	return (struct catalogue_said){
+		.sender = program.len == 0 ? CATALOGUE_ANYONE : CATALOGUE_LOGGED,
+		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
+		.agent = log_ends(program, ")") ? log_meaning_copy(log_before(program, "("), arena)
+						: NULL,
+		.code = -1,
+		.program = program.s,
+		.program_len = program.len,
+		.text = line->text.s,
+		.len = line->text.len,
+	};
+}
+
+/* Turns to the words that Pacemaker quotes in a line, if it does. Returns the resource whose they are, or an empty piece. */
+static struct log_piece log_meaning_unquote(const struct log_line *line,
+					    struct catalogue_said *said)
+{
+	struct failure_word word;
+	const struct log_piece none = { 0 };
+	if (said->agent != NULL)
+		return log_before(log_after(line->program, "("), ")");
+	if (!log_ends(line->text, " ]") || !failure_words_parse(line, &word) ||
+	    word.voice == FAILURE_SERVICE)
+		return none;
+	*said = (struct catalogue_said){ .sender = CATALOGUE_SOME_AGENT,
+					 .code = -1,
+					 .text = word.text.s,
+					 .len = word.text.len };
+	if (word.voice == FAILURE_AGENT || word.voice == FAILURE_OUTPUT)
+		return word.speaker;
+	said->sender = CATALOGUE_LOGGED;
+	said->program = word.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
+	said->program_len = strlen(said->program);
+	return word.voice == FAILURE_ALERT ? word.speaker : none;
+}
+
+/* Whether a row may claim the line, by what the catalogue does not see of it. */
+static bool log_meaning_fits(const struct catalogue_row *row, const struct log_line *line)
+{
+	/* Agents log the words of their failures as information during a probe. */
+	if (row->agent != NULL && row->kind != NULL && log_ends(line->program, ")"))
+		return line->level != LOG_ROUTINE;
+	/* A proxy logs the text that its clients send. */
+	return row->agent != NULL || row->program != NULL || !log_line_is_request(line);
+}
+
+bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *line,
+		      struct arena *arena, struct log_meaning *out)
+{
+	struct catalogue_said said = log_meaning_said(line, arena);
+	const struct log_piece resource = log_meaning_unquote(line, &said);
+	*out = (struct log_meaning){ .sender = line->program, .host = line->host };
+	if (!catalogue_find(catalogue, &said, &out->found) ||
+	    !log_meaning_fits(out->found.row, line))
+		return false;
+	out->resource = log_meaning_copy(resource, arena);
+	return log_meaning_complete(out, &said, arena);
+}
+
+bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
+				  const struct log_meaning *failure, const char *agent,
+				  struct arena *arena, struct log_meaning *out)
+{
+	const struct log_piece reason =
+		failure_words_exit_reason(log_piece_of(text_or(failure->result, "")));
+	struct catalogue_said said = {
+		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,
+		.agent = agent,
+		.operation = failure->operation,
+		.code = strncasecmp(text_or(failure->result, ""), "not installed", 13) == 0
+				? NOT_INSTALLED
+				: -1,
+		.text = reason.s,
+		.len = reason.len,
+	};
+	*out = (struct log_meaning){ .node = failure->node, .resource = failure->resource };
+	return failure->row->role == CATALOGUE_FAILED_OPERATION && reason.len > 0 &&
+	       catalogue_find(catalogue, &said, &out->found) &&
+	       log_meaning_complete(out, &said, arena);
+}
+
+const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
+						  const struct log_line *line, struct arena *arena,
+						  const char **reason)
+{
+	struct catalogue_said said = log_meaning_said(line, arena);
+	struct log_meaning meaning = { .sender = line->program, .host = line->host };
+	said.sender = CATALOGUE_LOGGED;
+	said.only_clues = true;
+	if (!catalogue_find(catalogue, &said, &meaning.found) || meaning.found.row->clue == NULL ||
+	    !log_meaning_fits(meaning.found.row, line) ||
+	    !log_meaning_complete(&meaning, &said, arena))
+		return NULL;
+	*reason = log_meaning_fill(&meaning, meaning.row->reason, arena);
+	return *reason == NULL ? NULL : meaning.row;
+}

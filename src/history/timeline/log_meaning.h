@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the meaning of a line of a log in the catalogue of messages. All texts are hostile, have no secrets, and live as long as the
+ * arena. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "history/timeline/log_line.h"
+#include "parsers/catalogue/catalogue.h"
+
+struct arena;
+
+struct log_meaning {
+	const struct catalogue_row *row; /* NULL: the message is unknown, or routine */
+	const char *
+		means; /* a sentence without a period; NULL: the row has none, or the line lacks a name in it */
+	/* What the message is about; each can be NULL. */
+	const char *node;
+	const char *resource;
+	const char *unit; /* of systemd */
+	const char *operation; /* of a failure: "start"; a probe is a "monitor" */
+	const char *result; /* of a failure: "error (no answer)" */
+	struct log_piece sender;
+	struct log_piece host;
+	struct catalogue_found found; /* the parts of the message */
+};
+
+/* Finds the meaning of a line; for an agent's output that Pacemaker quotes, that of the quote. An empty program is unknown. False if the
+ * catalogue has none. */
+bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *line,
+		      struct arena *arena, struct log_meaning *out);
+
+/* Finds the meaning of the exit reason in a line that reports a failed operation. `agent` is NULL if unknown. */
+bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
+				  const struct log_meaning *failure, const char *agent,
+				  struct arena *arena, struct log_meaning *out);
+
+/* Returns the best row with a clue for a line, and its reason; NULL: there is none. */
+const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
+						  const struct log_line *line, struct arena *arena,
+						  const char **reason);
+
+/* Returns the steps that help, the best first, with names from the line, which must still exist. Commands are quoted for a shell. */
+const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,
+					       struct arena *arena, size_t *count);

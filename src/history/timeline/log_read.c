@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads a log, and gives each line to the parts that look for events and clues. */
+
+#include <ctype.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/text.h"
+#include "history/clocks/time_zones.h"
+#include "history/timeline/log_clock.h"
+#include "history/timeline/log_reader.h"
+
+#define PARTS_MAX 8
+
+const char *log_read_name(struct log_reader *r, struct log_piece piece)
+{
+	return reported_name(r->said, piece.s, piece.len);
+}
+
+struct log_place log_read_place(const struct log_reader *r)
+{
+	return (struct log_place){ r->host, r->at_ms, r->origin->source, r->whole, r->number };
+}
+
+/* Secrets are masked later, because few of these lines are ever shown. */
+struct log_quote log_read_quote(const struct log_reader *r)
+{
+	size_t len = MIN(r->whole.len, LOG_QUOTE_MAX);
+	return (struct log_quote){ arena_strndup(r->said->arena, r->whole.s, len), r->number };
+}
+
+struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,
+					  const char *node)
+{
+	struct reported_event *event =
+		reported_add(r->said, kind, r->at_ms, node, r->origin->source);
+	event->earlier_ms = r->within_ms;
+	event->later_ms = r->within_ms;
+	event->by = r->host;
+	event->raw = log_read_quote(r);
+	return event;
+}
+
+static void log_read_configuration(struct log_reader *r, struct log_piece text)
+{
+	const char *by;
+	struct configured_change *change = &r->changes.change;
+	if (!log_changes_read(&r->changes, r->said, text, &by))
+		return;
+	struct reported_event *event = log_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
+	reported_set_change(r->said, event, change, arena_printf(r->said->arena, " (%s)", by), by);
+	event->subject = reported_text(r->said, r->changes.version);
+	event->vague = true;
+	*change = (struct configured_change){ .count = 0 };
+}
+
+static unsigned log_read_writer(struct log_piece program)
+{
+	static const struct {
+		const char *name;
+		unsigned by;
+	} writers[] = {
+		{ "pacemaker", BY_PACEMAKER },     { "pacemaker-controld", BY_CONTROLLER },
+		{ "pacemaker-fenced", BY_FENCER }, { "pacemaker-attrd", BY_ATTRIBUTES },
+		{ "pacemakerd", BY_PACEMAKERD },   { "pacemaker-schedulerd", BY_SCHEDULER },
+		{ "pacemaker-based", BY_CIB },     { "corosync", BY_COROSYNC },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(writers); i++) {
+		if (log_is(program, writers[i].name))
+			return writers[i].by;
+	}
+	return BY_OTHER;
+}
+
+static bool log_read_is_address(struct log_piece host)
+{
+	bool has_letter = false;
+	for (size_t i = 0; i < host.len; i++)
+		has_letter = has_letter || (!isdigit((unsigned char)host.s[i]) && host.s[i] != '.');
+	return log_has(host, ":") || (!has_letter && log_has(host, "."));
+}
+
+/* Finds a node's name in the cluster by that in its log, which may have a domain, be an address, or be "localhost". */
+static const char *log_read_find_host(struct log_reader *r, struct log_piece host)
+{
+	const bool is_address = log_read_is_address(host);
+	const char *known =
+		is_address ? reported_node_by_id(r->said, log_read_name(r, host)) : NULL;
+	if (known != NULL)
+		return known;
+	for (int with_domain = 1; with_domain >= 0; with_domain--) {
+		VEC_FOREACH (const char *const, name, &r->said->node_names) {
+			if (log_is(host, *name))
+				return *name;
+		}
+		if (!is_address)
+			host = log_before(host, ".");
+	}
+	if (r->origin->node != NULL)
+		return r->origin->node;
+	return host.len == 0 ? "localhost" : log_read_name(r, host);
+}
+
+/* Sets the host of a line. A central log has the lines of several nodes: each covers the time of its own. */
+static void log_read_set_host(struct log_reader *r, struct log_piece host)
+{
+	const struct vec *names = &r->said->node_names;
+	if (r->host == NULL || host.len != r->logged_host.len ||
+	    memcmp(host.s, r->logged_host.s, host.len) != 0) {
+		if (r->host != NULL && text_is_among(names->items, names->count, r->host))
+			reported_cover(r->said, r->host, r->last_from_ms, r->last_to_ms);
+		r->host = log_read_find_host(r, host);
+		r->logged_host = host;
+		r->last_from_ms = r->at_ms;
+	}
+	r->last_to_ms = r->at_ms;
+}
+
+const char *log_read_join(struct reported *said, struct log_piece result, struct log_piece reason)
+{
+	return reported_text(said, arena_printf(said->arena, "%.*s: %.*s", (int)result.len,
+						result.s, (int)reason.len, reason.s));
+}
+
+/* Notes what the line says about a failure that follows. `is_late`: also about one just before, as the controller logs it. */
+static void log_read_failure_words(struct log_reader *r, bool is_late)
+{
+	struct failure_word word;
+	if (!failure_words_parse(r->line, &word) ||
+	    !failure_words_add(&r->words, r->line, &word, r->at_ms, 0) || !is_late)
+		return;
+	struct reported_operation *operations = r->said->operations.items;
+	const size_t end = r->said->operations.count;
+	for (size_t i = end; i > 0 && end - i < FAILURE_SPEAKERS_MAX; i--) {
+		struct reported_operation *o = &operations[i - 1];
+		if (!log_is(word.speaker, o->resource) ||
+		    r->at_ms - o->ended_ms > FAILURE_OUTPUT_MS)
+			continue;
+		const struct log_piece result = log_piece_of(text_or(o->reason, ""));
+		if (o->result > 0 && result.len > 0 && failure_words_exit_reason(result).len == 0)
+			o->reason = log_read_join(r->said, result, word.text);
+		return;
+	}
+}
+
+static void log_read_line(struct log_reader *r, const struct log_line *line)
+{
+	static const struct log_row *const tables[] = { log_rows_of_operations, log_rows_of_nodes,
+							log_rows_of_haproxy };
+	struct log_piece parts[PARTS_MAX];
+	unsigned by = log_read_writer(log_daemon(line->program));
+	struct log_piece text = line->text;
+	log_read_set_host(r, line->host);
+	r->line = line;
+	if (by == BY_OTHER && log_begins(text, "Backup Server "))
+		text = log_skip(text, strlen("Backup "));
+	if ((by & BY_CIB) != 0)
+		log_read_configuration(r, text);
+	if ((by & (BY_CONTROLLER | BY_FENCER | BY_OTHER)) != 0)
+		log_read_failure_words(r, (by & BY_CONTROLLER) != 0);
+	for (size_t i = 0; i < ARRAY_SIZE(tables); i++) {
+		for (const struct log_row *row = tables[i]; row->pattern != NULL; row++) {
+			if ((row->by & by) == 0 || !log_match(text, row->pattern, parts))
+				continue;
+			r->kind = row->kind;
+			if (row->take != NULL)
+				row->take(r, parts);
+			return;
+		}
+	}
+	/* The line of an event has its own reason. */
+	const struct log_place place = log_read_place(r);
+	log_clues_read(r->said, &place, line);
+}
+
+/* Places a line with whole seconds near the middle of its second, and after the line before it. */
+static void log_read_set_time(struct log_reader *r)
+{
+	r->in_second = r->at_ms == r->second_ms ? r->in_second + 1 : 0;
+	r->second_ms = r->at_ms;
+	r->at_ms += 500 + MIN(r->in_second, 400);
+	r->within_ms = 500;
+}
+
+/* Whether a log was cut off within the result in its last line: "ok" would become a failure called "o". */
+static bool log_read_is_cut_in_result(const struct log_line *line, const char *end)
+{
+	const struct log_piece *text = &line->text;
+	const char *colon = memrchr(text->s, ':', text->len);
+	if (end[-1] == '\n' || colon == NULL || colon + 2 >= text->s + text->len)
+		return false;
+	const struct log_piece word = log_span(colon + 2, text->s + text->len);
+	for (size_t i = 0; log_results[i] != NULL; i++) {
+		if (word.len < strlen(log_results[i]) &&
+		    memcmp(word.s, log_results[i], word.len) == 0)
+			return true;
+	}
+	return false;
+}
+
+size_t log_read(struct reported *said, const struct log_origin *origin, const char *text,
+		size_t len, struct time_zones *offsets)
+{
+	struct log_reader r = { .said = said, .origin = origin };
+	struct log_clock clock;
+	struct log_steps steps = { .started = false };
+	struct log_boots boots = { .marked = false };
+	size_t lines = 0;
+	size_t reversed;
+	int64_t first = 0;
+	text = log_clock_order(text, len, said->arena, &reversed);
+	const char *end = text + len;
+	const struct log_wrap wrap = log_wrap_find(text, len);
+	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone, &said->assumed);
+	for (size_t joined, before = 0; text < end; before += joined) {
+		struct log_line line;
+		r.whole = log_wrap_join(&wrap, text, end, said->arena, &joined, &text);
+		r.number = (uint32_t)(reversed > 0 ? reversed - before - joined : before) + 1;
+		if (log_line_split(r.whole.s, r.whole.len, &line) &&
+		    (text < end || !log_read_is_cut_in_result(&line, end))) {
+			r.at_ms = log_clock_next(&clock, &line);
+			r.within_ms = 50;
+			if (!line.has_fraction)
+				log_read_set_time(&r);
+			log_corosync_drop_place(&line, said->arena);
+			log_steps_read(&steps, said, &line, r.at_ms);
+			log_read_line(&r, &line);
+			const struct log_place place = log_read_place(&r);
+			log_boots_read_line(&boots, said, &place, &line);
+			first = lines++ == 0 ? r.at_ms : first;
+		} else {
+			log_boots_read_mark(&boots, r.whole);
+		}
+	}
+	if (lines > 0) {
+		reported_cover(said, r.host, first, r.at_ms);
+		VEC_ADD(&said->logs, struct reported_log, origin->source, first, r.at_ms);
+	}
+	log_clock_share_zone(&clock, offsets);
+	map_done(&r.remotes);
+	log_clock_done(&clock);
+	return lines;
+}

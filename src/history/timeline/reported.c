@@ -1,0 +1,375 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/timeline/reported.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/intern.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "diagnosis/wording/configured.h"
+#include "model/cib.h"
+
+void reported_begin(struct reported *said)
+{
+	*said = (struct reported){ .arena = arena_new() };
+	said->intern = intern_new(said->arena);
+	said->assumed = time_zones_assume(NULL, said->arena);
+}
+
+void reported_end(struct reported *said)
+{
+	vec_done(&said->operations);
+	vec_done(&said->events);
+	vec_done(&said->spans);
+	vec_done(&said->clues);
+	vec_done(&said->logs);
+	vec_done(&said->last_lines);
+	vec_done(&said->node_names);
+	vec_done(&said->node_keys);
+	vec_done(&said->members);
+	vec_done(&said->privates);
+	map_done(&said->node_ids);
+	map_done(&said->thing_places);
+	vec_done(&said->things);
+	time_zones_done(&said->offsets);
+	clocks_done(&said->clocks);
+	intern_free(said->intern);
+	arena_free(said->arena);
+}
+
+static const struct {
+	const char *name;
+	enum operation_task task;
+} tasks[] = {
+	{ "start", OPERATION_START },           { "stop", OPERATION_STOP },
+	{ "promote", OPERATION_PROMOTE },       { "demote", OPERATION_DEMOTE },
+	{ "reload", OPERATION_RELOAD },         { "reload-agent", OPERATION_RELOAD },
+	{ "probe", OPERATION_PROBE },           { "monitor", OPERATION_MONITOR },
+	{ "migrate_to", OPERATION_MIGRATE_TO }, { "migrate_from", OPERATION_MIGRATE_FROM },
+};
+
+const char *reported_task_name(enum operation_task task)
+{
+	for (size_t i = 0; task != OPERATION_PROBE && i < ARRAY_SIZE(tasks); i++) {
+		if (tasks[i].task == task)
+			return tasks[i].name;
+	}
+	return "monitor";
+}
+
+bool reported_task(const char *name, size_t len, enum operation_task *task)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(tasks); i++) {
+		if (len == strlen(tasks[i].name) && memcmp(name, tasks[i].name, len) == 0) {
+			*task = tasks[i].task;
+			return true;
+		}
+	}
+	return false;
+}
+
+bool reported_recorded_task(const char *name, int64_t interval_ms, enum operation_task *task)
+{
+	if (!reported_task(name, strlen(name), task))
+		return false;
+	if (*task == OPERATION_MONITOR && interval_ms <= 0)
+		*task = OPERATION_PROBE;
+	return true;
+}
+
+const char *reported_name(struct reported *said, const char *s, size_t len)
+{
+	return s == NULL ? NULL : intern_bytes(said->intern, s, len);
+}
+
+const char *reported_text(struct reported *said, const char *s)
+{
+	return intern_string(said->intern, s);
+}
+
+int64_t reported_instant(struct reported *said, int64_t local_ms)
+{
+	const struct zone *zone = time_zones_zone(&said->offsets);
+	return zone_instant(zone != NULL ? zone : time_zones_use(&said->assumed), local_ms);
+}
+
+const char *reported_fencing_tool(const char *client, size_t len)
+{
+	static const char tool[] = "stonith_admin";
+	return len >= sizeof(tool) - 1 && memcmp(client, tool, sizeof(tool) - 1) == 0 ? tool : NULL;
+}
+
+struct log_quote reported_quote(struct reported *said, const char *line, size_t len,
+				uint32_t number)
+{
+	char text[LOG_QUOTE_MAX];
+	return (struct log_quote){
+		arena_strdup(said->arena, secret_mask_line(line, len, text, sizeof(text))), number
+	};
+}
+
+struct reported_event *reported_add(struct reported *said, enum timeline_kind kind, int64_t at_ms,
+				    const char *node, uint32_t source)
+{
+	VEC_ADD(&said->events, struct reported_event, .kind = kind, .at_ms = at_ms, .node = node,
+		.source = source);
+	return vec_last(&said->events, sizeof(struct reported_event));
+}
+
+const char *reported_decision(struct reported *said, const char *key, size_t len, int32_t *expected)
+{
+	const char *end = key == NULL ? NULL : key + len;
+	const char *colons[3];
+	int64_t result;
+	for (size_t i = 0; i < ARRAY_SIZE(colons); i++) {
+		const char *from = i == 0 ? key : colons[i - 1] + 1;
+		colons[i] = key == NULL ? NULL : memchr(from, ':', (size_t)(end - from));
+		if (colons[i] == NULL)
+			return NULL;
+	}
+	if (num_i64_bytes(colons[1] + 1, (size_t)(colons[2] - colons[1] - 1), 0, 255, &result))
+		*expected = (int32_t)result;
+	char decision[96];
+	int wrote =
+		snprintf(decision, sizeof(decision), "%.*s%.*s", (int)(colons[1] - colons[0] - 1),
+			 colons[0] + 1, (int)(end - colons[2]), colons[2]);
+	return wrote > 0 && wrote < (int)sizeof(decision)
+		       ? reported_name(said, decision, (size_t)wrote)
+		       : NULL;
+}
+
+int64_t reported_ended_ms(enum operation_task task, bool is_unit, int64_t changed_ms,
+			  int64_t took_ms)
+{
+	bool is_end = task == OPERATION_MONITOR ||
+		      (is_unit && (task == OPERATION_START || task == OPERATION_STOP));
+	/* The time is in whole seconds. */
+	return changed_ms + 500 + (!is_end && took_ms > 0 ? took_ms : 0);
+}
+
+void reported_learn_node(struct reported *said, const char *id, const char *name)
+{
+	if (id == NULL || name == NULL || !map_add(&said->node_ids, id, said->node_names.count))
+		return;
+	VEC_PUSH(&said->node_names, const char *, name);
+	VEC_PUSH(&said->node_keys, const char *, id);
+	/* A remote node's id is its name. */
+	if (id[0] != '\0' && id[strspn(id, "0123456789")] == '\0')
+		VEC_PUSH(&said->members, const char *, name);
+}
+
+const char *reported_node_by_id(const struct reported *said, const char *id)
+{
+	size_t place = map_get(&said->node_ids, id);
+	const char *const *names = said->node_names.items;
+	return place == MAP_NONE ? NULL : names[place];
+}
+
+void reported_learn_privates(struct reported *said, const char *names)
+{
+	if (names != NULL && !text_is_among(said->privates.items, said->privates.count, names))
+		VEC_PUSH(&said->privates, const char *, reported_text(said, names));
+}
+
+void reported_hide_private(const struct reported *said, struct configured_item *item)
+{
+	if (item->owned_by != OWNED_BY_RESOURCE || item->value == NULL || item->name == NULL)
+		return;
+	VEC_FOREACH (const char *const, list, &said->privates) {
+		if (text_has_word(*list, item->name))
+			item->is_private = true;
+	}
+}
+
+const char *reported_author(struct reported *said, const char *user, const char *client,
+			    const char *origin)
+{
+	if (user == NULL)
+		return "";
+	return arena_printf(said->arena, " (%s%s%s%s%s)", user, client == NULL ? "" : ", ",
+			    text_or(client, ""), origin == NULL ? "" : " on ", text_or(origin, ""));
+}
+
+/* Returns NULL for "". */
+static const char *reported_keep(struct reported *said, const char *s)
+{
+	return s == NULL || s[0] == '\0' ? NULL : reported_text(said, s);
+}
+
+void reported_set_change(struct reported *said, struct reported_event *event,
+			 const struct configured_change *change, const char *author,
+			 const char *tool)
+{
+	event->change = text_or(reported_keep(said, change->text), "configuration changed");
+	event->author = author;
+	event->tool = tool;
+	event->text = arena_printf(said->arena, "%s%s", event->change, author);
+	event->resource = reported_keep(said, change->resource);
+	event->changed = reported_keep(said, change->names);
+	event->settings = change->settings[0] == '\0'
+				  ? NULL
+				  : arena_printf(said->arena, "%s" CONFIGURED_END "%s", author,
+						 change->settings);
+	event->watch = change->watch;
+	event->by_drbd = change->by_drbd;
+}
+
+bool reported_is_secret(const char *name, const char *before, const char *after)
+{
+	size_t len = strlen(name);
+	return secret_is_pair(name, len, before, strlen(before)) ||
+	       secret_is_pair(name, len, after, strlen(after));
+}
+
+const char *reported_change(struct reported *said, const char *name, const char *before,
+			    const char *after)
+{
+	if (reported_is_secret(name, before, after))
+		return "changed";
+	return arena_printf(said->arena, "%s -> %s", before, after);
+}
+
+void reported_set_link(struct reported *said, struct reported_event *event, const char *link,
+		       const char *peer, const char *peer_id)
+{
+	event->link = link;
+	event->peer = peer;
+	event->peer_id = peer == NULL ? peer_id : NULL;
+	if (peer != NULL)
+		event->subject = arena_printf(said->arena, "link %s to %s", link, peer);
+	else if (peer_id != NULL)
+		event->subject = arena_printf(said->arena, "link %s to node %s", link, peer_id);
+	else
+		event->subject = arena_printf(said->arena, "link %s", link);
+}
+
+void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms)
+{
+	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+		if (same_or_none(span->node, node)) {
+			span->from_ms = MIN(span->from_ms, from_ms);
+			span->to_ms = MAX(span->to_ms, to_ms);
+			return;
+		}
+	}
+	VEC_ADD(&said->spans, struct timeline_cover, node, from_ms, to_ms);
+}
+
+void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms)
+{
+	clue->at_ms += by_ms;
+	clue->from_ms += by_ms;
+	clue->to_ms += by_ms;
+}
+
+void reported_correct(struct reported *said, struct vec *sentences)
+{
+	const struct clocks *clocks = &said->clocks;
+	if (!clocks_settle(&said->clocks))
+		return;
+	clocks_list_wrong(clocks, said->arena, sentences);
+	VEC_FOREACH (struct reported_operation, o, &said->operations)
+		o->ended_ms -= clocks_off_ms(clocks, o->by, o->ended_ms);
+	VEC_FOREACH (struct reported_event, event, &said->events)
+		event->at_ms -= clocks_off_ms(clocks, event->by, event->at_ms);
+	VEC_FOREACH (struct timeline_clue, clue, &said->clues)
+		reported_shift_clue(clue, -clocks_off_ms(clocks, clue->by, clue->at_ms));
+	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+		span->from_ms -= clocks_off_ms(clocks, span->node, span->from_ms);
+		span->to_ms -= clocks_off_ms(clocks, span->node, span->to_ms);
+	}
+}
+
+struct clue_reasons reported_reasons(const struct reported *said,
+				     const struct clue_question *question, const char *first_error)
+{
+	const struct timeline_clue *clues[CLUES_TOLD];
+	struct clue_reasons reasons = { { NULL } };
+	const size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
+	size_t given = 0;
+	for (size_t i = 0; i < count; i++) {
+		const char *line = clues[i]->quote.line;
+		/* The clue is the same line in plainer words. */
+		if (first_error != NULL && line != NULL && strstr(line, first_error) != NULL)
+			first_error = NULL;
+		/* systemd only sums up what the service has logged. */
+		if (first_error == NULL || clues[i]->service == NULL)
+			reasons.items[given++] = clues[i]->text;
+	}
+	if (given < CLUES_TOLD)
+		reasons.items[given] = first_error;
+	return reasons;
+}
+
+struct reported_thing *reported_thing(struct reported *said, const char *name)
+{
+	size_t at = map_add_or_get(&said->thing_places, name, said->things.count);
+	if (at == said->things.count)
+		VEC_ADD(&said->things, struct reported_thing, .name = name);
+	return (struct reported_thing *)said->things.items + at;
+}
+
+void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
+			     const char *agent, unsigned traits)
+{
+	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
+	thing->traits = traits;
+	thing->unit = text_or(reported_text(said, unit), thing->unit);
+	thing->agent = text_or(reported_text(said, agent), thing->agent);
+	thing->uses |= REPORTED_SET_TRAITS;
+	if (unit != NULL)
+		thing->uses |= REPORTED_SET_UNIT;
+	if (agent != NULL)
+		thing->uses |= REPORTED_SET_AGENT;
+}
+
+void reported_learn_companion(struct reported *said, const char *resource, const char *companion)
+{
+	struct reported_thing *thing = reported_thing(said, resource);
+	thing->companion = companion;
+	thing->uses |= REPORTED_SET_COMPANION;
+}
+
+bool reported_is_systemd(struct reported *said, const char *resource)
+{
+	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
+	const bool is_systemd = thing->agent != NULL && text_has_prefix(thing->agent, "systemd:");
+	if ((thing->uses & REPORTED_SET_AGENT) == 0)
+		thing->uses |= is_systemd ? REPORTED_WAS_SYSTEMD : REPORTED_WAS_OTHER;
+	return is_systemd;
+}
+
+static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)
+{
+	size_t known = MIN(heard->count, HEARD_MAX);
+	size_t place = 0;
+	while (place < known && heard->sources[place] != source)
+		place++;
+	return place < known ? place : HEARD_MAX;
+}
+
+bool reported_seen_before(const struct seen_by *heard, uint32_t source, int64_t at_ms,
+			  int64_t twice_ms)
+{
+	size_t place = reported_seen_find(heard, source);
+	return place != HEARD_MAX && llabs(at_ms - heard->at_ms[place]) > twice_ms;
+}
+
+void reported_seen_add(struct seen_by *heard, uint32_t source, int64_t at_ms)
+{
+	size_t place = reported_seen_find(heard, source);
+	if (place == HEARD_MAX) {
+		place = heard->count++ % HEARD_MAX;
+		heard->sources[place] = source;
+	}
+	heard->at_ms[place] = at_ms;
+}

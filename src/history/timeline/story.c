@@ -1,0 +1,629 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/timeline/story.h"
+
+#include <stdarg.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "history/timeline/timeline.h"
+
+/* Something that happens this often for the same reason is a loop. */
+#define LOOP_TIMES 3
+
+/* At most this many things are named; more are counted. */
+#define NAMED_MAX 2
+/* Events that are this close together can belong together. */
+#define TOGETHER_MS 10000
+
+/* The events of a resource in sum. */
+struct fate {
+	const char *resource;
+	const char *stopped; /* the node where it stopped first, or NULL */
+	const char *away; /* where else it started first, or NULL */
+	const char *started; /* where it started last, or NULL */
+	const char *promoted;
+	const char *stuck; /* the node where it did not stop, or NULL */
+	const char *refused[NAMED_MAX]; /* nodes where it did not start */
+	size_t refused_count; /* including those not in `refused` */
+};
+
+enum outcome { MOVED = 0, RESTARTED, STARTED, STOPPED, REFUSED, OUTCOME_COUNT };
+
+struct story {
+	const struct timeline_event *events;
+	const size_t *next; /* as in struct stories */
+	const struct timeline_event *root;
+	const struct timeline_event *first; /* the earliest other event, or NULL */
+	/* the first node that was lost, left or was fenced, or NULL */
+	const struct timeline_event *gone;
+	struct vec fates;
+	struct map fate_places; /* by resource */
+	char *out;
+	size_t size;
+	const char
+		*subject; /* the root's resource, until the sentence names another one; or NULL */
+};
+
+/* Kinds of events that belong together if several happen at once: nodes that join, servers of one host or one backend. */
+enum company { ALONE = 0, ARRIVALS, SERVERS, LINKS };
+
+static enum company story_company(enum timeline_kind kind)
+{
+	switch (kind) {
+	case TIMELINE_NODE_JOINED:
+	case TIMELINE_PACEMAKER_STARTED:
+	case TIMELINE_QUORUM_GAINED:
+	case TIMELINE_LINK_UP: return ARRIVALS;
+	case TIMELINE_SERVER_DOWN:
+	case TIMELINE_SERVER_UP:
+	case TIMELINE_SERVER_MAINTENANCE:
+	case TIMELINE_SERVER_DRAIN:
+	case TIMELINE_BACKEND_DOWN: return SERVERS;
+	case TIMELINE_LINK_DOWN: return LINKS;
+	default: return ALONE;
+	}
+}
+
+static bool story_is_one_thing(const struct timeline_event *a, const struct timeline_event *b)
+{
+	enum company company = story_company(a->kind);
+	if (company == ALONE || company != story_company(b->kind))
+		return false;
+	if (company != SERVERS)
+		return true;
+	if (a->kind != b->kind)
+		return false;
+	if (same_text(a->server, b->server))
+		return true;
+	return KIND_IN(a->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
+	       same_text(a->backend, b->backend);
+}
+
+/* The root of an event just before this one that it belongs to, or `at`. */
+static size_t story_find_company(const struct timeline *t, const size_t *roots, size_t at)
+{
+	const struct timeline_event *event = &t->events[at];
+	if (story_company(event->kind) == ALONE)
+		return at;
+	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= TOGETHER_MS;) {
+		if (t->events[i].cause == TIMELINE_NO_CAUSE &&
+		    story_is_one_thing(&t->events[i], event))
+			return roots[i];
+	}
+	return at;
+}
+
+static size_t *story_find_roots(const struct timeline *t)
+{
+	size_t *roots = xcalloc(t->count, sizeof(*roots));
+	for (size_t i = 0; i < t->count; i++)
+		roots[i] = t->events[i].cause == TIMELINE_NO_CAUSE ? story_find_company(t, roots, i)
+								   : i;
+	/* When nodes come, their joining describes the group best: make it the root. */
+	for (size_t i = 0; i < t->count; i++) {
+		size_t old = roots[i];
+		if (t->events[i].kind != TIMELINE_NODE_JOINED || old == i ||
+		    t->events[old].kind == TIMELINE_NODE_JOINED ||
+		    story_company(t->events[old].kind) != ARRIVALS)
+			continue;
+		roots[i] = i;
+		for (size_t k = old;
+		     k < t->count && t->events[k].at_ms <= t->events[old].at_ms + 2 * TOGETHER_MS;
+		     k++)
+			roots[k] = roots[k] == old ? i : roots[k];
+	}
+	for (size_t i = 0; i < t->count; i++) {
+		if (t->events[i].cause != TIMELINE_NO_CAUSE)
+			roots[i] = t->events[i].cause;
+	}
+	/* Events that belong together have the first of them as their root. Chains of causes are long, so the way through them is shortened. */
+	for (size_t i = 0; i < t->count; i++) {
+		size_t at = i;
+		while (roots[at] != at)
+			at = roots[at] = roots[roots[at]];
+		roots[i] = at;
+	}
+	return roots;
+}
+
+struct stories story_make_all(const struct timeline *t)
+{
+	struct stories stories = {
+		.roots = story_find_roots(t),
+		.first = xcalloc(t->count, sizeof(*stories.first)),
+		.next = xcalloc(t->count, sizeof(*stories.next)),
+	};
+	for (size_t i = 0; i < t->count; i++)
+		stories.first[i] = TIMELINE_NO_CAUSE;
+	for (size_t i = t->count; i-- > 0;) {
+		size_t root = stories.roots[i];
+		stories.next[i] = TIMELINE_NO_CAUSE;
+		if (root == i)
+			continue;
+		stories.next[i] = stories.first[root];
+		stories.first[root] = i;
+	}
+	return stories;
+}
+
+void story_done_all(struct stories *stories)
+{
+	free(stories->roots);
+	free(stories->first);
+	free(stories->next);
+}
+
+static void PRINTF_LIKE(2, 3) story_append(struct story *s, const char *fmt, ...)
+{
+	size_t len = strlen(s->out);
+	va_list args;
+	va_start(args, fmt);
+	vsnprintf(s->out + len, s->size - len, fmt, args);
+	va_end(args);
+}
+
+static void PRINTF_LIKE(2, 3) story_add_clause(struct story *s, const char *fmt, ...)
+{
+	if (s->out[0] != '\0')
+		story_append(s, "; ");
+	size_t len = strlen(s->out);
+	va_list args;
+	va_start(args, fmt);
+	vsnprintf(s->out + len, s->size - len, fmt, args);
+	va_end(args);
+}
+
+/* The next event of a story by time, or NULL. The root is left out: a server can be down before the loss of its node is known. */
+static const struct timeline_event *story_after(const struct story *s,
+						const struct timeline_event *e)
+{
+	size_t next = s->next[e - s->events];
+	return next == TIMELINE_NO_CAUSE ? NULL : &s->events[next];
+}
+
+static struct fate *story_find_fate(struct story *s, const char *resource)
+{
+	struct fate *fates = s->fates.items;
+	size_t place = map_add_or_get(&s->fate_places, resource, s->fates.count);
+	if (place < s->fates.count)
+		return &fates[place];
+	struct fate *fate = vec_add(&s->fates, sizeof(*fate));
+	fate->resource = resource;
+	return fate;
+}
+
+static const struct timeline_event *story_find_gone(const struct story *s)
+{
+	if (KIND_IN(s->root->kind, KINDS_LOSS))
+		return s->root;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (KIND_IN(e->kind, KINDS_GONE))
+			return e;
+	}
+	return NULL;
+}
+
+static void story_note_refusal(struct fate *fate, const char *node)
+{
+	if (text_is_among(fate->refused, MIN(fate->refused_count, NAMED_MAX), node))
+		return;
+	if (fate->refused_count < NAMED_MAX)
+		fate->refused[fate->refused_count] = node;
+	fate->refused_count++;
+}
+
+/* Whether the resource ran on the node where it stops, by the failure that is the root: after a failed migration it is stopped on both
+ * nodes. */
+static bool story_failed_there(const struct story *s, const struct timeline_event *stop)
+{
+	return s->root->kind == TIMELINE_FAILURE &&
+	       strcmp(s->root->resource, stop->resource) == 0 &&
+	       (strcmp(s->root->node, stop->node) == 0) ==
+		       ((s->root->traits & TIMELINE_DID_NOT_START) == 0);
+}
+
+static void story_note_fate(struct story *s, const struct timeline_event *e)
+{
+	struct fate *fate = story_find_fate(s, e->resource);
+	if (e->kind == TIMELINE_PROMOTE) {
+		fate->promoted = e->node;
+	} else if ((e->traits & TIMELINE_DID_NOT_STOP) != 0) {
+		fate->stuck = e->node;
+	} else if (e->kind == TIMELINE_FAILURE) {
+		story_note_refusal(fate, e->node);
+	} else if (e->kind == TIMELINE_STOP) {
+		if (fate->started == NULL) {
+			if (fate->stopped == NULL || story_failed_there(s, e))
+				fate->stopped = e->node;
+		} else if (fate->stopped == NULL && (e->traits & TIMELINE_CLONED) == 0 &&
+			   strcmp(fate->started, e->node) != 0) {
+			/* This stop ends a live migration. */
+			fate->stopped = e->node;
+			fate->away = fate->started;
+		}
+	} else {
+		/* A resource that starts elsewhere ran on the node that is gone. */
+		if (s->gone != NULL && fate->stopped == NULL && e->at_ms >= s->gone->at_ms &&
+		    strcmp(e->node, s->gone->node) != 0)
+			fate->stopped = s->gone->node;
+		if (fate->away == NULL && fate->stopped != NULL &&
+		    strcmp(e->node, fate->stopped) != 0)
+			fate->away = e->node;
+		fate->started = e->node;
+	}
+}
+
+/* The connection of the node that was gone is left out: its return is reported anyway. */
+static void story_note_fates(struct story *s)
+{
+	if (s->root->kind == TIMELINE_STOP)
+		story_note_fate(s, s->root);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if ((KIND_IN(e->kind, KIND(START) | KIND(STOP) | KIND(PROMOTE)) ||
+		     (e->traits & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
+		    (s->gone == NULL || (e->traits & TIMELINE_CONNECTION) == 0 ||
+		     strcmp(e->resource, s->gone->node) != 0))
+			story_note_fate(s, e);
+	}
+}
+
+/* OUTCOME_COUNT: nothing to report. Resources that start on a node that comes back are part of its return. */
+static enum outcome story_outcome(const struct story *s, const struct fate *fate)
+{
+	if (fate->started == NULL && fate->refused_count > 0)
+		return REFUSED;
+	if (fate->started == NULL)
+		/* The text of the root says that the resource stopped. */
+		return fate->stopped == NULL || s->root->kind == TIMELINE_STOP ? OUTCOME_COUNT
+									       : STOPPED;
+	if (fate->away != NULL)
+		return MOVED;
+	if (fate->stopped == NULL)
+		return s->gone != NULL ? OUTCOME_COUNT : STARTED;
+	return RESTARTED;
+}
+
+static void story_add_refusals(struct story *s, const struct fate *fate)
+{
+	for (size_t i = 0; i < fate->refused_count && i < NAMED_MAX; i++) {
+		const char *link = i + 1 < fate->refused_count ? ", " : " and ";
+		story_append(s, "%s%s", i == 0 ? " on " : link, fate->refused[i]);
+	}
+	if (fate->refused_count > NAMED_MAX)
+		story_append(s, " and %zu more", fate->refused_count - NAMED_MAX);
+}
+
+/* Names the resource, unless it is still the subject of the sentence. */
+static void story_add_resource(struct story *s, const struct fate *fate, const char *word)
+{
+	if (same_text(s->subject, fate->resource)) {
+		story_add_clause(s, "%s", word);
+		return;
+	}
+	story_add_clause(s, "%s %s", fate->resource, word);
+	s->subject = NULL;
+}
+
+/* If a resource does not stop, its node is fenced, or the resource stays as it is. */
+static void story_add_stuck(struct story *s)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct fate, fate, &s->fates) {
+		if (fate->stuck == NULL || count++ >= NAMED_MAX)
+			continue;
+		story_add_resource(s, fate, "failed to stop");
+		story_append(s, " on %s", fate->stuck);
+	}
+	if (count > NAMED_MAX)
+		story_add_clause(s, "%zu more failed to stop", count - NAMED_MAX);
+}
+
+static void story_add_fates(struct story *s)
+{
+	static const char *const words[] = { [MOVED] = "moved",
+					     [RESTARTED] = "restarted",
+					     [STARTED] = "started",
+					     [STOPPED] = "stopped",
+					     [REFUSED] = "failed to start" };
+	for (enum outcome outcome = MOVED; outcome < OUTCOME_COUNT; outcome++) {
+		size_t count = 0;
+		VEC_FOREACH (const struct fate, fate, &s->fates)
+			count += story_outcome(s, fate) == outcome;
+		if (count > NAMED_MAX) {
+			story_add_clause(s, "%zu resources %s", count, words[outcome]);
+			s->subject = NULL;
+		}
+		VEC_FOREACH (const struct fate, fate, &s->fates) {
+			if (count > NAMED_MAX || story_outcome(s, fate) != outcome)
+				continue;
+			story_add_resource(s, fate, words[outcome]);
+			if (fate->started == NULL)
+				story_add_refusals(s, fate);
+			else if (fate->away != NULL)
+				story_append(s, " to %s%s", fate->away,
+					     same_text(fate->started, fate->stopped) ? " and back"
+										     : "");
+		}
+	}
+	VEC_FOREACH (const struct fate, fate, &s->fates) {
+		if (fate->promoted != NULL)
+			story_add_clause(s, "%s promoted on %s", fate->resource, fate->promoted);
+	}
+}
+
+static void story_add_fencing(struct story *s)
+{
+	size_t failed = 0;
+	const struct timeline_event *e = s->first;
+	for (; e != NULL && e->kind != TIMELINE_FENCED; e = story_after(s, e))
+		failed += e->kind == TIMELINE_FENCING_FAILED;
+	if (failed > 0)
+		story_add_clause(s, "fencing failed %zu time%s", failed, failed == 1 ? "" : "s");
+	if (e != NULL)
+		story_add_clause(s, "fenced after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+}
+
+/* Without quorum a cluster starts no resources, and stops those that run. */
+static void story_add_quorum(struct story *s)
+{
+	const struct timeline_event *lost = s->root->kind == TIMELINE_QUORUM_LOST ? s->root : NULL;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (lost == NULL && e->kind == TIMELINE_QUORUM_LOST)
+			lost = e;
+		if (lost == NULL || e->kind != TIMELINE_QUORUM_GAINED)
+			continue;
+		int64_t ms = e->at_ms - lost->at_ms;
+		story_add_clause(s, lost == s->root ? "back after %s" : "no quorum for %s",
+				 STORY_SECONDS(ms));
+		return;
+	}
+	if (lost != NULL && lost != s->root)
+		story_add_clause(s, "quorum lost");
+}
+
+/* An outage of a server or backend, which several balancers can report. */
+struct outage {
+	const struct timeline_event *down;
+	int64_t longest_ms; /* of all reports; 0: it is not over */
+};
+
+struct outages {
+	struct vec items; /* of struct outage */
+	struct map places; /* by subject */
+};
+
+/* Notes that a server or backend is down, or up again after that. */
+static void story_read_outage(const struct story *s, struct outages *outages,
+			      const struct timeline_event *e, enum timeline_kind down)
+{
+	const struct timeline_event *begun =
+		e->kind == down || e->cause == TIMELINE_NO_CAUSE ? e : &s->events[e->cause];
+	if (begun->kind != down || strcmp(begun->subject, e->subject) != 0)
+		return;
+	size_t i = map_add_or_get(&outages->places, e->subject, outages->items.count);
+	struct outage *outage = i < outages->items.count
+					? (struct outage *)outages->items.items + i
+					: vec_add(&outages->items, sizeof(*outage));
+	outage->down = begun;
+	outage->longest_ms = MAX(outage->longest_ms, e->at_ms - begun->at_ms);
+}
+
+/* Adds what all servers have in common: their host or their backend. */
+static void story_add_common(struct story *s, const struct outage *items, size_t count)
+{
+	const struct timeline_event *first = items[0].down;
+	size_t of_host = 0;
+	size_t of_backend = 0;
+	for (size_t i = 0; i < count; i++) {
+		of_host += same_text(items[i].down->server, first->server);
+		of_backend += same_text(items[i].down->backend, first->backend);
+	}
+	if (of_host == count)
+		story_append(s, " on %s", first->server);
+	else if (of_backend == count)
+		story_append(s, " in %s", first->backend);
+}
+
+/* Adds which servers or backends were down, and for how long. */
+static void story_add_proxies(struct story *s, enum timeline_kind down)
+{
+	const char *noun = down == TIMELINE_SERVER_DOWN ? "server" : "backend";
+	struct outages outages = { 0 };
+	int64_t longest = 0;
+	size_t over = 0;
+	bool is_root = s->root->kind == down;
+	story_read_outage(s, &outages, s->root, down);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		story_read_outage(s, &outages, e, down);
+	const struct outage *items = outages.items.items;
+	for (size_t i = 0; i < outages.items.count; i++) {
+		longest = MAX(longest, items[i].longest_ms);
+		over += items[i].longest_ms > 0;
+	}
+	if (outages.items.count == 1)
+		story_add_clause(s, "%s %s down", noun, items[0].down->subject);
+	else if (outages.items.count > 1) {
+		story_add_clause(s, "%zu %ss", outages.items.count, noun);
+		if (is_root)
+			story_add_common(s, items, outages.items.count);
+		story_append(s, " down");
+	}
+	if (longest >= 1000 && over == outages.items.count)
+		story_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
+	if (is_root && s->root->detail != NULL)
+		story_append(s, " (%s)", s->root->detail);
+	vec_done(&outages.items);
+	map_done(&outages.places);
+}
+
+/* Replaces the text of the root with all nodes that joined together. */
+static void story_add_arrivals(struct story *s)
+{
+	size_t count = 1;
+	if (s->root->kind != TIMELINE_NODE_JOINED)
+		return;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		count += e->kind == TIMELINE_NODE_JOINED;
+	if (count == 1)
+		return;
+	size_t named = 1;
+	snprintf(s->out, s->size, "%s", s->root->node);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (e->kind == TIMELINE_NODE_JOINED && named <= NAMED_MAX && ++named > 0)
+			story_append(s, "%s%s", named == count ? " and " : ", ", e->node);
+	}
+	if (count > named)
+		story_append(s, " and %zu more nodes", count - named);
+	story_append(s, " joined the cluster");
+}
+
+static void story_add_return(struct story *s)
+{
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (s->root->kind != TIMELINE_LINK_DOWN || e->kind != TIMELINE_LINK_UP)
+			continue;
+		story_add_clause(s, "up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+		return;
+	}
+	if (s->gone == NULL)
+		return;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		int64_t away_ms = e->at_ms - s->gone->at_ms;
+		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
+			continue;
+		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "node ",
+				 STORY_SECONDS(away_ms));
+		return;
+	}
+}
+
+/* How often the root happened in its story. */
+static size_t story_count_again(const struct story *s)
+{
+	size_t times = 1;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		times += timeline_event_repeats(e, s->root);
+	return times;
+}
+
+static struct story story_of_root(const struct timeline *timeline, const struct stories *stories,
+				  size_t root)
+{
+	size_t first = stories->first[root];
+	return (struct story){
+		.events = timeline->events,
+		.next = stories->next,
+		.root = &timeline->events[root],
+		.first = first == TIMELINE_NO_CAUSE ? NULL : &timeline->events[first],
+	};
+}
+
+struct vec story_lines(const struct timeline *timeline, const struct stories *stories, size_t root)
+{
+	const struct story s = story_of_root(timeline, stories, root);
+	struct vec lines = { 0 };
+	struct map known = { 0 };
+	bool loops = story_count_again(&s) >= LOOP_TIMES;
+	for (const struct timeline_event *e = s.first; e != NULL; e = story_after(&s, e)) {
+		if (loops && timeline_event_repeats(e, s.root))
+			continue;
+		/* Lines that would look the same are listed once. */
+		size_t same = loops ? map_add_or_get(&known, e->text, lines.count) : lines.count;
+		if (same < lines.count)
+			((struct story_line *)lines.items)[same].times++;
+		else
+			VEC_ADD(&lines, struct story_line, (size_t)(e - s.events), 1);
+	}
+	map_done(&known);
+	return lines;
+}
+
+/* A loop is reported once: "…, 38 times in 36 s". */
+static void story_add_loop(struct story *s)
+{
+	size_t times = story_count_again(s);
+	int64_t end_ms = 0;
+	if (times < LOOP_TIMES)
+		return;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (timeline_event_repeats(e, s->root))
+			end_ms = e->at_ms;
+	}
+	int64_t ms = end_ms - s->root->at_ms;
+	story_append(s, ", %zu times in %s", times, STORY_SECONDS(ms));
+}
+
+static bool story_is_of_proxies(const struct story *s)
+{
+	return KIND_IN(s->root->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN));
+}
+
+/* Begins the sentence with the root, in these words. */
+static void story_add_root(struct story *s, const char *text)
+{
+	if (story_is_of_proxies(s)) {
+		story_add_proxies(s, s->root->kind);
+		return;
+	}
+	story_append(s, "%s", text);
+	story_add_arrivals(s);
+	story_add_loop(s);
+}
+
+static void story_add_effects(struct story *s)
+{
+	s->gone = story_find_gone(s);
+	if (!story_is_of_proxies(s)) {
+		story_note_fates(s);
+		story_add_quorum(s);
+		story_add_stuck(s);
+		story_add_fencing(s);
+		story_add_fates(s);
+	}
+	if (s->root->kind != TIMELINE_BACKEND_DOWN)
+		story_add_proxies(s, TIMELINE_BACKEND_DOWN);
+	if (s->root->kind != TIMELINE_SERVER_DOWN)
+		story_add_proxies(s, TIMELINE_SERVER_DOWN);
+	story_add_return(s);
+	vec_done(&s->fates);
+	map_done(&s->fate_places);
+}
+
+char *story_part(const struct timeline *timeline, const struct stories *stories, size_t root,
+		 enum story_part part, char *out, size_t size)
+{
+	struct story s = story_of_root(timeline, stories, root);
+	s.out = out;
+	s.size = size;
+	out[0] = '\0';
+	switch (part) {
+	case STORY_HEADLINE: story_add_root(&s, text_or(s.root->headline, s.root->text)); break;
+	case STORY_ROOT: story_add_root(&s, s.root->text); break;
+	case STORY_EFFECTS: story_add_effects(&s); break;
+	case STORY_WHOLE:
+		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
+			s.subject = s.root->resource;
+		story_add_root(&s, s.root->text);
+		story_add_effects(&s);
+		break;
+	}
+	return out;
+}
+
+char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
+		  char *out, size_t size)
+{
+	return story_part(timeline, stories, root, STORY_WHOLE, out, size);
+}

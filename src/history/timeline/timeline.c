@@ -1,0 +1,676 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/timeline/timeline.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/configured.h"
+#include "history/archives/past.h"
+#include "history/timeline/audit_read.h"
+#include "history/timeline/cib_read.h"
+#include "history/timeline/log_clock.h"
+#include "history/timeline/log_line.h"
+#include "history/timeline/periods.h"
+#include "history/timeline/reported.h"
+#include "history/timeline/sorted.h"
+#include "history/timeline/state_read.h"
+#include "history/timeline/steps.h"
+
+/* A recorder reads each source at least this often (interval_ms of the collectors). */
+#define LOOKS_MS 5000
+
+/* The order in which documents are read: node names and time zones are needed first. */
+enum turn {
+	TURN_NODELIST = 0,
+	TURN_CIB,
+	TURN_FENCING,
+	TURN_STATE,
+	TURN_JOURNAL, /* mostly names its time zone */
+	TURN_LOG,
+	TURN_ACTIONS,
+	TURN_EDITS,
+	TURN_NONE,
+};
+
+struct zone_of_node {
+	const char *node; /* or NULL */
+	struct time_zones offsets;
+};
+
+struct maker {
+	const struct past *past;
+	struct timeline_span span;
+	const struct state_watcher *watcher; /* or NULL */
+	struct reported said;
+	struct cib_reader *cibs;
+	struct state_reader *states;
+	struct silences *silences;
+	uint32_t *order; /* indexes of documents */
+	size_t count;
+	size_t next; /* index of `order` */
+	size_t configuration; /* the last document of a configuration, plus 1; 0: none yet */
+	int64_t newest_ms; /* of the documents that contain their own time */
+	struct vec zones; /* struct zone_of_node */
+	struct vec notes; /* const char * */
+};
+
+/* The time line with the memory that it refers to. */
+struct made {
+	struct timeline timeline; /* first */
+	struct reported said;
+	struct vec events;
+	struct vec notes;
+	struct vec corrections; /* const char * */
+};
+
+static enum turn timeline_turn(enum past_form form)
+{
+	switch (form) {
+	case PAST_COROSYNC_CONF: return TURN_NODELIST;
+	case PAST_CIB: return TURN_CIB;
+	case PAST_FENCING: return TURN_FENCING;
+	case PAST_STATUS:
+	case PAST_COROSYNC:
+	case PAST_HAPROXY:
+	case PAST_CONFIGURATION: return TURN_STATE;
+	case PAST_JOURNAL: return TURN_JOURNAL;
+	case PAST_LOG:
+	case PAST_COROSYNC_LOG: return TURN_LOG;
+	case PAST_ACTIONS: return TURN_ACTIONS;
+	case PAST_NETWORK: return TURN_EDITS;
+	default: return TURN_NONE;
+	}
+}
+
+/* Whether a document is read. Logs that end before the span are not needed; of the states before it only the last one is, to
+ * compare the next one with it. */
+static bool timeline_is_wanted(const struct maker *m, size_t at)
+{
+	const struct past_document *documents = m->past->documents;
+	enum turn turn = timeline_turn(documents[at].form);
+	if (turn == TURN_NONE || documents[at].settled_ms != 0)
+		return false;
+	if (m->span.since_ms == CLOCK_UNKNOWN || documents[at].at_ms >= m->span.since_ms ||
+	    turn == TURN_NODELIST || turn == TURN_FENCING)
+		return true;
+	if (turn != TURN_CIB && turn != TURN_STATE)
+		return false;
+	for (size_t i = at + 1; i < m->past->document_count; i++) {
+		if (documents[i].form == documents[at].form && documents[i].settled_ms == 0 &&
+		    (turn == TURN_CIB || strcmp(documents[i].source, documents[at].source) == 0))
+			return documents[i].at_ms >= m->span.since_ms;
+	}
+	return true;
+}
+
+static void timeline_add_note(struct maker *m, const char *text)
+{
+	if (!text_is_among(m->notes.items, m->notes.count, text))
+		VEC_PUSH(&m->notes, const char *, text);
+}
+
+static void timeline_begin(struct maker *m, const struct zone *zone)
+{
+	const struct past *past = m->past;
+	reported_begin(&m->said);
+	m->said.assumed = time_zones_assume(zone, m->said.arena);
+	m->cibs = cib_reader_new(&m->said);
+	m->states = state_reader_new(&m->said, m->watcher);
+	m->silences = past_silences_new(past);
+	for (size_t i = 0; i < past->note_count; i++)
+		timeline_add_note(m, arena_strdup(m->said.arena, past->notes[i]));
+	m->order = xcalloc(past->document_count, sizeof(*m->order));
+	for (enum turn turn = TURN_NODELIST; turn < TURN_NONE; turn++) {
+		for (size_t i = 0; i < past->document_count; i++) {
+			if (timeline_turn(past->documents[i].form) == turn &&
+			    timeline_is_wanted(m, i))
+				m->order[m->count++] = (uint32_t)i;
+		}
+	}
+}
+
+static struct time_zones *timeline_node_offsets(struct maker *m, const char *node)
+{
+	VEC_FOREACH (struct zone_of_node, zone, &m->zones) {
+		if (same_or_none(zone->node, node))
+			return &zone->offsets;
+	}
+	struct zone_of_node *added = vec_add(&m->zones, sizeof(*added));
+	added->node = node;
+	return &added->offsets;
+}
+
+/* "node1/messages" */
+static const char *timeline_source_name(struct arena *arena, const struct past_document *document)
+{
+	return document->node == NULL
+		       ? arena_strdup(arena, document->source)
+		       : arena_printf(arena, "%s/%s", document->node, document->source);
+}
+
+static void timeline_read_log(struct maker *m, const struct past_document *document,
+			      uint32_t source, const struct bytes *text)
+{
+	struct log_origin origin = {
+		.node = document->node,
+		.until_ms = document->at_ms,
+		.source = source,
+	};
+	/* Copying a log file loses its time; a CIB contains its own. */
+	if (m->newest_ms != 0)
+		origin.until_ms = MIN(origin.until_ms, m->newest_ms + 180 * CLOCK_DAY_MS);
+	origin.until_ms += CLOCK_DAY_MS;
+	struct time_zones *offsets = timeline_node_offsets(m, document->node);
+	origin.zone = time_zones_zone(offsets);
+	if (origin.zone == NULL)
+		origin.zone = time_zones_zone(&m->said.offsets);
+	bool is_empty = text->len < 64 &&
+			log_has((struct log_piece){ text->data, text->len }, "-- No entries");
+	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 && !is_empty)
+		timeline_add_note(
+			m, arena_printf(m->said.arena,
+					"%s has no line with a timestamp that holter can read",
+					timeline_source_name(m->said.arena, document)));
+}
+
+/* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
+ * silent. */
+static int64_t timeline_seen_until(const struct maker *m, const struct past_document *document)
+{
+	if (!m->past->watched)
+		return CLOCK_UNKNOWN;
+	past_silences_move(m->silences, document->at_ms - 1);
+	const struct past_silence *silence = past_silences_find(m->silences, NULL);
+	if (silence == NULL)
+		silence = past_silences_find(m->silences, document->source);
+	return silence != NULL ? silence->from_ms : document->at_ms - LOOKS_MS;
+}
+
+static void timeline_cover_state(struct maker *m, const struct past_document *document)
+{
+	if (document->at_ms != CLOCK_UNKNOWN)
+		reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
+}
+
+static bool timeline_read_whole_state(struct maker *m, uint32_t at, const struct bytes *text,
+				      struct error *err)
+{
+	const struct past_document *document = &m->past->documents[at];
+	timeline_cover_state(m, document);
+	if (!state_reader_read(m->states, document, timeline_seen_until(m, document), text->data,
+			       text->len, at, err))
+		return false;
+	if (!state_reader_is_fenced(m->states))
+		return true;
+	/* The fencing history in crm_mon's XML, or the whole text. */
+	struct log_piece fencing = { text->data, text->len };
+	const struct log_piece rest = log_skip(fencing, log_before(fencing, "<fence_history").len);
+	const struct log_piece behind = log_after(rest, "</fence_history>");
+	if (behind.s != NULL)
+		fencing = log_span(rest.s, behind.s);
+	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
+}
+
+static bool timeline_read_state(struct maker *m, uint32_t at, struct error *err)
+{
+	const struct past_document *document = &m->past->documents[at];
+	struct bytes room = { 0 };
+	if (m->watcher != NULL)
+		m->watcher->go(m->watcher->user, document->at_ms);
+	if (document->form == PAST_HAPROXY &&
+	    state_reader_read_changes(m->states, m->past, at, timeline_seen_until(m, document))) {
+		timeline_cover_state(m, document);
+		return true;
+	}
+	const struct bytes *text = past_peek(m->past, at, &room, err);
+	const bool ok =
+		text != NULL && (text->len == 0 || timeline_read_whole_state(m, at, text, err));
+	bytes_done(&room);
+	return ok;
+}
+
+static bool timeline_read_configured(struct maker *m, size_t at, struct configured *out,
+				     struct error *err)
+{
+	struct bytes text = { 0 };
+	bool ok = past_read(m->past, at, &text, err) &&
+		  cib_read_configured(&m->said, text.data, text.len, out, err);
+	bytes_done(&text);
+	return ok;
+}
+
+/* A recording has a CIB for each status, and CIBs take long to read: so this reads only the two around a change of the configuration. */
+static bool timeline_read_configuration(struct maker *m, size_t at, struct error *err)
+{
+	struct configured older = { 0 };
+	struct configured newer = { 0 };
+	struct configured_change change = { .count = 0 };
+	const struct past_document *documents = m->past->documents;
+	size_t before = m->configuration;
+	/* A further CIB with the same time was read ahead of the status that reports its change. */
+	if (before != 0 && state_reader_changed(m->states) == NULL &&
+	    documents[before - 1].at_ms == documents[at].at_ms)
+		return true;
+	m->configuration = at + 1;
+	if (before == 0 || state_reader_changed(m->states) == NULL ||
+	    strcmp(documents[before - 1].source, documents[at].source) != 0 ||
+	    !same_or_none(documents[before - 1].node, documents[at].node))
+		return true;
+	bool ok = timeline_read_configured(m, before - 1, &older, err) &&
+		  timeline_read_configured(m, at, &newer, err);
+	if (ok) {
+		configured_compare(&older, &newer, &change);
+		/* Without a difference the change was in a secret, which no recording has. */
+		if (!configured_is_same(&older, &newer))
+			state_reader_describe_change(m->states, &change);
+	}
+	configured_done(&older);
+	configured_done(&newer);
+	return ok;
+}
+
+/* Adds the actions that were done with holter. Their outcomes include the time for which services were interrupted. */
+static void timeline_read_actions(struct maker *m, uint32_t at, const struct bytes *text)
+{
+	struct arena *arena = m->said.arena;
+	struct vec actions = { 0 };
+	audit_read(text->data, text->len, arena, &actions);
+	VEC_FOREACH (const struct audit_action, action, &actions) {
+		struct reported_event *event = reported_add(
+			&m->said, TIMELINE_ACTION, action->at_ms, m->past->documents[at].node, at);
+		event->later_ms = 1000;
+		event->subject = action->command;
+		event->text = arena_printf(arena, "%s ran \"%s\" with holter: %s", action->user,
+					   action->command,
+					   text_or(action->outcome, "no outcome recorded"));
+	}
+	vec_done(&actions);
+}
+
+static bool timeline_read_document(struct maker *m, uint32_t at, struct error *err)
+{
+	const struct past_document *document = &m->past->documents[at];
+	struct bytes text = { 0 };
+	if (document->form == PAST_CONFIGURATION)
+		return timeline_read_configuration(m, at, err);
+	enum turn turn = timeline_turn(document->form);
+	if (turn == TURN_STATE)
+		return timeline_read_state(m, at, err);
+	bool ok = past_read(m->past, at, &text, err);
+	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
+		timeline_add_note(m, arena_printf(m->said.arena,
+						  "%s; only the data before that was read",
+						  err->text));
+		ok = true;
+	}
+	if (ok && text.len > 0) {
+		switch (turn) {
+		case TURN_NODELIST: nodelist_read(&m->said, text.data, text.len); break;
+		case TURN_CIB:
+			ok = cib_reader_read(m->cibs, text.data, text.len, document->at_ms, at,
+					     err);
+			reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
+			m->newest_ms = document->at_ms;
+			break;
+		case TURN_FENCING: ok = fencing_read(&m->said, text.data, text.len, at, err); break;
+		case TURN_ACTIONS: timeline_read_actions(m, at, &text); break;
+		case TURN_EDITS: file_edits_read(&m->said, text.data, text.len, at); break;
+		default: timeline_read_log(m, document, at, &text); break;
+		}
+	}
+	bytes_done(&text);
+	return ok;
+}
+
+/* A resource is demoted before it stops, and stops before it starts elsewhere. */
+static int timeline_rank(enum timeline_kind kind)
+{
+	return kind == TIMELINE_DEMOTE ? -2 : kind == TIMELINE_STOP ? -1 : (int)kind;
+}
+
+static int timeline_by_time(const void *a, const void *b)
+{
+	const struct timeline_event *x = a;
+	const struct timeline_event *y = b;
+	if (x->at_ms != y->at_ms)
+		return x->at_ms < y->at_ms ? -1 : 1;
+	int order = timeline_rank(x->kind) - timeline_rank(y->kind);
+	if (order == 0)
+		order = sorted_compare_names(x->attribute, y->attribute);
+	if (order == 0)
+		order = sorted_compare_names(x->subject, y->subject);
+	if (order == 0)
+		order = sorted_compare_names(x->node, y->node);
+	return order != 0 ? order : sorted_compare_names(x->detail, y->detail);
+}
+
+static uint64_t timeline_mix(uint64_t h, const char *s)
+{
+	return hash_mix(h, s == NULL ? 0 : hash_bytes(s, strlen(s)));
+}
+
+/* Gives each event an id that is unique in the time line, and the same each time for the same event of the same sources. */
+static void timeline_name_events(struct timeline_event *events, size_t count)
+{
+	struct map taken = { 0 };
+	for (size_t i = 0; i < count; i++) {
+		struct timeline_event *e = &events[i];
+		uint64_t h = hash_mix((uint64_t)e->kind + 1, (uint64_t)(e->at_ms / 1000));
+		h = timeline_mix(timeline_mix(timeline_mix(h, e->node), e->resource), e->subject);
+		do {
+			snprintf(e->id, sizeof(e->id), "%012" PRIx64, h & UINT64_C(0xffffffffffff));
+			h++;
+		} while (!map_add(&taken, e->id, i));
+	}
+	map_done(&taken);
+}
+
+/* Keeps the events of the span. The earlier ones show what ran when it began; the others were needed only to find causes. */
+static void timeline_cut(struct timeline *timeline, struct timeline_event *events, size_t count,
+			 const struct timeline_span *span)
+{
+	size_t first = 0;
+	while (first < count && span->since_ms != CLOCK_UNKNOWN &&
+	       events[first].at_ms < span->since_ms)
+		first++;
+	while (count > first && span->until_ms != CLOCK_UNKNOWN &&
+	       events[count - 1].at_ms > span->until_ms)
+		count--;
+	for (size_t i = first; i < count; i++) {
+		bool inside = events[i].cause >= first && events[i].cause < count;
+		events[i].cause = inside ? events[i].cause - first : TIMELINE_NO_CAUSE;
+	}
+	timeline->earlier = events;
+	timeline->earlier_count = first;
+	timeline->events = events + first;
+	timeline->count = count - first;
+}
+
+/* Keeps the clues of the span. The others were needed only to find causes. */
+static void timeline_list_clues(struct made *made, const struct timeline_span *span)
+{
+	struct timeline_clue *clues = made->said.clues.items;
+	size_t kept = 0;
+	for (size_t i = 0; i < made->said.clues.count; i++) {
+		if ((span->since_ms == CLOCK_UNKNOWN || clues[i].at_ms >= span->since_ms) &&
+		    (span->until_ms == CLOCK_UNKNOWN || clues[i].at_ms <= span->until_ms))
+			clues[kept++] = clues[i];
+	}
+	if (kept > 1)
+		qsort(clues, kept, sizeof(*clues), clues_by_time);
+	made->timeline.clues = clues;
+	made->timeline.clue_count = kept;
+}
+
+static bool timeline_has_data_of(const struct maker *m, const char *node)
+{
+	VEC_FOREACH (const struct timeline_cover, span, &m->said.spans) {
+		if (same_text(span->node, node))
+			return true;
+	}
+	for (size_t i = 0; i < m->past->document_count; i++) {
+		const struct past_document *document = &m->past->documents[i];
+		if (same_text(document->node, node) && timeline_turn(document->form) != TURN_NONE &&
+		    timeline_turn(document->form) != TURN_NODELIST)
+			return true;
+	}
+	return false;
+}
+
+/* Notes the nodes without logs and inputs of their own: events that only they have seen are missing. */
+static bool timeline_note_absent_nodes(struct maker *m)
+{
+	char names[512] = "";
+	size_t len = 0;
+	size_t count = 0;
+	VEC_FOREACH (const char *const, member, &m->said.members) {
+		if (timeline_has_data_of(m, *member) || len >= sizeof(names))
+			continue;
+		int wrote = snprintf(names + len, sizeof(names) - len, "%s%s",
+				     count++ > 0 ? ", " : "", *member);
+		len += wrote > 0 ? (size_t)wrote : 0;
+	}
+	if (count > 0)
+		timeline_add_note(m, arena_printf(m->said.arena,
+						  "no logs or scheduler inputs from %s: only what "
+						  "other nodes reported about %s is listed",
+						  names, count == 1 ? "it" : "them"));
+	return count > 0;
+}
+
+static struct timeline *timeline_finish(struct maker *m)
+{
+	struct made *made = xcalloc(1, sizeof(*made));
+	/* A recorder that watched the cluster all the time has seen what ran on each node. */
+	made->timeline.partial = timeline_note_absent_nodes(m) && !m->past->watched;
+	rotated_find_gaps(&m->said, m->past, &m->notes);
+	made->said = m->said;
+	made->notes = m->notes;
+	reported_correct(&made->said, &made->corrections);
+	partition_drop(&made->said);
+	networks_find_failures(&made->said);
+	log_boots_settle(&made->said);
+	merge_events(&made->said, &made->events);
+	respawns_merge(&made->said, &made->events);
+	drop_repeated(&made->said, &made->events);
+	operations_add_events(&made->said, &made->events);
+	struct timeline_event *events = made->events.items;
+	size_t count = made->events.count;
+	vec_sort(&made->events, sizeof(*events), timeline_by_time);
+	cause_find(events, count);
+	if (count > 0) {
+		timeline_cut(&made->timeline, events, count, &m->span);
+		timeline_name_events(events + made->timeline.earlier_count, made->timeline.count);
+	}
+	const char **sources =
+		arena_array(made->said.arena, m->past->document_count, sizeof(*sources));
+	for (size_t i = 0; i < m->past->document_count; i++)
+		sources[i] = timeline_source_name(made->said.arena, &m->past->documents[i]);
+	timeline_list_clues(made, &m->span);
+	made->timeline.covers = made->said.spans.items;
+	made->timeline.cover_count = made->said.spans.count;
+	made->timeline.sources = sources;
+	made->timeline.notes = made->notes.items;
+	made->timeline.note_count = made->notes.count;
+	made->timeline.corrections = made->corrections.items;
+	made->timeline.correction_count = made->corrections.count;
+	made->timeline.assumed = made->said.assumed;
+	cib_reader_free(m->cibs);
+	state_reader_free(m->states);
+	past_silences_free(m->silences);
+	VEC_FOREACH (struct zone_of_node, zone, &m->zones)
+		time_zones_done(&zone->offsets);
+	vec_done(&m->zones);
+	free(m->order);
+	return &made->timeline;
+}
+
+int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
+{
+	int64_t end_ms = 0;
+	for (size_t i = 0; i < timeline->cover_count; i++)
+		end_ms = MAX(end_ms, timeline->covers[i].to_ms);
+	return end_ms == 0 || end_ms > now_ms ? now_ms : end_ms;
+}
+
+void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count)
+{
+	struct made *made = (struct made *)timeline;
+	if (count == 0)
+		return;
+	qsort(added, count, sizeof(*added), timeline_by_time);
+	timeline_name_events(added, count);
+	/* Events after the span are not needed any more. */
+	made->events.count = timeline->earlier_count + timeline->count;
+	for (size_t i = 0; i < count; i++) {
+		added[i].subject = arena_strdup(made->said.arena, added[i].subject);
+		added[i].text = arena_strdup(made->said.arena, added[i].text);
+		vec_push(&made->events, sizeof(*added));
+	}
+	struct timeline_event *all = made->events.items;
+	struct timeline_event *events = all + timeline->earlier_count;
+	size_t *moved = xcalloc(timeline->count + 1, sizeof(*moved));
+	size_t old = timeline->count;
+	timeline->earlier = all;
+	timeline->events = events;
+	timeline->count += count;
+	/* Merges from the end. */
+	for (size_t at = timeline->count; at-- > 0;) {
+		if (count > 0 && (old == 0 || events[old - 1].at_ms <= added[count - 1].at_ms)) {
+			events[at] = added[--count];
+		} else {
+			moved[--old] = at;
+			events[at] = events[old];
+		}
+	}
+	for (size_t i = 0; i < timeline->count; i++) {
+		if (events[i].cause != TIMELINE_NO_CAUSE)
+			events[i].cause = moved[events[i].cause];
+	}
+	free(moved);
+}
+
+void timeline_free(struct timeline *timeline)
+{
+	struct made *made = (struct made *)timeline;
+	if (made == NULL)
+		return;
+	reported_end(&made->said);
+	vec_done(&made->events);
+	vec_done(&made->notes);
+	vec_done(&made->corrections);
+	free(made);
+}
+
+/* Parameters that are private in the newest configuration were private all the time: reads it first. */
+static void timeline_note_privates(struct maker *m)
+{
+	struct error ignored;
+	struct configured newest = { 0 };
+	size_t i = m->count;
+	while (i > 0 && timeline_turn(m->past->documents[m->order[i - 1]].form) != TURN_CIB)
+		i--;
+	if (i > 0)
+		(void)timeline_read_configured(m, m->order[i - 1], &newest, &ignored);
+	configured_done(&newest);
+}
+
+/* Whether a log shows its zone, by the scheduler inputs of its node. */
+static bool timeline_match_inputs(struct maker *m, size_t log)
+{
+	const struct past_document *documents = m->past->documents;
+	struct map saved = { 0 };
+	struct bytes text = { 0 };
+	struct error ignored;
+	bool has_inputs = false;
+	for (size_t i = 0; i < m->past->document_count; i++) {
+		const struct past_document *input = &documents[i];
+		if (input->form != PAST_CIB || input->settled_ms != 0 || input->at_ms <= 0 ||
+		    !text_has_prefix(input->source, "pe-") ||
+		    !same_or_none(input->node, documents[log].node))
+			continue;
+		map_set(&saved, input->source, (size_t)(input->at_ms / 1000));
+		has_inputs = true;
+	}
+	bool shows = has_inputs && past_read(m->past, log, &text, &ignored) && text.len > 0 &&
+		     log_clock_match_inputs(text.data, text.len, &saved, m->said.assumed,
+					    &m->said.offsets);
+	bytes_done(&text);
+	map_done(&saved);
+	return shows;
+}
+
+/* Scheduler inputs are dated in UTC. Logs that are read in a wrong zone would have each of their events a second time. */
+static void timeline_find_log_zone(struct maker *m)
+{
+	if (time_zones_zone(&m->said.offsets) != NULL)
+		return;
+	for (size_t i = m->count; i-- > 0;) {
+		enum past_form form = m->past->documents[m->order[i]].form;
+		if ((form == PAST_LOG || form == PAST_COROSYNC_LOG || form == PAST_JOURNAL) &&
+		    timeline_match_inputs(m, m->order[i]))
+			return;
+	}
+}
+
+/* Whether the next document is of an earlier turn, or of this one and not after `until_ms`. */
+static bool timeline_is_due(const struct maker *m, enum turn turn, int64_t until_ms)
+{
+	if (m->next == m->count)
+		return false;
+	const struct past_document *document = &m->past->documents[m->order[m->next]];
+	const enum turn own = timeline_turn(document->form);
+	return own < turn || (own == turn && document->at_ms <= until_ms);
+}
+
+/* False if a document is unreadable. */
+static bool timeline_read_until(struct maker *m, enum turn turn, int64_t until_ms)
+{
+	bool ok = true;
+	while (timeline_is_due(m, turn, until_ms)) {
+		const uint32_t at = m->order[m->next++];
+		struct error err;
+		if (timeline_read_document(m, at, &err))
+			continue;
+		timeline_add_note(m, arena_printf(m->said.arena, "cannot read %s: %s",
+						  m->past->documents[at].source, err.text));
+		ok = false;
+	}
+	return ok;
+}
+
+/* Reads the states up to the end of the last whole period in the span. */
+static void timeline_read_periods(struct maker *m)
+{
+	struct periods periods = { .past = m->past,
+				   .watcher = m->watcher,
+				   .states = m->states,
+				   .said = &m->said,
+				   .configuration = &m->configuration };
+	const int64_t since_ms = MAX(m->span.since_ms, m->past->from_ms);
+	int64_t until_ms = m->past->until_ms;
+	if (m->span.until_ms != CLOCK_UNKNOWN)
+		until_ms = MIN(until_ms, m->span.until_ms);
+	timeline_read_until(m, TURN_STATE, (since_ms / PERIOD_MS + 1) * PERIOD_MS - 1);
+	while (timeline_is_due(m, TURN_STATE, until_ms / PERIOD_MS * PERIOD_MS - 1)) {
+		const int64_t from_ms =
+			m->past->documents[m->order[m->next]].at_ms / PERIOD_MS * PERIOD_MS;
+		const int64_t last_ms = from_ms + PERIOD_MS - 1;
+		if (!periods_recall(&periods, from_ms))
+			periods_store(&periods, timeline_read_until(m, TURN_STATE, last_ms));
+		while (timeline_is_due(m, TURN_STATE, last_ms))
+			m->next++;
+	}
+	periods_done(&periods);
+}
+
+struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
+			       const struct zone *zone, const struct state_watcher *watcher)
+{
+	struct maker maker = { .past = past, .span = *span, .watcher = watcher };
+	timeline_begin(&maker, zone);
+	timeline_note_privates(&maker);
+	if (past->stash != NULL && watcher != NULL && watcher->periods != NULL)
+		timeline_read_periods(&maker);
+	timeline_read_until(&maker, TURN_STATE, INT64_MAX);
+	timeline_find_log_zone(&maker);
+	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
+	/* An hour earlier, so that what began before the span is known as a whole. */
+	client_failures_add(&maker.said, past,
+			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN
+							    : span->since_ms - CLOCK_HOUR_MS,
+			    span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
+	return timeline_finish(&maker);
+}

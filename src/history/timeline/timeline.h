@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The time line of a cluster: its events, from operations, scheduler inputs, the fencing history, logs and recordings. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "history/clocks/time_zones.h"
+#include "history/timeline/event.h"
+
+struct past;
+struct state_watcher;
+
+struct timeline {
+	const struct timeline_event *events; /* by time */
+	size_t count;
+	const struct timeline_event *earlier; /* before the span, by time; without ids and causes */
+	size_t earlier_count;
+	const struct timeline_clue *clues; /* by time */
+	size_t clue_count;
+	const char *const *sources; /* names of documents: event.source is an index */
+	bool partial; /* there are no logs of some nodes */
+	const struct timeline_cover *covers;
+	size_t cover_count;
+	const char *const *notes; /* what could not be read, in sentences */
+	size_t note_count;
+	const char *const *corrections; /* of clocks that were wrong, in sentences */
+	size_t correction_count;
+	struct assumed_zone assumed;
+};
+
+struct timeline_span {
+	int64_t since_ms; /* CLOCK_UNKNOWN: no limit */
+	int64_t until_ms; /* CLOCK_UNKNOWN: no limit */
+};
+
+/* The end of the covered time; `now_ms` if nothing is covered. */
+int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
+
+/* Makes the time line of a span from all that is kept. `zone` is the cluster's, or NULL. Never NULL. */
+struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
+			       const struct zone *zone,
+			       const struct state_watcher *watcher); /* or NULL */
+/* Adds events of a kind that is concluded from the others; their texts are copied. Their causes must be events of the timeline. The
+ * indexes of these change. */
+void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count);
+
+void timeline_free(struct timeline *timeline); /* or NULL */

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Nodes of a cluster that only HAProxy knows: the hosts of its servers. Servers at one address are one
+ * host, whatever they are called; where no address is told, a name is all there is to go by. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "model/join/steps.h"
+#include "model/network/facts.h"
+
+static void add_host(struct cluster_join *join, const char *key, const char *name,
+		     const char *address)
+{
+	size_t known = map_get(&join->host_keys, key);
+	if (known != MAP_NONE) {
+		if (strcmp(join->hosts[known].name, name) != 0)
+			join->hosts[known].many_names = true;
+		return;
+	}
+	map_add(&join->host_keys, arena_strdup(join->scratch, key), join->host_count);
+	join->hosts = arena_grow(join->scratch, join->hosts, join->host_count, &join->host_cap,
+				 sizeof(*join->hosts));
+	join->hosts[join->host_count++] =
+		(struct host){ .name = name, .address = address, .many_names = name[0] == '\0' };
+}
+
+static void add_named_host(struct cluster_join *join, const char *name)
+{
+	/* No key of an address begins with '='. */
+	add_host(join, arena_printf(join->scratch, "=%s", name), name, NULL);
+}
+
+static void add_server_host(struct cluster_join *join, const struct haproxy *haproxy,
+			    const struct hap_row *row)
+{
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	if (!address_host(row->texts[HAP_ADDR], host, sizeof(host)) || !address_key(host, key)) {
+		if (row->name[0] != '\0')
+			add_named_host(join, row->name);
+		return;
+	}
+	if (!address_key_is_local(key))
+		add_host(join, key, row->name, arena_strdup(join->arena, host));
+	else if (haproxy->info != NULL && haproxy->info->node != NULL)
+		add_named_host(join, haproxy->info->node);
+}
+
+/* Free slots of a "server-template" are no hosts. Of one server alone it is the name that does not resolve. */
+static bool is_free_slot(const struct haproxy *haproxy, size_t i)
+{
+	const struct hap_row *row = &haproxy->rows[i];
+	const struct hap_row *const beside[] = { i > 0 ? row - 1 : NULL,
+						 i + 1 < haproxy->row_count ? row + 1 : NULL };
+	for (size_t k = 0; hap_has_no_address(row) && k < ARRAY_SIZE(beside); k++) {
+		if (beside[k] != NULL && hap_has_no_address(beside[k]) &&
+		    strcmp(beside[k]->proxy, row->proxy) == 0)
+			return true;
+	}
+	return false;
+}
+
+static void add_node(struct cluster_join *join, const char *name, const char *address)
+{
+	struct cluster_node *node = &join->nodes[join->cluster->node_count++];
+	node->name = name;
+	if (address != NULL) {
+		const char **addresses = arena_array(join->arena, 1, sizeof(*addresses));
+		addresses[0] = address;
+		node->addresses = addresses;
+		node->address_count = 1;
+	}
+}
+
+/* A host bears the name of its servers where that is one name, and no other host's. */
+static void make_nodes(struct cluster_join *join)
+{
+	struct map names = { 0 }; /* of hosts with an address, to how many bear it */
+	for (size_t i = 0; i < join->host_count; i++) {
+		const struct host *host = &join->hosts[i];
+		if (host->address != NULL && !host->many_names) {
+			size_t bearers = map_get(&names, host->name);
+			map_set(&names, host->name, bearers == MAP_NONE ? 1 : bearers + 1);
+		}
+	}
+	join->nodes = arena_array(join->arena, join->host_count, sizeof(*join->nodes));
+	for (size_t i = 0; i < join->host_count; i++) {
+		const struct host *host = &join->hosts[i];
+		size_t bearers = map_get(&names, host->name);
+		if (host->address == NULL) {
+			if (bearers == MAP_NONE)
+				add_node(join, host->name, NULL);
+		} else {
+			bool named = !host->many_names && bearers == 1;
+			add_node(join, named ? host->name : host->address, host->address);
+		}
+	}
+	map_done(&names);
+}
+
+/* With keepalived, the load balancers are nodes as well: a VIP is on one of them. */
+static void join_hosts_add_balancers(struct cluster_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	bool has_keepalived = false;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *section = snapshot->network[i].section;
+		if (section == NULL || section->data.network->instance_count == 0 ||
+		    section->data.network->host == NULL)
+			continue;
+		add_named_host(join, section->data.network->host);
+		has_keepalived = true;
+	}
+	/* One that is lost has named itself earlier. */
+	const struct haproxy *haproxy;
+	for (size_t i = 0; has_keepalived && (haproxy = snapshot_haproxy(snapshot, &i)) != NULL;
+	     i++) {
+		if (haproxy->info != NULL && haproxy->info->node != NULL)
+			add_named_host(join, haproxy->info->node);
+	}
+}
+
+bool join_hosts(struct cluster_join *join)
+{
+	const struct cluster *cluster = join->cluster;
+	if (cluster->pacemaker != NULL || cluster->corosync != NULL)
+		return false;
+	const struct haproxy *haproxy = snapshot_haproxy(join->cluster->snapshot, &join->source);
+	if (haproxy == NULL) {
+		join->source = 0;
+		join_hosts_add_balancers(join);
+		make_nodes(join);
+		return false;
+	}
+	for (size_t i = 0; i < JOIN_SLICE && join->cursor < haproxy->row_count; i++) {
+		size_t at = join->cursor++;
+		const struct hap_row *row = &haproxy->rows[at];
+		if (row->type == HAP_SERVER && !is_free_slot(haproxy, at))
+			add_server_host(join, haproxy, row);
+	}
+	if (join->cursor == haproxy->row_count) {
+		join->cursor = 0;
+		join->source++;
+	}
+	return true;
+}

@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/network/edits.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "base/vec.h"
+
+#define LINE_SIZE 200
+
+#define PROXY_SECTIONS "frontend|backend|listen|defaults|resolvers|peers|userlist|cache|ring"
+#define NAMED_SECTIONS PROXY_SECTIONS "|vrrp_instance|vrrp_script|vrrp_sync_group|virtual_server"
+
+/* Keywords whose arguments may be shown. */
+#define OPEN_KEYWORDS \
+	NAMED_SECTIONS "|server|default-server|bind|mode|balance|timeout|maxconn|retries|" \
+		       "rate-limit|default_backend|option|disabled|interface|state|priority|" \
+		       "virtual_router_id|advert_int|weight|interval|rise|fall|nopreempt"
+
+/* Keywords of which the first argument may be shown: it is an action. */
+#define RULE_KEYWORDS "http-request|http-response|http-check|tcp-request|tcp-check|use_backend"
+
+struct conf_line {
+	const char *section; /* or NULL */
+	const char *text; /* its words, with one blank between them */
+	const char *key; /* both */
+	bool is_matched; /* by a line of the other version */
+};
+
+/* The length of the first `count` words. */
+static size_t edits_words_len(const char *text, int count)
+{
+	size_t len = strcspn(text, " ");
+	while (--count > 0 && text[len] != '\0')
+		len += 1 + strcspn(text + len + 1, " ");
+	return len;
+}
+
+static bool edits_begins_with(const char *keywords, const char *text, struct arena *arena)
+{
+	return text_is_choice(keywords, arena_strndup(arena, text, edits_words_len(text, 1)));
+}
+
+/* The words of a line before its comment. */
+static const char *edits_normalize(char *line, struct arena *arena)
+{
+	struct bytes out = { 0 };
+	for (const char *word; (word = strsep(&line, " \t\r")) != NULL && word[0] != '#';) {
+		if (word[0] != '\0')
+			bytes_printf(&out, "%s%s", out.len == 0 ? "" : " ", word);
+	}
+	return arena_take(arena, &out);
+}
+
+static struct vec edits_read_lines(const char *text, struct arena *arena)
+{
+	struct vec lines = { 0 };
+	const char *section = NULL;
+	char *rest = arena_strdup(arena, text);
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		const char *words = edits_normalize(line, arena);
+		if (words[0] == '\0')
+			continue;
+		if (edits_begins_with(NAMED_SECTIONS, words, arena))
+			section = arena_strndup(arena, words, edits_words_len(words, 2));
+		else if (edits_begins_with("global|global_defs", words, arena))
+			section = "global";
+		VEC_ADD(&lines, struct conf_line, section, words,
+			arena_printf(arena, "%s\n%s", text_or(section, ""), words), false);
+	}
+	return lines;
+}
+
+static void edits_mark_common(const struct vec *lines, const struct vec *others)
+{
+	struct map keys = { 0 };
+	VEC_FOREACH (const struct conf_line, other, others)
+		map_add(&keys, other->key, 0);
+	VEC_FOREACH (struct conf_line, line, lines)
+		line->is_matched = map_get(&keys, line->key) != MAP_NONE;
+	map_done(&keys);
+}
+
+/* The new line that has replaced an old one: it is in the same section, and begins with the same `count` words. NULL: there is none. */
+static struct conf_line *edits_find_successor(const struct vec *lines, const struct conf_line *old,
+					      int count)
+{
+	const size_t len = edits_words_len(old->text, count);
+	VEC_FOREACH (struct conf_line, line, lines) {
+		if (!line->is_matched && same_or_none(line->section, old->section) &&
+		    edits_words_len(line->text, count) == len &&
+		    memcmp(line->text, old->text, len) == 0)
+			return line;
+	}
+	return NULL;
+}
+
+static const char *edits_mask(const char *text, struct arena *arena)
+{
+	char line[LINE_SIZE];
+	if (text == NULL)
+		return NULL;
+	return arena_strdup(arena, secret_mask_line(text, strlen(text), line, sizeof(line)));
+}
+
+/* The part of a line that may be shown. */
+static const char *edits_show(const struct conf_line *line, struct arena *arena)
+{
+	if (line == NULL)
+		return NULL;
+	const char *text = line->text;
+	const size_t len =
+		edits_words_len(text, edits_begins_with(RULE_KEYWORDS, text, arena) ? 2 : 1);
+	/* An HTTP check may send a token in its query or headers. */
+	const size_t open =
+		edits_begins_with(OPEN_KEYWORDS, text, arena) ? strcspn(text, "?\\\"") : len;
+	if (text[open] == '\0')
+		return edits_mask(text, arena);
+	return edits_mask(arena_printf(arena, "%.*s " SECRET_MASK, (int)open, text), arena);
+}
+
+/* One of the two lines may be NULL. */
+static struct network_edit edits_make(struct network_edit edit, const struct conf_line *was,
+				      const struct conf_line *is, struct arena *arena)
+{
+	edit.section = edits_mask((is == NULL ? was : is)->section, arena);
+	edit.was = edits_show(was, arena);
+	edit.is = edits_show(is, arena);
+	return edit;
+}
+
+struct network_edit *edits_compare(const char *before, const char *now,
+				   const struct network_edit *like, struct arena *arena,
+				   size_t *count)
+{
+	struct arena *scratch = arena_new();
+	struct vec older = edits_read_lines(before, scratch);
+	struct vec newer = edits_read_lines(now, scratch);
+	struct network_edit *edits = arena_array(arena, EDITS_MAX, sizeof(*edits));
+	*count = 0;
+	edits_mark_common(&older, &newer);
+	edits_mark_common(&newer, &older);
+	VEC_FOREACH (const struct conf_line, old, &older) {
+		if (old->is_matched || *count == EDITS_MAX)
+			continue;
+		struct conf_line *line = edits_find_successor(&newer, old, 2);
+		if (line == NULL && !edits_begins_with("server|timeout|option", old->text, scratch))
+			line = edits_find_successor(&newer, old, 1);
+		if (line != NULL)
+			line->is_matched = true;
+		edits[(*count)++] = edits_make(*like, old, line, arena);
+	}
+	VEC_FOREACH (const struct conf_line, line, &newer) {
+		if (!line->is_matched && *count < EDITS_MAX)
+			edits[(*count)++] = edits_make(*like, NULL, line, arena);
+	}
+	vec_done(&older);
+	vec_done(&newer);
+	arena_free(scratch);
+	return edits;
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The lines in which two versions of haproxy.cfg or keepalived.conf differ. Pure. */
+#pragma once
+
+#include <stddef.h>
+
+#include "model/network/facts.h"
+
+struct arena;
+
+/* The most edits that edits_compare() returns. */
+#define EDITS_MAX 8
+
+/* Returns the changed, added and removed lines, as copies of `like`. Comments, spacing and the order of lines do not count. The arguments
+ * of a line are left out unless its keyword is known to take no secret. Accepts any text. */
+struct network_edit *edits_compare(const char *before, const char *now,
+				   const struct network_edit *like, struct arena *arena,
+				   size_t *count);

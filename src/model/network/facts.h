@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What one host reports about the way to its services, or what the probes found: a network document.
+ *
+ * The document is lines of fields (base/fields.h), between "holter-network 1" and "end". Unknown lines and further fields are skipped, so
+ * that old and new builds work together. It has no counters and no secrets: recordings keep it as it is (doc/formats/holter-recording-1.md). */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "model/saying.h"
+#include "model/units/stops.h"
+
+struct arena;
+struct bytes;
+
+enum network_process {
+	PROCESS_UNKNOWN = 0, /* or not configured */
+	PROCESS_RUNNING,
+	PROCESS_SUSPENDED, /* by SIGSTOP or a debugger */
+	PROCESS_STOPPED,
+};
+
+enum vrrp_state { VRRP_UNKNOWN = 0, VRRP_BACKUP, VRRP_MASTER, VRRP_FAULT };
+
+/* The last trouble that keepalived logged about an instance. */
+enum vrrp_trouble {
+	VRRP_NO_TROUBLE = 0,
+	VRRP_SCRIPT_FAILED,
+	VRRP_INTERFACE_DOWN,
+	VRRP_WRONG_PASSWORD,
+	VRRP_NOT_HEARD, /* a peer with a lower priority keeps advertising, so it does not receive our adverts */
+};
+
+/* A vrrp_instance of keepalived.conf. */
+struct vrrp_instance {
+	const char *name;
+	const char *interface; /* or NULL, as all texts below */
+	int64_t router_id; /* -1: not set, as all numbers below */
+	int64_t priority;
+	int64_t advert_ms;
+	int64_t password_digest; /* one byte: enough to notice a difference, and too little to reveal the password */
+	int64_t tracked; /* number of tracked scripts, processes and files */
+	int64_t weight; /* how far the priority falls if all of them fail; 0: a failure means FAULT */
+	bool nopreempt;
+	struct names addresses; /* without prefix length */
+	struct names peers; /* unicast_peer */
+
+	enum vrrp_state state; /* from the log */
+	enum vrrp_trouble trouble;
+	const char *script; /* of VRRP_SCRIPT_FAILED */
+	/* Whether another host advertises this router ID (TRI_*), and its address. Only root can listen, and does so on a backup. */
+	int8_t heard;
+	const char *advertiser;
+};
+
+/* A TCP address. */
+struct network_endpoint {
+	const char *address; /* "*": all addresses of the host */
+	int64_t port;
+};
+
+/* What a backend's health check does. Documents have these numbers. */
+enum network_check {
+	CHECK_SENDS_PROXY = 1, /* begins with the PROXY protocol */
+	CHECK_WANTS_PRIMARY = 2, /* only the primary of a database passes it */
+	CHECK_BY_HTTP = 4,
+};
+
+/* A frontend, backend or listen section of haproxy.cfg. */
+struct network_proxy {
+	const char *name;
+	const char *backend; /* default_backend, or NULL */
+	const char *check_uri; /* of an HTTP check, without its query; or NULL */
+	int64_t check; /* bits of enum network_check */
+	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */
+	const struct network_endpoint *binds;
+	size_t bind_count;
+};
+
+enum listener_state {
+	LISTENER_UNKNOWN = 0, /* also while it starts or stops */
+	LISTENER_RUNNING,
+	LISTENER_SUSPENDED, /* by SIGSTOP */
+	LISTENER_STOPPED,
+	LISTENER_FAILED,
+};
+
+/* A unit or a Pacemaker resource that listens on a port, or a unit that did. */
+struct network_listener {
+	const char *name; /* "memcached.service", or the ID of the resource */
+	struct network_endpoint at;
+	enum listener_state state;
+	bool is_resource;
+	bool is_stateless; /* the program that it last ran keeps no data across a restart; false if that is unknown */
+	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
+	bool has_children; /* that process */
+};
+
+/* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
+struct network_call {
+	struct network_endpoint from;
+	struct network_endpoint to;
+	int64_t day; /* when that was last seen, in days since 1970 */
+};
+
+/* Keystone's Fernet keys. A digest is enough to notice a difference, and too short to reveal anything. */
+struct network_keys {
+	const char *directory;
+	const uint16_t *digests;
+	size_t count; /* 0: the host has none, or they are unreadable */
+	uint16_t primary; /* the one that new tokens are encrypted with */
+	int64_t owner; /* the user ID of the directory; not in documents */
+	const uint16_t *ports; /* of the services that have a process of that user */
+	size_t port_count;
+};
+
+struct network_probe {
+	const char *service; /* a backend; NULL: not named in the configuration */
+	const char *url; /* without its query */
+	int8_t works; /* TRI_* */
+	const char *reason; /* why not: "HTTP 503", "Connection refused"; or NULL */
+	bool has_timed_out; /* that is the reason */
+	bool is_intermittent; /* it works, but has failed repeatedly in the last seconds, for `reason` */
+	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
+	bool is_unreached; /* its connection was neither accepted nor refused */
+};
+
+/* One backend depends on another. */
+struct network_need {
+	const char *service;
+	const char *needed;
+	bool declared; /* in holter's configuration; else observed */
+};
+
+enum network_program { EDIT_HAPROXY = 0, EDIT_KEEPALIVED };
+
+/* A line that the last edit of a configuration has changed. If neither version of it is given, only the time of the edit is known. */
+struct network_edit {
+	enum network_program program;
+	const char *file;
+	int64_t at_ms; /* when it was loaded, or else written */
+	bool is_loaded;
+	const char *section; /* "backend web", or NULL */
+	const char *was; /* NULL: it was added */
+	const char *is; /* NULL: it was removed */
+};
+
+struct network_facts {
+	const char *
+		host; /* its own name; NULL: the document is of no host, or the host did not respond */
+	struct names addresses; /* of its interfaces, except the loopback */
+	struct names
+		loopback; /* those added to the loopback, which several hosts may share (anycast, direct routing) */
+
+	enum network_process keepalived;
+	bool expects_keepalived; /* it starts at boot, or was seen running */
+	const struct vrrp_instance *instances;
+	size_t instance_count;
+
+	/* The HAProxy that has the socket which holter reads. */
+	enum network_process haproxy;
+	const char *haproxy_conf; /* its first configuration file, or NULL */
+	const char *
+		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
+	const struct network_proxy *proxies;
+	size_t proxy_count;
+	bool logs_no_requests;
+
+	struct stops stops[2]; /* by enum network_program; only of a host with keepalived */
+	const struct network_edit *edits;
+	size_t edit_count;
+	struct names dead_units; /* that Pacemaker has started, and that are no longer active */
+	struct names lacks; /* common programs and logs that the host does not have */
+
+	struct network_keys keys;
+	const struct network_listener *listeners;
+	size_t listener_count;
+	const struct network_call *calls;
+	size_t call_count;
+
+	const struct network_probe *probes;
+	size_t probe_count;
+	const struct network_need *needs; /* declared ones */
+	size_t need_count;
+};
+
+void facts_write(const struct network_facts *facts, struct bytes *out);
+
+/* Parses a document into the arena. False with `err` if it is none, is damaged or was cut short. */
+bool facts_read(const char *text, size_t len, struct arena *arena, struct network_facts *out,
+		struct error *err);
+
+/* Parses "10.0.0.1:80", "[::1]:80", ":::80", "*:80" or ":80", with a prefix such as "ipv4@"; of a port range, its first port. False for
+ * anything else, such as a path or a host name. */
+bool facts_read_endpoint(const char *text, struct arena *arena, struct network_endpoint *out);
+
+/* Whether two texts are the same IP address. NULL is none. */
+bool facts_is_same_address(const char *a, const char *b);
+bool facts_has_address(const struct names *addresses, const char *address);
+
+/* Whether a connection to this address and port arrives at an endpoint. */
+bool facts_accepts(const struct network_endpoint *endpoint, const char *address, int64_t port);
+
+/* "MASTER", as keepalived writes it; "unknown". */
+const char *facts_state_name(enum vrrp_state state);
+
+/* "suspended" */
+const char *facts_listener_word(enum listener_state state);

@@ -1,0 +1,600 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/network/network.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/host.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "model/cluster.h"
+#include "model/names.h"
+#include "model/tri.h"
+#include "model/units/unit_name.h"
+
+struct network_join {
+	const struct cluster *cluster;
+	struct arena *arena;
+	struct network *network;
+	struct vec vips;
+	struct map vip_keys; /* address_key() of each */
+	struct map holders; /* address_key() of each address that a host has */
+	struct map loopbacks; /* the same of the loopback interfaces */
+	struct vec needs;
+	struct map need_keys;
+};
+
+static const struct network_facts *network_current_facts(const struct snapshot_source *source)
+{
+	if (source->section == NULL || source->status.state != FETCH_OK)
+		return NULL;
+	return source->section->data.network;
+}
+
+static size_t network_find_node(const struct cluster *cluster, const char *instance,
+				const char *host)
+{
+	const struct cluster_instance *read =
+		FIND_BY(cluster->instances, cluster->instance_count, name, instance);
+	if (read != NULL && read->node != CLUSTER_NONE)
+		return read->node;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		if (host_is_same(cluster->nodes[i].name, host))
+			return i;
+	}
+	return CLUSTER_NONE;
+}
+
+/* The last report of a lost node is out of date before its connection times out. */
+static bool network_is_lost(const struct cluster *cluster, size_t node)
+{
+	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : cluster->nodes[node].pcmk;
+	const struct coro_node *coro = node == CLUSTER_NONE ? NULL : cluster->nodes[node].coro;
+	return pcmk != NULL && pcmk->online == TRI_FALSE &&
+	       (coro == NULL || coro->member != TRI_TRUE);
+}
+
+/* Two sources may lead to the same host. */
+static bool network_has_host(const struct network *network, const struct network_facts *facts)
+{
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *known = network->hosts[i].facts;
+		bool same = strcmp(known->host, facts->host) == 0 &&
+			    known->addresses.count == facts->addresses.count;
+		for (size_t k = 0; same && k < facts->addresses.count; k++)
+			same = strcmp(known->addresses.items[k], facts->addresses.items[k]) == 0;
+		if (same)
+			return true;
+	}
+	return false;
+}
+
+static void network_add_keys(struct map *keys, const struct names *addresses, struct arena *arena)
+{
+	for (size_t i = 0; i < addresses->count; i++) {
+		char key[ADDRESS_KEY_SIZE];
+		if (address_key(addresses->items[i], key))
+			map_add(keys, arena_strdup(arena, key), 0);
+	}
+}
+
+static void network_add_hosts(struct network_join *join)
+{
+	const struct cluster *cluster = join->cluster;
+	const struct snapshot *snapshot = cluster->snapshot;
+	struct network_host *hosts =
+		arena_array(join->arena, snapshot->network_count, sizeof(*hosts));
+	const char **unreported =
+		arena_array(join->arena, snapshot->network_count, sizeof(*unreported));
+	join->network->hosts = hosts;
+	join->network->unreported.items = unreported;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct snapshot_source *source = &snapshot->network[i];
+		const struct network_facts *facts = network_current_facts(source);
+		if (!text_has_prefix(source->name, NETWORK_PREFIX))
+			continue;
+		const char *instance = source->name + strlen(NETWORK_PREFIX);
+		if (facts == NULL || facts->host == NULL) {
+			unreported[join->network->unreported.count++] = instance;
+			continue;
+		}
+		if (network_has_host(join->network, facts))
+			continue;
+		size_t node = network_find_node(cluster, instance, facts->host);
+		if (network_is_lost(cluster, node))
+			continue;
+		bool is_member = node != CLUSTER_NONE && cluster->nodes[node].pcmk != NULL;
+		hosts[join->network->host_count++] = (struct network_host){
+			.name = is_member ? cluster->nodes[node].name : facts->host,
+			.node = node,
+			.login = source->host,
+			.haproxy = FIND_BY(snapshot->sources, snapshot->source_count, instance,
+					   instance),
+			.facts = facts,
+		};
+		network_add_keys(&join->holders, &facts->addresses, join->arena);
+		network_add_keys(&join->loopbacks, &facts->loopback, join->arena);
+	}
+}
+
+static bool network_is_held(const struct network_join *join, const char *address)
+{
+	char key[ADDRESS_KEY_SIZE];
+	return address_key(address, key) && map_get(&join->holders, key) != MAP_NONE;
+}
+
+static const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
+						     const char *address)
+{
+	for (size_t i = 0; i < facts->instance_count; i++) {
+		if (facts_has_address(&facts->instances[i].addresses, address))
+			return &facts->instances[i];
+	}
+	return NULL;
+}
+
+static void network_add_members(struct network_join *join, struct network_vip *vip)
+{
+	struct vec members = { 0 };
+	bool held = network_is_held(join, vip->address);
+	for (size_t i = 0; i < join->network->host_count; i++) {
+		const struct network_host *host = &join->network->hosts[i];
+		const struct network_member member = {
+			.host = host,
+			.vrrp = vip->keepalived ? network_find_vrrp(host->facts, vip->address)
+						: NULL,
+			.holds = held && facts_has_address(&host->facts->addresses, vip->address),
+		};
+		if (member.holds || member.vrrp != NULL)
+			VEC_PUSH(&members, struct network_member, member);
+		if (member.holds && vip->holder == NULL)
+			vip->holder = host;
+	}
+	vip->member_count = members.count;
+	vip->members = vec_give(&members, sizeof(struct network_member), join->arena);
+}
+
+static bool network_listens_on(const struct network_proxy *proxy, const char *address,
+			       bool wildcards)
+{
+	for (size_t i = 0; i < proxy->bind_count; i++) {
+		const char *bound = proxy->binds[i].address;
+		if (strcmp(bound, "*") == 0 ? wildcards : facts_is_same_address(bound, address))
+			return true;
+	}
+	return false;
+}
+
+static struct names network_find_frontends(const struct network_join *join, const char *address,
+					   bool wildcards)
+{
+	struct vec names = { 0 };
+	struct map seen = { 0 };
+	for (size_t i = 0; i < join->network->host_count; i++) {
+		const struct network_facts *facts = join->network->hosts[i].facts;
+		for (size_t k = 0; k < facts->proxy_count; k++) {
+			const struct network_proxy *proxy = &facts->proxies[k];
+			if (network_listens_on(proxy, address, wildcards) &&
+			    map_add(&seen, proxy->name, 0))
+				VEC_PUSH(&names, const char *, proxy->name);
+		}
+	}
+	map_done(&seen);
+	size_t count = names.count;
+	return (struct names){ vec_give(&names, sizeof(const char *), join->arena), count };
+}
+
+static bool network_has_reported(const struct network_join *join, size_t node)
+{
+	for (size_t i = 0; i < join->network->host_count; i++) {
+		if (join->network->hosts[i].node == node)
+			return true;
+	}
+	return false;
+}
+
+static bool network_have_all_nodes_reported(const struct network_join *join)
+{
+	const struct cluster *cluster = join->cluster;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct pcmk_node *pcmk = cluster->nodes[i].pcmk;
+		if (pcmk != NULL && pcmk->type == PCMK_NODE_MEMBER &&
+		    !network_has_reported(join, i))
+			return false;
+	}
+	return cluster->pacemaker != NULL;
+}
+
+/* Whether no host holds a VIP of keepalived that the monitored ones lack. A host in BACKUP follows a master, and a single host
+ * has partners that holter does not know, unless it listens for them. */
+static bool network_is_abandoned(const struct network_join *join, const struct network_vip *vip)
+{
+	size_t unable = 0;
+	/* keepalived may put it on the loopback interface. */
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (facts_has_address(&vip->members[i].host->facts->loopback, vip->address))
+			return false;
+	}
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *member = &vip->members[i];
+		if (member->vrrp->heard == TRI_FALSE)
+			return true;
+		bool peers_known = true;
+		for (size_t k = 0; k < member->vrrp->peers.count; k++)
+			peers_known =
+				peers_known && network_is_held(join, member->vrrp->peers.items[k]);
+		unable += peers_known && (member->vrrp->state == VRRP_FAULT ||
+					  member->host->facts->keepalived == PROCESS_STOPPED);
+	}
+	return unable >= 2 && unable == vip->member_count &&
+	       unable >= snapshot_instances(join->cluster->snapshot);
+}
+
+static enum network_holding network_judge(const struct network_join *join, struct network_vip *vip)
+{
+	size_t holders = 0;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct vrrp_instance *vrrp = vip->members[i].vrrp;
+		holders += vip->members[i].holds;
+		if (vrrp != NULL && vrrp->heard == TRI_TRUE && vrrp->advertiser != NULL &&
+		    !network_is_held(join, vrrp->advertiser))
+			vip->advertiser = vrrp->advertiser;
+	}
+	if (holders + (vip->advertiser != NULL) > 1)
+		return HOLDING_SEVERAL;
+	if (holders == 1)
+		return HOLDING_ONE;
+	if (vip->advertiser != NULL)
+		return HOLDING_ELSEWHERE;
+	if (vip->keepalived)
+		return network_is_abandoned(join, vip) ? HOLDING_NONE : HOLDING_UNKNOWN;
+
+	size_t node = vip->vip == CLUSTER_NONE ? CLUSTER_NONE : join->cluster->vips[vip->vip].node;
+	bool known = node == CLUSTER_NONE ? network_have_all_nodes_reported(join)
+					  : network_has_reported(join, node);
+	return known ? HOLDING_NONE : HOLDING_UNKNOWN;
+}
+
+/* False if the address is none, or has been seen. */
+static bool network_is_new(struct network_join *join, const char *address)
+{
+	char key[ADDRESS_KEY_SIZE];
+	return address_key(address, key) && map_get(&join->vip_keys, key) == MAP_NONE &&
+	       map_add(&join->vip_keys, arena_strdup(join->arena, key), 0);
+}
+
+static void network_add_vip(struct network_join *join, struct network_vip vip)
+{
+	network_add_members(join, &vip);
+	vip.holding = network_judge(join, &vip);
+	vip.frontends = network_find_frontends(join, vip.address, true);
+	VEC_PUSH(&join->vips, struct network_vip, vip);
+}
+
+/* Whether an agent puts the address on one node. Others make a cloud route it, a clone has it on all, and one on the loopback
+ * interface is not reported. */
+static bool network_is_verifiable(const struct cluster *cluster, const struct cluster_vip *vip)
+{
+	const struct cib_resource *r = cib_resource_find(cluster->cib, vip->id);
+	if (r == NULL || !text_is_choice("IPaddr2|IPaddr|IPv6addr", r->type) ||
+	    same_text(cib_value(&r->parameters, "nic"), "lo") ||
+	    cib_value(&r->parameters, "network_namespace") != NULL)
+		return false;
+	while (r->parent >= 0)
+		r = &cluster->cib->resources[r->parent];
+	return r->kind == CIB_PRIMITIVE || r->kind == CIB_GROUP;
+}
+
+static void network_add_pacemaker_vips(struct network_join *join)
+{
+	const struct cluster *cluster = join->cluster;
+	for (size_t i = 0; i < cluster->vip_count; i++) {
+		const struct cluster_vip *vip = &cluster->vips[i];
+		char key[ADDRESS_KEY_SIZE];
+		if (address_key(vip->address, key) && !address_key_is_local(key) &&
+		    network_is_verifiable(cluster, vip) && network_is_new(join, vip->address))
+			network_add_vip(join,
+					(struct network_vip){ .address = vip->address, .vip = i });
+	}
+	for (size_t i = 0; i < cluster->vip_count; i++)
+		network_is_new(join, cluster->vips[i].address);
+}
+
+/* A keepalived.conf may be left over. It is in use if keepalived runs or should run, or if its address is in use. */
+static void network_add_keepalived_vips(struct network_join *join,
+					const struct network_facts *facts)
+{
+	for (size_t i = 0; i < facts->instance_count; i++) {
+		const struct names *addresses = &facts->instances[i].addresses;
+		for (size_t k = 0; k < addresses->count; k++) {
+			const char *address = addresses->items[k];
+			bool in_use = facts->keepalived != PROCESS_STOPPED ||
+				      facts->instances[i].heard == TRI_TRUE ||
+				      network_is_held(join, address) ||
+				      (join->cluster->pacemaker == NULL &&
+				       (facts->expects_keepalived ||
+					network_find_frontends(join, address, false).count > 0));
+			if (in_use && network_is_new(join, address))
+				network_add_vip(join, (struct network_vip){ .address = address,
+									    .vip = CLUSTER_NONE,
+									    .keepalived = true });
+		}
+	}
+}
+
+/* Adds the addresses of frontends that have none on any node, such as after a typing error in a VIP. */
+static void network_add_unowned(struct network_join *join, const struct network_facts *facts)
+{
+	for (size_t i = 0; i < facts->proxy_count; i++) {
+		const struct network_proxy *proxy = &facts->proxies[i];
+		size_t lacking = 0;
+		for (size_t k = 0; k < proxy->bind_count; k++) {
+			char key[ADDRESS_KEY_SIZE];
+			lacking += address_key(proxy->binds[k].address, key) &&
+				   !address_key_is_local(key) &&
+				   map_get(&join->holders, key) == MAP_NONE &&
+				   map_get(&join->loopbacks, key) == MAP_NONE;
+		}
+		if (lacking == 0 || lacking < proxy->bind_count ||
+		    !network_is_new(join, proxy->binds[0].address))
+			continue;
+		const char *address = proxy->binds[0].address;
+		VEC_ADD(&join->vips, struct network_vip, .address = address, .vip = CLUSTER_NONE,
+			.holding = HOLDING_NONE,
+			.frontends = network_find_frontends(join, address, false));
+	}
+}
+
+static void network_add_vips(struct network_join *join)
+{
+	struct network *network = join->network;
+	if (network->host_count == 0)
+		return;
+	network_add_pacemaker_vips(join);
+	for (size_t i = 0; i < network->host_count; i++)
+		network_add_keepalived_vips(join, network->hosts[i].facts);
+	bool complete = join->cluster->cib != NULL && network_have_all_nodes_reported(join);
+	for (size_t i = 0; complete && i < network->host_count; i++) {
+		if (network->hosts[i].node != CLUSTER_NONE && network->hosts[i].haproxy != NULL)
+			network_add_unowned(join, network->hosts[i].facts);
+	}
+	network->vip_count = join->vips.count;
+	network->vips = vec_give(&join->vips, sizeof(struct network_vip), join->arena);
+}
+
+/* The backend that gets the connections to an address, or NULL. `address` NULL: a host name, so that only the port can tell. */
+static const char *network_find_backend(const struct network *network, const char *address,
+					int64_t port)
+{
+	const char *found = NULL;
+	for (size_t i = 0; i < network->host_count && found == NULL; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->proxy_count; k++) {
+			const struct network_proxy *proxy = &facts->proxies[k];
+			const char *backend = text_or(proxy->backend, proxy->name);
+			for (size_t b = 0; b < proxy->bind_count; b++) {
+				if (address == NULL
+					    ? proxy->binds[b].port != port
+					    : !facts_accepts(&proxy->binds[b], address, port))
+					continue;
+				if (found != NULL && strcmp(found, backend) != 0)
+					return NULL;
+				found = backend;
+			}
+		}
+	}
+	return found;
+}
+
+static int network_default_port(const char *url)
+{
+	if (text_has_prefix(url, "postgresql:"))
+		return 5432;
+	return text_has_prefix(url, "https:") ? 443 : 80;
+}
+
+/* HOST or HOST:PORT. */
+static const char *network_url_authority(const char *url, struct arena *arena)
+{
+	const char *slashes = strstr(url, "://");
+	const char *start = slashes == NULL ? url : slashes + strlen("://");
+	if (start[strcspn(start, "@/")] == '@')
+		start += strcspn(start, "@") + 1;
+	return arena_strndup(arena, start, strcspn(start, "/"));
+}
+
+/* The address is NULL for a host name. */
+static struct network_endpoint network_url_endpoint(const char *url, struct arena *arena)
+{
+	const char *authority = network_url_authority(url, arena);
+	const char *colon = strrchr(authority, ':');
+	if (colon == NULL || strchr(colon, ']') != NULL)
+		authority = arena_printf(arena, "%s:%d", authority, network_default_port(url));
+	struct network_endpoint endpoint = { .port = -1 };
+	if (!facts_read_endpoint(authority, arena, &endpoint))
+		endpoint.address = NULL;
+	return endpoint;
+}
+
+const char *network_probe_address(const struct network_probe *probe, struct arena *arena)
+{
+	return network_url_endpoint(probe->url, arena).address;
+}
+
+static const char *network_name_probe(const struct network_join *join, const char *url)
+{
+	const struct network_endpoint to = network_url_endpoint(url, join->arena);
+	return text_or(network_find_backend(join->network, to.address, to.port),
+		       network_url_authority(url, join->arena));
+}
+
+static void network_add_need(struct network_join *join, struct network_need need)
+{
+	if (strcmp(need.service, need.needed) != 0 &&
+	    map_add(&join->need_keys,
+		    arena_printf(join->arena, "%s\n%s", need.service, need.needed), 0))
+		VEC_PUSH(&join->needs, struct network_need, need);
+}
+
+static void network_add_configured(struct network_join *join, const struct network_facts *facts)
+{
+	struct network_probe *probes =
+		arena_copy(join->arena, facts->probes, facts->probe_count, sizeof(*probes));
+	for (size_t i = 0; i < facts->probe_count; i++) {
+		if (probes[i].service == NULL)
+			probes[i].service = network_name_probe(join, probes[i].url);
+	}
+	join->network->probes = probes;
+	join->network->probe_count = facts->probe_count;
+	for (size_t i = 0; i < facts->need_count; i++)
+		network_add_need(join, facts->needs[i]);
+}
+
+static bool network_is_on_host(const struct cluster_proxy *server, const char *address,
+			       const struct network_host *host)
+{
+	char key[ADDRESS_KEY_SIZE];
+	if (address_key(address, key) && address_key_is_local(key))
+		return host->haproxy != NULL &&
+		       same_text(host->haproxy->instance, server->instance);
+	return facts_has_address(&host->facts->addresses, address);
+}
+
+/* Adds what the unit behind a server has called. */
+static void network_add_calls(struct network_join *join, const struct cluster_proxy *server,
+			      const struct network_endpoint *at)
+{
+	for (size_t i = 0; i < join->network->host_count; i++) {
+		const struct network_host *host = &join->network->hosts[i];
+		for (size_t k = 0; k < host->facts->call_count; k++) {
+			const struct network_call *call = &host->facts->calls[k];
+			if (!facts_accepts(&call->from, at->address, at->port) ||
+			    !network_is_on_host(server, at->address, host))
+				continue;
+			const char *needed = network_find_backend(join->network, call->to.address,
+								  call->to.port);
+			if (needed != NULL)
+				network_add_need(join, (struct network_need){ server->row->proxy,
+									      needed, false });
+		}
+	}
+}
+
+static void network_add_observed(struct network_join *join)
+{
+	const struct cluster *cluster = join->cluster;
+	size_t calls = 0;
+	for (size_t i = 0; i < join->network->host_count; i++)
+		calls += join->network->hosts[i].facts->call_count;
+	for (size_t i = 0; calls > 0 && i < cluster->proxy_count; i++) {
+		const struct hap_row *row = cluster->proxies[i].row;
+		struct network_endpoint at;
+		if (row->type == HAP_SERVER && row->texts[HAP_ADDR] != NULL &&
+		    facts_read_endpoint(row->texts[HAP_ADDR], join->arena, &at))
+			network_add_calls(join, &cluster->proxies[i], &at);
+	}
+}
+
+const struct network *network_join(const struct cluster *cluster)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	if (snapshot->network_count == 0)
+		return NULL;
+	struct network_join join = { .cluster = cluster, .arena = cluster->arena };
+	join.network = arena_alloc(join.arena, sizeof(*join.network));
+	network_add_hosts(&join);
+	network_add_vips(&join);
+	const struct snapshot_source *configured =
+		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_PROBES);
+	if (configured != NULL && network_current_facts(configured) != NULL)
+		network_add_configured(&join, network_current_facts(configured));
+	network_add_observed(&join);
+
+	join.network->need_count = join.needs.count;
+	join.network->needs = vec_give(&join.needs, sizeof(struct network_need), join.arena);
+	map_done(&join.vip_keys);
+	map_done(&join.holders);
+	map_done(&join.loopbacks);
+	map_done(&join.need_keys);
+	return join.network;
+}
+
+const struct network *network_of(const struct cluster *cluster)
+{
+	static const struct network none;
+	return cluster->network == NULL ? &none : cluster->network;
+}
+
+const struct network_vip *network_find_vip(const struct cluster *cluster, const char *address)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		if (facts_is_same_address(network->vips[i].address, address))
+			return &network->vips[i];
+	}
+	return NULL;
+}
+
+const char *network_holder_name(const struct network_vip *vip)
+{
+	return vip->holder == NULL ? vip->advertiser : vip->holder->name;
+}
+
+const struct network_host *network_find_host(const struct cluster *cluster, const char *instance)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct snapshot_source *haproxy = network->hosts[i].haproxy;
+		if (haproxy != NULL && same_text(haproxy->instance, instance))
+			return &network->hosts[i];
+	}
+	return NULL;
+}
+
+const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,
+					       const char *name)
+{
+	const struct network_host *host = network_find_host(cluster, instance);
+	if (host == NULL)
+		return NULL;
+	return FIND_BY(host->facts->proxies, host->facts->proxy_count, name, name);
+}
+
+bool network_is_haproxy_down(const struct network_host *host)
+{
+	if (host->facts->haproxy == PROCESS_SUSPENDED)
+		return true;
+	if (host->haproxy == NULL)
+		return false;
+	if (host->facts->haproxy == PROCESS_STOPPED)
+		return host->haproxy->status.state == FETCH_FAILED;
+	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
+	return snapshot_is_silent(host->haproxy);
+}
+
+static bool network_is_agent_of(const char *agent, const char *unit)
+{
+	if (agent == NULL || !text_has_prefix_of("systemd:|service:", agent))
+		return false;
+	return unit_name_means(strchr(agent, ':') + 1, unit);
+}
+
+size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
+				  size_t unit)
+{
+	const struct cluster_node *node =
+		host->node == CLUSTER_NONE ? NULL : &cluster->nodes[host->node];
+	for (size_t i = 0; node != NULL && i < node->instances; i++) {
+		const size_t leaf = cluster->placed[node->first_placed + i];
+		const struct cluster_resource *r = &cluster->resources[leaf];
+		if (r->unwatched && r->pcmk->failed != TRI_TRUE &&
+		    network_is_agent_of(r->pcmk->agent, host->facts->dead_units.items[unit]))
+			return leaf;
+	}
+	return CLUSTER_NONE;
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The network documents of a snapshot (facts.h), joined with its cluster: which host holds each VIP, where HAProxy listens, what the
+ * probes found, and which backend depends on which. Pure. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "model/network/facts.h"
+
+struct arena;
+struct cluster;
+struct snapshot_source;
+
+/* The source of a host is called by this prefix and the name of its HAProxy instance, or else its own name. */
+#define NETWORK_PREFIX "network:"
+
+/* The source with the probes and the declared needs. */
+#define NETWORK_PROBES "probes"
+
+/* A host that has reported. */
+struct network_host {
+	const char *name; /* that of its node, if it is one */
+	size_t node; /* index into cluster.nodes, or CLUSTER_NONE */
+	const char *login; /* for ssh; NULL: it is this host */
+	const struct snapshot_source
+		*haproxy; /* its HAProxy; NULL: none is configured for holter */
+	const struct network_facts *facts;
+};
+
+enum network_holding {
+	HOLDING_UNKNOWN = 0, /* no host that has reported holds it, but another may */
+	HOLDING_ONE,
+	HOLDING_ELSEWHERE, /* a host that is not monitored advertises it */
+	HOLDING_NONE,
+	HOLDING_SEVERAL,
+};
+
+/* A host that holds a VIP, or whose keepalived is configured to. */
+struct network_member {
+	const struct network_host *host;
+	const struct vrrp_instance *vrrp; /* or NULL */
+	bool holds;
+};
+
+/* A VIP of keepalived or Pacemaker as the kernels have it, or an address in a bind line that no node has. */
+struct network_vip {
+	const char *address;
+	size_t vip; /* Pacemaker's: index into cluster.vips; else CLUSTER_NONE */
+	bool keepalived;
+	enum network_holding holding;
+	const struct network_host *holder; /* the first, or NULL */
+	const char *advertiser; /* the address of the host of HOLDING_ELSEWHERE */
+	const struct network_member *members;
+	size_t member_count;
+	struct names frontends; /* that listen on it according to haproxy.cfg, also by a wildcard */
+};
+
+struct network {
+	const struct network_host *hosts;
+	size_t host_count;
+	struct names
+		unreported; /* hosts that were queried and have not, such as for lack of the helper */
+	const struct network_vip *vips;
+	size_t vip_count;
+	/* Each has a service: the configured one, else the backend behind its address, else its HOST:PORT. */
+	const struct network_probe *probes;
+	size_t probe_count;
+	const struct network_need *needs; /* each pair once */
+	size_t need_count;
+};
+
+/* Joins the documents of the cluster's snapshot, into the cluster's arena. NULL: there are none. */
+const struct network *network_join(const struct cluster *cluster);
+
+/* cluster.network, or an empty one. */
+const struct network *network_of(const struct cluster *cluster);
+
+const struct network_vip *network_find_vip(const struct cluster *cluster, const char *address);
+
+/* The name of its first holder, else the address of the host that advertises it; or NULL. */
+const char *network_holder_name(const struct network_vip *vip);
+
+/* The IP address that a probe connects to; NULL: it has a host name. */
+const char *network_probe_address(const struct network_probe *probe, struct arena *arena);
+
+/* The host of a HAProxy instance, or NULL. */
+const struct network_host *network_find_host(const struct cluster *cluster, const char *instance);
+
+/* A section of the haproxy.cfg of an instance, or NULL. */
+const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,
+					       const char *name);
+
+/* Whether the HAProxy of a host is known not to serve: its process is stopped or suspended, or its socket fails although the host
+ * responds. */
+bool network_is_haproxy_down(const struct network_host *host);
+
+/* The resource of one of a host's dead units, if Pacemaker reports it as running and does not monitor it; else CLUSTER_NONE. */
+size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
+				  size_t unit);

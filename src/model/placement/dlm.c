@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/placement/dlm.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "model/cluster.h"
+
+/* The agents' types, of whichever provider. */
+#define MANAGERS "controld|dlm"
+#define CLIENTS  "lvmlockd|clvm|clvmd|o2cb"
+
+static bool dlm_has_type(const struct pcmk_resource *r, const char *types)
+{
+	const char *type = r->agent == NULL ? NULL : strrchr(r->agent, ':');
+	return type != NULL && text_is_choice(types, type + 1);
+}
+
+/* Whether DLM was on a node; CLUSTER_NONE: on any. */
+static bool dlm_has_manager(const struct cluster *cluster, size_t node)
+{
+	size_t first = node == CLUSTER_NONE ? 0 : cluster->nodes[node].first_placed;
+	size_t count =
+		node == CLUSTER_NONE ? cluster->first_unplaced : cluster->nodes[node].instances;
+	for (size_t i = first; i < first + count; i++) {
+		if (dlm_has_type(cluster->resources[cluster->placed[i]].pcmk, MANAGERS))
+			return true;
+	}
+	return false;
+}
+
+enum locks dlm_state(const struct cluster *cluster, size_t *node)
+{
+	*node = CLUSTER_NONE;
+	if (cluster->pacemaker == NULL)
+		return LOCKS_GIVEN;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct pcmk_node *p = cluster->nodes[i].pcmk;
+		if (p != NULL && p->unclean == TRI_TRUE && p->online == TRI_FALSE &&
+		    dlm_has_manager(cluster, i)) {
+			*node = i;
+			return LOCKS_WAIT_FOR_FENCING;
+		}
+	}
+	bool waits = cluster->pacemaker->summary.quorate == TRI_FALSE &&
+		     dlm_has_manager(cluster, CLUSTER_NONE);
+	return waits ? LOCKS_WAIT_FOR_QUORUM : LOCKS_GIVEN;
+}
+
+static bool dlm_is_shared_filesystem(const struct cluster_resource *r)
+{
+	const char *type = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "fstype");
+	return type != NULL && dlm_has_type(r->pcmk, "Filesystem") &&
+	       text_is_choice("gfs2|gfs|ocfs2", type);
+}
+
+bool dlm_is_needed(const struct cluster *cluster, size_t resource)
+{
+	size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const struct cluster_resource *r = &cluster->resources[i];
+		if (pcmk_is_leaf(r->pcmk) &&
+		    (dlm_has_type(r->pcmk, MANAGERS "|" CLIENTS) || dlm_is_shared_filesystem(r)))
+			return true;
+	}
+	return false;
+}

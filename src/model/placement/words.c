@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Puts into words why a resource may not run on a node. */
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "model/placement/place.h"
+
+#define X(reason, find, verb, words) [reason] = { verb, words },
+static const struct {
+	enum verb verb;
+	const char *state;
+} phrases[PLACE_REASON_COUNT] = { [PLACE_OPEN] = { VERB_CAN, "run it" }, PLACE_REASONS(X) };
+#undef X
+
+#define X(verb, one, several) [verb] = one,
+static const char *const verbs[] = { VERBS(X) };
+#undef X
+
+/* The text for a placeholder "{…}" at the beginning of `phrase`, and its length in `*len`; NULL: there is none. */
+static const char *words_fill_placeholder(const struct place *place, const char *phrase,
+					  size_t *len, char number[32])
+{
+	static const char what[] = "{what}";
+	static const char needed[] = "{needed}";
+	static const char left[] = "{left}";
+	if (text_has_prefix(phrase, what)) {
+		*len = strlen(what);
+		return text_or(place->what, "?");
+	}
+	bool is_needed = text_has_prefix(phrase, needed);
+	if (!is_needed && !text_has_prefix(phrase, left))
+		return NULL;
+	*len = strlen(is_needed ? needed : left);
+	snprintf(number, 32, "%" PRId64, is_needed ? place->needed : place->left);
+	return number;
+}
+
+enum verb placement_verb(const struct place *place)
+{
+	return phrases[place->reason].verb;
+}
+
+char *placement_state(const struct place *place, char *out, size_t size)
+{
+	const char *phrase = phrases[place->reason].state;
+	size_t at = 0;
+	while (*phrase != '\0' && at + 1 < size) {
+		char number[32];
+		size_t len = strcspn(phrase + 1, "{") + 1;
+		const char *text = words_fill_placeholder(place, phrase, &len, number);
+		int written = text == NULL ? snprintf(out + at, size - at, "%.*s", (int)len, phrase)
+					   : snprintf(out + at, size - at, "%s", text);
+		at += written < 0 ? 0 : (size_t)written;
+		phrase += len;
+	}
+	text_trim_partial(out);
+	return out;
+}
+
+char *placement_describe(const struct place *place, char *out, size_t size)
+{
+	int written = snprintf(out, size, "%s ", verbs[placement_verb(place)]);
+	if (written > 0 && (size_t)written < size)
+		placement_state(place, out + written, size - (size_t)written);
+	return out;
+}

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/restartable.h"
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/snapshot.h"
+#include "model/units/managed.h"
+#include "model/units/services.h"
+
+static bool restartable_stops_pacemaker(const struct node_service *service)
+{
+	for (size_t i = 0; i < service->stops.count; i++) {
+		if (service_is_pacemaker_unit(service->stops.items[i]))
+			return true;
+	}
+	return false;
+}
+
+static bool restartable_expects_status(const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER && source->status.state != FETCH_OFF)
+			return true;
+	}
+	return false;
+}
+
+bool restartable_lacks_status(const struct cluster *cluster)
+{
+	return cluster->pacemaker == NULL && restartable_expects_status(cluster);
+}
+
+/* The resource that manages the service, or else the one that the join has found behind the backend. */
+static size_t restartable_find_resource(const struct cluster *cluster,
+					const struct cluster_proxy *server,
+					const struct node_service *service)
+{
+	size_t resource = managed_find(cluster, service, cluster->nodes[server->node].name);
+	if (resource != CLUSTER_NONE || server->service == 0)
+		return resource;
+	return cluster->services[server->service - 1].resource;
+}
+
+/* Fills in the resource and the holder on the way. */
+static enum restartable_answer restartable_decide(const struct cluster *cluster,
+						  const struct cluster_proxy *server,
+						  struct restartable *out)
+{
+	const struct node_service *service = out->service;
+	if (service == NULL)
+		return RESTARTABLE_UNREPORTED;
+	if (service->intruder != NULL)
+		return RESTARTABLE_TAKEN;
+	/* Older helpers, old notes and guesses report a holder as the unit. */
+	out->holder =
+		service->holder != HOLDER_NONE ? service->holder : holder_of_unit(service->unit);
+	/* Restarting the resource systemd:docker is no better advice than restarting docker.service. */
+	if (out->holder != HOLDER_NONE && service->unit != NULL)
+		return RESTARTABLE_HELD;
+	out->resource = restartable_find_resource(cluster, server, service);
+	if (out->resource != CLUSTER_NONE || service->pacemaker || service->controlled)
+		return RESTARTABLE_MANAGED;
+	if (out->holder != HOLDER_NONE)
+		return RESTARTABLE_HELD;
+	if (service->unit == NULL && (service->container == NULL || service->engine == NULL))
+		return RESTARTABLE_UNREPORTED;
+	out->resource = managed_find_dependent(cluster, service, cluster->nodes[server->node].name);
+	if (out->resource != CLUSTER_NONE || restartable_stops_pacemaker(service))
+		return RESTARTABLE_HAS_DEPENDENT;
+	if (cluster->pacemaker == NULL &&
+	    (service->clustered || restartable_expects_status(cluster)))
+		return RESTARTABLE_NO_STATUS;
+	return managed_needs_cib(cluster, service) ? RESTARTABLE_NO_CIB : RESTARTABLE_YES;
+}
+
+struct restartable restartable_judge(const struct cluster *cluster,
+				     const struct cluster_proxy *server)
+{
+	struct restartable result = { .service = service_behind(cluster, server),
+				      .resource = CLUSTER_NONE };
+	result.answer = restartable_decide(cluster, server, &result);
+	return result;
+}
+
+/* The names that a refusal uses. */
+struct restartable_names {
+	const char *server; /* BACKEND/SERVER */
+	const char *node;
+	const char *owner; /* the unit, container or holder */
+	const char *intruder; /* or "" */
+};
+
+static bool restartable_refuse_unreported(const struct cluster *cluster,
+					  const struct restartable_names *names, struct error *err)
+{
+	const struct snapshot_source *source = services_source(cluster->snapshot, names->node);
+	if (source == NULL)
+		return error_set(err,
+				 "the service behind %s is unknown: holter is not monitoring %s "
+				 "(add it to 'hosts')",
+				 names->server, names->node);
+	const char *why = service_missing_reason(source);
+	return error_set(err, "the service behind %s is unknown%s%s", names->server,
+			 why == NULL ? "" : ": ", text_or(why, ""));
+}
+
+static const char *restartable_resource_command(const struct cluster *cluster, size_t resource)
+{
+	if (pcmk_is_running(cluster->resources[resource].pcmk))
+		return "restart";
+	return pcmk_is_kept_stopped(cluster->pacemaker, resource) ? "start" : "cleanup";
+}
+
+static bool restartable_refuse_managed(const struct cluster *cluster, size_t resource,
+				       const struct restartable_names *names, struct error *err)
+{
+	if (resource == CLUSTER_NONE)
+		return error_set(err,
+				 "Pacemaker manages the service behind %s: find its resource on %s "
+				 "and use holter do restart RESOURCE",
+				 names->server, names->node);
+	const struct pcmk_resource *r = cluster->resources[resource].pcmk;
+	const char *id = cluster->resources[pcmk_unit(cluster->pacemaker, resource)].pcmk->id;
+	if (pcmk_is_leaf(r) && !pcmk_is_on(r, names->node))
+		return error_set(err,
+				 "Pacemaker manages the service behind %s and is not running it on "
+				 "%s: holter do %s %s",
+				 names->server, names->node,
+				 restartable_resource_command(cluster, resource), id);
+	return error_set(err, "Pacemaker manages the service behind %s: holter do restart %s",
+			 names->server, id);
+}
+
+static bool restartable_refuse_held(enum holder holder, const struct restartable_names *names,
+				    struct error *err)
+{
+	static const char *const reasons[HOLDER_COUNT] = {
+		[HOLDER_ENGINE] =
+			"which runs containers, and holter found no single container for the "
+			"port: restart the right one manually",
+		[HOLDER_SESSION] = "which belongs to a user's session: restart the program as that "
+				   "user, or give it a system unit",
+		[HOLDER_LAUNCHER] = "which only hosts the program: restart the program the way it "
+				    "was started, or give it its own unit",
+		[HOLDER_UNKNOWN] = "which runs several programs: holter needs root or the sudo "
+				   "rule HOLTER_READ to check which one is the server",
+	};
+	return error_set(err, "%s runs in %s on %s, %s", names->server, names->owner, names->node,
+			 reasons[holder]);
+}
+
+static bool restartable_refuse(const struct cluster *cluster, const struct restartable *r,
+			       const struct restartable_names *names, struct error *err)
+{
+	switch (r->answer) {
+	case RESTARTABLE_YES: return true;
+	case RESTARTABLE_UNREPORTED: break;
+	case RESTARTABLE_TAKEN:
+		return error_set(
+			err,
+			"another program is using the port of %s: %s is listening on %s instead of "
+			"%s. Stop it first, or disable the old one if it was replaced",
+			names->server, names->intruder, names->node, names->owner);
+	case RESTARTABLE_MANAGED:
+		return restartable_refuse_managed(cluster, r->resource, names, err);
+	case RESTARTABLE_HELD: return restartable_refuse_held(r->holder, names, err);
+	case RESTARTABLE_HAS_DEPENDENT:
+		return error_set(
+			err,
+			"restarting %s would also restart %s, which requires it: run holter do "
+			"standby %s first",
+			names->owner,
+			r->resource == CLUSTER_NONE ? "Pacemaker"
+						    : cluster->resources[r->resource].pcmk->id,
+			names->node);
+	case RESTARTABLE_NO_STATUS:
+		return error_set(err,
+				 "Pacemaker may manage %s on %s, but its status is unavailable: "
+				 "check --pacemaker",
+				 names->owner, names->node);
+	case RESTARTABLE_NO_CIB:
+		return error_set(err,
+				 "a resource agent may manage %s, but the CIB is unavailable: use "
+				 "a Pacemaker source that provides it",
+				 names->owner);
+	}
+	return restartable_refuse_unreported(cluster, names, err);
+}
+
+bool restartable_check(const struct cluster *cluster, const struct cluster_proxy *server,
+		       const struct restartable *restartable, struct error *err)
+{
+	const struct hap_row *row = server->row;
+	if (server->node == CLUSTER_NONE)
+		return error_set(err, "no node matches the name or address of %s/%s", row->proxy,
+				 row->name);
+	const struct node_service *service = restartable->service;
+	struct arena *arena = arena_new();
+	const struct restartable_names names = {
+		.server = arena_printf(arena, "%s/%s", row->proxy, row->name),
+		.node = cluster->nodes[server->node].name,
+		.owner = service == NULL ? "" : service_owner_name(service),
+		.intruder = service == NULL ? "" : text_or(service->intruder, ""),
+	};
+	bool ok = restartable_refuse(cluster, restartable, &names, err);
+	arena_free(arena);
+	return ok;
+}

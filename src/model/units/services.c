@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/services.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/snapshot.h"
+
+const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node)
+{
+	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
+}
+
+const struct node_service *service_behind(const struct cluster *cluster,
+					  const struct cluster_proxy *proxy)
+{
+	const char *address = proxy->row->texts[HAP_ADDR];
+	if (address == NULL || proxy->node == CLUSTER_NONE || cluster->snapshot == NULL)
+		return NULL;
+	const struct snapshot_source *source =
+		services_source(cluster->snapshot, cluster->nodes[proxy->node].name);
+	if (source == NULL || source->section == NULL)
+		return NULL;
+	const struct node_services *services = source->section->data.services;
+	for (size_t i = 0; i < services->count; i++) {
+		const struct node_service *service = &services->items[i];
+		if (service->found != SERVICE_UNKNOWN && strcmp(service->address, address) == 0)
+			return service;
+	}
+	return NULL;
+}
+
+bool service_can_ask(const char *address)
+{
+	return address != NULL && address[0] != '-' && strchr(address, ':') != NULL &&
+	       strpbrk(address, " \n") == NULL;
+}
+
+void service_ask_word(struct bytes *question, const char *key, const char *value)
+{
+	/* A blank would end the value. */
+	if (value != NULL && value[0] != '\0' && value[0] != '-' && strpbrk(value, " \n") == NULL)
+		bytes_printf(question, " %s=%s", key, value);
+}
+
+void service_ask_words(struct bytes *question, const char *unit, const char *container,
+		       const char *engine, const struct service_words *logs)
+{
+	service_ask_word(question, "unit", unit);
+	service_ask_word(question, "container", container);
+	service_ask_word(question, "engine", engine);
+	for (size_t i = 0; i < logs->count; i++)
+		service_ask_word(question, "log", logs->items[i]);
+}
+
+const char *service_ask_log(const struct node_service *service, struct arena *arena)
+{
+	struct bytes question = { 0 };
+	bytes_append_string(&question, service->address);
+	service_ask_word(&question, "lines", "yes");
+	service_ask_words(&question, service->unit, service->container, service->engine,
+			  &service->logs);
+	return arena_take(arena, &question);
+}
+
+const char *service_missing_reason(const struct snapshot_source *source)
+{
+	return source->section != NULL         ? NULL
+	       : source->status.reason[0] == 0 ? "the node has not responded yet"
+					       : source->status.reason;
+}
+
+const char *service_name(const struct node_service *service, struct arena *arena)
+{
+	static const char suffix[] = ".service";
+	if (service->container != NULL || service->unit == NULL)
+		return service->container;
+	size_t len = strlen(service->unit);
+	size_t end = sizeof(suffix) - 1;
+	bool is_service = len > end && strcmp(service->unit + len - end, suffix) == 0;
+	return arena_strndup(arena, service->unit, is_service ? len - end : len);
+}
+
+const char *service_owner_name(const struct node_service *service)
+{
+	if (service->unit != NULL)
+		return service->unit;
+	if (service->container != NULL)
+		return service->container;
+	return text_or(service->held_by, "the Pacemaker resource");
+}
+
+bool service_is_pacemaker_unit(const char *unit)
+{
+	return unit != NULL &&
+	       text_is_choice("pacemaker.service|pacemaker_remote.service|pacemaker-remote.service",
+			      unit);
+}
+
+bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
+			   const char *other_container)
+{
+	if (container != NULL && container[0] != '\0' && same_text(container, other_container))
+		return true;
+	const char *suffix = unit == NULL ? NULL : strrchr(unit, '.');
+	if (suffix == NULL || other_unit == NULL)
+		return false;
+	/* web.socket is the same as web.service. */
+	size_t len = (size_t)(suffix - unit);
+	return strncmp(unit, other_unit, len) == 0 && strrchr(other_unit, '.') == other_unit + len;
+}
+
+bool service_is_down(const struct node_service *service)
+{
+	return service->active != NULL &&
+	       !text_is_choice("active|running|reloading", service->active);
+}
+
+/* A unit that does not exit cleanly on a stop fails at the time of that stop, which is known to the second. */
+#define SAME_STOP_MS 2000
+
+bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms)
+{
+	if (service->controlled || !stops_recur(&service->stopped, now_ms))
+		return false;
+	return !same_text(service->active, "failed") ||
+	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
+}
+
+const char *service_state_words(const struct node_service *service)
+{
+	const char *active = text_or(service->active, "");
+	bool contained = service->container != NULL;
+	if (strcmp(active, "failed") == 0)
+		return contained ? "exited" : "failed";
+	if (text_is_choice("inactive|deactivating", active))
+		return "was stopped";
+	if (text_is_choice("exited|stopped|created", active))
+		return "exited";
+	if (strcmp(active, "paused") == 0)
+		return "is paused";
+	if (strcmp(active, "activating") == 0)
+		return service->restarts > 0 ? "keeps failing" : "is starting";
+	if (service->found == SERVICE_LISTENS)
+		return "is running";
+	return service->restarts > 0 ? "keeps failing" : "is running but not listening on its port";
+}
+
+/* Skips the time, process, level and module that services of OpenStack write: "2026-12-23 14:12:08.000 7 CRITICAL nova [-] WORDS". */
+static const char *service_skip_prefix(const char *line)
+{
+	static const char *const marks[] = { " [-] ", " [None ", " [req-" };
+	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
+		const char *at = strstr(line, marks[i]);
+		const char *end = at == NULL ? NULL : strstr(at, "] ");
+		if (end != NULL)
+			return end + 2;
+	}
+	/* "2026/12/23 14:12:08 [emerg] 7#7: WORDS" of nginx, "[Wed Dec 23 14:12:08.1 2026] [core:error] WORDS" of apache. */
+	while (*line == '[' || isdigit((unsigned char)*line)) {
+		const char *end = *line == '[' ? strchr(line, ']') : strchr(line, ' ');
+		if (end == NULL)
+			break;
+		line = end + 1 + strspn(end + 1, " ");
+	}
+	return line;
+}
+
+/* Skips "ERROR ", "CRITICAL: ". */
+static const char *service_skip_level(const char *words)
+{
+	static const char *const levels[] = { "ERROR", "CRITICAL", "FATAL", "PANIC" };
+	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
+		size_t len = strlen(levels[i]);
+		if (text_has_prefix(words, levels[i]) && (words[len] == ':' || words[len] == ' '))
+			return words + len + strspn(words + len, ": ");
+	}
+	return words;
+}
+
+/* Skips the names of exceptions if more words follow: "Unhandled error: OperationalError: no connection to the database". */
+static const char *service_skip_names(const char *words)
+{
+	for (const char *colon; (colon = strstr(words, ": ")) != NULL; words = colon + 2) {
+		size_t len = (size_t)(colon - words);
+		bool named = (len >= 5 && memcmp(colon - 5, "Error", 5) == 0) ||
+			     (len >= 9 && memcmp(colon - 9, "Exception", 9) == 0) ||
+			     text_has_prefix(words, "Unhandled error: ");
+		if (!named || strchr(colon + 2, ' ') == NULL)
+			break;
+	}
+	return words;
+}
+
+const char *service_reason(const struct node_service *service, struct arena *arena)
+{
+	if (service->log_reason != NULL)
+		return service_skip_names(
+			service_skip_level(service_skip_prefix(service->log_reason)));
+	if (service->result == NULL || text_is_choice("success|-", service->result))
+		return NULL;
+	if (strcmp(service->result, "exit-code") == 0 && service->exit_status >= 0)
+		return arena_printf(arena, "exit status %d", (int)service->exit_status);
+	if (strcmp(service->result, "start-limit-hit") == 0)
+		return "start limit hit";
+	return strcmp(service->result, "oom-kill") == 0 ? "out of memory" : service->result;
+}

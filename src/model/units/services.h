@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The units and containers behind the servers of HAProxy, as their nodes report them (service_wire.h). */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/units/holders.h"
+#include "model/units/stops.h"
+
+struct arena;
+struct bytes;
+struct cluster;
+struct cluster_proxy;
+struct snapshot;
+struct snapshot_source;
+
+enum service_found {
+	SERVICE_UNKNOWN = 0,
+	SERVICE_LISTENS, /* it listens on the server's port */
+	SERVICE_NOTED, /* it did earlier */
+	SERVICE_GUESSED, /* its name is like the backend's */
+};
+
+struct service_words {
+	const char *const *items;
+	size_t count;
+};
+
+/* Unknown texts are NULL, unknown numbers -1. */
+struct node_service {
+	const char *address; /* ADDRESS:PORT, as HAProxy or as the node has it */
+	enum service_found found;
+	bool pacemaker; /* Pacemaker manages it: its unit must not be restarted */
+	bool controlled; /* Pacemaker has started `unit` as a resource */
+	bool clustered; /* Pacemaker is running on the node */
+	bool successor; /* it has replaced the noted owner of the port for good */
+	const char *resource; /* whose agent started it */
+	enum holder holder; /* other than HOLDER_NONE: it has no unit or container of its own */
+	const char *held_by; /* then: the unit or scope that contains it */
+	const char *intruder; /* the unit, scope or container that is listening in its place */
+	const char *unit;
+	const char *container;
+	const char *engine; /* podman, docker */
+	const char *active; /* as systemd has it: active, activating, failed, inactive */
+	const char *sub;
+	const char *result; /* exit-code, signal, oom-kill, start-limit-hit …; "success" */
+	int64_t exit_status;
+	int64_t since_ms; /* wall clock: when this state began */
+	int64_t restarts; /* by systemd, since the last manual start */
+	struct stops stopped; /* on request; only reported while it is failing */
+	struct service_words aliases; /* other names under which the unit is started and stopped */
+	struct service_words shares; /* other addresses that stop with the unit */
+	struct service_words stops; /* other units that restart with it */
+	struct service_words logs; /* files on the node */
+	const char *log_reason; /* the last log line with the reason why it is down */
+	struct service_words lines; /* the end of its log, if asked for */
+};
+
+struct node_services {
+	int8_t root; /* whether the asking user is root there */
+	const struct node_service *items;
+	size_t count;
+};
+
+/* Returns the service behind a server, now or earlier; NULL: its node has not reported one. */
+const struct node_service *service_behind(const struct cluster *cluster,
+					  const struct cluster_proxy *proxy);
+
+/* Whether the address of a server, which may be NULL, can stand in a question to a node. */
+bool service_can_ask(const char *address);
+
+/* Appends " KEY=VALUE" to a question (service_wire.h); nothing if the question cannot hold the value. */
+void service_ask_word(struct bytes *question, const char *key, const char *value);
+
+/* Appends the known facts about a service to a question about its server. */
+void service_ask_words(struct bytes *question, const char *unit, const char *container,
+		       const char *engine, const struct service_words *logs);
+
+/* The question for the end of its log. */
+const char *service_ask_log(const struct node_service *service, struct arena *arena);
+
+/* The source with a node's services, also if it has not answered; NULL: the node is not asked. */
+const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node);
+
+/* Why a node has not reported its services; NULL: it has. */
+const char *service_missing_reason(const struct snapshot_source *source);
+
+/* The name to show: the container, else the unit without ".service". NULL: neither is known. */
+const char *service_name(const struct node_service *service, struct arena *arena);
+
+/* The full name of its unit, container or holder. Never NULL. */
+const char *service_owner_name(const struct node_service *service);
+
+/* Whether a unit is Pacemaker's own, in which the programs of its agents run. NULL is fine. */
+bool service_is_pacemaker_unit(const char *unit);
+
+/* Whether two owners of a port, each a unit, a container or both, are the same service. A missing name is NULL or "". */
+bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
+			   const char *other_container);
+
+/* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again. */
+bool service_is_down(const struct node_service *service);
+
+/* Whether something keeps stopping it on request, and it has not failed on its own since. */
+bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms);
+
+/* Its state as a phrase, without its name: "has exited", "was stopped", "runs". */
+const char *service_state_words(const struct node_service *service);
+
+/* Why it is down, from its last line without times, levels and names of modules; else the result in systemd. In the
+ * arena; NULL: not known. */
+const char *service_reason(const struct node_service *service, struct arena *arena);

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/unit_name.h"
+
+#include <string.h>
+
+#include "base/text.h"
+
+bool unit_name_means(const char *name, const char *unit)
+{
+	if (unit == NULL || !text_has_prefix(unit, name))
+		return false;
+	const char *rest = unit + strlen(name);
+	return *rest == '\0' || strcmp(rest, ".service") == 0;
+}

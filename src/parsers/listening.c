@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "parsers/listening.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "parsers/haproxy_proxies.h"
+
+/* The settings of a section that others inherit from "defaults". */
+struct listening_settings {
+	struct network_proxy proxy;
+	int64_t client_ms; /* -1: not set */
+	int64_t server_ms;
+	int64_t tunnel_ms;
+};
+
+static const struct listening_settings unset = { .client_ms = -1,
+						 .server_ms = -1,
+						 .tunnel_ms = -1 };
+
+/* HAProxy takes a number without a unit as milliseconds. */
+static int64_t listening_timeout_ms(const char *text)
+{
+	int64_t ms;
+	if (num_i64(text, 1, INT32_MAX, &ms))
+		return ms;
+	return num_duration_ms(text, &ms) && ms > 0 && ms <= INT32_MAX ? ms : -1;
+}
+
+/* The URI is the first word that begins with a slash. Its query may hold a secret. */
+static void listening_read_uri(struct network_proxy *proxy, const char *line, struct arena *arena)
+{
+	const char *uri = strstr(line, " /");
+	proxy->check |= CHECK_BY_HTTP;
+	if (uri == NULL)
+		return;
+	proxy->check_uri = arena_strndup(arena, uri + 1, strcspn(uri + 1, " ?\\"));
+	/* Patroni's endpoints */
+	if (text_is_choice("/master|/primary|/leader|/read-write", proxy->check_uri))
+		proxy->check |= CHECK_WANTS_PRIMARY;
+}
+
+/* Without "check-send-proxy", a check follows "send-proxy" unless it has a port or an address of its own. */
+static bool listening_checks_with_proxy(const char *server)
+{
+	return text_has_word(server, "check-send-proxy") ||
+	       (strstr(server, " send-proxy") != NULL && !text_has_word(server, "port") &&
+		!text_has_word(server, "addr"));
+}
+
+static void listening_read_line(struct listening_settings *s, const char *line, struct arena *arena)
+{
+	const char *blank = strrchr(line, ' ');
+	if (blank == NULL)
+		return;
+	const char *last = blank + 1;
+	if (text_has_prefix(line, "default_backend "))
+		s->proxy.backend = last;
+	else if (text_has_prefix(line, "timeout client "))
+		s->client_ms = listening_timeout_ms(last);
+	else if (text_has_prefix(line, "timeout server "))
+		s->server_ms = listening_timeout_ms(last);
+	else if (text_has_prefix(line, "timeout tunnel "))
+		s->tunnel_ms = listening_timeout_ms(last);
+	else if (text_has_prefix_of("option httpchk|http-check send ", line))
+		listening_read_uri(&s->proxy, line, arena);
+	else if (text_has_prefix(line, "tcp-check expect ") && !text_has_word(line, "!") &&
+		 strstr(line, "role:master") != NULL)
+		s->proxy.check |= CHECK_WANTS_PRIMARY;
+	else if (text_has_prefix_of("server |default-server ", line) &&
+		 listening_checks_with_proxy(line))
+		s->proxy.check |= CHECK_SENDS_PROXY;
+}
+
+static int64_t listening_idle_ms(const struct listening_settings *s)
+{
+	if (s->tunnel_ms > 0)
+		return s->tunnel_ms;
+	if (s->client_ms < 0 || s->server_ms < 0)
+		return MAX(s->client_ms, s->server_ms);
+	return MIN(s->client_ms, s->server_ms);
+}
+
+static void listening_read_binds(struct network_proxy *proxy, const struct haproxy_proxy *from,
+				 struct arena *arena)
+{
+	struct network_endpoint *binds = arena_array(arena, from->bind_count, sizeof(*binds));
+	proxy->binds = binds;
+	for (size_t i = 0; i < from->bind_count; i++)
+		proxy->bind_count += facts_read_endpoint(from->binds[i].address, arena,
+							 &binds[proxy->bind_count]);
+}
+
+const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
+					   size_t *count)
+{
+	const struct haproxy_proxies all = haproxy_proxies_read(text, len, arena);
+	struct network_proxy *proxies = arena_array(arena, all.count, sizeof(*proxies));
+	struct listening_settings defaults = unset;
+	*count = 0;
+	for (size_t i = 0; i < all.count; i++) {
+		const struct haproxy_proxy *from = &all.items[i];
+		bool is_defaults = strcmp(from->kind, "defaults") == 0;
+		struct listening_settings settings = is_defaults ? unset : defaults;
+		for (size_t k = 0; k < from->line_count; k++)
+			listening_read_line(&settings, from->lines[k], arena);
+		if (is_defaults) {
+			defaults = settings;
+			continue;
+		}
+		struct network_proxy *proxy = &proxies[(*count)++];
+		*proxy = settings.proxy;
+		proxy->name = from->name;
+		proxy->idle_ms = from->is_http ? -1 : listening_idle_ms(&settings);
+		if (strcmp(from->kind, "frontend") != 0)
+			proxy->backend = NULL;
+		listening_read_binds(proxy, from, arena);
+	}
+	return proxies;
+}

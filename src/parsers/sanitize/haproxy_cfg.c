@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "parsers/sanitize/haproxy_cfg.h"
+
+#include <arpa/inet.h>
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/text.h"
+
+/* As HAProxy's MAX_LINE_ARGS. */
+#define WORDS_MAX 64
+
+/* Stands for each host name, which need not resolve here. */
+#define ANY_HOST "192.0.2.1"
+
+static const char sections[] =
+	"global|defaults|frontend|backend|listen|userlist|cache|resolvers|peers|mailers";
+
+/* These sections are left out with all their lines. */
+static const char other_sections[] = "program|ring|fcgi-app|log-forward|http-errors|crt-store|"
+				     "traces|acme|log-profile|dynamic-update";
+
+/* Harmless in any section, unless haproxy_cfg_needs_host() is true for an argument. Some have been removed from HAProxy. */
+static const char directives[] =
+	"acl|backlog|balance|bind|bind-process|block|capture|clitimeout|compression|contimeout|"
+	"cookie|"
+	"daemon|declare|default-server|default_backend|description|disabled|enabled|errorloc|"
+	"errorloc302|"
+	"errorloc303|force-persist|fullconn|grace|hard-stop-after|hash-type|hold|http-after-"
+	"response|"
+	"http-check|http-request|http-response|http-reuse|http-send-name-header|id|ignore-persist|"
+	"log|"
+	"log-format|log-format-sd|log-tag|mailer|master-worker|max-age|max-object-size|maxconn|"
+	"mode|"
+	"monitor|monitor-net|monitor-uri|nameserver|nbproc|nbthread|no|option|peer|rate-limit|"
+	"redirect|"
+	"reqadd|reqdel|reqdeny|reqidel|reqideny|reqirep|reqrep|resolve_retries|retries|retry-on|"
+	"rspadd|"
+	"rspdel|rspidel|rspirep|rsprep|server|server-template|spread-checks|srvtimeout|stats|stick|"
+	"stick-table|table|tcp-check|tcp-request|tcp-response|timeout|total-max-size|unique-id-"
+	"format|"
+	"unique-id-header|use-server|use_backend|.if|.elif|.else|.endif";
+
+/* Options of `bind` and `server` that name something on the host: those with a value, and those without. */
+static const char host_options[] = "crt|crt-list|ca-file|ca-verify-file|ca-sign-file|crl-file|tls-"
+				   "ticket-keys|verify|user|group|"
+				   "namespace|interface|addr|agent-addr|source|usesrc|socks4";
+static const char host_flags[] = "ssl|check-ssl|strict-sni|generate-certificates";
+
+struct haproxy_line {
+	const char *words[WORDS_MAX]; /* as written */
+	const char *plain[WORDS_MAX]; /* without quotes and backslashes */
+	size_t count;
+	bool is_opaque; /* it has variables, hexadecimal escapes, or too many words */
+};
+
+static const char *haproxy_cfg_unquote(const char *word, struct arena *arena)
+{
+	char *plain = arena_strdup(arena, word);
+	size_t len = 0;
+	for (; *word != '\0'; word++) {
+		if (strchr("\"'\\", *word) == NULL)
+			plain[len++] = *word;
+	}
+	plain[len] = '\0';
+	return plain;
+}
+
+/* The length of a word, which may have quoted or escaped blanks. */
+static size_t haproxy_cfg_word_len(const char *s, bool *is_opaque)
+{
+	char quote = '\0';
+	size_t len = 0;
+	for (; s[len] != '\0' && (quote != '\0' || strchr(" \t#", s[len]) == NULL); len++) {
+		if (quote == '"' && s[len] == '$')
+			*is_opaque = true;
+		if (s[len] == '\\' && quote != '\'' && s[len + 1] != '\0')
+			*is_opaque = s[++len] == 'x' || *is_opaque;
+		else if (quote == '\0' && (s[len] == '"' || s[len] == '\''))
+			quote = s[len];
+		else if (s[len] == quote)
+			quote = '\0';
+	}
+	return len;
+}
+
+static void haproxy_cfg_split(const char *s, struct arena *arena, struct haproxy_line *line)
+{
+	line->count = 0;
+	line->is_opaque = false;
+	for (s += strspn(s, " \t"); *s != '\0' && *s != '#'; s += strspn(s, " \t")) {
+		if (line->count == WORDS_MAX) {
+			line->is_opaque = true;
+			return;
+		}
+		size_t len = haproxy_cfg_word_len(s, &line->is_opaque);
+		line->words[line->count] = arena_strndup(arena, s, len);
+		line->plain[line->count] = haproxy_cfg_unquote(line->words[line->count], arena);
+		line->count++;
+		s += len;
+	}
+}
+
+/* Whether an argument makes HAProxy read a file, or refers to something that is left out. */
+static bool haproxy_cfg_needs_host(const char *word)
+{
+	static const char *const parts[] = { "map(",  "map_",   "-acl(",     "jwt_",
+					     "lua.",  "ring@",  "http_auth", "51d.",
+					     "wurfl", "da-csv", "debug(" };
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
+		if (strstr(word, parts[i]) != NULL)
+			return true;
+	}
+	return text_has_prefix(word, "-f") || strstr(word, "errorfile") != NULL ||
+	       text_is_choice("file|lf-file|socket|send-spoe-group|external-check|use-service",
+			      word);
+}
+
+static bool haproxy_cfg_is_harmless(const struct haproxy_line *line)
+{
+	if (line->is_opaque || !text_is_choice(directives, line->words[0]))
+		return false;
+	for (size_t i = 1; i < line->count; i++) {
+		if (haproxy_cfg_needs_host(line->plain[i]))
+			return false;
+	}
+	return true;
+}
+
+static bool haproxy_cfg_is_host_name(const char *host)
+{
+	struct in6_addr address;
+	return isalnum((unsigned char)host[0]) && host[strspn(host, "0123456789.")] != '\0' &&
+	       inet_pton(AF_INET6, host, &address) != 1;
+}
+
+/* Appends "HOST:PORT,HOST:PORT" with ANY_HOST in place of each name. */
+static void haproxy_cfg_put_addresses(const char *s, struct arena *arena, struct bytes *out)
+{
+	for (size_t len; *s != '\0'; s += len + (s[len] == ',')) {
+		len = strcspn(s, ",");
+		const char *one = arena_strndup(arena, s, len);
+		const char *host = strchr(one, '@') == NULL ? one : strchr(one, '@') + 1;
+		const char *port = text_or(strrchr(host, ':'), host + strlen(host));
+		bool is_name =
+			!text_has_prefix_of("unix@|abns|fd@|sockpair@|ipv6@", one) &&
+			haproxy_cfg_is_host_name(host) &&
+			haproxy_cfg_is_host_name(arena_strndup(arena, host, (size_t)(port - host)));
+		if (is_name)
+			bytes_printf(out, ANY_HOST "%s", port);
+		else
+			bytes_append_string(out, one);
+		bytes_append(out, ",", s[len] == ',');
+	}
+}
+
+/* The index of a directive's address; 0: it has none. */
+static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
+{
+	if (text_is_choice("server|nameserver|peer|mailer", line->words[0]))
+		return 2;
+	if (strcmp(line->words[0], "server-template") == 0)
+		return 3;
+	if (strcmp(line->words[0], "log") == 0)
+		return line->count > 2 && !text_is_choice("stdout|stderr", line->words[1]);
+	return strcmp(line->words[0], "bind") == 0;
+}
+
+/* Returns false if an option is left out. */
+static bool haproxy_cfg_put_directive(const struct haproxy_line *line, struct arena *arena,
+				      struct bytes *out)
+{
+	const size_t address = haproxy_cfg_address_at(line);
+	const bool has_options = text_is_choice(
+		"bind|server|server-template|default-server|peer|nameserver|tcp-check|http-check",
+		line->words[0]);
+	bool is_whole = true;
+	bool in_addresses = false; /* the patterns of "src" may be host names */
+	bytes_append_string(out, line->words[0]);
+	for (size_t i = 1; i < line->count; i++) {
+		const char *word = line->plain[i];
+		bool is_option = has_options && i > address;
+		if (is_option &&
+		    (text_is_choice(host_options, word) || text_is_choice(host_flags, word))) {
+			i += text_is_choice(host_options, word);
+			is_whole = false;
+			continue;
+		}
+		bytes_append(out, " ", 1);
+		if (i == address || (in_addresses && strchr(word, '/') == NULL))
+			haproxy_cfg_put_addresses(word, arena, out);
+		else
+			bytes_append_string(out, line->words[i]);
+		in_addresses = text_is_choice("src|dst", word)
+				       ? strcmp(line->words[0], "acl") == 0 ||
+						 strcmp(line->plain[i - 1], "{") == 0
+				       : in_addresses && strcmp(word, "}") != 0;
+	}
+	return is_whole;
+}
+
+static bool haproxy_cfg_is_name(const char *word)
+{
+	return word[strspn(word,
+			   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-")] ==
+	       '\0';
+}
+
+/* Returns false if the line is not copied completely. */
+static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+				 struct arena *arena)
+{
+	const char *first = line->words[0];
+	if (text_is_choice(sections, first) && !line->is_opaque) {
+		haproxy_cfg_put_directive(line, arena, &cfg->keywords);
+		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
+	}
+	if (haproxy_cfg_is_harmless(line))
+		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
+	/* Other lines may refer to these by name. */
+	bool is_named = line->count > 1 && haproxy_cfg_is_name(line->words[1]);
+	if (is_named && strcmp(first, "acl") == 0)
+		bytes_printf(&cfg->checked, "acl %s always_false", line->words[1]);
+	else if (is_named && strcmp(first, "server") == 0)
+		bytes_printf(&cfg->checked, "server %s " ANY_HOST ":1", line->words[1]);
+	else if (strcmp(first, "bind") == 0)
+		bytes_append_string(&cfg->checked, "bind " ANY_HOST ":1");
+	else if (text_is_choice(".if|.elif", first))
+		bytes_printf(&cfg->checked, "%s 0", first);
+	else if (haproxy_cfg_is_name(first) && !text_is_choice(directives, first))
+		bytes_append_string(&cfg->keywords, first);
+	return false;
+}
+
+void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct haproxy_line line;
+	bool is_left_out = true; /* also the text above the first section */
+	bool has_section = false;
+	for (size_t at = 0, number = 1; at < len; number++) {
+		const char *newline = memchr(text + at, '\n', len - at);
+		size_t line_len = newline == NULL ? len - at : (size_t)(newline - text) - at;
+		char *copy = arena_strndup(arena, text + at, line_len);
+		copy[strcspn(copy, "\r")] = '\0';
+		haproxy_cfg_split(copy, arena, &line);
+		const char *first = line.count == 0 ? NULL : line.words[0];
+		if (text_is_choice(sections, first) || text_is_choice(other_sections, first)) {
+			is_left_out = line.is_opaque || text_is_choice(other_sections, first);
+			has_section = true;
+		}
+		bool is_condition = text_is_choice(".if|.elif|.else|.endif", first);
+		if (first != NULL && (has_section || is_condition) &&
+		    ((is_left_out && !is_condition) || !haproxy_cfg_put_line(cfg, &line, arena)))
+			VEC_PUSH(&cfg->skipped, size_t, number);
+		bytes_append(&cfg->checked, "\n", 1);
+		bytes_append(&cfg->keywords, "\n", 1);
+		at += line_len + 1;
+	}
+	arena_free(arena);
+}
+
+void haproxy_cfg_done(struct haproxy_cfg *cfg)
+{
+	bytes_done(&cfg->checked);
+	bytes_done(&cfg->keywords);
+	vec_done(&cfg->skipped);
+}
+
+/* "[ALERT] (7) : config : parsing [PATH:12] : TEXT" */
+static struct haproxy_alert haproxy_cfg_read_alert(const char *s, const char *path,
+						   struct arena *arena)
+{
+	struct haproxy_alert alert = { .line = 0 };
+	struct bytes text = { 0 };
+	const char *place;
+	s = text_or(strchr(s, ':'), s);
+	s += strspn(s, ": ");
+	if (text_has_prefix(s, "config :"))
+		s += strlen("config : ");
+	while ((place = strstr(s, path)) != NULL) {
+		char *rest;
+		const char *after = place + strlen(path);
+		size_t line = strtoul(after + (*after == ':'), &rest, 10);
+		bytes_append(&text, s, (size_t)(place - s));
+		if (alert.line == 0 && text_is_choice("[|parsing [", text.data) && *rest == ']') {
+			bytes_reset(&text);
+			rest += strspn(rest, "]: ");
+		} else {
+			bytes_printf(&text, "line %zu", line);
+		}
+		alert.line = alert.line == 0 ? line : alert.line;
+		s = rest;
+	}
+	bytes_append_string(&text, s);
+	while (text.len > 0 && strchr(". ", text.data[text.len - 1]) != NULL)
+		bytes_truncate(&text, text.len - 1);
+	alert.text = arena_take(arena, &text);
+	return alert;
+}
+
+void haproxy_cfg_read_alerts(const char *output, const char *path, bool of_keywords,
+			     struct arena *arena, struct vec *alerts)
+{
+	for (size_t len; *output != '\0'; output += len + (output[len] == '\n')) {
+		len = strcspn(output, "\n");
+		const char *line = arena_strndup(arena, output, len);
+		bool is_summary = strstr(line, "found in configuration") != NULL;
+		if (text_has_prefix(line, "[ALERT]") && !is_summary &&
+		    (!of_keywords || strstr(line, "unknown keyword") != NULL))
+			VEC_PUSH(alerts, struct haproxy_alert,
+				 haproxy_cfg_read_alert(line, path, arena));
+	}
+}

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/availability/uptime_figures.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/mem.h"
+#include "base/text.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/timeline.h"
+
+static int uptime_by_kind(const void *a, const void *b)
+{
+	const struct account_thing *x = *(const struct account_thing *const *)a;
+	const struct account_thing *y = *(const struct account_thing *const *)b;
+	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
+}
+
+static int uptime_by_time(const void *a, const void *b)
+{
+	const struct uptime_period *x = a;
+	const struct uptime_period *y = b;
+	if (x->from_ms != y->from_ms)
+		return x->from_ms < y->from_ms ? -1 : 1;
+	if (x->thing == NULL || y->thing == NULL)
+		return (x->thing != NULL) - (y->thing != NULL);
+	return uptime_by_kind(&x->thing, &y->thing);
+}
+
+static void uptime_add_outages(struct vec *list, const struct account_thing *thing)
+{
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = outage->from_ms,
+			.to_ms = outage->to_ms,
+			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
+			.open = outage->open,
+			/* The begin of a node's outage, or of the first state, is often unknown. */
+			.exactness =
+				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
+			.cause = outage->cause);
+}
+
+/* `cause`: NULL takes that of each span. */
+static void uptime_add_unknown(struct vec *list, const struct vec *unknown,
+			       const struct account_thing *thing, const char *cause)
+{
+	VEC_FOREACH (const struct account_unknown, span, unknown)
+		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = span->from_ms,
+			.to_ms = span->to_ms, .how = UPTIME_UNKNOWN,
+			.cause = text_or(cause, span->cause));
+}
+
+struct vec uptime_list_periods(const struct account *account, unsigned kinds)
+{
+	struct vec list = { 0 };
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (kinds & PERIOD_OUTAGE)
+			uptime_add_outages(&list, thing);
+		if (kinds & PERIOD_UNKNOWN)
+			uptime_add_unknown(&list, &thing->unknown, thing, NULL);
+	}
+	if (kinds & PERIOD_NOT_RECORDED)
+		uptime_add_unknown(&list, &account->blind, NULL, "nothing was recorded");
+	if (kinds & PERIOD_NO_ANSWER)
+		uptime_add_unknown(&list, &account->silent, NULL, NULL);
+	vec_sort(&list, sizeof(struct uptime_period), uptime_by_time);
+	return list;
+}
+
+const struct account_thing **uptime_list_things(const struct account *account, size_t *count)
+{
+	const struct account_thing **list =
+		xcalloc(account->things.count, sizeof(const struct account_thing *));
+	*count = 0;
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->known_ms > 0 || thing->outages.count > 0 || thing->unknown.count > 0)
+			list[(*count)++] = thing;
+	}
+	qsort(list, *count, sizeof(*list), uptime_by_kind);
+	return list;
+}
+
+int64_t uptime_available_ppm(const struct account_thing *thing)
+{
+	const int64_t all = UPTIME_ALL_PPM;
+	if (thing->known_ms <= 0)
+		return -1;
+	int64_t ppm = (int64_t)((double)thing->up_ms / (double)thing->known_ms * (double)all);
+	return ppm == all && thing->outages.count > 0 ? all - 1 : ppm;
+}
+
+char *uptime_available(const struct account_thing *thing, char out[static 48])
+{
+	int64_t ppm = uptime_available_ppm(thing);
+	out[0] = '\0';
+	if (ppm >= 0)
+		snprintf(out, 48, "%" PRId64 ".%03" PRId64, ppm / 10000, ppm % 10000 / 10);
+	return out;
+}
+
+size_t uptime_count_planned(const struct account_thing *thing, bool planned)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+		count += outage->planned == planned;
+	return count;
+}
+
+/* Those without data come last. */
+static int uptime_by_availability(const void *a, const void *b)
+{
+	const uint64_t x = (uint64_t)uptime_available_ppm(*(const struct account_thing *const *)a);
+	const uint64_t y = (uint64_t)uptime_available_ppm(*(const struct account_thing *const *)b);
+	if (x == y)
+		return uptime_by_kind(a, b);
+	return x < y ? -1 : 1;
+}
+
+const struct account_thing **uptime_list_services(const struct account *account, size_t *count)
+{
+	size_t all;
+	const struct account_thing **list = uptime_list_things(account, &all);
+	const bool has_backends = all > 0 && list[0]->kind == ACCOUNT_SERVICE;
+	*count = 0;
+	for (size_t i = 0; i < all; i++) {
+		if (has_backends ? list[i]->kind == ACCOUNT_SERVICE : list[i]->kind != ACCOUNT_NODE)
+			list[(*count)++] = list[i];
+	}
+	qsort(list, *count, sizeof(*list), uptime_by_availability);
+	return list;
+}
+
+int64_t uptime_longest_ms(const struct account_thing *thing)
+{
+	int64_t longest_ms = 0;
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		if (!outage->planned)
+			longest_ms = MAX(longest_ms, outage->to_ms - outage->from_ms);
+	}
+	return longest_ms;
+}
+
+struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64_t target_ppm)
+{
+	struct uptime_budget budget = { .met = TRI_UNKNOWN, .allowed_ms = -1, .used_ms = -1 };
+	if (target_ppm == 0 || thing->known_ms <= 0)
+		return budget;
+	/* In two parts, so that the product cannot overflow. */
+	const int64_t down_ppm = UPTIME_ALL_PPM - target_ppm;
+	budget.allowed_ms = thing->known_ms / UPTIME_ALL_PPM * down_ppm +
+			    thing->known_ms % UPTIME_ALL_PPM * down_ppm / UPTIME_ALL_PPM;
+	budget.used_ms = MAX(thing->known_ms - thing->up_ms, 0);
+	budget.met = budget.used_ms <= budget.allowed_ms ? TRI_TRUE : TRI_FALSE;
+	budget.missed_by_plan = budget.met == TRI_FALSE &&
+				budget.used_ms - account_lost_ms(thing, true) <= budget.allowed_ms;
+	return budget;
+}
+
+const struct incident *uptime_next_incident(const struct uptime_report *report, bool planned,
+					    size_t *at)
+{
+	while (report->incidents != NULL && *at < report->incidents->count) {
+		const struct incident *incident = &report->incidents->items[(*at)++];
+		if (incident->planned == planned && incident->from_ms >= report->from_ms &&
+		    incident->from_ms < report->to_ms)
+			return incident;
+	}
+	return NULL;
+}
+
+const struct timeline_event *uptime_next_failure(const struct uptime_report *report, size_t *at)
+{
+	const struct timeline *timeline = report->timeline;
+	while (timeline != NULL && *at < timeline->count) {
+		const struct timeline_event *event = &timeline->events[(*at)++];
+		if (event->kind == TIMELINE_CLIENTS_FAILED)
+			return event;
+	}
+	return NULL;
+}

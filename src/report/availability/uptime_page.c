@@ -1,0 +1,489 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/availability/uptime_page.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "base/zone.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/audit_read.h"
+#include "history/timeline/timeline.h"
+#include "report/availability/uptime_words.h"
+#include "report/html.h"
+
+/* The rows that two sheets have room for. */
+#define SERVICES_MOST  20
+#define INCIDENTS_MOST 10
+#define PLANNED_MOST   4
+
+/* A timeline has so many steps. An outage takes at least one, however short it is. */
+#define STEPS 160
+
+/* Longer sentences are cut. */
+#define WORDS_SIZE 512
+
+/* clang-format off */
+static const char style[] =
+	"html{background:#fff;color-scheme:light}\n"
+	"body{margin:0 auto;padding:2.5rem 1.5rem;max-width:60rem;font:.9375rem/1.45 system-ui,sans-serif;color:#1c2128}\n"
+	"header{padding-bottom:.8em;border-bottom:2px solid #1c2128}\n"
+	"h1{margin:0;font-size:1.9em;line-height:1.2}\n"
+	"header p{margin:.2em 0 0;font-size:1.15em}\n"
+	"h2{margin:1.7em 0 .3em;font-size:1.15em}\n"
+	".summary{margin:1.1em 0 0;font-size:1.08em;line-height:1.55}\n"
+	".dim,th,footer,summary{color:#59636e}\n"
+	".rows{overflow-x:auto}\n"
+	"table{width:100%;border-collapse:collapse;font-size:.92em;font-variant-numeric:tabular-nums}\n"
+	"th,td{padding:.3em 1em .3em 0;border-bottom:1px solid #dde1e6;text-align:left;vertical-align:top;white-space:nowrap}\n"
+	"th{border-color:#8c959f;font-size:.9em;font-weight:600;vertical-align:bottom;white-space:normal}\n"
+	"tr>:last-child{padding-right:0}\n"
+	".number{text-align:right}\n"
+	".prose{white-space:normal}\n"
+	".name{font-weight:600}\n"
+	".met{color:#1a7f37;font-weight:600}\n"
+	".missed{color:#b3261e;font-weight:600}\n"
+	".bar{width:40%;min-width:9em;vertical-align:middle}\n"
+	".axis{display:flex;justify-content:space-between;gap:1em;font-weight:400;white-space:nowrap}\n"
+	"svg{display:block;width:100%;height:1em;shape-rendering:crispEdges}\n"
+	".legend{margin:.5em 0 0;font-size:.85em}\n"
+	".legend svg{display:inline-block;width:1em;margin:0 .3em -.15em 0}\n"
+	".legend span{margin-right:1.2em;white-space:nowrap}\n"
+	".up{fill:#a9d8b6}\n"
+	".down{fill:#b3261e}\n"
+	".planned{fill:#2f74c0}\n"
+	".gap{fill:#e4e7eb}\n"
+	"details{margin-top:.5em}\n"
+	"summary{cursor:pointer}\n"
+	"footer{margin-top:1.7em;font-size:.85em}\n"
+	"footer p{margin:.2em 0}\n"
+	"@page{margin:15mm}\n"
+	"@media print{\n"
+	"body{padding:0;max-width:none;font-size:9pt;line-height:1.3}\n"
+	".rows{overflow:visible}\n"
+	"tr{break-inside:avoid}\n"
+	"h2{break-after:avoid}\n"
+	".appendix details:not([open]),.appendix:not(:has([open])){display:none}\n"
+	"}\n";
+/* clang-format on */
+
+struct uptime_page {
+	FILE *out;
+	const struct uptime_report *report;
+	struct arena *arena;
+};
+
+/* A later one covers an earlier one. */
+enum step { STEP_UP = 0, STEP_UNKNOWN, STEP_PLANNED, STEP_DOWN, STEP_COUNT };
+
+static const struct {
+	const char *class;
+	const char *word;
+	int top; /* of 4: they differ in height, too, for a monochrome printer */
+} shapes[STEP_COUNT] = {
+	[STEP_UP] = { "up", "available", 0 },
+	[STEP_UNKNOWN] = { "gap", "no data", 0 },
+	[STEP_PLANNED] = { "planned", "planned downtime", 2 },
+	[STEP_DOWN] = { "down", "unplanned outage", 0 },
+};
+
+/* `class` may be NULL. */
+static void uptime_page_cell(const struct uptime_page *page, const char *class, const char *text)
+{
+	if (class == NULL)
+		fputs("<td>", page->out);
+	else
+		fprintf(page->out, "<td class=\"%s\">", class);
+	html_between(page->out, "", text, "</td>");
+}
+
+static void uptime_page_time(const struct uptime_page *page, int64_t at_ms)
+{
+	uptime_page_cell(page, NULL, CLOCK_LOCAL(at_ms, CLOCK_DAY));
+}
+
+static void uptime_page_duration(const struct uptime_page *page, int64_t ms)
+{
+	uptime_page_cell(page, ms > 0 ? "number" : "number dim",
+			 uptime_words_duration(ms, page->arena));
+}
+
+/* `titles` is HTML. */
+static void uptime_page_begin_table(const struct uptime_page *page, const char *titles)
+{
+	fprintf(page->out, "<div class=\"rows\"><table>\n<thead><tr>%s</tr></thead>\n<tbody>\n",
+		titles);
+}
+
+static void uptime_page_end_table(const struct uptime_page *page)
+{
+	fputs("</tbody></table></div>\n", page->out);
+}
+
+static void uptime_page_begin_fold(const struct uptime_page *page, const char *title, size_t count)
+{
+	fprintf(page->out, "<details><summary>%s (%zu)</summary>\n", title, count);
+}
+
+static void uptime_page_end_fold(const struct uptime_page *page)
+{
+	uptime_page_end_table(page);
+	fputs("</details>\n", page->out);
+}
+
+/* The timeline. */
+
+static void uptime_page_mark(const struct uptime_report *report, enum step steps[static STEPS],
+			     int64_t from_ms, int64_t to_ms, enum step step)
+{
+	const int64_t length_ms = report->to_ms - report->from_ms;
+	if (length_ms <= 0 || to_ms < report->from_ms)
+		return;
+	const int64_t first = MAX(from_ms - report->from_ms, 0) * STEPS / length_ms;
+	const int64_t last = MAX(first, (to_ms - 1 - report->from_ms) * STEPS / length_ms);
+	for (int64_t i = MIN(first, STEPS - 1); i <= last && i < STEPS; i++)
+		steps[i] = MAX(steps[i], step);
+}
+
+static void uptime_page_rect(FILE *out, enum step step, int x, int width)
+{
+	fprintf(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"></rect>",
+		shapes[step].class, x, shapes[step].top, width, 4 - shapes[step].top);
+}
+
+static void uptime_page_timeline(const struct uptime_page *page, const struct account_thing *thing)
+{
+	const struct uptime_report *report = page->report;
+	const struct account *account = report->account;
+	enum step steps[STEPS] = { STEP_UP };
+	VEC_FOREACH (const struct account_unknown, span, &account->blind)
+		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
+	VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+		uptime_page_mark(report, steps, span->from_ms, span->to_ms, STEP_UNKNOWN);
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+		uptime_page_mark(report, steps, outage->from_ms, outage->to_ms,
+				 outage->planned ? STEP_PLANNED : STEP_DOWN);
+	/* It may have been added or removed in the period. */
+	const int64_t step_ms = (report->to_ms - report->from_ms) / STEPS;
+	if (thing->seen_to_ms != 0 && thing->seen_from_ms - report->from_ms > step_ms)
+		uptime_page_mark(report, steps, report->from_ms, thing->seen_from_ms, STEP_UNKNOWN);
+	if (thing->seen_to_ms != 0 && report->to_ms - thing->seen_to_ms > step_ms)
+		uptime_page_mark(report, steps, thing->seen_to_ms, report->to_ms, STEP_UNKNOWN);
+	fprintf(page->out,
+		"<td class=\"bar\"><svg viewBox=\"0 0 %d 4\" preserveAspectRatio=\"none\" "
+		"role=\"img\" aria-label=\"timeline\">",
+		STEPS);
+	for (int first = 0, end; first < STEPS; first = end) {
+		for (end = first + 1; end < STEPS && steps[end] == steps[first];)
+			end++;
+		uptime_page_rect(page->out, steps[first], first, end - first);
+	}
+	fputs("</svg></td>", page->out);
+}
+
+static void uptime_page_legend(const struct uptime_page *page)
+{
+	fputs("<p class=\"legend dim\">", page->out);
+	for (int step = 0; step < STEP_COUNT; step++) {
+		fputs("<span><svg viewBox=\"0 0 4 4\" aria-hidden=\"true\">", page->out);
+		uptime_page_rect(page->out, (enum step)step, 0, 4);
+		fprintf(page->out, "</svg>%s</span> ", shapes[step].word);
+	}
+	fputs("</p>\n", page->out);
+}
+
+/* Services and components. */
+
+/* `last` is the HTML of further titles. */
+static void uptime_page_begin_things(const struct uptime_page *page, const char *first,
+				     const char *last)
+{
+	const struct uptime_report *report = page->report;
+	uptime_page_begin_table(
+		page,
+		arena_printf(page->arena,
+			     "<th>%s</th><th class=\"number\">Available</th>"
+			     "<th><div class=\"axis\"><span>%s</span> <span>%s</span></div></th>"
+			     "<th class=\"number\">Unplanned</th><th class=\"number\">Longest "
+			     "outage</th>"
+			     "<th class=\"number\">Planned</th>%s",
+			     first, CLOCK_LOCAL(report->from_ms, CLOCK_DAY),
+			     CLOCK_LOCAL(report->to_ms, CLOCK_DAY), last));
+}
+
+/* Writes the cells behind the name. */
+static void uptime_page_figures(const struct uptime_page *page, const struct account_thing *thing)
+{
+	uptime_page_cell(page, "number name", uptime_words_available(thing, page->arena));
+	uptime_page_timeline(page, thing);
+	uptime_page_duration(page, account_lost_ms(thing, false));
+	uptime_page_duration(page, uptime_longest_ms(thing));
+	uptime_page_duration(page, account_lost_ms(thing, true));
+}
+
+static void uptime_page_service_table(const struct uptime_page *page,
+				      const struct account_thing *const *services, size_t count)
+{
+	const int64_t target_ppm = page->report->target_ppm;
+	uptime_page_begin_things(
+		page, "Service",
+		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "");
+	for (size_t i = 0; i < count; i++) {
+		const struct uptime_budget budget = uptime_find_budget(services[i], target_ppm);
+		fputs("<tr>", page->out);
+		uptime_page_cell(page, "name", services[i]->name);
+		uptime_page_figures(page, services[i]);
+		if (target_ppm > 0) {
+			const char *met = uptime_words_met(budget);
+			uptime_page_cell(page, budget.met == TRI_UNKNOWN ? "dim" : met, met);
+			uptime_page_cell(page, "number", uptime_words_budget(budget, page->arena));
+		}
+		fputs("</tr>\n", page->out);
+	}
+}
+
+static void uptime_page_services(const struct uptime_page *page)
+{
+	size_t count;
+	const struct account_thing **services = uptime_list_services(page->report->account, &count);
+	if (count > 0) {
+		fputs("<h2>Services</h2>\n", page->out);
+		uptime_page_service_table(page, services, MIN(count, SERVICES_MOST));
+		uptime_page_end_table(page);
+		uptime_page_legend(page);
+	}
+	if (count > SERVICES_MOST) {
+		uptime_page_begin_fold(page, "Other services, none less available",
+				       count - SERVICES_MOST);
+		uptime_page_service_table(page, services + SERVICES_MOST, count - SERVICES_MOST);
+		uptime_page_end_fold(page);
+	}
+	free(services);
+}
+
+static void uptime_page_components(const struct uptime_page *page)
+{
+	size_t count;
+	size_t first = 0;
+	const struct account_thing **things = uptime_list_things(page->report->account, &count);
+	while (first < count && things[first]->kind == ACCOUNT_SERVICE)
+		first++;
+	if (first < count) {
+		uptime_page_begin_fold(page, "Components", count - first);
+		uptime_page_begin_things(
+			page, "Component",
+			"<th class=\"number\">Failovers</th><th class=\"number\">Moves</th>");
+	}
+	for (size_t i = first; i < count; i++) {
+		fprintf(page->out, "<tr><td><span class=\"dim\">%s</span> ",
+			account_kind_word(things[i]->kind));
+		html_between(page->out, "", things[i]->name, "</td>");
+		uptime_page_figures(page, things[i]);
+		fprintf(page->out,
+			"<td class=\"number\">%zu</td><td class=\"number\">%zu</td></tr>\n",
+			things[i]->failovers, things[i]->moves);
+	}
+	if (first < count)
+		uptime_page_end_fold(page);
+	free(things);
+}
+
+/* Incidents. */
+
+static int64_t uptime_page_downtime_ms(const struct incident *incident)
+{
+	return incident->outage_count == 0 ? 0 : incident->outages[0].lost_ms;
+}
+
+static int uptime_page_by_time(const void *a, const void *b)
+{
+	const struct incident *x = *(const struct incident *const *)a;
+	const struct incident *y = *(const struct incident *const *)b;
+	return (x > y) - (x < y); /* their array is in that order */
+}
+
+/* The longest downtime first, then the most severe. */
+static int uptime_page_by_impact(const void *a, const void *b)
+{
+	const struct incident *x = *(const struct incident *const *)a;
+	const struct incident *y = *(const struct incident *const *)b;
+	if (uptime_page_downtime_ms(x) != uptime_page_downtime_ms(y))
+		return uptime_page_downtime_ms(x) > uptime_page_downtime_ms(y) ? -1 : 1;
+	if (x->shown != y->shown)
+		return x->shown > y->shown ? -1 : 1;
+	return uptime_page_by_time(a, b);
+}
+
+static void uptime_page_incident(const struct uptime_page *page, const struct incident *incident)
+{
+	const struct incidents *incidents = page->report->incidents;
+	char words[WORDS_SIZE];
+	fputs("<tr>", page->out);
+	uptime_page_time(page, incident->from_ms);
+	uptime_page_cell(page, "number",
+			 incident_lasted(incident, page->report->to_ms, words, sizeof(words)));
+	html_between(page->out, "<td class=\"prose\"><span class=\"name\">",
+		     incident_headline(incidents, incident, words, sizeof(words)), "</span>");
+	if (incident_explanation(incidents, incident, words, sizeof(words))[0] != '\0')
+		html_between(page->out, "<br><span class=\"dim\">", words, "</span>");
+	fputs("</td>", page->out);
+	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
+		uptime_page_cell(page, "prose", words);
+	else
+		uptime_page_cell(page, "dim", "no downtime");
+	fputs("</tr>\n", page->out);
+}
+
+static void uptime_page_incident_table(const struct uptime_page *page, const struct incident **list,
+				       size_t count)
+{
+	qsort(list, count, sizeof(*list), uptime_page_by_time);
+	uptime_page_begin_table(
+		page,
+		"<th>Start</th><th class=\"number\">Duration</th><th>Cause</th><th>Impact</th>");
+	for (size_t i = 0; i < count; i++)
+		uptime_page_incident(page, list[i]);
+}
+
+static void uptime_page_incidents(const struct uptime_page *page, bool planned)
+{
+	const size_t most = planned ? PLANNED_MOST : INCIDENTS_MOST;
+	const struct incident *incident;
+	struct vec list = { 0 };
+	if (page->report->incidents == NULL)
+		return;
+	for (size_t i = 0; (incident = uptime_next_incident(page->report, planned, &i)) != NULL;)
+		VEC_PUSH(&list, const struct incident *, incident);
+	fprintf(page->out, "<h2>%s</h2>\n", planned ? "Planned maintenance" : "Incidents");
+	if (list.count == 0) {
+		fputs("<p class=\"dim\">None recorded.</p>\n", page->out);
+		return;
+	}
+	vec_sort(&list, sizeof(const struct incident *), uptime_page_by_impact);
+	const struct incident **items = list.items;
+	uptime_page_incident_table(page, items, MIN(list.count, most));
+	uptime_page_end_table(page);
+	if (list.count > most) {
+		uptime_page_begin_fold(page, "Others, none with more downtime", list.count - most);
+		uptime_page_incident_table(page, items + most, list.count - most);
+		uptime_page_end_fold(page);
+	}
+	vec_done(&list);
+}
+
+/* The appendix. */
+
+static void uptime_page_periods(const struct uptime_page *page, const char *title, unsigned kinds)
+{
+	struct vec list = uptime_list_periods(page->report->account, kinds);
+	if (list.count == 0)
+		return;
+	uptime_page_begin_fold(page, title, list.count);
+	uptime_page_begin_table(
+		page,
+		"<th>Start</th><th class=\"number\">Duration</th><th>Affected</th><th>Cause</th>");
+	VEC_FOREACH (const struct uptime_period, period, &list) {
+		fputs("<tr>", page->out);
+		uptime_page_cell(page, NULL, CLOCK_LOCAL(period->from_ms, CLOCK_STAMP));
+		uptime_page_cell(page, "number",
+				 arena_printf(page->arena, "%s%s%s", text_or(period->exactness, ""),
+					      CLOCK_DURATION(period->to_ms - period->from_ms),
+					      period->open ? ", ongoing" : ""));
+		uptime_page_cell(page, NULL, period->thing == NULL ? "-" : period->thing->name);
+		uptime_page_cell(page, "prose",
+				 arena_printf(page->arena, "%s%s",
+					      period->how == UPTIME_PLANNED ? "planned: " : "",
+					      period->cause));
+		fputs("</tr>\n", page->out);
+	}
+	uptime_page_end_fold(page);
+	vec_done(&list);
+}
+
+static void uptime_page_actions(const struct uptime_page *page)
+{
+	const struct vec *actions = &page->report->actions;
+	if (actions->count == 0)
+		return;
+	uptime_page_begin_fold(page, "Actions run with holter", actions->count);
+	uptime_page_begin_table(page, "<th>Time</th><th>Action</th><th>Outcome</th><th>By</th>");
+	VEC_FOREACH (const struct audit_action, action, actions) {
+		fputs("<tr>", page->out);
+		uptime_page_time(page, action->at_ms);
+		uptime_page_cell(page, "prose", action->command);
+		uptime_page_cell(page, "prose", text_or(action->outcome, UPTIME_NO_OUTCOME));
+		uptime_page_cell(page, NULL, action->user);
+		fputs("</tr>\n", page->out);
+	}
+	uptime_page_end_fold(page);
+}
+
+static void uptime_page_header(const struct uptime_page *page)
+{
+	const struct uptime_report *report = page->report;
+	const char *period = uptime_words_period(report, page->arena);
+	html_head_styled(
+		page->out,
+		arena_printf(page->arena, "Availability report: %s, %s", report->cluster, period),
+		style);
+	html_between(page->out, "<header><h1>Availability report</h1>\n<p>Cluster <b>",
+		     report->cluster, "</b> · ");
+	html_text(page->out, period);
+	if (report->target_ppm > 0)
+		html_between(page->out, " · target ",
+			     uptime_words_target(report->target_ppm, page->arena), "");
+	fputs("</p></header>\n", page->out);
+	html_between(page->out, "<p class=\"summary\">", uptime_words_summary(report, page->arena),
+		     "</p>\n");
+}
+
+static void uptime_page_footer(const struct uptime_page *page)
+{
+	const struct uptime_report *report = page->report;
+	const char *assumed =
+		report->timeline == NULL ? NULL : time_zones_describe(&report->timeline->assumed);
+	const char *end = CLOCK_LOCAL(report->to_ms, CLOCK_SECONDS);
+	const char *zone = strchr(end, ' ');
+	fputs("<footer><p>Availability is the share of the recorded time in which a service "
+	      "worked; "
+	      "planned downtime counts against it. An incident lasts until everything has "
+	      "recovered.",
+	      page->out);
+	if (zone != NULL)
+		html_between(page->out, " Times are in ",
+			     clock_shown_zone() != NULL ? clock_shown_zone()->name : zone + 1, ".");
+	fputs("</p>\n", page->out);
+	if (assumed != NULL)
+		html_between(page->out, "<p>Assumed: ", assumed, "</p>\n");
+	if (report->note_count > 0) {
+		uptime_page_begin_fold(page, "Notes on the data", report->note_count);
+		for (size_t i = 0; i < report->note_count; i++)
+			html_between(page->out, "<p>", report->notes[i], "</p>\n");
+		fputs("</details>\n", page->out);
+	}
+	fputs("</footer>\n", page->out);
+}
+
+void uptime_page_write(FILE *out, const void *data)
+{
+	const struct uptime_page page = { .out = out, .report = data, .arena = arena_new() };
+	uptime_page_header(&page);
+	uptime_page_services(&page);
+	uptime_page_incidents(&page, false);
+	uptime_page_incidents(&page, true);
+	fputs("<section class=\"appendix\"><h2>Details</h2>\n", out);
+	uptime_page_components(&page);
+	uptime_page_periods(&page, "All downtime", PERIOD_OUTAGE);
+	uptime_page_periods(&page, "No data", PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
+	uptime_page_actions(&page);
+	fputs("</section>\n", out);
+	uptime_page_footer(&page);
+	html_end(out);
+	arena_free(page.arena);
+}

@@ -1,0 +1,305 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/availability/uptime_report.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/audit_read.h"
+#include "history/timeline/timeline.h"
+#include "model/day.h"
+#include "report/availability/uptime_figures.h"
+#include "report/availability/uptime_page.h"
+#include "report/availability/uptime_text.h"
+#include "report/grid.h"
+#include "report/json.h"
+#include "report/report.h"
+#include "report/timeline.h"
+
+/* Longer sentences are cut. */
+#define WORDS_SIZE 1024
+
+/* Tables. */
+
+static const struct grid_column availability_columns[] = {
+	{ "kind", "Kind", false },
+	{ "name", "Name", false },
+	{ "available_percent", "Available %", true },
+	{ "recorded_s", "Recorded s", true },
+	{ "unplanned_s", "Unplanned s", true },
+	{ "unplanned_count", "Unplanned", true },
+	{ "planned_s", "Planned s", true },
+	{ "planned_count", "Planned", true },
+	{ "failovers", "Failovers", true },
+	{ "moves", "Moves", true },
+	{ "unknown_s", "Unknown s", true },
+	{ "target_met", "Target met", false },
+	{ "budget_s", "Error budget s", true },
+	{ "budget_used_s", "Budget used s", true },
+};
+
+/* The last of these exist only with a target. */
+#define TARGET_COLUMNS 3
+
+static const struct grid_column interruption_columns[] = {
+	{ "from", "From", false }, { "to", "To", false },       { "seconds", "Seconds", true },
+	{ "kind", "Kind", false }, { "name", "Name", false },   { "planned", "Planned", false },
+	{ "over", "Over", false }, { "cause", "Cause", false },
+};
+
+static void uptime_put_seconds(struct grid *grid, int64_t ms)
+{
+	grid_putf(grid, "%" PRId64 ".%03" PRId64, ms / 1000, ms % 1000);
+}
+
+/* Puts the cells "from", "to" and "seconds". */
+static void uptime_put_period(struct grid *grid, const struct uptime_period *period)
+{
+	grid_put_time(grid, period->from_ms);
+	grid_put_time(grid, period->to_ms);
+	uptime_put_seconds(grid, period->to_ms - period->from_ms);
+}
+
+static void uptime_put_budget(struct grid *grid, struct uptime_budget budget)
+{
+	if (budget.met == TRI_UNKNOWN)
+		return;
+	grid_put(grid, budget.met == TRI_TRUE ? "yes" : "no");
+	uptime_put_seconds(grid, budget.allowed_ms);
+	uptime_put_seconds(grid, budget.used_ms);
+}
+
+static struct grid uptime_availability_grid(const void *data)
+{
+	const struct uptime_report *report = data;
+	const struct account *account = report->account;
+	struct grid grid = GRID("availability", "Availability", availability_columns);
+	if (report->target_ppm == 0)
+		grid.column_count -= TARGET_COLUMNS;
+	size_t count;
+	const struct account_thing **things = uptime_list_things(account, &count);
+	for (size_t i = 0; i < count; i++) {
+		char percent[48];
+		size_t unplanned = uptime_count_planned(things[i], false);
+		grid_row(&grid, unplanned > 0 ? MARK_WARNING : MARK_OK);
+		grid_put(&grid, account_kind_word(things[i]->kind));
+		grid_put(&grid, things[i]->name);
+		grid_put(&grid, uptime_available(things[i], percent));
+		uptime_put_seconds(&grid, things[i]->known_ms);
+		uptime_put_seconds(&grid, account_lost_ms(things[i], false));
+		grid_putf(&grid, "%zu", unplanned);
+		uptime_put_seconds(&grid, account_lost_ms(things[i], true));
+		grid_putf(&grid, "%zu", uptime_count_planned(things[i], true));
+		grid_putf(&grid, "%zu", things[i]->failovers);
+		grid_putf(&grid, "%zu", things[i]->moves);
+		uptime_put_seconds(&grid, account_unknown_ms(account, things[i]));
+		uptime_put_budget(&grid, uptime_find_budget(things[i], report->target_ppm));
+	}
+	free(things);
+	return grid;
+}
+
+/* Interruptions, and unknown times, which may hide some. */
+static struct grid uptime_interruption_grid(const void *data)
+{
+	static const char *const planned[] = {
+		[UPTIME_UNPLANNED] = "no", [UPTIME_PLANNED] = "yes", [UPTIME_UNKNOWN] = "unknown"
+	};
+	static const enum mark marks[] = { [UPTIME_UNPLANNED] = MARK_WARNING,
+					   [UPTIME_PLANNED] = MARK_NONE,
+					   [UPTIME_UNKNOWN] = MARK_UNKNOWN };
+	const struct uptime_report *report = data;
+	struct grid grid = GRID("interruptions", "Downtime", interruption_columns);
+	struct vec list = uptime_list_periods(report->account,
+					      PERIOD_OUTAGE | PERIOD_UNKNOWN | PERIOD_NOT_RECORDED);
+	VEC_FOREACH (const struct uptime_period, period, &list) {
+		const struct account_thing *thing = period->thing;
+		grid_row(&grid, marks[period->how]);
+		uptime_put_period(&grid, period);
+		grid_put(&grid, thing == NULL ? "cluster" : account_kind_word(thing->kind));
+		grid_put(&grid, thing == NULL ? report->cluster : thing->name);
+		grid_put(&grid, planned[period->how]);
+		grid_put(&grid, period->open ? "no" : "yes");
+		grid_put(&grid, period->cause);
+	}
+	vec_done(&list);
+	return grid;
+}
+
+static struct grid uptime_incident_grid(const struct uptime_report *report)
+{
+	static const struct grid_column columns[] = {
+		{ "from", "From", false },
+		{ "to", "To", false },
+		{ "text", "What happened", false },
+	};
+	struct grid grid = GRID("incidents", "Incidents", columns);
+	char words[WORDS_SIZE];
+	const struct incident *incident;
+	for (size_t i = 0; (incident = uptime_next_incident(report, false, &i)) != NULL;) {
+		grid_row(&grid, mark_of_severity(incident->shown));
+		grid_put_time(&grid, incident->from_ms);
+		grid_put_time(&grid, incident->to_ms);
+		grid_put(&grid, incident_line(report->incidents, incident, words, sizeof(words)));
+	}
+	return grid;
+}
+
+static struct grid uptime_action_grid(const struct uptime_report *report)
+{
+	static const struct grid_column columns[] = {
+		{ "time", "Time", false },
+		{ "command", "Actions run with holter", false },
+		{ "outcome", "Outcome", false },
+		{ "by", "By", false },
+	};
+	struct grid grid = GRID("actions", "Actions run with holter", columns);
+	VEC_FOREACH (const struct audit_action, action, &report->actions) {
+		grid_row(&grid, MARK_NONE);
+		grid_put_time(&grid, action->at_ms);
+		grid_put(&grid, action->command);
+		grid_put(&grid, action->outcome);
+		grid_put(&grid, action->user);
+	}
+	return grid;
+}
+
+/* JSON. */
+
+static void uptime_emit_interruptions(struct emitter *e, const struct account_thing *thing)
+{
+	const struct account_outage *outages = thing->outages.items;
+	for (size_t i = json_list(e, "interruptions"); json_next(e, &i, thing->outages.count);) {
+		emit_time(e, "from", outages[i].from_ms);
+		emit_time(e, "to", outages[i].to_ms);
+		emit_number(e, "ms", outages[i].to_ms - outages[i].from_ms);
+		emit_truth(e, "planned", outages[i].planned);
+		emit_truth(e, "over", !outages[i].open);
+		emit_truth(e, "at_most", outages[i].at_most);
+		emit_number(e, "within_ms", outages[i].from_within_ms);
+		emit_text(e, "cause", outages[i].cause);
+	}
+}
+
+static void uptime_emit_unknown(struct emitter *e, const char *key, const struct vec *unknown)
+{
+	const struct account_unknown *items = unknown->items;
+	for (size_t i = json_list(e, key); json_next(e, &i, unknown->count);) {
+		emit_time(e, "from", items[i].from_ms);
+		emit_time(e, "to", items[i].to_ms);
+		emit_number(e, "ms", items[i].to_ms - items[i].from_ms);
+		emit_text(e, "cause", items[i].cause);
+	}
+}
+
+static void uptime_emit_thing(struct emitter *e, const struct uptime_report *report,
+			      const struct account_thing *thing)
+{
+	const struct uptime_budget budget = uptime_find_budget(thing, report->target_ppm);
+	emit_open(e, NULL, '{', false);
+	emit_text(e, "kind", account_kind_word(thing->kind));
+	emit_text(e, "name", thing->name);
+	emit_number(e, "available_ppm", uptime_available_ppm(thing));
+	emit_number(e, "recorded_ms", thing->known_ms);
+	emit_number(e, "up_ms", thing->up_ms);
+	emit_number(e, "unplanned_ms", account_lost_ms(thing, false));
+	emit_number(e, "planned_ms", account_lost_ms(thing, true));
+	emit_number(e, "failovers", (int64_t)thing->failovers);
+	emit_number(e, "moves", (int64_t)thing->moves);
+	uptime_emit_interruptions(e, thing);
+	emit_number(e, "unknown_ms", account_unknown_ms(report->account, thing));
+	uptime_emit_unknown(e, "unknown", &thing->unknown);
+	if (report->target_ppm > 0) {
+		emit_truth(e, "target_met", budget.met);
+		emit_number(e, "budget_ms", budget.allowed_ms);
+		emit_number(e, "budget_used_ms", budget.used_ms);
+	}
+	emit_close(e);
+}
+
+/* For graphs: the number of sessions of each service, in equal pieces of the reported time. */
+static void uptime_emit_sessions(struct emitter *e, const struct uptime_report *report)
+{
+	emit_open(e, "sessions", '[', false);
+	VEC_FOREACH (const struct day_sessions, service, &report->sessions) {
+		emit_open(e, NULL, '{', false);
+		emit_text(e, "service", service->service);
+		emit_open(e, "counts", '[', true);
+		for (size_t k = 0; k < DAY_POINTS; k++)
+			emit_number(e, NULL, service->counts[k]);
+		emit_close(e);
+		emit_close(e);
+	}
+	emit_close(e);
+}
+
+static void uptime_emit_failures(struct emitter *e, const struct uptime_report *report)
+{
+	const struct timeline_event *event;
+	emit_open(e, "failed_requests", '[', false);
+	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;) {
+		emit_open(e, NULL, '{', true);
+		emit_time(e, "time", event->at_ms);
+		emit_text(e, "service", event->subject);
+		emit_text(e, "text", event->text);
+		emit_close(e);
+	}
+	emit_close(e);
+}
+
+static void uptime_json(struct emitter *e, const void *data)
+{
+	const struct uptime_report *report = data;
+	size_t count;
+	const struct account_thing **things = uptime_list_things(report->account, &count);
+	const struct account_unknown *span = report->account->blind.items;
+	emit_text(e, "cluster", report->cluster);
+	emit_time(e, "from", report->from_ms);
+	emit_time(e, "to", report->to_ms);
+	if (report->target_ppm > 0)
+		emit_number(e, "target_ppm", report->target_ppm);
+	for (size_t i = json_list(e, "not_recorded");
+	     json_next(e, &i, report->account->blind.count);) {
+		emit_time(e, "from", span[i].from_ms);
+		emit_time(e, "to", span[i].to_ms);
+	}
+	emit_open(e, "things", '[', false);
+	for (size_t i = 0; i < count; i++)
+		uptime_emit_thing(e, report, things[i]);
+	emit_close(e);
+	grid_emit(e, "incidents", uptime_incident_grid(report));
+	grid_emit(e, "actions", uptime_action_grid(report));
+	uptime_emit_sessions(e, report);
+	uptime_emit_failures(e, report);
+	uptime_emit_unknown(e, "not_answered", &report->account->silent);
+	emit_texts(e, "notes", report->notes, report->note_count);
+	timeline_emit_zone(e, report->timeline);
+	free(things);
+}
+
+bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,
+			 FILE *out, struct error *err)
+{
+	const bool interruptions = same_text(table, "interruptions");
+	const struct report_content content = {
+		.data = report,
+		.schema = "holter-report/1",
+		.json = uptime_json,
+		.table = interruptions ? uptime_interruption_grid : uptime_availability_grid,
+		.paper = uptime_text_fill,
+		.html = uptime_page_write,
+	};
+	if (!report_check_table(format, table, err))
+		return false;
+	if (table != NULL && !interruptions && strcmp(table, "availability") != 0)
+		return error_set(err, "--table: expected availability or interruptions, not '%s'",
+				 table);
+	return report_write(&content, format, out, err);
+}

@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/availability/uptime_text.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "base/text.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+#include "history/timeline/audit_read.h"
+#include "history/timeline/timeline.h"
+#include "report/availability/uptime_words.h"
+#include "report/paper.h"
+#include "report/timeline.h"
+
+#define LINE_WIDTH 80
+
+/* Longer sentences are cut. */
+#define WORDS_SIZE 1024
+
+/* Longer names are shortened. */
+#define NAME_MOST 40
+
+/* Things that were only unknown for a while have their own lines if a kind has at most this many; else they are counted. */
+#define UNKNOWN_NAMED_MAX 5
+
+static bool uptime_is_eventful(const struct account_thing *thing)
+{
+	return thing->outages.count > 0 || thing->failovers + thing->moves > 0;
+}
+
+/* Whether a thing has a line of its own. `names_unknown`: for each kind, whether things that were only unknown for a while have one. */
+static bool uptime_has_line(const struct account_thing *thing,
+			    const bool names_unknown[ACCOUNT_KIND_COUNT])
+{
+	return uptime_is_eventful(thing) ||
+	       (thing->unknown.count > 0 && names_unknown[thing->kind]);
+}
+
+static char *uptime_shown_name(const char *name, char out[static 256])
+{
+	char clean[256];
+	text_clean(name, clean, sizeof(clean));
+	text_shorten(clean, NAME_MOST, false, out, 256);
+	return out;
+}
+
+/* "-", "4 s", or "2 min in 3" for several interruptions. */
+static const char *uptime_lost_text(struct paper *paper, const struct account_thing *thing,
+				    bool planned)
+{
+	size_t count = uptime_count_planned(thing, planned);
+	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
+	return count > 1 ? paper_text(paper, "%s (%zu times)", span, count)
+			 : paper_text(paper, "%s", count == 0 ? "-" : span);
+}
+
+static void uptime_put_thing(struct paper *paper, const struct account *account,
+			     const struct account_thing *thing, int columns)
+{
+	char name[256];
+	char percent[48];
+	int64_t unknown_ms = account_unknown_ms(account, thing);
+	uptime_shown_name(thing->name, name);
+	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
+	uptime_available(thing, percent);
+	paper_line(paper, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
+		   account_kind_word(thing->kind), name, columns - text_width(name), "",
+		   percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
+		   uptime_lost_text(paper, thing, false), uptime_lost_text(paper, thing, true),
+		   unknown, thing->failovers, thing->moves);
+}
+
+/* Writes one line for the things of a kind that have none of their own. */
+static void uptime_put_others(struct paper *paper, enum account_kind kind, size_t others,
+			      bool any_listed, int64_t unknown_ms)
+{
+	paper_line(paper, 0, "%-12s %zu %s: 100%% available%s%s", account_kind_word(kind), others,
+		   any_listed ? "more" : "in total",
+		   unknown_ms > 0 ? ", with no data for up to " : "",
+		   unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
+}
+
+static void uptime_put_components(struct paper *paper, const struct account *account)
+{
+	size_t count;
+	bool names_unknown[ACCOUNT_KIND_COUNT];
+	const struct account_thing **all = uptime_list_things(account, &count);
+	const struct account_thing **things = all;
+	for (; count > 0 && things[0]->kind == ACCOUNT_SERVICE; count--)
+		things++;
+	size_t of_kind[ACCOUNT_KIND_COUNT] = { 0 };
+	for (size_t i = 0; i < count; i++)
+		of_kind[things[i]->kind] +=
+			!uptime_is_eventful(things[i]) && things[i]->unknown.count > 0;
+	for (size_t kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
+		names_unknown[kind] = of_kind[kind] <= UNKNOWN_NAMED_MAX;
+	int columns = 8; /* width of the column of names */
+	for (size_t i = 0; i < count; i++) {
+		char name[256];
+		if (!uptime_has_line(things[i], names_unknown))
+			continue;
+		int width = text_width(uptime_shown_name(things[i]->name, name));
+		columns = MAX(columns, width);
+	}
+	paper_part(paper, "Components", NULL);
+	if (count > 0)
+		paper_line(paper, 0, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves",
+			   "", columns, "", "unplanned", "planned", "unknown");
+	/* They are sorted by kind. */
+	for (size_t first = 0, end; first < count; first = end) {
+		size_t others = 0;
+		int64_t unknown_ms = 0;
+		for (end = first; end < count && things[end]->kind == things[first]->kind; end++) {
+			int64_t own_ms = account_unknown_ms(account, things[end]);
+			if (uptime_has_line(things[end], names_unknown)) {
+				uptime_put_thing(paper, account, things[end], columns);
+				continue;
+			}
+			others++;
+			unknown_ms = MAX(own_ms, unknown_ms);
+		}
+		if (others > 0)
+			uptime_put_others(paper, things[first]->kind, others, others < end - first,
+					  unknown_ms);
+	}
+	free(all);
+}
+
+static void uptime_put_summary(struct paper *paper, const struct uptime_report *report)
+{
+	const char *rest = uptime_words_summary(report, paper->arena);
+	paper_part(paper, NULL, NULL);
+	while (*rest != '\0') {
+		size_t len = strcspn(rest, " ");
+		for (size_t end = len; end <= LINE_WIDTH; end += 1 + strcspn(rest + end + 1, " ")) {
+			len = end;
+			if (rest[end] == '\0')
+				break;
+		}
+		paper_line(paper, 0, "%.*s", (int)len, rest);
+		rest += len + (rest[len] == ' ');
+	}
+}
+
+static void uptime_put_service(struct paper *paper, const struct account_thing *service,
+			       int64_t target_ppm, int columns)
+{
+	struct arena *arena = paper->arena;
+	const struct uptime_budget budget = uptime_find_budget(service, target_ppm);
+	const char *target = "";
+	char name[256];
+	uptime_shown_name(service->name, name);
+	if (target_ppm > 0)
+		target = paper_text(paper, "  %-7s  %s", uptime_words_met(budget),
+				    uptime_words_budget(budget, arena));
+	paper_line(paper, 0, "%s%*s  %9s  %9s  %7s  %7s%s", name, columns - text_width(name), "",
+		   uptime_words_available(service, arena),
+		   uptime_words_duration(account_lost_ms(service, false), arena),
+		   uptime_words_duration(uptime_longest_ms(service), arena),
+		   uptime_words_duration(account_lost_ms(service, true), arena), target);
+}
+
+static void uptime_put_services(struct paper *paper, const struct uptime_report *report)
+{
+	size_t count;
+	const struct account_thing **services = uptime_list_services(report->account, &count);
+	int columns = 8;
+	for (size_t i = 0; i < count; i++) {
+		char name[256];
+		const int width = text_width(uptime_shown_name(services[i]->name, name));
+		columns = MAX(columns, width);
+	}
+	paper_part(paper, "Services", NULL);
+	if (count > 0)
+		paper_line(paper, 0, "%-*s  available  unplanned  longest  planned%s", columns, "",
+			   report->target_ppm > 0 ? "  target   error budget" : "");
+	for (size_t i = 0; i < count; i++)
+		uptime_put_service(paper, services[i], report->target_ppm, columns);
+	free(services);
+}
+
+static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report,
+				 bool planned)
+{
+	char lasted[64];
+	char words[WORDS_SIZE];
+	bool any = false;
+	const struct incident *incident;
+	paper_part(paper, planned ? "Planned maintenance" : "Incidents", NULL);
+	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL;
+	     any = true)
+		paper_line(paper, incident->from_ms, "%-12s %s",
+			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
+			   incident_line(report->incidents, incident, words, sizeof(words)));
+	if (any && !planned)
+		paper_line(paper, 0, "For details: holter incident TIME%s%s",
+			   report->path == NULL ? "" : " ", text_or(report->path, ""));
+}
+
+static void uptime_put_interruptions(struct paper *paper, const struct account *account)
+{
+	struct vec list = uptime_list_periods(account, PERIOD_OUTAGE);
+	paper_part(paper, "Downtime", NULL);
+	VEC_FOREACH (const struct uptime_period, period, &list) {
+		const char *took = paper_text(paper, "%s%s", period->exactness,
+					      CLOCK_DURATION(period->to_ms - period->from_ms));
+		paper_line(paper, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
+			   period->how == UPTIME_PLANNED ? "planned" : "unplanned",
+			   account_kind_word(period->thing->kind), period->thing->name,
+			   period->cause[0] == '\0' ? "" : ": ", period->cause,
+			   period->open ? " (ongoing when the data ends)" : "");
+	}
+	vec_done(&list);
+}
+
+static void uptime_put_silences(struct paper *paper, const struct account *account)
+{
+	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
+	paper_part(paper, "No data (excluded from availability)", NULL);
+	VEC_FOREACH (const struct uptime_period, period, &list)
+		paper_line(paper, 0, "%s to %s  %-12s %s",
+			   CLOCK_LOCAL(period->from_ms, CLOCK_STAMP),
+			   CLOCK_LOCAL(period->to_ms, CLOCK_STAMP),
+			   CLOCK_DURATION(period->to_ms - period->from_ms), period->cause);
+	vec_done(&list);
+}
+
+void uptime_text_fill(struct paper *paper, const void *data)
+{
+	const struct uptime_report *report = data;
+	const struct timeline_event *event;
+	paper->no_marks = true;
+	paper->title = paper_text(paper, "%s availability report,", report->cluster);
+	paper->span = uptime_words_period(report, paper->arena);
+	uptime_put_summary(paper, report);
+	uptime_put_services(paper, report);
+	uptime_put_incidents(paper, report, false);
+	uptime_put_incidents(paper, report, true);
+	uptime_put_components(paper, report->account);
+	uptime_put_interruptions(paper, report->account);
+	paper_part(paper, "Failed requests", NULL);
+	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;)
+		paper_line(paper, event->at_ms, "%s", event->text);
+	paper_part(paper, "Actions run with holter", NULL);
+	VEC_FOREACH (const struct audit_action, action, &report->actions)
+		paper_line(paper, action->at_ms, "%s (%s), by %s", action->command,
+			   text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
+	uptime_put_silences(paper, report->account);
+	paper_list(paper, "Notes", report->notes, report->note_count);
+	timeline_put_zone(paper, report->timeline);
+}

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/availability/uptime_words.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <time.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "diagnosis/wording/sentence.h"
+#include "history/incident/incidents.h"
+#include "history/outages/account.h"
+
+#define NAMED_MOST 3
+
+struct services {
+	const struct account_thing **items; /* the least available first */
+	size_t count;
+	size_t known; /* the first so many have data */
+};
+
+static const char *uptime_words_month(int64_t from_ms, struct arena *arena)
+{
+	static const char *const months[] = { "January",   "February", "March",    "April",
+					      "May",       "June",     "July",     "August",
+					      "September", "October",  "November", "December" };
+	/* Ten days later it is the same month in every zone. */
+	const time_t inside = (time_t)((from_ms + 10 * CLOCK_DAY_MS) / CLOCK_SECOND_MS);
+	struct tm tm;
+	if (gmtime_r(&inside, &tm) == NULL)
+		return "?";
+	return arena_printf(arena, "%s %d", months[tm.tm_mon], tm.tm_year + 1900);
+}
+
+const char *uptime_words_period(const struct uptime_report *report, struct arena *arena)
+{
+	if (report->month_to_ms != 0)
+		return uptime_words_month(report->month_from_ms, arena);
+	return arena_printf(arena, "%.16s to %.16s", CLOCK_LOCAL(report->from_ms, CLOCK_STAMP),
+			    CLOCK_LOCAL(report->to_ms, CLOCK_STAMP));
+}
+
+const char *uptime_words_available(const struct account_thing *thing, struct arena *arena)
+{
+	char percent[48];
+	const int64_t ppm = uptime_available_ppm(thing);
+	if (ppm < 0)
+		return "no data";
+	if (ppm == UPTIME_ALL_PPM)
+		return "100%";
+	return arena_printf(arena, "%s%%", uptime_available(thing, percent));
+}
+
+const char *uptime_words_target(int64_t target_ppm, struct arena *arena)
+{
+	int64_t fraction = target_ppm % 10000;
+	int digits = 4;
+	if (fraction == 0)
+		return arena_printf(arena, "%" PRId64 "%%", target_ppm / 10000);
+	for (; fraction % 10 == 0; digits--)
+		fraction /= 10;
+	return arena_printf(arena, "%" PRId64 ".%0*" PRId64 "%%", target_ppm / 10000, digits,
+			    fraction);
+}
+
+const char *uptime_words_duration(int64_t ms, struct arena *arena)
+{
+	return ms <= 0 ? "-" : arena_strdup(arena, CLOCK_DURATION(ms));
+}
+
+const char *uptime_words_met(struct uptime_budget budget)
+{
+	if (budget.met == TRI_UNKNOWN)
+		return "no data";
+	return budget.met == TRI_TRUE ? "met" : "missed";
+}
+
+const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena)
+{
+	const int64_t left_ms = budget.allowed_ms - budget.used_ms;
+	if (budget.met == TRI_UNKNOWN)
+		return "-";
+	if (left_ms < 0)
+		return arena_printf(arena, "%s over", CLOCK_DURATION(-left_ms));
+	if (left_ms == 0)
+		return "none left";
+	return arena_printf(arena, "%s left (%" PRId64 "%%)", CLOCK_DURATION(left_ms),
+			    left_ms * 100 / budget.allowed_ms);
+}
+
+static void uptime_words_add_range(struct bytes *text, const struct services *services,
+				   struct arena *arena)
+{
+	const struct account_thing *worst = services->items[0];
+	const char *least = uptime_words_available(worst, arena);
+	if (services->known == 1)
+		bytes_printf(text, "The service %s was available %s of the time.", worst->name,
+			     least);
+	else if (uptime_available_ppm(worst) == UPTIME_ALL_PPM)
+		bytes_printf(text, "All %zu services were available 100%% of the time.",
+			     services->known);
+	else
+		bytes_printf(text,
+			     "Each of the %zu services was available at least %s of the time.",
+			     services->known, least);
+}
+
+static void uptime_words_add_target(struct bytes *text, const struct services *services,
+				    int64_t target_ppm, struct arena *arena)
+{
+	const char **names = arena_array(arena, services->known, sizeof(*names));
+	const char *target = uptime_words_target(target_ppm, arena);
+	struct names missed = { .items = names };
+	size_t by_plan = 0;
+	for (size_t i = 0; i < services->known; i++) {
+		const struct uptime_budget budget =
+			uptime_find_budget(services->items[i], target_ppm);
+		if (budget.met == TRI_FALSE)
+			names[missed.count++] = services->items[i]->name;
+		by_plan += budget.missed_by_plan;
+	}
+	if (missed.count == 0) {
+		bytes_printf(text, " %s met the %s target.", services->known == 1 ? "It" : "All",
+			     target);
+		return;
+	}
+	bytes_printf(text, " The %s target was missed by %s", target,
+		     sentence_names_words(&missed, NAMED_MOST, arena));
+	if (by_plan == missed.count)
+		bytes_append_string(text, ", but only because of planned downtime");
+	else if (by_plan > 0)
+		bytes_printf(text, ", %zu of them only because of planned downtime", by_plan);
+	bytes_append_string(text, ".");
+}
+
+static void uptime_words_add_incidents(struct bytes *text, const struct uptime_report *report)
+{
+	size_t count = 0;
+	if (report->incidents == NULL)
+		return;
+	for (size_t i = 0; uptime_next_incident(report, false, &i) != NULL;)
+		count++;
+	if (count == 0)
+		bytes_append_string(text, " There were no incidents.");
+	else if (count == 1)
+		bytes_append_string(text, " There was 1 incident.");
+	else
+		bytes_printf(text, " There were %zu incidents.", count);
+}
+
+static void uptime_words_add_downtime(struct bytes *text, const struct services *services)
+{
+	int64_t longest_ms = 0;
+	int64_t planned_ms = 0;
+	for (size_t i = 0; i < services->count; i++) {
+		const int64_t own_ms = uptime_longest_ms(services->items[i]);
+		const int64_t own_planned_ms = account_lost_ms(services->items[i], true);
+		longest_ms = MAX(longest_ms, own_ms);
+		planned_ms = MAX(planned_ms, own_planned_ms);
+	}
+	if (longest_ms > 0)
+		bytes_printf(text, " The longest unplanned outage lasted %s.",
+			     CLOCK_DURATION(longest_ms));
+	if (planned_ms > 0)
+		bytes_printf(text, " Planned downtime was at most %s per service.",
+			     CLOCK_DURATION(planned_ms));
+}
+
+/* A percentage must not seem to cover more than was recorded. */
+static void uptime_words_add_coverage(struct bytes *text, const struct uptime_report *report,
+				      const struct services *services)
+{
+	const int64_t asked_ms = report->month_to_ms != 0
+					 ? report->month_to_ms - report->month_from_ms
+					 : report->to_ms - report->from_ms;
+	const int64_t recorded_ms =
+		report->to_ms - report->from_ms - account_blind_ms(report->account);
+	const int64_t blind_ms = account_blind_ms(report->account);
+	int64_t unknown_ms = 0;
+	for (size_t i = 0; i < services->known; i++) {
+		const int64_t own_ms = account_unknown_ms(report->account, services->items[i]);
+		unknown_ms = MAX(unknown_ms, own_ms - blind_ms);
+	}
+	if (asked_ms - recorded_ms >= CLOCK_SECOND_MS)
+		bytes_printf(text, " The figures cover the %s that were recorded, out of %s.",
+			     CLOCK_DURATION(recorded_ms), CLOCK_DURATION(asked_ms));
+	if (unknown_ms >= CLOCK_SECOND_MS)
+		bytes_printf(
+			text,
+			" Up to %s per service are not counted, because its state was unknown.",
+			CLOCK_DURATION(unknown_ms));
+	if (services->known < services->count)
+		bytes_printf(text, " There is no data for %zu more.",
+			     services->count - services->known);
+}
+
+const char *uptime_words_summary(const struct uptime_report *report, struct arena *arena)
+{
+	struct services services = { 0 };
+	struct bytes text = { 0 };
+	services.items = uptime_list_services(report->account, &services.count);
+	while (services.known < services.count && services.items[services.known]->known_ms > 0)
+		services.known++;
+	if (services.known == 0) {
+		bytes_append_string(&text, "There is no data on any service in this period.");
+	} else {
+		uptime_words_add_range(&text, &services, arena);
+		if (report->target_ppm > 0)
+			uptime_words_add_target(&text, &services, report->target_ppm, arena);
+		uptime_words_add_incidents(&text, report);
+		uptime_words_add_downtime(&text, &services);
+		uptime_words_add_coverage(&text, report, &services);
+	}
+	free(services.items);
+	return arena_take(arena, &text);
+}

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/author.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/find_text.h"
+#include "base/host.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/old_values.h"
+#include "diagnosis/rules/problems.h"
+#include "model/problem.h"
+#include "report/tables/cell.h"
+
+/* A change of the configuration and its effect are seen within this time. */
+#define TOGETHER_MS INT64_C(5000)
+
+/* Whether a node runs in another one. If somebody has stopped it, that is reported for the resource that it runs in. */
+static bool author_is_inside(const struct cluster *cluster, const char *name)
+{
+	const struct cluster_node *node = cluster == NULL ? NULL : cluster_node_find(cluster, name);
+	return node != NULL && node->pcmk != NULL &&
+	       (node->pcmk->type == PCMK_NODE_GUEST || node->pcmk->type == PCMK_NODE_BUNDLE);
+}
+
+/* Whether a person wanted the problem: leftovers, a node that was stopped, servers that were taken out of use. */
+static bool author_is_intended(const struct world_cluster *wc, size_t at)
+{
+	const struct problems *problems = wc->problems;
+	const struct problem *problem = &problems->items[at];
+	for (size_t i = 0; i < problems->leftover_count; i++) {
+		if (problems->leftovers[i] == at)
+			return true;
+	}
+	if (problem->id == PROBLEM_NODE_OFFLINE)
+		return problem->severity == SEVERITY_WARNING &&
+		       !author_is_inside(wc->cluster, problem->about.name);
+	return problem->by_person || problem->id == PROBLEM_STONITH_DISABLED;
+}
+
+/* Only Pacemaker's configuration has the name of the person who changed it. There is none for a stopped node, or a server of HAProxy. */
+static bool author_is_configured(const struct problem *problem)
+{
+	return problem->id != PROBLEM_NODE_OFFLINE && problem->haproxy == NULL;
+}
+
+/* Adds the command that shows who was logged in on a host. */
+static struct author author_with_logins(const char *words, const char *host, struct arena *arena)
+{
+	return (struct author){ words, arena_printf(arena, "ssh %s last", host) };
+}
+
+static struct author author_of_change(const struct event *change, struct arena *arena)
+{
+	const struct statement said = event_statement(change);
+	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
+	if (said.place == NULL)
+		return (struct author){ .words = arena_printf(arena, "%s%s", said.name, tool) };
+	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.place);
+	if (strcmp(said.name, "root") != 0 || !host_check(said.place, strlen(said.place), NULL))
+		return (struct author){ .words = words };
+	return author_with_logins(arena_printf(arena, "%s; to see who was logged in", words),
+				  said.place, arena);
+}
+
+/* The name of the changed item in events; NULL: no person can have changed it. */
+static const char *author_changed_name(const struct problem *p, struct arena *arena)
+{
+	if (p->id == PROBLEM_LEFTOVER_CONSTRAINT)
+		return p->subject;
+	const char *option = problem_rule_of(p->id)->option;
+	if (option == NULL || p->about.kind == THING_CLUSTER)
+		return option;
+	return arena_printf(arena, "%s@%s", option, p->about.name);
+}
+
+/* The author of the last change of the configuration, which may be another change. */
+static const char *author_of_last_change(const struct world_cluster *wc, struct arena *arena)
+{
+	const struct pacemaker *p = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
+	const char *user = p == NULL ? NULL : p->summary.change_user;
+	if (user == NULL || pcmk_is_own_change(user, p->summary.change_client))
+		return "unknown";
+	char when[SCRATCH_SIZE];
+	const char *tool = p->summary.change_client;
+	const char *node = p->summary.change_origin;
+	stamp_words(&p->summary.last_change, wc->cluster->snapshot->wall_ms, when, sizeof(when));
+	return arena_printf(arena, "possibly %s (last change%s%s%s%s%s%s)", user,
+			    when[0] == '\0' ? "" : " ", when, tool == NULL ? "" : ", ",
+			    text_or(tool, ""), node == NULL ? "" : " on ", text_or(node, ""));
+}
+
+/* Only people who were logged in on HAProxy's host can have sent it a command. */
+static struct author author_of_balancer(const struct world_cluster *wc, const struct problem *p,
+					struct arena *arena)
+{
+	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->instance_count; i++) {
+		const struct cluster_instance *instance = &wc->cluster->instances[i];
+
+		if (instance->node == CLUSTER_NONE || !same_text(p->haproxy, instance->name))
+			continue;
+		const char *node = wc->cluster->nodes[instance->node].name;
+		if (host_check(node, strlen(node), NULL))
+			return author_with_logins("unknown; to see who was logged in", node, arena);
+	}
+	return (struct author){
+		.words = "unknown; to see who was logged in, run \"last\" on the HAProxy host"
+	};
+}
+
+/* The change of the configuration that was seen together with the problem, or NULL. */
+static const struct event *author_find_change(const struct world_cluster *wc,
+					      const struct problem *problem)
+{
+	const struct event *found = NULL;
+	int64_t least_ms = TOGETHER_MS;
+	size_t count = author_is_configured(problem) && problem->since_ms >= 0
+			       ? events_count(wc->events)
+			       : 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct event *event = events_newest(wc->events, i);
+		int64_t apart_ms = llabs(event->wall_ms - problem->since_ms);
+		if (apart_ms > least_ms || event->kind != EVENT_CHANGE)
+			continue;
+		found = event;
+		least_ms = apart_ms;
+	}
+	return found;
+}
+
+/* The author of a change before the first reading. The events of the last day, from the nodes' logs, have the authors; without such an
+ * event, this names the author of the last change, who may be somebody else. */
+static const char *author_from_events(const struct world_cluster *wc, const struct problem *p,
+				      struct arena *arena)
+{
+	const char *changed = author_changed_name(p, arena);
+	size_t count = changed == NULL ? 0 : events_count(wc->events);
+	for (size_t i = 0; i < count; i++) {
+		const struct event *event = events_newest(wc->events, i);
+		if (event->part != EVENT_SEEN && text_has_word(event->changed, changed) &&
+		    (p->since_ms < 0 || event->wall_ms <= p->since_ms + TOGETHER_MS))
+			return event_statement(event).state;
+	}
+	if (p->change != NULL && p->change->by != NULL)
+		return p->change->by;
+	return author_of_last_change(wc, arena);
+}
+
+struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena)
+{
+	const struct problem *p = &wc->problems->items[problem];
+	if (!author_is_intended(wc, problem))
+		return (struct author){ .words = NULL };
+	const struct event *change = author_find_change(wc, p);
+	if (change != NULL)
+		return author_of_change(change, arena);
+	if (author_is_configured(p))
+		return (struct author){ .words = author_from_events(wc, p, arena) };
+	if (p->id != PROBLEM_NODE_OFFLINE)
+		return author_of_balancer(wc, p, arena);
+	const char *node = p->about.name;
+	if (!host_check(node, strlen(node), NULL))
+		return (struct author){ .words = "unknown" };
+	return author_with_logins("unknown; if the host is up, check", node, arena);
+}
+
+const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena)
+{
+	const struct author author = author_find(wc, problem, arena);
+	if (author.command == NULL)
+		return author.words;
+	return arena_printf(arena, "%s: %s", author.words, author.command);
+}

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/concern.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "model/problem.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
+
+/* Lists of codes end with PROBLEM_NONE. These change the state of all that is on a node, and of all nodes and resources. */
+static const enum problem_code node_codes[] = { PROBLEM_NODE_UNCLEAN, PROBLEM_NODE_OFFLINE,
+						PROBLEM_NODE_MAINTENANCE, PROBLEM_NONE };
+static const enum problem_code cluster_codes[] = { PROBLEM_MAINTENANCE_MODE,
+						   PROBLEM_STOP_ALL_RESOURCES,
+						   PROBLEM_NO_QUORUM,
+						   PROBLEM_CLUSTER_STARTING,
+						   PROBLEM_NO_DC,
+						   PROBLEM_NONE };
+
+/* The problems that stand in the place of a failed source. */
+static const enum problem_code source_codes[] = {
+	PROBLEM_PERMISSION_DENIED, PROBLEM_CLUSTER_UNREACHABLE, PROBLEM_COROSYNC_DOWN,
+	PROBLEM_PACEMAKER_NOT_RUNNING_HERE, PROBLEM_NONE
+};
+
+struct concerns {
+	const struct cluster *cluster;
+	const struct problem *problems;
+	size_t count;
+	enum concern *of;
+};
+
+static struct concerns concern_begin(const struct world_cluster *wc, struct arena *arena)
+{
+	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
+	return (struct concerns){ .cluster = wc->cluster,
+				  .problems = count == 0 ? NULL : wc->problems->items,
+				  .count = count,
+				  .of = arena_array(arena, count + 1, sizeof(enum concern)) };
+}
+
+/* Whether a thing is the one of this kind and name, or a part of it: a server is part of its backend, and on its node. */
+static bool concern_belongs_to(const struct thing *thing, enum thing_kind kind, const char *name)
+{
+	switch (kind) {
+	case THING_NODE: return subject_thing_is(thing, kind, name) || same_text(thing->node, name);
+	case THING_RESOURCE: return subject_is_of_resource(thing, name);
+	case THING_FRONTEND:
+	case THING_BACKEND: return same_text(thing->proxy, name);
+	default: return subject_thing_is(thing, kind, name);
+	}
+}
+
+static void concern_add_thing(const struct concerns *c, enum thing_kind kind, const char *name)
+{
+	const struct thing *thing;
+	for (size_t i = 0; i < c->count; i++) {
+		for (size_t k = 0; (thing = problem_thing(&c->problems[i], k)) != NULL; k++) {
+			if (concern_belongs_to(thing, kind, name))
+				c->of[i] = CONCERN_OWN;
+		}
+	}
+}
+
+/* Adds the first cause of a problem, or the problem itself if it has none. */
+static void concern_add_root(const struct concerns *c, size_t i)
+{
+	while (c->problems[i].cause != PROBLEM_NO_CAUSE)
+		i = c->problems[i].cause;
+	if (c->of[i] == CONCERN_NONE)
+		c->of[i] = CONCERN_CAUSE;
+}
+
+static bool concern_has_code(const struct problem *problem, const enum problem_code *codes)
+{
+	while (*codes != PROBLEM_NONE && *codes != problem->id)
+		codes++;
+	return *codes != PROBLEM_NONE;
+}
+
+/* Adds the first causes of the problems with one of these codes. The codes imply the kind of `name`; NULL: any. */
+static void concern_add_codes(const struct concerns *c, const enum problem_code *codes,
+			      const char *name)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if (concern_has_code(&c->problems[i], codes) &&
+		    (name == NULL || same_text(c->problems[i].about.name, name)))
+			concern_add_root(c, i);
+	}
+}
+
+static void concern_add_code(const struct concerns *c, enum problem_code code, const char *name)
+{
+	concern_add_codes(c, (const enum problem_code[]){ code, PROBLEM_NONE }, name);
+}
+
+/* Adds the causes of what was found, if the thing is wrong. `otherwise` has the codes that explain it if nothing was found, or is NULL. */
+static const enum concern *concern_end(const struct concerns *c, enum mark mark,
+				       const enum problem_code *otherwise)
+{
+	bool is_explained = false;
+	if (mark < MARK_UNKNOWN)
+		return c->of;
+	for (size_t i = 0; i < c->count; i++) {
+		if (c->of[i] == CONCERN_NONE || c->problems[i].severity <= SEVERITY_INFO)
+			continue;
+		concern_add_root(c, i);
+		is_explained = true;
+	}
+	if (!is_explained && otherwise != NULL)
+		concern_add_codes(c, otherwise, NULL);
+	return c->of;
+}
+
+const enum concern *concern_of_name(const struct world_cluster *wc, const char *name,
+				    enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const struct thing *thing;
+	for (size_t i = 0; i < c.count; i++) {
+		if (same_text(c.problems[i].subject, name))
+			c.of[i] = CONCERN_OWN;
+		for (size_t k = 0; (thing = problem_thing(&c.problems[i], k)) != NULL; k++) {
+			if (same_text(thing->name, name) || same_text(thing->node, name) ||
+			    same_text(thing->proxy, name))
+				c.of[i] = CONCERN_OWN;
+		}
+	}
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_thing(const struct world_cluster *wc, enum thing_kind kind,
+				     const char *name, enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_thing(&c, kind, name);
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_source(const struct world_cluster *wc, const char *name,
+				      enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_thing(&c, THING_SOURCE, name);
+	return concern_end(&c, mark, source_codes);
+}
+
+const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
+				    struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_thing(&c, THING_NODE, node->name);
+	if (c.cluster->pacemaker == NULL) {
+		concern_add_codes(&c, source_codes, NULL);
+		concern_add_code(&c, PROBLEM_SOURCE_FAILED, "pacemaker");
+	}
+	return concern_end(&c, nodes_table.mark(wc, (size_t)(node - c.cluster->nodes)),
+			   cluster_codes);
+}
+
+static void concern_add_resource(const struct concerns *c, size_t index)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if (words_resource_has_problem(c->cluster, index, &c->problems[i]))
+			c->of[i] = CONCERN_OWN;
+	}
+}
+
+/* Adds why Pacemaker does not know the state of a leaf, or does not manage it. */
+static void concern_add_place(const struct concerns *c, size_t index)
+{
+	const struct cluster_resource *resource = &c->cluster->resources[index];
+	const struct pcmk_resource *r = resource->pcmk;
+	if (!pcmk_is_leaf(r) || (!resource->last_known && r->managed != TRI_FALSE))
+		return;
+	for (uint32_t n = 0; n < r->node_count; n++)
+		concern_add_codes(c, node_codes, r->nodes[n]);
+	if (r->managed == TRI_FALSE)
+		concern_add_code(c, PROBLEM_MAINTENANCE_MODE, NULL);
+}
+
+const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
+					struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const struct cluster_resource *resources = c.cluster->resources;
+	const struct pcmk_resource *r = resources[index].pcmk;
+	const enum mark mark = words_resource_mark(wc, index);
+	const size_t end = resource_end(c.cluster, index);
+	/* A replica has only a number, and problems name its bundle. */
+	const bool is_replica = r->kind == PCMK_REPLICA && r->parent >= 0;
+	concern_add_thing(&c, THING_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
+	for (size_t i = index + 1; r->kind == PCMK_GROUP && i < end; i++)
+		concern_add_thing(&c, THING_RESOURCE, resources[i].pcmk->id);
+	if (mark < MARK_UNKNOWN)
+		return c.of;
+	for (size_t i = index; i < end; i++) {
+		concern_add_resource(&c, i);
+		concern_add_place(&c, i);
+	}
+	for (int32_t above = r->parent; above >= 0; above = resources[above].pcmk->parent)
+		concern_add_resource(&c, (size_t)above);
+	return concern_end(&c, mark, cluster_codes);
+}
+
+/* Adds that the HAProxy of this name takes no more connections. */
+static void concern_add_full(const struct concerns *c, const char *instance)
+{
+	const struct snapshot *snapshot = c->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (same_text(snapshot->sources[i].instance, instance))
+			concern_add_code(c, PROBLEM_HAPROXY_FULL, snapshot->sources[i].name);
+	}
+}
+
+static bool concern_is_down_address(const struct cluster_resource *r)
+{
+	const bool is_address =
+		(r->cib != NULL && r->cib->address != NULL) || cib_is_address_agent(r->pcmk->agent);
+	return is_address &&
+	       (!pcmk_is_running(r->pcmk) || r->pcmk->failed == TRI_TRUE || r->last_known);
+}
+
+/* Whether a problem is about an address that is down, about the group around it, its node, or the whole cluster. */
+static bool concern_explains_address(const struct cluster *cluster, const struct problem *problem)
+{
+	const bool is_of_all = problem->id == PROBLEM_MAINTENANCE_MODE;
+	for (size_t i = 0; is_of_all && i < cluster->resource_count; i++) {
+		if (concern_is_down_address(&cluster->resources[i]))
+			return true;
+	}
+	const struct cluster_node *node = concern_has_code(problem, node_codes)
+						  ? cluster_node_find(cluster, problem->about.name)
+						  : NULL;
+	for (size_t i = 0; node != NULL && i < node->instances; i++) {
+		if (concern_is_down_address(
+			    &cluster->resources[cluster->placed[node->first_placed + i]]))
+			return true;
+	}
+	const size_t first = cluster_resource_first(cluster, subject_resource(&problem->about));
+	if (first == CLUSTER_NONE || !words_resource_has_problem(cluster, first, problem))
+		return false;
+	for (size_t i = first, end = resource_end(cluster, first); i < end; i++) {
+		if (concern_is_down_address(&cluster->resources[i]))
+			return true;
+	}
+	return false;
+}
+
+/* Adds why the virtual addresses that are down do not run. */
+static void concern_add_addresses(const struct concerns *c)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if (concern_explains_address(c->cluster, &c->problems[i]))
+			concern_add_root(c, i);
+	}
+}
+
+/* Adds that the node of a server is gone. A server without checks has no problem of its own then. */
+static void concern_add_server(const struct concerns *c, const struct cluster_proxy *server)
+{
+	if (server->node != CLUSTER_NONE && node_is_away(&c->cluster->nodes[server->node]))
+		concern_add_codes(c, node_codes, c->cluster->nodes[server->node].name);
+}
+
+const enum concern *concern_of_service(const struct world_cluster *wc,
+				       const struct cluster_service *service, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const enum mark mark = service_mark(wc, service);
+	const enum reach reach = service_reach(wc, service);
+	concern_add_thing(&c, THING_FRONTEND, service->name);
+	concern_add_thing(&c, THING_BACKEND, service->backend);
+	if (reach == REACH_FULL)
+		concern_add_full(&c, service->instance);
+	else if (reach == REACH_UNSEEN)
+		concern_add_code(&c, PROBLEM_NO_QUORUM, NULL);
+	else if (reach != REACH_WELL)
+		concern_add_addresses(&c);
+	for (size_t i = 0; mark >= MARK_UNKNOWN && i < service->servers_total; i++)
+		concern_add_server(&c, &c.cluster->proxies[service->first_server + i]);
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,
+				     struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const struct cluster_proxy *proxy = &c.cluster->proxies[index];
+	const struct hap_row *row = proxy->row;
+	const enum mark mark = hap_mark(row);
+	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
+		concern_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
+				  arena_printf(arena, "%s/%s", row->proxy, row->name));
+	else
+		concern_add_thing(&c, THING_FRONTEND, row->proxy);
+	if (mark >= MARK_UNKNOWN && row->type == HAP_SERVER)
+		concern_add_server(&c, proxy);
+	else if (mark >= MARK_UNKNOWN)
+		concern_add_full(&c, proxy->instance);
+	return concern_end(&c, mark, NULL);
+}

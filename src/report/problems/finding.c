@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/finding.h"
+
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "model/problem.h"
+#include "report/problems/about.h"
+#include "report/problems/problem_card.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
+
+/* Whether a subject is the other one, or below it: "db/db@n1" is below "db". */
+static bool finding_is_within(const struct subject *thing, const struct subject *of)
+{
+	size_t len = strlen(of->key);
+	return thing->kind == of->kind && strncmp(thing->key, of->key, len) == 0 &&
+	       (thing->key[len] == '\0' ||
+		(of->kind == SUBJECT_RESOURCE && strchr("/@", thing->key[len]) != NULL));
+}
+
+static bool finding_share_thing(const struct vec *things, const struct vec *others)
+{
+	VEC_FOREACH (const struct subject, thing, things) {
+		VEC_FOREACH (const struct subject, other, others) {
+			if (finding_is_within(thing, other))
+				return true;
+		}
+	}
+	return false;
+}
+
+const struct problem *finding_worst_problem(const struct world_cluster *wc,
+					    const struct subject *subject, bool command)
+{
+	const struct problems *problems = wc->problems;
+	const struct problem *found = NULL;
+	struct vec wanted = { 0 };
+	if (problems == NULL || subject->kind == SUBJECT_NONE)
+		return NULL;
+	if (subject->kind == SUBJECT_PROBLEM) {
+		size_t row = table_find_subject(&problems_table, wc, subject);
+		if (row >= problems->count)
+			return NULL;
+		found = problem_with_steps(&problems->items[row]);
+		return !command || found->command != NULL ? found : NULL;
+	}
+	subjects_about(wc, subject, &wanted);
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *problem = &problems->items[i];
+		struct vec things = { 0 };
+		struct subject itself;
+		if (found != NULL && problem->severity <= found->severity)
+			continue;
+		table_subject(&problems_table, wc, i, &itself);
+		subjects_about(wc, &itself, &things);
+		if (finding_share_thing(&things, &wanted) &&
+		    (problem_with_steps(problem)->command != NULL || !command))
+			found = problem;
+		vec_done(&things);
+	}
+	vec_done(&wanted);
+	return found;
+}
+
+static const char *finding_clean(const char *text, struct arena *arena)
+{
+	size_t size = strlen(text) * 4 + 1;
+	return text_clean(text, arena_alloc(arena, size), size);
+}
+
+const char *finding_command(const struct problem *problem, struct arena *arena)
+{
+	return finding_clean(problem->command, arena);
+}
+
+static void finding_add_line(struct bytes *out, const char *label, const char *text,
+			     struct arena *arena)
+{
+	if (text != NULL && text[0] != '\0')
+		bytes_printf(out, "  %-9s %s\n", label, finding_clean(text, arena));
+}
+
+static void finding_add_sentence(struct bytes *out, const char *indent,
+				 const struct problem *problem, struct arena *arena)
+{
+	bytes_printf(out, "%s%s: %s (%s)\n", indent, severity_name(problem->severity),
+		     finding_clean(problem->text, arena), problem->code);
+}
+
+const char *finding_text(const struct world_cluster *wc, const struct problem *problem,
+			 int64_t now_ms, struct arena *arena)
+{
+	char when[128];
+	struct bytes text = { 0 };
+	const struct problems *problems = wc->problems;
+	const struct stamp since = { .ms = problem->since_ms };
+	const size_t index = (size_t)(problem - problems->items);
+	const struct problem_card card = problem_card(wc, index, now_ms, arena);
+	finding_add_sentence(&text, "", problem, arena);
+	finding_add_line(&text, "cluster", wc->name, arena);
+	finding_add_line(&text, "since", stamp_words(&since, now_ms, when, sizeof(when)), arena);
+	finding_add_line(&text, "impact", card.users, arena);
+	finding_add_line(&text, "ack", card.known, arena);
+	finding_add_line(&text, "reason", card.why, arena);
+	finding_add_line(&text, "evidence", problem->evidence, arena);
+	finding_add_line(&text, "by", card.by, arena);
+	finding_add_line(&text, card.step, card.command, arena);
+	if (card.otherwise != NULL)
+		finding_add_line(&text, card.command == NULL ? card.step : "then",
+				 problem_otherwise_words(problem, arena), arena);
+	if (problem->cause != PROBLEM_NO_CAUSE) {
+		finding_add_line(&text, "cause", problems->items[problem->cause].text, arena);
+		return arena_take(arena, &text);
+	}
+	for (size_t i = index + 1, end = problem_effects_end(problems, index); i < end; i++) {
+		bytes_append_string(&text, i == index + 1 ? "  effects:\n" : "");
+		finding_add_sentence(&text, "    ", &problems->items[i], arena);
+	}
+	return arena_take(arena, &text);
+}

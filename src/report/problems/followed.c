@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/followed.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+
+/* Problems that share a line. */
+struct effect_group {
+	const struct problem *first;
+	const struct statement **statements;
+	enum likeness likeness;
+	size_t count;
+	size_t cap;
+};
+
+/* Whether a problem belongs to a group: servers with one cause are counted together, whatever their checks report. */
+static bool followed_belongs(const struct effect_group *group, const struct problem *problem,
+			     enum likeness *likeness)
+{
+	*likeness = sentence_compare(&group->first->said, &problem->said);
+	return group->first->id == problem->id && *likeness != UNLIKE &&
+	       (group->likeness == UNLIKE || group->likeness == *likeness);
+}
+
+/* Adds a problem to the group that it belongs to, or to a new one if there is room. Returns the number of groups. */
+static size_t followed_add(struct effect_group groups[FOLLOWED_MAX], size_t count,
+			   const struct problem *problem, struct arena *arena)
+{
+	enum likeness likeness = UNLIKE;
+	size_t i = 0;
+	while (i < count && !followed_belongs(&groups[i], problem, &likeness))
+		i++;
+	if (i == FOLLOWED_MAX)
+		return count;
+	struct effect_group *group = &groups[i];
+	if (i == count)
+		*group = (struct effect_group){ .first = problem };
+	else
+		group->likeness = likeness;
+	group->statements = arena_grow(arena, group->statements, group->count, &group->cap,
+				       sizeof(const struct statement *));
+	group->statements[group->count++] = &problem->said;
+	return i == count ? count + 1 : count;
+}
+
+static struct effect_line followed_make_line(const struct effect_group *group, struct arena *arena)
+{
+	const struct statement said =
+		group->count == 1
+			? group->first->said
+			: sentence_merge(group->statements, group->count, group->likeness, arena);
+	return (struct effect_line){
+		.first = group->first,
+		.count = group->count,
+		.felt = group->first->kind <= PROBLEM_LESS,
+		.words = sentence_whole(&said, arena),
+		.brief = sentence_head(&said, arena),
+	};
+}
+
+static bool followed_is_lost(const struct problem *effect)
+{
+	return effect->id == PROBLEM_RESOURCE_NOT_PROMOTED ||
+	       (effect->id == PROBLEM_RESOURCE_STOPPED && effect->was_lost);
+}
+
+/* The causes whose sentence can include an effect: a lost node names the resources that are down, a node counts its servers, and a
+ * failed resource names the action. */
+static bool followed_can_include(const struct problem *cause)
+{
+	return cause->id == PROBLEM_NODE_UNCLEAN || cause->id == PROBLEM_NODE_SERVERS_DOWN ||
+	       cause->id == PROBLEM_RESOURCE_FAILED;
+}
+
+bool followed_repeats(const struct effect_line *followed, const struct problem *cause)
+{
+	const struct problem *first = followed->first;
+	if (cause->id == PROBLEM_NODE_UNCLEAN)
+		return followed_is_lost(first);
+	if (cause->id == PROBLEM_NODE_SERVERS_DOWN)
+		return first->kind == PROBLEM_SIGN;
+	return cause->id == PROBLEM_RESOURCE_FAILED && followed->count == 1 &&
+	       first->id == PROBLEM_FAILED_ACTION &&
+	       subject_thing_is(&first->about, THING_RESOURCE, cause->about.name) &&
+	       same_text(first->said.place, cause->said.place);
+}
+
+/* Problems that people notice come first; of the others, the line that stands for most problems. */
+static bool followed_is_before(const struct effect_group *a, const struct effect_group *b)
+{
+	if (a->first->kind != b->first->kind)
+		return a->first->kind < b->first->kind;
+	return a->first->kind > PROBLEM_LESS && a->count > b->count;
+}
+
+size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
+			 struct effect_line out[FOLLOWED_MAX])
+{
+	struct effect_group groups[FOLLOWED_MAX];
+	size_t count = 0;
+	size_t end = problem_effects_end(problems, cause);
+	/* If there are too many kinds, those that people notice come first. */
+	for (int felt = 1; felt >= 0; felt--) {
+		for (size_t i = cause + 1; i < end; i++) {
+			if ((problems->items[i].kind <= PROBLEM_LESS) == (felt == 1))
+				count = followed_add(groups, count, &problems->items[i], arena);
+		}
+	}
+	for (size_t i = 1; i < count; i++) {
+		struct effect_group group = groups[i];
+		size_t at = i;
+		for (; at > 0 && followed_is_before(&group, &groups[at - 1]); at--)
+			groups[at] = groups[at - 1];
+		groups[at] = group;
+	}
+	for (size_t i = 0; i < count; i++)
+		out[i] = followed_make_line(&groups[i], arena);
+	return count;
+}
+
+size_t followed_count(const struct problems *problems, size_t cause)
+{
+	const struct problem *problem = &problems->items[cause];
+	size_t left = problem_effects_end(problems, cause) - cause - 1;
+	if (left == 0 || !followed_can_include(problem))
+		return left;
+	struct effect_line followed[FOLLOWED_MAX];
+	struct arena *arena = arena_new();
+	size_t count = followed_problems(problems, cause, arena, followed);
+	for (size_t i = 0; i < count; i++)
+		left -= followed_repeats(&followed[i], problem) ? followed[i].count : 0;
+	arena_free(arena);
+	return left;
+}
+
+const char *followed_note(size_t count, struct arena *arena)
+{
+	return count == 0 ? ""
+			  : arena_printf(arena, " (+%zu effect%s)", count, count == 1 ? "" : "s");
+}

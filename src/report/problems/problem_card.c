@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/problem_card.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/host.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/changes/events.h"
+#include "model/problem.h"
+#include "report/problems/author.h"
+#include "report/tables/words.h"
+
+/* An event this much older than a problem is of an earlier one. */
+#define BEGIN_MS INT64_C(600000)
+
+const char *problem_card_known(const struct problem *problem, int64_t now_ms, struct arena *arena)
+{
+	struct bytes words = { 0 };
+	if (problem->acked_until_ms <= 0)
+		return NULL;
+	problem_ack_words(problem, now_ms, &words);
+	return arena_take(arena, &words);
+}
+
+/* Whether an event is about the subject of a problem: "batch" for "batch@node1", or its clone. */
+static bool problem_card_is_of(const struct world_cluster *wc, const struct event *event,
+			       const struct problem *problem)
+{
+	if (strcmp(event->subject, text_or(problem->about.name, problem->subject)) == 0)
+		return true;
+	const struct pacemaker *pacemaker = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
+	size_t i = !problem->lacks_reason || pacemaker == NULL
+			   ? CLUSTER_NONE
+			   : cluster_resource_first(wc->cluster, event->subject);
+	return i != CLUSTER_NONE && same_text(pacemaker->resources[pcmk_unit(pacemaker, i)].id,
+					      subject_resource(&problem->about));
+}
+
+/* The event of a log that explains why a problem began, if it is newer than `begin`; else `begin`. NULL: all was well again
+ * since then. */
+static const struct event *problem_card_find_begin(const struct world_cluster *wc,
+						   const struct events *events,
+						   const struct problem *problem,
+						   const struct event *begin)
+{
+	int64_t well_ms = -1;
+	/* The events of a story are not in the order of time. */
+	for (size_t i = 0; i < events_count(events); i++) {
+		const struct event *event = events_newest(events, i);
+		if (event->part == EVENT_SEEN || !problem_card_is_of(wc, event, problem))
+			continue;
+		if (event->severity == SEVERITY_OK && event->wall_ms > well_ms)
+			well_ms = event->wall_ms;
+		if (event->word != NULL && events_can_explain(problem, event->word) &&
+		    event_statement(event).why != NULL &&
+		    problem->since_ms - event->wall_ms < BEGIN_MS &&
+		    (begin == NULL || event->wall_ms > begin->wall_ms))
+			begin = event;
+	}
+	return begin == NULL || begin->wall_ms <= well_ms ? NULL : begin;
+}
+
+/* The reason why a problem has begun, from the nodes' logs; or NULL. */
+static const char *problem_card_why(const struct world_cluster *wc, const struct problem *problem,
+				    struct arena *arena)
+{
+	if (!events_can_explain(problem, NULL))
+		return NULL;
+	const struct event *begin = problem_card_find_begin(wc, wc->events, problem, NULL);
+	begin = problem_card_find_begin(wc, wc->logged, problem, begin);
+	return begin == NULL ? NULL : arena_strdup(arena, event_statement(begin).why);
+}
+
+/* Whether it does not matter where a command is typed: its program connects to the right host. */
+static bool problem_card_runs_anywhere(const char *command)
+{
+	char program[16];
+	snprintf(program, sizeof(program), "%.*s", (int)strcspn(command, " "), command);
+	return text_is_choice("ssh|holter", program);
+}
+
+const char *problem_card_place(const struct world_cluster *wc, const char *command, char *out,
+			       size_t size)
+{
+	const struct snapshot *snapshot = wc->snapshot;
+	size_t i = 0;
+	if (command == NULL || wc->world == NULL || problem_card_runs_anywhere(command))
+		return NULL;
+	while (i < snapshot->source_count && snapshot->sources[i].section_kind != SECTION_PACEMAKER)
+		i++;
+	const struct snapshot_source *source =
+		i == snapshot->source_count ? NULL : &snapshot->sources[i];
+	if (source != NULL && source->host != NULL)
+		snprintf(out, size, "on %s", host_name(source->host));
+	else if (wc->world->count < 2)
+		return NULL;
+	else if (source != NULL && strcmp(source->kind, "local") == 0)
+		snprintf(out, size, "on this host");
+	else
+		snprintf(out, size, "on a node of %s", wc->name);
+	return out;
+}
+
+static const char *problem_card_by(const struct world_cluster *wc, size_t index,
+				   struct arena *arena)
+{
+	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
+	return problem->command == NULL || problem->command_looks ? NULL
+								  : author_words(wc, index, arena);
+}
+
+/* Whether the command undoes the work of `by` (NULL: of nobody). */
+static bool problem_card_undoes(const struct problem *problem, const char *by)
+{
+	return by != NULL && problem->command_does == NULL;
+}
+
+const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena)
+{
+	return problem_card_undoes(&wc->problems->items[index], problem_card_by(wc, index, arena))
+		       ? "undo"
+		       : "next";
+}
+
+/* The note after a problem's command, or NULL. */
+static const char *problem_card_note(const struct world_cluster *wc, const struct problem *problem,
+				     bool undoes, struct arena *arena)
+{
+	char place[128];
+	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));
+	if (undoes && where != NULL)
+		return arena_printf(arena, "(if unintended, %s)", where);
+	if (undoes)
+		return "(if unintended)";
+	const char *note = text_or(where, problem->command_does);
+	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
+}
+
+struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
+				 struct arena *arena)
+{
+	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
+	struct problem_card card = {
+		.users = index == 0 ? wc->problems->users : NULL,
+		.known = problem_card_known(problem, now_ms, arena),
+		.why = problem_card_why(wc, problem, arena),
+		.by = problem_card_by(wc, index, arena),
+		.step = "",
+	};
+	if (clock_stands() || (problem->command == NULL && problem->otherwise == NULL))
+		return card;
+	const bool undoes = problem_card_undoes(problem, card.by);
+	card.undoes = undoes;
+	card.step = undoes ? "undo" : "next";
+	card.note = problem_card_note(wc, problem, undoes, arena);
+	card.command = problem->command;
+	card.otherwise = problem->otherwise;
+	return card;
+}
+
+char *problem_card_age(const struct problem *problem, int64_t now_ms, char *out, size_t size)
+{
+	int64_t age_ms = problem->since_ms == CLOCK_UNKNOWN ? 0 : now_ms - problem->since_ms;
+	out[0] = '\0';
+	if (age_ms < 1000)
+		return out;
+	if (problem->over)
+		snprintf(out, size, " (%s %s)", CLOCK_AGO(age_ms), clock_ago_word());
+	else
+		snprintf(out, size, " (for %s)", CLOCK_AGO(age_ms));
+	return out;
+}

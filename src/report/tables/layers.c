@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Each node in all layers: a sign and words for what corosync, Pacemaker, its resources and HAProxy's servers say
+ * of it, in one line. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
+
+static size_t count(const struct world_cluster *wc)
+{
+	return nodes_table.count(wc);
+}
+
+static const struct cluster_node *node_at(const struct world_cluster *wc, size_t row)
+{
+	assert(row < count(wc));
+	return &wc->cluster->nodes[row];
+}
+
+static const char *key(const struct world_cluster *wc, size_t row, UNUSED char *scratch)
+{
+	return node_at(wc, row)->name;
+}
+
+static enum mark corosync_mark(const struct cluster *cluster, const struct cluster_node *node)
+{
+	if (node_corosync_word(node) == NULL)
+		return MARK_NONE;
+	if (words_node_lacks_quorum(cluster, node))
+		return MARK_CRITICAL;
+	size_t total = 0;
+	size_t up = 0;
+	corosync_links_of(cluster, node->coro, &total, &up);
+	return node->coro->member == TRI_TRUE && up == total ? MARK_OK : MARK_WARNING;
+}
+
+static int64_t running_on(const struct cluster_node *node)
+{
+	return node->pcmk->resources_running >= 0 ? node->pcmk->resources_running
+						  : (int64_t)node->instances;
+}
+
+/* What runs on a node that is unclean nobody knows. */
+static enum mark resources_mark(const struct cluster_node *node)
+{
+	if (node->pcmk == NULL)
+		return MARK_NONE;
+	if (node->instances_failed > 0)
+		return node_failed_mark(node);
+	if (node->pcmk->unclean == TRI_TRUE && running_on(node) > 0)
+		return MARK_UNKNOWN;
+	return running_on(node) > 0 ? MARK_OK : MARK_OFF;
+}
+
+/* That of Pacemaker, unless what else is there is graver. */
+static enum mark mark(const struct world_cluster *wc, size_t row)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	if (node_is_unseen(wc->cluster, node))
+		return MARK_UNKNOWN;
+	enum mark mark = words_node_mark(wc, node);
+	/* What has failed there makes it a warning, as in each list of nodes. */
+	const enum mark others[] = { corosync_mark(wc->cluster, node), node->servers_mark };
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++) {
+		if (mark_severity(others[i]) > mark_severity(mark))
+			mark = others[i];
+	}
+	return mark;
+}
+
+CELL_IS(get_name, cell_text(node_at(wc, row)->name))
+
+/* "member", "1/2 links" of one that is, "no quorum", "absent" */
+CELL(get_corosync)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	const char *word = node_corosync_word(node);
+	size_t total = 0;
+	size_t up = 0;
+	if (words_node_lacks_quorum(wc->cluster, node))
+		return cell_text("no quorum");
+	if (word != NULL && node->coro->member == TRI_TRUE)
+		corosync_links_of(wc->cluster, node->coro, &total, &up);
+	if (up == total)
+		return cell_text(word);
+	/* CSV and filters keep the released form. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu links", up, total);
+	snprintf(plain, SCRATCH_SIZE / 2, "%zu of %zu links", up, total);
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
+}
+
+/* "online, DC" */
+CELL(get_pacemaker)
+{
+	char flags[SCRATCH_SIZE / 2];
+	const struct cluster_node *node = node_at(wc, row);
+	node_flags(node, flags, sizeof(flags));
+	snprintf(scratch, SCRATCH_SIZE, "%s%s%s", node_state_word(wc->cluster, node),
+		 flags[0] != '\0' ? ", " : "", flags);
+	return cell_text(scratch);
+}
+
+/* " 6", " 5, 1 FAILED", " 8 unknown" of a node that is unclean */
+CELL(get_resources)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	if (node->pcmk == NULL || pacemaker_omits(wc->cluster->pacemaker, PCMK_OMITS_RESOURCES))
+		return cell_none();
+	long long running = (long long)running_on(node);
+	if (node->instances_failed > 0)
+		snprintf(scratch, SCRATCH_SIZE, "%2lld, %zu FAILED", running,
+			 node->instances_failed);
+	else
+		snprintf(scratch, SCRATCH_SIZE, "%2lld%s", running,
+			 node->pcmk->unclean == TRI_TRUE && running > 0 ? " unknown" : "");
+	return cell_text(scratch);
+}
+
+/* Of the servers that live here those that take requests, and the worst that is wrong with the others: "4/4", "1/4, 3 DOWN",
+ * "0/4, 4 maint", "4/4, 2 failing". All that is wrong would not fit, and a cell that is cut says nothing. Of a HAProxy that does
+ * not answer it is what was. */
+CELL(get_servers)
+{
+	static const struct {
+		enum hap_state state;
+		const char *word;
+	} worst_first[] = { { HAP_STATE_DOWN, "DOWN" },
+			    { HAP_STATE_MAINT, "maint" },
+			    { HAP_STATE_DRAIN, "drain" } };
+	const struct cluster_node *node = node_at(wc, row);
+	size_t counts[HAP_STATE_COUNT] = { 0 };
+	size_t total = node->server_count;
+	char worst[64] = "";
+	if (total == 0)
+		return cell_none();
+	size_t away = 0; /* nobody checks them, and their node is lost */
+	for (size_t i = 0; i < total; i++) {
+		const struct cluster_proxy *server = &wc->cluster->proxies[node->servers[i]];
+		counts[server->row->state]++;
+		away += server->row->state == HAP_STATE_NO_CHECK &&
+			!server_is_in_use(wc->cluster, server);
+	}
+	bool late = layer_is_late(wc, LAYER_HAPROXY, now_ms);
+	size_t failing = late ? 0 : node->servers_failing;
+	/* DOWN is HAProxy's word, as in the count of the cluster: an unchecked server on a lost node is neither up nor DOWN. */
+	size_t up = counts[HAP_STATE_DOWN] > 0 ? total - away : total;
+	for (size_t i = 0; i < ARRAY_SIZE(worst_first); i++) {
+		size_t count = counts[worst_first[i].state];
+		up -= count;
+		if (count > 0 && worst[0] == '\0')
+			snprintf(worst, sizeof(worst), ", %zu %s", count, worst_first[i].word);
+	}
+	char worst_plain[sizeof(worst)];
+	memcpy(worst_plain, worst, sizeof(worst));
+	if (failing > 0 && counts[HAP_STATE_DOWN] == 0) {
+		snprintf(worst, sizeof(worst), ", %zu failing", failing);
+		snprintf(worst_plain, sizeof(worst_plain), ", %zu %s", failing,
+			 words_failing_plain(failing));
+	}
+	bool was = late || (up == total && failing == 0 &&
+			    node_has_just_gone(wc->cluster, wc->history, node));
+	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
+	snprintf(scratch, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst,
+		 was ? " (stale)" : "");
+	/* People would read "1/4" as a server that is up, although nobody checks it. */
+	if (!was && up > 0 && up < total && up == counts[HAP_STATE_NO_CHECK] &&
+	    up + counts[HAP_STATE_DOWN] == total)
+		snprintf(scratch, SCRATCH_SIZE / 2, " %zu of %zu DOWN", total - up, total);
+	/* CSV and filters keep the released form. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(plain, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst_plain,
+		 was ? " before" : "");
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
+}
+
+static bool is_cut(const struct coro_node *node, const char *address)
+{
+	for (size_t i = 0; i < node->link_count; i++) {
+		const struct coro_link *link = &node->links[i];
+		if (link->connected == TRI_FALSE && link->address != NULL &&
+		    strcmp(link->address, address) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* What no link reaches comes first: it is looked for, and not all may fit. */
+CELL(get_addresses)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	const char *words[8];
+	size_t count = 0;
+	if (node->coro == NULL || node->address_count > ARRAY_SIZE(words))
+		return cell_list(node->addresses, node->address_count, scratch);
+	for (int cut = 1; cut >= 0; cut--) {
+		for (size_t i = 0; i < node->address_count; i++) {
+			if (is_cut(node->coro, node->addresses[i]) == cut)
+				words[count++] = node->addresses[i];
+		}
+	}
+	return cell_list(words, count, scratch);
+}
+
+static const struct column columns[] = {
+	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "corosync", "COROSYNC", 8, 24, 0, 1, ALIGN_LEFT, get_corosync, NULL },
+	{ "pacemaker", "PACEMAKER", 14, 36, 2, 1, ALIGN_LEFT, get_pacemaker, NULL },
+	{ "resources", "RESOURCES", 9, 24, 1, 1, ALIGN_LEFT, get_resources, NULL },
+	{ "servers", "SERVERS", 8, 28, 1, 1, ALIGN_LEFT, get_servers, NULL },
+	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses, NULL },
+};
+
+static enum layer column_layer(size_t column)
+{
+	if (columns[column].get == get_corosync)
+		return LAYER_COROSYNC;
+	return columns[column].get == get_servers ? LAYER_HAPROXY : LAYER_PACEMAKER;
+}
+
+static enum mark column_mark(const struct world_cluster *wc, size_t row, size_t column)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	const struct column *c = &columns[column];
+	if (c->get == get_corosync)
+		return corosync_mark(wc->cluster, node);
+	if (c->get == get_pacemaker)
+		return node_pacemaker_mark(wc->cluster, node);
+	if (c->get == get_resources)
+		return resources_mark(node);
+	if (c->get != get_servers)
+		return MARK_NONE;
+	return node->servers_mark == MARK_OK && node_has_just_gone(wc->cluster, wc->history, node)
+		       ? MARK_UNKNOWN
+		       : node->servers_mark;
+}
+
+const struct table layers_table = {
+	.name = "layers",
+	.title = "Layers",
+	.columns = columns,
+	.column_count = ARRAY_SIZE(columns),
+	.count = count,
+	.key = key,
+	.kind = SUBJECT_NODE,
+	.mark = mark,
+	.layer = LAYER_PACEMAKER,
+	.column_layer = column_layer,
+	.column_mark = column_mark,
+};

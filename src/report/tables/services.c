@@ -1,0 +1,410 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/services.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "diagnosis/changes/history.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/words.h"
+
+ROWS(service_at, struct cluster_service, wc->cluster, services, service_count)
+
+static const struct hap_row *backend_of(const struct world_cluster *wc, size_t row)
+{
+	size_t index = service_at(wc, row)->backend_row;
+	assert(index < wc->cluster->proxy_count);
+	return wc->cluster->proxies[index].row;
+}
+
+static const char *key(const struct world_cluster *wc, size_t row, char *scratch)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	snprintf(scratch, SCRATCH_SIZE, "%s %s", service->instance, service->backend);
+	return scratch;
+}
+
+static enum mark mark(const struct world_cluster *wc, size_t row)
+{
+	return service_mark(wc, service_at(wc, row));
+}
+
+/* Whether a node is lost, or most of its servers are down or about to be: the cause of what a service lacks. */
+static bool is_cause(const struct cluster_node *node)
+{
+	size_t well = node->servers_up + node->servers_no_check - node->servers_failing;
+	size_t troubled = node->server_count - well;
+	/* What is only in maintenance is nobody's fault, and may be so for weeks. */
+	bool any_down = node->servers_mark >= MARK_WARNING || node->servers_failing > 0;
+	return node_is_away(node) || (any_down && troubled > 1 && troubled > well);
+}
+
+static bool follows(const struct world_cluster *wc, size_t row)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct cluster_proxy *server =
+			&wc->cluster->proxies[service->first_server + i];
+		if (server->node != CLUSTER_NONE &&
+		    (server->failing || !server_is_in_use(wc->cluster, server)) &&
+		    is_cause(&wc->cluster->nodes[server->node]))
+			return true;
+	}
+	return false;
+}
+
+CELL_IS(service_name, cell_text(service_at(wc, row)->name))
+
+CELL(service_status)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	size_t failing = words_service_count_failing(wc->cluster, service);
+	const char *status = service_word(wc, service);
+	const char *own = backend_of(wc, row)->status;
+	if (words_service_is_unchecked(wc, service))
+		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
+	if (status != own) {
+		struct field field = cell_text_as(status, mark_severity(mark(wc, row)));
+		field.plain = service_reach(wc, service) == REACH_WELL
+				      ? own
+				      : words_service_plain(wc, service);
+		return field;
+	}
+	if (failing > 0 && status != NULL) {
+		char *plain = scratch + SCRATCH_SIZE / 2;
+		snprintf(scratch, SCRATCH_SIZE / 2, "%s, %zu failing", status, failing);
+		snprintf(plain, SCRATCH_SIZE / 2, "%s, %zu %s", status, failing,
+			 words_failing_plain(failing));
+		struct field field = cell_text_as(scratch, mark_severity(mark(wc, row)));
+		field.plain = plain;
+		return field;
+	}
+	/* What is wrong then is the number of its servers. */
+	if (backend_of(wc, row)->state == HAP_STATE_UP)
+		return cell_text(status);
+	return cell_text_as(status, mark_severity(mark(wc, row)));
+}
+
+/* Whether a server serves by all that is known: HAProxy has not looked yet at those of a node that has just gone. */
+static bool serves(const struct world_cluster *wc, const struct cluster_proxy *server)
+{
+	return server_is_in_use(wc->cluster, server) &&
+	       (server->node == CLUSTER_NONE ||
+		!node_has_just_gone(wc->cluster, wc->history, &wc->cluster->nodes[server->node]));
+}
+
+/* The colour of the count of servers. Of several cells only the gravest is coloured. */
+static enum severity services_servers_severity(const struct world_cluster *wc, size_t row,
+					       size_t serving)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	const enum reach reach = service_reach(wc, service);
+	const bool unseen = serving < service_up(wc->cluster, service);
+	if (reach > REACH_UNSURE || (reach == REACH_UNSURE && unseen))
+		return SEVERITY_OK;
+	if (reach == REACH_UNSURE && serving < service->servers_total)
+		return SEVERITY_WARNING;
+	return unseen ? SEVERITY_UNKNOWN : mark_severity(mark(wc, row));
+}
+
+/* Servers that are up, backups too: "2/3". If no check shows that, "at most 2/3", and "3 unchecked" for all. */
+CELL(service_servers)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	/* HAProxy's own page has none, and lacks none. */
+	if (service->servers_total == 0)
+		return cell_none();
+	size_t serving = 0;
+	for (size_t i = 0; i < service->servers_total; i++)
+		serving += serves(wc, &wc->cluster->proxies[service->first_server + i]);
+	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu", serving, service->servers_total);
+	struct field field = cell_text_as(scratch, services_servers_severity(wc, row, serving));
+	if (serving > 0 && service->servers_up == 0) {
+		char *text = scratch + SCRATCH_SIZE / 2;
+		if (serving == service->servers_total)
+			snprintf(text, SCRATCH_SIZE / 2, "%zu unchecked", serving);
+		else
+			snprintf(text, SCRATCH_SIZE / 2, "at most %zu/%zu", serving,
+				 service->servers_total);
+		field.text = text;
+		field.plain = scratch;
+	}
+	return field;
+}
+
+CELL_IS(service_sessions, cell_count(backend_of(wc, row)->numbers[HAP_SCUR]))
+
+CELL(service_queue)
+{
+	struct field field = cell_count(backend_of(wc, row)->numbers[HAP_QCUR]);
+	if (field.number > 0)
+		field.severity = SEVERITY_WARNING;
+	return field;
+}
+
+CELL_IS(service_rate, cell_number(FIELD_RATE, backend_of(wc, row)->numbers[HAP_RATE]))
+
+CELL(service_resource)
+{
+	size_t index = service_at(wc, row)->resource;
+	return index == CLUSTER_NONE ? cell_none()
+				     : cell_text(wc->cluster->resources[index].pcmk->id);
+}
+
+static size_t member_count(const struct cluster *cluster)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < cluster->node_count; i++)
+		count += node_is_member(&cluster->nodes[i]);
+	return count;
+}
+
+/* The usual is short: "all 3", "without ctl2"; else their names. */
+CELL(service_nodes)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	const struct cluster *cluster = wc->cluster;
+	size_t idle = 0;
+	snprintf(scratch, SCRATCH_SIZE, "without");
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
+		if (server->node == CLUSTER_NONE || serves(wc, server))
+			continue;
+		cell_append(scratch, SCRATCH_SIZE, idle++ == 0 ? " " : ", ",
+			    cluster->nodes[server->node].name);
+	}
+	if (idle > 0 && idle < service->node_count)
+		return cell_text(scratch);
+	if (idle > 0 || service->node_count < 2 || service->node_count != member_count(cluster))
+		return cell_list(service->nodes, service->node_count, scratch);
+	snprintf(scratch, SCRATCH_SIZE, "all %zu", service->node_count);
+	return cell_text(scratch);
+}
+
+/* Of the requests of the last minute or two. */
+CELL(service_answered)
+{
+	const struct served_side side =
+		history_side(wc->history, wc->cluster, service_at(wc, row)->backend_row);
+	return words_answered(&side);
+}
+
+CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))
+
+/* The columns of both tables: COLUMN(name, old title, and what it has before its getter). */
+#define COLUMNS(COLUMN) \
+	COLUMN(name, "SERVICE", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
+	COLUMN(instance, NULL, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
+	COLUMN(status, NULL, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
+	COLUMN(servers, NULL, "SERVERS UP", 10, 16, 0, 1, ALIGN_RIGHT) \
+	COLUMN(sessions, NULL, "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT) \
+	COLUMN(queue, NULL, "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT) \
+	COLUMN(rate, NULL, "RATE", 7, 10, 0, 5, ALIGN_RIGHT) \
+	COLUMN(resource, NULL, "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT) \
+	COLUMN(nodes, NULL, "NODES", 8, 60, 3, 2, ALIGN_PROSE) \
+	COLUMN(answered, NULL, "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT)
+
+#define OF_SERVICE(name, old_title, ...) { #name, __VA_ARGS__, service_##name, old_title },
+static const struct column service_columns[] = { COLUMNS(OF_SERVICE) };
+
+/* Of one instance everything is. */
+static bool column_is_idle(const struct world_cluster *wc, size_t column)
+{
+	return service_columns[column].get == service_instance &&
+	       snapshot_instances(wc->snapshot) < 2;
+}
+
+static const char *instance(const struct world_cluster *wc, size_t row)
+{
+	return service_at(wc, row)->instance;
+}
+
+const struct table services_table = {
+	.name = "services",
+	.title = "Services",
+	.columns = service_columns,
+	.column_count = ARRAY_SIZE(service_columns),
+	.count = count,
+	.key = key,
+	.kind = SUBJECT_SERVICE,
+	.mark = mark,
+	.follows = follows,
+	.layer = LAYER_HAPROXY,
+	.column_is_idle = column_is_idle,
+	.instance = instance,
+};
+
+#define ITSELF ((size_t)-1)
+
+/* What a row is: a service, or one of its servers. */
+struct place {
+	size_t service;
+	size_t server; /* index into cluster.proxies, or ITSELF */
+};
+
+/* Rows are asked for one after the other, so that the walk to one begins where the last one has ended. */
+struct walk {
+	const struct cluster *cluster;
+	uint64_t seq;
+	size_t service;
+	size_t row; /* of that */
+};
+
+static struct place place_of(const struct world_cluster *wc, size_t row)
+{
+	static struct walk last;
+	const struct cluster *cluster = wc->cluster;
+	uint64_t seq = cluster->snapshot->seq;
+	if (last.cluster != cluster || last.seq != seq || last.row > row)
+		last = (struct walk){ .cluster = cluster, .seq = seq };
+	while (row - last.row > cluster->services[last.service].servers_total) {
+		last.row += 1 + cluster->services[last.service].servers_total;
+		last.service++;
+		assert(last.service < cluster->service_count);
+	}
+	size_t below = row - last.row;
+	return (struct place){
+		.service = last.service,
+		.server = below == 0 ? ITSELF
+				     : cluster->services[last.service].first_server + below - 1,
+	};
+}
+
+static const struct cluster_proxy *server_at(const struct world_cluster *wc,
+					     const struct place *place)
+{
+	assert(place->server < wc->cluster->proxy_count);
+	return &wc->cluster->proxies[place->server];
+}
+
+size_t served_proxy(const struct world_cluster *wc, size_t row)
+{
+	const struct place place = place_of(wc, row);
+	return place.server != ITSELF ? place.server
+				      : wc->cluster->services[place.service].backend_row;
+}
+
+static size_t row_count(const struct world_cluster *wc)
+{
+	size_t rows = 0;
+	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->service_count; i++)
+		rows += 1 + wc->cluster->services[i].servers_total;
+	return rows;
+}
+
+static const char *row_key(const struct world_cluster *wc, size_t row, char *scratch)
+{
+	const struct place place = place_of(wc, row);
+	if (place.server == ITSELF)
+		return key(wc, place.service, scratch);
+	const struct cluster_proxy *server = server_at(wc, &place);
+	snprintf(scratch, SCRATCH_SIZE, "%s %s %s/%s", hap_type_name(server->row->type),
+		 server->instance, server->row->proxy, server->row->name);
+	return scratch;
+}
+
+static int depth(const struct world_cluster *wc, size_t row)
+{
+	return place_of(wc, row).server != ITSELF;
+}
+
+static void subject(const struct world_cluster *wc, size_t row, struct subject *out)
+{
+	char scratch[SCRATCH_SIZE];
+	subject_set(out, depth(wc, row) > 0 ? SUBJECT_PROXY : SUBJECT_SERVICE,
+		    row_key(wc, row, scratch));
+}
+
+static enum mark row_mark(const struct world_cluster *wc, size_t row)
+{
+	const struct place place = place_of(wc, row);
+	return place.server == ITSELF ? mark(wc, place.service)
+				      : (enum mark)server_at(wc, &place)->mark;
+}
+
+CELL(served_name)
+{
+	const struct place place = place_of(wc, row);
+	return place.server == ITSELF ? service_name(wc, place.service, now_ms, scratch)
+				      : cell_text(server_at(wc, &place)->row->name);
+}
+
+CELL(served_status)
+{
+	const struct place place = place_of(wc, row);
+	if (place.server == ITSELF)
+		return service_status(wc, place.service, now_ms, scratch);
+	const struct cluster_proxy *server = server_at(wc, &place);
+	return cell_text_as(proxy_status_words(server->row, scratch), mark_severity(server->mark));
+}
+
+/* A server that is called after its node has said it. */
+CELL(served_nodes)
+{
+	const struct place place = place_of(wc, row);
+	if (place.server == ITSELF)
+		return service_nodes(wc, place.service, now_ms, scratch);
+	const struct cluster_proxy *server = server_at(wc, &place);
+	const char *node =
+		server->node == CLUSTER_NONE ? NULL : wc->cluster->nodes[server->node].name;
+	return node == NULL || strcmp(node, server->row->name) == 0 ? cell_none() : cell_text(node);
+}
+
+/* What only services have. */
+#define SERVICE_GETTER(column) \
+	static struct field served_##column(const struct world_cluster *wc, size_t row, \
+					    int64_t now_ms, char *scratch) \
+	{ \
+		const struct place place = place_of(wc, row); \
+		return place.server == ITSELF \
+			       ? service_##column(wc, place.service, now_ms, scratch) \
+			       : cell_none(); \
+	}
+
+SERVICE_GETTER(instance)
+SERVICE_GETTER(servers)
+SERVICE_GETTER(resource)
+SERVICE_GETTER(answered)
+
+#define NUMBER_GETTER(column, number, field_type) \
+	static struct field served_##column(const struct world_cluster *wc, size_t row, \
+					    int64_t now_ms, char *scratch) \
+	{ \
+		const struct place place = place_of(wc, row); \
+		if (place.server == ITSELF) \
+			return service_##column(wc, place.service, now_ms, scratch); \
+		return cell_number(field_type, server_at(wc, &place)->row->numbers[number]); \
+	}
+
+NUMBER_GETTER(sessions, HAP_SCUR, FIELD_COUNT)
+NUMBER_GETTER(queue, HAP_QCUR, FIELD_COUNT)
+NUMBER_GETTER(rate, HAP_RATE, FIELD_RATE)
+
+#define OF_ROW(name, old_title, ...) { #name, __VA_ARGS__, served_##name, old_title },
+static const struct column served_columns[] = { COLUMNS(OF_ROW) };
+
+static const char *row_instance(const struct world_cluster *wc, size_t row)
+{
+	return instance(wc, place_of(wc, row).service);
+}
+
+const struct table served_table = {
+	.name = "services",
+	.title = "Services",
+	.columns = served_columns,
+	.column_count = ARRAY_SIZE(served_columns),
+	.count = row_count,
+	.key = row_key,
+	.depth = depth,
+	.folds = true,
+	.kind = SUBJECT_SERVICE,
+	.subject = subject,
+	.mark = row_mark,
+	.layer = LAYER_HAPROXY,
+	.column_is_idle = column_is_idle,
+	.instance = row_instance,
+};

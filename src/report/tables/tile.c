@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/tile.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/text.h"
+#include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/placement/place.h"
+#include "model/problem.h"
+#include "report/tables/cell.h"
+#include "report/tables/list.h"
+#include "report/tables/verdict.h"
+#include "report/tables/words.h"
+
+static struct tile_set tile_make_set(size_t most, struct arena *arena)
+{
+	return (struct tile_set){ .items = arena_array(arena, most, sizeof(struct tile)) };
+}
+
+static size_t tile_count_in_use(const struct cluster *cluster, const struct cluster_node *node)
+{
+	size_t in_use = 0;
+	for (size_t i = 0; i < node->server_count; i++)
+		in_use += server_is_in_use(cluster, &cluster->proxies[node->servers[i]]);
+	return in_use;
+}
+
+/* "5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
+static const char *tile_node_text(const struct cluster *cluster, const struct cluster_node *node,
+				  struct arena *arena)
+{
+	char piece[64];
+	char text[SCRATCH_SIZE] = "";
+	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
+	snprintf(piece, sizeof(piece), "%zu resource%s%s", node->instances,
+		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
+	if (node->pcmk != NULL)
+		cell_append(text, sizeof(text), ", ", piece);
+	snprintf(piece, sizeof(piece), "%zu/%zu servers", tile_count_in_use(cluster, node),
+		 node->server_count);
+	if (node->server_count > 0)
+		cell_append(text, sizeof(text), ", ", piece);
+	return arena_strdup(arena, text);
+}
+
+/* Why a node that is online has a mark, since a small tile has no text: "1 failed", "1 of 2 links"; or NULL. */
+static const char *tile_node_fault(const struct cluster *cluster, const struct cluster_node *node,
+				   struct arena *arena)
+{
+	size_t links = 0;
+	size_t up = 0;
+	if (node->instances_failed > 0)
+		return arena_printf(arena, "%zu failed", node->instances_failed);
+	if (node_mark(cluster, node) != MARK_OK)
+		return NULL;
+	if (node->coro != NULL)
+		corosync_links_of(cluster, node->coro, &links, &up);
+	if (up < links)
+		return arena_printf(arena, "%zu/%zu links", up, links);
+	size_t unused = node->server_count - tile_count_in_use(cluster, node);
+	if (unused == 0 || node->servers_mark < MARK_WARNING)
+		return NULL;
+	return arena_printf(arena, "%zu server%s down", unused, unused == 1 ? "" : "s");
+}
+
+struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
+{
+	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->node_count, arena);
+	for (size_t i = 0; cluster != NULL && i < cluster->node_count; i++) {
+		const struct cluster_node *node = &cluster->nodes[i];
+		const bool alone = words_node_lacks_quorum(cluster, node);
+		const char *state = alone ? "no quorum" : node_state_word(cluster, node);
+		const char *fault = alone ? NULL : tile_node_fault(cluster, node, arena);
+		set.items[set.count++] = (struct tile){
+			.mark = alone ? MARK_CRITICAL : nodes_table.mark(wc, i),
+			.name = node->name,
+			.word = fault == NULL ? state : arena_printf(arena, "%s, %s", state, fault),
+			.brief = alone ? "no quorum" : node_state_brief(cluster, node),
+			.text = tile_node_text(cluster, node, arena),
+			.old = table_row_is_late(&nodes_table, wc, i, now_ms),
+		};
+	}
+	return set;
+}
+
+/* Adds a service, with one tile for all instances of HAProxy. */
+static void tile_add_service(const struct world_cluster *wc, size_t index, int64_t now_ms,
+			     struct tile_set *set, struct map *names, struct arena *arena)
+{
+	const struct cluster *cluster = wc->cluster;
+	const struct cluster_service *service = &cluster->services[index];
+	enum mark mark = service_mark(wc, service);
+	size_t known = map_add_or_get(names, service->name, set->count);
+	if (known == set->count)
+		set->items[set->count++] =
+			(struct tile){ .mark = MARK_NONE, .name = service->name };
+	struct tile *tile = &set->items[known];
+	/* The instance with the worst state decides. */
+	if (mark <= tile->mark)
+		return;
+	tile->mark = mark;
+	tile->old = table_row_is_late(&services_table, wc, index, now_ms);
+	tile->word = text_or(service_word(wc, service), "?");
+	/* Servers do not matter if clients cannot reach the service, and prove nothing without checks. */
+	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL &&
+	    !words_service_is_unchecked(wc, service) &&
+	    words_service_losing(wc, service) < SEVERITY_WARNING)
+		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
+					  service_up(cluster, service), service->servers_total);
+	size_t failing = words_service_count_failing(cluster, service);
+	if (failing > 0 && mark == MARK_INFO)
+		tile->word = arena_printf(arena, "%s, %zu failing", tile->word, failing);
+	tile->text = service->resource == CLUSTER_NONE
+			     ? ""
+			     : cluster->resources[service->resource].pcmk->id;
+}
+
+struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
+{
+	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->service_count, arena);
+	struct map names = { 0 };
+	for (size_t i = 0; cluster != NULL && i < cluster->service_count; i++)
+		tile_add_service(wc, i, now_ms, &set, &names, arena);
+	map_done(&names);
+	return set;
+}
+
+static bool tile_must_stop(const struct cluster *cluster, size_t index)
+{
+	return words_resources_must_stop(cluster) &&
+	       placement_role(cluster, index, NULL) > PCMK_ROLE_STOPPED;
+}
+
+/* The state of a resource. A tile has no flags, so that the words must include "unmanaged" and "must stop". */
+static const char *tile_resource_words(const struct world_cluster *wc, size_t index,
+				       struct arena *arena)
+{
+	char scratch[SCRATCH_SIZE];
+	const char *word = resource_state_word(wc, index, scratch);
+	if (tile_must_stop(wc->cluster, index))
+		return arena_printf(arena, "%s, must stop", word);
+	/* The state of a managed group or clone counts its unmanaged members. */
+	const struct pcmk_resource *r = wc->cluster->resources[index].pcmk;
+	const bool is_counted = !pcmk_is_leaf(r) && r->managed != TRI_FALSE;
+	if (is_counted || !resource_is_only_unmanaged(wc->cluster, index))
+		return arena_strdup(arena, word);
+	return arena_printf(arena, "%s, unmanaged", word);
+}
+
+struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
+{
+	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	size_t count = cluster == NULL ? 0 : cluster->resource_count;
+	struct tile_set set = tile_make_set(count, arena);
+	char scratch[SCRATCH_SIZE];
+	for (size_t i = 0; i < count; i = resource_end(cluster, i)) {
+		enum mark mark = words_resource_mark(wc, i);
+		/* The state is unknown, and a tile has no room for the last known one. */
+		bool known = mark != MARK_UNKNOWN;
+		const char *word = known ? tile_resource_words(wc, i, arena) : "unknown";
+		const char *brief = !known                       ? word
+				    : tile_must_stop(cluster, i) ? "must stop"
+				    : resource_is_only_unmanaged(cluster, i)
+					    ? "unmanaged"
+					    : resource_state_brief(wc, i, scratch);
+		/* Pacemaker calls it started, whatever state its application is in. */
+		const struct application *a = words_resource_find_critical(wc, i);
+		if (a != NULL && resource_mark(cluster, i) < MARK_UNKNOWN) {
+			mark = MARK_CRITICAL;
+			word = brief = words_application_state(wc, a);
+		}
+		set.items[set.count++] = (struct tile){
+			.mark = mark,
+			.name = cluster->resources[i].pcmk->id,
+			.word = word,
+			.brief = arena_strdup(arena, brief),
+			.text = arena_strdup(arena,
+					     resource_nodes(cluster, i, scratch, sizeof(scratch))),
+			.old = table_row_is_late(&resources_table, wc, i, now_ms),
+		};
+	}
+	return set;
+}
+
+struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms,
+				  struct arena *arena)
+{
+	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	size_t count = cluster == NULL ? 0 : cluster->application_count;
+	struct tile_set set = tile_make_set(count, arena);
+	for (size_t i = 0; i < count; i++) {
+		const struct application *a = &cluster->applications[i];
+		set.items[set.count++] = (struct tile){
+			.mark = words_application_mark(wc, a),
+			.name = a->title,
+			.word = words_application_state(wc, a),
+			.text = words_application_text(wc, a),
+			.old = layer_is_late(wc, LAYER_PACEMAKER, now_ms),
+		};
+	}
+	return set;
+}
+
+/* Adds the effect of the worst problem on people, if that is known. */
+static const char *tile_add_users(const char *words, const char *users, struct arena *arena)
+{
+	return users == NULL ? words : arena_printf(arena, "%s; %s", words, users);
+}
+
+struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
+{
+	const struct verdict verdict = verdict_of(wc, arena);
+	enum mark lost = MARK_NONE;
+	const char *why = verdict_lost(wc, now_ms, arena, &lost);
+	if (why != NULL && lost == MARK_CRITICAL)
+		return (struct tile){ .mark = MARK_CRITICAL,
+				      .name = wc->name,
+				      .word = "LOST",
+				      .text = why,
+				      .since_ms = CLOCK_UNKNOWN };
+	struct tile tile = { .mark = verdict.mark,
+			     .name = wc->name,
+			     .word = verdict.word,
+			     .text = verdict.text,
+			     .since_ms = CLOCK_UNKNOWN };
+	if (verdict.worst == NULL)
+		return tile;
+	/* The statement includes similar problems. */
+	const struct statement *said =
+		problem_statement(wc->problems, (size_t)(verdict.worst - wc->problems->items));
+	const struct problem_rule *rule = problem_rule_of(verdict.worst->id);
+	tile.brief = rule == NULL ? NULL : rule->brief;
+	const char *users = wc->problems->users;
+	tile.text = tile_add_users(sentence_whole(said, arena), users, arena);
+	users = users == NULL ? NULL : text_or(impact_short(&wc->problems->impact, arena), users);
+	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
+	tile.since_ms = verdict.worst->since_ms;
+	tile.impact = &wc->problems->impact;
+	return tile;
+}

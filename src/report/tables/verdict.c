@@ -1,0 +1,516 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/verdict.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/host.h"
+#include "base/text.h"
+#include "base/zone.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/wording/counted.h"
+#include "diagnosis/wording/first_problem.h"
+#include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/day.h"
+#include "model/problem.h"
+#include "report/tables/words.h"
+
+#define LIVE_SLACK_MS 2000 /* a reading takes its time, and so does a frame */
+#define STALE_FACTOR  3
+#define WESTMOST_MS \
+	(CLOCK_DAY_MS / 2) /* a time without a zone is at most this much later than in UTC */
+#define HOST_COLUMNS 20
+
+/* True where the data is older than a source in order can have it, whatever its state says. */
+static bool is_overdue(const struct fetch_status *status, int64_t age_ms)
+{
+	return status->state == FETCH_OK && status->interval_ms > 0 &&
+	       age_ms > STALE_FACTOR * status->interval_ms + LIVE_SLACK_MS;
+}
+
+enum mark source_mark(const struct snapshot_source *source, int64_t now_ms)
+{
+	static const enum mark of[] = {
+		[FETCH_NEVER] = MARK_BUSY,    [FETCH_OK] = MARK_OK,
+		[FETCH_STALE] = MARK_WARNING, [FETCH_FAILED] = MARK_CRITICAL,
+		[FETCH_OFF] = MARK_OFF,
+	};
+	_Static_assert(ARRAY_SIZE(of) == FETCH_STATE_COUNT, "each state has its mark");
+	assert(source->status.state < FETCH_STATE_COUNT);
+	if (is_overdue(&source->status, fetch_age_ms(&source->status, now_ms)))
+		return MARK_WARNING;
+	return snapshot_was_denied(&source->status) ? MARK_UNKNOWN : of[source->status.state];
+}
+
+static const char *state_words(const struct snapshot_source *source, int64_t now_ms, char *out,
+			       size_t size)
+{
+	const struct fetch_status *status = &source->status;
+	const char *failed = snapshot_was_denied(status) ? "denied" : "failed";
+	char age[32];
+	int64_t age_ms = fetch_age_ms(status, now_ms);
+	/* Whole seconds: milliseconds would tick and say nothing. */
+	age_ms = age_ms > 0 ? age_ms / 1000 * 1000 : age_ms;
+	clock_duration(age_ms > 0 ? age_ms : 0, age, sizeof(age));
+	switch (status->state) {
+	case FETCH_NEVER: snprintf(out, size, "reading…"); break;
+	/* "corosync off" would be read as a daemon that has stopped. */
+	case FETCH_OFF: snprintf(out, size, "not monitored"); break;
+	case FETCH_FAILED:
+		if (age_ms >= 0)
+			snprintf(out, size, "%s, data %s old", failed, age);
+		else
+			snprintf(out, size, "%s", failed);
+		break;
+	case FETCH_STALE: snprintf(out, size, "stale %s", age); break;
+	default:
+		if (clock_stands() && age_ms <= 0)
+			snprintf(out, size, "recorded");
+		else if (clock_stands())
+			snprintf(out, size, "recorded %s earlier", age);
+		else if (age_ms < 0)
+			snprintf(out, size, "age unknown");
+		else if (is_overdue(status, age_ms))
+			snprintf(out, size, "stale %s", age);
+		else if (status->interval_ms > 0 &&
+			 age_ms <= 2 * status->interval_ms + LIVE_SLACK_MS)
+			snprintf(out, size, status->polled[0] != '\0' ? "polling" : "live");
+		else
+			snprintf(out, size, "%s old", age);
+	}
+	return out;
+}
+
+/* Puts in front which of several hosts it is; an instance is named by its own. */
+const char *source_words(const struct snapshot_source *source, int64_t now_ms, char *out,
+			 size_t size)
+{
+	if (source->host == NULL || source->instance != NULL)
+		return state_words(source, now_ms, out, size);
+	char state[64];
+	char clean[128];
+	char host[HOST_COLUMNS * 4 + 1];
+	text_clean(host_name(source->host), clean, sizeof(clean));
+	text_shorten(clean, HOST_COLUMNS, true, host, sizeof(host));
+	snprintf(out, size, "%s %s", host, state_words(source, now_ms, state, sizeof(state)));
+	return out;
+}
+
+/* NULL: none. */
+static const struct application *shaken(const struct world_cluster *wc)
+{
+	for (size_t a = 0; wc->cluster != NULL && a < wc->cluster->application_count; a++) {
+		if (words_application_is_shaken(wc, &wc->cluster->applications[a]))
+			return &wc->cluster->applications[a];
+	}
+	return NULL;
+}
+
+enum mark verdict_mark(const struct world_cluster *wc)
+{
+	if (wc == NULL || !snapshot_has_source(wc->snapshot))
+		return MARK_UNKNOWN;
+	if (wc->problems == NULL)
+		return MARK_BUSY;
+	const enum mark mark = mark_of_severity(wc->problems->verdict);
+	if (wc->problems->verdict > SEVERITY_INFO)
+		return mark;
+	if (shaken(wc) != NULL)
+		return MARK_WARNING;
+	return world_awaited(wc) != NULL ? MARK_BUSY : mark;
+}
+
+/* When users were hit in the day before this moment; NULL: never. */
+static const char *verdict_earlier_hits(const struct world_cluster *wc, struct arena *arena)
+{
+	const int64_t now_ms = clock_wall_ms();
+	const struct event *last = NULL;
+	const struct event *doubtful = NULL;
+	size_t count = 0;
+	size_t doubts = 0;
+	for (size_t i = 0; i < events_count(wc->events); i++) {
+		const struct event *event = events_newest(wc->events, i);
+		if (now_ms - event->wall_ms >= CLOCK_DAY_MS)
+			break;
+		if (event_has_hit(event) && count++ == 0)
+			last = event;
+		if (event_may_have_hit(event) && doubts++ == 0)
+			doubtful = event;
+	}
+	if (last == NULL)
+		return NULL;
+	const char *times = count == 1 ? "" : arena_printf(arena, "%zu times, last ", count);
+	const char *perhaps = doubtful == NULL ? ""
+			      : count + doubts > 2
+				      ? ", possibly more"
+				      : arena_printf(arena, ", possibly also at %s",
+						     CLOCK_LOCAL(doubtful->wall_ms, CLOCK_MINUTES));
+	return arena_printf(arena, "users were affected %sat %s%s", times,
+			    CLOCK_LOCAL(last->wall_ms, CLOCK_MINUTES), perhaps);
+}
+
+/* Adds what an OK does not cover; `unchecked` may be NULL. */
+static const char *verdict_qualify(const char *text, const char *unchecked, struct arena *arena)
+{
+	return unchecked == NULL ? text : arena_printf(arena, "%s; %s", text, unchecked);
+}
+
+/* The verdict on a calm moment counts the outages of the day before, or people would take that day for calm, too. */
+static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena *arena,
+				    struct verdict *verdict)
+{
+	verdict->earlier = verdict_earlier_hits(wc, arena);
+	verdict->text = verdict_qualify(verdict->earlier == NULL ? "no problems at that time"
+								 : "at that time",
+					counted_unchecked(wc->cluster, arena), arena);
+	if (verdict->earlier != NULL)
+		verdict->text = arena_printf(arena, "%s; %s", verdict->text, verdict->earlier);
+}
+
+/* What is known where nothing is wrong. */
+static void judge_calm(const struct world_cluster *wc, struct arena *arena, struct verdict *verdict)
+{
+	const struct application *application = shaken(wc);
+	if (application != NULL) {
+		verdict->word = "WARNING";
+		verdict->text = arena_printf(arena, "%s, just now: %s", application->title,
+					     application->text);
+		return;
+	}
+	const struct snapshot_source *awaited = world_awaited(wc);
+	if (awaited == NULL) {
+		/* Below stands which checks fail: that is something, and nobody misses anything yet. */
+		const bool fails = wc->cluster != NULL && wc->cluster->servers_failing > 0;
+		const bool is_partial = fails && wc->cluster->counts.haproxy.servers_no_check > 0;
+		verdict->text = is_partial ? "every checked service is up"
+				: fails    ? "every service is up"
+					   : "no problems";
+		if (!fails && clock_stands())
+			verdict_judge_calm_past(wc, arena, verdict);
+		else
+			verdict->text = verdict_qualify(
+				verdict->text, counted_unchecked(wc->cluster, arena), arena);
+		return;
+	}
+	verdict->word = "READING";
+	verdict->text = arena_printf(arena, "no problems so far; waiting for %s", awaited->name);
+}
+
+const char *verdict_word(enum severity severity)
+{
+	static const char *const words[] = {
+		[SEVERITY_OK] = "OK",
+		[SEVERITY_INFO] = "OK",
+		[SEVERITY_UNKNOWN] = "UNKNOWN",
+		[SEVERITY_WARNING] = "WARNING",
+		[SEVERITY_CRITICAL] = "CRITICAL",
+	};
+	_Static_assert(ARRAY_SIZE(words) == SEVERITY_COUNT, "each severity has its word");
+	return words[severity];
+}
+
+struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
+{
+	if (wc == NULL || !snapshot_has_source(wc->snapshot))
+		return (struct verdict){ .mark = MARK_UNKNOWN,
+					 .word = "UNKNOWN",
+					 .text = "no sources to monitor" };
+	const struct problems *problems = wc->problems;
+	if (problems == NULL)
+		return (struct verdict){ .mark = MARK_BUSY,
+					 .word = "READING",
+					 .text = "waiting for the first responses" };
+	struct verdict verdict = {
+		.mark = verdict_mark(wc),
+		.word = verdict_word(problems->verdict),
+		.text = "no data from any source",
+	};
+	if (problems->verdict <= SEVERITY_INFO) {
+		judge_calm(wc, arena, &verdict);
+	} else if (problems->count > 0) {
+		struct bytes text = { 0 };
+		counted_problems(&text, problems, NULL);
+		verdict.text = arena_strdup(arena, text.data);
+		verdict.worst = &problems->items[0];
+		bytes_done(&text);
+	}
+	return verdict;
+}
+
+struct headline {
+	const char *text;
+	bool is_cut; /* even the shortest statement had to be shortened */
+};
+
+/* What is worst; of several that are alike what is said of them all. */
+static struct headline verdict_headline(const struct statement *said, int columns,
+					struct arena *arena)
+{
+	const char *text = sentence_within(said, columns, arena);
+	return (struct headline){ text, text_width(text) < text_width(sentence_head(said, arena)) };
+}
+
+/* The worst problem, and what it does to people: that is the next question, and worth more than the reason. */
+static struct headline verdict_words(const struct verdict *verdict, const struct problems *problems,
+				     int columns, struct arena *arena)
+{
+	const struct statement *said =
+		problem_statement(problems, (size_t)(verdict->worst - problems->items));
+	if (verdict->is_explained)
+		return verdict_headline(said, MIN(columns, text_width(sentence_head(said, arena))),
+					arena);
+	const struct headline words = verdict_headline(said, columns, arena);
+	const char *users = verdict->worst == problems->items ? problems->users : NULL;
+	/* "Every service is up" is not worth more than what a forgotten maintenance mode risks. */
+	const bool is_unwatched = verdict->worst->id == PROBLEM_MAINTENANCE_MODE;
+	if (users != NULL && text_width(words.text) + 2 + text_width(users) > columns)
+		users = is_unwatched ? NULL
+				     : text_or(impact_short(&problems->impact, arena), users);
+	if (users == NULL)
+		return words;
+	const int room = columns - 2 - text_width(users);
+	const struct statement beside = first_problem_statement(problems, arena);
+	struct headline brief = verdict_headline(&beside, room, arena);
+	if (text_width(brief.text) > room)
+		return words;
+	brief.text = arena_printf(arena, "%s; %s", brief.text, users);
+	return brief;
+}
+
+const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
+			 int columns, struct arena *arena)
+{
+	if (verdict->worst == NULL)
+		return arena_printf(arena, "%s  %s", verdict->word, verdict->text);
+	struct bytes counts = { 0 };
+	counted_problems(&counts, problems, verdict->worst);
+	const char *others = counts.len == 0 ? "" : arena_printf(arena, " · %s", counts.data);
+	bytes_done(&counts);
+	columns -= text_width(verdict->word) + 2;
+	const struct headline words =
+		verdict_words(verdict, problems, columns - text_width(others), arena);
+	const struct headline alone = verdict_words(verdict, problems, columns, arena);
+	/* A count of lesser problems cuts no name. */
+	if (problems->lines[verdict->worst->severity] == 1 && words.is_cut && !alone.is_cut)
+		return arena_printf(arena, "%s  %s", verdict->word, alone.text);
+	return arena_printf(arena, "%s  %s%s", verdict->word, words.text, others);
+}
+
+/* So many clusters are named. */
+#define NAMED_MOST 3
+
+const struct world_cluster *verdict_worst_cluster(const struct world *world)
+{
+	const struct world_cluster *worst = NULL;
+	enum severity most = SEVERITY_OK;
+	for (size_t i = 0; i < world->count; i++) {
+		const enum severity severity = mark_severity(verdict_mark(&world->clusters[i]));
+		if (worst != NULL && severity <= most)
+			continue;
+		worst = &world->clusters[i];
+		most = severity;
+	}
+	return worst;
+}
+
+struct verdict verdict_of_all(const struct world *world, struct arena *arena)
+{
+	struct verdict worst = verdict_of(verdict_worst_cluster(world), arena);
+	const char **names = arena_array(arena, world->count, sizeof(*names));
+	struct names all = { .items = names };
+	if (world->count <= 1)
+		return worst;
+	for (size_t i = 0; i < world->count; i++) {
+		if (verdict_mark(&world->clusters[i]) == worst.mark)
+			names[all.count++] = world->clusters[i].name;
+	}
+	bool well = mark_severity(worst.mark) < SEVERITY_INFO;
+	worst.worst = NULL;
+	worst.text =
+		well && all.count == world->count
+			? arena_printf(arena, "all %zu clusters", world->count)
+			: arena_printf(arena, "%zu of %zu clusters: %s", all.count, world->count,
+				       sentence_names_words(&all, NAMED_MOST, arena));
+	if (mark_severity(worst.mark) <= SEVERITY_INFO)
+		worst.text =
+			verdict_qualify(worst.text, counted_unchecked_of_all(world, arena), arena);
+	return worst;
+}
+
+static bool is_other(const struct world *world, size_t cluster)
+{
+	const struct problems *problems = world->clusters[cluster].problems;
+	return cluster != world->current && problems != NULL &&
+	       problems->verdict == SEVERITY_CRITICAL;
+}
+
+size_t verdict_others(const struct world *world)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < world->count; i++)
+		count += is_other(world, i);
+	return count;
+}
+
+const char *verdict_other(const struct world *world, struct arena *arena)
+{
+	size_t other = 0;
+	while (other < world->count && !is_other(world, other))
+		other++;
+	if (other == world->count || verdict_others(world) > 1)
+		return NULL;
+	const struct world_cluster *wc = &world->clusters[other];
+	const struct verdict verdict = verdict_of(wc, arena);
+	return verdict.worst == NULL ? NULL
+				     : arena_printf(arena, "%s: %s", wc->name,
+						    sentence_head(&verdict.worst->said, arena));
+}
+
+bool source_is_lost(const struct snapshot_source *source, int64_t now_ms)
+{
+	enum mark mark = source_mark(source, now_ms);
+	return mark == MARK_UNKNOWN || mark == MARK_WARNING || mark == MARK_CRITICAL;
+}
+
+/* Whether a source does not answer because of what the verdict tells: the first problem. */
+static bool is_lost_with_worst(const struct problems *problems,
+			       const struct snapshot_source *source)
+{
+	size_t at = 0;
+	while (problems != NULL && at < problems->count &&
+	       (problems->items[at].id != PROBLEM_SOURCE_FAILED ||
+		!subject_thing_is(&problems->items[at].about, THING_SOURCE, source->name)))
+		at++;
+	if (problems == NULL || at == problems->count)
+		return false;
+	while (problems->items[at].cause != PROBLEM_NO_CAUSE)
+		at = problems->items[at].cause;
+	return at == 0 && problems->items[0].id != PROBLEM_SOURCE_FAILED;
+}
+
+/* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
+ * cluster that cannot be reached. */
+static struct statement say_lost_with_worst(const struct problem *worst,
+					    const struct snapshot_source *source, int64_t now_ms,
+					    struct arena *arena)
+{
+	char age[32];
+	int64_t age_ms = fetch_age_ms(&source->status, now_ms);
+	struct statement said = { .name = source->name,
+				  .verb = VERB_DOES_NOT,
+				  .state = worst->id == PROBLEM_CLUSTER_UNREACHABLE
+						   ? "respond because of the first problem"
+						   : "respond because HAProxy is stopped" };
+	if (age_ms >= 0)
+		said.reason = arena_printf(arena, "data %s old",
+					   clock_duration(age_ms / 1000 * 1000, age, sizeof(age)));
+	return said;
+}
+
+/* Of two the one that failed is told rather than the one that is late. */
+static struct statement say_lost(const struct snapshot_source *first, size_t lost, size_t asked,
+				 bool seen, int64_t now_ms, struct arena *arena)
+{
+	char how[64];
+	const bool failed = first->status.state == FETCH_FAILED;
+	const char *reason = first->status.reason;
+	const char *source = arena_printf(arena, "%s %s%s%s", first->name,
+					  source_words(first, now_ms, how, sizeof(how)),
+					  reason[0] == '\0' ? "" : ": ", reason);
+	if (lost < asked && lost == 1)
+		return (struct statement){ .state = arena_printf(arena, "%s %s", first->name, how),
+					   .why = reason[0] == '\0' ? NULL : reason };
+	if (lost < asked)
+		return (struct statement){ .state = arena_printf(
+						   arena,
+						   "%zu of %zu sources are stale or not responding",
+						   lost, asked),
+					   .why = source };
+	return (struct statement){ .state = !seen    ? "NO RESPONSE YET"
+					    : failed ? "NO SOURCE IS RESPONDING"
+						     : "NO NEW DATA",
+				   .why = seen ? "all data shown may be stale" : NULL,
+				   .then = source };
+}
+
+/* Returns the problem that this user cannot read the cluster at all, or NULL. */
+static const struct problem *verdict_find_denial(const struct problems *problems)
+{
+	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
+		if (problems->items[i].id == PROBLEM_PERMISSION_DENIED)
+			return &problems->items[i];
+	}
+	return NULL;
+}
+
+const struct statement *verdict_lost_saying(const struct world_cluster *wc, int64_t now_ms,
+					    struct arena *arena, enum mark *mark)
+{
+	size_t lost = 0;
+	size_t denied = 0;
+	size_t asked = 0;
+	bool seen = false; /* there is a picture */
+	const struct snapshot_source *first = NULL;
+	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &wc->snapshot->sources[i];
+		asked += source->status.state != FETCH_OFF;
+		seen = seen || source->section != NULL;
+		if (!source_is_lost(source, now_ms))
+			continue;
+		if (first == NULL ||
+		    (source->status.state == FETCH_FAILED && first->status.state != FETCH_FAILED))
+			first = source;
+		lost++;
+		denied += snapshot_was_denied(&source->status);
+	}
+	if (lost == 0)
+		return NULL;
+	*mark = lost == asked ? MARK_CRITICAL : MARK_WARNING;
+	struct statement *said = arena_alloc(arena, sizeof(*said));
+	const struct problem *denial = verdict_find_denial(wc->problems);
+	if (denial != NULL || denied == lost)
+		*mark = MARK_UNKNOWN;
+	if (denial != NULL) {
+		*said = (struct statement){ .state = "NO ACCESS",
+					    .why = denial->said.why,
+					    .then = seen ? "all data shown may be stale" : NULL };
+		return said;
+	}
+	*said = lost == 1 && lost < asked && is_lost_with_worst(wc->problems, first)
+			? say_lost_with_worst(&wc->problems->items[0], first, now_ms, arena)
+			: say_lost(first, lost, asked, seen, now_ms, arena);
+	return said;
+}
+
+const char *verdict_lost(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
+			 enum mark *mark)
+{
+	const struct statement *said = verdict_lost_saying(wc, now_ms, arena, mark);
+	return said == NULL ? NULL : sentence_whole(said, arena);
+}
+
+int64_t verdict_least_age(const struct world_cluster *wc, const struct problem *problem,
+			  int64_t now_ms)
+{
+	if (problem->since_ms != CLOCK_UNKNOWN || problem->id != PROBLEM_MAINTENANCE_MODE)
+		return -1;
+	/* An option is at least as old as the last change of the configuration. */
+	const struct stamp *stamp = &wc->cluster->pacemaker->summary.last_change;
+	int64_t ms = stamp->ms;
+	if (ms == CLOCK_UNKNOWN) {
+		if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
+			return -1;
+		ms += WESTMOST_MS;
+	}
+	int64_t age_ms = now_ms - ms;
+	if (age_ms < VERDICT_FORGOTTEN_MS)
+		return -1;
+	return age_ms < CLOCK_DAY_MS ? age_ms : age_ms / CLOCK_DAY_MS * CLOCK_DAY_MS;
+}

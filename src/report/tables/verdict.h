@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* How a cluster stands as a whole, and how its sources do: one place for the frame around the views, lists of
+ * clusters and the wall. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/arena.h"
+#include "model/saying.h"
+#include "model/world.h"
+#include "report/tables/table.h"
+
+/* What to do where there is no source to read. */
+#define VERDICT_NO_SOURCE \
+	"Specify a source with --pacemaker=ssh:HOST, --corosync=ssh:HOST or " \
+	"--haproxy=unix:/run/haproxy/admin.sock, or name a cluster from the configuration file. " \
+	"See holter(1) for all forms. \"holter demo\" needs no cluster."
+
+/* Texts are constants or live in the arena of the call. */
+struct verdict {
+	enum mark mark;
+	const char *word; /* "CRITICAL", "OK", "READING" … */
+	const char *text; /* "2 critical, 1 warning", "no problems" … */
+	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
+	const char *
+		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
+	bool is_explained; /* the reason and the impact of `worst` are right below, so verdict_line() leaves them out */
+};
+
+/* The verdict on a cluster. Not to know is not to be well: while a source has not answered yet it is no OK.
+ * `wc` may be NULL. */
+struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena);
+
+/* "CRITICAL"; information is "OK". */
+const char *verdict_word(enum severity severity);
+
+/* Its mark alone, without a word: a thousand clusters are counted with each key. */
+enum mark verdict_mark(const struct world_cluster *wc);
+
+/* The first of the clusters with the highest severity; NULL: there is none. */
+const struct world_cluster *verdict_worst_cluster(const struct world *world);
+
+/* The verdict in one line that is never cut: "CRITICAL  ctl2 is UNCLEAN · 1 more critical, 2 warnings". */
+const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
+			 int columns, struct arena *arena);
+
+/* That on all clusters of a world: "CRITICAL  3 of 8 clusters: berlin, bonn and ulm". */
+struct verdict verdict_of_all(const struct world *world, struct arena *arena);
+
+/* How many clusters beside the current one are critical. */
+size_t verdict_others(const struct world *world);
+
+/* What is worst in the only one of these: "site6: node3 is unclean". NULL where there is none, or more. */
+const char *verdict_other(const struct world *world, struct arena *arena);
+
+/* What is late or lost of a cluster's sources, and why the first is: "NO SOURCE IS RESPONDING: all data shown may be stale.
+ * pacemaker failed, data 3 min old: …", with how grave that is. Where there never was a picture it says so. NULL where
+ * all answer in time. */
+const char *verdict_lost(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
+			 enum mark *mark);
+
+/* The same in parts. */
+const struct statement *verdict_lost_saying(const struct world_cluster *wc, int64_t now_ms,
+					    struct arena *arena, enum mark *mark);
+
+/* The mark of a source: that of the sources table, and a warning where its data is older than the state
+ * says, so that a stuck program is seen. */
+enum mark source_mark(const struct snapshot_source *source, int64_t now_ms);
+
+/* "live", "stale 14 s", "failed, data 3 min old": how a source stands; over ssh with the host that is asked in
+ * front, "node2 live". Returns `out`. */
+const char *source_words(const struct snapshot_source *source, int64_t now_ms, char *out,
+			 size_t size);
+
+/* Whether what a source says is late, or it has failed. */
+bool source_is_lost(const struct snapshot_source *source, int64_t now_ms);
+
+/* From this age on, what a person has set may have been forgotten. */
+#define VERDICT_FORGOTTEN_MS 600000
+
+/* The least age of a maintenance mode whose beginning is not known, in whole days from the first on. -1: it is another problem, or
+ * it may be new. */
+int64_t verdict_least_age(const struct world_cluster *wc, const struct problem *problem,
+			  int64_t now_ms);

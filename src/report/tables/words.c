@@ -1,0 +1,549 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/words.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
+#include "model/problem.h"
+#include "model/world.h"
+#include "report/tables/cell.h"
+
+struct state {
+	const char *word;
+	const char *brief; /* the same without what is in brackets */
+};
+
+bool node_is_unseen(const struct cluster *cluster, const struct cluster_node *node)
+{
+	const struct pcmk_node *p = node->pcmk;
+	return p != NULL && p->online != TRI_TRUE &&
+	       (p->unclean == TRI_TRUE || p->expected_up == TRI_TRUE) &&
+	       cluster_lacks_quorum(cluster);
+}
+
+/* crm_mon: lib/pacemaker/pe_output.c, the first state that applies; but what is only not seen is not called unclean. */
+static struct state state_of(const struct cluster *cluster, const struct cluster_node *node)
+{
+	static const struct state unclean_online = { "UNCLEAN (online)", "UNCLEAN" };
+	static const struct state unclean_pending = { "UNCLEAN (pending)", "UNCLEAN" };
+	static const struct state unclean_offline = { "UNCLEAN (offline)", "UNCLEAN" };
+	static const struct state standby_failed = { "standby (on-fail)", "standby" };
+	static const struct state standby_active = { "standby, still active", "standby" };
+	static const struct state standby = { "standby", "standby" };
+	static const struct state standby_offline = { "OFFLINE (standby)", "OFFLINE" };
+	static const struct state maintenance = { "maintenance", "maintenance" };
+	static const struct state maintenance_offline = { "OFFLINE (maintenance)", "OFFLINE" };
+	static const struct state unseen = { "not seen", "not seen" };
+	static const struct state unlisted = { "not in Pacemaker", "not in Pacemaker" };
+	static const struct state unknown = { "unknown", "unknown" };
+	static const struct state pending = { "pending", "pending" };
+	static const struct state up = { "online", "online" };
+	static const struct state down = { "OFFLINE", "OFFLINE" };
+	const struct pcmk_node *p = node->pcmk;
+	if (p == NULL)
+		return cluster->pacemaker == NULL ? unknown : unlisted;
+	if (node_is_unseen(cluster, node))
+		return unseen;
+	bool online = p->online == TRI_TRUE;
+	if (p->unclean == TRI_TRUE)
+		return online                   ? unclean_online
+		       : p->pending == TRI_TRUE ? unclean_pending
+						: unclean_offline;
+	if (p->pending == TRI_TRUE)
+		return pending;
+	if (p->standby_onfail == TRI_TRUE && online)
+		return standby_failed;
+	if (p->standby == TRI_TRUE)
+		return !online                    ? standby_offline
+		       : p->resources_running > 0 ? standby_active
+						  : standby;
+	if (p->maintenance == TRI_TRUE)
+		return online ? maintenance : maintenance_offline;
+	return p->online == TRI_UNKNOWN ? unknown : online ? up : down;
+}
+
+const char *node_state_word(const struct cluster *cluster, const struct cluster_node *node)
+{
+	return state_of(cluster, node).word;
+}
+
+const char *node_state_brief(const struct cluster *cluster, const struct cluster_node *node)
+{
+	return state_of(cluster, node).brief;
+}
+
+/* A guest or bundle node is off on purpose where its container is told to stop. */
+static bool is_stopped_guest(const struct cluster *cluster, const struct pcmk_node *node)
+{
+	if (node->type != PCMK_NODE_GUEST && node->type != PCMK_NODE_BUNDLE)
+		return false;
+	if (node->container == NULL)
+		return false;
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		const struct pcmk_resource *r = cluster->resources[i].pcmk;
+		if (same_text(r->id, node->container))
+			return pcmk_is_disabled(r);
+	}
+	return false;
+}
+
+enum mark node_pacemaker_mark(const struct cluster *cluster, const struct cluster_node *node)
+{
+	const struct pcmk_node *p = node->pcmk;
+	if (p == NULL) {
+		if (node->coro == NULL || cluster->pacemaker == NULL)
+			return MARK_UNKNOWN;
+		return node->coro->member == TRI_TRUE ? MARK_WARNING : MARK_UNKNOWN;
+	}
+	if (node_is_unseen(cluster, node))
+		return MARK_UNKNOWN;
+	if (p->unclean == TRI_TRUE)
+		return MARK_CRITICAL;
+	if (p->pending == TRI_TRUE)
+		return MARK_BUSY;
+	if (p->online == TRI_FALSE) {
+		if (is_stopped_guest(cluster, p))
+			return MARK_OFF;
+		/* A node that was stopped properly is not expected up. */
+		return p->expected_up == TRI_FALSE ? MARK_WARNING : MARK_CRITICAL;
+	}
+	if (p->online == TRI_UNKNOWN)
+		return MARK_UNKNOWN;
+	if (p->health != NULL && strcasecmp(p->health, "red") == 0)
+		return MARK_CRITICAL;
+	if (p->standby_onfail == TRI_TRUE || p->standby == TRI_TRUE || p->maintenance == TRI_TRUE ||
+	    (p->health != NULL && strcasecmp(p->health, "yellow") == 0))
+		return MARK_WARNING;
+	return p->shutdown == TRI_TRUE ? MARK_BUSY : MARK_OK;
+}
+
+enum mark node_mark(const struct cluster *cluster, const struct cluster_node *node)
+{
+	enum mark mark = node_pacemaker_mark(cluster, node);
+	const struct pcmk_node *p = node->pcmk;
+	bool is_up = p != NULL && p->online == TRI_TRUE && p->pending != TRI_TRUE;
+	bool amiss = node->instances_failed > 0 ||
+		     (node->coro != NULL && node->coro->member == TRI_FALSE);
+	return is_up && amiss && mark < MARK_WARNING ? MARK_WARNING : mark;
+}
+
+enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_node *node)
+{
+	enum mark mark = node_mark(wc->cluster, node);
+	size_t count = wc->problems == NULL ? 0 : wc->problems->count;
+	for (size_t i = 0; mark == MARK_WARNING && i < count && i < JUDGED_MOST; i++) {
+		const struct problem *problem = &wc->problems->items[i];
+		if (problem->severity == SEVERITY_CRITICAL &&
+		    subject_thing_is(&problem->about, THING_NODE, node->name))
+			mark = MARK_CRITICAL;
+	}
+	return mark;
+}
+
+bool words_application_is_shaken(const struct world_cluster *wc, const struct application *a)
+{
+	const struct problems *problems = wc->problems;
+	bool is_down = problems != NULL && application_severity(a) == SEVERITY_CRITICAL;
+	for (size_t i = 0; is_down && i < problems->held_count; i++) {
+		if (same_text(problems->held[i].resource, a->resource))
+			return true;
+	}
+	return false;
+}
+
+bool words_application_is_read_only(const struct world_cluster *wc, const struct application *a)
+{
+	const struct problems *problems = wc->problems;
+	if (problems == NULL || !a->equals || a->class != APPLICATION_HEALTHY)
+		return false;
+	/* A search of the path itself would take as long as the cluster is large, for each application. */
+	for (size_t i = 0; i < problems->count && i < JUDGED_MOST; i++) {
+		const struct problem *problem = &problems->items[i];
+		if (problem->id != PROBLEM_BACKEND_DOWN)
+			continue;
+		const uint32_t service = path_service(problems->path, problem->subject);
+		if (service == PATH_NONE)
+			continue;
+		const struct hop *root =
+			path_hop(problems->path, path_root_cause(problems->path, service));
+		if (root->fault == FAULT_READ_ONLY && root->at == a->unit)
+			return true;
+	}
+	return false;
+}
+
+const char *words_application_text(const struct world_cluster *wc, const struct application *a)
+{
+	return words_application_is_read_only(wc, a) ? "probably read-only or not synced" : a->text;
+}
+
+const char *words_application_state(const struct world_cluster *wc, const struct application *a)
+{
+	if (words_application_is_read_only(wc, a))
+		return path_fault_word(FAULT_READ_ONLY);
+	return a->class == APPLICATION_HEALTHY ? "OK" : application_class_word(a->class);
+}
+
+enum mark words_application_mark(const struct world_cluster *wc, const struct application *a)
+{
+	if (words_application_is_read_only(wc, a))
+		return MARK_CRITICAL;
+	return words_application_is_shaken(wc, a) ? MARK_WARNING
+						  : mark_of_severity(application_severity(a));
+}
+
+bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster_node *node)
+{
+	const char *policy =
+		cluster->pacemaker == NULL ? NULL : cluster->pacemaker->summary.no_quorum_policy;
+	return node->coro != NULL && node->coro->member == TRI_TRUE &&
+	       cluster->corosync->quorate == TRI_FALSE &&
+	       (policy == NULL || strcmp(policy, "ignore") != 0);
+}
+
+enum mark node_failed_mark(const struct cluster_node *node)
+{
+	if (node->instances_failed == 0)
+		return MARK_NONE;
+	return node->failures_mild == node->instances_failed ? MARK_WARNING : MARK_CRITICAL;
+}
+
+char *node_flags(const struct cluster_node *node, char *out, size_t size)
+{
+	const struct pcmk_node *p = node->pcmk;
+	out[0] = '\0';
+	if (p == NULL)
+		return out;
+	if (p->type == PCMK_NODE_REMOTE || p->type == PCMK_NODE_GUEST ||
+	    p->type == PCMK_NODE_BUNDLE)
+		cell_append(out, size, ", ", pcmk_node_type_name(p->type));
+	if (p->dc == TRI_TRUE)
+		cell_append(out, size, ", ", "DC");
+	if (p->shutdown == TRI_TRUE)
+		cell_append(out, size, ", ", "shutting down");
+	if (p->health != NULL && strcasecmp(p->health, "green") != 0) {
+		cell_append(out, size, ", ", "health ");
+		cell_append(out, size, "", p->health);
+	}
+	return out;
+}
+
+const char *node_corosync_word(const struct cluster_node *node)
+{
+	if (node->coro == NULL || node->coro->member == TRI_UNKNOWN)
+		return NULL;
+	return node->coro->member == TRI_TRUE ? "member" : "absent";
+}
+
+void corosync_count_links(const struct coro_node *node, size_t *total, size_t *up)
+{
+	for (size_t i = 0; i < node->link_count; i++) {
+		const struct coro_link *link = &node->links[i];
+		if (link->enabled == TRI_FALSE || link->connected == TRI_UNKNOWN)
+			continue;
+		(*total)++;
+		*up += link->connected == TRI_TRUE;
+	}
+}
+
+void corosync_links_of(const struct cluster *cluster, const struct coro_node *node, size_t *total,
+		       size_t *up)
+{
+	const struct coro_own_links own = cluster->own_links;
+	if (corosync_is_local(cluster->corosync, node) && own.down != 0) {
+		*total += (size_t)__builtin_popcount(own.told);
+		*up += (size_t)__builtin_popcount(own.told & ~own.down);
+		return;
+	}
+	corosync_count_links(node, total, up);
+	for (size_t i = 0; i < node->link_count; i++) {
+		const struct coro_link *link = &node->links[i];
+		*total -= link->enabled != TRI_FALSE && link->connected == TRI_FALSE &&
+			  link->id >= 0 && link->id < 32 && (own.down >> link->id & 1) != 0;
+	}
+}
+
+const char *corosync_node_name(const struct cluster *cluster, const struct coro_node *node)
+{
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		if (cluster->nodes[i].coro == node && cluster->nodes[i].name[0] != '\0')
+			return cluster->nodes[i].name;
+	}
+	return node->name == NULL || node->name[0] == '\0' ? NULL : node->name;
+}
+
+char *proxy_check_words(const struct hap_row *row, char *out, size_t size)
+{
+	const char *status = row->texts[HAP_CHECK_STATUS];
+	const char *words = row->texts[HAP_LAST_CHK];
+	char code[24] = "";
+	if (status != NULL && row->numbers[HAP_CHECK_CODE] >= 0)
+		snprintf(code, sizeof(code), "/%" PRId64, row->numbers[HAP_CHECK_CODE]);
+	out[0] = '\0';
+	if (status != NULL)
+		cell_append(out, size, "", status);
+	cell_append(out, size, "", code);
+	if (words != NULL && words[0] != '\0')
+		cell_append(out, size, " ", words);
+	return out;
+}
+
+bool node_is_member(const struct cluster_node *node)
+{
+	const struct pcmk_node *p = node->pcmk;
+	return p == NULL || p->type == PCMK_NODE_MEMBER || p->type == PCMK_NODE_UNKNOWN;
+}
+
+const char *proxy_status_words(const struct hap_row *row, char *scratch)
+{
+	if (!hap_is_turning(row))
+		return row->status;
+	snprintf(scratch, SCRATCH_SIZE, "%.*s, checks %s", (int)strcspn(row->status, " "),
+		 row->status, row->state == HAP_STATE_UP ? "fail" : "pass");
+	return scratch;
+}
+
+#define BUSIEST 3
+
+/* Puts a frontend among those with most sessions. Returns how many these are. */
+static size_t put_busy(const struct hap_row *busiest[BUSIEST], size_t count,
+		       const struct hap_row *row)
+{
+	size_t at = count;
+	for (; at > 0 && row->numbers[HAP_SCUR] > busiest[at - 1]->numbers[HAP_SCUR]; at--) {
+		if (at < BUSIEST)
+			busiest[at] = busiest[at - 1];
+	}
+	if (at < BUSIEST)
+		busiest[at] = row;
+	return count < BUSIEST ? count + 1 : count;
+}
+
+char *haproxy_busiest(const struct haproxy *haproxy, char *out, size_t size)
+{
+	const struct hap_row *busiest[BUSIEST];
+	size_t count = 0;
+	for (size_t i = 0; i < haproxy->row_count; i++) {
+		const struct hap_row *row = &haproxy->rows[i];
+		if (row->type == HAP_FRONTEND && row->numbers[HAP_SCUR] > 0)
+			count = put_busy(busiest, count, row);
+	}
+	out[0] = '\0';
+	for (size_t i = 0; i < count; i++) {
+		char piece[SCRATCH_SIZE];
+		snprintf(piece, sizeof(piece), "%s %" PRId64,
+			 busiest[i]->proxy == NULL ? "?" : busiest[i]->proxy,
+			 busiest[i]->numbers[HAP_SCUR]);
+		cell_append(out, size, ", ", piece);
+	}
+	return out;
+}
+
+bool node_is_away(const struct cluster_node *node)
+{
+	const struct pcmk_node *p = node->pcmk;
+	return p != NULL && (p->unclean == TRI_TRUE || p->online == TRI_FALSE);
+}
+
+static bool is_full(const struct snapshot *snapshot, const char *instance)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->instance == NULL || source->section == NULL ||
+		    source->section->kind != SECTION_HAPROXY ||
+		    strcmp(source->instance, instance) != 0)
+			continue;
+		const struct hap_info *info = source->section->data.haproxy->info;
+		return info != NULL && hap_is_full(info);
+	}
+	return false;
+}
+
+enum reach service_reach(const struct world_cluster *wc, const struct cluster_service *service)
+{
+	if (is_full(wc->cluster->snapshot, service->instance))
+		return REACH_FULL;
+	/* Whom the other side serves is not known, and this one is about to stop. */
+	if (cluster_lacks_quorum(wc->cluster) &&
+	    service_up(wc->cluster, service) < service->servers_total)
+		return REACH_UNSEEN;
+	return wc->problems == NULL || wc->problems->reaches == NULL
+		       ? REACH_WELL
+		       : (enum reach)wc->problems->reaches[service - wc->cluster->services];
+}
+
+/* Three failed checks, ten seconds apart. */
+#define CHECKS_TAKE_MS 30000
+
+bool node_has_just_gone(const struct cluster *cluster, const struct history *history,
+			const struct cluster_node *node)
+{
+	if (!node_is_away(node))
+		return false;
+	int64_t gone_ms = pcmk_fenced_ms(cluster->pacemaker, node->name, INT64_MAX);
+	int64_t seen_ms = history == NULL ? -1 : nodes_changed_ms(&history->nodes, node->name);
+	if (gone_ms < seen_ms)
+		gone_ms = seen_ms;
+	/* The history notes it after the snapshot was made, and the clock of who fences may be ahead. */
+	int64_t ago_ms = cluster->snapshot->wall_ms - gone_ms;
+	return gone_ms >= 0 && ago_ms > -CHECKS_TAKE_MS && ago_ms < CHECKS_TAKE_MS;
+}
+
+bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	if (server->row->state != HAP_STATE_NO_CHECK)
+		return server->row->state == HAP_STATE_UP;
+	return server->node == CLUSTER_NONE || !node_is_away(&cluster->nodes[server->node]);
+}
+
+size_t service_up(const struct cluster *cluster, const struct cluster_service *service)
+{
+	size_t in_use = 0;
+	for (size_t i = 0; i < service->servers_total; i++)
+		in_use += server_is_in_use(cluster, &cluster->proxies[service->first_server + i]);
+	return in_use;
+}
+
+/* What people have of a service that HAProxy calls up. */
+static const struct {
+	enum mark mark;
+	const char *word;
+} reaches[] = {
+	[REACH_WELL] = { MARK_OK, "UP" },
+	[REACH_UNSURE] = { MARK_UNKNOWN, "UNREACHABLE?" },
+	[REACH_UNSEEN] = { MARK_UNKNOWN, "UNKNOWN" },
+	[REACH_FULL] = { MARK_CRITICAL, "FULL" },
+	[REACH_NONE] = { MARK_CRITICAL, "UNREACHABLE" },
+};
+
+enum severity words_service_losing(const struct world_cluster *wc,
+				   const struct cluster_service *service)
+{
+	return wc->problems == NULL || wc->problems->request_losses == NULL
+		       ? SEVERITY_OK
+		       : (enum severity)
+				 wc->problems->request_losses[service - wc->cluster->services];
+}
+
+enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
+{
+	const struct cluster *cluster = wc->cluster;
+	assert(service->backend_row < cluster->proxy_count);
+	enum mark mark = cluster->proxies[service->backend_row].mark;
+	if (mark == MARK_OK)
+		mark = reaches[service_reach(wc, service)].mark;
+	for (size_t i = 0; i < service->servers_total && (mark == MARK_OK || mark == MARK_INFO);
+	     i++) {
+		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
+		if (server->mark >= MARK_UNKNOWN || (server->row->state == HAP_STATE_NO_CHECK &&
+						     !server_is_in_use(cluster, server)))
+			mark = MARK_WARNING;
+		else if (server->mark == MARK_INFO)
+			mark = MARK_INFO;
+	}
+	const enum severity losing = words_service_losing(wc, service);
+	return losing >= SEVERITY_WARNING && losing > mark_severity(mark) ? mark_of_severity(losing)
+									  : mark;
+}
+
+size_t words_service_count_failing(const struct cluster *cluster,
+				   const struct cluster_service *service)
+{
+	size_t failing = 0;
+	for (size_t i = 0; i < service->servers_total; i++)
+		failing += cluster->proxies[service->first_server + i].failing;
+	return failing;
+}
+
+bool words_service_is_unchecked(const struct world_cluster *wc,
+				const struct cluster_service *service)
+{
+	return service->servers_up == 0 && service->servers_no_check > 0 &&
+	       wc->cluster->proxies[service->backend_row].row->state == HAP_STATE_UP &&
+	       service_reach(wc, service) == REACH_WELL;
+}
+
+const char *words_service_plain(const struct world_cluster *wc,
+				const struct cluster_service *service)
+{
+	/* The released value in CSV. */
+	return service_reach(wc, service) == REACH_UNSEEN ? "NOT KNOWN" : NULL;
+}
+
+const char *words_failing_plain(size_t failing)
+{
+	return failing == 1 ? "check fails" : "checks fail";
+}
+
+const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
+{
+	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;
+	enum reach reach = backend->state == HAP_STATE_UP ? service_reach(wc, service) : REACH_WELL;
+	if (words_service_is_unchecked(wc, service))
+		return "not checked";
+	if (reach == REACH_WELL && backend->state == HAP_STATE_UP &&
+	    words_service_losing(wc, service) >= SEVERITY_WARNING)
+		return "UP, errors";
+	return reach == REACH_WELL ? backend->status : reaches[reach].word;
+}
+
+void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out)
+{
+	char scratch[SCRATCH_SIZE];
+	if (stamp_words(&summary->last_change, now_ms, scratch, sizeof(scratch))[0] == '\0')
+		return;
+	bytes_append_string(out, scratch);
+	if (summary->change_user != NULL && summary->change_user[0] != '\0')
+		bytes_printf(out, " by %s", summary->change_user);
+	if (summary->change_client != NULL && summary->change_client[0] != '\0')
+		bytes_printf(out, " via %s", summary->change_client);
+	if (summary->change_origin != NULL && summary->change_origin[0] != '\0')
+		bytes_printf(out, " on %s", summary->change_origin);
+}
+
+void problem_ack_words(const struct problem *problem, int64_t now_ms, struct bytes *out)
+{
+	char until[32];
+	bool soon = problem->acked_until_ms - now_ms < CLOCK_DAY_MS;
+	clock_local(problem->acked_until_ms, soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES, until,
+		    sizeof(until));
+	bool named = problem->acked_by != NULL && problem->acked_by[0] != '\0';
+	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "an operator", until);
+}
+
+const char *problem_otherwise_words(const struct problem *problem, struct arena *arena)
+{
+	return problem_with_steps(problem)->otherwise_command == NULL
+		       ? problem->otherwise
+		       : arena_printf(arena, "%s: %s", problem->otherwise,
+				      problem->otherwise_command);
+}
+
+struct field words_answered(const struct served_side *side)
+{
+	const struct requests_account account = requests_account(side);
+	int64_t answered = requests_account_answered(&account);
+	if (answered < 0)
+		return cell_none();
+	struct field field = cell_number(FIELD_PERCENT, answered / 10);
+	const struct served_loss loss = { .lost = account.refused + account.failed + account.cut,
+					  .all = account.all };
+	field.severity = requests_loss_severity(&loss);
+	return field;
+}
+
+bool words_resources_must_stop(const struct cluster *cluster)
+{
+	return cluster_lacks_quorum(cluster) && cluster->counts.resources.running > 0 &&
+	       cluster->counts.resources.unmanaged <= 0 &&
+	       same_text(cluster->pacemaker->summary.no_quorum_policy, "stop");
+}
