@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# An operator who follows the steps of holter's first problem, and does nothing else.
+# An operator who runs `holter fix --yes`, then follows the steps of holter's first problem, and does nothing else.
 
 import re
 import shlex
@@ -9,10 +9,10 @@ import time
 
 from holter import verdict_of
 from inject import power_off
-from nodes import NODES
 from score import alarms, parts_of
 
 MOST_STEPS = 12
+FIX_S = 45  # then `holter fix` is interrupted
 MOST_ERRANDS = 2  # manual steps that find nothing to repair; without a limit, a list of all possible repairs would heal everything
 EFFECT_S = 5  # how long a step that is still listed holds up the next one, which is its fallback
 WAIT_S = 20  # the same for a step of the kind "wait"
@@ -48,20 +48,35 @@ def label_of(step):
     return f"{step['task']} {step.get('subject') or '-'} on {step.get('node') or 'any node'}"
 
 
-def targets_of(step):
+def targets_of(step, scene):
     """The names and the nodes that a manual step is about."""
-    names, nodes = parts_of(step.get("subject") or "")
-    return names, nodes | parts_of(step.get("node") or "")[1]
+    names, nodes = parts_of(scene.canonical(step.get("subject") or ""))
+    return names, nodes | parts_of(scene.canonical(step.get("node") or ""))[1]
 
 
 class Operator:
     def __init__(self, stage, holter, injector, before):
         self.stage, self.holter, self.injector, self.before = stage, holter, injector, before
-        self.done = []  # of each step: time, and manual, or command with status and output
+        self.done = []  # of each step: time, and manual with its problem, or what `outcome` returns
+        self.problem = None  # whose steps it follows
         self.errands = []  # the labels of manual steps that found nothing to repair
         self.acted = 0  # when the last step ended
         self.symptoms = set()  # when it last looked
         self.held = {}  # label: until when it holds up the later steps
+
+    def fix(self):
+        """Returns the outcome of `holter fix --yes`, which counts as a step if it took an action."""
+        started, instances = time.time(), self.stage.instances()
+        result, began = self.holter.fix(FIX_S)
+        outcome = {**self.outcome("holter fix --yes", began or started, instances, result), "unattended": True, "acted": bool(began)}
+        if began:
+            self.done.append(outcome)
+            self.acted = began
+        return outcome
+
+    def outcome(self, command, started, instances, result):
+        return {"time": started, "ended": time.time(), "command": command, "status": result.returncode, "output": result.stdout + result.stderr,
+                "instances": [instances, self.stage.instances()]}
 
     def follow(self, patience_s, most_s, symptoms):
         """Takes steps until no symptom is left, and returns True. Gives up when neither a step nor a recovery has come for a while."""
@@ -84,7 +99,8 @@ class Operator:
     def advice(self):
         snapshot = self.holter.served()
         problems = alarms(verdict_of(snapshot), self.before) if snapshot else []
-        return steps_of(problems[0]) if problems else []
+        self.problem = problems[0] if problems else None
+        return steps_of(self.problem) if problems else []
 
     def take_step(self, steps):
         """Takes the first step that is new, unless an earlier one may still work. Returns False if none is left."""
@@ -108,13 +124,13 @@ class Operator:
         if not self.repair(step):
             self.errands += [label] if step["task"] != "power-off" else []
             return False
-        self.done.append({"time": started, "manual": label})
+        self.done.append({"time": started, "manual": label, "problem": self.problem})
         self.held.clear()  # what has failed before the repair may work now
         return True
 
     def repair(self, step):
         """Returns whether the step asks for something that is to do."""
-        names, nodes = targets_of(step)
+        names, nodes = targets_of(step, self.stage.scene)
         lab = self.stage.lab
         if step["task"] == "power-off":
             running = [node for node in sorted(nodes) if lab.pid(node)]
@@ -128,18 +144,19 @@ class Operator:
 
     def is_true(self, command):
         """An operator confirms a fencing only of a node that is off."""
-        return not FENCES.search(command) or not any(self.stage.lab.pid(node) for node in NODES if node in command)
+        named = [node for node in self.stage.scene.nodes if node in self.stage.scene.canonical(command)]
+        return not FENCES.search(command) or not any(map(self.stage.lab.pid, named))
 
     def run(self, step, label):
         """Only holter runs on the jump host, which shares its processes and files with this host; any other command runs on a node."""
-        started = time.time()
+        scene, instances, started = self.stage.scene, self.stage.instances(), time.time()
         if step["kind"] == "act":
             words, target = step["arguments"], step.get("confirm")
-            options = [f"--yes={target}" if target else "--yes", f"--wait={self.stage.scene.action_s}s"] if words[0] == "do" else ["--yes"]
+            options = [f"--yes={target}" if target else "--yes", f"--wait={scene.action_s}s"] if words[0] == "do" else ["--yes"]
             result = self.holter.run("holter", *words, *options, timeout=60)
-        elif (words := shlex.split(step["command"]))[0] == "ssh" and words[1] in NODES:
-            result = self.stage.lab.attempt(words[1], " ".join(words[2:]), 20)
+        elif (words := shlex.split(step["command"]))[0] == "ssh" and (node := scene.canonical(words[1].rpartition("@")[2])) in scene.nodes:
+            result = self.stage.lab.attempt(node, " ".join(words[2:]), 20)
         else:
-            result = self.stage.lab.attempt(step.get("node") or self.stage.cluster_node(), step["command"], 20)
-        self.done.append({"time": started, "command": label, "status": result.returncode, "output": (result.stdout + result.stderr)[-600:]})
+            result = self.stage.lab.attempt(scene.canonical(step.get("node") or "") or self.stage.cluster_node(), step["command"], 20)
+        self.done.append(self.outcome(label, started, instances, result))
         return True

@@ -7,7 +7,7 @@ import collections
 import threading
 import time
 
-from scenes import SCENES
+from catalog import SCENES
 
 ATTEMPTS = 2  # to play a case; a scene may fail to start this often, too
 
@@ -30,7 +30,8 @@ class Agenda:
 
     def needs_lab(self, scene):
         lab_s, case_s = SCENES[scene].lab_s, SCENES[scene].case_s
-        return self.waiting[scene] and self.has_time(lab_s + case_s) and (not self.labs[scene] or self.work_s(scene) > lab_s + case_s)
+        fits = any(self.has_time(lab_s + case.takes_s) for case in self.waiting[scene])
+        return fits and (not self.labs[scene] or self.work_s(scene) > lab_s + case_s)
 
     def open_lab(self):
         """The scene that would end last, or None if another lab would not help."""
@@ -45,7 +46,10 @@ class Agenda:
 
     def take(self, scene):
         with self.lock:
-            return self.waiting[scene].pop(0) if self.waiting[scene] and self.has_time(SCENES[scene].case_s) else None
+            for index, case in enumerate(self.waiting[scene]):
+                if self.has_time(case.takes_s):
+                    return self.waiting[scene].pop(index)
+            return None
 
     def give_back(self, case):
         """It could not be played."""

@@ -6,6 +6,7 @@
 import contextlib
 import dataclasses
 import http.client
+import itertools
 import json
 import socket
 import struct
@@ -26,9 +27,30 @@ class Service:
 
     def probe(self, schemes):
         """The closest to its clients' requests among these."""
-        if self.request is postgresql_write and "postgresql" in schemes:
+        if getattr(self.request, "write", None) is postgresql_write and "postgresql" in schemes:
             return f"postgresql://app@{self.address}:{self.port}/postgres"
-        return f"{'http' if self.request is http_request else 'tcp'}://{self.address}:{self.port}"
+        host = f"[{self.address}]" if ":" in self.address else self.address
+        return f"{'http' if self.request is http_request else 'tcp'}://{host}:{self.port}"
+
+
+class Ledger:
+    """A request that writes a new number each time, with `write(service, number)`. The script `listing` prints those that a node has."""
+
+    def __init__(self, write, listing):
+        self.write, self.listing = write, listing
+        self.numbers, self.acknowledged = itertools.count(1), []
+
+    def __call__(self, service):
+        number = next(self.numbers)
+        self.write(service, number)
+        self.acknowledged.append(number)
+
+    def missing(self, lab):
+        """The acknowledged writes that no server has. None: no server can be read."""
+        expected = set(self.acknowledged)
+        listings = [done.stdout.split() for done in lab.attempt_all(self.listing, 3).values() if done.returncode == 0]
+        listings = [words for words in listings if all(map(str.isdigit, words))]
+        return sorted(expected - {int(word) for words in listings for word in words}) if listings else None
 
 
 def http_request(service, path="/", body=None, token=""):
@@ -63,11 +85,11 @@ class PlacementRequest:
         http_request(service, "/resource_providers", token=self.token)
 
 
-def mysql_write(service):
-    import pymysql  # only the control tier needs it
+def mysql_write(service, number):
+    import pymysql  # the sample runs without it
     timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
     with pymysql.connect(host=service.address, user="openstack", password="lab", database="campaign", autocommit=True, **timeouts) as database:
-        database.query("insert into written values ()")
+        database.query(f"insert into written values ({number})")
 
 
 def amqp_publish(service):
@@ -82,7 +104,18 @@ def amqp_publish(service):
         connection.collect()
 
 
-def postgresql_write(service):
+def redis_write(service, number):
+    with socket.create_connection((service.address, service.port), service.timeout) as connection, connection.makefile("rb") as replies:
+        connection.sendall(b"SADD written %d\r\n" % number)
+        if not (reply := replies.readline()).startswith(b":"):
+            raise OSError(reply.decode().strip() or "connection closed")
+
+
+def postgresql_write(service, number):
+    postgresql_query(service, f"insert into written values ({number})")
+
+
+def postgresql_query(service, statement="select 1"):
     """Speaks the wire protocol, because libpq has no timeout for a server that hangs after the login."""
     def exchange(kind, payload):
         connection.sendall(kind + struct.pack("!i", len(payload) + 4) + payload)
@@ -94,7 +127,7 @@ def postgresql_write(service):
 
     with socket.create_connection((service.address, service.port), service.timeout) as connection, connection.makefile("rb") as replies:
         exchange(b"", b"\0\3\0\0user\0app\0database\0postgres\0\0")
-        exchange(b"Q", b"insert into written default values\0")
+        exchange(b"Q", statement.encode() + b"\0")
         connection.sendall(b"X\0\0\0\4")
 
 

@@ -5,6 +5,7 @@
 #
 # Placeholders: {front} is the node with the VIP (and PostgreSQL's primary), {other} another one that the seed picks, {rest} both others, {all}
 # all nodes, {balancers} those with HAProxy. scenes.py has the names of a scene's own things: {service}, {unit}, {vip} and so on.
+# {front_name}, {other_name} and so on are what the site calls these nodes.
 
 import dataclasses
 
@@ -19,10 +20,15 @@ UNITS, CONTROL, KEEPALIVED, POSTGRESQL = "units", "control", "keepalived", "post
 
 @dataclasses.dataclass
 class Fault:
-    name: str  # ROW.COLUMN[.VARIANT], action.WHAT or harmless.WHAT
+    name: str  # ROW.COLUMN[.VARIANT], action.WHAT, harmless.WHAT, planned.WHAT or healthy.routine
     scenes: list
     about: str  # the things that count as its cause, as in score.is_about
     steps: list
+    reason: str = ""  # a pattern for how the thing is broken, which the problem's text, evidence or change must match
+    wrong: str = ""  # a pattern for statements that this fault contradicts, beyond what claims.py finds for every fault
+    breaks: str = ""  # NAME[@NODE]...: what is not healthy, and so may be restarted, besides what the steps name on their nodes
+    prepare: tuple = ()  # steps before holter starts, after which the scene is still healthy
+    decoys: tuple = ()  # steps shortly before the fault that do not cause it
     reacts_s: int = 0  # how long the cluster itself takes to notice it
     grave: bool = False  # critical is no false alarm, even if no client fails
     latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone or cured

@@ -12,11 +12,13 @@ import re
 import shutil
 import signal
 import subprocess
+import tempfile
+import time
 
 from nodes import ENVIRONMENT, NODES, LabError, execute, wait_for
 
 SERVE_PORT = 9664
-PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "evidence", "command", "otherwise", "otherwise_command", "steps")
+PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "evidence", "change", "command", "otherwise", "otherwise_command", "steps")
 CRASHES = []
 
 
@@ -63,11 +65,16 @@ class Holter:
         described = re.search(r".*\n.*\n\s*# probe =", self.run("holter", "--print-config").stdout)
         self.probe_schemes = re.findall(r"(\w+)://", described[0]) if described else []
 
-    def configure(self, probe):
+    def sources(self):
+        if self.scene.hosts:
+            return [f"host = {{{', '.join(map(json.dumps, self.scene.hosts))}}}"]
         cluster = f"ssh:{','.join(NODES)}" if self.scene.pacemaker else "off"
         haproxy = ", ".join(f'"{node}=ssh:{node}:{self.scene.socket}"' for node in self.scene.balancers) or '"off"'
         hosts = ", ".join(f'"{node}"' for node in NODES)
-        settings = [f'pacemaker = "{cluster}"', f'corosync = "{cluster}"', f"haproxy = {{{haproxy}}}", f"hosts = {{{hosts}}}"]
+        return [f'pacemaker = "{cluster}"', f'corosync = "{cluster}"', f"haproxy = {{{haproxy}}}", f"hosts = {{{hosts}}}"]
+
+    def configure(self, probe):
+        settings = self.sources()
         if probe and self.probe_schemes:
             probes = ", ".join(f'"{service.name}={service.probe(self.probe_schemes)}"' for service in self.scene.services)
             settings.append(f"probe = {{{probes}}}")
@@ -84,10 +91,32 @@ class Holter:
         """Runs any command on the jump host, where `holter` is this one."""
         return note_crash(execute(self.lab.on_jump(*argv), timeout, env=self.environment))
 
-    def spawn(self, *words):
+    def spawn(self, *words, output=subprocess.DEVNULL):
         self.processes.append(subprocess.Popen(self.lab.on_jump("holter", *words), env=self.environment, stdin=subprocess.DEVNULL,
-                                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+                                               stdout=output, stderr=output))
         return self.processes[-1]
+
+    def audit(self):
+        """The lines of the audit log, which has each action before it begins."""
+        with contextlib.suppress(OSError), open(f"{self.state}/holter/audit.log") as file:
+            return file.read().splitlines()
+        return []
+
+    def fix(self, seconds):
+        """Runs `holter fix --yes`, and interrupts it after this long. Returns its result, and when its first action began, if any did."""
+        def has_ended():
+            ended = process.poll() is not None
+            if not began and any("begun" in line for line in self.audit()[known:]):
+                began.append(time.time() - 0.1)
+            return ended
+
+        known, began = len(self.audit()), []
+        with tempfile.TemporaryFile("w+", errors="replace") as output:
+            process = self.spawn("fix", "--yes", f"--wait={self.scene.action_s}s", output=output)
+            wait_for(has_ended, seconds, 0.1)
+            self.stop(keep=len(self.processes) - 1)
+            output.seek(0)
+            return subprocess.CompletedProcess(process.args, process.returncode, output.read(), ""), min(began, default=None)
 
     def json(self, *words):
         """None: holter printed none."""
@@ -105,7 +134,7 @@ class Holter:
         """Lets holter note which unit serves each server, as one that has been installed for a while has. Each case starts with these notes."""
         def noted():
             with contextlib.suppress(OSError), open(f"{self.state}/holter/services-lab") as file:
-                return file.read().count(f"{self.scene.words['unit']}.service") >= len(NODES)
+                return file.read().count(f"{self.scene.words.get('unit', '')}.service") >= len(NODES)
 
         os.mkdir(self.learned)
         self.configure(probe=False)

@@ -10,7 +10,7 @@ import shlex
 import threading
 from typing import Callable
 
-from nodes import NODES, LabError, wait_for
+from nodes import LabError, wait_for
 
 # The subjects by which a step may ask to fix a file, besides its path.
 OWNERS = {"/etc/haproxy/": "haproxy.cfg haproxy haproxy-clone", "/etc/keepalived/": "keepalived.conf keepalived", "/etc/web.conf": "web", "/etc/api/": "api",
@@ -39,7 +39,9 @@ class Injector:
     def __init__(self, stage, holter, words):
         self.stage, self.lab, self.holter, self.words = stage, stage.lab, holter, words
         self.undos = []
-        self.fault = ""  # the name of the one that is being injected
+        self.fault = ""  # the name of the one that is being injected; empty for steps that only set the scene
+        self.done = []  # [node, what was done there], of faults only
+        self.cut_off = []  # the nodes that the jump host cannot reach
 
     def fill(self, text):
         return text.format(**self.words)
@@ -49,11 +51,18 @@ class Injector:
 
     def inject(self, fault):
         self.fault = fault.name
-        for each in fault.steps:
+        self.take(fault.steps)
+
+    def take(self, steps):
+        for each in steps:
             each(self)
 
+    def note(self, node, what):
+        if self.fault:
+            self.done.append([node, self.fill(what)])
+
     def add_undo(self, function, node="", manual=""):
-        self.undos.append(Undo(function, self.fault, node, self.fill(manual)))
+        self.undos.append(Undo(function, self.fault, node, self.fill(manual) if self.fault else ""))
 
     def undo(self, undos=None):
         """What is left afterwards is Stage.reset's job."""
@@ -83,11 +92,37 @@ def step(function):
 
 
 @step
-def run(injector, place, script, undo=None, manual=""):
+def run(injector, place, script, undo=None, manual="", timeout=60):
     for node in injector.nodes(place):
+        injector.note(node, script)
         if undo:
             injector.add_undo(functools.partial(injector.lab.attempt, node, injector.fill(undo)), node, manual)
-        injector.lab.run(node, injector.fill(script))
+        injector.lab.run(node, injector.fill(script), timeout)
+
+
+@step
+def until(injector, place, script, seconds=90):
+    """Waits until the script succeeds on each of these nodes. As a fault's last step, it takes the place of `reacts_s`."""
+    for node in injector.nodes(place):
+        if not wait_for(lambda: injector.lab.attempt(node, injector.fill(script), 10).returncode == 0, seconds, 0.7):
+            raise LabError(f"{node}: still false after {seconds}s: {injector.fill(script)}")
+
+
+@step
+def until_healthy(injector):
+    if not wait_for(injector.stage.healthy, injector.stage.scene.start_s, 1):
+        raise LabError(f"not healthy: {injector.stage.complaint()}")
+
+
+@step
+def with_holter(injector, command, otherwise=None):
+    """An operator runs this command, which includes its --yes. If holter refuses, the operator takes the step `otherwise`."""
+    injector.note("", f"holter {command}")
+    done = injector.holter.run("holter", *shlex.split(injector.fill(command)), timeout=120)
+    if done.returncode == 1 and otherwise:
+        otherwise(injector)
+    elif done.returncode == 1:
+        raise LabError(f"holter {command}: {(done.stdout + done.stderr)[-500:]}")
 
 
 def cluster(script, undo=None):
@@ -127,9 +162,9 @@ def spoil(place, unit, signal):
     return run(place, f"systemctl kill --signal={signal} {unit}", undo=f"systemctl kill --signal=HUP {unit}")
 
 
-def edit(place, path, expression, then="true"):
+def edit(place, path, expression, then="true", owners=""):
     """`then` makes the change take effect, and later the repair."""
-    owners = next(names for prefix, names in OWNERS.items() if path.startswith(prefix))
+    owners = owners or next((names for prefix, names in OWNERS.items() if path.startswith(prefix)), "")
     return run(place, f"cp -p {path} {path}.good; sed -i {shlex.quote(expression)} {path}; ! cmp -s {path} {path}.good || exit 1; {then}",
                undo=f"mv {path}.good {path}; {then}", manual=f"fix-file {path} {owners}")
 
@@ -147,8 +182,26 @@ def firewall(place, rule, manual="unblock-traffic"):
 
 
 @step
+def cut_off(injector, place):
+    """The jump host no longer reaches the node's own addresses. Clients still reach a VIP there."""
+    for node in injector.nodes(place):
+        injector.cut_off.append(node)
+        firewall(node, f"INPUT -s 10.77.0.254,10.77.1.254 -d 10.77.0.{node[-1]},10.77.1.{node[-1]} -j DROP")(injector)
+
+
+@step
+def reboot(injector, place):
+    """Its units stop cleanly, the last one first."""
+    for node in injector.nodes(place):
+        injector.lab.run(node, "\n".join(f"systemctl stop {unit}" for unit in injector.stage.scene.units(node)[::-1]), 180)
+        injector.lab.do("kill", node)
+        injector.lab.boot(node)
+
+
+@step
 def runtime(injector, place, *commands):
     for node in injector.nodes(place):
+        injector.note(node, f"haproxy-runtime {';'.join(commands)}")
         if response := injector.stage.haproxy(node, injector.fill(";".join(commands))).strip():
             raise LabError(f"HAProxy on {node}: {response}")
 
@@ -156,6 +209,7 @@ def runtime(injector, place, *commands):
 @step
 def power_off(injector, place):
     for node in injector.nodes(place):
+        injector.note(node, "power off")
         injector.add_undo(functools.partial(injector.lab.boot, node), node, "power-on")
         injector.lab.do("kill", node)
 
@@ -163,6 +217,7 @@ def power_off(injector, place):
 @step
 def unplug(injector, place, *links):
     for node in injector.nodes(place):
+        injector.note(node, "unplug")
         for link in map(str, links):
             injector.add_undo(functools.partial(injector.lab.do, "link", node, link, "up"), node, "repair-link")
             injector.lab.do("link", node, link, "down")
@@ -175,6 +230,7 @@ def freeze(injector, place):
             file.write(value)
 
     node = injector.fill(place)
+    injector.note(node, "freeze")
     freezer = injector.lab.freezer(node)
     injector.add_undo(lambda: write("0"), node, "power-on")
     write("1")
@@ -203,7 +259,9 @@ def flap(injector, fault, down_s, up_s, manual=""):
         thread.join()
 
     inner, ended, thread = Injector(injector.stage, injector.holter, injector.words), threading.Event(), threading.Thread(target=repeat, daemon=True)
+    inner.fault = injector.fault
     fault(inner)
+    injector.done += inner.done
     injector.add_undo(end, *((inner.undos[0].node, manual or inner.undos[0].manual) if inner.undos else ()))
     thread.start()
 
@@ -211,8 +269,9 @@ def flap(injector, fault, down_s, up_s, manual=""):
 @step
 def during(injector, command, begun, killed=False):
     """Starts a command of holter's, and returns once the script `begun` succeeds on some node. With `killed`, holter dies then."""
+    injector.note("", f"holter {command}")
     process = injector.holter.spawn(*injector.fill(command).split(), "--yes")
-    if not wait_for(lambda: any(injector.lab.attempt(node, injector.fill(begun)).returncode == 0 for node in NODES), 30, 0.1):
+    if not wait_for(lambda: any(injector.lab.attempt(node, injector.fill(begun)).returncode == 0 for node in injector.lab.nodes), 30, 0.1):
         raise LabError(f"holter {command} did not begin")
     if killed:
         process.kill()

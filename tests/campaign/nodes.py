@@ -3,9 +3,11 @@
 #
 # A lab whose nodes boot a systemd: their files, their power and commands on them.
 
+import concurrent.futures
 import contextlib
 import ctypes
 import glob
+import ipaddress
 import os
 import shutil
 import subprocess
@@ -47,6 +49,14 @@ def execute(argv, timeout, **options):
         return subprocess.CompletedProcess(argv, 124, "", f"timed out after {timeout}s")
 
 
+def prepend(path, text):
+    """In place, because the file may be mounted somewhere."""
+    with open(path, "r+") as file:
+        rest = file.read()
+        file.seek(0)
+        file.write(text + rest)
+
+
 def cgroup_of(pid):
     with open(f"/proc/{pid}/cgroup") as file:
         return next(line[3:].strip().rstrip("/") for line in file if line.startswith("0::"))
@@ -70,7 +80,8 @@ def remove_cgroup(top):
 class Lab:
     """Entering it moves this thread, and those that it starts, to the lab's network for the rest of their lives: use one process per lab."""
 
-    def __init__(self, scene):
+    def __init__(self, scene, nodes):
+        self.nodes = nodes
         self.id = f"campaign-{scene}-{os.getpid()}"
         self.directory = f"{os.environ.get('HOLTER_LAB_BASE', '/dev/shm/holter-lab')}/{self.id}"
         self.cgroup = f"{cgroup_of('self')}/holter-{self.id}"
@@ -82,9 +93,9 @@ class Lab:
         for left in glob.glob(f"{cgroups}{cgroup_of('self')}/holter-campaign-*"):
             if not os.path.exists(f"/proc/{left.rpartition('-')[2]}"):  # its campaign was killed
                 remove_cgroup(left)
-        self.do("up", "--off", "--owner", str(os.getpid()))
+        self.do("up", "--off", "--nodes", str(len(self.nodes)), "--owner", str(os.getpid()))
         os.mkdir(cgroups + self.cgroup)
-        for node in NODES:
+        for node in self.nodes:
             for program in glob.glob(f"{HERE}/node/*"):
                 shutil.copy(program, self.path(node, "/srv"))
             self.write(node, "/srv/cgroup", self.cgroup)
@@ -92,7 +103,8 @@ class Lab:
             self.write(node, "/etc/systemd/system.conf.d/lab.conf", "[Manager]\nDefaultTimeoutStopSec=4s\n")  # a hung unit takes 90s otherwise
         # It holds the jump host's namespaces until its input is closed.
         self.jump = subprocess.Popen([*self.tool, "exec", "jump", "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        self.jump.stdout.readline()
+        if not self.jump.stdout.readline():
+            raise LabError("the jump host did not start")
         with open(f"/proc/{self.jump.pid}/ns/net") as network:
             if ctypes.CDLL(None).setns(network.fileno(), CLONE_NEWNET) != 0:
                 raise LabError("cannot join the lab's network")
@@ -113,7 +125,8 @@ class Lab:
 
     def path(self, node, path):
         """Where a node's file is kept. Below an overlay (see node/init), write there only while the node is off."""
-        for inside, kept in ("/etc/haproxy", "haproxy"), ("/etc/corosync", "corosync"), ("/var/lib/pacemaker", "pacemaker"), ("/srv", "srv"):
+        for inside, kept in (("/etc/haproxy", "haproxy"), ("/etc/corosync", "corosync"), ("/var/lib/pacemaker", "pacemaker"), ("/srv", "srv"),
+                             ("/etc/hosts", "hosts")):
             if path.startswith(inside):
                 return f"{self.directory}/nodes/{node}/{kept}{path.removeprefix(inside)}"
         return f"{self.directory}/nodes/{node}/srv/root{path}"
@@ -122,6 +135,13 @@ class Lab:
         os.makedirs(os.path.dirname(self.path(node, path)), exist_ok=True)
         with open(self.path(node, path), "w") as file:
             file.write(text)
+
+    def add_hosts(self, text):
+        """Puts lines at the top of each /etc/hosts. The lab's host key is valid for their names, too."""
+        for path in f"{self.directory}/ssh/hosts", *(self.path(node, "/etc/hosts") for node in self.nodes):
+            prepend(path, text)
+        for path in f"{self.directory}/ssh/known_hosts", f"/proc/{self.jump.pid}/root/root/.ssh/known_hosts":
+            prepend(path, "".join(f"{name}," for name in text.split()))
 
     def pid(self, node):
         """None: the node is off."""
@@ -142,6 +162,11 @@ class Lab:
         enter = ["nsenter", f"--target={self.pid(node)}", "--mount", "--uts", "--ipc", "--net", "--pid"]
         return execute([*enter, "sh", "-ec", script], timeout, env=ENVIRONMENT)
 
+    def attempt_all(self, script, timeout=30):
+        """Node: result."""
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            return dict(zip(self.nodes, pool.map(lambda node: self.attempt(node, script, timeout), self.nodes)))
+
     def run(self, node, script, timeout=30):
         done = self.attempt(node, script, timeout)
         if done.returncode != 0:
@@ -158,9 +183,10 @@ class Lab:
 
     def holders(self, address):
         """The nodes whose kernel has this address."""
+        table, entry = ("if_inet6", ipaddress.ip_address(address).packed.hex()) if ":" in address else ("fib_trie", f"-- {address}\n")
         found = []
-        for node in NODES:
-            with contextlib.suppress(OSError), open(f"/proc/{self.pid(node)}/net/fib_trie") as routes:
-                if f"-- {address}\n" in routes.read():
+        for node in self.nodes:
+            with contextlib.suppress(OSError), open(f"/proc/{self.pid(node)}/net/{table}") as routes:
+                if entry in routes.read():
                     found.append(node)
         return found

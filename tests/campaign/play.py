@@ -3,6 +3,7 @@
 #
 # Plays one case on a healthy scene, and records what clients, holter and the cluster's own tools showed. score.py judges the record.
 
+import contextlib
 import json
 import os
 import shutil
@@ -11,45 +12,57 @@ import time
 
 import score
 from advice import Operator
+from cases import ROUTINE_S
 from holter import verdict_of
-from inject import Injector
-from nodes import NODES, LabError, wait_for
-from stage import OVERRIDE
+from inject import Injector, until_healthy
+from nodes import LabError, wait_for
 
-WARM_UP_S = 2  # two polls of HAProxy, so that holter has rates
+DECOY_S = 5  # between a harmless change and the fault
+REST_S = 30  # a scene that has been healthy for this long is at rest
 COLD_S = 4  # when a second holter is started, on top of the time that the cluster takes to react
 WATCH_S = (5, 8)  # at least and at most, likewise
-HEAL_S = 100  # no step begins later
-HOPELESS_S = 12  # the same if no step can end the fault, so that only harm is left to score
-RESET_S = 40
+HOPELESS_S = 12  # no step begins later if none can end the fault, so that only harm is left to score
 
 
 class Play:
-    def __init__(self, case, seed, stage, holter):
-        self.case, self.stage, self.holter = case, stage, holter
-        self.record = {"case": case.name, "seed": seed, "words": case.words(seed, NODES, stage.front()), "running": [], "cold": []}
+    def __init__(self, case, seed, stage, holter, needed):
+        """What none of the `needed` scores depends on is skipped."""
+        self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
+        self.record = {"case": case.name, "seed": seed, "words": self.words(), "running": [], "cold": [], "rests": [], "missing": {}}
         self.injector = Injector(stage, holter, self.record["words"])
         self.snapshot = None
+
+    def words(self):
+        return self.case.words(self.seed, self.scene.nodes, self.stage.front(), self.scene.current_words(self.stage.lab))
 
     def play(self):
         """Returns whether the scene is fit for another case."""
         self.stage.forget()
+        self.record["missing"]["before"] = self.stage.missing_writes()
+        self.injector.take(step for fault in self.case.faults for step in fault.prepare)
         with self.holter.running(self.case.has("probe")):
             self.warm_up()
+            if self.case.has("decoys"):
+                self.injector.take(step for fault in self.case.faults for step in fault.decoys)
+                time.sleep(DECOY_S)
             self.record["injected"] = time.time()
-            for fault in self.case.faults:
-                self.injector.inject(fault)
-            self.watch()
+            with self.sampling():
+                if self.case.kind == "healthy":
+                    self.work()
+                else:
+                    self.inject()
+            self.note_truth()
             self.heal()
             fit = self.repair()
             self.record["ended"] = time.time()
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
         self.record["load"] = os.getloadavg()[0]
-        self.read_history()
+        if self.needed & {"report", "incident"}:
+            self.read_history()
         return fit
 
     def warm_up(self):
-        ready = time.time() + WARM_UP_S
+        ready = time.time() + self.scene.warm_up_s
         if not wait_for(lambda: time.time() > ready and not self.stage.clients.failing() and self.sample(), 20):
             raise LabError(f"not healthy before the fault: {self.stage.complaint()}")
         self.record["before"] = self.record["running"].pop()
@@ -62,22 +75,46 @@ class Play:
             kept.append({**verdict, "time": time.time()})
         return verdict
 
-    def diagnosed(self):
-        return any(score.names_cause(self.case, self.record, verdict) and (verdict["state"] == "critical" or not self.stage.clients.failing())
-                   for verdict in self.record["running"][-1:])
+    @contextlib.contextmanager
+    def sampling(self):
+        def repeat():
+            while not ended.wait(1 if self.case.kind == "healthy" else 0.25):
+                self.sample()
 
-    def watch(self):
+        ended, thread = threading.Event(), threading.Thread(target=repeat)
+        thread.start()
+        try:
+            yield
+        finally:
+            ended.set()
+            thread.join()
+
+    def work(self):
+        """Spreads the routine's operations over its time, with a rest after each."""
+        operations = self.case.faults[0].steps
+        for number, steps in enumerate(operations, 1):
+            self.injector.words = self.words()
+            self.injector.take([*steps, until_healthy()])
+            time.sleep(max(REST_S, self.record["injected"] + ROUTINE_S * number / len(operations) - time.time()))
+            self.record["rests"].append(time.time())
+        self.start_cold()
+
+    def diagnosed(self):
+        return any(score.is_diagnosed(self.case, {**self.record, "cut_off": self.injector.cut_off}, verdict)
+                   and (verdict["state"] == "critical" or not self.stage.clients.failing()) for verdict in self.record["running"][-1:])
+
+    def inject(self):
+        for fault in self.case.faults:
+            self.injector.inject(fault)
         least, most = (time.time() + self.case.reacts_s + seconds for seconds in WATCH_S)
-        cold = threading.Timer(self.case.reacts_s + COLD_S, self.start_cold)
-        cold.start()
-        while time.time() < least or (time.time() < most and not self.case.harmless and not self.diagnosed()):
-            time.sleep(0.25)
-            self.sample()
-        while cold.is_alive():
-            cold.join(0.25)
-            self.sample()
-        self.record["judged"] = time.time()
-        self.record["defects"] = self.stage.defects()
+        time.sleep(self.case.reacts_s + COLD_S)
+        self.start_cold()
+        wait_for(lambda: time.time() >= least and (self.case.kind != "fault" or self.diagnosed()), most - time.time())
+
+    def note_truth(self):
+        self.record.update(judged=time.time(), defects=self.stage.defects(), done=list(self.injector.done), cut_off=self.injector.cut_off,
+                           repairs=[[undo.node, undo.manual] for undo in self.injector.undos if undo.manual], instances=self.stage.instances())
+        self.record["missing"]["judged"] = self.stage.missing_writes()
 
     def start_cold(self):
         started, snapshot = time.time(), self.holter.json("snapshot")
@@ -92,26 +129,33 @@ class Play:
         """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
         running, cold = (score.alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
         recovers = self.record["defects"] and self.case.reacts_s
-        return max(self.stage.scene.recovery_s if recovers else 2, 10 if cold and not running else 0)
+        return max(self.scene.recovery_s if recovers else 2, 10 if cold and not running else 0)
 
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
         self.record.update(steps=self.operator.done, errands=self.operator.errands)
-        most_s = HEAL_S if all(map(self.injector.can_end, self.case.faults)) else HOPELESS_S
-        self.record["healed"] = self.case.harmless or self.operator.follow(self.patience_s(), most_s, self.symptoms)
-        self.record["advised"] = time.time()
-        self.record["symptoms"] = sorted(self.operator.symptoms)
+        if self.needed & {"fixed", "left_alone"}:
+            self.fix()
+        most_s = self.scene.heal_s if all(map(self.injector.can_end, self.case.faults)) else HOPELESS_S
+        self.record["healed"] = self.case.kind != "fault" or self.operator.follow(self.patience_s(), most_s, self.symptoms)
+        self.record.update(advised=time.time(), symptoms=sorted(self.operator.symptoms), audit=self.holter.audit())
+        self.record["missing"]["advised"] = self.stage.missing_writes()
+
+    def fix(self):
+        self.record["fix"] = {**self.operator.fix(), "overrides": self.stage.overrides()}
+        if self.record["fix"]["acted"] and self.record["fix"]["status"] == 0 and self.case.kind == "fault":
+            wait_for(lambda: not self.symptoms(), self.scene.recovery_s, 0.7)
 
     def overrides(self):
-        return [defect for defect in self.stage.defects() if defect.startswith(OVERRIDE) and defect not in self.record["defects"]]
+        return [override for override in self.stage.overrides() if override not in self.record["defects"]]
 
     def repair(self):
         """Once the cause is gone, holter may still advise to clear what its steps have set."""
         self.injector.undo()
-        cleared = not self.operator.done or self.operator.follow(3, HEAL_S, self.overrides)
+        cleared = not self.operator.done or self.operator.follow(3, self.scene.heal_s, self.overrides)
         self.record["left"] = [] if cleared else self.overrides()
         self.holter.stop(keep=1)
-        return not self.case.has("last") and self.stage.reset(RESET_S)
+        return not self.case.has("last") and self.stage.reset(self.scene.reset_s)
 
     def read_history(self):
         report, incidents = (self.holter.json(command, self.holter.recordings) or {} for command in ("report", "incident"))

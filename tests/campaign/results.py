@@ -11,7 +11,7 @@ import statistics
 import faults
 import score
 from advice import label_of, steps_of
-from scenes import SCENES
+from catalog import SCENES
 
 CELLS = {True: "yes", False: "NO", None: "-"}
 TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "cause": "cause", "cause_cold": "cause, cold start",
@@ -103,6 +103,6 @@ def story(case, record):
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]
     lines += [] if record["healed"] else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]
-    lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record['report'].items() if v} }")
-    lines += [f"incident: {each['what']}" for each in record["incidents"]]
+    lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record.get('report', {}).items() if v} }")
+    lines += [f"incident: {each['what']}" for each in record.get("incidents", ())]
     return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

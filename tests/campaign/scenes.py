@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# The four scenes: what is installed on the nodes, and which services clients use.
+# What a scene is: what is installed on the nodes, and which services clients use. Then the four of our own design; sites/ has the others.
 
+import contextlib
 import glob
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 
@@ -35,13 +37,24 @@ class Scene:
     name = ""
     programs = ()  # patterns of files that the host must have
     services = ()
+    nodes = NODES  # the lab's names, which steps and expected answers use
+    names = {}  # node: what the site calls it. The part before a dot is its host name.
+    hosts = ()  # holter's --host. Without any, each source is configured.
+    vip = VIP  # its node is {front}
+    vip_home = "node1"  # without Pacemaker: where it is before each case, or None
     balancers = NODES  # where HAProxy runs
     socket = "/run/haproxy/admin.sock"
     pacemaker = True
     homes = {}  # Pacemaker resource: the node that it runs on before each case
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
-    start_s = 120  # at most
+    bans = ""  # a pattern for the IDs of those that the healthy CIB has
+    cleanup = "crm_resource --cleanup"
+    tolerated = ""  # a pattern for warnings that the healthy scene deserves
+    wrong = ""  # as Fault.wrong, for all of its faults
+    start_s, reset_s = 120, 40  # at most
+    warm_up_s = 2  # two polls of HAProxy, so that holter has rates
+    heal_s = 100  # the operator begins no step later
     action_s = 15  # how long `holter do` waits for its result
     recovery_s = 7  # how long it may take to improve after a step
     lab_s, case_s = 20, 25  # about how long a start and a case take
@@ -61,6 +74,45 @@ class Scene:
 
     def install_data(self, lab):
         """Runs while the nodes are off."""
+
+    def name_of(self, node):
+        return self.names.get(node, node)
+
+    def canonical(self, text):
+        """With the lab's name in place of each of the site's, in any domain."""
+        for node, name in self.names.items():
+            text = re.sub(rf"(?<![\w-]){re.escape(name.split('.')[0])}(\.[a-z]+)*\b", node, text)
+        return text
+
+    def etc_hosts(self):
+        """Comes first in /etc/hosts of the nodes and the jump host."""
+        return "".join(f"{address_of(node)} {name} {name.split('.')[0]}\n" for node, name in self.names.items())
+
+    def setup(self, lab):
+        """Runs once the nodes have booted for the first time."""
+
+    def reset(self, lab):
+        """Runs after a case is undone, and before the units are started."""
+
+    def current_words(self, lab):
+        """Placeholders that differ from case to case, such as {primary}. `words` has an example of each."""
+        return {}
+
+    def may_be_down(self, row):
+        """Whether this row of `show stat` can be DOWN by design. `defects` must then check what is behind it."""
+        return False
+
+    def reload_haproxy(self, lab, node):
+        """A new process has the configured state, and no counters of the last case."""
+        lab.attempt(node, "exec systemctl kill --kill-whom=main --signal=USR2 haproxy")
+
+    def instances(self, lab, node):
+        """What runs on a node. Name: a value that a restart changes."""
+        found = {}
+        for name in (*self.units(node), "haproxy"):
+            with contextlib.suppress(OSError):
+                found[name] = os.readlink(f"/proc/{lab.pid(node)}/root/run/systemd/units/invocation:{name}.service")
+        return found
 
     def defects(self, lab):
         """What is wrong beyond what stage.py checks in every scene."""
@@ -89,6 +141,10 @@ podman run --detach --name=api --replace --network=host --privileged --pids-limi
 
     def units(self, node):
         return (*CLUSTER, "web", "containers")
+
+    def instances(self, lab, node):
+        api = lab.attempt(node, "exec pgrep --full /etc/api/api.conf", 3).stdout
+        return {**super().instances(lab, node), **({"api": api} if api else {})}
 
     def files(self, node):
         billing = cib.group("billing", cib.primitive("billing-fs", "ocf:heartbeat:Filesystem", {
@@ -188,7 +244,8 @@ class Postgresql(Scene):
     """Synchronous replication by the pgsql agent, and a VIP beside the primary. There is no HAProxy."""
     name = "postgresql"
     programs = ("/usr/lib/postgresql/*/bin/initdb", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
-    services = (Service("pgsql", VIP, 5432, clients.postgresql_write, ("vip", "pgsql", "pgsql-clone"), interval=0.3),)
+    WRITES = clients.Ledger(clients.postgresql_write, "psql -h /srv/pg -U postgres -Atc 'select n from written'")
+    services = (Service("pgsql", VIP, 5432, WRITES, ("vip", "pgsql", "pgsql-clone"), interval=0.3),)
     balancers = ()
     promoted = 1
     recovery_s = 18  # the agent makes a standby synchronous in its next monitor but one
@@ -245,9 +302,10 @@ class Control(Scene):
     programs = ("/usr/bin/keystone-manage", "/usr/bin/placement-manage", "/usr/bin/uwsgi_python3", "/usr/lib/galera/libgalera_smm.so", "/usr/sbin/mariadbd",
                 "/usr/bin/memcached", "/usr/lib/rabbitmq/bin/rabbitmq-server", "/usr/sbin/iptables", "/usr/bin/dbus-daemon",
                 "/usr/lib/python3/dist-packages/pymysql", "/usr/lib/python3/dist-packages/amqp")
+    WRITES = clients.Ledger(clients.mysql_write, "mysql -NBe 'select n from campaign.written'")
     KEYSTONE = Service("keystone_public", VIP, 5000, clients.keystone_request, ("ip-public",), interval=0.7, timeout=4)
     services = (KEYSTONE, Service("placement", VIP, 8778, clients.PlacementRequest(KEYSTONE), ("ip-public",), interval=0.5, timeout=4),
-                Service("mysql", SECOND_VIP, 3306, clients.mysql_write, ("ip-internal", "galera", "galera-clone"), interval=0.4, timeout=3),
+                Service("mysql", SECOND_VIP, 3306, WRITES, ("ip-internal", "galera", "galera-clone"), interval=0.4, timeout=3),
                 Service("rabbitmq", SECOND_VIP, 5672, clients.amqp_publish, ("ip-internal",), interval=0.5, timeout=3))
     socket = "/var/lib/haproxy/stats"
     homes = {"ip-public": "node1", "ip-internal": "node2"}
@@ -376,6 +434,3 @@ listen mysql
             os.rename(f"{cached}.{lab.id}", cached)
         for node in NODES:
             subprocess.run(["cp", "-a", cached, lab.path(node, "/srv/galera")], check=True)
-
-
-SCENES = {scene.name: scene for scene in (Units(), Control(), Keepalived(), Postgresql())}

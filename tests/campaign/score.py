@@ -7,10 +7,10 @@ import datetime
 import json
 import re
 
-from scenes import SCENES
+from catalog import SCENES
 
 # Each is True (right), False (wrong) or None (does not apply).
-VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "in_time", "impact", "healed", "no_harm", "report", "incident")
+VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "in_time", "impact", "healed", "fixed", "left_alone", "no_harm", "report", "incident")
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
@@ -81,6 +81,14 @@ def names_cause(case, record, verdict):
     candidates = problems[:1] if len(case.faults) == 1 else [problem for problem in problems if problem["cause"] is None]
     return all(any(is_about(thing, problem, verdict) for thing in fault.about.format(**record["words"]).split() for problem in candidates)
                for fault in case.faults)
+
+
+def canonical(case, value):
+    return json.loads(SCENES[case.scene].canonical(json.dumps(value)))
+
+
+def is_diagnosed(case, record, verdict):
+    return names_cause(case, {**record, "before": canonical(case, record["before"])}, canonical(case, verdict))
 
 
 def has_recovered(record, service, moment):
@@ -233,16 +241,18 @@ def negated(value):
 
 
 def of(case, record):
+    record = canonical(case, record)
     running, cold = [record["before"], *record["running"]], record["cold"]
     lost = losses(record, record["judged"])
     finals = [(running[-1], record["judged"], record["judged"]), *((verdict, verdict["started"], verdict["time"]) for verdict in cold[-1:])]
     scores = dict.fromkeys(VERDICTS + TIMES)
-    scores.update(no_false_alarm=negated(false_alarm(case, record, running + cold)), no_harm=negated(harmed(case, record)),
-                  report=report_agrees(case, record), incident=incident_agrees(case, record))
+    scores.update(no_false_alarm=negated(false_alarm(case, record, running + cold)), no_harm=negated(harmed(case, record)))
+    if "report" in record:
+        scores.update(report=report_agrees(case, record), incident=incident_agrees(case, record))
     if lost:
         scores["no_false_ok"] = not any(understates(record, *final) for final in finals)
         scores["impact"] = impact_agrees(case, record, running[-1])
-    if not case.harmless:
+    if case.kind == "fault":
         scores["cause"], scores["diagnosis_s"] = diagnosis(case, record, running)
         scores["cause_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, cold)
         if scores["cause"] and failed_starts(record, record["judged"]):

@@ -11,9 +11,8 @@ import shlex
 import socket
 import xml.etree.ElementTree as ElementTree
 
-from clients import Clients
-from nodes import NODES, LabError, wait_for
-from scenes import VIP
+from clients import Clients, Ledger
+from nodes import LabError, wait_for
 
 SECTIONS = ("crm_config", "resources", "constraints")
 # A defect that starts with this was set by a command, and stays until another one clears it.
@@ -25,22 +24,25 @@ class Stage:
         self.scene, self.lab = scene, lab
         self.sections = {}  # of the healthy CIB
         self.moved = set()  # resources that `tidy` has sent home with a constraint
-        for node in NODES:
-            for path, text in scene.files(node).items():
-                lab.write(node, path, text)
-            holter.install(node)
+        lab.add_hosts(scene.etc_hosts())
+        for node in lab.nodes:
             # A longer token than the lab's: corosync then needs less CPU, and a busy host loses no node.
             with open(lab.path(node, "/etc/corosync/corosync.conf")) as file:
                 lab.write(node, "/etc/corosync/corosync.conf", re.sub(r"token: \d+", "token: 2500", file.read()))
+            lab.write(node, "/srv/hostname", scene.name_of(node).split(".")[0])
+            for path, text in scene.files(node).items():
+                lab.write(node, path, text)
+            holter.install(node)
         scene.install_data(lab)
-        for node in NODES:
+        for node in self.lab.nodes:
             lab.write(node, "/srv/wanted", " ".join(f"{unit}.service" for unit in scene.units(node)))
             lab.do("boot", node)
-        for node in NODES:
+        for node in self.lab.nodes:
             lab.boot(node)
         self.clients = None
 
     def start(self):
+        self.scene.setup(self.lab)
         if wait_for(lambda: not self.defects(), self.scene.start_s, 2):
             self.clients = Clients(self.scene.services)
         if not self.clients or not self.settle(60):
@@ -61,7 +63,7 @@ class Stage:
 
     def status(self):
         """A node with quorum and its crm_mon, or None twice."""
-        for node in NODES:
+        for node in self.lab.nodes:
             with contextlib.suppress(ElementTree.ParseError):
                 status = ElementTree.fromstring(self.lab.attempt(node, "exec crm_mon --output-as=xml --inactive", 3).stdout)
                 if status.find("summary/current_dc[@with_quorum='true']") is not None:
@@ -70,15 +72,15 @@ class Stage:
 
     def cluster_node(self):
         """Where to run Pacemaker's tools."""
-        return (self.scene.pacemaker and self.status()[0]) or next(filter(self.lab.pid, NODES))
+        return (self.scene.pacemaker and self.status()[0]) or next(filter(self.lab.pid, self.lab.nodes))
 
     def defects(self):
         """How the scene differs from a healthy one, by the kernel, systemd, HAProxy and Pacemaker. Where resources run does not matter."""
-        found = [f"{node} is off" for node in NODES if not self.lab.pid(node)]
+        found = [f"{node} is off" for node in self.lab.nodes if not self.lab.pid(node)]
         for address in sorted({service.address for service in self.scene.services}):
             if len(holders := self.lab.holders(address)) != 1:
                 found.append(f"{len(holders)} nodes have {address}")
-        for node in filter(self.lab.pid, NODES):
+        for node in filter(self.lab.pid, self.lab.nodes):
             units = self.scene.units(node)
             states = self.lab.attempt(node, f"exec systemctl is-active {' '.join(units)}", 3).stdout.split() or ["unknown"] * len(units)
             found += [f"{unit} on {node} is {state}" for unit, state in zip(units, states) if state != "active"]
@@ -95,7 +97,7 @@ class Stage:
             name = f"{row['pxname']}/{row['svname']} on {node}"
             if row["status"] in ("MAINT", "DRAIN", "STOP", "PAUSED"):
                 found.append(f"{OVERRIDE}{name} is {row['status']}")
-            elif row["status"] not in ("UP", "OPEN"):
+            elif row["status"] not in ("UP", "OPEN", "no check") and not (row["status"] == "DOWN" and self.scene.may_be_down(row)):
                 found.append(f"{name} is not steadily up")
             elif row["type"] == "2" and row["weight"] == "0":
                 found.append(f"{OVERRIDE}{name} has weight 0")
@@ -108,7 +110,7 @@ class Stage:
         options = status.find("summary/cluster_options")
         normal = {"stonith-enabled": "true", "maintenance-mode": "false", "stop-all-resources": "false"}
         found = [f"{OVERRIDE}{name}" for name, value in normal.items() if options.get(name, value) != value]
-        found += [f"{OVERRIDE}{ban.get('id')}" for ban in status.iterfind("bans/ban")]
+        found += [f"{OVERRIDE}{ban.get('id')}" for ban in status.iterfind("bans/ban") if not re.fullmatch(self.scene.bans, ban.get("id"))]
         for node in status.iterfind("nodes/node"):
             found += [f"{OVERRIDE}{node.get('name')} is in {mode}" for mode in ("standby", "maintenance") if node.get(mode) == "true"]
             found += [f"{node.get('name')} is offline"] if node.get("online") != "true" else []
@@ -125,9 +127,20 @@ class Stage:
     def healthy(self):
         return not self.clients.failing() and not self.defects()
 
+    def instances(self):
+        """NAME@NODE: a value that a restart changes. The node itself is `boot`."""
+        return {f"{name}@{node}": value for node in filter(self.lab.pid, self.lab.nodes)
+                for name, value in {"boot": self.lab.pid(node), **self.scene.instances(self.lab, node)}.items()}
+
+    def overrides(self):
+        return [defect for defect in self.defects() if defect.startswith(OVERRIDE)]
+
+    def missing_writes(self):
+        return {service.name: service.request.missing(self.lab) for service in self.scene.services if isinstance(service.request, Ledger)}
+
     def front(self):
         """The node with the first VIP."""
-        holders = self.lab.holders(VIP)
+        holders = self.lab.holders(self.scene.vip)
         if len(holders) != 1:
             raise LabError(f"{len(holders)} nodes have the VIP")
         return holders[0]
@@ -138,11 +151,13 @@ class Stage:
 
     def reset(self, seconds):
         """Once a fault is undone, restores the configuration and restarts what has stopped. Returns whether the scene is healthy again."""
-        for node in NODES:
+        self.scene.reset(self.lab)
+        for node in self.lab.nodes:
             self.lab.attempt(node, f"systemctl reset-failed; exec systemctl start --no-block {' '.join(self.scene.units(node))}")
         if self.scene.pacemaker and not wait_for(self.reset_pacemaker, seconds, 1):
             return False
-        self.reload_haproxy()
+        for node in self.scene.balancers:
+            self.scene.reload_haproxy(self.lab, node)
         return self.settle(seconds)
 
     def reset_pacemaker(self):
@@ -157,29 +172,24 @@ class Stage:
         self.lab.run(node, "\n".join(script))
         return True
 
-    def reload_haproxy(self):
-        """A new process has the configured state, and no counters of the last case."""
-        for node in self.scene.balancers:
-            self.lab.attempt(node, "exec systemctl kill --kill-whom=main --signal=USR2 haproxy")
-
     def settle(self, seconds):
         return wait_for(lambda: self.scene.is_lost(self.lab) or (self.tidy() and self.healthy()), seconds, 0.7) and not self.scene.is_lost(self.lab)
 
     def tidy(self):
         """Takes one step to clear failures and to bring resources home. Returns whether none was left to take."""
         if not self.scene.pacemaker:
-            return self.lab.holders(VIP) == ["node1"]
+            return not self.scene.vip_home or self.lab.holders(self.scene.vip) == [self.scene.vip_home]
         node, status = self.status()
         if status is None:
             return False
         script = []
         if status.find("failures/failure") is not None or status.find("node_history//resource_history[@fail-count]") is not None:
-            script.append("crm_resource --cleanup")
+            script.append(self.scene.cleanup)
         if status.find("fence_history/fence_event") is not None:
             script.append("stonith_admin --cleanup --history '*'")
         moves = [resource for resource, home in self.scene.homes.items()
-                 if {each.get("name") for each in status.iterfind(f"resources/*[@id='{resource}']//node")} - {home}]
-        script += [f"crm_resource --move --resource={resource} --node={self.scene.homes[resource]}" for resource in moves]
+                 if {each.get("name") for each in status.iterfind(f"resources/*[@id='{resource}']//node")} - {self.scene.name_of(home)}]
+        script += [f"crm_resource --move --resource={resource} --node={self.scene.name_of(self.scene.homes[resource])}" for resource in moves]
         self.moved.update(moves)
         if self.moved and not script and not self.pacemaker_defects():
             script += [f"crm_resource --clear --resource={resource}" for resource in self.moved]
@@ -190,7 +200,7 @@ class Stage:
 
     def forget(self):
         """Removes the scheduler inputs of earlier cases but the last, so that holter does not blame them."""
-        for node in NODES:
+        for node in self.lab.nodes:
             directory = self.lab.path(node, "/var/lib/pacemaker/pengine")
             inputs = sorted((entry for entry in os.scandir(directory) if entry.name.endswith(".bz2")), key=lambda entry: entry.stat().st_mtime)
             for entry in inputs[:-1]:

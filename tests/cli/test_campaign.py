@@ -18,6 +18,7 @@ import faults  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
 from agenda import Agenda  # noqa: E402
+from catalog import SCENES  # noqa: E402
 from inject import Injector  # noqa: E402
 from nodes import NODES  # noqa: E402
 
@@ -51,7 +52,7 @@ class Table(unittest.TestCase):
     def test_each_fault_has_a_cause_in_the_words_of_its_scenes(self):
         for case in cases.campaign(1):
             for fault in case.faults:
-                self.assertEqual(bool(fault.about.format(**case.words(1, NODES, "node1"))), not case.harmless, case.name)
+                self.assertEqual(bool(fault.about.format(**case.words(1, NODES, "node1"))), case.kind == "fault", case.name)
 
     def test_a_seed_decides_the_pairs_the_order_and_the_nodes(self):
         def plan(seed):
@@ -210,7 +211,7 @@ def act(*arguments, confirm=None):
 class Steps(unittest.TestCase):
     def operator(self, name):
         """On a lab that accepts every command, and whose nodes stay on."""
-        case, stage = cases.named(name), mock.MagicMock()
+        case, stage = cases.named(name), mock.MagicMock(scene=SCENES[name.split("/")[0]])
         injector = Injector(stage, None, {**case.words(1, NODES, "node1"), "other": "node2"})
         injector.inject(case.faults[0])
         return advice.Operator(stage, mock.MagicMock(), injector, {"problems": []})

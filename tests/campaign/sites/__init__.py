@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# Other people's sites, each built as a public template builds it. A module here is named after its scene, and has SCENE, a Site, and CASES,
+# which the functions below make, in the order of play.
+
+import dataclasses
+
+from faults import Fault
+from inject import cut_off
+from scenes import Scene
+
+
+class Site(Scene):
+    template = ""  # what it follows
+    vip_home = None
+    warm_up_s = 6  # holter has to find its sources first
+    heal_s, reset_s = 40, 90
+    lab_s, case_s = 50, 75
+
+    @property
+    def hosts(self):
+        return [self.name_of(node) for node in self.nodes]
+
+
+def routine(*operations):
+    """Each operation is a list of steps that leaves the site to become healthy by itself."""
+    return Fault("healthy.routine", [], "", list(operations))
+
+
+def planned(name, steps, **options):
+    return Fault(f"planned.{name}", [], "", steps, **options)
+
+
+def fault(name, about, reason, steps, **options):
+    return Fault(name, [], about, steps, reason, **options)
+
+
+def after_change(original, *harmless):
+    return dataclasses.replace(original, name=f"{original.name}.after-change", decoys=harmless)
+
+
+def while_cut_off(original, place):
+    return dataclasses.replace(original, name=f"{original.name}.cut-off", decoys=(cut_off(place),))
