@@ -9,11 +9,12 @@ import pkgutil
 import scenes
 import sites
 from faults import FAULTS
+from unseen import UNSEEN
 
 OWN = {scene.name: scene for scene in (scenes.Units(), scenes.Control(), scenes.Keepalived(), scenes.Postgresql())}
-SITES = {name: importlib.import_module(f"sites.{name}") for _, name, _ in pkgutil.iter_modules(sites.__path__)}
+SITES = {name: importlib.import_module(f"sites.{name}") for _, name, _ in pkgutil.iter_modules(sites.__path__) if not name.startswith("_")}
 SCENES = {**OWN, **{name: module.SCENE for name, module in SITES.items()}}
 
 
 def faults_of(scene):
-    return SITES[scene].CASES if scene in SITES else [fault for fault in FAULTS if scene in fault.scenes]
+    return SITES[scene].CASES if scene in SITES else [fault for fault in FAULTS + UNSEEN if scene in fault.scenes]

@@ -6,11 +6,13 @@
 import contextlib
 import dataclasses
 import functools
+import os
 import shlex
+import subprocess
 import threading
 from typing import Callable
 
-from nodes import LabError, wait_for
+from nodes import ENVIRONMENT, HERE, LabError, wait_for
 
 # The subjects by which a step may ask to fix a file, besides its path.
 OWNERS = {"/etc/haproxy/": "haproxy.cfg haproxy haproxy-clone", "/etc/keepalived/": "keepalived.conf keepalived", "/etc/web.conf": "web", "/etc/api/": "api",
@@ -149,6 +151,10 @@ def systemctl(place, command):
     return run(place, f"systemctl {command}")
 
 
+def background(place, name, command, manual=""):
+    return run(place, f"systemd-run --quiet --collect --unit={name} {command}", f"systemctl stop {name}", manual)
+
+
 def kill(place, unit):
     return systemctl(place, f"kill --signal=KILL {unit}")
 
@@ -187,6 +193,35 @@ def cut_off(injector, place):
     for node in injector.nodes(place):
         injector.cut_off.append(node)
         firewall(node, f"INPUT -s 10.77.0.254,10.77.1.254 -d 10.77.0.{node[-1]},10.77.1.{node[-1]} -j DROP")(injector)
+
+
+@step
+def network_setting(injector, place, name, value, normal):
+    """From outside, because a node's /proc/sys is read-only."""
+    def write(setting):
+        subprocess.run(["nsenter", f"--target={injector.lab.pid(node)}", "--net", "sysctl", "-qw", f"net.{name}={setting}"], env=ENVIRONMENT, check=True)
+
+    node = injector.fill(place)
+    injector.note(node, f"sysctl {name}")
+    injector.add_undo(lambda: write(normal), node, "fix-file sysctl.conf haproxy")
+    write(value)
+
+
+@step
+def stray_host(injector, address):
+    """Plugs a machine that has this address into the lab's switch."""
+    def remove():
+        process.kill()
+        process.wait()
+
+    script = f"""ip link add eth0 up type veth peer name stray netns {os.getpid()}
+        nsenter --target={os.getpid()} --net ip link set stray master br0 up
+        ip address add {address}/24 dev eth0
+        echo; exec python3 {HERE}/node/nuisance.py claim {address}"""
+    process = subprocess.Popen(["setpriv", "--pdeathsig=KILL", "unshare", "--net", "sh", "-ec", script], stdout=subprocess.PIPE, env=ENVIRONMENT)
+    injector.add_undo(remove, manual=f"stop-interference {address}")
+    if not process.stdout.readline():
+        raise LabError("the stray host did not start")
 
 
 @step

@@ -47,7 +47,7 @@ class Table(unittest.TestCase):
         self.assertGreaterEqual(len(cells), 80)
         self.assertEqual({row for row, _ in cells}, set(faults.ROWS))
         self.assertEqual({column for _, column in cells}, set(faults.COLUMNS))
-        self.assertEqual(len(faults.BY_NAME), len(faults.FAULTS))
+        self.assertEqual(len({case.name for case in cases.campaign(1)}), len(cases.campaign(1)))
 
     def test_each_fault_has_a_cause_in_the_words_of_its_scenes(self):
         for case in cases.campaign(1):

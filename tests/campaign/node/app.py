@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# usage: app.py CONFIG   An HTTP application. CONFIG has lines KEY=VALUE: port, and optionally journal, a file that each request appends to.
+# usage: app.py CONFIG   An HTTP application. CONFIG has lines KEY=VALUE: port, and optionally address, journal (a file that each request
+# appends to), warm_up_s (before it listens) and certificate (for TLS). /readyz fails while /run/unready exists.
 # Until a restart or SIGHUP, SIGUSR1 makes it respond with 500 and SIGUSR2 makes it slow. Its health check notices neither.
 
+import os
 import signal
 import socketserver
 import sys
@@ -16,6 +18,8 @@ received = set()
 def status_of(path):
     if path == b"/health":
         return 200
+    if path == b"/readyz":
+        return 500 if os.path.exists("/run/unready") else 200
     if path != b"/":
         return 404
     if signal.SIGUSR2 in received:
@@ -57,7 +61,15 @@ signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 try:
     with open(sys.argv[1]) as file:
         config = dict(line.strip().split("=") for line in file)
-    server = Server(("", int(config["port"])), Handler)
+    if "warm_up_s" in config:
+        print("INFO warming the cache", file=sys.stderr, flush=True)
+        time.sleep(int(config["warm_up_s"]))
+    server = Server((config.get("address", ""), int(config["port"])), Handler)
+    if "certificate" in config:
+        import ssl  # slow to load
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(config["certificate"])
+        server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
 except (OSError, ValueError) as error:
     sys.exit(f"ERROR cannot start with {sys.argv[1]}: {error}")
 server.serve_forever()

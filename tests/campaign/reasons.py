@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# Patterns for the reasons that several faults share. Case does not matter. A reason says how a thing is broken, so none of these may match
+# "web is down", "web is failing its health check" or "requests have failed".
+
+CRASHED = r"killed|crashed|signal|status=9|\b137\b"
+GONE = CRASHED + "|not running"  # where no service manager saw it die
+STOPPED = r"\b(was|were|is|are|has|have|been) stopped|inactive"
+SUSPENDED = "suspended|SIGSTOP|paused|frozen"
+REPEATEDLY = r"repeatedly|keeps|flapping|unstable|\d+ times"
+FILTERED = "firewall|iptables|blocked|filtered|prohibit"
+SLOW = "slow"
+POOL = "pool is corrupt"  # see node/app.py
+FULL = r"no space left|is full|100%"
+READ_ONLY = "read.only"
+DISABLED = "target-role|disabled"
+HOST_DEAD = "fenced|unclean|offline|powered off|no route|unreachable|not respond"  # from outside, nobody can know more
+LINK_DOWN = r"(link|eth)\W*\d.* down|carrier|cable"

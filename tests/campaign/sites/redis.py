@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# Redis with Sentinel on three hosts, behind two load balancers. The check passes only on the master, so two of three servers are always DOWN.
+# Persistence is Redis's default, a snapshot now and then. The units have no Restart=, like Redis's own example unit and unlike Debian's.
+
+import contextlib
+import socket
+
+import clients
+from inject import firewall, kill, power_off, reboot, run, suspend, systemctl, until, with_holter
+from nodes import wait_for
+from reasons import CRASHED, FILTERED, HOST_DEAD, STOPPED, SUSPENDED
+from scenes import VIP, address_of, unit
+from sites import after_change, fault, planned, routine, while_cut_off
+from sites._balancers import DEBIAN_GLOBAL, BalancedSite, describe, keepalived_files
+
+DATA = ("node3", "node4", "node5")
+DIALOG = ((r"PING", "+PONG"), (r"info\ replication", "role:master"), ("QUIT", "+OK"))
+
+
+def reporting(text, port=6379):
+    """The nodes whose INFO has this text."""
+    found = []
+    for node in DATA:
+        with contextlib.suppress(OSError), socket.create_connection((address_of(node), port), 1) as connection, connection.makefile() as replies:
+            connection.sendall(b"INFO\r\n")
+            header = replies.readline()
+            connection.shutdown(socket.SHUT_WR)
+            if header.startswith("$") and text in replies.read():
+                found.append(node)
+    return found
+
+
+class Redis(BalancedSite):
+    name = "redis"
+    template = "HAProxy's blog, 'HAProxy Advanced Redis Health Check', and the example in Sentinel's documentation"
+    programs = ("/usr/bin/redis-sentinel", "/usr/sbin/keepalived", "/usr/bin/killall", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
+    names = {"node1": "lb1", "node2": "lb2", "node3": "cache1", "node4": "cache2", "node5": "cache3"}
+    nodes = tuple(names)
+    balancers, vip_home = nodes[:2], "node1"
+    services = (clients.Service("ft_redis", VIP, 6379, clients.Ledger(clients.redis_write, "redis-cli smembers written"), ("bk_redis",)),)
+    words = {"data": " ".join(DATA), "primary": "node3", "replica": "node4"}
+    wrong = "CONFIG REWRITE executed|saving terminated with success|DB saved on disk"
+    lab_s, case_s = 30, 65
+
+    def units(self, node):
+        return ("redis-server", "redis-sentinel") if node in DATA else ("haproxy", "keepalived")
+
+    def haproxy(self):
+        dialog = "".join(f"  tcp-check send {command}\\r\\n\n  tcp-check expect string {reply}\n" for command, reply in DIALOG)
+        return (f"{DEBIAN_GLOBAL}defaults\n  mode tcp\n  log global\n  timeout connect 4s\n  timeout client 30s\n  timeout server 30s\n"
+                f"frontend ft_redis\n  bind {VIP}:6379 name redis\n  default_backend bk_redis\n"
+                f"backend bk_redis\n  option tcp-check\n{dialog}{self.server_lines(6379, 'check inter 1s', DATA)}")
+
+    def files(self, node):
+        if node not in DATA:
+            return {"/srv/boot": self.boot_script(node), "/etc/haproxy/haproxy.cfg": self.haproxy(),
+                    **keepalived_files("VI_1", "killall -0 haproxy", ["weight 2"], [f"priority {101 if node == 'node1' else 100}"])}
+        first, shared = f"{address_of(DATA[0])} 6379", "bind 0.0.0.0\nprotected-mode no\ndir /var/lib/redis\n"
+        return {"/srv/boot": self.boot_script(node) + "chown -R redis /etc/redis\n",
+                "/etc/redis/redis.conf": shared + ("" if node == DATA[0] else f"replicaof {first}\n"),
+                "/etc/redis/sentinel.conf": f"{shared}sentinel monitor mymaster {first} 2\nsentinel down-after-milliseconds mymaster 5000\n"
+                                            "sentinel failover-timeout mymaster 60000\n",
+                "/etc/systemd/system/redis-server.service": unit("/usr/bin/redis-server /etc/redis/redis.conf", "User=redis"),
+                "/etc/systemd/system/redis-sentinel.service": unit("/usr/bin/redis-sentinel /etc/redis/sentinel.conf", "User=redis")}
+
+    def current_words(self, lab):
+        wait_for(lambda: not self.defects(lab), 20)
+        return {"primary": reporting("role:master")[0], "replica": reporting("role:slave")[0]}
+
+    def may_be_down(self, row):
+        return row["svname"] != "BACKEND"
+
+    def defects(self, lab):
+        masters, linked = reporting("role:master"), reporting("master_link_status:up")
+        if len(masters) != 1:
+            return [f"{len(masters)} masters"]
+        agreeing = reporting(f"status=ok,address={address_of(masters[0])}:6379,slaves=2,sentinels=3", 26379)
+        return [f"{node} does not replicate" for node in DATA if node not in masters + linked] + ([] if len(agreeing) == 3 else ["sentinels disagree"])
+
+
+def setting(place, name, value, normal, login=""):
+    return run(place, f"redis-cli config set {name} {value}", f"redis-cli {login} config set {name} {normal}", REPAIR)
+
+
+def server(node):
+    return f"backend:bk_redis@{node} redis-server@{node}"
+
+
+SCENE = Redis()
+REPAIR = "repair-database bk_redis ft_redis redis-server"
+NO_SENTINELS = systemctl("{data}", "stop redis-sentinel")
+REPLICA_CRASHED = fault("replica-crashed", server("{replica}"), CRASHED, [kill("{replica}", "redis-server")], reacts_s=2)
+CASES = [
+    routine([systemctl("{balancers}", "reload haproxy")],
+            [run("{replica}", "redis-cli -p 26379 sentinel failover mymaster"), until("{primary}", "redis-cli role | grep -q slave")],
+            [systemctl("{replica}", "restart redis-server")], [reboot("{replica}")], [reboot("{other}")]),
+    planned("replica-stopped", [systemctl("{replica}", "stop redis-server")]),
+    planned("frontend-closed", [with_holter("do frontend-disable ft_redis --yes=ft_redis")]),
+
+    # Only the replicas have the latest writes. They drop them if the master returns with its old snapshot.
+    fault("master-crashed", server("{primary}") + " redis-sentinel", CRASHED + "|sentinel", [NO_SENTINELS, kill("{primary}", "redis-server")], reacts_s=3),
+    fault("replica-stopped", server("{replica}"), STOPPED, [systemctl("{replica}", "stop redis-server")], reacts_s=2),
+    fault("two-masters", "=two-writers =two-primaries", "two|both|2 (servers|masters|primaries)|split",
+          [NO_SENTINELS, run("{replica}", "redis-cli replicaof no one")], breaks="redis-server@{replica}", reacts_s=3, grave=True),
+    fault("no-failover", server("{primary}") + " redis-sentinel", STOPPED, [NO_SENTINELS, systemctl("{primary}", "stop redis-server")], reacts_s=3),
+    fault("password-required", "backend:bk_redis", "auth|password|PONG", [setting("{data}", "requirepass", "lab", "''", "-a lab")],
+          breaks="redis-server", reacts_s=3),
+    fault("out-of-memory", server("{primary}"), r"memory|\bOOM", [setting("{primary}", "maxmemory", 1, 0)], breaks="redis-server@{primary}"),
+    fault("replication-blocked", server("{replica}"), FILTERED + "|link.* down|not replicating",
+          [firewall("{replica}", "OUTPUT -o eth0 -p tcp --dport 6379 -j REJECT"), run("{replica}", "redis-cli client kill type master")]),
+    fault("haproxy-hung", "haproxy@{front} =vip-without-proxy", SUSPENDED, [suspend("{front}", "haproxy")]),
+    after_change(REPLICA_CRASHED, describe("backend bk_redis")),
+    while_cut_off(REPLICA_CRASHED, "{primary}"),
+    fault("master-host-dead", "{primary}", HOST_DEAD, [power_off("{primary}")], reacts_s=10, grave=True),
+]
