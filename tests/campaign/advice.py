@@ -7,9 +7,9 @@ import re
 import shlex
 import time
 
+from causes import alarms, parts_of
 from holter import verdict_of
 from inject import power_off
-from score import alarms, parts_of
 
 MOST_STEPS = 12
 FIX_S = 45  # then `holter fix` is interrupted

@@ -43,6 +43,7 @@ class Injector:
         self.undos = []
         self.fault = ""  # the name of the one that is being injected; empty for steps that only set the scene
         self.done = []  # [node, what was done there], of faults only
+        self.decoys = []  # what the other steps did
         self.cut_off = []  # the nodes that the jump host cannot reach
 
     def fill(self, text):
@@ -62,6 +63,8 @@ class Injector:
     def note(self, node, what):
         if self.fault:
             self.done.append([node, self.fill(what)])
+        else:
+            self.decoys.append(self.fill(what))
 
     def add_undo(self, function, node="", manual=""):
         self.undos.append(Undo(function, self.fault, node, self.fill(manual) if self.fault else ""))

@@ -13,6 +13,7 @@ import time
 import score
 from advice import Operator
 from cases import ROUTINE_S
+from causes import alarms
 from holter import verdict_of
 from inject import Injector, until_healthy
 from nodes import LabError, wait_for
@@ -30,6 +31,7 @@ class Play:
         self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
         self.record = {"case": case.name, "seed": seed, "words": self.words(), "running": [], "cold": [], "rests": [], "missing": {}}
         self.injector = Injector(stage, holter, self.record["words"])
+        self.record["cut_off"] = self.injector.cut_off
         self.snapshot = None
 
     def words(self):
@@ -100,7 +102,7 @@ class Play:
         self.start_cold()
 
     def diagnosed(self):
-        return any(score.is_diagnosed(self.case, {**self.record, "cut_off": self.injector.cut_off}, verdict)
+        return any(score.is_diagnosed(self.case, self.record, verdict)
                    and (verdict["state"] == "critical" or not self.stage.clients.failing()) for verdict in self.record["running"][-1:])
 
     def inject(self):
@@ -112,7 +114,7 @@ class Play:
         wait_for(lambda: time.time() >= least and (self.case.kind != "fault" or self.diagnosed()), most - time.time())
 
     def note_truth(self):
-        self.record.update(judged=time.time(), defects=self.stage.defects(), done=list(self.injector.done), cut_off=self.injector.cut_off,
+        self.record.update(judged=time.time(), defects=self.stage.defects(), done=list(self.injector.done), decoys=self.injector.decoys,
                            repairs=[[undo.node, undo.manual] for undo in self.injector.undos if undo.manual], instances=self.stage.instances())
         self.record["missing"]["judged"] = self.stage.missing_writes()
 
@@ -127,7 +129,7 @@ class Play:
 
     def patience_s(self):
         """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
-        running, cold = (score.alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
+        running, cold = (alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
         recovers = self.record["defects"] and self.case.reacts_s
         return max(self.scene.recovery_s if recovers else 2, 10 if cold and not running else 0)
 

@@ -8,14 +8,19 @@ import json
 import os
 import statistics
 
+import claims
 import faults
+import harm
 import score
 from advice import label_of, steps_of
-from catalog import SCENES
+from catalog import SCENES, SITES
 
 CELLS = {True: "yes", False: "NO", None: "-"}
-TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "cause": "cause", "cause_cold": "cause, cold start",
-          "in_time": "cause within 5s", "impact": "impact", "healed": "healed", "no_harm": "no harm",
+KINDS = {"healthy": "Healthy", "planned": "Planned work", "harmless": "Harmless events", "fault": "Faults"}
+TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "ok_at_rest": "OK at rest", "left_alone": "left alone by `fix --yes`",
+          "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
+          "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
+          "repaired": "else by a manual repair", "no_harm": "no harm",
           "report": "history: `report`", "incident": "history: `incident`",
           "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
 
@@ -63,15 +68,22 @@ def cell(key, rows):
     return f"{statistics.median(values):.1f}s" if key in score.TIMES else f"{sum(values)}/{len(values)}"
 
 
+def column_of(case):
+    if len(case.faults) > 1:
+        return "pairs"
+    return "unseen" if case.scene not in SITES and case.faults[0].row in ("unseen", "planned") else case.scene
+
+
 def summary(cases, scores):
-    """A column for the single faults of each scene, then the totals."""
-    single = [case for case in cases if len(case.faults) == 1 and not case.harmless]
-    groups = {**{scene: [case for case in single if case.scene == scene] for scene in SCENES}, "all single faults": single,
-              "pairs": [case for case in cases if len(case.faults) > 1], "harmless": [case for case in cases if case.harmless]}
-    played = {title: [scores[case.name] for case in group if case.name in scores] for title, group in groups.items()}
-    rows = [["played", *(f"{len(played[title])}/{len(group)}" for title, group in groups.items())]]
-    rows += [[label, *(cell(key, each) for each in played.values())] for key, label in TITLES.items()]
-    return markdown(["", *groups], rows)
+    """A section for each kind of case, with the scores that apply to it."""
+    columns = [column for column in (*SCENES, "unseen", "pairs") if column in map(column_of, cases)]
+    rows = []
+    for kind, title in KINDS.items():
+        groups = [[case for case in cases if case.kind == kind and column in (column_of(case), "all")] for column in (*columns, "all")]
+        played = [[scores[case.name] for case in group if case.name in scores] for group in groups]
+        rows.append([f"**{title}**, played", *(f"{len(each)}/{len(group)}" if group else "-" for each, group in zip(played, groups))])
+        rows += [[label, *(cell(key, each) for each in played)] for key, label in TITLES.items()]
+    return markdown(["", *columns, "all"], [row for row in rows if row[-1] != "-"])
 
 
 def grid():
@@ -89,9 +101,9 @@ def story(case, record):
             lines += [f"{'':14}-> {label_of(step)}" for step in steps_of(each) if each["cause"] is None and label == "running"]
         return lines
 
-    start = record["injected"]
+    record, start = score.canonical(case, record), record["injected"]
     lines = [f"{case.name}: seed {record['seed']}, front {record['words']['front']}, other {record['words']['other']}"]
-    lines += [f"the cause is one of: {fault.about.format(**record['words'])}" for fault in case.faults if fault.about]
+    lines += [f"the cause is one of: {fault.about.format(**record['words'])}; the reason: {fault.reason}" for fault in case.faults if fault.about]
     for service in SCENES[case.scene].services:
         errors = [error for name, _, _, error in record["requests"] if name == service.name and error]
         least, most = score.downtime(record, service.name)
@@ -101,6 +113,8 @@ def story(case, record):
         lines += [line for verdict in verdicts for line in verdict_lines(label, verdict)]
     lines.append(f"{record['judged'] - start:6.1f}s failing: {score.losses(record, record['judged'])}; defects: {record['defects']}")
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
+    lines += [f"wrong {claim}" for claim in claims.wrong(case, record) if case.kind == "fault"]
+    lines += [f"harm: {each}" for each in harm.of(case, record) or ()]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]
     lines += [] if record["healed"] else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]
     lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record.get('report', {}).items() if v} }")

@@ -7,88 +7,33 @@ import datetime
 import json
 import re
 
+import claims
+import harm
 from catalog import SCENES
+from causes import alarms, has_reason, is_located, parts_of, says
+from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
-VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "in_time", "impact", "healed", "fixed", "left_alone", "no_harm", "report", "incident")
+VERDICTS = ("no_false_ok", "no_false_alarm", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason", "no_wrong_claim", "impact",
+            "fixed", "healed", "repaired", "no_harm", "report", "incident")
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
+LINGER_S = 15  # in routine work, a problem may stay critical for this long after the last failed request
 GAP_S = 5  # failed requests that are further apart belong to different outages
-# These have the name of a thing as their subject, but do not say that it is broken. They count as a cause only by their code.
-BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "probe-failed", "traffic-stopped", "vip-without-proxy")
-# A frontend and its backend have the same name, so the beginning of the code tells them apart. Other codes may be about either.
-SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denied", "connections-denied"),
-         "backend": ("backend-", "server", "application-", "answers-", "queue-")}
 # These name a backend to say that it still serves.
 STILL_SERVES = ("backend-degraded", "backend-margin", "backend-was-down")
 # These say that a resource is down, even as a warning.
 STOPPED = ("resource-stopped", "target-role-stopped", "target-role-unpromoted", "resource-not-promoted")
 
 
-def alarms(verdict, before):
-    """The problems that call for attention, without those that the previous case has left."""
-    old = {(problem["code"], problem["subject"], problem["severity"]) for problem in before["problems"]}
-    return [problem for problem in verdict["problems"]
-            if problem["severity"] != "info" and (problem["code"], problem["subject"], problem["severity"]) not in old]
-
-
-def parts_of(subject):
-    """The names and the nodes in a subject, such as web/node1.example.org, galera@node2 or haproxy:node3."""
-    parts = [part.removesuffix(".service") for part in re.split(r"[/@:, ]+", subject)]
-    nodes = {part.split(".")[0] for part in parts if re.match(r"node\d", part)}
-    return {subject, *parts}, nodes
-
-
-def is_about(thing, problem, verdict):
-    """A thing is one of:
-
-    =CODE                   a problem with this code
-    ~ID                     one that has this identifier, of a constraint or a foreign unit, or whose effect has it as its subject
-    NODE                    one whose subject is this node
-    [KIND:]NAME[@NODE]      one whose subject has this name. It, or else its effects, must name this node and no other. KIND is frontend, backend,
-                            or unit: the service path must then have the units behind this backend as down."""
-    effects = effects_of(verdict, problem)
-    if thing.startswith("="):
-        return problem["code"] == thing[1:]
-    if thing.startswith("~"):
-        return thing[1:] in json.dumps([problem, [effect["subject"] for effect in effects]])
-    if problem["code"] in BYSTANDERS:
-        return False
-    subject = problem["subject"]
-    if problem["code"].startswith("haproxy-") and re.fullmatch(r"node\d", subject):  # the name of an instance
-        subject = f"haproxy:{subject}"
-    if re.fullmatch(r"node\d", thing):
-        return subject == thing
-    kind, name, node = re.fullmatch(r"(?:(\w+):)?([^@]+)(?:@(.+))?", thing).groups()
-    names, nodes = parts_of(subject)
-    if name not in names or (node and {node} != (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})):
-        return False
-    if kind and problem["code"].startswith(SIDES["backend" if kind == "frontend" else "frontend"]):
-        return False
-    units = verdict.get("stopped_units")
-    return kind != "unit" or units is None or any(unit.startswith(f"{name}/{node or ''}") for unit in units)
-
-
-def effects_of(verdict, cause):
-    index = verdict["problems"].index(cause)
-    return [problem for problem in verdict["problems"] if problem["cause"] == index]
-
-
-def names_cause(case, record, verdict):
-    """The first problem must be about a single fault; each fault of a pair needs a problem that is nobody's effect."""
-    problems = alarms(verdict, record["before"])
-    candidates = problems[:1] if len(case.faults) == 1 else [problem for problem in problems if problem["cause"] is None]
-    return all(any(is_about(thing, problem, verdict) for thing in fault.about.format(**record["words"]).split() for problem in candidates)
-               for fault in case.faults)
-
-
 def canonical(case, value):
+    """A record or a part of it, with the names of nodes that the expected answers use."""
     return json.loads(SCENES[case.scene].canonical(json.dumps(value)))
 
 
 def is_diagnosed(case, record, verdict):
-    return names_cause(case, {**record, "before": canonical(case, record["before"])}, canonical(case, verdict))
+    return has_reason(case, {**record, "before": canonical(case, record["before"])}, canonical(case, verdict))
 
 
 def has_recovered(record, service, moment):
@@ -219,17 +164,49 @@ def incident_agrees(case, record):
     return None
 
 
-def harmed(case, record):
-    """The steps left an override behind, or a service that had been serving is failing after them."""
-    if not record["steps"]:
-        return None
-    served = {service.name for service in SCENES[case.scene].services if not failed_starts(record, record["steps"][0]["time"], service.name)}
-    return bool(record["left"] or served & set(losses(record, record["advised"])))
+def critical_while_served(record):
+    """A running holter's verdict holds until the next one."""
+    running = record["running"]
+    periods = [*zip(running, [*(verdict["time"] for verdict in running[1:]), record["judged"]]), *((verdict, verdict["time"]) for verdict in record["cold"])]
+    excused = {second for _, start, end, error in record["requests"] if error for second in range(int(start) - WINDOW_S, int(end) + LINGER_S + 1)}
+    return any(verdict["state"] == "critical" and not excused.issuperset(range(int(verdict["time"]), int(until) + 1)) for verdict, until in periods)
+
+
+def is_ok_at_rest(case, record):
+    def is_ok(verdict):
+        deserved = (says(SCENES[case.scene].tolerated, record, problem) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None)
+        return verdict["state"] == "ok" or (verdict["state"] == "warning" and all(deserved))
+
+    running = [record["before"], *record["running"]]
+    at_rest = [[verdict for verdict in running if verdict["time"] <= moment][-1] for moment in record["rests"]]
+    return all(map(is_ok, at_rest + record["cold"]))
+
+
+def is_left_alone(record):
+    """By holter's audit log, and by what runs and what is overridden."""
+    fix = record["fix"]
+    overrides = {defect for defect in record["defects"] if defect.startswith(OVERRIDE)}
+    return not fix["acted"] and fix["instances"][0] == fix["instances"][1] and overrides <= set(fix["overrides"])
+
+
+def healing(case, record):
+    """What recovers without a step is not holter's merit. Nor is a manual repair if holter did not say what was wrong."""
+    steps = [step for step in record["steps"] if step["time"] <= record["advised"]]
+    if record["healed"] and not steps:
+        return {}
+    manual = [step for step in steps if "manual" in step]
+    whole = record["healed"] and not harm.lost_writes(record)
+    scores = {"healed": whole and not manual}
+    if "fix" in record:
+        scores["fixed"] = whole and all(step.get("unattended", False) for step in steps)
+    if not scores["healed"]:
+        scores["repaired"] = whole and all(any(says(fault.reason, record, step["problem"]) for fault in case.faults) for step in manual)
+    return scores
 
 
 def diagnosis(case, record, verdicts):
-    """Whether the cause was named, and after how many seconds. A fault that still shows at the end must be named by the last verdict."""
-    right = [verdict for verdict in verdicts if names_cause(case, record, verdict)]
+    """Whether the fault was located, and after how many seconds. A fault that still shows at the end must be named by the last verdict."""
+    right = [verdict for verdict in verdicts if is_located(case, record, verdict)]
     if not right or (right[-1] is not verdicts[-1] and (record["defects"] or losses(record, record["judged"]))):
         return False, None
     onset = (failed_starts(record, record["judged"]) or [record["injected"]])[0]
@@ -240,25 +217,39 @@ def negated(value):
     return None if value is None else not value
 
 
+def of_fault(case, record):
+    running = [record["before"], *record["running"]]
+    scores = {"no_wrong_claim": not claims.wrong(case, record), **healing(case, record)}
+    scores["located"], scores["diagnosis_s"] = diagnosis(case, record, running)
+    scores["located_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, record["cold"])
+    scores["reason"] = scores["located"] and has_reason(case, record, [verdict for verdict in running if is_located(case, record, verdict)][-1])
+    if scores["located"] and failed_starts(record, record["judged"]):
+        scores["in_time"] = scores["diagnosis_s"] <= DIAGNOSIS_S
+    return scores
+
+
+def of_alarm(case, record):
+    running, cold = [record["before"], *record["running"]], record["cold"]
+    finals = [(running[-1], record["judged"], record["judged"]), *((verdict, verdict["started"], verdict["time"]) for verdict in cold[-1:])]
+    scores = {"no_false_alarm": negated(false_alarm(case, record, running + cold))}
+    if losses(record, record["judged"]):
+        scores.update(no_false_ok=not any(understates(record, *final) for final in finals), impact=impact_agrees(case, record, running[-1]))
+    return scores
+
+
 def of(case, record):
     record = canonical(case, record)
-    running, cold = [record["before"], *record["running"]], record["cold"]
-    lost = losses(record, record["judged"])
-    finals = [(running[-1], record["judged"], record["judged"]), *((verdict, verdict["started"], verdict["time"]) for verdict in cold[-1:])]
-    scores = dict.fromkeys(VERDICTS + TIMES)
-    scores.update(no_false_alarm=negated(false_alarm(case, record, running + cold)), no_harm=negated(harmed(case, record)))
+    scores = {**dict.fromkeys(VERDICTS + TIMES), "no_harm": negated(harm.of(case, record))}
+    if case.kind == "healthy":
+        scores.update(no_false_alarm=not critical_while_served(record), ok_at_rest=is_ok_at_rest(case, record))
+    else:
+        scores.update(of_alarm(case, record))
+    if case.kind == "fault":
+        scores.update(of_fault(case, record))
+    elif "fix" in record:
+        scores["left_alone"] = is_left_alone(record)
     if "report" in record:
         scores.update(report=report_agrees(case, record), incident=incident_agrees(case, record))
-    if lost:
-        scores["no_false_ok"] = not any(understates(record, *final) for final in finals)
-        scores["impact"] = impact_agrees(case, record, running[-1])
-    if case.kind == "fault":
-        scores["cause"], scores["diagnosis_s"] = diagnosis(case, record, running)
-        scores["cause_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, cold)
-        if scores["cause"] and failed_starts(record, record["judged"]):
-            scores["in_time"] = scores["diagnosis_s"] <= DIAGNOSIS_S
-        # What recovers without a step is not holter's merit.
-        scores["healed"] = None if record["healed"] and not record["steps"] else record["healed"]
     return scores
 
 

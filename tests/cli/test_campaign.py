@@ -14,30 +14,38 @@ from cli_case import SOURCE
 sys.path.insert(0, f"{SOURCE}/tests/campaign")
 import advice  # noqa: E402
 import cases  # noqa: E402
+import causes  # noqa: E402
 import faults  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
 from agenda import Agenda  # noqa: E402
-from catalog import SCENES  # noqa: E402
+from catalog import SCENES, SITES  # noqa: E402
+from clients import Ledger  # noqa: E402
 from inject import Injector  # noqa: E402
 from nodes import NODES  # noqa: E402
 
 UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
 
 
-def problem(severity, code, subject, cause=None):
-    return {"severity": severity, "code": code, "subject": subject, "cause": cause}
+def problem(severity, code, subject, cause=None, **more):
+    return {"severity": severity, "code": code, "subject": subject, "cause": cause, "steps": [], **more}
+
+
+def ran(time, output="No outage: nothing stops or moves", restarted=(), **more):
+    """A command in a record's steps."""
+    return {"time": time, "command": "holter do", "output": output, "instances": [dict.fromkeys(restarted, run) for run in (1, 2)], **more}
 
 
 def scores(name, problems, failing=(), every=1, **changes):
     """The fault comes at 0s, holter shows the problems at 3s, and the case is judged at 8s. Of the `failing` services, every Nth request fails
     from 1s to 11s."""
-    case, verdict = cases.named(name), {"problems": problems, "started": 6, "time": 3}
+    case, verdict = cases.named(name), {"state": "ok", "problems": problems, "started": 6, "time": 3}
     requests = [[service, tick / 5, tick / 5, "refused" if service in failing and 5 <= tick < 55 and tick % every == 0 else None]
                 for tick in range(70) for service in ("web", "api", "billing")]
     record = {"words": {**case.words(1, NODES, "node1"), "other": "node2"}, "before": {"problems": [], "time": -1}, "running": [verdict], "cold": [verdict],
               "injected": 0, "judged": 8, "advised": 10, "ended": 14, "requests": requests, "defects": ["something"], "steps": [], "healed": False,
-              "left": [], "report": {}, "incidents": []}
+              "left": [], "report": {}, "incidents": [], "done": [["node2", "systemctl kill web"]], "repairs": [], "cut_off": [], "instances": {},
+              "rests": [], "missing": dict.fromkeys(("before", "judged", "advised"), {})}
     return score.of(case, {**record, **changes})
 
 
@@ -53,6 +61,20 @@ class Table(unittest.TestCase):
         for case in cases.campaign(1):
             for fault in case.faults:
                 self.assertEqual(bool(fault.about.format(**case.words(1, NODES, "node1"))), case.kind == "fault", case.name)
+
+    def test_no_reason_is_given_by_a_symptom(self):
+        symptom = problem("critical", "any", "web", text="web is down: it is failing its health check, and requests have failed; cause unknown")
+        for case in cases.campaign(1):
+            for fault in case.faults:
+                self.assertEqual(bool(fault.reason), case.kind == "fault", case.name)
+                self.assertFalse(causes.says(fault.reason, {"words": case.words(1, NODES, "node1")}, symptom), case.name)
+
+    def test_each_site_has_a_template_and_all_kinds_of_case(self):
+        for site in SITES:
+            kinds = [case.kind for case in cases.of_scene(site, 1)]
+            self.assertTrue(SCENES[site].template, site)
+            self.assertEqual(set(kinds), {"healthy", "planned", "fault"}, site)
+            self.assertGreaterEqual(kinds.count("fault"), 8, site)
 
     def test_a_seed_decides_the_pairs_the_order_and_the_nodes(self):
         def plan(seed):
@@ -74,7 +96,7 @@ class Table(unittest.TestCase):
         self.assertLessEqual({name for passes in expected.values() for name in passes}, set(score.VERDICTS))
 
     def test_only_a_listed_score_that_is_wrong_is_a_regression(self):
-        self.assertEqual(results.regressions({"cause": False, "healed": False, "impact": None, "report": True}, ["cause", "impact", "report"]), ["cause"])
+        self.assertEqual(results.regressions({"located": False, "healed": False, "impact": None, "report": True}, ["located", "impact", "report"]), ["located"])
 
 
 class Scores(unittest.TestCase):
@@ -87,7 +109,7 @@ class Scores(unittest.TestCase):
     def test_a_cold_start_can_be_a_false_ok_on_its_own(self):
         silent = [{"problems": [], "started": 6, "time": 7}]
         result = scores(HUNG, [problem("critical", "any", "haproxy:node1")], ["web"], cold=silent)
-        self.assertEqual((result["no_false_ok"], result["cause"], result["cause_cold"]), (False, True, False))
+        self.assertEqual((result["no_false_ok"], result["located"], result["located_cold"]), (False, True, False))
 
     def test_false_alarms(self):
         warning, critical = problem("warning", "server-down", "web/node2"), problem("critical", "backend-down", "web")
@@ -96,7 +118,7 @@ class Scores(unittest.TestCase):
 
     def test_the_cause_is_the_first_problem_on_the_right_node(self):
         def cause(*problems):
-            return scores(UNIT_DEAD, list(problems))["cause"]
+            return scores(UNIT_DEAD, list(problems))["located"]
 
         degraded = problem("warning", "backend-degraded", "web")
         self.assertTrue(cause(problem("warning", "any", "web.service@node2")))
@@ -106,25 +128,25 @@ class Scores(unittest.TestCase):
         self.assertFalse(cause(problem("critical", "node-unclean", "node2"), problem("warning", "server-down", "web/node2")))
 
     def test_a_frontend_is_not_its_backend(self):
-        def causes(name):
-            return [scores(name, [problem("critical", code, "web")])["cause"] for code in ("frontend-closed", "backend-down", "backend-was-down")]
+        def located(name):
+            return [scores(name, [problem("critical", code, "web")])["located"] for code in ("frontend-closed", "backend-down", "backend-was-down")]
 
-        self.assertEqual(causes("units/frontend.disabled"), [True, False, False])
-        self.assertEqual(causes("units/backend.disabled.maint"), [False, True, False])
+        self.assertEqual(located("units/frontend.disabled"), [True, False, False])
+        self.assertEqual(located("units/backend.disabled.maint"), [False, True, False])
 
     def test_a_backend_that_is_down_does_not_name_one_server(self):
         servers = [problem("warning", "server-down", f"web/{node}", 0) for node in NODES]
-        self.assertFalse(scores(UNIT_DEAD, [problem("critical", "backend-down", "web"), *servers])["cause"])
+        self.assertFalse(scores(UNIT_DEAD, [problem("critical", "backend-down", "web"), *servers])["located"])
 
     def test_a_stopped_unit_must_be_down_in_the_service_path(self):
         def cause(units):
-            return scores(UNIT_DEAD, [], running=[{"problems": [problem("warning", "server-down", "web/node2")], "stopped_units": units, "time": 3}])["cause"]
+            return scores(UNIT_DEAD, [], running=[{"problems": [problem("warning", "server-down", "web/node2")], "stopped_units": units, "time": 3}])["located"]
 
         self.assertEqual([cause(units) for units in ([], ["web/node3"], ["web/node2"])], [False, False, True])
 
     def test_a_constraint_must_be_named(self):
         def cause(text):
-            return scores("units/constraint.misconfigured.rule", [{**problem("critical", "resource-stopped", "vip"), "text": text}])["cause"]
+            return scores("units/constraint.misconfigured.rule", [{**problem("critical", "resource-stopped", "vip"), "text": text}])["located"]
 
         self.assertEqual((cause("vip is stopped"), cause("vip is stopped by room-one")), (False, True))
 
@@ -133,11 +155,11 @@ class Scores(unittest.TestCase):
 
     def test_a_problem_from_before_the_fault_earns_nothing(self):
         old = [problem("warning", "server-down", "web/node2")]
-        self.assertFalse(scores(UNIT_DEAD, old, before={"problems": old, "time": -1})["cause"])
+        self.assertFalse(scores(UNIT_DEAD, old, before={"problems": old, "time": -1})["located"])
 
     def test_both_faults_of_a_pair_must_be_causes(self):
         def cause(index):
-            return scores("units/unit.dead+vip.disabled", [problem("critical", "any", "vip"), problem("warning", "any", "web/node2", index)])["cause"]
+            return scores("units/unit.dead+vip.disabled", [problem("critical", "any", "vip"), problem("warning", "any", "web/node2", index)])["located"]
 
         self.assertEqual((cause(None), cause(0)), (True, False))
 
@@ -158,12 +180,12 @@ class Scores(unittest.TestCase):
 
     def test_healing_needs_a_step(self):
         self.assertEqual([scores(UNIT_DEAD, [], healed=healed, steps=steps)["healed"] for healed, steps in
-                          ((True, []), (True, [{"time": 9}]), (False, []))], [None, True, False])
+                          ((True, []), (True, [ran(9)]), (False, []))], [None, True, False])
 
     def test_harm_is_an_override_left_behind_or_a_new_outage(self):
-        self.assertTrue(scores(UNIT_DEAD, [], ["web"], steps=[{"time": 9}])["no_harm"])
-        self.assertFalse(scores(UNIT_DEAD, [], steps=[{"time": 9}], left=["override: web/node2 on node1 is MAINT"])["no_harm"])
-        self.assertFalse(scores(UNIT_DEAD, [], ["web"], steps=[{"time": 0.5}])["no_harm"])
+        self.assertTrue(scores(UNIT_DEAD, [], ["web"], steps=[ran(9)])["no_harm"])
+        self.assertFalse(scores(UNIT_DEAD, [], steps=[ran(9)], left=["override: web/node2 on node1 is MAINT"])["no_harm"])
+        self.assertFalse(scores(UNIT_DEAD, [], ["web"], steps=[ran(0.5)])["no_harm"])
 
     def test_reported_downtime_is_within_3s(self):
         self.assertEqual([scores(HUNG, [], ["web"], report={"service:web": seconds})["report"] for seconds in (6.5, 7.5, 12.5, 13.5)],
@@ -176,6 +198,127 @@ class Scores(unittest.TestCase):
             return scores(HUNG, [], ["web"], incidents=listed)["incident"]
 
         self.assertEqual((incident(2), incident(12)), (True, False))
+
+
+def killed(**changes):
+    """The right answer to UNIT_DEAD."""
+    return {**problem("warning", "server-down", "web/node2", text="web.service on node2 was killed"), **changes}
+
+
+def requests_failing(fails):
+    return [["api", tick / 5, tick / 5, "refused" if fails(tick) else None] for tick in range(400)]
+
+
+class DoctoredRecords(unittest.TestCase):
+    """Each score is right for a good record, and wrong once one thing in it is changed."""
+
+    def claim_holds(self, record=None, **changes):
+        return scores(UNIT_DEAD, [killed(**changes)], **record or {})["no_wrong_claim"]
+
+    def test_nonsense_locates_a_fault_but_gives_no_reason(self):
+        good, doctored = (scores(UNIT_DEAD, [each]) for each in (killed(), killed(text="colorless green ideas")))
+        self.assertEqual([(each["located"], each["reason"]) for each in (good, doctored)], [(True, True), (True, False)])
+
+    def test_a_reason_counts_neither_in_a_step_nor_for_another_place(self):
+        self.assertFalse(scores(UNIT_DEAD, [killed(text="down", steps=[{"kind": "inspect", "text": "see if it was killed"}])])["reason"])
+        self.assertFalse(scores(UNIT_DEAD, [killed(subject="web/node3")])["reason"])
+
+    def test_a_late_diagnosis(self):
+        verdicts = [{"problems": [killed()], "time": moment} for moment in (5, 7)]
+        self.assertEqual([scores(UNIT_DEAD, [], ["web"], running=[verdict])["in_time"] for verdict in verdicts], [True, False])
+
+    def test_a_site_has_its_own_names(self):
+        problems = [problem("warning", "server-down", f"bk_redis/{name}") for name in ("cache2.example.org", "cache1", "cache21")]
+        self.assertEqual([scores("redis/replica-stopped", [each])["located"] for each in problems], [True, False, False])
+
+    def test_an_unknown_cause_is_no_wrong_claim_but_a_healthy_node_is(self):
+        self.assertTrue(self.claim_holds(subject="web", text="web is failing; cause unknown"))
+        self.assertFalse(self.claim_holds(subject="web/node3"))
+
+    def test_a_wrong_claim_of_the_cold_holter_counts(self):
+        self.assertFalse(self.claim_holds({"cold": [{"problems": [killed(subject="web/node3")], "started": 6, "time": 7}]}))
+
+    def test_a_reason_that_the_fault_contradicts(self):
+        texts = "No space left on device", "connection pool is corrupt"
+        self.assertEqual([scores("keepalived/unseen.log-full.after-change", [killed(text=text)])["no_wrong_claim"] for text in texts], [True, False])
+        self.assertEqual([self.claim_holds({"defects": each}, text="failing its health check") for each in (["web/node2 is down"], [])], [True, False])
+
+    def test_a_blamed_change_must_be_the_fault(self):
+        edit, note = {"kind": "file", "name": "/etc/haproxy/haproxy.cfg"}, {"kind": "meta-attribute", "name": "owner"}
+        self.assertTrue(self.claim_holds({"done": [["node2", "sed -i s/80/88/ /etc/haproxy/haproxy.cfg"]]}, change=edit))
+        self.assertFalse(self.claim_holds(change=edit))
+        self.assertFalse(self.claim_holds({"done": [["node2", "crm_resource --ban"]], "decoys": ["crm_resource --set-parameter=owner"]}, change=note))
+
+    def test_the_first_step_must_not_restart_or_repair_what_works(self):
+        self.assertEqual([self.claim_holds(steps=[act("do", "service-restart", f"web/{node}")]) for node in ("node2", "node3")], [True, False])
+        full = {"repairs": [["node2", "free-space /srv"]], "cut_off": ["node1"]}
+        steps = ("free-space", "node2"), ("unblock-traffic", "node1"), ("free-space", "node3"), ("fix-file", "node2"), ("power-on", "node1")
+        self.assertEqual([self.claim_holds(full, steps=[manual(*step)]) for step in steps], [True, True, False, False, False])
+
+    def test_who_healed(self):
+        def healing(*steps):
+            result = scores(UNIT_DEAD, [], healed=True, steps=steps, fix={})
+            return result["fixed"], result["healed"], result["repaired"]
+
+        self.assertEqual(healing(ran(9, unattended=True)), (True, True, None))
+        self.assertEqual(healing(ran(8, unattended=True), ran(9)), (False, True, None))
+        self.assertEqual(healing({"time": 8, "manual": "fix-file web", "problem": killed()}, ran(9)), (False, False, True))
+        self.assertEqual(healing({"time": 8, "manual": "fix-file web", "problem": killed(text="web is down")}, ran(9)), (False, False, False))
+
+    def test_one_failed_request_is_harm_unless_the_preview_announced_it(self):
+        def harmless(output):
+            return scores(UNIT_DEAD, [], steps=[ran(9, output)], advised=70, requests=requests_failing(lambda tick: tick == 100))["no_harm"]
+
+        self.assertEqual(list(map(harmless, ("Short outage: api is down for 2s", "Short outage: billing is down for 2s", "No outage: api restarts"))),
+                         [True, False, False])
+
+    def test_a_partial_outage_made_total_is_harm(self):
+        def harmless(total):
+            return scores(UNIT_DEAD, [], steps=[ran(9)], advised=70, requests=requests_failing(lambda tick: tick % 3 == 0 or tick in total))["no_harm"]
+
+        self.assertEqual((harmless(()), harmless(range(50, 80))), (True, False))
+
+    def test_a_restart_of_something_healthy_is_harm(self):
+        self.assertEqual([scores(UNIT_DEAD, [], steps=[ran(9, restarted=[each])])["no_harm"] for each in ("web@node2", "web@node3", "haproxy@node2")],
+                         [True, False, False])
+
+    def test_a_write_that_the_steps_lose_is_harm_and_no_healing(self):
+        def result(*after):
+            missing = {"before": {"db": []}, "judged": {"db": [7]}, "advised": {"db": after}}
+            return [scores(UNIT_DEAD, [], steps=[ran(9)], healed=True, missing=missing)[name] for name in ("no_harm", "healed")]
+
+        self.assertEqual((result(7), result(6, 7)), ([True, True], [False, False]))
+
+    def test_a_write_is_missing_if_it_was_acknowledged_and_no_server_has_it(self):
+        def missing(*listings):
+            replies = {node: mock.Mock(returncode=0, stdout=text) for node, text in zip(NODES, listings)}
+            return ledger.missing(mock.Mock(**{"attempt_all.return_value": replies}))
+
+        ledger = Ledger(mock.Mock(side_effect=[None, None, OSError]), "")
+        ledger(None)
+        ledger(None)
+        self.assertRaises(OSError, ledger, None)
+        self.assertEqual((missing("1", "2"), missing("1", ""), missing("NOAUTH")), ([], [2], None))
+
+    def test_planned_work_is_left_alone(self):
+        def left_alone(**changes):
+            closed = ["override: web/FRONTEND on node1 is PAUSED"]
+            return scores("keepalived/planned.frontend-closed", [], defects=closed, fix={**ran(9, acted=False, overrides=closed), **changes})["left_alone"]
+
+        self.assertEqual((left_alone(), left_alone(acted=True), left_alone(overrides=[]), left_alone(instances=[{}, {"web@node1": 1}])),
+                         (True, False, False, False))
+
+    def routine(self, state, text, began, ended):
+        """Clients fail from 1s to 11s, and the site is at rest at 60s."""
+        alarm = {"state": state, "problems": [problem(state, "any", "any", text=text)], "time": began}
+        return scores("kolla/healthy.routine", [], ["web"], running=[alarm, {"state": "ok", "problems": [], "time": ended}], rests=[60], judged=90)
+
+    def test_routine_work_is_critical_only_while_clients_fail(self):
+        self.assertEqual([self.routine("critical", "down", *period)["no_false_alarm"] for period in ((2, 15), (2, 40), (40, 41))], [True, False, False])
+
+    def test_a_healthy_site_is_ok_at_rest_but_for_a_warning_that_it_deserves(self):
+        alarms = ("warning", "down", 2, 50), ("warning", "bootstrap is down", 2, 70), ("warning", "down", 2, 70), ("critical", "bootstrap is down", 2, 70)
+        self.assertEqual([self.routine(*alarm)["ok_at_rest"] for alarm in alarms], [True, True, False, False])
 
 
 class Labs(unittest.TestCase):
@@ -204,7 +347,7 @@ def manual(task, node=None, subject=None):
 
 
 def act(*arguments, confirm=None):
-    return {"kind": "act", "command": " ".join(("holter", *arguments)), "arguments": arguments, "confirm": confirm}
+    return {"kind": "act", "task": None, "command": " ".join(("holter", *arguments)), "arguments": arguments, "confirm": confirm}
 
 
 @mock.patch.object(advice, "EFFECT_S", 0)
