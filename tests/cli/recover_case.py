@@ -41,6 +41,7 @@ crm_mon*)
     echo '<status code="0" message="OK"/></pacemaker-result>'
     exit
     ;;
+"cibadmin --query") exec cat "$CIB_file" ;; # the most frequent call, at a twentieth of the cost
 cibadmin*--query* | crm_simulate* | crm_resource*--why* | crm_resource*--constraints*) exec "$tool" "$@" ;;
 cibadmin*)
     write "$tool" "$@"

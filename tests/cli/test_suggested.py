@@ -69,7 +69,7 @@ def call_arguments(source, at):
 
 
 def source_commands():
-    for path in sorted(glob.glob(os.path.join(SOURCE, "src", "diagnosis", "rules", "*.c")) + glob.glob(os.path.join(SOURCE, "src", "diagnosis", "review", "*.c"))):
+    for path in sorted(glob.glob(os.path.join(SOURCE, "src/diagnosis/rules/*.c")) + glob.glob(os.path.join(SOURCE, "src/diagnosis/review/*.c"))):
         with open(path, encoding="utf-8") as file:
             source = file.read()
         for call in re.finditer(r"\b(rules_command|SHELL_COMMAND)\(", source):

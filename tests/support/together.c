@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* All unit tests in one program: `together JOBS NAME...` runs these, at most JOBS at once, each in a process of its own. It prints the
- * names of those that fail, and exits with 1 if there are any. */
+/* All C tests in one program.
+ *
+ * `together FILE.c` runs the test of that source file, for `make check`.
+ * `together JOBS NAME...` runs these tests, JOBS at a time, each in a process of its own. It prints
+ * the names of those that fail, and exits with 1 if there are any. */
 
 #include <dlfcn.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -61,10 +65,15 @@ static bool wait_for_one(struct running *jobs)
 
 int main(int argc, char **argv)
 {
+	if (argc == 2) {
+		char *name = basename(argv[1]);
+		name[strcspn(name, ".")] = '\0';
+		run(name);
+	}
 	struct running jobs[JOBS_MOST] = { 0 };
 	int most = argc < 2 ? 0 : atoi(argv[1]);
 	if (most < 1) {
-		fputs("usage: together JOBS NAME...\n", stderr);
+		fputs("usage: together FILE.c | JOBS NAME...\n", stderr);
 		return 2;
 	}
 	if (most > JOBS_MOST)
