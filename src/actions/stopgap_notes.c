@@ -102,8 +102,8 @@ static bool stopgap_notes_stands_out(const struct cluster *c, const struct clust
 static bool stopgap_notes_is_faulty(const struct world_cluster *world,
 				    const struct cluster_proxy *server, const char *name)
 {
-	return server->row->state == HAP_STATE_DOWN || server->failing ||
-	       stopgap_notes_is_reported(world->problems, name) ||
+	return (server->row->state == HAP_STATE_DOWN && server->standby == STANDBY_NONE) ||
+	       server->failing || stopgap_notes_is_reported(world->problems, name) ||
 	       stopgap_notes_stands_out(world->cluster, server);
 }
 

@@ -23,6 +23,7 @@
 #include "cli/typed_answer.h"
 #include "config/follow.h"
 #include "config/settings.h"
+#include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/sequence.h"
 #include "diagnosis/remedy/step.h"
 #include "engine/read_once.h"
@@ -280,7 +281,6 @@ static struct remedy_step fix_copy_step(struct fixing *f, const struct remedy_st
 	struct remedy_step copy =
 		remedy_act(f->arena, step->risk, arena_strdup(f->arena, step->text),
 			   step->words.items, step->words.count);
-	copy.overrules = step->overrules;
 	copy.goal = step->goal;
 	copy.goal_subject = arena_strdup(f->arena, step->goal_subject);
 	return copy;
@@ -351,16 +351,15 @@ static int fix_run(struct fixing *f, const struct remedy_step *step)
 	return do_run_unattended(&settings, step);
 }
 
-static const char *fix_explain_attended(const struct problem *p, const struct remedy_step *step)
+static bool fix_is_allowed(const struct fixing *f, const struct remedy_step *step)
 {
-	if (step->risk == REMEDY_RISK_DATA)
-		return "it can fence a node or destroy data";
-	if (step->risk == REMEDY_RISK_STOPS)
-		return "it may interrupt something that works";
-	if (p->acked_until_ms != 0)
-		return "the problem is acknowledged";
-	return step->overrules ? "it reverts what an operator may have done on purpose"
-			       : "a job is running";
+	return step->allow == ALLOW_YES || (step->allow == ALLOW_IF_NAMED && f->code != NULL);
+}
+
+static void fix_hand_over(struct fixing *f, uint64_t problem, const struct remedy_step *step)
+{
+	fix_say("To preview and confirm it yourself: %s", step->command);
+	fix_leave(f, problem, FIX_NEEDS_OPERATOR);
 }
 
 static void fix_act(struct fixing *f, const struct problem *p, const struct remedy_step *listed)
@@ -368,9 +367,9 @@ static void fix_act(struct fixing *f, const struct problem *p, const struct reme
 	const uint64_t problem = fix_key(p);
 	const struct remedy_step step = fix_copy_step(f, listed);
 	struct error err;
-	if (f->is_unattended && !listed->unattended) {
-		fix_say("Not run unattended: %s", fix_explain_attended(p, listed));
-		fix_leave(f, problem, FIX_NEEDS_OPERATOR);
+	if (f->is_unattended && !fix_is_allowed(f, listed)) {
+		fix_say("Not run unattended: %s", allow_reason(listed->allow));
+		fix_hand_over(f, problem, &step);
 		return;
 	}
 	if (!f->was_repaired && !settings_bool(f->settings, OPT_RETRY) &&
@@ -381,8 +380,10 @@ static void fix_act(struct fixing *f, const struct problem *p, const struct reme
 	const int status = fix_run(f, &step);
 	if (status > FIX_SIGNALED) {
 		f->signal_status = status;
+	} else if (status == FIX_REFUSED && f->is_unattended) {
+		fix_hand_over(f, problem, &step);
 	} else if (status == FIX_REFUSED) {
-		fix_leave(f, problem, f->is_unattended ? FIX_NEEDS_OPERATOR : FIX_REFUSED);
+		fix_leave(f, problem, FIX_REFUSED);
 	} else {
 		f->has_failed = f->has_failed || status == FIX_FAILED;
 		fix_await_goal(f, problem, &step, status == EXIT_SUCCESS ? SETTLE_MS : 0);
@@ -470,8 +471,8 @@ static int fix_preview(struct fixing *f)
 		for (size_t i = 0; i < p->steps.count; i++) {
 			const struct remedy_step *step = &p->steps.items[i];
 			fix_print_step(&p->steps, i);
-			if (step->kind == REMEDY_ACT && !step->unattended)
-				fix_say("  not with --yes: %s", fix_explain_attended(p, step));
+			if (step->kind == REMEDY_ACT && !fix_is_allowed(f, step))
+				fix_say("  not with --yes: %s", allow_reason(step->allow));
 			if (first.kind == REMEDY_INSPECT && step->kind == REMEDY_ACT)
 				first = fix_copy_step(f, step);
 			else if (first.kind == REMEDY_INSPECT)

@@ -3,8 +3,6 @@
 
 #include "cli/fix_guard.h"
 
-#include <string.h>
-
 #include "actions/journal.h"
 #include "actions/sandbox/preview.h"
 #include "actions/task.h"
@@ -19,6 +17,7 @@
 #include "model/placement/place.h"
 #include "model/tri.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 /* How long a failed step is not taken again. */
 #define FAILED_MS INT64_C(3600000)
@@ -45,44 +44,28 @@ static bool fix_guard_is_useless(const struct task *task, const struct simulated
 	return false;
 }
 
-/* Whether a resource is a database or storage, which an operator may have stopped to upgrade, check or restore it. */
-static bool fix_guard_holds_data(const struct cluster *c, const char *id)
+static bool fix_guard_interrupts(const struct task *task, const struct simulated_action *action)
 {
-	static const char *const agents[] = { "filesystem", "lvm",    "drbd",         "raid",
-					      "zfs",        "sql",    "maria",        "galera",
-					      "postgres",   "oracle", "db2",          "sap",
-					      "redis",      "mongo",  "virtualdomain" };
-	const size_t resource = cluster_resource_first(c, id);
-	const char *agent = resource == CLUSTER_NONE ? NULL : c->resources[resource].pcmk->agent;
-	for (size_t i = 0; agent != NULL && i < ARRAY_SIZE(agents); i++) {
-		if (strcasestr(agent, agents[i]) != NULL)
-			return true;
-	}
-	return agent == NULL;
+	if (same_text(action->action, "promote") ||
+	    text_is_choice("Promoted|Master", action->next_role))
+		return true;
+	return !same_text(action->action, "start") && !fix_guard_is_useless(task, action);
 }
 
-static bool fix_guard_allows_change(const struct task *task, const struct remedy_step *step,
-				    const struct simulated_action *action)
+/* The scheduler also starts whatever has been waiting for the step's target. */
+static bool fix_guard_check_changes(const struct task *task, struct error *err)
 {
-	if (same_text(action->action, "promote") || same_text(action->next_role, "Promoted") ||
-	    same_text(action->next_role, "Master"))
-		return false;
-	if (!same_text(action->action, "start"))
-		return fix_guard_is_useless(task, action);
-	/* Even a ban of holter's own may have kept it stopped for long enough that somebody works on it. */
-	const bool was_held = step->overrules || same_text(task->plan->command->name, "clear");
-	return !was_held ||
-	       !fix_guard_holds_data(engine_cluster(task->options.engine), action->resource);
-}
-
-static bool fix_guard_check_changes(const struct task *task, const struct remedy_step *step,
-				    struct error *err)
-{
+	const struct cluster *c = engine_cluster(task->options.engine);
 	char text[256];
 	VEC_FOREACH (const struct preview_change, change, &task->preview->changes) {
-		if (!change->anyway && !fix_guard_allows_change(task, step, &change->action))
-			return error_set(err, "%s",
-					 preview_change_text(change, text, sizeof(text)));
+		if (change->anyway)
+			continue;
+		const char *what = preview_change_text(change, text, sizeof(text));
+		if (fix_guard_interrupts(task, &change->action))
+			return error_set(err, "%s", what);
+		if (!stateful_is_safe_resource(c,
+					       cluster_resource_first(c, change->action.resource)))
+			return error_set(err, "%s and may hold data (see safe-to-restart)", what);
 	}
 	return true;
 }
@@ -131,7 +114,7 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 		if (backend->left == 0)
 			return error_set(err, "backend %s loses its last server", backend->backend);
 	}
-	return fix_guard_check_changes(task, step, err);
+	return fix_guard_check_changes(task, err);
 }
 
 static bool fix_guard_check_journal(const struct journal *journal, const char *command,

@@ -182,6 +182,8 @@ static bool chosen_runs_commands(const struct cluster_settings *cluster)
 bool chosen_finish(const struct choice *choice, struct arena *arena, const struct chosen *chosen,
 		   struct error *err)
 {
+	for (size_t i = 0; i < chosen->count; i++)
+		chosen->clusters[i].permits = choice->permits;
 	chosen_set_applications(choice, arena, chosen);
 	if (!chosen_complete_followed(choice, arena, chosen, err))
 		return false;

@@ -12,6 +12,7 @@
 #include "base/error.h"
 #include "config/cluster.h"
 #include "config/config_file.h"
+#include "model/snapshot.h"
 
 struct arena;
 
@@ -28,6 +29,7 @@ struct choice {
 	const char *filter; /* for names and labels; NULL: none */
 	const char *follow_login_file; /* for followed clusters without a login; or NULL */
 	const char *follow_ca_file; /* for those without an authority; or NULL */
+	struct permits permits;
 };
 
 struct chosen {

@@ -195,7 +195,14 @@ enum option_type {
 	X(OPT_YES, "yes", OPTION_TEXT, "[TARGET]", FOR_ACTION, false, NULL, \
 	  "do not prompt; a command that can destroy data requires the target's name") \
 	X(OPT_FIX_YES, "yes", OPTION_SWITCH, NULL, FOR_FIX, false, "no", \
-	  "do not ask, and take only steps that interrupt nothing") \
+	  "do not ask; take only steps that interrupt nothing, start nothing that may hold " \
+	  "data, and revert no planned work") \
+	X(OPT_SAFE_TO_RESTART, "safe-to-restart", OPTION_TEXT, "NAME,…", FOR_FIX, true, NULL, \
+	  "backends, resources, units and containers that --yes may start or restart, " \
+	  "because that loses no data") \
+	X(OPT_FIX_REVERTS, "fix-reverts", OPTION_SWITCH, NULL, FOR_FIX, true, "no", \
+	  "let --yes revert what an operator did if clients fail because of it, as it does " \
+	  "for a problem that you name") \
 	X(OPT_RETRY, "retry", OPTION_SWITCH, NULL, FOR_FIX, false, "no", \
 	  "also take steps that have failed recently") \
 	X(OPT_JOB_YES, "yes", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \

@@ -232,6 +232,8 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 		.filter = line->values[OPT_FILTER],
 		.follow_login_file = settings_text(settings, OPT_FOLLOW_LOGIN_FILE),
 		.follow_ca_file = settings_text(settings, OPT_FOLLOW_CA_FILE),
+		.permits = { settings_text(settings, OPT_SAFE_TO_RESTART),
+			     settings_bool(settings, OPT_FIX_REVERTS) },
 	};
 	struct chosen chosen = { 0 };
 	if (line->follow.count > 0 && (sources || line->clusters.count > 0))

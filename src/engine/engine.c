@@ -186,6 +186,7 @@ static void engine_publish(struct engine *engine)
 	snapshot->seq = ++engine->seq;
 	snapshot->wall_ms = clock_wall_ms();
 	snapshot->cluster_name = engine->settings->name;
+	snapshot->permits = engine->settings->permits;
 	snapshot->rules = engine->settings->applications;
 	snapshot->rule_count = engine->settings->application_count;
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);

@@ -741,8 +741,12 @@ static void service_answer_one(struct service_asked *asked, const struct vec *li
 	struct owner expected;
 	printf("service %s\n", asked->address);
 	if (listener == NULL) {
-		if (!service_find_expected(asked, arena, &expected))
+		if (!service_find_expected(asked, arena, &expected)) {
+			/* An empty list may mean that the sockets could not be listed. */
+			if (asked->down && listeners->count > 0)
+				printf("closed yes\n");
 			return;
+		}
 		service_answer_down(asked, &expected, arena);
 		if (!owner_is_pacemaker(&expected))
 			service_print_shares(&expected, listeners, NULL);

@@ -13,6 +13,7 @@
 
 #include "base/map.h"
 #include "model/application.h"
+#include "model/basis.h"
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
@@ -21,6 +22,7 @@
 #include "model/snapshot.h"
 
 struct network;
+struct profile;
 
 #define CLUSTER_NONE ((size_t)-1)
 
@@ -70,6 +72,14 @@ struct cluster_resource {
 		application; /* of a unit: its first application, plus 1; 0: none. The others follow it. */
 };
 
+/* Why a server is DOWN by design. */
+enum standby {
+	STANDBY_NONE = 0, /* it is not DOWN, or that is a fault */
+	STANDBY_RESOURCE, /* Pacemaker runs or has promoted its resource elsewhere */
+	STANDBY_ROLE, /* it declines a role check, and is up in another backend or is listening */
+	STANDBY_ASSUMED, /* it seems to decline a role check; whether it works is unknown */
+};
+
 /* A row of one HAProxy, with the node that it was placed on: by alias, by the server's name, by that name
  * without its domain, by its address, and last by what the nodes' names resolve to. Where one of these fits more than one node it places nothing. */
 struct cluster_proxy {
@@ -83,7 +93,15 @@ struct cluster_proxy {
 	bool spare;
 	bool failing; /* a server that is still up, and its last checks have failed */
 	bool has_address; /* a server that was looked up by a non-local address, not by alias or name */
-	uint8_t mark; /* how its row stands: hap_mark() */
+	uint8_t mark : 4; /* hap_mark(), except for a standby */
+	uint8_t standby : 4; /* enum standby */
+};
+
+/* Which servers are meant to pass a backend's health check. */
+enum purpose {
+	PURPOSE_POOL = 0, /* all */
+	PURPOSE_PRIMARY,
+	PURPOSE_REPLICAS,
 };
 
 /* A backend and what Pacemaker runs behind it: the resource of the backend's name, or the only one whose
@@ -107,6 +125,14 @@ struct cluster_service {
 	size_t backend_row; /* index into cluster.proxies */
 	const char *const *nodes; /* names of the nodes that its servers are on */
 	size_t node_count;
+	size_t standbys; /* see cluster_proxy.standby */
+	const struct profile *profile; /* the application behind it; NULL: unknown */
+	enum basis profile_basis;
+	enum purpose purpose;
+	enum basis purpose_basis;
+	bool is_http; /* its mode, whatever its check speaks */
+	bool is_database; /* others are likely to fail with it */
+	bool is_checked_by_string; /* its role check is a "tcp-check expect" */
 };
 
 /* A virtual address: a resource that leads people to its node, as the CIB has it. */

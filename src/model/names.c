@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/num.h"
 #include "base/text.h"
 
 /* In a map: more than one host has this name. */
@@ -211,4 +212,12 @@ void name_index_done(struct name_index *index)
 {
 	map_done(&index->full);
 	map_done(&index->brief);
+}
+
+int names_address_port(const char *address)
+{
+	int64_t port;
+	const char *colon = address == NULL ? NULL : strrchr(address, ':');
+	bool one = colon != NULL && (strchr(address, ':') == colon || colon[-1] == ']');
+	return one && num_i64(colon + 1, 1, UINT16_MAX, &port) ? (int)port : -1;
 }

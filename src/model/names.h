@@ -29,6 +29,9 @@ bool address_key_is_local(const char *key);
  * none or it does not fit. */
 bool address_host(const char *text, char *host, size_t size);
 
+/* The port of "10.0.0.1:80" or "[2001:db8::1]:80"; -1 if there is none. `address` may be NULL. */
+int names_address_port(const char *address);
+
 /* Bytes of a resource's id without the number of an instance: 6 of "galera:0". */
 size_t name_base_len(const char *id);
 

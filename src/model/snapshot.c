@@ -353,3 +353,13 @@ bool snapshot_is_silent(const struct snapshot_source *source)
 	return source->status.state == FETCH_STALE &&
 	       text_is_choice("unix|tcp|ssh|local|auto", source->kind);
 }
+
+bool snapshot_is_current(const struct snapshot *snapshot, enum section_kind kind)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == kind && source->section != NULL)
+			return source->status.state == FETCH_OK;
+	}
+	return false;
+}

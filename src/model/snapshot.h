@@ -217,6 +217,12 @@ void losses_done(struct losses *losses);
 /* The same once more, with references of its own. */
 struct losses losses_copy(const struct losses *losses);
 
+/* What the operator permits `holter fix --yes` beyond its allow list. */
+struct permits {
+	const char *safe_to_restart; /* backends, resources, units and containers: "a,b"; or NULL */
+	bool reverts; /* what an operator did may be reverted if clients fail because of it */
+};
+
 struct snapshot {
 	int refs;
 	uint64_t seq;
@@ -226,6 +232,7 @@ struct snapshot {
 	int64_t wall_ms;
 	const struct application_rule *rules; /* of the configuration, which outlives it */
 	size_t rule_count;
+	struct permits permits;
 	const char *cluster_name; /* from configuration, or NULL: to be taken from the data */
 	struct snapshot_source *sources;
 	size_t source_count;
@@ -304,6 +311,9 @@ bool snapshot_same_data(const struct snapshot *a, const struct snapshot *b);
 
 /* The same, but HAProxys may have answered once more: what they count is newer then, and rarely anything else. */
 bool snapshot_same_but_counts(const struct snapshot *a, const struct snapshot *b);
+
+/* Whether the first source of this kind that was ever read still responds. */
+bool snapshot_is_current(const struct snapshot *snapshot, enum section_kind kind);
 
 /* The first source that has not answered yet, or NULL. */
 const struct snapshot_source *snapshot_awaited(const struct snapshot *snapshot);

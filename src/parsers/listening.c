@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "model/profile.h"
 #include "parsers/haproxy_proxies.h"
 
 /* The settings of a section that others inherit from "defaults". */
@@ -32,6 +33,32 @@ static int64_t listening_timeout_ms(const char *text)
 	return num_duration_ms(text, &ms) && ms > 0 && ms <= INT32_MAX ? ms : -1;
 }
 
+/* The bits of enum network_check for the role that a URI or an expected string asks for. */
+static int64_t listening_role(const char *check)
+{
+	const struct profile *profile = profile_of_check(check);
+	if (profile == NULL)
+		return profile_name_has_word(check, "active|ismaster|leader|master|primary")
+			       ? CHECK_SUGGESTS_PRIMARY
+			       : 0;
+	if (text_is_choice(profile->primary_checks, check))
+		return CHECK_WANTS_PRIMARY;
+	return text_is_choice(profile->replica_checks, check) ? CHECK_WANTS_REPLICA : 0;
+}
+
+/* "tcp-check expect string role:master" */
+static void listening_read_expect(struct network_proxy *proxy, const char *line,
+				  struct arena *arena)
+{
+	const char *pattern = strstr(line, "string ");
+	if (pattern == NULL || text_has_word(line, "!"))
+		return;
+	pattern += strlen("string ");
+	pattern += strspn(pattern, "\"'^");
+	const char *first = arena_strndup(arena, pattern, strcspn(pattern, " \"'\\$"));
+	proxy->check |= listening_role(profile_of_check(first) == NULL ? pattern : first);
+}
+
 /* The URI is the first word that begins with a slash. Its query may hold a secret. */
 static void listening_read_uri(struct network_proxy *proxy, const char *line, struct arena *arena)
 {
@@ -40,9 +67,9 @@ static void listening_read_uri(struct network_proxy *proxy, const char *line, st
 	if (uri == NULL)
 		return;
 	proxy->check_uri = arena_strndup(arena, uri + 1, strcspn(uri + 1, " ?\\"));
-	/* Patroni's endpoints */
-	if (text_is_choice("/master|/primary|/leader|/read-write", proxy->check_uri))
-		proxy->check |= CHECK_WANTS_PRIMARY;
+	/* It replaces the URI of the defaults section. */
+	proxy->check &= ~(CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA | CHECK_SUGGESTS_PRIMARY);
+	proxy->check |= listening_role(proxy->check_uri);
 }
 
 /* Without "check-send-proxy", a check follows "send-proxy" unless it has a port or an address of its own. */
@@ -69,9 +96,8 @@ static void listening_read_line(struct listening_settings *s, const char *line, 
 		s->tunnel_ms = listening_timeout_ms(last);
 	else if (text_has_prefix_of("option httpchk|http-check send ", line))
 		listening_read_uri(&s->proxy, line, arena);
-	else if (text_has_prefix(line, "tcp-check expect ") && !text_has_word(line, "!") &&
-		 strstr(line, "role:master") != NULL)
-		s->proxy.check |= CHECK_WANTS_PRIMARY;
+	else if (text_has_prefix_of("tcp-check expect |http-check expect ", line))
+		listening_read_expect(&s->proxy, line, arena);
 	else if (text_has_prefix_of("server |default-server ", line) &&
 		 listening_checks_with_proxy(line))
 		s->proxy.check |= CHECK_SENDS_PROXY;

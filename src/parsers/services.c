@@ -105,6 +105,8 @@ static void services_read_line(struct services_build *b, const char *key, char *
 							    : SERVICE_GUESSED;
 	else if (strcmp(key, "pacemaker") == 0)
 		item->pacemaker = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "closed") == 0)
+		item->closed = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "controlled") == 0)
 		item->controlled = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "clustered") == 0)

@@ -177,7 +177,7 @@ static void put_server(struct traffic *t, const struct cluster_proxy *proxy)
 	if (proxy_check_words(r, words, sizeof(words))[0] != '\0')
 		bytes_printf(&text, ": %s", words);
 	sheet_to(t->sheet, TEXT_INDENT);
-	sheet_mark(t->sheet, hap_mark(r));
+	sheet_mark(t->sheet, proxy->mark);
 	sheet_line(t->sheet, TEXT_INDENT + 2, "%s", text.data);
 	bytes_done(&text);
 }
@@ -189,7 +189,7 @@ static void put_servers(struct traffic *t, const struct cluster_service *service
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *proxy =
 			&t->wc->cluster->proxies[service->first_server + i];
-		enum mark mark = hap_mark(proxy->row);
+		enum mark mark = proxy->mark;
 		if (mark == MARK_OK)
 			continue;
 		if (printed++ < SERVERS_WRONG)

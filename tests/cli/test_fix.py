@@ -43,6 +43,12 @@ class Fix(Do):
         self.put("actions", "")
         self.put("bin/crm_resource", CLEANUP, 0o755)
 
+    def schedule_after_cleanup(self, action):
+        # The scheduler acts once the failure is out of the history.
+        self.put("actions", action)
+        self.put("status", STATUS.replace("<lrm_rsc_op ", FAILED_OPERATION + "<lrm_rsc_op ", 1))
+        self.put("bin/crm_simulate", self.get("bin/crm_simulate").replace('[ ! -e "$(mark_of "$cib")" ] || case', 'grep -q last_failure "$cib" || case'), 0o755)
+
     def cleanups(self):
         return [line for line in self.acts() if "--cleanup" in line]
 
@@ -85,10 +91,7 @@ class Fix(Do):
 
     def test_a_step_that_would_move_a_working_resource_is_left(self):
         self.fail_monitor()
-        # The scheduler moves it once its failure is out of the history.
-        self.put("actions", MOVE)
-        self.put("status", STATUS.replace("<lrm_rsc_op ", FAILED_OPERATION + "<lrm_rsc_op ", 1))
-        self.put("bin/crm_simulate", self.get("bin/crm_simulate").replace('[ ! -e "$(mark_of "$cib")" ] || case', 'grep -q last_failure "$cib" || case'), 0o755)
+        self.schedule_after_cleanup(MOVE)
         self.assertIn("not run unattended: vip moves from n1 to n2", self.fix(4, "--yes"))
         self.assertEqual(self.acts(), [])
 
@@ -101,6 +104,31 @@ class Fix(Do):
         self.balancer.state = "MAINT"
         self.do("--yes")
         self.assertEqual(self.balancer.lines, [])
+
+    def test_a_closed_frontend_is_reopened_only_on_request(self):
+        self.balancer.more = "app,FRONTEND,0,PAUSED,,0,\n"
+        shown = self.fix(4, "--yes")
+        self.assertIn("name the problem", shown)
+        self.assertIn("confirm it yourself: holter do frontend-enable app", shown)
+        self.assertEqual(self.balancer.lines, [])
+        self.put("holter.conf", "fix-reverts = yes\n")
+        # The refusal spares the wait for the frontend to open.
+        self.balancer.answer = "Permission denied"
+        for request in ("frontend-closed:app", f"--config={self.lab}/holter.conf"):
+            self.balancer.lines.clear()
+            self.fix(2, "--yes", "--retry", request)
+            self.assertEqual(self.balancer.lines, ["enable frontend app"])
+
+    def test_a_cleanup_starts_only_what_is_known_to_hold_no_data(self):
+        self.fail_monitor()
+        store = FENCE_STATUS.replace('"ipmi"', '"store"').replace("stonith:fence_ipmilan", "systemd:ledger")
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("<resources>", "<resources>" + store), 0o755)
+        self.schedule_after_cleanup('<rsc_action action="start" resource="store" node="n2"/>')
+        self.assertRegex(self.fix(4, "--yes"), "store .* may hold data")
+        self.assertEqual(self.acts(), [])
+        self.put("holter.conf", 'safe-to-restart = "mail,store"\n')
+        self.fix(0, "--yes", f"--config={self.lab}/holter.conf")
+        self.assertEqual(len(self.cleanups()), 1)
 
     def test_an_acknowledged_problem_is_left(self):
         self.fail_monitor()

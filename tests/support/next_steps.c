@@ -156,7 +156,7 @@ void assert_next_steps(const struct cluster *cluster, const struct problems *pro
 			if (step->command != NULL)
 				next_steps_check(cluster, step->command, is_first, arena);
 			is_first = is_first && step->kind == REMEDY_INSPECT;
-			assert_true(!step->unattended || step->risk == REMEDY_RISK_LOW);
+			assert_true(step->allow != ALLOW_YES || step->risk == REMEDY_RISK_LOW);
 		}
 	}
 	arena_free(arena);
@@ -176,7 +176,8 @@ void assert_steps(const struct problem *problem, const char *expected)
 		for (size_t k = 0; k < step->words.count; k++)
 			bytes_printf(&text, "%s ", step->words.items[k]);
 		bytes_printf(&text, "(%s)",
-			     step->unattended ? "unattended" : remedy_risk_word(step->risk));
+			     step->allow == ALLOW_YES ? "unattended"
+						      : remedy_risk_word(step->risk));
 	}
 	assert_string_equal(text_or(text.data, ""), expected);
 	bytes_done(&text);

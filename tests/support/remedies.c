@@ -54,8 +54,12 @@ static void remedies_format_step(const struct remedy_step *step, struct bytes *o
 	if (step->kind == REMEDY_ACT) {
 		for (size_t i = strcmp(step->words.items[0], "do") == 0; i < step->words.count; i++)
 			bytes_printf(out, "%s ", step->words.items[i]);
-		bytes_printf(out, "(%s)",
-			     step->unattended ? "unattended" : remedy_risk_word(step->risk));
+		if (step->allow == ALLOW_IF_NAMED)
+			bytes_append_string(out, "(if named)");
+		else
+			bytes_printf(out, "(%s)",
+				     step->allow == ALLOW_YES ? "unattended"
+							      : remedy_risk_word(step->risk));
 		return;
 	}
 	bytes_append_string(out,

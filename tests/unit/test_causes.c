@@ -350,7 +350,7 @@ static void expect_ban(const struct history *history, int epoch, const char *oth
 	assert_int_equal(leftover->steps.count, 1);
 	if (step != NULL)
 		assert_string_equal(leftover->steps.items[0].command, step);
-	assert_int_equal(leftover->steps.items[0].unattended, is_unattended);
+	assert_int_equal(leftover->steps.items[0].allow == ALLOW_YES, is_unattended);
 	judged_done(&judged);
 }
 

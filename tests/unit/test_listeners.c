@@ -146,14 +146,14 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	judged_done(&judged);
 
 	judged = judge_api("UP", N1 CALLS("11211"), N2 UNIT("memcached", "11211", "failed"));
-	assert_false(judged.problems->items[0].steps.items[0].unattended);
+	assert_false(judged.problems->items[0].steps.items[0].allow == ALLOW_YES);
 	judged_done(&judged);
 	judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed") "stateless\n");
-	assert_true(judged.problems->items[0].steps.items[0].unattended);
+	assert_true(judged.problems->items[0].steps.items[0].allow == ALLOW_YES);
 	judged_done(&judged);
 	judged = judge_api("UP", N1 CALLS_CACHE,
 			   N2 CACHE("failed") "stateless\n" UNIT("cache", "3306", "failed"));
-	assert_false(judged.problems->items[0].steps.items[0].unattended);
+	assert_false(judged.problems->items[0].steps.items[0].allow == ALLOW_YES);
 	judged_done(&judged);
 	judged = judge_api("UP", N1 CALLS("11211"),
 			   N2 UNIT("memcached", "11211", "stopped") "stateless\n");
@@ -178,8 +178,8 @@ static void a_suspended_cache_is_the_cause_of_its_users_outage(void **state)
 	struct judged judged =
 		judge_api("DOWN", N1 CACHE("suspended") CALLS_CACHE, N2 CACHE("suspended"));
 	assert_steps(assert_first(&judged, "process-suspended", "cache", SEVERITY_CRITICAL),
-		     "do unit-resume n1 cache.service (unattended); "
-		     "do unit-resume n2 cache.service (unattended)");
+		     "do unit-resume n1 cache.service (low); "
+		     "do unit-resume n2 cache.service (low)");
 	assert_cause(&judged, judged_find(&judged, "backend-down", "api"), "process-suspended",
 		     "cache");
 	assert_planned(&judged, "unit-resume", "n1", NULL,
@@ -421,7 +421,7 @@ static void a_suspended_primary_is_resumed_and_not_failed_over(void **state)
 	struct judged judged =
 		judge_db(N1 HOLDS DB("suspended"), N2, PROBE("192.0.2.5", "timed out"));
 	assert_steps(assert_first(&judged, "process-suspended", "db@n1", SEVERITY_CRITICAL),
-		     "do unit-resume n1 db (unattended)");
+		     "do unit-resume n1 db (low)");
 	assert_cause(&judged, judged_find(&judged, "probe-failed", "db"), "process-suspended",
 		     "db@n1");
 	assert_planned(&judged, "unit-resume", "n1", "db", "kill -CONT 42");

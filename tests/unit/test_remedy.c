@@ -53,7 +53,7 @@ static void all_servers_of_a_backend_are_put_back_at_once(void **state)
 	const struct remedy_step *step = &judged.problems->items[0].steps.items[0];
 	assert_string_equal(step->words.items[1], "server-ready");
 	assert_string_equal(step->confirm, p.backend->proxy);
-	assert_true(step->unattended);
+	assert_int_equal(step->allow, ALLOW_IF_NAMED);
 	judged_done(&judged);
 }
 
@@ -137,8 +137,8 @@ static void an_action_is_taken_again_after_a_manual_step(void **state)
 	arena_free(arena);
 }
 
-#define WEB "service 192.0.2.1:80\nfound listens\nunit web.service\nstate active running\n"
-#define API "service 192.0.2.1:81\nfound listens\nunit api.service\nstate active running\n"
+#define WEB "service 192.0.2.1:80\nfound listens\nunit web.service\nstate active running\nsince 1\n"
+#define API "service 192.0.2.1:81\nfound listens\nunit api.service\nstate active running\nsince 1\n"
 
 /* Adds a backend on oak and elm to the last HAProxy. `check`: how the check of oak fails; NULL: it passes. */
 static void add_backend(struct builder *b, const char *name, const char *address, const char *check)
@@ -148,7 +148,7 @@ static void add_backend(struct builder *b, const char *name, const char *address
 	oak->texts[HAP_ADDR] = address;
 	oak->texts[HAP_CHECK_STATUS] = check;
 	builder_row(b, HAP_SERVER, name, "elm", "UP")->texts[HAP_ADDR] = "192.0.2.2:80";
-	builder_row(b, HAP_BACKEND, name, "BACKEND", "UP");
+	builder_row(b, HAP_BACKEND, name, "BACKEND", "UP")->texts[HAP_MODE] = "http";
 }
 
 /* Asserts the steps of the first problem. `report`: what oak reports about its services. */

@@ -110,8 +110,8 @@ static void an_operator_is_overruled_only_if_clients_fail(void **state)
 		enum problem_kind kind;
 		const char *service, *expected;
 	} rows[] = {
-		{ SEVERITY_CRITICAL, PROBLEM_LOSS, NULL, "start vip (unattended)" },
-		{ SEVERITY_CRITICAL, PROBLEM_RISK, "galera", "start vip (unattended)" },
+		{ SEVERITY_CRITICAL, PROBLEM_LOSS, NULL, "start vip (if named)" },
+		{ SEVERITY_CRITICAL, PROBLEM_RISK, "galera", "start vip (if named)" },
 		{ SEVERITY_CRITICAL, PROBLEM_RISK, NULL, "start vip (low)" },
 		{ SEVERITY_WARNING, PROBLEM_LOSS, "galera", "start vip (low)" },
 	};

@@ -47,7 +47,7 @@ static struct site site_new(const char *oak_status, const char *check, const cha
 	builder_haproxy(site.b, "lb");
 	site.oak = add_server(site.b, "oak", "192.0.2.1:80", oak_status, check);
 	site.elm = add_server(site.b, "elm", "192.0.2.2:80", elm_status, NULL);
-	builder_row(site.b, HAP_BACKEND, "web", "BACKEND", "UP");
+	builder_row(site.b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] = "http";
 	return site;
 }
 
@@ -90,7 +90,7 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 		{ FAILED, "service-restart web/oak (unattended); fix-file web on oak; "
 			  "service-restart web/oak; !repair-database; !unblock-traffic" },
 		{ FAILED "shares 192.0.2.1:81\n", "service-restart web/oak (unattended)" },
-		{ RUNS, "service-restart web/oak (unattended)" },
+		{ RUNS "since 1\n", "service-restart web/oak (unattended)" },
 		{ STOPPED, "service-restart web/oak (low)" },
 		{ RUNS "shares 192.0.2.1:81\n", "service-restart web/oak (stops)" },
 		{ RUNS "stops api.service\n", "service-restart web/oak (stops)" },
@@ -240,7 +240,7 @@ static void an_outlier_still_serves_but_a_failing_server_does_not(void **state)
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_OUTLIER),
 		    "service-restart web/oak (stops)");
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_FAILS_REQUESTS),
-		    "service-restart web/oak (unattended); unblock-traffic web/oak");
+		    "service-restart web/oak (low); unblock-traffic web/oak");
 }
 
 static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
@@ -285,8 +285,8 @@ static void all_servers_are_put_back_only_if_all_were_taken_out(void **state)
 		int64_t weight;
 		const char *expected;
 	} rows[] = {
-		{ "MAINT", "DRAIN", 1, "server-ready web/* (unattended); !server-weight" },
-		{ "DRAIN", "DRAIN", 0, "server-weight web/* 100% (unattended); !server-ready" },
+		{ "MAINT", "DRAIN", 1, "server-ready web/* (if named); !server-weight" },
+		{ "DRAIN", "DRAIN", 0, "server-weight web/* 100% (if named); !server-ready" },
 		{ "DOWN", "MAINT", 1, "!server-ready web/*; service-restart web/oak" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -456,7 +456,7 @@ static void lost_requests_are_fixed_where_another_problem_has_found_the_fault(vo
 		const char *haproxy, *expected;
 	} rows[] = {
 		{ PROBLEM_SERVER_FAILS_REQUESTS, false, "lb",
-		  "service-restart web/oak (unattended); !wait" },
+		  "service-restart web/oak (low); !wait" },
 		{ PROBLEM_SERVER_FLAPPING, false, "lb", "service-restart web/oak (stops); !wait" },
 		{ PROBLEM_SERVER_FLAPPING, true, "lb", "wait" },
 		{ PROBLEM_SERVER_UNREACHABLE, false, "lb",
@@ -475,7 +475,7 @@ static void lost_requests_are_fixed_where_another_problem_has_found_the_fault(vo
 	}
 	errors.kind = PROBLEM_LESS;
 	errors.also = (struct things){ .items = &server, .count = 1 };
-	assert_remedy(cluster, errors, "service-restart web/oak (unattended); !wait");
+	assert_remedy(cluster, errors, "service-restart web/oak (low); !wait");
 	cluster_free(cluster);
 }
 

@@ -112,7 +112,11 @@ static void check_cluster(struct cluster *cluster, const struct situation *s)
 		fail_msg("%s with %s: answer %d: %s", s->report, text_or(s->agent, "no resource"),
 			 (int)answer, err.text);
 	assert_int_equal(applies, answer == RESTARTABLE_YES);
-	assert_int_equal(is_next_step(cluster), applies);
+	/* A database that is running may be recovering, so its restart is possible but not advised. */
+	const bool is_running_database =
+		cluster->services[0].is_database &&
+		!service_is_down(service_behind(cluster, &cluster->proxies[0]));
+	assert_int_equal(is_next_step(cluster), applies && !is_running_database);
 	cluster_free(cluster);
 }
 

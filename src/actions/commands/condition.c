@@ -377,9 +377,12 @@ static int8_t judge_server(const struct cluster *cluster, const struct cluster_p
 	const struct hap_row *row = proxy->row;
 	if (row->state == HAP_STATE_UNKNOWN)
 		return TRI_UNKNOWN;
+	/* A standby never passes its check, unless Pacemaker is about to give it the resource. */
+	const bool stays_down = proxy->standby != STANDBY_NONE &&
+				cluster->services[proxy->service - 1].resource == CLUSTER_NONE;
 	if (condition->state == HAP_STATE_UP)
 		return tri_of(server_given_state(cluster, proxy) == HAP_STATE_UP &&
-			      (!condition->wanted ||
+			      (!condition->wanted || stays_down ||
 			       (row->state != HAP_STATE_DOWN && !is_on_trial(row))));
 	/* A server that is down and drained says DOWN. */
 	if (condition->state == HAP_STATE_DRAIN && row->state == HAP_STATE_DOWN)

@@ -20,6 +20,7 @@
 #include "model/tri.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 /* Time for sessions to end. */
 #define SERVICE_SESSIONS_MS ((int64_t)60000)
@@ -381,6 +382,12 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 				     target.node->name);
 	plan->risk = RISK_LOW;
 	plan->slack_ms = SERVICE_START_MS;
+	if (stateful_judge_server(c, target.server) == STATEFUL_OVERWRITES)
+		plan_warn(plan,
+			  "if %s returns as the primary, its replicas lose whatever it has not "
+			  "saved; "
+			  "promote a replica first",
+			  target.node->name);
 	const struct cluster_proxy **servers =
 		arena_array(plan->arena, target.node->server_count, sizeof(*servers));
 	size_t count = 0;

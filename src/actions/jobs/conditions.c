@@ -322,7 +322,7 @@ static bool conditions_is_not_up(const struct cluster *c, const struct cluster_p
 				      .instance = server->instance,
 				      .state = HAP_STATE_UP,
 				      .wanted = true };
-	return condition_judge(c, &up) == TRI_FALSE;
+	return server->standby == STANDBY_NONE && condition_judge(c, &up) == TRI_FALSE;
 }
 
 JUDGE(conditions_judge_servers_up)
@@ -448,6 +448,21 @@ JUDGE(conditions_judge_serves)
 	vec_done(&rows);
 }
 
+/* Whether a server is a standby whose backend stays up without this node. */
+static bool conditions_is_spare_standby(const struct cluster *c, const struct cluster_proxy *server,
+					const char *node)
+{
+	if (server->standby == STANDBY_NONE)
+		return false;
+	const struct cluster_service *s = &c->services[server->service - 1];
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		if (hap_gets_clients(c->proxies[i].row) &&
+		    c->proxies[i].node != map_get(&c->names, node))
+			return true;
+	}
+	return false;
+}
+
 /* "nova_api/node2". A server can be down only because a busy machine answered a check late. Servers that a person disabled do not count. */
 JUDGE(conditions_judge_others_serve)
 {
@@ -461,7 +476,8 @@ JUDGE(conditions_judge_others_serve)
 				memcmp(row->proxy, subject, len) == 0 &&
 				(proxy->node == CLUSTER_NONE ||
 				 strcmp(c->nodes[proxy->node].name, slash + 1) != 0);
-		if (is_other && row->state == HAP_STATE_DOWN) {
+		if (is_other && row->state == HAP_STATE_DOWN &&
+		    !conditions_is_spare_standby(c, proxy, slash + 1)) {
 			deny(out, "%s/%s is down (HAProxy %s)", row->proxy, row->name,
 			     proxy->instance);
 			return;

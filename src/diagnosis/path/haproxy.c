@@ -179,6 +179,8 @@ static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *serv
 	/* The first test spares most servers a cache miss for their weight. */
 	if ((row->state == HAP_STATE_UP && !server->spare) || hap_gets_clients(row))
 		return FAULT_NONE;
+	if (server->standby != STANDBY_NONE)
+		return FAULT_OTHER_ROLE;
 	if (row->state == HAP_STATE_UNKNOWN)
 		return FAULT_UNREADABLE;
 	/* No operator has taken out a server whose name does not resolve, or whose agent has disabled it. */

@@ -3,11 +3,6 @@
 
 #include "diagnosis/path/needs.h"
 
-#include <string.h>
-
-#include "base/num.h"
-#include "base/same.h"
-#include "base/text.h"
 #include "model/cluster.h"
 
 uint32_t path_failed_need(const struct path *path, uint32_t service)
@@ -33,42 +28,13 @@ bool path_is_stray(const struct path *path, uint32_t hop)
 static bool needs_is_http(const struct path *path, uint32_t service)
 {
 	const uint32_t at = path_hop(path, service)->at;
-	if (at == PATH_NONE)
-		return false;
-	const struct hap_row *row =
-		path->cluster->proxies[path->cluster->services[at].backend_row].row;
-	return row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
-}
-
-/* The port of a server; -1: it reports none. */
-static int64_t needs_server_port(const struct hap_row *server)
-{
-	const char *colon = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
-	int64_t port;
-	return colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) ? port : -1;
-}
-
-bool path_is_database_port(int64_t port)
-{
-	return port == 3306 || port == 5432 || port == 6432 || port == 1433 || port == 1521 ||
-	       port == 27017;
+	return at != PATH_NONE && path->cluster->services[at].is_http;
 }
 
 bool path_is_database(const struct path *path, uint32_t service)
 {
-	const struct cluster *c = path->cluster;
-	const struct hop *hop = path_hop(path, service);
-	if (hop->at == PATH_NONE || needs_is_http(path, service))
-		return false;
-	const struct cluster_service *s = &c->services[hop->at];
-	const struct hap_row *server = c->proxies[s->first_server].row;
-	for (size_t i = 0; s->resource != CLUSTER_NONE && i < c->application_count; i++) {
-		if (c->applications[i].unit == s->resource)
-			return true;
-	}
-	return path_is_database_port(needs_server_port(server)) ||
-	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
-	       same_text(s->backend, "db");
+	const uint32_t at = path_hop(path, service)->at;
+	return at != PATH_NONE && path->cluster->services[at].is_database;
 }
 
 uint32_t path_needed_database(const struct path *path, uint32_t service)

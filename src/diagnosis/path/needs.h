@@ -16,9 +16,6 @@ bool path_is_stray(const struct path *path, uint32_t hop);
 /* Whether a service stores data, so that others are likely to fail with it. */
 bool path_is_database(const struct path *path, uint32_t service);
 
-/* Whether the port is the default of a database, such as 3306. */
-bool path_is_database_port(int64_t port);
-
 /* Links each HTTP service of which no dependency is known to a database, as one that it probably needs. For questions of "what if". */
 void path_suppose_needs(struct path *path, uint32_t database);
 

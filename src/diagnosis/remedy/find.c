@@ -10,9 +10,10 @@
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/remedy/advice.h"
+#include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
-#include "model/cib.h"
+#include "model/units/stateful.h"
 
 /* The remedy for each kind of root cause. A problem that is not here keeps its rule's advice, unless it is about a service. */
 static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
@@ -138,20 +139,6 @@ static size_t find_root(const struct remedy_finder *f, size_t problem)
 	return problem;
 }
 
-static bool find_is_job_running(const struct cluster *cluster)
-{
-	const struct cib *cib = cluster->cib;
-	return cib != NULL && cib_value(&cib->job, "holter-job-name") != NULL &&
-	       cib_value(&cib->job, "holter-job-stopped") == NULL &&
-	       !cluster->snapshot->is_job_orphaned;
-}
-
-static bool find_fails_clients(const struct problem *p)
-{
-	return p->cause == PROBLEM_NO_CAUSE && p->severity == SEVERITY_CRITICAL &&
-	       (p->kind == PROBLEM_LOSS || p->service != NULL);
-}
-
 /* Whether a node that starts behind a broken link cannot fence the others, since it has no quorum there. */
 static bool find_is_start_safe(const struct cluster *c)
 {
@@ -167,6 +154,12 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 	if (step->risk < REMEDY_RISK_STOPS &&
 	    (find_is_uncertain(p->id) || find_is_uncertain(root->id)))
 		step->risk = REMEDY_RISK_STOPS;
+	/* A former primary that returns may take writes, or replace the data of its replicas. */
+	const enum stateful stateful = step->server == NULL
+					       ? STATEFUL_UNKNOWN
+					       : stateful_judge_server(f->cluster, step->server);
+	if (stateful >= STATEFUL_YES)
+		step->risk = stateful == STATEFUL_YES ? REMEDY_RISK_STOPS : REMEDY_RISK_DATA;
 	if (step->goal == GOAL_NODE_ONLINE && !find_is_start_safe(f->cluster))
 		step->risk = REMEDY_RISK_STOPS;
 	/* Whatever lets Pacemaker go on may let it fence the node. */
@@ -174,12 +167,7 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 		step->risk = REMEDY_RISK_DATA;
 	if (step->confirm == NULL && step->words.count > 1 && same_text(step->words.items[0], "do"))
 		step->confirm = advice_target(&step->words, f->cluster->name, f->arena);
-	step->unattended = step->risk == REMEDY_RISK_LOW && p->acked_until_ms == 0 &&
-			   root->acked_until_ms == 0 && !find_is_job_running(f->cluster) &&
-			   (!step->overrules || find_fails_clients(p));
-	/* Clients fail for a moment in every evacuation, and the node may be about to reboot. */
-	if (root->id == PROBLEM_NODE_STANDBY && step->overrules)
-		step->unattended = false;
+	step->allow = allow_judge(f, root, step);
 }
 
 /* An action is repeated only after an operator has done something. */

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Completes the steps of each problem: the remedy for its root cause, and what its rule has advised. Pure.
- *
- * A step is unattended if it is an action that interrupts nothing that works, nobody has acknowledged its problem, and no job is
- * running. One that overrules an operator also needs clients to be failing because of that problem, and never ends a standby. */
+/* Completes the steps of each problem: the remedy for its root cause, and what its rule has advised. Pure. */
 
 #pragma once
 

@@ -19,6 +19,7 @@
 #include "model/tri.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 /* More servers are not listed: the steps are found again once these are back. */
 #define SERVERS_LISTED 8
@@ -33,6 +34,7 @@ struct faulty_server {
 	struct restartable restartable;
 	bool is_serving; /* some of its requests may succeed */
 	bool is_database;
+	enum stateful stateful;
 };
 
 struct faulty_servers {
@@ -48,16 +50,17 @@ static const char *services_server_name(struct remedy_finder *f, const struct ha
 static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *all,
 				const struct cluster_proxy *proxy, bool is_serving)
 {
-	if (all->count == SERVERS_LISTED)
+	if (all->count == SERVERS_LISTED || proxy->standby != STANDBY_NONE)
 		return;
-	const uint32_t service = path_service(f->path, proxy->row->proxy);
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
 		.name = services_server_name(f, proxy->row),
 		.node = proxy->node == CLUSTER_NONE ? NULL : f->cluster->nodes[proxy->node].name,
 		.restartable = restartable_judge(f->cluster, proxy),
 		.is_serving = is_serving,
-		.is_database = service != PATH_NONE && path_is_database(f->path, service),
+		.is_database =
+			proxy->service != 0 && f->cluster->services[proxy->service - 1].is_database,
+		.stateful = stateful_judge_server(f->cluster, proxy),
 	};
 }
 
@@ -65,7 +68,7 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 static bool services_can_restart(const struct faulty_server *server)
 {
 	return server->restartable.answer == RESTARTABLE_YES &&
-	       (!server->is_database || service_is_down(server->restartable.service));
+	       (server->stateful < STATEFUL_YES || service_is_down(server->restartable.service));
 }
 
 static bool services_is_node_in_maintenance(const struct cluster *c, size_t node)
@@ -78,18 +81,22 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 {
 	const struct node_service *unit = server->restartable.service;
 	const bool is_stopped = same_text(unit->active, "inactive");
-	const bool is_intended = is_stopped || same_text(unit->active, "paused");
+	if (server->stateful == STATEFUL_OVERWRITES)
+		remedy_ask(f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, NULL,
+			   remedy_text(f,
+				       "if %s was the primary, promote a replica first: after a "
+				       "restart, the replicas would copy its old data",
+				       server->node));
 	struct remedy_step *step = remedy_do(f, "service-restart", server->name);
 	step->text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
-	step->overrules =
-		is_intended || services_is_node_in_maintenance(f->cluster, server->proxy->node);
+	step->server = server->proxy;
+	step->overrules = services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
-	/* A database may have been stopped or paused for an upgrade, a snapshot or a restore. */
-	if (server->is_serving || (is_intended && server->is_database) ||
+	if (server->is_serving ||
 	    (!service_is_down(unit) &&
 	     (unit->found == SERVICE_GUESSED || unit->shares.count + unit->stops.count > 0)))
 		step->risk = REMEDY_RISK_STOPS;
@@ -425,8 +432,7 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 	}
 	if (proxy->row->state == HAP_STATE_DOWN) {
 		/* A lost node has a problem and a remedy of its own. */
-		if (hop->fault != FAULT_OTHER_ROLE &&
-		    path_find_on_chain(f->path, index, HOP_NODE) == PATH_NONE)
+		if (path_find_on_chain(f->path, index, HOP_NODE) == PATH_NONE)
 			services_add_faulty(f, &s->faulty, proxy, false);
 		return;
 	}

@@ -13,6 +13,7 @@
 #include "model/problem.h"
 
 struct arena;
+struct cluster_proxy;
 
 /* In all of these tables: X(enumerator, word in JSON). */
 #define REMEDY_KINDS(X) \
@@ -67,6 +68,21 @@ enum remedy_risk { REMEDY_RISKS(X) REMEDY_RISK_COUNT };
 enum remedy_goal { REMEDY_GOALS(X) REMEDY_GOAL_COUNT };
 #undef X
 
+/* Whether `holter fix --yes` may run an action, or why not (diagnosis/remedy/allow.h). */
+enum remedy_allow {
+	DENY_UNLISTED = 0,
+	DENY_DESTROYS,
+	DENY_INTERRUPTS,
+	DENY_ACKNOWLEDGED,
+	DENY_JOB,
+	DENY_STARTING,
+	DENY_NOT_FAILED,
+	DENY_HOLDS_DATA,
+	DENY_PLANNED,
+	ALLOW_IF_NAMED, /* it reverts planned work because of which clients fail */
+	ALLOW_YES,
+};
+
 /* Its strings live as long as its problem. */
 struct remedy_step {
 	enum remedy_kind kind;
@@ -82,8 +98,9 @@ struct remedy_step {
 	enum remedy_goal goal;
 	const char *goal_subject;
 	bool overrules; /* ACT: it reverts what an operator has set, perhaps on purpose */
-	/* ACT: `holter fix --yes` may run it. Derived from the risk, `overrules` and the impact; see diagnosis/remedy/find.h. */
-	bool unattended;
+	const struct cluster_proxy *server; /* of service-restart; NULL: unknown */
+	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */
+	enum remedy_allow allow; /* ACT */
 };
 
 /* A step that runs holter with these arguments, and is to end the problem. */

@@ -12,6 +12,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/requests/peers.h"
+#include "model/names.h"
+#include "model/profile.h"
 
 /* HAProxy counts a request that got no server as a connection error of the backend alone, and one that a server refused as
  * an error of both. If the client left while it waited, that also counts as a client abort. */
@@ -292,13 +294,9 @@ static bool lost_requests_applies(const struct served_way *way, const struct ser
  * HTTP has a port of its own. */
 static bool lost_requests_answers_by_protocol(const struct hap_row *server)
 {
-	const char *address = server->texts[HAP_ADDR];
-	const char *port = address == NULL ? NULL : strrchr(address, ':');
+	const int port = names_address_port(server->texts[HAP_ADDR]);
 	const char *check = server->texts[HAP_CHECK_STATUS];
-	return (port != NULL &&
-		text_is_choice("22|25|80|110|143|389|443|587|636|993|1433|1521|3306|5432|5672|6379|"
-			       "6432|8080|8443|9042|9200|11211|27017",
-			       port + 1)) ||
+	return profile_has(profile_of_port(port), PROFILE_RESPONDS) ||
 	       (same_text(check, "L7OK") && server->numbers[HAP_CHECK_CODE] <= 0);
 }
 

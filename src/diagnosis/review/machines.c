@@ -17,6 +17,7 @@
 #include "model/cib_option.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
+#include "model/profile.h"
 
 /* Whether a node is offline, in standby or in maintenance, as during an upgrade. */
 static bool machines_has_idle_node(const struct cluster *cluster)
@@ -110,25 +111,6 @@ void check_versions_differ(struct review *review)
 		machines_compare_features(review);
 }
 
-/* Services that agents start: the system must not start them. */
-static const struct {
-	const char *agent;
-	const char *units;
-} started[] = {
-	{ "heartbeat:apache", "apache2|httpd" },
-	{ "heartbeat:nginx", "nginx" },
-	{ "heartbeat:mysql", "mysql|mysqld|mariadb" },
-	{ "heartbeat:mariadb", "mysql|mysqld|mariadb" },
-	{ "heartbeat:galera", "mysql|mysqld|mariadb" },
-	{ "heartbeat:pgsql", "postgresql" },
-	{ "heartbeat:pgsqlms", "postgresql" },
-	{ "heartbeat:nfsserver", "nfs-server|nfs-kernel-server" },
-	{ "heartbeat:named", "named|bind9" },
-	{ "heartbeat:redis", "redis|redis-server" },
-	{ "heartbeat:rabbitmq-cluster", "rabbitmq-server" },
-	{ "linbit:drbd", "drbd" },
-};
-
 /* The services that a resource runs, as "a|b"; NULL: none that the system knows. */
 static const char *machines_units(const struct review *review, const struct cib_resource *resource)
 {
@@ -140,11 +122,8 @@ static const char *machines_units(const struct review *review, const struct cib_
 		return NULL;
 	if (text_is_choice("systemd|service|lsb", resource->class_name))
 		return resource->type;
-	for (size_t i = 0; i < ARRAY_SIZE(started); i++) {
-		if (review_is_agent(resource, started[i].agent))
-			return started[i].units;
-	}
-	return NULL;
+	const struct profile *profile = profile_of_agent(resource->agent);
+	return profile == NULL ? NULL : profile->units;
 }
 
 /* The `*found` machines that start one of these services at boot. Sets `*unit` to that service. */

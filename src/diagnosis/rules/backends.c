@@ -157,7 +157,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	/* A backend's row follows those of its servers. */
 	for (size_t i = backend; i-- > 0 && strcmp(all[i].row->proxy, p->subject) == 0 &&
 				 strcmp(all[i].instance, all[backend].instance) == 0;) {
-		if (all[i].row->type == HAP_SERVER)
+		if (all[i].row->type == HAP_SERVER && all[i].standby == STANDBY_NONE)
 			backends_add_reason(ctx, &reasons[all[i].row->numbers[HAP_BCK] > 0], i);
 	}
 	const struct reason *reason = &reasons[reasons[0].count == 0];
@@ -300,7 +300,7 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 	     k++) {
 		size_t i = c->odd_proxies[k];
 		if (c->proxies[i].row->state != HAP_STATE_DOWN ||
-		    proxy_views_down_by_design(ctx, service, i))
+		    c->proxies[i].standby != STANDBY_NONE)
 			continue;
 		if (down.count++ == 0)
 			down.first = i;
@@ -347,6 +347,8 @@ static bool backends_shares_backups(const struct rule_context *ctx, const struct
 /* Which servers are left if only one takes requests; NULL: several do. A server of weight 0 gets none, and is no backup. */
 static const char *backends_left_words(struct rule_context *ctx, const struct cluster_service *s)
 {
+	if (s->standbys > 0 && s->purpose != PURPOSE_REPLICAS)
+		return NULL;
 	/* If all are backups, as in TripleO, one at a time is in use by design. */
 	if (s->backups == s->servers_total)
 		return s->backups_ready == 1 ? "only one left" : NULL;

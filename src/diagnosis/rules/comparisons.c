@@ -24,6 +24,7 @@
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/profile.h"
 
 #define NAMED_MAX 3
 
@@ -447,41 +448,6 @@ void rule_server_unreachable(struct rule_context *ctx)
 /* Queries that began before a switch of servers end within this time. */
 #define SWITCH_S 3
 
-static bool comparisons_is_database(const struct cluster_service *s, const struct hap_row *server)
-{
-	const char *address = server->texts[HAP_ADDR];
-	const char *port = address == NULL ? NULL : strrchr(address, ':');
-	char name[NAMES_MAX];
-	if (server->numbers[HAP_HRSP_5XX] >= 0 ||
-	    !text_is_choice(":3306|:5432|:6432|:6379", port) || name_fold(s->backend, name) == 0)
-		return false;
-	for (char *rest = name, *word; (word = strsep(&rest, "_-.")) != NULL;) {
-		if (text_is_choice("ro|read|reads|reader|readers|readonly|replica|replicas|slave|"
-				   "slaves|standby|standbys",
-				   word))
-			return text_has_prefix(text_or(rest, ""), "write");
-	}
-	return true;
-}
-
-/* Whether only a primary passes a backend's check: by haproxy.cfg, or by the words in which it fails for a replica of Redis. */
-static bool comparisons_wants_primary(const struct rule_context *ctx,
-				      const struct cluster_service *s)
-{
-	const struct network_proxy *proxy =
-		network_find_proxy(ctx->cluster, s->instance, s->backend);
-	if (proxy != NULL)
-		return (proxy->check & CHECK_WANTS_PRIMARY) != 0;
-	for (size_t i = 0; i < s->servers_total; i++) {
-		const char *check =
-			ctx->cluster->proxies[s->first_server + i].row->texts[HAP_LAST_CHK];
-		if (check != NULL && strstr(check, "role:master") != NULL &&
-		    strstr(check, "unwanted") == NULL)
-			return true;
-	}
-	return false;
-}
-
 /* Whether a backend sends all clients to one server at a time. With "option allbackups" it has the weight of all its backups. */
 static bool comparisons_uses_one(const struct rule_context *ctx, const struct cluster_service *s)
 {
@@ -552,15 +518,15 @@ void rule_two_writers(struct rule_context *ctx)
 	const struct cluster *c = ctx->cluster;
 	for (size_t i; slices_next(&ctx->slices, c->service_count, &i);) {
 		const struct cluster_service *s = &c->services[i];
-		if (s->servers_total < 2 ||
-		    c->proxies[s->backend_row].row->numbers[HAP_HRSP_5XX] >= 0)
+		if (s->servers_total < 2 || s->is_http || s->purpose == PURPOSE_REPLICAS)
 			continue;
-		if (s->servers_up > 1 && comparisons_wants_primary(ctx, s)) {
+		if (s->servers_up > 1 && s->purpose == PURPOSE_PRIMARY &&
+		    s->purpose_basis == BASIS_OBSERVED) {
 			const struct names up =
 				comparisons_select(ctx, s, comparisons_is_primary, 1);
 			comparisons_add_writers(ctx, s, &up, true);
 		} else if (comparisons_uses_one(ctx, s) &&
-			   comparisons_is_database(s, c->proxies[s->first_server].row)) {
+			   profile_has(s->profile, PROFILE_SINGLE_WRITER)) {
 			const struct names used =
 				comparisons_select(ctx, s, comparisons_has_sessions, SWITCH_S);
 			comparisons_add_writers(ctx, s, &used, false);

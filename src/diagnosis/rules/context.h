@@ -104,8 +104,6 @@ struct rule_resources {
 
 /* What the HAProxy instances report, and the problems about it. */
 struct rule_haproxy {
-	uint8_t *down_by_design; /* per proxy: proxy_views_down_by_design(); 0: not asked yet */
-	uint8_t *up_where_it_serves; /* the same per service, for all of its servers */
 	struct sightings down; /* servers */
 	struct sightings maint;
 	struct sightings drain;

@@ -19,8 +19,10 @@
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
+#include "model/profile.h"
 #include "model/tri.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 #define NAMED_MAX 3
 
@@ -29,9 +31,6 @@
 
 /* The reports of two hosts can be this far apart. */
 #define REPORT_MS 1500
-
-#define KEYSTONE_PORT       5000
-#define KEYSTONE_ADMIN_PORT 35357
 
 static const char *listeners_name(struct rule_context *ctx, const struct path_listener *broken)
 {
@@ -98,8 +97,14 @@ static struct names listeners_find_callers(struct rule_context *ctx, uint32_t ho
 }
 
 /* One unit may run a cache and a database. */
-static bool listeners_is_unit_stateless(const struct path_listener *broken)
+static bool listeners_is_unit_stateless(const struct cluster *c, const struct path_listener *broken)
 {
+	if (stateful_is_declared_safe(c, broken->listener->name) ||
+	    stateful_is_safe_resource(c, broken->resource))
+		return true;
+	if (broken->server != CLUSTER_NONE &&
+	    stateful_judge_server(c, &c->proxies[broken->server]) == STATEFUL_NO)
+		return true;
 	const struct network_facts *facts = broken->host->facts;
 	for (size_t i = 0; i < facts->listener_count; i++) {
 		if (!facts->listeners[i].is_stateless &&
@@ -116,8 +121,9 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	const struct network_listener *listener = broken->listener;
 	const char *host = broken->host->name;
 	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
+	const bool is_stateless = listeners_is_unit_stateless(ctx->cluster, broken);
 	/* A unit with data may come back as a former primary or empty. */
-	const bool is_risky = !is_suspended && !listeners_is_unit_stateless(broken);
+	const bool is_risky = !is_suspended && !is_stateless;
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
 					       : ctx->cluster->nodes[broken->host->node].pcmk;
@@ -127,6 +133,7 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 				      listeners_name(ctx, broken), " on ", host),
 			  is_suspended ? "unit-resume" : "unit-start", host, listener->name);
 	step.node = host;
+	step.is_stateless = is_stateless;
 	step.overrules =
 		listener->state != LISTENER_FAILED ||
 		(node != NULL && (node->standby == TRI_TRUE || node->maintenance == TRI_TRUE));
@@ -373,22 +380,17 @@ static bool listeners_has_key(const struct network_keys *keys, uint16_t digest)
 	return false;
 }
 
-static bool listeners_has_key_port(const struct network_keys *keys, int64_t port)
-{
-	for (size_t i = 0; i < keys->port_count; i++) {
-		if (keys->ports[i] == port)
-			return true;
-	}
-	return false;
-}
-
 /* Keystone's default ports decide where its processes cannot. A host reports no ports if root owns the keys or its helper is older, and
  * those of all sites if they share a web server. */
 static bool listeners_is_keystone_port(const struct network_keys *keys, int64_t port)
 {
-	if (keys->port_count == 0 || listeners_has_key_port(keys, KEYSTONE_PORT))
-		return port == KEYSTONE_PORT || port == KEYSTONE_ADMIN_PORT;
-	return listeners_has_key_port(keys, port);
+	bool has_default = keys->port_count == 0;
+	bool has_port = false;
+	for (size_t i = 0; i < keys->port_count; i++) {
+		has_default |= profile_has(profile_of_port(keys->ports[i]), PROFILE_FERNET_KEYS);
+		has_port |= keys->ports[i] == port;
+	}
+	return has_default ? profile_has(profile_of_port(port), PROFILE_FERNET_KEYS) : has_port;
 }
 
 /* The host of a server that uses the host's keys, else NULL. */

@@ -88,17 +88,6 @@ static size_t *no_causes(struct rule_context *ctx, size_t count)
 	return causes;
 }
 
-/* Whether the source of a kind answers: what it says can be held against what another says. */
-static bool is_current(const struct snapshot *snapshot, enum section_kind kind)
-{
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == kind && source->section != NULL)
-			return source->status.state == FETCH_OK;
-	}
-	return false;
-}
-
 /* Whether each HAProxy that was read still answers. */
 static bool are_balancers_current(const struct snapshot *snapshot)
 {
@@ -142,8 +131,8 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 		.status_ms = status_ms(cluster, now_ms),
 		.arena = arena_new(),
 		.scratch = arena_new(),
-		.pacemaker_now = is_current(cluster->snapshot, SECTION_PACEMAKER),
-		.corosync_now = is_current(cluster->snapshot, SECTION_COROSYNC),
+		.pacemaker_now = snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER),
+		.corosync_now = snapshot_is_current(cluster->snapshot, SECTION_COROSYNC),
 		.haproxy_now = are_balancers_current(cluster->snapshot),
 		.causes.unreachable = PROBLEM_NO_CAUSE,
 		.causes.corosync_down = PROBLEM_NO_CAUSE,
@@ -160,10 +149,6 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 	ctx->causes.node_maintenance = no_causes(ctx, cluster->node_count);
 	ctx->causes.node_health = no_causes(ctx, cluster->node_count);
 	ctx->causes.node_servers = no_causes(ctx, cluster->node_count);
-	ctx->haproxy.down_by_design = arena_array(ctx->scratch, cluster->proxy_count,
-						  sizeof(*ctx->haproxy.down_by_design));
-	ctx->haproxy.up_where_it_serves = arena_array(ctx->scratch, cluster->service_count,
-						      sizeof(*ctx->haproxy.up_where_it_serves));
 	return ctx;
 }
 

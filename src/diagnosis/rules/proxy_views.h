@@ -57,9 +57,6 @@ const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_r
  * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */
 bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p);
 
-/* Whether a server is down by design: its resource serves on another node, and is up there. */
-bool proxy_views_down_by_design(const struct rule_context *ctx, size_t service, size_t row);
-
 /* The number of free slots among a backend's servers. A single server without an address is none: its name does not
  * resolve. */
 size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend);

@@ -9,10 +9,10 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/needs.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/profile.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
 
@@ -38,11 +38,8 @@ const char *server_facts_check_port(struct rule_context *ctx, const struct clust
 {
 	if (server->state != NULL && server->state->check_port > 0)
 		return rules_text(ctx, "%" PRId64, server->state->check_port);
-	const char *address = server->row->texts[HAP_ADDR];
-	const char *port = address == NULL ? NULL : strrchr(address, ':');
-	bool is_number =
-		port != NULL && port[1] != '\0' && port[1 + strspn(port + 1, "0123456789")] == '\0';
-	return is_number ? port + 1 : NULL;
+	const int port = names_address_port(server->row->texts[HAP_ADDR]);
+	return port < 0 ? NULL : rules_text(ctx, "%d", port);
 }
 
 #define HTTP_STATUS_MOST 599
@@ -62,9 +59,8 @@ static const char *server_facts_answer_command(struct rule_context *ctx,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
 	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
 	/* A database does not speak HTTP: its check has another port, which only the server's state shows. */
-	struct network_endpoint to;
-	if (by_http && proxy->state == NULL && facts_read_endpoint(at_host, ctx->scratch, &to) &&
-	    path_is_database_port(to.port))
+	if (by_http && proxy->state == NULL &&
+	    profile_has(profile_of_port(names_address_port(at_host)), PROFILE_DATABASE))
 		return NULL;
 	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
 		return rules_command(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol",

@@ -38,7 +38,7 @@ static bool servers_counts_for_node(const struct rule_context *ctx, size_t at)
 	size_t service = proxy_views_service(ctx, at);
 	return (state == HAP_STATE_UP || state == HAP_STATE_DOWN) && service != CLUSTER_NONE &&
 	       c->proxies[c->services[service].backend_row].row->state != HAP_STATE_DOWN &&
-	       !(state == HAP_STATE_DOWN && proxy_views_down_by_design(ctx, service, at));
+	       c->proxies[at].standby == STANDBY_NONE;
 }
 
 static void servers_note_down(struct rule_context *ctx, struct node_servers *by_node, size_t at)
@@ -193,7 +193,7 @@ void rule_server_started(struct rule_context *ctx)
 		if (service == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    c->services[service].resource == CLUSTER_NONE ||
 		    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
-		    proxy_views_down_by_design(ctx, service, s->row))
+		    c->proxies[s->row].standby != STANDBY_NONE)
 			continue;
 		size_t resource = c->services[service].resource;
 		enum pcmk_role role = placement_role(ctx->cluster, resource, c->nodes[node].name);
@@ -234,6 +234,12 @@ static const char *servers_tracked(struct rule_context *ctx, const struct hap_ro
 	return row->texts[HAP_TRACKED];
 }
 
+static const char *const standby_reasons[] = {
+	[STANDBY_RESOURCE] = "expected, since its resource is active elsewhere",
+	[STANDBY_ROLE] = "expected, since it is serving in another role",
+	[STANDBY_ASSUMED] = "probably a standby, but whether it works is unknown",
+};
+
 /* Takes two passes, since a server that tracks another must come after it. */
 void rule_server_down(struct rule_context *ctx)
 {
@@ -247,9 +253,8 @@ void rule_server_down(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
-		bool design =
-			proxy_views_down_by_design(ctx, proxy_views_service(ctx, s->row), s->row);
-		if (design)
+		const enum standby standby = ctx->cluster->proxies[s->row].standby;
+		if (standby != STANDBY_NONE)
 			p->severity = SEVERITY_INFO;
 		p->said = (struct statement){
 			.kind = "server",
@@ -257,16 +262,13 @@ void rule_server_down(struct rule_context *ctx)
 			.verb = VERB_IS,
 			.state = "down in HAProxy",
 			.reason = proxy_views_check_words(ctx, row),
-			.why = !design ? s->reason
-			       : row->numbers[HAP_CHECK_CODE] == 503
-				       ? "expected, since it is serving in another role"
-				       : "expected, since its resource is active elsewhere",
+			.why = text_or(standby_reasons[standby], s->reason),
 			.then = proxy_views_seen_in(ctx, s),
 		};
 		p->evidence = server_facts_evidence(ctx, s->row);
 		p->command = server_facts_check_command(ctx, s->row);
 		p->since_ms = server_facts_since_ms(ctx, row);
-		if (!design) {
+		if (standby == STANDBY_NONE) {
 			server_facts_add_unit(ctx, p, s->row);
 			rules_set_cause(ctx, p, rules_find(&ctx->haproxy.server_problems, other));
 			rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));

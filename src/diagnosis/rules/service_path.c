@@ -267,21 +267,6 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	return true;
 }
 
-/* Returns whether the path has changed. */
-static bool service_path_mark_replicas(struct rule_context *ctx)
-{
-	bool changed = false;
-	for (uint32_t i = 0; ctx->haproxy.down.count > 0 && i < ctx->path->hops.count; i++) {
-		struct hop *hop = path_hop(ctx->path, i);
-		if (hop->kind != HOP_SERVER || hop->fault != FAULT_DOWN ||
-		    !proxy_views_down_by_design(ctx, proxy_views_service(ctx, hop->at), hop->at))
-			continue;
-		hop->fault = FAULT_OTHER_ROLE;
-		changed = true;
-	}
-	return changed;
-}
-
 /* Whether a HAProxy that clients use has just counted successful responses of a service, and no failure since. */
 static bool service_path_is_responding(const struct rule_context *ctx, uint32_t service)
 {
@@ -625,8 +610,7 @@ static void service_path_arrange_all(struct rule_context *ctx)
 
 void service_path_conclude(struct rule_context *ctx)
 {
-	bool changed = service_path_mark_replicas(ctx);
-	changed = service_path_mark_other_site(ctx) || changed;
+	bool changed = service_path_mark_other_site(ctx);
 	for (size_t i = 0; i < ctx->count; i++)
 		changed = service_path_mark_errors(ctx, &ctx->items[i]) || changed;
 	if (service_path_refute_needs(ctx) || changed)

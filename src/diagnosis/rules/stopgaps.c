@@ -66,15 +66,17 @@ static bool stopgaps_is_repaired(const struct stopgap *stopgap, const struct nod
 }
 
 static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,
-			       const struct stopgap *stopgap, const struct restartable *unit)
+			       const struct stopgap *stopgap, const struct cluster_proxy *proxy,
+			       const struct restartable *unit)
 {
 	const char *server = p->subject;
 	const bool is_repaired = stopgaps_is_repaired(stopgap, unit->service);
+	struct remedy_step restart = REMEDY_DO(ctx->arena, REMEDY_RISK_LOW,
+					       rules_words(ctx, "restart the service of ", server),
+					       "service-restart", server);
+	restart.server = proxy;
 	if (!is_repaired && unit->answer == RESTARTABLE_YES)
-		remedy_add(&p->steps, ctx->arena,
-			   REMEDY_DO(ctx->arena, REMEDY_RISK_LOW,
-				     rules_words(ctx, "restart the service of ", server),
-				     "service-restart", server));
+		remedy_add(&p->steps, ctx->arena, restart);
 	else if (!is_repaired)
 		remedy_add(&p->steps, ctx->arena,
 			   remedy_manual(MANUAL_OTHER, NULL, p->about.node,
@@ -85,6 +87,9 @@ static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,
 			   ? REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-weight", server,
 				       rules_text(ctx, "%" PRId64, stopgap->weight))
 			   : REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-ready", server));
+	/* Only MAINT has an age, which proves that nobody has taken the server out again. */
+	if (stopgap->reason == STOPGAP_UNFINISHED && stopgap->kind == STOPGAP_MAINT)
+		return;
 	/* Its operator may still be looking for the fault. */
 	for (size_t i = 0; i < p->steps.count; i++)
 		p->steps.items[i].overrules = p->steps.items[i].kind == REMEDY_ACT;
@@ -119,7 +124,7 @@ static void stopgaps_report(struct rule_context *ctx, const struct stopgap *stop
 				      .why = stopgaps_why(ctx, stopgap, unit.service) };
 	p->evidence = rules_text(ctx, "holter: %s took %s out of rotation at %s", stopgap->by,
 				 p->subject, CLOCK_RFC3339(stopgap->at_ms));
-	stopgaps_add_steps(ctx, p, stopgap, &unit);
+	stopgaps_add_steps(ctx, p, stopgap, &ctx->cluster->proxies[row], &unit);
 	for (size_t i = 0; i < rules_last(ctx); i++) {
 		if ((ctx->items[i].id == PROBLEM_SERVER_MAINT ||
 		     ctx->items[i].id == PROBLEM_SERVER_DRAIN) &&

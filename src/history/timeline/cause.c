@@ -14,6 +14,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/timeline/event.h"
+#include "model/profile.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 20000
@@ -171,17 +172,27 @@ static bool cause_is_server_on(const char *server, const char *node)
 	return false;
 }
 
-/* Whether a resource serves a backend, by their names: "redis" and "redis", "galera" and "mysql". */
-static bool cause_is_behind(const char *resource, const char *backend)
+/* "galera", or its container "galera-bundle-podman-0". */
+static bool cause_is_named_after_agent(const char *resource)
 {
-	if (strstr(resource, "galera") != NULL && text_has_prefix_of("mysql|mariadb", backend))
-		return true;
-	return strcmp(resource, backend) == 0;
+	const struct profile *profile = profile_of_name(resource);
+	return profile_has(profile, PROFILE_DATABASE) &&
+	       profile_name_has_word(resource, profile->agents);
 }
 
-#define KINDS_OF_ENDS    (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
-#define SUSPECTED_NODES  "/nodes"
-#define SUSPECTED_GALERA "/galera"
+/* Whether a resource serves a backend. A log has only their names: "web" and "web", "galera" and
+ * "be_mysql". */
+static bool cause_is_behind(const char *resource, const char *backend)
+{
+	const struct profile *profile = profile_of_name(resource);
+	if (strcmp(resource, backend) == 0)
+		return true;
+	return cause_is_named_after_agent(resource) && profile == profile_of_name(backend);
+}
+
+#define KINDS_OF_ENDS      (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
+#define SUSPECTED_NODES    "/nodes"
+#define SUSPECTED_DATABASE "/database"
 
 /* NULL: the event cannot take a server down. */
 static const char *cause_suspect_key(const struct timeline_event *event)
@@ -190,7 +201,7 @@ static const char *cause_suspect_key(const struct timeline_event *event)
 		return SUSPECTED_NODES;
 	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
 		return NULL;
-	return strstr(event->resource, "galera") != NULL ? SUSPECTED_GALERA : event->resource;
+	return cause_is_named_after_agent(event->resource) ? SUSPECTED_DATABASE : event->resource;
 }
 
 /* Whether an event takes a server away: its node goes, or its resource there. */
@@ -227,7 +238,7 @@ static size_t cause_find_server(struct finder *f, size_t at)
 	int64_t up_ms = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_SERVER_UP
 				? f->events[last].at_ms
 				: INT64_MIN;
-	const char *const keys[] = { SUSPECTED_NODES, SUSPECTED_GALERA, event->backend };
+	const char *const keys[] = { SUSPECTED_NODES, SUSPECTED_DATABASE, event->backend };
 	size_t first = TIMELINE_NO_CAUSE;
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
 		const size_t found = cause_find_suspect(f, at, keys[i], up_ms);

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "model/operation_key.h"
+#include "model/profile.h"
 
 /* After a longer pause, a line belongs to another operation. */
 #define PAUSE_MS INT64_C(5000)
@@ -195,22 +196,14 @@ bool failure_words_parse(const struct log_line *line, struct failure_word *out)
 
 bool failure_words_is_service(struct log_piece service, const char *resource, const char *agent)
 {
-	/* Programs whose agents, and usually resources, have another name. */
-	static const char *const names[][2] = {
-		{ "postgres", "pgsql" },  { "postmaster", "pgsql" }, { "mysqld", "mysql" },
-		{ "mysqld", "galera" },   { "mariadbd", "mysql" },   { "mariadbd", "mariadb" },
-		{ "mariadbd", "galera" }, { "httpd", "apache" },     { "apachectl", "apache" },
-	};
 	char name[256];
 	service = log_before(log_before(service, "."), "@");
 	snprintf(name, sizeof(name), "%.*s", (int)service.len, service.s);
 	agent = text_or(agent, "");
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		if (log_begins(service, names[i][0]) &&
-		    (strcasestr(resource, names[i][1]) != NULL ||
-		     strcasestr(agent, names[i][1]) != NULL))
-			return true;
-	}
+	const struct profile *profile = profile_of_program(name);
+	if (profile != NULL && (profile_name_has_word(resource, profile->words) ||
+				profile_name_has_word(agent, profile->words)))
+		return true;
 	return *name != '\0' &&
 	       (strcasestr(resource, name) != NULL || strcasestr(name, resource) != NULL ||
 		strcasestr(agent, name) != NULL);

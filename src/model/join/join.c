@@ -58,7 +58,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_services,  join_configuration, join_vips,        join_leaves,
 	join_instances, join_ports,         join_unjoined,    join_ties,
 	join_locations, join_room,          join_set_results, join_applications,
-	join_network,
+	join_network,   join_profiles,      join_standbys,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */
@@ -143,6 +143,7 @@ static void join_free(struct cluster_join *join)
 	map_done(&join->backends_exact);
 	map_done(&join->backends_plain);
 	map_done(&join->agent_names);
+	map_done(&join->conf_proxies);
 	map_done(&join->host_keys);
 	map_done(&join->cib_hosts);
 	applications_done(&join->applications);

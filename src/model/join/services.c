@@ -8,10 +8,10 @@
 #include <strings.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "model/join/steps.h"
+#include "model/profile.h"
 
 /* What people put around the name of a thing; the plain form has '-' for '_' and no capitals. */
 struct affix {
@@ -158,26 +158,6 @@ static size_t join_group_named(const struct cluster_join *join, const char *reso
 /* Agents that run anything, so that their name tells nothing of the service. */
 static const char carriers[] = "podman|docker|rkt|remote|anything|Dummy|Stateful";
 
-/* Where an agent's service listens if nothing is said. */
-static const struct {
-	const char *type;
-	int port;
-} known_ports[] = {
-	{ "galera", 3306 },          { "mysql", 3306 },      { "mariadb", 3306 },
-	{ "mysqld", 3306 },          { "pgsql", 5432 },      { "pgsqlms", 5432 },
-	{ "postgresql", 5432 },      { "redis", 6379 },      { "rabbitmq-cluster", 5672 },
-	{ "rabbitmq-server", 5672 }, { "memcached", 11211 },
-};
-
-static int known_port(const char *type)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(known_ports); i++) {
-		if (strcmp(type, known_ports[i].type) == 0)
-			return known_ports[i].port;
-	}
-	return -1;
-}
-
 /* "haproxy", also as an instance of a unit, "haproxy@lb". */
 static bool is_haproxy(const char *type)
 {
@@ -193,9 +173,11 @@ static struct join_agent describe(const struct cluster_join *join, const char *n
 	if (colon == NULL)
 		return unknown;
 	const char *type = colon + 1;
+	const struct profile *profile = profile_of_agent(name);
 	return (struct join_agent){
+		.profile = profile,
 		.group = text_is_choice(carriers, type) ? MAP_NONE : join_group_named(join, type),
-		.port = known_port(type),
+		.port = profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0],
 		.is_haproxy = is_haproxy(type),
 	};
 }
@@ -340,22 +322,13 @@ int join_leaf_port(struct cluster_join *join, const struct cluster_resource *r)
 	return join_agent(join, r->pcmk->agent).port;
 }
 
-/* The port of "10.0.0.1:80" or "[2001:db8::1]:80"; -1 where there is none. */
-static int address_port(const char *address)
-{
-	int64_t port;
-	const char *colon = address == NULL ? NULL : strrchr(address, ':');
-	bool one = colon != NULL && (strchr(address, ':') == colon || colon[-1] == ']');
-	return one && num_i64(colon + 1, 1, PORT_MAX, &port) ? (int)port : -1;
-}
-
 /* The port that all servers of a service have, or -1. */
 static int service_port(const struct cluster_join *join, const struct cluster_service *service)
 {
 	int port = -1;
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct hap_row *row = join->proxies[service->first_server + i].row;
-		int other = address_port(row->texts[HAP_ADDR]);
+		int other = names_address_port(row->texts[HAP_ADDR]);
 		if (other < 0 || (port >= 0 && other != port))
 			return -1;
 		port = other;

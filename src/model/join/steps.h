@@ -103,8 +103,12 @@ struct cluster_join {
 	struct map backends_plain; /* names without decorations to groups */
 	struct backend_group *groups;
 	size_t group_count;
+	const struct network_host *conf_host; /* of the HAProxy whose backends are being profiled */
+	bool *names_role; /* per service: its check has CHECK_SUGGESTS_PRIMARY */
+	struct map conf_proxies; /* names to indices into that host's proxies */
 
 	struct join_agent {
+		const struct profile *profile; /* or NULL */
 		size_t group; /* the first of its plain name, or MAP_NONE */
 		int port; /* where its service listens if nothing is said, or -1 */
 		bool is_haproxy;
@@ -239,6 +243,15 @@ bool join_locations(struct cluster_join *join);
 
 /* placed.c: free capacity by utilization. */
 bool join_room(struct cluster_join *join);
+
+/* profiles.c */
+bool join_profiles(struct cluster_join *join);
+
+/* Copies the string that a server's failed tcp-check expected. False if it names none. */
+bool join_profiles_expected(const struct hap_row *server, char out[static NAMES_MAX]);
+
+/* standbys.c */
+bool join_standbys(struct cluster_join *join);
 
 /* colocation.c */
 bool join_ties(struct cluster_join *join);

@@ -69,6 +69,8 @@ enum network_check {
 	CHECK_SENDS_PROXY = 1, /* begins with the PROXY protocol */
 	CHECK_WANTS_PRIMARY = 2, /* only the primary of a database passes it */
 	CHECK_BY_HTTP = 4,
+	CHECK_WANTS_REPLICA = 8,
+	CHECK_SUGGESTS_PRIMARY = 16, /* its URI or expected text has a word such as "leader" */
 };
 
 /* A frontend, backend or listen section of haproxy.cfg. */

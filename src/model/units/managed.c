@@ -10,23 +10,9 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/profile.h"
 #include "model/units/services.h"
 #include "model/units/unit_name.h"
-
-/* Agents whose program also comes with a unit under another name. */
-static const struct {
-	const char *agents;
-	const char *units; /* prefixes */
-} managed_programs[] = {
-	{ "apache", "apache2.|httpd." },
-	{ "galera|mariadb|mysql", "mariadb.|mariadb@|mysql.|mysql@|mysqld.|mysqld@" },
-	{ "named", "bind9.|named-chroot." },
-	{ "nfsserver", "nfs-|rpc-statd.|rpcbind." },
-	{ "pgsql|pgsqlms", "postgresql" },
-	{ "rabbitmq-cluster|rabbitmq-server-ha", "rabbitmq-server." },
-	{ "redis", "redis-server.|redis-server@" },
-	{ "tomcat", "tomcat" },
-};
 
 /* "pgsql" of "ocf:heartbeat:pgsql"; NULL for other classes. */
 static const char *managed_ocf_type(const struct cluster_resource *r)
@@ -154,14 +140,13 @@ static bool managed_has_unit_parameter(const struct cluster_resource *r,
 }
 
 /* Whether an agent runs the same program as the unit. */
-static bool managed_shares_program(const char *type, const struct node_service *service)
+static bool managed_shares_program(const char *agent, const char *unit)
 {
-	for (size_t i = 0; service->unit != NULL && i < ARRAY_SIZE(managed_programs); i++) {
-		if (text_is_choice(managed_programs[i].agents, type) &&
-		    text_has_prefix_of(managed_programs[i].units, service->unit))
-			return true;
-	}
-	return managed_names_service(type, service);
+	const struct profile *profile = profile_of_agent(agent);
+	if (profile == NULL || unit == NULL)
+		return false;
+	return profile == profile_of_unit(unit) ||
+	       text_has_prefix_of(text_or(profile->helpers, ""), unit);
 }
 
 static bool managed_by_agent(const struct cluster_resource *r, const char *type,
@@ -175,7 +160,8 @@ static bool managed_by_agent(const struct cluster_resource *r, const char *type,
 		return true;
 	/* A probe adopts a program that its unit has started, and starting the idle unit would run a second copy. Only a unit
 	 * that is listening while the resource is elsewhere is independent of it. */
-	return managed_shares_program(type, service) &&
+	return (managed_shares_program(r->pcmk->agent, service->unit) ||
+		managed_names_service(type, service)) &&
 	       (service->found != SERVICE_LISTENS || pcmk_is_on(r->pcmk, node));
 }
 

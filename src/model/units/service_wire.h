@@ -26,6 +26,7 @@
  *   root yes|no                   whether the asking user is root on this node
  *   service ADDRESS:PORT          the following lines are about this server
  *   found listens|noted|guessed   how the unit was found; absent: it is not known
+ *   closed yes                    in place of "found": nothing is listening, and no unit is known
  *   pacemaker yes                 Pacemaker manages it: nobody else may restart the unit
  *   resource ID                   the resource whose agent started it
  *   controlled yes                Pacemaker has started the unit as a resource

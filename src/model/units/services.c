@@ -13,6 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/profile.h"
 #include "model/snapshot.h"
 
 const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node)
@@ -20,8 +21,9 @@ const struct snapshot_source *services_source(const struct snapshot *snapshot, c
 	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
 }
 
-const struct node_service *service_behind(const struct cluster *cluster,
-					  const struct cluster_proxy *proxy)
+/* What its node has reported about a server, even if that is nothing; or NULL. */
+static const struct node_service *service_find_report(const struct cluster *cluster,
+						      const struct cluster_proxy *proxy)
 {
 	const char *address = proxy->row->texts[HAP_ADDR];
 	if (address == NULL || proxy->node == CLUSTER_NONE || cluster->snapshot == NULL)
@@ -31,12 +33,30 @@ const struct node_service *service_behind(const struct cluster *cluster,
 	if (source == NULL || source->section == NULL)
 		return NULL;
 	const struct node_services *services = source->section->data.services;
-	for (size_t i = 0; i < services->count; i++) {
-		const struct node_service *service = &services->items[i];
-		if (service->found != SERVICE_UNKNOWN && strcmp(service->address, address) == 0)
-			return service;
-	}
-	return NULL;
+	return FIND_BY(services->items, services->count, address, address);
+}
+
+const struct node_service *service_behind(const struct cluster *cluster,
+					  const struct cluster_proxy *proxy)
+{
+	const struct node_service *service = service_find_report(cluster, proxy);
+	return service == NULL || service->found == SERVICE_UNKNOWN ? NULL : service;
+}
+
+int8_t service_listens(const struct cluster *cluster, const struct cluster_proxy *proxy)
+{
+	const struct node_service *service = service_find_report(cluster, proxy);
+	if (service == NULL || (service->found == SERVICE_UNKNOWN && !service->closed))
+		return TRI_UNKNOWN;
+	return tri_of(service->found == SERVICE_LISTENS);
+}
+
+const struct profile *service_profile(const struct node_service *service)
+{
+	const struct profile *profile = profile_of_unit(service->unit);
+	if (profile == NULL)
+		profile = profile_of_name(service->container);
+	return profile == NULL ? profile_of_name(service->unit) : profile;
 }
 
 bool service_can_ask(const char *address)
@@ -134,6 +154,41 @@ bool service_keeps_being_stopped(const struct node_service *service, int64_t now
 		return false;
 	return !same_text(service->active, "failed") ||
 	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
+}
+
+/* The exit statuses of a shell, JVM or container after these signals. */
+#define EXIT_SIGKILL 137
+#define EXIT_SIGTERM 143
+
+/* Docker keeps only its latest events, so an older stop may have left no trace. */
+#define EVENTS_KEPT_MS INT64_C(600000)
+
+static bool service_may_have_been_stopped(const struct node_service *service, int64_t now_ms)
+{
+	const int64_t age_ms = now_ms - service->since_ms;
+	if (service->stopped.count > 0 &&
+	    service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS)
+		return true;
+	if (service->exit_status == EXIT_SIGTERM)
+		return true;
+	if (service->unit != NULL)
+		return same_text(service->result, "timeout") && age_ms > STOPS_WINDOW_MS;
+	return service->exit_status <= 0 ||
+	       (service->exit_status == EXIT_SIGKILL && age_ms > EVENTS_KEPT_MS);
+}
+
+enum service_phase service_phase(const struct node_service *service, int64_t now_ms)
+{
+	if (text_is_choice("active|running", service->active))
+		return PHASE_RUNNING;
+	if (text_is_choice("activating|reloading|restarting", service->active))
+		return PHASE_STARTING;
+	if (text_is_choice("inactive|deactivating|created|paused|stopping|stopped",
+			   service->active))
+		return PHASE_STOPPED;
+	if (!text_is_choice("failed|exited", service->active))
+		return PHASE_UNKNOWN;
+	return service_may_have_been_stopped(service, now_ms) ? PHASE_STOPPED : PHASE_CRASHED;
 }
 
 const char *service_state_words(const struct node_service *service)

@@ -16,6 +16,7 @@ struct arena;
 struct bytes;
 struct cluster;
 struct cluster_proxy;
+struct profile;
 struct snapshot;
 struct snapshot_source;
 
@@ -38,6 +39,7 @@ struct node_service {
 	bool pacemaker; /* Pacemaker manages it: its unit must not be restarted */
 	bool controlled; /* Pacemaker has started `unit` as a resource */
 	bool clustered; /* Pacemaker is running on the node */
+	bool closed; /* nothing is listening on the port; false if that is unknown */
 	bool successor; /* it has replaced the noted owner of the port for good */
 	const char *resource; /* whose agent started it */
 	enum holder holder; /* other than HOLDER_NONE: it has no unit or container of its own */
@@ -70,6 +72,22 @@ struct node_services {
 /* Returns the service behind a server, now or earlier; NULL: its node has not reported one. */
 const struct node_service *service_behind(const struct cluster *cluster,
 					  const struct cluster_proxy *proxy);
+
+/* Whether a server's own port is open, as its node reports it (TRI_*). */
+int8_t service_listens(const struct cluster *cluster, const struct cluster_proxy *proxy);
+
+/* The application that the name of its unit or container suggests, or NULL. */
+const struct profile *service_profile(const struct node_service *service);
+
+enum service_phase {
+	PHASE_UNKNOWN = 0,
+	PHASE_STARTING, /* also between automatic restarts */
+	PHASE_RUNNING,
+	PHASE_STOPPED, /* or paused; on request, or that cannot be ruled out */
+	PHASE_CRASHED,
+};
+
+enum service_phase service_phase(const struct node_service *service, int64_t now_ms);
 
 /* Whether the address of a server, which may be NULL, can stand in a question to a node. */
 bool service_can_ask(const char *address);

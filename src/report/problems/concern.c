@@ -292,7 +292,7 @@ const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t inde
 	const struct concerns c = concern_begin(wc, arena);
 	const struct cluster_proxy *proxy = &c.cluster->proxies[index];
 	const struct hap_row *row = proxy->row;
-	const enum mark mark = hap_mark(row);
+	const enum mark mark = proxy->mark;
 	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
 		concern_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
 				  arena_printf(arena, "%s/%s", row->proxy, row->name));

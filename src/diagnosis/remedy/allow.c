@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/allow.h"
+
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/remedy/finder.h"
+#include "model/units/services.h"
+#include "model/units/stateful.h"
+
+/* A unit that has not passed a health check since it started gets this long. */
+#define STARTUP_MS (10 * CLOCK_MINUTE_MS)
+
+/* HAProxy marks a restarted server DOWN within this time. */
+#define NOTICED_MS (30 * CLOCK_SECOND_MS)
+
+/* A running unit that responds with an error may be warming up, draining or missing its database.
+ * Only one that accepts connections and stays silent hangs. */
+static enum remedy_allow allow_judge_running(const struct node_service *unit,
+					     const struct hap_row *row, int64_t now_ms)
+{
+	if (row->state != HAP_STATE_DOWN)
+		return DENY_NOT_FAILED;
+	const int64_t age_ms = now_ms - unit->since_ms;
+	const int64_t down_ms = clock_span_ms(row->numbers[HAP_LASTCHG]);
+	const bool has_served = down_ms >= 0 && down_ms < age_ms - NOTICED_MS;
+	if (unit->since_ms < 0 || (age_ms < STARTUP_MS && !has_served))
+		return DENY_STARTING;
+	if (unit->found == SERVICE_LISTENS &&
+	    text_is_choice("L6TOUT|L7TOUT", row->texts[HAP_CHECK_STATUS]))
+		return ALLOW_YES;
+	return DENY_NOT_FAILED;
+}
+
+static enum remedy_allow allow_judge_server(const struct remedy_finder *f,
+					    const struct remedy_step *step)
+{
+	const struct node_service *unit =
+		step->server == NULL ? NULL : service_behind(f->cluster, step->server);
+	if (unit == NULL)
+		return DENY_NOT_FAILED;
+	if (stateful_judge_server(f->cluster, step->server) != STATEFUL_NO)
+		return DENY_HOLDS_DATA;
+	switch (service_phase(unit, f->now_ms)) {
+	case PHASE_CRASHED: return ALLOW_YES;
+	case PHASE_STOPPED: return DENY_PLANNED;
+	case PHASE_STARTING: return DENY_STARTING;
+	case PHASE_RUNNING: return allow_judge_running(unit, step->server->row, f->now_ms);
+	case PHASE_UNKNOWN: break;
+	}
+	return DENY_NOT_FAILED;
+}
+
+/* Even resuming is unsafe with data: another server may have become the primary meanwhile. */
+static enum remedy_allow allow_judge_unit(const struct remedy_finder *f,
+					  const struct remedy_step *step)
+{
+	(void)f;
+	return step->is_stateless ? ALLOW_YES : DENY_HOLDS_DATA;
+}
+
+/* Pacemaker may start whichever of these resources is stopped or has failed. */
+static enum remedy_allow allow_judge_starts(const struct cluster *c, size_t first, size_t end)
+{
+	for (size_t i = first; i < end; i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		const bool works = pcmk_is_running(r) && r->failed != TRI_TRUE;
+		if (pcmk_is_leaf(r) && !works && !stateful_is_safe_resource(c, i))
+			return DENY_HOLDS_DATA;
+	}
+	return ALLOW_YES;
+}
+
+static enum remedy_allow allow_judge_resource(const struct remedy_finder *f,
+					      const struct remedy_step *step)
+{
+	const struct cluster *c = f->cluster;
+	const size_t resource = cluster_resource_first(c, step->words.items[2]);
+	if (resource == CLUSTER_NONE)
+		return DENY_HOLDS_DATA;
+	const size_t unit = pcmk_unit(c->pacemaker, resource);
+	return allow_judge_starts(c, unit, pcmk_subtree_end(c->pacemaker, unit));
+}
+
+static enum remedy_allow allow_judge_cluster(const struct remedy_finder *f,
+					     const struct remedy_step *step)
+{
+	(void)step;
+	if (f->cluster->pacemaker == NULL)
+		return DENY_HOLDS_DATA;
+	return allow_judge_starts(f->cluster, 0, f->cluster->resource_count);
+}
+
+/* "unstandby" is absent: clients fail briefly in every evacuation, and a reboot may follow. */
+static const struct allowed {
+	const char *command;
+	/* NULL: it starts nothing but a load balancer, or only its preview shows what. */
+	enum remedy_allow (*judge_target)(const struct remedy_finder *f,
+					  const struct remedy_step *step);
+} allowed[] = {
+	{ "service-restart", allow_judge_server },
+	{ "unit-start", allow_judge_unit },
+	{ "unit-resume", allow_judge_unit },
+	{ "cleanup", allow_judge_resource },
+	{ "refresh", allow_judge_resource },
+	{ "clear", allow_judge_resource },
+	{ "start", allow_judge_resource },
+	{ "set-parameter", allow_judge_resource },
+	{ "delete-parameter", allow_judge_resource },
+	{ "set-operation", allow_judge_resource },
+	{ "delete-operation", allow_judge_resource },
+	{ "pacemaker-start", allow_judge_cluster },
+	{ "delete-property", allow_judge_cluster },
+	{ "node-cleanup", NULL },
+	{ "fencing-cleanup", NULL },
+	{ "move", NULL },
+	{ "server-ready", NULL },
+	{ "server-weight", NULL },
+	{ "frontend-enable", NULL },
+	{ "haproxy-restart", NULL },
+	{ "haproxy-reload", NULL },
+	{ "keepalived-restart", NULL },
+};
+
+static bool allow_is_job_running(const struct cluster *cluster)
+{
+	const struct cib *cib = cluster->cib;
+	return cib != NULL && cib_value(&cib->job, "holter-job-name") != NULL &&
+	       cib_value(&cib->job, "holter-job-stopped") == NULL &&
+	       !cluster->snapshot->is_job_orphaned;
+}
+
+/* Clients fail in every planned outage, so that alone is no evidence of a mistake. */
+static enum remedy_allow allow_judge_revert(const struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	const bool fails_clients =
+		p->severity == SEVERITY_CRITICAL && (p->kind == PROBLEM_LOSS || p->service != NULL);
+	if (!fails_clients || p->cause != PROBLEM_NO_CAUSE || p->id == PROBLEM_NODE_STANDBY)
+		return DENY_PLANNED;
+	return f->cluster->snapshot->permits.reverts ? ALLOW_YES : ALLOW_IF_NAMED;
+}
+
+enum remedy_allow allow_judge(const struct remedy_finder *f, const struct problem *root,
+			      const struct remedy_step *step)
+{
+	const struct allowed *listed = NULL;
+	if (same_text(step->words.items[0], "do"))
+		listed = FIND_BY(allowed, ARRAY_SIZE(allowed), command, step->words.items[1]);
+	enum remedy_allow target = ALLOW_YES;
+	if (listed != NULL && listed->judge_target != NULL)
+		target = listed->judge_target(f, step);
+
+	if (step->risk == REMEDY_RISK_DATA)
+		return DENY_DESTROYS;
+	if (f->problem->acked_until_ms != 0 || root->acked_until_ms != 0)
+		return DENY_ACKNOWLEDGED;
+	if (target != ALLOW_YES && target != DENY_PLANNED)
+		return target;
+	if (step->risk != REMEDY_RISK_LOW)
+		return DENY_INTERRUPTS;
+	if (allow_is_job_running(f->cluster))
+		return DENY_JOB;
+	if (listed == NULL)
+		return step->overrules ? DENY_PLANNED : DENY_UNLISTED;
+	if (step->overrules || target == DENY_PLANNED)
+		return allow_judge_revert(f);
+	return ALLOW_YES;
+}
+
+const char *allow_reason(enum remedy_allow allow)
+{
+	static const char *const reasons[] = {
+		[DENY_UNLISTED] = "this command always needs an operator",
+		[DENY_DESTROYS] = "it can fence a node or destroy data",
+		[DENY_INTERRUPTS] = "it may interrupt something that works",
+		[DENY_ACKNOWLEDGED] = "the problem is acknowledged",
+		[DENY_JOB] = "a job is running",
+		[DENY_STARTING] = "the service may still be starting",
+		[DENY_NOT_FAILED] = "the service was not seen to crash or hang",
+		[DENY_HOLDS_DATA] = "it starts something that may hold data (see safe-to-restart)",
+		[DENY_PLANNED] = "it reverts what an operator may have done on purpose",
+		[ALLOW_IF_NAMED] = "it reverts what an operator may have done on purpose; "
+				   "name the problem to allow that",
+		[ALLOW_YES] = NULL,
+	};
+	return reasons[allow];
+}

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Which application is behind each backend, and which role its health check selects. The evidence,
+ * best first: the resource agent, the unit, the health check, and then ports and names. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/join/steps.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+#include "model/units/services.h"
+
+#define READ_WORDS \
+	"read|reader|readers|readonly|reads|replica|replicas|ro|slave|slaves|standby|standbys"
+
+/* The section of haproxy.cfg for a backend, or NULL. Call it for all backends in order. */
+static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
+						      const struct cluster_service *s)
+{
+	if (s == join->services || s[-1].instance != s->instance) {
+		const struct network_host *host = network_find_host(join->cluster, s->instance);
+		join->conf_host = host;
+		map_done(&join->conf_proxies);
+		for (size_t i = 0; host != NULL && i < host->facts->proxy_count; i++) {
+			/* A frontend may have its backend's name. */
+			const struct network_proxy *proxy = &host->facts->proxies[i];
+			if (proxy->name != NULL && proxy->backend == NULL && proxy->check != 0)
+				map_set(&join->conf_proxies, proxy->name, i);
+		}
+	}
+	const size_t at = map_get(&join->conf_proxies, s->backend);
+	return at == MAP_NONE ? NULL : &join->conf_host->facts->proxies[at];
+}
+
+/* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
+ * " at step 6 of tcp-check (expect string 'role:master')" */
+bool join_profiles_expected(const struct hap_row *server, char out[static NAMES_MAX])
+{
+	const char *result = text_or(server->texts[HAP_LAST_CHK], "");
+	const char *quote = strchr(result, '\'');
+	if (quote == NULL || strstr(result, "unwanted") != NULL)
+		return false;
+	snprintf(out, NAMES_MAX, "%.*s", (int)strcspn(quote + 1, "'\r\n"), quote + 1);
+	return true;
+}
+
+/* Sets the purpose that a known check has, and returns that check's application. */
+static const struct profile *profiles_take_check(struct cluster_service *s, const char *check)
+{
+	const struct profile *profile = profile_of_check(check);
+	if (profile != NULL && text_is_choice(profile->primary_checks, check))
+		s->purpose = PURPOSE_PRIMARY;
+	else if (profile != NULL && text_is_choice(profile->replica_checks, check))
+		s->purpose = PURPOSE_REPLICAS;
+	return profile;
+}
+
+/* What HAProxy reports of failed checks comes before haproxy.cfg, which may not be loaded. */
+static const struct profile *profiles_read_check(const struct cluster_join *join,
+						 struct cluster_service *s,
+						 const struct network_proxy *conf)
+{
+	char expected[NAMES_MAX];
+	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
+		if (join_profiles_expected(join->proxies[s->first_server + i].row, expected) &&
+		    profile_of_check(expected) != NULL) {
+			s->is_checked_by_string = true;
+			return profiles_take_check(s, expected);
+		}
+	}
+	if (conf == NULL)
+		return NULL;
+	const struct profile *profile = profiles_take_check(s, conf->check_uri);
+	if (profile == NULL && (conf->check & (CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA)) != 0) {
+		s->purpose = (conf->check & CHECK_WANTS_PRIMARY) != 0 ? PURPOSE_PRIMARY
+								      : PURPOSE_REPLICAS;
+		s->is_checked_by_string = true;
+	}
+	return profile;
+}
+
+/* A group or bundle also has a VIP and storage, on which no server listens. */
+static const struct profile *profiles_of_resource(struct cluster_join *join, size_t resource)
+{
+	const struct pacemaker *pacemaker = join->cluster->pacemaker;
+	if (resource == CLUSTER_NONE)
+		return NULL;
+	const size_t end = pcmk_subtree_end(pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const struct profile *profile =
+			join_agent(join, pacemaker->resources[i].agent).profile;
+		if (profile_has(profile, PROFILE_RESPONDS))
+			return profile;
+	}
+	return NULL;
+}
+
+/* The first unit or container that was seen on a server's port, or NULL. */
+static const struct node_service *profiles_find_unit(const struct cluster *c,
+						     const struct cluster_service *s)
+{
+	for (size_t i = 0; c->snapshot->service_count > 0 && i < s->servers_total; i++) {
+		const struct node_service *unit =
+			service_behind(c, &c->proxies[s->first_server + i]);
+		if (unit != NULL && unit->found != SERVICE_GUESSED)
+			return unit;
+	}
+	return NULL;
+}
+
+/* An inference only adds caution, so it never yields an application without data. */
+static const struct profile *profiles_infer(const struct cluster *c,
+					    const struct cluster_service *s,
+					    const struct node_service *unit)
+{
+	const char *address = c->proxies[s->first_server].row->texts[HAP_ADDR];
+	const struct profile *const candidates[] = {
+		unit == NULL ? NULL : service_profile(unit),
+		profile_of_port(names_address_port(address)),
+		profile_of_name(s->backend),
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(candidates); i++) {
+		if (profile_has(candidates[i], PROFILE_DATA))
+			return candidates[i];
+	}
+	return NULL;
+}
+
+static void profiles_offer(struct cluster_service *s, const struct profile *profile,
+			   enum basis basis)
+{
+	if (s->profile != NULL || profile == NULL)
+		return;
+	s->profile = profile;
+	s->profile_basis = basis;
+}
+
+static enum purpose profiles_infer_purpose(const struct cluster_service *s,
+					   const struct network_proxy *conf)
+{
+	if (conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0 && s->servers_up <= 1)
+		return PURPOSE_PRIMARY;
+	if (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
+	    profile_name_has_word(s->backend, READ_WORDS) &&
+	    !profile_name_has_word(s->backend, "write|writer|writes"))
+		return PURPOSE_REPLICAS;
+	/* With haproxy.cfg at hand, only the default URI is left in doubt: Patroni treats "/"
+	 * like "/primary". */
+	if (conf != NULL && profile_of_check(conf->check_uri) == NULL &&
+	    !same_text(text_or(conf->check_uri, "/"), "/"))
+		return PURPOSE_POOL;
+	/* An HTTP pool may be named after the database that it uses. */
+	if (s->profile == NULL || (s->is_http && profile_has(s->profile, PROFILE_DATABASE)))
+		return PURPOSE_POOL;
+	return s->profile->standby_status != 0 && s->servers_up == 1 ? PURPOSE_PRIMARY
+								     : PURPOSE_POOL;
+}
+
+static void profiles_resolve(struct cluster_join *join, struct cluster_service *s)
+{
+	const struct cluster *c = join->cluster;
+	const struct network_proxy *conf = profiles_find_conf(join, s);
+	const struct node_service *unit = profiles_find_unit(c, s);
+	profiles_offer(s, profiles_of_resource(join, s->resource), BASIS_OBSERVED);
+	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
+	profiles_offer(s, profiles_read_check(join, s, conf), BASIS_OBSERVED);
+	profiles_offer(s, profiles_infer(c, s, unit), BASIS_INFERRED);
+
+	const struct hap_row *row = c->proxies[s->backend_row].row;
+	const bool is_replicated =
+		s->resource != CLUSTER_NONE && c->resources[s->resource].application != 0;
+	s->is_http = row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
+	s->is_database =
+		!s->is_http && (is_replicated || profile_has(s->profile, PROFILE_DATABASE));
+
+	join->names_role[s - join->services] =
+		conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0;
+	s->purpose_basis = BASIS_OBSERVED;
+	if (s->purpose == PURPOSE_POOL) {
+		s->purpose = profiles_infer_purpose(s, conf);
+		s->purpose_basis = BASIS_INFERRED;
+	}
+}
+
+bool join_profiles(struct cluster_join *join)
+{
+	if (join->cursor == 0)
+		join->names_role = arena_array(join->scratch, join->service_count, sizeof(bool));
+	for (size_t n = 0; n < JOIN_SLICE && join->cursor < join->service_count; n++)
+		profiles_resolve(join, &join->services[join->cursor++]);
+	return join->cursor < join->service_count;
+}

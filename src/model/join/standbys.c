@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Which servers are DOWN by design: Pacemaker runs their resource elsewhere, or they decline a
+ * check that selects a role. Rules, jobs and screens all read the result, cluster_proxy.standby. */
+
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "model/join/steps.h"
+#include "model/placement/place.h"
+#include "model/profile.h"
+#include "model/units/services.h"
+
+/* An address in more backends is a shared web server. The limit also keeps the cost linear. */
+#define BACKENDS_MAX 16
+
+/* The servers of one HAProxy that have the same address and port. */
+struct twins {
+	uint32_t rows[BACKENDS_MAX];
+	size_t count; /* may exceed BACKENDS_MAX */
+};
+
+struct standbys {
+	struct cluster_join *join;
+	struct map addresses; /* of the backends in which a server declines, to `twins` */
+	struct vec twins;
+};
+
+#define SERVER_FOREACH(server, join, s) \
+	for (struct cluster_proxy *server = &(join)->proxies[(s)->first_server]; \
+	     server < &(join)->proxies[(s)->first_server + (s)->servers_total]; server++)
+
+static bool standbys_selects(const struct cluster_service *s, enum purpose purpose)
+{
+	return s->purpose == purpose && s->purpose_basis == BASIS_OBSERVED;
+}
+
+/* Whether a server's check failed in a way that can mean "not me". */
+static bool standbys_declines(const struct cluster_join *join, const struct cluster_service *s,
+			      const struct hap_row *row)
+{
+	const char *status = row->texts[HAP_CHECK_STATUS];
+	char expected[NAMES_MAX];
+	if (row->state != HAP_STATE_DOWN)
+		return false;
+	/* HAProxy waits for the expected string until the timeout, although Redis has responded. */
+	if (s->is_checked_by_string)
+		return text_is_choice("L7RSP|L7TOUT", status) &&
+		       (!join_profiles_expected(row, expected) ||
+			profile_of_check(expected) != NULL);
+	if (same_text(status, "L7RSP"))
+		return join->names_role[s - join->services];
+	/* HAProxy omits the code while the next check is running. */
+	if (row->numbers[HAP_CHECK_CODE] < 0)
+		return same_text(status, "L7STS");
+	if (s->profile_basis == BASIS_OBSERVED && s->profile->standby_status != 0)
+		return row->numbers[HAP_CHECK_CODE] == s->profile->standby_status;
+	return row->numbers[HAP_CHECK_CODE] == 503 || row->numbers[HAP_CHECK_CODE] == 429;
+}
+
+static bool standbys_any_declines(const struct cluster_join *join, const struct cluster_service *s)
+{
+	SERVER_FOREACH (server, join, s) {
+		if (standbys_declines(join, s, server->row))
+			return true;
+	}
+	return false;
+}
+
+static struct twins *standbys_find_twins(const struct standbys *all,
+					 const struct cluster_proxy *server)
+{
+	const size_t at = map_get(&all->addresses, server->row->texts[HAP_ADDR]);
+	return at == MAP_NONE ? NULL : (struct twins *)all->twins.items + at;
+}
+
+static void standbys_index(struct standbys *all, const struct cluster_service *first,
+			   const struct cluster_service *end)
+{
+	for (const struct cluster_service *s = first; s < end; s++) {
+		if (s->servers_up == s->servers_total || !standbys_any_declines(all->join, s))
+			continue;
+		SERVER_FOREACH (server, all->join, s) {
+			const char *address = server->row->texts[HAP_ADDR];
+			if (names_address_port(address) > 0 &&
+			    map_add(&all->addresses, address, all->twins.count))
+				VEC_ADD(&all->twins, struct twins, .count = 0);
+		}
+	}
+	for (const struct cluster_service *s = first; all->twins.count > 0 && s < end; s++) {
+		SERVER_FOREACH (server, all->join, s) {
+			struct twins *twins = standbys_find_twins(all, server);
+			if (twins != NULL && twins->count++ < BACKENDS_MAX)
+				twins->rows[twins->count - 1] =
+					(uint32_t)(server - all->join->proxies);
+		}
+	}
+}
+
+/* The nth server with this one's address, itself included; NULL after the last. */
+static const struct cluster_proxy *standbys_twin(const struct standbys *all,
+						 const struct cluster_proxy *server, size_t n)
+{
+	const struct twins *twins = standbys_find_twins(all, server);
+	if (twins == NULL || twins->count > BACKENDS_MAX || n >= twins->count)
+		return NULL;
+	return &all->join->proxies[twins->rows[n]];
+}
+
+/* Notes the backends that share an UP server with this one. The others may select another role. */
+static void standbys_find_overlaps(const struct standbys *all, const struct cluster_service *s,
+				   struct map *overlaps)
+{
+	const struct cluster_proxy *twin;
+	SERVER_FOREACH (server, all->join, s) {
+		if (server->row->state != HAP_STATE_UP)
+			continue;
+		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
+			if (twin->row->state == HAP_STATE_UP)
+				map_add(overlaps, twin->row->proxy, 0);
+		}
+	}
+}
+
+/* Whether being UP as `twin` in the backend `other` explains why a server declines in `s`. */
+static bool standbys_is_other_role(const struct cluster_service *s,
+				   const struct cluster_service *other, const struct hap_row *twin,
+				   const struct map *overlaps)
+{
+	if (s->purpose_basis == BASIS_OBSERVED && other->purpose_basis == BASIS_OBSERVED)
+		return s->purpose == PURPOSE_REPLICAS || other->purpose == PURPOSE_REPLICAS;
+	if (s->servers_up > 0 && map_get(overlaps, other->backend) == MAP_NONE)
+		return true;
+	/* One backend is for the primary, and the other for every working server. */
+	return same_text(twin->texts[HAP_MODE], "tcp") && !s->is_http && s->servers_up == 1 &&
+	       !standbys_selects(s, PURPOSE_REPLICAS) && twin->numbers[HAP_CHECK_CODE] == 200;
+}
+
+/* Whether a server declines as the standby of a backend that only seems to select a primary. */
+static bool standbys_is_plausible(const struct cluster_join *join, const struct cluster_service *s,
+				  const struct hap_row *row)
+{
+	const int64_t code = row->numbers[HAP_CHECK_CODE];
+	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
+		return false;
+	return join->names_role[s - join->services] || code < 0 ||
+	       code == s->profile->standby_status;
+}
+
+static enum standby standbys_judge_role(const struct standbys *all, const struct cluster_service *s,
+					const struct cluster_proxy *server,
+					const struct map *overlaps)
+{
+	const struct cluster_proxy *twin;
+	bool fails_elsewhere = false;
+	for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
+		const struct cluster_service *other = &all->join->services[twin->service - 1];
+		if (other == s)
+			continue;
+		if (twin->row->state == HAP_STATE_UP &&
+		    standbys_is_other_role(s, other, twin->row, overlaps))
+			return STANDBY_ROLE;
+		if (twin->row->state == HAP_STATE_DOWN && !standbys_selects(other, PURPOSE_PRIMARY))
+			fails_elsewhere = true;
+	}
+	const bool is_observed = standbys_selects(s, PURPOSE_PRIMARY);
+	if (fails_elsewhere || !(is_observed || standbys_is_plausible(all->join, s, server->row)))
+		return STANDBY_NONE;
+	/* Patroni declines in the same way if its PostgreSQL is dead. */
+	const int8_t listens = service_listens(all->join->cluster, server);
+	if (listens == TRI_FALSE)
+		return STANDBY_NONE;
+	const bool has_responded = !same_text(server->row->texts[HAP_CHECK_STATUS], "L7TOUT");
+	return listens == TRI_TRUE && is_observed && has_responded ? STANDBY_ROLE : STANDBY_ASSUMED;
+}
+
+static void standbys_find_by_role(const struct standbys *all, const struct cluster_service *s)
+{
+	struct map overlaps = { 0 };
+	if (!standbys_any_declines(all->join, s))
+		return;
+	standbys_find_overlaps(all, s, &overlaps);
+	SERVER_FOREACH (server, all->join, s) {
+		if (standbys_declines(all->join, s, server->row))
+			server->standby = standbys_judge_role(all, s, server, &overlaps);
+	}
+	map_done(&overlaps);
+}
+
+static bool standbys_has_stopped_instance(const struct pacemaker *pacemaker, size_t resource)
+{
+	const size_t end = pcmk_subtree_end(pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		if (pcmk_is_leaf(&pacemaker->resources[i]) &&
+		    pacemaker->resources[i].role == PCMK_ROLE_STOPPED)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a backend has UP servers, all of them where its resource has this role. */
+static bool standbys_follows_resource(const struct cluster_join *join,
+				      const struct cluster_service *s, enum pcmk_role role)
+{
+	bool follows = false;
+	SERVER_FOREACH (server, join, s) {
+		if (server->row->state != HAP_STATE_UP || server->node == CLUSTER_NONE)
+			continue;
+		if (placement_role(join->cluster, s->resource, join->nodes[server->node].name) !=
+		    role)
+			return false;
+		follows = true;
+	}
+	return follows;
+}
+
+static bool standbys_can_take_over(const struct cluster_node *node)
+{
+	const struct pcmk_node *pcmk = node->pcmk;
+	if (node->coro != NULL && node->coro->member == TRI_FALSE)
+		return false;
+	return pcmk != NULL && pcmk->online == TRI_TRUE && pcmk->unclean != TRI_TRUE &&
+	       pcmk->standby != TRI_TRUE && pcmk->standby_onfail != TRI_TRUE;
+}
+
+static void standbys_find_by_resource(const struct cluster_join *join,
+				      const struct cluster_service *s)
+{
+	const struct cluster *c = join->cluster;
+	int8_t follows = TRI_UNKNOWN;
+	if (s->resource == CLUSTER_NONE || !snapshot_is_current(c->snapshot, SECTION_PACEMAKER))
+		return;
+	SERVER_FOREACH (server, join, s) {
+		if (server->row->state != HAP_STATE_DOWN || server->node == CLUSTER_NONE ||
+		    !standbys_can_take_over(&c->nodes[server->node]))
+			continue;
+		const enum pcmk_role here =
+			placement_role(c, s->resource, c->nodes[server->node].name);
+		const enum pcmk_role serving = placement_role(c, s->resource, NULL);
+		const bool is_replica =
+			here == PCMK_ROLE_UNPROMOTED && serving == PCMK_ROLE_PROMOTED;
+		const bool is_idle = here == PCMK_ROLE_STOPPED &&
+				     !standbys_has_stopped_instance(c->pacemaker, s->resource);
+		if ((is_replica || is_idle) && follows == TRI_UNKNOWN)
+			follows = tri_of(standbys_follows_resource(join, s, serving));
+		if ((is_replica || is_idle) && follows == TRI_TRUE)
+			server->standby = STANDBY_RESOURCE;
+		else if (server->standby == STANDBY_ASSUMED &&
+			 (here == PCMK_ROLE_PROMOTED || here == PCMK_ROLE_STOPPED))
+			server->standby = STANDBY_NONE;
+	}
+}
+
+/* If all servers of a backend that is down decline, nothing shows which of them should not. */
+static void standbys_count(struct cluster_join *join, struct cluster_service *s)
+{
+	SERVER_FOREACH (server, join, s)
+		s->standbys += server->standby != STANDBY_NONE;
+	if (s->standbys == s->servers_total)
+		s->standbys = 0;
+	SERVER_FOREACH (server, join, s) {
+		if (s->standbys == 0)
+			server->standby = STANDBY_NONE;
+		else if (server->standby != STANDBY_NONE)
+			server->mark = MARK_OFF;
+	}
+}
+
+static void standbys_mark_nodes(struct cluster_join *join)
+{
+	for (size_t n = 0; n < join->cluster->node_count; n++) {
+		struct cluster_node *node = &join->nodes[n];
+		if (node->servers_mark != MARK_WARNING)
+			continue;
+		node->servers_mark = MARK_OK;
+		for (size_t i = 0; i < node->server_count; i++) {
+			const struct cluster_proxy *server = &join->proxies[node->servers[i]];
+			if (server->standby == STANDBY_NONE && server->mark > node->servers_mark)
+				node->servers_mark = server->mark;
+		}
+	}
+}
+
+/* Each slice is one HAProxy. */
+bool join_standbys(struct cluster_join *join)
+{
+	if (join->cursor == join->service_count) {
+		standbys_mark_nodes(join);
+		return false;
+	}
+	struct standbys all = { .join = join };
+	struct cluster_service *first = &join->services[join->cursor];
+	while (join->cursor < join->service_count &&
+	       join->services[join->cursor].instance == first->instance)
+		join->cursor++;
+	const struct cluster_service *end = &join->services[join->cursor];
+	standbys_index(&all, first, end);
+	for (struct cluster_service *s = first; s < end; s++) {
+		if (s->servers_up + s->servers_no_check == s->servers_total)
+			continue;
+		standbys_find_by_role(&all, s);
+		standbys_find_by_resource(join, s);
+		standbys_count(join, s);
+	}
+	map_done(&all.addresses);
+	vec_done(&all.twins);
+	return true;
+}

@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/profile.h"
+
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/text.h"
+#include "model/names.h"
+
+#define STORE    (PROFILE_DATA | PROFILE_RESPONDS)
+#define DATABASE (STORE | PROFILE_DATABASE)
+
+/* The first match counts, so whatever holds data comes first. */
+static const struct profile profiles[] = {
+	{ .name = "MySQL",
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
+	  .agents = "galera|mariadb|mysql",
+	  .units = "mariadb|mysql|mysqld",
+	  .programs = "mariadbd|mysqld",
+	  .words = "galera|mariadb|mysql|mysqld|percona|pxc",
+	  .ports = { 3306 } },
+	{ .name = "PostgreSQL",
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
+	  .agents = "pgsql|pgsqlms",
+	  .units = "postgresql",
+	  .helpers = "postgresql",
+	  .programs = "postgres|postmaster",
+	  .words = "pg|pgsql|pgsqld|pgsqlms|postgres|postgresql",
+	  .standby_status = 503,
+	  .ports = { 5432 } },
+	{ .name = "Patroni",
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
+	  .units = "patroni",
+	  .words = "patroni",
+	  .primary_checks = "/leader|/master|/primary|/read-write",
+	  .replica_checks = "/async|/asynchronous|/quorum|/replica|/sync|/synchronous",
+	  .standby_status = 503 },
+	{ .name = "PgBouncer",
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
+	  .units = "pgbouncer",
+	  .words = "pgbouncer",
+	  .standby_status = 503,
+	  .ports = { 6432 } },
+	{ .name = "SQL Server", .traits = DATABASE, .words = "mssql", .ports = { 1433 } },
+	{ .name = "Oracle",
+	  .traits = DATABASE,
+	  .agents = "oracle",
+	  .words = "oracle",
+	  .ports = { 1521 } },
+	{ .name = "MongoDB",
+	  .traits = DATABASE,
+	  .words = "mongo|mongod|mongodb",
+	  .ports = { 27017 } },
+	{ .name = "CockroachDB",
+	  .traits = DATABASE,
+	  .words = "cockroach|cockroachdb",
+	  .ports = { 26257 } },
+	{ .name = "Redis",
+	  .traits = STORE | PROFILE_IN_MEMORY | PROFILE_SINGLE_WRITER,
+	  .agents = "redis",
+	  .units = "redis|redis-server|valkey|valkey-server",
+	  .words = "keydb|redis|valkey",
+	  .primary_checks = "role:master",
+	  .replica_checks = "role:slave",
+	  .ports = { 6379 } },
+	{ .name = "RabbitMQ",
+	  .traits = STORE,
+	  .agents = "rabbitmq-cluster|rabbitmq-server-ha",
+	  .units = "rabbitmq-server",
+	  .words = "rabbit|rabbitmq",
+	  .ports = { 5672, 15672 } },
+	{ .name = "Elasticsearch",
+	  .traits = STORE,
+	  .words = "elastic|elasticsearch|opensearch",
+	  .checks = "/_cat/health|/_cluster/health",
+	  .ports = { 9200 } },
+	{ .name = "Vault",
+	  .traits = STORE,
+	  .units = "openbao|vault",
+	  .words = "openbao|vault",
+	  .checks = "/v1/sys/health",
+	  .standby_status = 429,
+	  .ports = { 8200 } },
+	{ .name = "Consul",
+	  .traits = STORE,
+	  .words = "consul",
+	  .checks = "/v1/status/leader",
+	  .ports = { 8500 } },
+	{ .name = "CouchDB",
+	  .traits = STORE,
+	  .words = "couch|couchdb",
+	  .checks = "/_up",
+	  .ports = { 5984 } },
+	{ .name = "ClickHouse",
+	  .traits = STORE,
+	  .words = "clickhouse",
+	  .checks = "/replicas_status",
+	  .ports = { 8123 } },
+	{ .name = "MinIO",
+	  .traits = STORE,
+	  .words = "minio",
+	  .checks = "/minio/health/cluster|/minio/health/live|/minio/health/ready" },
+	{ .name = "etcd", .traits = STORE, .words = "etcd", .ports = { 2379 } },
+	{ .name = "Cassandra", .traits = STORE, .words = "cassandra|scylla", .ports = { 9042 } },
+	{ .name = "InfluxDB", .traits = STORE, .words = "influx|influxdb", .ports = { 8086 } },
+	{ .name = "Solr", .traits = STORE, .words = "solr", .ports = { 8983 } },
+	{ .name = "Neo4j", .traits = STORE, .words = "neo4j", .ports = { 7474 } },
+	{ .name = "ZooKeeper", .traits = STORE, .words = "zookeeper", .ports = { 2181 } },
+	{ .name = "NFS",
+	  .traits = PROFILE_DATA,
+	  .agents = "nfsserver",
+	  .units = "nfs-kernel-server|nfs-server",
+	  .helpers = "nfs-|rpc-statd.|rpcbind." },
+	{ .name = "DRBD", .traits = PROFILE_DATA, .agents = "drbd", .units = "drbd" },
+	{ .name = "a data store",
+	  .traits = PROFILE_DATA,
+	  .words = "activemq|arangodb|couchbase|kafka|loki|meilisearch|nats|nomad|"
+		   "prometheus|qdrant|questdb|riak|rqlite|rqlited|seaweedfs|typesense|"
+		   "victoriametrics|weaviate" },
+	{ .name = "a database", .traits = DATABASE, .words = "database|db" },
+
+	{ .name = "a VIP",
+	  .traits = PROFILE_STATELESS,
+	  .agents = "IPaddr|IPaddr2|IPsrcaddr|IPv6addr|Route|SendArp|azure-lb" },
+	{ .name = "a monitor",
+	  .traits = PROFILE_STATELESS,
+	  .agents = "ClusterMon|Delay|Dummy|HealthCPU|MailTo|SysInfo|ethmonitor|ping|pingd" },
+	{ .name = "HAProxy", .traits = PROFILE_STATELESS, .agents = "haproxy", .units = "haproxy" },
+	{ .name = "nginx", .traits = PROFILE_STATELESS, .agents = "nginx", .units = "nginx" },
+	{ .name = "Apache",
+	  .traits = PROFILE_STATELESS,
+	  .agents = "apache",
+	  .units = "apache2|httpd",
+	  .programs = "apachectl|httpd",
+	  .words = "apache" },
+	{ .name = "memcached",
+	  .traits = PROFILE_STATELESS | PROFILE_RESPONDS,
+	  .agents = "memcached",
+	  .units = "memcached",
+	  .ports = { 11211 } },
+
+	{ .name = "BIND", .agents = "named", .units = "bind9|named|named-chroot" },
+	{ .name = "Tomcat", .agents = "tomcat", .units = "tomcat", .helpers = "tomcat" },
+	{ .name = "Keystone", .traits = PROFILE_FERNET_KEYS, .ports = { 5000, 35357 } },
+	{ .name = "HTTP", .traits = PROFILE_RESPONDS, .ports = { 80, 443, 8080, 8443 } },
+	{ .name = "mail", .traits = PROFILE_RESPONDS, .ports = { 25, 110, 143, 587, 993 } },
+	{ .name = "LDAP", .traits = PROFILE_RESPONDS, .ports = { 389, 636 } },
+	{ .name = "SSH", .traits = PROFILE_RESPONDS, .ports = { 22 } },
+};
+
+#define PROFILE_FOREACH(p) \
+	for (const struct profile *p = profiles; p < profiles + ARRAY_SIZE(profiles); p++)
+
+const struct profile *profile_of_agent(const char *agent)
+{
+	if (agent == NULL)
+		return NULL;
+	if (text_has_prefix_of("systemd:|service:|lsb:", agent))
+		return profile_of_unit(strchr(agent, ':') + 1);
+	if (!text_has_prefix(agent, "ocf:"))
+		return NULL;
+	const char *type = strrchr(agent, ':') + 1;
+	PROFILE_FOREACH (p) {
+		if (text_is_choice(p->agents, type))
+			return p;
+	}
+	return NULL;
+}
+
+const struct profile *profile_of_unit(const char *unit)
+{
+	char name[NAMES_MAX];
+	char unversioned[NAMES_MAX];
+	if (unit == NULL)
+		return NULL;
+	snprintf(name, sizeof(name), "%.*s", (int)strcspn(unit, "@."), unit);
+	size_t len = strlen(name);
+	while (len > 0 && strchr("-0123456789", name[len - 1]) != NULL)
+		len--;
+	snprintf(unversioned, sizeof(unversioned), "%.*s", (int)len, name);
+	PROFILE_FOREACH (p) {
+		if (text_is_choice(p->units, name) || text_is_choice(p->units, unversioned))
+			return p;
+	}
+	return NULL;
+}
+
+const struct profile *profile_of_program(const char *program)
+{
+	PROFILE_FOREACH (p) {
+		if (program != NULL && p->programs != NULL &&
+		    text_has_prefix_of(p->programs, program))
+			return p;
+	}
+	return NULL;
+}
+
+const struct profile *profile_of_check(const char *check)
+{
+	if (check == NULL)
+		return NULL;
+	PROFILE_FOREACH (p) {
+		if (text_is_choice(p->checks, check) || text_is_choice(p->primary_checks, check) ||
+		    text_is_choice(p->replica_checks, check))
+			return p;
+	}
+	return NULL;
+}
+
+const struct profile *profile_of_port(int64_t port)
+{
+	PROFILE_FOREACH (p) {
+		for (size_t i = 0; i < PROFILE_PORTS && p->ports[i] != 0; i++) {
+			if (p->ports[i] == port)
+				return p;
+		}
+	}
+	return NULL;
+}
+
+static bool profile_is_letter(char c)
+{
+	return c >= 'a' && c <= 'z';
+}
+
+static bool profile_begins_with_word(const char *text, const char *words)
+{
+	/* This runs for each backend and row, so it skips ahead to the first letter. */
+	for (const char *word = words; (word = strchr(word, text[0])) != NULL; word++) {
+		if (word != words && word[-1] != '|')
+			continue;
+		const size_t len = strcspn(word, "|");
+		if (strncmp(text, word, len) == 0 && !profile_is_letter(text[len]))
+			return true;
+	}
+	return false;
+}
+
+static bool profile_folded_has_word(const char *name, const char *words)
+{
+	for (const char *at = name; words != NULL && *at != '\0'; at++) {
+		const bool begins =
+			profile_is_letter(*at) && (at == name || !profile_is_letter(at[-1]));
+		if (begins && profile_begins_with_word(at, words))
+			return true;
+	}
+	return false;
+}
+
+bool profile_name_has_word(const char *name, const char *words)
+{
+	char folded[NAMES_MAX];
+	return name != NULL && name_fold(name, folded) > 0 &&
+	       profile_folded_has_word(folded, words);
+}
+
+const struct profile *profile_of_name(const char *name)
+{
+	char folded[NAMES_MAX];
+	if (name == NULL || name_fold(name, folded) == 0)
+		return NULL;
+	PROFILE_FOREACH (p) {
+		if (profile_folded_has_word(folded, p->words))
+			return p;
+	}
+	return NULL;
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What holter knows about applications, one row each: how to recognize one, and what follows from
+ * that. The join gives each backend its profile (cluster_service.profile). Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* An application that is neither STATELESS nor DATA may hold data, like one without a profile. */
+enum profile_trait {
+	PROFILE_STATELESS = 1 << 0,
+	PROFILE_DATA = 1 << 1,
+	PROFILE_IN_MEMORY = 1 << 2, /* a primary restarts with old data, which its replicas copy */
+	PROFILE_DATABASE = 1 << 3, /* its clients fail without it; it does not speak HTTP */
+	PROFILE_SINGLE_WRITER = 1 << 4, /* writes belong on one server at a time */
+	PROFILE_RESPONDS = 1 << 5, /* to every client, unlike a log collector */
+	PROFILE_FERNET_KEYS = 1 << 6,
+};
+
+#define PROFILE_PORTS 8
+
+/* Lists have the form "a|b", and may be NULL. */
+struct profile {
+	const char *name;
+	unsigned traits;
+	const char *agents; /* OCF types, of any provider */
+	const char *units; /* as packaged, without version, instance and ".service" */
+	const char *helpers; /* prefixes of further units whose programs its agents run */
+	const char *programs; /* as they name themselves in logs */
+	const char *words; /* that suggest it in a name chosen by an operator */
+	const char *checks; /* URIs of its health checks */
+	const char *primary_checks; /* URIs or expected strings that only a primary passes */
+	const char *replica_checks;
+	int standby_status; /* the HTTP status with which a standby declines a check; 0: none */
+	uint16_t ports[PROFILE_PORTS]; /* the default first */
+};
+
+static inline bool profile_has(const struct profile *profile, enum profile_trait trait)
+{
+	return profile != NULL && (profile->traits & trait) != 0;
+}
+
+/* Each accepts NULL, and returns NULL for an unknown application. */
+const struct profile *profile_of_agent(const char *agent); /* "ocf:heartbeat:pgsql", "systemd:x" */
+const struct profile *profile_of_unit(const char *unit);
+const struct profile *profile_of_program(const char *program);
+const struct profile *profile_of_check(const char *check);
+
+/* These two only infer. */
+const struct profile *profile_of_port(int64_t port);
+const struct profile *profile_of_name(const char *name);
+
+/* Whether a name has one of these lowercase words. Anything but a letter ends a word. */
+bool profile_name_has_word(const char *name, const char *words);

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/stateful.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/profile.h"
+#include "model/units/services.h"
+
+bool stateful_is_declared_safe(const struct cluster *cluster, const char *name)
+{
+	const char *item = text_or(cluster->snapshot->permits.safe_to_restart, "");
+	while (name != NULL && *item != '\0') {
+		const size_t len = strcspn(item, ", ");
+		if (len > 0 && strncmp(item, name, len) == 0 &&
+		    (name[len] == '\0' || same_text(name + len, ".service")))
+			return true;
+		item += len + strspn(item + len, ", ");
+	}
+	return false;
+}
+
+/* Whether a server shares its requests with others, so that none can have data of its own. */
+static bool stateful_is_pool_member(const struct cluster_service *s,
+				    const struct cluster_proxy *server)
+{
+	return s->is_http && s->purpose == PURPOSE_POOL && s->standbys == 0 &&
+	       s->servers_total - s->backups > 1 && !hap_is_backup(server->row);
+}
+
+/* The backend of a server if this unit serves it, else NULL. */
+static const struct cluster_service *stateful_served_by(const struct cluster *c,
+							const struct cluster_proxy *server,
+							const struct node_service *unit)
+{
+	const struct node_service *other = service_behind(c, server);
+	if (other == NULL || server->service == 0 ||
+	    (other != unit &&
+	     !service_is_same_owner(unit->unit, unit->container, other->unit, other->container)))
+		return NULL;
+	return &c->services[server->service - 1];
+}
+
+static enum stateful stateful_find_data(const struct cluster *c, const struct cluster_node *node,
+					const struct node_service *unit)
+{
+	const struct profile *own = service_profile(unit);
+	bool has_data = profile_has(own, PROFILE_DATA);
+	bool is_in_memory = profile_has(own, PROFILE_IN_MEMORY);
+	bool has_other_primary = false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		const struct cluster_service *s = stateful_served_by(c, server, unit);
+		if (s == NULL)
+			continue;
+		has_data |= s->is_database || s->purpose != PURPOSE_POOL ||
+			    profile_has(s->profile, PROFILE_DATA);
+		is_in_memory |=
+			s->is_checked_by_string || profile_has(s->profile, PROFILE_IN_MEMORY);
+		has_other_primary |= s->purpose == PURPOSE_PRIMARY && s->servers_up > 0 &&
+				     server->row->state != HAP_STATE_UP;
+	}
+	if (is_in_memory && !has_other_primary)
+		return STATEFUL_OVERWRITES;
+	return has_data ? STATEFUL_YES : STATEFUL_UNKNOWN;
+}
+
+enum stateful stateful_judge_server(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct node_service *unit = service_behind(c, server);
+	if (stateful_is_declared_safe(c, server->row->proxy))
+		return STATEFUL_NO;
+	if (unit == NULL || server->service == 0)
+		return STATEFUL_UNKNOWN;
+	if (stateful_is_declared_safe(c, unit->unit) ||
+	    stateful_is_declared_safe(c, unit->container))
+		return STATEFUL_NO;
+	const enum stateful data = stateful_find_data(c, &c->nodes[server->node], unit);
+	if (data != STATEFUL_UNKNOWN)
+		return data;
+	if (profile_has(profile_of_unit(unit->unit), PROFILE_STATELESS) ||
+	    stateful_is_pool_member(&c->services[server->service - 1], server))
+		return STATEFUL_NO;
+	return STATEFUL_UNKNOWN;
+}
+
+bool stateful_is_safe_resource(const struct cluster *c, size_t leaf)
+{
+	if (leaf == CLUSTER_NONE)
+		return false;
+	for (int32_t i = (int32_t)leaf; i >= 0; i = c->resources[i].pcmk->parent) {
+		const struct cluster_resource *r = &c->resources[i];
+		if (stateful_is_declared_safe(c, r->cib == NULL ? r->pcmk->id : r->cib->id))
+			return true;
+	}
+	const struct pcmk_resource *r = c->resources[leaf].pcmk;
+	return pacemaker_is_fence_device(r) ||
+	       profile_has(profile_of_agent(r->agent), PROFILE_STATELESS);
+}
