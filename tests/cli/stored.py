@@ -4,6 +4,7 @@
 
 import contextlib
 import os
+import re
 import subprocess
 import time
 
@@ -19,6 +20,27 @@ CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.8" epoch="1" n
 """
 UPDATE = '#!/bin/sh\n[ -e "$LAB/power" ]\n'
 
+SHOP = CIB.replace("<resources/><constraints/>", """<resources><primitive id="data" class="ocf" provider="heartbeat" type="Filesystem">
+<instance_attributes id="data-parameters"><nvpair id="data-directory" name="directory" value="/"/></instance_attributes>
+<operations><op id="data-stop" name="stop" interval="0" timeout="60s"/></operations></primitive>
+<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+<instance_attributes id="vip-parameters"><nvpair id="vip-ip" name="ip" value="192.0.2.1"/></instance_attributes></primitive></resources>
+<constraints><rsc_location id="home" rsc="data" node="n1" score="10"/></constraints>""").replace(
+    "<crm_config/>", """<crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="fencing" name="stonith-enabled" value="false"/>
+</cluster_property_set></crm_config>""")
+# Each with what it adds to that CIB, or removes from it.
+SETTINGS = (("set-meta data priority 7", 'name="priority"'), ("set-operation data stop timeout=90s", 'timeout="60s"'),
+            ("set-property batch-limit 4", 'name="batch-limit"'), ("set-attribute n1 room 9", 'name="room"'), ("delete-constraint home", 'id="home"'))
+# An ssh that also stands in for the helper of the host.
+NETWORK_HELPER = f"""#!/bin/sh
+case $* in *holter-service-ask*network*) ;; *) exec {promises.SOURCE}/tests/support/bin/ssh "$@" ;; esac
+echo "$@" >>"$LAB/asked"
+wc -c <{promises.FIXTURES}/network/document
+cat {promises.FIXTURES}/network/document
+while echo 0; do sleep 0.2; done
+"""
+FULL_DISK = '#!/bin/sh\necho 4096,100000,0,0,1000,900,xfs\n'
+
 
 def sources(lab):
     return ["--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{lab.lab}/haproxy.sock"]
@@ -30,10 +52,10 @@ def places(lab):
 
 
 @contextlib.contextmanager
-def service(lab, *words):
+def service(lab, *words, env=None):
     """A command that goes on until it gets SIGTERM; the body waits for files with wait_for()."""
-    with subprocess.Popen([HOLTER, *words, *sources(lab)], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                          env=lab.environment) as child:
+    with subprocess.Popen([HOLTER, *words], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+                          env=lab.environment | (env or {})) as child:
         def wait_for(condition):
             end = time.monotonic() + 60
             while not condition() and child.poll() is None and time.monotonic() < end:
@@ -68,7 +90,7 @@ def record(lab):
         before = lab.get("calls").count("crm_mon")
         wait_for(lambda: lab.get("calls").count("crm_mon") > before + 1)
 
-    with service(lab, "record", f"--recordings={lab.lab}/state/holter/recordings", "--interval=200ms") as wait_for:
+    with service(lab, "record", f"--recordings={lab.lab}/state/holter/recordings", "--interval=200ms", *sources(lab)) as wait_for:
         wait_for_readings()
         lab.put("standby")
         wait_for_readings()
@@ -76,6 +98,7 @@ def record(lab):
 
 
 def act(lab):
+    lab.balancer.state = "DOWN"  # which makes the drain a stopgap
     promises.run(lab, "do", "server-drain", "app/n1", "--yes=n1", *sources(lab))
     promises.run(lab, "do", "standby", "n1", "--yes=n1", *sources(lab))
 
@@ -86,7 +109,7 @@ def tell(lab):
         path = f"{lab.lab}/state/holter/messages-local"
         return os.path.exists(path) and "waits" in lab.get("state/holter/messages-local")
 
-    with service(lab, "serve", "--listen=127.0.0.1:0", "--on-problem=false", "--on-problem-after=40ms") as wait_for:
+    with service(lab, "serve", "--listen=127.0.0.1:0", "--on-problem=false", "--on-problem-after=40ms", *sources(lab)) as wait_for:
         wait_for(waits)
 
 
@@ -108,10 +131,52 @@ def stop_job(lab):
     run_job(lab, "firmware")
 
 
+def in_shop(lab):
+    """Sets up a second cluster, whose CIB Pacemaker's own tools work on. Returns its option and environment."""
+    lab.put("shop.conf", 'cluster shop { pacemaker = "ssh:n1" corosync = off haproxy = off }\n')
+    lab.put("ssh/ssh", NETWORK_HELPER, 0o755)
+    lab.put("asked")
+    return f"--config={lab.lab}/shop.conf", {"PATH": f"{lab.lab}/ssh:{promises.SOURCE}/tests/support/bin:{os.environ['PATH']}",
+                                             "CIB_file": f"{lab.lab}/state/holter/shop.xml", "XDG_RUNTIME_DIR": lab.lab}
+
+
+def change_settings(lab):
+    option, env = in_shop(lab)
+    subprocess.run(["crm_simulate", "--xml-pipe", "--simulate", f"--save-output={env['CIB_file']}"], input=SHOP, text=True, capture_output=True, check=True)
+    for command, _ in SETTINGS:
+        promises.run(lab, "do", *command.split(), "--yes", option, env=env).check_returncode()
+
+
+def record_hosts(lab):
+    """n1 reports a VRRP fault and a full file system."""
+    option, env = in_shop(lab)
+    lab.put("ssh/stat", FULL_DISK, 0o755)
+    with service(lab, "record", f"--recordings={lab.lab}/state/holter/recordings", option, env=env) as wait_for:
+        wait_for(lambda: all(word in recorded_problems(lab) for word in ("is full", "in FAULT")))
+
+
+def recorded_problems(lab):
+    return promises.run(lab, "handover", f"{lab.lab}/state/holter/recordings/shop").stdout
+
+
+def keep_lease(lab):
+    """The lock that act() took, as other hosts saw it in the CIB."""
+    lab.put("state/holter/lease", re.search(r"""--xml-text=.*holter-lock=["']([^"']+/standby)""", lab.get("calls"))[1])
+
+
+def count_responses(lab, responses=100):
+    """A check of two HTTP servers, which have sent this many responses each."""
+    rows = "".join(f"web,{name},UP,1,{kind},{count},{count},0,\n" for name, kind, count in (("a", 2, responses), ("b", 2, responses),
+                                                                                            ("BACKEND", 1, 2 * responses)))
+    lab.put("stats", f"# pxname,svname,status,weight,type,stot,hrsp_2xx,hrsp_5xx,\n{rows}\n")
+    return promises.run(lab, "check", f"--state={lab.lab}/state/holter/check-http", "--pacemaker=off", "--corosync=off",
+                        f"--haproxy=lb=exec:cat {lab.lab}/stats")
+
+
 def store():
     """What is stored: {name: bytes}."""
     with promises.user() as lab:
-        for step in (acknowledge, check, look, record, act, tell, stop_job):
+        for step in (acknowledge, check, count_responses, look, record, act, keep_lease, tell, stop_job, change_settings, record_hosts):
             step(lab)
         found, top = {}, f"{lab.lab}/state/holter"
         for folder, _, names in os.walk(top):

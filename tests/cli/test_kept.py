@@ -14,7 +14,8 @@ import promises
 import stored
 import test_console
 from cli_case import HOLTER, SOURCE, main
-from do_case import Screen
+from do_case import CIBADMIN, Screen
+from test_lock import LEASE
 
 
 class Kept(Screen):
@@ -26,9 +27,11 @@ class Kept(Screen):
         self.calm = f"exec:cat {self.lab}/calm.xml"
         self.healthy = [f"--pacemaker={self.calm}", *self.sources[1:]]
 
-    def versions(self):
-        """Gives this user what each release has stored, one after the other."""
-        for release in promises.releases():
+    def versions(self, name=""):
+        """Gives this user what each release has stored, one after the other; only those releases that have a file of this name."""
+        releases = [release for release in promises.releases() if os.path.exists(f"{promises.RELEASED}/{release}/stored/{name}")]
+        self.assertTrue(releases)
+        for release in releases:
             shutil.rmtree(f"{self.lab}/state", ignore_errors=True)
             stored.restore(self, release)
             yield release
@@ -69,7 +72,7 @@ class Kept(Screen):
             terminal = test_console.Terminal("console", *self.sources, env=self.environment)
             self.addCleanup(terminal.close)
             terminal.wait_for(b"n1 is in standby")
-            self.press(terminal, b"u", b'undo "put n1 into standby"')
+            self.press(terminal, b"u", b'undo "put n1 in', b'standby"?')
             terminal.close()
             self.balancer.state = "UP"
             self.assertIn('command="standby n1" outcome="done"', self.get("state/holter/audit.log"))
@@ -184,29 +187,67 @@ class Kept(Screen):
             self.assertEqual((done.returncode, done.stderr), (0, ""))
 
     def test_accepted_findings(self):
-        for _ in self.versions():
-            if os.path.exists(f"{self.lab}/state/holter/accepted-local"):
-                done = self.run_holter("ack", "agent-removed:db", "--reason=we know, too", *self.sources)
-                self.assertEqual((done.returncode, done.stderr), (0, ""))
-                self.assertIn("accepted\taddress-stops-first\tnobody\t0\tann\twe know\n", self.get("state/holter/accepted-local"))
+        for _ in self.versions("accepted-local"):
+            done = self.run_holter("ack", "agent-removed:db", "--reason=we know, too", *self.sources)
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
+            self.assertIn("accepted\taddress-stops-first\tnobody\t0\tann\twe know\n", self.get("state/holter/accepted-local"))
 
     def test_recordings(self):
-        for _ in self.versions():
-            if os.path.exists(f"{self.lab}/state/holter/recordings"):
-                done = self.run_holter("events", f"{self.lab}/state/holter/recordings/local")
-                self.assertEqual((done.returncode, done.stderr), (0, ""))
-                self.assertIn("standby of n1 ", done.stdout)
+        for _ in self.versions("recordings"):
+            done = self.run_holter("events", f"{self.lab}/state/holter/recordings/local")
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
+            self.assertIn("standby of n1 ", done.stdout)
 
     def test_a_message_that_waits_is_sent(self):
-        for _ in self.versions():
-            if os.path.exists(f"{self.lab}/state/holter/messages-local"):
-                self.put("tell", f'echo "$HOLTER_WHAT $HOLTER_CODE $HOLTER_SUBJECT" >>{self.lab}/told\n')
-                self.put("told")
-                waiting = re.findall(r"(?m)^waits(?:\t[^\t\n]*){7}\t([^\t\n]*)\t([^\t\n]*)", self.get("state/holter/messages-local"))
-                self.assertIn(("frontend-closed", "side"), waiting)
-                with stored.service(self, "serve", "--listen=127.0.0.1:0", f"--on-problem=sh {self.lab}/tell", "--on-problem-after=1d") as wait_for:
-                    wait_for(lambda: self.get("told").count("\n") >= len(waiting))
-                self.assertEqual(self.get("told"), "".join(f"begin {code} {subject}\n" for code, subject in waiting))
+        for _ in self.versions("messages-local"):
+            self.put("tell", f'echo "$HOLTER_WHAT $HOLTER_CODE $HOLTER_SUBJECT" >>{self.lab}/told\n')
+            self.put("told")
+            waiting = re.findall(r"(?m)^waits(?:\t[^\t\n]*){7}\t([^\t\n]*)\t([^\t\n]*)", self.get("state/holter/messages-local"))
+            self.assertIn(("frontend-closed", "side"), waiting)
+            with stored.service(self, "serve", "--listen=127.0.0.1:0", f"--on-problem=sh {self.lab}/tell", "--on-problem-after=1d", *self.sources) as wait_for:
+                wait_for(lambda: self.get("told").count("\n") >= len(waiting))
+            self.assertEqual(self.get("told"), "".join(f"begin {code} {subject}\n" for code, subject in waiting))
+
+    def test_a_stopgap_is_still_holters_own(self):
+        self.balancer.state = "DRAIN"
+        for _ in self.versions("stopgaps-local"):
+            yesterday = str(int(time.time() - 86400) * 1000)
+            self.put("state/holter/stopgaps-local", re.sub(r"\d{13}", yesterday, self.get("state/holter/stopgaps-local")))
+            self.assertIn('"stopgap-left"', self.run_holter("status", "--format=json", *self.sources).stdout)
+
+    def test_a_lock_is_respected(self):
+        self.put("bin/cibadmin", LEASE.replace("REAL", shutil.which("cibadmin")) + CIBADMIN, 0o755)
+        for _ in self.versions("lease"):
+            self.put("lease.xml", stored.CIB.replace("<status>", f'<status holter-lock="{self.get("state/holter/lease")}">'))
+            with subprocess.Popen(self.command("standby", "n1", "--yes"), env=self.environment, stdout=subprocess.PIPE, text=True) as action:
+                self.assertTrue(any("waiting for another action (standby by " in line for line in action.stdout))
+                action.terminate()
+
+    def test_settings_are_undone(self):
+        option, env = stored.in_shop(self)
+        for _ in self.versions("journal-shop"):
+            for command, part in reversed(stored.SETTINGS):
+                self.assertNotEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
+                self.assertEqual(promises.explain(promises.run(self, "undo", "--yes", option, env=env)), "", command)
+                self.assertEqual(part in self.get("state/holter/shop.xml"), part in stored.SHOP, command)
+
+    def test_recorded_mounts_and_networks(self):
+        for _ in self.versions("recordings/shop"):
+            self.assertRegex(stored.recorded_problems(self), "(?s)(?=.*/ is full).*in FAULT")
+
+    def test_learned_connections_go_back_to_the_helper(self):
+        for _ in self.versions("calls-shop%40n1"):
+            option, env = stored.in_shop(self)
+            with stored.service(self, "record", f"--recordings={self.lab}/new", option, env=env) as wait_for:
+                wait_for(lambda: self.get("asked"))
+            self.assertIn("call=*:5000,192.0.2.100:3306,", self.get("asked"))
+
+    def test_the_counters_of_peers(self):
+        for _ in self.versions("check-http"):
+            now = str(int(time.time() - 5) * 1000)
+            self.put("state/holter/check-http", re.sub(r"\b\d{13}\b", now, self.get("state/holter/check-http")))
+            self.assertEqual(promises.explain(stored.count_responses(self, 110)), "")
+            self.assertRegex(self.get("state/holter/check-http"), rf"(?m)^peer\t.*\b{now}\b")
 
     def begin_round(self):
         """Until its next boot, the node, which is this host, knows which programs of a round have run."""
@@ -218,12 +259,11 @@ class Kept(Screen):
 
     def test_a_job_goes_on(self):
         self.put("power")
-        for _ in self.versions():
-            if os.path.exists(f"{self.lab}/state/holter/job-local"):
-                self.begin_round()
-                done = stored.run_job(self, "resume")
-                self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
-                self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
+        for _ in self.versions("job-local"):
+            self.begin_round()
+            done = stored.run_job(self, "resume")
+            self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+            self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
 
 
 if __name__ == "__main__":

@@ -148,6 +148,7 @@ static void test_examples(void **state)
 	struct arena *arena = arena_new();
 	const char *const folders[] = {
 		arena_printf(arena, "%s/messages", getenv("HOLTER_SRCDIR")),
+		arena_printf(arena, "%s/tests/released/messages.d", getenv("HOLTER_SRCDIR")),
 		"/nonexistent",
 		NULL,
 	};

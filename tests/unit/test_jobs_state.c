@@ -21,7 +21,8 @@ static void every_released_job_resumes_at_its_stage(UNUSED void **state)
 		{ "recover-stop", "39909d5f8d1e6631" },    { "recover-galera", "8049cdbfd950a711" },
 		{ "recover-drbd", "0dc128536cddae8e" },    { "recover-hana", "91b37286e1922bd0" },
 		{ "recover-pgsql", "a2fb83f8fff02123" },   { "recover-paf", "90bdf806655fe6dd" },
-		{ "recover-mysql", "6818dae0bd2f1ade" },
+		{ "recover-mysql", "6818dae0bd2f1ade" },   { "patch", "fa029be726e24520" },
+		{ "drill", "aa4802c1dca87aa0" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(released); i++) {
 		struct error err;
