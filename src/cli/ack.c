@@ -10,7 +10,6 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "cli/check_rules.h"
@@ -21,8 +20,6 @@
 #include "engine/stored/acks.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
-#include "model/haproxy.h"
-#include "model/pacemaker.h"
 
 #define TIMEOUT_MS 10000
 
@@ -159,47 +156,27 @@ static const char *meant_subject(const struct world_cluster *wc, const struct ch
 	return found == NULL ? match->subject : found;
 }
 
-/* The subject that a mistaken one stands for: the nearest among the active problems of this code, else that of the only one. NULL if the
- * subject is active itself, or nothing suggests another. `is_typo`: the two differ by little. */
-static const char *ack_suggest_subject(const struct world_cluster *wc,
-				       const struct check_match *match, struct arena *arena,
-				       bool *is_typo)
+/* Warns of a subject that may be mistyped. It is never refused: scripts acknowledge ahead of their
+ * work, even for things that do not exist yet. */
+static void ack_suggest_subject(const struct world_cluster *wc, const struct check_match *match,
+				struct arena *arena)
 {
-	*is_typo = false;
+	struct error warning;
 	const char **active = arena_array(arena, wc->problems->count + 1, sizeof(*active));
 	size_t count = 0;
-	if (match->subject == NULL)
-		return NULL;
 	for (size_t i = 0; i < wc->problems->count; i++) {
 		const struct problem *problem = &wc->problems->items[i];
 		if (strcmp(problem->code, match->code) == 0)
 			active[count++] = problem->subject;
 	}
-	if (text_is_among(active, count, match->subject))
-		return NULL;
-	const char *nearest = text_nearest(match->subject, active);
-	*is_typo = nearest != NULL;
-	return nearest == NULL && count == 1 ? active[0] : nearest;
-}
-
-/* Whether the cluster has a node, resource or proxy of this name, whose problem can be acknowledged before it begins. */
-static bool ack_is_in_cluster(const struct cluster *cluster, const char *subject)
-{
-	const char *slash = strchr(subject, '/');
-	const size_t len = slash == NULL ? strlen(subject) : (size_t)(slash - subject);
-	if (cluster_node_find(cluster, subject) != NULL)
-		return true;
-	for (size_t i = 0; i < cluster->resource_count; i++) {
-		if (same_text(cluster->resources[i].pcmk->id, subject))
-			return true;
-	}
-	for (size_t i = 0; i < cluster->proxy_count; i++) {
-		const struct hap_row *row = cluster->proxies[i].row;
-		if (strncmp(row->proxy, subject, len) == 0 && row->proxy[len] == '\0' &&
-		    (slash == NULL || same_text(row->name, slash + 1)))
-			return true;
-	}
-	return false;
+	if (match->subject == NULL || text_is_among(active, count, match->subject))
+		return;
+	const char *meant = count == 1 ? active[0] : text_nearest(match->subject, active);
+	if (meant == NULL)
+		return;
+	error_set(&warning, "%s:%s is not active; did you mean %s%s%s?", match->code,
+		  match->subject, match->code, meant[0] == '\0' ? "" : ":", meant);
+	error_tell(&warning, EXIT_SUCCESS);
 }
 
 static int ack_list(const char *cluster, struct arena *arena)
@@ -244,18 +221,8 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 	struct history *known = NULL;
 	const char *notice;
 	words->match.subject = meant_subject(wc, &words->match);
-	bool is_typo;
-	const char *suggested = ack_suggest_subject(wc, &words->match, arena, &is_typo);
-	if (words->for_ms > 0 && suggested != NULL &&
-	    !ack_is_in_cluster(wc->cluster, words->match.subject)) {
-		error_set(&err, "%s:%s is not active, and %s has no %s; did you mean %s%s%s?",
-			  words->match.code, words->match.subject, wc->name, words->match.subject,
-			  words->match.code, suggested[0] == '\0' ? "" : ":", suggested);
-		if (is_typo)
-			return error_tell(&err, EXIT_USAGE);
-		/* It may be something that is about to be created. */
-		error_tell(&err, EXIT_SUCCESS);
-	}
+	if (words->for_ms > 0)
+		ack_suggest_subject(wc, &words->match, arena);
 	const struct ack_request ack = {
 		.code = words->match.code,
 		.subject = words->match.subject,

@@ -38,10 +38,7 @@ class Names(Case):
     def ack(self, *words):
         return run("ack", *words, f"--pacemaker=file:{LAB}/node-unclean/crm_mon.xml", env={"XDG_STATE_HOME": self.folder.name})
 
-    def test_ack_lists_what_holds_and_refuses_a_subject_that_does_not_exist(self):
-        wrong = self.ack("node-unclean:nod3", "--for=1h")
-        self.assertEqual(wrong.returncode, 1)
-        self.assertIn("did you mean node-unclean:node3?", wrong.stderr)
+    def test_ack_lists_what_holds(self):
         self.assertEqual(self.ack("--list").stdout, "nothing is acknowledged in local\n")
         for words in (["node-unclean:node3", "--for=1h", "--reason=no power"], ["node-unclean:node2", "--for=1h"],
                       ["no-monitor:mail", "--reason=on purpose"], ["node-unclean:node2", "--for=0"]):
@@ -50,11 +47,12 @@ class Names(Case):
                                                     r"no-monitor:mail is accepted permanently by ann \(on purpose\)\n$")
         self.assertEqual(self.ack("--list", "node-unclean").returncode, 1)
 
-    def test_ack_accepts_an_unknown_subject_that_is_no_typo_and_suggests_the_active_one(self):
-        future = self.ack("node-unclean:backup-site", "--for=1h")
-        self.assertEqual(future.returncode, 0)
-        self.assertIn("did you mean node-unclean:node3?", future.stderr)
-        self.assertIn("node-unclean:backup-site is acknowledged", self.ack("--list").stdout)
+    def test_ack_stores_any_subject_and_suggests_the_active_one(self):
+        for subject in "node4", "backup-site":
+            future = self.ack(f"node-unclean:{subject}", "--for=1h")
+            self.assertEqual(future.returncode, 0)
+            self.assertIn("did you mean node-unclean:node3?", future.stderr)
+            self.assertIn(f"node-unclean:{subject} is acknowledged", self.ack("--list").stdout)
 
 
 @needs_scheduler
