@@ -170,7 +170,7 @@ class Versions(Case):
 
     def test_newest(self):
         cluster = snapshot(f"{TEXTS}/3.0.txt")
-        self.assertEqual(failures(cluster), [("db", "monitor", "pine", 7, "complete", "pid (12) is gone at last"),
+        self.assertEqual(failures(cluster), [("db", "monitor", "pine", 7, "Done", "pid (12) is gone at last"),
                                              ("vip", "start", "oak", None, "Timed out", "Resource agent did not complete within 20s")])
         self.assertEqual([(f["interval_ms"], f["exec_ms"]) for f in cluster["failures"]], [(90000, None), (0, 20003)])
         self.assertEqual([(f["target"], f["status"], f["delegate"]) for f in cluster["fencing"]], [("yew", "failed", "oak"), ("yew", "pending", None)])

@@ -167,7 +167,9 @@ static void status_text_failures_read_result(struct status_reader *reader,
 		struct scan_span words = scan_until(&s, "'");
 		failure->rc_text = status_text_reader_copy(reader, words);
 		failure->rc = status_text_failures_code(words);
-		failure->status = "complete";
+		/* The text omits the status. 3.0 renamed it, and capitalized all results. */
+		const bool is_capital = words.len > 0 && words.s[0] >= 'A' && words.s[0] <= 'Z';
+		failure->status = is_capital ? "Done" : "complete";
 		scan_take(&s, "'");
 	} else if (scan_take(&s, "could not be executed (")) {
 		failure->status = status_text_reader_copy(reader, scan_until(&s, ":)"));
