@@ -82,11 +82,7 @@ static bool as_root_is_reduced(const char *const *words)
 {
 	if (strcmp(words[0], "cibadmin") == 0)
 		return strcmp(words[1], "--query") == 0 && words[2] == NULL;
-	for (; *words != NULL; words++) {
-		if (rights_drops(*words))
-			return true;
-	}
-	return false;
+	return rights_is_reduced(words);
 }
 
 /* Whether the command should go through this program of a role. */

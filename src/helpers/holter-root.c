@@ -91,35 +91,22 @@ static const char *holter_root_refusal(enum rights role, const char *const *word
 	return NULL;
 }
 
-static void holter_root_drop_arguments(char **words)
-{
-	char **kept = words + 1;
-	for (char **argument = kept; *argument != NULL; argument++) {
-		if (!rights_drops(*argument))
-			*kept++ = *argument;
-	}
-	*kept = NULL;
-}
-
 /* Runs an allowed command, and returns its exit status. */
-static int holter_root_run(const char *self, char **words)
+static int holter_root_run(const char *self, char **words, struct arena *arena)
 {
 	int64_t size;
-	holter_root_drop_arguments(words);
 	/* "tail -c SIZE -- LOG" */
 	if (strcmp(words[0], "tail") == 0)
 		return num_i64(words[2], 0, INT32_MAX, &size) ? masked_tail(words[4], (size_t)size)
 							      : EXIT_FAILURE;
 	if (rights_prints_secrets(words[0]))
 		return masked_run(words);
-	struct arena *arena = arena_new();
 	int directory = (int)(strrchr(self, '/') + 1 - self);
 	execvp(text_has_prefix(words[0], "holter-")
 		       ? arena_printf(arena, "%.*s%s", directory, self, words[0])
 		       : words[0],
 	       words);
 	fprintf(stderr, "%s: %s\n", words[0], strerror(errno));
-	arena_free(arena);
 	return 127;
 }
 
@@ -139,5 +126,9 @@ int main(int argc, char **argv)
 		fprintf(stderr, "%s: %s\n", argv[0], refusal);
 		return EXIT_FAILURE;
 	}
-	return holter_root_run(self, argv + 1);
+	struct arena *arena = arena_new();
+	int status =
+		holter_root_run(self, rights_reduce((const char *const *)argv + 1, arena), arena);
+	arena_free(arena);
+	return status;
 }

@@ -155,7 +155,7 @@ class Sudo(Do):
         for name, pattern in rules("HOLTER_ACT"):
             self.assertTrue(any(call.startswith(f"{name} ") and pattern.fullmatch(call.partition(" ")[2]) for call in calls), pattern)
         for call in ("crm_resource --wipe", "crm_resource --ban --resource=a --node=b --force", "cibadmin --erase --force", "crm_attribute",
-                     'cibadmin --delete --scope=constraints --xml-text=<rsc_location id="a"/> --scope=resources',
+                     'cibadmin --delete --scope=constraints --xml-text=<rsc_location id="cli-ban-a"/> --scope=resources',
                      "holter-haproxy-ask /run/haproxy/admin.sock set server a/b state maint;shutdown frontend c",
                      'cibadmin --modify --xpath=/cib/status --xml-text=<status other="1"/>',
                      'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock="" other="1"/>',

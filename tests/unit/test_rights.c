@@ -4,11 +4,13 @@
 /* The commands that the rules of the sudoers file allow as root. tests/cli/test_sudo.py tests the commands that holter
  * runs. */
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "helpers/rights/rights.h"
 #include "support/test.h"
 
-#define JOURNAL "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise"
+#define JOURNAL     "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise"
+#define DELETE(xml) "cibadmin", "--delete", "--scope=constraints", ("--xml-text=" xml)
 #define UNITS(unit) \
 	"journalctl", "--no-pager", "--quiet", "--output=short-iso", unit, "--since=@0", \
 		"--until=@9"
@@ -63,6 +65,9 @@ static void a_command_has_one_right_or_none(UNUSED void **state)
 		{ { "holter-haproxy-ask", "/run/haproxy/../x", "show info; show stat" },
 		  RIGHTS_NONE },
 		{ { "crm_resource", "--validate", "--resource=db" }, RIGHTS_JOB },
+		{ { DELETE("<rsc_location id=\"cli-ban-a-on-b\"/>") }, RIGHTS_ACT },
+		{ { DELETE("<rsc_location id=\"db-on-ssd\"/>") }, RIGHTS_NONE },
+		{ { DELETE("<rsc_location rsc=\"db\"/>") }, RIGHTS_NONE },
 		{ { "sh" }, RIGHTS_NONE },
 		{ { NULL }, RIGHTS_NONE },
 	};
@@ -102,11 +107,26 @@ static void sbd_devices_are_those_of_the_last_assignment(UNUSED void **state)
 		assert_false(rights_is_sbd_device(config, others[i]));
 }
 
+static void the_journal_comes_without_haproxys_requests(UNUSED void **state)
+{
+	static const char *const words[] = { "journalctl", "--unit=sbd", "--unit=haproxy", NULL };
+	struct arena *arena = arena_new();
+	const char *line = "";
+	for (char **word = rights_reduce(words, arena); *word != NULL; word++)
+		line = arena_printf(arena, "%s%s ", line, *word);
+	assert_string_equal(line,
+			    "journalctl UNIT=sbd.service _PID=1 + _SYSTEMD_UNIT=sbd.service + "
+			    "UNIT=haproxy.service _PID=1 + _SYSTEMD_UNIT=haproxy.service "
+			    "PRIORITY=0 PRIORITY=1 PRIORITY=2 PRIORITY=3 PRIORITY=4 PRIORITY=5 ");
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_has_one_right_or_none),
 		cmocka_unit_test(only_the_read_role_includes_another),
+		cmocka_unit_test(the_journal_comes_without_haproxys_requests),
 		cmocka_unit_test(sbd_devices_are_those_of_the_last_assignment),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,10 +6,13 @@
 #include <ctype.h>
 #include <regex.h>
 #include <string.h>
+#include <syslog.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "base/vec.h"
 
 /* Between the devices of SBD_DEVICE, and around them. */
 #define SBD_SEPARATORS "\"'; \t\r"
@@ -50,7 +53,7 @@ static const struct {
 	  "--no-pager --quiet --output=short-iso( "
 	  "--unit=(pacemaker|pacemaker_remote|corosync|sbd|haproxy))+ --since=@[0-9]+ "
 	  "--until=@[0-9]+" },
-	/* For the last two identifiers, see rights_drops(). */
+	/* For the last two identifiers, see rights_reduce(). */
 	{ RIGHTS_READ, "journalctl",
 	  "--since=@[0-9]+ --no-pager --quiet --output=(short-iso-precise|cat)( "
 	  "--identifier=(pacemaker-(controld|fenced|attrd|schedulerd)|pacemakerd|crmd|stonith-ng|"
@@ -81,7 +84,8 @@ static const struct {
 	  "(--delete|--update=[a-z0-9]+)" },
 	{ RIGHTS_ACT, "crm_ticket", "--ticket=[^ ]+ --(grant|revoke|standby|activate) --force" },
 	{ RIGHTS_ACT, "cibadmin",
-	  "--(create|replace|delete) --scope=constraints --xml-text=<rsc_location ([^ ]| [^ -])+" },
+	  "--(create|replace|delete) --scope=constraints --xml-text=<rsc_location "
+	  "id=\"cli-(prefer|ban)-([^ ]| [^ -])+" },
 	/* The lease of actions/lease.c. */
 	{ RIGHTS_ACT, "cibadmin", "--query --xpath=/cib/status --no-children" },
 	{ RIGHTS_ACT, "cibadmin",
@@ -217,9 +221,53 @@ bool rights_prints_secrets(const char *program)
 }
 
 /* holter requests these along with the cluster's journal, to show who ran a command. They have every user's command lines. */
-bool rights_drops(const char *argument)
+static bool rights_drops(const char *argument)
 {
 	return text_is_choice("--identifier=sudo|--identifier=systemd-logind", argument);
+}
+
+/* HAProxy's journal has a line for each request, at the priority info. */
+#define HAPROXY_UNIT "--unit=haproxy"
+
+bool rights_is_reduced(const char *const *words)
+{
+	for (; *words != NULL; words++) {
+		if (rights_drops(*words) || strcmp(*words, HAPROXY_UNIT) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Adds the matches for "--unit=NAME": systemd's messages about the unit, and its own. Unlike the
+ * option, matches can limit the priority of one unit among several. */
+static void rights_add_unit(const char *option, struct arena *arena, struct vec *words)
+{
+	const char *unit = strchr(option, '=') + 1;
+	VEC_PUSH(words, char *, arena_printf(arena, "UNIT=%s.service", unit));
+	VEC_PUSH(words, char *, arena_strdup(arena, "_PID=1"));
+	VEC_PUSH(words, char *, arena_strdup(arena, "+"));
+	VEC_PUSH(words, char *, arena_printf(arena, "_SYSTEMD_UNIT=%s.service", unit));
+	if (strcmp(option, HAPROXY_UNIT) != 0)
+		return;
+	for (int priority = LOG_EMERG; priority <= LOG_NOTICE; priority++)
+		VEC_PUSH(words, char *, arena_printf(arena, "PRIORITY=%d", priority));
+}
+
+char **rights_reduce(const char *const *words, struct arena *arena)
+{
+	const bool is_reduced = rights_is_reduced(words);
+	struct vec reduced = { 0 };
+	for (size_t units = 0; *words != NULL; words++) {
+		if (is_reduced && text_has_prefix(*words, "--unit=")) {
+			if (units++ > 0)
+				VEC_PUSH(&reduced, char *, arena_strdup(arena, "+"));
+			rights_add_unit(*words, arena, &reduced);
+		} else if (!rights_drops(*words)) {
+			VEC_PUSH(&reduced, char *, arena_strdup(arena, *words));
+		}
+	}
+	VEC_PUSH(&reduced, char *, NULL);
+	return vec_give(&reduced, sizeof(char *), arena);
 }
 
 /* Returns the value of the last assignment to SBD_DEVICE, up to the end of the text; "" if there is none. */

@@ -10,6 +10,8 @@
 
 #include <stdbool.h>
 
+struct arena;
+
 enum rights {
 	RIGHTS_STATUS, /* HOLTER_STATUS: nothing that Pacemaker's ACLs protect */
 	RIGHTS_READ, /* HOLTER_READ, which includes HOLTER_STATUS */
@@ -30,8 +32,12 @@ const char *rights_program(enum rights role);
 /* Whether a program can print parts of the CIB or of a log, so that its output must be masked. */
 bool rights_prints_secrets(const char *program);
 
-/* Whether an argument of an allowed command is dropped: it selects a journal that is not the cluster's. */
-bool rights_drops(const char *argument);
+/* Whether a role runs less than an allowed command asks for: neither other users' command lines
+ * nor HAProxy's request log are the cluster's logs. */
+bool rights_is_reduced(const char *const *words);
+
+/* Returns what a role runs for an allowed command. */
+char **rights_reduce(const char *const *words, struct arena *arena);
 
 /* Whether Pacemaker gives this name to the containers of a bundle: "galera-bundle-podman-0". */
 bool rights_is_bundle_container(const char *name);
