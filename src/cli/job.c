@@ -3,6 +3,7 @@
 
 /* `holter job`: previews, starts and resumes work of many steps, and asks the person on the way. */
 
+#include "actions/jobs/consent.h"
 #include "cli/do.h"
 
 #include <fcntl.h>
@@ -70,6 +71,7 @@ struct leading {
 	size_t own_count;
 	const struct job *job; /* NULL: no job */
 	struct job_state state; /* initial state */
+	bool is_resumed; /* `state` is a stored one */
 	struct job_forecast *forecast; /* effects of the job; NULL: unknown */
 	struct job_run *run; /* NULL: it has not begun */
 	const char *sentence; /* sentence that the user must type now; NULL: yes */
@@ -297,17 +299,55 @@ static void job_start_run(struct leading *l)
 	l->run = job_run_new(&options, l->job, &l->state, settings_bool(l->settings, OPT_SKIP));
 }
 
+/* False if the command has ended with an error. */
+static bool job_show_stored(struct leading *l)
+{
+	struct error err;
+	struct vec lines = { 0 };
+	if (!job_consent_lines(l->job, &l->state, l->arena, &lines, &err)) {
+		vec_done(&lines);
+		job_refuse(l, err.text, EXIT_NO);
+		return false;
+	}
+	if (lines.count > 0)
+		puts("These stored commands and arguments will run on the nodes with your login:");
+	job_print_lines(&lines);
+	return true;
+}
+
+/* The local copy has only what this user has started or resumed. */
+static bool job_is_accepted(const struct leading *l)
+{
+	struct error err;
+	struct job_state own;
+	job_state_init(&own);
+	if (!job_copy_read(engine_world(l->engine).name, &own, &err))
+		own.name = NULL;
+	const bool is_accepted =
+		job_consent_is_given(l->job, &l->state, &own, settings_text(l->settings, OPT_RUN));
+	job_state_done(&own);
+	return is_accepted;
+}
+
 /* Asks for confirmation before a job begins or continues. */
 static void job_confirm(struct leading *l)
 {
+	const bool yes = settings_bool(l->settings, OPT_JOB_YES);
+	if (l->is_resumed && !job_show_stored(l))
+		return;
 	if (settings_bool(l->settings, OPT_PREVIEW)) {
 		job_finish(l, EXIT_SUCCESS);
-	} else if (settings_bool(l->settings, OPT_JOB_YES)) {
+	} else if (yes && (!l->is_resumed || job_is_accepted(l))) {
 		job_start_run(l);
 	} else if (typed_answer_is_possible()) {
 		typed_answer_await_anew(&l->answer);
 		printf("Start? [y/N] ");
 		fflush(stdout);
+	} else if (yes) {
+		job_refuse(l,
+			   "not confirmed: --yes does not cover stored commands that you have not "
+			   "accepted on this host; resume in a terminal, or repeat the job's --run",
+			   EXIT_NO);
 	} else {
 		job_refuse(l, "not confirmed: no terminal to prompt on and no --yes", EXIT_NO);
 	}
@@ -460,6 +500,7 @@ static void job_resume(struct leading *l)
 	}
 	job_state_lines(l->job, &l->state, l->arena, &lines);
 	job_print_lines(&lines);
+	l->is_resumed = true;
 	if (l->state.stopped == NULL)
 		job_print(l, "If it is still running there, resuming it here will stop it there.");
 	job_forecast(l);

@@ -211,6 +211,43 @@ class OnNodes(recover_case.Recovery):
                                       "run on {node}: second"), ["n1: first", "n2: second"])
 
 
+class Stored(recover_case.Recovery):
+    """Another user has written a patch job into the CIB. Its command fails, so the job stays."""
+
+    RUN = 'echo ran >>"$LAB/ran"; false'
+
+    def store(self, **changes):
+        self.cluster("heartbeat:IPaddr2", recover_case.node("n1", "start"), recover_case.node("n2"), clone=False, ip="10.0.0.9")
+        self.put("ran")
+        fields = {"name": "patch", "digest": "fa029be726e24520", "owner": "1.2", "stage": 14, "round": time.time_ns() // 1000000,
+                  "value_node": "n2", "value_todo": "", "value_run": self.RUN, **changes}
+        pairs = recover_case.pairs("job", {f"holter-job-{name.replace('_', '-')}": value for name, value in fields.items()})
+        self.put("cib.xml", self.get("cib.xml").replace("</crm_config>", f'<cluster_property_set id="holter-job">{pairs}</cluster_property_set></crm_config>'))
+
+    def test_yes_covers_only_a_command_that_this_user_has_accepted(self):
+        for run, options, runs in ((self.RUN, (), False), (self.RUN, ("--run=true",), False), (self.RUN, (f"--run={self.RUN}",), True),
+                                   (self.RUN, (), True), (f"id; {self.RUN}", (), False)):
+            self.store(value_run=run)
+            result = self.do("resume", "--yes", *options)
+            self.assertEqual((self.get("ran") != "", "not confirmed" not in result.stderr), (runs, runs), result)
+            self.assertIn(f"  run: {run}\n", result.stdout)
+
+    def test_a_terminal_shows_the_command_and_prompts(self):
+        self.store()
+        _, shown = self.talk(["resume", "--yes"], ("Start?", "y", lambda: self.assertEqual(self.get("ran"), "")))
+        self.assertIn(f"run: {self.RUN}\r\nStart?", shown)
+        self.assertEqual(self.get("ran"), "ran\n")
+
+    def test_fields_that_holter_cannot_have_written_are_refused(self):
+        for verb, changes in (("stop", {"owner": "x']]|//resources/*[*[@id!='"}), ("resume", {"value_node": "$(id)"}),
+                              ("resume", {"value_again": "/../x"}), ("resume", {"stage": 999})):
+            self.store(**changes)
+            before = self.get("cib.xml")
+            result = self.do(verb, "--yes", f"--run={self.RUN}")
+            self.assertEqual(self.get("cib.xml"), before)
+            self.assertIn("the job state is corrupt", result.stderr)
+
+
 class FromTheConsole(Screen):
     def setUp(self):
         super().setUp()

@@ -159,7 +159,7 @@ def a_killed_holter_is_followed_by_another_and_nothing_is_done_twice(lab):
             break
         until("the node that is away to be back", 90, lambda: all(lab.run(node, "crm_mon", "-1").returncode == 0 for node in NODES))
         if recorded(lab):
-            words = ["resume"]
+            words = ["resume", f"--run={PATCH}"]
     try:
         check_done(lab, before)
     except AssertionError as error:

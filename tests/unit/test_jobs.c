@@ -306,7 +306,7 @@ static void the_state_of_a_job_is_read_unchanged(void **state)
 		written.round_ms = rand();
 		written.stage = (size_t)rand() % 10;
 		job_value_set(&written.values, "run", any_text(written.arena));
-		job_value_set(&written.values, "todo", any_text(written.arena));
+		job_value_set(&written.values, "why", any_text(written.arena));
 		bytes_append_string(&xml, "<crm_config><cluster_property_set id='o'><nvpair id='w' "
 					  "name='cluster-name' value='x'/></cluster_property_set>");
 		job_state_write(&written, &xml);

@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "actions/jobs/consent.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/state.h"
 #include "base/arena.h"
@@ -55,9 +56,48 @@ static void only_the_questions_of_built_in_jobs_may_change(UNUSED void **state)
 	assert_int_not_equal(digest_of(JOB_RUN, "a", false), digest_of(JOB_RUN, "b", false));
 }
 
+static void consent_does_not_reach_past_a_confirmation_of_data_loss(UNUSED void **state)
+{
+	const struct job *job = job_find("recover-hana", NULL, 0, NULL);
+	struct job_state own;
+	struct job_state stored;
+	job_state_init(&own);
+	job_state_init(&stored);
+	own.name = job->name;
+	job_value_set(&own.values, "register", "hdbnsutil");
+	while (job->stages[own.stage].sentence == NULL)
+		own.stage++;
+	job_state_copy(&stored, &own);
+	assert_true(job_consent_is_given(job, &stored, &own, NULL));
+	stored.stage++;
+	assert_false(job_consent_is_given(job, &stored, &own, "hdbnsutil"));
+	own.stage++;
+	assert_true(job_consent_is_given(job, &stored, &own, NULL));
+	job_value_set(&stored.values, JOB_NODE, "other");
+	assert_false(job_consent_is_given(job, &stored, &own, NULL));
+	job_state_done(&own);
+	job_state_done(&stored);
+}
+
+static void control_characters_hide_nothing_of_a_stored_command(UNUSED void **state)
+{
+	struct job_state stored;
+	struct vec lines = { 0 };
+	job_state_init(&stored);
+	job_value_set(&stored.values, "run", "id\r\033[2K#\nls");
+	assert_true(job_consent_lines(job_find("patch", NULL, 0, NULL), &stored, stored.arena,
+				      &lines, NULL));
+	assert_int_equal(lines.count, 1);
+	assert_string_equal(*(const char **)lines.items, "  run: id\\x0d\\x1b[2K#\n    ls");
+	vec_done(&lines);
+	job_state_done(&stored);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(control_characters_hide_nothing_of_a_stored_command),
+		cmocka_unit_test(consent_does_not_reach_past_a_confirmation_of_data_loss),
 		cmocka_unit_test(every_released_job_resumes_at_its_stage),
 		cmocka_unit_test(only_the_questions_of_built_in_jobs_may_change),
 	};

@@ -44,8 +44,8 @@ static bool runner_runs_programs(const struct job_run *run)
 /* Unsets the values that belong to the node of the last round. */
 static void runner_reset_round(struct job_run *run)
 {
-	static const char *const names[] = { "boot",   "gone",      "moved",
-					     JOB_LATE, STAGE_AGAIN, STAGE_BOOTED };
+	static const char *const names[] = { "boot",   "gone",    "moved",
+					     JOB_LATE, JOB_AGAIN, STAGE_BOOTED };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		job_value_set(&run->state.values, names[i], NULL);
 	for (size_t i = 0; i < run->job->stage_count; i++) {

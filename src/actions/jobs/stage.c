@@ -176,8 +176,8 @@ void stage_finish(struct job_run *run)
 
 void stage_renew_program(struct job_run *run)
 {
-	const char *again = job_value(&run->state.values, STAGE_AGAIN);
-	job_value_set(&run->state.values, STAGE_AGAIN,
+	const char *again = job_value(&run->state.values, JOB_AGAIN);
+	job_value_set(&run->state.values, JOB_AGAIN,
 		      arena_printf(run->arena, "%sx", text_or(again, "")));
 }
 
@@ -233,7 +233,7 @@ static void stage_on_answer(void *user, const struct job_program_answer *answer)
 /* The key of a program on the node. A failed program gets another key, and so runs again when a person resumes the job. */
 const char *stage_program(const struct job_run *run)
 {
-	const char *again = job_value(&run->state.values, STAGE_AGAIN);
+	const char *again = job_value(&run->state.values, JOB_AGAIN);
 	return arena_printf(run->arena, "%lld-%zu%s", (long long)run->state.round_ms,
 			    run->state.stage, text_or(again, ""));
 }

@@ -13,7 +13,6 @@
 #include "base/attr.h"
 #include "base/io/timer.h"
 
-#define STAGE_AGAIN "again" /* a value: one letter more each time that programs may run again */
 /* a value: the boot_id after a reboot that the job awaited */
 #define STAGE_BOOTED "booted"
 /* REQUIRE, DO: how long the cluster may take to settle, since the last step has only just ended */

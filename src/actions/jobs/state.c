@@ -132,11 +132,42 @@ static const struct released_job {
 	{ "6818dae0bd2f1ade", "f8b421fc9d5a3256", LACKS_NONE }, /* recover-mysql */
 };
 
+/* Whether a text is NULL, or has only words that mean nothing to a shell, an option parser, a path
+ * or an XPath. */
+static bool job_state_is_plain(const char *text)
+{
+	static const char plain[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:- ";
+	return text == NULL ||
+	       (text[strspn(text, plain)] == '\0' && text[0] != '-' && strstr(text, " -") == NULL);
+}
+
+/* Anyone with HOLTER_JOB can write a state. These fields get into commands without the user's
+ * consent (consent.h). Returns the name of one that holter cannot have written, or NULL. */
+static const char *job_state_find_forged(const struct job_state *state)
+{
+	static const char *const names[] = { JOB_NODE, JOB_TODO, JOB_AGAIN };
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		if (!job_state_is_plain(job_value(&state->values, names[i])))
+			return names[i];
+	}
+	if (strchr(text_or(job_value(&state->values, JOB_NODE), ""), ' ') != NULL)
+		return JOB_NODE;
+	return job_state_is_plain(state->owner) ? NULL : "owner";
+}
+
 /* Checks that a state that was read is whole, and converts it if an earlier release began the job. */
 static bool job_state_finish_reading(struct job_state *state, struct error *err)
 {
 	if (state->name == NULL || state->owner == NULL || state->digest == NULL)
 		return error_set(err, "the job state is corrupt: a required field is missing");
+	const char *forged = job_state_find_forged(state);
+	if (forged != NULL)
+		return error_set(
+			err,
+			"the job state is corrupt: invalid %s; delete the property set " CIB_JOB_SET
+			" from the CIB",
+			forged);
 	const struct released_job *earlier =
 		FIND_BY(released, ARRAY_SIZE(released), digest, state->digest);
 	if (earlier != NULL) {
@@ -275,13 +306,17 @@ const struct job *job_of_state(const struct job_state *state, const struct job *
 	if (job == NULL)
 		return NULL;
 	snprintf(digest, sizeof(digest), "%016llx", (unsigned long long)job_digest(job));
-	if (strcmp(digest, state->digest) == 0)
-		return job;
-	return error_null(err,
-			  "job %s was started by a holter that defines different stages for it: "
-			  "resume it with that one, or stop it here (holter job stop) and start "
-			  "again with the remaining nodes",
-			  state->name);
+	if (strcmp(digest, state->digest) != 0)
+		return error_null(
+			err,
+			"job %s was started by a holter that defines different stages for it: "
+			"resume it with that one, or stop it here (holter job stop) and start "
+			"again with the remaining nodes",
+			state->name);
+	if (state->stage >= job->stage_count)
+		return error_null(err, "the job state is corrupt: %s has no stage %zu", job->name,
+				  state->stage + 1);
+	return job;
 }
 
 /* Sets the nodes to do: those that the words name, or all members. */

@@ -12,10 +12,11 @@
 struct arena;
 
 /* Names that all jobs use. */
-#define JOB_NODE "node" /* EACH: the node of the round */
-#define JOB_TODO "todo" /* EACH: the nodes still to come, with blanks between them */
-#define JOB_DONE "done" /* EACH: the nodes that are done */
-#define JOB_LATE "late" /* set if a wait of this round reached its limit */
+#define JOB_NODE  "node" /* EACH: the node of the round */
+#define JOB_TODO  "todo" /* EACH: the nodes still to come, with blanks between them */
+#define JOB_DONE  "done" /* EACH: the nodes that are done */
+#define JOB_LATE  "late" /* set if a wait of this round reached its limit */
+#define JOB_AGAIN "again" /* one letter more each time that programs may run again */
 /* EACH: applications whose old primary the job repairs, with blanks between them */
 #define JOB_MENDS "mends"
 

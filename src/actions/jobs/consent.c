@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/jobs/consent.h"
+
+#include <string.h>
+
+#include "actions/jobs/job.h"
+#include "actions/jobs/state.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/same.h"
+
+static bool job_consent_mentions(const char *words, const char *name)
+{
+	const size_t len = strlen(name);
+	for (const char *at = words; (at = strchr(at, '{')) != NULL; at++) {
+		if (strncmp(at + 1, name, len) == 0 && at[len + 1] == '}')
+			return true;
+	}
+	return false;
+}
+
+/* Past and skipped stages count too: the CIB also says which those are. The node is a plain name
+ * (state.c), and is shown with the stage. */
+static bool job_consent_is_needed(const struct job *job, const char *name)
+{
+	if (strcmp(name, JOB_NODE) == 0)
+		return false;
+	for (size_t i = 0; i < job->stage_count; i++) {
+		if (job->stages[i].kind == JOB_RUN &&
+		    job_consent_mentions(job->stages[i].words, name))
+			return true;
+	}
+	return false;
+}
+
+/* text_clean() would hide what a character is, and a newline starts another command. */
+static const char *job_consent_line(const struct job_value *item, struct arena *arena)
+{
+	struct bytes line = { 0 };
+	bytes_printf(&line, "  %s: ", item->name);
+	for (const char *at = item->value; *at != '\0'; at++) {
+		const unsigned char c = (unsigned char)*at;
+		if (c == '\n')
+			bytes_append_string(&line, "\n    ");
+		else if (c < ' ' || c > '~')
+			bytes_printf(&line, "\\x%02x", c);
+		else
+			bytes_append(&line, at, 1);
+	}
+	return arena_take(arena, &line);
+}
+
+bool job_consent_lines(const struct job *job, const struct job_state *state, struct arena *arena,
+		       struct vec *lines, struct error *err)
+{
+	VEC_FOREACH (const struct job_value, item, &state->values.items) {
+		if (!job_consent_is_needed(job, item->name))
+			continue;
+		if (!job_state_may_hold(item->name, item->value, err))
+			return error_prefix(err, "the job state is corrupt");
+		VEC_PUSH(lines, const char *, job_consent_line(item, arena));
+	}
+	return true;
+}
+
+/* Whether `state` is the job of `own`, and past no confirmation of data loss that `own` is not. */
+static bool job_consent_continues(const struct job *job, const struct job_state *state,
+				  const struct job_state *own)
+{
+	if (!same_text(state->name, own->name) || state->begun_ms != own->begun_ms)
+		return false;
+	for (size_t i = 0; i < state->stage; i++) {
+		const struct job_stage *stage = &job->stages[i];
+		if (stage->sentence == NULL || job_skips_stage(stage, &state->values))
+			continue;
+		if (own->stage <= i || job_skips_stage(stage, &own->values) ||
+		    !same_or_none(job_value(&state->values, JOB_NODE),
+				  job_value(&own->values, JOB_NODE)))
+			return false;
+	}
+	return true;
+}
+
+bool job_consent_is_given(const struct job *job, const struct job_state *state,
+			  const struct job_state *own, const char *run)
+{
+	const bool continues = job_consent_continues(job, state, own);
+	VEC_FOREACH (const struct job_value, item, &state->values.items) {
+		const char *accepted = continues ? job_value(&own->values, item->name) : NULL;
+		if (run != NULL && strcmp(item->name, "run") == 0)
+			accepted = run;
+		if (job_consent_is_needed(job, item->name) && !same_text(item->value, accepted))
+			return false;
+	}
+	return true;
+}

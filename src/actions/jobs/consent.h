@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A job's programs run with the login of whoever resumes it, but their arguments come from the CIB,
+ * where anyone with HOLTER_JOB can write. So the user has to see and accept these values. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+#include "base/vec.h"
+
+struct arena;
+struct job;
+struct job_state;
+
+/* Lists each stored value that a program of the job uses, unabridged and in ASCII, in `lines` (of
+ * const char *). False with `err` if one cannot be shown. */
+bool job_consent_lines(const struct job *job, const struct job_state *state, struct arena *arena,
+		       struct vec *lines, struct error *err);
+
+/* Whether the user has already accepted all of these values. `own` is the state that this user last
+ * wrote, or an empty one. `run` is the option --run, or NULL. */
+bool job_consent_is_given(const struct job *job, const struct job_state *state,
+			  const struct job_state *own, const char *run);
