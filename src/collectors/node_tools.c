@@ -30,7 +30,8 @@
 
 /* The script is one line without "!", since a login shell may be csh. It skips a disk that this user may not open: sbd would report it as
  * unreadable, like a broken one. The kernel's log is read without sudo: it has more than a role of the sudoers file should see. Only
- * root queries MariaDB, which admits it without a password; the text of an error is left out, because it quotes the user's data. */
+ * root queries MariaDB, which admits it without a password; the text of an error is left out, because it quotes the user's data.
+ * A server must be running, or its socket unit would start one behind Pacemaker's back. */
 static const char script[] =
 	"PATH=$PATH:/usr/sbin:/sbin; s=$1; "
 	"run() { k=$1; t=$2; shift 2; command -v \"$1\" >/dev/null 2>&1 || return 0; "
@@ -59,7 +60,8 @@ static const char script[] =
 	"done; unset IFS; "
 	"if [ -n \"$d\" ]; then printf \"" MARK "sbd-processes\\n\"; "
 	"ps -eo args | grep \"^sbd: \"; printf \"\\n" MARK "end 0\\n\"; fi; "
-	"if [ $# -gt 1 ] && [ \"$(id -u)\" = 0 ]; then shift; for m; do "
+	"if [ $# -gt 1 ] && [ \"$(id -u)\" = 0 ] && ps -C mariadbd,mysqld >/dev/null; "
+	"then shift; for m; do "
 	"printf \"" MARK "mariadb %s\\n\" \"$m\"; timeout -k 1 5 mariadb ${m:+\"--socket=$m\"} "
 	"--host=localhost --protocol=socket --vertical --execute=\"SHOW SLAVE STATUS\" </dev/null "
 	"2>/dev/null | "

@@ -310,6 +310,10 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 {
 	char *line = NULL;
 	size_t size = 0;
+	struct stat info;
+	/* Any process can name a device or a pipe, which must not be opened. */
+	if (stat(path, &info) == 0 && !S_ISREG(info.st_mode) && !S_ISDIR(info.st_mode))
+		return;
 	FILE *file = fopen(path, "re");
 	if (file == NULL) {
 		bool denied = errno == EACCES;

@@ -11,11 +11,13 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/socket.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "config/dependencies.h"
+#include "model/network/mysql.h"
 #include "model/network/network.h"
 #include "model/network/postgresql.h"
 #include "model/tri.h"
@@ -38,6 +40,12 @@
 #define LOST_SYN_MS  1000
 #define RECHECKS_MAX 3
 
+/* A tcp:// probe listens for MySQL's greeting. That keeps a worker of any other server waiting, so
+ * only the first of every PATIENT_EVERY connections waits long. */
+#define GREETING_MS   50
+#define PATIENT_MS    500
+#define PATIENT_EVERY 10
+
 #define BODY_MAX           ((size_t)256 * 1024)
 #define FIRST_ERROR_STATUS 500
 
@@ -55,7 +63,13 @@ struct running_probe {
 	bool has_timed_out; /* the current attempt */
 	bool is_rechecking;
 	unsigned rechecks; /* that a single reading has made */
-	struct bytes response; /* of PostgreSQL */
+	struct bytes response; /* on a socket */
+	/* Only for tcp://. */
+	int64_t connected_ms; /* monotonic, in the current attempt; 0: not yet */
+	unsigned connections;
+	bool is_mysql; /* by its port, or by an earlier greeting */
+	struct mysql_handshake handshake;
+
 	struct network_probe *result;
 	char reason[sizeof(((struct outcome *)NULL)->reason)]; /* of the result */
 	char failure[sizeof(
@@ -101,7 +115,8 @@ static void probes_update(struct probes *probes)
 static void probes_note_success(struct running_probe *probe)
 {
 	const int64_t now_ms = clock_mono_ms();
-	const int64_t took_ms = now_ms - probe->attempt_ms;
+	const int64_t took_ms =
+		(probe->connected_ms != 0 ? probe->connected_ms : now_ms) - probe->attempt_ms;
 	if (probe->failures > 0) {
 		probe->lapsed_ms[1] = probe->lapsed_ms[0];
 		probe->lapsed_ms[0] = now_ms;
@@ -143,6 +158,7 @@ static void probes_end(struct running_probe *probe, const char *reason)
 {
 	struct probes *probes = probe->probes;
 	probe->job = NULL;
+	timer_stop(&probe->timer);
 	if (reason == NULL) {
 		probes_note_success(probe);
 	} else if (!probes_note_failure(probe, reason)) {
@@ -159,6 +175,18 @@ static void probes_end(struct running_probe *probe, const char *reason)
 		probes->options.changed(probes->options.user);
 }
 
+/* Ends an attempt that says nothing about the service. */
+static void probes_end_unknown(struct running_probe *probe, const char *reason)
+{
+	snprintf(probe->reason, sizeof(probe->reason), "%.255s", reason);
+	probe->job = NULL;
+	probe->is_rechecking = false;
+	probe->failures = 0;
+	probe->result->works = TRI_UNKNOWN;
+	probe->result->is_intermittent = false;
+	probes_update(probe->probes);
+}
+
 /* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
 static void probes_done(void *user, const struct outcome *outcome)
 {
@@ -172,7 +200,8 @@ static void probes_done(void *user, const struct outcome *outcome)
 		probes_end(user, status);
 	else if (outcome->transport == TRANSPORT_OK && probe->request.payload != NULL)
 		probes_end(user, "the connection was closed without a response");
-	else if (outcome->transport == TRANSPORT_OK || outcome->http_status > 0)
+	else if (outcome->transport == TRANSPORT_OK || outcome->http_status > 0 ||
+		 probe->connected_ms != 0)
 		probes_end(user, NULL);
 	else if (outcome->transport == TRANSPORT_TIMEOUT)
 		probes_end(user, "timed out");
@@ -181,12 +210,9 @@ static void probes_done(void *user, const struct outcome *outcome)
 }
 
 /* Closes the connection as soon as the outcome is clear. PostgreSQL does not log a client that leaves instead of sending a password. */
-static bool probes_read_postgresql(void *user, const char *data, size_t len)
+static bool probes_read_postgresql(struct running_probe *probe, const char *data, size_t len)
 {
-	struct running_probe *probe = user;
 	char reason[sizeof(probe->reason)];
-	if (probe->request.payload == NULL)
-		return true;
 	bytes_append(&probe->response, data, len);
 	const enum postgresql_verdict verdict =
 		postgresql_judge(probe->response.data, probe->response.len, reason, sizeof(reason));
@@ -195,13 +221,82 @@ static bool probes_read_postgresql(void *user, const char *data, size_t len)
 	return verdict == POSTGRESQL_UNDECIDED;
 }
 
+/* A MySQL that is too busy to greet finds the login when it gets to this connection. */
+static void probes_hang_up(struct running_probe *probe)
+{
+	if (probe->job != NULL && probe->connected_ms != 0 && probe->is_mysql &&
+	    !probe->handshake.is_greeted) {
+		struct bytes login = { 0 };
+		mysql_write_login(&login);
+		socket_reply(probe->job, login.data, login.len);
+		bytes_done(&login);
+	}
+	io_cancel(probe->job);
+}
+
+static void probes_end_ungreeted(void *user)
+{
+	probes_hang_up(user);
+	probes_end(user, NULL);
+}
+
+static void probes_await_greeting(struct running_probe *probe)
+{
+	const bool is_patient = probe->connections++ % PATIENT_EVERY == 0 || probe->is_mysql;
+	probe->connected_ms = clock_mono_ms();
+	/* A greeting takes another round trip. */
+	const int64_t trip_ms = probe->connected_ms - probe->attempt_ms;
+	timer_start(probe->probes->options.io, &probe->timer,
+		    trip_ms + (is_patient ? PATIENT_MS : GREETING_MS), probes_end_ungreeted, probe);
+}
+
+static bool probes_read_greeting(struct running_probe *probe, const char *data, size_t len)
+{
+	struct bytes reply = { 0 };
+	bytes_append(&probe->response, data, len);
+	const enum mysql_verdict verdict =
+		mysql_advance(&probe->handshake, probe->response.data, probe->response.len, &reply);
+	if (reply.len > 0)
+		socket_reply(probe->job, reply.data, reply.len);
+	bytes_done(&reply);
+	probe->is_mysql = probe->is_mysql || probe->handshake.is_greeted;
+	if (probe->handshake.is_greeted || verdict != MYSQL_UNDECIDED)
+		timer_stop(&probe->timer);
+	switch (verdict) {
+	case MYSQL_UNDECIDED: return true;
+	case MYSQL_OTHER_PROTOCOL:
+	case MYSQL_RESPONDS: probes_end(probe, NULL); break;
+	case MYSQL_BLOCKS: probes_end(probe, "host is blocked (max_connect_errors)"); break;
+	case MYSQL_IS_FULL: probes_end(probe, "too many connections"); break;
+	case MYSQL_UNFINISHED:
+		probes_end_unknown(probe, "stopped, because MySQL may count this probe toward "
+					  "max_connect_errors; see holter.conf(5)");
+		break;
+	}
+	return false;
+}
+
+static bool probes_read(void *user, const char *data, size_t len)
+{
+	struct running_probe *probe = user;
+	if (probe->request.kind == REQUEST_HTTP)
+		return true;
+	if (probe->request.payload != NULL)
+		return probes_read_postgresql(probe, data, len);
+	if (len > 0)
+		return probes_read_greeting(probe, data, len);
+	probes_await_greeting(probe);
+	return true;
+}
+
 static void probes_begin(void *user)
 {
-	static const struct io_callbacks callbacks = { .data = probes_read_postgresql,
-						       .done = probes_done };
+	static const struct io_callbacks callbacks = { .data = probes_read, .done = probes_done };
 	struct running_probe *probe = user;
 	struct error err;
 	bytes_reset(&probe->response);
+	probe->connected_ms = 0;
+	probe->handshake = (struct mysql_handshake){ 0 };
 	probe->is_unreached = false;
 	const bool confirms = probe->failures == 1 && probe->has_timed_out && probe->is_quick;
 	probe->request.timeout_ms = confirms ? CONFIRM_MS : TIMEOUT_MS;
@@ -212,15 +307,11 @@ static void probes_begin(void *user)
 	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);
 	if (probe->job != NULL)
 		return;
-	/* The request was not sent, as without libcurl: that says nothing about the service. */
-	snprintf(probe->reason, sizeof(probe->reason), "%.255s", err.text);
-	probe->is_rechecking = false;
-	probe->failures = 0;
-	probe->result->works = TRI_UNKNOWN;
+	/* The request was not sent, as without libcurl. */
 	if (!probe->probes->options.once)
 		timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS, probes_begin,
 			    probe);
-	probes_update(probe->probes);
+	probes_end_unknown(probe, err.text);
 }
 
 static struct request probes_make_request(const struct cluster_settings *cluster, const char *url,
@@ -274,6 +365,7 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 		const char *url = results[i].url;
 		probe->probes = probes;
 		probe->request = probes_make_request(cluster, url, arena);
+		probe->is_mysql = same_text(strrchr(url, ':'), ":3306");
 		probe->result = &results[i];
 		results[i].works = TRI_UNKNOWN;
 		results[i].reason = probe->reason;
@@ -295,7 +387,7 @@ static void probes_free(void *user)
 {
 	struct probes *probes = user;
 	for (size_t i = 0; i < probes->facts.probe_count; i++) {
-		io_cancel(probes->items[i].job);
+		probes_hang_up(&probes->items[i]);
 		timer_stop(&probes->items[i].timer);
 		bytes_done(&probes->items[i].response);
 	}

@@ -46,6 +46,8 @@ const char survey_report_script[] =
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
 		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
 		"sed 's/^/line /'; "
+		/* Any process can name a device or a pipe, which must not be opened. */
+		"elif [ -r \"$r$1\" ]; then :; "
 		"elif LC_ALL=C cat \"$r$1\" 2>&1 >/dev/null </dev/null | grep -q 'Permission denied'; then "
 		"printf 'denied %s\\n' \"$1\"; fi; }; "
 	"conf() { case $1 in /*) f=$1;; *) f=$d/$1;; esac; "

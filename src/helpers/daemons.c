@@ -14,7 +14,6 @@
 #include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -22,7 +21,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
-#include "base/secret.h"
 #include "base/text.h"
 #include "helpers/output_read.h"
 
@@ -31,11 +29,6 @@
 
 #define FILE_MAX          ((size_t)4 << 20)
 #define INCLUDE_DEPTH_MAX 4
-#define CHECK_DEADLINE_S  10
-#define ALERT_SIZE        300
-
-/* Between the words of a file in /proc, after output_read_text(). */
-#define WORD_END "\032"
 
 /* Reads the start of a small file of a process. False if the process is gone. */
 static bool daemons_read_proc(pid_t pid, const char *name, char *out, size_t size)
@@ -112,7 +105,7 @@ static struct names daemons_list_files(pid_t pid, struct arena *arena)
 	struct vec files = { 0 };
 	bool is_file = false;
 	bool all_are = false;
-	for (const char *word; (word = strsep(&rest, WORD_END)) != NULL && *word != '\0';) {
+	for (const char *word; (word = strsep(&rest, OUTPUT_WORD_END)) != NULL && *word != '\0';) {
 		if (is_file || all_are)
 			VEC_PUSH(&files, const char *, word);
 		else if (text_has_prefix(word, "--use-file="))
@@ -190,6 +183,31 @@ bool daemons_is_any_suspended(void)
 	return is_found;
 }
 
+static bool daemons_is_dockerd(pid_t pid, struct arena *arena)
+{
+	char name[32];
+	return daemons_read_proc(pid, "comm", name, sizeof(name)) &&
+	       text_is_choice("dockerd\n|dockerd-current\n", name) && daemons_state(pid) != 0 &&
+	       !daemons_differs(pid, "net/dev", arena);
+}
+
+/* Its pid file proves nothing: that outlasts a crash, and can be anywhere. */
+bool daemons_has_dockerd(struct arena *arena)
+{
+	static int64_t pid; /* the last one tried */
+	if (daemons_is_dockerd((pid_t)pid, arena))
+		return true;
+	bool is_found = false;
+	DIR *proc = opendir("/proc");
+	if (proc == NULL)
+		return false;
+	for (const struct dirent *entry; !is_found && (entry = readdir(proc)) != NULL;)
+		is_found = num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
+			   daemons_is_dockerd((pid_t)pid, arena);
+	closedir(proc);
+	return is_found;
+}
+
 bool daemons_find(struct arena *arena, struct daemons *out)
 {
 	char name[32];
@@ -236,6 +254,7 @@ static void daemons_read_file(const char *path, struct bytes *text, struct daemo
 	}
 	out->changed_ms =
 		MAX(out->changed_ms, info.st_ctim.tv_sec * 1000 + info.st_ctim.tv_nsec / 1000000);
+	out->is_cut = out->is_cut || (size_t)info.st_size > FILE_MAX;
 	if (text != NULL && S_ISREG(info.st_mode) && output_read_tail(path, FILE_MAX, text))
 		bytes_append_string(text, "\n");
 }
@@ -301,126 +320,4 @@ void daemons_read_keepalived(const struct daemon_process *process, struct arena 
 	const char *path = process->files.count > 0 ? process->files.items[0]
 						    : "/etc/keepalived/keepalived.conf";
 	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
-}
-
-/* Whether only root can change an absolute path or a directory above it. */
-static bool daemons_is_root_owned(const char *path, struct arena *arena)
-{
-	char *part = arena_strdup(arena, path);
-	/* Others may add files to a sticky directory, but not replace root's. */
-	mode_t excuse = 0;
-	for (char *slash; (slash = strrchr(part, '/')) != NULL; excuse = S_ISVTX) {
-		struct stat info;
-		if (lstat(part, &info) == -1 || info.st_uid != 0)
-			return false;
-		if (!S_ISLNK(info.st_mode) && (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 &&
-		    (info.st_mode & excuse) == 0)
-			return false;
-		*slash = '\0';
-	}
-	return true;
-}
-
-/* The same of a path as it is named, and of where its links lead. */
-static bool daemons_is_protected(const char *path, struct arena *arena)
-{
-	char other[PATH_MAX];
-	if (path[0] != '/') {
-		if (getcwd(other, sizeof(other)) == NULL)
-			return false;
-		path = arena_printf(arena, "%s/%s", other, path);
-	}
-	return daemons_is_root_owned(path, arena) && realpath(path, other) != NULL &&
-	       daemons_is_root_owned(other, arena);
-}
-
-static bool daemons_are_protected(const struct names *files, struct arena *arena)
-{
-	bool all = true;
-	for (size_t i = 0; all && i < files->count; i++) {
-		glob_t found;
-		all = daemons_is_protected(files->items[i], arena);
-		if (glob(arena_printf(arena, "%s/*.cfg", files->items[i]), 0, NULL, &found) != 0)
-			continue;
-		for (size_t k = 0; all && k < found.gl_pathc; k++)
-			all = daemons_is_protected(found.gl_pathv[k], arena);
-		globfree(&found);
-	}
-	return all;
-}
-
-/* In the child. The configuration may use the variables and relative paths of its process. */
-static void daemons_exec_check(const struct daemon_process *process, int output,
-			       struct arena *arena)
-{
-	char **argv = arena_array(arena, 2 * process->files.count + 3, sizeof(*argv));
-	size_t count = 0;
-	argv[count++] = arena_strdup(arena, "haproxy");
-	argv[count++] = arena_strdup(arena, "-c");
-	for (size_t i = 0; i < process->files.count; i++) {
-		argv[count++] = arena_strdup(arena, "-f");
-		argv[count++] = arena_strdup(arena, process->files.items[i]);
-	}
-	if (process->pid != 0) {
-		const char *proc = arena_printf(arena, "/proc/%d", (int)process->pid);
-		char *rest = output_read_text(arena, arena_printf(arena, "%s/environ", proc));
-		for (char *variable; (variable = strsep(&rest, WORD_END)) != NULL;) {
-			if (strchr(variable, '=') != NULL &&
-			    !text_has_prefix_of("HAPROXY_|NOTIFY_SOCKET=|LD_|PATH=", variable))
-				putenv(variable);
-		}
-		if (chdir(arena_printf(arena, "%s/cwd", proc)) == -1)
-			_exit(127);
-	}
-	if (geteuid() == 0 && !daemons_are_protected(&process->files, arena))
-		_exit(127);
-	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-	dup2(output, STDOUT_FILENO);
-	dup2(output, STDERR_FILENO);
-	alarm(CHECK_DEADLINE_S);
-	execvp(argv[0], argv);
-	_exit(127);
-}
-
-/* "[ALERT]    (77) : config : [/etc/haproxy/haproxy.cfg:14] : 'server shop/web2' : unknown keyword 'chekc'." */
-static const char *daemons_find_alert(const char *output, struct arena *arena)
-{
-	const char *alert = strstr(output, "[ALERT]");
-	const char *colon = alert == NULL ? NULL : strstr(alert, " : ");
-	if (colon == NULL)
-		return NULL;
-	alert = colon + strlen(" : ");
-	if (text_has_prefix(alert, "config : "))
-		alert += strlen("config : ");
-
-	struct bytes masked = { 0 };
-	char line[ALERT_SIZE];
-	secret_mask(&masked, alert, strcspn(alert, "\n"), NULL);
-	text_one_line(text_or(masked.data, ""), masked.len, line, sizeof(line));
-	bytes_done(&masked);
-	return arena_strdup(arena, line);
-}
-
-const char *daemons_check_haproxy(const struct daemon_process *process, struct arena *arena)
-{
-	int ends[2];
-	if (pipe2(ends, O_CLOEXEC) == -1)
-		return NULL;
-	pid_t child = fork();
-	if (child == 0)
-		daemons_exec_check(process, ends[1], arena);
-	close(ends[1]);
-
-	struct bytes output = { 0 };
-	char piece[4096];
-	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;) {
-		if (output.len < FILE_MAX)
-			bytes_append(&output, piece, (size_t)len);
-	}
-	close(ends[0]);
-	int status = 0;
-	bool rejected = child > 0 && waitpid(child, &status, 0) == child && WIFEXITED(status) &&
-			WEXITSTATUS(status) == 1;
-	const char *text = arena_take(arena, &output);
-	return rejected ? daemons_find_alert(text, arena) : NULL;
 }

@@ -43,6 +43,9 @@ char daemons_state(pid_t pid);
 /* Whether any process of this host is in the state 'T'. */
 bool daemons_is_any_suspended(void);
 
+/* Whether Docker's daemon is running in this network namespace. */
+bool daemons_has_dockerd(struct arena *arena);
+
 /* Whether a process runs a HAProxy program that root has installed on this host. Its name and its user prove nothing: anybody can start
  * a setuid program through a link with that name. */
 bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena);
@@ -52,6 +55,7 @@ struct daemons_text {
 	struct bytes *text; /* gets the files; NULL: they are not read */
 	int64_t changed_ms; /* of the newest file */
 	bool denied; /* this user may not read one */
+	bool is_cut; /* one is too large, and only its end is read */
 };
 
 void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
@@ -60,7 +64,3 @@ void daemons_read_haproxy(const struct daemon_process *process, struct arena *ar
 /* Reads keepalived.conf with the files that it includes. */
 void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
 			     struct daemons_text *out);
-
-/* Runs `haproxy -c` with the files, directory and environment of a process; pid 0: with ours. Returns HAProxy's first alert, or NULL
- * if it accepts the files or could not be run. The check runs their Lua, so root refuses files that another user can change. */
-const char *daemons_check_haproxy(const struct daemon_process *process, struct arena *arena);

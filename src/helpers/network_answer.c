@@ -27,6 +27,7 @@
 #include "helpers/conf_watch.h"
 #include "helpers/daemons.h"
 #include "helpers/frame.h"
+#include "helpers/haproxy_check.h"
 #include "helpers/host_tools.h"
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
@@ -79,7 +80,8 @@ struct watch_haproxy {
 	struct arena *arena;
 	const char *file; /* the first one, or NULL */
 	int64_t changed_ms;
-	bool checked; /* `haproxy -c` has run for it */
+	bool is_tried; /* `haproxy -c` runs at most once for it */
+	bool is_judged; /* HAProxy has loaded or checked it */
 	const char *error;
 	const struct network_proxy *proxies;
 	size_t proxy_count;
@@ -231,7 +233,7 @@ static void network_answer_load_haproxy(struct network_watch *w,
 }
 
 /* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
- * that has our files is checked by our program. The check runs the configuration's Lua, so root takes other files than the default only
+ * that has our files is checked by our program. Root takes other files than the default only
  * from a HAProxy that is running as root. */
 static void network_answer_check_haproxy(struct network_watch *w,
 					 const struct daemon_process *master, struct arena *arena)
@@ -239,7 +241,7 @@ static void network_answer_check_haproxy(struct network_watch *w,
 	struct watch_haproxy *h = &w->haproxy;
 	struct daemon_process checked = *master;
 	struct daemons_text here = { .text = NULL };
-	h->checked = true;
+	h->is_tried = true;
 	checked.root = "";
 	daemons_read_haproxy(&checked, arena, &here);
 	if (here.changed_ms != h->changed_ms)
@@ -253,7 +255,9 @@ static void network_answer_check_haproxy(struct network_watch *w,
 			return;
 		checked.pid = 0;
 	}
-	h->error = arena_strdup(h->arena, daemons_check_haproxy(&checked, arena));
+	const char *alert;
+	h->is_judged = haproxy_check_run(&checked, arena, &alert) || h->is_judged;
+	h->error = arena_strdup(h->arena, alert);
 }
 
 static void network_answer_search_haproxy(struct network_watch *w, struct arena *arena)
@@ -283,11 +287,13 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 			loaded_ms = process->started_ms;
 		}
 	}
-	if (h->worker != 0 && loaded_ms + START_TICK_MS > h->changed_ms)
+	if (h->worker != 0 && loaded_ms + START_TICK_MS > h->changed_ms) {
 		conf_watch_load(&w->confs[EDIT_HAPROXY], loaded_ms);
+		h->is_judged = true;
+	}
 	if (h->worker != 0 && loaded_ms > h->changed_ms)
 		h->error = NULL;
-	else if (!h->checked && w->socket != NULL)
+	else if (!h->is_tried && w->socket != NULL)
 		network_answer_check_haproxy(w, &master, arena);
 }
 
@@ -499,6 +505,7 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct net
 	facts->haproxy = network_answer_process(w, h->worker);
 	facts->haproxy_conf = h->file;
 	facts->haproxy_error = h->error;
+	facts->is_conf_unchecked = !h->is_judged;
 	facts->logs_no_requests = !h->logs_requests;
 }
 

@@ -104,6 +104,11 @@ bool output_read_tail(const char *path, size_t most, struct bytes *out)
 {
 	struct stat info;
 	bytes_append(out, "", 0);
+	/* Opening a device can arm a watchdog, and reading a pipe takes data from its reader. */
+	if (stat(path, &info) == 0 && !S_ISREG(info.st_mode)) {
+		errno = EINVAL;
+		return false;
+	}
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	if (fd == -1)
 		return false;

@@ -13,6 +13,9 @@
 
 struct arena;
 
+/* Between the words of a file in /proc, after output_read_text(). */
+#define OUTPUT_WORD_END "\032"
+
 /* Runs a program and appends its standard output to `out`, NUL-terminated; drops its standard error. `argv` ends with NULL.
  * False if the program did not run or failed. */
 bool output_run(const char *const *argv, struct bytes *out);

@@ -18,6 +18,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "helpers/container_engine.h"
 #include "helpers/output_read.h"
 #include "helpers/published_ports.h"
 #include "helpers/socket_list.h"
@@ -123,7 +124,7 @@ static void owner_ask_docker(struct arena *arena, const char *id, struct owner *
 {
 	struct bytes name = { 0 };
 	const char *const argv[] = { "docker", "inspect", "--format={{.Name}}", id, NULL };
-	if (output_run(argv, &name) && name.data[0] == '/')
+	if (container_engine_query(argv, arena, &name) && name.data[0] == '/')
 		owner->container =
 			arena_strndup(arena, name.data + 1, strcspn(name.data + 1, "\n"));
 	bytes_done(&name);
@@ -218,7 +219,7 @@ static struct owner owner_of_container(struct arena *arena, const char *engine, 
 	const char *const argv[] = {
 		engine, "inspect", "--type=container", "--format={{.State.Pid}}", "--", name, NULL
 	};
-	char *pid = output_run_text(arena, argv);
+	char *pid = container_engine_query_text(argv, arena);
 	pid[strspn(pid, "0123456789")] = '\0';
 	struct owner owner = { .group = text_or(owner_read_group(arena, pid), ""),
 			       .container = name,
@@ -273,20 +274,6 @@ static void owner_add_published(struct arena *arena, const char *engine, struct 
 		owner_publish(listeners, port->address, &owner);
 	}
 	vec_done(&ports);
-}
-
-/* Queries only engines that are in use: the query would start Docker through its socket, or set up podman's storage. */
-static void owner_ask_engines(struct arena *arena, struct vec *listeners)
-{
-	bool docker = access("/run/docker.pid", F_OK) == 0;
-	VEC_FOREACH (const struct listener, listener, listeners)
-		docker = docker || (listener->owner.holder == HOLDER_ENGINE &&
-				    strstr(listener->owner.group, "docker") != NULL);
-	if (docker)
-		owner_add_published(arena, "docker", listeners);
-	/* For other users podman lists their own containers, which a restart as root would not find. */
-	if (geteuid() == 0 && access("/run/libpod", F_OK) == 0)
-		owner_add_published(arena, "podman", listeners);
 }
 
 const char *owner_read_socket_group(const char *line, struct arena *arena)
@@ -386,7 +373,8 @@ void owner_list(struct arena *arena, struct vec *out)
 		else if (all[i].owner.group[0] != '\0')
 			owner_identify(arena, &all[i].owner);
 	}
-	owner_ask_engines(arena, out);
+	owner_add_published(arena, "docker", out);
+	owner_add_published(arena, "podman", out);
 	owner_find_clients(arena, out);
 }
 
@@ -567,7 +555,7 @@ static bool owner_guess_container(const char *wanted, struct arena *arena, struc
 		const char *const argv[] = { engines[i], "ps", "--all", "--format={{.Names}}",
 					     NULL };
 		struct bytes text = { 0 };
-		output_run(argv, &text);
+		container_engine_query(argv, arena, &text);
 		char *rest = text.data;
 		for (char *line; (line = output_next_line(&rest)) != NULL;) {
 			int fit = owner_rate_match(wanted, owner_core_name(arena, line));

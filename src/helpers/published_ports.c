@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "helpers/container_engine.h"
 #include "helpers/output_read.h"
 
 /* Media servers publish thousands of ports in one range. */
@@ -43,7 +44,7 @@ static void published_ports_add(char *mapping, const char *container, struct are
 void published_ports_list(const char *engine, struct arena *arena, struct vec *out)
 {
 	const char *const argv[] = { engine, "ps", "--format={{.Names}} {{.Ports}}", NULL };
-	char *text = output_run_text(arena, argv);
+	char *text = container_engine_query_text(argv, arena);
 	for (char *line; (line = output_next_line(&text)) != NULL;) {
 		const char *container = strsep(&line, " ");
 		/* A pod's ports are listed for each of its containers, including the one that only keeps its namespaces. */

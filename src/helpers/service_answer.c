@@ -26,6 +26,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/as_root.h"
+#include "helpers/container_engine.h"
 #include "helpers/failure_reason.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
@@ -260,7 +261,7 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 		failure_reason_read(words, text.data, 0);
 	bytes_reset(&text);
 	if (words->rank < LAST_WORDS_WEAK && owner->engine != NULL && owner->container != NULL &&
-	    output_run(printed, &text))
+	    container_engine_query(printed, arena, &text))
 		failure_reason_read(words, text.data, since_ms);
 	bytes_done(&text);
 }
@@ -451,7 +452,7 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 				     owner->container, NULL };
 	struct unit_state state = { .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
 	struct bytes text = { 0 };
-	bool known = output_run(argv, &text);
+	bool known = container_engine_query(argv, arena, &text);
 	char *rest = arena_take(arena, &text);
 	if (known) {
 		state.active = strsep(&rest, " \n");

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "helpers/container_engine.h"
 #include "helpers/output_read.h"
 #include "model/units/container_events.h"
 
@@ -41,6 +42,8 @@ struct stops stop_requests_of_unit(const char *unit, struct arena *arena)
 
 struct stops stop_requests_of_container(const char *engine, const char *name, struct arena *arena)
 {
+	if (!container_engine_is_up(engine, arena))
+		return (struct stops){ .count = 0 };
 	const bool is_podman = same_text(engine, "podman");
 	const char *const argv[] = {
 		WITH_DEADLINE,

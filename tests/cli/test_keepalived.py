@@ -147,6 +147,48 @@ class Pair(cli_case.Case):
             self.assertIn("proxy\tshop", report)
             self.assertEqual("nonsense" in report, checked, report)
 
+    def test_a_draft_runs_no_lua_and_is_not_checked(self):
+        script = self.write("draft.lua", 'io.open("/run/ran", "w"):close()')
+
+        def edit_and_check():
+            """An edit within a tick of HAProxy's start counts as loaded."""
+            return self.on("lb1", f"sed -i '1a lua-load {script}' /etc/haproxy/haproxy.cfg; {HOLTER} check --pacemaker=off --corosync=off || :;"
+                                  "test ! -e /run/ran")
+        self.until(edit_and_check, "OK: .*haproxy.cfg not checked")
+
+    def test_a_draft_with_tls_users_and_host_names_is_checked(self):
+        draft = self.write("draft", "global\n user nobody\n master-worker\nbackend b\n server a localhost:1 ssl verify none\n")
+        self.on("lb1", f"cat {draft} >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
+        self.assertNotIn("conf-unchecked", self.until(lambda: self.report("lb1"), "stopped\t/etc/haproxy/haproxy.cfg\t\n"))
+
+    def test_idle_container_engines_are_not_queried(self):
+        for engine in ("docker", "podman"):
+            os.chmod(self.write(engine, '#!/bin/sh\necho "$0 $*" >>/run/calls\n'), 0o755)
+        self.assertEqual(self.on("lb1", "touch /run/calls; echo 1 >/run/docker.pid; holter-service-ask '192.0.2.1:1 proxy=shop'"
+                                        " '192.0.2.1:2 container=a engine=docker' '192.0.2.1:3 container=a engine=podman' >/dev/null; cat /run/calls"), "")
+
+    def test_a_pipe_that_a_process_names_is_not_opened(self):
+        self.on("lb1", "mkfifo /run/pipe; ln -s /bin/sh /run/haproxy; /run/haproxy -c 'echo kept >/run/pipe; :' -f /run/pipe >/dev/null 2>&1 &")
+        self.on("lb1", f"{HOLTER} check --pacemaker=off --corosync=off", check=False)
+        self.assertIn("CLUSTER", subprocess.run([HOLTER, "check", "--host=lb1"], env=self.env, capture_output=True, text=True, timeout=60, check=False).stdout)
+        self.assertEqual(self.on("lb1", "timeout 10 cat /run/pipe", check=False), "kept\n")
+
+    @unittest.skipUnless(shutil.which("mariadbd", path=PATH), "MariaDB is not installed")
+    def test_a_probe_does_not_lock_out_the_clients_of_mariadb(self):
+        server = "--no-defaults --user=mysql --datadir=/run/db --tmpdir=/run/db --innodb-log-file-size=4M --innodb-buffer-pool-size=16M"
+        hosts = self.write("hosts", "192.0.2.1 lb1\n")
+        conf = self.write("holter.conf", 'cluster shop { pacemaker = off corosync = off probe = {"db=tcp://192.0.2.1:3307"} }\n')
+        self.on("lb1", f"install -m 644 {hosts} /run/hosts; mount --bind /run/hosts /etc/hosts; install -d -o mysql /run/db;"
+                       f"mariadb-install-db {server} --skip-test-db 2>&1;"
+                       f"mariadbd {server} --socket=/run/db/sock --port=3307 --max-connect-errors=2 >/run/log 2>&1 &")
+        self.until(lambda: self.on("lb1", "cat /run/log", check=False), "ready for connections")
+        self.on("lb1", "mariadb --no-defaults -S /run/db/sock -e \"create user app; install soname 'auth_ed25519'\"")
+        for account in ("other", "holter_probe identified via ed25519 using password('x')", "holter_probe"):
+            self.on("lb1", f'mariadb --no-defaults -S /run/db/sock -e "create or replace user {account}"')
+            for _ in range(3):
+                self.assertIn("OK: ", self.on("lb1", f"{HOLTER} check --config={conf}", check=False))
+            self.assertEqual(self.on("lb1", "mariadb --no-defaults -h192.0.2.1 -P3307 -uapp -Ne 'select 1' 2>&1", check=False), "1\n")
+
     def test_a_haproxy_in_a_container_is_found(self):
         conf = self.write("conf", HAPROXY.format(folder="/run", name="inside", vip=VIP).replace(":80", ":81").replace("shop", "boxed"))
         self.on("lb1", "unshare --mount sh -ec 'mount -t tmpfs none /run;"

@@ -38,6 +38,10 @@ esac""")
     def stand_in(self, name, script):
         os.chmod(self.write(name, f"#!/bin/sh\n{script}\n"), 0o755)
 
+    def start_dockerd(self):
+        self.stand_in("dockerd", "read -r _")
+        self.addCleanup(subprocess.Popen([f"{self.folder.name}/dockerd"], stdin=subprocess.PIPE).communicate)
+
     def ask(self, *words):
         """The answers by their address: lists of lines."""
         path = f"{self.folder.name}:{os.environ['PATH']}"
@@ -67,6 +71,7 @@ esac""")
         self.assertEqual(answer["10.0.0.2:9"], ["end"])
 
     def test_a_stopped_container_without_a_unit_is_guessed(self):
+        self.start_dockerd()
         self.stand_in("docker", """case $1 in
 ps) echo redis-bundle-docker-0; echo shop_api ;;
 inspect) echo 'exited 137 "2026-12-23T04:26:40Z"' ;;
@@ -98,6 +103,7 @@ esac""")
                          [("2026-12-23T04:26:40.000Z", words), ("2026-12-23T06:56:40.000Z", words)])
 
     def test_the_last_exit_of_a_container_without_a_unit_is_told(self):
+        self.start_dockerd()
         path = f"{self.folder.name}:{os.environ['PATH']}"
         for status, told in ((1, ["2026-12-23T04:26:40.000Z shop/ctl2 lost its service: container shop_api failed: the disk is full"]), (143, [])):
             self.stand_in("docker", f"""[ "$1" != inspect ] || echo 'exited {status} "2026-12-23T04:26:40Z"'""")
@@ -132,6 +138,7 @@ esac""")
         self.assertEqual([[line for line in lines if line != "end"] for lines in answer.values()], [[f"held {words}"] for words in held.values()])
 
     def test_a_published_port_leads_to_its_container(self):
+        self.start_dockerd()
         self.listen("/system.slice/docker.service", "/system.slice/docker.service", "/system.slice/docker.service")
         self.stand_in("docker", """[ "$1" = ps ] || exit
 echo 'shop-web-1 443/tcp, 0.0.0.0:7000->80/tcp, :::7000->80/tcp, 0.0.0.0:7001->53/udp'
@@ -145,6 +152,7 @@ echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
         self.assertEqual(answer["10.0.0.3:8002"], ["end"])
 
     def test_a_damaged_list_of_ports_does_not_hide_a_good_line(self):
+        self.start_dockerd()
         self.listen("/system.slice/docker.service")
         chance = random.Random(61)
         parts = ["0.0.0.0", ":", "::", "[", "]", "-", "->", "/tcp", ", ", " ", "1", "80", "65535", "99999999999999999999", "%s"]

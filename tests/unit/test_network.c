@@ -18,6 +18,7 @@
 #include "history/outages/account.h"
 #include "model/join/join.h"
 #include "model/network/keepalived.h"
+#include "model/network/mysql.h"
 #include "model/network/network.h"
 #include "model/network/postgresql.h"
 #include "parsers/listening.h"
@@ -734,9 +735,41 @@ static void an_outage_does_not_reach_back_to_when_a_stray_vip_served(void **stat
 	account_done(&account);
 }
 
+#define GREETING       "\x02\0\0\0\x0a\0"
+#define RESPONSE(text) text, sizeof(text) - 1
+
+static void a_mysql_handshake_is_finished_byte_by_byte(UNUSED void **state)
+{
+	static const struct {
+		const char *response;
+		size_t len;
+		enum mysql_verdict verdict;
+		size_t sent; /* the login has 72 bytes */
+	} rows[] = {
+		{ RESPONSE("220 "), MYSQL_OTHER_PROTOCOL, 0 },
+		{ RESPONSE("\x03\0\0\0\xff\x69\x04"), MYSQL_BLOCKS, 0 },
+		{ RESPONSE("\x03\0\0\0\xff\x10\x04"), MYSQL_IS_FULL, 0 },
+		{ RESPONSE(GREETING "\x03\0\0\x02\xff\x15\x04"), MYSQL_RESPONDS, 72 },
+		{ RESPONSE(GREETING "\x01\0\0\x02\0"), MYSQL_RESPONDS, 72 + 5 },
+		{ RESPONSE(GREETING "\x10\0\0\x02\376client_ed25519\0"), MYSQL_UNDECIDED, 72 + 68 },
+		{ RESPONSE(GREETING "\x08\0\0\x02\376dialog\0"), MYSQL_UNFINISHED, 72 },
+		{ RESPONSE(GREETING "\x02\0\0\x02\376c"), MYSQL_UNFINISHED, 72 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct mysql_handshake handshake = { 0 };
+		struct bytes sent = { 0 };
+		for (size_t len = 0; len <= rows[i].len; len++)
+			assert_int_equal(mysql_advance(&handshake, rows[i].response, len, &sent),
+					 len < rows[i].len ? MYSQL_UNDECIDED : rows[i].verdict);
+		assert_int_equal(sent.len, rows[i].sent);
+		bytes_done(&sent);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_mysql_handshake_is_finished_byte_by_byte),
 		cmocka_unit_test(keepalived_is_read),
 		cmocka_unit_test(haproxy_cfg_is_read),
 		cmocka_unit_test(a_document_is_written_as_it_was_read_and_refused_if_cut),

@@ -118,9 +118,28 @@ static void haproxy_gets_no_script_and_the_same_lines(void **state)
 	}
 }
 
+static void a_directive_with_effects_is_found_in_any_spelling(UNUSED void **state)
+{
+	static const char *const texts[] = {
+		"global\r\n\tlua-load a.lua\r\n",
+		".if 0\nlua-load-per-thread a\n.endif",
+		"no lua-load a",
+		"\"$WORD\" a",
+		"lua\\x2dload a",
+		"l'ua'-load a",
+		"ring r\n backing-file a",
+		"filter opentracing config a",
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		assert_true(haproxy_cfg_has_effects(texts[i]));
+	assert_false(haproxy_cfg_has_effects(
+		"#lua-load 'a'\n\nno\nfilter compression\nbackend acme\n bind \"$A\""));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_directive_with_effects_is_found_in_any_spelling),
 		cmocka_unit_test(crmsh_gets_no_shell_syntax_and_no_path),
 		cmocka_unit_test(a_value_survives_the_encoding),
 		cmocka_unit_test(haproxy_gets_no_script_and_the_same_lines),

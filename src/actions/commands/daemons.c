@@ -232,6 +232,12 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	plan->slack_ms = DAEMON_STOP_MS;
 	if (host != NULL && !network_is_haproxy_down(host))
 		daemons_warn_of_runtime_states(input->cluster, plan, host);
+	if (host != NULL && host->facts->is_conf_unchecked &&
+	    host->facts->haproxy == PROCESS_RUNNING)
+		plan_warn(plan,
+			  "haproxy.cfg on %s has changed and was not checked; run haproxy -c there "
+			  "first",
+			  host->name);
 	daemons_kill_suspended(input, plan);
 	if (input->cluster->balancer_count > 0) {
 		daemons_plan_ban(input, plan);

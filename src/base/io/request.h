@@ -69,7 +69,7 @@ struct request {
 	const char *key;
 	bool tls_insecure; /* HTTP: the configuration switched verification off */
 
-	bool is_probe; /* HTTP: uses a new connection. SOCKET: ends when it is connected */
+	bool is_probe; /* HTTP: uses a new connection. SOCKET: see base/io/socket.h */
 	bool endless; /* HTTP: the answer goes on for as long as somebody listens */
 
 	int64_t timeout_ms; /* from start to end; of an endless answer from piece to piece; a STREAM has none */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "base/io/list.h"
+#include "base/io/socket.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/io/io_job.h"
+#include "base/io/list.h"
 #include "base/io/resolve.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
@@ -123,6 +124,12 @@ static void send_more(struct io_job *job, int fd)
 	job->doing = "waiting for the response";
 }
 
+void socket_reply(struct io_job *job, const char *data, size_t len)
+{
+	const struct conversation *talk = job->state;
+	send(talk->watch.fd, data, len, MSG_NOSIGNAL);
+}
+
 static void receive(struct io_job *job, int fd)
 {
 	const struct conversation *talk = job->state;
@@ -183,10 +190,8 @@ static void socket_ready(void *user, int fd, uint32_t events)
 		timer_stop(&talk->timer);
 		talk->connected = true;
 		job->outcome.unreached = false;
-	}
-	if (job->request->is_probe) {
-		io_job_end(job);
-		return;
+		if (job->request->is_probe && !io_job_data(job, "", 0))
+			return;
 	}
 	if ((events & EPOLLOUT) != 0)
 		send_more(job, fd);

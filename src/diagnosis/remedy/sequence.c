@@ -146,7 +146,7 @@ static int8_t sequence_judge_config(const struct cluster *c, const char *name)
 {
 	const struct network *network = network_of(c);
 	const struct network_host *host = FIND_BY(network->hosts, network->host_count, name, name);
-	if (host == NULL)
+	if (host == NULL || host->facts->is_conf_unchecked)
 		return TRI_UNKNOWN;
 	return tri_of(host->facts->haproxy_error == NULL);
 }

@@ -112,8 +112,9 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 
 #define HOSTS_NAMED 3
 
-static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy",
-							      "file systems", "keepalived" };
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker",  "corosync",
+							      "HAProxy",    "file systems",
+							      "keepalived", "haproxy.cfg" };
 
 const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
 {

@@ -39,6 +39,17 @@ static bool unchecked_has_vrrp_host(const struct cluster *cluster)
 	return false;
 }
 
+static bool unchecked_has_draft(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		if (facts->is_conf_unchecked && facts->haproxy == PROCESS_RUNNING)
+			return true;
+	}
+	return false;
+}
+
 static bool unchecked_reads_idle(const struct cluster *cluster)
 {
 	bool has_vip = false;
@@ -63,6 +74,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
 	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
 	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
+	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {
@@ -75,8 +87,9 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 
 size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
 {
-	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy",
-							       "filesystems", "keepalived" };
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker",  "corosync",
+							       "haproxy",    "filesystems",
+							       "keepalived", "haproxy-conf" };
 	const struct unchecked found = unchecked_find(cluster);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {

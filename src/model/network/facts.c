@@ -166,6 +166,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		facts_write_instance(&facts->instances[i], out);
 	for (size_t i = 0; i < facts->proxy_count; i++)
 		facts_write_proxy(&facts->proxies[i], out);
+	if (facts->is_conf_unchecked)
+		FIELDS_PUT(out, NULL, "conf-unchecked");
 	if (facts->logs_no_requests)
 		FIELDS_PUT(out, NULL, "logs-no-requests");
 	for (size_t i = 0; i < facts->edit_count; i++) {
@@ -376,6 +378,11 @@ static void facts_read_quiet(struct facts_reader *r)
 	r->out->logs_no_requests = true;
 }
 
+static void facts_read_unchecked(struct facts_reader *r)
+{
+	r->out->is_conf_unchecked = true;
+}
+
 static void facts_read_edit(struct facts_reader *r)
 {
 	int64_t at_ms;
@@ -526,6 +533,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "loopback", 1, facts_read_loopback },
 		{ "expects-keepalived", 0, facts_read_expects },
 		{ "logs-no-requests", 0, facts_read_quiet },
+		{ "conf-unchecked", 0, facts_read_unchecked },
 		{ "edit", 7, facts_read_edit },
 		{ "stopped", 2, facts_read_stopped },
 		{ "timed-out", 0, facts_read_timed_out },

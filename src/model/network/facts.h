@@ -172,6 +172,7 @@ struct network_facts {
 	const struct network_proxy *proxies;
 	size_t proxy_count;
 	bool logs_no_requests;
+	bool is_conf_unchecked; /* it is not loaded, and could not be validated safely */
 
 	struct stops stops[2]; /* by enum network_program; only of a host with keepalived */
 	const struct network_edit *edits;

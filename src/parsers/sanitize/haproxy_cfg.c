@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/mem.h"
 #include "base/text.h"
 
 /* As HAProxy's MAX_LINE_ARGS. */
@@ -51,6 +52,13 @@ static const char host_options[] = "crt|crt-list|ca-file|ca-verify-file|ca-sign-
 				   "ticket-keys|verify|user|group|"
 				   "namespace|interface|addr|agent-addr|source|usesrc|socks4";
 static const char host_flags[] = "ssl|check-ssl|strict-sni|generate-certificates";
+
+/* Prefixes of the directives that run code or write a file while HAProxy parses them. */
+static const char with_effects[] = "lua-load|module-load|ssl-engine|ssl-provider|ssl-passphrase-"
+				   "cmd|backing-file|shm-stats-file|acme";
+
+/* These load plug-ins. */
+static const char filters_with_effects[] = "opentracing|opentelemetry";
 
 struct haproxy_line {
 	const char *words[WORDS_MAX]; /* as written */
@@ -270,6 +278,39 @@ void haproxy_cfg_done(struct haproxy_cfg *cfg)
 	bytes_done(&cfg->checked);
 	bytes_done(&cfg->keywords);
 	vec_done(&cfg->skipped);
+}
+
+/* Whether a word has one of the prefixes, or could once HAProxy has expanded it. */
+static bool haproxy_cfg_may_be(const char *prefixes, const char *word)
+{
+	return text_has_prefix_of(prefixes, word) || strpbrk(word, "\"'\\") != NULL;
+}
+
+static bool haproxy_cfg_line_has_effects(char *line)
+{
+	static const char spaces[] = " \t\r\v\f";
+	char *rest;
+	const char *word = strtok_r(line, spaces, &rest);
+	/* HAProxy reports a misplaced modifier, and still applies the directive. */
+	if (text_is_choice("no|default", word))
+		word = strtok_r(NULL, spaces, &rest);
+	if (word == NULL)
+		return false;
+	if (strcmp(word, "filter") == 0)
+		return haproxy_cfg_may_be(filters_with_effects,
+					  text_or(strtok_r(NULL, spaces, &rest), ""));
+	return haproxy_cfg_may_be(with_effects, word);
+}
+
+bool haproxy_cfg_has_effects(const char *text)
+{
+	char *copy = xstrdup(text);
+	char *rest = copy;
+	bool has_effects = false;
+	for (char *line; !has_effects && (line = strsep(&rest, "\n")) != NULL;)
+		has_effects = haproxy_cfg_line_has_effects(strsep(&line, "#"));
+	free(copy);
+	return has_effects;
 }
 
 /* "[ALERT] (7) : config : parsing [PATH:12] : TEXT" */

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/confine.h"
+
+#include <endian.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <stddef.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+
+#include "base/attr.h"
+
+#define LOAD(offset)          BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offset)
+#define RETURN(action)        BPF_STMT(BPF_RET | BPF_K, action)
+#define IF_CALL(call, length) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, 0, length)
+
+/* The offset of an argument's low 32 bits. */
+#define ARGUMENT(index) \
+	(offsetof(struct seccomp_data, args[index]) + (BYTE_ORDER == BIG_ENDIAN ? 4 : 0))
+
+#define DENY(call) IF_CALL(call, 1), RETURN(SECCOMP_RET_ERRNO | EROFS)
+
+#define DENY_WRITING(call, flags) \
+	IF_CALL(call, 4), LOAD(ARGUMENT(flags)), \
+		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_WRONLY | O_RDWR | O_CREAT | O_TRUNC, 0, 1), \
+		RETURN(SECCOMP_RET_ERRNO | EROFS), RETURN(SECCOMP_RET_ALLOW)
+
+/* The calls from Linux 5.1 on, such as openat2 and io_uring, have the same numbers on all common
+ * architectures. A filter cannot inspect them, and programs fall back to the older ones. */
+#define FIRST_NEW_CALL 424
+
+bool confine_self(void)
+{
+	struct sock_filter filter[] = {
+		LOAD(offsetof(struct seccomp_data, nr)),
+		BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, 0xffff, 2, 0), /* ARM's private calls */
+		BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_NEW_CALL, 0, 1),
+		RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+		DENY_WRITING(SYS_openat, 2),
+		DENY(SYS_mkdirat),
+		DENY(SYS_mknodat),
+		DENY(SYS_linkat),
+		DENY(SYS_symlinkat),
+		DENY(SYS_unlinkat),
+		DENY(SYS_renameat2),
+		DENY(SYS_truncate),
+		DENY(SYS_fchmod),
+		DENY(SYS_fchmodat),
+		DENY(SYS_fchown),
+		DENY(SYS_fchownat),
+		DENY(SYS_utimensat),
+		DENY(SYS_mount),
+		DENY(SYS_bind),
+		DENY(SYS_listen),
+		DENY(SYS_kill),
+#ifdef SYS_renameat
+		DENY(SYS_renameat),
+#endif
+#ifdef SYS_open
+		DENY_WRITING(SYS_open, 1),
+		DENY(SYS_creat),
+		DENY(SYS_mkdir),
+		DENY(SYS_mknod),
+		DENY(SYS_link),
+		DENY(SYS_symlink),
+		DENY(SYS_unlink),
+		DENY(SYS_rmdir),
+		DENY(SYS_rename),
+		DENY(SYS_chmod),
+		DENY(SYS_chown),
+		DENY(SYS_lchown),
+#endif
+		RETURN(SECCOMP_RET_ALLOW),
+	};
+	const struct sock_fprog program = { ARRAY_SIZE(filter), filter };
+	return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 &&
+	       prctl(PR_SET_SECCOMP, (long)SECCOMP_MODE_FILTER, &program) == 0;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Confines a program that is run only to validate a file. It needs no privileges. */
+
+#pragma once
+
+#include <stdbool.h>
+
+/* From now on, this process and the programs that it runs get EROFS if they try to create or change
+ * a file, bind a socket or signal another process. Open descriptors and name lookups still work.
+ * This contains a daemon's side effects, not hostile code. False if the kernel has no seccomp. */
+bool confine_self(void);

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/haproxy_check.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/confine.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "helpers/daemons.h"
+#include "helpers/output_read.h"
+#include "parsers/sanitize/haproxy_cfg.h"
+
+#define OUTPUT_MAX       ((size_t)4 << 20)
+#define CHECK_DEADLINE_S 10
+#define ALERT_SIZE       300
+
+/* Whether only root can change an absolute path or a directory above it. */
+static bool haproxy_check_is_root_owned(const char *path, struct arena *arena)
+{
+	char *part = arena_strdup(arena, path);
+	/* Others may add files to a sticky directory, but not replace root's. */
+	mode_t excuse = 0;
+	for (char *slash; (slash = strrchr(part, '/')) != NULL; excuse = S_ISVTX) {
+		struct stat info;
+		if (lstat(part, &info) == -1 || info.st_uid != 0)
+			return false;
+		if (!S_ISLNK(info.st_mode) && (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 &&
+		    (info.st_mode & excuse) == 0)
+			return false;
+		*slash = '\0';
+	}
+	return true;
+}
+
+/* The same of a path as it is named, and of where its links lead. */
+static bool haproxy_check_is_protected(const char *path, struct arena *arena)
+{
+	char other[PATH_MAX];
+	if (path[0] != '/') {
+		if (getcwd(other, sizeof(other)) == NULL)
+			return false;
+		path = arena_printf(arena, "%s/%s", other, path);
+	}
+	return haproxy_check_is_root_owned(path, arena) && realpath(path, other) != NULL &&
+	       haproxy_check_is_root_owned(other, arena);
+}
+
+static bool haproxy_check_are_protected(const struct names *files, struct arena *arena)
+{
+	bool all = true;
+	for (size_t i = 0; all && i < files->count; i++) {
+		glob_t found;
+		all = haproxy_check_is_protected(files->items[i], arena);
+		if (glob(arena_printf(arena, "%s/*.cfg", files->items[i]), 0, NULL, &found) != 0)
+			continue;
+		for (size_t k = 0; all && k < found.gl_pathc; k++)
+			all = haproxy_check_is_protected(found.gl_pathv[k], arena);
+		globfree(&found);
+	}
+	return all;
+}
+
+/* In the child. The configuration may use the variables and relative paths of its process. */
+static void haproxy_check_exec(const struct daemon_process *process, int output,
+			       struct arena *arena)
+{
+	char **argv = arena_array(arena, 2 * process->files.count + 3, sizeof(*argv));
+	size_t count = 0;
+	argv[count++] = arena_strdup(arena, "haproxy");
+	argv[count++] = arena_strdup(arena, "-c");
+	for (size_t i = 0; i < process->files.count; i++) {
+		argv[count++] = arena_strdup(arena, "-f");
+		argv[count++] = arena_strdup(arena, process->files.items[i]);
+	}
+	if (process->pid != 0) {
+		const char *proc = arena_printf(arena, "/proc/%d", (int)process->pid);
+		char *rest = output_read_text(arena, arena_printf(arena, "%s/environ", proc));
+		for (char *variable; (variable = strsep(&rest, OUTPUT_WORD_END)) != NULL;) {
+			if (strchr(variable, '=') != NULL &&
+			    !text_has_prefix_of("HAPROXY_|NOTIFY_SOCKET=|LD_|PATH=", variable))
+				putenv(variable);
+		}
+		if (chdir(arena_printf(arena, "%s/cwd", proc)) == -1)
+			_exit(127);
+	}
+	if (geteuid() == 0 && !haproxy_check_are_protected(&process->files, arena))
+		_exit(127);
+	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+	dup2(output, STDOUT_FILENO);
+	dup2(output, STDERR_FILENO);
+	alarm(CHECK_DEADLINE_S);
+	if (confine_self())
+		execvp(argv[0], argv);
+	_exit(127);
+}
+
+/* "[ALERT]    (77) : config : [/etc/haproxy/haproxy.cfg:14] : 'server shop/web2' : unknown keyword 'chekc'." */
+static const char *haproxy_check_find_alert(const char *output, struct arena *arena)
+{
+	const char *alert = strstr(output, "[ALERT]");
+	const char *colon = alert == NULL ? NULL : strstr(alert, " : ");
+	if (colon == NULL)
+		return NULL;
+	alert = colon + strlen(" : ");
+	if (text_has_prefix(alert, "config : "))
+		alert += strlen("config : ");
+
+	struct bytes masked = { 0 };
+	char line[ALERT_SIZE];
+	secret_mask(&masked, alert, strcspn(alert, "\n"), NULL);
+	text_one_line(text_or(masked.data, ""), masked.len, line, sizeof(line));
+	bytes_done(&masked);
+	return arena_strdup(arena, line);
+}
+
+static bool haproxy_check_is_safe(const struct daemon_process *process, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	daemons_read_haproxy(process, arena, &files);
+	const bool is_safe = text.len > 0 && !files.denied && !files.is_cut &&
+			     !haproxy_cfg_has_effects(text.data);
+	bytes_done(&text);
+	return is_safe;
+}
+
+bool haproxy_check_run(const struct daemon_process *process, struct arena *arena,
+		       const char **alert)
+{
+	int ends[2];
+	*alert = NULL;
+	if (!haproxy_check_is_safe(process, arena) || pipe2(ends, O_CLOEXEC) == -1)
+		return false;
+	pid_t child = fork();
+	if (child == 0)
+		haproxy_check_exec(process, ends[1], arena);
+	close(ends[1]);
+
+	struct bytes output = { 0 };
+	char piece[4096];
+	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;) {
+		if (output.len < OUTPUT_MAX)
+			bytes_append(&output, piece, (size_t)len);
+	}
+	close(ends[0]);
+	int status;
+	const char *text = arena_take(arena, &output);
+	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
+		return false;
+	/* An error that the confinement has caused says nothing about the file. */
+	if (WEXITSTATUS(status) == 1 && strstr(text, strerror(EROFS)) == NULL)
+		*alert = haproxy_check_find_alert(text, arena);
+	return WEXITSTATUS(status) == 0 || *alert != NULL;
+}
