@@ -55,8 +55,7 @@ struct action_run {
 	bool service_down; /* the proof has failed */
 	struct stopgap_notes *stopgaps; /* NULL: none are kept */
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
-	/* the things that omitted steps would have removed, and why they stay; or NULL */
-	const char *kept;
+	const char *kept; /* see struct action_result */
 	struct vec skipped; /* of const struct step *: those steps */
 	struct action_result result;
 	bool ended;
@@ -321,11 +320,22 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 
 static void run_next_step(void *data);
 
+/* Times are in whole milliseconds, so a poll with the same time as the end of a step may have
+ * preceded it. Only those from the next millisecond on count. */
+#define CLOCK_TICK_MS 1
+
+static void run_continue(void *data)
+{
+	struct action_run *run = data;
+	engine_read_again(run->options.engine);
+	run_next_step(run);
+}
+
 static void run_step_written(struct action_run *run, const struct error *err)
 {
 	if (err != NULL)
 		run_report(run, "could not write the journal: %s", err->text);
-	run_set_timer(run, 0, run_next_step);
+	run_set_timer(run, CLOCK_TICK_MS, run_continue);
 }
 
 static void run_step_done(struct action_run *run)
@@ -333,7 +343,7 @@ static void run_step_done(struct action_run *run)
 	const struct step *step = plan_step(run->options.plan, run->step);
 	if (step->kind != STEP_WAIT) {
 		run->acted_ms = clock_wall_ms();
-		run->acted_mono_ms = clock_mono_ms();
+		run->acted_mono_ms = clock_mono_ms() + CLOCK_TICK_MS;
 	}
 	if (step->stay != NULL)
 		VEC_PUSH(&run->learned, struct condition, step->until);
@@ -342,7 +352,6 @@ static void run_step_done(struct action_run *run)
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
 	run->step++;
-	engine_read_again(run->options.engine);
 	run_write_journal(run, run_update_entry, run_step_written);
 }
 
@@ -564,9 +573,18 @@ static const char *run_find_unproven(const struct action_run *run, const struct 
 	return NULL;
 }
 
-static void run_proven(void *user, const char *why)
+/* Adds to the outcome something that remains as it is, although the action has worked. */
+static void run_note_kept(struct action_run *run, const char *text)
+{
+	run->kept = arena_printf(run->arena, "%s%s%s", text_or(run->kept, ""),
+				 run->kept == NULL ? "" : "; ", text);
+}
+
+static void run_proven(void *user, const char *why, const char *held)
 {
 	struct action_run *run = user;
+	if (why == NULL && held != NULL)
+		run_note_kept(run, held);
 	run->service_down = why != NULL && run->missed.count == 0;
 	run_finish(run, why == NULL ? RUN_DONE : RUN_DIFFERENT, text_or(why, ""));
 }
@@ -647,8 +665,7 @@ static void run_stay_tested(void *user, const char *why)
 		run_act(run, step);
 		return;
 	}
-	run->kept = arena_printf(run->arena, "%s%s%s: %s", text_or(run->kept, ""),
-				 run->kept == NULL ? "" : "; ", step->kept, why);
+	run_note_kept(run, arena_printf(run->arena, "%s: %s", step->kept, why));
 	VEC_PUSH(&run->skipped, const struct step *, step);
 	if (run->stopgaps != NULL)
 		stopgap_notes_step_skipped(run->stopgaps, run->step);

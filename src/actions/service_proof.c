@@ -52,6 +52,7 @@ struct service_proof {
 	struct vec services; /* struct proven_service */
 	struct timer timer;
 	int64_t begun_ms; /* monotonic */
+	const char *held; /* a service that an operator keeps down, and how; or NULL */
 };
 
 /* Choosing the services. */
@@ -219,6 +220,36 @@ static const char *service_proof_cause(const struct path *path, uint32_t service
 	return sentence_whole(&cause, arena);
 }
 
+/* Whether a hop is down because an operator has disabled something. */
+static bool service_proof_is_held(const struct path *path, uint32_t hop)
+{
+	return path_is_intended(path, hop) &&
+	       path_hop(path, path_root_cause(path, hop))->fault != FAULT_OTHER_ROLE;
+}
+
+/* The part of a down service that no operator has disabled, or PATH_NONE. After maintenance, the
+ * parts come back one action at a time, and those still to come are no fault of this one. */
+static uint32_t service_proof_find_broken(const struct path *path, uint32_t service)
+{
+	if (!service_proof_is_held(path, service))
+		return service;
+	/* A stopped VIP hides the state of what is behind it. */
+	const uint32_t route = path_find_on_chain(path, service, HOP_ROUTE);
+	const uint32_t backend = path_needed(path, route, HOP_BACKEND);
+	if (backend != PATH_NONE && path_hop(path, backend)->state == HOP_DOWN &&
+	    !service_proof_is_held(path, backend))
+		return backend;
+	return PATH_NONE;
+}
+
+static void service_proof_note_held(struct service_proof *proof, const struct path *path,
+				    uint32_t service)
+{
+	proof->held =
+		arena_printf(proof->arena, "%s stays down while %s", path_hop(path, service)->name,
+			     service_proof_cause(path, service, proof->arena));
+}
+
 /* Watches the responses, unless there is no reason for doubt. */
 static enum proof_verdict service_proof_sample(const struct service_proof *proof,
 					       const struct path *path, struct proven_service *s,
@@ -244,7 +275,8 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 		*why = arena_printf(proof->arena,
 				    "%s has failed %" PRId64 " of %" PRId64 " requests", name,
 				    failed, failed + good);
-	else if (need != PATH_NONE && good <= 0)
+	else if (need != PATH_NONE && good <= 0 &&
+		 (failed > 0 || !service_proof_is_held(path, need)))
 		*why = arena_printf(proof->arena, "%s has not served a request yet", name);
 	else
 		return PROOF_WORKS;
@@ -268,21 +300,26 @@ static bool service_proof_may_come(const struct path *path, uint32_t service)
 	return kind == HOP_BACKEND || kind == HOP_SERVER || kind == HOP_UNIT || kind == HOP_PROBE;
 }
 
-static enum proof_verdict service_proof_judge(const struct service_proof *proof,
-					      const struct path *path, struct proven_service *s,
-					      const char **why)
+static enum proof_verdict service_proof_judge(struct service_proof *proof, const struct path *path,
+					      struct proven_service *s, const char **why)
 {
 	const int64_t waited_ms = clock_mono_ms() - proof->begun_ms;
 	const uint32_t service = path_service(path, s->name);
 	if (service == PATH_NONE)
 		return PROOF_WORKS;
 	const struct hop *hop = path_hop(path, service);
-	if (hop->state == HOP_DOWN && !hop->probable) {
-		const bool may_come = service_proof_may_come(path, service);
+	uint32_t broken = hop->state == HOP_DOWN && !hop->probable ? service : PATH_NONE;
+	if (broken != PATH_NONE && s->is_target) {
+		broken = service_proof_find_broken(path, service);
+		if (broken == PATH_NONE)
+			service_proof_note_held(proof, path, service);
+	}
+	if (broken != PATH_NONE) {
+		const bool may_come = service_proof_may_come(path, broken);
 		*why = arena_printf(proof->arena, "%s is %sdown: %s", s->name,
 				    s->is_target ? "still " : "",
-				    service_proof_cause(path, service, proof->arena));
-		if (path_is_in_transition(path, service))
+				    service_proof_cause(path, broken, proof->arena));
+		if (path_is_in_transition(path, broken))
 			s->busy_ms = waited_ms;
 		const int64_t limit_ms =
 			may_come ? proof->options.limit_ms : s->busy_ms + SETTLE_MS;
@@ -290,7 +327,7 @@ static enum proof_verdict service_proof_judge(const struct service_proof *proof,
 	}
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
-	if (need == PATH_NONE || !path_is_database(path, need))
+	if (need == PATH_NONE || !path_is_database(path, need) || service_proof_is_held(path, need))
 		return s->is_target ? service_proof_sample(proof, path, s, why) : PROOF_WORKS;
 	*why = arena_printf(proof->arena, "%s needs %s, which is down: %s", s->name,
 			    path_hop(path, need)->name,
@@ -305,6 +342,7 @@ static void service_proof_tick(void *user)
 	struct path *path = path_build(engine_cluster(o->engine));
 	enum proof_verdict worst = PROOF_WORKS;
 	const char *why = NULL;
+	proof->held = NULL;
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
 		if (worst == PROOF_FAILS)
 			break;
@@ -313,7 +351,7 @@ static void service_proof_tick(void *user)
 	}
 	path_free(path);
 	if (worst != PROOF_PENDING) {
-		o->done(o->user, worst == PROOF_FAILS ? why : NULL);
+		o->done(o->user, worst == PROOF_FAILS ? why : NULL, proof->held);
 		return;
 	}
 	engine_read_again(o->engine);

@@ -25,8 +25,9 @@ struct service_proof_options {
 	struct io *io;
 	struct engine *engine;
 	int64_t limit_ms; /* for starts and health checks that are still under way */
-	/* Called once from the loop. `why`: the service that does not work, and its cause; NULL: all work. */
-	void (*done)(void *user, const char *why);
+	/* Called once from the loop. `why`: the service that does not work, and its cause; NULL: all work.
+	 * `held`: one that only lacks what an operator has disabled, or NULL. */
+	void (*done)(void *user, const char *why, const char *held);
 	void *user;
 };
 

@@ -7,9 +7,13 @@ import bz2
 import gzip
 import json
 import os
+import pathlib
 import re
 import shutil
+import socket
 import subprocess
+import threading
+import time
 import unittest
 
 from cli_case import BUILD, HOLTER, SOURCE, have_scheduler, main, run
@@ -514,6 +518,32 @@ class Clock(Do):
         result = self.do("standby", "n1", "--yes", "--wait=20s")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertLess(int(self.get("step")), 0)
+
+    def test_a_poll_in_the_same_millisecond_does_not_refute_a_step(self):
+        """HAProxy handles the poll that follows the first drain before the second drain, and responds to later polls slowly."""
+        self.environment["SLOW_FILE"] = f"{self.lab}/slow"
+        balancer, talk = self.balancer, self.balancer.talk
+        balancer.sessions, balancer.more = 0, "api,n1,0,UP,1,2,\napi,BACKEND,0,UP,1,1,\n"
+        polled = threading.Event()
+
+        def in_order(client):
+            line = client.recv(200, socket.MSG_PEEK)
+            if b"app/n1 state drain" in line:
+                time.sleep(0.5)  # holter does not poll again right after a poll
+                self.put("slow")
+            elif b"api/n1 state drain" in line:
+                polled.wait(1)
+                balancer.more = balancer.more.replace("UP", "DRAIN", 1)
+            elif len(balancer.lines) == 2 and b"show stat" in line:
+                pathlib.Path(self.lab, "slow").unlink(missing_ok=True)
+                time.sleep(0.2)
+            talk(client)
+            if balancer.lines and b"show stat" in line:
+                polled.set()
+
+        balancer.talk = in_order
+        result = self.do("evacuate", "n1", "--yes=n1")
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 
     def test_what_is_read_again_is_new_whatever_the_clock_says(self):
         self.put("bin/crm_mon", CRM_MON + self.SET_BACK, 0o755)

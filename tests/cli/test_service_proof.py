@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""After an action, holter waits for a service that Pacemaker is still starting."""
+"""After an action, holter waits for a service that Pacemaker is still starting, but not for one that an operator keeps down."""
 
+import re
 import subprocess
 
 from cli_case import HOLTER, main
@@ -17,6 +18,9 @@ APP = """<resource id="app" resource_agent="systemd:app" role="$app" active="tru
 <node name="$on" id="1"/></resource>"""
 ADDRESS = """provider="heartbeat" type="IPaddr2"><instance_attributes id="a"><nvpair id="b" name="ip" value="192.0.2.5"/></instance_attributes>
 <meta_attributes id="c"><nvpair id="d" name="target-role" value="Stopped"/></meta_attributes></primitive>"""
+HAPROXY = APP.replace("$app", "Started").replace("app", "haproxy")
+WITH_HAPROXY = """<primitive id="haproxy" class="systemd" type="haproxy"/></resources>
+<constraints><rsc_colocation id="e" rsc="vip" with-rsc="haproxy" score="INFINITY"/></constraints>"""
 
 
 def grouped(tool, member):
@@ -34,6 +38,25 @@ class ServiceProof(Do):
                               capture_output=True, text=True, env=self.environment, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertIn("Starting\nStarted\n", self.get("roles"))
+
+    def ready_without_vip(self, target_role):
+        stopped = f'role="Stopped" target_role="{target_role}" active="false"'
+        status = self.get("bin/crm_mon").replace('role="$role" active="true"', stopped)
+        self.put("bin/crm_mon", re.sub('nodes_running_on="1"><node [^>]*>', 'nodes_running_on="0">', status), 0o755)
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace('type="IPaddr2"/>', ADDRESS.replace("Stopped", target_role)), 0o755)
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", f"{HAPROXY}</resources>"), 0o755)
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace("</resources><constraints/>", WITH_HAPROXY), 0o755)
+        self.balancer.state, self.balancer.more = "MAINT", "app,FRONTEND,0,OPEN,,0,\n"
+        return self.do("server-ready", "app/n1", "--yes")
+
+    def test_a_server_is_ready_before_its_vip(self):
+        done = self.ready_without_vip("Stopped")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertIn("app stays down while vip is disabled", done.stdout)
+
+    def test_a_vip_that_should_run_fails_the_verification(self):
+        done = self.ready_without_vip("Started")
+        self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
 
 
 if __name__ == "__main__":

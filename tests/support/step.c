@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* Preloaded into a program, this steps its wall clock, as NTP does to a whole machine: by as many seconds as the file
- * that STEP_FILE names holds now. */
+ * that STEP_FILE names holds now. While the file that SLOW_FILE names exists, its monotonic clock
+ * almost stands still, as if the machine were very fast. */
 
 #define _GNU_SOURCE
 
@@ -24,6 +25,18 @@ static long step(void)
 	return len > 0 ? strtol(text, NULL, 10) : 0;
 }
 
+static void slow_down(struct timespec *time)
+{
+	static _Thread_local long long last_ns, lost_ns;
+	const char *path = getenv("SLOW_FILE");
+	const long long now_ns = time->tv_sec * 1000000000LL + time->tv_nsec;
+	if (last_ns > 0 && path != NULL && access(path, F_OK) == 0)
+		lost_ns += (now_ns - last_ns) / 500 * 499;
+	last_ns = now_ns;
+	time->tv_sec = (now_ns - lost_ns) / 1000000000;
+	time->tv_nsec = (now_ns - lost_ns) % 1000000000;
+}
+
 /* Calls the kernel directly: finding libc's own function allocates memory, and an allocator may ask for the time
  * meanwhile. */
 int clock_gettime(clockid_t id, struct timespec *out)
@@ -31,5 +44,7 @@ int clock_gettime(clockid_t id, struct timespec *out)
 	int rc = (int)syscall(SYS_clock_gettime, id, out);
 	if (rc == 0 && id == CLOCK_REALTIME)
 		out->tv_sec += step();
+	if (rc == 0 && id == CLOCK_MONOTONIC)
+		slow_down(out);
 	return rc;
 }
