@@ -58,6 +58,7 @@ struct action_run {
 	const char *kept; /* see struct action_result */
 	struct vec skipped; /* of const struct step *: those steps */
 	struct action_result result;
+	bool settling; /* the outcome has held once, and the scheduler's reaction is awaited */
 	bool ended;
 	bool stopping; /* before the next step */
 	bool simulation_acts; /* the simulation runs a step */
@@ -507,6 +508,7 @@ static void run_start_verification(struct action_run *run,
 		.since_ms = run->acted_ms,
 		.acted_ms = run->begun_wall_ms,
 		.limit_ms = limit_ms,
+		.settles = run->settling,
 		.waits = strict ? NULL : run_waits_longer,
 		.owed = at_end && run->options.owed != NULL ? run_owed : NULL,
 		.done = run_verified,
@@ -533,7 +535,8 @@ static void run_verify(struct action_run *run)
 		if (run->options.simulation == NULL || c->kind != CONDITION_FENCED)
 			all[n++] = c;
 	}
-	for (size_t i = 0; i < o->expected_count; i++)
+	/* The preview covers one transition: a promotion, for one, may follow it. */
+	for (size_t i = 0; !run->settling && i < o->expected_count; i++)
 		all[n++] = &o->expected[i];
 	VEC_FOREACH (const struct condition, learned, &run->learned)
 		all[n++] = learned;
@@ -549,7 +552,7 @@ static void run_verify(struct action_run *run)
 		run_finish(run, RUN_DONE, "");
 		return;
 	}
-	run_report(run, "verifying the result");
+	run_report(run, run->settling ? "waiting for the re-probe" : "verifying the result");
 	run_start_verification(run, all, n, run_limit_ms(run), o->wait_ms >= 0);
 }
 
@@ -600,6 +603,29 @@ static void run_prove(struct action_run *run)
 					});
 }
 
+/* Whether the plan erases history. The failures are gone at once, but the state of the resources is
+ * unknown until Pacemaker has probed them and reacted. */
+static bool run_reprobes(const struct action_run *run)
+{
+	VEC_FOREACH (const struct step, step, &run->options.plan->steps) {
+		if (step->trial == TRIAL_FORGET)
+			return run->options.simulation == NULL;
+	}
+	return false;
+}
+
+static void run_outcome_holds(struct action_run *run)
+{
+	if (!run->settling && run_reprobes(run)) {
+		run->settling = true;
+		run_verify(run);
+	} else if (run->proof != NULL) {
+		run_prove(run);
+	} else {
+		run_finish(run, RUN_DONE, "");
+	}
+}
+
 static void run_verified(void *user, enum verify_verdict verdict, const char *why)
 {
 	struct action_run *run = user;
@@ -608,11 +634,12 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	verify_free(run->verification);
 	run->verification = NULL;
 	if (run->step >= plan->steps.count) {
-		bool holds = verdict == VERIFY_HOLDS;
-		if (holds && run->proof != NULL)
-			run_prove(run);
+		if (verdict == VERIFY_UNSETTLED)
+			run_note_kept(run, "the cluster has not settled yet");
+		if (verdict == VERIFY_HOLDS || verdict == VERIFY_UNSETTLED)
+			run_outcome_holds(run);
 		else
-			run_finish(run, holds ? RUN_DONE : outcome, holds ? "" : why);
+			run_finish(run, outcome, why);
 		return;
 	}
 	const struct step *step = plan_step(plan, run->step);

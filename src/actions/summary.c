@@ -251,6 +251,11 @@ static const char *summary_outage(const struct plan *plan, const struct preview 
 static bool summary_has_pauses(const struct plan *plan, const struct preview *preview)
 {
 	const struct tally tally = summary_count_changes(preview);
+	/* A fenced guest takes its clients' sessions along, even if other replicas keep running. */
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step->trial_guests != NULL && tally.restarted > 0)
+			return true;
+	}
 	return summary_count_cut(plan) > 0 ||
 	       (preview->foreseen ? preview->forecast.count > 0
 				  : tally.restarted + tally.paused + tally.promoted > 0 ||

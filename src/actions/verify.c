@@ -173,6 +173,16 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 	free(text);
 }
 
+/* Whether the scheduler has an action that it can carry out. */
+static bool verify_has_work(const struct simulated *simulated)
+{
+	for (size_t i = 0; i < simulated->action_count; i++) {
+		if (!simulated->actions[i].blocked)
+			return true;
+	}
+	return false;
+}
+
 static void verify_scheduler_done(void *user, const struct outcome *outcome)
 {
 	struct verification *verification = user;
@@ -187,6 +197,9 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 		log_info("could not check with the scheduler whether the cluster has settled: %s",
 			 err.text);
 	bool rests = ok && simulated.action_count == 0 && simulated.fencing_count == 0;
+	/* What is stuck for another reason, or cannot be queried, must not delay every cleanup. */
+	if (verification->options.settles)
+		rests = !ok || !verify_has_work(&simulated);
 	verification->rests = rests ? verification->rests + 1 : 0;
 	if (verification->rests == RESTS_NEEDED) {
 		verification->rested_ms = verification->asked_ms;
@@ -307,11 +320,17 @@ static void verify_tick(void *data)
 	int64_t now = clock_mono_ms();
 	const struct cluster *cluster = engine_cluster(verification->options.engine);
 	const char *node;
-	if (cluster != NULL && verify_all_hold(verification, cluster)) {
+	const bool settles = verification->options.settles && verification->can_ask;
+	const bool holds = cluster != NULL && verify_all_hold(verification, cluster);
+	if (holds && !settles) {
 		verify_end(verification, VERIFY_HOLDS);
 		return;
 	}
-	if (verify_is_late(verification, cluster)) {
+	if (holds && now - verification->begun_ms >= verification->options.limit_ms) {
+		verify_end(verification, VERIFY_UNSETTLED);
+		return;
+	}
+	if (!holds && verify_is_late(verification, cluster)) {
 		verify_end(verification, VERIFY_LATE);
 		return;
 	}
@@ -320,12 +339,12 @@ static void verify_tick(void *data)
 				verify_awaits_node_loss(verification, cluster)))
 		verification->rests = 0;
 	if (cluster != NULL && verify_is_at_rest(verification, cluster)) {
-		verify_end(verification, VERIFY_DIFFERENT);
+		verify_end(verification, holds ? VERIFY_HOLDS : VERIFY_DIFFERENT);
 		return;
 	}
 	bool late = now - verification->begun_ms >= ASK_AFTER_MS &&
 		    now - verification->asked_ms >= ASK_EACH_MS;
-	if (verification->can_ask && verification->job == NULL && late)
+	if (verification->can_ask && verification->job == NULL && (late || settles))
 		verify_ask_scheduler(verification);
 	engine_read_again(verification->options.engine);
 	verify_set_timer(verification, READ_EACH_MS);
@@ -361,7 +380,8 @@ struct verification *verify_new(const struct verify_options *options)
 void verify_update(struct verification *verification)
 {
 	const struct cluster *cluster = engine_cluster(verification->options.engine);
-	if (cluster == NULL || !verify_all_hold(verification, cluster))
+	if (cluster == NULL || verification->options.settles ||
+	    !verify_all_hold(verification, cluster))
 		return;
 	verify_set_timer(verification, 0);
 }

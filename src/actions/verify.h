@@ -22,6 +22,7 @@ struct would_move;
 
 enum verify_verdict {
 	VERIFY_HOLDS = 0,
+	VERIFY_UNSETTLED, /* with `settles`: all hold at the time limit, but the cluster is busy */
 	VERIFY_DIFFERENT, /* the cluster is idle, but a condition does not hold */
 	VERIFY_LATE, /* a condition does not hold at the time limit */
 };
@@ -35,6 +36,8 @@ struct verify_options {
 	int64_t since_ms; /* the same by the wall clock, for documents with their own times */
 	int64_t acted_ms; /* wall clock; earlier failures are not the reason */
 	int64_t limit_ms;
+	/* The conditions count only once the scheduler is idle, too, or at the time limit. */
+	bool settles;
 	/* If not NULL, an operation that is under way at the time limit is waited for, and reported here. Pacemaker
 	 * ends each operation by its timeout. The limit then also begins anew with any progress (actions/progress.h). */
 	void (*waits)(void *user, const char *what);

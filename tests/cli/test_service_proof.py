@@ -6,7 +6,7 @@
 import re
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import HOLTER, main, run
 from do_case import TOOL, Do
 
 # The start takes 4 to 5 seconds: longer than holter waits for a service that is simply down.
@@ -46,8 +46,9 @@ class ServiceProof(Do):
         self.put("bin/cibadmin", self.get("bin/cibadmin").replace('type="IPaddr2"/>', ADDRESS.replace("Stopped", target_role)), 0o755)
         self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", f"{HAPROXY}</resources>"), 0o755)
         self.put("bin/cibadmin", self.get("bin/cibadmin").replace("</resources><constraints/>", WITH_HAPROXY), 0o755)
-        self.balancer.state, self.balancer.more = "MAINT", "app,FRONTEND,0,OPEN,,0,\n"
-        return self.do("server-ready", "app/n1", "--yes")
+        self.balancer.state = "MAINT"
+        return run("do", "server-ready", "app/n1", "--yes", "--pacemaker=local", "--corosync=off", f"--haproxy=n1=unix:{self.lab}/haproxy.sock",
+                   env=self.environment)
 
     def test_a_server_is_ready_before_its_vip(self):
         done = self.ready_without_vip("Stopped")

@@ -69,6 +69,8 @@ struct step {
 	const char *trial_resource;
 	const char *
 		trial_node; /* FENCE, REBOOT, RETURN, LEAVE, CONFIRM; FORGET: or NULL for every one */
+	/* FORGET: the guest nodes whose connection loses its history; NULL-terminated, or NULL. */
+	const char *const *trial_guests;
 	bool turns_quorum; /* FENCE, REBOOT: quorum ends with the node; RETURN: it is back with it */
 
 	const struct other_way

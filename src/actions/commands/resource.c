@@ -13,6 +13,7 @@
 #include "actions/commands/settings.h"
 #include "actions/commands/top_level.h"
 #include "base/attr.h"
+#include "base/map.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -332,8 +333,79 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 		plan_note_add(plan, "%zu more resources will be re-probed", count - PROBES_NAMED);
 }
 
+/* Whether a cleanup or refresh erases the history of a running connection, but may leave that of
+ * the resources behind it. */
+static bool resource_erases_connection(const struct cluster *cluster, const struct step *step,
+				       size_t connection, const struct map *failed)
+{
+	const struct pcmk_resource *r = cluster->resources[connection].pcmk;
+	if (!pcmk_is_running(r) || (step->trial_node != NULL && !pcmk_is_on(r, step->trial_node)))
+		return false;
+	if (step->call.kind == STEP_CALL_CLEANUP && map_get(failed, r->id) == MAP_NONE)
+		return false;
+	if (step->trial_resource == NULL)
+		return step->call.kind == STEP_CALL_CLEANUP || step->trial_node != NULL;
+	const size_t whole = lookup_outermost(cluster, connection);
+	return lookup_is_within(cluster, step->trial_resource, cluster->resources[whole].pcmk->id);
+}
+
+/* Adds the ids of resources that have a failure on the node where they are running. */
+static void resource_list_failed(const struct cluster *cluster, struct map *failed)
+{
+	size_t at = 0;
+	for (const struct pcmk_failure *f; (f = next_failure(cluster, NULL, NULL, &at)) != NULL;) {
+		const size_t index = f->resource == NULL ? CLUSTER_NONE
+							 : lookup_resource_id(cluster, f->resource);
+		if (index != CLUSTER_NONE && pcmk_is_on(cluster->resources[index].pcmk, f->node))
+			map_add(failed, f->resource, index);
+	}
+}
+
+static void resource_warn_of_guest(const struct cluster *cluster, struct plan *plan,
+				   const struct pcmk_node *guest)
+{
+	const size_t container = lookup_resource_id(cluster, guest->container);
+	if (container == CLUSTER_NONE || cluster->resources[container].pcmk->managed == TRI_FALSE)
+		return;
+	plan_warn(plan,
+		  "Pacemaker fences a guest node whose connection is re-probed; to avoid the "
+		  "restart, unmanage %s first and manage it afterward",
+		  cluster->resources[lookup_whole(cluster, container)].pcmk->id);
+}
+
+/* Without its connection's history, a guest node is offline with active resources, and Pacemaker
+ * restarts its container before the probe can correct that (ClusterLabs/pacemaker#1271). For a
+ * container or the connection of a remote node, it waits for the probe. */
+static void resource_find_guests(const struct cluster *cluster, struct plan *plan,
+				 struct step *step)
+{
+	struct map failed = { 0 };
+	struct vec guests = { 0 };
+	resource_list_failed(cluster, &failed);
+	for (size_t i = 0; i < cluster->pacemaker->node_count; i++) {
+		const struct pcmk_node *guest = &cluster->pacemaker->nodes[i];
+		if (guest->container == NULL || guest->resources_running == 0)
+			continue;
+		const size_t connection = lookup_resource_id(cluster, guest->name);
+		if (connection == CLUSTER_NONE ||
+		    !resource_erases_connection(cluster, step, connection, &failed))
+			continue;
+		const struct condition back = { .kind = CONDITION_RUNNING,
+						.name = arena_strdup(plan->arena, guest->name) };
+		VEC_PUSH(&guests, const char *, back.name);
+		plan_expect(plan, &back);
+		resource_warn_of_guest(cluster, plan, guest);
+	}
+	map_done(&failed);
+	if (guests.count == 0)
+		return;
+	VEC_PUSH(&guests, const char *, NULL);
+	step->trial_guests = vec_give(&guests, sizeof(const char *), plan->arena);
+}
+
 /* One run of crm_resource that forgets history: of a resource or all, on a node or every one. */
-static void forget(struct plan *plan, enum step_call_kind kind, const char *id, const char *node)
+static void forget(const struct cluster *cluster, struct plan *plan, enum step_call_kind kind,
+		   const char *id, const char *node)
 {
 	const char *all = kind == STEP_CALL_CLEANUP ? "failed resources" : "all resources";
 	const char *what = id == NULL ? all : id;
@@ -361,6 +433,7 @@ static void forget(struct plan *plan, enum step_call_kind kind, const char *id, 
 					.name = id,
 					.place = step->trial_node };
 	plan_expect(plan, &gone);
+	resource_find_guests(cluster, plan, step);
 }
 
 /* The tool forgets, for a member, what is known of its whole group, clone or bundle. */
@@ -402,7 +475,7 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 				     node == NULL ? "" : node);
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
-	forget(plan, kind, id, node);
+	forget(input->cluster, plan, kind, id, node);
 	return true;
 }
 
@@ -428,7 +501,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
 	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
-	forget(plan, STEP_CALL_CLEANUP, NULL, node);
+	forget(input->cluster, plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
 }
 
@@ -488,8 +561,8 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 			plan_note_add(plan, "%s: fail count %d on %s%s", h->resource, h->fail_count,
 				      h->node, lag);
 		if (reset)
-			forget(plan, STEP_CALL_CLEANUP, arena_strdup(plan->arena, h->resource),
-			       h->node);
+			forget(cluster, plan, STEP_CALL_CLEANUP,
+			       arena_strdup(plan->arena, h->resource), h->node);
 	}
 	/* Fail counts and failed actions are cleared separately, so either can remain without the other. */
 	VEC_FOREACH (struct condition, no_failure, &plan->expected)

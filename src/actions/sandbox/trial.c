@@ -9,6 +9,7 @@
 #include "actions/commands/plan.h"
 #include "actions/sandbox/sandbox.h"
 #include "base/attr.h"
+#include "base/map.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/names.h"
@@ -143,6 +144,23 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 		}
 		forget_attributes(state, &scope);
 	}
+}
+
+void trial_erase_connections(struct xml_edit *cib, const char *const *guests)
+{
+	struct map names = { 0 };
+	struct xml_element *at = NULL;
+	if (guests == NULL)
+		return;
+	for (size_t i = 0; guests[i] != NULL; i++)
+		map_add(&names, guests[i], i);
+	while ((at = xml_edit_walk(xml_edit_root(cib), at, "lrm_resource")) != NULL) {
+		if (map_get(&names, xml_edit_get(at, "id")) == MAP_NONE)
+			continue;
+		for (struct xml_element *op; (op = xml_edit_child(at, "lrm_rsc_op")) != NULL;)
+			xml_edit_remove(op);
+	}
+	map_done(&names);
 }
 
 void trial_set_attribute(struct xml_edit *cib, const char *node, const char *name,

@@ -147,12 +147,35 @@ static bool find_is_start_safe(const struct cluster *c)
 	       !same_text(policy, "ignore");
 }
 
+/* Whether a step may re-probe the connection of a running guest node, which gets it fenced. */
+static bool find_reprobes_guest(const struct cluster *c, const struct remedy_step *step)
+{
+	if (step->words.count < 3 || !text_is_choice("cleanup|refresh", step->words.items[1]))
+		return false;
+	const size_t resource = cluster_resource_first(c, step->words.items[2]);
+	if (resource == CLUSTER_NONE)
+		return false;
+	const size_t unit = pcmk_unit(c->pacemaker, resource);
+	if (c->resources[unit].pcmk->kind == PCMK_CLONE)
+		return false;
+	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		const struct cluster_node *guest =
+			r->id == NULL ? NULL : cluster_node_find(c, r->id);
+		if (guest != NULL && guest->pcmk != NULL && guest->pcmk->container != NULL &&
+		    pcmk_is_running(r) && (step->node == NULL || pcmk_is_on(r, step->node)))
+			return true;
+	}
+	return false;
+}
+
 static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 			    struct remedy_step *step)
 {
 	const struct problem *p = f->problem;
 	if (step->risk < REMEDY_RISK_STOPS &&
-	    (find_is_uncertain(p->id) || find_is_uncertain(root->id)))
+	    (find_is_uncertain(p->id) || find_is_uncertain(root->id) ||
+	     find_reprobes_guest(f->cluster, step)))
 		step->risk = REMEDY_RISK_STOPS;
 	/* A former primary that returns may take writes, or replace the data of its replicas. */
 	const enum stateful stateful = step->server == NULL

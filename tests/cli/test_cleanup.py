@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""What Pacemaker does after a cleanup. tests/lab/guests.py checks the same on a real cluster."""
+
+import json
+import re
+import subprocess
+import unittest
+
+from cli_case import SOURCE, Case, have_scheduler, main, run
+from do_case import MOVE, TOOL, Do
+from test_verdicts import cib
+
+# After the cleanup, the scheduler has work for three queries, and then the probe has its result.
+REPROBE = TOOL + f"""
+case $* in *--live-check*) echo >>"$LAB/queries" ;; *) exec "$LAB/simulate" "$@" ;; esac
+echo '<pacemaker-result><cluster_status><nodes/><resources/></cluster_status><actions>'
+if [ "$(wc -l <"$LAB/queries")" -le 3 ]; then echo '{MOVE}'; else cp "$LAB/result" "$LAB/failure"; fi
+echo '</actions></pacemaker-result>'
+"""
+FAILURE = """<failures><failure op_key="vip_start_0" node="n1" exitstatus="error" exitreason="no such interface" exitcode="1" call="9" status="complete"
+ last-rc-change="NOW" queued="0" exec="9" interval="0" task="start"/></failures>"""
+GALERA = re.sub(r'<node id="(.)" uname="n."/>', r"""<node id="\1" uname="n\1"><instance_attributes id="a\1">
+<nvpair id="score\1" name="master-galera" value="100"/></instance_attributes></node>""", cib(resources="""<bundle id="db">
+<podman image="db" replicas="2" promoted-max="2"/><network control-port="3123"/><primitive id="galera" class="ocf" provider="heartbeat" type="galera">
+<meta_attributes id="m"><nvpair id="target" name="container-attribute-target" value="host"/></meta_attributes></primitive></bundle>"""))
+
+
+class Verification(Do):
+    def clean_up(self, result):
+        self.put("result", result)
+        self.put("simulate", self.get("bin/crm_simulate"), 0o755)
+        self.put("bin/crm_simulate", REPROBE, 0o755)
+        return self.do("cleanup", "vip", "--yes")
+
+    def test_it_waits_for_the_scheduler(self):
+        done = self.clean_up("")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertGreater(self.get("calls").count("--live-check"), 3)
+
+    def test_a_failure_that_returns_is_reported(self):
+        done = self.clean_up(FAILURE)
+        self.assertEqual(done.returncode, 3, done.stdout)
+        self.assertIn("no such interface", done.stderr)
+
+
+@unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+class Guests(Case):
+    def setUp(self):
+        """The connection of a bundle's replica has failed, and has been recovered."""
+        super().setUp()
+        self.cib = self.write("cib.xml", "")
+        subprocess.run(["crm_simulate", f"--xml-file={SOURCE}/tests/fixtures/cib/all-shapes.xml", "--simulate", f"--save-output={self.cib}",
+                        "--op-inject=rabbitmq-bundle-0_monitor_30000@node3=1"], capture_output=True, check=True)
+
+    def preview(self, command):
+        done = run("do", *command.split(), "--preview", "--format=json", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def test_the_preview_names_the_guests_that_are_fenced(self):
+        first = ["rabbitmq-bundle-0"]
+        for command, guests in (("cleanup rabbitmq-bundle-0 node3", first), ("cleanup rabbitmq", first), ("node-cleanup node3", first), ("cleanup", first),
+                                ("fail-count reset rabbitmq-bundle", first), ("refresh rabbitmq-bundle node2", ["rabbitmq-bundle-1"]),
+                                ("refresh guest1", ["guest1"]), ("cleanup rabbitmq-bundle node2", []), ("refresh vm1", []), ("refresh remote1", []),
+                                ("refresh", [])):
+            with self.subTest(command):
+                preview = self.preview(command)
+                self.assertEqual([fencing["node"].split()[0] for fencing in preview["fencing"]], guests)
+                self.assertEqual("to avoid the restart, unmanage" in str(preview["warnings"]), bool(guests))
+
+    def test_the_restart_of_a_replica_is_an_outage_but_leaves_no_member_behind(self):
+        self.write("cib.xml", GALERA)
+        for _ in "start", "promote":
+            subprocess.run(["crm_simulate", f"--xml-file={self.cib}", "--simulate", "--in-place"], capture_output=True, check=True)
+        shown = run("do", "refresh", "db", "n1", "--preview", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off").stdout
+        self.assertIn("Short outage", shown)
+        self.assertNotIn("cannot restart without", shown)
+        self.assertEqual(re.findall(r"cannot restart without (\w+)", str(self.preview("standby n2")["warnings"])), ["n2"])
+
+    def test_the_step_is_not_unattended(self):
+        cluster = json.loads(run("status", "--format=json", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off").stdout)["clusters"][0]
+        steps = [step for problem in cluster["problems"] for step in problem["steps"] if "--cleanup -r rabbitmq-bundle-0" in str(step["command"])]
+        self.assertEqual({(step["risk"], step["unattended"]) for step in steps}, {("stops", False)})
+
+    def test_an_unmanaged_bundle_is_not_restarted(self):
+        subprocess.run(["env", f"CIB_file={self.cib}", "crm_resource", "--resource=rabbitmq-bundle", "--meta", "--set-parameter=is-managed",
+                        "--parameter-value=false"], capture_output=True, check=True)
+        preview = self.preview("cleanup rabbitmq-bundle")
+        self.assertEqual((preview["fencing"], preview["changes"], preview["warnings"]), ([], [], []))
+
+
+if __name__ == "__main__":
+    main()
