@@ -6,10 +6,12 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/ssh_error.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -177,46 +179,25 @@ static bool socket_answer(const struct step *step, char *words, int64_t *number,
 	return error_set(err, "%s", words);
 }
 
-static bool says(const char *text, const char *const *words)
-{
-	while (*words != NULL && strstr(text, *words) == NULL)
-		words++;
-	return *words != NULL;
-}
-
 /* Whether ssh met nobody. That nobody is let in, or that no sshd is there, is an answer of the host's, too; and one whose
  * disks hang takes a connection and says no more. */
 static bool is_silent(const char *node, const struct outcome *outcome, struct error *err)
 {
-	static const char *const refusals[] = {
-		"Permission denied",  "Host key verification failed", "Too many authentication",
-		"Connection refused", "Unable to negotiate",          NULL,
-	};
-	static const char *const broken_off[] = {
-		"banner exchange", "kex_exchange", "Connection reset", "Connection closed", NULL,
-	};
-	static const char *const silences[] = {
-		"timed out",
-		"No route to host",
-		"Host is down",
-		NULL,
-	};
 	const char *said = outcome->stderr_text;
-	/* Behind a proxy it may be that which breaks off. */
-	bool direct = strstr(said, "UNKNOWN port") == NULL;
+	const enum ssh_error error = ssh_error_classify(said);
 	/* The shell that was to run ssh found none, and says so; else it is the node that answers so. */
 	bool no_ssh = outcome->exit_status == 127 &&
 		      ((strstr(said, "ssh: ") != NULL && strstr(said, "not found") != NULL) ||
 		       strstr(said, "not found: ssh") != NULL);
 	bool ran = outcome->transport == TRANSPORT_OK && outcome->exit_status >= 0 &&
 		   outcome->exit_status != EXIT_SSH_FAILED && !no_ssh;
-	if (ran || outcome->transport == TRANSPORT_TIMEOUT || says(said, refusals) ||
-	    (direct && says(said, broken_off)))
+	if (ran || outcome->transport == TRANSPORT_TIMEOUT ||
+	    (error != SSH_ERROR_OTHER && error != SSH_ERROR_SILENCE))
 		return error_set(err, "%s is alive (%s); its resources would run twice", node,
 				 outcome->transport == TRANSPORT_TIMEOUT ? "ssh to it hangs"
 									 : "it responds to ssh");
 	err->text[0] = '\0';
-	if (!says(said, silences)) {
+	if (error == SSH_ERROR_OTHER) {
 		struct error why = { "ssh failed" };
 		collector_outcome_check(outcome, 0, &why);
 		error_set(err, "could not check over ssh whether %s is alive: %s", node, why.text);
@@ -245,6 +226,9 @@ static bool request_is_source_read(const struct snapshot_source *source, int64_t
 	if (source->status.state == FETCH_NEVER)
 		return false;
 	if (source->status.state == FETCH_OFF || source->status.pushed)
+		return true;
+	/* A source that failed before it was located, as on a dead host, is never polled. */
+	if (source->status.state == FETCH_FAILED && source->status.tried_mono_ms == CLOCK_UNKNOWN)
 		return true;
 	if (source->status.tried_mono_ms < since_mono_ms)
 		return false;

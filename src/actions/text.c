@@ -498,7 +498,7 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 			      struct vec *lines)
 {
 	size_t warnings = preview == NULL ? 0 : preview->warnings.count;
-	if (plan->warnings.count + warnings > 0)
+	if (plan->warnings.count + warnings > 0 || plan->unread != NULL)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Warnings");
 	for (size_t i = 0; i < plan->warnings.count; i++)
 		text_add(plan, lines, SEVERITY_WARNING, "  %s", plan_warning(plan, i));
@@ -506,6 +506,8 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 		const char *const *items = preview->warnings.items;
 		text_add(plan, lines, SEVERITY_WARNING, "  %s", items[i]);
 	}
+	if (plan->unread != NULL)
+		text_add(plan, lines, SEVERITY_WARNING, "  could not read %s", plan->unread);
 }
 
 /* Adds the lines of `of` that `in` lacks, except headings and the advice. */

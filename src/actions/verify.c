@@ -69,6 +69,10 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 		    (c->instance != NULL && source->instance != NULL &&
 		     strcmp(c->instance, source->instance) != 0))
 			continue;
+		/* A condition on every HAProxy does not wait for one that is absent or dead. */
+		if (wanted == SECTION_HAPROXY && c->instance == NULL &&
+		    (source->status.state == FETCH_OFF || source->status.state == FETCH_FAILED))
+			continue;
 		if (!section_is_since(source->section, since_mono_ms, since_ms))
 			return false;
 		found = true;

@@ -245,6 +245,27 @@ static void collect_set_reason(struct question *question, const struct outcome *
 		 line, file ? " (only root and the haclient group can read it)" : "");
 }
 
+/* Passes a question that any node can answer to the next host, if there is one. */
+static void collect_fail_over(struct question *question)
+{
+	const struct gathering *run = question->run;
+	const struct question *next = NULL;
+	for (size_t i = run->count; i-- > 0;) {
+		const struct question *other = &run->questions[i];
+		if (questions[other->what].once)
+			continue;
+		if (other->host == question->host)
+			break;
+		next = other;
+	}
+	if (next == NULL)
+		return;
+	question->host = question->request.host = next->host;
+	question->node = next->node;
+	question->reason[0] = '\0';
+	collect_start(question);
+}
+
 static void collect_on_done(void *user, const struct outcome *outcome)
 {
 	struct question *question = user;
@@ -257,6 +278,9 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	collect_set_reason(question, outcome);
 	if (question->what == JOURNAL && !question->is_usable)
 		collect_start_log(question);
+	if (questions[question->what].once && question->host != NULL &&
+	    outcome->transport != TRANSPORT_OK && outcome->bytes == 0)
+		collect_fail_over(question);
 	run->open--;
 	collect_check_done(run);
 }

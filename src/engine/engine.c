@@ -435,6 +435,21 @@ static void engine_on_survey_absent(void *user, enum section_kind section, const
 	}
 }
 
+static void engine_on_survey_present(void *user, enum section_kind section)
+{
+	struct engine *engine = user;
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		struct poller *poller = engine_poller(engine, i);
+		if (poller_get_source(poller)->section != section)
+			continue;
+		poller_turn_on(poller);
+		if (engine->notifier == NULL)
+			engine->notifier = notifier_new(poller, engine->poller_options.io);
+	}
+	if (section == SECTION_PACEMAKER)
+		poller_turn_on(engine->cib.poller);
+}
+
 static void engine_add_survey(struct engine *engine)
 {
 	const struct survey_options options = {
@@ -442,6 +457,7 @@ static void engine_add_survey(struct engine *engine)
 		.finds_dialect = engine->options.acts && engine->options.dialect == DIALECT_AUTO,
 		.found = engine_on_survey_found,
 		.absent = engine_on_survey_absent,
+		.present = engine_on_survey_present,
 		.user = engine,
 	};
 	size_t count;

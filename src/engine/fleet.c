@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -26,6 +27,9 @@
 
 /* From this number of clusters on, unused memory is given back after the first readings. */
 #define MANY 50
+
+/* Longer than sshd waits for a dead name server, and well within the 10s of `holter check`. */
+#define LOGIN_WAIT_MS 6000
 
 struct member {
 	const struct cluster_settings *settings;
@@ -144,6 +148,14 @@ static void fleet_raise_file_limit(size_t connections)
 			    connections);
 }
 
+/* Only the hosts of one cluster can be expected to be equally fast. */
+static void fleet_limit_logins(const struct settings *settings, struct io *io)
+{
+	if (settings->cluster_count == 1)
+		io_set_login_wait(io,
+				  MAX(LOGIN_WAIT_MS, settings_ms(settings, OPT_TIMEOUT, 0) / 2));
+}
+
 struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
 			const struct simulation *simulation, const struct engine_options *options)
 {
@@ -155,6 +167,7 @@ struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *s
 	fleet->settings = settings;
 	fleet->simulation = simulation;
 	fleet->held_ms = -1;
+	fleet_limit_logins(settings, io);
 	if (simulation != NULL && simulation->past != NULL)
 		fleet->options.once = fleet->options.still = true;
 	fleet->count = simulation != NULL ? 1 : settings->cluster_count;
@@ -564,6 +577,7 @@ static bool fleet_uses_ssh(const struct settings *settings)
 
 struct folder *fleet_ssh_folder_new(const struct settings *settings, struct io *io)
 {
+	fleet_limit_logins(settings, io);
 	return fleet_uses_ssh(settings) ? fleet_make_ssh_folder(io) : NULL;
 }
 

@@ -27,6 +27,7 @@ struct poller {
 		*reported; /* status from a helper that no answer has confirmed yet, or NULL */
 	int64_t nudged_mono_ms; /* when a change was last reported */
 	bool answered;
+	bool was_disconnected; /* at the last failure, there was no connection to its host */
 
 	/* If a source refuses this user, it is asked with sudo, and always so if that works. */
 	bool by_sudo; /* sudo is being tried */
@@ -262,6 +263,8 @@ static void poller_fail(struct poller *poller, const char *reason, enum fetch_fa
 	poller->status.state = FETCH_FAILED;
 	poller->status.failure = failure;
 	poller->status.failures++;
+	poller->was_disconnected = poller->source.kind == SOURCE_SSH &&
+				   !io_host_is_up(poller->options.io, poller->source.host);
 	poller_set_reason(poller, reason);
 	poller->options.changed(poller->options.user);
 }
@@ -676,9 +679,20 @@ void poller_turn_off(struct poller *poller, const char *reason)
 {
 	timer_stop(&poller->timer);
 	poller_drop_fetch(poller);
+	log_info("%s: %s", poller->source.name, reason);
 	poller->source.kind = SOURCE_OFF;
 	poller->status.state = FETCH_OFF;
 	poller_set_reason(poller, reason);
+	poller->options.changed(poller->options.user);
+}
+
+void poller_turn_on(struct poller *poller)
+{
+	poller->source.kind = SOURCE_SSH;
+	poller->status.state = FETCH_NEVER;
+	poller_set_reason(poller, "");
+	hosts_begin_round(&poller->hosts);
+	poller_read_anew(poller);
 	poller->options.changed(poller->options.user);
 }
 
@@ -739,6 +753,10 @@ void poller_tick(struct poller *poller, int64_t now_wall_ms)
 	}
 	if (poller->hosts.at > 0 && poller->status.state == FETCH_OK)
 		poller_return_to_earlier(poller);
+	/* The backoff ends when the host is back. */
+	if (poller->status.state == FETCH_FAILED && poller->was_disconnected &&
+	    timer_runs(&poller->timer) && poller_is_host_up(poller, poller->source.host))
+		poller_read(poller);
 }
 
 struct section *poller_beside(const struct poller *poller)

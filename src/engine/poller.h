@@ -88,6 +88,9 @@ void poller_expect(struct poller *poller, const struct discovered *found);
 /* Stops reading a source that has turned out not to exist. */
 void poller_turn_off(struct poller *poller, const char *reason);
 
+/* Reverses poller_turn_off() for an ssh source, and reads it. */
+void poller_turn_on(struct poller *poller);
+
 /* Fails a first reading that is still under way. */
 void poller_give_up(struct poller *poller, const char *reason);
 

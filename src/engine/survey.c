@@ -60,6 +60,7 @@ struct survey {
 	struct discovered *placeholders;
 	size_t placeholder_count;
 	bool is_settled; /* every listed host has reported once */
+	bool is_off[SECTION_KIND_COUNT]; /* `absent` was called */
 	bool given_up;
 	const struct survey_host *node; /* whose dialect counts, or NULL */
 };
@@ -205,26 +206,47 @@ static bool survey_decides(const struct source *source)
 	return source->surveyed && source->kind != SOURCE_OFF;
 }
 
-/* Once every listed host has reported, turns off what none of them has. */
-static void survey_settle(struct survey *survey)
+static void survey_switch(struct survey *survey, const struct source *source, bool is_used,
+			  const char *reason)
 {
 	const struct survey_options *options = &survey->options;
+	bool *is_off = &survey->is_off[source->section];
+	if (!survey_decides(source) || *is_off != is_used)
+		return;
+	*is_off = !is_used;
+	if (is_used)
+		options->present(options->user, source->section);
+	else
+		options->absent(options->user, source->section, reason);
+}
+
+/* Turns off what no listed host has. Until dead hosts report, the others speak for them if they are
+ * at least as many, and if each dead host still shows as a failed source. */
+static void survey_settle(struct survey *survey)
+{
+	const struct cluster_settings *cluster = survey->options.cluster;
 	bool pacemaker = false;
 	bool corosync = false;
+	size_t reported = 0;
+	size_t dead = 0;
 	if (survey->is_settled)
 		return;
 	VEC_FOREACH (struct survey_host *const, each, &survey->hosts) {
 		const struct survey_host *host = *each;
-		if (host->is_listed && !host->reported)
+		if (host->is_listed && !host->answered)
 			return;
+		reported += host->is_listed && host->reported;
+		dead += host->is_listed && !host->reported;
 		pacemaker = pacemaker || host->has_pacemaker;
 		corosync = corosync || host->has_corosync;
 	}
-	survey->is_settled = true;
-	if (!pacemaker && survey_decides(&options->cluster->pacemaker))
-		options->absent(options->user, SECTION_PACEMAKER, "no host uses Pacemaker");
-	if (!corosync && survey_decides(&options->cluster->corosync))
-		options->absent(options->user, SECTION_COROSYNC, "no host uses corosync");
+	if (dead > (survey->finds_haproxy ? reported : 0))
+		return;
+	survey->is_settled = dead == 0;
+	survey_switch(survey, &cluster->pacemaker, pacemaker,
+		      dead == 0 ? "no host uses Pacemaker" : "no reachable host uses Pacemaker");
+	survey_switch(survey, &cluster->corosync, corosync,
+		      dead == 0 ? "no host uses corosync" : "no reachable host uses corosync");
 }
 
 static void survey_take_report(struct survey_host *host, const struct survey_report *report)
@@ -233,11 +255,8 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 	host->has_pacemaker = report->has_pacemaker;
 	host->has_corosync = report->has_corosync;
 	host->dialect = report->dialect;
-	if (!host->is_listed)
-		return;
-	if (host->survey->finds_haproxy)
+	if (host->is_listed && host->survey->finds_haproxy)
 		survey_take_haproxy(host, report);
-	survey_settle(host->survey);
 }
 
 /* `failure` is NULL if the host has reported. */
@@ -252,6 +271,8 @@ static void survey_end_query(struct survey_host *host, const char *failure)
 	if (failure != NULL && host->is_listed && survey->finds_haproxy && !host->reported)
 		survey_note_trouble(host,
 				    (struct discovered){ .reason = failure, .expected = true });
+	if (host->is_listed)
+		survey_settle(host->survey);
 	survey->polling.changed(survey->polling.user);
 }
 

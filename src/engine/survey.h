@@ -22,8 +22,10 @@ struct survey_options {
 	bool finds_dialect;
 	/* A HAProxy, or why a host has none. It replaces an OFF source of the same name. Its strings live as long as the survey. */
 	void (*found)(void *user, const struct discovered *item);
-	/* No host has Pacemaker, or corosync. */
+	/* No reachable host has Pacemaker, or corosync. */
 	void (*absent)(void *user, enum section_kind section, const char *reason);
+	/* A host that was unreachable at that time has it after all. */
+	void (*present)(void *user, enum section_kind section);
 	void *user;
 };
 

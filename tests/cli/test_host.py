@@ -5,9 +5,26 @@
 
 import json
 import os
+import pathlib
+import subprocess
+import time
 
 import cli_case
-from cli_case import SOURCE, Case, run
+from cli_case import HOLTER, SOURCE, Case, run
+
+# Hosts without Pacemaker, except for `late`, which is down at first. Nothing of this machine is surveyed.
+SSH = r"""#!/bin/sh
+case $* in
+*" -- late "*) [ -e "$0.back" ] || { echo 'ssh: connect to host late port 22: No route to host' >&2; exit 255; } ;;
+esac
+case $* in
+-M*) printf 'holter-begins-here\n0\n'; exec cat ;;
+*" -- late "*"has pacemaker"*) printf 'has pacemaker\nend yes\n' ;;
+*"end yes"*) printf 'hostname lb\nend yes\n' ;;
+*" -- late "*crm_mon*) echo polled on late >&2; exit 1 ;;
+*) exit 127 ;;
+esac
+"""
 
 
 class Host(Case):
@@ -28,6 +45,37 @@ class Host(Case):
             for source in sources.values():
                 self.assertEqual(source["state"], "failed")
                 self.assertIn("No route to host", source["error"])
+
+    def balancers(self):
+        os.chmod(self.write("ssh", SSH), 0o755)
+        return {"PATH": f"{self.folder.name}:{os.environ['PATH']}", "XDG_RUNTIME_DIR": self.folder.name, "HOME": self.folder.name}
+
+    def test_a_dead_host_does_not_make_a_site_expect_pacemaker(self):
+        for hosts in ("late,lb", "lb,late"):
+            result = run("snapshot", "--format=json", f"--host={hosts}", env=self.balancers())
+            self.assertEqual({source["name"]: source["state"] for source in json.loads(result.stdout)["clusters"][0]["sources"]},
+                             {"pacemaker": "off", "corosync": "off", "haproxy:late": "failed", "haproxy:lb": "off"})
+
+    def test_do_gets_past_a_dead_host(self):
+        result = run("do", "server-drain", "web/a", "--preview", "--host=late,lb", env=self.balancers())
+        self.assertIn("HAProxy", result.stderr)
+
+    def test_pacemaker_is_read_once_the_only_host_with_it_is_back(self):
+        def wait_for(text):
+            end = time.monotonic() + 60
+            while text not in log.read_text():
+                self.assertLess(time.monotonic(), end, text)
+                time.sleep(0.1)
+
+        log = pathlib.Path(self.write("log", ""))
+        command = [HOLTER, "serve", "--listen=127.0.0.1:0", "--host=late,lb", f"--log-file={log}"]
+        with subprocess.Popen(command, env=self.balancers(), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+            try:
+                wait_for("no reachable host uses Pacemaker")
+                self.write("ssh.back", "")
+                wait_for("polled on late")
+            finally:
+                process.terminate()
 
     def test_a_source_that_is_given_stays(self):
         sources = self.sources("--host=down1", "--haproxy=off", "--corosync=off")

@@ -12,6 +12,8 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
+#include "base/io/dead_hosts.h"
 #include "base/io/ssh_words.h"
 #include "support/io_run.h"
 #include "support/serve.h"
@@ -174,6 +176,45 @@ static void all_that_wait_for_a_host_fail_with_it(void **state)
 	/* The next one tries again. */
 	ask_anew(run, &answers[0], &requests[0]);
 	assert_int_equal(calls("master down"), 2);
+}
+
+static void a_host_that_timed_out_is_not_waited_for_until_it_is_back(void **state)
+{
+	struct io_run *run = *state;
+	const char *argv[4];
+	char back[128];
+	struct typed_answer answer = { 0 };
+	const struct request request = on_host("dropped", "true", argv);
+	ask_anew(run, &answer, &request);
+	in_folder(run, "log.back", back, sizeof(back));
+	assert_int_equal(symlink(log_path, back), 0);
+	/* It would succeed if it waited for the new connection. */
+	ask_anew(run, &answer, &request);
+	assert_non_null(strstr(answer.outcome.reason, "Connection timed out"));
+	const int64_t end_ms = clock_mono_ms() + AMPLE_MS;
+	while (answer.outcome.transport != TRANSPORT_OK && clock_mono_ms() < end_ms)
+		ask_anew(run, &answer, &request);
+	assert_int_equal(answer.outcome.exit_status, 0);
+	assert_int_equal(calls("master dropped"), 2);
+	assert_null(dead_hosts_reason("dropped"));
+	typed_answer_done(&answer);
+}
+
+static void a_login_hangs_only_in_comparison_with_another(void **state)
+{
+	struct io_run *run = *state;
+	const char *argv[4];
+	struct typed_answer answer = { 0 };
+	struct request request = on_host("hung", "true", argv);
+	io_set_login_wait(run->io, 1);
+	request.timeout_ms = 50;
+	ask_anew(run, &answer, &request);
+	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
+	request = on_host("node1", "true", argv);
+	ask_anew(run, &answer, &request);
+	request = on_host("hung", "true", argv);
+	ask_anew(run, &answer, &request);
+	assert_non_null(strstr(answer.outcome.reason, "login timed out"));
 }
 
 static void a_deadline_tells_what_was_waited_for(void **state)
@@ -532,6 +573,8 @@ int main(void)
 		SSH_TEST(a_host_has_one_connection),
 		SSH_TEST(ssh_says_why_in_its_own_words),
 		SSH_TEST(all_that_wait_for_a_host_fail_with_it),
+		SSH_TEST(a_host_that_timed_out_is_not_waited_for_until_it_is_back),
+		SSH_TEST(a_login_hangs_only_in_comparison_with_another),
 		SSH_TEST(a_deadline_tells_what_was_waited_for),
 		SSH_TEST(one_that_waits_can_be_cancelled),
 		SSH_TEST(more_than_a_connection_takes_wait),

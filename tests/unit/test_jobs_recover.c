@@ -217,7 +217,7 @@ static void a_wait_for_nodes_ends_only_if_they_are_off(void **state)
 		size_t flags;
 		const char *refused; /* NULL: the job begins */
 	} rows[] = { { 2, 1, NULL },
-		     { 3, 1, "n3 is not powered off: it is a corosync member" },
+		     { 3, 1, "n3 is not powered off: corosync reports it as a member" },
 		     { 2, 0, "corosync is not waiting for nodes at startup" } };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct error err;

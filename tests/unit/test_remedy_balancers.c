@@ -3,6 +3,7 @@
 
 /* The steps for HAProxy, keepalived and VIPs. */
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -308,6 +309,47 @@ static void a_host_is_powered_on_only_if_nothing_of_it_responds(void **state)
 	}
 }
 
+static void a_host_that_only_holter_has_lost_is_not_powered_on(void **state)
+{
+	static const char alive[] = "unblock-traffic lb1; !power-on";
+	static const char silence[] = "ssh: connect to host lb1 port 22: Connection timed out";
+	static const struct {
+		const char *ssh, *status, *check, *other_check, *lb2, *expected;
+	} rows[] = {
+		{ silence, "UP", "L7OK", "L7TOUT", "", alive },
+		{ silence, "DOWN", "L7STS", NULL, "", alive },
+		{ silence, "UP", "L4OK", NULL, "", alive },
+		{ silence, "UP", "L4OK", "L7TOUT", "", "power-on lb1" },
+		{ silence, "MAINT", "L7OK", NULL, "", "power-on lb1" },
+		{ silence, "no check", NULL, NULL, "", "power-on lb1" },
+		{ silence, "DOWN", "L4TOUT", NULL, "", "power-on lb1" },
+		{ silence, "DOWN", "L4TOUT", NULL, LOWER "state\tBACKUP\t\t\t1\t192.0.2.1\n",
+		  alive },
+		{ "root@lb1: Permission denied (publickey).", "DOWN", "L4TOUT", NULL, "", alive },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char document[512];
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb1");
+		builder_haproxy(b, "lb2");
+		builder_row(b, HAP_SERVER, "web", "lb1", rows[i].status)->texts[HAP_CHECK_STATUS] =
+			rows[i].check;
+		builder_row(b, HAP_SERVER, "api", "lb1", "DOWN")->texts[HAP_CHECK_STATUS] =
+			rows[i].other_check;
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct fetch_status *status = &snapshot->sources[0].status;
+		snapshot->sources[0].host = "root@lb1";
+		status->state = FETCH_FAILED;
+		snprintf(status->reason, sizeof(status->reason), "%s", rows[i].ssh);
+		snprintf(document, sizeof(document), HEALTHY("lb2") "%s", rows[i].lb2);
+		remedies_add_network(snapshot, "network:lb2", document);
+		struct cluster *cluster = recorded_cluster(snapshot);
+		assert_remedy(cluster, about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+			      rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
 /* The cluster of with_pacemaker(), with the HAProxy and the network document of oak. Without that, no host reports. */
 static struct cluster *with_oak(enum fetch_state haproxy, const char *document)
 {
@@ -418,6 +460,7 @@ int main(void)
 		cmocka_unit_test(what_keeps_stopping_a_daemon_is_ended_before_its_restart),
 		cmocka_unit_test(a_missing_backend_is_added_only_where_it_is_missing),
 		cmocka_unit_test(a_vip_without_haproxy_is_moved),
+		cmocka_unit_test(a_host_that_only_holter_has_lost_is_not_powered_on),
 		cmocka_unit_test(a_host_is_powered_on_only_if_nothing_of_it_responds),
 		cmocka_unit_test(a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy),
 		cmocka_unit_test(a_ban_stays_while_it_keeps_a_vip_from_a_broken_haproxy),

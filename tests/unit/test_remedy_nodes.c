@@ -68,6 +68,14 @@ static void without_fencing_an_unclean_node_is_powered_off_by_hand(void **state)
 		     "!wait; !fence; power-off node3; confirm-fenced node3 (data)");
 }
 
+static void a_node_that_is_still_heard_is_not_declared_off(void **state)
+{
+	struct plane p = plane_new();
+	p.nodes[2]->online = TRI_FALSE;
+	p.nodes[2]->unclean = TRI_TRUE;
+	assert_plane(&p, about_node3(PROBLEM_NODE_UNCLEAN), "power-off node3; !confirm-fenced");
+}
+
 static void a_minority_does_not_confirm_a_fencing(void **state)
 {
 	struct plane p = with_unclean_node();
@@ -231,6 +239,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fencing_is_awaited_unless_the_last_one_of_that_node_failed),
 		cmocka_unit_test(without_fencing_an_unclean_node_is_powered_off_by_hand),
+		cmocka_unit_test(a_node_that_is_still_heard_is_not_declared_off),
 		cmocka_unit_test(a_minority_does_not_confirm_a_fencing),
 		cmocka_unit_test(a_disabled_fence_device_is_enabled_but_not_unattended),
 		cmocka_unit_test(a_node_is_added_only_to_a_host_list_that_lacks_it),

@@ -120,18 +120,21 @@ static void a_unit_on_a_node_in_maintenance_is_not_restarted_unattended(void **s
 static void a_check_without_any_response_points_to_the_network_or_the_host(void **state)
 {
 	static const char network[] = "unblock-traffic web/oak; repair-link oak; !power-on";
+	static const char local[] = "unblock-traffic web/oak; !repair-link; !power-on";
 	static const struct {
 		const char *check, *result, *units, *expected;
 	} rows[] = {
 		{ "L4TOUT", NULL, RUNS, network },
 		{ "L4CON", "No route to host", RUNS, network },
-		{ "L4CON", "Network is unreachable", RUNS, network },
-		{ "L4CON", "Permission denied", RUNS, network },
+		{ "L4CON", "Network is unreachable", RUNS, local },
+		{ "L4CON", "Permission denied", RUNS, local },
+		{ "L4CON", "Permission denied", NULL, local },
 		{ "L4CON", "Connection refused", FAILED, "service-restart; !unblock-traffic" },
 		{ "L4TOUT", NULL, NULL, "power-on oak; repair-link oak; !unblock-traffic" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct site site = site_new("DOWN", rows[i].check, "UP");
+		site.node->online = TRI_UNKNOWN;
 		site.oak->texts[HAP_LAST_CHK] = rows[i].result;
 		assert_site(site.b, rows[i].units, about_oak(PROBLEM_SERVER_DOWN),
 			    rows[i].expected);

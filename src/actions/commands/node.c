@@ -15,6 +15,7 @@
 #include "base/host.h"
 #include "model/cib_option.h"
 #include "model/loss.h"
+#include "model/network/liveness.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
@@ -249,16 +250,6 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 	return true;
 }
 
-/* Who says that a node is alive, or NULL: nobody does. */
-static const char *seen_alive(const struct cluster *cluster, const struct cluster_node *node)
-{
-	if (node->coro != NULL && node->coro->member == TRI_TRUE)
-		return "corosync reports it as a member";
-	if (node->pcmk->online == TRI_TRUE && node->pcmk->unclean != TRI_TRUE)
-		return "Pacemaker reports it as online";
-	return answers(cluster, node) ? "it responds to ssh" : NULL;
-}
-
 /* Whoever is let in or not: an answer is one. No connection that is there already is used, since it may be dead. */
 static void ask_node(struct plan *plan, const char *name, const char *at, bool from_here)
 {
@@ -322,10 +313,10 @@ static bool can_confirm_fenced(const struct command_input *input, struct error *
 	const struct cluster_node *node = lookup_node(input->cluster, input->values[0], err);
 	if (node == NULL)
 		return false;
-	const char *why = seen_alive(input->cluster, node);
-	if (why != NULL)
+	const enum liveness_witness witness = liveness_of(input->cluster, node->name).witness;
+	if (liveness_is_certain(witness))
 		return error_set(err, "%s is alive (%s); its resources would run twice", node->name,
-				 why);
+				 liveness_text(witness));
 	if (node->pcmk->unclean != TRI_TRUE)
 		return error_set(err, "%s is not UNCLEAN, so Pacemaker is not waiting to fence it",
 				 node->name);
@@ -337,6 +328,9 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
 	warn_cut_off(input->cluster, node->name, "its resources may run twice", plan);
+	const enum liveness_witness witness = liveness_of(input->cluster, node->name).witness;
+	if (witness != WITNESS_NONE)
+		plan_warn(plan, "%s may still be running: %s", node->name, liveness_text(witness));
 	if (input->cluster->corosync == NULL)
 		plan_note_add(plan,
 			      "corosync status is unavailable, so it is unknown whether %s is "

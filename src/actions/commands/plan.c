@@ -196,9 +196,12 @@ void plan_add_steps(struct plan *plan, const struct step *steps, size_t count)
 void plan_date(struct plan *plan, const struct cluster *cluster)
 {
 	const char *of = NULL;
+	struct bytes unread = { 0 };
 	plan->data_ms = -1;
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->status.state == FETCH_FAILED)
+			bytes_printf(&unread, "%s%s", unread.len == 0 ? "" : ", ", source->name);
 		int64_t ms = source->section == NULL ? -1 : source->status.confirmed_ms;
 		if (ms < 0 || (plan->data_ms >= 0 && plan->data_ms <= ms))
 			continue;
@@ -206,6 +209,8 @@ void plan_date(struct plan *plan, const struct cluster *cluster)
 		of = source->name;
 	}
 	plan->data_of = arena_strdup(plan->arena, of);
+	plan->unread = arena_strdup(plan->arena, unread.data);
+	bytes_done(&unread);
 }
 
 struct plan *plan_of_steps(const struct command *command, const char *summary,

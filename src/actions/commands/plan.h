@@ -150,6 +150,8 @@ struct plan {
 	int64_t planned_ms;
 	int64_t data_ms; /* when the oldest of the data was true that it is made from; -1: not known */
 	const char *data_of; /* the source which that is of */
+	/* The failed sources, or NULL. Unlike a warning, a change needs no new confirmation. */
+	const char *unread;
 	int64_t slack_ms; /* what is expected may come so much later, since the cluster waits for something first */
 	/* It is a step of a job, which itself brings back what this leaves behind of these applications: resources with blanks between
 	 * them. NULL: a person does. */
@@ -216,7 +218,7 @@ struct step *plan_undo_tool(struct plan *plan, struct step *of, const char *text
 void plan_undo_socket(struct plan *plan, struct step *of, const char *text,
 		      const struct step_change *change);
 
-/* Notes how old the data is that a plan is made from: as old as its oldest source. `cluster` may be NULL: none. */
+/* Records the age of a plan's oldest source, and which ones are unread. `cluster` may be NULL. */
 void plan_date(struct plan *plan, const struct cluster *cluster);
 
 /* Adds given steps (TOOL and SOCKET), which are copied and cannot be taken back. The results of changes to HAProxy are

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/host.h"
 #include "model/cluster.h"
+#include "model/network/liveness.h"
 #include "model/tri.h"
 
 /* $1: the nodes. Fails if one answers, or cannot be asked. Confirms them to Pacemaker before corosync stops waiting, or Pacemaker would
@@ -52,7 +53,7 @@ static const struct job_stage quorum_stages[] = {
 	  .limit_ms = 30 * CLOCK_MINUTE_MS },
 };
 
-/* Without the missing nodes, only a wait after a start (wait_for_all) can be ended. A node that corosync sees is not off, whatever
+/* Without the missing nodes, only a wait after a start (wait_for_all) can be ended. A node that is heard is not off, whatever
  * Pacemaker reports. */
 static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const struct recovery *due,
 				   struct job_values *values, struct error *err)
@@ -69,11 +70,12 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 		const struct cluster_node *n = &cluster->nodes[i];
 		if (n->pcmk == NULL || n->pcmk->type != PCMK_NODE_MEMBER)
 			continue;
+		const enum liveness_witness witness = liveness_of(cluster, n->name).witness;
 		if (n->pcmk->online == TRI_TRUE)
 			job_value_set(values, "here", n->name);
-		else if (n->coro != NULL && n->coro->member == TRI_TRUE)
-			return error_set(err, "%s is not powered off: it is a corosync member",
-					 n->name);
+		else if (liveness_is_certain(witness))
+			return error_set(err, "%s is not powered off: %s", n->name,
+					 liveness_text(witness));
 		else if (!host_check(n->name, strlen(n->name), err))
 			return false;
 		else
@@ -85,7 +87,8 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 
 static const struct job_stage node_stages[] = {
 	{ .kind = JOB_ASK,
-	  .words = "find out why {node} was fenced (holter events), power it on and start its "
+	  .words = "find out why {node} was fenced (holter events), power it on if it is off, and "
+		   "start its "
 		   "cluster services. They may be disabled at boot or blocked by "
 		   "SBD_STARTMODE=clean",
 	  .shows = "ssh {node} systemctl start pacemaker",

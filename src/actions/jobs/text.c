@@ -18,6 +18,7 @@
 #include "base/shell.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/snapshot.h"
 #include "model/tri.h"
 
 #define LINE_SIZE 4096
@@ -177,6 +178,12 @@ void job_plan_lines(const struct job *job, const struct job_state *state,
 		job_text_add(lines, arena, "Nodes, in order:");
 		job_text_add_nodes(job, state, cluster, arena, lines);
 		job_text_add(lines, arena, "For each node:");
+	}
+	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->status.state == FETCH_FAILED)
+			job_text_add(lines, arena, "Note: could not read %s: %s", source->name,
+				     source->status.reason);
 	}
 }
 

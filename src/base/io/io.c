@@ -53,6 +53,11 @@ void io_set_folder(struct io *io, const char *folder)
 	io->folder = folder;
 }
 
+void io_set_login_wait(struct io *io, int64_t ms)
+{
+	io->login_wait_ms = ms;
+}
+
 void io_free(struct io *io)
 {
 	if (io == NULL)

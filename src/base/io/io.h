@@ -58,6 +58,10 @@ struct io_job *io_start(struct io *io, const struct request *request,
  * later, by the engine itself. NULL is fine. */
 void io_cancel(struct io_job *job);
 
+/* Declares that all hosts are alike, so that requests wait only this long for a login that is much
+ * slower than the others. ssh's own timeout does not cover a login that hangs. */
+void io_set_login_wait(struct io *io, int64_t ms);
+
 /* Whether there is a connection with this host now. */
 bool io_host_is_up(const struct io *io, const char *host);
 

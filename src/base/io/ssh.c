@@ -6,15 +6,19 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/host.h"
+#include "base/io/dead_hosts.h"
 #include "base/io/io_job.h"
 #include "base/io/ssh_words.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/ssh_error.h"
 #include "base/text.h"
 
 /* A server takes ten sessions on a connection unless it is told otherwise, and the master has one. */
@@ -30,6 +34,14 @@
 #define SAID_MAX_BYTES     4096
 #define SETTINGS_MAX_BYTES 65536
 #define EXIT_SSH_FAILED    255
+
+/* A connection that fails sooner is cheap enough to try for each request. */
+#define SLOW_FAILURE_MS 1000
+#define RECONNECT_MS    2000
+
+/* A login hangs if it takes this many times as long as the slowest one that has succeeded. */
+#define HUNG_FACTOR   3
+#define HUNG_CHECK_MS 500
 
 enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
 
@@ -70,6 +82,9 @@ struct link {
 	struct request request;
 	struct io_job *master;
 	struct timer limit;
+	struct timer watch; /* connecting: checks for a hung login; down: reconnects */
+	int64_t begun_ms; /* monotonic: when the last attempt to connect began */
+	int64_t wanted_ms; /* monotonic: when the last request came */
 	struct remote *first; /* jobs that wait, in their order */
 	struct remote *last;
 	size_t sessions; /* that run */
@@ -157,7 +172,9 @@ static void link_down(struct link *link, const char *reason)
 {
 	log_info("ssh %s: %s", link->host, reason);
 	timer_stop(&link->limit);
+	timer_stop(&link->watch);
 	timer_stop(&link->again);
+	dead_hosts_remove(link->host);
 	link->state = LINK_DOWN;
 	link->master = NULL;
 	if (link->way == SSH_WAY_THEIRS) {
@@ -173,6 +190,54 @@ static void link_down(struct link *link, const char *reason)
 }
 
 static void link_connect(struct link *link);
+
+/* Stops waiting for a login that hangs. It continues in the background, and may still succeed. */
+static void ssh_check_login(void *user)
+{
+	struct link *link = user;
+	const int64_t slowest_ms = link->io->slowest_login_ms;
+	if (slowest_ms == 0 || clock_mono_ms() - link->begun_ms < HUNG_FACTOR * slowest_ms) {
+		timer_start(link->io, &link->watch, HUNG_CHECK_MS, ssh_check_login, link);
+		return;
+	}
+	static const char reason[] = "login timed out (raise --timeout to wait longer)";
+	dead_hosts_add(link->host, reason);
+	fail_waiting(link, NULL, reason, false);
+}
+
+static void ssh_open(void *user)
+{
+	struct link *link = user;
+	arena_free(link->words);
+	link->words = arena_new();
+	link->connection++;
+	link->begun_ms = clock_mono_ms();
+	timer_stop(&link->watch);
+	if (link->io->login_wait_ms > 0)
+		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
+	link_connect(link);
+}
+
+/* Requests for a host that has timed out fail at once. To keep that verdict current, the link
+ * reconnects in the background for as long as requests keep coming. */
+static void ssh_time_out(struct link *link, const char *reason)
+{
+	link_down(link, reason);
+	if (clock_mono_ms() - link->wanted_ms >= DEAD_HOSTS_MS)
+		return;
+	dead_hosts_add(link->host, reason);
+	timer_start(link->io, &link->watch, RECONNECT_MS, ssh_open, link);
+}
+
+static bool ssh_has_timed_out(const struct link *link, const struct outcome *outcome)
+{
+	const enum ssh_error error = ssh_error_classify(outcome->stderr_text);
+	if (error != SSH_ERROR_SILENCE && error != SSH_ERROR_HANG)
+		return false;
+	/* "No route to host" comes early if an ARP request was already pending. */
+	return clock_mono_ms() - link->begun_ms >= SLOW_FAILURE_MS ||
+	       dead_hosts_reason(link->host) != NULL;
+}
 
 /* A host that lets nobody in without a person may have a connection of that person's. */
 static void settings_done(void *user, const struct outcome *outcome)
@@ -229,6 +294,8 @@ static void master_done(void *user, const struct outcome *outcome)
 	} else if (link->way == SSH_WAY_THEIRS) {
 		/* What their master says is that there is none. */
 		link_down(link, connecting ? link->refusal : reason);
+	} else if (connecting && ssh_has_timed_out(link, outcome)) {
+		ssh_time_out(link, reason);
 	} else {
 		link_down(link, reason);
 	}
@@ -244,6 +311,10 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
 	timer_stop(&link->limit);
+	timer_stop(&link->watch);
+	dead_hosts_remove(link->host);
+	const int64_t took_ms = MAX(clock_mono_ms() - link->begun_ms, 1);
+	link->io->slowest_login_ms = MAX(link->io->slowest_login_ms, took_ms);
 	link->state = LINK_UP;
 	pump(link);
 	return true;
@@ -255,7 +326,7 @@ static void connect_limit(void *user)
 	io_job_cancel(link->master);
 	io_job_cancel(link->asking);
 	link->asking = NULL;
-	link_down(link, "connection timed out after 20s");
+	ssh_time_out(link, "connection timed out after 20s");
 }
 
 static void link_connect(struct link *link)
@@ -466,14 +537,14 @@ static void remote_start(struct io_job *job)
 	job->away = &away;
 	job->doing = link->doing;
 	enqueue(remote);
-	if (link->state == LINK_DOWN) {
-		arena_free(link->words);
-		link->words = arena_new();
-		link->connection++;
-		link_connect(link);
-	} else {
+	link->wanted_ms = clock_mono_ms();
+	if (link->state == LINK_DOWN)
+		ssh_open(link);
+	const char *dead = link->state == LINK_UP ? NULL : dead_hosts_reason(link->host);
+	if (dead != NULL)
+		fail_waiting(link, NULL, dead, false);
+	else
 		pump(link);
-	}
 }
 
 static void remote_stop(struct io_job *job UNUSED)
@@ -654,6 +725,7 @@ void ssh_free(struct io *io)
 	for (struct link *link = io->links; link != NULL; link = next) {
 		next = link->next;
 		timer_stop(&link->limit);
+		timer_stop(&link->watch);
 		timer_stop(&link->again);
 		bytes_done(&link->said);
 		arena_free(link->words);

@@ -52,6 +52,8 @@ struct io {
 	struct watch
 		work_watch; /* of a descriptor that is always ready; unused while there is no work */
 	struct link *links; /* connections with other hosts */
+	int64_t login_wait_ms; /* see io_set_login_wait(); 0: not set */
+	int64_t slowest_login_ms; /* 0: none has succeeded */
 	bool ending;
 	char chunk[IO_CHUNK]; /* of the last read; no two reads run at once */
 };

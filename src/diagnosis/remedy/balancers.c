@@ -14,6 +14,7 @@
 #include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/haproxy.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -100,7 +101,7 @@ void remedy_for_source(struct remedy_finder *f)
 	if (host != NULL && network_is_haproxy_down(host))
 		balancers_put_haproxy_restart(f, host);
 	else if (host == NULL && source->host != NULL && f->problem->cause == PROBLEM_NO_CAUSE &&
-		 remedy_host_responds(c, host_name(source->host)) == TRI_FALSE)
+		 liveness_of(c, host_name(source->host)).is_unreachable)
 		remedy_put_silent_host(f, host_name(source->host));
 }
 

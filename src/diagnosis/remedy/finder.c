@@ -6,8 +6,8 @@
 #include <stdarg.h>
 
 #include "base/arena.h"
-#include "base/host.h"
 #include "base/text.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/tri.h"
 
@@ -105,29 +105,10 @@ bool remedy_advises_change(const struct remedy_finder *f)
 	return false;
 }
 
-/* Adds what the sources that are read from a host over ssh show to `known`. */
-static int8_t finder_judge_sources(const struct snapshot_source *sources, size_t count,
-				   const char *name, int8_t known)
-{
-	for (size_t i = 0; i < count && known != TRI_TRUE; i++) {
-		const struct snapshot_source *source = &sources[i];
-		if (source->host == NULL || !host_is_same(host_name(source->host), name))
-			continue;
-		if (source->status.state == FETCH_OK || snapshot_was_denied(&source->status))
-			known = TRI_TRUE;
-		else if (source->status.state == FETCH_FAILED)
-			known = TRI_FALSE;
-	}
-	return known;
-}
-
 int8_t remedy_host_responds(const struct cluster *cluster, const char *name)
 {
-	const struct snapshot *s = cluster->snapshot;
-	const struct cluster_node *node = cluster_node_find(cluster, name);
-	if (node != NULL && node->coro != NULL && node->coro->member == TRI_TRUE)
+	const struct liveness liveness = liveness_of(cluster, name);
+	if (liveness.witness != WITNESS_NONE)
 		return TRI_TRUE;
-	int8_t known = finder_judge_sources(s->sources, s->source_count, name, TRI_UNKNOWN);
-	known = finder_judge_sources(s->opinions, s->opinion_count, name, known);
-	return finder_judge_sources(s->services, s->service_count, name, known);
+	return liveness.is_unreachable ? TRI_FALSE : TRI_UNKNOWN;
 }

@@ -75,7 +75,7 @@ void remedy_put_interference(struct remedy_finder *f, const char *name, const ch
 /* Whether the advice has a step that changes something. */
 bool remedy_advises_change(const struct remedy_finder *f);
 
-/* Whether holter reaches a host over ssh (TRI_*), or corosync sees it. */
+/* TRI_TRUE if any source hears a host (model/network/liveness.h), else TRI_FALSE if ssh to it fails. */
 int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
 
 /* nodes.c */

@@ -13,6 +13,7 @@
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
+#include "model/network/liveness.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
@@ -26,6 +27,8 @@ static const struct cluster_node *nodes_find_member(const struct remedy_finder *
 
 static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 {
+	if (liveness_is_heard(f->cluster, node))
+		return;
 	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node,
 				   remedy_text(f, "power on %s, or reset it if it hangs", node)),
 			GOAL_NODE_UP, node);
@@ -42,8 +45,20 @@ static void nodes_put_network_check(struct remedy_finder *f, const char *node)
 
 void remedy_put_silent_host(struct remedy_finder *f, const char *host)
 {
-	nodes_put_power_on(f, host);
-	nodes_put_network_check(f, host);
+	const enum liveness_witness witness = liveness_of(f->cluster, host).witness;
+	if (witness == WITNESS_NONE) {
+		nodes_put_power_on(f, host);
+		nodes_put_network_check(f, host);
+		return;
+	}
+	remedy_ask(
+		f, MANUAL_UNBLOCK, host, host,
+		remedy_text(
+			f,
+			"check the route and ssh access from here to %s, which is %srunning (%s)",
+			host, liveness_is_certain(witness) ? "" : "probably ",
+			liveness_text(witness)))
+		->goal = GOAL_PROBLEM_GONE;
 }
 
 /* Whether the last attempt to fence a node has failed. The history has the newest first. */
@@ -108,7 +123,8 @@ void remedy_for_unclean_node(struct remedy_finder *f)
 	remedy_ask(f, MANUAL_POWER_OFF, name, name,
 		   remedy_text(f, "power off %s, and VERIFY that it is off", name))
 		->risk = REMEDY_RISK_STOPS;
-	remedy_do(f, "confirm-fenced", name);
+	if (!liveness_is_certain(liveness_of(c, name).witness))
+		remedy_do(f, "confirm-fenced", name);
 }
 
 static bool nodes_is_start(const struct remedy_step *step)
@@ -152,8 +168,7 @@ void remedy_for_offline_node(struct remedy_finder *f)
 		remedy_put(f, f->advice.items[0]);
 	else if (responds == TRI_UNKNOWN)
 		remedy_put_inspections(f);
-	if (responds != TRI_TRUE)
-		nodes_put_power_on(f, node->name);
+	nodes_put_power_on(f, node->name);
 	remedy_do(f, "pacemaker-start", node->name);
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
@@ -202,10 +217,8 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	if (count == 0)
 		return;
 	remedy_put_inspections(f);
-	for (size_t i = 0; i < count; i++) {
-		if (remedy_host_responds(c, unseen[i]) != TRI_TRUE)
-			nodes_put_power_on(f, unseen[i]);
-	}
+	for (size_t i = 0; i < count; i++)
+		nodes_put_power_on(f, unseen[i]);
 	remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
 				   "repair the network between the nodes"),
 			GOAL_PROBLEM_GONE, NULL);

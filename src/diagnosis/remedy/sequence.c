@@ -11,6 +11,7 @@
 #include "diagnosis/remedy/finder.h"
 #include "model/cluster.h"
 #include "model/haproxy.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -165,11 +166,20 @@ static int8_t sequence_judge_pacemaker(const struct cluster *c, enum remedy_goal
 	return tri_of(node->pcmk->online == TRI_TRUE && node->pcmk->pending != TRI_TRUE);
 }
 
+/* A booting host refuses connections for a while, and the next step has to log in. */
+static int8_t sequence_judge_boot(const struct cluster *cluster, const char *host)
+{
+	const struct liveness liveness = liveness_of(cluster, host);
+	if (liveness.witness >= WITNESS_REPORT)
+		return TRI_TRUE;
+	return liveness.is_unreachable ? TRI_FALSE : TRI_UNKNOWN;
+}
+
 int8_t sequence_judge_state(const struct cluster *cluster, enum remedy_goal goal,
 			    const char *subject)
 {
 	switch (goal) {
-	case GOAL_NODE_UP: return remedy_host_responds(cluster, subject);
+	case GOAL_NODE_UP: return sequence_judge_boot(cluster, subject);
 	case GOAL_NODE_ONLINE:
 	case GOAL_NODE_FENCED:
 	case GOAL_RESOURCE_RUNNING: return sequence_judge_pacemaker(cluster, goal, subject);

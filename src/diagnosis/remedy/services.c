@@ -13,6 +13,7 @@
 #include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/haproxy.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/server_state.h"
@@ -187,14 +188,24 @@ static void services_put_network_checks(struct remedy_finder *f, const char *sub
 			->goal = GOAL_PROBLEM_GONE;
 }
 
+/* Whether HAProxy's own host rejected a health check, which says nothing about the server. */
+static bool services_is_blocked_locally(const struct hap_row *row)
+{
+	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
+	return row->state == HAP_STATE_DOWN &&
+	       text_is_choice("L4CON|SOCKERR", row->texts[HAP_CHECK_STATUS]) &&
+	       (strstr(result, "Permission denied") != NULL ||
+		strstr(result, "not permitted") != NULL ||
+		strstr(result, "Network is unreachable") != NULL);
+}
+
 /* Whether a health check did not even get a refusal. */
 static bool services_is_unreached(const struct hap_row *row)
 {
 	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
 	return row->state == HAP_STATE_DOWN &&
 	       (same_text(row->texts[HAP_CHECK_STATUS], "L4TOUT") ||
-		strstr(result, "No route") != NULL || strstr(result, "unreachable") != NULL ||
-		strstr(result, "Permission denied") != NULL);
+		strstr(result, "No route") != NULL || strstr(result, "unreachable") != NULL);
 }
 
 /* Whether a unit runs, and HAProxy's check asks it at a port or for a page that it does not have. */
@@ -284,6 +295,8 @@ static void services_put_node_checks(struct remedy_finder *f, const char *node)
 		f, MANUAL_REPAIR_LINK, node, node,
 		remedy_text(f, "check the load, cables, switch ports and interfaces of %s", node))
 		->goal = GOAL_PROBLEM_GONE;
+	if (liveness_is_heard(f->cluster, node))
+		return;
 	struct remedy_step *reset = remedy_ask(
 		f, MANUAL_POWER_ON, node, node,
 		remedy_text(f, "if %s keeps hanging, move its services away and reset it", node));
@@ -321,6 +334,16 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 	if (instance != NULL && services_is_up_elsewhere(c, server)) {
 		services_put_firewall_check(f, server->name, instance);
 		services_put_network_checks(f, server->name, server->node);
+		return true;
+	}
+	if (services_is_blocked_locally(row)) {
+		remedy_ask(f, MANUAL_UNBLOCK, server->name, NULL,
+			   remedy_text(f,
+				       "check the routes, firewall and SELinux policy "
+				       "(haproxy_connect_any) of HAProxy's host, which cannot "
+				       "connect to %s",
+				       server->name))
+			->goal = GOAL_PROBLEM_GONE;
 		return true;
 	}
 	const int8_t responds = remedy_host_responds(f->cluster, server->node);
@@ -748,7 +771,8 @@ void remedy_for_node_servers(struct remedy_finder *f)
 		if (proxy->row->state == HAP_STATE_DOWN && same_text(proxy->instance, p->haproxy))
 			services_add_faulty(f, &faulty, proxy, false);
 	}
-	if (faulty.count > 0 && remedy_host_responds(c, p->about.name) == TRI_FALSE) {
+	if (faulty.count > 0 && !services_is_blocked_locally(faulty.items[0].proxy->row) &&
+	    remedy_host_responds(c, p->about.name) == TRI_FALSE) {
 		remedy_put_silent_host(f, p->about.name);
 		return;
 	}

@@ -16,6 +16,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/cib.h"
 #include "model/names.h"
+#include "model/network/liveness.h"
 #include "model/opinion.h"
 #include "model/placement/place.h"
 #include "model/placement/recovery.h"
@@ -99,6 +100,14 @@ static const char *nodes_unclean_words(enum fencing_stage stage, bool one)
 static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, const char *node,
 				enum fencing_stage stage)
 {
+	const enum liveness_witness witness = liveness_of(ctx->cluster, node).witness;
+	if (stage >= FENCING_FAILED && liveness_is_certain(witness)) {
+		p->otherwise = rules_text(
+			ctx, "%s is still running (%s); power it off, or once fencing works", node,
+			liveness_text(witness));
+		p->otherwise_command = rules_command(ctx, "holter", "do", "fence", node);
+		return;
+	}
 	const char *command = stage >= FENCING_FAILED
 				      ? rules_command(ctx, "holter", "do", "confirm-fenced", node)
 				      : NULL;
@@ -303,7 +312,8 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].command != NULL)
 		p->command = ctx->items[cause].command;
 	nodes_offer_way_out(ctx, p, node, FENCING_FAILED);
-	if (!ctx->cluster->has_fence_device)
+	if (!ctx->cluster->has_fence_device &&
+	    !liveness_is_certain(liveness_of(ctx->cluster, node).witness))
 		p->otherwise = rules_text(ctx, "power off %s, VERIFY that it is off, then", node);
 }
 
@@ -511,7 +521,7 @@ static const char *nodes_offline_command(struct rule_context *ctx, struct proble
 static const char *nodes_way_back(struct rule_context *ctx, const struct cluster_node *node,
 				  const struct problem *p)
 {
-	if (node->pcmk == NULL || p->command == NULL)
+	if (node->pcmk == NULL || p->command == NULL || liveness_is_heard(ctx->cluster, node->name))
 		return NULL;
 	if (p->severity == SEVERITY_WARNING)
 		return rules_text(ctx, "if %s does not respond, power it on", node->name);
@@ -874,12 +884,15 @@ static void nodes_offer_server_maint(struct rule_context *ctx, const struct clus
 						      proxy_views_server_subject(ctx, first->row));
 	if (command == NULL)
 		return;
+	const char *power = liveness_is_heard(ctx->cluster, node->name)
+				    ? ""
+				    : rules_words(ctx, ", power ", node->name, " on, or");
 	rules_put_first(
 		p, command,
 		rules_words(ctx,
 			    has_others ? "repeat for its other servers without a health check; "
 				       : "",
-			    "if the shutdown was a mistake, power ", node->name, " on, or"));
+			    "if the shutdown was a mistake", power));
 	p->command_does = "takes it out of rotation";
 }
 

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/loss.h"
+#include "model/network/liveness.h"
 
 void rule_no_dc(struct rule_context *ctx)
 {
@@ -241,18 +242,14 @@ static bool quorum_without_device(const struct corosync *c)
 	return c != NULL && quorum_find_qdevice_fault(c->qdevice, &fault);
 }
 
-/* A node that corosync does not see, but that answers when its HAProxy is read; NULL: none. It may run everything alone. */
+/* A node that corosync does not see, but that another source hears; NULL: none. It may run everything alone. */
 static const char *quorum_answering_node(const struct rule_context *ctx,
 					 const struct unseen *unseen)
 {
 	const char *const names[] = { unseen->first, unseen->second };
-	const struct snapshot *snapshot = ctx->cluster->snapshot;
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		for (size_t n = 0; source->status.state == FETCH_OK && n < ARRAY_SIZE(names); n++) {
-			if (same_text(source->host, names[n]))
-				return names[n];
-		}
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		if (names[i] != NULL && liveness_is_heard(ctx->cluster, names[i]))
+			return names[i];
 	}
 	return NULL;
 }

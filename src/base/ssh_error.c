@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/ssh_error.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "base/attr.h"
+
+enum ssh_error ssh_error_classify(const char *message)
+{
+	static const struct {
+		const char *words;
+		enum ssh_error error;
+		bool only_direct; /* a proxy can cause it, whatever the state of the host */
+	} known[] = {
+		{ "Permission denied", SSH_ERROR_REFUSAL, false },
+		{ "Host key verification failed", SSH_ERROR_REFUSAL, false },
+		{ "Too many authentication", SSH_ERROR_REFUSAL, false },
+		{ "Connection refused", SSH_ERROR_REFUSAL, false },
+		{ "Unable to negotiate", SSH_ERROR_REFUSAL, false },
+		{ "during banner exchange", SSH_ERROR_HANG, true },
+		{ "banner exchange", SSH_ERROR_CLOSED, true },
+		{ "kex_exchange", SSH_ERROR_CLOSED, true },
+		{ "Connection reset", SSH_ERROR_CLOSED, true },
+		{ "Connection closed", SSH_ERROR_CLOSED, true },
+		{ "timed out", SSH_ERROR_SILENCE, false },
+		{ "No route to host", SSH_ERROR_SILENCE, false },
+		{ "Host is down", SSH_ERROR_SILENCE, false },
+	};
+	const bool is_direct = strstr(message, "UNKNOWN port") == NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(known); i++) {
+		if ((is_direct || !known[i].only_direct) && strstr(message, known[i].words) != NULL)
+			return known[i].error;
+	}
+	return SSH_ERROR_OTHER;
+}

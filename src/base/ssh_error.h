@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What an error message of OpenSSH reveals about the host that it tried to reach. */
+
+#pragma once
+
+enum ssh_error {
+	SSH_ERROR_OTHER = 0, /* nothing: the name does not resolve, for example */
+	SSH_ERROR_SILENCE, /* no packet came back */
+	SSH_ERROR_HANG, /* its kernel accepted the connection, and sshd never responded */
+	SSH_ERROR_CLOSED, /* it accepted the connection and closed it */
+	SSH_ERROR_REFUSAL, /* it refused the connection or the login, or has an untrusted key */
+};
+
+enum ssh_error ssh_error_classify(const char *message);
