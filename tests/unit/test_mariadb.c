@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/collector.h"
@@ -14,6 +15,7 @@
 #include "model/node_tools.h"
 #include "parsers/node_tools.h"
 #include "support/builder.h"
+#include "support/io_run.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -117,12 +119,37 @@ static void damage_never_turns_a_stopped_thread_into_a_running_one(UNUSED void *
 	assert_in_range(read, 400, 1999);
 }
 
+/* Shell functions replace the tools, so the script finds none of this host's. */
+static void a_stopped_server_is_not_activated_through_its_socket(void **state)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL,
+					      .section = SECTION_TOOLS,
+					      .subject = "/run/db.sock\n" };
+	struct arena *arena = arena_new();
+	struct request requests[COLLECTOR_REQUESTS_MAX] = { 0 };
+	assert_int_equal(collector_for(SECTION_TOOLS)->request(&source, arena, requests, NULL), 1);
+	for (int is_running = 0; is_running <= 1; is_running++) {
+		struct typed_answer answer = { 0 };
+		run_script(*state, &answer,
+			   arena_printf(arena,
+					"id() { echo 0; }; ps() { return %d; }; timeout() { :; }; "
+					"set -- '' /run/db.sock; %s",
+					!is_running, requests[0].argv[2]));
+		assert_int_equal(strstr(answer.data.data, "@holter mariadb") != NULL, is_running);
+		typed_answer_done(&answer);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_replica_is_judged_by_its_sql_thread),
 		cmocka_unit_test(only_the_server_of_the_replica_counts),
 		cmocka_unit_test(only_the_servers_of_the_agent_are_queried),
+		cmocka_unit_test_setup_teardown(
+			a_stopped_server_is_not_activated_through_its_socket, io_run_setup,
+			io_run_teardown),
 		cmocka_unit_test(damage_never_turns_a_stopped_thread_into_a_running_one),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
