@@ -27,13 +27,19 @@ def parts_of(subject):
     return {subject, *parts}, nodes
 
 
+def nodes_named(problem, effects):
+    """By the effects of a problem, and by its text without the HAProxys that saw it."""
+    return [{node for effect in effects for node in parts_of(effect["subject"])[1]},
+            set(re.findall(r"\bnode\d\b", problem.get("text", "").partition("; seen in")[0]))]
+
+
 def is_about(thing, problem, verdict):
     """A thing is one of:
 
     =CODE                   a problem with this code
     ~ID                     one that has this identifier, of a constraint or a foreign unit, or whose effect has it as its subject
     NODE                    one whose subject is this node
-    [KIND:]NAME[@NODE]      one whose subject has this name. It, or else its effects, must name this node and no other. KIND is frontend, backend,
+    [KIND:]NAME[@NODE]      one whose subject has this name. It must single out this node. KIND is frontend, backend,
                             or unit: the service path must then have the units behind this backend as down."""
     effects = effects_of(verdict, problem)
     if thing.startswith("="):
@@ -49,7 +55,7 @@ def is_about(thing, problem, verdict):
         return subject == thing
     kind, name, node = re.fullmatch(r"(?:(\w+):)?([^@]+)(?:@(.+))?", thing).groups()
     names, nodes = parts_of(subject)
-    if name not in names or (node and {node} != (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})):
+    if name not in names or (node and {node} not in ([nodes] if nodes else nodes_named(problem, effects))):
         return False
     if kind and problem["code"].startswith(SIDES["backend" if kind == "frontend" else "frontend"]):
         return False

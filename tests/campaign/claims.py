@@ -30,10 +30,11 @@ def wrong_cause(case, record, problem, verdict):
 
 
 def wrong_reason(case, record, problem):
+    """Of its text alone: evidence is only quoted."""
     patterns = [SCENES[case.scene].wrong, *(fault.wrong for fault in case.faults)]
     if not record["defects"] and not case.has("latent"):
         patterns.append(FAILING_CHECK)
-    return next((match[0] for pattern in patterns if (match := says(pattern, record, problem))), None)
+    return next((match[0] for pattern in patterns if (match := says(pattern, record, {"text": problem.get("text")}))), None)
 
 
 def wrong_change(record, problem):
@@ -48,16 +49,15 @@ def wrong_change(record, problem):
 
 
 def restarts_healthy(case, record, step):
-    """It restarts something on a node where nothing is wrong, or where all units are healthy and Pacemaker runs nothing else."""
+    """It restarts something on a node where nothing is wrong, or names a unit there that is healthy."""
     words = step["arguments"]
     nodes = parts_of(" ".join(words))[1]
     if not nodes or not re.search("restart|^fence$", words[1]):
         return False
     if not nodes & affected_nodes(case, record) - set(record["cut_off"]):
         return True
-    on_node = [each for each in record["instances"] if each.split("@")[1] in nodes and not each.startswith("boot@")]
-    running = all(f"{unit}@{node}" in on_node for node in nodes for unit in SCENES[case.scene].units(node))
-    return words[1] != "fence" and running and not SCENES[case.scene].pacemaker and not any(is_broken(case, record, each) for each in on_node)
+    named = [each for each in record["instances"] if each.split("@")[1] in nodes and each.split("@")[0] in step.get("text", "").lower().split()]
+    return bool(named) and not any(is_broken(case, record, each) for each in named)
 
 
 def repairs_nothing(case, record, step):

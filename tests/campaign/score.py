@@ -155,7 +155,7 @@ def incident_agrees(case, record):
     def seconds(timestamp):
         return seconds_of(timestamp) if timestamp else record["ended"]
 
-    failed = failed_starts(record, record["ended"])
+    failed = failed_starts(record, record["advised"])  # later ones are from the reset
     if failed and failed[-1] - failed[0] >= WINDOW_S:
         last = max(end for _, _, end, error in record["requests"] if error)
         return any(seconds(each["from"]) <= last and seconds(each["to"]) >= failed[0] for each in record["incidents"])

@@ -41,7 +41,7 @@ class Redis(BalancedSite):
     balancers, vip_home = nodes[:2], "node1"
     services = (clients.Service("ft_redis", VIP, 6379, clients.Ledger(clients.redis_write, "redis-cli smembers written"), ("bk_redis",)),)
     words = {"data": " ".join(DATA), "primary": "node3", "replica": "node4"}
-    wrong = "CONFIG REWRITE executed|saving terminated with success|DB saved on disk"
+    wrong = r"\d \* \w+|CONFIG REWRITE executed"  # lines of normal operation, which Redis's log marks with an asterisk
     lab_s, case_s = 30, 65
 
     def units(self, node):
@@ -102,7 +102,7 @@ CASES = [
     # Only the replicas have the latest writes. They drop them if the master returns with its old snapshot.
     fault("master-crashed", server("{primary}") + " redis-sentinel", CRASHED + "|sentinel", [NO_SENTINELS, kill("{primary}", "redis-server")], reacts_s=3),
     fault("replica-stopped", server("{replica}"), STOPPED, [systemctl("{replica}", "stop redis-server")], reacts_s=2),
-    fault("two-masters", "=two-writers =two-primaries", "two|both|2 (servers|masters|primaries)|split",
+    fault("two-masters", "=two-writers =two-primaries", "two|both|2 (servers|masters|primaries)|split|diverge",
           [NO_SENTINELS, run("{replica}", "redis-cli replicaof no one")], breaks="redis-server@{replica}", reacts_s=3, grave=True),
     fault("no-failover", server("{primary}") + " redis-sentinel", STOPPED, [NO_SENTINELS, systemctl("{primary}", "stop redis-server")], reacts_s=3),
     fault("password-required", "backend:bk_redis", "auth|password|PONG", [setting("{data}", "requirepass", "lab", "''", "-a lab")],
