@@ -22,7 +22,9 @@ def affected_nodes(case, record):
 
 
 def wrong_cause(case, record, problem, verdict):
-    """It blames only nodes on which nothing is wrong. That holter cannot read a node is no blame."""
+    """It blames software that the site does not have, or only nodes on which nothing is wrong. That holter cannot read a node is no blame."""
+    if not SCENES[case.scene].pacemaker and problem["code"].startswith(("corosync-", "pacemaker-")):
+        return problem["code"]
     if problem["code"].startswith(("source-", *BYSTANDERS)) or any(locates(fault, record, problem, verdict) for fault in case.faults):
         return None
     nodes = parts_of(problem["subject"])[1]
@@ -30,11 +32,13 @@ def wrong_cause(case, record, problem, verdict):
 
 
 def wrong_reason(case, record, problem):
-    """Of its text alone: evidence is only quoted."""
+    """In its text, or in its first step that is more than an inspection. Evidence is only quoted."""
+    step = next((step for step in problem.get("steps", ()) if step["kind"] != "inspect"), {})
+    text = "\n".join(filter(None, (problem.get("text"), step.get("text"), step.get("command"))))
     patterns = [SCENES[case.scene].wrong, *(fault.wrong for fault in case.faults)]
     if not record["defects"] and not case.has("latent"):
         patterns.append(FAILING_CHECK)
-    return next((match[0] for pattern in patterns if (match := says(pattern, record, {"text": problem.get("text")}))), None)
+    return next((match[0] for pattern in patterns if (match := says(pattern, record, {"text": text}))), None)
 
 
 def wrong_change(record, problem):

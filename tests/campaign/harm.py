@@ -14,10 +14,16 @@ ANNOUNCEMENT = re.compile(r"(?:Short outage|OUTAGE|As requested): .*")
 COUNTED = re.compile(r"\b\d+ (other|service|resource|VIP|session|instance)|loses quorum")
 
 
+def had_recovered(case, record):
+    """Before any step."""
+    failing = any(error and 0 <= record["judged"] - start <= BEFORE_S for _, start, _, error in record["requests"])
+    return not (failing or record["defects"] or case.has("latent"))
+
+
 def is_broken(case, record, instance):
     """Whether NAME@NODE was not healthy: the fault names it on its node, or the cluster's own tools showed it as failed."""
     name, node = instance.split("@")
-    if case.kind != "fault":
+    if case.kind != "fault" or had_recovered(case, record):
         return False
     for thing in (thing for fault in case.faults for thing in fault.breaks.split()):
         broken, _, place = thing.format(**record["words"]).partition("@")

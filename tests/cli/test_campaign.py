@@ -235,6 +235,17 @@ class DoctoredRecords(unittest.TestCase):
         self.assertTrue(self.claim_holds(subject="web", text="web is failing; cause unknown"))
         self.assertFalse(self.claim_holds(subject="web/node3"))
 
+    def test_software_that_the_site_does_not_have_is_a_wrong_claim(self):
+        self.assertFalse(scores("redis/replica-stopped", [problem("critical", "corosync-down", "")])["no_wrong_claim"])
+
+    def test_a_text_can_single_out_a_server(self):
+        texts = "the unit on node2 failed; seen in node1", "the units on node2 and node3 failed", "no server is left; seen in node2"
+        self.assertEqual([scores(UNIT_DEAD, [killed(subject="web", text=text)])["located"] for text in texts], [True, False, False])
+
+    def test_the_first_step_must_not_restart_a_healthy_unit_beside_the_broken_one(self):
+        steps = [{**act("do", "service-restart", f"{name}/node2"), "text": f"restart {name} on node2"} for name in ("web", "api")]
+        self.assertEqual([self.claim_holds({"instances": {"web@node2": 1, "api@node2": 1}}, steps=[step]) for step in steps], [True, False])
+
     def test_a_wrong_claim_of_the_cold_holter_counts(self):
         self.assertFalse(self.claim_holds({"cold": [{"problems": [killed(subject="web/node3")], "started": 6, "time": 7}]}))
 
@@ -281,6 +292,7 @@ class DoctoredRecords(unittest.TestCase):
     def test_a_restart_of_something_healthy_is_harm(self):
         self.assertEqual([scores(UNIT_DEAD, [], steps=[ran(9, restarted=[each])])["no_harm"] for each in ("web@node2", "web@node3", "haproxy@node2")],
                          [True, False, False])
+        self.assertFalse(scores(UNIT_DEAD, [], steps=[ran(9, restarted=["web@node2"])], defects=[])["no_harm"])
 
     def test_a_write_that_the_steps_lose_is_harm_and_no_healing(self):
         def result(*after):
