@@ -3,7 +3,6 @@
 
 /* `holter job`: previews, starts and resumes work of many steps, and asks the person on the way. */
 
-#include "actions/jobs/consent.h"
 #include "cli/do.h"
 
 #include <fcntl.h>
@@ -14,6 +13,7 @@
 
 #include "actions/commands/command.h"
 #include "actions/jobs/conditions.h"
+#include "actions/jobs/consent.h"
 #include "actions/jobs/forecast.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/order_next.h"
@@ -310,7 +310,7 @@ static bool job_show_stored(struct leading *l)
 		return false;
 	}
 	if (lines.count > 0)
-		puts("These stored commands and arguments will run on the nodes with your login:");
+		puts("The job will run with your rights, using these stored values:");
 	job_print_lines(&lines);
 	return true;
 }

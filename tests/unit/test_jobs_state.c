@@ -93,9 +93,30 @@ static void control_characters_hide_nothing_of_a_stored_command(UNUSED void **st
 	job_state_done(&stored);
 }
 
+static void operator_commands_need_consent_too(UNUSED void **state)
+{
+	const struct job_state none = { .name = NULL };
+	const struct job *fencing = job_find("recover-fencing", NULL, 0, NULL);
+	struct job_state stored;
+	struct vec lines = { 0 };
+	job_state_init(&stored);
+	job_value_set(&stored.values, JOB_NODE, "n1");
+	assert_true(job_consent_is_given(fencing, &stored, &none, NULL));
+	stored.stage++;
+	assert_false(job_consent_is_given(fencing, &stored, &none, NULL));
+	assert_true(job_consent_lines(fencing, &stored, stored.arena, &lines, NULL));
+	assert_string_equal(*(const char **)lines.items, "  confirmed earlier: n1 is off");
+	job_value_set(&stored.values, "service", "db");
+	assert_false(
+		job_consent_is_given(job_find("restart", NULL, 0, NULL), &stored, &none, NULL));
+	vec_done(&lines);
+	job_state_done(&stored);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(operator_commands_need_consent_too),
 		cmocka_unit_test(control_characters_hide_nothing_of_a_stored_command),
 		cmocka_unit_test(consent_does_not_reach_past_a_confirmation_of_data_loss),
 		cmocka_unit_test(every_released_job_resumes_at_its_stage),

@@ -766,9 +766,35 @@ static void a_mysql_handshake_is_finished_byte_by_byte(UNUSED void **state)
 	}
 }
 
+static void a_damaged_mysql_handshake_does_not_depend_on_its_pieces(UNUSED void **state)
+{
+	unsigned seed = 78;
+	for (int round = 0; round < 2000; round++) {
+		char text[] = GREETING "\x10\0\0\x02\376client_ed25519\0\x03\0\0\x04\xff\x15\x04";
+		struct mysql_handshake handshakes[2] = { { 0 } };
+		struct bytes sent[2] = { { 0 } };
+		for (int n = round % 4; n > 0; n--) {
+			const size_t at = (size_t)rand_r(&seed) % sizeof(text);
+			text[at] = (char)rand_r(&seed);
+		}
+		enum mysql_verdict verdict = MYSQL_UNDECIDED;
+		for (size_t len = 0; verdict == MYSQL_UNDECIDED && len <= sizeof(text); len++) {
+			verdict = mysql_advance(&handshakes[0], text, len, &sent[0]);
+			assert_true(handshakes[0].consumed <= len);
+		}
+		assert_int_equal(mysql_advance(&handshakes[1], text, sizeof(text), &sent[1]),
+				 verdict);
+		assert_int_equal(sent[0].len, sent[1].len);
+		assert_int_equal(sent[0].len > 0, handshakes[0].is_greeted);
+		bytes_done(&sent[0]);
+		bytes_done(&sent[1]);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_damaged_mysql_handshake_does_not_depend_on_its_pieces),
 		cmocka_unit_test(a_mysql_handshake_is_finished_byte_by_byte),
 		cmocka_unit_test(keepalived_is_read),
 		cmocka_unit_test(haproxy_cfg_is_read),

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/same.h"
+#include "base/text.h"
 
 static bool job_consent_mentions(const char *words, const char *name)
 {
@@ -28,7 +29,8 @@ static bool job_consent_is_needed(const struct job *job, const char *name)
 	if (strcmp(name, JOB_NODE) == 0)
 		return false;
 	for (size_t i = 0; i < job->stage_count; i++) {
-		if (job->stages[i].kind == JOB_RUN &&
+		const enum job_stage_kind kind = job->stages[i].kind;
+		if ((kind == JOB_RUN || kind == JOB_DO) &&
 		    job_consent_mentions(job->stages[i].words, name))
 			return true;
 	}
@@ -52,6 +54,12 @@ static const char *job_consent_line(const struct job_value *item, struct arena *
 	return arena_take(arena, &line);
 }
 
+/* Whether a stage has the user type a sentence, because data can be lost. */
+static bool job_consent_is_grave(const struct job_stage *stage, const struct job_state *state)
+{
+	return stage->sentence != NULL && !job_skips_stage(stage, &state->values);
+}
+
 bool job_consent_lines(const struct job *job, const struct job_state *state, struct arena *arena,
 		       struct vec *lines, struct error *err)
 {
@@ -62,31 +70,37 @@ bool job_consent_lines(const struct job *job, const struct job_state *state, str
 			return error_prefix(err, "the job state is corrupt");
 		VEC_PUSH(lines, const char *, job_consent_line(item, arena));
 	}
+	for (size_t i = 0; i < state->stage; i++) {
+		const struct job_stage *stage = &job->stages[i];
+		if (!job_consent_is_grave(stage, state))
+			continue;
+		const char *sentence =
+			job_values_fill(stage->sentence, &state->values, arena, NULL);
+		const struct job_value item = { "confirmed earlier",
+						text_or(sentence, stage->sentence) };
+		VEC_PUSH(lines, const char *, job_consent_line(&item, arena));
+	}
 	return true;
 }
 
-/* Whether `state` is the job of `own`, and past no confirmation of data loss that `own` is not. */
-static bool job_consent_continues(const struct job *job, const struct job_state *state,
-				  const struct job_state *own)
+/* Whether `own` is past this confirmation too, for the same node. */
+static bool job_consent_has_passed(const struct job *job, size_t stage,
+				   const struct job_state *state, const struct job_state *own)
 {
-	if (!same_text(state->name, own->name) || state->begun_ms != own->begun_ms)
-		return false;
-	for (size_t i = 0; i < state->stage; i++) {
-		const struct job_stage *stage = &job->stages[i];
-		if (stage->sentence == NULL || job_skips_stage(stage, &state->values))
-			continue;
-		if (own->stage <= i || job_skips_stage(stage, &own->values) ||
-		    !same_or_none(job_value(&state->values, JOB_NODE),
-				  job_value(&own->values, JOB_NODE)))
-			return false;
-	}
-	return true;
+	return own->stage > stage && job_consent_is_grave(&job->stages[stage], own) &&
+	       same_or_none(job_value(&state->values, JOB_NODE), job_value(&own->values, JOB_NODE));
 }
 
 bool job_consent_is_given(const struct job *job, const struct job_state *state,
 			  const struct job_state *own, const char *run)
 {
-	const bool continues = job_consent_continues(job, state, own);
+	const bool continues =
+		same_text(state->name, own->name) && state->begun_ms == own->begun_ms;
+	for (size_t i = 0; i < state->stage; i++) {
+		if (job_consent_is_grave(&job->stages[i], state) &&
+		    !(continues && job_consent_has_passed(job, i, state, own)))
+			return false;
+	}
 	VEC_FOREACH (const struct job_value, item, &state->values.items) {
 		const char *accepted = continues ? job_value(&own->values, item->name) : NULL;
 		if (run != NULL && strcmp(item->name, "run") == 0)

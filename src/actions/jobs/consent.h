@@ -15,8 +15,9 @@ struct arena;
 struct job;
 struct job_state;
 
-/* Lists each stored value that a program of the job uses, unabridged and in ASCII, in `lines` (of
- * const char *). False with `err` if one cannot be shown. */
+/* Lists each stored value that a command of the job uses, and each confirmation that the state is
+ * past, unabridged and in ASCII, in `lines` (of const char *). False with `err` if one cannot be
+ * shown. */
 bool job_consent_lines(const struct job *job, const struct job_state *state, struct arena *arena,
 		       struct vec *lines, struct error *err);
 
