@@ -452,8 +452,12 @@ static void services_follow_servers(const struct services_asked *asked,
 			continue;
 		struct services_node *node =
 			FIND_BY(asked->nodes, asked->count, name, cluster->nodes[proxy->node].name);
-		if (node != NULL)
-			node->down = hash_mix(node->down, cluster->odd_proxies[i]) | 1;
+		if (node == NULL)
+			continue;
+		/* A standby is DOWN before and after it dies: only the result of its check changes. */
+		const bool is_refused = same_text(proxy->row->texts[HAP_CHECK_STATUS], "L4CON");
+		node->down =
+			hash_mix(hash_mix(node->down, cluster->odd_proxies[i]), is_refused) | 1;
 	}
 }
 

@@ -28,6 +28,7 @@ struct site {
 	const char *peer_result; /* elm is down, with this result */
 	int64_t age_s; /* of the unit's state */
 	bool was_stopped; /* on request, at that time */
+	bool is_drained;
 	bool has_backup_peer;
 	struct permits permits;
 };
@@ -44,6 +45,8 @@ static struct judged judge_site(const struct site *site, struct arena *arena)
 	oak->texts[HAP_ADDR] = arena_printf(arena, "192.0.2.1:%s", port);
 	oak->texts[HAP_CHECK_STATUS] = text_or(site->check, "L4CON");
 	oak->numbers[HAP_LASTCHG] = 20;
+	if (site->is_drained)
+		builder_server_state(b, oak, SERVER_FORCED_DRAIN);
 	struct hap_row *elm = builder_row(b, HAP_SERVER, backend, "elm", status);
 	elm->texts[HAP_ADDR] = arena_printf(arena, "192.0.2.2:%s", port);
 	elm->texts[HAP_CHECK_STATUS] = site->peer_result == NULL ? "L7OK" : "L7RSP";
@@ -121,6 +124,7 @@ static void only_what_has_crashed_or_hangs_is_restarted(void **state)
 		{ DENY_PLANNED, .unit = STATE("deactivating stop") },
 		{ DENY_PLANNED, CRASHED("shop"), .was_stopped = true },
 		{ DENY_PLANNED, .unit = CRASHED("shop") "result exit-code 143\n" },
+		{ DENY_PLANNED, CRASHED("shop"), .is_drained = true },
 		{ ALLOW_YES, .unit = EXITED("1") },
 		{ ALLOW_YES, .unit = EXITED("137") },
 		{ DENY_PLANNED, EXITED("137"), .was_stopped = true },

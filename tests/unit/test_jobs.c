@@ -174,6 +174,30 @@ static void the_next_server_waits_until_the_others_are_up(void **state)
 	expect(&p, "others-serve galera/node1", TRI_TRUE, "");
 }
 
+/* node1 is the primary of "kv", and node3 a replica. `check`: how the check of node2 fails. */
+static void expect_with_replicas(const char *check, const char *condition, int8_t holds,
+				 const char *why)
+{
+	struct plane p = plane_new();
+	builder_row(p.b, HAP_SERVER, "kv", "node1", "UP");
+	builder_row(p.b, HAP_SERVER, "kv", "node2", "DOWN")->texts[HAP_CHECK_STATUS] = check;
+	struct hap_row *replica = builder_row(p.b, HAP_SERVER, "kv", "node3", "DOWN");
+	replica->texts[HAP_CHECK_STATUS] = "L7RSP";
+	replica->texts[HAP_LAST_CHK] = "TCPCHK did not match content 'role:master' at step 2";
+	builder_row(p.b, HAP_BACKEND, "kv", "BACKEND", "UP");
+	expect(&p, condition, holds, why);
+}
+
+static void a_standby_is_not_waited_for_and_does_not_replace_its_primary(void **state)
+{
+	expect_with_replicas("L7RSP", "servers-up node2", TRI_TRUE, "");
+	expect_with_replicas("L4CON", "servers-up node2", TRI_FALSE,
+			     "server kv/node2 is not up (HAProxy ctl1)");
+	expect_with_replicas("L7RSP", "others-serve kv/node2", TRI_TRUE, "");
+	expect_with_replicas("L7RSP", "others-serve kv/node1", TRI_FALSE,
+			     "kv/node2 is down (HAProxy ctl1)");
+}
+
 static void a_reboot_is_proved_by_a_new_boot_id(void **state)
 {
 	static const struct {
@@ -520,6 +544,7 @@ int main(void)
 		cmocka_unit_test(a_monitor_that_was_removed_while_it_ran_is_not_waited_for),
 		cmocka_unit_test(a_service_that_no_other_node_can_take_is_not_waited_for),
 		cmocka_unit_test(the_next_server_waits_until_the_others_are_up),
+		cmocka_unit_test(a_standby_is_not_waited_for_and_does_not_replace_its_primary),
 		cmocka_unit_test(a_reboot_is_proved_by_a_new_boot_id),
 		cmocka_unit_test(nodes_that_lead_come_later_and_the_dc_last),
 		cmocka_unit_test(the_state_of_a_job_is_read_unchanged),

@@ -161,6 +161,8 @@ static void assert_disguised(const struct site *site, unsigned seed)
 			fail_msg("site %td, seed %u, backend %zu: %s", site - sites, seed, k,
 				 found);
 	}
+	for (size_t i = 0; site->expected == SEVERITY_INFO && i < c->node_count; i++)
+		assert_true(c->nodes[i].servers_mark <= MARK_OK);
 	const struct problem *worst = &judged.problems->items[0];
 	if (worst->severity != site->expected)
 		fail_msg("site %td, seed %u: %s", site - sites, seed, worst->text);

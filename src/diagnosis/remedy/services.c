@@ -78,6 +78,13 @@ static bool services_is_node_in_maintenance(const struct cluster *c, size_t node
 	return pcmk != NULL && (pcmk->standby == TRI_TRUE || pcmk->maintenance == TRI_TRUE);
 }
 
+/* HAProxy shows a drained server that fails its check as DOWN. */
+static bool services_is_drained(const struct cluster_proxy *server)
+{
+	return server->row->numbers[HAP_WEIGHT] == 0 ||
+	       (server->state != NULL && (server->state->admin & SERVER_FORCED_DRAIN) != 0);
+}
+
 static void services_put_restart(struct remedy_finder *f, const struct faulty_server *server)
 {
 	const struct node_service *unit = server->restartable.service;
@@ -94,7 +101,8 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
 	step->server = server->proxy;
-	step->overrules = services_is_node_in_maintenance(f->cluster, server->proxy->node);
+	step->overrules = services_is_drained(server->proxy) ||
+			  services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
 	if (server->is_serving ||

@@ -15,6 +15,7 @@
 #include "model/profile.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 const char *server_facts_evidence(struct rule_context *ctx, size_t at)
 {
@@ -171,7 +172,9 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 		problem->said.reason = why;
 	problem->evidence =
 		rules_words(ctx, problem->evidence, server_facts_unit_evidence(ctx, service, node));
+	/* With data, only the remedy may offer a restart: it adds the precautions and the risk. */
 	if (restartable.answer == RESTARTABLE_YES &&
+	    stateful_judge_server(ctx->cluster, server) < STATEFUL_YES &&
 	    (service->found != SERVICE_GUESSED || problem->command == NULL))
 		problem->command = rules_command(ctx, "holter", "do", "service-restart",
 						 proxy_views_server_subject(ctx, server->row));
