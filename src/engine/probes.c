@@ -17,9 +17,11 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "config/dependencies.h"
+#include "model/names.h"
 #include "model/network/mysql.h"
 #include "model/network/network.h"
 #include "model/network/postgresql.h"
+#include "model/profile.h"
 #include "model/tri.h"
 
 #define INTERVAL_MS 1000
@@ -365,7 +367,9 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 		const char *url = results[i].url;
 		probe->probes = probes;
 		probe->request = probes_make_request(cluster, url, arena);
-		probe->is_mysql = same_text(strrchr(url, ':'), ":3306");
+		probe->is_mysql =
+			profile_has(profile_of_port(names_address_port(strrchr(url, ':'))),
+				    PROFILE_MYSQL_PROTOCOL);
 		probe->result = &results[i];
 		results[i].works = TRI_UNKNOWN;
 		results[i].reason = probe->reason;

@@ -15,7 +15,7 @@
 /* The first match counts, so whatever holds data comes first. */
 static const struct profile profiles[] = {
 	{ .name = "MySQL",
-	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER | PROFILE_MYSQL_PROTOCOL,
 	  .agents = "galera|mariadb|mysql",
 	  .units = "mariadb|mysql|mysqld",
 	  .programs = "mariadbd|mysqld",

@@ -19,6 +19,7 @@ enum profile_trait {
 	PROFILE_SINGLE_WRITER = 1 << 4, /* writes belong on one server at a time */
 	PROFILE_RESPONDS = 1 << 5, /* to every client, unlike a log collector */
 	PROFILE_FERNET_KEYS = 1 << 6,
+	PROFILE_MYSQL_PROTOCOL = 1 << 7,
 };
 
 #define PROFILE_PORTS 8

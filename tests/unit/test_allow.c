@@ -164,11 +164,32 @@ static void a_replica_is_promoted_before_a_crashed_redis_primary_returns(void **
 	arena_free(arena);
 }
 
+static void an_own_ban_of_a_database_is_cleared_unless_that_starts_it(void **state)
+{
+	struct arena *arena = arena_new();
+	for (int runs = 0; runs <= 1; runs++) {
+		struct builder *b = builder_members("oak", "elm", NULL);
+		struct pcmk_resource *r =
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "store", "systemd:patroni");
+		if (runs)
+			builder_run(b, r, PCMK_ROLE_STARTED, "elm");
+		struct cluster *cluster = builder_join(b, NULL, 0);
+		struct problem leftover = { .id = PROBLEM_LEFTOVER_CONSTRAINT };
+		remedy_add(&leftover.steps, arena,
+			   REMEDY_DO(arena, REMEDY_RISK_LOW, "", "clear", "store", "oak"));
+		assert_remedy(cluster, leftover,
+			      runs ? "clear store oak (unattended)" : "clear store oak (low)");
+		cluster_free(cluster);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_what_is_known_to_hold_no_data_is_restarted),
 		cmocka_unit_test(only_what_has_crashed_or_hangs_is_restarted),
+		cmocka_unit_test(an_own_ban_of_a_database_is_cleared_unless_that_starts_it),
 		cmocka_unit_test(a_planned_outage_is_ended_only_on_request),
 		cmocka_unit_test(a_replica_is_promoted_before_a_crashed_redis_primary_returns),
 	};

@@ -164,6 +164,8 @@ static void assert_disguised(const struct site *site, unsigned seed)
 	for (size_t i = 0; site->expected == SEVERITY_INFO && i < c->node_count; i++)
 		assert_true(c->nodes[i].servers_mark <= MARK_OK);
 	const struct problem *worst = &judged.problems->items[0];
+	if (same_text(site->report, "closed yes\n"))
+		assert_mentions(worst->text, "nothing is listening on 192.0.2.11:");
 	if (worst->severity != site->expected)
 		fail_msg("site %td, seed %u: %s", site - sites, seed, worst->text);
 	judged_done(&judged);
@@ -176,6 +178,21 @@ static void names_ports_and_order_change_no_observed_result(void **state)
 		for (unsigned seed = 1; seed <= 24; seed++)
 			assert_disguised(&sites[i], seed);
 	}
+}
+
+static void a_file_that_is_not_loaded_makes_nothing_critical(void **state)
+{
+	struct building to = { .arena = arena_new(), .b = builder_new() };
+	builder_haproxy(to.b, "lb");
+	bytes_append_string(&to.document, "host\tlb\tunknown\trunning\t\t\n"
+					  "edit\thaproxy\t/etc/haproxy/haproxy.cfg\t1\t0\t\t\t\n");
+	add_backend(&to, &(struct backend){ PRIMARY, .results = "UUU" }, "orders", 7000);
+	struct snapshot *snapshot = builder_snapshot(to.b);
+	remedies_add_network(snapshot, "network:lb", arena_take(to.arena, &to.document));
+	struct judged judged = judge_snapshot(snapshot);
+	assert_judged(&judged, PROBLEM_TWO_WRITERS, SEVERITY_WARNING, "probably");
+	judged_done(&judged);
+	arena_free(to.arena);
 }
 
 static void a_port_or_name_is_only_an_inference(void **state)
@@ -213,6 +230,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(names_ports_and_order_change_no_observed_result),
+		cmocka_unit_test(a_file_that_is_not_loaded_makes_nothing_critical),
 		cmocka_unit_test(a_port_or_name_is_only_an_inference),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 	};

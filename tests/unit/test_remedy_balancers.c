@@ -130,6 +130,28 @@ static void a_vrrp_fault_is_repaired_by_its_cause(void **state)
 	assert_rows(about(PROBLEM_VRRP_FAULT, THING_VIP, VIP), rows, ARRAY_SIZE(rows));
 }
 
+static void a_stopped_daemon_is_left_alone_even_while_clients_fail(void **state)
+{
+	static const struct row rows[] = {
+		{ HOST("lb1", "running", "stopped", "") LOWER, "haproxy-restart lb1 (if named)" },
+		{ HOST("lb1", "stopped", "running", "") LOWER,
+		  "keepalived-restart lb1 (if named)" },
+		{ HOST("lb1", "stopped", "suspended", "") HOLDS LOWER,
+		  "keepalived-restart lb1 (unattended)" },
+	};
+	struct problem outage = about(PROBLEM_VIP_UNHELD, THING_VIP, VIP);
+	outage.severity = SEVERITY_CRITICAL;
+	outage.kind = PROBLEM_LOSS;
+	assert_rows(outage, rows, ARRAY_SIZE(rows));
+	/* A rule's own advice is held to the same facts. */
+	outage.command = "holter do haproxy-restart lb3";
+	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "haproxy-restart lb3 (if named)" }, 1);
+	outage.command = "holter do keepalived-restart lb1";
+	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "keepalived-restart lb1 (low)" }, 1);
+	outage.command = "holter do haproxy-reload lb1";
+	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "haproxy-reload lb1 (low)" }, 1);
+}
+
 static void two_holders_differ_in_their_configuration_or_do_not_hear_each_other(void **state)
 {
 	static const char differ[] = "fix-file /etc/keepalived/keepalived.conf; !unblock-traffic";
@@ -375,9 +397,9 @@ static void a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy(void **state
 	} rows[] = {
 		{ FETCH_STALE, HOST("oak", "unknown", "running", ""), "wait; !move" },
 		{ FETCH_STALE, HOST("oak", "unknown", "suspended", "") STOPS("haproxy"),
-		  "move near; haproxy-restart oak (stops); !stop-interference" },
+		  "move near (unattended); haproxy-restart oak (stops); !stop-interference" },
 		{ FETCH_FAILED, HOST("oak", "unknown", "stopped", ""),
-		  "move near; !haproxy-restart" },
+		  "move near (low); !haproxy-restart" },
 	};
 	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
 	hung.about.node = "oak";
@@ -460,6 +482,7 @@ int main(void)
 		cmocka_unit_test(what_keeps_stopping_a_daemon_is_ended_before_its_restart),
 		cmocka_unit_test(a_missing_backend_is_added_only_where_it_is_missing),
 		cmocka_unit_test(a_vip_without_haproxy_is_moved),
+		cmocka_unit_test(a_stopped_daemon_is_left_alone_even_while_clients_fail),
 		cmocka_unit_test(a_host_that_only_holter_has_lost_is_not_powered_on),
 		cmocka_unit_test(a_host_is_powered_on_only_if_nothing_of_it_responds),
 		cmocka_unit_test(a_vip_is_not_moved_from_a_haproxy_that_may_only_be_busy),

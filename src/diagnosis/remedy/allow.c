@@ -8,6 +8,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/network/network.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
 
@@ -94,10 +95,66 @@ static enum remedy_allow allow_judge_cluster(const struct remedy_finder *f,
 	return allow_judge_starts(f->cluster, 0, f->cluster->resource_count);
 }
 
-/* "unstandby" is absent: clients fail briefly in every evacuation, and a reboot may follow. */
+static const struct network_host *allow_find_host(const struct cluster *c, const char *name)
+{
+	const struct network *network = network_of(c);
+	return FIND_BY(network->hosts, network->host_count, name, name);
+}
+
+/* A host does not report why its HAProxy is gone, so only a hang is known to be a failure. */
+static enum remedy_allow allow_judge_haproxy_on(const struct cluster *c, const char *node)
+{
+	const struct network_host *host = allow_find_host(c, node);
+	if (host == NULL || host->facts->haproxy == PROCESS_STOPPED)
+		return DENY_PLANNED;
+	return network_is_haproxy_down(host) ? ALLOW_YES : DENY_NOT_FAILED;
+}
+
+static enum remedy_allow allow_judge_haproxy(const struct remedy_finder *f,
+					     const struct remedy_step *step)
+{
+	return allow_judge_haproxy_on(f->cluster, step->node);
+}
+
+/* Only a move of VIPs away from a broken HAProxy has a low risk. */
+static enum remedy_allow allow_judge_move(const struct remedy_finder *f,
+					  const struct remedy_step *step)
+{
+	const struct cluster *c = f->cluster;
+	const size_t top = cluster_resource_first(c, step->words.items[2]);
+	if (top == CLUSTER_NONE || step->risk != REMEDY_RISK_LOW)
+		return DENY_INTERRUPTS;
+	const size_t end = pcmk_subtree_end(c->pacemaker, top);
+	for (size_t i = top; i < end; i++) {
+		if (c->resources[i].pcmk->node_count > 0)
+			return allow_judge_haproxy_on(c, c->resources[i].pcmk->nodes[0]);
+	}
+	return DENY_NOT_FAILED;
+}
+
+/* keepalived removes its addresses unless it is killed. */
+static enum remedy_allow allow_judge_keepalived(const struct remedy_finder *f,
+						const struct remedy_step *step)
+{
+	const struct network_host *host = allow_find_host(f->cluster, step->node);
+	if (host == NULL)
+		return DENY_NOT_FAILED;
+	const struct network_facts *facts = host->facts;
+	if (facts->keepalived != PROCESS_STOPPED)
+		return facts->keepalived == PROCESS_SUSPENDED ? ALLOW_YES : DENY_NOT_FAILED;
+	for (size_t i = 0; i < facts->instance_count; i++) {
+		const struct names *vips = &facts->instances[i].addresses;
+		if (vips->count > 0 && facts_has_address(&facts->addresses, vips->items[0]))
+			return ALLOW_YES;
+	}
+	return DENY_PLANNED;
+}
+
+/* "unstandby" is absent: clients fail briefly in every evacuation, and a reboot may follow.
+ * So is "haproxy-reload", which would load somebody's unfinished edit. */
 static const struct allowed {
 	const char *command;
-	/* NULL: it starts nothing but a load balancer, or only its preview shows what. */
+	/* NULL: it starts nothing, or only its preview shows what. */
 	enum remedy_allow (*judge_target)(const struct remedy_finder *f,
 					  const struct remedy_step *step);
 } allowed[] = {
@@ -116,13 +173,12 @@ static const struct allowed {
 	{ "delete-property", allow_judge_cluster },
 	{ "node-cleanup", NULL },
 	{ "fencing-cleanup", NULL },
-	{ "move", NULL },
+	{ "move", allow_judge_move },
 	{ "server-ready", NULL },
 	{ "server-weight", NULL },
 	{ "frontend-enable", NULL },
-	{ "haproxy-restart", NULL },
-	{ "haproxy-reload", NULL },
-	{ "keepalived-restart", NULL },
+	{ "haproxy-restart", allow_judge_haproxy },
+	{ "keepalived-restart", allow_judge_keepalived },
 };
 
 static bool allow_is_job_running(const struct cluster *cluster)

@@ -84,7 +84,6 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 	if (is_stopped && is_managed)
 		return;
 	struct remedy_step *step = remedy_do(f, "haproxy-restart", host->name);
-	step->overrules = is_stopped;
 	/* If Pacemaker cannot stop it, the node is fenced. */
 	if (is_managed || balancers_would_preempt(f->cluster, host))
 		step->risk = REMEDY_RISK_STOPS;
@@ -223,8 +222,6 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 		balancers_put_haproxy_restart(f, host);
 	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED) {
 		struct remedy_step *step = remedy_do(f, "keepalived-restart", host->name);
-		/* keepalived removes its addresses unless it is killed. */
-		step->overrules = keepalived == PROCESS_STOPPED && !m->holds;
 		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && m->vrrp->trouble == VRRP_INTERFACE_DOWN) {

@@ -504,7 +504,11 @@ static void comparisons_add_writers(struct rule_context *ctx, const struct clust
 	p->evidence = rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names,
 				  primaries ? " are UP" : " have scur>0");
 	p->otherwise = "decide which server has the right data, and make the other its replica";
-	if (!primaries) {
+	if (primaries && s->purpose_basis != BASIS_OBSERVED) {
+		p->severity = SEVERITY_WARNING;
+		p->said.why = "each probably passes the health check for the primary, going by "
+			      "a haproxy.cfg that is not loaded";
+	} else if (!primaries) {
 		p->severity = SEVERITY_WARNING;
 		p->otherwise =
 			"close the old sessions (shutdown sessions server); to prevent this, add "
@@ -520,8 +524,7 @@ void rule_two_writers(struct rule_context *ctx)
 		const struct cluster_service *s = &c->services[i];
 		if (s->servers_total < 2 || s->is_http || s->purpose == PURPOSE_REPLICAS)
 			continue;
-		if (s->servers_up > 1 && s->purpose == PURPOSE_PRIMARY &&
-		    s->purpose_basis == BASIS_OBSERVED) {
+		if (s->servers_up > 1 && s->purpose == PURPOSE_PRIMARY) {
 			const struct names up =
 				comparisons_select(ctx, s, comparisons_is_primary, 1);
 			comparisons_add_writers(ctx, s, &up, true);

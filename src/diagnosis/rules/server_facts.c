@@ -149,6 +149,11 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const struct restartable restartable = restartable_judge(ctx->cluster, server);
 	const struct node_service *service = restartable.service;
+	if (service == NULL && same_text(server->row->texts[HAP_CHECK_STATUS], "L7STS") &&
+	    service_listens(ctx->cluster, server) == TRI_FALSE)
+		server_facts_add_cause(
+			ctx, problem,
+			rules_words(ctx, "nothing is listening on ", server->row->texts[HAP_ADDR]));
 	/* A unit that serves other HAProxys is not at fault. */
 	if (service == NULL || proxy_views_unreachable_cause(ctx, row) != PROBLEM_NO_CAUSE)
 		return;

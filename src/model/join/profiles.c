@@ -59,6 +59,16 @@ static const struct profile *profiles_take_check(struct cluster_service *s, cons
 	return profile;
 }
 
+/* An edit that HAProxy has not loaded may have changed any check, also through "defaults". */
+static enum basis profiles_conf_basis(const struct network_facts *facts)
+{
+	for (size_t i = 0; i < facts->edit_count; i++) {
+		if (facts->edits[i].program == EDIT_HAPROXY && !facts->edits[i].is_loaded)
+			return BASIS_INFERRED;
+	}
+	return BASIS_OBSERVED;
+}
+
 /* What HAProxy reports of failed checks comes before haproxy.cfg, which may not be loaded. */
 static const struct profile *profiles_read_check(const struct cluster_join *join,
 						 struct cluster_service *s,
@@ -69,11 +79,13 @@ static const struct profile *profiles_read_check(const struct cluster_join *join
 		if (join_profiles_expected(join->proxies[s->first_server + i].row, expected) &&
 		    profile_of_check(expected) != NULL) {
 			s->is_checked_by_string = true;
+			s->purpose_basis = BASIS_OBSERVED;
 			return profiles_take_check(s, expected);
 		}
 	}
 	if (conf == NULL)
 		return NULL;
+	s->purpose_basis = profiles_conf_basis(join->conf_host->facts);
 	const struct profile *profile = profiles_take_check(s, conf->check_uri);
 	if (profile == NULL && (conf->check & (CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA)) != 0) {
 		s->purpose = (conf->check & CHECK_WANTS_PRIMARY) != 0 ? PURPOSE_PRIMARY
@@ -167,7 +179,8 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	const struct node_service *unit = profiles_find_unit(c, s);
 	profiles_offer(s, profiles_of_resource(join, s->resource), BASIS_OBSERVED);
 	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
-	profiles_offer(s, profiles_read_check(join, s, conf), BASIS_OBSERVED);
+	const struct profile *checked = profiles_read_check(join, s, conf);
+	profiles_offer(s, checked, s->purpose_basis);
 	profiles_offer(s, profiles_infer(c, s, unit), BASIS_INFERRED);
 
 	const struct hap_row *row = c->proxies[s->backend_row].row;
@@ -179,7 +192,6 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 
 	join->names_role[s - join->services] =
 		conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0;
-	s->purpose_basis = BASIS_OBSERVED;
 	if (s->purpose == PURPOSE_POOL) {
 		s->purpose = profiles_infer_purpose(s, conf);
 		s->purpose_basis = BASIS_INFERRED;

@@ -144,8 +144,9 @@ static bool standbys_is_plausible(const struct cluster_join *join, const struct 
 	const int64_t code = row->numbers[HAP_CHECK_CODE];
 	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
 		return false;
-	return join->names_role[s - join->services] || code < 0 ||
-	       code == s->profile->standby_status;
+	if (join->names_role[s - join->services] || s->is_checked_by_string)
+		return true;
+	return code < 0 || code == s->profile->standby_status;
 }
 
 static enum standby standbys_judge_role(const struct standbys *all, const struct cluster_service *s,
