@@ -365,8 +365,9 @@
 	  "HAProxy reports a server as down, but Pacemaker reports its resource as started on " \
 	  "that node.") \
 	X(rule_server_down, PROBLEM_SERVER_DOWN, SEVERITY_WARNING, PROBLEM_SIGN, "SERVER DOWN", \
-	  "A server is down. This is only informational if its resource is running on another " \
-	  "node and the server there is up.") \
+	  "A server is down. This is only informational if its resource is serving on " \
+	  "another node, or if it is a standby that declines a role check, as with Patroni " \
+	  "and Redis. A standby whose host reports its port as closed is a warning.") \
 	X(rule_server_checks, PROBLEM_SERVER_CHECKS_FAIL, SEVERITY_INFO, PROBLEM_RISK, \
 	  "CHECK FAILED", \
 	  "A server is still in rotation, but its latest health checks failed. Further failures " \
