@@ -68,6 +68,6 @@ def a_cleanup_restarts_a_guest_only_if_the_preview_says_so(lab):
         for words in "unmanage box --yes=box", "cleanup guest --yes", "manage box --yes=box":
             check(lab, f"do {words}", restarts=False)
         fail_connection(lab)
-        check(lab, "fix failed-action:guest@node1 --yes", restarts=False, status=4)
+        check(lab, "fix failed-action-old:guest@node1 --yes", restarts=False, status=4)
     finally:
         lab.renew()
