@@ -499,6 +499,7 @@ static void job_resume(struct leading *l)
 		return;
 	}
 	job_state_lines(l->job, &l->state, l->arena, &lines);
+	job_unread_lines(engine_cluster(l->engine), l->arena, &lines);
 	job_print_lines(&lines);
 	l->is_resumed = true;
 	if (l->state.stopped == NULL)

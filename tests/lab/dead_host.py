@@ -86,7 +86,7 @@ ACTING = (
     (Operator.run, "do stop mail --yes=mail", 0, UNREAD, VERIFIED),
     (Operator.run, "job pause --yes --config={state}/holter.conf", 1, UNREAD, "holter job resume"),
     (Operator.run, "undo --yes", 0, UNREAD, VERIFIED),
-    (Operator.run, "job resume --yes --config={state}/holter.conf", 0, "pause"),
+    (Operator.run, "job resume --yes --config={state}/holter.conf", 0, UNREAD, "pause"),
     (Operator.run, "do evacuate node2 --yes=node2", 0, VERIFIED, without("stopped waiting")),
     (Operator.run, "do restore node2 --yes=node2", 0, VERIFIED),
 )

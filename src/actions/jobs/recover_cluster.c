@@ -88,8 +88,7 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 static const struct job_stage node_stages[] = {
 	{ .kind = JOB_ASK,
 	  .words = "find out why {node} was fenced (holter events), power it on if it is off, and "
-		   "start its "
-		   "cluster services. They may be disabled at boot or blocked by "
+		   "start its cluster services. They may be disabled at boot or blocked by "
 		   "SBD_STARTMODE=clean",
 	  .shows = "ssh {node} systemctl start pacemaker",
 	  .until = "online {node}" },

@@ -179,6 +179,11 @@ void job_plan_lines(const struct job *job, const struct job_state *state,
 		job_text_add_nodes(job, state, cluster, arena, lines);
 		job_text_add(lines, arena, "For each node:");
 	}
+	job_unread_lines(cluster, arena, lines);
+}
+
+void job_unread_lines(const struct cluster *cluster, struct arena *arena, struct vec *lines)
+{
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (source->status.state == FETCH_FAILED)

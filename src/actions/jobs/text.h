@@ -20,6 +20,9 @@ struct job_values;
 void job_plan_lines(const struct job *job, const struct job_state *state,
 		    const struct cluster *cluster, struct arena *arena, struct vec *lines);
 
+/* Adds a line for each source that has failed. `cluster` may be NULL. */
+void job_unread_lines(const struct cluster *cluster, struct arena *arena, struct vec *lines);
+
 /* The warning, to be appended to a node's description, that the job reboots the node on which it runs; or "". */
 const char *job_reboot_warning(const struct job *job, const struct job_values *values,
 			       const char *node);
