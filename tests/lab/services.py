@@ -182,7 +182,7 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
 @test
 def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
     def fix(status, *words):
-        done = holter(lab, "fix", "server-down:web/node1", "--yes", *words)
+        done = holter(lab, "fix", "server-down:web/node1", "--yes", "--safe-to-restart=web", *words)
         assert done.returncode == status, f"status {done.returncode}: {done.stdout}{done.stderr}"
         return done.stdout
 
@@ -195,6 +195,9 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
         note_owners(lab)
         write(f"{files}/broken", "the license has expired")
         crash()
+        # This unit also serves the backend "database", so it has to be declared safe.
+        undeclared = holter(lab, "fix", "server-down:web/node1", "--yes")
+        assert undeclared.returncode == 4 and "may hold data" in undeclared.stdout, undeclared.stdout + undeclared.stderr
         shown = fix(4, "--wait=2s")
         assert shown.count("verifying the result") == 1 and "(manual): fix the configuration of web" in shown, shown
         shown = fix(4)
