@@ -240,3 +240,6 @@ def install(lab):
         script = f"rm -f ../haproxy/haproxy.cfg; mkdir -p bin; cp {remoted} overcloud-api.py clustercheck.py bin; "
         script += f"cp -a {database} ." if node in CONTROLLERS else "rm -f ../corosync/corosync.conf ../pacemaker/cib/cib.xml"
         subprocess.run(["sh", "-ec", script], cwd=lab.path(node, "/srv"), check=True)
+    # The agent would start a cluster on each member that has this flag.
+    for node in "node1", "node3":
+        subprocess.run(["sed", "-i", "/safe_to_bootstrap/s/1/0/", lab.path(node, "/srv/mysql/grastate.dat")], check=True)

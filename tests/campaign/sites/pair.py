@@ -62,7 +62,7 @@ class Pair(Site):
                 "/srv/www/index.html": f"<html><body>{NAMES[node]}</body></html>\n",
                 "/etc/apache2/conf-enabled/site.conf": "DocumentRoot /srv/www\n<Directory /srv/www>\n  Require all granted\n</Directory>\n",
                 STATUS_CONF: "<Location /server-status>\n  SetHandler server-status\n  Require local\n</Location>\n",
-                "/etc/systemd/system/intruder.service": unit("/usr/bin/python3 -c \"import signal, socket; s = socket.create_server(('', 80)); signal.pause()\"")}
+                "/etc/systemd/system/intruder.service": unit("/usr/bin/python3 -c \"import signal,socket; s=socket.create_server(('', 80)); signal.pause()\"")}
 
     def install_data(self, lab):
         hub_address(lab, "add", f"{GATEWAY}/24")
@@ -83,8 +83,9 @@ def lose_gateway(injector):
 
 
 SCENE = Pair()
-RELOAD = "pkill -USR1 --oldest --exact apache2 || true"
-STOP = "pkill --oldest --exact apache2 || true; while pgrep --exact apache2; do sleep 0.2; done"
+APACHE = "$(cat /run/apache2/apache2.pid)"  # also its process group
+RELOAD = f"kill -USR1 {APACHE} || true"
+STOP = f"kill {APACHE} || true; while pgrep --exact apache2; do sleep 0.2; done"
 REPROBE = "crm_resource --refresh --resource=WebSite"  # saves the wait for the monitor
 DENY_STATUS = "s/Require local/Require all denied/"
 OWNERS = "WebSite apache apache2"
@@ -98,7 +99,7 @@ CASES = [
     planned("disable", [cluster("pcs resource disable WebSite --wait")]),
     planned("standby.holter", [with_holter("do standby {front_name} --yes")]),
     fault("resource.dead", "WebSite", "killed|exited|not running|found stopped|nothing (listens|is listening)",
-          [cluster("pkill -KILL --exact apache2", undo=f"pgrep --exact apache2 || {REPROBE}")], breaks="WebSite"),
+          [cluster(f"kill -KILL -{APACHE}", undo=f"pgrep --exact apache2 || {REPROBE}")], breaks="WebSite"),
     while_cut_off(fault("vip.dead.ipv6", f"ClusterIP6 {VIP6}", "no (node|host) (has|holds)|does not have|missing|removed|deleted|not running|found stopped",
                         [cluster(f"ip address del {VIP6}/64 dev eth0")], breaks="ClusterIP6 WebSite"), "{other}"),
     fault("resource.misconfigured.status", "WebSite", "status page|server-status|403",
@@ -113,7 +114,8 @@ CASES = [
     after_change(fault("resource.wrong.port", "WebSite ~intruder", "intruder|already in use|port 80 is (taken|in use)",
                        [run("{front}", f"{STOP}; systemctl start intruder", undo="systemctl stop intruder", manual="free-port intruder"),
                         cluster(REPROBE), until("{front}", has_failed("WebSite", "start"))],
-                       wrong=f"{TOO_SLOW}|cluster-recheck-interval", breaks="WebSite@{front}", latent=True, cured=("{front}", "! systemctl is-active intruder")),
+                       wrong=f"{TOO_SLOW}|cluster-recheck-interval", breaks="WebSite@{front}",
+                       latent=True, cured=("{front}", "! systemctl is-active intruder")),
                  cluster_property("cluster-recheck-interval", "10min")),
     # An earlier failure with another reason has just been repaired.
     fault("resource.misconfigured.typo", "WebSite", r"KeepAlife|syntax error|line \d+ of /etc/apache2",

@@ -22,7 +22,7 @@ from sites import Site, after_change, fault, planned, routine, while_cut_off
 
 CINDER = "openstack-cinder-volume"
 REDIS_CLI = "redis-cli -h $(hostname)"
-RELOAD_HAPROXY = "pkill -USR2 --oldest --exact haproxy"
+RELOAD_HAPROXY = "podman kill --signal=USR2 $(podman ps --quiet --filter=name=haproxy-bundle)"
 
 
 def containers(lab, node):
@@ -90,7 +90,10 @@ class Tripleo(Site):
         overcloud.install(lab)
 
     def current_words(self, lab):
-        address = lab.run("node1", f"mariadb -h {INTERNAL_VIP} -u openstack -plab -Ne 'select @@wsrep_node_address'").strip()
+        query = "select @@wsrep_node_address, count(*) from information_schema.global_status where variable_name = 'wsrep_cluster_size' and variable_value = 3"
+        address, is_whole = lab.run("node1", f'mariadb -h {INTERNAL_VIP} -u openstack -plab -Ne "{query}"').split()
+        if is_whole != "1":
+            raise LabError("Galera is split")
         writer, primary = f"node{address[-1]}", redis_primaries(lab)[0]
         return {"writer": writer, "primary": primary, "galera": replica(lab, writer, "galera"), "redis": replica(lab, primary, "redis"),
                 "haproxy": replica(lab, lab.holders(self.vip)[0], "haproxy")}
@@ -119,6 +122,7 @@ def guest(name, node):
 
 SCENE = Tripleo()
 HAPROXY_CONTAINER = "haproxy-bundle-podman-{haproxy}"
+HAPROXY_PIDS = f"$(podman top {HAPROXY_CONTAINER} hpid | sed 1d)"
 HAPROXY = HAPROXY_CONTAINER + " haproxy-bundle@{front} haproxy@{front}"
 DIED = "killed|exited|died|not running|lost (its |the )?connection|found stopped"
 STOPPED = r"\S*( on [\w, ]+)? (is|was|has|are|were) (stopped|inactive|not running|exited)"
@@ -131,7 +135,7 @@ CASES = [
     planned("stop.holter", [with_holter(f"do stop {CINDER} --yes")]),
     planned("ban", [cluster("pcs resource ban haproxy-bundle {front_name} --wait")]),
     fault("haproxy.hung", HAPROXY, "suspended|frozen|hung|SIGSTOP|not responding|does not respond",
-          [run("{front}", "pkill -STOP --exact haproxy", undo="pkill -CONT --exact haproxy")], breaks="haproxy-bundle@{front}", reacts_s=5),
+          [cluster(f"kill -STOP {HAPROXY_PIDS}", undo=f"kill -CONT {HAPROXY_PIDS}")], breaks="haproxy-bundle@{front}", reacts_s=5),
     fault("unit.dead.clustercheck", "clustercheck tripleo_clustercheck ~tripleo_clustercheck backend:mysql", f"clustercheck{STOPPED}",
           [systemctl("{balancers}", "stop tripleo_clustercheck")], wrong="read-only|locked account", reacts_s=3),
     after_change(fault("unit.dead.keystone", "unit:keystone_public keystone tripleo_keystone", f"keystone{STOPPED}",
