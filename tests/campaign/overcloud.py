@@ -45,7 +45,7 @@ for name in mysql redis; do
     mount --bind /srv/$name /var/lib/$name
 done
 """
-# The image has only /etc, and containers.conf lends it the node's /usr.
+# The image has only /etc, and containers.conf lends it the node's /usr. The agents find a promoted instance only if root's shell is bash.
 DEPLOY = f"""! podman image exists {BASE_IMAGE} || exit 0
 mkdir /run/image
 cd /run/image
@@ -57,7 +57,7 @@ ln -s ../run var
 ln -s /var/lib/mysql/mysql.sock run/mysqld/mysqld.sock
 touch etc/libqb/force-filesystem-sockets
 for name in group alternatives pam.d security login.defs ld.so.cache nsswitch.conf services protocols; do cp -a /etc/$name etc; done
-sed 's/:x:/:*:/' /etc/passwd >etc/passwd
+sed 's/:x:/:*:/; /^root:/s,/sh$,/bash,' /etc/passwd >etc/passwd
 tar -c . | podman import --quiet --change='ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - {BASE_IMAGE}
 podman tag {BASE_IMAGE} {' '.join(map(image, ('haproxy', 'mariadb', 'redis', 'cinder-volume')))}
 for name in {' '.join(UNIT_CONTAINERS)}; do
