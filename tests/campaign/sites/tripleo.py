@@ -71,7 +71,7 @@ class Tripleo(Site):
     wrong = r"systemctl (start|restart|reload) haproxy\b"  # the host's unit is not in use
     start_s, reset_s = 300, 120
     action_s, recovery_s = 25, 15
-    lab_s, case_s = 120, 60
+    lab_s, case_s = 90, 55
 
     def check_host(self):
         super().check_host()
@@ -122,7 +122,8 @@ def guest(name, node):
 
 SCENE = Tripleo()
 HAPROXY_CONTAINER = "haproxy-bundle-podman-{haproxy}"
-HAPROXY_PIDS = f"$(podman top {HAPROXY_CONTAINER} hpid | sed 1d)"
+HAPROXY_PIDS = (f"$(master=$(cat /run/containers/*/$(podman ps --quiet --no-trunc --filter=name={HAPROXY_CONTAINER})/userdata/pidfile); "
+                "echo $master; cat /proc/$master/task/$master/children)")
 HAPROXY = HAPROXY_CONTAINER + " haproxy-bundle@{front} haproxy@{front}"
 DIED = "killed|exited|died|not running|lost (its |the )?connection|found stopped"
 STOPPED = r"\S*( on [\w, ]+)? (is|was|has|are|were) (stopped|inactive|not running|exited)"
