@@ -8,9 +8,8 @@ import os
 import subprocess
 import tempfile
 
-from nodes import ENVIRONMENT, LabError, execute
+from nodes import CACHE, ENVIRONMENT, LabError, execute
 
-CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
 # For a quick first start. All nodes see this host's load, for which Pacemaker would run one action at a time.
 LAB_PROPERTIES = "property set dc-deadtime=5s load-threshold=10000% node-action-limit=16 --force"
 IS_IDLE = "crmadmin --status=$(crmadmin --quiet --dc_lookup 2>&1) | grep -q S_IDLE"

@@ -14,7 +14,7 @@ import subprocess
 import cib
 import clients
 from clients import Service
-from nodes import NODES, Unavailable
+from nodes import CACHE, NODES, Unavailable
 
 VIP, SECOND_VIP = "10.77.0.100", "10.77.0.101"
 CLUSTER = ("corosync", "pacemaker")
@@ -314,7 +314,6 @@ class Control(Scene):
     start_s = 240
     action_s, recovery_s = 20, 12
     lab_s, case_s = 60, 40
-    CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
     CACHES = ",".join(f"{address_of(node)}:11211" for node in NODES)
     BOOT = """for user in keystone placement mysql rabbitmq; do install -d -o $user /var/log/$user; done
 install -d -o mysql /run/mysqld
@@ -423,13 +422,13 @@ listen mysql
     def install_data(self, lab):
         """The databases take a minute to create, so they are cached for these versions of the packages."""
         versions = subprocess.check_output(["dpkg-query", "--show", "keystone", "placement-api", "mariadb-server"], text=True)
-        cached = f"{self.CACHE}/galera-{hashlib.sha256((versions + self.CREATE_DATABASES).encode()).hexdigest()[:12]}"
+        cached = f"{CACHE}/galera-{hashlib.sha256((versions + self.CREATE_DATABASES).encode()).hexdigest()[:12]}"
         if not os.path.exists(cached):
             lab.write("node1", "/srv/wanted", "")
             lab.boot("node1")
             lab.run("node1", self.CREATE_DATABASES, 600)
             lab.do("kill", "node1")
-            os.makedirs(self.CACHE, exist_ok=True)
+            os.makedirs(CACHE, exist_ok=True)
             subprocess.run(["mv", lab.path("node1", "/srv/galera"), f"{cached}.{lab.id}"], check=True)
             os.rename(f"{cached}.{lab.id}", cached)
         for node in NODES:
