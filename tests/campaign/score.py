@@ -168,7 +168,9 @@ def critical_while_served(record):
     """A running holter's verdict holds until the next one."""
     running = record["running"]
     periods = [*zip(running, [*(verdict["time"] for verdict in running[1:]), record["judged"]]), *((verdict, verdict["time"]) for verdict in record["cold"])]
-    excused = {second for _, start, end, error in record["requests"] if error for second in range(int(start) - WINDOW_S, int(end) + LINGER_S + 1)}
+    # In a Sentinel failover, the old master acknowledges writes that are then lost, well before any request fails.
+    lead_s = WINDOW_S if record["missing"]["judged"] == record["missing"]["before"] else LINGER_S
+    excused = {second for _, start, end, error in record["requests"] if error for second in range(int(start) - lead_s, int(end) + LINGER_S + 1)}
     return any(verdict["state"] == "critical" and not excused.issuperset(range(int(verdict["time"]), int(until) + 1)) for verdict, until in periods)
 
 

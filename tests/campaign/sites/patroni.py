@@ -12,7 +12,7 @@ import os
 
 import clients
 from inject import edit_haproxy, firewall, power_off, reboot, run, runtime, suspend, systemctl, until, until_healthy, with_holter
-from nodes import NODES, LabError, wait_for
+from nodes import NODES, OBSERVER, LabError, wait_for
 from reasons import FILTERED, GONE, HOST_DEAD, READ_ONLY, STOPPED, SUSPENDED
 from scenes import VIP, address_of
 from sites import after_change, fault, planned, routine, while_cut_off
@@ -28,7 +28,7 @@ def members(role):
     found = {}
     for node in NODES:
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException), \
-                contextlib.closing(http.client.HTTPConnection(address_of(node), 8008, timeout=2)) as connection:
+                contextlib.closing(http.client.HTTPConnection(address_of(node), 8008, timeout=2, source_address=(OBSERVER, 0))) as connection:
             connection.request("GET", f"/{role}")
             if (response := connection.getresponse()).status == 200:
                 found[node] = json.load(response)
@@ -132,7 +132,7 @@ SCENE = Patroni()
 REPAIR = "repair-database patroni master replicas"
 REPLICA_STOPPED = fault("replica-stopped", member("{replica}"), f"patroni.*({STOPPED})", [systemctl("{replica}", "stop patroni")], reacts_s=5)
 CHECK_BLOCKED = fault("check-blocked", member("{primary}") + " backend:master", FILTERED + "|refus.*8008|8008.*refus",
-                      [firewall("{primary}", "INPUT -p tcp --dport 8008 ! -s 10.77.0.254 -j REJECT --reject-with tcp-reset")], reacts_s=5)
+                      [firewall("{primary}", f"INPUT -p tcp --dport 8008 ! -s {OBSERVER} -j REJECT --reject-with tcp-reset")], reacts_s=5)
 HAPROXY_HUNG = fault("haproxy-hung", "haproxy@{front} =vip-without-proxy", SUSPENDED, [suspend("{front}", "haproxy")])
 # As in Patroni's own haproxy.cfg, no check asks for replicas. The primary serves the readers, too.
 ONE_LISTENER = (edit_haproxy("{balancers}", f"/^listen replicas/,$d; s/^listen master/&\\n  bind {VIP}:5001/"), until_healthy())

@@ -9,7 +9,7 @@ import socket
 
 import clients
 from inject import firewall, kill, power_off, reboot, run, suspend, systemctl, until, with_holter
-from nodes import wait_for
+from nodes import OBSERVER, wait_for
 from reasons import CRASHED, FILTERED, HOST_DEAD, STOPPED, SUSPENDED
 from scenes import VIP, address_of, unit
 from sites import after_change, fault, planned, routine, while_cut_off
@@ -23,7 +23,8 @@ def reporting(text, port=6379):
     """The nodes whose INFO has this text."""
     found = []
     for node in DATA:
-        with contextlib.suppress(OSError), socket.create_connection((address_of(node), port), 1) as connection, connection.makefile() as replies:
+        with contextlib.suppress(OSError), socket.create_connection((address_of(node), port), 1, (OBSERVER, 0)) as connection, \
+                connection.makefile() as replies:
             connection.sendall(b"INFO\r\n")
             header = replies.readline()
             connection.shutdown(socket.SHUT_WR)
