@@ -65,7 +65,7 @@ def can_pair(behind, near):
 
 
 def of_scene(scene, seed):
-    """In the order of play: first the calm of a new scene, and at the end what uses a scene up."""
+    """In the order of play: first the calm of a new scene, then planned work, and at the end what uses a scene up."""
     if scene in SITES:
         return [Case(scene, [fault]) for fault in faults_of(scene)]
     generator = random.Random(f"{seed} {scene}")
@@ -73,7 +73,7 @@ def of_scene(scene, seed):
     pairs = [[behind, near] for behind in faults for near in faults if can_pair(behind, near)]
     cases = [Case(scene, each) for each in [[fault] for fault in faults] + generator.sample(pairs, PAIRS_PER_SCENE)]
     generator.shuffle(cases)
-    return sorted(cases, key=lambda case: (case.faults[0].name != "harmless.nothing", case.has("last")))
+    return sorted(cases, key=lambda case: (case.faults[0].name != "harmless.nothing", case.kind != "planned", case.has("last")))
 
 
 def campaign(seed):

@@ -137,6 +137,7 @@ class Clients:
     def __init__(self, services):
         self.services = services
         self.log = []  # [service, start, end, error or None], in the order of their ends
+        self.waiting = set()  # (service, start) of the requests that have not ended
         for service in services:
             threading.Thread(target=self.keep_sending, args=(service,), daemon=True).start()
 
@@ -147,21 +148,25 @@ class Clients:
 
     def send(self, service):
         start, failure = time.time(), None
+        self.waiting.add((service.name, start))
         try:
             service.request(service)
         except Exception as error:  # each library has its own
             failure = f"{type(error).__name__}: {error}"[:100]
         self.log.append([service.name, round(start, 2), round(time.time(), 2), failure])
+        self.waiting.discard((service.name, start))
 
     def since(self, moment):
         return [request for request in self.log if request[2] >= moment]
 
     def failing(self, since=0):
         """The services that have not served all of their last requests: enough of them to have reached each server, recent ones, and
-        begun after `since`."""
+        begun after `since`. One that three later ones have overtaken may yet time out."""
         def serves(service):
             last = [request for request in recent if request[0] == service.name and request[1] >= since][-6:]
-            return len(last) == 6 and not any(error for *_, error in last) and time.time() - last[-1][2] < service.timeout
+            if len(last) < 6 or any(name == service.name and since <= start < last[-3][1] for name, start in self.waiting.copy()):
+                return False
+            return not any(error for *_, error in last) and time.time() - last[-1][2] < service.timeout
 
         recent = self.log[-300:]
         return [service.name for service in self.services if not serves(service)]

@@ -18,7 +18,7 @@ PSQL = "psql -h /srv/pg -U postgres -c"
 UNSEEN = [
     Fault("planned.migration", [KEEPALIVED], "", [systemctl("{all}", "stop web")]),
     Fault("planned.frontend-closed", [KEEPALIVED], "", [with_holter("do frontend-disable web --yes=web")]),
-    Fault("planned.slow-start", [KEEPALIVED], "", [edit("{other}", "/etc/web.conf", "$a warm_up_s=90", "systemctl restart web")], reacts_s=10),
+    Fault("planned.slow-start", [KEEPALIVED], "", [edit("{other}", "/etc/web.conf", "$a warm_up_s=90", "systemctl restart web")], reacts_s=20),
 
     Fault("unseen.errors.after-change", [KEEPALIVED], BACKEND, [spoil("{all}", "web", "USR1")], POOL,
           decoys=(edit_haproxy("{balancers}", "s/^backend web/&\\n  description storefront/"),)),
@@ -32,7 +32,8 @@ UNSEEN = [
     Fault("unseen.nonlocal-bind", [KEEPALIVED], "haproxy@{other}",
           [network_setting("{other}", "ipv4.ip_nonlocal_bind", 0, 1), systemctl("{other}", "restart haproxy || true")], "nonlocal|cannot (bind|assign)"),
     Fault("unseen.idle-connections", [KEEPALIVED], f"{HAPROXY} {FRONTEND}",
-          [background("node3", "crawler", "python3 /srv/nuisance.py idle 10.77.0.100 80 600")], "maxconn|connection limit", breaks="haproxy@{front}"),
+          [background("node3", "crawler", "python3 /srv/nuisance.py idle 10.77.0.100 80 600", "fix-file /etc/haproxy/haproxy.cfg")],
+          "maxconn|connection limit", breaks="haproxy@{front}"),
     Fault("unseen.table-lock", [POSTGRESQL], PGSQL + PROBED,
           [run("{front}", f"systemd-run --collect {PSQL} 'begin; lock table written; select pg_sleep(300)'",
                f"{PSQL} \"select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'\"", f"repair-database {PGSQL}")],

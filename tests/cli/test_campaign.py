@@ -20,7 +20,7 @@ import results  # noqa: E402
 import score  # noqa: E402
 from agenda import Agenda  # noqa: E402
 from catalog import SCENES, SITES  # noqa: E402
-from clients import Ledger  # noqa: E402
+from clients import Clients, Ledger  # noqa: E402
 from inject import Injector  # noqa: E402
 from nodes import NODES  # noqa: E402
 
@@ -311,6 +311,13 @@ class DoctoredRecords(unittest.TestCase):
         ledger(None)
         self.assertRaises(OSError, ledger, None)
         self.assertEqual((missing("1", "2"), missing("1", ""), missing("NOAUTH")), ([], [2], None))
+
+    def test_a_service_is_not_healed_while_a_request_hangs(self):
+        clients = Clients(())
+        clients.services, clients.log = SCENES["units"].services[:1], [["web", start, float("inf"), None] for start in range(1, 7)]
+        self.assertEqual(clients.failing(), [])
+        clients.waiting.add(("web", 2.5))
+        self.assertEqual(clients.failing(), ["web"])
 
     def test_planned_work_is_left_alone(self):
         def left_alone(**changes):
