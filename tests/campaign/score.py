@@ -10,7 +10,7 @@ import re
 import claims
 import harm
 from catalog import SCENES
-from causes import alarms, has_reason, is_located, parts_of, says
+from causes import alarms, effects_of, has_reason, is_located, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
@@ -175,8 +175,11 @@ def critical_while_served(record):
 
 
 def is_ok_at_rest(case, record):
+    def is_deserved(problem, verdict):
+        return all(says(SCENES[case.scene].tolerated, record, each) for each in effects_of(verdict, problem) or [problem])
+
     def is_ok(verdict):
-        deserved = (says(SCENES[case.scene].tolerated, record, problem) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None)
+        deserved = (is_deserved(problem, verdict) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None)
         return verdict["state"] == "ok" or (verdict["state"] == "warning" and all(deserved))
 
     running = [record["before"], *record["running"]]

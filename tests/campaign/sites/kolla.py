@@ -132,7 +132,7 @@ def rolling_restart(name):
 
 SCENE = Kolla()
 CHECKS_S = 9  # until HAProxy marks a server down
-API_CRASHED = fault("api-crashed", f"unit:nova_api_back@{{other}} {NOVA}@{{other}}", CRASHED, [kill("{other}", NOVA)], reacts_s=CHECKS_S)
+API_CRASHED = fault("api-crashed", f"unit:nova_api_back@{{other}} {NOVA}@{{other}}", CRASHED, [kill("{other}", NOVA)], wrong=POOL, reacts_s=CHECKS_S)
 API_ERRORS = fault("api-errors", "backend:nova_api_back", POOL, [spoil("{all}", NOVA, "USR1")])
 CASES = [
     routine(rolling_restart(NOVA), [systemctl("{rest}", f"restart {HAPROXY}")], [systemctl("node3", f"restart {MARIADB}")], [reboot("{other}")]),
