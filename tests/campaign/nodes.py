@@ -17,7 +17,7 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 NODES = ("node1", "node2", "node3")
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": "/root"}
 CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
-OBSERVER = "10.77.0.253"  # the source address of a scene's own checks, which still work while the jump host is cut off
+OBSERVER = "10.77.0.252"  # the source address of a scene's own checks, which still work while the jump host is cut off
 CLONE_NEWNET = 0x40000000
 # When one of two holders of a VIP gives it up, the other sends no gratuitous ARP. By default, clients then fail for another 40s.
 QUICK_ARP = {"base_reachable_time_ms": 1000, "delay_first_probe_time": 1, "ucast_solicit": 1, "retrans_time_ms": 500}
