@@ -254,13 +254,14 @@ class Check(Case):
                 self.expect(run("check", "--only=stonith-disabled", "--honour-acks", *sources[name], env=env), status, word)
 
     def test_an_acknowledgement_of_what_is_not_there_says_so(self):
-        def ack(what):
+        def ack(what, warning=""):
             result = run("ack", what, "--for=1h", f"--pacemaker=file:{self.status('node-unclean')}",
                          env={"XDG_STATE_HOME": self.folder.name})
-            self.assertEqual((result.returncode, result.stderr), (0, ""))
+            self.assertEqual((result.returncode, result.stderr), (0, warning))
             return result.stdout.splitlines()[1:]
 
-        self.assertEqual(ack("node-unclean:node2"), ["no such problem is active; active with this code: node-unclean:node3"])
+        self.assertEqual(ack("node-unclean:node2", "holter: node-unclean:node2 is not active; did you mean node-unclean:node3?\n"),
+                         ["no such problem is active; active with this code: node-unclean:node3"])
         self.assertEqual(ack("maintenance-mode"), ["no such problem is active"])
         for there in ("node-unclean:node3", "node-unclean"):
             self.assertEqual(ack(there), [])
