@@ -13,6 +13,26 @@
 #define HELPER_FOLDERS \
 	HOLTER_LIBEXECDIR, "/usr/local/libexec/holter", "/usr/libexec/holter", "/usr/lib/holter"
 
+/* Whether the login may run anything without a password. sudo mails a refused command to root,
+ * but not a refused listing. */
+#define IS_SUDOER "{ sudo -n -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
+
+#define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
+
+/* Sets $p. RHEL 8 may have no other Python than the system's own. */
+#define FIND_PYTHON "p=$(command -v python3 || command -v /usr/libexec/platform-python)"
+
+/* Does the job of holter-haproxy-ask. One line, for csh. */
+/* clang-format off */
+#define SOCKET_BY_PYTHON \
+	FIND_PYTHON " || { echo 'reading the socket with sudo needs python3 or holter-node' >&2; exit 127; }; " \
+	"exec sudo -n \"$p\" -ISc 'import _socket, sys; " \
+		"sys.excepthook = lambda t, e, b: print(sys.argv[1], e.args[-1], sep=\": \", file=sys.stderr); " \
+		"s = _socket.socket(_socket.AF_UNIX); s.settimeout(60); s.connect(sys.argv[1]); " \
+		"s.sendall(sys.argv[2].encode() + b\"\\n\"); " \
+		"sys.stdout.buffer.writelines(iter(lambda: s.recv(65536), b\"\"))' \"$@\""
+/* clang-format on */
+
 static size_t count_words(const char *const *argv)
 {
 	size_t count = 0;
@@ -76,12 +96,10 @@ bool ask_tool(const struct source *source, const char *const *argv, struct arena
 	return true;
 }
 
-/* Behind this script, which finds the command in its arguments. */
-static const char *const *by_script(const struct source *source, const char *script,
-				    const char *const *argv, struct arena *arena)
+/* Runs a shell script with `argv` as its arguments. */
+static const char *const *ask_script(const char *script, const char *const *argv,
+				     struct arena *arena)
 {
-	if (source->sudo || source_goes_by(source, "sudo"))
-		return argv;
 	size_t count = count_words(argv);
 	const char **words = arena_array(arena, count + 5, sizeof(*words));
 	words[0] = "sh";
@@ -90,6 +108,22 @@ static const char *const *by_script(const struct source *source, const char *scr
 	words[3] = "holter";
 	memcpy(words + 4, argv, count * sizeof(*words));
 	return words;
+}
+
+const char *const *ask_as_root(const char *const *argv, struct arena *arena)
+{
+	return ask_script("id -nG | grep -qwE 'root|haclient' || { " IS_SUDOER
+			  " && exec sudo -n \"$@\"; }; exec \"$@\"",
+			  argv, arena);
+}
+
+/* Behind this script, which finds the command in its arguments. */
+static const char *const *by_script(const struct source *source, const char *script,
+				    const char *const *argv, struct arena *arena)
+{
+	if (source->sudo || source_goes_by(source, "sudo"))
+		return argv;
+	return ask_script(script, argv, arena);
 }
 
 const char *const *ask_scheduler(const struct source *source, const char *const *argv,
@@ -109,13 +143,16 @@ const char *const *ask_scheduler_what_if(const struct source *source, const char
 	return by_script(source, script, argv, arena);
 }
 
-const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
-				    struct arena *arena)
+/* Runs a helper, or the script `otherwise` if it is not installed. Without `by_sudo`, a helper looks
+ * for a rule of its own when it needs root, which takes several runs of sudo. */
+static const char *const *ask_helper_or(const char *helper, bool by_sudo, const char *otherwise,
+					const char *const *words, size_t count, struct arena *arena)
 {
-	static const char search[] =
+	const char *search = arena_printf(
+		arena,
 		"n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; for f in \"$a\" \"$b\" \"$c\" \"$d\"; do "
-		"if [ -x \"$f/$n\" ]; then exec \"$f/$n\" \"$@\"; fi; done; "
-		"echo \"$n: not found\" >&2; exit 127";
+		"if [ -x \"$f/$n\" ]; then exec %s\"$f/$n\" \"$@\"; fi; done; %s",
+		by_sudo ? "sudo -n " : "", otherwise);
 	const char *const by_search[] = { "sh", "-c", search, "holter", helper, HELPER_FOLDERS };
 	bool bare = strchr(helper, '/') == NULL;
 	size_t first = bare ? ARRAY_SIZE(by_search) : 1;
@@ -126,16 +163,24 @@ const char *const *ask_helper_words(const char *helper, const char *const *words
 	return argv;
 }
 
-const char *const *ask_helper_lines(const char *helper, const char *lines, struct arena *arena)
+const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
+				    struct arena *arena)
+{
+	return ask_helper_or(helper, false, HELPER_MISSING, words, count, arena);
+}
+
+/* The subject has one argument on each line. */
+static const char *const *ask_service_words(const struct source *source, struct arena *arena)
 {
 	const char **words = NULL;
 	size_t count = 0;
 	size_t cap = 0;
-	for (char *rest = arena_strdup(arena, lines); rest != NULL; count++) {
+	for (char *rest = arena_strdup(arena, source->subject); rest != NULL; count++) {
 		words = arena_grow(arena, words, count, &cap, sizeof(*words));
 		words[count] = strsep(&rest, "\n");
 	}
-	return ask_helper_words(helper, words, count, arena);
+	return ask_helper_or(source->helper, source->is_sudoer, HELPER_MISSING, words, count,
+			     arena);
 }
 
 const char *const *ask_helper(const struct source *source, struct arena *arena)
@@ -158,7 +203,11 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 		/* The helper goes on as root where sudo allows that; what it is to ask is one word. */
 		const char *const words[] = { source->target,
 					      arena_strndup(arena, line, strcspn(line, "\n")) };
-		request->argv = ask_helper_words(source->helper, words, ARRAY_SIZE(words), arena);
+		const char *otherwise = source->is_sudoer ? SOCKET_BY_PYTHON
+							  : IS_SUDOER " || { " HELPER_MISSING
+								      "; }; " SOCKET_BY_PYTHON;
+		request->argv = ask_helper_or(source->helper, source->is_sudoer, otherwise, words,
+					      ARRAY_SIZE(words), arena);
 		return;
 	}
 	request->kind = REQUEST_SOCKET;
@@ -179,6 +228,6 @@ size_t ask_service_helper(const struct source *source, enum request_kind kind, s
 	if (!source_is_live(source) || source->helper == NULL)
 		return error_set(err, "holter-service-ask is not installed");
 	request->kind = kind;
-	request->argv = ask_helper_lines(source->helper, source->subject, arena);
+	request->argv = ask_service_words(source, arena);
 	return 1;
 }

@@ -24,6 +24,10 @@ bool ask_tool(const struct source *source, const char *const *argv, struct arena
 const char *const *ask_with_rights(const struct source *source, const char *const *argv,
 				   struct arena *arena);
 
+/* A command that reads the cluster's files or logs on another host. It runs as root if the login is
+ * not in the group haclient, but has unrestricted sudo. */
+const char *const *ask_as_root(const char *const *argv, struct arena *arena);
+
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
  * hold fencing passwords. The script is one line, since csh takes no others in quotes. */
@@ -53,9 +57,6 @@ const char *const *ask_helper(const struct source *source, struct arena *arena);
 /* The same for any helper, with `count` words behind it. */
 const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
 				    struct arena *arena);
-
-/* The same with one word in each line of `lines`. */
-const char *const *ask_helper_lines(const char *helper, const char *lines, struct arena *arena);
 
 /* Fills in how to run holter-service-ask as a command or stream, with the lines of the source's subject; or how to read its saved output.
  * Returns the number of requests, as a collector does. */

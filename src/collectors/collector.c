@@ -72,6 +72,10 @@ enum fetch_failure collector_classify(const struct source *source, const struct 
 	if (request->kind != REQUEST_COMMAND || o->transport != TRANSPORT_OK ||
 	    source->kind == SOURCE_EXEC)
 		return FAILURE_OTHER;
+	/* A helper has connected to the socket for us. */
+	if (source->section == SECTION_HAPROXY &&
+	    strstr(o->stderr_text, ": Connection refused") != NULL)
+		return FAILURE_NO_LISTENER;
 	return collector_classify_exit(o->exit_status, o->stderr_text);
 }
 

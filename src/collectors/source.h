@@ -55,6 +55,7 @@ struct source {
 			 * NULL: do without */
 	bool tells_status; /* Pacemaker, LOCAL: the helper can stand for crm_mon, which is this machine's own and nobody's script */
 	bool sudo; /* Pacemaker, corosync, LOCAL and SSH: the tools run by `sudo -n`. HAProxy: asked by the helper */
+	bool is_sudoer; /* SSH: the login is known to have unrestricted sudo */
 	const char *user; /* HTTP, from the configuration */
 	const char *password;
 	const char *ca_file;

@@ -299,7 +299,8 @@ static void collect_start(struct question *question)
 		question->run->open++;
 }
 
-static const char *const *collect_command(const struct gathering *run, enum what what)
+static const char *const *collect_command(const struct gathering *run, enum what what,
+					  const char *host)
 {
 	const struct source tools = { .kind = SOURCE_LOCAL, .sudo = run->sudo };
 	const char *const *given = questions[what].argv;
@@ -312,10 +313,12 @@ static const char *const *collect_command(const struct gathering *run, enum what
 			arena_printf(run->arena, "%s%" PRId64, given[1], run->since_ms / 1000);
 	for (size_t i = 2; i < ARRAY_SIZE(questions[what].argv) && given[i] != NULL; i++)
 		argv[count++] = given[i];
-	/* tar packs the readable files, and every user may read corosync.conf: only the other questions need more
-	 * rights. */
-	return what == INPUTS || what >= COROSYNC ? argv
-						  : ask_with_rights(&tools, argv, run->arena);
+	/* Every user may read corosync.conf and the lists of packages. No sudo role allows tar. */
+	if (what >= COROSYNC)
+		return argv;
+	if (run->sudo && what != INPUTS)
+		return ask_with_rights(&tools, argv, run->arena);
+	return host == NULL ? argv : ask_as_root(argv, run->arena);
 }
 
 /* Adds the servers of a HAProxy, to ask the nodes about the services behind them. Several HAProxys have the same servers. */
@@ -386,7 +389,7 @@ static void collect_add_host(struct gathering *run, const char *host, const char
 		struct question *question = &run->questions[run->count++];
 		*question =
 			(struct question){ .run = run, .what = what, .host = host, .node = node };
-		question->request = request_in_background(collect_command(run, what),
+		question->request = request_in_background(collect_command(run, what, host),
 							  run->timeout_ms, ANSWER_MAX);
 		question->request.host = host;
 		question->request.gate = run->gate;

@@ -200,6 +200,8 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 		source++;
 	uint64_t key = loss_key(cluster);
 	n->read_ms = source->section->begun_mono_ms;
+	/* crm_simulate reports a refusal as missing input. */
+	n->source.sudo = n->source.sudo || source->status.by_sudo;
 	n->is_polled = source->status.polled[0] != '\0';
 	if (key != n->key) {
 		n->key = key;

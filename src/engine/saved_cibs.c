@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/zone.h"
+#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "diagnosis/changes/old_values.h"
 #include "model/cib.h"
@@ -58,6 +59,8 @@ static bool saved_cibs_start(struct saved_cibs *saved, const char *const *argv, 
 	struct error err;
 	saved->request = request_in_background(arena_copy(saved->arena, argv, count, sizeof(*argv)),
 					       TIMEOUT_MS, (size_t)BYTES_MOST);
+	if (saved->source.host != NULL)
+		saved->request.argv = ask_as_root(saved->request.argv, saved->arena);
 	saved->request.host = saved->source.host;
 	saved->request.gate = saved->source.gate;
 	saved->request.answer = answer;

@@ -18,6 +18,7 @@
 #include "collectors/collector.h"
 #include "engine/haproxy_here.h"
 #include "engine/survey_report.h"
+#include "model/bundle.h"
 
 #define TIMEOUT_MS ((int64_t)20000)
 #define ANSWER_MAX ((size_t)4 << 20)
@@ -29,16 +30,22 @@
 /* Sources are never removed, so sockets whose paths keep changing must not add them forever. */
 #define SOCKETS_MAX 64
 
+/* Only root can look into a container. */
+enum survey_sudo { SUDO_UNTRIED = 0, SUDO_TRYING, SUDO_WORKS, SUDO_REFUSED };
+
 struct survey_host {
 	struct survey *survey;
 	const char *name; /* for ssh; NULL: this machine */
 	bool is_listed; /* in `host`; any other is queried only once, for its dialect */
 
 	struct request request;
+	struct vec argv; /* const char * */
 	struct io_job *job; /* NULL: no query is under way */
 	struct bytes answer;
 	int64_t due_ms; /* monotonic: the next query */
 	bool answered; /* the first query has ended, in whatever way */
+	enum survey_sudo sudo;
+	size_t volume_count; /* in the last query */
 
 	/* Of the last report, if there was one: */
 	bool reported;
@@ -57,6 +64,7 @@ struct survey {
 	struct arena *arena;
 	struct vec hosts; /* struct survey_host * */
 	bool finds_haproxy;
+	struct vec volumes; /* const char *: where the HAProxy of a bundle may have its socket */
 	struct discovered *placeholders;
 	size_t placeholder_count;
 	bool is_settled; /* every listed host has reported once */
@@ -64,9 +72,6 @@ struct survey {
 	bool given_up;
 	const struct survey_host *node; /* whose dialect counts, or NULL */
 };
-
-static const char *const tools_argv[] = { "sh", "-c", survey_report_script, "holter", NULL };
-static const char *const all_argv[] = { "sh", "-c", survey_report_script, "holter", "all", NULL };
 
 static struct survey_host *survey_get_host(struct survey *survey, const char *name)
 {
@@ -76,8 +81,7 @@ static struct survey_host *survey_get_host(struct survey *survey, const char *na
 	}
 	struct survey_host *host = arena_alloc(survey->arena, sizeof(*host));
 	*host = (struct survey_host){ .survey = survey, .name = arena_strdup(survey->arena, name) };
-	host->request = (struct request){ .argv = tools_argv,
-					  .host = host->name,
+	host->request = (struct request){ .host = host->name,
 					  .gate = survey->polling.gate,
 					  .timeout_ms = TIMEOUT_MS,
 					  .max_bytes = ANSWER_MAX,
@@ -154,6 +158,8 @@ static void survey_add_socket(struct survey_host *host, const char *socket)
 			.surveyed = true,
 			.gate = survey->polling.gate,
 			.helper = HAPROXY_HELPER,
+			.sudo = host->sudo == SUDO_WORKS,
+			.is_sudoer = host->sudo == SUDO_WORKS,
 		},
 	};
 	item.source.spec = source_ssh_spec(&item.source, survey->arena);
@@ -186,7 +192,16 @@ static void survey_take_haproxy(struct survey_host *host, const struct survey_re
 		if (all[i].spec != NULL)
 			survey_add_socket(host, strchr(all[i].spec, ':') + 1);
 	}
-	if (report->haproxy_count == 0)
+	if (host->sockets.count == 0 && report->volume_socket != NULL)
+		survey_add_socket(host, report->volume_socket);
+	if (report->haproxy_count == 0 && report->has_hidden && host->survey->volumes.count > 0)
+		survey_note_trouble(
+			host,
+			(struct discovered){ .reason = "HAProxy is running in a container; finding "
+						       "its stats socket needs root or sudo",
+					     .expected = true,
+					     .denied = true });
+	else if (report->haproxy_count == 0)
 		survey_note_trouble(
 			host, (struct discovered){
 				      .reason = "no stats socket is configured on that host" });
@@ -266,7 +281,6 @@ static void survey_end_query(struct survey_host *host, const char *failure)
 	host->job = NULL;
 	host->answered = true;
 	host->due_ms = clock_mono_ms() + (host->sockets.count > 0 ? AGAIN_MS : AGAIN_SOON_MS);
-	bytes_reset(&host->answer);
 	/* A host that is known to have no HAProxy does not get one by failing. */
 	if (failure != NULL && host->is_listed && survey->finds_haproxy && !host->reported)
 		survey_note_trouble(host,
@@ -274,6 +288,38 @@ static void survey_end_query(struct survey_host *host, const char *failure)
 	if (host->is_listed)
 		survey_settle(host->survey);
 	survey->polling.changed(survey->polling.user);
+}
+
+static void survey_query(struct survey_host *host);
+
+static bool survey_needs_root(const struct survey_report *report)
+{
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		if (report->haproxy[i].spec != NULL)
+			return false;
+	}
+	return report->has_hidden || report->volume_socket != NULL;
+}
+
+/* Whether the CIB has named volumes since a query that found no socket. */
+static bool survey_lacks_volumes(const struct survey_host *host)
+{
+	return host->is_listed && host->reported && host->sockets.count == 0 &&
+	       host->volume_count < host->survey->volumes.count;
+}
+
+/* Returns whether the query must be repeated with sudo, or without. `report` is NULL if it failed. */
+static bool survey_switch_sudo(struct survey_host *host, const struct outcome *outcome,
+			       const struct survey_report *report)
+{
+	if (host->sudo == SUDO_UNTRIED && report != NULL && survey_needs_root(report)) {
+		host->sudo = SUDO_TRYING;
+		return true;
+	}
+	if (host->sudo != SUDO_TRYING || outcome->transport != TRANSPORT_OK)
+		return false;
+	host->sudo = report == NULL ? SUDO_REFUSED : SUDO_WORKS;
+	return report == NULL;
 }
 
 static void survey_on_answer(void *user, const struct outcome *outcome)
@@ -287,10 +333,40 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 				       &report) ||
 		   error_set(&err, "%s did not report what it runs",
 			     text_or(host->name, "this host")));
-	if (ok)
+	const bool is_repeated = survey_switch_sudo(host, outcome, ok ? &report : NULL);
+	if (ok && !is_repeated)
 		survey_take_report(host, &report);
-	survey_end_query(host, ok ? NULL : err.text);
+	host->job = NULL;
+	if (is_repeated || survey_lacks_volumes(host))
+		survey_query(host);
+	else
+		survey_end_query(host, ok ? NULL : err.text);
 	arena_free(arena);
+}
+
+/* sudo logs its arguments, so it gets the script as input. */
+static void survey_prepare(struct survey_host *host)
+{
+	static const char by_sudo[] =
+		"[ \"$(id -u)\" -gt 0 ] && sudo -n -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
+	const struct survey *survey = host->survey;
+	const bool as_root = host->sudo == SUDO_TRYING || host->sudo == SUDO_WORKS;
+	host->argv.count = 0;
+	VEC_PUSH(&host->argv, const char *, "sh");
+	VEC_PUSH(&host->argv, const char *, "-c");
+	VEC_PUSH(&host->argv, const char *, as_root ? by_sudo : survey_report_script);
+	VEC_PUSH(&host->argv, const char *, "holter");
+	if (host->is_listed && survey->finds_haproxy) {
+		VEC_PUSH(&host->argv, const char *, "all");
+		VEC_FOREACH (const char *const, volume, &survey->volumes)
+			VEC_PUSH(&host->argv, const char *, *volume);
+	}
+	VEC_PUSH(&host->argv, const char *, NULL);
+	host->volume_count = survey->volumes.count;
+	host->request.argv = host->argv.items;
+	host->request.payload = as_root ? survey_report_script : NULL;
+	host->request.payload_len = as_root ? strlen(survey_report_script) : 0;
+	bytes_reset(&host->answer);
 }
 
 static void survey_query(struct survey_host *host)
@@ -299,6 +375,7 @@ static void survey_query(struct survey_host *host)
 	struct error err;
 	if (host->job != NULL || host->survey->given_up)
 		return;
+	survey_prepare(host);
 	host->job = io_start(host->survey->polling.io, &host->request, &callbacks, host, &err);
 	if (host->job == NULL)
 		survey_end_query(host, err.text);
@@ -309,10 +386,8 @@ static void survey_list_hosts(struct survey *survey, const struct source *source
 	for (size_t i = 0; survey_decides(source) && i < source->host_count; i++) {
 		struct survey_host *host = survey_get_host(survey, source->hosts[i]);
 		host->is_listed = true;
-		if (source->section != SECTION_HAPROXY)
-			continue;
-		survey->finds_haproxy = true;
-		host->request.argv = all_argv;
+		if (source->section == SECTION_HAPROXY)
+			survey->finds_haproxy = true;
 	}
 }
 
@@ -355,11 +430,41 @@ static void survey_start(void *asked)
 		survey_query(*host);
 }
 
+static void survey_add_volumes(struct survey *survey, const struct cib_storage *storage)
+{
+	struct vec *known = &survey->volumes;
+	for (size_t i = 0; i < storage->volume_count && known->count < SOCKETS_MAX; i++) {
+		const struct cib_volume *volume = &storage->volumes[i];
+		/* Another directory could have the socket of another program. */
+		if (strstr(volume->target, "haproxy") != NULL && volume->source[0] == '/' &&
+		    !text_is_among(known->items, known->count, volume->source))
+			VEC_PUSH(known, const char *, arena_strdup(survey->arena, volume->source));
+	}
+}
+
+/* A bundle's volumes lead to the socket of a HAProxy whose process is gone or hidden. */
+static void survey_follow_bundles(struct survey *survey, const struct cib *cib)
+{
+	for (size_t i = 0; i < cib->resource_count; i++) {
+		const struct cib_resource *r = &cib->resources[i];
+		if (r->kind == CIB_BUNDLE && bundle_is_haproxy_image(r->image))
+			survey_add_volumes(survey, r->storage);
+	}
+	VEC_FOREACH (struct survey_host *, host, &survey->hosts) {
+		if (!survey_lacks_volumes(*host))
+			continue;
+		(*host)->answered = false;
+		survey_query(*host);
+	}
+}
+
 /* The dialect is that of the first host from which Pacemaker is read. */
 static void survey_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct survey *survey = asked;
 	const struct source *pacemaker = &survey->options.cluster->pacemaker;
+	if (survey->finds_haproxy && snapshot->cib != NULL)
+		survey_follow_bundles(survey, snapshot->cib->data.cib);
 	if (!survey->options.finds_dialect || survey->node != NULL ||
 	    (pacemaker->kind != SOURCE_AUTO && !source_is_live(pacemaker)))
 		return;
@@ -417,10 +522,12 @@ void survey_free(struct survey *survey)
 		struct survey_host *host = *each;
 		io_cancel(host->job);
 		bytes_done(&host->answer);
+		vec_done(&host->argv);
 		vec_done(&host->sockets);
 		vec_done(&host->unreadable);
 	}
 	vec_done(&survey->hosts);
+	vec_done(&survey->volumes);
 	arena_free(survey->arena);
 	free(survey);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "engine/haproxy_here.h"
 
 /* Variables may hold secrets. A line can only use those before it, so one pass from the end finds what sockets and conditions need: the
@@ -67,6 +68,7 @@ const char survey_report_script[] =
 	"needed() { LC_ALL=C awk '" FILTER "'; }; "
 	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg | needed; sockets; "
 	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/comm}; r=; echo \"haproxy $p\"; "
+		"[ -e \"$p/root\" ] || echo hidden yes; "
 		"n=$(readlink \"$p/ns/mnt\") && { [ \"$n\" = \"$(readlink /proc/self/ns/mnt)\" ] || "
 			"{ r=$p/root; echo apart yes; }; }; "
 		"[ \"$(readlink \"$p/ns/net\")\" = \"$(readlink /proc/self/ns/net)\" ] && echo network same; "
@@ -77,7 +79,9 @@ const char survey_report_script[] =
 			"-f) conf \"$w\"; o=;; --) conf \"$w\";; *) o=$w;; esac; done; printf 'directory %s\\n' \"$d\"; }); "
 		"{ tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /'; printf '%s\\n' \"$l\"; } | needed; "
 		"sockets; "
-	"done; echo end yes";
+	"done; shift; "
+	"for v; do for s in \"$v\"/admin* \"$v\"/stats* \"$v\"/haproxy.sock; do "
+		"[ -S \"$s\" ] && printf 'volume %s\\n' \"$s\"; done; done; echo end yes";
 /* clang-format on */
 
 struct survey_parser {
@@ -129,6 +133,10 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		survey_report_read_tool(p, value);
 	} else if (strcmp(key, "haproxy") == 0) {
 		survey_report_end_haproxy(p);
+	} else if (strcmp(key, "hidden") == 0) {
+		p->report->has_hidden = true;
+	} else if (strcmp(key, "volume") == 0 && value[0] == '/') {
+		p->report->volume_socket = text_or(p->report->volume_socket, value);
 	} else if (strcmp(key, "apart") == 0) {
 		haproxy->apart = true;
 	} else if (strcmp(key, "network") == 0) {

@@ -13,7 +13,8 @@
 struct arena;
 struct haproxy_here;
 
-/* For `sh -c`. It looks for HAProxy only if its first argument is not empty. */
+/* For `sh -c`. It looks for HAProxy only if its first argument is not empty. The others are
+ * volumes that may have the stats socket of a container. */
 extern const char survey_report_script[];
 
 /* The part of the script that withholds variables: an awk program for the facts of one HAProxy, with its environment first. */
@@ -25,6 +26,8 @@ struct survey_report {
 	enum dialect dialect; /* Pacemaker's unless exactly one of pcs and crmsh is installed */
 	const struct haproxy_here *haproxy; /* the same socket may occur twice */
 	size_t haproxy_count;
+	bool has_hidden; /* a HAProxy process that this user cannot inspect */
+	const char *volume_socket; /* in one of the volumes, even if its HAProxy is dead; or NULL */
 };
 
 /* Parses the script's output into `arena`. False if it is incomplete. */

@@ -80,6 +80,19 @@ enum cib_kind {
 	CIB_KIND_COUNT
 };
 
+/* A <storage-mapping> with the same source on every host. */
+struct cib_volume {
+	const char *source; /* on the host */
+	const char *target; /* in the container */
+};
+
+/* What a bundle's containers keep on their host. */
+struct cib_storage {
+	const struct cib_volume *volumes;
+	size_t volume_count;
+	const char *log; /* the file with their output, which outlives them; or NULL */
+};
+
 /* A resource as it is configured: a clone's primitive is there once. In document order; what is inside
  * another follows it. What a template gives is in its primitives. */
 struct cib_resource {
@@ -91,6 +104,7 @@ struct cib_resource {
 	const char *template_id;
 	const char *description;
 	const char *image; /* BUNDLE */
+	const struct cib_storage *storage; /* BUNDLE; else NULL */
 	const char *promoted_max; /* BUNDLE: how many of its copies are to lead; NULL: not said */
 	/* By which it leads people to its node: "192.0.2.10", "shop.example"; NULL: it does not, or that is not known */
 	const char *address;

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/host.h"
 #include "base/same.h"
 #include "model/names.h"
 
@@ -51,6 +52,51 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 {
 	size_t node = map_get(&cluster->names, name);
 	return node == MAP_NONE ? NULL : &cluster->nodes[node];
+}
+
+/* The only node with this name, with or without a domain; or CLUSTER_NONE. */
+static size_t cluster_find_host(const struct cluster *cluster, const char *name)
+{
+	size_t found = map_get(&cluster->names, name);
+	if (found != MAP_NONE || name == NULL)
+		return found;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		if (!host_is_same(cluster->nodes[i].name, name))
+			continue;
+		if (found != CLUSTER_NONE)
+			return CLUSTER_NONE;
+		found = i;
+	}
+	return found;
+}
+
+size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source)
+{
+	for (size_t i = 0; i < cluster->instance_count; i++) {
+		const struct cluster_instance *read = &cluster->instances[i];
+		if (read->node != CLUSTER_NONE && same_text(read->name, source->instance))
+			return read->node;
+	}
+	const size_t node = map_get(&cluster->names, source->instance);
+	if (node != MAP_NONE || source->host == NULL)
+		return node;
+	return cluster_find_host(cluster, host_name(source->host));
+}
+
+bool cluster_is_promotable(const struct cluster *cluster, size_t resource)
+{
+	const struct cluster_resource *r = &cluster->resources[resource];
+	if (r->pcmk->kind != PCMK_BUNDLE)
+		return r->pcmk->promotable == TRI_TRUE;
+	if (r->cib != NULL)
+		return value_int(r->cib->promoted_max, 0) > 0;
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const enum pcmk_role role = cluster->resources[i].pcmk->role;
+		if (role == PCMK_ROLE_PROMOTED || role == PCMK_ROLE_UNPROMOTED)
+			return true;
+	}
+	return false;
 }
 
 /* Whether a leaf on a lost node is started elsewhere only when that is fenced. */

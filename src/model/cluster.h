@@ -63,6 +63,7 @@ struct cluster_resource {
 	bool last_known;
 	/* Runs on a node with Pacemaker, and is in maintenance: its monitors have stopped, and nobody sees it fail. */
 	bool unwatched;
+	bool is_support; /* a leaf that summaries leave out: see cluster_counts.support */
 	/* Of leaves, by the history of where they run, or where they ran last: when they were started, stopped,
 	 * promoted, demoted or moved last. Wall clock, -1 not known. */
 	int64_t since_ms;
@@ -187,6 +188,12 @@ struct cluster_counts {
 		int64_t unwatched; /* of those that run: cluster_resource.unwatched */
 		int64_t promoted, groups, clones, bundles;
 	} resources;
+	/* Of the nodes and instances above, those that only support a bundle's replica, and clone
+	 * instances that its guest node adds. Summaries subtract them. Never -1. */
+	struct {
+		int64_t nodes, joined;
+		int64_t instances, running, faulty, unknown, unwatched;
+	} support;
 	int64_t failed_actions;
 	int64_t fencing_events;
 	int64_t bans;
@@ -330,6 +337,12 @@ size_t cluster_history_next(const struct cluster *cluster, size_t history);
 
 /* The node of this very name, or NULL. `name` may be NULL. */
 const struct cluster_node *cluster_node_find(const struct cluster *cluster, const char *name);
+
+/* The node of a HAProxy source, by its name or host if it has never responded; or CLUSTER_NONE. */
+size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source);
+
+/* Whether a clone or bundle has the Promoted role. Pacemaker's status says so only of a clone. */
+bool cluster_is_promotable(const struct cluster *cluster, size_t resource);
 
 /* On how many nodes a leaf is active. What starts elsewhere before a lost node is fenced, as fencing devices do, is not counted
  * there: pe__find_active_requires() of Pacemaker. */

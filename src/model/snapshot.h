@@ -151,6 +151,7 @@ struct fetch_status {
 	int64_t interval_ms; /* the present one */
 	unsigned failures; /* in a row */
 	enum fetch_failure failure; /* valid if the state is FETCH_FAILED */
+	bool by_sudo; /* the last good reading needed it */
 	bool pushed; /* by a helper that says what changes: nothing is to be asked */
 	char reason[512]; /* why the last attempt failed; "" where it did not */
 	char polled

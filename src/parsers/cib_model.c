@@ -280,6 +280,53 @@ static void cib_model_add_container(struct build *b, const struct element *paren
 	}
 }
 
+/* An attribute that has no word; or NULL. */
+static const char *cib_model_get_named(const struct element *e, const char *name)
+{
+	for (size_t i = 0; e != NULL && i < e->attribute_count; i++) {
+		if (same_text(element_attribute_name(&e->attributes[i]), name))
+			return e->attributes[i].value;
+	}
+	return NULL;
+}
+
+/* "--log-driver=k8s-file --log-opt path=/var/log/web.log" */
+static const char *cib_model_find_log(const char *options, struct arena *arena)
+{
+	static const char option[] = "--log-opt";
+	for (const char *at = text_or(options, ""); (at = strstr(at, option)) != NULL;) {
+		at += strlen(option);
+		at += strspn(at, " =");
+		if (!text_has_prefix(at, "path=/"))
+			continue;
+		at += strlen("path=");
+		return arena_strndup(arena, at, strcspn(at, " ,"));
+	}
+	return NULL;
+}
+
+static const struct cib_storage *cib_model_read_storage(struct build *b,
+							const struct element *bundle)
+{
+	struct cib_storage *storage = arena_alloc(b->arena, sizeof(*storage));
+	struct vec volumes = { 0 };
+	const struct element *list = bundle->child;
+	while (list != NULL && !same_text(element_name(list), "storage"))
+		list = list->next;
+	for (const struct element *e = element_first(list); e != NULL; e = e->next) {
+		const char *source = cib_model_get_named(e, "source-dir");
+		const char *target = cib_model_get_named(e, "target-dir");
+		if (source != NULL && target != NULL)
+			VEC_ADD(&volumes, struct cib_volume, arena_strdup(b->arena, source),
+				arena_strdup(b->arena, target));
+	}
+	storage->volume_count = volumes.count;
+	storage->volumes = vec_give(&volumes, sizeof(*storage->volumes), b->arena);
+	storage->log = cib_model_find_log(
+		cib_model_get_named(cib_resolve_container(bundle), "options"), b->arena);
+	return storage;
+}
+
 /* Adds the sets of a resource, and of those around it. */
 static void cib_model_inherit(struct build *b, int32_t at, int word)
 {
@@ -306,6 +353,7 @@ static void cib_model_complete(struct build *b, int32_t at)
 	if (r->kind == CIB_BUNDLE) {
 		cib_model_add_container(b, element);
 		r->container = cib_model_take_pairs(b);
+		r->storage = cib_model_read_storage(b, element);
 	}
 	r->operation_count = operations.count;
 	r->operations = vec_give(&operations, sizeof(*r->operations), b->arena);

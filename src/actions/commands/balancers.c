@@ -20,10 +20,10 @@ static bool balancers_restarts_with(const struct cluster *cluster, const char *i
 {
 	if (cluster->balancer_count == 0)
 		return false;
-	for (size_t i = 0; i < cluster->instance_count; i++) {
-		const struct cluster_instance *known = &cluster->instances[i];
-		if (strcmp(known->name, instance) == 0 && known->node != CLUSTER_NONE &&
-		    &cluster->nodes[known->node] == node)
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (same_text(source->instance, instance) &&
+		    cluster_source_node(cluster, source) == (size_t)(node - cluster->nodes))
 			return true;
 	}
 	/* A HAProxy that was never read is named after its host: "node1", or "NAME-node1" (source_of_host()). */

@@ -15,12 +15,13 @@
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
 {
-	int64_t running = counts->resources.running - counts->resources.faulty;
-	int64_t unwatched = counts->resources.unwatched;
+	int64_t running = counts->resources.running - counts->support.running;
+	int64_t faulty = counts->resources.faulty - counts->support.faulty;
+	int64_t unwatched = counts->resources.unwatched - counts->support.unwatched;
 	/* In maintenance no monitor sees an instance fail. */
-	bool none_is_seen = unwatched > 0 && unwatched == counts->resources.running;
-	bytes_printf(out, "%" PRId64 " of %" PRId64 " instances %s", running,
-		     counts->resources.instances,
+	bool none_is_seen = unwatched > 0 && unwatched == running;
+	bytes_printf(out, "%" PRId64 " of %" PRId64 " instances %s", running - faulty,
+		     counts->resources.instances - counts->support.instances,
 		     none_is_seen ? "running when last monitored" : "running");
 	if (unwatched > 0 && !none_is_seen)
 		bytes_printf(out, ", %" PRId64 " of them unmonitored", unwatched);
@@ -87,11 +88,13 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 	const size_t before = out->len;
 	const char *sep = "";
 	if (counts->nodes.total > 0) {
-		bytes_printf(out, "%lld of %lld nodes online, ", (long long)counts->nodes.joined,
-			     (long long)counts->nodes.total);
+		bytes_printf(out, "%lld of %lld nodes online, ",
+			     (long long)(counts->nodes.joined - counts->support.joined),
+			     (long long)(counts->nodes.total - counts->support.nodes));
 		counted_running(out, counts);
-		if (counts->resources.unknown > 0)
-			bytes_printf(out, ", %" PRId64 " unknown", counts->resources.unknown);
+		if (counts->resources.unknown > counts->support.unknown)
+			bytes_printf(out, ", %" PRId64 " unknown",
+				     counts->resources.unknown - counts->support.unknown);
 		sep = ", ";
 	}
 	if (counts->haproxy.servers > 0) {

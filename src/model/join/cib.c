@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/join/steps.h"
 
 bool join_cib_nodes(struct cluster_join *join)
@@ -131,6 +132,12 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 {
 	if (join_agent(join, r->pcmk->agent).is_haproxy)
 		return true;
+	const struct pacemaker *pacemaker = join->cluster->pacemaker;
+	const size_t leaf = (size_t)(r - join->resources);
+	struct replica replica;
+	if (bundle_replica(pacemaker, leaf, &replica) && replica.inner == CLUSTER_NONE)
+		return leaf == replica.container &&
+		       bundle_is_haproxy_image(pacemaker->resources[replica.bundle].image);
 	const char *binary = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "binfile");
 	const char *name = binary == NULL ? NULL : strrchr(binary, '/');
 	return binary != NULL && strcmp(name == NULL ? binary : name + 1, "haproxy") == 0;

@@ -11,6 +11,7 @@
 void counts_unknown(struct cluster_counts *counts)
 {
 	memset(counts, 0xFF, sizeof(*counts)); /* every member is an int64_t: -1 */
+	memset(&counts->support, 0, sizeof(counts->support));
 }
 
 static void count_node(struct cluster_counts *counts, const struct pcmk_node *node)
@@ -22,6 +23,10 @@ static void count_node(struct cluster_counts *counts, const struct pcmk_node *no
 	counts->nodes.maintenance += node->maintenance == TRI_TRUE;
 	counts->nodes.unclean += node->unclean == TRI_TRUE;
 	counts->nodes.pending += node->pending == TRI_TRUE;
+	if (node->type != PCMK_NODE_BUNDLE)
+		return;
+	counts->support.nodes++;
+	counts->support.joined += node->online == TRI_TRUE && node->pending != TRI_TRUE;
 }
 
 static int64_t counts_listed(const struct pacemaker *pacemaker, unsigned part, size_t count)

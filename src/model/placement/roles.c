@@ -3,12 +3,10 @@
 
 /* The roles of resources on nodes. */
 
-#include <string.h>
-
 #include "base/attr.h"
 #include "base/num.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
-#include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/placement/question.h"
@@ -87,27 +85,9 @@ enum pcmk_role placement_role(const struct cluster *cluster, size_t i, const cha
 	return role;
 }
 
-static bool roles_is_made_by_bundle(const struct pacemaker *pacemaker, size_t replica, size_t leaf)
-{
-	int32_t bundle = pacemaker->resources[replica].parent;
-	const char *name = bundle < 0 ? NULL : pacemaker->resources[bundle].id;
-	const char *id = pacemaker->resources[leaf].id;
-	return id != NULL && name != NULL && name_is_of_bundle(id, strlen(id), name);
-}
-
 bool placement_carries(const struct cluster *cluster, size_t leaf)
 {
-	const struct pacemaker *pacemaker = cluster->pacemaker;
-	int32_t up = pacemaker->resources[leaf].parent;
-	if (up < 0 || pacemaker->resources[up].kind != PCMK_REPLICA ||
-	    !roles_is_made_by_bundle(pacemaker, (size_t)up, leaf))
-		return false;
-	size_t end = pcmk_subtree_end(pacemaker, (size_t)up);
-	for (size_t i = (size_t)up + 1; i < end; i++) {
-		if (!roles_is_made_by_bundle(pacemaker, (size_t)up, i))
-			return true;
-	}
-	return false;
+	return bundle_is_support(cluster->pacemaker, leaf);
 }
 
 bool placement_serves(const struct cluster *cluster, size_t resource)

@@ -161,9 +161,10 @@ static void add_nodes(struct facts *facts, const struct cluster *cluster,
 		return;
 	for (size_t i = 0; i < cluster->node_count; i++)
 		unseen += node_is_unseen(cluster, &cluster->nodes[i]);
-	bytes_printf(&facts->text, "%" PRId64 "/%" PRId64 " online", counts->nodes.joined,
-		     counts->nodes.total);
-	if (counts->nodes.joined < counts->nodes.total)
+	const int64_t online = counts->nodes.joined - counts->support.joined;
+	const int64_t total = counts->nodes.total - counts->support.nodes;
+	bytes_printf(&facts->text, "%" PRId64 "/%" PRId64 " online", online, total);
+	if (online < total)
 		mark = MARK_WARNING;
 	if (blame_count(facts, unseen, "not visible from here", MARK_UNKNOWN))
 		mark = MARK_UNKNOWN;
@@ -197,7 +198,8 @@ static void add_unknown(struct facts *facts, const struct cluster *cluster)
 {
 	size_t begin = next_part(facts, ", ");
 	size_t count = 0;
-	bytes_printf(&facts->text, "%" PRId64, cluster->counts.resources.unknown);
+	bytes_printf(&facts->text, "%" PRId64,
+		     cluster->counts.resources.unknown - cluster->counts.support.unknown);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *p = cluster->nodes[i].pcmk;
 		bool is_left =
@@ -224,7 +226,8 @@ static void add_stopped(struct facts *facts, const struct cluster *cluster)
 	int64_t disabled = 0;
 	for (size_t i = cluster->first_unplaced; i < cluster->placed_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[cluster->placed[i]].pcmk;
-		if (r->role != PCMK_ROLE_STOPPED)
+		if (r->role != PCMK_ROLE_STOPPED ||
+		    cluster->resources[cluster->placed[i]].is_support)
 			continue;
 		if (pcmk_is_disabled(r)) {
 			disabled++;
@@ -281,7 +284,7 @@ static void add_resources(struct facts *facts, const struct cluster *cluster)
 	counted_running(&facts->text, counts);
 	if (words_resources_must_stop(cluster))
 		bytes_append_string(&facts->text, " but due to stop");
-	if (counts->resources.unknown > 0) {
+	if (counts->resources.unknown > counts->support.unknown) {
 		add_unknown(facts, cluster);
 		mark = mark == MARK_CRITICAL ? mark : MARK_UNKNOWN;
 	}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A bundle's replica as one object. Pacemaker lists up to four resources and a guest node for it,
+ * but an operator knows it as "galera on controller-1". Its image, volumes and log are those of
+ * the bundle's cib_resource. */
+
+#pragma once
+
+#include "model/cluster.h"
+
+struct replica {
+	/* Indices of resources; CLUSTER_NONE for a part that it lacks. */
+	size_t bundle;
+	size_t container;
+	size_t connection;
+	size_t inner;
+
+	const char *host; /* the node of its container; NULL: it is stopped */
+	const char *name; /* the inner resource, or else the bundle */
+};
+
+/* Finds the replica that a resource is, or is a part of. False if there is none, also for
+ * CLUSTER_NONE. */
+bool bundle_replica(const struct pacemaker *pacemaker, size_t resource, struct replica *out);
+
+/* The same for a guest node. */
+bool bundle_replica_of_node(const struct cluster *cluster, const char *node, struct replica *out);
+
+/* The host of a replica's guest node. Any other name is returned as it is, and so is the guest of
+ * a stopped replica. */
+const char *bundle_host(const struct cluster *cluster, const char *node);
+
+/* Whether a leaf only supports its replica's workload, which is the inner resource, or else the
+ * container. */
+bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf);
+
+/* Whether an image, which may be NULL, is HAProxy's: "registry:8787/openstack-haproxy:latest". */
+bool bundle_is_haproxy_image(const char *image);

@@ -1,0 +1,69 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""A control tier whose services are bundles, as TripleO deploys it. The campaign's scene `tripleo` is the real one."""
+
+import functools
+import json
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+from cli_case import Case, have_scheduler, main, run
+
+
+def pairs(kind, owner, **values):
+    return f'<{kind} id="{owner}-{kind}">' + "".join(
+        f'<nvpair id="{owner}-{name}" name="{name.replace("_", "-")}" value="{value}"/>' for name, value in values.items()) + f"</{kind}>"
+
+
+def database(name, promoted, port):
+    return f"""<bundle id="{name}-bundle"><podman image="tag/{name}" replicas="3" promoted-max="{promoted}"/><network control-port="{port}"/>
+        <primitive id="{name}" class="ocf" provider="heartbeat" type="{name}">{pairs("meta_attributes", name, container_attribute_target="host")}
+        </primitive></bundle>"""
+
+
+NODES = "".join(f'<node id="{n}" uname="n{n}">{pairs("instance_attributes", f"n{n}", master_galera=100, master_redis=n)}</node>' for n in (1, 2, 3))
+CIB = f"""<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9" have-quorum="1" dc-uuid="1"><configuration>
+<crm_config>{pairs("cluster_property_set", "options", stonith_enabled="true")}</crm_config><nodes>{NODES}</nodes><resources>
+{database("galera", 3, 3123)}{database("redis", 1, 3124)}
+<bundle id="lb"><podman image="tag/openstack-haproxy:pcmklatest" replicas="3" network="host"/>
+  <storage><storage-mapping id="run" source-dir="/srv/lb" target-dir="/var/lib/haproxy"/></storage></bundle>
+<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">{pairs("instance_attributes", "vip", ip="192.0.2.10")}
+  {pairs("meta_attributes", "vip", resource_stickiness="INFINITY")}</primitive>
+<clone id="trigger-clone"><primitive id="trigger" class="ocf" provider="pacemaker" type="Dummy"/></clone>
+<primitive id="fence" class="stonith" type="fence_ipmilan">{pairs("instance_attributes", "fence", ip="192.0.2.9")}</primitive></resources><constraints>
+<rsc_colocation id="with" rsc="vip" with-rsc="lb" score="INFINITY"/><rsc_location id="home" rsc="vip" node="n1" score="1"/>
+<rsc_location id="not-there" rsc="trigger-clone" node="n1" score="-INFINITY"/></constraints></configuration><status/></cib>"""
+
+
+def simulate(text, *options):
+    with tempfile.NamedTemporaryFile("w") as file:
+        print(text, file=file, flush=True)
+        subprocess.run(["crm_simulate", f"--xml-file={file.name}", "--simulate", "--in-place", *options], capture_output=True, check=True)
+        return pathlib.Path(file.name).read_text()
+
+
+@functools.cache
+def healthy():
+    """The VIP is on n1, and the Redis primary on n3."""
+    return simulate(simulate(CIB, *(f"--node-up=n{n}" for n in (1, 2, 3))))
+
+
+@unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+class Bundles(Case):
+    def holter(self, command, cib=None, haproxy="off"):
+        return run(*command.split(), f"--pacemaker=cib:{self.write('cib.xml', cib or healthy())}", "--corosync=off", f"--haproxy={haproxy}")
+
+    def preview(self, command, cib=None):
+        done = self.holter(f"do {command} --preview --format=json", cib)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def test_haproxy_is_restarted_through_pacemaker(self):
+        self.assertIn("cli-ban-lb-on-n2", self.preview("haproxy-restart n2")["steps"][0]["command"])
+
+
+if __name__ == "__main__":
+    main()
