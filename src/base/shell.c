@@ -28,6 +28,11 @@ static bool shell_is_host(const char *host)
 	       host[strspn(host, "0123456789")] != '\0';
 }
 
+bool shell_can_write(const char *host, const char *const *words, size_t count)
+{
+	return (host == NULL || shell_is_host(host)) && shell_is_clean(words, count);
+}
+
 const char *shell_command_on(struct arena *arena, const char *host, const char *const *words,
 			     size_t count)
 {

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/attr.h"
@@ -22,6 +23,9 @@ const char *shell_command(struct arena *arena, const char *const *words, size_t 
 /* The same behind "ssh HOST", where two shells read the words. NULL also if ssh would take the host for something else. */
 const char *shell_command_on(struct arena *arena, const char *host, const char *const *words,
 			     size_t count);
+
+/* Whether shell_command_on() returns a line; without a host, shell_command(). */
+bool shell_can_write(const char *host, const char *const *words, size_t count);
 
 /* Splits a command line into words as a POSIX shell does (blanks, '…', "…", \), without expansions.
  * Returns a NULL-terminated array in `arena`, or NULL with `err` (unbalanced quote, no word). */

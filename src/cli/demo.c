@@ -20,8 +20,8 @@
 #include "cli/demo/demo_keeper.h"
 #include "config/settings.h"
 #include "console/console.h"
-#include "diagnosis/remedy/step.h"
 #include "engine/simulation.h"
+#include "model/remedy.h"
 
 /* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 

@@ -25,11 +25,11 @@
 #include "config/settings.h"
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/sequence.h"
-#include "diagnosis/remedy/step.h"
 #include "engine/read_once.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 
 enum fix_status {
@@ -278,11 +278,17 @@ static bool fix_await_goal(struct fixing *f, uint64_t problem, const struct reme
 /* A copy that outlives the reading. */
 static struct remedy_step fix_copy_step(struct fixing *f, const struct remedy_step *step)
 {
-	struct remedy_step copy =
-		remedy_act(f->arena, step->risk, arena_strdup(f->arena, step->text),
-			   step->words.items, step->words.count);
-	copy.goal = step->goal;
-	copy.goal_subject = arena_strdup(f->arena, step->goal_subject);
+	struct remedy_step copy = {
+		.kind = step->kind,
+		.action = step->action,
+		.words = remedy_copy_words(f->arena, step->words.items, step->words.count),
+		.risk = step->risk,
+		.goal = step->goal,
+		.goal_subject = arena_strdup(f->arena, step->goal_subject),
+		.text = arena_strdup(f->arena, step->text),
+	};
+	/* Without the step's tool, this is holter's command, which has a preview. */
+	copy.command = remedy_line(f->now->cluster, &copy, f->arena);
 	return copy;
 }
 
@@ -343,7 +349,7 @@ static int fix_run(struct fixing *f, const struct remedy_step *step)
 	memcpy(settings.words, step->words.items + 1,
 	       settings.word_count * sizeof(*settings.words));
 	fix_release(f);
-	if (same_text(step->words.items[0], "job"))
+	if (!remedy_is_operator_command(step->action))
 		return job_main(&settings);
 	if (!f->is_unattended)
 		return do_run(&settings);

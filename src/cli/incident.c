@@ -136,7 +136,7 @@ static void incident_add_open(struct incident_report *report, const struct world
 						problem->cause != PROBLEM_NO_CAUSE)))
 			continue;
 		VEC_ADD(&report->open, struct incident_open, arena_strdup(arena, problem->text),
-			arena_strdup(arena, problem_with_steps(problem)->command));
+			arena_strdup(arena, problem_command(problem)));
 	}
 }
 

@@ -57,7 +57,7 @@ enum {
 
 struct leading {
 	const struct settings *settings;
-	const struct verb *verb;
+	const struct job_verb *verb;
 	struct main_loop loop;
 	struct fleet *fleet;
 	struct engine *engine; /* of its only cluster */
@@ -85,7 +85,7 @@ struct leading {
 };
 
 /* A word after `holter job`. `begin` is called after the cluster has been read. */
-struct verb {
+struct job_verb {
 	const char *name; /* NULL: any other word is a job's name */
 	void (*begin)(struct leading *l);
 	bool acts;
@@ -647,7 +647,7 @@ static void job_run_check(struct leading *l)
 		job_check_start(l->checking);
 }
 
-static const struct verb verbs[] = {
+static const struct job_verb verbs[] = {
 	{ "resume", job_resume, true },          { "stop", job_remove, true },
 	{ "ok-to-stop", job_ok_to_stop, false }, { "check", job_run_check, false },
 	{ NULL, job_begin_new, true },

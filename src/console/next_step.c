@@ -28,10 +28,10 @@
 #include "console/palette.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
-#include "diagnosis/remedy/step.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/remedy.h"
 #include "report/problems/finding.h"
 #include "ui/keymap.h"
 #include "ui/prompt.h"
@@ -179,7 +179,7 @@ static bool next_step_input(const struct remedy_step *step, struct command_input
 {
 	struct error err;
 	const struct names *words = &step->words;
-	if (step->kind != REMEDY_ACT || !same_text(words->items[0], "do"))
+	if (!remedy_is_operator_command(step->action))
 		return false;
 	const struct command *command = command_find(words->items[1], &err);
 	return command != NULL &&
@@ -220,16 +220,18 @@ static void next_step_ask_value(struct console_actions *act, const struct world 
 	palette_open(act->screen, line);
 }
 
-/* Opens "holter do …" or "holter job …". `words` end with NULL. */
+/* Opens "holter do …" or "holter job …". */
 static bool next_step_run_holter(struct console_actions *act, const struct world *world,
-				 const char *const *words, size_t count, struct error *err)
+				 const struct remedy_step *step, struct error *err)
 {
 	char key[KEY_NAME_SIZE];
-	if (count > 0 && same_text(words[0], "job"))
-		return jobs_run(act, world, words + 1, err);
-	if (count < 2 || !same_text(words[0], "do"))
+	const char *const *words = step->words.items;
+	const size_t count = step->words.count;
+	if (step->action == DO_REVIEW)
 		return error_set(err, "holter cannot run this command here; press %s to copy it",
 				 binding_key_label(BINDING_COPY, key));
+	if (!remedy_is_operator_command(step->action))
+		return jobs_run(act, world, words + 1, err);
 	const struct command *command = command_find(words[1], err);
 	if (command == NULL)
 		return false;
@@ -243,15 +245,12 @@ static bool next_step_open(struct console_actions *act, const struct world *worl
 			   const struct problem *problem, size_t index, struct error *err)
 {
 	const struct remedy_step *step = &problem->steps.items[index];
-	const struct names *words = &step->words;
-	if (step->kind == REMEDY_ACT)
-		return next_step_run_holter(act, world, words->items, words->count, err);
+	if (step->action != DO_NOTHING)
+		return next_step_run_holter(act, world, step, err);
 	if (step->kind != REMEDY_INSPECT) {
 		manual_step_open(act, world, problem, index);
 		return true;
 	}
-	if (same_text(words->items[0], "holter"))
-		return next_step_run_holter(act, world, words->items + 1, words->count - 1, err);
 	struct arena *arena = arena_new();
 	const bool ok = next_step_run_tool(
 		act, world, step, action_dialog_step_title(&act->opening, step->command, arena),

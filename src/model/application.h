@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/problem.h"
 #include "model/severity.h"
 
 /* The role of a node in an application. X(enumerator, word). */
@@ -88,9 +89,10 @@ struct application_node {
 	/* its agent refuses to start it until a person has acted; a cleanup does not help */
 	bool needs_person;
 	/* For a primary that another node takes over from only when it is stopped, since its agent only notes a demotion (SAP
-	 * HANA): that node, and the command line that makes the old primary its secondary. NULL: there is none. */
+	 * HANA): that node, and the step that makes the old primary its secondary. NULL: there is none. */
 	const char *successor;
-	const char *rejoin;
+	const struct remedy_step *rejoin;
+	bool rejoins_async; /* as an asynchronous secondary */
 };
 
 struct application {
@@ -109,13 +111,9 @@ struct application {
 	const char *state; /* a sentence without its subject: "no node serves" */
 	const char *why; /* the reason, or NULL if there is none or `state` has it */
 	const char *text; /* `state` and `why` */
-	const char *command; /* a command that shows more or helps, or NULL */
-	bool command_looks; /* it is known to change nothing */
+	struct advice advice;
 	/* a further task for a person: "by hand, and then a cleanup"; or NULL */
 	const char *by_hand;
-	/* what may come after `command`, and its command; both or neither are NULL */
-	const char *otherwise;
-	const char *otherwise_command;
 	int64_t since_ms; /* wall clock; -1: not known */
 	int64_t after_ms; /* if since_ms is not known: the change came after this; -1: not known */
 	int64_t read_ms; /* when the status was read or written; -1: not known */

@@ -91,11 +91,11 @@ static void html_details_put_problems(FILE *out, const struct world_cluster *wc,
 		fputs(count++ == 0 ? "<ul><li>" : "<li>", out);
 		html_mark(out, mark_of_severity(problem->severity));
 		html_text(out, problem->text);
-		if (problem_with_steps(problem)->command != NULL &&
-		    map_add(&commands, problem->command, i)) {
+		if (problem_command(problem) != NULL &&
+		    map_add(&commands, problem_command(problem), i)) {
 			fprintf(out, "<div class=\"more\">%s: ",
 				commands.used > 1 ? "also" : problem_card_step(wc, i, arena));
-			html_command(out, problem->command);
+			html_command(out, problem_command(problem));
 			fputs("</div>", out);
 		}
 		fputs("</li>", out);

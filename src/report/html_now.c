@@ -112,7 +112,7 @@ static void html_now_put_next(FILE *out, const struct problem *problem,
 	if (card->note != NULL)
 		html_between(out, " <span class=\"dim\">", card->note, "</span>");
 	if (card->otherwise != NULL) {
-		const char *command = problem->otherwise_command;
+		const char *command = problem_otherwise_command(problem);
 		html_between(out, "<div>", card->otherwise, command == NULL ? "" : ": ");
 		if (command != NULL)
 			html_command(out, command);

@@ -122,9 +122,9 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 				 problem, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
-	if (problem_with_steps(problem)->command != NULL) {
+	if (problem_command(problem) != NULL) {
 		fprintf(out, "<div class=\"more\">%s: ", problem_card_step(wc, index, arena));
-		html_command(out, problem->command);
+		html_command(out, problem_command(problem));
 		fputs("</div>", out);
 	}
 	html_between(out, "<div class=\"more dim\">evidence: ", problem->evidence, "");

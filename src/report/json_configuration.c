@@ -3,8 +3,10 @@
 
 /* The CIB, what is joined by it, and the applications, in the JSON snapshot. */
 
+#include "base/arena.h"
 #include "model/application.h"
 #include "model/cib.h"
+#include "model/remedy.h"
 #include "report/json_elements.h"
 
 void emit_configuration(struct emitter *e, const struct snapshot *snapshot)
@@ -87,7 +89,8 @@ void emit_joined(struct emitter *e, const struct cluster *cluster)
 	emit_close(e);
 }
 
-static void json_applications_emit_application(struct emitter *e, const struct application *a)
+static void json_applications_emit_application(struct emitter *e, const struct cluster *cluster,
+					       const struct application *a)
 {
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "kind", a->kind);
@@ -105,7 +108,9 @@ static void json_applications_emit_application(struct emitter *e, const struct a
 	emit_text(e, "class", application_class_word(a->class));
 	emit_text(e, "text", a->text);
 	emit_time(e, "since", a->since_ms);
-	emit_text(e, "command", a->command);
+	struct arena *arena = arena_new();
+	emit_text(e, "command", remedy_line(cluster, a->advice.first, arena));
+	arena_free(arena);
 	emit_close(e);
 }
 
@@ -113,6 +118,6 @@ void json_applications_emit(struct emitter *e, const struct cluster *cluster)
 {
 	emit_open(e, "applications", '[', false);
 	for (size_t i = 0; i < cluster->application_count; i++)
-		json_applications_emit_application(e, &cluster->applications[i]);
+		json_applications_emit_application(e, cluster, &cluster->applications[i]);
 	emit_close(e);
 }

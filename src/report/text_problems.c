@@ -75,10 +75,10 @@ static void text_put_next(struct sheet *sheet, const struct problem *problem,
 	if (card->otherwise == NULL)
 		return;
 	put_labelled(sheet, TEXT_MARGIN + 11, card->command == NULL ? card->step : "",
-		     problem->otherwise_command == NULL
+		     problem_otherwise_command(problem) == NULL
 			     ? card->otherwise
 			     : arena_printf(arena, "%s:", card->otherwise));
-	text_put_command(sheet, "", problem->otherwise_command);
+	text_put_command(sheet, "", problem_otherwise_command(problem));
 }
 
 static void put_whole(struct sheet *sheet, const struct world_cluster *wc, size_t cause,
@@ -224,7 +224,7 @@ static void text_problems_put_group(struct sheet *sheet, const struct problems *
 	put_labelled(sheet, TEXT_MARGIN + 11, "affects", names.data);
 	if (cause == 0 && problems->users != NULL)
 		put_labelled(sheet, TEXT_MARGIN + 11, "impact", problems->users);
-	text_put_command(sheet, "next", problem_with_steps(problem)->command);
+	text_put_command(sheet, "next", problem_command(problem));
 	put_counts(sheet, &follow, TEXT_MARGIN + 13);
 	bytes_done(&names);
 }

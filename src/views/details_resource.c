@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/mounts/mounts.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 #include "report/tables/words.h"
 #include "views/configuration.h"
@@ -262,7 +263,8 @@ static void add_application(struct details *d, size_t index)
 				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""));
 			details_link(d, SUBJECT_NODE, part->node);
 		}
-		details_command(d, d->has_command ? "also" : "next", a->command);
+		details_command(d, d->has_command ? "also" : "next",
+				remedy_line(d->wc->cluster, a->advice.first, d->arena));
 	}
 }
 

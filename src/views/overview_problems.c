@@ -260,12 +260,12 @@ static void add_otherwise(struct page *page, const struct problem *problem, cons
 {
 	struct arena *arena = arena_new();
 	const char *whole = problem_otherwise_words(problem, arena);
-	bool fits = problem->otherwise_command == NULL ||
+	bool fits = problem_otherwise_command(problem) == NULL ||
 		    text_width(whole) <= page->width - WORDS_INDENT;
-	const char *words = fits ? whole : arena_printf(arena, "%s:", problem->otherwise);
+	const char *words = fits ? whole : arena_printf(arena, "%s:", PROBLEM_OTHERWISE(problem));
 	page_pair(page, ROLE_DIM, LABEL_INDENT, label, ROLE_TEXT, WORDS_INDENT, words);
 	if (!fits)
-		page_add(page, ROLE_KEY, WORDS_INDENT, problem->otherwise_command);
+		page_add(page, ROLE_KEY, WORDS_INDENT, problem_otherwise_command(problem));
 	arena_free(arena);
 }
 

@@ -3,6 +3,7 @@
 
 #include "model/cib.h"
 #include "support/json_cluster.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 static void take_node(struct object *o, const struct cluster *c, size_t node)
@@ -59,7 +60,7 @@ static void check_configuration(json_t *json, const struct snapshot *snapshot)
 	all_taken(&o);
 }
 
-static void check_application(json_t *json, const struct application *a)
+static void check_application(json_t *json, const struct cluster *c, const struct application *a)
 {
 	struct object o = object_of(json);
 	take_text(&o, "kind", a->kind);
@@ -79,7 +80,7 @@ static void check_application(json_t *json, const struct application *a)
 	take_text(&o, "class", application_class_word(a->class));
 	take_text(&o, "text", a->text);
 	take_time(&o, "since", a->since_ms);
-	take_text(&o, "command", a->command);
+	take_text(&o, "command", remedy_line(c, a->advice.first, remedies_arena()));
 	all_taken(&o);
 }
 
@@ -87,7 +88,7 @@ void check_joined(struct object *cluster, const struct snapshot *snapshot, const
 {
 	json_t *applications = take_array(cluster, "applications", c->application_count);
 	for (size_t i = 0; i < c->application_count; i++)
-		check_application(json_array_get(applications, i), &c->applications[i]);
+		check_application(json_array_get(applications, i), c, &c->applications[i]);
 	json_t *vips = take_array(cluster, "vips", c->vip_count);
 	for (size_t i = 0; i < c->vip_count; i++)
 		check_vip(json_array_get(vips, i), c, &c->vips[i]);

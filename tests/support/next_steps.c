@@ -12,10 +12,10 @@
 #include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/problems.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
+#include "model/remedy.h"
 #include "support/test.h"
 
 /* A node that was deleted is known by its fencing. */
@@ -149,8 +149,8 @@ void assert_next_steps(const struct cluster *cluster, const struct problems *pro
 	for (size_t i = 0; cluster->pacemaker != NULL && i < problems->count; i++) {
 		const struct problem *p = problem_with_steps(&problems->items[i]);
 		bool is_first = true;
-		if (p->command != NULL)
-			assert_string_equal(p->command, p->steps.items[0].command);
+		if (problem_command(p) != NULL)
+			assert_string_equal(problem_command(p), p->steps.items[0].command);
 		for (size_t k = 0; k < p->steps.count; k++) {
 			const struct remedy_step *step = &p->steps.items[k];
 			if (step->command != NULL)

@@ -3,6 +3,7 @@
 
 #include "support/remedies.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -11,10 +12,26 @@
 #include "collectors/collector.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
-#include "diagnosis/remedy/step.h"
 #include "model/network/facts.h"
+#include "model/remedy.h"
 #include "support/builder.h"
 #include "support/test.h"
+
+static struct arena *advice_arena;
+
+static void remedies_free_arena(void)
+{
+	arena_free(advice_arena);
+}
+
+struct arena *remedies_arena(void)
+{
+	if (advice_arena == NULL) {
+		advice_arena = arena_new();
+		assert_int_equal(atexit(remedies_free_arena), 0);
+	}
+	return advice_arena;
+}
 
 void remedies_add_units(struct snapshot *snapshot, const char *node, const char *lines)
 {

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "model/advice.h"
 #include "model/problem.h"
 
 struct cluster;
@@ -23,3 +24,17 @@ void assert_remedy(const struct cluster *cluster, struct problem problem, const 
 /* The same for a problem that `root` explains. */
 void assert_remedy_below(const struct cluster *cluster, struct problem root, struct problem problem,
 			 const char *expected);
+
+/* The advice of a made-up problem, which lives until the program exits. */
+struct arena *remedies_arena(void);
+#define STEP_DO(action, ...) \
+	advice_keep(remedies_arena(), REMEDY_DO(remedies_arena(), (action), __VA_ARGS__))
+#define STEP_LOOK(node, ...) advice_look(remedies_arena(), (node), REMEDY_WORDS(__VA_ARGS__))
+#define STEP_RUN(node, ...) \
+	advice_run(remedies_arena(), REMEDY_RISK_DATA, (node), REMEDY_WORDS(__VA_ARGS__))
+#define STEP_AFTER(task, step) advice_after(remedies_arena(), (task), (step))
+
+/* Initializes a finished step that outputs show as this command line. */
+#define STEP_SHOWN(line) \
+	.kind = REMEDY_INSPECT, .words = { (const char *const[]){ line, NULL }, 1 }, \
+	.text = "look", .command = (line)

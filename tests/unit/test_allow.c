@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "diagnosis/remedy/step.h"
+#include "model/remedy.h"
 #include "support/builder.h"
 #include "support/judge.h"
 #include "support/remedies.h"
@@ -159,7 +159,7 @@ static void a_replica_is_promoted_before_a_crashed_redis_primary_returns(void **
 		assert_judged(&judged, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, "on oak");
 	assert_mentions(p->steps.items[0].text, "promote a replica");
 	assert_int_equal(p->steps.items[1].risk, REMEDY_RISK_DATA);
-	assert_null(p->command);
+	assert_null(problem_command(p));
 	judged_done(&judged);
 	arena_free(arena);
 }
@@ -175,8 +175,8 @@ static void an_own_ban_of_a_database_is_cleared_unless_that_starts_it(void **sta
 			builder_run(b, r, PCMK_ROLE_STARTED, "elm");
 		struct cluster *cluster = builder_join(b, NULL, 0);
 		struct problem leftover = { .id = PROBLEM_LEFTOVER_CONSTRAINT };
-		remedy_add(&leftover.steps, arena,
-			   REMEDY_DO(arena, REMEDY_RISK_LOW, "", "clear", "store", "oak"));
+		remedy_add(&leftover.steps, arena, REMEDY_DO(arena, DO_CLEAR, "store", "oak"));
+		leftover.steps.items[0].overrules = false;
 		assert_remedy(cluster, leftover,
 			      runs ? "clear store oak (unattended)" : "clear store oak (low)");
 		cluster_free(cluster);

@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
+#include "model/remedy.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"
@@ -1089,7 +1090,8 @@ static void check_command(const struct scene *scene, const char *expected)
 {
 	texts = arena_new();
 	struct cluster *cluster = play(scene);
-	assert_string_equal(cluster->applications[0].command, expected);
+	assert_string_equal(remedy_line(cluster, cluster->applications[0].advice.first, texts),
+			    expected);
 	cluster_free(cluster);
 	arena_free(texts);
 }
@@ -1153,8 +1155,8 @@ static void a_missing_registration_is_the_cause_of_a_failure(void **state)
 	struct cluster *cluster = play(&scene);
 	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 	assert_string_equal(problems->items[0].code, "data-unprotected");
-	assert_string_equal(problems->items[0].command, "holter job recover app b");
-	assert_non_null(strstr(problems->items[0].otherwise_command, "-sr_register"));
+	assert_string_equal(problem_command(&problems->items[0]), "holter job recover app b");
+	assert_non_null(strstr(problem_otherwise_command(&problems->items[0]), "-sr_register"));
 	assert_string_equal(problems->items[1].code, "resource-failed");
 	assert_int_equal(problems->items[1].cause, 0);
 	problems_free(problems);

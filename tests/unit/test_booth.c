@@ -60,7 +60,8 @@ static void assert_site(const char *name, const char *time, bool granted, const 
 	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 	if (problems->verdict >= SEVERITY_WARNING)
 		snprintf(text, sizeof(text), "%s %s: %s", problems->items[0].code,
-			 problems->items[0].subject, text_or(problems->items[0].command, ""));
+			 problems->items[0].subject,
+			 text_or(problem_command(&problems->items[0]), ""));
 	assert_string_equal(text, expected);
 	problems_free(problems);
 	cluster_free(cluster);

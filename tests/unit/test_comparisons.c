@@ -310,9 +310,8 @@ a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs(voi
 		builder_row(b, HAP_SERVER, "web", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 		struct judged judged = judged_build(b);
-		assert_mentions(assert_judged(&judged, PROBLEM_SERVER_UNREACHABLE,
-					      SEVERITY_CRITICAL, rows[i].why)
-					->command,
+		assert_mentions(problem_command(assert_judged(&judged, PROBLEM_SERVER_UNREACHABLE,
+							      SEVERITY_CRITICAL, rows[i].why)),
 				rows[i].command);
 		judged_done(&judged);
 	}

@@ -8,8 +8,13 @@
 #include "model/problem.h"
 #include "report/problems/finding.h"
 #include "support/built.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
+static struct remedy_step why = { STEP_SHOWN("crm_resource --why --resource=vip") };
+static const struct remedy_step cleanup = { STEP_SHOWN("crm_resource --cleanup -r vip"),
+					    .lead_in = "once the cause is fixed" };
+static struct remedy_step unstandby = { STEP_SHOWN("pcs node unstandby n1") };
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,
 	  .id = PROBLEM_NODE_UNCLEAN,
@@ -26,9 +31,8 @@ static const struct problem items[] = {
 	  .code = "resource-stopped",
 	  .subject = "vip",
 	  .text = "vip is stopped\033[31m",
-	  .command = "crm_resource --why --resource=vip",
-	  .otherwise = "once the cause is fixed",
-	  .otherwise_command = "crm_resource --cleanup -r vip",
+	  .steps = { &why, 1, 1 },
+	  .advice = { &why, &cleanup },
 	  .since_ms = -1,
 	  .cause = 0 },
 	{ .severity = SEVERITY_WARNING,
@@ -37,7 +41,7 @@ static const struct problem items[] = {
 	  .code = "node-standby",
 	  .subject = "n1",
 	  .text = "n1 is in standby",
-	  .command = "pcs node unstandby n1",
+	  .steps = { &unstandby, 1, 1 },
 	  .since_ms = -1,
 	  .cause = PROBLEM_NO_CAUSE },
 };

@@ -323,9 +323,9 @@ static void a_node_that_ended_soon_after_its_start_is_not_simply_started(void **
 		history_observe(h, cluster, now_ms);
 		struct problems *problems = problems_judge(cluster, h, now_ms, NULL);
 		assert_string_equal(problems->items[0].code, "node-offline");
-		assert_string_equal(problems->items[0].command, cases[i].command);
+		assert_string_equal(problem_command(&problems->items[0]), cases[i].command);
 		if (cases[i].otherwise != NULL)
-			assert_string_equal(problems->items[0].otherwise_command,
+			assert_string_equal(problem_otherwise_command(&problems->items[0]),
 					    cases[i].otherwise);
 		problems_free(problems);
 		cluster_free(cluster);

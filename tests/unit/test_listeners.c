@@ -15,13 +15,13 @@
 #include "collectors/collector.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
-#include "diagnosis/remedy/step.h"
 #include "helpers/output_read.h"
 #include "helpers/token_keys.h"
 #include "history/outages/account.h"
 #include "model/join/join.h"
 #include "model/loss.h"
 #include "model/network/network.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 #include "model/world.h"
 #include "report/tables/facts.h"
@@ -545,8 +545,9 @@ static void a_vip_is_not_moved_against_its_colocation(void **state)
 		      N2 HOLDS, "");
 	const struct problem *p = assert_first(&judged, "vip-on-replica", "vip", SEVERITY_CRITICAL);
 	assert_steps(p, "run-command");
-	assert_string_equal(p->command, "cibadmin --modify --xml-text '<rsc_colocation id=\"c\" "
-					"with-rsc-role=\"Promoted\"/>'");
+	assert_string_equal(problem_command(p),
+			    "cibadmin --modify --xml-text '<rsc_colocation id=\"c\" "
+			    "with-rsc-role=\"Promoted\"/>'");
 	judged_done(&judged);
 }
 

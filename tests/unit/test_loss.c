@@ -97,7 +97,8 @@ static void what_stops_is_named(void **state)
 	assert_int_equal(problem->severity, SEVERITY_WARNING);
 	assert_string_equal(problem->text,
 			    "losing node1 would stop vip and galera-clone (promoted)");
-	assert_string_equal(problem->command, "crm_simulate --live-check --run --node-fail node1");
+	assert_string_equal(problem_command(problem),
+			    "crm_simulate --live-check --run --node-fail node1");
 
 	judged_done(&judged);
 }

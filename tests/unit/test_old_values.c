@@ -11,10 +11,10 @@
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
+#include "model/remedy.h"
 #include "support/builder.h"
 #include "support/test.h"
 

@@ -505,7 +505,7 @@ static void a_hung_haproxy_takes_the_services_of_its_vip_down(void **state)
 						       .node = 2 });
 	assert_string_equal(built.problems->items[0].text,
 			    "HAProxy is not responding on n3: it holds VIP 192.0.2.5");
-	assert_string_equal(built.problems->items[0].command, "holter do move vip");
+	assert_string_equal(problem_command(&built.problems->items[0]), "holter do move vip");
 	assert_int_equal(built.problems->items[1].id, PROBLEM_SOURCE_FAILED);
 	assert_int_equal(built.problems->items[1].cause, 0);
 	assert_string_equal(built.problems->users,
@@ -525,8 +525,8 @@ static void a_host_that_does_not_answer_is_no_reason_to_move_its_vip(void **stat
 						       .only_over_ssh = true });
 	const struct problem *first = &built.problems->items[0];
 	assert_int_equal(first->id, PROBLEM_HAPROXY_NOT_RESPONDING);
-	assert_null(first->command);
-	assert_string_equal(first->otherwise_command, "holter do move vip");
+	assert_null(problem_command(first));
+	assert_string_equal(problem_otherwise_command(first), "holter do move vip");
 	assert_string_equal(
 		built.problems->users,
 		"mysql and keystone may be unreachable: HAProxy is not responding on n3");
@@ -602,7 +602,7 @@ static void a_vip_on_a_replica_is_critical_unless_it_is_for_readers(void **state
 		struct built built = build_database(rows[i].node, rows[i].constraints);
 		assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], rows[i].is_wrong);
 		if (rows[i].is_wrong)
-			assert_string_equal(built.problems->items[0].command,
+			assert_string_equal(problem_command(&built.problems->items[0]),
 					    "holter do move vip n1");
 		built_done(&built);
 	}

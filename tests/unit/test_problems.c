@@ -57,7 +57,7 @@ static void lost_node_explains_what_went_with_it(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *lost = judged_find(&judged, "node-unclean", "node1");
 	assert_int_equal(lost->severity, SEVERITY_CRITICAL);
-	assert_string_equal(lost->command, "stonith_admin --history node1 --verbose");
+	assert_string_equal(problem_command(lost), "stonith_admin --history node1 --verbose");
 	assert_non_null(strstr(lost->evidence, "node1 online=false unclean=true"));
 	static const char *const consequences[][2] = {
 		{ "resource-failed", "galera@node1" },
@@ -111,7 +111,7 @@ static void a_status_without_its_configuration_is_not_ok(void **state)
 	struct judged judged = judged_without_configuration(FETCH_FAILED, "Permission denied");
 	const struct problem *p = judged_find(&judged, "configuration-unread", "");
 	assert_string_equal(p->text, "Pacemaker's configuration cannot be read: Permission denied");
-	assert_string_equal(p->command, "cibadmin --query");
+	assert_string_equal(problem_command(p), "cibadmin --query");
 	assert_int_equal(judged.problems->verdict, SEVERITY_WARNING);
 	judged_done(&judged);
 	/* A saved status has none. */
@@ -153,9 +153,9 @@ static void a_daemon_that_hangs_is_looked_at(void **state)
 	builder_failed_source(b, "corosync", "local", SECTION_COROSYNC, "exit status 9");
 	builder_haproxy(b, "lb");
 	struct judged judged = judged_build(b);
-	assert_string_equal(judged_find(&judged, "source-failed", "pacemaker")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "source-failed", "pacemaker")),
 			    "systemctl status pacemaker");
-	assert_null(judged_find(&judged, "source-failed", "corosync")->command);
+	assert_null(problem_command(judged_find(&judged, "source-failed", "corosync")));
 	judged_done(&judged);
 }
 
@@ -203,9 +203,9 @@ static void commands_are_safe_to_paste(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(ids_of); i++) {
 		const struct problem *failed = judged_find(&judged, "resource-failed", ids_of[i]);
 		if (commands[i] == NULL)
-			assert_null(failed->command);
+			assert_null(problem_command(failed));
 		else
-			assert_string_equal(failed->command, commands[i]);
+			assert_string_equal(problem_command(failed), commands[i]);
 	}
 	judged_done(&judged);
 }

@@ -9,11 +9,10 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "collectors/collector.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/find.h"
 #include "diagnosis/remedy/sequence.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/problems.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
@@ -82,9 +81,8 @@ static void the_steps_of_many_problems_are_found_on_demand(void **state)
 static void a_property_is_confirmed_by_the_name_of_the_cluster(void **state)
 {
 	struct arena *arena = arena_new();
-	const struct remedy_step step =
-		REMEDY_DO(arena, REMEDY_RISK_LOW, "", "delete-property", "stop-all-resources");
-	assert_string_equal(advice_target(&step.words, "lab", arena), "lab");
+	const struct remedy_step step = REMEDY_DO(arena, DO_DELETE_PROPERTY, "stop-all-resources");
+	assert_string_equal(remedy_confirmation(&step, "lab", arena), "lab");
 	arena_free(arena);
 }
 
@@ -100,25 +98,12 @@ static void a_permanent_health_attribute_is_deleted_only_by_an_operator(void **s
 	judged_done(&judged);
 }
 
-static void an_unknown_command_may_destroy_data(void **state)
-{
-	struct arena *arena = arena_new();
-	const struct problem problem = { .command = "ssh node1 drbdadm invalidate r0" };
-	const struct remedy steps = advice_steps(&problem, arena);
-	assert_int_equal(steps.count, 1);
-	assert_int_equal(steps.items[0].task, MANUAL_RUN_COMMAND);
-	assert_int_equal(steps.items[0].risk, REMEDY_RISK_DATA);
-	assert_string_equal(steps.items[0].node, "node1");
-	arena_free(arena);
-}
-
 static void an_action_is_taken_again_after_a_manual_step(void **state)
 {
 	struct arena *arena = arena_new();
 	struct remedy_sequence sequence = { 0 };
 	struct problem problem = { .code = "x" };
-	const struct remedy_step cleanup =
-		REMEDY_DO(arena, REMEDY_RISK_LOW, "clean up", "cleanup", "web");
+	const struct remedy_step cleanup = REMEDY_DO(arena, DO_CLEANUP, "web");
 	remedy_add(&problem.steps, arena, cleanup);
 	remedy_add(&problem.steps, arena, remedy_manual(MANUAL_FIX_FILE, "web", NULL, "fix it"));
 	remedy_add(&problem.steps, arena, cleanup);
@@ -225,7 +210,6 @@ int main(void)
 		cmocka_unit_test(the_steps_of_many_problems_are_found_on_demand),
 		cmocka_unit_test(a_property_is_confirmed_by_the_name_of_the_cluster),
 		cmocka_unit_test(a_permanent_health_attribute_is_deleted_only_by_an_operator),
-		cmocka_unit_test(an_unknown_command_may_destroy_data),
 		cmocka_unit_test(an_action_is_taken_again_after_a_manual_step),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

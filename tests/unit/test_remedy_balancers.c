@@ -144,11 +144,11 @@ static void a_stopped_daemon_is_left_alone_even_while_clients_fail(void **state)
 	outage.kind = PROBLEM_LOSS;
 	assert_rows(outage, rows, ARRAY_SIZE(rows));
 	/* A rule's own advice is held to the same facts. */
-	outage.command = "holter do haproxy-restart lb3";
+	outage.advice.first = STEP_DO(DO_HAPROXY_RESTART, "lb3");
 	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "haproxy-restart lb3 (if named)" }, 1);
-	outage.command = "holter do keepalived-restart lb1";
+	outage.advice.first = STEP_DO(DO_KEEPALIVED_RESTART, "lb1");
 	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "keepalived-restart lb1 (low)" }, 1);
-	outage.command = "holter do haproxy-reload lb1";
+	outage.advice.first = STEP_DO(DO_HAPROXY_RELOAD, "lb1");
 	assert_rows(outage, &(struct row){ HEALTHY("lb1"), "haproxy-reload lb1 (low)" }, 1);
 }
 
@@ -204,7 +204,7 @@ static void only_its_own_vips_are_moved_from_a_hung_haproxy(void **state)
 	struct problem hung = about(PROBLEM_HAPROXY_NOT_RESPONDING, THING_HAPROXY, "oak");
 	hung.about.node = "oak";
 	assert_remedy(cluster, hung, "move near; haproxy-restart oak (stops); !move far; !move db");
-	hung.command = "ping -c 3 oak";
+	hung.advice.first = STEP_LOOK(NULL, "ping", "-c", "3", "oak");
 	assert_remedy(cluster, hung, "inspect; !move; !haproxy-restart");
 	cluster_free(cluster);
 }
@@ -288,7 +288,7 @@ static void a_missing_backend_is_added_only_where_it_is_missing(void **state)
 	struct cluster *cluster = builder_join(b, NULL, 0);
 	struct problem missing = about(PROBLEM_BACKEND_MISSING, THING_BACKEND, "shop");
 	missing.about.node = "oak";
-	missing.command = "holter do move near";
+	missing.advice.first = STEP_DO(DO_MOVE, "near");
 	assert_remedy(cluster, missing,
 		      "move near; fix-file /etc/haproxy/haproxy.cfg on oak; "
 		      "!fix-file /etc/haproxy/haproxy.cfg on elm");

@@ -5,11 +5,12 @@
 
 #include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/error.h"
 #include "base/same.h"
 #include "diagnosis/path/build.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/find.h"
 #include "support/judge.h"
 #include "support/plane.h"
@@ -17,46 +18,51 @@
 #include "support/remedies.h"
 #include "support/test.h"
 
-#define CLEANUP "crm_resource --cleanup -r vip"
+#define CLEANUP advice_for_resource(remedies_arena(), DO_CLEANUP, "vip", NULL)
 
 /* A problem without a remedy of its own. */
-static struct problem advising(const char *command, const char *then)
+static struct problem advising(const struct remedy_step *first, const struct remedy_step *then)
 {
-	return (struct problem){ .id = PROBLEM_CLOCK_DIFFERS,
-				 .severity = SEVERITY_WARNING,
-				 .command = command,
-				 .otherwise = then == NULL ? NULL : "check the cause, then",
-				 .otherwise_command = then };
+	return (struct problem){
+		.id = PROBLEM_CLOCK_DIFFERS,
+		.severity = SEVERITY_WARNING,
+		.advice = { first, then == NULL ? NULL : STEP_AFTER("check the cause", then) }
+	};
 }
 
-static void a_command_is_an_inspection_an_action_or_left_to_an_operator(void **state)
+static void an_action_has_its_base_risk_and_its_node(void **state)
 {
-	static const struct {
-		const char *command;
+	struct arena *arena = arena_new();
+	const struct {
+		struct remedy_step step;
 		enum remedy_kind kind;
 		enum remedy_risk risk;
 		const char *node;
 	} rows[] = {
-		{ "ssh node1 journalctl -u web", REMEDY_INSPECT, REMEDY_RISK_NONE, "node1" },
-		{ "holter events --since=1h", REMEDY_INSPECT, REMEDY_RISK_NONE, NULL },
-		{ CLEANUP, REMEDY_ACT, REMEDY_RISK_LOW, NULL },
-		{ CLEANUP " -N node2", REMEDY_ACT, REMEDY_RISK_LOW, "node2" },
-		{ "ssh node3 systemctl start pacemaker", REMEDY_ACT, REMEDY_RISK_LOW, "node3" },
-		{ "holter do fence node2", REMEDY_ACT, REMEDY_RISK_DATA, "node2" },
-		{ "holter do move vip node2", REMEDY_ACT, REMEDY_RISK_STOPS, NULL },
-		{ "holter job recover", REMEDY_ACT, REMEDY_RISK_DATA, NULL },
-		{ "ssh node1 systemctl restart web", REMEDY_MANUAL, REMEDY_RISK_STOPS, "node1" },
-		{ CLEANUP " --force", REMEDY_MANUAL, REMEDY_RISK_DATA, NULL },
+		{ remedy_act(arena, DO_JOB_SHOW, NULL, 0), REMEDY_INSPECT, REMEDY_RISK_NONE, NULL },
+		{ REMEDY_DO(arena, DO_CLEANUP, "vip"), REMEDY_ACT, REMEDY_RISK_LOW, NULL },
+		{ REMEDY_DO(arena, DO_CLEANUP, "vip", "node2"), REMEDY_ACT, REMEDY_RISK_LOW,
+		  "node2" },
+		{ REMEDY_DO(arena, DO_NODE_MAINTENANCE, "off", "node3"), REMEDY_ACT,
+		  REMEDY_RISK_STOPS, "node3" },
+		{ REMEDY_DO(arena, DO_MOVE, "vip", "node2"), REMEDY_ACT, REMEDY_RISK_STOPS, NULL },
+		{ REMEDY_DO(arena, DO_JOB_RECOVER, "db"), REMEDY_ACT, REMEDY_RISK_DATA, NULL },
+		{ remedy_act_named(arena, REMEDY_WORDS("fence", "node2")), REMEDY_ACT,
+		  REMEDY_RISK_DATA, "node2" },
+		{ remedy_act_named(arena, REMEDY_WORDS("stop", "vip")), REMEDY_ACT,
+		  REMEDY_RISK_STOPS, NULL },
 	};
-	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const struct problem problem = advising(rows[i].command, NULL);
-		const struct remedy steps = advice_steps(&problem, arena);
-		assert_int_equal(steps.count, 1);
-		const struct remedy_step *step = &steps.items[0];
+		const struct remedy_step *step = &rows[i].step;
 		if (step->kind != rows[i].kind || step->risk != rows[i].risk ||
 		    !same_or_none(step->node, rows[i].node))
-			fail_msg("%s", rows[i].command);
+			fail_msg("row %zu: %s", i, step->text);
+	}
+	for (enum remedy_action action = DO_CLEANUP; action < DO_OTHER; action++) {
+		struct error err;
+		const struct remedy_step step = REMEDY_DO(arena, action, "a", "b");
+		assert_int_equal(step.kind, REMEDY_ACT);
+		assert_non_null(command_find(step.words.items[1], &err));
 	}
 	arena_free(arena);
 }
@@ -65,43 +71,46 @@ static void the_text_of_an_action_has_its_names(void **state)
 {
 	struct arena *arena = arena_new();
 	const char *const words[] = { "cleanup", "vip", "node2" };
-	assert_null(strstr(advice_command(arena, words, 2).text, "node2"));
-	assert_non_null(strstr(advice_command(arena, words, 2).text, "vip"));
-	assert_non_null(strstr(advice_command(arena, words, 3).text, "vip on node2"));
+	assert_null(strstr(remedy_act_named(arena, words, 2).text, "node2"));
+	assert_non_null(strstr(remedy_act_named(arena, words, 2).text, "vip"));
+	assert_non_null(strstr(remedy_act_named(arena, words, 3).text, "vip on node2"));
 	arena_free(arena);
 }
 
 static void a_second_action_waits_for_its_condition_unless_it_follows_a_safe_one(void **state)
 {
-	static const struct {
-		const char *command, *then, *expected;
+	const struct {
+		const struct remedy_step *first, *then;
+		const char *expected;
 	} rows[] = {
-		{ "crm_mon -1", CLEANUP, "inspect; other; cleanup vip" },
-		{ "holter do fence node2", CLEANUP, "fence node2; other; cleanup vip" },
-		{ "holter do manage vip", CLEANUP, "manage vip; cleanup vip; !other" },
-		{ "holter do cleanup haproxy", CLEANUP, "cleanup haproxy; cleanup vip" },
-		{ "crm_mon -1", "systemctl restart web", "inspect; run-command; !other" },
+		{ STEP_LOOK(NULL, "crm_mon", "-1"), CLEANUP, "inspect; other; cleanup vip" },
+		{ STEP_DO(DO_FENCE, "node2"), CLEANUP, "fence node2; other; cleanup vip" },
+		{ STEP_DO(DO_MANAGE, "vip"), CLEANUP, "manage vip; cleanup vip; !other" },
+		{ STEP_DO(DO_CLEANUP, "haproxy"), CLEANUP, "cleanup haproxy; cleanup vip" },
+		{ STEP_LOOK(NULL, "crm_mon", "-1"), STEP_RUN(NULL, "systemctl", "restart", "web"),
+		  "inspect; run-command; !other" },
 	};
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
-		assert_remedy(cluster, advising(rows[i].command, rows[i].then), rows[i].expected);
+		assert_remedy(cluster, advising(rows[i].first, rows[i].then), rows[i].expected);
 	cluster_free(cluster);
 }
 
 static void no_inspection_is_offered_that_its_host_cannot_run(void **state)
 {
-	static const struct {
-		const char *command, *expected;
+	const struct {
+		const struct remedy_step *first;
+		const char *expected;
 	} rows[] = {
-		{ "ssh node1 lsof -i :80", "!inspect" },
-		{ "ssh node2 lsof -i :80", "inspect on node2" },
-		{ "ssh node3 lsof -i :80", "inspect on node3" },
-		{ "lsof -i :80", "inspect" },
-		{ "ssh node1 ss -ltn", "inspect on node1" },
-		{ "ssh node1 grep web /var/log/syslog", "!inspect" },
-		{ "ssh node1 grep web /var/log/messages", "inspect on node1" },
-		{ "ssh node1 journalctl --identifier=haproxy", "!inspect" },
-		{ "ssh node2 journalctl --identifier=haproxy", "inspect on node2" },
+		{ STEP_LOOK("node1", "lsof", "-i", ":80"), "!inspect" },
+		{ STEP_LOOK("node2", "lsof", "-i", ":80"), "inspect on node2" },
+		{ STEP_LOOK("node3", "lsof", "-i", ":80"), "inspect on node3" },
+		{ STEP_LOOK(NULL, "lsof", "-i", ":80"), "inspect" },
+		{ STEP_LOOK("node1", "ss", "-ltn"), "inspect on node1" },
+		{ STEP_LOOK("node1", "grep", "web", "/var/log/syslog"), "!inspect" },
+		{ STEP_LOOK("node1", "grep", "web", "/var/log/messages"), "inspect on node1" },
+		{ STEP_LOOK("node1", "journalctl", "--identifier=haproxy"), "!inspect" },
+		{ STEP_LOOK("node2", "journalctl", "--identifier=haproxy"), "inspect on node2" },
 	};
 	struct snapshot *snapshot = builder_snapshot(plane_new().b);
 	remedies_add_network(snapshot, "network:node1",
@@ -110,14 +119,14 @@ static void no_inspection_is_offered_that_its_host_cannot_run(void **state)
 	remedies_add_network(snapshot, "network:node2", "host\tnode2\tunknown\trunning\t\t\n");
 	struct cluster *cluster = recorded_cluster(snapshot);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
-		assert_remedy(cluster, advising(rows[i].command, NULL), rows[i].expected);
+		assert_remedy(cluster, advising(rows[i].first, NULL), rows[i].expected);
 	cluster_free(cluster);
 }
 
 static void a_standby_is_never_ended_unattended(void **state)
 {
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
-	struct problem standby = advising("crm_standby --delete -N node1", NULL);
+	struct problem standby = advising(STEP_DO(DO_UNSTANDBY, "node1"), NULL);
 	standby.id = PROBLEM_NODE_STANDBY;
 	standby.severity = SEVERITY_CRITICAL;
 	standby.kind = PROBLEM_LOSS;
@@ -145,19 +154,19 @@ static void the_command_of_a_problem_is_its_first_step_and_the_next_action_follo
 	struct problem near = looping;
 	struct problem looked = looping;
 	near.id = PROBLEM_FAIL_COUNT_NEAR;
-	looked.command = "crm_mon -1";
+	looked.advice.first = STEP_LOOK(NULL, "crm_mon", "-1");
 	find_steps(&looping, 1, arena);
-	assert_null(looping.command);
-	assert_string_equal(looping.otherwise_command, "holter do cleanup vip node1");
+	assert_null(problem_command(&looping));
+	assert_string_equal(problem_otherwise_command(&looping), "holter do cleanup vip node1");
 	find_steps(&looked, 1, arena);
-	assert_string_equal(looked.command, "crm_mon -1");
-	assert_true(looked.command_looks);
-	assert_string_equal(looked.otherwise, looping.otherwise);
-	assert_string_equal(looked.otherwise_command, "holter do cleanup vip node1");
+	assert_string_equal(problem_command(&looked), "crm_mon -1");
+	assert_int_equal(problem_command_step(&looked)->kind, REMEDY_INSPECT);
+	assert_string_equal(PROBLEM_OTHERWISE(&looked), PROBLEM_OTHERWISE(&looping));
+	assert_string_equal(problem_otherwise_command(&looked), "holter do cleanup vip node1");
 	find_steps(&near, 1, arena);
-	assert_string_equal(near.command, "holter do cleanup vip node1");
-	assert_false(near.command_looks);
-	assert_null(near.otherwise);
+	assert_string_equal(problem_command(&near), "holter do cleanup vip node1");
+	assert_int_equal(problem_command_step(&near)->kind, REMEDY_ACT);
+	assert_null(PROBLEM_OTHERWISE(&near));
 	arena_free(arena);
 }
 
@@ -165,10 +174,10 @@ static void a_recovering_node_gets_the_steps_of_its_worst_unacknowledged_effect(
 {
 	struct arena *arena = arena_new();
 	struct problem problems[] = {
-		advising("holter do cleanup other", NULL),
-		advising("holter do cleanup acked", NULL),
-		advising("holter do cleanup minor", NULL),
-		advising("holter do cleanup worst", NULL),
+		advising(STEP_DO(DO_CLEANUP, "other"), NULL),
+		advising(STEP_DO(DO_CLEANUP, "acked"), NULL),
+		advising(STEP_DO(DO_CLEANUP, "minor"), NULL),
+		advising(STEP_DO(DO_CLEANUP, "worst"), NULL),
 		{ .id = PROBLEM_NODE_RECOVERING, .cause = PROBLEM_NO_CAUSE },
 	};
 	problems[0].cause = PROBLEM_NO_CAUSE;
@@ -206,10 +215,9 @@ static void nothing_runs_unattended_beside_a_running_job(void **state)
 		struct snapshot *snapshot = builder_snapshot(p.b);
 		snapshot->is_job_orphaned = rows[i].is_orphaned;
 		struct judged judged = judge_snapshot(snapshot);
-		assert_string_equal(
-			assert_judged(&judged, PROBLEM_JOB, rows[i].severity, rows[i].text)
-				->command,
-			rows[i].is_orphaned ? "holter job resume" : "holter job");
+		assert_string_equal(problem_command(assert_judged(&judged, PROBLEM_JOB,
+								  rows[i].severity, rows[i].text)),
+				    rows[i].is_orphaned ? "holter job resume" : "holter job");
 		assert_remedy(judged.cluster, advising(CLEANUP, NULL), rows[i].expected);
 		judged_done(&judged);
 	}
@@ -219,7 +227,7 @@ static void a_manual_step_has_the_advice_of_the_rule_if_that_knows_the_reason(vo
 {
 	struct arena *arena = arena_new();
 	for (int lacks_reason = 0; lacks_reason <= 1; lacks_reason++) {
-		struct problem failed = advising("crm_mon -1", CLEANUP);
+		struct problem failed = advising(STEP_LOOK(NULL, "crm_mon", "-1"), CLEANUP);
 		failed.id = PROBLEM_RESOURCE_FAILED;
 		failed.cause = PROBLEM_NO_CAUSE;
 		failed.lacks_reason = lacks_reason;
@@ -233,23 +241,25 @@ static void a_manual_step_has_the_advice_of_the_rule_if_that_knows_the_reason(vo
 
 static void the_short_form_says_whether_a_manual_step_is_a_condition_or_a_fallback(void **state)
 {
-	static const struct {
-		const char *command, *otherwise, *then;
+	const struct {
+		const struct remedy_step *first;
+		const char *otherwise, *then;
 	} rows[] = {
-		{ "crm_mon -1", "fix what makes vip fail, then", "holter do cleanup vip node1" },
-		{ "holter do move vip", "if that is not enough, fix what makes vip fail", NULL },
+		{ STEP_LOOK(NULL, "crm_mon", "-1"), "fix what makes vip fail, then",
+		  "holter do cleanup vip node1" },
+		{ STEP_DO(DO_MOVE, "vip"), "if that is not enough, fix what makes vip fail", NULL },
 	};
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct problem looping = { .id = PROBLEM_RESOURCE_LOOPING,
 					   .about = { THING_RESOURCE, "vip", .node = "node1" },
 					   .cause = PROBLEM_NO_CAUSE,
-					   .command = rows[i].command,
-					   .command_does = "helps" };
+					   .advice.first =
+						   advice_note(arena, "helps", rows[i].first) };
 		find_steps(&looping, 1, arena);
-		assert_string_equal(looping.otherwise, rows[i].otherwise);
-		assert_mentions(looping.otherwise_command, rows[i].then);
-		assert_mentions(looping.command_does, "helps");
+		assert_string_equal(PROBLEM_OTHERWISE(&looping), rows[i].otherwise);
+		assert_mentions(problem_otherwise_command(&looping), rows[i].then);
+		assert_mentions(problem_command_step(&looping)->note, "helps");
 	}
 	arena_free(arena);
 }
@@ -257,7 +267,7 @@ static void the_short_form_says_whether_a_manual_step_is_a_condition_or_a_fallba
 static void a_step_is_not_repeated_however_it_is_spelled(void **state)
 {
 	struct arena *arena = arena_new();
-	struct problem problem = advising("holter do cleanup vip", CLEANUP);
+	struct problem problem = advising(STEP_DO(DO_CLEANUP, "vip"), CLEANUP);
 	problem.cause = PROBLEM_NO_CAUSE;
 	find_steps(&problem, 1, arena);
 	assert_int_equal(problem.steps.count, 1);
@@ -265,7 +275,6 @@ static void a_step_is_not_repeated_however_it_is_spelled(void **state)
 
 	const struct remedy_step anywhere = REMEDY_LOOK(arena, NULL, "look", "uptime");
 	const struct remedy_step on_oak = REMEDY_LOOK(arena, "oak", "look", "uptime");
-	assert_string_equal(on_oak.command, "ssh oak uptime");
 	assert_false(remedy_is_same(&anywhere, &on_oak));
 	arena_free(arena);
 }
@@ -273,7 +282,7 @@ static void a_step_is_not_repeated_however_it_is_spelled(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_command_is_an_inspection_an_action_or_left_to_an_operator),
+		cmocka_unit_test(an_action_has_its_base_risk_and_its_node),
 		cmocka_unit_test(the_text_of_an_action_has_its_names),
 		cmocka_unit_test(
 			a_second_action_waits_for_its_condition_unless_it_follows_a_safe_one),

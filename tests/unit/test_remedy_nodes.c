@@ -22,7 +22,7 @@ static struct problem about_node3(enum problem_code id)
 	return (struct problem){ .id = id,
 				 .severity = SEVERITY_CRITICAL,
 				 .about = { .kind = THING_NODE, .name = "node3" },
-				 .command = "crm_mon -1" };
+				 .advice.first = STEP_LOOK(NULL, "crm_mon", "-1") };
 }
 
 static void assert_plane(const struct plane *p, struct problem problem, const char *expected)
@@ -225,11 +225,10 @@ static void pacemaker_is_not_started_if_the_rule_knows_of_an_obstacle(void **sta
 	struct plane p = plane_new();
 	struct problem offline = about_node3(PROBLEM_NODE_OFFLINE);
 	p.nodes[2]->online = TRI_FALSE;
-	offline.command = "ssh node3 pg_rewind";
+	offline.advice.first = STEP_RUN("node3", "pg_rewind");
 	struct cluster *cluster = builder_join(p.b, NULL, 0);
 	assert_remedy(cluster, offline, "run-command; !pacemaker-start; !power-on");
-	offline.command = "holter do server-maint galera/node3";
-	offline.starts_pacemaker = true;
+	offline.advice.first = STEP_DO(DO_SERVER_MAINT, "galera/node3");
 	assert_remedy(cluster, offline, "server-maint galera/node3; pacemaker-start node3");
 	cluster_free(cluster);
 }

@@ -12,8 +12,8 @@
 #include "support/remedies.h"
 #include "support/test.h"
 
-#define LOOK    "journalctl -u pacemaker"
-#define CLEANUP "crm_resource --cleanup -r vip -N node1"
+#define LOOK    STEP_LOOK(NULL, "journalctl", "-u", "pacemaker")
+#define CLEANUP advice_for_resource(remedies_arena(), DO_CLEANUP, "vip", "node1")
 
 static struct problem about_vip(enum problem_code id)
 {
@@ -25,9 +25,8 @@ static struct problem about_vip(enum problem_code id)
 static struct problem with_cleanup(enum problem_code id)
 {
 	struct problem problem = about_vip(id);
-	problem.command = LOOK;
-	problem.otherwise = "fix the cause, then";
-	problem.otherwise_command = CLEANUP;
+	problem.advice.first = LOOK;
+	problem.advice.then = STEP_AFTER("fix the cause", CLEANUP);
 	return problem;
 }
 
@@ -118,7 +117,7 @@ static void an_operator_is_overruled_only_if_clients_fail(void **state)
 	struct cluster *cluster = builder_join(plane_new().b, NULL, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct problem problem = about_vip(PROBLEM_TARGET_ROLE_STOPPED);
-		problem.command = "crm_resource --meta -r vip -p target-role -v Started";
+		problem.advice.first = STEP_DO(DO_START, "vip");
 		problem.severity = rows[i].severity;
 		problem.kind = rows[i].kind;
 		problem.service = rows[i].service;
@@ -205,7 +204,7 @@ static void an_invalid_haproxy_cfg_explains_only_the_failure_of_haproxy(void **s
 	struct problem failed = with_cleanup(PROBLEM_RESOURCE_FAILED);
 	assert_remedy(cluster, failed, "!fix-file /etc; fix-file vip");
 	failed.about.name = "haproxy";
-	failed.otherwise_command = "crm_resource --cleanup -r haproxy";
+	failed.advice.then = STEP_AFTER("fix the cause", STEP_DO(DO_CLEANUP, "haproxy"));
 	assert_remedy(cluster, failed,
 		      "fix-file /etc/haproxy/haproxy.cfg on oak; cleanup haproxy; "
 		      "!fix-file /etc/haproxy/haproxy.cfg on elm");
@@ -216,7 +215,7 @@ static void a_promotion_is_allowed_by_setting_the_role(void **state)
 {
 	struct plane p = plane_new();
 	struct problem problem = about_vip(PROBLEM_TARGET_ROLE_UNPROMOTED);
-	problem.command = "crm_resource --meta -r galera-clone -p target-role -v Started";
+	problem.advice.first = STEP_DO(DO_START, "galera-clone");
 	assert_plane(&p, problem, "set-meta galera-clone target-role Started (stops); !start");
 }
 

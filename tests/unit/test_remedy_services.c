@@ -5,8 +5,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "diagnosis/remedy/step.h"
 #include "model/network/network.h"
+#include "model/remedy.h"
 #include "model/server_state.h"
 #include "model/tri.h"
 #include "support/builder.h"
@@ -249,7 +249,7 @@ static void an_outlier_still_serves_but_a_failing_server_does_not(void **state)
 static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
 {
 	struct problem problem = about_oak(PROBLEM_SERVER_FAILS_REQUESTS);
-	problem.command = "holter do server-drain web/oak";
+	problem.advice.first = STEP_DO(DO_SERVER_DRAIN, "web/oak");
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, problem,
 		    "service-restart web/oak; server-drain web/oak");
 	assert_site(site_new("UP", "L7OK", "UP").b, NULL, problem,
@@ -445,7 +445,7 @@ static void a_service_whose_database_is_down_gets_only_the_steps_for_that(void *
 {
 	struct cluster *cluster = with_database("DOWN", "need\tweb\tmysql\n");
 	const struct problem disabled = { .id = PROBLEM_TARGET_ROLE_STOPPED,
-					  .command = "holter do start galera" };
+					  .advice.first = STEP_DO(DO_START, "galera") };
 	assert_remedy_below(cluster, disabled, about_web(PROBLEM_APPLICATION_ERRORS),
 			    "start galera; !service-restart");
 	cluster_free(cluster);

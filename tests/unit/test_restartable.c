@@ -94,8 +94,8 @@ static bool is_next_step(const struct cluster *cluster)
 	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 	bool found = false;
 	for (size_t i = 0; i < problems->count; i++)
-		found = found ||
-			strstr(text_or(problems->items[i].command, ""), "service-restart") != NULL;
+		found = found || strstr(text_or(problem_command(&problems->items[i]), ""),
+					"service-restart") != NULL;
 	problems_free(problems);
 	return found;
 }

@@ -103,7 +103,7 @@ static void a_failed_check_shows_whether_the_server_refuses_and_how_to_go_on(voi
 		struct judged judged = judge_snapshot(builder_snapshot(b));
 		const struct problem *p = judged_find(&judged, "backend-down", "web");
 		assert_int_equal(p->servers_refuse, rows[i].refuses);
-		assert_mentions(p->command, rows[i].command);
+		assert_mentions(problem_command(p), rows[i].command);
 		judged_done(&judged);
 	}
 }

@@ -37,7 +37,7 @@ static void a_node_that_no_device_is_for_cannot_be_fenced(void **state)
 	assert_int_equal(p->severity, SEVERITY_WARNING);
 	assert_string_equal(p->text, "node2 cannot be fenced: no fence device covers it");
 	assert_non_null(strstr(p->evidence, "cib: 0 fence devices for node2"));
-	assert_string_equal(p->command, "stonith_admin --list node2");
+	assert_string_equal(problem_command(p), "stonith_admin --list node2");
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node1"), PROBLEM_NO_CAUSE);
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node3"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);
@@ -375,13 +375,13 @@ static void what_the_status_does_not_list_is_found_in_the_cib(void **state)
 	struct judged judged = judged_build(p.b);
 	/* crm_resource finds no such node. */
 	assert_string_equal(
-		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-gone")->command,
+		problem_command(judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-gone")),
 		"cibadmin --delete --scope=constraints --xml-text "
 		"'<rsc_location id=\"cli-ban-vip-on-gone\"/>'");
 	const struct problem *prefers =
 		judged_find(&judged, "leftover-constraint", "cli-prefer-vip");
 	assert_string_equal(prefers->text, "vip is pinned to node1: leftover move constraint");
-	assert_string_equal(prefers->command, "crm_resource --clear -r vip -N node1");
+	assert_string_equal(problem_command(prefers), "crm_resource --clear -r vip -N node1");
 	assert_int_equal(prefers->severity, SEVERITY_WARNING);
 	const struct problem *ended =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node2");

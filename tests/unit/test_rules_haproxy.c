@@ -24,7 +24,7 @@ static void backend_down_explains_its_servers(void **state)
 	assert_cause(&judged, down, "backend-down", "galera");
 	assert_string_equal(down->text,
 			    "server galera/node1 is down in HAProxy (L4CON, Connection refused)");
-	assert_string_equal(down->command, "nc -zv 10.0.0.1 3306");
+	assert_string_equal(problem_command(down), "nc -zv 10.0.0.1 3306");
 	assert_int_equal(down->since_ms, BUILDER_NOW_MS - 30000);
 	assert_cause(&judged, judged_find(&judged, "server-maint", "galera/node3"), "backend-down",
 		     "galera");
@@ -68,8 +68,9 @@ static void a_suggested_command_uses_the_port_of_the_check(void **state)
 		p.servers[0]->texts[HAP_CHECK_STATUS] = rows[i].status;
 		builder_server_state(p.b, p.servers[0], 0)->check_port = 9200;
 		struct judged judged = judged_build(p.b);
-		assert_string_equal(judged_find(&judged, "server-down", "galera/node1")->command,
-				    rows[i].command);
+		assert_string_equal(
+			problem_command(judged_find(&judged, "server-down", "galera/node1")),
+			rows[i].command);
 		judged_done(&judged);
 	}
 }
@@ -90,8 +91,9 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 		assert_string_equal(down->text,
 				    differ ? "backend galera is down: no server is available"
 					   : "backend galera is down (L4CON, Connection refused)");
-		assert_string_equal(down->command, differ ? "nc -zv 10.0.0.1 3306"
-							  : "ssh node1 ss -ltnp sport = :3306");
+		assert_string_equal(problem_command(down),
+				    differ ? "nc -zv 10.0.0.1 3306"
+					   : "ssh node1 ss -ltnp sport = :3306");
 		judged_done(&judged);
 	}
 }
@@ -113,11 +115,11 @@ static void an_unchecked_server_is_only_doubted_where_no_other_answers(void **st
 		}
 		struct judged judged = judged_build(p.b);
 		const struct problem *offline = judged_find(&judged, "node-offline", "node2");
-		assert_string_equal(offline->command,
+		assert_string_equal(problem_command(offline),
 				    answers ? "ssh node2 systemctl start pacemaker"
 					    : "holter do server-maint img/node2");
 		assert_string_equal(
-			offline->otherwise,
+			PROBLEM_OTHERWISE(offline),
 			answers ? "if node2 does not respond, power it on"
 				: "repeat for its other servers without a health check; if the "
 				  "shutdown was a mistake, power node2 on, or");
@@ -147,7 +149,8 @@ static struct plane plane_with_unchecked(bool has_second)
 static void assert_offline_step(struct plane *p, const char *command)
 {
 	struct judged judged = judged_build(p->b);
-	assert_string_equal(judged_find(&judged, "node-offline", "node2")->command, command);
+	assert_string_equal(problem_command(judged_find(&judged, "node-offline", "node2")),
+			    command);
 	judged_done(&judged);
 }
 
@@ -244,13 +247,14 @@ static void a_backend_with_unresolved_names_is_reported(void **state)
 		if (named == 1) {
 			assert_string_equal(down->text,
 					    "backend web is down: all servers are out of rotation");
-			assert_string_equal(down->command, "holter do server-ready web/node1");
-			assert_null(down->otherwise);
+			assert_string_equal(problem_command(down),
+					    "holter do server-ready web/node1");
+			assert_null(PROBLEM_OTHERWISE(down));
 		} else {
 			assert_string_equal(
 				down->text,
 				"backend web is down: its servers' names do not resolve");
-			assert_null(down->command);
+			assert_null(problem_command(down));
 		}
 		judged_done(&judged);
 	}
@@ -323,7 +327,7 @@ static void the_last_server_of_a_backend_is_told(void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *degraded = judged_find(&judged, "backend-degraded", "web");
 	assert_string_equal(degraded->text, "backend web has lost 2 of 3 servers: only one left");
-	assert_string_equal(degraded->command, "nc -zv 10.0.0.2 80");
+	assert_string_equal(problem_command(degraded), "nc -zv 10.0.0.2 80");
 	judged_done(&judged);
 }
 
@@ -337,7 +341,7 @@ static void a_backend_with_unresolved_names_has_a_next_step(void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *down = judged_find(&judged, "backend-down", "web");
 	assert_string_equal(down->text, "backend web is down: its server's name does not resolve");
-	assert_non_null(strstr(down->otherwise, "dig NAME @SERVER"));
+	assert_non_null(strstr(PROBLEM_OTHERWISE(down), "dig NAME @SERVER"));
 	judged_done(&judged);
 }
 
@@ -886,7 +890,7 @@ static void a_node_that_refuses_connections_names_the_ports(void **state)
 		struct judged judged = judged_build(b);
 		const struct problem *p = judged_find(&judged, "node-servers-down", "node2");
 		assert_string_equal(p->text, cases[i].text);
-		assert_string_equal(p->command, "ssh node2 journalctl -t systemd -n 20");
+		assert_string_equal(problem_command(p), "ssh node2 journalctl -t systemd -n 20");
 		judged_done(&judged);
 	}
 }

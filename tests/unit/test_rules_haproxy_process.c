@@ -46,7 +46,7 @@ static void a_second_process_on_a_port_is_named(void **state)
 	struct judged judged = judge_at(history, NOW);
 	const struct problem *p = judged_find(&judged, "port-shared", "lb1");
 	assert_non_null(strstr(p->text, "process 4711 is also listening on port 443"));
-	assert_string_equal(p->command, "ss -ltnp 'sport = :443'");
+	assert_string_equal(problem_command(p), "ss -ltnp 'sport = :443'");
 	judged_done(&judged);
 	history_free(history);
 }

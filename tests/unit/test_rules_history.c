@@ -209,7 +209,7 @@ static void members_behind_a_moving_one_are_reported_as_waiting(void **state)
 		assert_string_equal(p->text, cases[i].text);
 		assert_int_equal(p->severity, SEVERITY_CRITICAL);
 		assert_true(p->under_way);
-		assert_null(p->command);
+		assert_null(problem_command(p));
 		judged_done(&judged);
 	}
 	history_free(h);

@@ -5,8 +5,8 @@
 
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/remedy/step.h"
 #include "history/outages/account.h"
+#include "model/remedy.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/test.h"

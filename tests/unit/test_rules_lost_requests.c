@@ -128,8 +128,8 @@ static void errors_degrade_a_service_until_nearly_all_requests_fail(void **state
 		assert_service(&s, rows[i].state, HOP_SERVICE);
 		if (p != NULL) {
 			assert_int_equal(s.judged.problems->request_losses[0], rows[i].severity);
-			assert_mentions(p->command, "ssh node1");
-			assert_mentions(p->command, "shop/[^ ]+ [^ ]+ 5");
+			assert_mentions(problem_command(p), "ssh node1");
+			assert_mentions(problem_command(p), "shop/[^ ]+ [^ ]+ 5");
 		}
 		shop_close(&s);
 	}
@@ -157,9 +157,9 @@ static void client_errors_are_critical_if_they_have_replaced_all_successes(void 
 	shop_open(&s);
 	shop_send_all(&s, HAP_HRSP_4XX, 20);
 	shop_poll(&s, 10);
-	assert_mentions(
-		assert_judged(&s.judged, PROBLEM_CLIENT_ERRORS, SEVERITY_CRITICAL, NULL)->command,
-		"[^ ]+ 4");
+	assert_mentions(problem_command(assert_judged(&s.judged, PROBLEM_CLIENT_ERRORS,
+						      SEVERITY_CRITICAL, NULL)),
+			"[^ ]+ 4");
 	assert_service(&s, HOP_DOWN, HOP_SERVICE);
 	shop_close(&s);
 }
@@ -205,7 +205,7 @@ static void servers_that_have_stopped_responding_are_named_or_counted(void **sta
 		assert_int_equal(p->said.some, 20 * (last + 1));
 		assert_int_equal(p->said.all, 60);
 		if (last == 0)
-			assert_mentions(p->command, "server-maint shop/node1");
+			assert_mentions(problem_command(p), "server-maint shop/node1");
 		shop_close(&s);
 	}
 }
@@ -223,7 +223,7 @@ static void a_frontend_was_full_if_its_peak_has_just_reached_the_limit(void **st
 		s.numbers[FRONTEND][HAP_SMAX] = rows[i].peak;
 		shop_poll(&s, 10);
 		const struct problem *p = judge_first(&s.judged, PROBLEM_FRONTEND_FULL_BRIEFLY);
-		assert_mentions(p == NULL ? NULL : p->command,
+		assert_mentions(p == NULL ? NULL : problem_command(p),
 				rows[i].was_full ? "ssh node1 ss -tn" : NULL);
 		shop_close(&s);
 	}

@@ -65,8 +65,8 @@ static void a_logged_reason_chooses_the_step(void **state)
 			recalled_old_values(&h->old_values, &past, &settings);
 		struct judged judged = { cluster, problems_judge(cluster, h, NOW + 60000, NULL) };
 		const struct problem *p = judged_find(&judged, "resource-stopped", "stamp");
-		assert_string_equal(p->command, commands[i]);
-		assert_string_equal(p->otherwise, others[i]);
+		assert_string_equal(problem_command(p), commands[i]);
+		assert_string_equal(PROBLEM_OTHERWISE(p), others[i]);
 		problems_free(judged.problems);
 	}
 	event_list_done(&past);
@@ -86,8 +86,9 @@ static void a_slow_start_leads_to_the_log_and_a_slow_monitor_to_the_load(void **
 		builder_failure(p.b, "vip", steps[i][0], "node1", 40, 1)->exit_reason =
 			"it timed out";
 		struct judged judged = judged_build(p.b);
-		assert_string_equal(judged_find(&judged, "resource-stopped", "vip")->command,
-				    steps[i][1]);
+		assert_string_equal(
+			problem_command(judged_find(&judged, "resource-stopped", "vip")),
+			steps[i][1]);
 		judged_done(&judged);
 	}
 }
@@ -138,8 +139,8 @@ static void a_parameter_is_changed_only_if_that_makes_a_difference(void **state)
 		struct judged judged = judge_failed_start(rows[i].agent, rows[i].parameters,
 							  rows[i].reason, arena);
 		const struct problem *p = judged_find(&judged, "resource-stopped", "db");
-		assert_string_equal(text_or(p->command, ""), rows[i].command);
-		assert_mentions(p->otherwise_command, "cleanup");
+		assert_string_equal(text_or(problem_command(p), ""), rows[i].command);
+		assert_mentions(problem_otherwise_command(p), "cleanup");
 		judged_done(&judged);
 	}
 	arena_free(arena);

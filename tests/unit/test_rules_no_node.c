@@ -39,8 +39,8 @@ static void a_node_that_takes_nothing_is_no_place(void **state)
 		/* The severity does not depend on the reason, but the next step does. */
 		assert_int_equal(stopped->severity, SEVERITY_CRITICAL);
 		assert_no_cause(stopped);
-		assert_string_equal(stopped->command,
-				    judged_find(&judged, codes[i], "node3")->command);
+		assert_string_equal(problem_command(stopped),
+				    problem_command(judged_find(&judged, codes[i], "node3")));
 		judged_done(&judged);
 	}
 }
@@ -63,8 +63,8 @@ static void a_resource_for_a_stopped_guest_names_its_container(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "app");
 	assert_non_null(strstr(stopped->text, "; vm is disabled (target-role=Stopped)"));
-	assert_string_equal(stopped->command,
-			    judged_find(&judged, "target-role-stopped", "vm")->command);
+	assert_string_equal(problem_command(stopped),
+			    problem_command(judged_find(&judged, "target-role-stopped", "vm")));
 	judged_done(&judged);
 }
 
@@ -108,8 +108,9 @@ static void without_a_fencing_device_a_person_switches_a_lost_node_off(void **st
 	builder_cib(p.b, "");
 	struct judged judged = judged_build(p.b);
 	const struct problem *lost = judged_find(&judged, "node-unclean", "node2");
-	assert_string_equal(lost->otherwise, "power off node2, VERIFY that it is off, then");
-	assert_string_equal(lost->otherwise_command, "holter do confirm-fenced node2");
+	assert_string_equal(PROBLEM_OTHERWISE(lost),
+			    "power off node2, VERIFY that it is off, then");
+	assert_string_equal(problem_otherwise_command(lost), "holter do confirm-fenced node2");
 	judged_done(&judged);
 }
 
@@ -151,7 +152,8 @@ static void a_group_needs_room_for_all_of_it(void **state)
 	assert_non_null(strstr(stopped->text,
 			       "node1 has insufficient memory (7 needed, 0 free); node2 and "
 			       "node3 are not running vip, which it depends on"));
-	assert_string_equal(stopped->command, "crm_simulate --live-check --show-utilization");
+	assert_string_equal(problem_command(stopped),
+			    "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
 
@@ -170,7 +172,8 @@ static void a_clone_names_the_node_without_room_for_it(void **state)
 	assert_string_equal(
 		missing->text,
 		"galera-clone is down on node3: node3 has insufficient memory (7 needed, 0 free)");
-	assert_string_equal(missing->command, "crm_simulate --live-check --show-utilization");
+	assert_string_equal(problem_command(missing),
+			    "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
 
@@ -195,7 +198,7 @@ static void a_clone_names_the_member_without_room(void **state)
 	assert_string_equal(torn->text,
 			    "web-clone is only partly running: app is down on at least one node: "
 			    "node1 has insufficient memory (7 needed, 0 free)");
-	assert_string_equal(torn->command, "crm_simulate --live-check --show-utilization");
+	assert_string_equal(problem_command(torn), "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
 
@@ -215,7 +218,7 @@ static void an_order_may_need_more_instances_than_run(void **state)
 	const struct problem *waits = judged_find(&judged, "resource-stopped", "app");
 	assert_string_equal(waits->text, "app is down: node1 is waiting for 2 instances of "
 					 "galera-clone to start; node2 and node3 are in standby");
-	assert_string_equal(waits->command, "crm_standby --delete -N node3");
+	assert_string_equal(problem_command(waits), "crm_standby --delete -N node3");
 	judged_done(&judged);
 }
 
@@ -234,9 +237,10 @@ static void a_next_step_brings_the_missing_instance(void **state)
 			    "<rsc_order id='o' first='galera-clone' then='app'/></constraints>");
 		struct judged judged = judged_build(p.b);
 		const struct problem *app = judged_find(&judged, "resource-stopped", "app");
-		assert_string_equal(app->command, there ? "crm_simulate --live-check --show-scores"
-							: "crm_attribute --delete -N node2 -n "
-							  "maintenance -l reboot");
+		assert_string_equal(problem_command(app),
+				    there ? "crm_simulate --live-check --show-scores"
+					  : "crm_attribute --delete -N node2 -n "
+					    "maintenance -l reboot");
 		judged_done(&judged);
 	}
 }
@@ -256,10 +260,10 @@ static void a_clone_that_starts_is_waited_for(void **state)
 	const struct problem *missing = judged_find(&judged, "resource-stopped", "galera-clone");
 	assert_non_null(
 		strstr(missing->text, "galera-clone is down on node3: galera is still starting"));
-	assert_null(missing->command);
+	assert_null(problem_command(missing));
 	const struct problem *app = judged_find(&judged, "resource-stopped", "app");
 	assert_string_equal(app->text, "app is down: galera is still starting");
-	assert_null(app->command);
+	assert_null(problem_command(app));
 	judged_done(&judged);
 }
 
@@ -278,7 +282,7 @@ static void an_unmanaged_resource_may_have_no_allowed_node(void **state)
 	assert_string_equal(down->text,
 			    "app is down: it is unmanaged and no node can run it: "
 			    "symmetric-cluster=false, and no constraint allows it on any node");
-	assert_string_equal(down->command, "crm_resource --constraints -r app");
+	assert_string_equal(problem_command(down), "crm_resource --constraints -r app");
 	judged_done(&judged);
 }
 
@@ -332,7 +336,7 @@ static void nodes_that_wait_for_unfencing_are_reported(void **state)
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "vip");
 	assert_string_equal(stopped->text, "vip is down: node1, node2 and node3 are waiting for "
 					   "unfencing (no access to shared storage)");
-	assert_string_equal(stopped->command, "stonith_admin --history node1 --verbose");
+	assert_string_equal(problem_command(stopped), "stonith_admin --history node1 --verbose");
 	judged_done(&judged);
 }
 
@@ -348,7 +352,8 @@ static void a_next_step_opens_a_node(void **state)
 		p.nodes[2]->standby = TRI_TRUE;
 		p.nodes[2]->health = sick ? "red" : "green";
 		struct judged judged = judged_build(p.b);
-		const char *command = judged_find(&judged, "resource-stopped", "ipmi")->command;
+		const char *command =
+			problem_command(judged_find(&judged, "resource-stopped", "ipmi"));
 		assert_int_equal(strcmp(command, "crm_standby --delete -N node3") == 0, !sick);
 		judged_done(&judged);
 	}
@@ -370,9 +375,9 @@ static void a_next_step_helps_the_resource_that_starts_first(void **state)
 	builder_cib(p.b, "<constraints><rsc_colocation rsc='app' with-rsc='ipmi' "
 			 "score='-INFINITY'/></constraints>");
 	struct judged judged = judged_build(p.b);
-	assert_string_equal(judged_find(&judged, "resource-stopped", "ipmi")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "resource-stopped", "ipmi")),
 			    "crm_standby --delete -N node3");
-	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "resource-stopped", "app")),
 			    "crm_resource --constraints -r app");
 	judged_done(&judged);
 }
@@ -435,11 +440,11 @@ static void two_that_are_kept_apart_need_two_nodes(void **state)
 	builder_cib(p.b, "<constraints><rsc_colocation rsc='app' with-rsc='ipmi' "
 			 "score='-INFINITY'/></constraints>");
 	struct judged judged = judged_build(p.b);
-	assert_string_equal(judged_find(&judged, "resource-stopped", "ipmi")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "resource-stopped", "ipmi")),
 			    "crm_standby --delete -N node3");
 	const struct problem *app = judged_find(&judged, "resource-stopped", "app");
-	assert_string_equal(app->command, "crm_standby --delete -N node2");
-	assert_string_equal(app->otherwise_command, "crm_standby --delete -N node3");
+	assert_string_equal(problem_command(app), "crm_standby --delete -N node2");
+	assert_string_equal(problem_otherwise_command(app), "crm_standby --delete -N node3");
 	judged_done(&judged);
 }
 
@@ -540,7 +545,7 @@ static void an_agent_that_gives_no_promotion_score_has_logged_why(void **state)
 	const struct problem *follows = judged_find(&judged, "resource-not-promoted", "shop-clone");
 	assert_string_equal(follows->text, "shop-clone has no promoted instance: its agent has not "
 					   "set a promotion score on any node");
-	assert_string_equal(follows->command,
+	assert_string_equal(problem_command(follows),
 			    "ssh node2 \"grep '(shop)' /var/log/pacemaker/pacemaker.log\"");
 	judged_done(&judged);
 }
@@ -614,7 +619,7 @@ static void a_forbidden_promotion_is_reported_with_its_effects(void **state)
 	const struct problem *follows =
 		judged_find(&judged, "target-role-unpromoted", "galera-clone");
 	assert_int_equal(follows->severity, SEVERITY_WARNING);
-	assert_string_equal(follows->command,
+	assert_string_equal(problem_command(follows),
 			    "crm_resource --meta -r galera-clone -p target-role -v Started");
 	const struct problem *vip = judged_find(&judged, "resource-stopped", "vip");
 	assert_string_equal(vip->text, "vip is not running: galera-clone must be promoted first");
@@ -717,7 +722,7 @@ static void a_blocked_instance_is_the_cause_of_a_missing_leader(void **state)
 	const struct problem *none = judged_find(&judged, "resource-not-promoted", "galera-clone");
 	assert_string_equal(none->text,
 			    "galera-clone has no promoted instance: galera has failed on node1");
-	assert_string_equal(none->command, "crm_resource --cleanup -r galera");
+	assert_string_equal(problem_command(none), "crm_resource --cleanup -r galera");
 	assert_cause(&judged, none, "resource-failed", "galera@node1");
 	judged_done(&judged);
 }
@@ -867,7 +872,7 @@ static void a_shutdown_lock_is_reported_with_a_next_step(void **state)
 	p.vip->locked_to = "node3";
 	struct judged judged = judged_build(p.b);
 	const struct problem *locked = judged_find(&judged, "shutdown-lock", "vip");
-	assert_string_equal(locked->command, "crm_resource --refresh -r vip -N node3");
+	assert_string_equal(problem_command(locked), "crm_resource --refresh -r vip -N node3");
 	assert_int_equal(locked->severity, SEVERITY_CRITICAL);
 	assert_no_cause(locked); /* a clean stop is less grave than this outage */
 	const struct problem *next = judged_find(&judged, "resource-stopped", "haproxy");
@@ -889,10 +894,10 @@ static void a_missing_instance_is_reported_with_its_probe(void **state)
 	assert_string_equal(
 		missing->text,
 		"galera-clone is down on node3 (probe: not installed): it should be running there");
-	assert_string_equal(missing->command,
+	assert_string_equal(problem_command(missing),
 			    "ssh node3 \"grep -e '(galera)' -e 'galera_monitor_0[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(missing->otherwise_command,
+	assert_string_equal(problem_otherwise_command(missing),
 			    "crm_resource --refresh -r galera -N node3");
 	judged_done(&judged);
 }

@@ -58,8 +58,10 @@ static void a_silent_corosync_has_a_reason_from_its_node(void **state)
 	assert_non_null(strstr(
 		offline->text,
 		"corosync cannot start there: /etc/corosync/corosync.conf:3: Missing closing"));
-	assert_string_equal(offline->command, "ssh node2 cat -n /etc/corosync/corosync.conf");
-	assert_string_equal(offline->otherwise_command, "ssh node2 systemctl start pacemaker");
+	assert_string_equal(problem_command(offline),
+			    "ssh node2 cat -n /etc/corosync/corosync.conf");
+	assert_string_equal(problem_otherwise_command(offline),
+			    "ssh node2 systemctl start pacemaker");
 	judged_done(&judged);
 
 	p = plane_new();
@@ -126,12 +128,12 @@ static void a_confirmation_of_a_fencing_has_a_condition(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *lost = judged_find(&judged, "node-unclean", "node2");
 		assert_null(strstr(lost->text, "confirm-fenced"));
-		assert_string_equal(lost->otherwise, cases[i].otherwise);
+		assert_string_equal(PROBLEM_OTHERWISE(lost), cases[i].otherwise);
 		if (cases[i].confirmed)
-			assert_string_equal(lost->otherwise_command,
+			assert_string_equal(problem_otherwise_command(lost),
 					    "holter do confirm-fenced node2");
 		else
-			assert_null(lost->otherwise_command);
+			assert_null(problem_otherwise_command(lost));
 		judged_done(&judged);
 	}
 }
@@ -202,7 +204,7 @@ static void offline_is_graver_where_the_node_should_be_up(void **state)
 			 SEVERITY_CRITICAL);
 	const struct problem *stopped = judged_find(&judged, "node-offline", "node3");
 	assert_int_equal(stopped->severity, SEVERITY_WARNING);
-	assert_string_equal(stopped->command, "ssh node3 systemctl start pacemaker");
+	assert_string_equal(problem_command(stopped), "ssh node3 systemctl start pacemaker");
 	assert_no_problem(&judged, "resource-stopped"); /* no node that is there misses it */
 	judged_done(&judged);
 }
@@ -216,7 +218,8 @@ static void ssh_is_given_no_name_that_is_more_than_a_host(void **state)
 		builder_node(b, "node2", "2", PCMK_NODE_MEMBER);
 		builder_node(b, names[i], "1", PCMK_NODE_MEMBER)->online = TRI_FALSE;
 		struct judged judged = judged_build(b);
-		const char *command = judged_find(&judged, "node-offline", names[i])->command;
+		const char *command =
+			problem_command(judged_find(&judged, "node-offline", names[i]));
 		if (strcmp(names[i], "node1") == 0)
 			assert_string_equal(command,
 					    "ssh node1 systemctl status corosync pacemaker");
@@ -299,11 +302,11 @@ static void a_node_is_reported_as_being_fenced_until_the_end(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *node = judged_find(&judged, "node-offline", "node3");
 		assert_string_equal(node->text, cases[i].text);
-		assert_string_equal(node->command, cases[i].command);
+		assert_string_equal(problem_command(node), cases[i].command);
 		if (cases[i].otherwise == NULL)
-			assert_null(node->otherwise);
+			assert_null(PROBLEM_OTHERWISE(node));
 		else
-			assert_string_equal(node->otherwise, cases[i].otherwise);
+			assert_string_equal(PROBLEM_OTHERWISE(node), cases[i].otherwise);
 		judged_done(&judged);
 	}
 }
@@ -375,7 +378,7 @@ static void guests_are_lost_with_their_container(void **state)
 	const struct problem *third = judged_find(&judged, "node-offline", "guest2");
 	assert_cause(&judged, third, "resource-stopped", "vm2");
 	assert_int_equal(third->severity, SEVERITY_CRITICAL);
-	assert_string_equal(third->command, "crm_simulate --live-check --show-scores");
+	assert_string_equal(problem_command(third), "crm_simulate --live-check --show-scores");
 	assert_no_cause(judged_find(&judged, "node-offline", "guest3"));
 	judged_done(&judged);
 }
@@ -391,7 +394,7 @@ static void leftovers_of_a_removed_remote_node_can_be_deleted(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *left = judged_find(&judged, "node-offline", "old");
 	assert_int_equal(left->severity, SEVERITY_WARNING);
-	assert_string_equal(left->command, "crm_node --force --remove old");
+	assert_string_equal(problem_command(left), "crm_node --force --remove old");
 	assert_non_null(strstr(judged_find(&judged, "resource-stopped", "ipmi")->text,
 			       "it is banned on node1, node2 and node3"));
 	judged_done(&judged);
@@ -479,9 +482,9 @@ static void assert_maintenance_ends_by(struct plane *p, const char *node, const 
 	struct judged judged = judged_build(p->b);
 	struct bytes all = { 0 };
 	const struct problem *found = judged_find(&judged, "node-maintenance", node);
-	bytes_append_string(&all, found->command);
-	if (found->otherwise_command != NULL)
-		bytes_printf(&all, "\n%s", found->otherwise_command);
+	bytes_append_string(&all, problem_command(found));
+	if (problem_otherwise_command(found) != NULL)
+		bytes_printf(&all, "\n%s", problem_otherwise_command(found));
 	assert_string_equal(all.data, command);
 	bytes_done(&all);
 	judged_done(&judged);
@@ -556,8 +559,8 @@ static void a_requested_fencing_can_be_taken_back(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *unclean = judged_find(&judged, "node-unclean", "node2");
 	assert_string_equal(unclean->text, "node2 is UNCLEAN (online): fencing was requested");
-	assert_string_equal(unclean->otherwise, "to cancel the request");
-	assert_string_equal(unclean->otherwise_command,
+	assert_string_equal(PROBLEM_OTHERWISE(unclean), "to cancel the request");
+	assert_string_equal(problem_otherwise_command(unclean),
 			    "crm_attribute --delete -N node2 -n terminate -l forever");
 	judged_done(&judged);
 }
@@ -664,8 +667,8 @@ static void an_unreachable_remote_node_has_a_reason(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *lost = judged_find(&judged, "node-offline", "edge");
 	assert_string_equal(lost->text, "remote node edge is offline (start: Timed Out)");
-	assert_string_equal(lost->command, "ssh edge systemctl status pacemaker_remote");
-	assert_string_equal(lost->otherwise_command, "crm_resource --cleanup -r edge");
+	assert_string_equal(problem_command(lost), "ssh edge systemctl status pacemaker_remote");
+	assert_string_equal(problem_otherwise_command(lost), "crm_resource --cleanup -r edge");
 	judged_done(&judged);
 }
 

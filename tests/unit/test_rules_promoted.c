@@ -51,7 +51,7 @@ static void a_ban_on_promotion_is_left_alone_if_ending_a_standby_helps(void **st
 	const struct problem *p =
 		assert_judged(&judged, PROBLEM_RESOURCE_NOT_PROMOTED, SEVERITY_CRITICAL,
 			      "node2 is in standby; constraint outdated");
-	assert_mentions(p->command, "crm_standby --delete -N node2");
+	assert_mentions(problem_command(p), "crm_standby --delete -N node2");
 	judged_done(&judged);
 }
 

@@ -106,7 +106,7 @@ static void quorum_device_is_watched(void **state)
 	builder_corosync(b)->total_votes = 1;
 	builder_qdevice(b)->casts_vote = TRI_FALSE;
 	judged = judged_build(b);
-	assert_string_equal(judged_find(&judged, "no-quorum", "")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "no-quorum", "")),
 			    "corosync-qdevice-tool -s");
 	assert_cause(&judged, judged_find(&judged, "qdevice-lost", ""), "no-quorum", "");
 	assert_string_equal(
@@ -149,7 +149,7 @@ static void links_are_told_by_peer(void **state)
 	builder_link(p.b, far, 1, false);
 	struct judged judged = judged_build(p.b);
 	const struct problem *one = judged_find(&judged, "link-down", "node2/link2");
-	assert_string_equal(one->command, "corosync-cfgtool -s");
+	assert_string_equal(problem_command(one), "corosync-cfgtool -s");
 	assert_int_equal(judged_find(&judged, "link-all-down", "node4")->severity,
 			 SEVERITY_CRITICAL);
 	assert_int_equal(judged.problems->count, 2);
@@ -162,8 +162,8 @@ static void a_link_with_a_known_address_can_be_pinged(void **state)
 	builder_link(p.b, p.members[1], 2, false)->address = "10.0.2.2";
 	struct judged judged = judged_build(p.b);
 	const struct problem *link = judged_find(&judged, "link-down", "node2/link2");
-	assert_string_equal(link->command, "ping -c 3 10.0.2.2");
-	assert_string_equal(link->otherwise,
+	assert_string_equal(problem_command(link), "ping -c 3 10.0.2.2");
+	assert_string_equal(PROBLEM_OTHERWISE(link),
 			    "if it does not respond, check the cable and the switch");
 	judged_done(&judged);
 }
@@ -327,7 +327,7 @@ static void quorum_is_not_unblocked_if_the_other_node_answers(void **state)
 			strstr(p->text,
 			       "node2 is responding and may be running everything alone") != NULL,
 			answers);
-		assert_int_equal(p->otherwise_command == NULL, answers);
+		assert_int_equal(problem_otherwise_command(p) == NULL, answers);
 		problems_free(problems);
 		cluster_free(cluster);
 	}
@@ -358,7 +358,8 @@ static void wait_for_all_is_the_cause_of_a_late_start(void **state)
 		waits->text,
 		"node1 has no quorum: wait_for_all is set, and it has not seen all nodes since it "
 		"started; if node2 is definitely off, you can unblock quorum");
-	assert_non_null(strstr(waits->otherwise_command, "quorum.cancel_wait_for_all u8 1"));
+	assert_non_null(
+		strstr(problem_otherwise_command(waits), "quorum.cancel_wait_for_all u8 1"));
 	assert_cause(&judged, judged_find(&judged, "cluster-starting", ""), "no-quorum", "");
 	judged_done(&judged);
 }
@@ -376,7 +377,7 @@ static void assert_cut_off(const char *policy, int8_t managed, const char *words
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged.problems->items[0].code, "no-quorum");
 	assert_string_equal(judged.problems->users, words);
-	assert_string_equal(judged.problems->items[0].command, "ssh node2 crm_mon -1");
+	assert_string_equal(problem_command(&judged.problems->items[0]), "ssh node2 crm_mon -1");
 	judged_done(&judged);
 }
 
@@ -442,7 +443,7 @@ static void a_node_that_is_cut_off_is_warned_of_fencing_and_pings_its_peer(void 
 	const struct problem *lost = assert_judged(&judged, PROBLEM_NO_QUORUM, SEVERITY_CRITICAL,
 						   "cannot see node2 and node3");
 	assert_mentions(lost->text, "stops all resources on node1; node1 may be fenced");
-	assert_mentions(lost->command, "ping -c 3 192.0.2.2");
+	assert_mentions(problem_command(lost), "ping -c 3 192.0.2.2");
 	judged_done(&judged);
 }
 

@@ -34,10 +34,10 @@ static void failed_resource_has_its_reason(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *failed = judged_find(&judged, "resource-failed", "galera@node2");
 	assert_non_null(strstr(failed->text, "monitor: not running, wsrep is off"));
-	assert_string_equal(failed->command,
+	assert_string_equal(problem_command(failed),
 			    "ssh node2 \"grep -e '(galera)' -e 'galera_monitor_10000[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(failed->otherwise_command, "crm_resource --cleanup -r galera");
+	assert_string_equal(problem_otherwise_command(failed), "crm_resource --cleanup -r galera");
 	assert_int_equal(failed->since_ms, BUILDER_NOW_MS - 60000);
 	assert_cause(&judged, judged_find(&judged, "failed-action", "galera@node2"),
 		     "resource-failed", "galera@node2");
@@ -66,7 +66,7 @@ static void blocked_is_told_below_its_failure(void **state)
 	const struct problem *unmanaged = judged_find(&judged, "resource-unmanaged", "vip");
 	assert_cause(&judged, unmanaged, "resource-failed", "vip");
 	/* The failure has blocked the resource, not its configuration. */
-	assert_string_equal(unmanaged->command, "crm_resource --cleanup -r vip");
+	assert_string_equal(problem_command(unmanaged), "crm_resource --cleanup -r vip");
 	assert_no_cause(judged_find(&judged, "resource-blocked", "ipmi"));
 	judged_done(&judged);
 }
@@ -99,8 +99,9 @@ static void a_command_changes_is_managed_where_it_is_set(void **state)
 			 cases[i].group, cases[i].vip);
 		builder_cib(p.b, cib);
 		struct judged judged = judged_build(p.b);
-		assert_string_equal(judged_find(&judged, "resource-unmanaged", "vip")->command,
-				    cases[i].command);
+		assert_string_equal(
+			problem_command(judged_find(&judged, "resource-unmanaged", "vip")),
+			cases[i].command);
 		judged_done(&judged);
 	}
 }
@@ -134,7 +135,7 @@ static void stopped_is_a_problem_only_where_it_should_run(void **state)
 		if (strcmp(judged.problems->items[i].code, "resource-stopped") == 0)
 			assert_string_equal(judged.problems->items[i].subject, "old");
 	}
-	assert_string_equal(judged_find(&judged, "resource-orphaned", "gone")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "resource-orphaned", "gone")),
 			    "crm_resource --refresh -r gone");
 	judged_done(&judged);
 }
@@ -209,7 +210,7 @@ static void banned_from_every_node_is_told_with_that_reason(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "app");
 	assert_string_equal(stopped->text, "app is down: it is banned on node1, node2 and node3");
-	assert_string_equal(stopped->command, "crm_resource --constraints -r app");
+	assert_string_equal(problem_command(stopped), "crm_resource --constraints -r app");
 	assert_int_equal(stopped->severity, SEVERITY_CRITICAL);
 	assert_no_cause(stopped);
 	judged_done(&judged);
@@ -328,7 +329,7 @@ static void runs_on_several_nodes(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *twice = judged_find(&judged, "resource-multiple-active", "vip");
 	assert_non_null(strstr(twice->text, "node1, node3"));
-	assert_string_equal(twice->command, "crm_resource --locate -r vip");
+	assert_string_equal(problem_command(twice), "crm_resource --locate -r vip");
 	assert_int_equal(judged.problems->count, 1);
 	judged_done(&judged);
 }
@@ -369,7 +370,7 @@ static void an_unmanaged_stopped_resource_is_down(void **state)
 			all ? "front is down: Pacemaker will not start it in maintenance mode"
 			    : "front is down: it is unmanaged");
 		assert_string_equal(
-			down->command,
+			problem_command(down),
 			all ? "crm_attribute --type=crm_config --name=maintenance-mode --delete"
 			    : "crm_resource --meta -r front -p is-managed -v true");
 		assert_int_equal(judged_index(&judged, "resource-stopped", "ipmi"),
@@ -390,9 +391,10 @@ static void an_unmanaged_resource_with_failures_needs_a_cleanup(void **state)
 	struct judged judged = judged_build(p.b);
 	for (size_t i = 0; i < ARRAY_SIZE(codes); i++) {
 		const struct problem *found = judged_find(&judged, codes[i], "ipmi");
-		assert_string_equal(found->command,
+		assert_string_equal(problem_command(found),
 				    "crm_resource --meta -r ipmi -p is-managed -v true");
-		assert_string_equal(found->otherwise_command, "crm_resource --cleanup -r ipmi");
+		assert_string_equal(problem_otherwise_command(found),
+				    "crm_resource --cleanup -r ipmi");
 	}
 	judged_done(&judged);
 }
@@ -406,13 +408,13 @@ static void a_resource_blocked_on_two_nodes_is_stopped_by_hand(void **state)
 	p.vip->managed = TRI_FALSE;
 	struct judged judged = judged_build(p.b);
 	const struct problem *twice = judged_find(&judged, "resource-multiple-active", "vip");
-	assert_string_equal(twice->otherwise,
+	assert_string_equal(PROBLEM_OTHERWISE(twice),
 			    "stop it manually on all but one of these nodes, then");
-	assert_string_equal(twice->otherwise_command, "crm_resource --refresh -r vip");
+	assert_string_equal(problem_otherwise_command(twice), "crm_resource --refresh -r vip");
 	const struct problem *blocked = judged_find(&judged, "resource-blocked", "vip");
 	assert_cause(&judged, blocked, "resource-multiple-active", "vip");
-	assert_string_equal(blocked->command, "crm_resource --locate -r vip");
-	assert_string_equal(judged_find(&judged, "resource-unmanaged", "vip")->command,
+	assert_string_equal(problem_command(blocked), "crm_resource --locate -r vip");
+	assert_string_equal(problem_command(judged_find(&judged, "resource-unmanaged", "vip")),
 			    "crm_resource --locate -r vip");
 	judged_done(&judged);
 }
@@ -583,7 +585,7 @@ static void disabled_is_told_of_the_whole_once(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "target-role-stopped", "front");
 	assert_int_equal(stopped->severity, SEVERITY_WARNING);
-	assert_string_equal(stopped->command,
+	assert_string_equal(problem_command(stopped),
 			    "crm_resource --meta -r front -p target-role -v Started");
 	const struct problem *disabled = judged_find(&judged, "resource-disabled", "front");
 	assert_cause(&judged, disabled, "target-role-stopped", "front");
@@ -627,7 +629,7 @@ static void target_role_in(const char *cib, const char *evidence, const char *co
 	const struct problem *stopped = judged_find(&judged, "target-role-stopped", "front");
 	if (strstr(stopped->evidence, evidence) == NULL)
 		fail_msg("%s", stopped->evidence);
-	assert_string_equal(stopped->command, command);
+	assert_string_equal(problem_command(stopped), command);
 	judged_done(&judged);
 }
 
@@ -729,7 +731,7 @@ static void a_command_for_a_node_is_quoted_for_its_shell_too(void **state)
 	builder_operation(p.b, h, "start", 42, 0);
 	builder_failure(p.b, "vip", "monitor", "node1", 40, 7)->key = "vip;x";
 	struct judged judged = judged_build(p.b);
-	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "failed-action-old", "vip@node1")),
 			    "ssh node1 \"grep -e '(vip)' -e 'vip;x[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
 	judged_done(&judged);
@@ -744,10 +746,11 @@ static void failure_that_was_overcome_is_old(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *action = judged_find(&judged, "failed-action", "vip@node1");
 	/* Without a reason, a person must find the fault before the cleanup. */
-	assert_string_equal(action->command,
+	assert_string_equal(problem_command(action),
 			    "ssh node1 \"grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(action->otherwise_command, "crm_resource --cleanup -r vip -N node1");
+	assert_string_equal(problem_otherwise_command(action),
+			    "crm_resource --cleanup -r vip -N node1");
 	assert_int_equal(action->since_ms, BUILDER_NOW_MS - 60000);
 	judged_done(&judged);
 
@@ -764,13 +767,14 @@ static void failure_that_was_overcome_is_old(void **state)
 	builder_failure(p.b, "deleted", "monitor", "node1", 55, 7);
 	judged = judged_build(p.b);
 	/* A cleanup forgets why. */
-	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->command,
+	assert_string_equal(problem_command(judged_find(&judged, "failed-action-old", "vip@node1")),
 			    "ssh node1 \"grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->otherwise,
-			    "once you know the cause");
 	assert_string_equal(
-		judged_find(&judged, "failed-action-old", "vip@node1")->otherwise_command,
+		PROBLEM_OTHERWISE(judged_find(&judged, "failed-action-old", "vip@node1")),
+		"once you know the cause");
+	assert_string_equal(
+		problem_otherwise_command(judged_find(&judged, "failed-action-old", "vip@node1")),
 		"crm_resource --cleanup -r vip -N node1");
 	assert_non_null(strstr(judged_find(&judged, "failed-action-old", "galera@node3")->text,
 			       ": recovered"));
@@ -844,13 +848,13 @@ static void failures_without_a_resource_or_node_are_told(void **state)
 	f = builder_failure(p.b, "vip", "monitor", NULL, 1, 0);
 	f->key = f->task = f->rc_text = f->status = NULL;
 	struct judged judged = judged_build(p.b);
-	assert_null(judged_find(&judged, "failed-action", "odd@node1")->command);
+	assert_null(problem_command(judged_find(&judged, "failed-action", "odd@node1")));
 	const struct problem *lost = judged_find(&judged, "failed-action", "@node2");
-	assert_null(lost->command);
+	assert_null(problem_command(lost));
 	assert_non_null(strstr(lost->text, "an operation failed on node2 (monitor: "));
 	assert_non_null(
 		strstr(lost->text, "; this version of Pacemaker does not report the resource"));
-	assert_null(judged_find(&judged, "failed-action", "vip@?")->command);
+	assert_null(problem_command(judged_find(&judged, "failed-action", "vip@?")));
 	judged_done(&judged);
 }
 
@@ -893,7 +897,7 @@ static void fencing_that_failed_matters_until_it_succeeds(void **state)
 	const struct problem *back = judged_find(&judged, "fencing-failed", "node2");
 	assert_int_equal(back->severity, SEVERITY_WARNING);
 	assert_non_null(strstr(back->text, "no agent"));
-	assert_string_equal(back->command, "stonith_admin --cleanup --history node2");
+	assert_string_equal(problem_command(back), "stonith_admin --cleanup --history node2");
 	const struct problem *failed = judged_find(&judged, "fencing-failed", "node3");
 	assert_int_equal(failed->severity, SEVERITY_CRITICAL);
 	assert_cause(&judged, failed, "node-unclean", "node3");
@@ -927,9 +931,9 @@ static void fencing_without_a_device_is_not_switched_on(UNUSED void **state)
 	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
 	struct judged judged = judged_build(b);
 	const struct problem *off = judged_find(&judged, "stonith-disabled", "");
-	assert_null(off->command);
-	assert_string_equal(off->otherwise, "configure a fence device first, then");
-	assert_string_equal(off->otherwise_command,
+	assert_null(problem_command(off));
+	assert_string_equal(PROBLEM_OTHERWISE(off), "configure a fence device first, then");
+	assert_string_equal(problem_otherwise_command(off),
 			    "crm_attribute --type=crm_config --name=stonith-enabled --update=true");
 	judged_done(&judged);
 }
@@ -949,9 +953,9 @@ static void options_and_left_overs_are_told(void **state)
 	judged_find(&judged, "stonith-disabled", "");
 	judged_find(&judged, "stop-all-resources", "");
 	assert_no_problem(&judged, "resource-stopped"); /* it should not run */
-	assert_string_equal(
-		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node2")->command,
-		"crm_resource --clear -r vip -N node2");
+	assert_string_equal(problem_command(judged_find(&judged, "leftover-constraint",
+							"cli-ban-vip-on-node2")),
+			    "crm_resource --clear -r vip -N node2");
 	assert_int_equal(judged_index(&judged, "leftover-constraint", "location-vip"),
 			 PROBLEM_NO_CAUSE);
 	assert_int_equal(judged_index(&judged, "ticket-not-granted", "siteA"), PROBLEM_NO_CAUSE);
@@ -981,8 +985,9 @@ static void a_ticket_that_was_not_renewed_is_reported(void **state)
 		if (i == SAVED_BEFORE)
 			assert_no_problem(&judged, "ticket-expired");
 		else
-			assert_string_equal(judged_find(&judged, "ticket-expired", "late")->command,
-					    "booth list");
+			assert_string_equal(
+				problem_command(judged_find(&judged, "ticket-expired", "late")),
+				"booth list");
 		assert_int_equal(judged_index(&judged, "ticket-expired", "held"), PROBLEM_NO_CAUSE);
 		assert_int_equal(judged_index(&judged, "ticket-expired", "gone"), PROBLEM_NO_CAUSE);
 		assert_int_equal(judged_index(&judged, "ticket-expired", "manual"),
@@ -1027,8 +1032,8 @@ static void a_resource_that_a_lost_ticket_has_frozen_needs_no_cleanup(void **sta
 		       "type='db'/></resources><constraints><rsc_ticket id='t' rsc='db' "
 		       "ticket='site' loss-policy='freeze'/></constraints>");
 	struct judged judged = judged_build(b);
-	assert_mentions(assert_judged(&judged, PROBLEM_RESOURCE_BLOCKED, SEVERITY_WARNING, "frozen")
-				->command,
+	assert_mentions(problem_command(assert_judged(&judged, PROBLEM_RESOURCE_BLOCKED,
+						      SEVERITY_WARNING, "frozen")),
 			"crm_ticket --info");
 	judged_done(&judged);
 }
@@ -1072,7 +1077,7 @@ static void an_orphan_that_still_runs_is_located_before_it_is_forgotten(void **s
 		struct judged judged = judged_build(p.b);
 		const struct problem *orphan = judged_find(&judged, "resource-orphaned", "old");
 		assert_mentions(orphan->text, runs ? "still running" : "history remains");
-		assert_mentions(orphan->command, runs ? "--locate" : "--refresh");
+		assert_mentions(problem_command(orphan), runs ? "--locate" : "--refresh");
 		judged_done(&judged);
 	}
 }

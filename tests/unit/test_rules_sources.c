@@ -39,7 +39,7 @@ static void a_failed_source_has_the_advice_for_its_kind_of_failure(void **state)
 		const struct problem *p = judged_find(&judged, "source-failed",
 						      snapshot->sources[rows[i].source].name);
 		assert_mentions(p->text, rows[i].text);
-		assert_mentions(p->command, rows[i].command);
+		assert_mentions(problem_command(p), rows[i].command);
 		judged_done(&judged);
 	}
 }

@@ -193,7 +193,8 @@ static void a_vip_may_be_on_two_hosts_or_none_for_the_moment_of_a_move(void **st
 			assert_judged(&judged, rows[i].id,
 				      lasted_s < 2 ? SEVERITY_OK : SEVERITY_CRITICAL, NULL);
 		}
-		assert_mentions(judged.problems->items[0].command, "journalctl -u keepalived");
+		assert_mentions(problem_command(&judged.problems->items[0]),
+				"journalctl -u keepalived");
 		judged_done(&judged);
 		history_free(history);
 	}
@@ -213,10 +214,9 @@ static void a_failed_probe_can_be_repeated_with_the_tool_of_its_protocol(void **
 			with_hosts(builder_new(), LB1 HOLDS VRRP MASTER, LB2 VRRP BACKUP);
 		remedies_add_network(snapshot, NETWORK_PROBES, rows[i].probe);
 		struct judged judged = judge_snapshot(snapshot);
-		assert_mentions(
-			assert_judged(&judged, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, NULL)
-				->command,
-			rows[i].command);
+		assert_mentions(problem_command(assert_judged(&judged, PROBLEM_PROBE_FAILED,
+							      SEVERITY_CRITICAL, NULL)),
+				rows[i].command);
 		judged_done(&judged);
 	}
 }

@@ -68,9 +68,7 @@ static struct problem scene_find(const struct scene *scene, enum problem_code id
 		if (p->id == id && strcmp(p->subject, node) == 0)
 			return *p;
 	}
-	return (struct problem){
-		.id = PROBLEM_NONE, .text = "", .command = "", .otherwise_command = ""
-	};
+	return (struct problem){ .id = PROBLEM_NONE, .text = "" };
 }
 
 static void scene_done(struct scene *scene)
@@ -89,8 +87,8 @@ static void a_lost_device_is_named_with_its_node(UNUSED void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(nodes); i++) {
 		const struct problem p = scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, nodes[i]);
 		assert_non_null(strstr(p.text, "cannot be fenced: /dev/a cannot be read on oslo2"));
-		assert_non_null(strstr(p.command, "ssh oslo2 journalctl --dmesg"));
-		assert_string_equal(p.otherwise_command, "ssh oslo2 sbd -d /dev/a list");
+		assert_non_null(strstr(problem_command(&p), "ssh oslo2 journalctl --dmesg"));
+		assert_string_equal(problem_otherwise_command(&p), "ssh oslo2 sbd -d /dev/a list");
 	}
 	scene_done(&scene);
 }
@@ -151,8 +149,9 @@ static void a_slot_is_cleared_on_each_device_with_a_message(UNUSED void **state)
 	scene.oslo2->online = TRI_FALSE;
 	scene.oslo2->expected_up = TRI_FALSE;
 	scene_judge(&scene, uncleared, NULL);
-	assert_string_equal(scene_find(&scene, PROBLEM_NODE_OFFLINE, "oslo2").otherwise_command,
-			    clear);
+	assert_string_equal(
+		problem_otherwise_command(&scene_find(&scene, PROBLEM_NODE_OFFLINE, "oslo2")),
+		clear);
 	scene_done(&scene);
 }
 
@@ -165,8 +164,9 @@ static void the_slot_of_a_node_that_is_being_fenced_is_left_alone(UNUSED void **
 		else
 			builder_fencing(scene.builder, "oslo2", "pending");
 		scene_judge(&scene, uncleared, NULL);
-		assert_string_equal(scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2").command,
-				    "stonith_admin --list oslo2");
+		assert_string_equal(
+			problem_command(&scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2")),
+			"stonith_admin --list oslo2");
 		scene_done(&scene);
 	}
 }
@@ -180,7 +180,8 @@ static void a_slot_that_is_not_clear_explains_a_stopped_pacemaker(UNUSED void **
 	scene_judge(&scene, ON("oslo2", "/dev/a") SLOTS("/dev/a", "reset\toslo1"), NULL);
 	assert_mentions(scene_find(&scene, PROBLEM_PACEMAKER_NOT_RUNNING_HERE, "").text,
 			"SBD slot is not clear");
-	assert_string_equal(scene.problems->items[0].command, "sbd -d /dev/a message oslo2 clear");
+	assert_string_equal(problem_command(&scene.problems->items[0]),
+			    "sbd -d /dev/a message oslo2 clear");
 	scene_done(&scene);
 }
 
@@ -189,8 +190,8 @@ static void a_working_node_is_not_restarted_after_its_slot_is_cleared(UNUSED voi
 	struct scene scene = scene_new();
 	scene_judge(&scene, uncleared, NULL);
 	const struct problem p = scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2");
-	assert_mentions(p.command, "message oslo2 clear");
-	assert_null(p.otherwise_command);
+	assert_mentions(problem_command(&p), "message oslo2 clear");
+	assert_null(problem_otherwise_command(&p));
 	scene_done(&scene);
 }
 

@@ -220,7 +220,7 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		}
 		assert(down != NULL);
 		assert_string_equal(down->text, rows[i].words);
-		assert_string_equal(down->command, rows[i].command);
+		assert_string_equal(problem_command(down), rows[i].command);
 		problems_free(problems);
 		cluster_free(cluster);
 	}

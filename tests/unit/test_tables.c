@@ -14,6 +14,7 @@
 #include "report/tables/words.h"
 #include "support/builder.h"
 #include "support/built.h"
+#include "support/remedies.h"
 #include "support/test.h"
 #include "support/worlds.h"
 #include "views/table_rows.h"
@@ -598,7 +599,8 @@ static void sources_say_their_age_and_why_they_failed(void **state)
 
 static void consequences_stand_below_their_cause(void **state)
 {
-	static const struct problem items[] = {
+	struct remedy_step step = { STEP_SHOWN("c") };
+	const struct problem items[] = {
 		{ .severity = SEVERITY_CRITICAL,
 		  .id = PROBLEM_NODE_UNCLEAN,
 		  .about = { .kind = THING_NODE, .name = "n1" },
@@ -606,7 +608,7 @@ static void consequences_stand_below_their_cause(void **state)
 		  .subject = "n1",
 		  .text = "is unclean",
 		  .evidence = "e",
-		  .command = "c",
+		  .steps = { &step, 1, 1 },
 		  .since_ms = BUILDER_NOW_MS - 60000,
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_CRITICAL,
@@ -635,7 +637,7 @@ static void consequences_stand_below_their_cause(void **state)
 		  .since_ms = -1,
 		  .cause = PROBLEM_NO_CAUSE },
 	};
-	static const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
+	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	struct snapshot *snapshot = snapshot_new(0);
 	const struct built built = {
 		.wc = { .name = "test", .snapshot = snapshot, .problems = &problems }

@@ -41,7 +41,7 @@ static bool recover_hana_prepare(const struct cluster *cluster, const struct rec
 	const struct application *found =
 		FIND_BY(cluster->applications, cluster->application_count, resource, due->resource);
 	const char *line =
-		takeover_registration(found == NULL ? NULL : found->command, due->node, arena);
+		takeover_registration(found == NULL ? NULL : found->advice.first, due->node, arena);
 	job_value_set(values, "register", line);
 	arena_free(arena);
 	return line != NULL || error_set(err,

@@ -11,12 +11,14 @@
 #include "base/shell.h"
 #include "collectors/source.h"
 #include "model/cluster.h"
+#include "model/remedy.h"
 
-const char *takeover_registration(const char *command, const char *node, struct arena *arena)
+const char *takeover_registration(const struct remedy_step *step, const char *node,
+				  struct arena *arena)
 {
-	const char *const *words = command == NULL ? NULL : shell_split(command, arena, NULL);
-	bool is_ssh = words != NULL && strcmp(words[0], "ssh") == 0 && same_text(words[1], node);
-	return is_ssh ? words[2] : NULL;
+	if (step == NULL || step->task != MANUAL_RUN_COMMAND || !same_text(step->node, node))
+		return NULL;
+	return shell_command(arena, step->words.items, step->words.count);
 }
 
 /* The application whose primary on this node (NULL: any) has a successor; NULL: there is none. */
@@ -54,6 +56,6 @@ void takeover_set_values(const struct cluster *cluster, struct job_values *value
 	if (known == NULL || line == NULL)
 		return;
 	job_value_set(values, "register", line);
-	if (strstr(line, "--replicationMode=async") != NULL)
+	if (leader->rejoins_async)
 		job_value_set(values, "asynchronous", "yes");
 }

@@ -56,5 +56,8 @@ struct job_values;
 /* Sets the values of these stages, for `begin_round` of a job. A node where holter cannot log in is not registered. */
 void takeover_set_values(const struct cluster *cluster, struct job_values *values);
 
-/* Extracts the command that registers a node from the one for a person: "ssh NODE 'su - qasadm -c …' && …". In `arena`; NULL: unknown. */
-const char *takeover_registration(const char *command, const char *node, struct arena *arena);
+struct remedy_step;
+
+/* The command line on a node of the step that registers it; NULL: the step is another one. */
+const char *takeover_registration(const struct remedy_step *step, const char *node,
+				  struct arena *arena);

@@ -132,7 +132,7 @@ static void notification_filter_update(const struct look *look,
 	struct message *message = &p->message;
 	message_set(message, MESSAGE_TEXT, problem->text);
 	message_set(message, MESSAGE_EVIDENCE, problem->evidence);
-	message_set(message, MESSAGE_COMMAND, problem_with_steps(problem)->command);
+	message_set(message, MESSAGE_COMMAND, problem_command(problem));
 	struct arena *arena = arena_new();
 	message_set(message, MESSAGE_NEXT, problem_otherwise_words(problem, arena));
 	arena_free(arena);

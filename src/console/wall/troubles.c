@@ -490,8 +490,8 @@ static int troubles_add_advice(const struct plan *plan, const struct picture *pi
 			       int spare)
 {
 	struct trouble *trouble = &plan->items[0];
-	if (trouble->next == NULL || trouble->problem->command == NULL ||
-	    trouble->problem->otherwise == NULL)
+	if (trouble->next == NULL || problem_command(trouble->problem) == NULL ||
+	    PROBLEM_OTHERWISE(trouble->problem) == NULL)
 		return 0;
 	const char *advice = problem_otherwise_words(trouble->problem, picture->arena);
 	const int lines = troubles_step_lines(advice, NULL, width);
@@ -662,7 +662,7 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 	page_cut(&page, trouble->next_lines == 1);
 	if (trouble->next != NULL)
 		page_pair(&page, ROLE_DIM, SPACE_SIGN, trouble->step,
-			  trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND,
+			  problem_command(trouble->problem) == NULL ? ROLE_TEXT : ROLE_COMMAND,
 			  SPACE_SIGN + STEP_WIDTH, trouble->next);
 	if (trouble->note != NULL)
 		page_tail(&page, ROLE_DIM, trouble->note);

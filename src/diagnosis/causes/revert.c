@@ -7,7 +7,6 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "base/shell.h"
 #include "base/text.h"
 #include "model/cluster.h"
 
@@ -37,69 +36,76 @@ static const char *revert_text(const struct old_value *f, const char *of, struct
 	return arena_printf(arena, "restore %s to %s", setting, f->was);
 }
 
-/* `noun` completes the commands set-NOUN and delete-NOUN. */
-static struct remedy_step revert_pair(const struct old_value *f, const char *noun,
-				      enum remedy_risk risk, struct arena *arena)
+static struct remedy_step revert_pair(const struct old_value *f, enum remedy_action set,
+				      enum remedy_action unset, struct arena *arena)
 {
-	const char *words[5] = { "do", arena_printf(arena, "%s-%s",
-						    f->was == NULL ? "delete" : "set", noun) };
-	size_t count = 2;
+	const char *operands[3];
+	size_t count = 0;
 	if (f->owner != NULL)
-		words[count++] = f->owner;
-	words[count++] = f->name;
+		operands[count++] = f->owner;
+	operands[count++] = f->name;
 	if (f->was != NULL)
-		words[count++] = f->was;
-	struct remedy_step step =
-		remedy_act(arena, risk, revert_text(f, f->owner, arena), words, count);
-	/* On a command line, such a value would be an option. */
-	if (f->was != NULL && (text_has_prefix(f->was, "--") || same_text(f->was, "-h")))
-		step.command = f->owner == NULL ? SHELL_COMMAND(arena, "holter", "do", words[1],
-								"--", f->name, f->was)
-						: SHELL_COMMAND(arena, "holter", "do", words[1],
-								"--", f->owner, f->name, f->was);
+		operands[count++] = f->was;
+	struct remedy_step step = remedy_act(arena, f->was == NULL ? unset : set, operands, count);
+	step.text = revert_text(f, f->owner, arena);
+	step.risk = REMEDY_RISK_STOPS;
+	return step;
+}
+
+static struct remedy_step revert_parameter(const struct cluster *cluster, const struct old_value *f,
+					   struct arena *arena)
+{
+	struct remedy_step step = revert_pair(f, DO_SET_PARAMETER, DO_DELETE_PARAMETER, arena);
+	if (!revert_restarts(cluster, f->owner))
+		step.risk = REMEDY_RISK_LOW;
 	return step;
 }
 
 static struct remedy_step revert_operation(const struct old_value *f, struct arena *arena)
 {
-	const char *text = revert_text(f, arena_printf(arena, "%s %s", f->owner, f->part), arena);
+	struct remedy_step step;
 	if (f->was == NULL)
-		return REMEDY_DO(arena, REMEDY_RISK_LOW, text, "delete-operation", f->owner,
-				 f->part, f->name);
-	return REMEDY_DO(arena, REMEDY_RISK_LOW, text, "set-operation", f->owner, f->part,
-			 arena_printf(arena, "%s=%s", f->name, f->was));
+		step = REMEDY_DO(arena, DO_DELETE_OPERATION, f->owner, f->part, f->name);
+	else
+		step = REMEDY_DO(arena, DO_SET_OPERATION, f->owner, f->part,
+				 arena_printf(arena, "%s=%s", f->name, f->was));
+	step.text = revert_text(f, arena_printf(arena, "%s %s", f->owner, f->part), arena);
+	step.risk = REMEDY_RISK_LOW;
+	return step;
 }
 
 /* A change for which holter has no action. */
-static struct remedy_step revert_by_tool(const char *text, const char *command)
+static struct remedy_step revert_by_tool(struct arena *arena, const char *text,
+					 const char *const *words, size_t count)
 {
-	struct remedy_step step = remedy_manual(command == NULL ? MANUAL_OTHER : MANUAL_RUN_COMMAND,
-						NULL, NULL, text);
-	step.command = command;
+	struct remedy_step step = remedy_run(arena, REMEDY_RISK_STOPS, NULL, text, words, count);
+	if (remedy_is_valid(&step))
+		return step;
+	step = remedy_manual(MANUAL_OTHER, NULL, NULL, text);
 	step.risk = REMEDY_RISK_STOPS;
 	return step;
 }
 
 static struct remedy_step revert_constraint(const struct old_value *f, struct arena *arena)
 {
-	if (f->was == NULL)
-		return REMEDY_DO(arena, REMEDY_RISK_STOPS,
-				 arena_printf(arena, "delete constraint %s again", f->name),
-				 "delete-constraint", f->name);
-	return revert_by_tool(arena_printf(arena, "restore constraint %s", f->name),
-			      SHELL_COMMAND(arena, "cibadmin",
-					    f->is == NULL ? "--create" : "--replace",
-					    "--scope=constraints", "--xml-text", f->was));
+	if (f->was == NULL) {
+		struct remedy_step step = REMEDY_DO(arena, DO_DELETE_CONSTRAINT, f->name);
+		step.text = arena_printf(arena, "delete constraint %s again", f->name);
+		return step;
+	}
+	return revert_by_tool(arena, arena_printf(arena, "restore constraint %s", f->name),
+			      REMEDY_WORDS("cibadmin", f->is == NULL ? "--create" : "--replace",
+					   "--scope=constraints", "--xml-text", f->was));
 }
 
 static struct remedy_step revert_default(const struct old_value *f, struct arena *arena)
 {
 	return revert_by_tool(
-		revert_text(f, f->part, arena),
-		SHELL_COMMAND(arena, "crm_attribute", arena_printf(arena, "--type=%s", f->part),
-			      arena_printf(arena, "--name=%s", f->name),
-			      f->was == NULL ? "--delete"
-					     : arena_printf(arena, "--update=%s", f->was)));
+		arena, revert_text(f, f->part, arena),
+		REMEDY_WORDS("crm_attribute", arena_printf(arena, "--type=%s", f->part),
+			     arena_printf(arena, "--name=%s", f->name),
+			     f->was == NULL ? "--delete"
+					    : arena_printf(arena, "--update=%s", f->was)));
 }
 
 static struct remedy_step revert_runtime(const struct old_value *f, struct arena *arena)
@@ -107,8 +113,11 @@ static struct remedy_step revert_runtime(const struct old_value *f, struct arena
 	const char *row =
 		f->part == NULL ? f->owner : arena_printf(arena, "%s/%s", f->owner, f->part);
 	const char *text = revert_text(f, row, arena);
-	if (same_text(f->name, "weight"))
-		return REMEDY_DO(arena, REMEDY_RISK_LOW, text, "server-weight", row, f->was);
+	if (same_text(f->name, "weight")) {
+		struct remedy_step step = REMEDY_DO(arena, DO_SERVER_WEIGHT, row, f->was);
+		step.text = text;
+		return step;
+	}
 	return remedy_manual(MANUAL_OTHER, NULL, NULL,
 			     arena_printf(arena, "%s, on the HAProxy socket or by a reload", text));
 }
@@ -129,14 +138,11 @@ static struct remedy_step revert_step(const struct cluster *cluster, const struc
 				      struct arena *arena)
 {
 	switch (f->kind) {
-	case OLD_VALUE_PARAMETER:
-		return revert_pair(f, "parameter",
-				   revert_restarts(cluster, f->owner) ? REMEDY_RISK_STOPS
-								      : REMEDY_RISK_LOW,
-				   arena);
-	case OLD_VALUE_META: return revert_pair(f, "meta", REMEDY_RISK_STOPS, arena);
-	case OLD_VALUE_PROPERTY: return revert_pair(f, "property", REMEDY_RISK_STOPS, arena);
-	case OLD_VALUE_NODE_ATTRIBUTE: return revert_pair(f, "attribute", REMEDY_RISK_STOPS, arena);
+	case OLD_VALUE_PARAMETER: return revert_parameter(cluster, f, arena);
+	case OLD_VALUE_META: return revert_pair(f, DO_SET_META, DO_DELETE_META, arena);
+	case OLD_VALUE_PROPERTY: return revert_pair(f, DO_SET_PROPERTY, DO_DELETE_PROPERTY, arena);
+	case OLD_VALUE_NODE_ATTRIBUTE:
+		return revert_pair(f, DO_SET_ATTRIBUTE, DO_DELETE_ATTRIBUTE, arena);
 	case OLD_VALUE_OPERATION: return revert_operation(f, arena);
 	case OLD_VALUE_CONSTRAINT: return revert_constraint(f, arena);
 	case OLD_VALUE_DEFAULT: return revert_default(f, arena);
@@ -159,13 +165,5 @@ void revert_add_step(struct remedy *steps, const struct cluster *cluster,
 {
 	if (!revert_is_possible(cluster, change))
 		return;
-	struct remedy_step step = revert_step(cluster, change, arena);
-	step.overrules = step.kind == REMEDY_ACT;
-	/* A property is confirmed by the name of its cluster. */
-	if (step.kind == REMEDY_ACT && step.risk >= REMEDY_RISK_STOPS &&
-	    change->kind != OLD_VALUE_PROPERTY)
-		step.confirm = change->kind == OLD_VALUE_CONSTRAINT
-				       ? change->name
-				       : text_or(change->owner, change->name);
-	remedy_add(steps, arena, step);
+	remedy_add(steps, arena, revert_step(cluster, change, arena));
 }

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "diagnosis/changes/old_values.h"
-#include "diagnosis/remedy/step.h"
+#include "model/remedy.h"
 
 /* Adds an action if holter has one for the setting, else a manual step. Adds nothing if the former value is masked. */
 void revert_add_step(struct remedy *steps, const struct cluster *cluster,

@@ -79,7 +79,7 @@ static enum remedy_allow allow_judge_resource(const struct remedy_finder *f,
 					      const struct remedy_step *step)
 {
 	const struct cluster *c = f->cluster;
-	const size_t resource = cluster_resource_first(c, step->words.items[2]);
+	const size_t resource = cluster_resource_first(c, step->target);
 	if (resource == CLUSTER_NONE)
 		return DENY_HOLDS_DATA;
 	const size_t unit = pcmk_unit(c->pacemaker, resource);
@@ -121,7 +121,7 @@ static enum remedy_allow allow_judge_move(const struct remedy_finder *f,
 					  const struct remedy_step *step)
 {
 	const struct cluster *c = f->cluster;
-	const size_t top = cluster_resource_first(c, step->words.items[2]);
+	const size_t top = cluster_resource_first(c, step->target);
 	if (top == CLUSTER_NONE || step->risk != REMEDY_RISK_LOW)
 		return DENY_INTERRUPTS;
 	const size_t end = pcmk_subtree_end(c->pacemaker, top);
@@ -153,32 +153,32 @@ static enum remedy_allow allow_judge_keepalived(const struct remedy_finder *f,
 /* "unstandby" is absent: clients fail briefly in every evacuation, and a reboot may follow.
  * So is "haproxy-reload", which would load somebody's unfinished edit. */
 static const struct allowed {
-	const char *command;
+	enum remedy_action action;
 	/* NULL: it starts nothing, or only its preview shows what. */
 	enum remedy_allow (*judge_target)(const struct remedy_finder *f,
 					  const struct remedy_step *step);
 } allowed[] = {
-	{ "service-restart", allow_judge_server },
-	{ "unit-start", allow_judge_unit },
-	{ "unit-resume", allow_judge_unit },
-	{ "cleanup", allow_judge_resource },
-	{ "refresh", allow_judge_resource },
-	{ "clear", allow_judge_resource },
-	{ "start", allow_judge_resource },
-	{ "set-parameter", allow_judge_resource },
-	{ "delete-parameter", allow_judge_resource },
-	{ "set-operation", allow_judge_resource },
-	{ "delete-operation", allow_judge_resource },
-	{ "pacemaker-start", allow_judge_cluster },
-	{ "delete-property", allow_judge_cluster },
-	{ "node-cleanup", NULL },
-	{ "fencing-cleanup", NULL },
-	{ "move", allow_judge_move },
-	{ "server-ready", NULL },
-	{ "server-weight", NULL },
-	{ "frontend-enable", NULL },
-	{ "haproxy-restart", allow_judge_haproxy },
-	{ "keepalived-restart", allow_judge_keepalived },
+	{ DO_SERVICE_RESTART, allow_judge_server },
+	{ DO_UNIT_START, allow_judge_unit },
+	{ DO_UNIT_RESUME, allow_judge_unit },
+	{ DO_CLEANUP, allow_judge_resource },
+	{ DO_REFRESH, allow_judge_resource },
+	{ DO_CLEAR, allow_judge_resource },
+	{ DO_START, allow_judge_resource },
+	{ DO_SET_PARAMETER, allow_judge_resource },
+	{ DO_DELETE_PARAMETER, allow_judge_resource },
+	{ DO_SET_OPERATION, allow_judge_resource },
+	{ DO_DELETE_OPERATION, allow_judge_resource },
+	{ DO_PACEMAKER_START, allow_judge_cluster },
+	{ DO_DELETE_PROPERTY, allow_judge_cluster },
+	{ DO_NODE_CLEANUP, NULL },
+	{ DO_FENCING_CLEANUP, NULL },
+	{ DO_MOVE, allow_judge_move },
+	{ DO_SERVER_READY, NULL },
+	{ DO_SERVER_WEIGHT, NULL },
+	{ DO_FRONTEND_ENABLE, NULL },
+	{ DO_HAPROXY_RESTART, allow_judge_haproxy },
+	{ DO_KEEPALIVED_RESTART, allow_judge_keepalived },
 };
 
 static bool allow_is_job_running(const struct cluster *cluster)
@@ -204,8 +204,10 @@ enum remedy_allow allow_judge(const struct remedy_finder *f, const struct proble
 			      const struct remedy_step *step)
 {
 	const struct allowed *listed = NULL;
-	if (same_text(step->words.items[0], "do"))
-		listed = FIND_BY(allowed, ARRAY_SIZE(allowed), command, step->words.items[1]);
+	for (size_t i = 0; i < ARRAY_SIZE(allowed); i++) {
+		if (allowed[i].action == step->action)
+			listed = &allowed[i];
+	}
 	enum remedy_allow target = ALLOW_YES;
 	if (listed != NULL && listed->judge_target != NULL)
 		target = listed->judge_target(f, step);

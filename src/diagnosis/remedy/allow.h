@@ -11,7 +11,7 @@
 
 #pragma once
 
-#include "diagnosis/remedy/step.h"
+#include "model/remedy.h"
 
 struct remedy_finder;
 

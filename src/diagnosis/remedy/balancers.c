@@ -9,9 +9,7 @@
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/same.h"
-#include "base/shell.h"
 #include "base/text.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/haproxy.h"
 #include "model/network/liveness.h"
@@ -30,7 +28,7 @@ static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 		const struct snapshot_source *haproxy = network->hosts[i].haproxy;
 		if (haproxy != NULL && haproxy->status.state == FETCH_OK &&
 		    (instance == NULL || same_text(haproxy->instance, instance)))
-			remedy_do(f, "haproxy-reload", network->hosts[i].name);
+			remedy_do(f, DO_HAPROXY_RELOAD, network->hosts[i].name);
 	}
 }
 
@@ -83,7 +81,7 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 	/* Pacemaker has a reason, and a problem that names it. */
 	if (is_stopped && is_managed)
 		return;
-	struct remedy_step *step = remedy_do(f, "haproxy-restart", host->name);
+	struct remedy_step *step = remedy_do(f, DO_HAPROXY_RESTART, host->name);
 	/* If Pacemaker cannot stop it, the node is fenced. */
 	if (is_managed || balancers_would_preempt(f->cluster, host))
 		step->risk = REMEDY_RISK_STOPS;
@@ -140,7 +138,7 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 	else if (host != NULL)
 		balancers_put_haproxy_restart(f, host);
 	else
-		remedy_do(f, "haproxy-restart", p->about.node)->risk = REMEDY_RISK_STOPS;
+		remedy_do(f, DO_HAPROXY_RESTART, p->about.node)->risk = REMEDY_RISK_STOPS;
 }
 
 void remedy_for_invalid_config(struct remedy_finder *f)
@@ -168,7 +166,7 @@ void remedy_for_haproxy_setting(struct remedy_finder *f)
 	if (p->over)
 		return;
 	remedy_put_inspections(f);
-	remedy_put_config_fix(f, NULL, p->otherwise);
+	remedy_put_config_fix(f, NULL, p->advice.then == NULL ? NULL : p->advice.then->text);
 	balancers_put_reloads(f, source == NULL ? NULL : source->instance);
 }
 
@@ -221,7 +219,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 	if (network_is_haproxy_down(host))
 		balancers_put_haproxy_restart(f, host);
 	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED) {
-		struct remedy_step *step = remedy_do(f, "keepalived-restart", host->name);
+		struct remedy_step *step = remedy_do(f, DO_KEEPALIVED_RESTART, host->name);
 		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && m->vrrp->trouble == VRRP_INTERFACE_DOWN) {
@@ -289,14 +287,10 @@ static void balancers_put_stray_removal(struct remedy_finder *f, const struct ne
 		if (!vip->members[i].holds || host->node == own->node)
 			continue;
 		if (host->node != CLUSTER_NONE)
-			remedy_do(f, "refresh", own->id, host->name)->risk = REMEDY_RISK_STOPS;
-		struct remedy_step *step =
-			remedy_ask(f, MANUAL_RUN_COMMAND, NULL, host->name,
-				   remedy_text(f, "remove %s from %s", vip->address, host->name));
-		step->command = SHELL_COMMAND(f->arena, "ssh", text_or(host->login, host->name),
-					      "ip", "address", "flush", "to", vip->address);
-		step->risk = REMEDY_RISK_STOPS;
-		step->goal = GOAL_PROBLEM_GONE;
+			remedy_do(f, DO_REFRESH, own->id, host->name)->risk = REMEDY_RISK_STOPS;
+		const char *text = remedy_text(f, "remove %s from %s", vip->address, host->name);
+		remedy_put(f, REMEDY_RUN(f->arena, REMEDY_RISK_STOPS, host->name, text, "ip",
+					 "address", "flush", "to", vip->address));
 	}
 }
 
@@ -316,7 +310,7 @@ static void balancers_put_address_fix(struct remedy_finder *f, const struct netw
 	}
 	if (only == NULL)
 		return;
-	remedy_do(f, "set-parameter", only->id, "ip", unowned->address)->text =
+	remedy_do(f, DO_SET_PARAMETER, only->id, "ip", unowned->address)->text =
 		remedy_text(f, "change the address of %s from %s to %s", only->id, only->address,
 			    unowned->address);
 	remedy_put_config_fix(f, NULL, "fix the bind lines in haproxy.cfg");
@@ -364,7 +358,7 @@ void remedy_for_vip(struct remedy_finder *f)
 	} else {
 		const struct cluster_vip *own = &f->cluster->vips[vip->vip];
 		if (own->resource != CLUSTER_NONE && remedy_put_maintenance_end(f, own->resource))
-			remedy_do(f, "refresh", own->id);
+			remedy_do(f, DO_REFRESH, own->id);
 	}
 }
 

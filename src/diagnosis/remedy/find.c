@@ -9,7 +9,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
@@ -150,9 +149,9 @@ static bool find_is_start_safe(const struct cluster *c)
 /* Whether a step may re-probe the connection of a running guest node, which gets it fenced. */
 static bool find_reprobes_guest(const struct cluster *c, const struct remedy_step *step)
 {
-	if (step->words.count < 3 || !text_is_choice("cleanup|refresh", step->words.items[1]))
+	if (step->action != DO_CLEANUP && step->action != DO_REFRESH)
 		return false;
-	const size_t resource = cluster_resource_first(c, step->words.items[2]);
+	const size_t resource = cluster_resource_first(c, step->target);
 	if (resource == CLUSTER_NONE)
 		return false;
 	const size_t unit = pcmk_unit(c->pacemaker, resource);
@@ -188,8 +187,7 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 	/* Whatever lets Pacemaker go on may let it fence the node. */
 	if (root->id == PROBLEM_NODE_UNCLEAN && step->goal != GOAL_SERVER_UP)
 		step->risk = REMEDY_RISK_DATA;
-	if (step->confirm == NULL && step->words.count > 1 && same_text(step->words.items[0], "do"))
-		step->confirm = advice_target(&step->words, f->cluster->name, f->arena);
+	step->confirm = remedy_confirmation(step, f->cluster->name, f->arena);
 	step->allow = allow_judge(f, root, step);
 }
 
@@ -212,41 +210,35 @@ static void find_drop_repeated(struct remedy *steps)
 	steps->count = kept;
 }
 
-/* The short form of the steps behind the first command: the next request to the operator, and the command after it. */
-static void find_summarize_rest(struct remedy_finder *f)
+/* The lead-in of an action is a step for the operator, unless the first action has seen to it. */
+static struct remedy find_list_advice(const struct advice *advice, struct arena *arena)
 {
-	struct problem *p = f->problem;
-	const struct remedy_step *steps = p->steps.items;
-	size_t i = steps[0].command != NULL;
-	p->otherwise = p->otherwise_command = NULL;
-	if (i == p->steps.count)
-		return;
-	if (steps[i].command != NULL) {
-		p->otherwise = steps[i].kind == REMEDY_MANUAL ? steps[i].text : "then";
-		p->otherwise_command = steps[i].command;
-		return;
-	}
-	const bool is_fallback = i > 0 && steps[0].kind == REMEDY_ACT;
-	if (i + 1 < p->steps.count && steps[i + 1].kind == REMEDY_ACT && !is_fallback)
-		p->otherwise_command = steps[i + 1].command;
-	p->otherwise = remedy_text(f, "%s%s%s", is_fallback ? "if that is not enough, " : "",
-				   steps[i].text, p->otherwise_command == NULL ? "" : ", then");
+	struct remedy steps = { 0 };
+	const struct remedy_step *first = advice->first;
+	if (first != NULL)
+		remedy_add(&steps, arena, *first);
+	if (advice->then == NULL)
+		return steps;
+	struct remedy_step then = *advice->then;
+	const bool follows_change =
+		first != NULL && first->kind == REMEDY_ACT && first->risk != REMEDY_RISK_DATA;
+	if (then.kind != REMEDY_ACT)
+		then.text = text_or(then.lead_in, then.text);
+	else if (then.lead_in != NULL && !follows_change)
+		remedy_add(&steps, arena, remedy_manual(MANUAL_OTHER, NULL, NULL, then.lead_in));
+	remedy_add(&steps, arena, then);
+	return steps;
 }
 
-/* A rule's own summary stays if it begins with the same command, since it knows more of the circumstances. */
-static void find_summarize(struct remedy_finder *f)
+static void find_render(struct remedy_finder *f, struct problem *p)
 {
-	struct problem *p = f->problem;
-	if (p->steps.count == 0)
+	for (size_t i = 0; i < p->steps.count; i++)
+		p->steps.items[i].command = remedy_line(f->cluster, &p->steps.items[i], f->arena);
+	if (p->advice.then == NULL)
 		return;
-	const struct remedy_step *first = &p->steps.items[0];
-	if (same_or_none(first->command, p->command) && p->otherwise != NULL)
-		return;
-	if (!same_or_none(first->command, p->command))
-		p->command_does = NULL;
-	p->command = first->command;
-	p->command_looks = first->kind == REMEDY_INSPECT;
-	find_summarize_rest(f);
+	struct remedy_step *then = arena_copy(f->arena, p->advice.then, 1, sizeof(*then));
+	then->command = remedy_line(f->cluster, then, f->arena);
+	p->advice.then = then;
 }
 
 static void find_remedy(struct remedy_finder *f)
@@ -280,7 +272,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		for (size_t i = 0; i < root->steps.count; i++)
 			remedy_put(f, root->steps.items[i]);
 	} else {
-		f->advice = advice_steps(p, f->arena);
+		f->advice = find_list_advice(&p->advice, f->scratch);
 		find_remedy(f);
 	}
 	inspection_drop_useless(f->cluster, p);
@@ -289,7 +281,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		if (p->steps.items[i].kind == REMEDY_ACT)
 			find_assess_act(f, root, &p->steps.items[i]);
 	}
-	find_summarize(f);
+	find_render(f, p);
 }
 
 /* Nothing is wrong with a node that is recovering. If waiting does not help, the steps are those of its most severe effect. */

@@ -18,7 +18,7 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 					const struct path *path, int64_t now_ms,
 					struct arena *arena, struct arena *scratch);
 
-/* Sets the steps of one problem, and from them its `command` and `otherwise`. Those of all but the first REMEDY_AT_ONCE problems of a
+/* Sets the steps of one problem. Those of all but the first REMEDY_AT_ONCE problems of a
  * code are left to problem_with_steps(). */
 #define REMEDY_AT_ONCE 16
 void remedy_find_steps(struct remedy_finder *finder, size_t problem);

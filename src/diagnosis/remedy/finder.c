@@ -99,7 +99,7 @@ void remedy_put_rest(struct remedy_finder *f)
 bool remedy_advises_change(const struct remedy_finder *f)
 {
 	for (size_t i = 0; i < f->advice.count; i++) {
-		if (f->advice.items[i].kind != REMEDY_INSPECT && f->advice.items[i].command != NULL)
+		if (f->advice.items[i].kind != REMEDY_INSPECT && f->advice.items[i].words.count > 0)
 			return true;
 	}
 	return false;

@@ -10,9 +10,9 @@
 
 #include "base/attr.h"
 #include "diagnosis/path/graph.h"
-#include "diagnosis/remedy/step.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/remedy.h"
 
 struct network_host;
 
@@ -42,7 +42,7 @@ struct remedy_finder {
 	struct remedy_on_demand on_demand;
 
 	struct problem *problem; /* the current one */
-	struct remedy advice; /* its rule's command, condition and second command, as steps */
+	struct remedy advice; /* that of its rule, as a sequence */
 };
 
 /* finder.c */
@@ -54,10 +54,8 @@ struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step)
 struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
 			       const char *node, const char *text);
 
-/* An operator command with its usual text and risk (diagnosis/remedy/advice.h). */
-#define remedy_do(f, ...) \
-	remedy_put((f), advice_command((f)->arena, (const char *const[]){ __VA_ARGS__ }, \
-				       ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ }))))
+/* An action with its usual text and risk. */
+#define remedy_do(f, action, ...) remedy_put((f), REMEDY_DO((f)->arena, (action), __VA_ARGS__))
 
 void remedy_set_goal(struct remedy_step *step, enum remedy_goal goal, const char *subject);
 

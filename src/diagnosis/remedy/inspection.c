@@ -22,7 +22,7 @@ bool inspection_is_useful(const struct cluster *cluster, const struct remedy_ste
 {
 	const struct network *network = network_of(cluster);
 	bool is_known = false;
-	if (step->kind != REMEDY_INSPECT || step->words.count == 0)
+	if (step->kind != REMEDY_INSPECT || step->action != DO_NOTHING)
 		return true;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
@@ -41,14 +41,11 @@ void inspection_drop_useless(const struct cluster *cluster, struct problem *prob
 	struct remedy *steps = &problem->steps;
 	size_t kept = 0;
 	for (size_t i = 0; i < steps->count; i++) {
-		const struct remedy_step step = steps->items[i];
-		if (inspection_is_useful(cluster, &step)) {
-			steps->items[kept++] = step;
-		} else if (same_text(step.command, problem->command) ||
-			   same_text(step.command, problem->otherwise_command)) {
-			problem->command = problem->otherwise = problem->otherwise_command = NULL;
-			problem->command_looks = false;
-		}
+		if (inspection_is_useful(cluster, &steps->items[i]))
+			steps->items[kept++] = steps->items[i];
 	}
 	steps->count = kept;
+	const struct remedy_step *then = problem->advice.then;
+	if (then != NULL && !inspection_is_useful(cluster, then))
+		problem->advice.then = NULL;
 }

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "diagnosis/remedy/step.h"
+#include "model/remedy.h"
 
 struct cluster;
 

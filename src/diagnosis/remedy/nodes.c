@@ -8,8 +8,8 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/advice.h"
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
@@ -95,7 +95,7 @@ static bool nodes_put_device_start(struct remedy_finder *f, const char *node)
 	if (cover.fenceable != TRI_FALSE || device == CLUSTER_NONE ||
 	    !pcmk_is_kept_stopped(c->pacemaker, device))
 		return false;
-	remedy_do(f, "start", c->resources[pcmk_unit(c->pacemaker, device)].pcmk->id);
+	remedy_do(f, DO_START, c->resources[pcmk_unit(c->pacemaker, device)].pcmk->id);
 	return true;
 }
 
@@ -118,25 +118,26 @@ void remedy_for_unclean_node(struct remedy_finder *f)
 	if (can_fence) {
 		remedy_ask(f, MANUAL_REPAIR_FENCING, name, NULL,
 			   remedy_text(f, "repair the fence device of %s", name));
-		remedy_do(f, "fence", name);
+		remedy_do(f, DO_FENCE, name);
 	}
 	remedy_ask(f, MANUAL_POWER_OFF, name, name,
 		   remedy_text(f, "power off %s, and VERIFY that it is off", name))
 		->risk = REMEDY_RISK_STOPS;
 	if (!liveness_is_certain(liveness_of(c, name).witness))
-		remedy_do(f, "confirm-fenced", name);
+		remedy_do(f, DO_CONFIRM_FENCED, name);
 }
 
-static bool nodes_is_start(const struct remedy_step *step)
+/* The rule advises either only for a node that was stopped cleanly. */
+static bool nodes_advises_start(const struct problem *p)
 {
-	return step->goal == GOAL_NODE_ONLINE;
+	return advice_does(p->advice.first, DO_PACEMAKER_START) ||
+	       advice_does(p->advice.first, DO_SERVER_MAINT);
 }
 
 /* Whether the rule knows of something that must be done before Pacemaker can start, such as a rebuild of a database. */
 static bool nodes_has_obstacle(const struct remedy_finder *f)
 {
-	const struct remedy_step *first = f->advice.items;
-	return remedy_advises_change(f) && !f->problem->starts_pacemaker && !nodes_is_start(first);
+	return remedy_advises_change(f) && !nodes_advises_start(f->problem);
 }
 
 static bool nodes_is_being_fenced(const struct cluster *c, const char *node)
@@ -163,13 +164,13 @@ void remedy_for_offline_node(struct remedy_finder *f)
 		return;
 	}
 	/* Servers without a health check are taken out of rotation first. */
-	if (p->starts_pacemaker && f->advice.count > 0 &&
-	    (responds != TRI_FALSE || !nodes_is_start(f->advice.items)))
+	if (advice_does(p->advice.first, DO_SERVER_MAINT) ||
+	    (nodes_advises_start(p) && responds != TRI_FALSE))
 		remedy_put(f, f->advice.items[0]);
 	else if (responds == TRI_UNKNOWN)
 		remedy_put_inspections(f);
 	nodes_put_power_on(f, node->name);
-	remedy_do(f, "pacemaker-start", node->name);
+	remedy_do(f, DO_PACEMAKER_START, node->name);
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
 	nodes_put_network_check(f, node->name);
@@ -186,7 +187,8 @@ void remedy_for_unhealthy_node(struct remedy_finder *f)
 		if (!text_has_prefix(pair->name, "#health") ||
 		    !text_is_choice("red|yellow", pair->value))
 			continue;
-		struct remedy_step *step = remedy_do(f, "delete-attribute", node->name, pair->name);
+		struct remedy_step *step =
+			remedy_do(f, DO_DELETE_ATTRIBUTE, node->name, pair->name);
 		step->text = remedy_text(f, "if %s is healthy again, delete its attribute %s",
 					 node->name, pair->name);
 		step->node = node->name;
@@ -224,7 +226,7 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 			GOAL_PROBLEM_GONE, NULL);
 	/* A node that starts on the other side of a partition may get quorum there. */
 	for (size_t i = 0; i < count; i++)
-		remedy_do(f, "pacemaker-start", unseen[i])->risk = REMEDY_RISK_STOPS;
+		remedy_do(f, DO_PACEMAKER_START, unseen[i])->risk = REMEDY_RISK_STOPS;
 	if (remedy_advises_change(f))
 		remedy_put_rest(f);
 }
@@ -242,13 +244,11 @@ void remedy_for_missing_votes(struct remedy_finder *f)
 			return;
 	}
 	remedy_put_inspections(f);
-	struct remedy_step *step =
-		remedy_ask(f, MANUAL_RUN_COMMAND, NULL, NULL,
-			   remedy_text(f, "if the cluster has no other node, expect %d votes",
-				       corosync->total_votes));
-	step->command = remedy_text(f, "corosync-quorumtool -e %d", corosync->total_votes);
-	step->risk = REMEDY_RISK_STOPS;
-	step->goal = GOAL_PROBLEM_GONE;
+	const char *votes = remedy_text(f, "%d", corosync->total_votes);
+	const char *text =
+		remedy_text(f, "if the cluster has no other node, expect %s votes", votes);
+	remedy_put(f, REMEDY_RUN(f->arena, REMEDY_RISK_STOPS, NULL, text, "corosync-quorumtool",
+				 "-e", votes));
 }
 
 void remedy_for_link(struct remedy_finder *f)
@@ -278,7 +278,7 @@ static void nodes_put_host_list(struct remedy_finder *f, const char *node)
 	const char *list = cib_value(&device->parameters, "pcmk_host_list");
 	if (list == NULL)
 		return;
-	remedy_do(f, "set-parameter", device->id, "pcmk_host_list",
+	remedy_do(f, DO_SET_PARAMETER, device->id, "pcmk_host_list",
 		  arena_printf(f->arena, "%s,%s", list, node))
 		->text =
 		remedy_text(f, "if %s can fence %s, add it to pcmk_host_list", device->id, node);
@@ -300,12 +300,10 @@ void remedy_for_unfenceable_node(struct remedy_finder *f)
 
 void remedy_for_job(struct remedy_finder *f)
 {
-	static const char *const resume[] = { "job", "resume" };
 	if (f->problem->severity < SEVERITY_WARNING)
 		return;
 	/* A job that has stopped by itself has said why; one whose process is gone has not failed. */
 	if (!f->cluster->snapshot->is_job_orphaned)
 		remedy_put_advice(f);
-	remedy_put(f, remedy_act(f->arena, REMEDY_RISK_STOPS, "resume the job", resume,
-				 ARRAY_SIZE(resume)));
+	remedy_put(f, remedy_act(f->arena, DO_JOB_RESUME, NULL, 0));
 }

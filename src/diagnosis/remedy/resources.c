@@ -10,7 +10,6 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/application.h"
 #include "model/mounts/mounts.h"
@@ -25,9 +24,7 @@ static const struct remedy_step *resources_find_retry(const struct remedy_finder
 	if (f->advice.count == 0)
 		return NULL;
 	const struct remedy_step *last = &f->advice.items[f->advice.count - 1];
-	return last->kind == REMEDY_ACT && text_is_choice("cleanup|refresh", last->words.items[1])
-		       ? last
-		       : NULL;
+	return last->action == DO_CLEANUP || last->action == DO_REFRESH ? last : NULL;
 }
 
 /* A cleanup makes Pacemaker repeat a stop that has failed, and a second failure gets the node fenced. */
@@ -58,7 +55,7 @@ static bool resources_is_application(const struct cluster *c, size_t resource)
 static void resources_put_retry(struct remedy_finder *f, const struct remedy_step *retry)
 {
 	const struct cluster *c = f->cluster;
-	const size_t resource = cluster_resource_first(c, retry->words.items[2]);
+	const size_t resource = cluster_resource_first(c, retry->target);
 	struct remedy_step *step = remedy_put(f, *retry);
 	/* A former primary that starts again may have diverged from the new one. */
 	if (resources_has_failed_stop(f, resource) || resources_is_application(c, resource))
@@ -119,11 +116,11 @@ void remedy_for_failure(struct remedy_finder *f)
 		remedy_put_advice(f);
 		remedy_ask(f, MANUAL_FIX_FILE, p->about.name, p->about.node,
 			   remedy_text(f, "fix what makes %s fail", p->about.name));
-		remedy_do(f, "cleanup", p->about.name, p->about.node);
+		remedy_do(f, DO_CLEANUP, p->about.name, p->about.node);
 	}
 	if (retry == NULL)
 		return;
-	const char *resource = retry->words.items[2];
+	const char *resource = retry->target;
 	resources_await_recovery(f, resource);
 	if (f->advice.items[0].kind == REMEDY_ACT) {
 		for (const struct remedy_step *step = f->advice.items; step < retry; step++)
@@ -147,12 +144,12 @@ void remedy_for_old_failure(struct remedy_finder *f)
 	resources_await_recovery(f, p->about.name);
 	remedy_put_inspections(f);
 	if (retry != NULL &&
-	    resources_has_failed_stop(f, cluster_resource_first(f->cluster, retry->words.items[2])))
+	    resources_has_failed_stop(f, cluster_resource_first(f->cluster, retry->target)))
 		resources_put_retry(f, retry);
 	else if (retry != NULL)
 		remedy_put(f, *retry);
 	else if (p->id == PROBLEM_FAIL_COUNT_NEAR)
-		remedy_do(f, "cleanup", p->about.name, p->about.node);
+		remedy_do(f, DO_CLEANUP, p->about.name, p->about.node);
 }
 
 /* Clears all bans that moves have left on a resource. A ban may be all that keeps a stale replica from being promoted. */
@@ -165,7 +162,7 @@ static void resources_put_ban_removal(struct remedy_finder *f, size_t resource)
 		const struct pcmk_ban *ban = placement_ban(c, resource, c->nodes[n].name, false);
 		if (ban != NULL && ban->id != NULL && text_has_prefix(ban->id, "cli-ban-") &&
 		    placement_is_open(c, c->nodes[n].pcmk, resource))
-			remedy_do(f, "clear", ban->resource);
+			remedy_do(f, DO_CLEAR, ban->resource);
 	}
 }
 
@@ -191,10 +188,10 @@ void remedy_for_unpromoted_role(struct remedy_finder *f)
 	const struct remedy_step *start = f->advice.items;
 	if (f->advice.count == 0 || start->kind != REMEDY_ACT)
 		return;
-	const char *resource = start->words.items[2];
-	struct remedy_step *step = remedy_do(f, "set-meta", resource, "target-role", "Started");
+	const char *resource = start->target;
+	struct remedy_step *step = remedy_do(f, DO_SET_META, resource, "target-role", "Started");
 	step->text = remedy_text(f, "allow %s to be promoted", resource);
-	step->command = start->command;
+	step->tool = start->tool;
 }
 
 void remedy_for_replica(struct remedy_finder *f)
@@ -253,11 +250,11 @@ bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource)
 	const struct cluster_node *node =
 		r->node_count == 0 ? NULL : cluster_node_find(c, r->nodes[0]);
 	if (c->pacemaker->summary.maintenance_mode == TRI_TRUE)
-		remedy_do(f, "maintenance-mode", "off");
+		remedy_do(f, DO_MAINTENANCE_MODE, "off");
 	else if (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE)
-		remedy_do(f, "node-maintenance", "off", node->name);
+		remedy_do(f, DO_NODE_MAINTENANCE, "off", node->name);
 	else if (r->managed == TRI_FALSE)
-		remedy_do(f, "manage", c->resources[pcmk_unit(c->pacemaker, resource)].pcmk->id);
+		remedy_do(f, DO_MANAGE, c->resources[pcmk_unit(c->pacemaker, resource)].pcmk->id);
 	else
 		return false;
 	return true;
@@ -287,7 +284,7 @@ void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk
 		if (!resources_runs_only_on(c, top, c->nodes[node].name))
 			continue;
 		const struct pcmk_resource *r = c->resources[top].pcmk;
-		struct remedy_step *step = remedy_do(f, "move", r->id);
+		struct remedy_step *step = remedy_do(f, DO_MOVE, r->id);
 		step->text = remedy_text(f, "move %s away from %s", r->id, c->nodes[node].name);
 		step->risk = risk;
 	}

@@ -40,7 +40,7 @@ uint64_t sequence_key(const struct remedy_step *step)
 	if (step->kind == REMEDY_ACT)
 		return key;
 	/* A text may have a number that changes, so it counts only if the step has nothing else. */
-	const char *subject = text_or(text_or(step->subject, step->goal_subject), step->command);
+	const char *subject = text_or(step->subject, step->goal_subject);
 	if (subject == NULL && step->task == MANUAL_OTHER)
 		subject = step->text;
 	return hash_text(hash_text(key, text_or(step->node, "")), text_or(subject, ""));

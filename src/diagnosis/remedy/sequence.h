@@ -11,8 +11,8 @@
 #include <stdint.h>
 
 #include "base/vec.h"
-#include "diagnosis/remedy/step.h"
 #include "model/problem.h"
+#include "model/remedy.h"
 
 struct cluster;
 

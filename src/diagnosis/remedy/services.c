@@ -10,7 +10,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
-#include "diagnosis/remedy/advice.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/haproxy.h"
 #include "model/network/liveness.h"
@@ -90,12 +89,12 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 	const struct node_service *unit = server->restartable.service;
 	const bool is_stopped = same_text(unit->active, "inactive");
 	if (server->stateful == STATEFUL_OVERWRITES)
-		remedy_ask(f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, NULL,
+		remedy_ask(f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, server->node,
 			   remedy_text(f,
 				       "if %s was the primary, promote a replica first: after a "
 				       "restart, the replicas would copy its old data",
 				       server->node));
-	struct remedy_step *step = remedy_do(f, "service-restart", server->name);
+	struct remedy_step *step = remedy_do(f, DO_SERVICE_RESTART, server->name);
 	step->text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
@@ -487,10 +486,10 @@ static bool services_put_all_back(struct remedy_finder *f, const struct service_
 	    s->idle + s->weightless < s->total)
 		return false;
 	if (s->idle > 0)
-		remedy_do(f, "server-ready", all)->text =
+		remedy_do(f, DO_SERVER_READY, all)->text =
 			remedy_text(f, "put all servers of %s back into rotation", backend);
 	if (s->weightless > 0)
-		remedy_do(f, "server-weight", all, "100%")->text =
+		remedy_do(f, DO_SERVER_WEIGHT, all, "100%")->text =
 			remedy_text(f, "restore the weights of all servers of %s", backend);
 	return true;
 }
@@ -620,7 +619,7 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	if (r != NULL && !pcmk_is_leaf(r))
 		services_put_database_repair(f, r->id, NULL);
 	else if (r != NULL && !remedy_put_maintenance_end(f, resource))
-		remedy_do(f, "restart", r->id);
+		remedy_do(f, DO_RESTART, r->id);
 	services_put_entry_checks(f, name);
 }
 
@@ -715,9 +714,9 @@ void remedy_for_idle_server(struct remedy_finder *f)
 		return;
 	const bool is_weightless = proxy->row->numbers[HAP_WEIGHT] == 0;
 	if (is_weightless)
-		remedy_do(f, "server-weight", p->about.name, "100%")->node = p->about.node;
+		remedy_do(f, DO_SERVER_WEIGHT, p->about.name, "100%")->node = p->about.node;
 	if (!is_weightless || p->id == PROBLEM_SERVER_MAINT)
-		remedy_do(f, "server-ready", p->about.name)->node = p->about.node;
+		remedy_do(f, DO_SERVER_READY, p->about.name)->node = p->about.node;
 }
 
 /* The fault is with the one HAProxy that does not reach the server. */

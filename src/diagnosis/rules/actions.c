@@ -126,12 +126,11 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 				 text_or(f->key, "?"), text_or(f->node, "?"), f->rc,
 				 text_or(f->status, "?"));
 	if (f->resource != NULL && f->node != NULL)
-		p->command = rules_command(ctx, "crm_resource", "--cleanup", "-r", f->resource,
-					   "-N", f->node);
+		p->advice.first = rules_cleanup(ctx, f->resource, f->node);
 	/* A cleanup deletes the failure, so the user looks for the reason first. */
 	if (!old)
 		next_step_offer_fix(ctx, p, f->resource, f->node, f);
-	else if (p->command != NULL)
+	else if (p->advice.first != NULL)
 		next_step_offer_look(ctx, p, f);
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
@@ -195,8 +194,7 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 				      .then = resource_facts_expiry_words(ctx, r->cib, failure,
 									  h->last_failure.ms) };
 	if (reached) {
-		p->command = rules_command(ctx, "crm_resource", "--cleanup", "-r", h->resource,
-					   "-N", h->node);
+		p->advice.first = rules_cleanup(ctx, h->resource, h->node);
 		next_step_offer_fix(ctx, p, h->resource, h->node, failure);
 	} else {
 		p->said.verb = VERB_HAS;
@@ -205,8 +203,8 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 				   pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag)));
 		p->said.why = "the next failure bans it there";
 		p->said.whys = "the next failure bans them there";
-		p->command = rules_command(ctx, "crm_failcount", "--query", "-r", h->resource, "-N",
-					   h->node);
+		p->advice.first = rules_look(ctx, "crm_failcount", "--query", "-r", h->resource,
+					     "-N", h->node);
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s fail-count=%d migration-threshold=%d%s",
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
@@ -271,10 +269,13 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 					      : node == NULL ? "this node no longer exists"
 							     : NULL };
 	p->evidence = actions_fencing_evidence(ctx, f);
-	p->command =
-		back || node == NULL
-			? rules_command(ctx, "stonith_admin", "--cleanup", "--history", f->target)
-			: rules_command(ctx, "stonith_admin", "--history", f->target, "--verbose");
+	if (back || node == NULL)
+		p->advice.first =
+			rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_FENCING_CLEANUP, f->target),
+					"stonith_admin", "--cleanup", "--history", f->target);
+	else
+		p->advice.first =
+			rules_look(ctx, "stonith_admin", "--history", f->target, "--verbose");
 	p->since_ms = f->completed.ms;
 	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 }
@@ -328,8 +329,8 @@ void rule_fencing_pending(struct rule_context *ctx)
 					      .reason = f->action };
 		p->under_way = true;
 		p->evidence = actions_fencing_evidence(ctx, f);
-		p->command =
-			rules_command(ctx, "stonith_admin", "--history", f->target, "--verbose");
+		p->advice.first =
+			rules_look(ctx, "stonith_admin", "--history", f->target, "--verbose");
 		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 	}
 }
@@ -393,8 +394,13 @@ void rule_ticket(struct rule_context *ctx)
 			rules_text(ctx, "pacemaker: ticket %s status=%s standby=%s", ticket->id,
 				   text_or(ticket->status, "?"), standby ? "true" : "false");
 		/* Somebody at this site has put the ticket into standby, but who may grant it is not known here. */
-		p->command = rules_command(ctx, "crm_ticket", granted ? "--activate" : "--info",
-					   "--ticket", ticket->id);
+		if (granted)
+			p->advice.first = rules_with_tool(
+				ctx, REMEDY_DO(ctx->arena, DO_TICKET, "grant", ticket->id),
+				"crm_ticket", "--activate", "--ticket", ticket->id);
+		else
+			p->advice.first =
+				rules_look(ctx, "crm_ticket", "--info", "--ticket", ticket->id);
 		map_add(&ctx->causes.tickets, ticket->id, rules_last(ctx));
 	}
 }
@@ -424,6 +430,6 @@ void rule_ticket_expired(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "pacemaker: ticket %s expires=%s", ticket->id,
 					 CLOCK_RFC3339(ticket->expires_ms));
 		p->since_ms = ticket->expires_ms;
-		p->command = rules_command(ctx, "booth", "list");
+		p->advice.first = rules_look(ctx, "booth", "list");
 	}
 }

@@ -104,17 +104,15 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 		if (a->nodes[i].role != APPLICATION_NONE)
 			rules_concern(ctx, p, THING_NODE, a->nodes[i].node);
 	}
-	const char *job = resource_facts_recovery_command(ctx, a->resource, NULL);
+	const struct remedy_step *job = resource_facts_recovery_step(ctx, a->resource, NULL);
 	/* The job asks before it deletes data, and waits until all is well. */
-	p->command = job != NULL ? job : a->command;
-	p->command_looks = job == NULL && a->command_looks;
-	if (a->command != NULL && job != NULL) {
-		p->otherwise =
-			text_or(a->by_hand, a->command_looks ? "or look first" : "or manually");
-		p->otherwise_command = a->command;
-	} else {
-		p->otherwise = a->otherwise;
-		p->otherwise_command = a->otherwise_command;
+	p->advice = a->advice;
+	if (job != NULL && a->advice.first != NULL) {
+		const bool looks = a->advice.first->kind == REMEDY_INSPECT;
+		rules_put_first(ctx, p, job,
+				text_or(a->by_hand, looks ? "or look first" : "or manually"));
+	} else if (job != NULL) {
+		p->advice.first = job;
 	}
 	p->since_ms = a->since_ms;
 	applications_explain(ctx, p, a);
@@ -289,7 +287,7 @@ void rule_storage_waits(struct rule_context *ctx)
 					      .why = rules_words(ctx, "waiting ", event) };
 		p->evidence = rules_text(ctx, "pacemaker: %s is started; DLM is waiting %s",
 					 p->subject, event);
-		p->command = rules_command(ctx, "dlm_tool", "ls");
+		p->advice.first = rules_look(ctx, "dlm_tool", "ls");
 		if (fencing)
 			rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[lost].name);
 		rules_set_cause(ctx, p,

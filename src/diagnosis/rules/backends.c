@@ -39,7 +39,6 @@ static const char *backends_down_words(struct rule_context *ctx, const struct ha
 /* The common reason of some servers of a backend that is down: of the regular ones, or of the backups. */
 struct reason {
 	const char *words; /* the text of all checks; "": they differ; NULL: they have none */
-	const char *command; /* to check the first */
 	size_t row; /* of the first; CLUSTER_NONE: none is down */
 	size_t idle; /* in maintenance or drained */
 	size_t maint;
@@ -88,7 +87,6 @@ static void backends_add_reason(struct rule_context *ctx, struct reason *reason,
 	reason->words = backends_common_words(reason->words, words);
 	reason->refused = reason->refused || server_facts_is_refused(row);
 	reason->rejected = reason->rejected || backends_is_rejected(row);
-	reason->command = server_facts_check_command(ctx, at);
 	reason->row = at;
 }
 
@@ -139,12 +137,13 @@ static void backends_offer_check(struct rule_context *ctx, struct problem *p,
 	const char *port = server_facts_check_port(ctx, server);
 	const char *does = "this tests server ";
 	if (backends_all_refuse(reason) && server->node != CLUSTER_NONE && port != NULL) {
-		p->command = rules_command(ctx, "ssh", ctx->cluster->nodes[server->node].name, "ss",
-					   "-ltnp", "sport", "=", rules_words(ctx, ":", port));
+		p->advice.first = rules_look_on(ctx, ctx->cluster->nodes[server->node].name, "ss",
+						"-ltnp", "sport", "=", rules_words(ctx, ":", port));
 		does = "this shows what is listening for server ";
 	}
-	p->otherwise = rules_words(ctx, does, proxy_views_server_subject(ctx, server->row),
-				   backends_refusal_hint(ctx, p, reason));
+	p->advice.then =
+		rules_ask(ctx, rules_words(ctx, does, proxy_views_server_subject(ctx, server->row),
+					   backends_refusal_hint(ctx, p, reason)));
 }
 
 /* Explains why a backend is down by the checks of its servers, if they agree, with a command to check the first. Backups
@@ -161,7 +160,9 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 			backends_add_reason(ctx, &reasons[all[i].row->numbers[HAP_BCK] > 0], i);
 	}
 	const struct reason *reason = &reasons[reasons[0].count == 0];
-	p->command = reason->command;
+	const struct remedy_step *check =
+		reason->row == CLUSTER_NONE ? NULL : server_facts_check_step(ctx, reason->row);
+	p->advice.first = check;
 	p->said.reason = reason->words;
 	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
@@ -171,18 +172,18 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 		server_facts_add_unit(ctx, p, reason->row);
 		rules_set_cause(ctx, p, proxy_views_unreachable_cause(ctx, reason->row));
 	}
-	if (reason->weightless == 0 && same_text(p->command, reason->command))
+	if (reason->weightless == 0 && check != NULL && p->advice.first == check)
 		backends_offer_check(ctx, p, reason);
-	if (reason->row != CLUSTER_NONE && p->command == NULL)
-		p->otherwise = backends_login_advice(all[reason->row].row);
+	if (reason->row != CLUSTER_NONE && p->advice.first == NULL)
+		p->advice.then = rules_ask(ctx, backends_login_advice(all[reason->row].row));
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;
 		p->said.why = reason->weightless == reason->count ? "all servers have weight 0"
 								  : "all UP servers have weight 0";
-		p->command =
-			rules_command(ctx, "holter", "do", "server-weight",
-				      proxy_views_server_subject(ctx, reason->weighted), "100%");
+		p->advice.first =
+			rules_do(ctx, DO_SERVER_WEIGHT,
+				 proxy_views_server_subject(ctx, reason->weighted), "100%");
 		return;
 	}
 	if (reason->words != NULL || reason->idle == 0 || reason->idle < reason->count)
@@ -190,24 +191,26 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	if (reason->nameless == reason->count) {
 		p->said.why = reason->count == 1 ? "its server's name does not resolve"
 						 : "its servers' names do not resolve";
-		p->otherwise = HAPROXY_ASK_NAMES;
+		p->advice.then = rules_ask(ctx, HAPROXY_ASK_NAMES);
 		return;
 	}
 	if (reason->by_agent == reason->count) {
 		p->said.why = "agent checks have disabled its servers";
-		p->otherwise = "query the agents as agent-check does: nc ADDRESS AGENT-PORT";
+		p->advice.then = rules_ask(
+			ctx, "query the agents as agent-check does: nc ADDRESS AGENT-PORT");
 		return;
 	}
 	/* The node's own tools have no command that is as short. */
 	p->by_person = true;
-	p->command = rules_command(ctx, "holter", "do", "server-ready",
-				   proxy_views_server_subject(ctx, reason->first));
+	p->advice.first =
+		rules_do(ctx, DO_SERVER_READY, proxy_views_server_subject(ctx, reason->first));
 	/* A server without an address cannot be made ready. */
 	size_t others = reason->count - reason->nameless - 1;
 	if (others > 0)
-		p->otherwise =
-			others == 1 ? "repeat for the other server"
-				    : rules_text(ctx, "repeat for the other %zu servers", others);
+		p->advice.then = rules_ask(
+			ctx, others == 1
+				     ? "repeat for the other server"
+				     : rules_text(ctx, "repeat for the other %zu servers", others));
 	p->said.why = reason->maint < reason->count || reason->nameless > 0
 			      ? "all servers are out of rotation"
 		      : reason->count == 1 ? "its server is in maintenance"
@@ -439,7 +442,7 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		p->effect = backends_still_up(ctx, s);
 	p->evidence = server_facts_evidence(ctx, most->row);
 	p->haproxy = ctx->cluster->proxies[most->row].instance;
-	p->command = server_facts_check_command(ctx, down.first);
+	p->advice.first = server_facts_check_step(ctx, down.first);
 	if (down.cause == PROBLEM_NO_CAUSE)
 		server_facts_add_unit(ctx, p, down.first);
 	/* A cause counts only if it explains the loss in every HAProxy. */

@@ -50,10 +50,9 @@ static void booth_check_peer(struct rule_context *ctx, const struct booth_ticket
 				      .why = rules_words(ctx, "ticket ", ticket->name,
 							 " may not fail over") };
 	p->evidence = rules_text(ctx, "booth: %s last recv %s", peer->address, peer->heard.text);
-	p->command = rules_command(ctx, "ssh", peer->address, "booth", "status");
-	p->command_looks = true;
-	p->otherwise = "start booth there, or restore the network, then verify";
-	p->otherwise_command = "booth peers";
+	p->advice.first = rules_look_on(ctx, peer->address, "booth", "status");
+	p->advice.then = rules_if(ctx, "start booth there, or restore the network, then verify",
+				  rules_look(ctx, "booth", "peers"));
 }
 
 void rule_booth_peer_lost(struct rule_context *ctx)
@@ -108,22 +107,20 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 	if (booth_is_held_elsewhere(tools, ticket)) {
 		p->said.state = rules_words(ctx, "granted to site ", ticket->leader);
 		p->said.why = "this site is passive";
-		p->command = "booth list";
+		p->advice.first = rules_look(ctx, "booth", "list");
 		booth_mark_passive(ctx, problem);
 	} else if (ticket->leader == NULL && ticket->manual) {
 		/* booth would grant it here even while a site that is cut off has it. */
-		p->command = "booth peers";
-		p->command_does = NULL;
-		p->command_looks = true;
-		p->otherwise = "this ticket is manual: grant it only after verifying at every "
-			       "other site that it is revoked there";
-		p->otherwise_command = NULL;
+		p->advice.first = rules_look(ctx, "booth", "peers");
+		p->advice.then = rules_ask(
+			ctx, "this ticket is manual: grant it only after verifying at every "
+			     "other site that it is revoked there");
 	} else if (ticket->leader == NULL) {
-		p->command = rules_command(ctx, "booth", "grant", ticket->name);
-		p->command_does = "grants it to this site if a majority agrees";
-		p->command_looks = false;
-		p->otherwise = "if that fails, check whether this site is cut off";
-		p->otherwise_command = "booth peers";
+		p->advice.first = rules_note(
+			ctx, "grants it to this site if a majority agrees",
+			rules_run(ctx, REMEDY_RISK_DATA, NULL, "booth", "grant", ticket->name));
+		p->advice.then = rules_if(ctx, "if that fails, check whether this site is cut off",
+					  rules_look(ctx, "booth", "peers"));
 	}
 }
 

@@ -7,12 +7,12 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
+#include "model/remedy.h"
 
 /* A route on which a hop has a fault. */
 struct broken_route {
@@ -44,7 +44,7 @@ static void broken_hops_find(struct rule_context *ctx, enum hop_kind kind, enum 
 }
 
 /* The command that moves a VIP away from its node; NULL if Pacemaker does not manage it. */
-static const char *broken_hops_move_command(struct rule_context *ctx, uint32_t vip)
+static const struct remedy_step *broken_hops_move_step(struct rule_context *ctx, uint32_t vip)
 {
 	const uint32_t managed = path_needed(ctx->path, vip, HOP_RESOURCE);
 	if (managed == PATH_NONE)
@@ -53,7 +53,7 @@ static const char *broken_hops_move_command(struct rule_context *ctx, uint32_t v
 		&ctx->pacemaker->resources[path_hop(ctx->path, managed)->at];
 	if (r->parent >= 0)
 		r = &ctx->pacemaker->resources[r->parent];
-	return rules_command(ctx, "holter", "do", "move", resource_facts_id(r));
+	return rules_do(ctx, DO_MOVE, resource_facts_id(r));
 }
 
 static void broken_hops_report_haproxy(struct rule_context *ctx, const struct broken_route *route)
@@ -78,11 +78,12 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	if (hop->suspected) {
 		/* It may be only holter's connection, and a move would interrupt working services. */
 		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
-		p->otherwise = "try a service from a client; if it fails, move the VIP";
-		p->otherwise_command = broken_hops_move_command(ctx, route->vip);
+		p->advice.then =
+			rules_if(ctx, "try a service from a client; if it fails, move the VIP",
+				 broken_hops_move_step(ctx, route->vip));
 	} else {
-		p->command = broken_hops_move_command(ctx, route->vip);
-		p->otherwise = rules_words(ctx, "then restart HAProxy on ", node);
+		p->advice.first = broken_hops_move_step(ctx, route->vip);
+		p->advice.then = rules_ask(ctx, rules_words(ctx, "then restart HAProxy on ", node));
 	}
 	rules_set_hop_problem(ctx, route->hop);
 	for (size_t i = 0; i < ctx->count; i++) {
@@ -120,8 +121,9 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 		rules_text(ctx, "haproxy:%s has backend %s, the HAProxy on %s does not",
 			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
 			   name, node);
-	p->command = broken_hops_move_command(ctx, route->vip);
-	p->otherwise = rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it");
+	p->advice.first = broken_hops_move_step(ctx, route->vip);
+	p->advice.then = rules_ask(
+		ctx, rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it"));
 	rules_set_hop_problem(ctx, route->hop);
 }
 
@@ -150,15 +152,13 @@ static void broken_hops_blame_colocation(struct rule_context *ctx, struct proble
 					 const struct cib_constraint *c)
 {
 	const char *role = same_text(c->with_role, "Slave") ? "Master" : "Promoted";
-	struct remedy_step step = remedy_manual(
-		MANUAL_RUN_COMMAND, NULL, NULL,
-		rules_words(ctx, "colocate ", c->resource, " with the promoted ", c->with));
-	step.command = rules_command(ctx, "cibadmin", "--modify", "--xml-text",
-				     rules_words(ctx, "<rsc_colocation id=\"", c->id,
-						 "\" with-rsc-role=\"", role, "\"/>"));
-	step.risk = REMEDY_RISK_STOPS;
-	step.goal = GOAL_PROBLEM_GONE;
-	remedy_add(&p->steps, ctx->arena, step);
+	const char *text =
+		rules_words(ctx, "colocate ", c->resource, " with the promoted ", c->with);
+	const char *xml = rules_words(ctx, "<rsc_colocation id=\"", c->id, "\" with-rsc-role=\"",
+				      role, "\"/>");
+	remedy_add(&p->steps, ctx->arena,
+		   REMEDY_RUN(ctx->arena, REMEDY_RISK_STOPS, NULL, text, "cibadmin", "--modify",
+			      "--xml-text", xml));
 	p->said.then = rules_words(ctx, "colocation ", c->id, " keeps it there");
 	p->evidence = rules_words(ctx, "cib: ", c->id, " with-rsc-role=", c->with_role);
 }
@@ -203,8 +203,9 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			broken_hops_blame_colocation(ctx, p, wrong);
 			continue;
 		}
-		p->command = rules_command(ctx, "holter", "do", "move", id, text_or(node, "NODE"));
-		p->otherwise = rules_words(ctx, "then colocate ", id, " with the promoted ", clone);
+		p->advice.first = rules_do(ctx, DO_MOVE, id, text_or(node, "NODE"));
+		p->advice.then = rules_ask(
+			ctx, rules_words(ctx, "then colocate ", id, " with the promoted ", clone));
 	}
 }
 

@@ -48,9 +48,9 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 		ctx, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
 		proxy_views_error_counters(ctx, server), server->row->numbers[HAP_HRSP_4XX],
 		server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
-	p->command = rules_command(ctx, "holter", "do", "server-drain", p->subject);
-	p->command_does = "sends new requests to its peers";
-	p->otherwise = "then check the server's own log";
+	p->advice.first = rules_note(ctx, "sends new requests to its peers",
+				     rules_do(ctx, DO_SERVER_DRAIN, p->subject));
+	p->advice.then = rules_ask(ctx, "then check the server's own log");
 	rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
 	if (server->node != CLUSTER_NONE)
 		rules_set_cause(ctx, p, ctx->causes.node_servers[server->node]);
@@ -104,7 +104,7 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 	p->said.why = rules_text(ctx, "checks or connections failed or stalled %u times in %s",
 				 kept->stability.lapses, CLOCK_DURATION(kept->stability.series_ms));
 	p->evidence = comparisons_lapse_evidence(ctx, row);
-	p->otherwise = "then check its network and load";
+	p->advice.then = rules_ask(ctx, "then check its network and load");
 }
 
 static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
@@ -214,9 +214,8 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 		};
 		p->evidence = comparisons_lapse_evidence(ctx, row);
 		p->haproxy = checked;
-		p->command = rules_command(ctx, "ssh", node->name, "uptime");
-		p->command_looks = true;
-		p->otherwise = "if its load is normal, check its network link";
+		p->advice.first = rules_look_on(ctx, node->name, "uptime");
+		p->advice.then = rules_ask(ctx, "if its load is normal, check its network link");
 		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
 		ctx->causes.node_servers[n] = rules_last(ctx);
 		return;
@@ -344,7 +343,7 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 }
 
 /* The command that connects to a server from the node of its HAProxy. */
-static const char *comparisons_connect_command(struct rule_context *ctx, size_t row)
+static const struct remedy_step *comparisons_connect_step(struct rule_context *ctx, size_t row)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_proxy *server = &c->proxies[row];
@@ -359,7 +358,7 @@ static const char *comparisons_connect_command(struct rule_context *ctx, size_t 
 		return NULL;
 	if (server->state != NULL && server->state->check_port > 0)
 		to.port = server->state->check_port;
-	return rules_command(ctx, "ssh", login, "nc", "-zv", to.address,
+	return rules_look_on(ctx, login, "nc", "-zv", to.address,
 			     rules_text(ctx, "%" PRId64, to.port));
 }
 
@@ -405,13 +404,13 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	p->evidence =
 		rules_words(ctx, "haproxy:", server->instance, ": ", all->names[0],
 			    " addr=", server->row->texts[HAP_ADDR], " is DOWN; ", others, ": UP");
-	p->command = comparisons_connect_command(ctx, row);
+	p->advice.first = comparisons_connect_step(ctx, row);
 	if (view->elsewhere > 0) {
 		const struct hap_row *other = ctx->cluster->proxies[view->elsewhere - 1].row;
 		p->said.why = rules_words(ctx, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
 					  " instead of ",
 					  text_or(other->texts[HAP_ADDR], "another address"));
-		p->command = rules_command(ctx, "holter", "review");
+		p->advice.first = rules_show(ctx, DO_REVIEW);
 	}
 	proxy_views_concern_server(ctx, p, row);
 	for (size_t i = 0; i < all->count; i++)
@@ -503,17 +502,19 @@ static void comparisons_add_writers(struct rule_context *ctx, const struct clust
 	};
 	p->evidence = rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names,
 				  primaries ? " are UP" : " have scur>0");
-	p->otherwise = "decide which server has the right data, and make the other its replica";
+	p->advice.then = rules_ask(
+		ctx, "decide which server has the right data, and make the other its replica");
 	if (primaries && s->purpose_basis != BASIS_OBSERVED) {
 		p->severity = SEVERITY_WARNING;
 		p->said.why = "each probably passes the health check for the primary, going by "
 			      "a haproxy.cfg that is not loaded";
 	} else if (!primaries) {
 		p->severity = SEVERITY_WARNING;
-		p->otherwise =
+		p->advice.then = rules_ask(
+			ctx,
 			"close the old sessions (shutdown sessions server); to prevent this, add "
 			"on-marked-up shutdown-backup-sessions and on-marked-down "
-			"shutdown-sessions to the servers";
+			"shutdown-sessions to the servers");
 	}
 }
 
@@ -687,8 +688,9 @@ static void comparisons_check_vip(struct rule_context *ctx, const struct silence
 	p->said.why = rules_words(ctx, "traffic stopped when ", vip->id, " started on ",
 				  ctx->cluster->nodes[vip->node].name, " with address ",
 				  text_or(vip->address, "?"), ", which is probably the cause");
-	p->command = rules_command(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
-	p->otherwise = "check that clients use this address and can reach that node";
+	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
+	p->advice.then =
+		rules_ask(ctx, "check that clients use this address and can reach that node");
 	rules_concern(ctx, p, THING_RESOURCE, vip->id);
 }
 
@@ -712,7 +714,8 @@ static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 		return;
 	p->said.why = rules_words(ctx, "traffic stopped when HAProxy ", s->instance,
 				  " was reloaded, which is probably the cause");
-	p->otherwise = "check the frontend's bind and use_backend lines in haproxy.cfg";
+	p->advice.then =
+		rules_ask(ctx, "check the frontend's bind and use_backend lines in haproxy.cfg");
 }
 
 void rule_traffic_stopped(struct rule_context *ctx)
@@ -780,8 +783,8 @@ void rule_idle_timeout(struct rule_context *ctx)
 			"haproxy:%s: %s cli_abrt=%" PRId64 " srv_abrt=%" PRId64 " ttime=%" PRId64,
 			side->proxy->instance, row->proxy, row->numbers[HAP_CLI_ABRT],
 			row->numbers[HAP_SRV_ABRT], row->numbers[HAP_TTIME]);
-		p->otherwise =
-			"if clients keep a connection pool, raise timeout client and timeout "
-			"server above its idle time";
+		p->advice.then = rules_ask(
+			ctx, "if clients keep a connection pool, raise timeout client and timeout "
+			     "server above its idle time");
 	}
 }

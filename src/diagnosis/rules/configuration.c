@@ -99,7 +99,7 @@ static bool configuration_none_works(struct rule_context *ctx)
 	rules_concern(ctx, p, THING_RESOURCE, found.device);
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.trouble);
-	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
+	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, found.device));
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, found.device));
 	if (found.failed == 0)
@@ -158,7 +158,7 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 				 fencing->cib->level_count > 0 ? "fence devices or levels"
 							       : "fence devices",
 				 node, cover.doubtful ? "is known to work" : "is usable");
-	p->command = rules_command(ctx, "stonith_admin", "--list", node);
+	p->advice.first = rules_look(ctx, "stonith_admin", "--list", node);
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, cover.device));
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, cover.device));
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);
@@ -178,7 +178,7 @@ static void configuration_explain_stopped(struct rule_context *ctx, struct probl
 		device->severity = severity_worse(device->severity, ctx->items[i].severity);
 		rules_set_cause(ctx, &ctx->items[i], cause);
 		if (ctx->items[i].cause == cause)
-			ctx->items[i].command = device->command;
+			ctx->items[i].advice.first = device->advice.first;
 	}
 }
 
@@ -203,7 +203,7 @@ static void configuration_none_configured(struct rule_context *ctx, const struct
 				      : "pacemaker: stonith_enabled=true; cib: no stonith "
 					"resource, no watchdog";
 	}
-	p->command = rules_command(ctx, "stonith_admin", "--list-registered");
+	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
 	configuration_mark_lost_nodes(ctx, watchdog ? p->said.why : p->said.state);
 	configuration_explain_stopped(ctx, p);
 }
@@ -265,14 +265,15 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 }
 
 /* crm_resource does not find a node that has gone, nor its constraints. */
-static const char *configuration_clear_command(struct rule_context *ctx, const char *id,
-					       const char *resource, const char *node)
+static const struct remedy_step *configuration_clear_step(struct rule_context *ctx, const char *id,
+							  const char *resource, const char *node)
 {
 	const struct cluster_node *known = cluster_node_find(ctx->cluster, node);
 	if (known != NULL && known->pcmk != NULL)
-		return rules_command(ctx, "crm_resource", "--clear", "-r", resource, "-N", node);
+		return advice_for_resource(ctx->arena, DO_CLEAR, resource, node);
 	const char *xml = rules_text(ctx, "<rsc_location id=\"%s\"/>", id);
-	return rules_command(ctx, "cibadmin", "--delete", "--scope=constraints", "--xml-text", xml);
+	return rules_run(ctx, REMEDY_RISK_STOPS, NULL, "cibadmin", "--delete",
+			 "--scope=constraints", "--xml-text", xml);
 }
 
 /* The state of a banned resource: "it runs on ctl2", "it does not run"; NULL if it has several instances. */
@@ -306,8 +307,7 @@ static void configuration_keep_stale_banned(struct rule_context *ctx, struct pro
 		if (part == NULL || !part->out_of_sync)
 			continue;
 		p->said.then = rules_words(ctx, "keep it until ", ban->node, " is in sync");
-		p->command = a->command;
-		p->command_looks = a->command_looks;
+		p->advice.first = a->advice.first;
 	}
 }
 
@@ -318,7 +318,7 @@ static void configuration_keep_vip_banned(struct rule_context *ctx, struct probl
 		return;
 	p->severity = SEVERITY_INFO;
 	p->said.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
-	p->command = NULL;
+	p->advice.first = NULL;
 }
 
 /* A replica is missing where it is banned. */
@@ -353,7 +353,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 	};
 	p->evidence = rules_text(ctx, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
 				 ban->resource, ban->node, ban->score);
-	p->command = configuration_clear_command(ctx, ban->id, ban->resource, ban->node);
+	p->advice.first = configuration_clear_step(ctx, ban->id, ban->resource, ban->node);
 	configuration_keep_stale_banned(ctx, p, ban);
 	configuration_keep_vip_banned(ctx, p, ban);
 	configuration_describe_expiry(ctx, p, constraint);
@@ -378,7 +378,7 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 	};
 	p->evidence = rules_text(ctx, "cib: rsc_location %s rsc=%s node=%s score=%s", c->id,
 				 c->resource, c->node, text_or(c->score, "?"));
-	p->command = configuration_clear_command(ctx, c->id, c->resource, c->node);
+	p->advice.first = configuration_clear_step(ctx, c->id, c->resource, c->node);
 	configuration_describe_expiry(ctx, p, c);
 }
 

@@ -238,48 +238,45 @@ const char *rules_count(struct rule_context *ctx, size_t count)
 	return arena_strndup(ctx->scratch, digits + at, sizeof(digits) - at);
 }
 
-void rules_in_turn(struct problem *p, const char *first, const char *second)
+void rules_in_turn(struct problem *p, const struct remedy_step *first,
+		   const struct remedy_step *second)
 {
-	bool both = first != NULL && second != NULL;
-	p->command = first;
-	p->otherwise = both ? "then" : NULL;
-	p->otherwise_command = both ? second : NULL;
+	p->advice = (struct advice){ first, first == NULL ? NULL : second };
 }
 
-void rules_put_first(struct problem *p, const char *first, const char *then)
+void rules_put_first(struct rule_context *ctx, struct problem *p, const struct remedy_step *first,
+		     const char *condition)
 {
-	p->otherwise = then;
-	p->otherwise_command = p->command;
-	p->command = first;
+	p->advice.then = rules_if(ctx, condition, p->advice.first);
+	p->advice.first = first;
 }
 
 void rules_copy_steps(struct problem *p, const struct problem *from)
 {
-	if (from->command == NULL)
-		return;
-	p->command = from->command;
-	p->otherwise = from->otherwise;
-	p->otherwise_command = from->otherwise_command;
+	if (from->advice.first != NULL)
+		p->advice = from->advice;
 }
 
-const char *rules_log_command(struct rule_context *ctx, const char *node, const char *resource,
-			      const char *words)
+const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *node,
+					 const char *resource, const char *words)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const char *log = NULL;
+	if (node == NULL)
+		return NULL;
 	for (size_t i = 0; i < snapshot->source_count && log == NULL; i++)
 		log = snapshot->sources[i].log;
 	if (log != NULL && strcmp(log, "none") == 0)
-		return rules_command(ctx, "ssh", node, "journalctl", "-u", "pacemaker", "-g",
+		return rules_look_on(ctx, node, "journalctl", "-u", "pacemaker", "-g",
 				     words == NULL ? resource : words);
 	if (log == NULL)
 		log = PCMK_LOG;
 	if (resource == NULL)
-		return rules_command(ctx, "ssh", node, "grep", words, log);
+		return rules_look_on(ctx, node, "grep", words, log);
 	const char *agent = rules_words(ctx, "(", resource, ")");
 	/* "db_start_0[812] error output", "db_start_0@node1 output", "key=db_start_0 rc=1", but not each change of the CIB with this key. */
-	return words == NULL ? rules_command(ctx, "ssh", node, "grep", agent, log)
-			     : rules_command(ctx, "ssh", node, "grep", "-e", agent, "-e",
+	return words == NULL ? rules_look_on(ctx, node, "grep", agent, log)
+			     : rules_look_on(ctx, node, "grep", "-e", agent, "-e",
 					     rules_words(ctx, words, "[[@ ]"), log);
 }
 

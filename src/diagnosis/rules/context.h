@@ -11,11 +11,11 @@
 
 #include "base/attr.h"
 #include "base/map.h"
-#include "base/shell.h"
 #include "base/slices.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/rule.h"
+#include "model/advice.h"
 #include "model/cluster.h"
 #include "model/placement/recovery.h"
 #include "model/problem.h"
@@ -240,21 +240,39 @@ const char *rules_join(struct rule_context *ctx, const char *const *words, size_
 /* A number for rules_words(). */
 const char *rules_count(struct rule_context *ctx, size_t count);
 
-#define rules_command(ctx, ...) SHELL_COMMAND((ctx)->arena, __VA_ARGS__)
+/* The steps of a problem's advice (model/advice.h). */
+#define rules_look(ctx, ...)          advice_look((ctx)->arena, NULL, REMEDY_WORDS(__VA_ARGS__))
+#define rules_look_on(ctx, node, ...) advice_look((ctx)->arena, (node), REMEDY_WORDS(__VA_ARGS__))
+#define rules_run(ctx, risk, node, ...) \
+	advice_run((ctx)->arena, (risk), (node), REMEDY_WORDS(__VA_ARGS__))
+#define rules_do(ctx, action, ...) \
+	advice_keep((ctx)->arena, REMEDY_DO((ctx)->arena, (action), __VA_ARGS__))
+#define rules_show(ctx, action) \
+	advice_keep((ctx)->arena, remedy_act((ctx)->arena, (action), NULL, 0))
+#define rules_with_tool(ctx, step, ...) \
+	advice_with_tool((ctx)->arena, (step), REMEDY_WORDS(__VA_ARGS__))
+#define rules_cleanup(ctx, id, node)   advice_for_resource((ctx)->arena, DO_CLEANUP, (id), (node))
+#define rules_refresh(ctx, id, node)   advice_for_resource((ctx)->arena, DO_REFRESH, (id), (node))
+#define rules_ask(ctx, text)           advice_ask((ctx)->arena, (text))
+#define rules_if(ctx, condition, step) advice_if((ctx)->arena, (condition), (step))
+#define rules_after(ctx, task, step)   advice_after((ctx)->arena, (task), (step))
+#define rules_note(ctx, note, step)    advice_note((ctx)->arena, (note), (step))
 
-/* Sets two next steps that are both needed; only the first if `second` is NULL. */
-void rules_in_turn(struct problem *p, const char *first, const char *second);
+/* Advises two steps that are both needed; only the first if `second` is NULL. */
+void rules_in_turn(struct problem *p, const struct remedy_step *first,
+		   const struct remedy_step *second);
 
-/* Puts a command, or NULL, before the problem's. That one follows after the words `then`. */
-void rules_put_first(struct problem *p, const char *first, const char *then);
+/* Puts a step, or NULL, before the problem's. That one follows under a condition. */
+void rules_put_first(struct rule_context *ctx, struct problem *p, const struct remedy_step *first,
+		     const char *condition);
 
 /* Gives a problem the next steps of another one, if that has a command. */
 void rules_copy_steps(struct problem *p, const struct problem *from);
 
 /* The command that finds lines with these words in Pacemaker's log on a node, or in the journal if it has none. `resource`: the lines that
  * its agent logs, and with `words` also those that this operation prints; NULL: no resource's. */
-const char *rules_log_command(struct rule_context *ctx, const char *node, const char *resource,
-			      const char *words);
+const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *node,
+					 const char *resource, const char *words);
 
 /* The CIB if it is current, else NULL. */
 const struct cib *rules_cib(const struct rule_context *ctx);

@@ -508,7 +508,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 	};
 	rules_concern_subject_of(ctx, p, cause);
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped", id);
-	p->command = rules_command(
+	p->advice.first = rules_look(
 		ctx, "crm_resource", "--constraints", "-r",
 		resource_facts_id(
 			&ctx->pacemaker->resources[resource_facts_configured(ctx, unit)]));

@@ -50,7 +50,6 @@ static struct problem *filesystems_add(struct rule_context *ctx, const struct mo
 				      .state = state,
 				      .place = mount->node,
 				      .why = why };
-	p->command_looks = true;
 	if (mounts_is_unwritable(mount))
 		map_add(&ctx->causes.unwritable, mount->resource, rules_last(ctx));
 	return p;
@@ -75,14 +74,13 @@ static void filesystems_add_space(struct rule_context *ctx, const struct mount *
 		return;
 	p->evidence = rules_text(ctx, "statfs: %s has %s used and %s available", mount->directory,
 				 filesystems_bytes(ctx, usage.used), left);
-	p->command = rules_command(ctx, "ssh", mount->node, "du", "-ahx",
-				   rules_text(ctx, "--threshold=%" PRId64 "K",
-					      MAX(usage.used / LISTED_PART / 1024, 1)),
-				   mount->directory);
-	p->otherwise_command =
-		rules_command(ctx, "ssh", mount->node, "lsof", "-a", "+L1", "--", mount->directory);
-	if (p->otherwise_command != NULL)
-		p->otherwise = "if du finds too little, look for deleted files that are still open";
+	p->advice.first = rules_look_on(ctx, mount->node, "du", "-ahx",
+					rules_text(ctx, "--threshold=%" PRId64 "K",
+						   MAX(usage.used / LISTED_PART / 1024, 1)),
+					mount->directory);
+	p->advice.then = rules_if(
+		ctx, "if du finds too little, look for deleted files that are still open",
+		rules_look_on(ctx, mount->node, "lsof", "-a", "+L1", "--", mount->directory));
 }
 
 static void filesystems_add_inodes(struct rule_context *ctx, const struct mount *mount,
@@ -97,15 +95,16 @@ static void filesystems_add_inodes(struct rule_context *ctx, const struct mount 
 		return;
 	p->evidence = rules_text(ctx, "statfs: %s has %" PRId64 " inodes used and %" PRId64 " free",
 				 mount->directory, usage.used, usage.free);
-	p->command = rules_command(
-		ctx, "ssh", mount->node, "du", "-x", "--inodes",
+	p->advice.first = rules_look_on(
+		ctx, mount->node, "du", "-x", "--inodes",
 		rules_text(ctx, "--threshold=%" PRId64, MAX(usage.used / LISTED_PART, 1)),
 		mount->directory);
 }
 
-static const char *filesystems_kernel_log(struct rule_context *ctx, const struct mount *mount)
+static const struct remedy_step *filesystems_kernel_log(struct rule_context *ctx,
+							const struct mount *mount)
 {
-	return rules_command(ctx, "ssh", mount->node, "journalctl", "--dmesg", "--priority=warning",
+	return rules_look_on(ctx, mount->node, "journalctl", "--dmesg", "--priority=warning",
 			     "--lines=30");
 }
 
@@ -172,12 +171,12 @@ static void filesystems_check_read_only(struct rule_context *ctx, const struct m
 	p->evidence =
 		rules_text(ctx, "mountinfo: %s is mounted read-only; the options of %s lack ro",
 			   mount->directory, mount->resource);
-	p->command = filesystems_kernel_log(ctx, mount);
-	p->otherwise_command = rules_command(ctx, "ssh", mount->node, "mount", "-o", "remount,rw",
-					     mount->directory);
-	if (p->otherwise_command != NULL)
-		p->otherwise = "after errors, disable the resource and run fsck; if the kernel "
-			       "logged none, remount it";
+	p->advice.first = filesystems_kernel_log(ctx, mount);
+	p->advice.then = rules_if(ctx,
+				  "after errors, disable the resource and run fsck; if the kernel "
+				  "logged none, remount it",
+				  rules_run(ctx, REMEDY_RISK_STOPS, mount->node, "mount", "-o",
+					    "remount,rw", mount->directory));
 }
 
 void rule_filesystem_read_only(struct rule_context *ctx)
@@ -197,7 +196,7 @@ static void filesystems_check_unresponsive(struct rule_context *ctx, const struc
 	if (state == MOUNT_BROKEN)
 		p->said.reason = mount->facts.reason;
 	p->evidence = rules_text(ctx, "statfs: %s: %s", mount->directory, mount->facts.reason);
-	p->command = filesystems_kernel_log(ctx, mount);
+	p->advice.first = filesystems_kernel_log(ctx, mount);
 	/* DRBD and DLM suspend all I/O until a lost node is fenced. */
 	rules_set_cause(ctx, p, ctx->causes.node_unclean);
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);

@@ -33,8 +33,8 @@ static void frontends_add_limit(struct rule_context *ctx, const struct sighting 
 				      .then = proxy_views_seen_in(ctx, s) };
 	if (p->said.then == NULL)
 		p->said.then = effect;
-	p->command = proxy_views_clients_command(ctx, ctx->cluster->proxies[s->row].instance);
-	p->otherwise = "if the traffic is legitimate, raise maxconn";
+	p->advice.first = proxy_views_clients_step(ctx, ctx->cluster->proxies[s->row].instance);
+	p->advice.then = rules_ask(ctx, "if the traffic is legitimate, raise maxconn");
 	if (row->numbers[HAP_SLIM] > 0)
 		p->said.why = rules_text(ctx, "%" PRId64 " of %" PRId64 " sessions",
 					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
@@ -65,10 +65,10 @@ void rule_frontend_closed(struct rule_context *ctx)
 					      .state = "accepting connections",
 					      .then = proxy_views_seen_in(ctx, s) };
 		if (row->state == HAP_STATE_PAUSED)
-			p->command =
-				rules_command(ctx, "holter", "do", "frontend-enable", row->proxy);
+			p->advice.first = rules_do(ctx, DO_FRONTEND_ENABLE, row->proxy);
 		else
-			p->otherwise = "it was shut down; reload HAProxy to reopen it";
+			p->advice.then =
+				rules_ask(ctx, "it was shut down; reload HAProxy to reopen it");
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/FRONTEND status=\"%s\"",
 					 ctx->cluster->proxies[s->row].instance, row->proxy,
 					 text_or(row->status, "?"));

@@ -43,12 +43,11 @@ void rule_process_full(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
 					 source->name, info->connections, info->max_connections);
-		p->command = proxy_views_clients_command(ctx, source->instance);
-		p->command_does = p->command == NULL
-					  ? NULL
-					  : "shows which clients are holding the connections";
-		p->otherwise = "raise maxconn in the global section and reload HAProxy; if one "
-			       "client holds most connections, block it";
+		p->advice.first = rules_note(ctx, "shows which clients are holding the connections",
+					     proxy_views_clients_step(ctx, source->instance));
+		p->advice.then = rules_ask(
+			ctx, "raise maxconn in the global section and reload HAProxy; if one "
+			     "client holds most connections, block it");
 	}
 }
 
@@ -96,9 +95,9 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	};
 	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
-	p->command = proxy_views_clients_command(ctx, source->instance);
-	p->otherwise = rules_words(ctx, "if the traffic is legitimate, raise ", limit->setting,
-				   " in the global section");
+	p->advice.first = proxy_views_clients_step(ctx, source->instance);
+	p->advice.then = rules_ask(ctx, rules_words(ctx, "if the traffic is legitimate, raise ",
+						    limit->setting, " in the global section"));
 }
 
 void rule_process_limited(struct rule_context *ctx)
@@ -173,7 +172,7 @@ void rule_process_lacked(struct rule_context *ctx)
 					      .why = want->why };
 		p->evidence = rules_text(ctx, "haproxy:%s: %s=%" PRId64, kept->name, want->key,
 					 tally->count);
-		p->otherwise = want->step;
+		p->advice.then = rules_ask(ctx, want->step);
 		p->since_ms = tally->grown_ms;
 	}
 }
@@ -206,8 +205,9 @@ void rule_process_busy(struct rule_context *ctx)
 					      .state = "all clients are delayed",
 					      .why = "not enough CPU" };
 		p->evidence = rules_text(ctx, "haproxy:%s: Idle_pct is below 10", kept->name);
-		p->otherwise = "check with top -H which process is using the CPU; give HAProxy "
-			       "more threads (nbthread) or fewer regular expressions";
+		p->advice.then = rules_ask(
+			ctx, "check with top -H which process is using the CPU; give HAProxy "
+			     "more threads (nbthread) or fewer regular expressions");
 		p->since_ms = kept->busy.from_ms;
 	}
 }
@@ -234,8 +234,9 @@ void rule_peers_apart(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: ConnectedPeers is below ActivePeers",
 					 kept->name);
-		p->otherwise = "find the peer with \"show peers\" on the HAProxy socket, then: nc "
-			       "-zv PEER PORT";
+		p->advice.then = rules_ask(
+			ctx, "find the peer with \"show peers\" on the HAProxy socket, then: nc "
+			     "-zv PEER PORT");
 		p->since_ms = kept->apart.from_ms;
 	}
 }
@@ -260,7 +261,8 @@ void rule_certificate_ended(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s",
 					 ctx->cluster->instances[i].name, p->subject);
-		p->otherwise = "renew it on all load balancers, then reload HAProxy";
+		p->advice.then =
+			rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");
 		p->haproxy = ctx->cluster->instances[i].name;
 		p->since_ms = kept->ended_ms;
 	}
@@ -287,10 +289,11 @@ void rule_port_shared(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival,
 					 kept->rival_port);
-		p->command = rules_command(ctx, "ss", "-ltnp",
-					   rules_text(ctx, "sport = :%d", kept->rival_port));
-		p->otherwise = "stop the process that does not belong to the unit (systemctl "
-			       "status haproxy)";
+		p->advice.first = rules_look(ctx, "ss", "-ltnp",
+					     rules_text(ctx, "sport = :%d", kept->rival_port));
+		p->advice.then = rules_ask(
+			ctx, "stop the process that does not belong to the unit (systemctl "
+			     "status haproxy)");
 	}
 }
 
@@ -318,7 +321,7 @@ void rule_names_unresolved(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
 					 kept->unresolved.count);
-		p->otherwise = HAPROXY_ASK_NAMES;
+		p->advice.then = rules_ask(ctx, HAPROXY_ASK_NAMES);
 	}
 }
 
@@ -394,9 +397,10 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 				: "they have no health check, so they stay in rotation",
 	};
 	p->evidence = proxy_views_error_counters(ctx, &ctx->cluster->proxies[at]);
-	p->otherwise = checked ? "check the server's own log; \"option httpchk\" on a URL that "
-				 "exercises the application would detect this"
-			       : "add \"check\" to the server line so that HAProxy detects this";
+	p->advice.then = rules_ask(
+		ctx, checked ? "check the server's own log; \"option httpchk\" on a URL that "
+			       "exercises the application would detect this"
+			     : "add \"check\" to the server line so that HAProxy detects this");
 	const size_t node = ctx->cluster->proxies[at].node;
 	rules_set_cause(ctx, p,
 			node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[node]);

@@ -72,8 +72,8 @@ void rule_node_pending_long(struct rule_context *ctx)
 					: NULL,
 		};
 		p->evidence = rules_text(ctx, "pacemaker: %s pending=true", node->name);
-		p->command =
-			rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+		p->advice.first =
+			rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 		p->since_ms = seen;
 	}
 }
@@ -106,12 +106,11 @@ void rule_operation_pending_long(struct rule_context *ctx)
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s role=%s pending=%s", resource_facts_id(r),
 				   pcmk_role_name(r->role), text_or(r->pending, ""));
-		p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", r->id);
+		p->advice.first = rules_look(ctx, "crm_resource", "--list-operations", "-r", r->id);
 		if (pending_is_abandoned(ctx->cluster, i)) {
 			p->said.why =
 				"the monitor was removed while it ran, and only its record is left";
-			p->command = rules_command(ctx, "crm_resource", "--refresh", "--resource",
-						   resource_facts_base(ctx, r->id));
+			p->advice.first = rules_refresh(ctx, resource_facts_base(ctx, r->id), NULL);
 		}
 		p->since_ms = seen;
 		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
@@ -148,7 +147,7 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s fail-count=%d, was %d", h->resource,
 				 h->node, fails->count, fails->first);
-	p->command = rules_command(ctx, "crm_resource", "--list-operations", "-r", h->resource);
+	p->advice.first = rules_look(ctx, "crm_resource", "--list-operations", "-r", h->resource);
 	p->since_ms = fails->begun_ms;
 	rules_set_cause_to_last(ctx, rules_find(&ctx->causes.action_problems, p->subject));
 }

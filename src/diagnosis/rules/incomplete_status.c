@@ -134,7 +134,7 @@ static void incomplete_status_check_text(struct rule_context *ctx, const struct 
 	};
 	problem->evidence = rules_text(ctx, "pacemaker: text with %zu nodes and %zu resources",
 				       p->node_count, (size_t)ctx->resources.leaf_count);
-	problem->command = rules_command(ctx, "crm_mon", "--one-shot", "--inactive");
+	problem->advice.first = rules_look(ctx, "crm_mon", "--one-shot", "--inactive");
 }
 
 void rule_status_partial(struct rule_context *ctx)

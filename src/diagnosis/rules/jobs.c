@@ -39,7 +39,7 @@ void rule_job(struct rule_context *ctx)
 	};
 	p->evidence = rules_text(ctx, "pacemaker: cluster_property_set %s", CIB_JOB_SET);
 	rules_concern(ctx, p, THING_NODE, node);
-	p->command = "holter job";
+	p->advice.first = rules_show(ctx, DO_JOB_SHOW);
 }
 
 bool jobs_is_working_on(const struct rule_context *ctx, const char *node)

@@ -54,8 +54,8 @@ static void kept_stopped_offer_start(struct rule_context *ctx, struct problem *p
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s target_role=%s%s", p->subject,
 				 ctx->pacemaker->resources[leaf].target_role, place);
-	p->command = rules_command(ctx, "crm_resource", "--meta", "-r", id, "-p", "target-role",
-				   "-v", "Started");
+	p->advice.first = rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_START, id), "crm_resource",
+					  "--meta", "-r", id, "-p", "target-role", "-v", "Started");
 }
 
 /* The first known address of the leaves that are down, or NULL. */
@@ -100,7 +100,7 @@ static void kept_stopped_explain_connection(struct rule_context *ctx, struct pro
 	size_t lost = rules_of_node(ctx, ctx->causes.node_lost, p->subject);
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
-	ctx->items[lost].command = p->command;
+	ctx->items[lost].advice.first = p->advice.first;
 	rules_set_cause(ctx, p, lost);
 }
 
@@ -193,13 +193,13 @@ static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *
 				  no_node_words(ctx, p, leaf, &nowhere, "it"));
 	p->said.whys = rules_words(ctx, p->said.whys, " and no node can run them: ",
 				   no_node_words(ctx, NULL, leaf, &nowhere, "each"));
-	const char *shown = no_node_command(ctx, &nowhere, p->subject);
+	const struct remedy_step *shown = no_node_step(ctx, &nowhere, p->subject);
 	if (nowhere.by_person)
-		rules_in_turn(p, p->command, ctx->items[nowhere.easiest].command);
+		rules_in_turn(p, p->advice.first, ctx->items[nowhere.easiest].advice.first);
 	else if (nowhere.cause != PROBLEM_NO_CAUSE)
-		p->command = ctx->items[nowhere.cause].command;
+		p->advice.first = ctx->items[nowhere.cause].advice.first;
 	else if (shown != NULL)
-		p->command = shown;
+		p->advice.first = shown;
 	rules_set_cause(ctx, p, nowhere.cause);
 }
 
@@ -270,16 +270,14 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 					   ", and the status does not show their agents");
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
-	p->command = all ? ctx->items[ctx->causes.maintenance_mode].command
-			 : resource_facts_manage_command(ctx, whole);
-	const char *cleanup = resource_facts_next_command(ctx, failed, true);
+	p->advice.first = all ? ctx->items[ctx->causes.maintenance_mode].advice.first
+			      : resource_facts_manage_step(ctx, whole);
+	const struct remedy_step *cleanup = resource_facts_next_step(ctx, failed, true);
 	if (failure != NULL || kept_stopped_has_failed_too_often(ctx, leaf) ||
 	    kept_stopped_needs_cleanup(ctx, leaf))
-		rules_in_turn(p, p->command, cleanup);
+		rules_in_turn(p, p->advice.first, cleanup);
 	else if (!all)
 		kept_stopped_add_no_place(ctx, p, leaf);
-	if (!all && p->otherwise_command != NULL)
-		p->manages_first = resource_facts_manage_target(ctx, whole);
 }
 
 /* Failed resources have a problem already. */
@@ -338,8 +336,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped locked_to=%s",
 					 resource_facts_id(leaf), leaf->locked_to);
-		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", leaf->id, "-N",
-					   leaf->locked_to);
+		p->advice.first = rules_refresh(ctx, leaf->id, leaf->locked_to);
 		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
 		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, leaf->locked_to));
 		resource_facts_note_problem(ctx, i);

@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/path/needs.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
@@ -20,6 +19,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/profile.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
@@ -127,12 +127,12 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
 					       ? NULL
 					       : ctx->cluster->nodes[broken->host->node].pcmk;
-	struct remedy_step step =
-		REMEDY_DO(ctx->arena, is_risky ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
-			  rules_words(ctx, is_suspended ? "resume " : "start ",
-				      listeners_name(ctx, broken), " on ", host),
-			  is_suspended ? "unit-resume" : "unit-start", host, listener->name);
-	step.node = host;
+	struct remedy_step step = REMEDY_DO(
+		ctx->arena, is_suspended ? DO_UNIT_RESUME : DO_UNIT_START, host, listener->name);
+	step.text = rules_words(ctx, is_suspended ? "resume " : "start ",
+				listeners_name(ctx, broken), " on ", host);
+	if (is_risky)
+		step.risk = REMEDY_RISK_STOPS;
 	step.is_stateless = is_stateless;
 	step.overrules =
 		listener->state != LISTENER_FAILED ||

@@ -46,8 +46,9 @@ void rule_corosync_loopback(struct rule_context *ctx)
 							 address) };
 	p->evidence =
 		rules_text(ctx, "corosync: node %lld has address %s", (long long)here->id, address);
-	p->command = rules_command(ctx, "grep", "-n", "^127", "/etc/hosts");
-	p->otherwise = "remove this node's name from that line, then";
-	p->otherwise_command = "systemctl restart corosync pacemaker";
+	p->advice.first = rules_look(ctx, "grep", "-n", "^127", "/etc/hosts");
+	p->advice.then = rules_after(ctx, "remove this node's name from that line",
+				     rules_run(ctx, REMEDY_RISK_STOPS, NULL, "systemctl", "restart",
+					       "corosync", "pacemaker"));
 	ctx->causes.loopback = rules_last(ctx);
 }

@@ -71,7 +71,7 @@ void rule_node_loss(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "crm_simulate: node-fail=%s stops %zu resource%s%s",
 					 loss->node, loss->stops, loss->stops == 1 ? "" : "s",
 					 loss->ends_quorum ? "; the cluster loses quorum" : "");
-		p->command = rules_command(ctx, "crm_simulate", "--live-check", "--run",
-					   "--node-fail", loss->node);
+		p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--run",
+					     "--node-fail", loss->node);
 	}
 }

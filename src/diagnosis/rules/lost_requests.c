@@ -76,8 +76,9 @@ static size_t lost_requests_node(const struct rule_context *ctx, const char *ins
 }
 
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
-static const char *lost_requests_log_command(struct rule_context *ctx, const struct served_way *way,
-					     const struct served_side *side)
+static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx,
+							const struct served_way *way,
+							const struct served_side *side)
 {
 	const char *status =
 		way->fate == SERVED_BLAMED_CLIENT ? "/[^ ]+ [^ ]+ 4" : "/[^ ]+ [^ ]+ 5";
@@ -85,13 +86,9 @@ static const char *lost_requests_log_command(struct rule_context *ctx, const str
 	const char *pattern =
 		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
 	size_t node = lost_requests_node(ctx, side->proxy->instance);
-	const char *const words[] = {
-		"ssh",         node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
-		"journalctl",  "--identifier=haproxy",
-		"--since=-1h", rules_words(ctx, "--grep=", pattern)
-	};
-	size_t here = node == CLUSTER_NONE ? 2 : 0;
-	return shell_command(ctx->arena, words + here, ARRAY_SIZE(words) - here);
+	return rules_look_on(ctx, node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
+			     "journalctl", "--identifier=haproxy", "--since=-1h",
+			     rules_words(ctx, "--grep=", pattern));
 }
 
 static struct problem *lost_requests_add_problem(struct rule_context *ctx,
@@ -107,9 +104,9 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
 	};
 	ctx->impact.clients_lose = ctx->impact.clients_lose || ctx->rule->severity > SEVERITY_INFO;
-	p->otherwise = way->step;
+	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL)
-		p->command = lost_requests_log_command(ctx, way, side);
+		p->advice.first = lost_requests_log_step(ctx, way, side);
 	rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	return p;
 }
@@ -143,8 +140,8 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	p->said.why = rules_words(ctx, "server ", server->name,
 				  " accepts them but has stopped responding");
 	if (others > 0)
-		p->command = rules_command(ctx, "holter", "do", "server-maint",
-					   proxy_views_server_subject(ctx, server));
+		p->advice.first =
+			rules_do(ctx, DO_SERVER_MAINT, proxy_views_server_subject(ctx, server));
 	server_facts_add_unit(ctx, p, last);
 }
 
@@ -230,8 +227,9 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		p->evidence =
 			rules_text(ctx, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
 				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
-		p->command = proxy_views_clients_command(ctx, side->proxy->instance);
-		p->otherwise = "if the traffic is legitimate, raise this frontend's maxconn";
+		p->advice.first = proxy_views_clients_step(ctx, side->proxy->instance);
+		p->advice.then = rules_ask(
+			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
 	}
 }
 
@@ -290,8 +288,8 @@ void rule_tls_refused(struct rule_context *ctx)
 			rules_text(ctx, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
 				   side->proxy->instance, p->subject,
 				   side->proxy->row->numbers[HAP_TLS_FAILURES]);
-		p->otherwise =
-			"to find out which: openssl s_client -connect ADDRESS:443 -servername NAME";
+		p->advice.then = rules_ask(ctx, "to find out which: openssl s_client -connect "
+						"ADDRESS:443 -servername NAME");
 	}
 }
 

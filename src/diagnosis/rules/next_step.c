@@ -88,9 +88,10 @@ static bool next_step_is_settable(const struct rule_context *ctx, const char *co
 				      (count == 3 || strcmp(pair->value, words[3]) != 0);
 }
 
-/* The command line of a step, or NULL if a name in it is not known. */
-static const char *next_step_command(struct rule_context *ctx, const struct catalogue_step *step,
-				     const struct catalogue_names *names)
+/* A step of the catalog, or NULL if a name in it is not known. */
+static const struct remedy_step *next_step_fill(struct rule_context *ctx,
+						const struct catalogue_step *step,
+						const struct catalogue_names *names)
 {
 	const struct step_names *known = names->user;
 	size_t count;
@@ -99,17 +100,13 @@ static const char *next_step_command(struct rule_context *ctx, const struct cata
 	    (text_has_prefix_of("set-parameter|delete-parameter", words[0]) &&
 	     !next_step_is_settable(ctx, words, count)))
 		return NULL;
-	const char *const on_node[] = { "ssh", known->failure->node };
-	const char *const change[] = { "holter", "do" };
-	bool is_change = step->kind == CATALOGUE_CHANGE;
+	if (step->kind == CATALOGUE_CHANGE)
+		return advice_keep(ctx->arena, remedy_act_named(ctx->arena, words, count));
 	/* Pacemaker's tools show the same on each node. */
-	bool is_anywhere =
-		text_has_prefix(words[0], "crm") || strcmp(words[0], "stonith_admin") == 0;
-	size_t before = is_change || !is_anywhere ? 2 : 0;
-	const char **line = arena_array(ctx->scratch, count + before, sizeof(*line));
-	memcpy(line, is_change ? change : on_node, before * sizeof(*line));
-	memcpy(line + before, words, count * sizeof(*line));
-	return shell_command(ctx->arena, line, count + before);
+	if (text_has_prefix(words[0], "crm") || same_text(words[0], "stonith_admin"))
+		return advice_look(ctx->arena, NULL, words, count);
+	const char *node = known->failure->node;
+	return node == NULL ? NULL : advice_look(ctx->arena, node, words, count);
 }
 
 /* Finds the reason of a failure in the catalogue. */
@@ -143,9 +140,8 @@ static void next_step_offer(struct rule_context *ctx, struct problem *p,
 			    const struct catalogue_names *names, bool is_over)
 {
 	const struct catalogue_row *row = names->found->row;
-	const char *command = NULL;
+	const struct remedy_step *command = NULL;
 	const char *advice = NULL;
-	bool looks = false;
 	for (size_t i = 0; i < row->step_count; i++) {
 		const struct catalogue_step *step = &row->steps[i];
 		if (step->kind == CATALOGUE_ADVICE && advice == NULL)
@@ -153,19 +149,20 @@ static void next_step_offer(struct rule_context *ctx, struct problem *p,
 		if (step->kind == CATALOGUE_ADVICE || command != NULL ||
 		    (is_over && step->kind != CATALOGUE_LOOK))
 			continue;
-		command = next_step_command(ctx, step, names);
-		looks = step->kind == CATALOGUE_LOOK;
+		command = next_step_fill(ctx, step, names);
 	}
 	if (command == NULL && (advice == NULL || is_over))
 		return;
+	if (advice == NULL) {
+		rules_put_first(ctx, p, command, "once the cause is fixed");
+		return;
+	}
 	/* A single reading has read no events, and so knows no earlier value. */
 	bool is_open = ctx->history == NULL && names->find(names->user, "parameter") != NULL;
-	rules_put_first(p, command,
-			advice == NULL ? "once the cause is fixed"
-			: is_open      ? rules_words(ctx, advice,
-						     " (see holter events for recent changes), then")
-				       : rules_words(ctx, advice, ", then"));
-	p->command_looks = command != NULL && looks;
+	const char *task =
+		rules_words(ctx, advice, is_open ? " (see holter events for recent changes)" : "");
+	p->advice.then = rules_after(ctx, task, p->advice.first);
+	p->advice.first = command;
 }
 
 /* Puts the log before a cleanup if nothing is known of the reason: the resource would fail again. */
@@ -173,13 +170,11 @@ static void next_step_offer_log(struct rule_context *ctx, struct problem *p,
 				const struct step_names *names)
 {
 	const struct pcmk_failure *failure = names->failure;
-	if (p->command == NULL ||
-
-	    failure->key == NULL || failure->node == NULL)
+	if (p->advice.first == NULL || failure->key == NULL || failure->node == NULL)
 		return;
-	const char *log = rules_log_command(
+	const struct remedy_step *log = rules_log_step(
 		ctx, failure->node, resource_facts_base(ctx, failure->resource), failure->key);
-	rules_put_first(p, log,
+	rules_put_first(ctx, p, log,
 			names->reason == NULL ? "once you know the cause"
 					      : "once the cause is fixed");
 }
@@ -198,11 +193,11 @@ void next_step_offer_look(struct rule_context *ctx, struct problem *p,
 static void next_step_offer_any(struct rule_context *ctx, struct problem *p, const char *resource,
 				const char *node, const struct pcmk_failure *failure, bool retries)
 {
-	const char *recovery = resource_facts_recovery_command(ctx, resource, node);
+	const struct remedy_step *recovery = resource_facts_recovery_step(ctx, resource, node);
 	struct step_names known;
 	bool is_known = next_step_find(ctx, failure, &known);
 	if (recovery != NULL)
-		p->command = recovery;
+		p->advice.first = recovery;
 	if (known.resource == CLUSTER_NONE)
 		return;
 	p->lacks_reason = resource_facts_exit_reason(failure) == NULL;

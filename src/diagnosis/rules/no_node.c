@@ -337,15 +337,16 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 			   no_node_rule_words(ctx, why->ban));
 }
 
-const char *no_node_command(struct rule_context *ctx, const struct no_place *why, const char *id)
+const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_place *why,
+				       const char *id)
 {
 	if (why->ban != NULL || why->kept_apart || why->held == PLACE_NOT_LET)
-		return rules_command(ctx, "crm_resource", "--constraints", "-r", id);
+		return rules_look(ctx, "crm_resource", "--constraints", "-r", id);
 	if (why->held == PLACE_NO_ROOM)
-		return rules_command(ctx, "crm_simulate", "--live-check", "--show-utilization");
+		return rules_look(ctx, "crm_simulate", "--live-check", "--show-utilization");
 	return why->held == PLACE_NOT_UNFENCED
-		       ? rules_command(ctx, "stonith_admin", "--history",
-				       ctx->cluster->nodes[why->held_on].name, "--verbose")
+		       ? rules_look(ctx, "stonith_admin", "--history",
+				    ctx->cluster->nodes[why->held_on].name, "--verbose")
 		       : NULL;
 }
 
@@ -370,12 +371,12 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 	if (failed)
 		return;
 	const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[asked].id);
-	p->command = text_or(no_node_command(ctx, why, id), p->command);
-	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].command != NULL)
+	p->advice.first = advice_or(no_node_step(ctx, why, id), p->advice.first);
+	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].advice.first != NULL)
 		rules_copy_steps(p, &ctx->items[why->easiest]);
 	else if (why->both[1] != PROBLEM_NO_CAUSE)
-		rules_in_turn(p, ctx->items[why->both[0]].command,
-			      ctx->items[why->both[1]].command);
+		rules_in_turn(p, ctx->items[why->both[0]].advice.first,
+			      ctx->items[why->both[1]].advice.first);
 	rules_set_cause(ctx, p, why->cause);
 }
 
@@ -387,7 +388,7 @@ const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, si
 		return NULL;
 	const struct no_place why = { .held = place.reason, .held_on = n };
 	rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[n].name);
-	p->command = text_or(no_node_command(ctx, &why, p->subject), p->command);
+	p->advice.first = advice_or(no_node_step(ctx, &why, p->subject), p->advice.first);
 	return rules_words(ctx, ctx->cluster->nodes[n].name, " ",
 			   placement_describe(&place, words, sizeof(words)));
 }
@@ -499,7 +500,7 @@ void no_node_explain_circle(struct rule_context *ctx, struct problem *p, size_t 
 	if (why == NULL)
 		return;
 	p->said.why = why;
-	p->command = rules_command(ctx, "crm_resource", "--constraints", "-r", p->subject);
+	p->advice.first = rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
 }
 
 const char *no_node_ban_name(const struct rule_context *ctx, const struct pcmk_ban *ban)

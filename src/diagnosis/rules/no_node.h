@@ -30,7 +30,8 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 			  const struct no_place *why, const char *it);
 
 /* The command that shows them, if they are in the configuration or on a node that takes others; else NULL. */
-const char *no_node_command(struct rule_context *ctx, const struct no_place *why, const char *id);
+const struct remedy_step *no_node_step(struct rule_context *ctx, const struct no_place *why,
+				       const char *id);
 
 /* Explains that no node can run leaf `i`, and sets the next step, unless it has failed: another node would not fix that. */
 void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,

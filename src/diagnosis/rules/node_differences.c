@@ -47,7 +47,7 @@ static void node_differences_add_clock(struct rule_context *ctx, const struct cl
 	p->evidence =
 		rules_text(ctx, "pacemaker: last-rc-change of operations on %s, last_update %s",
 			   name, text_or(ctx->pacemaker->summary.last_update.text, "?"));
-	p->command = rules_command(ctx, "ssh", name, "timedatectl");
+	p->advice.first = rules_look_on(ctx, name, "timedatectl");
 }
 
 /* A file says nothing about clocks that run now. A recording of another host follows that host's clock. */

@@ -30,14 +30,18 @@ void rule_node_standby(struct rule_context *ctx)
 		nodes_add_effect(ctx, p, node);
 		p->evidence = rules_text(ctx, "pacemaker: %s standby%s=true", node->name,
 					 by_failure ? "_onfail" : "");
-		p->command =
-			by_failure
-				? rules_command(ctx, "crm_resource", "--cleanup", "-N", node->name)
-				: rules_command(ctx, "crm_standby", "--delete", "-N", node->name);
+		if (by_failure)
+			p->advice.first = rules_with_tool(
+				ctx, REMEDY_DO(ctx->arena, DO_NODE_CLEANUP, node->name),
+				"crm_resource", "--cleanup", "-N", node->name);
+		else
+			p->advice.first = rules_with_tool(
+				ctx, REMEDY_DO(ctx->arena, DO_UNSTANDBY, node->name), "crm_standby",
+				"--delete", "-N", node->name);
 		/* Without the standby, the job would continue with a node that is not empty. */
 		if (jobs_is_working_on(ctx, node->name)) {
 			p->said.then = "a holter job is running there";
-			p->command = "holter job";
+			p->advice.first = rules_show(ctx, DO_JOB_SHOW);
 		}
 		ctx->causes.node_standby[i] = rules_last(ctx);
 	}
@@ -50,18 +54,21 @@ static void node_modes_end_maintenance(struct rule_context *ctx, struct problem 
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
 	size_t resource = nodes_carrier(ctx, i);
 	if (resource != CLUSTER_NONE && ctx->pacemaker->resources[resource].managed == TRI_FALSE) {
-		p->command =
-			resource_facts_manage_command(ctx, pcmk_unit(ctx->pacemaker, resource));
+		p->advice.first =
+			resource_facts_manage_step(ctx, pcmk_unit(ctx->pacemaker, resource));
 		return;
 	}
-	const char *lasting = rules_command(ctx, "crm_attribute", "--delete", "-N", node->name,
-					    "-n", "maintenance");
-	const char *passing = rules_command(ctx, "crm_attribute", "--delete", "-N", node->name,
-					    "-n", "maintenance", "-l", "reboot");
+	const struct remedy_step end =
+		REMEDY_DO(ctx->arena, DO_NODE_MAINTENANCE, "off", node->name);
+	const struct remedy_step *lasting = rules_with_tool(ctx, end, "crm_attribute", "--delete",
+							    "-N", node->name, "-n", "maintenance");
+	const struct remedy_step *passing =
+		rules_with_tool(ctx, end, "crm_attribute", "--delete", "-N", node->name, "-n",
+				"maintenance", "-l", "reboot");
 	if (rules_cib(ctx) == NULL)
-		p->command = lasting;
+		p->advice.first = lasting;
 	else if (node->cib == NULL || cib_pair_find(&node->cib->attributes, "maintenance") == NULL)
-		p->command = passing;
+		p->advice.first = passing;
 	else
 		rules_in_turn(p, lasting, node->cib->is_maintained ? passing : NULL);
 }
@@ -117,8 +124,8 @@ void rule_node_maintenance(struct rule_context *ctx)
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
 		struct problem *p = &ctx->items[ctx->causes.node_maintenance[i]];
-		rules_in_turn(p, ctx->items[cause].command,
-			      node_modes_is_left_alone(ctx, i) ? p->command : NULL);
+		rules_in_turn(p, ctx->items[cause].advice.first,
+			      node_modes_is_left_alone(ctx, i) ? p->advice.first : NULL);
 		rules_set_cause(ctx, p, cause);
 	}
 }
@@ -158,7 +165,7 @@ void rule_node_health(struct rule_context *ctx)
 								   " health") };
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s health=%s", node->name, node->pcmk->health);
-		p->command = rules_command(ctx, "crm_mon", "-1", "-A");
+		p->advice.first = rules_look(ctx, "crm_mon", "-1", "-A");
 		if (placement_is_unhealthy(ctx->cluster, node->pcmk, CLUSTER_NONE))
 			ctx->causes.node_health[i] = rules_last(ctx);
 	}

@@ -44,12 +44,12 @@ size_t nodes_carrier(const struct rule_context *ctx, size_t i)
 								: ctx->resources.node_connection[i];
 }
 
-static const char *nodes_why_command(struct rule_context *ctx, size_t resource)
+static const struct remedy_step *nodes_why_step(struct rule_context *ctx, size_t resource)
 {
 	if (resource == CLUSTER_NONE)
 		return NULL;
 	const char *id = ctx->pacemaker->resources[resource].id;
-	return resource_facts_next_command(ctx, id, resource_facts_failure(ctx, id, NULL) != NULL);
+	return resource_facts_next_step(ctx, id, resource_facts_failure(ctx, id, NULL) != NULL);
 }
 
 enum fencing_stage {
@@ -96,37 +96,50 @@ static const char *nodes_unclean_words(enum fencing_stage stage, bool one)
 	return "fencing has failed so far";
 }
 
+static const struct remedy_step *nodes_start_step(struct rule_context *ctx, const char *node)
+{
+	return rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_PACEMAKER_START, node), "systemctl",
+			       "start", "pacemaker");
+}
+
+/* Pacemaker has given up, and does not retry when the device works again. */
+static const char *nodes_retry_words(struct rule_context *ctx, const char *node)
+{
+	const char *fence = remedy_line(ctx->cluster, rules_do(ctx, DO_FENCE, node), ctx->scratch);
+	return fence == NULL ? ""
+			     : rules_words(ctx, "once the device works again: ", fence, "; or ");
+}
+
+static void nodes_offer_confirmation(struct rule_context *ctx, struct problem *p, const char *node,
+				     const char *preface)
+{
+	const char *task = rules_words(ctx, preface, "power off ", node, ", VERIFY that it is off");
+	p->advice.then = rules_after(ctx, task, rules_do(ctx, DO_CONFIRM_FENCED, node));
+}
+
 /* If no device can fence the node, a person who has seen that it is off can confirm that. Otherwise there is only waiting. */
 static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, const char *node,
 				enum fencing_stage stage)
 {
 	const enum liveness_witness witness = liveness_of(ctx->cluster, node).witness;
 	if (stage >= FENCING_FAILED && liveness_is_certain(witness)) {
-		p->otherwise = rules_text(
-			ctx, "%s is still running (%s); power it off, or once fencing works", node,
-			liveness_text(witness));
-		p->otherwise_command = rules_command(ctx, "holter", "do", "fence", node);
+		p->advice.then = rules_if(
+			ctx,
+			rules_text(ctx,
+				   "%s is still running (%s); power it off, or once fencing works",
+				   node, liveness_text(witness)),
+			rules_do(ctx, DO_FENCE, node));
 		return;
 	}
-	const char *command = stage >= FENCING_FAILED
-				      ? rules_command(ctx, "holter", "do", "confirm-fenced", node)
-				      : NULL;
-	p->otherwise_command = command;
-	const char *again =
-		stage == FENCING_FAILED ? rules_command(ctx, "holter", "do", "fence", node) : NULL;
-	if (again != NULL)
-		/* Pacemaker has given up, and does not retry when the device works again. */
-		p->otherwise = rules_text(ctx,
-					  "once the device works again: %s; or power off %s, "
-					  "VERIFY that it is off, then",
-					  again, node);
-	else if (command != NULL)
-		p->otherwise = rules_text(
-			ctx, "if fencing keeps failing, power off %s, VERIFY that it is off, then",
-			node);
+	if (stage >= FENCING_FAILED)
+		nodes_offer_confirmation(ctx, p, node,
+					 stage == FENCING_FAILED ? nodes_retry_words(ctx, node)
+								 : "if fencing keeps failing, ");
 	else if (stage == FENCING_PENDING)
-		p->otherwise = rules_text(
-			ctx, "wait until %s is fenced, then find out why it was lost", node);
+		p->advice.then = rules_ask(
+			ctx,
+			rules_text(ctx, "wait until %s is fenced, then find out why it was lost",
+				   node));
 }
 
 /* The resource whose failure gets the node fenced (on-fail=fence), or NULL. */
@@ -180,12 +193,12 @@ static void nodes_explain_condemned(struct rule_context *ctx, struct problem *p,
 	p->said.why = stage == FENCING_DUE ? asked : rules_words(ctx, asked, "; ", p->said.why);
 	p->said.whys = NULL;
 	p->evidence = rules_words(ctx, p->evidence, "; cib: terminate=true");
-	const char *take_back = rules_command(ctx, "crm_attribute", "--delete", "-N", node->name,
-					      "-n", "terminate", "-l", until);
-	if (take_back == NULL || p->otherwise != NULL)
+	const struct remedy_step *take_back =
+		rules_run(ctx, REMEDY_RISK_STOPS, NULL, "crm_attribute", "--delete", "-N",
+			  node->name, "-n", "terminate", "-l", until);
+	if (take_back == NULL || p->advice.then != NULL)
 		return;
-	p->otherwise = "to cancel the request";
-	p->otherwise_command = take_back;
+	p->advice.then = rules_if(ctx, "to cancel the request", take_back);
 }
 
 static struct statement nodes_not_seen(struct rule_context *ctx, struct problem *p,
@@ -214,7 +227,7 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 		.whys = nodes_unclean_words(stage, false),
 	};
 	p->under_way = stage == FENCING_PENDING;
-	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	if (away) {
 		struct names without_primary =
 			down_resources_primaries_lost_with(ctx, node, &p->also);
@@ -254,12 +267,8 @@ static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, 
 		return;
 	}
 	p->said.why = rules_words(ctx, "corosync cannot start there: ", opinion->conf_error);
-	p->command = rules_command(ctx, "ssh", node, "cat", "-n", "/etc/corosync/corosync.conf");
-	p->command_looks = p->command != NULL;
-	p->command_does = NULL;
-	p->starts_pacemaker = false;
-	p->otherwise = "once the file is fixed";
-	p->otherwise_command = rules_command(ctx, "ssh", node, "systemctl", "start", "pacemaker");
+	p->advice.first = rules_look_on(ctx, node, "cat", "-n", "/etc/corosync/corosync.conf");
+	p->advice.then = rules_if(ctx, "once the file is fixed", nodes_start_step(ctx, node));
 }
 
 static void nodes_add_unclean(struct rule_context *ctx, size_t i)
@@ -278,10 +287,10 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 			.why = "waiting for Pacemaker to recover its container",
 			.whys = "waiting for Pacemaker to recover their containers"
 		};
-		p->command = nodes_why_command(ctx, ctx->resources.node_container[i]);
+		p->advice.first = nodes_why_step(ctx, ctx->resources.node_container[i]);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
-		p->command = rules_command(ctx, "ssh", node->name, "crm_mon", "-1");
+		p->advice.first = rules_look_on(ctx, node->name, "crm_mon", "-1");
 		rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	} else {
 		nodes_describe_unclean(ctx, p, node);
@@ -309,12 +318,12 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	p->said.why = rules_words(ctx, "fencing is required, but ", why);
 	p->said.whys = NULL;
 	rules_concern_subject_of(ctx, p, cause);
-	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].command != NULL)
-		p->command = ctx->items[cause].command;
+	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].advice.first != NULL)
+		p->advice.first = ctx->items[cause].advice.first;
 	nodes_offer_way_out(ctx, p, node, FENCING_FAILED);
 	if (!ctx->cluster->has_fence_device &&
 	    !liveness_is_certain(liveness_of(ctx->cluster, node).witness))
-		p->otherwise = rules_text(ctx, "power off %s, VERIFY that it is off, then", node);
+		nodes_offer_confirmation(ctx, p, node, "");
 }
 
 void rule_node_unclean(struct rule_context *ctx)
@@ -485,43 +494,41 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 				      .verb = VERB_IS,
 				      .state = "running corosync but not Pacemaker" };
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
-	p->command = rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+	p->advice.first = rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 /* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
  * answer: the scheduler has logged why it was fenced. */
-static const char *nodes_offline_command(struct rule_context *ctx, struct problem *p,
-					 const struct cluster_node *node)
+static const struct remedy_step *nodes_offline_step(struct rule_context *ctx,
+						    const struct problem *p,
+						    const struct cluster_node *node)
 {
 	/* Another start would end like the last one. */
 	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node))
-		return rules_command(ctx, "ssh", node->name, "systemctl", "status", "pacemaker");
+		return rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 	if (node->pcmk == NULL || ctx->pacemaker == NULL)
-		return rules_command(ctx, "ssh", node->name, "systemctl", "status", "corosync",
+		return rules_look_on(ctx, node->name, "systemctl", "status", "corosync",
 				     "pacemaker");
-	if (p->severity == SEVERITY_WARNING) {
-		p->starts_pacemaker = true;
-		return rules_command(ctx, "ssh", node->name, "systemctl", "start", "pacemaker");
-	}
+	if (p->severity == SEVERITY_WARNING)
+		return nodes_start_step(ctx, node->name);
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING)
-		return rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+		return rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	const char *dc = ctx->pacemaker->summary.dc;
 	if (dc != NULL && nodes_may_be_booting(ctx, node)) {
-		const char *log = rules_log_command(
+		const struct remedy_step *log = rules_log_step(
 			ctx, dc, NULL, rules_text(ctx, "%s.will.be.fenced", node->name));
-		p->command_does = log == NULL ? NULL : "shows why it was fenced";
-		return log;
+		return rules_note(ctx, "shows why it was fenced", log);
 	}
-	return rules_command(ctx, "ssh", node->name, "systemctl", "status", "corosync",
-			     "pacemaker");
+	return rules_look_on(ctx, node->name, "systemctl", "status", "corosync", "pacemaker");
 }
 
 /* Advice for the case that the command does not bring the node back, or NULL. */
 static const char *nodes_way_back(struct rule_context *ctx, const struct cluster_node *node,
 				  const struct problem *p)
 {
-	if (node->pcmk == NULL || p->command == NULL || liveness_is_heard(ctx->cluster, node->name))
+	if (node->pcmk == NULL || p->advice.first == NULL ||
+	    liveness_is_heard(ctx->cluster, node->name))
 		return NULL;
 	if (p->severity == SEVERITY_WARNING)
 		return rules_text(ctx, "if %s does not respond, power it on", node->name);
@@ -536,19 +543,16 @@ static const char *nodes_way_back(struct rule_context *ctx, const struct cluster
 static void nodes_offer_rebuild(struct rule_context *ctx, struct problem *p, const char *node)
 {
 	const struct application *crashed = recovery_blocks_rejoin(ctx->cluster, node);
-	const char *job = crashed == NULL
-				  ? NULL
-				  : resource_facts_recovery_command(ctx, crashed->resource, node);
+	const struct remedy_step *job =
+		crashed == NULL ? NULL : resource_facts_recovery_step(ctx, crashed->resource, node);
 	if (job == NULL)
 		return;
-	if (p->starts_pacemaker) {
-		p->starts_pacemaker = false;
-		p->command = job;
-		p->otherwise = NULL;
+	if (advice_does(p->advice.first, DO_PACEMAKER_START)) {
+		p->advice.first = job;
+		p->advice.then = NULL;
 		return;
 	}
-	p->otherwise = "to rebuild its database and rejoin";
-	p->otherwise_command = job;
+	p->advice.then = rules_if(ctx, "to rebuild its database and rejoin", job);
 }
 
 static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
@@ -579,13 +583,12 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		}
 		p->evidence = nodes_evidence(ctx, node);
 	}
-	p->command = nodes_offline_command(ctx, p, node);
+	p->advice.first = nodes_offline_step(ctx, p, node);
 	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node)) {
-		p->otherwise = "once the cause is fixed";
-		p->otherwise_command =
-			rules_command(ctx, "ssh", node->name, "systemctl", "start", "pacemaker");
+		p->advice.then =
+			rules_if(ctx, "once the cause is fixed", nodes_start_step(ctx, node->name));
 	} else {
-		p->otherwise = nodes_way_back(ctx, node, p);
+		p->advice.then = rules_ask(ctx, nodes_way_back(ctx, node, p));
 	}
 	nodes_offer_rebuild(ctx, p, node->name);
 	nodes_explain_corosync(ctx, p, i);
@@ -607,7 +610,8 @@ static void nodes_add_trace(struct rule_context *ctx, const struct cluster_node 
 				      .why = "its connection resource no longer exists",
 				      .whys = "their connection resources no longer exist" };
 	p->evidence = nodes_evidence(ctx, node);
-	p->command = rules_command(ctx, "crm_node", "--force", "--remove", node->name);
+	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, NULL, "crm_node", "--force", "--remove",
+				    node->name);
 }
 
 /* Explains why the cluster cannot reach a remote node. The user fixes the node first, then cleans up the failure. */
@@ -616,11 +620,11 @@ static void nodes_explain_connection(struct rule_context *ctx, struct problem *p
 {
 	const struct pcmk_failure *failure =
 		resource_facts_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
-	const char *look =
-		rules_command(ctx, "ssh", node, "systemctl", "status", "pacemaker_remote");
+	const struct remedy_step *look =
+		rules_look_on(ctx, node, "systemctl", "status", "pacemaker_remote");
 	p->said.reason = resource_facts_failure_reason(ctx, failure);
 	if (failure != NULL && look != NULL)
-		rules_put_first(p, look, "once the cause is fixed");
+		rules_put_first(ctx, p, look, "once the cause is fixed");
 }
 
 /* A remote or guest node is offline while its connection or container is down. */
@@ -655,7 +659,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	p->evidence = nodes_evidence(ctx, node);
 	if (resource != CLUSTER_NONE)
 		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
-	p->command = nodes_why_command(ctx, resource);
+	p->advice.first = nodes_why_step(ctx, resource);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(ctx, p, node->name, resource);
 	ctx->causes.node_lost[i] = rules_last(ctx);
@@ -763,7 +767,7 @@ static void nodes_explain_by_connection(struct rule_context *ctx, struct problem
 	const struct problem *why = &ctx->items[stopped];
 	p->said.why = why->said.why;
 	p->said.whys = why->said.whys;
-	p->command = why->command;
+	p->advice.first = why->advice.first;
 	nodes_lower(ctx, p, why->severity);
 }
 
@@ -789,10 +793,12 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 	p->said.verb = VERB_IS_NOT;
 	p->said.state = "responding";
 	p->said.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
-	p->command = rules_log_command(ctx, f->node, NULL, rules_words(ctx, name, "_start_0"));
-	p->otherwise = rules_words(ctx, "start pacemaker_remote in ", id,
-				   ", open port 3121, compare /etc/pacemaker/authkey, then");
-	p->otherwise_command = rules_command(ctx, "crm_resource", "--cleanup", "-r", name);
+	p->advice.first = rules_log_step(ctx, f->node, NULL, rules_words(ctx, name, "_start_0"));
+	p->advice.then =
+		rules_after(ctx,
+			    rules_words(ctx, "start pacemaker_remote in ", id,
+					", open port 3121, compare /etc/pacemaker/authkey"),
+			    rules_cleanup(ctx, name, NULL));
 	p->since_ms = f->last_change.ms;
 	size_t down =
 		rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[container].id);
@@ -878,22 +884,21 @@ static void nodes_offer_server_maint(struct rule_context *ctx, const struct clus
 		first = first == NULL ? server : first;
 		has_others = has_others || (server != first && server->instance == first->instance);
 	}
-	const char *command = first == NULL
-				      ? NULL
-				      : rules_command(ctx, "holter", "do", "server-maint",
-						      proxy_views_server_subject(ctx, first->row));
+	const struct remedy_step *command =
+		first == NULL ? NULL
+			      : rules_do(ctx, DO_SERVER_MAINT,
+					 proxy_views_server_subject(ctx, first->row));
 	if (command == NULL)
 		return;
 	const char *power = liveness_is_heard(ctx->cluster, node->name)
 				    ? ""
 				    : rules_words(ctx, ", power ", node->name, " on, or");
 	rules_put_first(
-		p, command,
+		ctx, p, rules_note(ctx, "takes it out of rotation", command),
 		rules_words(ctx,
 			    has_others ? "repeat for its other servers without a health check; "
 				       : "",
 			    "if the shutdown was a mistake", power));
-	p->command_does = "takes it out of rotation";
 }
 
 void nodes_protect_clients(struct rule_context *ctx)
@@ -904,7 +909,8 @@ void nodes_protect_clients(struct rule_context *ctx)
 					    ? NULL
 					    : &ctx->items[ctx->causes.node_lost[i]];
 		/* Only a checked server that is down shows that the host is off. */
-		if (p != NULL && node->servers_mark >= MARK_WARNING && p->starts_pacemaker)
+		if (p != NULL && node->servers_mark >= MARK_WARNING &&
+		    advice_does(p->advice.first, DO_PACEMAKER_START))
 			nodes_offer_server_maint(ctx, node, p);
 	}
 }

@@ -137,7 +137,7 @@ static void promoted_describe_waiting(struct rule_context *ctx, struct problem *
 					  " (unknown without the CIB)");
 	else
 		p->said.why = rules_words(ctx, "it needs ", ticket ? "ticket " : "", needed);
-	p->command = rules_command(ctx, "crm_resource", "--constraints", "-r", p->subject);
+	p->advice.first = rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
 	rules_set_cause(ctx, p, cause);
 }
 
@@ -156,11 +156,12 @@ static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
 						    " prevents promotion on other nodes");
 		p->evidence = rules_text(ctx, "%s; constraint %s: %s not promoted on %s",
 					 p->evidence, name, why->ban->resource, why->ban->node);
-		p->command = rules_command(ctx, "crm_resource", "--constraints", "-r", p->subject);
+		p->advice.first =
+			rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
 	}
 	/* A constraint that forbids promotion on all other nodes is seldom wrong: the node that may promote is missing. */
-	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].command != NULL)
-		p->command = ctx->items[why->easiest].command;
+	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].advice.first != NULL)
+		p->advice.first = ctx->items[why->easiest].advice.first;
 	rules_set_cause(ctx, p, why->cause);
 }
 
@@ -214,14 +215,14 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 		return;
 	p->said.why = "its agent has not set a promotion score on any node";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
-	p->command = rules_log_command(ctx, r->nodes[0], resource_facts_base(ctx, r->id), NULL);
+	p->advice.first = rules_log_step(ctx, r->nodes[0], resource_facts_base(ctx, r->id), NULL);
 	/* A database that has to wait first reports for what. */
 	for (size_t i = 0; i < ctx->cluster->application_count; i++) {
 		const struct application *a = &ctx->cluster->applications[i];
 		if (a->unit != unit || a->class != APPLICATION_TRANSITIONAL)
 			continue;
 		p->said.why = a->state;
-		p->command = a->command == NULL ? p->command : a->command;
+		p->advice.first = advice_or(a->advice.first, p->advice.first);
 		return;
 	}
 }
@@ -246,7 +247,7 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 				      .reason = resource_facts_failure_reason(ctx, failure) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted",
 				 resource_facts_id(&ctx->pacemaker->resources[leaf]), id);
-	p->command = rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
+	p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--show-scores");
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
 	if (ticket != PROBLEM_NO_CAUSE)
@@ -291,8 +292,8 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 								     ctx->arena) };
 	p->evidence = rules_text(ctx, "pacemaker: no %s in %s has role=Promoted, managed=false",
 				 resource_facts_id(follower), id);
-	p->command = cause == PROBLEM_NO_CAUSE ? resource_facts_manage_command(ctx, unit)
-					       : ctx->items[cause].command;
+	p->advice.first = cause == PROBLEM_NO_CAUSE ? resource_facts_manage_step(ctx, unit)
+						    : ctx->items[cause].advice.first;
 	rules_concern_subject_of(ctx, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && cause != ctx->causes.maintenance_mode)
 		rules_set_cause(ctx, p, cause);
@@ -342,7 +343,7 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 	p->evidence =
 		rules_text(ctx, "pacemaker: %zu in %s with role=Promoted; cib: promoted-max=%zu",
 			   leaders->promoted, id, promoted_wanted_leaders(ctx, unit));
-	p->command = rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
+	p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--show-scores");
 	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
 }
 

@@ -88,17 +88,17 @@ const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting 
 		       : NULL;
 }
 
-const char *proxy_views_clients_command(struct rule_context *ctx, const char *instance)
+const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_instance *read =
 		FIND_BY(c->instances, c->instance_count, name, instance);
 	if (read != NULL && read->node != CLUSTER_NONE)
-		return rules_command(ctx, "ssh", c->nodes[read->node].name, "ss", "-tn");
+		return rules_look_on(ctx, c->nodes[read->node].name, "ss", "-tn");
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (same_text(source->instance, instance) && same_text(source->kind, "unix"))
-			return "ss -tn";
+			return rules_look(ctx, "ss", "-tn");
 	}
 	return NULL;
 }

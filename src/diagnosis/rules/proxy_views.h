@@ -8,7 +8,7 @@
 #include "diagnosis/rules/context.h"
 
 /* The command that shows who is connected to a HAProxy, on its node; NULL: nobody can log in there. */
-const char *proxy_views_clients_command(struct rule_context *ctx, const char *instance);
+const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance);
 
 #define HAPROXY_ASK_NAMES \
 	"query each name server in the resolvers section for one of the names (dig NAME @SERVER)"

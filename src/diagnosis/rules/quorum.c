@@ -40,7 +40,7 @@ void rule_no_dc(struct rule_context *ctx)
 				      .state = "no DC",
 				      .why = "nothing is scheduled or recovered" };
 	p->evidence = "pacemaker: current_dc present=false";
-	p->command = rules_command(ctx, "crmadmin", "-D");
+	p->advice.first = rules_look(ctx, "crmadmin", "-D");
 }
 
 static bool quorum_is_cluster_node(const struct cluster_node *node)
@@ -303,34 +303,39 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 	/* The vote of the device alone would be enough. */
 	if (quorum_without_device(c) && !corosync_waits_for_all(c) && c->total_votes >= 0 &&
 	    c->total_votes + c->qdevice->expected_votes >= c->quorum) {
-		p->command = rules_command(ctx, "corosync-qdevice-tool", "-s");
+		p->advice.first = rules_look(ctx, "corosync-qdevice-tool", "-s");
 		return;
 	}
 	if (address != NULL)
-		p->command = rules_command(ctx, "ping", "-c", "3", address);
-	else
-		p->command = text_or(rules_command(ctx, "ssh", other, "corosync-quorumtool", "-s"),
-				     "corosync-cfgtool -s");
+		p->advice.first = rules_look(ctx, "ping", "-c", "3", address);
+	else if (other != NULL)
+		p->advice.first = rules_look_on(ctx, other, "corosync-quorumtool", "-s");
+	if (address == NULL && p->advice.first == NULL)
+		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 	if (corosync_waits_for_all(ctx->corosync) && quorum_answering_node(ctx, unseen) != NULL) {
-		p->otherwise = "repair the network between the nodes";
+		p->advice.then = rules_ask(ctx, "repair the network between the nodes");
 		return;
 	}
 	if (corosync_waits_for_all(ctx->corosync)) {
-		p->otherwise = "power off the missing nodes, VERIFY that they are off, then";
-		p->otherwise_command = rules_command(ctx, "corosync-cmapctl", "-s",
-						     "quorum.cancel_wait_for_all", "u8", "1");
+		p->advice.then =
+			rules_after(ctx, "power off the missing nodes, VERIFY that they are off",
+				    rules_run(ctx, REMEDY_RISK_DATA, NULL, "corosync-cmapctl", "-s",
+					      "quorum.cancel_wait_for_all", "u8", "1"));
 		return;
 	}
-	const char *look = other == NULL ? NULL : rules_command(ctx, "ssh", other, "crm_mon", "-1");
+	const struct remedy_step *look =
+		other == NULL ? NULL : rules_look_on(ctx, other, "crm_mon", "-1");
 	if (look == NULL)
 		return;
-	if (address == NULL || p->command == NULL) {
-		p->command = look;
+	if (address == NULL || p->advice.first == NULL) {
+		p->advice.first = look;
 		return;
 	}
-	p->otherwise = rules_words(ctx, "if it does not respond, check ", quorum_name_here(ctx),
-				   "'s network; from another host");
-	p->otherwise_command = look;
+	p->advice.then =
+		rules_if(ctx,
+			 rules_words(ctx, "if it does not respond, check ", quorum_name_here(ctx),
+				     "'s network; from another host"),
+			 look);
 }
 
 /* No node joins, and no DC is elected, before corosync has seen all nodes. */
@@ -434,13 +439,13 @@ void rule_qdevice_lost(struct rule_context *ctx)
 					      .then = missing ? NULL : "or it is not voting" };
 		p->evidence =
 			rules_text(ctx, "corosync: Qdevice of %s is %s", name, without->qdevice);
-		p->command =
-			rules_command(ctx, "ssh", name, "systemctl", "status", "corosync-qdevice");
+		p->advice.first =
+			rules_look_on(ctx, name, "systemctl", "status", "corosync-qdevice");
 	} else {
 		p->said = fault;
 		p->evidence = rules_text(ctx, "corosync: qdevice model %s, votes %d",
 					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
-		p->command = rules_command(ctx, "corosync-qdevice-tool", "-s");
+		p->advice.first = rules_look(ctx, "corosync-qdevice-tool", "-s");
 	}
 	rules_set_cause(ctx, p, ctx->causes.no_quorum); /* which mentions the device */
 	ctx->causes.qdevice_lost = rules_last(ctx);
@@ -474,7 +479,7 @@ void rule_votes_missing(struct rule_context *ctx)
 				   missing == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
-	p->command = rules_command(ctx, "corosync-quorumtool", "-l");
+	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-l");
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 	rules_set_cause(ctx, p, quorum_lost_member(ctx));
 	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
@@ -519,7 +524,7 @@ void rule_quorum_margin(struct rule_context *ctx)
 			   which, c->total_votes, c->quorum);
 	p->evidence =
 		rules_text(ctx, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
-	p->command = rules_command(ctx, "corosync-quorumtool", "-s");
+	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
 	rules_set_cause(ctx, p, quorum_lost_member(ctx));
 	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
 }
@@ -594,7 +599,7 @@ static void quorum_add_cut_off(struct rule_context *ctx)
 				      .state = "no link to any other node",
 				      .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
-	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
+	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 }
 
@@ -625,7 +630,7 @@ void rule_link_all_down(struct rule_context *ctx)
 					      .state = "are down" };
 		p->evidence = rules_text(ctx, "corosync: node %lld has %zu links, none connected",
 					 (long long)c->nodes[i].id, links[i].down);
-		p->command = rules_command(ctx, "corosync-cfgtool", "-s");
+		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 		if (alone && ctx->count > first + 1)
 			rules_set_cause(ctx, p, first);
 		rules_set_cause(ctx, p, lost);
@@ -655,10 +660,11 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 	p->evidence = rules_text(ctx, "corosync: link %d%s%s: %s", link->id,
 				 link->address == NULL ? "" : " ", text_or(link->address, ""),
 				 text_or(link->status, "not connected"));
-	p->command = link->address == NULL ? rules_command(ctx, "corosync-cfgtool", "-s")
-					   : rules_command(ctx, "ping", "-c", "3", link->address);
-	if (link->address != NULL && p->command != NULL)
-		p->otherwise = "if it does not respond, check the cable and the switch";
+	p->advice.first = link->address == NULL ? rules_look(ctx, "corosync-cfgtool", "-s")
+						: rules_look(ctx, "ping", "-c", "3", link->address);
+	if (link->address != NULL && p->advice.first != NULL)
+		p->advice.then =
+			rules_ask(ctx, "if it does not respond, check the cable and the switch");
 }
 
 /* A link that reaches no node is reported once, for the node that it belongs to. */
@@ -677,7 +683,7 @@ static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link
 				      .state = "down to all other nodes" };
 	p->evidence =
 		rules_text(ctx, "corosync: link %d to all other nodes: not connected", link->id);
-	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
+	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 }
 
 static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const char *node,
@@ -696,7 +702,7 @@ static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const
 	};
 	p->brief = rules_text(ctx, "%s: LINK %d FLAPS", node, id);
 	p->evidence = rules_text(ctx, "corosync: link %d is connected again", id);
-	p->command = rules_command(ctx, "corosync-cfgtool", "-s");
+	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 	/* The problem ends without a change of the cluster, so the rules must run again. */
 	rules_hold_problem(ctx, rules_words(ctx, subject, " flaps"));
 }
@@ -764,7 +770,7 @@ static void quorum_add_difference(struct rule_context *ctx, const char *name, co
 				      .state = state,
 				      .then = "corosync and Pacemaker disagree" };
 	p->evidence = rules_text(ctx, "corosync: membership; pacemaker: online of %s", name);
-	p->command = rules_command(ctx, "crm_node", "--list");
+	p->advice.first = rules_look(ctx, "crm_node", "--list");
 	rules_set_cause(ctx, p, cause);
 }
 

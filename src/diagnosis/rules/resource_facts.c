@@ -178,8 +178,8 @@ const char *resource_facts_expiry_words(struct rule_context *ctx, const struct c
 	return rules_text(ctx, "the failure expires in %s", CLOCK_DURATION(left_ms));
 }
 
-const char *resource_facts_recovery_command(struct rule_context *ctx, const char *resource,
-					    const char *node)
+const struct remedy_step *resource_facts_recovery_step(struct rule_context *ctx,
+						       const char *resource, const char *node)
 {
 	if (!ctx->resources.recoveries_known)
 		ctx->resources.recoveries = recovery_find(ctx->cluster, ctx->arena);
@@ -189,15 +189,15 @@ const char *resource_facts_recovery_command(struct rule_context *ctx, const char
 	if (due == NULL)
 		return NULL;
 	/* After a split brain a person chooses the node to recover. */
-	return due->kind == RECOVERY_DRBD
-		       ? rules_command(ctx, "holter", "job", "recover", due->resource)
-		       : rules_command(ctx, "holter", "job", "recover", due->resource, due->node);
+	return due->kind == RECOVERY_DRBD ? rules_do(ctx, DO_JOB_RECOVER, due->resource)
+					  : rules_do(ctx, DO_JOB_RECOVER, due->resource, due->node);
 }
 
-const char *resource_facts_next_command(struct rule_context *ctx, const char *resource, bool failed)
+const struct remedy_step *resource_facts_next_step(struct rule_context *ctx, const char *resource,
+						   bool failed)
 {
-	return failed ? rules_command(ctx, "crm_resource", "--cleanup", "-r", resource)
-		      : rules_command(ctx, "crm_simulate", "--live-check", "--show-scores");
+	return failed ? rules_cleanup(ctx, resource, NULL)
+		      : rules_look(ctx, "crm_simulate", "--live-check", "--show-scores");
 }
 
 /* The configuration of a resource, with what it inherits: that of its first leaf, unless a bundle has created that. */
@@ -251,19 +251,20 @@ size_t resource_facts_configured(const struct rule_context *ctx, size_t i)
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
-const char *resource_facts_manage_target(struct rule_context *ctx, size_t i)
+static const char *resource_facts_manage_target(struct rule_context *ctx, size_t i)
 {
 	i = resource_facts_configured(ctx, i);
 	return resource_facts_meta_owner(
 		ctx, i, resource_facts_is_in_maintenance(ctx, i) ? "maintenance" : "is-managed");
 }
 
-const char *resource_facts_manage_command(struct rule_context *ctx, size_t i)
+const struct remedy_step *resource_facts_manage_step(struct rule_context *ctx, size_t i)
 {
 	bool maintenance = resource_facts_is_in_maintenance(ctx, resource_facts_configured(ctx, i));
-	return rules_command(
-		ctx, "crm_resource", "--meta", "-r", resource_facts_manage_target(ctx, i), "-p",
-		maintenance ? "maintenance" : "is-managed", "-v", maintenance ? "false" : "true");
+	const char *id = resource_facts_manage_target(ctx, i);
+	return rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_MANAGE, id), "crm_resource", "--meta",
+			       "-r", id, "-p", maintenance ? "maintenance" : "is-managed", "-v",
+			       maintenance ? "false" : "true");
 }
 
 const char *resource_facts_exit_reason(const struct pcmk_failure *failure)

@@ -59,8 +59,8 @@ bool resource_facts_calls_for(const struct cib_resource *r, const struct pcmk_fa
 
 /* The next command for a resource: a cleanup, once the reason of its failure is gone; without a failure the scheduler's
  * scores, which show why it does not run. */
-const char *resource_facts_next_command(struct rule_context *ctx, const char *resource,
-					bool failed);
+const struct remedy_step *resource_facts_next_step(struct rule_context *ctx, const char *resource,
+						   bool failed);
 
 /* Whether somebody has put a resource into maintenance; an older crm_mon only reports that it is not managed. */
 bool resource_facts_is_in_maintenance(const struct rule_context *ctx, size_t i);
@@ -73,10 +73,7 @@ bool resource_facts_is_left_multiple(const struct rule_context *ctx, size_t i);
 size_t resource_facts_configured(const struct rule_context *ctx, size_t i);
 
 /* The command that makes Pacemaker manage a resource, by a change where this is configured. */
-const char *resource_facts_manage_command(struct rule_context *ctx, size_t i);
-
-/* The id of the resource that resource_facts_manage_command() changes. */
-const char *resource_facts_manage_target(struct rule_context *ctx, size_t i);
+const struct remedy_step *resource_facts_manage_step(struct rule_context *ctx, size_t i);
 
 /* The reason that the agent gave for a failure; NULL if it is missing or empty. */
 const char *resource_facts_exit_reason(const struct pcmk_failure *failure);
@@ -102,8 +99,8 @@ const char *resource_facts_expiry_words(struct rule_context *ctx, const struct c
 					const struct pcmk_failure *failure, int64_t failed_ms);
 
 /* The command that begins the guided recovery of a resource on a node (NULL: on any), or NULL: none is needed. */
-const char *resource_facts_recovery_command(struct rule_context *ctx, const char *resource,
-					    const char *node);
+const struct remedy_step *resource_facts_recovery_step(struct rule_context *ctx,
+						       const char *resource, const char *node);
 
 /* Notes the last problem for a resource and for those around it, unless they have one already. */
 void resource_facts_note_problem(struct rule_context *ctx, size_t i);

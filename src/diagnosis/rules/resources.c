@@ -62,7 +62,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 						      : NULL };
 	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
-	p->command = resource_facts_next_command(ctx, r->id, true);
+	p->advice.first = resource_facts_next_step(ctx, r->id, true);
 	next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
@@ -138,8 +138,8 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 				      .place = resource_facts_node_of(r),
 				      .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
 							 " must be granted again") };
-	p->command =
-		rules_command(ctx, "crm_ticket", "--info", "--ticket", ctx->items[ticket].subject);
+	p->advice.first =
+		rules_look(ctx, "crm_ticket", "--info", "--ticket", ctx->items[ticket].subject);
 	rules_concern_subject_of(ctx, p, ticket);
 	rules_set_cause(ctx, p, ticket);
 }
@@ -148,12 +148,11 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 static void resources_suggest_stop(struct rule_context *ctx, struct problem *p,
 				   const struct pcmk_resource *r)
 {
-	const char *again = rules_command(ctx, "crm_resource", "--refresh", "-r", r->id);
-	p->command = rules_command(ctx, "crm_resource", "--locate", "-r", r->id);
+	const struct remedy_step *again = rules_refresh(ctx, r->id, NULL);
+	p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", r->id);
 	if (again == NULL)
 		return;
-	p->otherwise = "stop it manually on all but one of these nodes, then";
-	p->otherwise_command = again;
+	p->advice.then = rules_after(ctx, "stop it manually on all but one of these nodes", again);
 }
 
 /* Returns whether the next step is a cleanup. */
@@ -173,7 +172,7 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s blocked=true role=%s", resource_facts_id(r),
 				 pcmk_role_name(r->role));
-	p->command = resource_facts_next_command(ctx, r->id, true);
+	p->advice.first = resource_facts_next_step(ctx, r->id, true);
 	if (resource_facts_is_left_multiple(ctx, i)) {
 		p->said.why = "it is active on multiple nodes";
 		p->said.whys = "they are active on multiple nodes";
@@ -258,7 +257,7 @@ static void resources_explain_outside_start(struct rule_context *ctx, struct pro
 	};
 	p->said.then = rules_words(ctx, "it was started on ", h->node, " outside the cluster");
 	p->evidence = rules_words(ctx, p->evidence, "; a probe found it on ", h->node);
-	p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", found.resource);
+	p->advice.first = rules_refresh(ctx, found.resource, NULL);
 	next_step_offer_fix(ctx, p, found.resource, h->node, &found);
 }
 
@@ -283,7 +282,7 @@ void rule_resource_multiple(struct rule_context *ctx)
 			rules_concern(ctx, p, THING_NODE, r->nodes[n]);
 		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d",
 					 resource_facts_id(r), r->nodes_running_on);
-		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", r->id);
+		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", r->id);
 		if (resource_facts_is_left_multiple(ctx, i)) {
 			resources_suggest_stop(ctx, p, r);
 			rules_set_cause_to_last(ctx,
@@ -368,7 +367,7 @@ static void resources_follow_container(struct rule_context *ctx, struct problem 
 				      resource_facts_id(&ctx->pacemaker->resources[container]));
 	if (cause == NULL)
 		return;
-	p->command = cause->command;
+	p->advice.first = cause->advice.first;
 	rules_set_cause(ctx, p, (size_t)(cause - ctx->items));
 }
 
@@ -391,12 +390,13 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s managed=false%s", resource_facts_id(r),
 				 maintenance ? " maintenance=true" : "");
-	p->command = resource_facts_manage_command(ctx, whole);
+	p->advice.first = resource_facts_manage_step(ctx, whole);
 	size_t cause = rules_find(&ctx->causes.resource_problems, r->id);
 	const struct problem *down = cause == PROBLEM_NO_CAUSE ? NULL : &ctx->items[cause];
 	/* A resource that is down may need more than to be managed. */
-	if (down != NULL && p->command != NULL &&
-	    (blocked || same_text(down->manages_first, resource_facts_manage_target(ctx, whole))))
+	if (down != NULL && p->advice.first != NULL &&
+	    (blocked ||
+	     (down->advice.first != NULL && remedy_is_same(down->advice.first, p->advice.first))))
 		rules_copy_steps(p, down);
 	rules_set_cause(ctx, p, cause);
 	resources_follow_container(ctx, p);
@@ -458,10 +458,11 @@ void rule_resource_orphaned(struct rule_context *ctx)
 							 : "only the operation history remains" };
 		p->evidence = rules_text(ctx, "pacemaker: %s orphaned=true", resource_facts_id(r));
 		/* Since Pacemaker 2.0, --cleanup forgets failures alone. */
-		p->command = rules_command(ctx, "crm_resource", "--refresh", "-r", r->id);
-		if (runs && p->command != NULL)
-			rules_put_first(p,
-					rules_command(ctx, "crm_resource", "--locate", "-r", r->id),
-					"stop it there manually, then");
+		p->advice.first = rules_refresh(ctx, r->id, NULL);
+		if (runs && p->advice.first != NULL) {
+			p->advice.then =
+				rules_after(ctx, "stop it there manually", p->advice.first);
+			p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", r->id);
+		}
 	}
 }

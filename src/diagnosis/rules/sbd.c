@@ -14,17 +14,16 @@
 struct uncleared {
 	const struct sbd_slot *slot; /* on the first device that has one; NULL: none has */
 	const char *path;
-	/* "ssh NODE sbd -d DEVICE … message NODE clear" */
-	const char *words[6 + 2 * SBD_DEVICES_MAX];
+	const char *node;
+	/* "sbd -d DEVICE … message NODE clear" */
+	const char *words[4 + 2 * SBD_DEVICES_MAX];
 	size_t count;
 };
-
-#define SSH_WORDS 2
 
 static struct uncleared rules_sbd_find_message(const struct snapshot *snapshot, const char *node)
 {
 	const struct node_tools *tools = fencing_sbd_find_tools(snapshot);
-	struct uncleared found = { .words = { "ssh", node, "sbd" }, .count = SSH_WORDS + 1 };
+	struct uncleared found = { .node = node, .words = { "sbd" }, .count = 1 };
 	for (size_t i = 0; tools != NULL && i < tools->sbd_count; i++) {
 		const char *path = tools->sbd[i].path;
 		const struct sbd_slot *slot =
@@ -61,16 +60,14 @@ static bool rules_sbd_may_clear(const struct rule_context *ctx, const struct clu
 static void rules_sbd_offer_clear(struct rule_context *ctx, struct problem *p,
 				  const struct uncleared *found, bool here)
 {
-	const char *const start[] = { "ssh",     found->words[1], "systemctl",
-				      "restart", "corosync",      "pacemaker" };
-	size_t skip = here ? SSH_WORDS : 0;
-	const char *clear = shell_command(ctx->arena, found->words + skip, found->count - skip);
+	const char *node = here ? NULL : found->node;
+	const struct remedy_step *clear =
+		advice_run(ctx->arena, REMEDY_RISK_DATA, node, found->words, found->count);
 	if (clear == NULL)
 		return;
-	rules_in_turn(p, clear, shell_command(ctx->arena, start + skip, ARRAY_SIZE(start) - skip));
-	p->command_does = "clears the slot";
-	p->command_looks = false;
-	p->starts_pacemaker = false;
+	rules_in_turn(p, rules_note(ctx, "clears the slot", clear),
+		      rules_run(ctx, REMEDY_RISK_STOPS, node, "systemctl", "restart", "corosync",
+				"pacemaker"));
 }
 
 static void rules_sbd_name_message(struct rule_context *ctx, struct problem *p,
@@ -86,12 +83,11 @@ static void rules_sbd_name_message(struct rule_context *ctx, struct problem *p,
 static void rules_sbd_offer_look(struct rule_context *ctx, struct problem *p, struct sbd_loss loss)
 {
 	rules_concern(ctx, p, THING_NODE, same_text(loss.node, p->about.name) ? NULL : loss.node);
-	p->command = rules_command(ctx, "ssh", loss.node, "journalctl", "--dmesg",
-				   "--priority=warning", "--lines=30");
-	p->command_looks = true;
-	p->otherwise_command =
-		rules_command(ctx, "ssh", loss.node, "sbd", "-d", loss.device->path, "list");
-	p->otherwise = p->otherwise_command == NULL ? NULL : "restore the device, then verify it";
+	p->advice.first = rules_look_on(ctx, loss.node, "journalctl", "--dmesg",
+					"--priority=warning", "--lines=30");
+	p->advice.then =
+		rules_if(ctx, "restore the device, then verify it",
+			 rules_look_on(ctx, loss.node, "sbd", "-d", loss.device->path, "list"));
 }
 
 /* The first lost device that matters for fencing a node; the node's own losses come first. */
@@ -140,7 +136,7 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 		.name = node, .verb = VERB_CANNOT, .state = "be fenced", .why = why
 	};
 	p->evidence = rules_text(ctx, "sbd: %s", why);
-	p->command = rules_command(ctx, "stonith_admin", "--list", node);
+	p->advice.first = rules_look(ctx, "stonith_admin", "--list", node);
 	const struct uncleared found = rules_sbd_find_message(ctx->cluster->snapshot, node);
 	if (loss.device != NULL) {
 		rules_sbd_offer_look(ctx, p, loss);
@@ -149,7 +145,7 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, node));
 		/* A restart would stop the resources of a working node. */
 		if (!pcmk_is_without_pacemaker(known->pcmk))
-			rules_in_turn(p, p->command, NULL);
+			rules_in_turn(p, p->advice.first, NULL);
 	}
 }
 
@@ -168,12 +164,13 @@ static void rules_sbd_explain_node(struct rule_context *ctx, struct problem *p)
 	}
 	/* The message stays while the node is off, and by default sbd clears it when it starts. */
 	static const char refuses[] = "if sbd refuses to start there, clear its slot";
-	const char *clear = shell_command(ctx->arena, found.words, found.count);
-	if (clear == NULL || p->otherwise_command != NULL)
+	const struct remedy_step *clear =
+		advice_run(ctx->arena, REMEDY_RISK_DATA, found.node, found.words, found.count);
+	const struct remedy_step *then = p->advice.then;
+	if (clear == NULL || (then != NULL && then->words.count > 0))
 		return;
-	p->otherwise =
-		p->otherwise == NULL ? refuses : rules_words(ctx, p->otherwise, "; ", refuses);
-	p->otherwise_command = clear;
+	p->advice.then = rules_if(
+		ctx, then == NULL ? refuses : rules_words(ctx, then->text, "; ", refuses), clear);
 }
 
 /* The tools of the host on which Pacemaker is read. */

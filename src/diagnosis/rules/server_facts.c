@@ -47,9 +47,9 @@ const char *server_facts_check_port(struct rule_context *ctx, const struct clust
 
 /* The command that repeats a check which got an answer: by HTTP if its code is an HTTP status, with TLS if HAProxy uses it
  * for the server. A database counts each further attempt as an error of this host, and blocks it in the end. */
-static const char *server_facts_answer_command(struct rule_context *ctx,
-					       const struct cluster_proxy *proxy, const char *host,
-					       const char *at_host)
+static const struct remedy_step *server_facts_answer_step(struct rule_context *ctx,
+							  const struct cluster_proxy *proxy,
+							  const char *host, const char *at_host)
 {
 	const struct hap_row *server = proxy->row;
 	const struct network_proxy *conf =
@@ -64,16 +64,15 @@ static const char *server_facts_answer_command(struct rule_context *ctx,
 	    profile_has(profile_of_port(names_address_port(at_host)), PROFILE_DATABASE))
 		return NULL;
 	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
-		return rules_command(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol",
-				     url);
+		return rules_look(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol", url);
 	if (by_http)
-		return rules_command(ctx, "curl", secured ? "-ik" : "-i", url);
+		return rules_look(ctx, "curl", secured ? "-ik" : "-i", url);
 	return words != NULL && strstr(words, "flush-hosts") != NULL
-		       ? rules_command(ctx, "ssh", host, "mysqladmin", "flush-hosts")
+		       ? rules_run(ctx, REMEDY_RISK_STOPS, host, "mysqladmin", "flush-hosts")
 		       : NULL;
 }
 
-const char *server_facts_check_command(struct rule_context *ctx, size_t at)
+const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size_t at)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[at];
 	const char *address = server->row->texts[HAP_ADDR];
@@ -88,10 +87,10 @@ const char *server_facts_check_command(struct rule_context *ctx, size_t at)
 		ctx, strchr(host, ':') == NULL ? host : rules_words(ctx, "[", host, "]"), ":",
 		port);
 	if (status != NULL && strncmp(status, "L6", 2) == 0)
-		return rules_command(ctx, "openssl", "s_client", "-connect", at_host);
+		return rules_look(ctx, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
-		return server_facts_answer_command(ctx, server, host, at_host);
-	return rules_command(ctx, "nc", "-zv", host, port);
+		return server_facts_answer_step(ctx, server, host, at_host);
+	return rules_look(ctx, "nc", "-zv", host, port);
 }
 
 bool server_facts_is_set_by_agent(const struct hap_row *row)
@@ -180,7 +179,7 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 	/* With data, only the remedy may offer a restart: it adds the precautions and the risk. */
 	if (restartable.answer == RESTARTABLE_YES &&
 	    stateful_judge_server(ctx->cluster, server) < STATEFUL_YES &&
-	    (service->found != SERVICE_GUESSED || problem->command == NULL))
-		problem->command = rules_command(ctx, "holter", "do", "service-restart",
+	    (service->found != SERVICE_GUESSED || problem->advice.first == NULL))
+		problem->advice.first = rules_do(ctx, DO_SERVICE_RESTART,
 						 proxy_views_server_subject(ctx, server->row));
 }

@@ -18,7 +18,7 @@ int64_t server_facts_since_ms(const struct rule_context *ctx, const struct hap_r
 const char *server_facts_check_port(struct rule_context *ctx, const struct cluster_proxy *server);
 
 /* The command that repeats the check. If the check got as far as TLS or HTTP, the port is open. */
-const char *server_facts_check_command(struct rule_context *ctx, size_t at);
+const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size_t at);
 
 /* HAProxy drops a state that was set by hand when the server's agent reports another. */
 bool server_facts_is_set_by_agent(const struct hap_row *row);

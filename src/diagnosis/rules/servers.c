@@ -124,9 +124,8 @@ static void servers_describe_refusal(struct rule_context *ctx, struct problem *p
 					      .verb = VERB_IS,
 					      .state = rules_words(ctx, "refusing connections on ",
 								   ports) };
-	p->command =
-		rules_command(ctx, "ssh", p->subject, "journalctl", "-t", "systemd", "-n", "20");
-	p->otherwise = "if it shows a stopped unit, restart that unit";
+	p->advice.first = rules_look_on(ctx, p->subject, "journalctl", "-t", "systemd", "-n", "20");
+	p->advice.then = rules_ask(ctx, "if it shows a stopped unit, restart that unit");
 }
 
 static void servers_check_node(struct rule_context *ctx, const struct node_servers *by_node,
@@ -159,7 +158,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 	if (down->alike && server_facts_is_refused(row))
 		servers_describe_refusal(ctx, p, servers_ports_words(ctx, node, down));
 	else
-		p->command = server_facts_check_command(ctx, down->first);
+		p->advice.first = server_facts_check_step(ctx, down->first);
 	server_facts_add_unit(ctx, p, down->first);
 	p->since_ms = server_facts_since_ms(ctx, row);
 	ctx->causes.node_servers[n] = rules_last(ctx);
@@ -218,7 +217,7 @@ void rule_server_started(struct rule_context *ctx)
 		p->evidence = rules_words(ctx, server_facts_evidence(ctx, s->row),
 					  "; pacemaker: ", id, " role=", pcmk_role_name(role));
 		rules_concern(ctx, p, THING_RESOURCE, id);
-		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", id);
+		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", id);
 		p->since_ms = server_facts_since_ms(ctx, row);
 		rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));
 		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
@@ -266,7 +265,7 @@ void rule_server_down(struct rule_context *ctx)
 			.then = proxy_views_seen_in(ctx, s),
 		};
 		p->evidence = server_facts_evidence(ctx, s->row);
-		p->command = server_facts_check_command(ctx, s->row);
+		p->advice.first = server_facts_check_step(ctx, s->row);
 		p->since_ms = server_facts_since_ms(ctx, row);
 		if (standby == STANDBY_NONE) {
 			server_facts_add_unit(ctx, p, s->row);
@@ -300,9 +299,9 @@ void rule_server_checks(struct rule_context *ctx)
 			.reason = proxy_views_check_words(ctx, row),
 		};
 		p->evidence = server_facts_evidence(ctx, i);
-		p->command = server_facts_check_command(ctx, i);
-		if (p->command == NULL)
-			p->otherwise = "check the server's own log";
+		p->advice.first = server_facts_check_step(ctx, i);
+		if (p->advice.first == NULL)
+			p->advice.then = rules_ask(ctx, "check the server's own log");
 	}
 }
 

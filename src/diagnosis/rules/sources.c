@@ -160,7 +160,7 @@ static bool sources_add_not_running(struct rule_context *ctx, enum section_kind 
 					      .state = "running",
 					      .place = sources_host_words(source) };
 		p->evidence = sources_state_evidence(ctx, source);
-		p->command = rules_command(ctx, "systemctl", "status", unit);
+		p->advice.first = rules_look(ctx, "systemctl", "status", unit);
 		rules_set_cause(ctx, p, ctx->causes.corosync_down);
 		rules_set_cause(ctx, p, ctx->causes.unreachable);
 		return true;
@@ -182,15 +182,15 @@ void rule_pacemaker_not_running(struct rule_context *ctx)
 }
 
 /* The command that shows why a daemon of this host does not answer; NULL: the error is another one. */
-static const char *sources_daemon_command(struct rule_context *ctx,
-					  const struct snapshot_source *source)
+static const struct remedy_step *sources_daemon_step(struct rule_context *ctx,
+						     const struct snapshot_source *source)
 {
 	if (strcmp(source->kind, "local") != 0 || source->status.failure != FAILURE_LATE)
 		return NULL;
 	return source->section_kind == SECTION_PACEMAKER
-		       ? rules_command(ctx, "systemctl", "status", "pacemaker")
+		       ? rules_look(ctx, "systemctl", "status", "pacemaker")
 	       : source->section_kind == SECTION_COROSYNC
-		       ? rules_command(ctx, "systemctl", "status", "corosync")
+		       ? rules_look(ctx, "systemctl", "status", "corosync")
 		       : NULL;
 }
 
@@ -203,9 +203,7 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 	p->severity = ctx->rule->severity;
 	p->said.reason = NULL;
 	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
-	p->command = host->login == NULL ? rules_command(ctx, "systemctl", "status", "haproxy")
-					 : rules_command(ctx, "ssh", host->login, "systemctl",
-							 "status", "haproxy");
+	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status", "haproxy");
 }
 
 void rule_source_failed(struct rule_context *ctx)
@@ -235,7 +233,7 @@ void rule_source_failed(struct rule_context *ctx)
 			p->said.why = sources_permission_advice(source);
 		}
 		p->evidence = sources_state_evidence(ctx, source);
-		p->command = sources_daemon_command(ctx, source);
+		p->advice.first = sources_daemon_step(ctx, source);
 		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
 		rules_set_cause(ctx, p, ctx->causes.unreachable);
 	}
@@ -260,7 +258,7 @@ void rule_configuration_unread(struct rule_context *ctx)
 		.why = why,
 	};
 	p->evidence = rules_text(ctx, "cib: state=failed, %s", why);
-	p->command = rules_command(ctx, "cibadmin", "--query");
+	p->advice.first = rules_look(ctx, "cibadmin", "--query");
 }
 
 /* The node of a HAProxy is known from its last answer. If it has not answered yet, its name or host has it, or it is read on
@@ -452,11 +450,11 @@ void rule_cluster_starting(struct rule_context *ctx)
 				 "online=false expected_up=%s",
 				 (long long)ctx->cluster->counts.nodes.unclean,
 				 ctx->pacemaker->is_text ? "?" : "false");
-	p->command = rules_command(ctx, "crmadmin", "-D");
+	p->advice.first = rules_look(ctx, "crmadmin", "-D");
 }
 
 static void sources_add_option(struct rule_context *ctx, const char *option, const char *value,
-			       const struct statement *statement)
+			       const struct statement *statement, struct remedy_step reset)
 {
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
@@ -464,9 +462,10 @@ static void sources_add_option(struct rule_context *ctx, const char *option, con
 	p->said = *statement;
 	p->evidence = rules_text(ctx, "pacemaker: cluster_options %s=%s", option, value);
 	/* An option that is true here is false by default, so it is deleted. */
-	p->command = rules_command(ctx, "crm_attribute", "--type=crm_config",
-				   rules_text(ctx, "--name=%s", option),
-				   strcmp(value, "true") == 0 ? "--delete" : "--update=true");
+	p->advice.first =
+		rules_with_tool(ctx, reset, "crm_attribute", "--type=crm_config",
+				rules_text(ctx, "--name=%s", option),
+				strcmp(value, "true") == 0 ? "--delete" : "--update=true");
 }
 
 void rule_maintenance_mode(struct rule_context *ctx)
@@ -478,7 +477,8 @@ void rule_maintenance_mode(struct rule_context *ctx)
 		&(struct statement){ .name = "the cluster",
 				     .verb = VERB_IS,
 				     .state = "in maintenance mode",
-				     .why = "new failures will not be detected or recovered" });
+				     .why = "new failures will not be detected or recovered" },
+		REMEDY_DO(ctx->arena, DO_MAINTENANCE_MODE, "off"));
 	ctx->causes.maintenance_mode = rules_last(ctx);
 }
 
@@ -488,7 +488,8 @@ void rule_stop_all(struct rule_context *ctx)
 		return;
 	sources_add_option(ctx, "stop-all-resources", "true",
 			   &(struct statement){ .state = "all resources are stopped",
-						.why = "stop-all-resources is set" });
+						.why = "stop-all-resources is set" },
+			   REMEDY_DO(ctx->arena, DO_DELETE_PROPERTY, "stop-all-resources"));
 	ctx->causes.stop_all = rules_last(ctx);
 }
 
@@ -498,9 +499,12 @@ void rule_stonith_disabled(struct rule_context *ctx)
 		return;
 	sources_add_option(ctx, cib_option_name(ctx->cluster, "fencing-enabled"), "false",
 			   &(struct statement){ .state = "fencing is disabled",
-						.why = "a node failure can corrupt data" });
+						.why = "a node failure can corrupt data" },
+			   REMEDY_DO(ctx->arena, DO_FENCING, "on"));
 	/* With fencing and no device, Pacemaker manages no resource. */
-	if (!cluster_can_fence(ctx->cluster))
-		rules_put_first(&ctx->items[rules_last(ctx)], NULL,
-				"configure a fence device first, then");
+	if (cluster_can_fence(ctx->cluster))
+		return;
+	struct advice *advice = &ctx->items[rules_last(ctx)].advice;
+	advice->then = rules_after(ctx, "configure a fence device first", advice->first);
+	advice->first = NULL;
 }

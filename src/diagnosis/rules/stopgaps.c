@@ -10,12 +10,12 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/remedy/step.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "model/application.h"
 #include "model/cib.h"
+#include "model/remedy.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
 
@@ -71,9 +71,11 @@ static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,
 {
 	const char *server = p->subject;
 	const bool is_repaired = stopgaps_is_repaired(stopgap, unit->service);
-	struct remedy_step restart = REMEDY_DO(ctx->arena, REMEDY_RISK_LOW,
-					       rules_words(ctx, "restart the service of ", server),
-					       "service-restart", server);
+	struct remedy_step restart = REMEDY_DO(ctx->arena, DO_SERVICE_RESTART, server);
+	/* The server stays out of rotation until the next step. */
+	restart.goal = GOAL_PROBLEM_GONE;
+	restart.goal_subject = NULL;
+	restart.text = rules_words(ctx, "restart the service of ", server);
 	restart.server = proxy;
 	if (!is_repaired && unit->answer == RESTARTABLE_YES)
 		remedy_add(&p->steps, ctx->arena, restart);
@@ -81,12 +83,13 @@ static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,
 		remedy_add(&p->steps, ctx->arena,
 			   remedy_manual(MANUAL_OTHER, NULL, p->about.node,
 					 rules_words(ctx, "fix the service of ", server)));
-	const char *text = rules_words(ctx, "put ", server, " back in rotation");
-	remedy_add(&p->steps, ctx->arena,
-		   stopgap->kind == STOPGAP_WEIGHT
-			   ? REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-weight", server,
-				       rules_text(ctx, "%" PRId64, stopgap->weight))
-			   : REMEDY_DO(ctx->arena, REMEDY_RISK_LOW, text, "server-ready", server));
+	struct remedy_step back = REMEDY_DO(ctx->arena, DO_SERVER_READY, server);
+	if (stopgap->kind == STOPGAP_WEIGHT)
+		back = REMEDY_DO(ctx->arena, DO_SERVER_WEIGHT, server,
+				 rules_text(ctx, "%" PRId64, stopgap->weight));
+	back.text = rules_words(ctx, "put ", server, " back in rotation");
+	back.overrules = false;
+	remedy_add(&p->steps, ctx->arena, back);
 	/* Only MAINT has an age, which proves that nobody has taken the server out again. */
 	if (stopgap->reason == STOPGAP_UNFINISHED && stopgap->kind == STOPGAP_MAINT)
 		return;
@@ -206,15 +209,16 @@ static bool stopgaps_has_sibling(const struct cib *cib, const struct cib_constra
 static struct remedy_step stopgaps_removal(struct rule_context *ctx, const struct stopgap *stopgap,
 					   const struct cib *cib, const struct cib_constraint *c)
 {
-	const char *text = rules_words(ctx, "remove constraint ", c->id);
 	if (stopgaps_has_sibling(cib, c))
-		return REMEDY_DO(ctx->arena, REMEDY_RISK_STOPS, text, "delete-constraint", c->id);
+		return REMEDY_DO(ctx->arena, DO_DELETE_CONSTRAINT, c->id);
 	/* A former primary that starts again may have diverged from the new one. */
 	const bool has_data = stopgaps_find_copy(ctx->cluster, c) != NULL;
 	/* The move has kept this ban because the VIP would return without it. */
 	const bool moves_back = stopgap->reason == STOPGAP_HAPROXY_DOWN;
-	return REMEDY_DO(ctx->arena, has_data || moves_back ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
-			 text, "clear", c->resource, c->node);
+	struct remedy_step step = REMEDY_DO(ctx->arena, DO_CLEAR, c->resource, c->node);
+	if (has_data || moves_back)
+		step.risk = REMEDY_RISK_STOPS;
+	return step;
 }
 
 /* The problem keeps its code, which scripts know, and gets holter's reason and step. */
@@ -235,10 +239,13 @@ static void stopgaps_check_constraint(struct rule_context *ctx, const struct sto
 	p->said.why = stopgap->reason == STOPGAP_HAPROXY_DOWN
 			      ? "holter moved it away while HAProxy was down there"
 			      : "holter added the constraint for an action that did not finish";
-	p->command = NULL;
+	p->advice.first = NULL;
 	p->evidence = rules_text(ctx, "holter: %s added constraint %s at %s", stopgap->by, c->id,
 				 CLOCK_RFC3339(stopgap->at_ms));
-	remedy_add(&p->steps, ctx->arena, stopgaps_removal(ctx, stopgap, cib, c));
+	struct remedy_step removal = stopgaps_removal(ctx, stopgap, cib, c);
+	removal.text = rules_words(ctx, "remove constraint ", c->id);
+	removal.overrules = false;
+	remedy_add(&p->steps, ctx->arena, removal);
 }
 
 void rule_stopgap_left(struct rule_context *ctx)

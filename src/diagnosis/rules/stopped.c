@@ -110,15 +110,13 @@ static const char *stopped_find_reason(struct rule_context *ctx, struct problem 
 	const struct cluster_bar *probe =
 		failure == NULL ? placement_refusal(ctx->cluster, i, node) : NULL;
 	const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
-	p->command = resource_facts_next_command(ctx, id, failure != NULL);
+	p->advice.first = resource_facts_next_step(ctx, id, failure != NULL);
 	if (failure != NULL)
 		p->since_ms = stopped_since_ms(&ctx->cluster->resources[i], failure);
 	if (probe == NULL)
 		return resource_facts_failure_reason(ctx, failure);
 	/* Pacemaker probes again after a refresh. */
-	p->command = node == NULL ? rules_command(ctx, "crm_resource", "--refresh", "-r", id)
-				  : rules_command(ctx, "crm_resource", "--refresh", "-r", id, "-N",
-						  node);
+	p->advice.first = rules_refresh(ctx, id, node);
 	return rules_words(ctx, "probe: ", probe->result);
 }
 
@@ -231,7 +229,7 @@ static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, s
 	p->said.why = no_node_follows_words(ctx, needed);
 	rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[needed].id);
 	p->under_way = true;
-	p->command = NULL;
+	p->advice.first = NULL;
 }
 
 /* Group members start in order and stop in reverse: one that is down delays those after it, one that does not stop those
@@ -487,8 +485,8 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	};
 	p->evidence = rules_text(ctx, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 resource_facts_id(r->pcmk));
-	p->command = rules_command(ctx, "crm_resource", "--why", "-r",
-				   resource_facts_base(ctx, r->pcmk->id));
+	p->advice.first = rules_look(ctx, "crm_resource", "--why", "-r",
+				     resource_facts_base(ctx, r->pcmk->id));
 	p->still_runs = r->pcmk->node_count > 0;
 	p->since_ms = r->since_ms;
 	resource_facts_note_problem(ctx, i);
@@ -571,7 +569,7 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
 		p->was_lost = true;
 		rules_concern(ctx, p, THING_NODE, node->name);
-		p->command = ctx->items[cause].command;
+		p->advice.first = ctx->items[cause].advice.first;
 		rules_set_cause(ctx, p, cause);
 		resource_facts_note_problem(ctx, i);
 	}

@@ -261,7 +261,7 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 	p->evidence = rules_words(ctx, "pacemaker: ", node->name, " was fenced ",
 				  CLOCK_DURATION(MAX(ctx->status_ms - fenced_ms, 0)),
 				  " ago, and has rejoined");
-	p->command = rules_command(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	p->since_ms = fenced_ms;
 	for (size_t i = first; i < rules_last(ctx); i++) {
 		if (transitions_is_aftermath(ctx, &ctx->items[i], node->name))

@@ -137,7 +137,7 @@ void rule_views_differ(struct rule_context *ctx)
 		if (p != NULL) {
 			p->said.state = aspect->text;
 			p->evidence = said;
-			p->command = rules_command(ctx, aspect->command[0], aspect->command[1]);
+			p->advice.first = rules_look(ctx, aspect->command[0], aspect->command[1]);
 			rules_set_cause(ctx, p, first);
 			if (first == PROBLEM_NO_CAUSE)
 				first = rules_last(ctx);

@@ -124,7 +124,7 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 					      .why = "HAProxy is not running there" };
 		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
 					 node, haproxy, why);
-		p->command = rules_command(ctx, "crm_resource", "--locate", "-r", haproxy);
+		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", haproxy);
 		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, haproxy));
 		vip_note_holder(ctx, vip->node);
 	}
@@ -158,7 +158,7 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct cluster_vip
 				      .why = "clients reach either node at random" };
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",
 				 first->id, c->nodes[first->node].name, vip->id, *also);
-	p->command = rules_command(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
+	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);
 }
 
 /* Reports an address that two resources have put on two nodes: both nodes answer for it. */

@@ -27,22 +27,10 @@
 
 #define NAMED_MAX 3
 
-#define vip_holders_command(ctx, host, ...) \
-	vip_holders_run_on((ctx), (host), (const char *const[]){ __VA_ARGS__ }, \
-			   ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
-
-static const char *vip_holders_run_on(struct rule_context *ctx, const struct network_host *host,
-				      const char *const *words, size_t count)
+static const struct remedy_step *vip_holders_log_step(struct rule_context *ctx,
+						      const struct network_host *host)
 {
-	if (host->login == NULL)
-		return shell_command(ctx->arena, words, count);
-	return shell_command_on(ctx->arena, host->login, words, count);
-}
-
-static const char *vip_holders_log_command(struct rule_context *ctx,
-					   const struct network_host *host)
-{
-	return vip_holders_command(ctx, host, "journalctl", "-u", "keepalived", "-n", "30");
+	return rules_look_on(ctx, host->login, "journalctl", "-u", "keepalived", "-n", "30");
 }
 
 /* "lb1: holds it, keepalived MASTER priority=101; lb2: keepalived FAULT priority=100" */
@@ -106,14 +94,17 @@ static const char *vip_holders_why_unable(struct rule_context *ctx, const struct
 	return rules_words(ctx, "keepalived is in FAULT on ", host, detail);
 }
 
-static const char *vip_holders_repair(struct rule_context *ctx, const struct network_host *host)
+static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,
+						    const struct network_host *host)
 {
 	if (host->facts->keepalived == PROCESS_STOPPED ||
 	    host->facts->keepalived == PROCESS_SUSPENDED)
-		return vip_holders_command(ctx, host, "systemctl", "restart", "keepalived");
+		return rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
+				 "keepalived");
 	if (network_is_haproxy_down(host))
-		return vip_holders_command(ctx, host, "systemctl", "restart", "haproxy");
-	return vip_holders_log_command(ctx, host);
+		return rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
+				 "haproxy");
+	return vip_holders_log_step(ctx, host);
 }
 
 /* The problem that makes keepalived on a host give up a VIP: that its HAProxy is down. Or PROBLEM_NO_CAUSE. */
@@ -150,9 +141,10 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 	p->said.place = ctx->cluster->nodes[own->node].name;
 	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
 				  resource->unwatched ? " but is not monitoring it" : "");
-	p->command = rules_command(ctx, "crm_resource", "--refresh", "--resource", own->id);
+	p->advice.first = rules_refresh(ctx, own->id, NULL);
 	if (resource->unwatched)
-		p->otherwise = "Pacemaker restores it only after the maintenance has ended";
+		p->advice.then = rules_ask(
+			ctx, "Pacemaker restores it only after the maintenance has ended");
 }
 
 static void vip_holders_add_abandoned(struct rule_context *ctx, const struct network_vip *vip)
@@ -166,21 +158,22 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 			rules_words(ctx, "HAProxy listens on it for ",
 				    sentence_names_words(&vip->frontends, NAMED_MAX, ctx->arena),
 				    ", but no resource has this address");
-		p->otherwise = "compare the VIP resources' ip parameter with the bind lines in "
-			       "haproxy.cfg";
+		p->advice.then = rules_ask(
+			ctx, "compare the VIP resources' ip parameter with the bind lines in "
+			     "haproxy.cfg");
 		return;
 	}
 	for (size_t i = 0; i < vip->member_count; i++) {
 		const char *why = vip_holders_why_unable(ctx, &vip->members[i]);
-		if (why != NULL && p->command == NULL)
-			p->command = vip_holders_repair(ctx, vip->members[i].host);
+		if (why != NULL && p->advice.first == NULL)
+			p->advice.first = vip_holders_repair(ctx, vip->members[i].host);
 		if (why != NULL)
 			p->said.why = p->said.why == NULL
 					      ? why
 					      : rules_words(ctx, p->said.why, ", ", why);
 	}
-	if (p->command == NULL)
-		p->command = vip_holders_log_command(ctx, vip->members[0].host);
+	if (p->advice.first == NULL)
+		p->advice.first = vip_holders_log_step(ctx, vip->members[0].host);
 	for (size_t i = 0; i < vip->member_count; i++)
 		service_path_set_cause(ctx, rules_last(ctx),
 				       vip_holders_fault_cause(ctx, &vip->members[i]));
@@ -230,20 +223,22 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 {
 	for (size_t i = 0; vip->keepalived && i < 2; i++) {
 		p->said.why = vip_holders_why_both(ctx, holders[i], holders[1 - i]);
-		p->command = vip_holders_repair(ctx, holders[i]->host);
+		p->advice.first = vip_holders_repair(ctx, holders[i]->host);
 		if (p->said.why != NULL)
 			return;
 	}
 	if (vip->keepalived) {
 		p->said.why = "each is master, so VRRP adverts are probably not getting through";
-		p->otherwise = "check that the firewalls allow IP protocol 112 between them";
+		p->advice.then = rules_ask(
+			ctx, "check that the firewalls allow IP protocol 112 between them");
 		return;
 	}
 	size_t node = ctx->cluster->vips[vip->vip].node;
 	const struct network_host *stray = holders[holders[0]->host->node == node]->host;
 	p->said.why = rules_words(ctx, "Pacemaker does not run it on ", stray->name);
-	p->command = vip_holders_command(ctx, stray, "ip", "address", "show", "to", vip->address);
-	p->otherwise = "remove it there with ip address del";
+	p->advice.first =
+		rules_look_on(ctx, stray->login, "ip", "address", "show", "to", vip->address);
+	p->advice.then = rules_ask(ctx, "remove it there with ip address del");
 }
 
 static void vip_holders_add_shared(struct rule_context *ctx, const struct network_vip *vip)
@@ -319,14 +314,15 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 				      .state = is_stopped ? "running" : "responding",
 				      .place = host->name };
 	p->evidence = vip_holders_evidence(ctx, vip);
-	p->command = vip_holders_command(ctx, host, "systemctl", "restart", "haproxy");
+	p->advice.first =
+		rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart", "haproxy");
 	rules_concern(ctx, p, THING_VIP, vip->address);
 	if (m->holds) {
 		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
 		p->said.then = vip_holders_why_stays(m->vrrp);
-		p->otherwise = "or move the VIP away with";
-		p->otherwise_command =
-			vip_holders_command(ctx, host, "systemctl", "stop", "keepalived");
+		p->advice.then = rules_if(ctx, "or move the VIP away with",
+					  rules_run(ctx, REMEDY_RISK_STOPS, host->login,
+						    "systemctl", "stop", "keepalived"));
 	} else {
 		p->severity = SEVERITY_WARNING;
 		p->kind = PROBLEM_RISK;
@@ -390,7 +386,7 @@ void rule_vrrp_fault(struct rule_context *ctx)
 			p->said.why = why;
 			if (vip->holding == HOLDING_UNKNOWN)
 				p->said.then = "its holder is unknown";
-			p->command = vip_holders_repair(ctx, m->host);
+			p->advice.first = vip_holders_repair(ctx, m->host);
 			rules_set_cause(ctx, p, vip_holders_fault_cause(ctx, m));
 		}
 	}
@@ -419,9 +415,8 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 					 "not restart",
 		};
 		p->evidence = rules_words(ctx, host->name, ": haproxy -c: ", facts->haproxy_error);
-		p->command = vip_holders_command(ctx, host, "haproxy", "-c", "-f",
-						 text_or(facts->haproxy_conf, "haproxy.cfg"));
-		p->command_looks = true;
+		p->advice.first = rules_look_on(ctx, host->login, "haproxy", "-c", "-f",
+						text_or(facts->haproxy_conf, "haproxy.cfg"));
 		vip_holders_explain_source(ctx, host);
 	}
 }
@@ -452,8 +447,8 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	};
 	p->evidence = rules_words(ctx, host->name, ": ", unit, " is not active; pacemaker: ", id,
 				  " is started and in maintenance");
-	p->command = vip_holders_command(ctx, host, "systemctl", "start", unit);
-	p->otherwise = "or end the maintenance, so that Pacemaker recovers it";
+	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl", "start", unit);
+	p->advice.then = rules_ask(ctx, "or end the maintenance, so that Pacemaker recovers it");
 	if (!vip_holders_is_on_path(ctx->path, leaf))
 		p->severity = SEVERITY_WARNING;
 	else
@@ -474,14 +469,14 @@ void rule_resource_dead(struct rule_context *ctx)
 	}
 }
 
-static const char *vip_holders_probe_command(struct rule_context *ctx, const char *url)
+static const struct remedy_step *vip_holders_probe_step(struct rule_context *ctx, const char *url)
 {
 	if (text_has_prefix(url, "postgresql:"))
-		return rules_command(ctx, "pg_isready", "--dbname", url);
+		return rules_look(ctx, "pg_isready", "--dbname", url);
 	if (text_has_prefix(url, "http"))
-		return rules_command(ctx, "curl", "-i", url);
-	return rules_command(ctx, "curl", "-v", "--max-time", "2",
-			     rules_words(ctx, "telnet", url + strcspn(url, ":")));
+		return rules_look(ctx, "curl", "-i", url);
+	return rules_look(ctx, "curl", "-v", "--max-time", "2",
+			  rules_words(ctx, "telnet", url + strcspn(url, ":")));
 }
 
 void rule_probe_failed(struct rule_context *ctx)
@@ -515,8 +510,7 @@ void rule_probe_failed(struct rule_context *ctx)
 			p->said.state = "failing intermittently";
 		}
 		p->evidence = rules_words(ctx, "probe: ", probe->url, ": ", probe->reason);
-		p->command = vip_holders_probe_command(ctx, probe->url);
-		p->command_looks = true;
+		p->advice.first = vip_holders_probe_step(ctx, probe->url);
 		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, probe->service));
 	}
 }

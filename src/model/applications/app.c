@@ -33,11 +33,17 @@ const char *app_text(const struct app *a, const char *format, ...)
 	return arena_strdup(a->arena, text);
 }
 
-const char *app_command_as(const struct app *a, const struct app_node *n, const char *user,
-			   const char *line)
+const struct remedy_step *app_look_as(const struct app *a, const struct app_node *n,
+				      const char *user, const char *line)
 {
-	const char *const words[] = { "su", "-", user, "-c", line };
-	return shell_command_on(a->arena, n->node->name, words, ARRAY_SIZE(words));
+	return app_look(a, n->node->name, "su", "-", user, "-c", line);
+}
+
+const struct remedy_step *app_run_as(const struct app *a, const struct app_node *n,
+				     const char *user, const char *line)
+{
+	return advice_run(a->arena, REMEDY_RISK_DATA, n->node->name,
+			  REMEDY_WORDS("su", "-", user, "-c", line));
 }
 
 void app_show_with_words(struct app *a, const char *const *words, size_t count)
@@ -609,8 +615,7 @@ bool app_judge_barred(const struct app *a, struct app_node *n, enum application_
 	case BAR_LEFT:
 		app_say(a, n, role, COPY_BAD, "a leftover constraint prevents %s from taking over",
 			name);
-		n->command = app_command(a, "crm_resource", "--clear", "-r", app_whole_id(a), "-N",
-					 name);
+		n->step = advice_for_resource(a->arena, DO_CLEAR, app_whole_id(a), name);
 		break;
 	case BAR_STORAGE:
 		app_say(a, n, role, COPY_BAD, "DRBD prevents %s from taking over (outdated data)",

@@ -13,6 +13,7 @@
 
 #include "base/attr.h"
 #include "base/shell.h"
+#include "model/advice.h"
 #include "model/application.h"
 #include "model/cluster.h"
 
@@ -46,9 +47,8 @@ struct app_node {
 	int64_t since_ms; /* when the instance was started, promoted … last; -1 not known */
 
 	struct application_node out; /* set by the kind */
-	const char *command;
-	bool command_looks; /* these two: see struct application */
-	const char *by_hand;
+	const struct remedy_step *step;
+	const char *by_hand; /* see struct application */
 };
 
 struct app {
@@ -84,10 +84,7 @@ struct app {
 	const char *trouble; /* a fault outside of the nodes: a third site, a host; or NULL */
 	const char *doubt; /* a report that the serving node lacks; or NULL */
 	const char *frail; /* for equal members: how the loss of one affects the others; or NULL */
-	const char *command; /* for these four, see struct application */
-	bool command_looks;
-	const char *otherwise;
-	const char *otherwise_command;
+	struct advice advice;
 	/* the words of the command that shows a copy on its node; NULL: none */
 	const char *const *shows;
 	size_t shows_count;
@@ -141,7 +138,8 @@ bool app_hides_scores(const struct app *a);
 /* Formats a text that lives as long as the cluster. */
 const char *app_text(const struct app *a, const char *format, ...) PRINTF_LIKE(2, 3);
 
-#define app_command(a, ...) SHELL_COMMAND((a)->arena, __VA_ARGS__)
+#define app_look(a, node, ...) advice_look((a)->arena, (node), REMEDY_WORDS(__VA_ARGS__))
+#define app_command(a, ...)    SHELL_COMMAND((a)->arena, __VA_ARGS__)
 
 /* Sets `shows`. */
 void app_show_with_words(struct app *a, const char *const *words, size_t count);
@@ -149,9 +147,12 @@ void app_show_with_words(struct app *a, const char *const *words, size_t count);
 	app_show_with_words((a), (const char *const[]){ __VA_ARGS__ }, \
 			    ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
 
-/* Lets a user run a command line on a node. NULL if `user` or `line` is NULL. */
-const char *app_command_as(const struct app *a, const struct app_node *n, const char *user,
-			   const char *line);
+/* Steps in which a user runs a command line on a node: one that only reads, or one that replaces
+ * data. NULL if `user` or `line` is NULL. */
+const struct remedy_step *app_look_as(const struct app *a, const struct app_node *n,
+				      const char *user, const char *line);
+const struct remedy_step *app_run_as(const struct app *a, const struct app_node *n,
+				     const char *user, const char *line);
 
 /* Sets the role and the copy of a node. `note` may be NULL. */
 void app_set(struct app_node *n, enum application_role role, enum application_copy copy,

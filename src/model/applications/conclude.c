@@ -320,13 +320,13 @@ static bool conclude_began_with_operation(const struct app_node *n)
 }
 
 /* The command that shows a copy. Within a bundle, its tool is only in the container. */
-static const char *conclude_show(const struct app *a, const struct app_node *n)
+static const struct remedy_step *conclude_show(const struct app *a, const struct app_node *n)
 {
-	const char *command =
+	const struct remedy_step *step =
 		a->shows == NULL || n == NULL || n->guest != NULL
 			? NULL
-			: shell_command_on(a->arena, n->node->name, a->shows, a->shows_count);
-	return command == NULL ? app_command(a, "crm_mon", "-1", "-A") : command;
+			: advice_look(a->arena, n->node->name, a->shows, a->shows_count);
+	return step == NULL ? app_look(a, NULL, "crm_mon", "-1", "-A") : step;
 }
 
 static void conclude_set_details(const struct app *a, struct application *out)
@@ -342,18 +342,16 @@ static void conclude_set_details(const struct app *a, struct application *out)
 		int64_t *time = conclude_began_with_operation(n) ? &out->since_ms : &out->after_ms;
 		if (copy == COPY_BUSY && n->since_ms > *time)
 			*time = n->since_ms;
-		if (out->command == NULL) {
-			out->command = n->command;
-			out->command_looks = n->command_looks;
+		if (out->advice.first == NULL) {
+			out->advice.first = n->step;
 			out->by_hand = n->by_hand;
 		}
 	}
-	if (out->command != NULL || application_severity(out) == SEVERITY_OK)
+	if (out->advice.first != NULL || application_severity(out) == SEVERITY_OK)
 		return;
-	out->otherwise = a->otherwise;
-	out->otherwise_command = a->otherwise_command;
-	out->command_looks = a->command == NULL || a->command_looks;
-	out->command = a->command == NULL ? conclude_show(a, shown) : a->command;
+	out->advice = a->advice;
+	if (out->advice.first == NULL)
+		out->advice.first = conclude_show(a, shown);
 }
 
 static void conclude_list_parts(const struct app *a, struct application *out)

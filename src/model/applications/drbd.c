@@ -198,10 +198,11 @@ static const char *drbd_fault(const struct app *a, const struct app_node *n,
 /* The kernel logs why a disk has failed. DRBD never attaches it again by itself. */
 static void drbd_offer_attach(struct app *a, const char *node)
 {
-	a->command = app_command(a, "ssh", node, "journalctl", "--dmesg", "--priority=warning",
-				 "--lines=30");
-	a->otherwise = "once the disk works again, attach it";
-	a->otherwise_command = app_command(a, "ssh", node, "drbdadm", "attach", a->name);
+	a->advice.first =
+		app_look(a, node, "journalctl", "--dmesg", "--priority=warning", "--lines=30");
+	a->advice.then = advice_if(a->arena, "once the disk works again, attach it",
+				   advice_run(a->arena, REMEDY_RISK_DATA, node,
+					      REMEDY_WORDS("drbdadm", "attach", a->name)));
 }
 
 /* A node that is Connecting cannot tell a cut link from a peer that has gone StandAlone, unless its kernel has logged a split brain. */
@@ -212,24 +213,22 @@ static void drbd_offer_other_end(struct app *a, const struct app_node *secondary
 	if (other == NULL || drbd_replica_has_report(a, other))
 		return;
 	const char *node = other->node->name;
-	a->command = app_command(a, "ssh", node, "drbdadm", "status", a->name);
-	a->otherwise = "if it is StandAlone there, resolve the split brain";
-	a->otherwise_command = app_command(a, "holter", "job", "recover", a->id);
+	a->advice.first = app_look(a, node, "drbdadm", "status", a->name);
+	a->advice.then =
+		advice_if(a->arena, "if it is StandAlone there, resolve the split brain",
+			  advice_keep(a->arena, REMEDY_DO(a->arena, DO_JOB_RECOVER, a->id)));
 }
 
 /* Sets the next steps, which are those of the first replica that has some. */
 static void drbd_offer_steps(struct app *a, const struct app_node *n,
 			     const struct drbd_replica *replica)
 {
-	if (a->command != NULL)
+	if (a->advice.first != NULL)
 		return;
 	if (replica->state == REPLICA_DISKLESS)
 		drbd_offer_attach(a, n->node->name);
 	else if (replica->state == REPLICA_DISCONNECTED)
 		drbd_offer_other_end(a, n);
-	a->command_looks = true;
-	if (a->otherwise_command == NULL)
-		a->otherwise = NULL;
 }
 
 /* drbdsetup runs only once a minute: a report that a replica is in sync must not hide a later sign of a fault. */

@@ -169,12 +169,13 @@ static const char *hana_mode(const struct hana *h, const struct app_node *n, con
 	return mode->usual;
 }
 
-/* The command that registers an old primary as secondary of the new one (`leader`, or NULL). */
-static const char *hana_register_command(const struct hana *h, const struct app_node *n,
-					 const char *site, const struct app_node *leader)
+static const struct mode replication = { "srMode", "srmode", "sync",
+					 "sync|syncmem|async|fullsync" };
+
+/* The step that registers an old primary as secondary of the new one (`leader`, or NULL). */
+static const struct remedy_step *hana_register_step(const struct hana *h, const struct app_node *n,
+						    const char *site, const struct app_node *leader)
 {
-	static const struct mode replication = { "srMode", "srmode", "sync",
-						 "sync|syncmem|async|fullsync" };
 	static const struct mode operation = {
 		"opMode", "op_mode", "logreplay",
 		"logreplay|logreplay_readaccess|delta_datashipping"
@@ -190,7 +191,7 @@ static const char *hana_register_command(const struct hana *h, const struct app_
 		app_text(a, "--remoteInstance=%s", instance),
 		app_text(a, "--replicationMode=%s", hana_mode(h, n, site, &replication)),
 		app_text(a, "--operationMode=%s", hana_mode(h, n, site, &operation)));
-	return app_command_as(a, n, app_text(a, "%sadm", h->sid), register_it);
+	return app_run_as(a, n, app_text(a, "%sadm", h->sid), register_it);
 }
 
 /* Judges an old primary that must not start again before it follows the new one; only the master nameserver of its site registers it.
@@ -211,7 +212,7 @@ static bool hana_judge_waiting(const struct hana *h, struct app_node *n, const s
 	} else if (strcmp(state, "WAITING4REG") == 0 || (was_primary && !h->registers)) {
 		app_say(h->a, n, APPLICATION_WAITING, COPY_BAD,
 			"former primary %s must be registered as secondary manually", name);
-		n->command = hana_register_command(h, n, f->site, app_leader(h->a));
+		n->step = hana_register_step(h, n, f->site, app_leader(h->a));
 		n->by_hand = app_text(h->a, "or manually, followed by a cleanup of %s", h->a->id);
 		n->out.needs_person = true;
 	} else if (was_primary) {
@@ -241,9 +242,8 @@ static void hana_set_out_of_sync(const struct hana *h, struct app_node *n,
 	const struct app_node *leader = app_leader(h->a);
 	app_set_out_of_sync(h->a, n, role, "SFAIL");
 	if (leader != NULL)
-		n->command = app_command_as(h->a, leader, app_text(h->a, "%sadm", h->sid),
-					    "HDBSettings.sh systemReplicationStatus.py");
-	n->command_looks = true;
+		n->step = app_look_as(h->a, leader, app_text(h->a, "%sadm", h->sid),
+				      "HDBSettings.sh systemReplicationStatus.py");
 }
 
 static void hana_judge_secondary(const struct hana *h, struct app_node *n,
@@ -392,7 +392,10 @@ static void hana_find_successor(const struct hana *h, struct app_node *leader)
 		    hana_count_nodes(h, h->leading_site) > 1)
 			continue;
 		leader->out.successor = n->node->name;
-		leader->out.rejoin = hana_register_command(h, leader, h->leading_site, n);
+		leader->out.rejoin = hana_register_step(h, leader, h->leading_site, n);
+		leader->out.rejoins_async =
+			leader->out.rejoin != NULL &&
+			same_text(hana_mode(h, leader, h->leading_site, &replication), "async");
 	}
 }
 

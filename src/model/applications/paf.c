@@ -39,8 +39,7 @@ static void paf_offer_look(const struct app *a, struct app_node *n, const struct
 			   const char *line)
 {
 	const char *user = text_or(app_parameter(a, "system_user"), "postgres");
-	n->command = app_command_as(a, where, user, line);
-	n->command_looks = true;
+	n->step = app_look_as(a, where, user, line);
 }
 
 /* Connects to the primary as the standby does. Its log is no help: the agent discards it unless logging_collector is on. */

@@ -34,19 +34,18 @@ static bool pgsql_may_lead(const struct pgsql *p, const struct app_node *n, cons
 }
 
 /* Shows the log of a standby, which has the reason why it does not follow. */
-static const char *pgsql_log_command(const struct app *a, const struct app_node *n)
+static const struct remedy_step *pgsql_log_step(const struct app *a, const struct app_node *n)
 {
 	const char *log = app_parameter(a, "logfile");
 	return log == NULL || same_text(log, "/dev/null")
 		       ? NULL
-		       : app_command_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"),
-					app_command(a, "tail", log));
+		       : app_look_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"),
+				     app_command(a, "tail", log));
 }
 
 static void pgsql_offer_log(const struct app *a, struct app_node *n)
 {
-	n->command = pgsql_log_command(a, n);
-	n->command_looks = true;
+	n->step = pgsql_log_step(a, n);
 }
 
 /* When the VIP with master_ip was started, if the standbys may still be reconnecting to it; else -1. */
@@ -206,7 +205,7 @@ static void pgsql_judge_down(const struct app *a, struct app_node *n)
 	const char *copy = app_command(a, "pg_basebackup", "-h", app_parameter(a, "master_ip"),
 				       "-U", text_or(app_parameter(a, "repuser"), "postgres"), "-D",
 				       data, "-X", "stream");
-	n->command = app_command_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"), copy);
+	n->step = app_run_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"), copy);
 	n->by_hand =
 		app_text(a,
 			 "or manually: move %s aside, copy the data as shown below, remove "
@@ -266,7 +265,7 @@ static void pgsql_judge(struct app *a)
 				   "STREAMING|SYNC");
 	if (p.async)
 		a->design = "replication is asynchronous, so recent changes may be lost";
-	a->command = app_command(a, "crm_mon", "-1", "-A");
+	a->advice.first = app_look(a, NULL, "crm_mon", "-1", "-A");
 	for (size_t i = 0; i < a->count; i++)
 		pgsql_judge_node(&p, &a->nodes[i]);
 	pgsql_require_synchronous(&p);

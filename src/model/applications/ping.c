@@ -124,7 +124,7 @@ static void ping_judge(struct app *a)
 		else if (n->offline || n->standby)
 			n->out.copy = COPY_SPARE;
 	}
-	a->command = app_command(a, "attrd_updater", "--query", "--all", "-n", name);
+	a->advice.first = app_look(a, NULL, "attrd_updater", "--query", "--all", "-n", name);
 	const char *cut = ping_describe_cut_off(a, name);
 	if (a->disabled)
 		ping_set_verdict(a, APPLICATION_PLANNED, "stopped by its target-role");

@@ -32,7 +32,8 @@ static void redis_judge_without_notify(struct app *a, const struct app_node *lea
 			app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 				"%s is not replicating because notify is not true", n->node->name);
 	}
-	a->command = app_command(a, "holter", "do", "set-parameter", clone, "notify", "true");
+	a->advice.first = advice_keep(
+		a->arena, REMEDY_DO(a->arena, DO_SET_PARAMETER, clone, "notify", "true"));
 }
 
 /* Judges standbys that run without a master: the last master has to come back first, or one of them is promoted now. */

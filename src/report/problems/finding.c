@@ -48,7 +48,7 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 		if (row >= problems->count)
 			return NULL;
 		found = problem_with_steps(&problems->items[row]);
-		return !command || found->command != NULL ? found : NULL;
+		return !command || problem_command(found) != NULL ? found : NULL;
 	}
 	subjects_about(wc, subject, &wanted);
 	for (size_t i = 0; i < problems->count; i++) {
@@ -60,7 +60,7 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 		table_subject(&problems_table, wc, i, &itself);
 		subjects_about(wc, &itself, &things);
 		if (finding_share_thing(&things, &wanted) &&
-		    (problem_with_steps(problem)->command != NULL || !command))
+		    (problem_command(problem) != NULL || !command))
 			found = problem;
 		vec_done(&things);
 	}
@@ -76,7 +76,7 @@ static const char *finding_clean(const char *text, struct arena *arena)
 
 const char *finding_command(const struct problem *problem, struct arena *arena)
 {
-	return finding_clean(problem->command, arena);
+	return finding_clean(problem_command(problem), arena);
 }
 
 static void finding_add_line(struct bytes *out, const char *label, const char *text,

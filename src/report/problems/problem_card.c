@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "model/problem.h"
+#include "model/remedy.h"
 #include "report/problems/author.h"
 #include "report/tables/words.h"
 
@@ -110,15 +111,14 @@ const char *problem_card_place(const struct world_cluster *wc, const char *comma
 static const char *problem_card_by(const struct world_cluster *wc, size_t index,
 				   struct arena *arena)
 {
-	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
-	return problem->command == NULL || problem->command_looks ? NULL
-								  : author_words(wc, index, arena);
+	const struct remedy_step *step = problem_command_step(&wc->problems->items[index]);
+	return step == NULL || step->kind == REMEDY_INSPECT ? NULL : author_words(wc, index, arena);
 }
 
 /* Whether the command undoes the work of `by` (NULL: of nobody). */
 static bool problem_card_undoes(const struct problem *problem, const char *by)
 {
-	return by != NULL && problem->command_does == NULL;
+	return by != NULL && problem_command_step(problem)->note == NULL;
 }
 
 const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena)
@@ -133,12 +133,15 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 				     bool undoes, struct arena *arena)
 {
 	char place[128];
-	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));
+	const struct remedy_step *step = problem_command_step(problem);
+	if (step == NULL)
+		return NULL;
+	const char *where = problem_card_place(wc, problem_command(problem), place, sizeof(place));
 	if (undoes && where != NULL)
 		return arena_printf(arena, "(if unintended, %s)", where);
 	if (undoes)
 		return "(if unintended)";
-	const char *note = text_or(where, problem->command_does);
+	const char *note = text_or(where, step->note);
 	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
 }
 
@@ -153,14 +156,15 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 		.by = problem_card_by(wc, index, arena),
 		.step = "",
 	};
-	if (clock_stands() || (problem->command == NULL && problem->otherwise == NULL))
+	if (clock_stands() ||
+	    (problem_command(problem) == NULL && PROBLEM_OTHERWISE(problem) == NULL))
 		return card;
 	const bool undoes = problem_card_undoes(problem, card.by);
 	card.undoes = undoes;
 	card.step = undoes ? "undo" : "next";
 	card.note = problem_card_note(wc, problem, undoes, arena);
-	card.command = problem->command;
-	card.otherwise = problem->otherwise;
+	card.command = problem_command(problem);
+	card.otherwise = arena_strdup(arena, PROBLEM_OTHERWISE(problem));
 	return card;
 }
 

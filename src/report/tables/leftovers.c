@@ -53,7 +53,7 @@ CELL(get_age)
 		       : cell_number(FIELD_DURATION, (now_ms - since_ms) / 1000 * 1000);
 }
 
-CELL_IS(get_command, cell_text(problem_with_steps(problem_at(wc, row))->command))
+CELL_IS(get_command, cell_text(problem_command(problem_at(wc, row))))
 
 static const struct column columns[] = {
 	{ "subject", "SUBJECT", 10, 40, 2, 1, ALIGN_LEFT, get_subject, "ON" },

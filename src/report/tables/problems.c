@@ -63,7 +63,7 @@ CELL(get_since)
 }
 
 CELL_IS(get_evidence, cell_text(problem_at(wc, row)->evidence))
-CELL_IS(get_command, cell_text(problem_with_steps(problem_at(wc, row))->command))
+CELL_IS(get_command, cell_text(problem_command(problem_at(wc, row))))
 
 static const struct column columns[] = {
 	{ "subject", "SUBJECT", 12, 40, 1, 1, ALIGN_LEFT, get_subject, NULL },

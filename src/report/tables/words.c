@@ -522,10 +522,10 @@ void problem_ack_words(const struct problem *problem, int64_t now_ms, struct byt
 
 const char *problem_otherwise_words(const struct problem *problem, struct arena *arena)
 {
-	return problem_with_steps(problem)->otherwise_command == NULL
-		       ? problem->otherwise
-		       : arena_printf(arena, "%s: %s", problem->otherwise,
-				      problem->otherwise_command);
+	return problem_otherwise_command(problem) == NULL
+		       ? arena_strdup(arena, PROBLEM_OTHERWISE(problem))
+		       : arena_printf(arena, "%s: %s", PROBLEM_OTHERWISE(problem),
+				      problem_otherwise_command(problem));
 }
 
 struct field words_answered(const struct served_side *side)

@@ -13,6 +13,7 @@
 #include "model/problem.h"
 
 struct arena;
+struct cluster;
 struct cluster_proxy;
 
 /* In all of these tables: X(enumerator, word in JSON). */
@@ -68,6 +69,56 @@ enum remedy_risk { REMEDY_RISKS(X) REMEDY_RISK_COUNT };
 enum remedy_goal { REMEDY_GOALS(X) REMEDY_GOAL_COUNT };
 #undef X
 
+/* What a step has holter do. model/remedy_action.c has the text and base risk of each. */
+enum remedy_action {
+	DO_NOTHING = 0,
+	DO_CLEANUP,
+	DO_NODE_CLEANUP,
+	DO_REFRESH,
+	DO_CLEAR,
+	DO_START,
+	DO_RESTART,
+	DO_MOVE,
+	DO_SET_PARAMETER,
+	DO_DELETE_PARAMETER,
+	DO_SET_META,
+	DO_DELETE_META,
+	DO_SET_OPERATION,
+	DO_DELETE_OPERATION,
+	DO_SET_ATTRIBUTE,
+	DO_DELETE_ATTRIBUTE,
+	DO_SET_PROPERTY,
+	DO_DELETE_PROPERTY,
+	DO_DELETE_CONSTRAINT,
+	DO_UNSTANDBY,
+	DO_MANAGE,
+	DO_NODE_MAINTENANCE,
+	DO_MAINTENANCE_MODE,
+	DO_FENCING,
+	DO_FENCING_CLEANUP,
+	DO_FENCE,
+	DO_CONFIRM_FENCED,
+	DO_TICKET,
+	DO_PACEMAKER_START,
+	DO_SERVER_READY,
+	DO_SERVER_WEIGHT,
+	DO_SERVER_DRAIN,
+	DO_SERVER_MAINT,
+	DO_FRONTEND_ENABLE,
+	DO_SERVICE_RESTART,
+	DO_UNIT_START,
+	DO_UNIT_RESUME,
+	DO_HAPROXY_RESTART,
+	DO_HAPROXY_RELOAD,
+	DO_KEEPALIVED_RESTART,
+	DO_OTHER, /* any other operator command; its name is the first operand */
+	DO_JOB_RECOVER,
+	DO_JOB_RESUME,
+	DO_JOB_SHOW,
+	DO_REVIEW,
+	REMEDY_ACTION_COUNT
+};
+
 /* Whether `holter fix --yes` may run an action, or why not (diagnosis/remedy/allow.h). */
 enum remedy_allow {
 	DENY_UNLISTED = 0,
@@ -86,11 +137,14 @@ enum remedy_allow {
 /* Its strings live as long as its problem. */
 struct remedy_step {
 	enum remedy_kind kind;
-	const char *text; /* an imperative: "restart web on node2" */
+	enum remedy_action action;
+	const char
+		*target; /* of the action: a resource, node or BACKEND/SERVER; NULL: the cluster */
 	const char *node; /* where it takes effect; NULL: anywhere in the cluster */
-	const char *command; /* to paste into a shell on holter's host; NULL: there is none */
-	/* ACT: holter's arguments, as in "do", "cleanup", "web". INSPECT: the program and its arguments, to run on `node`. */
+	/* With an action, holter's arguments: "do", "cleanup", "web". Otherwise a program and its
+	 * arguments, to run on `node`, or none. NULL follows the last one. */
 	struct names words;
+	struct names tool; /* ACT: the same change with Pacemaker's tools, shown instead; or none */
 	enum remedy_task task; /* MANUAL */
 	const char *subject; /* of the task, or NULL */
 	enum remedy_risk risk;
@@ -101,27 +155,63 @@ struct remedy_step {
 	const struct cluster_proxy *server; /* of service-restart; NULL: unknown */
 	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */
 	enum remedy_allow allow; /* ACT */
+
+	/* The rest is for output only. */
+	const char *text; /* an imperative: "restart web on node2" */
+	const char *note; /* on the command: "clears the slot"; or NULL */
+	const char *lead_in; /* what the operator does or checks first (model/advice.h), or NULL */
+	bool is_lead_in_task; /* "fix the file", as opposed to "once the file is fixed" */
+	const char *command; /* remedy_line(), once a problem's steps are complete */
 };
 
-/* A step that runs holter with these arguments, and is to end the problem. */
-struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const char *text,
-			      const char *const *words, size_t count);
-#define REMEDY_DO(arena, risk, text, ...) \
-	remedy_act((arena), (risk), (text), (const char *const[]){ "do", __VA_ARGS__ }, \
-		   1 + ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+/* The arguments `words` and `count` of the functions below, which copy the words. */
+#define REMEDY_WORDS(...) \
+	(const char *const[]){ __VA_ARGS__ }, ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ }))
+
+struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count);
+
+/* A step that has holter take an action on these operands, with its usual text, risk and goal. */
+struct remedy_step remedy_act(struct arena *arena, enum remedy_action action,
+			      const char *const *operands, size_t count);
+#define REMEDY_DO(arena, action, ...) remedy_act((arena), (action), REMEDY_WORDS(__VA_ARGS__))
+
+/* The same for the arguments of `holter do`, as a message file has them. */
+struct remedy_step remedy_act_named(struct arena *arena, const char *const *words, size_t count);
+
+/* Whether holter takes an action with `holter do`. */
+bool remedy_is_operator_command(enum remedy_action action);
+
+/* The name that confirms an action, as in --yes=NAME; NULL for a job. */
+const char *remedy_confirmation(const struct remedy_step *step, const char *cluster,
+				struct arena *arena);
+
+/* A step in which the operator runs a program that changes something, without a preview. */
+struct remedy_step remedy_run(struct arena *arena, enum remedy_risk risk, const char *node,
+			      const char *text, const char *const *words, size_t count);
+#define REMEDY_RUN(arena, risk, node, text, ...) \
+	remedy_run((arena), (risk), (node), (text), REMEDY_WORDS(__VA_ARGS__))
 
 /* A step that runs a read-only program on a node; NULL: on any node of the cluster. */
 struct remedy_step remedy_inspect(struct arena *arena, const char *node, const char *text,
 				  const char *const *words, size_t count);
 #define REMEDY_LOOK(arena, node, text, ...) \
-	remedy_inspect((arena), (node), (text), (const char *const[]){ __VA_ARGS__ }, \
-		       ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+	remedy_inspect((arena), (node), (text), REMEDY_WORDS(__VA_ARGS__))
 
 struct remedy_step remedy_manual(enum remedy_task task, const char *subject, const char *node,
 				 const char *text);
 struct remedy_step remedy_wait(enum remedy_goal goal, const char *subject, const char *text);
 
-/* Appends a step, except an ACT or INSPECT without a command: one of its words was unknown, or unfit for a terminal. */
+/* False if one of its words is unknown (NULL), or unfit for a terminal. */
+bool remedy_is_valid(const struct remedy_step *step);
+
+/* The node on which a step's command line runs; NULL: any, or it runs holter. */
+const char *remedy_host(const struct remedy_step *step);
+
+/* The command line to paste into a shell on holter's host; NULL without a step or a command. */
+const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
+			struct arena *arena);
+
+/* Appends a step if it is valid. */
 void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step step);
 
 /* Whether two steps do the same, however their commands are spelled. */

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "diagnosis/remedy/step.h"
-
-#include <string.h>
+#include "model/remedy.h"
 
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/shell.h"
 
-static struct names step_copy_words(struct arena *arena, const char *const *words, size_t count)
+struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count)
 {
 	const char **copy = arena_array(arena, count + 1, sizeof(*copy));
 	for (size_t i = 0; i < count; i++)
@@ -17,21 +15,14 @@ static struct names step_copy_words(struct arena *arena, const char *const *word
 	return (struct names){ copy, count };
 }
 
-struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const char *text,
-			      const char *const *words, size_t count)
+struct remedy_step remedy_run(struct arena *arena, enum remedy_risk risk, const char *node,
+			      const char *text, const char *const *words, size_t count)
 {
-	const char **line = arena_array(arena, count + 1, sizeof(*line));
-	line[0] = "holter";
-	for (size_t i = 0; i < count; i++)
-		line[i + 1] = words[i];
-	return (struct remedy_step){
-		.kind = REMEDY_ACT,
-		.text = text,
-		.command = shell_command(arena, line, count + 1),
-		.words = step_copy_words(arena, words, count),
-		.risk = risk,
-		.goal = GOAL_PROBLEM_GONE,
-	};
+	struct remedy_step step = remedy_manual(MANUAL_RUN_COMMAND, NULL, node, text);
+	step.words = remedy_copy_words(arena, words, count);
+	step.risk = risk;
+	step.goal = GOAL_PROBLEM_GONE;
+	return step;
 }
 
 struct remedy_step remedy_inspect(struct arena *arena, const char *node, const char *text,
@@ -41,9 +32,7 @@ struct remedy_step remedy_inspect(struct arena *arena, const char *node, const c
 		.kind = REMEDY_INSPECT,
 		.text = text,
 		.node = node,
-		.command = node == NULL ? shell_command(arena, words, count)
-					: shell_command_on(arena, node, words, count),
-		.words = step_copy_words(arena, words, count),
+		.words = remedy_copy_words(arena, words, count),
 	};
 }
 
@@ -70,9 +59,23 @@ struct remedy_step remedy_wait(enum remedy_goal goal, const char *subject, const
 	};
 }
 
+const char *remedy_host(const struct remedy_step *step)
+{
+	if (step->action == DO_NOTHING)
+		return step->node;
+	/* Pacemaker's tools act on the whole cluster, but systemctl does not. */
+	return step->action == DO_PACEMAKER_START && step->tool.count > 0 ? step->node : NULL;
+}
+
+bool remedy_is_valid(const struct remedy_step *step)
+{
+	return step->words.count == 0 ||
+	       shell_can_write(remedy_host(step), step->words.items, step->words.count);
+}
+
 void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step step)
 {
-	if ((step.kind == REMEDY_ACT || step.kind == REMEDY_INSPECT) && step.command == NULL)
+	if (!remedy_is_valid(&step))
 		return;
 	/* Thousands of problems have one or two steps each, and arena_grow() would make room for eight. */
 	if (remedy->cap == 0) {
@@ -91,8 +94,13 @@ bool remedy_is_same(const struct remedy_step *a, const struct remedy_step *b)
 		if (!same_text(a->words.items[i], b->words.items[i]))
 			return false;
 	}
-	return a->kind == REMEDY_ACT ||
-	       (same_or_none(a->node, b->node) && same_text(a->text, b->text));
+	if (a->kind == REMEDY_ACT)
+		return true;
+	/* Nothing but its text identifies such a request, so only a copy is the same. */
+	if (a->task == MANUAL_OTHER)
+		return a->text == b->text;
+	return same_or_none(a->node, b->node) && same_or_none(a->subject, b->subject) &&
+	       a->goal == b->goal && same_or_none(a->goal_subject, b->goal_subject);
 }
 
 #define X(id, word) [id] = (word),

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The two-line form of a problem's steps, for outputs that do not list them all. */
+
+#include "model/problem.h"
+
+#include <stdio.h>
+
+#include "base/text.h"
+#include "model/remedy.h"
+
+struct sequel {
+	const char *text; /* NULL: nothing follows */
+	const char *command;
+	bool is_task; /* the text is to be done before the command */
+	bool is_fallback; /* the first command may be enough */
+};
+
+const struct remedy_step *problem_command_step(const struct problem *problem)
+{
+	const struct remedy *steps = &problem_with_steps(problem)->steps;
+	return steps->count > 0 && steps->items[0].words.count > 0 ? &steps->items[0] : NULL;
+}
+
+const char *problem_command(const struct problem *problem)
+{
+	const struct remedy_step *first = problem_command_step(problem);
+	return first == NULL ? NULL : first->command;
+}
+
+static bool problem_begins_as_advised(const struct problem *p, const struct remedy_step *first)
+{
+	if (first == NULL || p->advice.first == NULL)
+		return first == p->advice.first;
+	return remedy_is_same(first, p->advice.first);
+}
+
+static struct sequel problem_find_sequel(const struct problem *p)
+{
+	const struct remedy_step *first = problem_command_step(p);
+	const struct remedy_step *advised = p->advice.then;
+	/* The rule knows more of the circumstances. */
+	if (advised != NULL && problem_begins_as_advised(p, first)) {
+		if (advised->command == NULL)
+			return (struct sequel){ .text = advised->text };
+		return (struct sequel){ text_or(advised->lead_in, "then"), advised->command,
+					.is_task = advised->is_lead_in_task };
+	}
+	const size_t i = first == NULL ? 0 : 1;
+	if (i == p->steps.count)
+		return (struct sequel){ .text = NULL };
+	const struct remedy_step *next = &p->steps.items[i];
+	if (next->command != NULL)
+		return (struct sequel){ next->kind == REMEDY_MANUAL ? next->text : "then",
+					.command = next->command };
+	if (first != NULL && first->kind == REMEDY_ACT)
+		return (struct sequel){ next->text, .is_fallback = true };
+	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT)
+		return (struct sequel){ next->text, next[1].command, .is_task = true };
+	return (struct sequel){ .text = next->text };
+}
+
+const char *problem_otherwise(const struct problem *problem, char *out, size_t size)
+{
+	const struct sequel sequel = problem_find_sequel(problem);
+	if (sequel.text == NULL)
+		return NULL;
+	snprintf(out, size, "%s%s%s", sequel.is_fallback ? "if that is not enough, " : "",
+		 sequel.text, sequel.is_task ? ", then" : "");
+	return out;
+}
+
+const char *problem_otherwise_command(const struct problem *problem)
+{
+	return problem_find_sequel(problem).command;
+}

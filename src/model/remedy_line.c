@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Renders a step as a command line. */
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/shell.h"
+#include "base/text.h"
+#include "model/remedy.h"
+
+/* The operands follow a subcommand and a name, as in "do set-parameter". */
+#define FIRST_OPERAND 2
+
+static const char *remedy_line_of_holter(const struct names *words, struct arena *arena)
+{
+	bool looks_like_option = false;
+	for (size_t i = FIRST_OPERAND; i < words->count; i++) {
+		if (text_has_prefix(words->items[i], "--") || same_text(words->items[i], "-h"))
+			looks_like_option = true;
+	}
+	const char **line = arena_array(arena, words->count + 2, sizeof(*line));
+	size_t count = 0;
+	line[count++] = "holter";
+	for (size_t i = 0; i < words->count; i++) {
+		if (i == FIRST_OPERAND && looks_like_option)
+			line[count++] = "--";
+		line[count++] = words->items[i];
+	}
+	return shell_command(arena, line, count);
+}
+
+const char *remedy_line(UNUSED const struct cluster *cluster, const struct remedy_step *step,
+			struct arena *arena)
+{
+	if (step == NULL || step->words.count == 0)
+		return NULL;
+	if (step->action != DO_NOTHING && step->tool.count == 0)
+		return remedy_line_of_holter(&step->words, arena);
+	const struct names *words = step->tool.count > 0 ? &step->tool : &step->words;
+	const char *node = remedy_host(step);
+	if (node == NULL)
+		return shell_command(arena, words->items, words->count);
+	return shell_command_on(arena, node, words->items, words->count);
+}
