@@ -15,7 +15,6 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
@@ -141,11 +140,10 @@ static bool service_proof_stops_any(const struct condition *previewed, size_t co
 	return false;
 }
 
-struct service_proof *service_proof_new(const struct cluster *before, const struct plan *plan,
+struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct condition *previewed, size_t count)
 {
 	struct service_proof *proof = xcalloc(1, sizeof(*proof));
-	struct path *path = path_build(before);
 	proof->arena = arena_new();
 	VEC_FOREACH (const struct condition, expected, &plan->expected)
 		service_proof_add_expected(proof, path, expected);
@@ -156,10 +154,9 @@ struct service_proof *service_proof_new(const struct cluster *before, const stru
 		const struct condition running = { .kind = CONDITION_RUNNING,
 						   .name = previewed[i].name };
 		if (previewed[i].kind == CONDITION_PLACED &&
-		    condition_judge(before, &running) == TRI_FALSE)
+		    condition_judge(path->cluster, &running) == TRI_FALSE)
 			service_proof_add_resource(proof, path, previewed[i].name, true);
 	}
-	path_free(path);
 	if (proof->services.count > 0)
 		return proof;
 	service_proof_free(proof);
@@ -335,11 +332,24 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 	return waited_ms < SETTLE_MS ? PROOF_PENDING : PROOF_FAILS;
 }
 
+/* The failed requests on a path may predate the action: service_proof_sample() counts anew. */
+static struct path *service_proof_copy_path(const struct path *judged)
+{
+	struct path *path = path_copy(judged);
+	for (uint32_t i = 0; i < path->hops.count; i++) {
+		struct hop *hop = path_hop(path, i);
+		if (hop->fault == FAULT_ERRORS)
+			hop->fault = FAULT_SOME_ERRORS;
+	}
+	path_solve(path);
+	return path;
+}
+
 static void service_proof_tick(void *user)
 {
 	struct service_proof *proof = user;
 	const struct service_proof_options *o = &proof->options;
-	struct path *path = path_build(engine_cluster(o->engine));
+	struct path *path = service_proof_copy_path(engine_path(o->engine));
 	enum proof_verdict worst = PROOF_WORKS;
 	const char *why = NULL;
 	proof->held = NULL;

@@ -13,12 +13,13 @@
 
 struct engine;
 struct io;
+struct path;
 struct plan;
 struct service_proof;
 
-/* Finds those services in the cluster as it is before the action. `previewed` are the places that the scheduler expects. Returns NULL
+/* Finds those services on the path as it is before the action. `previewed` are the places that the scheduler expects. Returns NULL
  * if there are none. */
-struct service_proof *service_proof_new(const struct cluster *before, const struct plan *plan,
+struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct condition *previewed, size_t count);
 
 struct service_proof_options {

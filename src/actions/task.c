@@ -210,7 +210,8 @@ static void task_previewed(void *user, struct preview *preview)
 	bool checking = task->stage == TASK_CHECKING;
 	task->job = NULL;
 	task->preview = preview;
-	preview_judge(preview, task->plan, engine_cluster(task->options.engine));
+	preview_judge(preview, task->plan, engine_cluster(task->options.engine),
+		      engine_path(task->options.engine));
 	bool too_long = task->options.at_most_ms >= 0 &&
 			!preview_is_within(preview, task->options.at_most_ms, NULL);
 	task->differs =

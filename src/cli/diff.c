@@ -103,7 +103,7 @@ static int diff_try_load(const char *format, const struct side *side, struct tri
 	} else if (!preview->ok) {
 		*err = preview->error;
 	} else {
-		preview_judge(preview, plan, side->cluster);
+		preview_judge(preview, plan, side->cluster, NULL);
 		diff_write_effects(plan, preview, side->word, format);
 		if (report_flush(stdout, err))
 			status = diff_has_changes(preview) ? DIFF_OTHER : DIFF_SAME;

@@ -581,6 +581,7 @@ static const char *job_check_nodes(struct leading *l, struct error *err)
 	const struct settings *s = l->settings;
 	const char *left = "";
 	const struct job_view view = { .cluster = engine_cluster(l->engine),
+				       .path = engine_path(l->engine),
 				       .values = &l->state.values,
 				       .since_ms = -1 };
 	const char *nodes =

@@ -223,7 +223,7 @@ static bool review_write_preview(struct plan *plan, struct trials *trials,
 	struct preview *preview = trials_run(trials, plan, cluster);
 	if (preview == NULL)
 		return error_set(err, "the scheduler timed out");
-	preview_judge(preview, plan, cluster);
+	preview_judge(preview, plan, cluster, NULL);
 	action_lines(plan, preview, &lines);
 	VEC_FOREACH (const struct action_line, line, &lines)
 		printf("%s\n", line->text);

@@ -31,6 +31,7 @@
 #include "engine/survey.h"
 #include "model/cib.h"
 #include "model/day.h"
+#include "model/problem.h"
 
 /* Time limits for earlier events: in general, for three days, and for a single reading, because a person waits for
  * it. */
@@ -997,4 +998,10 @@ struct world_cluster engine_world(const struct engine *engine)
 const struct cluster *engine_cluster(const struct engine *engine)
 {
 	return joiner_cluster(engine->joiner);
+}
+
+const struct path *engine_path(const struct engine *engine)
+{
+	const struct problems *problems = joiner_problems(engine->joiner);
+	return problems == NULL ? NULL : problems->path;
 }

@@ -160,3 +160,6 @@ struct world_cluster engine_world(const struct engine *engine);
 /* The newest cluster, also while an older one is held still: for who acts on it. NULL: none is joined yet. Valid until the
  * loop runs again. */
 const struct cluster *engine_cluster(const struct engine *engine);
+
+/* That cluster's service path as it was judged, with failed requests; NULL if there is none. */
+const struct path *engine_path(const struct engine *engine);

@@ -137,6 +137,13 @@ bool hap_is_full(const struct hap_info *info)
 	       info->connections >= info->max_connections;
 }
 
+bool hap_is_at_limit(const struct hap_row *row)
+{
+	const int64_t limit = row->numbers[HAP_SLIM];
+	return (row->type == HAP_FRONTEND || row->type == HAP_LISTENER) &&
+	       (row->state == HAP_STATE_FULL || (limit > 0 && row->numbers[HAP_SCUR] >= limit));
+}
+
 /* Whether two rows are of one thing, in two readings. */
 static bool is_same(const struct hap_row *a, const struct hap_row *b)
 {

@@ -275,6 +275,9 @@ bool hap_has_no_address(const struct hap_row *row);
 /* Whether the process takes no more connections; NULL does not tell. */
 bool hap_is_full(const struct hap_info *info);
 
+/* Whether a frontend or listener has reached its session limit. */
+bool hap_is_at_limit(const struct hap_row *row);
+
 /* Finds the rows of one reading in another, which mostly has them in the same order. Begin with `rows` and `count`, the rest zeroed. */
 struct hap_finder {
 	const struct hap_row *rows;

@@ -63,7 +63,7 @@ struct preview *preview_bench_by(struct preview_bench *bench, const struct plan 
 		      bench);
 	run_until(bench->run, is_done, bench);
 	struct preview *preview = bench->preview;
-	preview_judge(preview, plan, bench->built.cluster);
+	preview_judge(preview, plan, bench->built.cluster, NULL);
 	return preview;
 }
 

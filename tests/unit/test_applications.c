@@ -1584,11 +1584,11 @@ static void a_replica_that_stops_is_no_outage(void **state)
 	struct cluster *cluster = recorded_cluster(snapshot);
 	preview_add_expected(
 		&preview, &(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-1" });
-	preview_judge(&preview, &plan, cluster);
+	preview_judge(&preview, &plan, cluster, NULL);
 	assert_int_equal(preview.stopped.count, 0);
 	preview_add_expected(
 		&preview, &(struct condition){ .kind = CONDITION_PLACED, .name = "box-podman-0" });
-	preview_judge(&preview, &plan, cluster);
+	preview_judge(&preview, &plan, cluster, NULL);
 	assert_int_equal(preview.stopped.count, 2);
 	vec_done(&preview.expected);
 	map_done(&preview.expected_ids);

@@ -133,7 +133,7 @@ static void the_loss_of_the_last_server_is_told(void **state)
 		struct plan *plan = plan_words(&built, rows[i].line, &err);
 		struct preview *preview = xcalloc(1, sizeof(*preview));
 		preview->arena = arena_new();
-		preview_judge(preview, plan, built.cluster);
+		preview_judge(preview, plan, built.cluster, NULL);
 		const struct preview_backend *backends = preview->backends.items;
 		size_t down = 0;
 		for (size_t k = 0; k < preview->backends.count; k++)
@@ -159,7 +159,7 @@ static struct preview *preview_beside(const char *status)
 	struct plan *plan = plan_words(&built, "server-drain web/node1", &err);
 	struct preview *preview = xcalloc(1, sizeof(*preview));
 	preview->arena = arena_new();
-	preview_judge(preview, plan, built.cluster);
+	preview_judge(preview, plan, built.cluster, NULL);
 	plan_free(plan);
 	built_done(&built);
 	return preview;
@@ -499,7 +499,7 @@ static struct preview *preview_of(const struct built *built, const char *line)
 	assert_non_null(plan);
 	struct preview *preview = xcalloc(1, sizeof(*preview));
 	preview->arena = arena_new();
-	preview_judge(preview, plan, built->cluster);
+	preview_judge(preview, plan, built->cluster, NULL);
 	plan_free(plan);
 	return preview;
 }

@@ -30,9 +30,11 @@ static struct job_verdict judge(struct plane *p, const char *conditions, const c
 				const char *boot)
 {
 	struct cluster *cluster = builder_join(p->b, NULL, 0);
+	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 	struct arena *arena = arena_new();
 	struct job_values values = { .arena = arena };
 	const struct job_view view = { .cluster = cluster,
+				       .path = problems->path,
 				       .values = &values,
 				       .since_ms = BUILDER_NOW_MS - 60000,
 				       .boot = boot };
@@ -45,6 +47,7 @@ static struct job_verdict judge(struct plane *p, const char *conditions, const c
 	const struct job_verdict verdict = job_conditions_judge(&view, conditions);
 	job_values_done(&values);
 	arena_free(arena);
+	problems_free(problems);
 	cluster_free(cluster);
 	return verdict;
 }
@@ -60,6 +63,12 @@ static void a_node_may_leave_a_healthy_cluster(void **state)
 {
 	struct plane p = plane_new();
 	expect(&p, JOB_MAY_LEAVE("node2"), TRI_TRUE, "");
+}
+
+static void spoil_responses(struct plane *p)
+{
+	for (size_t i = 0; i < 3; i += 2)
+		p->servers[i]->numbers[HAP_STOT] = p->servers[i]->numbers[HAP_HRSP_5XX] = 50;
 }
 
 static void spoil_other(struct plane *p)
@@ -112,6 +121,7 @@ static void each_reason_against_leaving_is_named(void **state)
 		{ spoil_operation, "no-failures", "holter do cleanup vip" },
 		{ spoil_rest, "idle", "is still in progress" },
 		{ spoil_maintenance, "idle", "maintenance mode" },
+		{ spoil_responses, "servers-elsewhere node2", "has no active server except on" },
 		{ spoil_servers, "servers-elsewhere node2", "has no active server except on" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

@@ -5,8 +5,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
+#include "history/recording/haproxy_state.h"
 #include "support/judge.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -89,6 +91,37 @@ static void a_server_is_down_because_of_its_node_its_unit_or_itself(void **state
 		struct snapshot *snapshot = builder_snapshot(b);
 		remedies_add_units(snapshot, "oak", rows[i].units);
 		assert_root(snapshot, "web", rows[i].root);
+	}
+}
+
+static void a_full_haproxy_or_frontend_breaks_the_path(void **state)
+{
+	struct plane p = plane_new();
+	p.balancer->connections = p.balancer->max_connections = 500;
+	assert_root(builder_snapshot(p.b), "galera",
+		    (struct root){ HOP_HAPROXY, FAULT_FULL, false });
+	p = plane_new();
+	p.frontend->numbers[HAP_SCUR] = p.frontend->numbers[HAP_SLIM] = 500;
+	assert_root(builder_snapshot(p.b), "galera",
+		    (struct root){ HOP_FRONTEND, FAULT_FULL, false });
+}
+
+static void a_recording_has_connections_only_at_their_limit(void **state)
+{
+	for (int open = 499; open <= 501; open++) {
+		struct haproxy_state_memory memory = { 0 };
+		struct bytes text = { 0 };
+		struct bytes kept = { 0 };
+		bytes_printf(&text,
+			     "Maxconn: 500\nCurrConns: %d\n\n# pxname,svname,scur,slim,status\n"
+			     "web,FRONTEND,%d,500,OPEN\n",
+			     open, open);
+		assert_true(haproxy_state_keep(&memory, text.data, text.len, 0, &kept));
+		assert_mentions(kept.data, open < 500 ? "Maxconn: 500\n\n" : "CurrConns: 500\n");
+		assert_mentions(kept.data, open < 500 ? ",OPEN," : ",FULL,");
+		haproxy_state_memory_done(&memory);
+		bytes_done(&text);
+		bytes_done(&kept);
 	}
 }
 
@@ -331,6 +364,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_server_is_down_because_of_its_node_its_unit_or_itself),
+		cmocka_unit_test(a_full_haproxy_or_frontend_breaks_the_path),
+		cmocka_unit_test(a_recording_has_connections_only_at_their_limit),
 		cmocka_unit_test(
 			a_haproxy_that_never_responded_is_down_only_if_its_host_is_reached),
 		cmocka_unit_test(pacemaker_shows_that_an_unmonitored_haproxy_is_down),

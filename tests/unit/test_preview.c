@@ -323,7 +323,7 @@ static void who_moves_takes_its_traffic_along(void **state)
 		const struct condition end = { .name = "db",
 					       .nodes = { .names = there, .count = nodes } };
 		preview_add_expected(preview, &end);
-		preview_judge(preview, &plan, built.cluster);
+		preview_judge(preview, &plan, built.cluster, NULL);
 		assert_int_equal(preview->backends.count, nodes == 0 ? 1 : 0);
 		preview_free(preview);
 		built_done(&built);
@@ -355,7 +355,7 @@ static void a_haproxy_that_takes_over_lacks_the_same_servers(void **state)
 		const struct condition end = { .name = "haproxy",
 					       .nodes = { .names = there, .count = left } };
 		preview_add_expected(preview, &end);
-		preview_judge(preview, &plan, built.cluster);
+		preview_judge(preview, &plan, built.cluster, NULL);
 		assert_int_equal(preview->no_balancer, left == 0);
 		assert_int_equal(preview->backends.count, left);
 		preview_free(preview);
@@ -480,7 +480,7 @@ static void a_preview_needs_the_status_of_pacemaker(void **state)
 		      bench);
 	run_until(bench->run, preview_bench_done_or_waited_for,
 		  &(struct preview_patience){ bench, SIZE_MAX });
-	preview_judge(bench->preview, plan, bench->built.cluster);
+	preview_judge(bench->preview, plan, bench->built.cluster, NULL);
 	assert_false(bench->preview->ok);
 	assert_string_equal(bench->preview->error.text,
 			    "Pacemaker status is unavailable, so resource state is unknown");
@@ -554,7 +554,7 @@ static void what_to_beware_of_is_warned_of(void **state)
 		for (size_t i = 0; i < ARRAY_SIZE(changes) && lost == 0; i++)
 			*(struct preview_change *)vec_push(&preview->changes, sizeof(changes[i])) =
 				changes[i];
-		preview_judge(preview, plan, built.cluster);
+		preview_judge(preview, plan, built.cluster, NULL);
 		assert_int_equal(preview->warnings.count, lost == 0 ? 2 : lost - 1);
 		assert_int_equal(warns(preview, "start of mail is blocked"), lost == 0);
 		assert_int_equal(warns(preview, "the cluster has not settled: 1 of these effects "
@@ -621,7 +621,7 @@ static void a_preview_warns_of_lost_sap_locks(void **state)
 		for (size_t k = 0; k < cases[i].changes; k++)
 			*(struct preview_change *)vec_push(&preview->changes, sizeof(changes[k])) =
 				changes[k];
-		preview_judge(preview, &plan, built.cluster);
+		preview_judge(preview, &plan, built.cluster, NULL);
 		assert_int_equal(
 			warns(preview,
 			      "SAP enqueue locks are lost: ers stops before ascs has started"),
@@ -650,7 +650,7 @@ static void what_is_blocked_is_told_once(void **state)
 	preview_take(preview, &said, &said, 0);
 	preview_take(preview, &said, &said, 1);
 	assert_int_equal(preview->changes.count, ARRAY_SIZE(actions) + 1);
-	preview_judge(preview, plan, built.cluster);
+	preview_judge(preview, plan, built.cluster, NULL);
 	assert_int_equal(preview->warnings.count, 5);
 	assert_true(warns(preview, "start of c is blocked"));
 	assert_true(warns(preview, "and 2 more are blocked"));
@@ -679,7 +679,7 @@ static void what_is_not_managed_is_not_recovered(void **state)
 		step->trial_node = "n1";
 		struct preview *preview = xcalloc(1, sizeof(*preview));
 		preview->arena = arena_new();
-		preview_judge(preview, plan, built.cluster);
+		preview_judge(preview, plan, built.cluster, NULL);
 		assert_int_equal(preview->unrecovered, 1);
 		assert_true(warns(
 			preview,

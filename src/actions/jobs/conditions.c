@@ -16,6 +16,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/loss.h"
@@ -173,7 +174,8 @@ JUDGE(conditions_judge_servers_elsewhere)
 		for (size_t s = 0; s < service->servers_total; s++) {
 			const struct cluster_proxy *proxy = &c->proxies[service->first_server + s];
 			here += conditions_is_in_use(proxy) && proxy->node == at;
-			elsewhere += conditions_is_in_use(proxy) && proxy->node != at;
+			elsewhere += conditions_is_in_use(proxy) && proxy->node != at &&
+				     !path_is_failing(view->path, service->first_server + s);
 		}
 		if (here > 0 && elsewhere == 0 && !conditions_moves(c, service)) {
 			deny(out, "backend %s (HAProxy %s) has no active server except on %s",
@@ -476,6 +478,11 @@ JUDGE(conditions_judge_others_serve)
 				memcmp(row->proxy, subject, len) == 0 &&
 				(proxy->node == CLUSTER_NONE ||
 				 strcmp(c->nodes[proxy->node].name, slash + 1) != 0);
+		if (is_other && path_is_failing(view->path, i)) {
+			deny(out, "%s/%s is failing its requests (HAProxy %s)", row->proxy,
+			     row->name, proxy->instance);
+			return;
+		}
 		if (is_other && row->state == HAP_STATE_DOWN &&
 		    !conditions_is_spare_standby(c, proxy, slash + 1)) {
 			deny(out, "%s/%s is down (HAProxy %s)", row->proxy, row->name,

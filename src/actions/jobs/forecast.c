@@ -183,7 +183,8 @@ static void job_forecast_on_preview(void *user, struct preview *preview)
 {
 	struct job_forecast *f = user;
 	f->job = NULL;
-	preview_judge(preview, f->plan, engine_cluster(f->options.engine));
+	preview_judge(preview, f->plan, engine_cluster(f->options.engine),
+		      engine_path(f->options.engine));
 	bool again = !f->returning && preview->ok && f->options.returns;
 	f->return_skipped = f->return_skipped || (again && preview->back_skipped);
 	again = again && !f->return_skipped;

@@ -269,6 +269,7 @@ struct job_verdict stage_judge(struct job_run *run, const char *conditions)
 {
 	const struct job_view view = {
 		.cluster = engine_cluster(run->options.engine),
+		.path = engine_path(run->options.engine),
 		.values = &run->state.values,
 		.since_ms = run->since_ms,
 		.boot = stage_boot(run),

@@ -18,6 +18,7 @@
 #include "base/vec.h"
 #include "model/simulated.h"
 
+struct path;
 struct cluster;
 struct baseline;
 struct io;
@@ -160,8 +161,10 @@ void preview_add_expected(struct preview *preview, const struct condition *condi
 const struct condition *preview_find_expected(const struct preview *preview, const char *id);
 
 /* Works out what a preview means for HAProxy's servers and for addresses, and the warnings; `cluster` is the newest. For
- * the receiver of a preview, which may have come after the cluster that it began with was replaced. */
-void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster);
+ * the receiver of a preview, which may have come after the cluster that it began with was replaced.
+ * `judged` is its path with failed requests, or NULL. */
+void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
+		   const struct path *judged);
 
 /* The part of that for how long each service is interrupted. */
 void preview_foresee(struct preview *preview, const struct plan *plan,

@@ -194,7 +194,8 @@ static void judge_followers(const struct cluster *cluster, struct fate *fates)
 
 /* Backup servers get requests once no other server does. */
 static void judge_service(struct preview *preview, const struct cluster *cluster,
-			  const struct cluster_service *service, const struct fate *fates)
+			  const struct cluster_service *service, const struct fate *fates,
+			  const struct path *judged)
 {
 	struct preview_backend found = { .instance = service->instance,
 					 .backend = service->backend };
@@ -204,6 +205,8 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
 		const struct fate *fate = &fates[service->first_server + i];
+		if (!fate->lost && path_is_failing(judged, service->first_server + i))
+			continue;
 		if (hap_gets_clients(row)) {
 			*(fate->lost ? &found.lost : &found.left) += 1;
 			if (!hap_is_backup(row))
@@ -230,7 +233,7 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 }
 
 static void judge_services(struct preview *preview, const struct plan *plan,
-			   const struct cluster *cluster)
+			   const struct cluster *cluster, const struct path *judged)
 {
 	struct arena *arena = arena_new();
 	struct fate *fates = arena_array(arena, cluster->proxy_count, sizeof(*fates));
@@ -248,7 +251,7 @@ static void judge_services(struct preview *preview, const struct plan *plan,
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		if (succeeded ||
 		    !is_instance_lost(preview, plan, cluster, cluster->services[i].instance))
-			judge_service(preview, cluster, &cluster->services[i], fates);
+			judge_service(preview, cluster, &cluster->services[i], fates, judged);
 	}
 	arena_free(arena);
 }
@@ -270,11 +273,12 @@ static bool preview_judge_break_path(const struct preview *preview, struct path 
 	return is_broken;
 }
 
-static void preview_judge_dependents(struct preview *preview, const struct cluster *cluster)
+static void preview_judge_dependents(struct preview *preview, const struct cluster *cluster,
+				     const struct path *judged)
 {
 	if (preview->backends.count == 0)
 		return;
-	struct path *path = path_build(cluster);
+	struct path *path = judged == NULL ? path_build(cluster) : path_copy(judged);
 	if (preview_judge_break_path(preview, path))
 		path_solve(path);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
@@ -626,12 +630,13 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 	}
 }
 
-void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster)
+void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
+		   const struct path *judged)
 {
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
-	judge_services(preview, plan, cluster);
-	preview_judge_dependents(preview, cluster);
+	judge_services(preview, plan, cluster, judged);
+	preview_judge_dependents(preview, cluster, judged);
 	judge_addresses(preview, cluster);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);

@@ -31,7 +31,10 @@ void path_free(struct path *path)
 {
 	if (path == NULL)
 		return;
-	vec_done(&path->hops);
+	VEC_FOREACH (struct hop *, page, &path->hops.pages)
+		free(*page);
+	vec_done(&path->hops.pages);
+	free(path->server_hops);
 	vec_done(&path->links);
 	vec_done(&path->services);
 	vec_done(&path->vips);
@@ -44,11 +47,17 @@ void path_free(struct path *path)
 
 uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node)
 {
-	const uint32_t hop = (uint32_t)path->hops.count;
+	const uint32_t hop = (uint32_t)path->hops.count++;
+	if (hop % PATH_PAGE == 0)
+		VEC_PUSH(&path->hops.pages, struct hop *, xcalloc(PATH_PAGE, sizeof(struct hop)));
+	struct hop *added = path_hop(path, hop);
+	added->name = name;
+	added->kind = kind;
 	/* The casts turn CLUSTER_NONE into PATH_NONE. */
-	VEC_ADD(&path->hops, struct hop, .name = name, .kind = kind, .at = (uint32_t)at,
-		.node = (uint32_t)node, .first_link = PATH_NONE, .last_link = PATH_NONE,
-		.via = PATH_NONE, .root = hop);
+	added->at = (uint32_t)at;
+	added->node = (uint32_t)node;
+	added->first_link = added->last_link = added->via = PATH_NONE;
+	added->root = hop;
 	if (kind == HOP_SERVICE) {
 		VEC_PUSH(&path->services, uint32_t, hop);
 		map_add(&path->service_names, name, hop);
@@ -56,6 +65,19 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 		VEC_PUSH(&path->vips, uint32_t, hop);
 	}
 	return hop;
+}
+
+struct path *path_copy(const struct path *path)
+{
+	struct path *copy = path_new(path->cluster);
+	for (uint32_t i = 0; i < path->hops.count; i++) {
+		const struct hop *hop = path_hop(path, i);
+		path_add(copy, hop->kind, hop->name, hop->at, hop->node);
+		*path_hop(copy, i) = *hop;
+	}
+	VEC_FOREACH (const struct path_link, link, &path->links)
+		VEC_PUSH(&copy->links, struct path_link, *link);
+	return copy;
 }
 
 static void graph_append_link(struct path *path, uint32_t from, struct path_link link)
@@ -243,6 +265,13 @@ void path_solve(struct path *path)
 uint32_t path_service(const struct path *path, const char *name)
 {
 	return path == NULL ? PATH_NONE : (uint32_t)map_get(&path->service_names, name);
+}
+
+bool path_is_failing(const struct path *path, size_t row)
+{
+	const uint32_t server = path_server(path, row);
+	return server != PATH_NONE && path_hop(path, server)->state == HOP_DOWN &&
+	       hap_gets_clients(path->cluster->proxies[row].row);
 }
 
 uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind)

@@ -63,6 +63,7 @@ struct network_listener;
 	X(FAULT_ERRORS, "errors", HOP_DOWN, false, VERB_IS, "failing") \
 	X(FAULT_NOT_RESPONDING, "not-responding", HOP_DOWN, false, VERB_IS_NOT, "responding") \
 	X(FAULT_SUSPENDED, "suspended", HOP_DOWN, false, VERB_IS, "suspended") \
+	X(FAULT_FULL, "full", HOP_DOWN, false, VERB_IS, "at its connection limit") \
 	X(FAULT_MISSING, "missing", HOP_DOWN, false, VERB_IS_NOT, "configured") \
 	X(FAULT_CLOSED, "closed", HOP_DOWN, true, VERB_IS_NOT, "accepting connections") \
 	X(FAULT_DOWN, "down", HOP_DOWN, false, VERB_IS, "down") \
@@ -122,7 +123,7 @@ struct hop {
 struct path_link {
 	uint32_t to;
 	uint32_t next; /* of the same hop, or PATH_NONE */
-	enum link_kind kind : 8;
+	uint8_t kind; /* enum link_kind */
 	bool inferred; /* neither configured nor observed */
 };
 
@@ -142,10 +143,16 @@ struct path_listener {
 	uint32_t hop; /* PATH_NONE: no service needs it, as with a replica */
 };
 
+#define PATH_PAGE 64
+
 /* Borrows the cluster and its strings. */
 struct path {
 	const struct cluster *cluster;
-	struct vec hops; /* struct hop; they move when one is added */
+	struct {
+		struct vec pages; /* struct hop *: PATH_PAGE hops each, so that a hop never moves */
+		size_t count;
+	} hops;
+	uint32_t *server_hops; /* per cluster.proxies: the hop of a server, plus 1; or NULL */
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
 	struct vec vips; /* uint32_t: their hops */
@@ -158,6 +165,9 @@ struct path {
 
 struct path *path_new(const struct cluster *cluster);
 void path_free(struct path *path); /* NULL is fine */
+
+/* A copy of the hops, links and services, to ask "what if". */
+struct path *path_copy(const struct path *path);
 
 /* Adds a hop without a fault. `at` and `node` may be CLUSTER_NONE. */
 uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node);
@@ -173,7 +183,7 @@ void path_solve(struct path *path);
 
 static inline struct hop *path_hop(const struct path *path, uint32_t hop)
 {
-	return (struct hop *)path->hops.items + hop;
+	return ((struct hop **)path->hops.pages.items)[hop / PATH_PAGE] + hop % PATH_PAGE;
 }
 
 /* NULL for PATH_NONE. */
@@ -189,6 +199,16 @@ static inline const struct path_link *path_link_at(const struct path *path, uint
 
 /* The hop of a service, or PATH_NONE. `path` and `name` may be NULL. */
 uint32_t path_service(const struct path *path, const char *name);
+
+/* The hop of a row of cluster.proxies; PATH_NONE unless it is a server on a route. */
+static inline uint32_t path_server(const struct path *path, size_t row)
+{
+	return path == NULL || path->server_hops == NULL ? PATH_NONE : path->server_hops[row] - 1;
+}
+
+/* Whether a server is in rotation but does not serve: it fails its requests, or its process is
+ * suspended. `path` may be NULL. */
+bool path_is_failing(const struct path *path, size_t row);
 
 /* The first hop of a kind that a hop needs directly, or PATH_NONE. `hop` may be PATH_NONE. */
 uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind);

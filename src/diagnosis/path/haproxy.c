@@ -115,16 +115,25 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 	}
 }
 
+/* New clients of a full HAProxy wait until they give up, while every health check passes. */
+static enum hop_fault path_haproxy_judge_limit(const struct path_builder *b, size_t instance)
+{
+	const struct snapshot_source *source =
+		&b->cluster->snapshot->sources[b->instance_sources[instance]];
+	return hap_is_full(source->section->data.haproxy->info) ? FAULT_FULL : FAULT_NONE;
+}
+
 static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
 				      const struct path_balancer *here)
 {
 	const struct cluster *c = b->cluster;
 	const struct snapshot_source *source =
 		here->source == CLUSTER_NONE ? NULL : &c->snapshot->sources[here->source];
-	if (path_judge_process(b, hop) ||
-	    (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance)))
+	if (path_judge_process(b, hop))
 		return;
-	if (b->pacemaker != NULL && c->balancer_count > 0 && here->leaf == CLUSTER_NONE)
+	if (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance))
+		hop->fault = path_haproxy_judge_limit(b, here->instance);
+	else if (b->pacemaker != NULL && c->balancer_count > 0 && here->leaf == CLUSTER_NONE)
 		hop->fault = FAULT_STOPPED;
 	else if (here->leaf != CLUSTER_NONE && c->resources[here->leaf].pcmk->failed == TRI_TRUE)
 		hop->fault = FAULT_FAILED;
@@ -159,6 +168,8 @@ uint32_t path_add_instance(struct path_builder *b, size_t instance)
 					      b->instance_sources[instance], read->node);
 		if (!path_is_readable(b, instance))
 			path_hop(b->path, hop)->fault = FAULT_UNREADABLE;
+		else
+			path_hop(b->path, hop)->fault = path_haproxy_judge_limit(b, instance);
 		b->instance_hops[instance] = hop + 1;
 	}
 	return b->instance_hops[instance] - 1;
@@ -170,6 +181,8 @@ uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
 	const uint32_t hop = path_add(b->path, HOP_FRONTEND, frontend->proxy, row, node);
 	if (frontend->state == HAP_STATE_PAUSED || frontend->state == HAP_STATE_STOPPED)
 		path_hop(b->path, hop)->fault = FAULT_CLOSED;
+	else if (hap_is_at_limit(frontend))
+		path_hop(b->path, hop)->fault = FAULT_FULL;
 	return hop;
 }
 
@@ -211,6 +224,7 @@ static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
 	const enum hop_fault fault = path_haproxy_server_fault(server);
+	b->path->server_hops[row] = hop + 1;
 	path_hop(b->path, hop)->fault = fault;
 	if (server->row->state == HAP_STATE_NO_CHECK && fault == FAULT_NONE &&
 	    b->pacemaker != NULL && path_impact_is_unchecked_and_gone(b->cluster, server)) {

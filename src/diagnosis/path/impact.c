@@ -89,6 +89,8 @@ enum reach path_impact_reach(const struct path *path, uint32_t service,
 	if (route == PATH_NONE || cluster_lacks_quorum(path->cluster))
 		return REACH_WELL;
 	const struct hop *hop = path_hop(path, service);
+	if (path_hop(path, hop->root)->fault == FAULT_FULL && hop->state == HOP_DOWN)
+		return path_failed_need(path, service) == PATH_NONE ? REACH_FULL : REACH_WELL;
 	if (path_impact_find_break(path, service) != PATH_NONE)
 		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
 	/* If no VIP is known to lead to a HAProxy on a node, any may. */
@@ -110,9 +112,9 @@ struct impact path_impact_find_unreachable(const struct path *path, const struct
 		all += hop->at != PATH_NONE;
 		if (reach == REACH_WELL)
 			continue;
-		if (sure.count == 0 && (reach == REACH_NONE || unsure.count == 0))
+		if (sure.count == 0 && (reach >= REACH_FULL || unsure.count == 0))
 			*broken = path_impact_find_break(path, *service);
-		path_impact_add_name(arena, reach == REACH_NONE ? &sure : &unsure, hop->name);
+		path_impact_add_name(arena, reach >= REACH_FULL ? &sure : &unsure, hop->name);
 	}
 	const struct names hit =
 		sure.count > 0 ? path_impact_names(&sure) : path_impact_names(&unsure);

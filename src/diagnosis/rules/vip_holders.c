@@ -423,7 +423,8 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 
 static bool vip_holders_is_on_path(const struct path *path, size_t leaf)
 {
-	VEC_FOREACH (const struct hop, hop, &path->hops) {
+	for (uint32_t i = 0; i < path->hops.count; i++) {
+		const struct hop *hop = path_hop(path, i);
 		if (hop->kind == HOP_RESOURCE && hop->at == leaf && hop->fault == FAULT_FAILED)
 			return true;
 	}

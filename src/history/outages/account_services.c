@@ -135,7 +135,8 @@ static bool account_services_is_unlogged(const struct account *account, const st
 	case HOP_NODE: return false;
 	case HOP_RESOURCE: return account_services_resource(account, path, index) == NULL;
 	case HOP_HAPROXY:
-		return root->fault == FAULT_NOT_RESPONDING || path->cluster->balancer_count == 0;
+		return root->fault == FAULT_NOT_RESPONDING || root->fault == FAULT_FULL ||
+		       path->cluster->balancer_count == 0;
 	default: return true;
 	}
 }
@@ -148,8 +149,9 @@ static void account_services_blame_hop(const struct account *account, const stru
 	sentence_print(&said, entry->cause, sizeof(entry->cause));
 	entry->is_unlogged = account_services_is_unlogged(account, path, index);
 	entry->of_vip = root->fault == FAULT_UNHELD && root->at != PATH_NONE;
-	entry->at_most = root->suspected;
-	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE)
+	/* A full HAProxy still serves the connections that it has. */
+	entry->at_most = root->suspected || root->fault == FAULT_FULL;
+	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE && root->fault != FAULT_FULL)
 		entry->haproxy = root->at + 1;
 	if (root->kind == HOP_HAPROXY && root->fault == FAULT_NOT_RESPONDING)
 		entry->since_ms = account_services_source(path, index)->status.confirmed_ms;

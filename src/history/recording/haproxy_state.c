@@ -73,13 +73,36 @@ static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *
 	}
 }
 
+/* The number in a line of `show info` that begins with `key`, else -1. */
+static int64_t haproxy_state_read_number(const struct csv_record *line, const char *key)
+{
+	const size_t len = strlen(key);
+	int64_t number;
+	if (!haproxy_state_begins(line->text, line->len, key) ||
+	    !num_i64_bytes(line->text + len, line->len - len, 0, INT64_MAX, &number))
+		return -1;
+	return number;
+}
+
+/* The number of connections is a state only at the limit. Maxconn comes first in `show info`. */
+static void haproxy_state_put_full(const struct csv_record *line, int64_t *limit, struct bytes *out)
+{
+	if (*limit <= 0)
+		*limit = haproxy_state_read_number(line, "Maxconn: ");
+	else if (haproxy_state_read_number(line, "CurrConns: ") >= *limit)
+		bytes_printf(out, "CurrConns: %lld\n", (long long)*limit);
+}
+
 bool haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
 				size_t *at, struct bytes *facts)
 {
 	bool found;
+	int64_t limit = -1;
 	while ((found = haproxy_state_next(answer)) && !haproxy_state_read_header(answer)) {
-		if (facts != NULL)
-			haproxy_state_put_fact(&answer->record, facts);
+		if (facts == NULL)
+			continue;
+		haproxy_state_put_fact(&answer->record, facts);
+		haproxy_state_put_full(&answer->record, &limit, facts);
 	}
 	size_t cells = found ? haproxy_state_split(answer) : 0;
 	for (size_t i = 0; i < count; i++) {
@@ -153,7 +176,11 @@ enum column {
 	COLUMN_CHECK_CODE,
 	COLUMN_LAST_CHECK,
 	COLUMN_FIRST_OTHER,
+	COLUMN_STATUS = COLUMN_FIRST_OTHER,
+	COLUMN_LIMIT = 15,
 	COLUMN_ADDRESS = 21,
+	COLUMN_SESSIONS = 31, /* only read */
+	COLUMNS_RECORDED = COLUMN_SESSIONS,
 };
 
 static const char *const columns[] = { "pxname",       "svname",   "lastchg",      "check_status",
@@ -163,7 +190,7 @@ static const char *const columns[] = { "pxname",       "svname",   "lastchg",   
 				       "qlimit",       "rate_lim", "tracked",      "check_desc",
 				       "check_rise",   "addr",     "cookie",       "check_fall",
 				       "check_health", "mode",     "agent_status", "agent_code",
-				       "algo",         "uweight",  "last_agt" };
+				       "algo",         "uweight",  "last_agt",     "scur" };
 
 #define SINCE "since"
 
@@ -209,6 +236,19 @@ static void haproxy_state_fill_address(const struct haproxy_state_memory *memory
 	if (known != MAP_NONE)
 		cells[COLUMN_ADDRESS] = (struct csv_cell){ memory->address_texts[known],
 							   strlen(memory->address_texts[known]) };
+}
+
+/* Newer HAProxys report a frontend at its session limit as OPEN. */
+static void haproxy_state_mark_full(struct csv_cell *cells)
+{
+	const struct csv_cell limit = cells[COLUMN_LIMIT];
+	const struct csv_cell used = cells[COLUMN_SESSIONS];
+	int64_t most;
+	int64_t sessions;
+	if (haproxy_state_cell_is(cells[COLUMN_STATUS], "OPEN") &&
+	    num_i64_bytes(limit.text, limit.len, 1, INT64_MAX, &most) &&
+	    num_i64_bytes(used.text, used.len, most, INT64_MAX, &sessions))
+		cells[COLUMN_STATUS] = (struct csv_cell){ "FULL", strlen("FULL") };
 }
 
 /* Appends a cell, in quotes if it has special characters. */
@@ -283,7 +323,7 @@ static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t nu
 	if (row->since_s != -1)
 		bytes_printf(out, "%lld", (long long)row->since_s);
 	haproxy_state_put_check(row, cells, known, out);
-	for (size_t i = COLUMN_FIRST_OTHER; i < ARRAY_SIZE(columns); i++) {
+	for (size_t i = COLUMN_FIRST_OTHER; i < COLUMNS_RECORDED; i++) {
 		bytes_append(out, ",", 1);
 		haproxy_state_put_cell(out, cells[i]);
 	}
@@ -301,14 +341,15 @@ bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, s
 	bool found = haproxy_state_find_columns(&answer, columns, ARRAY_SIZE(columns), at, out);
 	if (found) {
 		bytes_append_string(out, out->len > before ? "\n# " : "# ");
-		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
+		for (size_t i = 0; i < COLUMNS_RECORDED; i++)
 			bytes_printf(out, "%s%s", i == COLUMN_SINCE ? SINCE : columns[i],
-				     i + 1 < ARRAY_SIZE(columns) ? "," : "\n");
+				     i + 1 < COLUMNS_RECORDED ? "," : "\n");
 	}
 	for (size_t number = 0; found && haproxy_state_next_row(&answer); number++) {
 		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
 			kept[i] = haproxy_state_cell(&answer, at[i]);
 		haproxy_state_fill_address(memory, kept);
+		haproxy_state_mark_full(kept);
 		haproxy_state_put_row(memory, number, kept, at_ms, out);
 	}
 	haproxy_state_done(&answer);

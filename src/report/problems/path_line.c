@@ -43,7 +43,7 @@ static struct path_stop path_line_stop(const struct path *path, uint32_t index, 
 		stop.name = arena_printf(arena, "HAProxy %s", text_or(node, hop->name));
 	} else if (hop->kind == HOP_FRONTEND) {
 		stop.name = "frontend";
-		stop.detail = "closed";
+		stop.detail = text_or(path_fault_word(hop->fault), "");
 	}
 	return stop;
 }
