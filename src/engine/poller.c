@@ -15,6 +15,7 @@
 #include "engine/fetch.h"
 #include "engine/hosts.h"
 #include "engine/timing.h"
+#include "model/haproxy.h"
 
 struct poller {
 	struct poller_options options;
@@ -49,6 +50,8 @@ struct poller {
 
 /* Never more than half of the time is spent reading. */
 #define COST 2
+/* HAProxy lists so many rows within milliseconds. */
+#define SMALL_ROWS 1000
 /* Repeated readings leave the cluster's own processes the first turn. */
 #define NICE 5
 
@@ -57,9 +60,7 @@ static void poller_begin_due(void *user);
 
 #define TIMEOUT_LEAST_MS 10000
 #define TIMEOUT_MOST_MS  120000
-/* Data is stale after this many intervals, or heartbeats of a helper. */
-#define STALE_INTERVALS 3
-#define SINGLE_LATE_MS  ((int64_t)900000)
+#define SINGLE_LATE_MS   ((int64_t)900000)
 /* Smaller differences between the clocks are drift, and not a clock that was set. */
 #define SHIFT_LEAST_MS 1000
 /* Time zones range from UTC-12 to UTC+14: a local time that is older than both together is in the past in any zone. */
@@ -95,8 +96,8 @@ static bool poller_is_late(const struct poller *poller, int64_t now_wall_ms)
 							  : poller->status.interval_ms;
 	int64_t took = poller_slowest_ms(poller);
 	/* A single reading has no interval, and may read a file that is written every few minutes. */
-	int64_t limit =
-		poller->options.once ? SINGLE_LATE_MS : STALE_INTERVALS * MAX(took, interval);
+	int64_t limit = poller->options.once ? SINGLE_LATE_MS
+					     : timing_stale_ms(&poller->timing, took, interval);
 	return fetch_age_ms(&poller->status, now_wall_ms) > limit;
 }
 
@@ -373,6 +374,8 @@ static void poller_set_section(struct poller *poller, struct section *section)
 	const struct collector *collector = collector_for(section->kind);
 	poller->timing.untold =
 		collector->goes_on_untold != NULL && collector->goes_on_untold(section);
+	poller->timing.is_small =
+		section->kind == SECTION_HAPROXY && section->data.haproxy->row_count <= SMALL_ROWS;
 	section_unref(poller->section);
 	poller->section = section;
 	poller->source.last = section;

@@ -9,6 +9,9 @@
 
 #define BACKOFF_MAX_MS 30000
 
+/* Data is stale after this many intervals, or heartbeats of a helper. */
+#define STALE_INTERVALS 3
+
 /* Longest time between two readings while a helper reports each change: a safety net should one be missed. Each reading starts a program. */
 #define NET_MS 180000
 
@@ -29,6 +32,9 @@
 /* The usual length of a reading grows by at most a quarter and this much with each one. */
 #define USUAL_STEP_MS 5
 
+/* The cost of a small answer, which is slow only because of the network or a busy host. */
+#define SMALL_COST 2
+
 /* After a change, more changes are expected for this time. */
 #define STIR_MS 10000
 
@@ -43,12 +49,24 @@ int64_t timing_wait_ms(const struct timing *timing, int64_t took_ms, int64_t now
 	if (timing->brisk_ms != 0 && timing->usual_ms != 0)
 		took_ms = MIN(took_ms, timing->usual_ms);
 	int64_t least = timing->connected ? 0 : timing->cost * took_ms;
+	if (timing->is_small)
+		least = MIN(least, SMALL_COST * took_ms);
 	bool brisk =
 		timing->brisk_ms != 0 && (timing->looked_at || timing_is_changing(timing, now_ms));
 	int64_t interval = brisk ? timing->brisk_ms : timing->interval_ms;
 	if (timing->watched && !timing->untold && interval < NET_MS)
 		interval = NET_MS;
 	return MAX(least, interval);
+}
+
+int64_t timing_stale_ms(const struct timing *timing, int64_t took_ms, int64_t interval_ms)
+{
+	const int64_t most_ms = STALE_INTERVALS * MAX(took_ms, interval_ms);
+	if (timing->brisk_ms == 0 || timing->usual_ms == 0)
+		return most_ms;
+	/* After a slow response, the next one has no more time than usual. */
+	const int64_t grace_ms = (STALE_INTERVALS - 1) * MAX(timing->usual_ms, interval_ms);
+	return MIN(most_ms, took_ms + interval_ms + grace_ms);
 }
 
 static int64_t timing_pause_after(int64_t took_ms)

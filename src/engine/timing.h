@@ -23,6 +23,7 @@ struct timing {
 	int64_t interval_ms; /* where it polls */
 	int64_t brisk_ms; /* then, while somebody looks at it or something changes; 0: no other interval */
 	int64_t cost; /* from a reading to the next at least so many times what it took */
+	bool is_small; /* the last answer was little work for its source */
 	bool connected; /* the last reading had to connect to its host first: what it took is not what the answer costs */
 	int64_t usual_ms; /* what a reading takes without delays on the way; 0: none was taken yet */
 	bool looked_at;
@@ -71,3 +72,6 @@ int64_t timing_nudge_ms(const struct timing *timing, int64_t took_ms, int64_t no
 /* From the last of so many failures in a row to the next attempt: longer with each, but not while the cluster changes, which
  * may be what brings the source back. */
 int64_t timing_retry_ms(const struct timing *timing, unsigned failures, int64_t now_ms);
+
+/* The age at which the data of a reading is stale. */
+int64_t timing_stale_ms(const struct timing *timing, int64_t took_ms, int64_t interval_ms);
