@@ -26,8 +26,10 @@
 /* Each host takes a connection and a process. */
 #define HOSTS_MAX 16
 
-/* How long a single reading waits for a host. The helper may listen for VRRP adverts for 3.5s. */
-#define FIRST_MS 5000
+/* How long a single reading waits for a login, and then for the helper, which may listen for
+ * VRRP adverts for 3.5s. */
+#define FIRST_MS  5000
+#define HELPER_MS 4000
 
 /* A host with keepalived sends a heartbeat each second. Its partner takes over 3s after it died, and then both would seem to hold the
  * VIP. */
@@ -39,7 +41,9 @@ struct watched_host {
 	const char *arguments; /* those that are its own */
 	const char *notes_path; /* of its calls; NULL: they are not kept */
 	char *notes; /* what that file has */
-	struct section *shown; /* a reference; NULL: it has not reported, or is silent */
+	struct section *shown; /* a reference; NULL: it has not reported */
+	unsigned waits; /* that have passed */
+	bool is_overdue; /* its first report is */
 	bool awaited; /* a single reading needs it */
 };
 
@@ -55,6 +59,7 @@ struct network_hosts {
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
 	struct timer deadline;
+	struct section *silence; /* shown for a host that owes a report */
 };
 
 /* The report of a host if it is current. */
@@ -99,11 +104,10 @@ static void network_hosts_save_calls(struct watched_host *host, const struct net
 static void network_hosts_show(const struct network_hosts *all, struct watched_host *host,
 			       struct section *section)
 {
-	static const struct network_facts nothing;
 	const struct document_hook *tap = &all->outer.tap;
-	const struct network_facts *facts = section == NULL ? &nothing : section->data.network;
+	const struct network_facts *facts = section->data.network;
 	section_unref(host->shown);
-	host->shown = section == NULL ? NULL : section_ref(section);
+	host->shown = section_ref(section);
 	network_hosts_save_calls(host, facts);
 	if (tap->document == NULL)
 		return;
@@ -119,12 +123,14 @@ static bool network_hosts_update(struct network_hosts *all)
 	bool news = false;
 	VEC_FOREACH (struct watched_host, host, &all->hosts) {
 		struct section *section = network_hosts_current(host);
+		if (section == NULL && (host->shown != NULL || host->is_overdue))
+			section = all->silence;
 		bool answered = host->poller != NULL && poller_is_answered(host->poller);
 		news = news || section != host->shown || (host->awaited && answered);
 		host->awaited = host->awaited && !answered;
 		all->has_changed =
 			all->has_changed || (section != host->shown && host->shown != NULL);
-		if (section != host->shown)
+		if (section != NULL && section != host->shown)
 			network_hosts_show(all, host, section);
 	}
 	return news;
@@ -148,6 +154,7 @@ static void network_hosts_changed(void *user)
 struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
 					bool here, const struct poller_options *options)
 {
+	static const struct network_facts silent = { .is_silent = true };
 	struct network_hosts *all = xcalloc(1, sizeof(*all));
 	*all = (struct network_hosts){ .cluster = cluster,
 				       .helper = helper,
@@ -155,6 +162,8 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, 
 				       .polling = *options,
 				       .outer = *options,
 				       .arena = arena_new() };
+	all->silence = section_new(SECTION_NETWORK, arena_new());
+	all->silence->data.network = &silent;
 	all->polling.interval_ms = -1;
 	all->polling.tap.document = NULL;
 	all->polling.changed = network_hosts_changed;
@@ -174,6 +183,7 @@ static void network_hosts_free(void *user)
 		section_unref(host->shown);
 		free(host->notes);
 	}
+	section_unref(all->silence);
 	vec_done(&all->hosts);
 	arena_free(all->arena);
 	free(all);
@@ -203,21 +213,42 @@ static void network_hosts_append_calls(struct watched_host *host, struct arena *
 	host->notes = text.data;
 }
 
+/* Whether the helper of a host is running, and has not sent anything yet. */
+static bool network_hosts_is_pending(const struct network_hosts *all,
+				     const struct watched_host *host)
+{
+	return host->poller != NULL && host->shown == NULL && poller_is_reading(host->poller) &&
+	       poller_status(host->poller)->failures == 0 &&
+	       (host->source.host == NULL || io_host_is_up(all->polling.io, host->source.host));
+}
+
+static void network_hosts_end_wait(const struct network_hosts *all, struct watched_host *host)
+{
+	host->is_overdue = network_hosts_is_pending(all, host);
+	host->awaited = false;
+}
+
 static void network_hosts_give_up(void *user, UNUSED const char *reason)
 {
 	struct network_hosts *all = user;
-	bool waited = false;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		waited = waited || host->awaited;
-		host->awaited = false;
-	}
-	if (waited)
-		all->outer.changed(all->outer.user);
+	VEC_FOREACH (struct watched_host, host, &all->hosts)
+		network_hosts_end_wait(all, host);
+	network_hosts_update(all);
+	all->outer.changed(all->outer.user);
 }
 
 static void network_hosts_on_deadline(void *user)
 {
-	network_hosts_give_up(user, NULL);
+	struct network_hosts *all = user;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (network_hosts_is_pending(all, host) && host->waits++ == 0)
+			timer_start(all->polling.io, &all->deadline, HELPER_MS,
+				    network_hosts_on_deadline, all);
+		else
+			network_hosts_end_wait(all, host);
+	}
+	network_hosts_update(all);
+	all->outer.changed(all->outer.user);
 }
 
 static void network_hosts_start(void *user)

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Watches the hosts of a cluster through holter-service-ask (model/network/facts.h): those of its HAProxy sources, and if Pacemaker has VIPs, its
- * other configured hosts. A host that does not report is no failure: nothing is known of it. */
+ * other configured hosts. One that should report and does not gets a document that says so. */
 #pragma once
 
 #include <stdbool.h>

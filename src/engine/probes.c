@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/socket.h"
+#include "base/io/tls.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -59,6 +60,7 @@ struct running_probe {
 	unsigned failures; /* in a row */
 	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
 	bool is_unreached; /* in the last attempt */
+	bool is_refused; /* likewise */
 	int64_t attempt_ms; /* monotonic: the start of the current attempt */
 	int64_t lapsed_ms[2]; /* monotonic: its last two recoveries, newest first; 0: none */
 	bool is_quick; /* its last response was */
@@ -66,6 +68,10 @@ struct running_probe {
 	bool is_rechecking;
 	unsigned rechecks; /* that a single reading has made */
 	struct bytes response; /* on a socket */
+	/* Only for postgresql://. */
+	struct bytes startup;
+	bool wants_tls; /* the server has rejected a connection without it */
+	struct tls_client *tls; /* of the current attempt, or NULL */
 	/* Only for tcp://. */
 	int64_t connected_ms; /* monotonic, in the current attempt; 0: not yet */
 	unsigned connections;
@@ -134,6 +140,7 @@ static void probes_note_success(struct running_probe *probe)
 	probe->result->works = TRI_TRUE;
 	probe->result->failing_ms = 0;
 	probe->result->has_timed_out = probe->result->is_unreached = false;
+	probe->result->is_refused = false;
 	probe->result->is_intermittent = is_intermittent;
 	snprintf(probe->reason, sizeof(probe->reason), "%s", is_intermittent ? probe->failure : "");
 }
@@ -149,6 +156,7 @@ static bool probes_note_failure(struct running_probe *probe, const char *reason)
 	probe->result->works = TRI_FALSE;
 	probe->result->has_timed_out = probe->has_timed_out;
 	probe->result->is_unreached = probe->is_unreached;
+	probe->result->is_refused = probe->is_refused;
 	probe->result->is_intermittent = false;
 	if (probe->failures == 2)
 		probe->result->failing_ms = clock_mono_ms() - probe->begun_ms;
@@ -197,6 +205,7 @@ static void probes_done(void *user, const struct outcome *outcome)
 	const char *colon = strrchr(outcome->reason, ':');
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
 	probe->is_unreached = outcome->unreached;
+	probe->is_refused = outcome->no_listener;
 	probe->has_timed_out = outcome->transport == TRANSPORT_TIMEOUT;
 	if (outcome->http_status >= FIRST_ERROR_STATUS)
 		probes_end(user, status);
@@ -211,16 +220,68 @@ static void probes_done(void *user, const struct outcome *outcome)
 		probes_end(user, colon != NULL && colon[1] == ' ' ? colon + 2 : outcome->reason);
 }
 
-/* Closes the connection as soon as the outcome is clear. PostgreSQL does not log a client that leaves instead of sending a password. */
+/* Sends and frees it. */
+static void probes_reply(struct running_probe *probe, struct bytes *reply)
+{
+	if (reply->len > 0)
+		socket_reply(probe->job, reply->data, reply->len);
+	bytes_done(reply);
+}
+
+/* Appends to the response. False if the attempt has ended. */
+static bool probes_decrypt(struct running_probe *probe, const char *data, size_t len)
+{
+	struct bytes reply = { 0 };
+	struct error err;
+	if (probe->tls == NULL && data[0] != POSTGRESQL_TLS_AGREED) {
+		/* The server has no TLS, so its rejection stands. */
+		error_set(&err, "%s", probe->failure);
+		probe->wants_tls = false;
+		probes_end(probe, err.text);
+		return false;
+	}
+	if (probe->tls == NULL) {
+		probe->tls = tls_new(probe->startup.data, probe->startup.len, &err);
+		len = 0;
+	}
+	if (probe->tls == NULL) {
+		probes_end_unknown(probe, err.text);
+		return false;
+	}
+	const bool ok = tls_advance(probe->tls, data, len, &reply, &probe->response, &err);
+	probes_reply(probe, &reply);
+	if (!ok)
+		probes_end(probe, err.text);
+	return ok;
+}
+
+/* Closes the connection as soon as the outcome is clear: PostgreSQL does not log a client that
+ * leaves instead of sending a password. TLS is tried after a rejection, as with sslmode=allow. */
 static bool probes_read_postgresql(struct running_probe *probe, const char *data, size_t len)
 {
 	char reason[sizeof(probe->reason)];
-	bytes_append(&probe->response, data, len);
+	struct bytes reply = { 0 };
+	if (!probe->wants_tls)
+		bytes_append(&probe->response, data, len);
+	else if (!probes_decrypt(probe, data, len))
+		return false;
 	const enum postgresql_verdict verdict =
 		postgresql_judge(probe->response.data, probe->response.len, reason, sizeof(reason));
-	if (verdict != POSTGRESQL_UNDECIDED)
-		probes_end(probe, verdict == POSTGRESQL_FAILS ? reason : NULL);
-	return verdict == POSTGRESQL_UNDECIDED;
+	if (verdict == POSTGRESQL_UNDECIDED)
+		return true;
+	if (probe->tls != NULL)
+		tls_close(probe->tls, &reply);
+	probes_reply(probe, &reply);
+	if (verdict == POSTGRESQL_REJECTS)
+		probe->wants_tls = !probe->wants_tls;
+	if (verdict == POSTGRESQL_REJECTS && probe->wants_tls) {
+		snprintf(probe->failure, sizeof(probe->failure), "%s", reason);
+		probe->job = NULL;
+		timer_start(probe->probes->options.io, &probe->timer, 0, probes_begin, probe);
+	} else {
+		probes_end(probe, verdict == POSTGRESQL_ACCEPTS ? NULL : reason);
+	}
+	return false;
 }
 
 /* A MySQL that is too busy to greet finds the login when it gets to this connection. */
@@ -230,8 +291,7 @@ static void probes_hang_up(struct running_probe *probe)
 	    !probe->handshake.is_greeted) {
 		struct bytes login = { 0 };
 		mysql_write_login(&login);
-		socket_reply(probe->job, login.data, login.len);
-		bytes_done(&login);
+		probes_reply(probe, &login);
 	}
 	io_cancel(probe->job);
 }
@@ -258,9 +318,7 @@ static bool probes_read_greeting(struct running_probe *probe, const char *data, 
 	bytes_append(&probe->response, data, len);
 	const enum mysql_verdict verdict =
 		mysql_advance(&probe->handshake, probe->response.data, probe->response.len, &reply);
-	if (reply.len > 0)
-		socket_reply(probe->job, reply.data, reply.len);
-	bytes_done(&reply);
+	probes_reply(probe, &reply);
 	probe->is_mysql = probe->is_mysql || probe->handshake.is_greeted;
 	if (probe->handshake.is_greeted || verdict != MYSQL_UNDECIDED)
 		timer_stop(&probe->timer);
@@ -299,7 +357,12 @@ static void probes_begin(void *user)
 	bytes_reset(&probe->response);
 	probe->connected_ms = 0;
 	probe->handshake = (struct mysql_handshake){ 0 };
-	probe->is_unreached = false;
+	probe->is_unreached = probe->is_refused = false;
+	tls_free(probe->tls);
+	probe->tls = NULL;
+	probe->request.payload = probe->wants_tls ? POSTGRESQL_TLS_REQUEST : probe->startup.data;
+	probe->request.payload_len =
+		probe->wants_tls ? sizeof(POSTGRESQL_TLS_REQUEST) - 1 : probe->startup.len;
 	const bool confirms = probe->failures == 1 && probe->has_timed_out && probe->is_quick;
 	probe->request.timeout_ms = confirms ? CONFIRM_MS : TIMEOUT_MS;
 	probe->has_timed_out = false;
@@ -317,7 +380,7 @@ static void probes_begin(void *user)
 }
 
 static struct request probes_make_request(const struct cluster_settings *cluster, const char *url,
-					  struct arena *arena)
+					  struct bytes *startup, struct arena *arena)
 {
 	struct request request = { .kind = REQUEST_HTTP,
 				   .effect = EFFECT_READ,
@@ -332,14 +395,10 @@ static struct request probes_make_request(const struct cluster_settings *cluster
 		request.target = arena_printf(arena, "tcp:%s", url + strlen(PROBE_TCP));
 	} else if (text_has_prefix(url, PROBE_POSTGRESQL)) {
 		const struct probe_login login = dependencies_split_login(url, arena);
-		struct bytes startup = { 0 };
-		postgresql_write_startup(login.user, login.database, &startup);
+		postgresql_write_startup(login.user, login.database, startup);
 		request.kind = REQUEST_SOCKET;
 		request.target = arena_printf(arena, "tcp:%s", login.address);
 		request.is_probe = false;
-		request.payload_len = startup.len;
-		request.payload = arena_copy(arena, startup.data, startup.len, 1);
-		bytes_done(&startup);
 	}
 	return request;
 }
@@ -366,7 +425,7 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 		struct running_probe *probe = &probes->items[i];
 		const char *url = results[i].url;
 		probe->probes = probes;
-		probe->request = probes_make_request(cluster, url, arena);
+		probe->request = probes_make_request(cluster, url, &probe->startup, arena);
 		probe->is_mysql =
 			profile_has(profile_of_port(names_address_port(strrchr(url, ':'))),
 				    PROFILE_MYSQL_PROTOCOL);
@@ -394,6 +453,8 @@ static void probes_free(void *user)
 		probes_hang_up(&probes->items[i]);
 		timer_stop(&probes->items[i].timer);
 		bytes_done(&probes->items[i].response);
+		bytes_done(&probes->items[i].startup);
+		tls_free(probes->items[i].tls);
 	}
 	section_unref(probes->section);
 	free(probes->text);
@@ -413,10 +474,16 @@ static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *sn
 	return false;
 }
 
-static void probes_give_up(void *user, UNUSED const char *reason)
+static void probes_give_up(void *user, const char *reason)
 {
 	struct probes *probes = user;
 	probes->given_up = true;
+	for (size_t i = 0; i < probes->facts.probe_count; i++) {
+		struct running_probe *probe = &probes->items[i];
+		if (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0')
+			snprintf(probe->reason, sizeof(probe->reason), "%s", reason);
+	}
+	probes_update(probes);
 	probes->options.changed(probes->options.user);
 }
 

@@ -17,6 +17,7 @@
 #define VRRP_GROUP    "224.0.0.18"
 
 /* Offsets in an IPv4 header, and in an advert. */
+#define IP_PROTOCOL    9
 #define IP_SOURCE      12
 #define IP_HEADER_MIN  20
 #define VRRP_PRIORITY  2
@@ -42,6 +43,8 @@ void adverts_listen(struct adverts *adverts, const struct vrrp_instance *instanc
 	if (adverts->fd == -1) {
 		adverts->fd =
 			socket(AF_INET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, VRRP_PROTOCOL);
+		adverts->ah_fd =
+			socket(AF_INET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_AH);
 		adverts->since_ms = clock_mono_ms();
 	}
 	/* keepalived leaves the group when it stops. */
@@ -61,12 +64,24 @@ static struct adverts_entry *adverts_find(const struct adverts *adverts, struct 
 	return NULL;
 }
 
+/* The size of the headers in front of an advert; 0: the packet has none. An authentication header
+ * begins with the next protocol and its own length (RFC 4302). */
+static size_t adverts_skip_headers(const unsigned char *packet, size_t len)
+{
+	const size_t ip = (size_t)(packet[0] & 15) * 4;
+	if (ip < IP_HEADER_MIN || len < ip + VRRP_ADDRESSES)
+		return 0;
+	if (packet[IP_PROTOCOL] != IPPROTO_AH)
+		return ip;
+	return packet[ip] == VRRP_PROTOCOL ? ip + ((size_t)packet[ip + 1] + 2) * 4 : 0;
+}
+
 static void adverts_read_packet(struct adverts *adverts, const unsigned char *packet, size_t len,
 				const struct names *own)
 {
 	char source[INET_ADDRSTRLEN];
-	size_t header = (size_t)(packet[0] & 15) * 4;
-	if (header < IP_HEADER_MIN || len < header + VRRP_ADDRESSES ||
+	const size_t header = adverts_skip_headers(packet, len);
+	if (header == 0 || len < header + VRRP_ADDRESSES ||
 	    facts_has_address(own, inet_ntop(AF_INET, packet + IP_SOURCE, source, sizeof(source))))
 		return;
 	const unsigned char *advert = packet + header;
@@ -90,6 +105,8 @@ void adverts_receive(struct adverts *adverts, const struct names *own)
 	unsigned char packet[2048];
 	for (int i = 0; adverts->fd != -1 && i < PACKETS_MAX; i++) {
 		ssize_t len = recv(adverts->fd, packet, sizeof(packet), 0);
+		if (len <= 0 && adverts->ah_fd != -1)
+			len = recv(adverts->ah_fd, packet, sizeof(packet), 0);
 		if (len <= 0)
 			return;
 		adverts_read_packet(adverts, packet, (size_t)len, own);

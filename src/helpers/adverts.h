@@ -13,6 +13,7 @@ struct arena;
 
 struct adverts {
 	int fd; /* -1: not listening */
+	int ah_fd; /* for auth_type AH; valid with `fd` */
 	int64_t since_ms; /* monotonic */
 	struct vec heard;
 };

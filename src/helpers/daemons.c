@@ -98,14 +98,61 @@ bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena)
 	       ours.st_uid == 0 && (theirs.st_mode & S_ISUID) == 0;
 }
 
-/* Both programs name a configuration by -f. */
-static struct names daemons_list_files(pid_t pid, struct arena *arena)
+static const char *daemons_read_groups(pid_t pid, struct arena *arena)
+{
+	return output_read_text(arena, arena_printf(arena, "/proc/%d/cgroup", (int)pid));
+}
+
+bool daemons_is_suspended(pid_t pid, struct arena *arena)
+{
+	if (daemons_state(pid) == 'T')
+		return true;
+	const char *groups = daemons_read_groups(pid, arena);
+	const char *v1 = output_find_value(arena, groups, ":freezer:");
+	const char *v2 = text_or(output_find_value(arena, groups, "0::"), "");
+	const char *path =
+		v1 != NULL ? arena_printf(arena, "/sys/fs/cgroup/freezer%s/freezer.state", v1)
+			   : arena_printf(arena, "/sys/fs/cgroup%s/cgroup.events", v2);
+	return strstr(output_read_text(arena, path), v1 != NULL ? "FROZEN" : "frozen 1") != NULL;
+}
+
+bool daemons_is_contained(pid_t pid, struct arena *arena)
+{
+	const char *groups = daemons_read_groups(pid, arena);
+	return strstr(groups, "/libpod") != NULL || strstr(groups, "/docker") != NULL;
+}
+
+static struct names daemons_read_command(pid_t pid, struct arena *arena)
 {
 	char *rest = output_read_text(arena, arena_printf(arena, "/proc/%d/cmdline", (int)pid));
+	struct vec words = { 0 };
+	for (const char *word; (word = strsep(&rest, OUTPUT_WORD_END)) != NULL && *word != '\0';)
+		VEC_PUSH(&words, const char *, word);
+	const size_t count = words.count;
+	return (struct names){ vec_give(&words, sizeof(const char *), arena), count };
+}
+
+static const char *daemons_find_config_id(const struct names *words)
+{
+	for (size_t i = 0; i < words->count; i++) {
+		const char *word = words->items[i];
+		if (text_is_choice("-i|--config-id", word))
+			return i + 1 < words->count ? words->items[i + 1] : NULL;
+		if (text_has_prefix(word, "--config-id="))
+			return strchr(word, '=') + 1;
+		if (text_has_prefix(word, "-i"))
+			return word + strlen("-i");
+	}
+	return NULL;
+}
+
+struct names daemons_list_files(const struct names *words, struct arena *arena)
+{
 	struct vec files = { 0 };
 	bool is_file = false;
 	bool all_are = false;
-	for (const char *word; (word = strsep(&rest, OUTPUT_WORD_END)) != NULL && *word != '\0';) {
+	for (size_t i = 0; i < words->count; i++) {
+		const char *word = words->items[i];
 		if (is_file || all_are)
 			VEC_PUSH(&files, const char *, word);
 		else if (text_has_prefix(word, "--use-file="))
@@ -151,12 +198,14 @@ static void daemons_add(pid_t pid, const char *program, struct arena *arena, str
 	    (geteuid() == 0 && uid >= FIRST_ORDINARY_UID) || daemons_state(pid) == 0 ||
 	    daemons_differs(pid, "net/dev", arena))
 		return;
+	const struct names words = daemons_read_command(pid, arena);
 	bool apart = daemons_differs(pid, "ns/mnt", arena);
 	VEC_ADD(list, struct daemon_process, .pid = pid, .uid = (uid_t)uid,
 		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
-		.files = daemons_list_files(pid, arena));
+		.files = daemons_list_files(&words, arena), .files_basis = BASIS_OBSERVED,
+		.config_id = daemons_find_config_id(&words));
 }
 
 static int daemons_by_start(const void *a, const void *b)
@@ -208,6 +257,20 @@ bool daemons_has_dockerd(struct arena *arena)
 	return is_found;
 }
 
+/* process_name in keepalived.conf changes neither the program nor the command line. */
+static bool daemons_is_renamed_keepalived(pid_t pid)
+{
+	char exe[64];
+	char path[PATH_MAX];
+	snprintf(exe, sizeof(exe), "/proc/%d/exe", (int)pid);
+	const ssize_t len = readlink(exe, path, sizeof(path) - 1);
+	path[MAX(len, 0)] = '\0';
+	if (len == -1 && errno == EACCES)
+		daemons_read_proc(pid, "cmdline", path, sizeof(path));
+	const char *slash = strrchr(path, '/');
+	return text_is_choice("keepalived|keepalived (deleted)", slash == NULL ? path : slash + 1);
+}
+
 bool daemons_find(struct arena *arena, struct daemons *out)
 {
 	char name[32];
@@ -221,7 +284,8 @@ bool daemons_find(struct arena *arena, struct daemons *out)
 			continue;
 		if (strcmp(name, "haproxy\n") == 0)
 			daemons_add((pid_t)pid, "haproxy", arena, &out->haproxy);
-		else if (strcmp(name, "keepalived\n") == 0)
+		else if (strcmp(name, "keepalived\n") == 0 ||
+			 daemons_is_renamed_keepalived((pid_t)pid))
 			daemons_add((pid_t)pid, "keepalived", arena, &out->keepalived);
 	}
 	closedir(proc);

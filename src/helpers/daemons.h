@@ -9,6 +9,7 @@
 #include <sys/types.h>
 
 #include "base/vec.h"
+#include "model/basis.h"
 #include "model/saying.h"
 
 struct arena;
@@ -22,6 +23,9 @@ struct daemon_process {
 	int64_t started_ms; /* wall clock */
 	const char *root; /* in front of its paths: "/proc/PID/root" in a container, else "" */
 	struct names files; /* its configuration files and directories, as it names them */
+	enum basis files_basis; /* inferred: the default file, to which there may be more */
+	struct names environment; /* of its unit, if `pid` is 0 */
+	const char *config_id; /* keepalived's --config-id, or NULL */
 };
 
 /* The processes of one program: struct daemon_process, the oldest first. */
@@ -39,6 +43,15 @@ const struct daemon_process *daemons_first_trusted(const struct vec *processes);
 
 /* The state of a process as ps prints it, such as 'T'; 0: it has exited. */
 char daemons_state(pid_t pid);
+
+/* Whether a signal has stopped a process, or its control group is frozen, as by podman pause. */
+bool daemons_is_suspended(pid_t pid, struct arena *arena);
+
+/* Whether a container engine has started a process. Any user can see that. */
+bool daemons_is_contained(pid_t pid, struct arena *arena);
+
+/* The configuration files in a command line of HAProxy or keepalived. */
+struct names daemons_list_files(const struct names *words, struct arena *arena);
 
 /* Whether any process of this host is in the state 'T'. */
 bool daemons_is_any_suspended(void);

@@ -72,6 +72,13 @@ static bool haproxy_check_are_protected(const struct names *files, struct arena 
 	return all;
 }
 
+static void haproxy_check_set_variable(char *variable)
+{
+	if (strchr(variable, '=') != NULL &&
+	    !text_has_prefix_of("HAPROXY_|NOTIFY_SOCKET=|LD_|PATH=", variable))
+		putenv(variable);
+}
+
 /* In the child. The configuration may use the variables and relative paths of its process. */
 static void haproxy_check_exec(const struct daemon_process *process, int output,
 			       struct arena *arena)
@@ -84,14 +91,13 @@ static void haproxy_check_exec(const struct daemon_process *process, int output,
 		argv[count++] = arena_strdup(arena, "-f");
 		argv[count++] = arena_strdup(arena, process->files.items[i]);
 	}
+	for (size_t i = 0; i < process->environment.count; i++)
+		haproxy_check_set_variable(arena_strdup(arena, process->environment.items[i]));
 	if (process->pid != 0) {
 		const char *proc = arena_printf(arena, "/proc/%d", (int)process->pid);
 		char *rest = output_read_text(arena, arena_printf(arena, "%s/environ", proc));
-		for (char *variable; (variable = strsep(&rest, OUTPUT_WORD_END)) != NULL;) {
-			if (strchr(variable, '=') != NULL &&
-			    !text_has_prefix_of("HAPROXY_|NOTIFY_SOCKET=|LD_|PATH=", variable))
-				putenv(variable);
-		}
+		for (char *variable; (variable = strsep(&rest, OUTPUT_WORD_END)) != NULL;)
+			haproxy_check_set_variable(variable);
 		if (chdir(arena_printf(arena, "%s/cwd", proc)) == -1)
 			_exit(127);
 	}
@@ -107,7 +113,7 @@ static void haproxy_check_exec(const struct daemon_process *process, int output,
 }
 
 /* "[ALERT]    (77) : config : [/etc/haproxy/haproxy.cfg:14] : 'server shop/web2' : unknown keyword 'chekc'." */
-static const char *haproxy_check_find_alert(const char *output, struct arena *arena)
+const char *haproxy_check_find_alert(const char *output, struct arena *arena)
 {
 	const char *alert = strstr(output, "[ALERT]");
 	const char *colon = alert == NULL ? NULL : strstr(alert, " : ");
@@ -159,8 +165,11 @@ bool haproxy_check_run(const struct daemon_process *process, struct arena *arena
 	const char *text = arena_take(arena, &output);
 	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
 		return false;
+	/* Another file may define what this one refers to, but cannot excuse a syntax error. */
+	const bool is_sure = process->files_basis >= BASIS_OBSERVED ||
+			     strstr(text, "Error(s) found in configuration file") != NULL;
 	/* An error that the confinement has caused says nothing about the file. */
-	if (WEXITSTATUS(status) == 1 && strstr(text, strerror(EROFS)) == NULL)
+	if (WEXITSTATUS(status) == 1 && is_sure && strstr(text, strerror(EROFS)) == NULL)
 		*alert = haproxy_check_find_alert(text, arena);
 	return WEXITSTATUS(status) == 0 || *alert != NULL;
 }

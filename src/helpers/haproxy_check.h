@@ -15,3 +15,6 @@ struct daemon_process;
  * checked. An alert can quote any file, so root checks none that another user can change. */
 bool haproxy_check_run(const struct daemon_process *process, struct arena *arena,
 		       const char **alert);
+
+/* The first alert in HAProxy's output, with secrets masked; or NULL. */
+const char *haproxy_check_find_alert(const char *output, struct arena *arena);

@@ -3,6 +3,7 @@
 
 #include "helpers/network_answer.h"
 
+#include <errno.h>
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netdb.h>
@@ -28,7 +29,9 @@
 #include "helpers/daemons.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
+#include "helpers/haproxy_unit.h"
 #include "helpers/host_tools.h"
+#include "helpers/keepalived_log.h"
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
@@ -43,9 +46,12 @@
 /* Addresses and the states of known processes are cheap to read. */
 #define TICK_MS 1000
 
-/* A search for processes reads a file of each, and the log takes a run of journalctl. */
+/* A search for processes reads a file of each. */
 #define SEARCH_MS 5000
-#define LOG_MS    2000
+
+/* While HAProxy is stopped, systemd is queried less and less often. */
+#define UNIT_PAUSE_MS 30000
+#define UNIT_LIMIT_MS 3000
 
 /* Listeners and connections are sampled often at first, and after a listener has exited. */
 #define SAMPLE_FIRST_MS 2000
@@ -65,8 +71,6 @@
 /* The kernel has the start of a process in ticks. */
 #define START_TICK_MS 20
 
-#define LOG_TAIL ((size_t)256 * 1024)
-
 #define KEEPALIVED_ENABLED "/etc/systemd/system/multi-user.target.wants/keepalived.service"
 
 static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
@@ -79,6 +83,7 @@ static const char *const keepalived_defaults[] = { "/etc/keepalived/keepalived.c
 struct watch_haproxy {
 	struct arena *arena;
 	const char *file; /* the first one, or NULL */
+	struct daemon_process start; /* how its last process was started */
 	int64_t changed_ms;
 	bool is_tried; /* `haproxy -c` runs at most once for it */
 	bool is_judged; /* HAProxy has loaded or checked it */
@@ -87,6 +92,16 @@ struct watch_haproxy {
 	size_t proxy_count;
 	bool logs_requests;
 	pid_t worker; /* the newest process; 0: none */
+};
+
+/* The unit that starts HAProxy. */
+struct watch_unit {
+	struct arena *arena;
+	struct haproxy_unit found; /* its name is NULL if there is none */
+	const char *failure;
+	pid_t master; /* at the last query; 0: none */
+	int64_t due_ms; /* of the next one, monotonic */
+	int64_t pause_ms;
 };
 
 struct network_watch {
@@ -108,10 +123,12 @@ struct network_watch {
 	struct vrrp_instance *instances;
 	size_t instance_count;
 	int64_t searched_ms;
-	int64_t logged_ms;
+	struct keepalived_log log;
+	int64_t keepalived_changed_ms; /* of its files, wall clock */
 
 	bool expects_keepalived;
 	struct watch_haproxy haproxy;
+	struct watch_unit unit;
 	struct conf_watch confs[2]; /* by enum network_program */
 	struct watch_stops {
 		struct stops stops;
@@ -193,22 +210,110 @@ static bool network_answer_has_socket(const struct network_watch *w,
 	return has;
 }
 
-/* Finds the oldest process of our HAProxy, which is its master if it has one; without a process, the default file. False if neither
- * has the socket. */
-static bool network_answer_find_haproxy(const struct network_watch *w, struct arena *arena,
-					struct daemon_process *out)
+/* The oldest process of our HAProxy, which is its master if it has one; or NULL. */
+static const struct daemon_process *network_answer_find_master(const struct network_watch *w,
+							       struct arena *arena)
 {
+	if (w->socket == NULL)
+		return NULL;
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
-		*out = *process;
-		if (w->socket != NULL && !process->untrusted && process->files.count > 0 &&
+		if (geteuid() != 0 && daemons_is_contained(process->pid, arena))
+			as_root(w->argc, w->argv);
+		if (!process->untrusted && process->files.count > 0 &&
 		    (same_text(process->files.items[0], w->haproxy.file) ||
 		     network_answer_has_socket(w, process, arena)))
-			return true;
+			return process;
 	}
-	const char *const *file = w->haproxy.file == NULL ? haproxy_default : &w->haproxy.file;
-	*out = (struct daemon_process){ .root = "", .files = { file, 1 } };
-	return w->socket == NULL || w->haproxy.file != NULL ||
-	       network_answer_has_socket(w, out, arena);
+	/* Their files may be unreadable. */
+	if (w->daemons.haproxy.count > 0)
+		as_root(w->argc, w->argv);
+	return NULL;
+}
+
+static struct daemon_process network_answer_unit_start(const struct haproxy_unit *unit)
+{
+	return (struct daemon_process){ .root = "",
+					.files = unit->files,
+					.files_basis = BASIS_OBSERVED,
+					.environment = unit->environment };
+}
+
+/* `master` may be NULL. */
+static bool network_answer_is_our_unit(const struct network_watch *w,
+				       const struct haproxy_unit *unit,
+				       const struct daemon_process *master, struct arena *arena)
+{
+	const struct daemon_process start = network_answer_unit_start(unit);
+	const bool is_container = unit->files.count == 0;
+	if (master != NULL)
+		return is_container ? unit->pid != 0 && daemons_is_contained(master->pid, arena)
+				    : unit->pid == master->pid;
+	/* HAProxy was seen running, by this unit or by none. */
+	if (w->haproxy.start.pid != 0 && unit->changed_ms == 0)
+		return same_text(unit->name, w->unit.found.name);
+	return is_container ? w->daemons.haproxy.count == 0
+			    : network_answer_has_socket(w, &start, arena);
+}
+
+static void network_answer_search_unit(struct network_watch *w, const struct daemon_process *master)
+{
+	struct watch_unit now = { .master = master == NULL ? 0 : master->pid };
+	const bool is_same = now.master == w->unit.master;
+	if (w->socket == NULL || (is_same && clock_mono_ms() < w->unit.due_ms))
+		return;
+	struct vec units = { 0 };
+	now.arena = arena_new();
+	output_limit_programs(UNIT_LIMIT_MS);
+	haproxy_unit_list(now.arena, &units);
+	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
+		if (now.found.name == NULL &&
+		    network_answer_is_our_unit(w, unit, master, now.arena))
+			now.found = *unit;
+	}
+	vec_done(&units);
+	if (master == NULL && now.found.has_failed) {
+		as_root(w->argc, w->argv);
+		now.failure = haproxy_unit_read_failure(&now.found, now.arena);
+	}
+	now.pause_ms = is_same ? MIN(w->unit.pause_ms + TICK_MS, UNIT_PAUSE_MS) : 0;
+	now.due_ms = master == NULL || output_programs_are_late() ? clock_mono_ms() + now.pause_ms
+								  : INT64_MAX;
+	output_limit_programs(0);
+	arena_free(w->unit.arena);
+	w->unit = now;
+}
+
+/* Finds HAProxy's files by its process, else by its unit, else by its last process, and only then
+ * by their default name. False if none can be read that have the socket. */
+static bool network_answer_find_haproxy(struct network_watch *w, struct arena *arena,
+					struct daemon_process *out)
+{
+	const struct daemon_process *master = network_answer_find_master(w, arena);
+	network_answer_search_unit(w, master);
+	if (master != NULL) {
+		*out = *master;
+	} else if (w->unit.found.name != NULL) {
+		*out = network_answer_unit_start(&w->unit.found);
+	} else if (w->haproxy.file != NULL) {
+		*out = w->haproxy.start;
+		out->pid = 0;
+		/* Its environment has gone with it. */
+		out->files_basis = BASIS_INFERRED;
+	} else {
+		*out = (struct daemon_process){ .root = "",
+						.files = { haproxy_default, 1 },
+						.files_basis = BASIS_INFERRED };
+		return w->socket == NULL || network_answer_has_socket(w, out, arena);
+	}
+	return true;
+}
+
+static struct names network_answer_copy_names(const struct names *names, struct arena *arena)
+{
+	const char **copies = arena_array(arena, names->count, sizeof(*copies));
+	for (size_t i = 0; i < names->count; i++)
+		copies[i] = arena_strdup(arena, names->items[i]);
+	return (struct names){ copies, names->count };
 }
 
 static void network_answer_load_haproxy(struct network_watch *w,
@@ -222,6 +327,10 @@ static void network_answer_load_haproxy(struct network_watch *w,
 	struct watch_haproxy now = { .arena = arena,
 				     .file = arena_strdup(arena, master->files.items[0]),
 				     .changed_ms = changed_ms };
+	now.start = (struct daemon_process){ .pid = master->pid,
+					     .root = "",
+					     .files = network_answer_copy_names(&master->files,
+										arena) };
 	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
 	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
 	conf_watch_read(&w->confs[EDIT_HAPROXY], text_or(text.data, ""),
@@ -234,7 +343,7 @@ static void network_answer_load_haproxy(struct network_watch *w,
 
 /* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
  * that has our files is checked by our program. Root takes other files than the default only
- * from a HAProxy that is running as root. */
+ * from a unit, or from a HAProxy that is running as root. */
 static void network_answer_check_haproxy(struct network_watch *w,
 					 const struct daemon_process *master, struct arena *arena)
 {
@@ -248,8 +357,9 @@ static void network_answer_check_haproxy(struct network_watch *w,
 		return;
 	if (master->uid != geteuid())
 		as_root(w->argc, w->argv);
+	const bool is_of_unit = master->pid == 0 && master->files_basis >= BASIS_OBSERVED;
 	if (master->uid != geteuid() ||
-	    (geteuid() == 0 && !daemons_runs_our_haproxy(master->pid, arena))) {
+	    (geteuid() == 0 && !is_of_unit && !daemons_runs_our_haproxy(master->pid, arena))) {
 		if (geteuid() != 0 || master->files.count != 1 ||
 		    strcmp(master->files.items[0], haproxy_default[0]) != 0)
 			return;
@@ -272,11 +382,8 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 	if (files.changed_ms == 0)
 		return;
 	if (files.changed_ms != h->changed_ms) {
-		/* `master` may point to the name that the load frees. */
-		const char **names =
-			arena_copy(arena, master.files.items, master.files.count, sizeof(*names));
-		names[0] = arena_strdup(arena, names[0]);
-		master.files.items = names;
+		/* `master` may point to the names that the load frees. */
+		master.files = network_answer_copy_names(&master.files, arena);
 		network_answer_load_haproxy(w, &master, files.changed_ms);
 	}
 
@@ -330,7 +437,11 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 						     .files = { &keepalived_defaults[i], 1 } };
 		daemons_read_keepalived(&none, w->search_arena, &files);
 	}
-	w->instances = keepalived_read_conf(text_or(text.data, ""), host, w->search_arena,
+	const char *id = arena_strndup(w->search_arena, host, strcspn(host, "."));
+	if (first != NULL)
+		id = text_or(first->config_id, id);
+	w->keepalived_changed_ms = files.changed_ms;
+	w->instances = keepalived_read_conf(text_or(text.data, ""), id, w->search_arena,
 					    &w->instance_count);
 	bytes_done(&text);
 	if (w->instance_count > 0 || w->daemons.keepalived.count > 0)
@@ -339,30 +450,18 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 		adverts_listen(&w->adverts, &w->instances[i]);
 }
 
-/* Reads the journal of keepalived's processes, or else the file that gets their console output. */
-static void network_answer_read_log(struct network_watch *w)
+static void network_answer_read_log(struct network_watch *w, struct vrrp_instance *instances,
+				    struct arena *arena, struct network_facts *facts)
 {
-	const char *argv[16] = { "journalctl", "--quiet",      "--no-pager",
-				 "--boot",     "--output=cat", "--lines=2000" };
-	size_t count = 6;
-	struct bytes text = { 0 };
-	struct stat info;
 	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
-	if (first == NULL)
-		return;
-	VEC_FOREACH (const struct daemon_process, process, &w->daemons.keepalived) {
-		if (!process->untrusted && count + 1 < ARRAY_SIZE(argv))
-			argv[count++] = arena_printf(w->search_arena, "_PID=%d", (int)process->pid);
-	}
-	const char *console = arena_printf(w->search_arena, "/proc/%d/fd/2", (int)first->pid);
-	if (stat(console, &info) == 0 && S_ISREG(info.st_mode) && info.st_size > 0)
-		output_read_tail(console, LOG_TAIL, &text);
-	else
-		output_run(argv, &text);
-	keepalived_read_log(text_or(text.data, ""), w->instances, w->instance_count,
-			    w->search_arena);
-	bytes_done(&text);
-	w->logged_ms = clock_mono_ms();
+	keepalived_log_refresh(&w->log, &w->daemons.keepalived, arena);
+	facts->is_log_late = keepalived_log_is_late(&w->log);
+	const char *text = facts->is_log_late ? "" : text_or(w->log.text.data, "");
+	keepalived_read_log(text, instances, w->instance_count, arena);
+	if (first != NULL)
+		facts->has_keepalived_draft =
+			w->keepalived_changed_ms >
+			MAX(first->started_ms + START_TICK_MS, keepalived_find_reload_ms(text));
 }
 
 static void network_answer_search(struct network_watch *w, const char *host, struct arena *arena)
@@ -372,9 +471,8 @@ static void network_answer_search(struct network_watch *w, const char *host, str
 	w->search_arena = arena_new();
 	w->sees_processes = daemons_find(w->search_arena, &w->daemons);
 	w->searched_ms = clock_mono_ms();
-	w->logged_ms = 0;
-	network_answer_search_haproxy(w, arena);
 	network_answer_search_keepalived(w, host);
+	network_answer_search_haproxy(w, arena);
 }
 
 static bool network_answer_has_exited(const struct vec *processes)
@@ -397,11 +495,12 @@ static bool network_answer_is_search_due(const struct network_watch *w)
 	       network_answer_has_exited(&w->daemons.keepalived);
 }
 
-static enum network_process network_answer_process(const struct network_watch *w, pid_t pid)
+static enum network_process network_answer_process(const struct network_watch *w, pid_t pid,
+						   struct arena *arena)
 {
 	if (pid == 0)
 		return w->sees_processes ? PROCESS_STOPPED : PROCESS_UNKNOWN;
-	return daemons_state(pid) == 'T' ? PROCESS_SUSPENDED : PROCESS_RUNNING;
+	return daemons_is_suspended(pid, arena) ? PROCESS_SUSPENDED : PROCESS_RUNNING;
 }
 
 /* The host. */
@@ -441,7 +540,7 @@ static void network_answer_note_addresses(struct network_watch *w, const struct 
 		bytes_printf(&now, "%s ", addresses->items[i]);
 	if (w->addresses.data != NULL && strcmp(w->addresses.data, now.data) != 0) {
 		w->moved_ms = clock_mono_ms();
-		w->logged_ms = 0;
+		w->log.due_ms = 0;
 	}
 	bytes_done(&w->addresses);
 	w->addresses = now;
@@ -470,12 +569,11 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 		return;
 	const struct daemon_process *newest =
 		processes->count == 0 ? NULL : vec_last(processes, sizeof(*newest));
-	if (newest != NULL && clock_mono_ms() - w->logged_ms >= LOG_MS)
-		network_answer_read_log(w);
 	adverts_receive(&w->adverts, &facts->addresses);
 
 	struct vrrp_instance *all =
 		arena_copy(arena, w->instances, w->instance_count, sizeof(*all));
+	network_answer_read_log(w, all, arena, facts);
 	for (size_t n = 0; n < w->instance_count; n++) {
 		struct vrrp_instance *v = &all[n];
 		/* The former master may have advertised until we took over. */
@@ -489,20 +587,30 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 			v->heard = TRI_UNKNOWN;
 		}
 	}
-	facts->keepalived = network_answer_process(w, newest == NULL ? 0 : newest->pid);
+	facts->keepalived = network_answer_process(w, newest == NULL ? 0 : newest->pid, arena);
 	facts->expects_keepalived = w->expects_keepalived;
 	facts->instances = all;
 	facts->instance_count = w->instance_count;
 }
 
-static void network_answer_add_haproxy(const struct network_watch *w, struct network_facts *facts)
+static bool network_answer_needs_nonlocal_bind(const char *failure, struct arena *arena)
+{
+	return failure != NULL && strstr(failure, strerror(EADDRNOTAVAIL)) != NULL &&
+	       same_text(output_read_text(arena, "/proc/sys/net/ipv4/ip_nonlocal_bind"), "0\n");
+}
+
+static void network_answer_add_haproxy(const struct network_watch *w, struct arena *arena,
+				       struct network_facts *facts)
 {
 	const struct watch_haproxy *h = &w->haproxy;
 	facts->proxies = h->proxies;
 	facts->proxy_count = h->proxy_count;
-	if (w->socket == NULL || h->file == NULL)
+	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
 		return;
-	facts->haproxy = network_answer_process(w, h->worker);
+	facts->haproxy = network_answer_process(w, h->worker, arena);
+	facts->haproxy_unit = w->unit.found.name;
+	facts->haproxy_failure = w->unit.failure;
+	facts->needs_nonlocal_bind = network_answer_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->haproxy_conf = h->file;
 	facts->haproxy_error = h->error;
 	facts->is_conf_unchecked = !h->is_judged;
@@ -537,7 +645,9 @@ static void network_answer_add_stops(struct network_watch *w, struct arena *aren
 	if (w->instance_count == 0)
 		return;
 	facts->stops[EDIT_HAPROXY] = network_answer_watch_stops(
-		&w->stops[EDIT_HAPROXY], "haproxy.service", w->haproxy.worker, arena);
+		&w->stops[EDIT_HAPROXY],
+		arena_printf(arena, "%s.service", facts_haproxy_unit(facts)), w->haproxy.worker,
+		arena);
 	facts->stops[EDIT_KEEPALIVED] =
 		network_answer_watch_stops(&w->stops[EDIT_KEEPALIVED], "keepalived.service",
 					   keepalived == NULL ? 0 : keepalived->pid, arena);
@@ -617,7 +727,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	if (network_answer_is_search_due(w))
 		network_answer_search(w, facts.host, arena);
 	network_answer_add_vrrp(w, interfaces, arena, &facts);
-	network_answer_add_haproxy(w, &facts);
+	network_answer_add_haproxy(w, arena, &facts);
 	network_answer_add_edits(w, arena, &facts);
 	network_answer_add_stops(w, arena, &facts);
 	facts.dead_units = host_tools_find_dead_units("/run/systemd", arena);
@@ -628,11 +738,13 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	return facts;
 }
 
-/* Whether an advert that may still come would change the result of a single check. */
-static bool network_answer_awaits_advert(const struct network_watch *w,
+/* Whether an advert or a log that may still come would change the result of a single check. */
+static bool network_answer_is_incomplete(const struct network_watch *w,
 					 const struct network_facts *facts)
 {
 	int64_t listened_ms = clock_mono_ms() - w->adverts.since_ms;
+	if (facts->is_log_late && clock_mono_ms() - w->log.begun_ms < LISTEN_MAX_MS)
+		return true;
 	if (w->adverts.fd == -1 || listened_ms >= LISTEN_MAX_MS)
 		return false;
 	for (size_t i = 0; i < facts->instance_count; i++) {
@@ -670,7 +782,7 @@ void network_answer(int argc, char **argv)
 		struct arena *arena = arena_new();
 		struct bytes text = { 0 };
 		const struct network_facts facts = network_answer_gather(&w, arena);
-		bool waits = sent.data == NULL && network_answer_awaits_advert(&w, &facts);
+		bool waits = sent.data == NULL && network_answer_is_incomplete(&w, &facts);
 		/* A host that dies must be noticed before its partner takes over. */
 		int64_t heartbeat_ms = facts.instance_count > 0 ? 0 : 4 * TICK_MS;
 		facts_write(&facts, &text);

@@ -67,11 +67,11 @@ static void output_copy(int fd, int64_t deadline_ms, struct bytes *out)
 	bytes_replace_nul(out);
 }
 
-bool output_run(const char *const *argv, struct bytes *out)
+bool output_begin(struct output_job *job, const char *const *argv)
 {
 	int ends[2];
-	bytes_append(out, "", 0);
-	if (output_is_late(programs_deadline_ms) || pipe2(ends, O_CLOEXEC) == -1)
+	*job = (struct output_job){ .pid = 0 };
+	if (pipe2(ends, O_CLOEXEC) == -1)
 		return false;
 	size_t count = 1;
 	while (argv[count] != NULL)
@@ -91,13 +91,46 @@ bool output_run(const char *const *argv, struct bytes *out)
 	}
 	free(words);
 	close(ends[1]);
-	if (child > 0)
-		output_copy(ends[0], programs_deadline_ms, out);
-	if (child > 0 && output_is_late(programs_deadline_ms))
-		kill(child, SIGKILL);
-	close(ends[0]);
+	if (child == -1) {
+		close(ends[0]);
+		return false;
+	}
+	*job = (struct output_job){ .pid = child, .fd = ends[0] };
+	bytes_append(&job->text, "", 0);
+	return true;
+}
+
+bool output_continue(struct output_job *job, int64_t deadline_ms)
+{
+	output_copy(job->fd, deadline_ms, &job->text);
+	job->is_complete = !output_is_late(deadline_ms);
+	return job->is_complete;
+}
+
+bool output_end(struct output_job *job, struct bytes *out)
+{
 	int status = -1;
-	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
+	if (job->pid == 0)
+		return false;
+	if (!job->is_complete)
+		kill(job->pid, SIGKILL);
+	close(job->fd);
+	waitpid(job->pid, &status, 0);
+	if (out != NULL)
+		bytes_append(out, job->text.data, job->text.len);
+	bytes_done(&job->text);
+	job->pid = 0;
+	return status == 0;
+}
+
+bool output_run(const char *const *argv, struct bytes *out)
+{
+	struct output_job job;
+	bytes_append(out, "", 0);
+	if (output_programs_are_late() || !output_begin(&job, argv))
+		return false;
+	output_continue(&job, programs_deadline_ms);
+	return output_end(&job, out);
 }
 
 bool output_read_tail(const char *path, size_t most, struct bytes *out)

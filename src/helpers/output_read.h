@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "base/bytes.h"
 
@@ -19,6 +20,22 @@ struct arena;
 /* Runs a program and appends its standard output to `out`, NUL-terminated; drops its standard error. `argv` ends with NULL.
  * False if the program did not run or failed. */
 bool output_run(const char *const *argv, struct bytes *out);
+
+/* The same in steps, for a program that may take long. */
+struct output_job {
+	pid_t pid; /* 0: none is running */
+	int fd;
+	struct bytes text;
+	bool is_complete;
+};
+
+bool output_begin(struct output_job *job, const char *const *argv);
+
+/* Reads until the output ends, and returns true, or until a monotonic deadline; 0: none. */
+bool output_continue(struct output_job *job, int64_t deadline_ms);
+
+/* Kills the program unless its output is complete, and appends that to `out`, which may be NULL. */
+bool output_end(struct output_job *job, struct bytes *out);
 
 /* Gives all programs that are run from now on this much time together: later ones are killed, or not started. 0 ends the limit. */
 void output_limit_programs(int64_t limit_ms);

@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """Two hosts with a real keepalived and a real HAProxy, each in its own namespaces, which end with the test."""
 
+import glob
 import json
 import os
 import re
@@ -18,6 +19,7 @@ from test_haproxy import DEADLINE
 
 VIP = "192.0.2.100"
 PATH = f"{BUILD}:{os.environ['PATH']}:/usr/sbin:/sbin"
+POSTGRESQL = [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
 APART = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 
 HAPROXY = """global
@@ -55,6 +57,20 @@ vrrp_instance shop {{
         alive weight {weight}
     }}
 }}
+"""
+
+# `systemctl show` of the package's unit, which is unused, and of the site's own.
+UNITS = """Result=success
+ExecStart={ path=/usr/sbin/haproxy ; argv[]=/usr/sbin/haproxy -Ws -f /etc/haproxy/haproxy.cfg ; ignore_errors=no }
+Id=haproxy.service
+StateChangeTimestampMonotonic=0
+
+Result=exit-code
+ExecStart={ path=/usr/sbin/haproxy ; argv[]=/usr/sbin/haproxy -Ws -f ${CONFIG} $MORE ; ignore_errors=no }
+Environment=CONFIG=/etc/haproxy/haproxy.cfg "MORE=-f /nowhere"
+EnvironmentFiles=/run/options (ignore_errors=yes)
+Id=edge.service
+StateChangeTimestampMonotonic=5000000
 """
 
 # Enters the host that the stand-in for ssh is to log in to.
@@ -214,6 +230,68 @@ class Pair(cli_case.Case):
         self.on("lb2", "touch /run/fail")
         self.until(lambda: self.on("lb2", "cat /run/log"), "Entering FAULT")
         self.until_check(f"CRITICAL: VIP {VIP} is not on any host")
+
+    def start_one(self, name, *changes, options="", output=">/run/log 2>&1", logged="Entering"):
+        text = KEEPALIVED.format(router=51, priority=103 - int(name[-1]), weight=0, vip=VIP)
+        for old, new in changes:
+            text = text.replace(old, new)
+        self.on(name, f"cp {self.write('conf', text)} /etc/keepalived/keepalived.conf; (keepalived -n -l -P {options} {output}) >/dev/null &")
+        self.until(lambda: self.on(name, "cat /run/log", check=False), logged)
+
+    def check_on(self, name, *options):
+        return self.on(name, shlex.join([HOLTER, "check", "--pacemaker=off", "--corosync=off", *options]), check=False)
+
+    def stand_in(self, program, script):
+        os.chmod(self.write(program, f"#!/bin/sh\n{script}\n"), 0o755)
+
+    def test_a_renamed_keepalived_is_read_with_its_config_id(self):
+        self.start_one("lb1", (VIP, f"@dc.east {VIP}"), ("script_user root", "script_user root\nprocess_name a\nvrrp_process_name b"),
+                       options="-i dc.east", logged="Entering MASTER")
+        self.assertRegex(self.check_on("lb1"), f"OK: .*VIP {VIP} on lb1")
+
+    def test_adverts_with_an_authentication_header_are_heard(self):
+        changes = ("vrrp_version 3", ""), ("advert_int 0.5", "authentication {\nauth_type AH\nauth_pass x\n}")
+        self.start_one("lb1", *changes)
+        self.start_one("lb2", *changes)
+        self.until(lambda: self.check_on("lb2"), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+
+    def test_an_edit_of_keepalived_conf_is_a_draft_until_the_reload(self):
+        self.start_one("lb1", logged="Entering MASTER")
+        self.on("lb1", f"sed -i s/{VIP}/192.0.2.101/ /etc/keepalived/keepalived.conf")
+        self.assertNotIn("CRITICAL", self.check_on("lb1"))
+        self.on("lb1", "kill -HUP $(cat /run/keepalived.pid)")
+        self.until(lambda: self.on("lb1", "cat /run/log"), "Reloading")
+        self.assertNotIn("keepalived-draft", self.report("lb1"))
+
+    def test_a_hung_journal_hides_no_outage(self):
+        self.stand_in("journalctl", 'case "$*" in *_PID=*) exec sleep 600 ;; esac')
+        self.on("lb1", "touch /run/fail")
+        self.start_one("lb1", output="2>&1 | cat >/run/log", logged="failed")
+        self.assertIn(f"CRITICAL: VIP {VIP} is not on any host", self.check_on("lb1"))
+
+    def test_a_stopped_haproxy_is_checked_with_the_files_of_its_unit(self):
+        self.on("lb1", "cd /etc/haproxy; echo ' default_backend api' >>haproxy.cfg; mkdir more; echo 'backend api' >more/api.cfg;"
+                       "echo 'MORE=\"-f /etc/haproxy/more\"' >/run/options; kill $(cat /run/haproxy.pid)")
+        self.assertNotIn("default_backend", self.until(lambda: self.report("lb1"), "\tstopped\t"))
+        self.stand_in("systemctl", f"cat {self.write('shown', UNITS)}")
+        self.stand_in("journalctl", "echo '[ALERT]    (7) : backend a has no server available!'; echo '[ALERT]    (8) : Cannot fork.'")
+        report = self.report("lb1")
+        self.assertIn("haproxy-unit\tedge\tCannot fork.\n", report)
+        self.assertNotIn("conf-unchecked", report)
+        self.on("lb1", "echo ' nonsense' >>/etc/haproxy/more/api.cfg")
+        self.assertIn("more/api.cfg:2", self.report("lb1"))
+
+    @unittest.skipUnless(POSTGRESQL and shutil.which("openssl"), "PostgreSQL or openssl is not installed")
+    def test_a_probe_uses_tls_if_postgresql_demands_it(self):
+        self.on("lb1", f"""install -d -o postgres /run/db; cd /run/db; setpriv --reuid=postgres sh -ec '
+            {POSTGRESQL[0]}/initdb --no-sync --no-locale --auth=trust .; echo hostssl all postgres all trust >pg_hba.conf
+            openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=lb1 -keyout server.key -out server.crt 2>&1
+            {POSTGRESQL[0]}/pg_ctl start -D . -l log -o "--ssl=on -k /run/db -h 127.0.0.1"'""")
+        self.addCleanup(self.on, "lb1", f"cd /run/db; setpriv --reuid=postgres {POSTGRESQL[0]}/pg_ctl stop -D .")
+        for user, wanted in ("postgres", "OK: "), ("other", "CRITICAL: .*pg_hba.conf"):
+            conf = self.write("holter.conf", f'cluster shop {{ pacemaker = off corosync = off probe = {{"db=postgresql://{user}@127.0.0.1"}} }}\n')
+            self.assertRegex(self.on("lb1", f"{HOLTER} check --config={conf}", check=False), wanted)
+        self.assertNotIn("could not accept", self.on("lb1", "cat /run/db/log"))
 
     def test_two_masters(self):
         self.start(routers=(51, 52))

@@ -10,5 +10,5 @@
 
 struct io_job;
 
-/* Sends a few bytes, which must fit the socket's buffer. A broken connection shows when reading. */
+/* Sends a few bytes on any local SOCKET request, which must fit the socket's buffer. A broken connection shows when reading. */
 void socket_reply(struct io_job *job, const char *data, size_t len);

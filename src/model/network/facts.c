@@ -32,6 +32,36 @@ static const char *const listener_words[] = { "unknown", "running", "suspended",
 					      "stopped", "failed",  NULL };
 static const char *const program_words[] = { "haproxy", "keepalived", NULL };
 
+/* The lines that are only a word, and the bool that each one sets. */
+struct facts_flag {
+	const char *word;
+	size_t offset;
+};
+
+static const struct facts_flag host_flags[] = {
+	{ "silent", offsetof(struct network_facts, is_silent) },
+	{ "expects-keepalived", offsetof(struct network_facts, expects_keepalived) },
+	{ "keepalived-draft", offsetof(struct network_facts, has_keepalived_draft) },
+	{ "log-late", offsetof(struct network_facts, is_log_late) },
+	{ "needs-nonlocal-bind", offsetof(struct network_facts, needs_nonlocal_bind) },
+	{ "conf-unchecked", offsetof(struct network_facts, is_conf_unchecked) },
+	{ "logs-no-requests", offsetof(struct network_facts, logs_no_requests) },
+	{ NULL, 0 },
+};
+
+static const struct facts_flag probe_flags[] = {
+	{ "timed-out", offsetof(struct network_probe, has_timed_out) },
+	{ "intermittent", offsetof(struct network_probe, is_intermittent) },
+	{ "unreached", offsetof(struct network_probe, is_unreached) },
+	{ "refused", offsetof(struct network_probe, is_refused) },
+	{ NULL, 0 },
+};
+
+const char *facts_haproxy_unit(const struct network_facts *facts)
+{
+	return text_or(facts->haproxy_unit, "haproxy");
+}
+
 const char *facts_state_name(enum vrrp_state state)
 {
 	return state_words[state];
@@ -102,6 +132,14 @@ static void facts_write_each(struct bytes *out, const char *kind, const struct n
 		FIELDS_PUT(out, NULL, kind, names->items[i]);
 }
 
+static void facts_write_flags(const struct facts_flag *flags, const void *owner, struct bytes *out)
+{
+	for (; flags->word != NULL; flags++) {
+		if (*(const bool *)((const char *)owner + flags->offset))
+			FIELDS_PUT(out, NULL, flags->word);
+	}
+}
+
 static void facts_write_instance(const struct vrrp_instance *v, struct bytes *out)
 {
 	FIELDS_PUT(out, NULL, "vrrp", v->name, v->interface, NUMBER(v->router_id),
@@ -160,16 +198,13 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   facts->haproxy_error);
 	facts_write_each(out, "address", &facts->addresses);
 	facts_write_each(out, "loopback", &facts->loopback);
-	if (facts->expects_keepalived)
-		FIELDS_PUT(out, NULL, "expects-keepalived");
+	facts_write_flags(host_flags, facts, out);
+	if (facts->haproxy_unit != NULL)
+		FIELDS_PUT(out, NULL, "haproxy-unit", facts->haproxy_unit, facts->haproxy_failure);
 	for (size_t i = 0; i < facts->instance_count; i++)
 		facts_write_instance(&facts->instances[i], out);
 	for (size_t i = 0; i < facts->proxy_count; i++)
 		facts_write_proxy(&facts->proxies[i], out);
-	if (facts->is_conf_unchecked)
-		FIELDS_PUT(out, NULL, "conf-unchecked");
-	if (facts->logs_no_requests)
-		FIELDS_PUT(out, NULL, "logs-no-requests");
 	for (size_t i = 0; i < facts->edit_count; i++) {
 		const struct network_edit *edit = &facts->edits[i];
 		FIELDS_PUT(out, NULL, "edit", program_words[edit->program], edit->file,
@@ -191,14 +226,9 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		const struct network_probe *probe = &facts->probes[i];
 		FIELDS_PUT(out, NULL, "probe", probe->url, probe->service, NUMBER(probe->works),
 			   probe->reason);
-		if (probe->has_timed_out)
-			FIELDS_PUT(out, NULL, "timed-out");
-		if (probe->is_intermittent)
-			FIELDS_PUT(out, NULL, "intermittent");
+		facts_write_flags(probe_flags, probe, out);
 		if (probe->failing_ms > 0)
 			FIELDS_PUT(out, NULL, "failing", NUMBER(probe->failing_ms));
-		if (probe->is_unreached)
-			FIELDS_PUT(out, NULL, "unreached");
 	}
 	for (size_t i = 0; i < facts->need_count; i++)
 		FIELDS_PUT(out, NULL, "need", facts->needs[i].service, facts->needs[i].needed);
@@ -321,9 +351,13 @@ static void facts_read_loopback(struct facts_reader *r)
 	facts_push_name(r, &r->loopback);
 }
 
-static void facts_read_expects(struct facts_reader *r)
+/* The name becomes an argument of systemctl, for which it must be no option, path or pattern. */
+static void facts_read_haproxy_unit(struct facts_reader *r)
 {
-	r->out->expects_keepalived = true;
+	const char *name = r->line.items[1];
+	if (name[0] != '-' && strpbrk(name, "/*?[ ") == NULL && strstr(name, ".target") == NULL)
+		r->out->haproxy_unit = facts_text(r, 1);
+	r->out->haproxy_failure = facts_text(r, 2);
 }
 
 static void facts_read_vip(struct facts_reader *r)
@@ -371,16 +405,6 @@ static void facts_read_proxy(struct facts_reader *r)
 static void facts_read_bind(struct facts_reader *r)
 {
 	VEC_PUSH(&r->binds, struct network_endpoint, facts_endpoint(r, 1));
-}
-
-static void facts_read_quiet(struct facts_reader *r)
-{
-	r->out->logs_no_requests = true;
-}
-
-static void facts_read_unchecked(struct facts_reader *r)
-{
-	r->out->is_conf_unchecked = true;
 }
 
 static void facts_read_edit(struct facts_reader *r)
@@ -475,28 +499,12 @@ static void facts_read_failing(struct facts_reader *r)
 	probe->failing_ms = ms;
 }
 
-static void facts_read_unreached(struct facts_reader *r)
+static void facts_read_flag(const struct facts_flag *flags, const char *word, void *owner)
 {
-	if (r->probes.count == 0)
-		return;
-	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
-	probe->is_unreached = true;
-}
-
-static void facts_read_timed_out(struct facts_reader *r)
-{
-	if (r->probes.count == 0)
-		return;
-	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
-	probe->has_timed_out = true;
-}
-
-static void facts_read_intermittent(struct facts_reader *r)
-{
-	if (r->probes.count == 0)
-		return;
-	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
-	probe->is_intermittent = true;
+	for (; flags->word != NULL; flags++) {
+		if (strcmp(flags->word, word) == 0)
+			*(bool *)((char *)owner + flags->offset) = true;
+	}
 }
 
 static void facts_read_need(struct facts_reader *r)
@@ -523,7 +531,6 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "call", 5, facts_read_call },
 		{ "probe", 4, facts_read_probe },
 		{ "failing", 1, facts_read_failing },
-		{ "unreached", 0, facts_read_unreached },
 		{ "keys", 2, facts_read_keys },
 		{ "key", 1, facts_read_key },
 		{ "key-port", 1, facts_read_key_port },
@@ -531,13 +538,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "stateless", 0, facts_read_stateless },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
-		{ "expects-keepalived", 0, facts_read_expects },
-		{ "logs-no-requests", 0, facts_read_quiet },
-		{ "conf-unchecked", 0, facts_read_unchecked },
+		{ "haproxy-unit", 2, facts_read_haproxy_unit },
 		{ "edit", 7, facts_read_edit },
 		{ "stopped", 2, facts_read_stopped },
-		{ "timed-out", 0, facts_read_timed_out },
-		{ "intermittent", 0, facts_read_intermittent },
 		{ "dead-unit", 1, facts_read_dead_unit },
 		{ "lacks", 1, facts_read_lacks },
 	};
@@ -547,7 +550,12 @@ static bool facts_read_line(struct facts_reader *r)
 		if (r->line.count <= kinds[i].fields)
 			return false;
 		kinds[i].read(r);
+		return true;
 	}
+	facts_read_flag(host_flags, r->line.items[0], r->out);
+	if (r->probes.count > 0)
+		facts_read_flag(probe_flags, r->line.items[0],
+				vec_last(&r->probes, sizeof(struct network_probe)));
 	return true;
 }
 

@@ -130,6 +130,7 @@ struct network_probe {
 	bool is_intermittent; /* it works, but has failed repeatedly in the last seconds, for `reason` */
 	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
 	bool is_unreached; /* its connection was neither accepted nor refused */
+	bool is_refused; /* its connection was */
 };
 
 /* One backend depends on another. */
@@ -155,17 +156,23 @@ struct network_edit {
 struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
+	bool is_silent; /* no `host`, although it has reported before, or its helper is running */
 	struct names addresses; /* of its interfaces, except the loopback */
 	struct names
 		loopback; /* those added to the loopback, which several hosts may share (anycast, direct routing) */
 
 	enum network_process keepalived;
 	bool expects_keepalived; /* it starts at boot, or was seen running */
+	bool has_keepalived_draft; /* keepalived.conf has changed since its last known load */
+	bool is_log_late; /* so the states of the instances are unknown */
 	const struct vrrp_instance *instances;
 	size_t instance_count;
 
 	/* The HAProxy that has the socket which holter reads. */
 	enum network_process haproxy;
+	const char *haproxy_unit; /* without ".service"; NULL: unknown */
+	const char *haproxy_failure; /* why that has failed, or NULL */
+	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	const char *
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
@@ -191,6 +198,9 @@ struct network_facts {
 	const struct network_need *needs; /* declared ones */
 	size_t need_count;
 };
+
+/* The unit that starts HAProxy, or else the usual one. */
+const char *facts_haproxy_unit(const struct network_facts *facts);
 
 void facts_write(const struct network_facts *facts, struct bytes *out);
 

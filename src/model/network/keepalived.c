@@ -6,9 +6,11 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/hash.h"
 #include "base/map.h"
@@ -44,7 +46,7 @@ struct conf_tracker {
 
 struct conf_reader {
 	struct arena *arena;
-	const char *host;
+	const char *id;
 	struct map variables; /* to indices into `values` */
 	struct vec values; /* const char * */
 	struct conf_statement last; /* names the block if a brace follows */
@@ -249,7 +251,7 @@ static void keepalived_read_conf_line(struct conf_reader *r, const char *line)
 		bool others = line[1] == '^';
 		line += 1 + others;
 		size_t len = strcspn(line, " \t");
-		if (same_text(arena_strndup(r->arena, line, len), r->host) == others)
+		if (same_text(arena_strndup(r->arena, line, len), r->id) == others)
 			return;
 		line += len + strspn(line + len, " \t");
 	}
@@ -289,12 +291,11 @@ static void keepalived_add_trackers(const struct conf_reader *r, struct vrrp_ins
 		instance->weight = 0;
 }
 
-struct vrrp_instance *keepalived_read_conf(const char *text, const char *host, struct arena *arena,
+struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
 					   size_t *count)
 {
-	struct conf_reader r = { .arena = arena };
-	r.host = arena_strndup(arena, host, strcspn(host, "."));
-	keepalived_define(&r, "_INSTANCE", r.host);
+	struct conf_reader r = { .arena = arena, .id = id };
+	keepalived_define(&r, "_INSTANCE", id);
 	for (char *rest = arena_strdup(arena, text); rest != NULL;)
 		keepalived_read_conf_line(&r, strsep(&rest, "\n"));
 	while (r.depth > 0)
@@ -404,4 +405,22 @@ void keepalived_read_log(const char *text, struct vrrp_instance *instances, size
 			instance->script = r.failed_script;
 		}
 	}
+}
+
+int64_t keepalived_find_reload_ms(const char *text)
+{
+	const char *line = NULL;
+	for (const char *at = text; (at = strstr(at, ": Reloading")) != NULL; at++)
+		line = at;
+	if (line == NULL)
+		return 0;
+	while (line > text && line[-1] != '\n')
+		line--;
+	struct tm local = { .tm_isdst = -1 };
+	int64_t seconds;
+	if (strptime(line, "%a %b %d %T %Y", &local) != NULL)
+		seconds = mktime(&local);
+	else if (!num_i64_bytes(line, strcspn(line, "."), 0, CLOCK_END_MS / 1000, &seconds))
+		return 0;
+	return (seconds + 1) * 1000;
 }

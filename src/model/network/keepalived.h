@@ -10,10 +10,14 @@
 
 struct arena;
 
-/* Returns the instances of a keepalived.conf whose included files are in place. `host` is the name that selects "@host" lines. */
-struct vrrp_instance *keepalived_read_conf(const char *text, const char *host, struct arena *arena,
+/* Returns the instances of a keepalived.conf whose included files are in place. `id` selects "@id" lines. */
+struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
 					   size_t *count);
 
 /* Sets the state and the trouble of each instance from the end of a log. */
 void keepalived_read_log(const char *text, struct vrrp_instance *instances, size_t count,
 			 struct arena *arena);
+
+/* When a log from the console or `journalctl --output=short-unix` last has a reload, rounded up
+ * to a second; 0: it has none. */
+int64_t keepalived_find_reload_ms(const char *text);

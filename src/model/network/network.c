@@ -222,6 +222,10 @@ static bool network_is_abandoned(const struct network_join *join, const struct n
 	}
 	for (size_t i = 0; i < vip->member_count; i++) {
 		const struct network_member *member = &vip->members[i];
+		/* keepalived would have taken over, so it hears a master that holter cannot. */
+		if (join->network->host_count == 1 && member->vrrp->state == VRRP_BACKUP &&
+		    member->host->facts->keepalived == PROCESS_RUNNING)
+			return false;
 		if (member->vrrp->heard == TRI_FALSE)
 			return true;
 		bool peers_known = true;
@@ -268,10 +272,25 @@ static bool network_is_new(struct network_join *join, const char *address)
 	       map_add(&join->vip_keys, arena_strdup(join->arena, key), 0);
 }
 
+/* Whether only files say that a VIP should exist, and no running keepalived confirms that. */
+static bool network_is_draft(const struct network_vip *vip)
+{
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i];
+		if (m->holds || !m->host->facts->has_keepalived_draft ||
+		    m->host->facts->keepalived != PROCESS_RUNNING || m->vrrp->state == VRRP_FAULT)
+			return false;
+	}
+	return vip->keepalived && vip->holding == HOLDING_NONE;
+}
+
 static void network_add_vip(struct network_join *join, struct network_vip vip)
 {
 	network_add_members(join, &vip);
 	vip.holding = network_judge(join, &vip);
+	vip.basis = network_is_draft(&vip) ? BASIS_INFERRED : BASIS_OBSERVED;
+	if (vip.basis == BASIS_INFERRED)
+		vip.holding = HOLDING_UNKNOWN;
 	vip.frontends = network_find_frontends(join, vip.address, true);
 	VEC_PUSH(&join->vips, struct network_vip, vip);
 }
@@ -345,7 +364,7 @@ static void network_add_unowned(struct network_join *join, const struct network_
 			continue;
 		const char *address = proxy->binds[0].address;
 		VEC_ADD(&join->vips, struct network_vip, .address = address, .vip = CLUSTER_NONE,
-			.holding = HOLDING_NONE,
+			.basis = BASIS_OBSERVED, .holding = HOLDING_NONE,
 			.frontends = network_find_frontends(join, address, false));
 	}
 }

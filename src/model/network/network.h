@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "model/basis.h"
 #include "model/network/facts.h"
 
 struct arena;
@@ -50,6 +51,7 @@ struct network_vip {
 	const char *address;
 	size_t vip; /* Pacemaker's: index into cluster.vips; else CLUSTER_NONE */
 	bool keepalived;
+	enum basis basis; /* inferred: no host has it, and keepalived may not have loaded it */
 	enum network_holding holding;
 	const struct network_host *holder; /* the first, or NULL */
 	const char *advertiser; /* the address of the host of HOLDING_ELSEWHERE */

@@ -40,7 +40,8 @@ static uint32_t postgresql_read_number(const char *at)
 }
 
 /* The body of an ErrorResponse is fields, each a letter and a string. */
-static void postgresql_read_error(const char *body, size_t len, char *reason, size_t size)
+static enum postgresql_verdict postgresql_read_error(const char *body, size_t len, char *reason,
+						     size_t size)
 {
 	snprintf(reason, size, "error without a message");
 	for (size_t at = 0; at < len; at += strnlen(body + at, len - at) + 1) {
@@ -48,6 +49,12 @@ static void postgresql_read_error(const char *body, size_t len, char *reason, si
 			snprintf(reason, size, "%.*s", (int)strnlen(body + at + 1, len - at - 1),
 				 body + at + 1);
 	}
+	/* PgBouncer has one code for all errors. */
+	static const char unauthorized[] = "C28000";
+	if (memmem(body, len, unauthorized, sizeof(unauthorized)) != NULL ||
+	    strcmp(reason, "SSL required") == 0)
+		return POSTGRESQL_REJECTS;
+	return POSTGRESQL_FAILS;
 }
 
 /* The body of a ParameterStatus is a name and a value. A server reports this one from version 14 on. */
@@ -60,10 +67,8 @@ static bool postgresql_is_read_only(const char *body, size_t len)
 static enum postgresql_verdict postgresql_judge_message(char type, const char *body, size_t len,
 							char *reason, size_t size)
 {
-	if (type == 'E') {
-		postgresql_read_error(body, len, reason, size);
-		return POSTGRESQL_FAILS;
-	}
+	if (type == 'E')
+		return postgresql_read_error(body, len, reason, size);
 	if (type == 'S' && postgresql_is_read_only(body, len)) {
 		snprintf(reason, size, "default_transaction_read_only is on");
 		return POSTGRESQL_FAILS;
