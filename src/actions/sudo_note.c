@@ -27,6 +27,9 @@ static const char *sudo_note_uncovered(const struct step *step, const struct eng
 
 void sudo_note_add(struct plan *plan, const struct engine *engine)
 {
+	const struct source *haproxy = engine_source(engine, SECTION_HAPROXY, NULL);
+	if (haproxy != NULL && haproxy->is_sudoer)
+		return;
 	struct arena *arena = arena_new();
 	const char *program = NULL;
 	for (size_t i = 0; program == NULL && i < plan->steps.count; i++)

@@ -191,7 +191,8 @@ static void text_fold_alike(const struct plan *plan, const struct preview *previ
 	const struct preview_change *change = preview_change_at(preview, at);
 	struct name_list list = { 0 };
 	for (size_t i = at; i < preview->changes.count; i++) {
-		if (text_is_alike(preview_change_at(preview, i), change))
+		if (!preview_change_at(preview, i)->is_support &&
+		    text_is_alike(preview_change_at(preview, i), change))
 			text_list_add(&list, preview_change_at(preview, i)->action.resource);
 	}
 	if (list.count < FOLD_FROM) {
@@ -233,6 +234,7 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 		if (change->phase != phase)
 			text_add(plan, lines, SEVERITY_INFO, "  then");
 		phase = change->phase;
+		folded[i] = folded[i] || change->is_support;
 		if (!folded[i] && !change->action.blocked)
 			text_fold_alike(plan, preview, i, folded, lines);
 		text_add_change(plan, change, folded[i] ? single : lines);

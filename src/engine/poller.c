@@ -303,6 +303,13 @@ static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 static void poller_attempt_failed(struct poller *poller, const char *reason,
 				  enum fetch_failure failure)
 {
+	/* sudo has worked if the socket behind it is dead or hangs. */
+	if (poller->source.section == SECTION_HAPROXY &&
+	    (failure == FAILURE_NO_LISTENER || failure == FAILURE_LATE))
+		poller->by_sudo = false;
+	/* The daemon is stopped on this host, and the next one needs sudo too. */
+	if (poller->by_sudo && !snapshot_is_denial(failure) && poller->source.host_count > 1)
+		poller->sudo_ms = 0;
 	if (poller->by_sudo) {
 		/* The error without sudo is more helpful. */
 		reason = poller->refusal;
@@ -427,6 +434,7 @@ static void poller_on_section(void *user, struct section *section)
 	poller->status.state = FETCH_OK;
 	poller->status.failures = 0;
 	poller->status.took_ms = section->took_ms;
+	poller->status.by_sudo = poller->source.sudo;
 	poller_set_reason(poller, "");
 	/* A document can be old when it is read. */
 	if (poller_is_late(poller, clock_wall_ms()))

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
 
@@ -72,6 +73,26 @@ const char *bundle_host(const struct cluster *cluster, const char *node)
 	if (container == CLUSTER_NONE || cluster->resources[container].pcmk->node_count == 0)
 		return node;
 	return cluster->resources[container].pcmk->nodes[0];
+}
+
+const char *bundle_guest(const struct cluster *cluster, size_t bundle, const char *host)
+{
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	const size_t end = pcmk_subtree_end(pacemaker, bundle);
+	for (size_t i = bundle + 1; i < end; i = pcmk_subtree_end(pacemaker, i)) {
+		struct replica replica;
+		if (bundle_replica(pacemaker, i, &replica) && replica.connection != CLUSTER_NONE &&
+		    same_text(replica.host, host))
+			return pacemaker->resources[replica.connection].id;
+	}
+	return NULL;
+}
+
+bool bundle_is_on(const struct cluster *cluster, const struct pcmk_resource *leaf, const char *node)
+{
+	return pcmk_is_on(leaf, node) ||
+	       (cluster->counts.support.nodes > 0 && leaf->node_count > 0 &&
+		same_text(bundle_host(cluster, leaf->nodes[0]), node));
 }
 
 bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf)

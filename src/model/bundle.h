@@ -31,6 +31,13 @@ bool bundle_replica_of_node(const struct cluster *cluster, const char *node, str
  * a stopped replica. */
 const char *bundle_host(const struct cluster *cluster, const char *node);
 
+/* The guest node of a bundle's replica on a host; NULL if it has none there, or is no bundle. */
+const char *bundle_guest(const struct cluster *cluster, size_t bundle, const char *host);
+
+/* Whether a leaf is on this node, or in a replica that the node hosts. */
+bool bundle_is_on(const struct cluster *cluster, const struct pcmk_resource *leaf,
+		  const char *node);
+
 /* Whether a leaf only supports its replica's workload, which is the inner resource, or else the
  * container. */
 bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf);

@@ -111,13 +111,18 @@ struct printing {
 	struct mark_counts hidden;
 };
 
+static bool text_table_omits(const struct printing *p, size_t row, enum mark mark)
+{
+	return mark == MARK_OK && p->wanted->is_detail != NULL && p->wanted->is_detail(p->wc, row);
+}
+
 /* Prints the rows of one mark, or all for MARK_COUNT, up to the limit. */
 static void print_rows(struct printing *p, enum mark only)
 {
 	size_t count = p->table.count(p->wc);
 	for (size_t row = 0; row < count; row++) {
 		enum mark mark = p->table.mark(p->wc, row);
-		if (only != MARK_COUNT && mark != only)
+		if ((only != MARK_COUNT && mark != only) || text_table_omits(p, row, mark))
 			continue;
 		if (p->printed == p->wanted->limit) {
 			p->hidden.of[mark]++;
@@ -141,6 +146,8 @@ void text_table_print(struct sheet *sheet, const struct text_table *wanted,
 	p.table = pick(wanted, columns);
 	for (size_t row = 0; row < count; row++) {
 		enum mark mark = p.table.mark(wc, row);
+		if (text_table_omits(&p, row, mark))
+			continue;
 		if (all || mark_is_wrong(mark)) {
 			table_measure(&p.table, wc, row, now_ms, p.content);
 			rows++;

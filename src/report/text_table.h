@@ -20,6 +20,8 @@ struct text_table {
 	const struct table *table;
 	const char *columns[TEXT_TABLE_PICK_MAX]; /* names; NULL ends them */
 	const char *details[TEXT_TABLE_PICK_MAX];
+	/* Whether another row stands for this one while it is healthy; or NULL. */
+	bool (*is_detail)(const struct world_cluster *wc, size_t row);
 	size_t limit; /* with more rows than this, those that are well are counted and not printed, and
 		       * of the others the gravest stand first */
 };

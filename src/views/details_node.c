@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
 #include "model/placement/place.h"
@@ -39,6 +40,9 @@ static void add_state(struct details *d, const struct cluster_node *node)
 	details_row(d, "type", ROLE_TEXT, pcmk_node_type_name(p->type));
 	details_row(d, "id", ROLE_TEXT, p->id);
 	details_row(d, "container", ROLE_TEXT, p->container);
+	struct replica replica;
+	if (bundle_replica_of_node(d->cluster, p->name, &replica))
+		details_row(d, "host", ROLE_TEXT, replica.host);
 	details_row(d, "feature set", ROLE_TEXT, p->feature_set);
 	details_row(d, "health", ROLE_TEXT, p->health);
 }

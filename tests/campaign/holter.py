@@ -49,8 +49,8 @@ def verdict_of(snapshot):
 
 
 class Holter:
-    def __init__(self, program, scene, lab):
-        self.scene, self.lab = scene, lab
+    def __init__(self, program, scene, lab, node_package=True):
+        self.scene, self.lab, self.node_package = scene, lab, node_package
         self.home = f"{lab.directory}/holter"
         self.state, self.learned, self.recordings = f"{self.home}/state", f"{self.home}/learned", f"{self.home}/recordings"
         self.environment = {**ENVIRONMENT, "PATH": f"{self.home}/bin:{ENVIRONMENT['PATH']}", "XDG_CONFIG_HOME": self.home, "XDG_STATE_HOME": self.state}
@@ -82,6 +82,8 @@ class Holter:
             print(f'recordings = "{self.recordings}"', 'cluster "lab" {', *settings, "}", sep="\n", file=file)
 
     def install(self, node):
+        if not self.node_package:
+            return
         directory = self.lab.path(node, "/usr/libexec/holter")
         os.makedirs(directory)
         for helper in glob.glob(f"{self.home}/bin/holter-*"):

@@ -6,6 +6,7 @@
 import functools
 import json
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
@@ -20,7 +21,7 @@ def pairs(kind, owner, **values):
 
 def database(name, promoted, port):
     return f"""<bundle id="{name}-bundle"><podman image="tag/{name}" replicas="3" promoted-max="{promoted}"/><network control-port="{port}"/>
-        <primitive id="{name}" class="ocf" provider="heartbeat" type="{name}">{pairs("meta_attributes", name, container_attribute_target="host")}
+        <primitive id="{name}" class="ocf" provider="heartbeat" type="{name}">{pairs("meta_attributes", name, container_attribute_target="host", notify="true")}
         </primitive></bundle>"""
 
 
@@ -42,19 +43,22 @@ def simulate(text, *options):
     with tempfile.NamedTemporaryFile("w") as file:
         print(text, file=file, flush=True)
         subprocess.run(["crm_simulate", f"--xml-file={file.name}", "--simulate", "--in-place", *options], capture_output=True, check=True)
-        return pathlib.Path(file.name).read_text()
+        status = pathlib.Path(file.name).read_text().partition("</configuration>")[2]
+    # crm_simulate writes guests as if they were members.
+    status = re.sub(r'<node_state (?=id="\w+-bundle)(?![^>]*remote_node)', r'\g<0>remote_node="true" ', status)
+    return text.partition("</configuration>")[0] + "</configuration>" + status
 
 
 @functools.cache
-def healthy():
-    """The VIP is on n1, and the Redis primary on n3."""
-    return simulate(simulate(CIB, *(f"--node-up=n{n}" for n in (1, 2, 3))))
+def started(cib=CIB):
+    """By default, the VIP is on n1, and the Redis primary on n3."""
+    return simulate(simulate(cib, *(f"--node-up=n{n}" for n in (1, 2, 3))))
 
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
 class Bundles(Case):
     def holter(self, command, cib=None, haproxy="off"):
-        return run(*command.split(), f"--pacemaker=cib:{self.write('cib.xml', cib or healthy())}", "--corosync=off", f"--haproxy={haproxy}")
+        return run(*command.split(), f"--pacemaker=cib:{self.write('cib.xml', cib or started())}", "--corosync=off", f"--haproxy={haproxy}")
 
     def preview(self, command, cib=None):
         done = self.holter(f"do {command} --preview --format=json", cib)
@@ -63,6 +67,24 @@ class Bundles(Case):
 
     def test_haproxy_is_restarted_through_pacemaker(self):
         self.assertIn("cli-ban-lb-on-n2", self.preview("haproxy-restart n2")["steps"][0]["command"])
+
+    def test_a_sticky_vip_moves_to_the_named_node(self):
+        for option in "", "--keep":
+            preview = self.preview(f"move vip n2 {option}")
+            self.assertEqual([change["to"] for change in preview["changes"] if change["resource"] == "vip"], ["n2"])
+            self.assertEqual([step["command"].split()[1] for step in preview["steps"] if "cli-ban-vip-on-n1" in str(step["command"])], ["--create", "--delete"])
+
+    def test_a_replica_is_promoted_by_its_host(self):
+        shown = self.holter("do promote redis n1 --preview").stdout
+        self.assertRegex(shown, r"redis:\d is promoted on n1")
+        self.assertNotRegex(shown, r"will not move|on redis-bundle-\d")
+
+    def test_a_patch_predicts_that_the_vip_moves_again(self):
+        cib = CIB.replace('node="n1" score="1"/>', 'node="n2" score="2"/><rsc_location id="next" rsc="vip" node="n3" score="1"/>')
+        shown = self.holter("job patch n2 n3 --preview", started(cib)).stdout
+        self.assertIn("2. n3 (promoted: galera and redis)", shown)
+        self.assertRegex(shown, "n3: Short outage: .*vip")
+        self.assertIn("vip 2 times", shown)
 
 
 if __name__ == "__main__":

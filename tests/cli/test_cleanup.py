@@ -60,15 +60,19 @@ class Guests(Case):
         return json.loads(done.stdout)
 
     def test_the_preview_names_the_guests_that_are_fenced(self):
-        first = ["rabbitmq-bundle-0"]
-        for command, guests in (("cleanup rabbitmq-bundle-0 node3", first), ("cleanup rabbitmq", first), ("node-cleanup node3", first), ("cleanup", first),
-                                ("fail-count reset rabbitmq-bundle", first), ("refresh rabbitmq-bundle node2", ["rabbitmq-bundle-1"]),
-                                ("refresh guest1", ["guest1"]), ("cleanup rabbitmq-bundle node2", []), ("refresh vm1", []), ("refresh remote1", []),
-                                ("refresh", [])):
+        for command, guests in (("refresh rabbitmq-bundle node2", ["rabbitmq-bundle-1"]), ("refresh guest1", ["guest1"]),
+                                ("cleanup rabbitmq-bundle node2", []), ("refresh vm1", []), ("refresh remote1", []), ("refresh", [])):
             with self.subTest(command):
                 preview = self.preview(command)
                 self.assertEqual([fencing["node"].split()[0] for fencing in preview["fencing"]], guests)
                 self.assertEqual("to avoid the restart, unmanage" in str(preview["warnings"]), bool(guests))
+
+    def test_a_bundle_is_unmanaged_until_its_connection_is_probed(self):
+        for command in "cleanup rabbitmq-bundle-0 node3", "cleanup rabbitmq", "node-cleanup node3", "cleanup", "fail-count reset rabbitmq-bundle":
+            with self.subTest(command):
+                preview = self.preview(command)
+                self.assertRegex(str(preview["steps"]), "unmanage rabbitmq-bundle.*--cleanup.*until rabbitmq-bundle-0 is running.*delete-parameter=is-managed")
+                self.assertEqual((preview["fencing"], preview["changes"]), ([], []))
 
     def test_the_restart_of_a_replica_is_an_outage_but_leaves_no_member_behind(self):
         self.write("cib.xml", GALERA)

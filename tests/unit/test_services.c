@@ -301,6 +301,29 @@ static void add_steps(const struct plan *plan, struct bytes *out)
 		bytes_printf(out, "note %s\n", plan_note(plan, i));
 }
 
+static void a_node_is_evacuated_without_a_drain_at_level_user(void **state)
+{
+	static const char *const node = "ctl2";
+	struct cluster *cluster = build_cluster("10.0.0.2:8774", "UP", false, 1);
+	struct command_input input = { .cluster = cluster, .now_ms = BUILDER_NOW_MS };
+	struct error err;
+	struct bytes text = { 0 };
+	struct section *section = snapshot_source_find(cluster->snapshot, "haproxy:lb", 0)->section;
+	struct haproxy haproxy = *section->data.haproxy;
+	haproxy.is_level_user = true;
+	section->data.haproxy = &haproxy;
+	assert_true(command_read(command_find("evacuate", &err), &node, 1, &input, &err));
+	struct plan *plan = command_plan(&input, &err);
+	assert_non_null(plan);
+	add_steps(plan, &text);
+	assert_null(strstr(text.data, "say "));
+	assert_non_null(strstr(text.data, "--name=standby"));
+	assert_non_null(strstr(text.data, "requests to api can fail"));
+	bytes_done(&text);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
 static void expect_restart_in_rotation(const char *address)
 {
 	static const char *const server = "api/ctl2";
@@ -445,6 +468,7 @@ static void a_server_goes_back_into_use_after_an_interrupted_restart(UNUSED void
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_node_is_evacuated_without_a_drain_at_level_user),
 		cmocka_unit_test(an_answer_is_read),
 		cmocka_unit_test(damaged_answers_are_read_or_refused),
 		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),

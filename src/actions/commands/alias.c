@@ -41,7 +41,8 @@ bool alias_check_resource(const struct alias *alias, const struct cluster *clust
 	size_t index = lookup_resource(cluster, lookup_resource_name(cluster, word), err);
 	if (index == CLUSTER_NONE)
 		return false;
-	const struct pcmk_resource *r = cluster->resources[lookup_outermost(cluster, index)].pcmk;
-	return r->promotable == TRI_TRUE ||
+	index = lookup_outermost(cluster, index);
+	const struct pcmk_resource *r = cluster->resources[index].pcmk;
+	return cluster_is_promotable(cluster, index) ||
 	       error_set(err, "%s is not promotable; use move to run it on another node", r->id);
 }

@@ -12,6 +12,7 @@
 #include "actions/commands/servers.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
@@ -45,7 +46,8 @@ static bool add_move_back(struct plan *plan, const struct step *steps, size_t le
 	const struct step_change move = step_change_copy(&steps->change, plan->arena);
 	const struct condition there = { .kind = CONDITION_ON_NODE,
 					 .name = move.thing,
-					 .place = move.value,
+					 .place = arena_strdup(plan->arena,
+							       bundle_host(cluster, move.value)),
 					 .wanted = true,
 					 .as_promoted = move.promoted };
 	/* The tool refuses to move what is there already, whoever has brought it back. */

@@ -10,6 +10,7 @@
 #include "actions/commands/server_given.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "model/bundle.h"
 #include "model/names.h"
 #include "model/tri.h"
 
@@ -33,9 +34,10 @@ void placement_of(const struct cluster *cluster, const char *id, struct arena *a
 		if (!pcmk_is_leaf(r) || !has_id(r->id, id) || !pcmk_is_running(r))
 			continue;
 		for (size_t n = 0; n < r->node_count && nodes->count + 1 < room; n++) {
-			place_set_add(on, &nodes->count, r->nodes[n]);
+			const char *host = bundle_host(cluster, r->nodes[n]);
+			place_set_add(on, &nodes->count, host);
 			if (r->role == PCMK_ROLE_PROMOTED)
-				place_set_add(as_promoted, &promoted->count, r->nodes[n]);
+				place_set_add(as_promoted, &promoted->count, host);
 		}
 	}
 }
@@ -52,6 +54,19 @@ static bool is_unsettled(const struct cluster *cluster, const char *id)
 	return false;
 }
 
+/* An agent sets the promotion score of an instance only once it runs, so the scheduler cannot
+ * predict which of those that start are promoted. */
+static bool condition_has_promoted(const struct condition *c, const struct place_set *promoted)
+{
+	for (size_t i = 0; i < c->nodes.count; i++) {
+		const char *node = c->nodes.names[i];
+		if (place_set_has(promoted, node) != place_set_has(&c->promoted, node) &&
+		    !place_set_has(&c->starting, node))
+			return false;
+	}
+	return promoted->count >= c->promoted.count;
+}
+
 static int8_t judge_placed(const struct cluster *cluster, const struct condition *condition)
 {
 	if (is_unsettled(cluster, condition->name))
@@ -61,7 +76,7 @@ static int8_t judge_placed(const struct cluster *cluster, const struct condition
 	struct place_set promoted;
 	placement_of(cluster, condition->name, arena, &nodes, &promoted);
 	bool same = place_set_is_same(&nodes, &condition->nodes) &&
-		    place_set_is_same(&promoted, &condition->promoted);
+		    condition_has_promoted(condition, &promoted);
 	arena_free(arena);
 	return tri_of(same);
 }
@@ -96,7 +111,7 @@ static int8_t judge_on_node(const struct cluster *cluster, const struct conditio
 	struct arena *arena = arena_new();
 	struct place_set nodes;
 	lookup_nodes(cluster, index, condition->as_promoted, arena, &nodes);
-	bool there = place_set_has(&nodes, condition->place);
+	bool there = place_set_has(&nodes, bundle_host(cluster, condition->place));
 	/* While it is on its way it is in two places, or a part of it is. */
 	if (condition->wanted && cluster->resources[index].pcmk->kind <= PCMK_GROUP)
 		there = there && nodes.count == 1;

@@ -68,6 +68,7 @@ struct condition {
 	int64_t since_ms;
 	struct place_set nodes;
 	struct place_set promoted;
+	struct place_set starting; /* those of `nodes` on which an instance starts */
 };
 
 /* TRI_TRUE, TRI_FALSE, or TRI_UNKNOWN where the source that would tell was not read or does not know the

@@ -181,14 +181,78 @@ static const char *const *constraint_leaves_of(const struct cluster *cluster, co
 	return names;
 }
 
+void constraint_undo_move(struct plan *plan, struct step *step, const char *text,
+			  const struct cib_constraint *preference)
+{
+	const struct step_change change = constraint_change(preference);
+	plan_undo_tool(plan, step, text, &change, "cibadmin", "--create", "--scope=constraints",
+		       option_word(plan, "xml-text", constraint_xml(plan, preference)), NULL);
+	constraint_undo(plan, step, preference->id, NULL);
+}
+
+bool constraint_is_sticky(const struct cluster *cluster, const char *id)
+{
+	const size_t index = lookup_resource_id(cluster, id);
+	if (index == CLUSTER_NONE || cluster_is_promotable(cluster, index))
+		return false;
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, index);
+	for (size_t i = index; i < end; i++) {
+		const struct cib_resource *r = cluster->resources[i].cib;
+		if (r != NULL && pcmk_infinity(cib_value(&r->meta, "resource-stickiness")) > 0)
+			return true;
+	}
+	return false;
+}
+
+/* The node that a sticky resource must be banned from to get `there`, or NULL. If it cannot run
+ * there, a ban would send it to a third node. */
+static const char *constraint_find_stuck(const struct cluster *cluster,
+					 const struct condition *there, struct arena *arena)
+{
+	const struct cluster_node *to = cluster_node_find(cluster, there->place);
+	struct place_set nodes;
+	if (!there->wanted || to == NULL || to->pcmk == NULL || lookup_hindrance(to) != NULL ||
+	    !constraint_is_sticky(cluster, there->name))
+		return NULL;
+	lookup_nodes(cluster, lookup_resource_id(cluster, there->name), false, arena, &nodes);
+	if (nodes.count != 1 || place_set_has(&nodes, to->name))
+		return NULL;
+	return arena_strdup(arena, nodes.names[0]);
+}
+
+void constraint_await(struct plan *plan, const struct cluster *cluster,
+		      const struct condition *there)
+{
+	char text[512];
+	const char *wait = arena_printf(plan->arena, "wait until %s",
+					condition_text(there, text, sizeof(text)));
+	const char *from = constraint_find_stuck(cluster, there, plan->arena);
+	const struct cib_constraint ban = {
+		.id = arena_printf(plan->arena, BAN "%s-on-%s", there->name, text_or(from, "")),
+		.kind = CIB_LOCATION,
+		.resource = there->name,
+		.role = "Started",
+		.node = from,
+		.score = "-INFINITY",
+	};
+	if (from == NULL || constraint_find(cluster, ban.id) != NULL) {
+		plan_wait(plan, wait, there, 0);
+		return;
+	}
+	constraint_write(plan,
+			 arena_printf(plan->arena, "ban %s from %s (resource-stickiness=INFINITY)",
+				      there->name, from),
+			 &ban, NULL);
+	/* The ban is removed even if the move fails. */
+	struct step *step = plan_wait(plan, wait, there, 0);
+	step->go_on = step->needed = true;
+	constraint_clear(plan, CIB_LOCATION, ban.id)->settles = 2;
+}
+
 struct step *constraint_clear_when(struct plan *plan, const struct cluster *cluster,
 				   const struct condition *there, const char *id)
 {
-	char text[512];
-	plan_wait(plan,
-		  arena_printf(plan->arena, "wait until %s",
-			       condition_text(there, text, sizeof(text))),
-		  there, 0);
+	constraint_await(plan, cluster, there);
 	struct step *step = constraint_clear(plan, CIB_LOCATION, id);
 	step->stay = constraint_leaves_of(cluster, there->name, plan->arena);
 	step->may_start = there->as_promoted;

@@ -37,7 +37,18 @@ void constraint_undo(struct plan *plan, struct step *step, const char *id,
 void constraint_undo_clear(struct plan *plan, struct step *step,
 			   const struct cib_constraint *constraint);
 
-/* Adds two steps: a wait until the resource is `there`, and the removal of the constraint `id`, which stays if the
- * resource would move back without it. Returns the second step, which has no undo yet. */
+/* Whether a resource has infinite stickiness, which ties with the preference of a move. */
+bool constraint_is_sticky(const struct cluster *cluster, const char *id);
+
+/* Adds a wait until the resource is `there`. A sticky one is banned from its node meanwhile. */
+void constraint_await(struct plan *plan, const struct cluster *cluster,
+		      const struct condition *there);
+
+/* Adds to the undo of a step: writes a preference, and removes it once the resource has moved. */
+void constraint_undo_move(struct plan *plan, struct step *step, const char *text,
+			  const struct cib_constraint *preference);
+
+/* Adds constraint_await() and the removal of the constraint `id`, which stays if the
+ * resource would move back without it. Returns the last step, which has no undo yet. */
 struct step *constraint_clear_when(struct plan *plan, const struct cluster *cluster,
 				   const struct condition *there, const char *id);

@@ -16,6 +16,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/haproxy.h"
 #include "model/network/network.h"
@@ -66,6 +67,17 @@ static bool daemons_is_haproxy_unit(const struct command_input *input)
 	return resource == CLUSTER_NONE ||
 	       text_is_choice("systemd:haproxy|service:haproxy",
 			      text_or(input->cluster->resources[resource].pcmk->agent, ""));
+}
+
+/* The bundle whose container is the node's HAProxy, or NULL. */
+static const struct cluster_resource *daemons_find_bundle(const struct command_input *input)
+{
+	struct replica replica;
+	if (!bundle_replica(input->cluster->pacemaker, daemons_find_resource(input), &replica) ||
+	    replica.inner != CLUSTER_NONE)
+		return NULL;
+	const struct cluster_resource *bundle = &input->cluster->resources[replica.bundle];
+	return text_is_choice("podman|docker", bundle->pcmk->bundle_type) ? bundle : NULL;
 }
 
 static bool daemons_check_config(const struct network_host *host, struct error *err)
@@ -134,12 +146,29 @@ static struct step *daemons_add_systemctl(const struct command_input *input, str
 			   verb, unit);
 }
 
+static struct step *daemons_signal_container(const struct command_input *input, struct plan *plan,
+					     const struct cluster_resource *bundle,
+					     const char *signal)
+{
+	const char *container = input->cluster->resources[daemons_find_resource(input)].pcmk->id;
+	return DAEMONS_RUN(input, plan,
+			   arena_printf(plan->arena, "send SIG%s to %s", signal, container),
+			   bundle->pcmk->bundle_type, "kill",
+			   arena_printf(plan->arena, "--signal=%s", signal), "--", container);
+}
+
 /* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
 static void daemons_kill_suspended(const struct command_input *input, struct plan *plan)
 {
 	const struct network_host *host = daemons_find_host(input, NULL);
 	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED)
 		return;
+	const struct cluster_resource *bundle = daemons_find_bundle(input);
+	if (bundle != NULL) {
+		/* Otherwise the agent kills it, just before its stop times out. */
+		daemons_signal_container(input, plan, bundle, "KILL")->go_on = true;
+		return;
+	}
 	if (!daemons_is_haproxy_unit(input)) {
 		plan_warn(plan, "HAProxy is suspended; if its stop times out, Pacemaker fences %s",
 			  host->name);
@@ -263,10 +292,26 @@ static bool daemons_can_reload_haproxy(const struct command_input *input, struct
 	if (network_is_haproxy_down(host))
 		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",
 				 host->name);
-	if (!daemons_is_haproxy_unit(input))
+	if (!daemons_is_haproxy_unit(input) && daemons_find_bundle(input) == NULL)
 		return error_set(err, "HAProxy on %s is not the unit haproxy; see haproxy-restart",
 				 host->name);
 	return true;
+}
+
+/* SIGUSR2 reloads a master process, and the systemd wrapper of older versions. */
+static void daemons_reload_container(const struct command_input *input, struct plan *plan,
+				     const struct cluster_resource *bundle)
+{
+	const struct cib_storage *storage = bundle->cib == NULL ? NULL : bundle->cib->storage;
+	daemons_signal_container(input, plan, bundle, "USR2");
+	for (size_t i = 0; storage != NULL && i < storage->volume_count; i++) {
+		const struct cib_volume *volume = &storage->volumes[i];
+		if (strcmp(volume->target, "/var/lib/kolla/config_files/src") == 0)
+			plan_warn(plan,
+				  "the container copies %s only when it starts; to load changes "
+				  "from there, use haproxy-restart",
+				  volume->source);
+	}
 }
 
 static bool daemons_plan_haproxy_reload(const struct command_input *input, struct plan *plan,
@@ -274,7 +319,11 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 {
 	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
-	daemons_add_systemctl(input, plan, "reload", "haproxy");
+	const struct cluster_resource *bundle = daemons_find_bundle(input);
+	if (bundle != NULL)
+		daemons_reload_container(input, plan, bundle);
+	else
+		daemons_add_systemctl(input, plan, "reload", "haproxy");
 	daemons_expect_answer(plan, host);
 	daemons_warn_of_runtime_states(input->cluster, plan, host);
 	plan_note_add(plan, "open connections finish in the old process; weights and limits that "

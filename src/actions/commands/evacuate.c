@@ -12,6 +12,7 @@
 #include "actions/commands/servers.h"
 #include "actions/commands/settings.h"
 #include "base/attr.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/tri.h"
 
 /* How long sessions are given to end, and resources to leave. */
@@ -23,6 +24,7 @@
 static bool is_to_leave(const struct command_input *input, const struct cluster_proxy *proxy)
 {
 	return !server_is_awaited(input->cluster, proxy->instance) &&
+	       !server_is_read_only(input->cluster, proxy) &&
 	       proxy->row->state != HAP_STATE_MAINT && proxy->row->state != HAP_STATE_DRAIN;
 }
 
@@ -53,6 +55,35 @@ static bool send_clients_away(const struct command_input *input, struct plan *pl
 			return false;
 	}
 	return true;
+}
+
+#define BACKENDS_NAMED 3
+
+/* Returns whether no server of the node can be drained. */
+static bool evacuate_warn_of_level(const struct cluster *cluster, struct plan *plan,
+				   const struct cluster_node *node)
+{
+	struct map seen = { 0 };
+	struct vec backends = { 0 };
+	size_t read_only = 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[node->servers[i]];
+		if (!server_is_read_only(cluster, server))
+			continue;
+		read_only++;
+		if (map_add(&seen, server->row->proxy, 0))
+			VEC_PUSH(&backends, const char *, server->row->proxy);
+	}
+	if (read_only > 0)
+		plan_warn(plan,
+			  "HAProxy's socket is at level user, which cannot drain servers: when "
+			  "they stop, their sessions are dropped, and requests to %s can fail "
+			  "until the health checks notice",
+			  sentence_names_words(&(struct names){ backends.items, backends.count },
+					       BACKENDS_NAMED, plan->arena));
+	map_done(&seen);
+	vec_done(&backends);
+	return read_only == node->server_count;
 }
 
 static bool can_evacuate(const struct command_input *input, struct error *err)
@@ -88,11 +119,12 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 	balancers_warn_unread(input->cluster, NULL, plan);
 	if (!drain_servers(input, plan, node, err))
 		return false;
-	if (node->server_count > 0)
+	const bool drains = !evacuate_warn_of_level(input->cluster, plan, node);
+	if (drains)
 		balancers_add_notes(input->cluster, plan, name);
 	/* One that was interrupted goes on with what is not done yet. */
 	bool is_standby = node->pcmk->standby == TRI_TRUE;
-	if (node->server_count > 0 && !is_standby) {
+	if (drains && !is_standby) {
 		struct step *wait = plan_wait(
 			plan,
 			arena_printf(plan->arena, "wait for the sessions on %s to finish", name),
@@ -139,7 +171,7 @@ static bool is_left_drained(const struct command_input *input, const struct clus
 	/* One that follows another server is ready when that is. */
 	bool follows = proxy->state != NULL && (proxy->state->admin & SERVER_FORCED_DRAIN) == 0 &&
 		       server_is_drained(proxy->state);
-	return drained && !follows;
+	return drained && !follows && !server_is_read_only(input->cluster, proxy);
 }
 
 /* One that was drained before the evacuation, and stays so. */

@@ -10,6 +10,7 @@
 #include "actions/commands/place_set.h"
 #include "base/arena.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/names.h"
 #include "model/tri.h"
 
@@ -259,10 +260,11 @@ void lookup_nodes(const struct cluster *cluster, size_t index, bool promoted, st
 	for (size_t i = lookup_first_leaf(cluster, index); i != CLUSTER_NONE;
 	     i = lookup_next_leaf(cluster, index, i)) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (!pcmk_is_running(r) || (promoted && r->role != PCMK_ROLE_PROMOTED))
+		if (!pcmk_is_running(r) || (promoted && r->role != PCMK_ROLE_PROMOTED) ||
+		    (i != index && bundle_is_support(cluster->pacemaker, i)))
 			continue;
 		for (size_t n = 0; n < r->node_count; n++)
-			place_set_add(names, &out->count, r->nodes[n]);
+			place_set_add(names, &out->count, bundle_host(cluster, r->nodes[n]));
 	}
 }
 

@@ -15,7 +15,10 @@
 #include "actions/commands/settings.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "model/bundle.h"
 #include "model/tri.h"
+
+#include "base/text.h"
 
 #define NO_CIB "constraints are unknown: the CIB is unavailable"
 
@@ -24,6 +27,7 @@ struct place_target {
 	size_t index;
 	const char *id;
 	bool promotable;
+	bool by_guest; /* a bundle's Promoted role, which only constraints on its guest nodes place */
 	struct place_set nodes; /* where it is: its promoted instances, of a promotable clone */
 	const char *successor; /* see struct application_node; its primary is banned as a whole */
 };
@@ -50,7 +54,10 @@ static bool find_target(const struct command_input *input, struct arena *arena,
 	out->index = lookup_outermost(cluster, named);
 	const struct pcmk_resource *r = cluster->resources[out->index].pcmk;
 	out->id = arena_strdup(arena, r->id);
-	out->promotable = r->promotable == TRI_TRUE;
+	/* A ban takes the whole replica off its host. */
+	out->by_guest = r->kind == PCMK_BUNDLE && strcmp(input->command->name, "move") == 0 &&
+			cluster_is_promotable(cluster, out->index);
+	out->promotable = r->promotable == TRI_TRUE || out->by_guest;
 	lookup_nodes(cluster, out->index, out->promotable, arena, &out->nodes);
 	out->successor = arena_strdup(arena, find_successor(cluster, out->index));
 	return true;
@@ -191,7 +198,9 @@ static struct cib_constraint make_constraint(const struct command_input *input,
 		.role = !target->promotable              ? "Started"
 			: knows_promoted(input->cluster) ? "Promoted"
 							 : "Master",
-		.node = node,
+		.node = target->by_guest
+				? text_or(bundle_guest(input->cluster, target->index, node), node)
+				: node,
 		.score = score,
 	};
 }
@@ -200,7 +209,10 @@ static struct cib_constraint make_constraint(const struct command_input *input,
 static bool check_schema(const struct command_input *input, const struct place_target *target,
 			 bool *by_us, struct error *err)
 {
-	*by_us = target->promotable && !knows_promoted(input->cluster);
+	/* For a bundle, crm_resource ignores --promoted. */
+	*by_us = target->by_guest || (target->promotable && !knows_promoted(input->cluster));
+	if (target->by_guest && input->lifetime != NULL)
+		return error_set(err, "cannot use --lifetime for the Promoted role of a bundle");
 	return !*by_us || input->lifetime == NULL ||
 	       error_set(err,
 			 "cannot use --lifetime: CIB schema %s does not support the Promoted role; "
@@ -235,13 +247,15 @@ static bool clears_itself(const struct command_input *input, const struct place_
 {
 	enum pcmk_kind kind = input->cluster->resources[target->index].pcmk->kind;
 	return strcmp(input->command->name, "move") == 0 && !input->keep &&
-	       input->lifetime == NULL && !by_us && input->cluster->cib != NULL &&
-	       target->nodes.count == 1 && (target->promotable || kind != PCMK_CLONE);
+	       input->lifetime == NULL && (!by_us || target->by_guest) &&
+	       input->cluster->cib != NULL && target->nodes.count == 1 &&
+	       (target->promotable || kind != PCMK_CLONE);
 }
 
 /* The undo of a move whose constraint is gone: what that had replaced is there again, or the resource is moved back. */
-static void undo_move(struct plan *plan, struct step *step, const struct place_target *target,
-		      const char *id, const struct cib_constraint *earlier)
+static void undo_move(const struct command_input *input, struct plan *plan, struct step *step,
+		      const struct place_target *target, const char *id,
+		      const struct cib_constraint *earlier)
 {
 	const char *from = target->nodes.names[0];
 	if (target->successor != NULL) {
@@ -256,10 +270,15 @@ static void undo_move(struct plan *plan, struct step *step, const struct place_t
 							       target->id),
 					  .value = from,
 					  .promoted = target->promotable };
+	const char *text = arena_printf(plan->arena, "move %s back to %s", target->id, from);
+	if (earlier == NULL && target->by_guest) {
+		const struct cib_constraint preference =
+			make_constraint(input, target, back.name, from, "INFINITY");
+		constraint_undo_move(plan, step, text, &preference);
+		return;
+	}
 	if (earlier == NULL)
-		plan_undo_tool(plan, step,
-			       arena_printf(plan->arena, "move %s back to %s", target->id, from),
-			       &back, "crm_resource", "--move",
+		plan_undo_tool(plan, step, text, &back, "crm_resource", "--move",
 			       option_word(plan, "resource", target->id),
 			       option_word(plan, "node", from),
 			       target->promotable ? "--master" : NULL, NULL);
@@ -275,7 +294,7 @@ static struct step *clear_after(const struct command_input *input, struct plan *
 {
 	struct step *step = constraint_clear_when(plan, input->cluster, there, id);
 	step->settles = plan->steps.count - 1 - first;
-	undo_move(plan, step, target, id, earlier);
+	undo_move(input, plan, step, target, id, earlier);
 	plan_note_add(plan,
 		      "constraint %s is removed after the move, unless %s would then move back", id,
 		      target->id);
@@ -428,9 +447,10 @@ static void write_preference(const struct command_input *input, struct plan *pla
 			     bool by_us)
 {
 	const struct cluster *cluster = input->cluster;
+	const char *host = bundle_host(cluster, preference->node);
 	const struct cib_constraint *ban =
-		constraint_find(cluster, ban_id(target, preference->node, plan->arena));
-	const char *text = arena_printf(plan->arena, "move %s to %s", target->id, preference->node);
+		constraint_find(cluster, ban_id(target, host, plan->arena));
+	const char *text = arena_printf(plan->arena, "move %s to %s", target->id, host);
 	if (by_us) {
 		if (ban != NULL)
 			constraint_delete(plan, ban);
@@ -439,7 +459,7 @@ static void write_preference(const struct command_input *input, struct plan *pla
 	}
 	struct step *step = leave(input, plan, text, target, preference, lifetime);
 	constraint_undo_clear(plan, step, ban);
-	if (target->nodes.count > 0)
+	if (target->nodes.count > 0 && !constraint_is_sticky(cluster, target->id))
 		add_others(cluster, plan, step, target, preference->node, lifetime);
 }
 
@@ -458,6 +478,8 @@ static bool can_move_to(const struct command_input *input, const struct place_ta
 			constraint_find(input->cluster, id) == NULL
 				? ""
 				: "; use clear to remove the constraint from the earlier move");
+	if (target->by_guest && bundle_guest(input->cluster, target->index, to->name) == NULL)
+		return error_set(err, "%s has no replica on %s", target->id, to->name);
 	return to->pcmk->type != PCMK_NODE_BUNDLE ||
 	       error_set(err, "%s is a bundle node and runs only that bundle's resource", to->name);
 }
@@ -485,6 +507,9 @@ static bool plan_move_to(const struct command_input *input, struct plan *plan,
 		constraint_find(input->cluster, ban_id(target, node, plan->arena));
 	size_t first = plan->steps.count;
 	write_preference(input, plan, target, &preference, lifetime, by_us);
+	if (!clears_itself(input, target, by_us) && target->nodes.count > 0 &&
+	    constraint_is_sticky(input->cluster, target->id))
+		constraint_await(plan, input->cluster, &there);
 	if (clears_itself(input, target, by_us))
 		constraint_undo_clear(plan,
 				      clear_after(input, plan, target, first, &there, id,
@@ -509,10 +534,9 @@ static bool is_taken_back(const struct command_input *input, const char *id)
 
 /* The constraint that this move had made before it was interrupted, or NULL. */
 static const struct cib_constraint *find_made(const struct command_input *input,
-					      const struct place_target *target)
+					      const struct place_target *target, const char *kind)
 {
 	const struct cib *cib = input->cluster->cib;
-	const char *kind = input->values[1] != NULL ? PREFER : BAN;
 	if (input->earlier_count == 0 || !clears_itself(input, target, false))
 		return NULL;
 	for (size_t i = 0; i < cib->constraint_count; i++) {
@@ -533,6 +557,9 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 	const struct condition there = place_condition(target, node, input->values[1] != NULL);
 	constraint_undo_clear(plan, constraint_clear_when(plan, input->cluster, &there, made->id),
 			      made);
+	const struct cib_constraint *ban = find_made(input, target, BAN);
+	if (ban != NULL && ban != made) /* that of a sticky resource */
+		constraint_delete(plan, ban);
 	plan->summary = arena_printf(plan->arena, "finish moving %s", target->id);
 	plan_expect(plan, &there);
 }
@@ -568,7 +595,7 @@ static bool can_move(const struct command_input *typed, struct error *err)
 		ok = error_set(err,
 			       "%s is running on several nodes; ban it from one of them instead",
 			       target.id);
-	else if (ok && find_made(input, &target) == NULL)
+	else if (ok && find_made(input, &target, input->values[1] != NULL ? PREFER : BAN) == NULL)
 		ok = input->values[1] != NULL ? can_move_to(input, &target, err)
 					      : can_ban_from(input, &target, arena, err);
 	arena_free(arena);
@@ -581,7 +608,8 @@ static bool plan_move(const struct command_input *typed, struct plan *plan, stru
 	aim(typed, plan, &target);
 	const struct command_input moved = move_input(typed, &target);
 	const struct command_input *input = &moved;
-	const struct cib_constraint *made = find_made(input, &target);
+	const struct cib_constraint *made =
+		find_made(input, &target, input->values[1] != NULL ? PREFER : BAN);
 	if (made != NULL) {
 		plan_rest(input, plan, &target, made);
 		return true;

@@ -14,7 +14,9 @@
 #include "actions/commands/top_level.h"
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
@@ -376,35 +378,112 @@ static void resource_warn_of_guest(const struct cluster *cluster, struct plan *p
 /* Without its connection's history, a guest node is offline with active resources, and Pacemaker
  * restarts its container before the probe can correct that (ClusterLabs/pacemaker#1271). For a
  * container or the connection of a remote node, it waits for the probe. */
-static void resource_find_guests(const struct cluster *cluster, struct plan *plan,
-				 struct step *step)
+static void resource_find_guests(const struct cluster *cluster, const struct step *step,
+				 struct vec *guests)
 {
 	struct map failed = { 0 };
-	struct vec guests = { 0 };
 	resource_list_failed(cluster, &failed);
 	for (size_t i = 0; i < cluster->pacemaker->node_count; i++) {
 		const struct pcmk_node *guest = &cluster->pacemaker->nodes[i];
 		if (guest->container == NULL || guest->resources_running == 0)
 			continue;
 		const size_t connection = lookup_resource_id(cluster, guest->name);
-		if (connection == CLUSTER_NONE ||
-		    !resource_erases_connection(cluster, step, connection, &failed))
-			continue;
-		const struct condition back = { .kind = CONDITION_RUNNING,
-						.name = arena_strdup(plan->arena, guest->name) };
-		VEC_PUSH(&guests, const char *, back.name);
-		plan_expect(plan, &back);
-		resource_warn_of_guest(cluster, plan, guest);
+		if (connection != CLUSTER_NONE &&
+		    resource_erases_connection(cluster, step, connection, &failed))
+			VEC_PUSH(guests, const struct pcmk_node *, guest);
 	}
 	map_done(&failed);
-	if (guests.count == 0)
-		return;
-	VEC_PUSH(&guests, const char *, NULL);
-	step->trial_guests = vec_give(&guests, sizeof(const char *), plan->arena);
+}
+
+/* The bundle that is unmanaged during a cleanup, so that its guest is not fenced; or NULL. After a
+ * refresh, nothing would show when that is over. */
+static const char *resource_find_shield(const struct cluster *cluster, const struct step *step,
+					const struct pcmk_node *guest)
+{
+	struct replica replica;
+	if (step->call.kind != STEP_CALL_CLEANUP || cluster->cib == NULL ||
+	    guest->unclean == TRI_TRUE || !bundle_replica_of_node(cluster, guest->name, &replica))
+		return NULL;
+	const struct pcmk_resource *bundle = cluster->resources[replica.bundle].pcmk;
+	return bundle->managed == TRI_FALSE ? NULL : bundle->id;
+}
+
+/* Unmanages the bundles of the guests, and marks the other guests as fenced by `step`. Returns the
+ * last of those bundles, or NULL. */
+static const char *resource_shield_guests(const struct command_input *input, struct plan *plan,
+					  struct step *step, const struct vec *guests)
+{
+	const char **fenced = arena_array(plan->arena, guests->count + 1, sizeof(*fenced));
+	const char *last = NULL;
+	size_t count = 0;
+	VEC_FOREACH (const struct pcmk_node *const, guest, guests) {
+		const char *bundle = resource_find_shield(input->cluster, step, *guest);
+		if (bundle == NULL) {
+			fenced[count++] = arena_strdup(plan->arena, (*guest)->name);
+			resource_warn_of_guest(input->cluster, plan, *guest);
+		} else if (!same_text(bundle, last)) {
+			last = arena_strdup(plan->arena, bundle);
+			top_level_manage(input, plan, last, false);
+			plan_note_add(plan,
+				      "%s is unmanaged during the cleanup, or Pacemaker would "
+				      "restart its replica",
+				      last);
+		}
+	}
+	step->trial_guests = count == 0 ? NULL : fenced;
+	return last;
+}
+
+static void resource_await_probe(struct plan *plan, const struct condition *until)
+{
+	char text[512];
+	struct step *wait = plan_wait(plan,
+				      arena_printf(plan->arena, "wait until %s",
+						   condition_text(until, text, sizeof(text))),
+				      until, STOP_LIMIT_MS);
+	wait->go_on = wait->needed = true;
+}
+
+/* Takes back the `count` settings from step `first` on. */
+static void resource_end_shield(struct plan *plan, size_t first, size_t count)
+{
+	for (size_t i = first + count; i-- > first;)
+		plan_add_steps(plan, plan_step(plan, i)->undo, plan_step(plan, i)->undo_count);
+	struct step *last = vec_last(&plan->steps, sizeof(*last));
+	last->settles = plan->steps.count - 1 - first;
+}
+
+/* Adds a step that erases history, with what the guest nodes behind it need. */
+static void resource_add_forget(const struct command_input *input, struct plan *plan,
+				struct step step)
+{
+	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
+					.name = step.trial_resource,
+					.place = step.trial_node };
+	const size_t first = plan->steps.count;
+	struct vec guests = { 0 };
+	resource_find_guests(input->cluster, &step, &guests);
+	const char *bundle = resource_shield_guests(input, plan, &step, &guests);
+	const size_t settings = plan->steps.count - first;
+	step.go_on = bundle != NULL;
+	VEC_PUSH(&plan->steps, struct step, step);
+	plan_expect(plan, &gone);
+	if (bundle != NULL)
+		resource_await_probe(plan, &gone);
+	VEC_FOREACH (const struct pcmk_node *const, guest, &guests) {
+		const struct condition back = { .kind = CONDITION_RUNNING,
+						.name = arena_strdup(plan->arena, (*guest)->name) };
+		plan_expect(plan, &back);
+		if (bundle != NULL)
+			resource_await_probe(plan, &back);
+	}
+	vec_done(&guests);
+	if (bundle != NULL)
+		resource_end_shield(plan, first, settings);
 }
 
 /* One run of crm_resource that forgets history: of a resource or all, on a node or every one. */
-static void forget(const struct cluster *cluster, struct plan *plan, enum step_call_kind kind,
+static void forget(const struct command_input *input, struct plan *plan, enum step_call_kind kind,
 		   const char *id, const char *node)
 {
 	const char *all = kind == STEP_CALL_CLEANUP ? "failed resources" : "all resources";
@@ -423,17 +502,15 @@ static void forget(const struct cluster *cluster, struct plan *plan, enum step_c
 		argv[n++] = option_word(plan, "resource", id);
 	if (node != NULL)
 		argv[n++] = option_word(plan, "node", node);
-	struct step *step = plan_tool(plan, text, argv[0], NULL);
-	step->argv = argv;
-	step->trial = TRIAL_FORGET;
-	step->trial_resource = id;
-	step->trial_node = arena_strdup(plan->arena, node);
-	step->call = (struct step_call){ kind, id, step->trial_node };
-	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
-					.name = id,
-					.place = step->trial_node };
-	plan_expect(plan, &gone);
-	resource_find_guests(cluster, plan, step);
+	node = arena_strdup(plan->arena, node);
+	resource_add_forget(input, plan,
+			    (struct step){ .kind = STEP_TOOL,
+					   .text = text,
+					   .argv = argv,
+					   .trial = TRIAL_FORGET,
+					   .trial_resource = id,
+					   .trial_node = node,
+					   .call = { kind, id, node } });
 }
 
 /* The tool forgets, for a member, what is known of its whole group, clone or bundle. */
@@ -475,7 +552,7 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 				     node == NULL ? "" : node);
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
-	forget(input->cluster, plan, kind, id, node);
+	forget(input, plan, kind, id, node);
 	return true;
 }
 
@@ -501,7 +578,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
 	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
-	forget(input->cluster, plan, STEP_CALL_CLEANUP, NULL, node);
+	forget(input, plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
 }
 
@@ -561,7 +638,7 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 			plan_note_add(plan, "%s: fail count %d on %s%s", h->resource, h->fail_count,
 				      h->node, lag);
 		if (reset)
-			forget(cluster, plan, STEP_CALL_CLEANUP,
+			forget(input, plan, STEP_CALL_CLEANUP,
 			       arena_strdup(plan->arena, h->resource), h->node);
 	}
 	/* Fail counts and failed actions are cleared separately, so either can remain without the other. */

@@ -173,7 +173,8 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		predicted_find(input->cluster, &services, runs, input->transition_count,
 			       input->lost, input->lost_count, gaps[which]);
 		if (which == LIKELY)
-			order_describe(&services, runs, input->transition_count, arena, &order);
+			order_describe(input->cluster, &services, runs, input->transition_count,
+				       arena, &order);
 	}
 	const struct used_service *all = services.services.items;
 	for (size_t i = 0; i < count; i++) {

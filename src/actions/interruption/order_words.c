@@ -12,6 +12,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "model/bundle.h"
 
 /* A start this soon after a stop belongs to it. */
 #define AT_ONCE_MS 100
@@ -35,6 +36,7 @@ struct deed {
 struct deeds {
 	struct arena *arena;
 	struct vec items; /* of struct deed */
+	const struct cluster *cluster;
 	struct map known; /* "web start node1" */
 	struct map stopped; /* resources */
 };
@@ -55,11 +57,12 @@ static const char *order_find_service(const struct used_services *services, cons
 static void order_add_deed(struct deeds *deeds, const char *name, const struct transition_action *a,
 			   const struct course_step *step)
 {
-	const char *key = arena_printf(deeds->arena, "%s %s %s", name,
-				       transition_work_name(a->work), a->node);
+	const char *node = bundle_host(deeds->cluster, a->node);
+	const char *key =
+		arena_printf(deeds->arena, "%s %s %s", name, transition_work_name(a->work), node);
 	size_t i = map_add_or_get(&deeds->known, key, deeds->items.count);
 	if (i == deeds->items.count)
-		VEC_ADD(&deeds->items, struct deed, .name = name, .work = a->work, .node = a->node,
+		VEC_ADD(&deeds->items, struct deed, .name = name, .work = a->work, .node = node,
 			.begin_ms = INT64_MAX, .end_ms = INT64_MIN);
 	struct deed *deed = (struct deed *)deeds->items.items + i;
 	if (step->begin_ms < deed->begin_ms) {
@@ -295,10 +298,11 @@ static const char *order_describe_line(struct deed *deeds, size_t first, size_t 
 					left == 1 ? "" : "s");
 }
 
-void order_describe(const struct used_services *services, const struct run_transition *runs,
-		    size_t run_count, struct arena *arena, struct vec *lines)
+void order_describe(const struct cluster *cluster, const struct used_services *services,
+		    const struct run_transition *runs, size_t run_count, struct arena *arena,
+		    struct vec *lines)
 {
-	struct deeds deeds = { .arena = arena_new() };
+	struct deeds deeds = { .cluster = cluster, .arena = arena_new() };
 	for (size_t i = 0; i < run_count; i++)
 		order_note_stops(&deeds, runs[i].transition);
 	for (size_t i = 0; i < run_count; i++)

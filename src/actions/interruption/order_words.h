@@ -10,6 +10,7 @@
 #include "actions/interruption/predicted.h"
 
 struct arena;
+struct cluster;
 struct used_services;
 struct vec;
 
@@ -23,5 +24,6 @@ struct order_line {
 
 /* Adds at most ORDER_LINES_MAX lines (of struct order_line); the last one says how many events are left out. A stop
  * and a start that follows at once are a move. Strings are put into `arena`. */
-void order_describe(const struct used_services *services, const struct run_transition *runs,
-		    size_t run_count, struct arena *arena, struct vec *lines);
+void order_describe(const struct cluster *cluster, const struct used_services *services,
+		    const struct run_transition *runs, size_t run_count, struct arena *arena,
+		    struct vec *lines);

@@ -174,7 +174,14 @@ JUDGE(conditions_judge_servers_elsewhere)
 		for (size_t s = 0; s < service->servers_total; s++) {
 			const struct cluster_proxy *proxy = &c->proxies[service->first_server + s];
 			here += conditions_is_in_use(proxy) && proxy->node == at;
-			elsewhere += conditions_is_in_use(proxy) && proxy->node != at &&
+			/* Pacemaker promotes a replica; copies-elsewhere checks that it can. */
+			const bool takes_over =
+				proxy->standby == STANDBY_RESOURCE &&
+				service->resource != CLUSTER_NONE && proxy->node != CLUSTER_NONE &&
+				placement_role(c, service->resource, c->nodes[proxy->node].name) ==
+					PCMK_ROLE_UNPROMOTED;
+			elsewhere += (conditions_is_in_use(proxy) || takes_over) &&
+				     proxy->node != at &&
 				     !path_is_failing(view->path, service->first_server + s);
 		}
 		if (here > 0 && elsewhere == 0 && !conditions_moves(c, service)) {
@@ -303,13 +310,15 @@ JUDGE(conditions_judge_instances_run)
 	for (size_t i = 0; i < c->resource_count; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		bool whole = r->parent < 0 && (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE);
-		size_t running = 0;
 		if (!whole || r->disabled == TRI_TRUE || r->managed == TRI_FALSE)
 			continue;
-		for (size_t n = 0; n < c->node_count; n++)
-			running += placement_role(c, i, c->nodes[n].name) != PCMK_ROLE_STOPPED;
-		if (running < placement_wanted(c, i) &&
-		    placement_role(c, i, subject) == PCMK_ROLE_STOPPED) {
+		struct arena *arena = arena_new();
+		struct place_set hosts;
+		lookup_nodes(c, i, false, arena, &hosts);
+		const bool is_missing =
+			hosts.count < placement_wanted(c, i) && !place_set_has(&hosts, subject);
+		arena_free(arena);
+		if (is_missing) {
 			deny(out, "%s is not running on %s yet", r->id, subject);
 			return;
 		}
@@ -391,7 +400,7 @@ JUDGE(conditions_judge_led)
 	struct arena *arena = arena_new();
 	struct place_set leaders;
 	index = lookup_whole(view->cluster, index);
-	bool promotable = view->cluster->resources[index].pcmk->promotable == TRI_TRUE;
+	bool promotable = cluster_is_promotable(view->cluster, index);
 	lookup_nodes(view->cluster, index, promotable, arena, &leaders);
 	if (leaders.count == 0)
 		deny(out,
@@ -416,8 +425,7 @@ JUDGE(conditions_judge_on)
 		.name = id,
 		.place = at + 1,
 		.wanted = true,
-		.as_promoted = index != CLUSTER_NONE &&
-			       view->cluster->resources[index].pcmk->promotable == TRI_TRUE,
+		.as_promoted = index != CLUSTER_NONE && cluster_is_promotable(view->cluster, index),
 	};
 	int8_t holds = condition_judge(view->cluster, &there);
 	if (holds == TRI_UNKNOWN)

@@ -110,7 +110,7 @@ static bool drill_can_take(const struct cluster *cluster, size_t resource, const
 	if (!command_read(move, words, ARRAY_SIZE(words), &input, err) ||
 	    !command_applies(&input, err))
 		return false;
-	bool led = cluster->resources[resource].pcmk->promotable == TRI_TRUE;
+	bool led = cluster_is_promotable(cluster, resource);
 	const struct place place =
 		place_judge(cluster, resource, index, led ? PLACE_PROMOTED : PLACE_RUNNING);
 	return place.reason == PLACE_OPEN ||
@@ -155,7 +155,7 @@ static bool drill_begin_resource(const struct cluster *cluster, const char *cons
 				 "a former primary of %s does not restart automatically: drill its "
 				 "node instead, which includes the rejoin steps",
 				 r->id);
-	lookup_nodes(cluster, index, r->promotable == TRI_TRUE, values->arena, &nodes);
+	lookup_nodes(cluster, index, cluster_is_promotable(cluster, index), values->arena, &nodes);
 	if (nodes.count != 1)
 		return error_set(err,
 				 nodes.count == 0

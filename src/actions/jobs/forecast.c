@@ -11,10 +11,12 @@
 #include "actions/jobs/job.h"
 #include "actions/jobs/values.h"
 #include "actions/sandbox/preview.h"
+#include "actions/summary.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/map.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -39,7 +41,10 @@ struct job_forecast {
 	char *rest; /* the nodes still to do */
 	const char *node;
 	struct plan *plan;
-	bool returning; /* the preview includes the node's return */
+	const char *nodes; /* all */
+	struct plan *tour_plan; /* each node leaves and returns, in one transition each; or NULL */
+	struct preview *tour; /* NULL: it is unknown */
+	struct map turns; /* nodes to their number in the tour */
 	bool return_skipped; /* simulating the return of some node would take too long */
 	struct preview_job *job;
 	struct vec warnings; /* of const char * */
@@ -54,6 +59,9 @@ void job_forecast_free(struct job_forecast *f)
 		return;
 	preview_cancel(f->job);
 	plan_free(f->plan);
+	plan_free(f->tour_plan);
+	preview_free(f->tour);
+	map_done(&f->turns);
 	vec_done(&f->warnings);
 	vec_done(&f->sums);
 	arena_free(f->arena);
@@ -124,6 +132,24 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 	}
 }
 
+/* The node's outages in the tour, if they hit other services than in its own preview; else NULL. */
+static const char *job_forecast_in_turn(const struct job_forecast *f, const struct preview *alone)
+{
+	const size_t turn = map_get(&f->turns, f->node);
+	enum severity severity;
+	summary_text(f->plan, alone, &severity);
+	if (f->tour == NULL || turn == MAP_NONE || severity == SEVERITY_CRITICAL)
+		return NULL;
+	struct preview then = *alone;
+	then.forecast = preview_foresee_part(f->tour, engine_cluster(f->options.engine), 2 * turn,
+					     2 * turn + 1);
+	for (size_t i = 0; i < then.forecast.count; i++) {
+		if (forecast_find(&alone->forecast, then.forecast.items[i].service) == NULL)
+			return summary_text(f->plan, &then, &severity);
+	}
+	return NULL;
+}
+
 static void job_forecast_report_preview(struct job_forecast *f, const struct preview *preview)
 {
 	struct vec lines = { 0 };
@@ -142,7 +168,8 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 	const struct job_foreseen foreseen = {
 		.node = f->node,
 		.known = true,
-		.text = lines.count == 0 ? "no resources stop" : first->text,
+		.text = text_or(job_forecast_in_turn(f, preview),
+				lines.count == 0 ? "no resources stop" : first->text),
 		.stops = job_forecast_stop(preview, f->arena),
 		.warnings = all == NULL ? NULL : all + reported,
 		.warning_count = f->warnings.count - reported,
@@ -151,66 +178,102 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 	vec_done(&lines);
 }
 
-/* Adds the undo steps to the plan, after a wait until the cluster has emptied the node. */
-static bool job_forecast_add_return(struct job_forecast *f)
-{
-	size_t count;
-	const char *reason;
-	const struct condition idle = { .kind = CONDITION_EMPTY, .name = f->node };
-	const struct step *undo =
-		plan_undo(f->plan, f->plan->steps.count, f->plan->arena, &count, &reason);
-	if (undo == NULL)
-		return false;
-	plan_wait(f->plan, "until the node is back", &idle, 0);
-	plan_add_steps(f->plan, undo, count);
-	return true;
-}
-
-static void job_forecast_on_preview(void *user, struct preview *preview);
-
-static void job_forecast_try_plan(struct job_forecast *f)
-{
-	const struct source *source = engine_source(f->options.engine, SECTION_PACEMAKER, NULL);
-	f->job = NULL;
-	struct preview_job *job =
-		preview_start(f->options.io, source, engine_recording(f->options.engine), f->plan,
-			      engine_cluster(f->options.engine), job_forecast_on_preview, f);
-	if (job != NULL)
-		f->job = job;
-}
-
-static void job_forecast_on_preview(void *user, struct preview *preview)
-{
-	struct job_forecast *f = user;
-	f->job = NULL;
-	preview_judge(preview, f->plan, engine_cluster(f->options.engine),
-		      engine_path(f->options.engine));
-	bool again = !f->returning && preview->ok && f->options.returns;
-	f->return_skipped = f->return_skipped || (again && preview->back_skipped);
-	again = again && !f->return_skipped;
-	if (!f->returning)
-		job_forecast_report_preview(f, preview);
-	if (!again)
-		job_forecast_add_times(f, preview);
-	preview_free(preview);
-	f->returning = again && job_forecast_add_return(f);
-	if (f->returning)
-		job_forecast_try_plan(f);
-	else
-		job_forecast_next_node(f);
-}
-
-static struct plan *job_forecast_plan(struct job_forecast *f, struct error *err)
+static struct plan *job_forecast_plan(struct job_forecast *f, const char *node, struct error *err)
 {
 	struct job_values values = { .arena = f->arena };
 	const struct job_stage stage = { .kind = JOB_DO, .words = f->options.command };
 	struct command_input input = { .cluster = engine_cluster(f->options.engine),
 				       .mends = f->options.mends,
 				       .now_ms = clock_wall_ms() };
-	job_value_set(&values, JOB_NODE, f->node);
+	job_value_set(&values, JOB_NODE, node);
 	bool ok = job_command(&stage, &values, f->arena, &input, err);
 	job_values_done(&values);
 	return ok ? command_plan(&input, err) : NULL;
+}
+
+static void job_forecast_try_plan(struct job_forecast *f, const struct plan *plan,
+				  preview_done_fn done)
+{
+	const struct source *source = engine_source(f->options.engine, SECTION_PACEMAKER, NULL);
+	f->job = NULL;
+	struct preview_job *job =
+		preview_start(f->options.io, source, engine_recording(f->options.engine), plan,
+			      engine_cluster(f->options.engine), done, f);
+	if (job != NULL)
+		f->job = job;
+}
+
+static void job_forecast_add_transition(struct plan *tour, const char *node,
+					const struct step *steps, size_t count)
+{
+	const struct condition settled = { .kind = CONDITION_EMPTY, .name = node };
+	for (size_t i = 0; i < count; i++) {
+		if (steps[i].kind == STEP_TOOL)
+			plan_add_steps(tour, &steps[i], 1);
+	}
+	plan_wait(tour, "wait for the transition", &settled, 0);
+}
+
+static void job_forecast_add_turn(struct job_forecast *f, const char *node, const struct plan *plan)
+{
+	size_t count;
+	const char *reason;
+	const struct step *undo = plan_undo(plan, plan->steps.count, plan->arena, &count, &reason);
+	if (undo == NULL || !preview_asks(plan))
+		return;
+	map_add(&f->turns, node, f->turns.used);
+	job_forecast_add_transition(f->tour_plan, node, plan->steps.items, plan->steps.count);
+	job_forecast_add_transition(f->tour_plan, node, undo, count);
+}
+
+static void job_forecast_on_tour(void *user, struct preview *preview)
+{
+	struct job_forecast *f = user;
+	f->job = NULL;
+	preview_foresee(preview, f->tour_plan, engine_cluster(f->options.engine));
+	if (preview->foreseen && preview->transitions.count == 2 * f->turns.used) {
+		f->tour = preview;
+		f->sums.count = 0;
+		job_forecast_add_times(f, preview);
+	} else {
+		preview_free(preview);
+	}
+	job_forecast_next_node(f);
+}
+
+static void job_forecast_try_tour(struct job_forecast *f)
+{
+	static const struct command tour = { .name = "tour" };
+	struct error err;
+	f->tour_plan = plan_of_steps(&tour, "", NULL, 0, clock_wall_ms());
+	char *rest = arena_strdup(f->arena, f->nodes);
+	for (const char *node; (node = strsep(&rest, " ")) != NULL;) {
+		struct plan *plan = job_forecast_plan(f, node, &err);
+		if (plan != NULL)
+			job_forecast_add_turn(f, node, plan);
+		plan_free(plan);
+	}
+	job_forecast_try_plan(f, f->tour_plan, job_forecast_on_tour);
+}
+
+/* The tour follows the first preview that changes something, which shows what simulating it costs. */
+static void job_forecast_on_preview(void *user, struct preview *preview)
+{
+	struct job_forecast *f = user;
+	f->job = NULL;
+	preview_judge(preview, f->plan, engine_cluster(f->options.engine),
+		      engine_path(f->options.engine));
+	const bool wants_tour =
+		f->options.returns && f->tour_plan == NULL && preview->changes.count > 0;
+	f->return_skipped = f->return_skipped || (wants_tour && preview->back_skipped);
+	job_forecast_report_preview(f, preview);
+	if (f->tour == NULL)
+		job_forecast_add_times(f, preview);
+	preview_free(preview);
+	if (wants_tour && !f->return_skipped)
+		job_forecast_try_tour(f);
+	else
+		job_forecast_next_node(f);
 }
 
 static void job_forecast_next_node(struct job_forecast *f)
@@ -224,12 +287,12 @@ static void job_forecast_next_node(struct job_forecast *f)
 			f->options.done(f->options.user);
 			return;
 		}
-		f->plan = job_forecast_plan(f, &err);
+		f->plan = job_forecast_plan(f, f->node, &err);
 		/* The node is in the wanted state already. */
 		if (f->plan == NULL)
 			job_forecast_report(f, true, err.text);
 	} while (f->plan == NULL);
-	job_forecast_try_plan(f);
+	job_forecast_try_plan(f, f->plan, job_forecast_on_preview);
 }
 
 struct job_forecast *job_forecast_new(const struct job_forecast_options *options, const char *nodes)
@@ -237,6 +300,7 @@ struct job_forecast *job_forecast_new(const struct job_forecast_options *options
 	struct job_forecast *f = xcalloc(1, sizeof(*f));
 	f->options = *options;
 	f->arena = arena_new();
+	f->nodes = arena_strdup(f->arena, nodes);
 	f->rest = arena_strdup(f->arena, nodes);
 	return f;
 }

@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* Predicts with Pacemaker's scheduler the effects of a command on each node of a job: before the job begins, and for
- * `holter job ok-to-stop`. Each node is tried alone, on the cluster as it is now. */
+ * `holter job ok-to-stop`. Warnings come from each node alone, on the cluster as it is now. If
+ * the nodes return, outages come from a tour of all of them: what leaves one may have to leave the next. */
 
 #pragma once
 

@@ -9,38 +9,39 @@
 #include "actions/jobs/values.h"
 #include "base/arena.h"
 #include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/tri.h"
 
-enum rank { RANK_LEADS_NOTHING = 0, RANK_LEADS, RANK_DC, RANK_NONE };
+/* Any other node's rank is its number of promoted instances: Galera has one on each node. */
+#define RANK_DC   (SIZE_MAX - 1)
+#define RANK_NONE SIZE_MAX
 
-static const struct pcmk_resource *job_order_find_led(const struct cluster *cluster,
-						      const char *node)
+static bool job_order_is_promoted(const struct cluster *cluster, size_t resource, const char *node)
 {
-	for (size_t i = 0; i < cluster->resource_count; i++) {
-		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->role == PCMK_ROLE_PROMOTED && pcmk_is_leaf(r) &&
-		    text_is_among(r->nodes, r->node_count, node))
-			return r;
-	}
-	return NULL;
+	const struct pcmk_resource *r = cluster->resources[resource].pcmk;
+	return r->role == PCMK_ROLE_PROMOTED && pcmk_is_leaf(r) && bundle_is_on(cluster, r, node);
 }
 
-static enum rank job_order_rank(const struct cluster *cluster, const char *name)
+static size_t job_order_rank(const struct cluster *cluster, const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
 	if (node != NULL && node->pcmk != NULL && node->pcmk->dc == TRI_TRUE)
 		return RANK_DC;
-	return job_order_find_led(cluster, name) != NULL ? RANK_LEADS : RANK_LEADS_NOTHING;
+	size_t promoted = 0;
+	for (size_t i = 0; i < cluster->resource_count; i++)
+		promoted += job_order_is_promoted(cluster, i, name);
+	return promoted;
 }
 
 const char *job_order_next(const struct cluster *cluster, const char *names, struct arena *arena)
 {
 	const char *next = "";
-	enum rank best = RANK_NONE;
+	size_t best = RANK_NONE;
 	char *rest = arena_strdup(arena, names);
 	for (char *name; (name = strsep(&rest, " ")) != NULL;) {
-		enum rank rank = name[0] == '\0' ? RANK_NONE : job_order_rank(cluster, name);
+		size_t rank = name[0] == '\0' ? RANK_NONE : job_order_rank(cluster, name);
 		if (rank < best) {
 			best = rank;
 			next = name;
@@ -49,12 +50,23 @@ const char *job_order_next(const struct cluster *cluster, const char *names, str
 	return next;
 }
 
+#define PROMOTED_NAMED 2
+
 const char *job_order_reason(const struct cluster *cluster, const char *node, struct arena *arena)
 {
-	const struct pcmk_resource *led = job_order_find_led(cluster, node);
-	if (job_order_rank(cluster, node) == RANK_DC)
-		return led == NULL ? "DC" : arena_printf(arena, "DC; promoted: %s", led->id);
-	return led == NULL ? "no promoted resources" : arena_printf(arena, "promoted: %s", led->id);
+	const bool is_dc = job_order_rank(cluster, node) == RANK_DC;
+	struct vec ids = { 0 };
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		if (job_order_is_promoted(cluster, i, node))
+			VEC_PUSH(&ids, const char *, cluster->resources[i].pcmk->id);
+	}
+	if (ids.count == 0)
+		return is_dc ? "DC" : "no promoted resources";
+	const char *promoted = sentence_names_words(&(struct names){ ids.items, ids.count },
+						    PROMOTED_NAMED, arena);
+	const char *reason = arena_printf(arena, "%spromoted: %s", is_dc ? "DC; " : "", promoted);
+	vec_done(&ids);
+	return reason;
 }
 
 const char *job_order_nodes(const struct cluster *cluster, const char *const *words, size_t count,

@@ -75,7 +75,7 @@ void proof_write(struct bytes *xml, enum proof_kind kind, const char *thing, int
 static const char *proof_server(const struct cluster *cluster, size_t resource, struct arena *arena)
 {
 	struct place_set nodes;
-	bool led = cluster->resources[resource].pcmk->promotable == TRI_TRUE;
+	bool led = cluster_is_promotable(cluster, resource);
 	lookup_nodes(cluster, resource, led, arena, &nodes);
 	return nodes.count == 1 ? nodes.names[0] : NULL;
 }

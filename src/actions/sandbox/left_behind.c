@@ -106,22 +106,6 @@ static void left_behind_judge_rabbitmq(const struct leaving *l)
 		arena_printf(l->preview->arena, "%s loses all its queues", l->a->title);
 }
 
-/* The scheduler places a bundle's instances on guest nodes, but an application lists their hosts. */
-static bool left_behind_is_on(const struct cluster *cluster, const struct place_set *places,
-			      const char *host)
-{
-	for (size_t i = 0; i < places->count; i++) {
-		const struct cluster_node *node = cluster_node_find(cluster, places->names[i]);
-		if (node == NULL || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
-			continue;
-		const size_t container = cluster_resource_first(cluster, node->pcmk->container);
-		if (container != CLUSTER_NONE &&
-		    pcmk_is_on(cluster->resources[container].pcmk, host))
-			return true;
-	}
-	return place_set_has(places, host);
-}
-
 void left_behind_judge(struct preview *preview, const struct plan *plan,
 		       const struct cluster *cluster)
 {
@@ -139,7 +123,7 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 		const struct kind_judge *kind = FIND_BY(kinds, ARRAY_SIZE(kinds), kind, a->kind);
 		for (size_t n = 0; end != NULL && kind != NULL && n < a->node_count; n++) {
 			const struct application_node *node = &a->nodes[n];
-			bool stays = left_behind_is_on(cluster, &end->nodes, node->node);
+			bool stays = place_set_has(&end->nodes, node->node);
 			const struct leaving l = {
 				.preview = preview,
 				.plan = plan,
@@ -150,9 +134,8 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 						: cluster->resources[a->unit].pcmk->id,
 				.moves = node->successor != NULL,
 				.leaves = !stays,
-				.hands_over =
-					node->role == APPLICATION_PRIMARY &&
-					!left_behind_is_on(cluster, &end->promoted, node->node),
+				.hands_over = node->role == APPLICATION_PRIMARY &&
+					      !place_set_has(&end->promoted, node->node),
 				.others = end->nodes.count > (size_t)stays,
 			};
 			if (node->copy == COPY_SERVES)

@@ -14,6 +14,7 @@
 
 struct placement_entry {
 	struct placed_instance place; /* its node is NULL once it has left */
+	bool starts; /* in the preview */
 	size_t earlier; /* the entry of the same id before this one, or MAP_NONE */
 };
 
@@ -36,12 +37,12 @@ static struct placement_entry *placement_find(const struct placement *placement,
 }
 
 static void placement_add_place(struct placement *placement, const char *id, const char *node,
-				bool promoted)
+				bool promoted, bool starts)
 {
 	const struct placed_instance place = { .id = placement_base(placement->arena, id),
 					       .node = arena_strdup(placement->arena, node),
 					       .promoted = promoted };
-	VEC_ADD(&placement->places, struct placement_entry, .place = place,
+	VEC_ADD(&placement->places, struct placement_entry, .place = place, .starts = starts,
 		.earlier = map_get(&placement->latest, place.id));
 	map_set(&placement->latest, place.id, placement->places.count - 1);
 }
@@ -54,7 +55,16 @@ void placement_init(struct placement *placement, struct arena *arena, const stru
 		bool runs = r->id != NULL && pcmk_is_leaf(r) && pcmk_is_running(r);
 		for (size_t n = 0; runs && n < r->node_count; n++)
 			placement_add_place(placement, r->id, r->nodes[n],
-					    r->role == PCMK_ROLE_PROMOTED);
+					    r->role == PCMK_ROLE_PROMOTED, false);
+	}
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct pcmk_node *node = cluster->nodes[i].pcmk;
+		if (node == NULL || node->type != PCMK_NODE_BUNDLE || node->container == NULL)
+			continue;
+		map_add(&placement->guests, arena_strdup(arena, node->name),
+			placement->containers.count);
+		VEC_PUSH(&placement->containers, const char *,
+			 arena_strdup(arena, node->container));
 	}
 }
 
@@ -81,6 +91,8 @@ void placement_done(struct placement *placement)
 {
 	vec_done(&placement->places);
 	map_done(&placement->latest);
+	map_done(&placement->guests);
+	vec_done(&placement->containers);
 }
 
 void placement_clear(struct placement *placement, const char *node)
@@ -121,8 +133,17 @@ void placement_apply(struct placement *placement, const struct simulated *simula
 		else if (strcmp(a->action, "demote") == 0)
 			promoted = false;
 		if (a->to != NULL && strcmp(a->action, "stop") != 0)
-			placement_add_place(placement, id, a->to, promoted);
+			placement_add_place(placement, id, a->to, promoted, a->from == NULL);
 	}
+}
+
+const char *placement_host(const struct placement *placement, const char *node)
+{
+	const size_t guest = map_get(&placement->guests, node);
+	const char *const *containers = placement->containers.items;
+	const struct placement_entry *container =
+		guest == MAP_NONE ? NULL : placement_find(placement, containers[guest]);
+	return container == NULL || container->place.node == NULL ? node : container->place.node;
 }
 
 struct condition placement_condition(const struct placement *placement, const char *resource)
@@ -135,20 +156,25 @@ struct condition placement_condition(const struct placement *placement, const ch
 		room++;
 	const char **nodes = arena_array(arena, room, sizeof(*nodes));
 	const char **promoted = arena_array(arena, room, sizeof(*promoted));
+	const char **starting = arena_array(arena, room, sizeof(*starting));
 	struct condition c = {
 		.kind = CONDITION_PLACED,
 		.name = id,
 		.nodes = { .names = nodes },
 		.promoted = { .names = promoted },
+		.starting = { .names = starting },
 	};
 	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
 	     entry = placement_at(placement, entry->earlier)) {
 		const struct placed_instance *place = &entry->place;
 		if (place->node == NULL)
 			continue;
-		place_set_add(nodes, &c.nodes.count, place->node);
+		const char *host = placement_host(placement, place->node);
+		place_set_add(nodes, &c.nodes.count, host);
 		if (place->promoted)
-			place_set_add(promoted, &c.promoted.count, place->node);
+			place_set_add(promoted, &c.promoted.count, host);
+		if (entry->starts)
+			place_set_add(starting, &c.starting.count, host);
 	}
 	return c;
 }

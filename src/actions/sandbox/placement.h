@@ -26,6 +26,8 @@ struct placement {
 	struct arena *arena;
 	struct vec places; /* of struct placement_entry */
 	struct map latest; /* ids to their last entry */
+	struct map guests; /* of bundles, to their index in `containers` */
+	struct vec containers; /* const char *: ids */
 };
 
 /* Begins with the cluster's current places; all strings are copied. */
@@ -46,5 +48,8 @@ void placement_add_stopped(const struct placement *placement, const struct clust
 /* Applies the scheduler's actions. */
 void placement_apply(struct placement *placement, const struct simulated *simulated);
 
-/* Returns the places of a resource as a condition. */
+/* bundle_host() at this point of the preview. `node` may be NULL. */
+const char *placement_host(const struct placement *placement, const char *node);
+
+/* Returns the places of a resource as a condition, with hosts for the guests of bundles. */
 struct condition placement_condition(const struct placement *placement, const char *resource);

@@ -547,8 +547,14 @@ static bool take_scheduler(struct preview_job *job, struct error *err)
 			    err))
 		return error_prefix(err, "crm_simulate");
 	take_transition(job);
+	const size_t first = job->preview->changes.count;
 	preview_take(job->preview, &simulated, before(job), job->phase);
+	struct preview_change *changes = job->preview->changes.items;
+	for (size_t i = first; i < job->preview->changes.count; i++)
+		changes[i].from_host = placement_host(&job->placement, changes[i].action.from);
 	placement_apply(&job->placement, &simulated);
+	for (size_t i = first; i < job->preview->changes.count; i++)
+		changes[i].to_host = placement_host(&job->placement, changes[i].action.to);
 	job->phase++;
 	return true;
 }
@@ -870,8 +876,8 @@ struct preview_job *preview_start(struct io *io, const struct source *source, co
 char *preview_change_text(const struct preview_change *change, char *out, size_t size)
 {
 	const struct simulated_action *a = &change->action;
-	const char *to = text_or(a->to, "nowhere");
-	const char *from = text_or(a->from, "nowhere");
+	const char *to = text_or(change->to_host, text_or(a->to, "nowhere"));
+	const char *from = text_or(change->from_host, text_or(a->from, "nowhere"));
 	const char *r = a->resource;
 	if (strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0)
 		snprintf(out, size, "%s moves from %s to %s", r, from, to);

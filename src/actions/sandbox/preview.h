@@ -26,6 +26,10 @@ struct source;
 
 struct preview_change {
 	struct simulated_action action;
+	/* The action's nodes, with hosts for the guests of bundles; NULL: as in the action. */
+	const char *from_host;
+	const char *to_host;
+	bool is_support; /* of a replica whose inner resource changes too; by preview_judge() */
 	bool anyway; /* it would happen without the plan, too */
 	unsigned phase; /* 0: before the plan's first wait */
 };
@@ -169,6 +173,10 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 /* The part of that for how long each service is interrupted. */
 void preview_foresee(struct preview *preview, const struct plan *plan,
 		     const struct cluster *cluster);
+
+/* The interruptions that the transitions from `first` up to `end` add to those before them. */
+struct forecast preview_foresee_part(struct preview *preview, const struct cluster *cluster,
+				     size_t first, size_t end);
 
 /* preview_better.c: looks for a way that costs clients less; `input` is what the foresight was made from. */
 void preview_find_better(struct preview *preview, const struct plan *plan,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "actions/commands/command.h"
+#include "actions/commands/servers.h"
 #include "actions/sandbox/alternatives.h"
 #include "actions/sandbox/placement.h"
 #include "actions/sandbox/preview.h"
@@ -374,7 +375,9 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 	if (preview->data_loss != NULL)
 		return;
 	/* One advice, and that which has a button comes first: the preview of the evacuation gives the next. */
-	if (leaves)
+	if (leaves &&
+	    (node->server_count == 0 ||
+	     !server_is_read_only(input->cluster, &input->cluster->proxies[node->servers[0]])))
 		preview_better_evacuate_first(preview, name, node->name);
 	if (preview->better != NULL || !preview->foreseen)
 		return;

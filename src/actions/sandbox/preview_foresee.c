@@ -57,6 +57,44 @@ static void preview_foresee_warn_of_limits(struct preview *preview,
 	}
 }
 
+/* Appends the interruptions that `all` has beyond those of its `earlier` part. */
+static void preview_foresee_subtract(const struct forecast *all, const struct forecast *earlier,
+				     struct vec *out)
+{
+	for (size_t i = 0; i < all->count; i++) {
+		const struct interruption *first = forecast_find(earlier, all->items[i].service);
+		struct interruption again = all->items[i];
+		if (first != NULL && (first->lasts || again.count <= first->count))
+			continue;
+		if (first != NULL) {
+			again.count -= first->count;
+			again.span.least_ms -= first->span.least_ms;
+			again.span.likely_ms -= first->span.likely_ms;
+			again.span.most_ms -= first->span.most_ms;
+		}
+		VEC_PUSH(out, struct interruption, again);
+	}
+}
+
+struct forecast preview_foresee_part(struct preview *preview, const struct cluster *cluster,
+				     size_t first, size_t end)
+{
+	struct forecast_input input = { .cluster = cluster,
+					.transitions = preview->transitions.items,
+					.transition_count = first,
+					.durations = &preview->durations };
+	struct forecast earlier = { 0 };
+	struct forecast part = { 0 };
+	struct vec added = { 0 };
+	forecast_compute(&input, preview->arena, &earlier);
+	input.transition_count = end;
+	forecast_compute(&input, preview->arena, &part);
+	preview_foresee_subtract(&part, &earlier, &added);
+	part.count = added.count;
+	part.items = vec_give(&added, sizeof(*part.items), preview->arena);
+	return part;
+}
+
 /* Finds the further interruptions by the undo: each move is an interruption of its own. */
 static void preview_foresee_return(struct preview *preview, const struct forecast_input *there)
 {
@@ -72,20 +110,7 @@ static void preview_foresee_return(struct preview *preview, const struct forecas
 	transitions[both.transition_count++] = preview->back;
 	both.transitions = transitions;
 	forecast_compute(&both, preview->arena, &all);
-	for (size_t i = 0; i < all.count; i++) {
-		const struct interruption *first =
-			forecast_find(&preview->forecast, all.items[i].service);
-		struct interruption again = all.items[i];
-		if (first != NULL && (first->lasts || again.count <= first->count))
-			continue;
-		if (first != NULL) {
-			again.count -= first->count;
-			again.span.least_ms -= first->span.least_ms;
-			again.span.likely_ms -= first->span.likely_ms;
-			again.span.most_ms -= first->span.most_ms;
-		}
-		VEC_PUSH(&preview->again, struct interruption, again);
-	}
+	preview_foresee_subtract(&all, &preview->forecast, &preview->again);
 }
 
 /* Whether the plan fences a working member. Corosync has to notice only the loss of such a node. */

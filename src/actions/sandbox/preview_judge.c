@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/tri.h"
@@ -43,7 +44,7 @@ static int change_on_node(const struct preview *preview, const struct cluster *c
 			break;
 		const struct condition *c =
 			pcmk_is_leaf(r) ? preview_find_expected(preview, r->id) : NULL;
-		bool here = pcmk_is_on(r, node);
+		bool here = bundle_is_on(cluster, r, node);
 		bool then = c != NULL && place_set_has(&c->nodes, node);
 		if (c != NULL && here && !then)
 			return -1;
@@ -51,6 +52,19 @@ static int change_on_node(const struct preview *preview, const struct cluster *c
 		will = will || then;
 	}
 	return will && !was ? 1 : 0;
+}
+
+static bool preview_judge_is_promoted(const struct preview *preview, const struct cluster *cluster,
+				      size_t resource, const char *node)
+{
+	for (size_t i = lookup_first_leaf(cluster, resource); i != CLUSTER_NONE;
+	     i = lookup_next_leaf(cluster, resource, i)) {
+		const struct condition *c =
+			preview_find_expected(preview, cluster->resources[i].pcmk->id);
+		if (c != NULL && place_set_has(&c->promoted, node))
+			return true;
+	}
+	return false;
 }
 
 /* How a step of the plan takes a server out of use. */
@@ -139,6 +153,9 @@ static struct fate judge_server(const struct preview *preview, const struct plan
 	int change = node == NULL || service->resource == CLUSTER_NONE
 			     ? 0
 			     : change_on_node(preview, cluster, service->resource, node);
+	if (change == 0 && proxy->standby == STANDBY_RESOURCE && node != NULL &&
+	    service->resource != CLUSTER_NONE)
+		change = preview_judge_is_promoted(preview, cluster, service->resource, node);
 	enum taken taken = how_taken_out(plan, proxy);
 	bool fails = change < 0 || (node != NULL && is_lost(preview, plan, node));
 	return (struct fate){
@@ -399,14 +416,12 @@ static bool gets_to(const struct preview *preview, const struct cluster *cluster
 	     i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i)) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		const struct condition *c = preview_find_expected(preview, r->id);
-		if (c != NULL &&
-		    place_set_has(wanted->as_promoted ? &c->promoted : &c->nodes, wanted->place))
+		if (c != NULL && place_set_has(wanted->as_promoted ? &c->promoted : &c->nodes,
+					       bundle_host(cluster, wanted->place)))
 			return true;
 		bool counts = !wanted->as_promoted || r->role == PCMK_ROLE_PROMOTED;
-		for (size_t n = 0; c == NULL && counts && n < r->node_count; n++) {
-			if (strcmp(r->nodes[n], wanted->place) == 0)
-				return true;
-		}
+		if (c == NULL && counts && bundle_is_on(cluster, r, wanted->place))
+			return true;
 	}
 	return false;
 }
@@ -528,7 +543,7 @@ static void judge_members(struct preview *preview, const struct application *a,
 	}
 }
 
-/* Who leads afterwards is to have somebody behind it, as there is now. In a bundle the scheduler speaks of other nodes. */
+/* Who leads afterwards is to have somebody behind it, as there is now. */
 static void judge_spare(struct preview *preview, const struct application *a,
 			const struct condition *c)
 {
@@ -599,10 +614,10 @@ static void preview_judge_promotions(struct preview *preview, const struct appli
 	}
 	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
 		const struct simulated_action *action = &change->action;
-		if (!action->blocked && action->to != NULL &&
-		    strcmp(action->action, "promote") == 0 &&
-		    name_is_of(action->resource, a->resource) && !place_set_has(now, action->to))
-			preview_judge_promotion(preview, a, action->to, replaces);
+		const char *to = text_or(change->to_host, action->to);
+		if (!action->blocked && to != NULL && strcmp(action->action, "promote") == 0 &&
+		    name_is_of(action->resource, a->resource) && !place_set_has(now, to))
+			preview_judge_promotion(preview, a, to, replaces);
 	}
 }
 
@@ -630,9 +645,22 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 	}
 }
 
+static void preview_judge_support(struct preview *preview, const struct cluster *cluster)
+{
+	VEC_FOREACH (struct preview_change, change, &preview->changes) {
+		const size_t leaf = cluster_resource_first(cluster, change->action.resource);
+		struct replica replica;
+		change->is_support = !change->action.blocked &&
+				     bundle_replica(cluster->pacemaker, leaf, &replica) &&
+				     bundle_is_support(cluster->pacemaker, leaf) &&
+				     preview_find_expected(preview, replica.name) != NULL;
+	}
+}
+
 void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
 		   const struct path *judged)
 {
+	preview_judge_support(preview, cluster);
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
 	judge_services(preview, plan, cluster, judged);

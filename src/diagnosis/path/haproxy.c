@@ -17,9 +17,7 @@
 static size_t path_haproxy_find_source_node(const struct cluster *c,
 					    const struct snapshot_source *source)
 {
-	size_t node = map_get(&c->names, source->instance);
-	if (node == MAP_NONE)
-		node = map_get(&c->names, source->host);
+	const size_t node = cluster_source_node(c, source);
 	if (node != MAP_NONE || !text_is_choice("unix|local|auto", source->kind) ||
 	    source->host != NULL || c->corosync == NULL)
 		return node;

@@ -17,6 +17,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 
@@ -227,24 +228,10 @@ static struct app_node *app_find_node(const struct app *a, const char *name)
 	return NULL;
 }
 
-/* The application's node for a node of the cluster, which may be NULL: for a bundle's node its host. NULL: unknown. */
-static struct app_node *app_find_host(const struct app *a, const struct cluster_node *node)
-{
-	if (node == NULL)
-		return NULL;
-	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
-		return app_find_node(a, node->name);
-	size_t container = cluster_resource_first(a->cluster, node->pcmk->container);
-	if (container == CLUSTER_NONE)
-		return NULL;
-	const struct pcmk_resource *r = a->cluster->resources[container].pcmk;
-	return r->node_count == 0 ? NULL : app_find_node(a, r->nodes[0]);
-}
-
 static void app_add_instance(struct app *a, const struct cluster_resource *r, const char *node_name)
 {
 	const struct cluster_node *node = cluster_node_find(a->cluster, node_name);
-	struct app_node *n = app_find_host(a, node);
+	struct app_node *n = app_find_node(a, bundle_host(a->cluster, node_name));
 	if (n == NULL)
 		return;
 	if (n->node != node)
@@ -284,7 +271,7 @@ static void app_find_instances(struct app *a, size_t first)
 			app_add_instance(a, r, r->pcmk->nodes[n]);
 		for (size_t f = 0; f < r->fail_count_count; f++) {
 			const char *name = r->fail_counts[f]->node;
-			struct app_node *n = app_find_host(a, cluster_node_find(a->cluster, name));
+			struct app_node *n = app_find_node(a, bundle_host(a->cluster, name));
 			if (n != NULL)
 				n->has_failed = true;
 		}
