@@ -36,7 +36,7 @@ static void json_path_emit_hop(struct emitter *e, const struct path *path, uint3
 
 void json_path_emit(struct emitter *e, const struct path *path)
 {
-	const size_t count = path == NULL ? 0 : path->hops.count;
+	const size_t count = path == NULL ? 0 : path->hops.count - path->hops.aside;
 	for (size_t i = json_list(e, "path"); json_next(e, &i, count) && path != NULL;)
 		json_path_emit_hop(e, path, (uint32_t)i);
 }

@@ -229,7 +229,7 @@ static void traffic_stops_with_a_vip_unless_it_has_followed(void **state)
 {
 	struct judged judged = judge_silence(-1, 21);
 	assert_int_equal(judged_find(&judged, "traffic-stopped", "web")->severity,
-			 SEVERITY_CRITICAL);
+			 SEVERITY_WARNING);
 	judged_done(&judged);
 
 	/* Nothing has arrived at the new node. */

@@ -525,6 +525,7 @@ static void a_host_that_does_not_answer_is_no_reason_to_move_its_vip(void **stat
 						       .only_over_ssh = true });
 	const struct problem *first = &built.problems->items[0];
 	assert_int_equal(first->id, PROBLEM_HAPROXY_NOT_RESPONDING);
+	assert_int_equal(first->severity, SEVERITY_WARNING);
 	assert_null(problem_command(first));
 	assert_string_equal(problem_otherwise_command(first), "holter do move vip");
 	assert_string_equal(

@@ -127,7 +127,10 @@ static void errors_degrade_a_service_until_nearly_all_requests_fail(void **state
 							rows[i].severity, rows[i].text);
 		assert_service(&s, rows[i].state, HOP_SERVICE);
 		if (p != NULL) {
-			assert_int_equal(s.judged.problems->request_losses[0], rows[i].severity);
+			assert_int_equal(path_hop(s.judged.problems->path,
+						  path_service(s.judged.problems->path, "shop"))
+						 ->losing,
+					 rows[i].severity);
 			assert_mentions(problem_command(p), "ssh node1");
 			assert_mentions(problem_command(p), "shop/[^ ]+ [^ ]+ 5");
 		}
@@ -284,7 +287,7 @@ static void traffic_that_does_not_return_after_a_reload_is_an_outage(void **stat
 		shop_send_all(&s, HAP_HRSP_2XX, returns);
 		shop_poll(&s, 10);
 		assert_judged(&s.judged, PROBLEM_TRAFFIC_STOPPED,
-			      returns ? SEVERITY_OK : SEVERITY_CRITICAL, "reloaded");
+			      returns ? SEVERITY_OK : SEVERITY_WARNING, "reloaded");
 		shop_close(&s);
 	}
 }

@@ -774,10 +774,11 @@ static void resources_that_wait_for_one_another_are_named(void **state)
 		const char *resource;
 		const char *text;
 	} cases[] = {
-		{ ORDER("app", "log") ORDER("log", "app"), "app",
-		  "app is down: it and log are waiting for each other; log is also down" },
+		{ ORDER("app", "log") ORDER("log", "app"), "log",
+		  "log is down: it and app are waiting for each other; app is also down" },
 		{ ORDER("app", "log") ORDER("log", "vm") ORDER("vm", "app"), "log",
-		  "log is down: it, vm and app are waiting for each other" },
+		  "log is down: it, vm and app are waiting for each other; vm and app are also "
+		  "down" },
 		{ ORDER("galera-clone", "vm"), "vm",
 		  "vm is down: it is waiting for galera-clone, which would also run on its guest "
 		  "inner" },

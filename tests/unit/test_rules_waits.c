@@ -333,8 +333,8 @@ static void an_unmanaged_resource_blocks_those_that_need_it(void **state)
 		     "resource-stopped", "disk");
 	assert_cause(&judged, judged_find(&judged, "resource-stopped", "till"), "resource-stopped",
 		     "disk");
-	assert_cause(&judged, judged_find(&judged, "resource-stopped", "audit"),
-		     "resource-unmanaged", "disk");
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "audit"), "resource-stopped",
+		     "disk");
 	judged_done(&judged);
 }
 

@@ -36,6 +36,7 @@ void path_free(struct path *path)
 	vec_done(&path->hops.pages);
 	free(path->server_hops);
 	vec_done(&path->links);
+	vec_done(&path->items);
 	vec_done(&path->services);
 	vec_done(&path->vips);
 	vec_done(&path->entries);
@@ -45,7 +46,8 @@ void path_free(struct path *path)
 	free(path);
 }
 
-uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node)
+static uint32_t graph_append_hop(struct path *path, enum hop_kind kind, const char *name, size_t at,
+				 size_t node)
 {
 	const uint32_t hop = (uint32_t)path->hops.count++;
 	if (hop % PATH_PAGE == 0)
@@ -58,6 +60,18 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 	added->node = (uint32_t)node;
 	added->first_link = added->last_link = added->via = PATH_NONE;
 	added->root = hop;
+	return hop;
+}
+
+uint32_t path_add_aside(struct path *path, enum hop_kind kind, const char *name)
+{
+	path->hops.aside++;
+	return graph_append_hop(path, kind, name, PATH_NONE, PATH_NONE);
+}
+
+uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node)
+{
+	const uint32_t hop = graph_append_hop(path, kind, name, at, node);
 	if (kind == HOP_SERVICE) {
 		VEC_PUSH(&path->services, uint32_t, hop);
 		map_add(&path->service_names, name, hop);
@@ -70,14 +84,36 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 struct path *path_copy(const struct path *path)
 {
 	struct path *copy = path_new(path->cluster);
-	for (uint32_t i = 0; i < path->hops.count; i++) {
+	for (uint32_t i = 0; i < path->hops.count - path->hops.aside; i++) {
 		const struct hop *hop = path_hop(path, i);
 		path_add(copy, hop->kind, hop->name, hop->at, hop->node);
 		*path_hop(copy, i) = *hop;
+		path_hop(copy, i)->relations = path_hop(copy, i)->problems = 0;
 	}
 	VEC_FOREACH (const struct path_link, link, &path->links)
 		VEC_PUSH(&copy->links, struct path_link, *link);
 	return copy;
+}
+
+void path_append(struct path *path, uint32_t *list, uint32_t tag, uint32_t value)
+{
+	const uint32_t added = (uint32_t)path->items.count;
+	uint32_t first = added;
+	if (*list != 0) {
+		struct path_item *last = (struct path_item *)path->items.items + *list - 1;
+		if (last->tag == tag && last->value == value)
+			return;
+		first = last->next;
+		last->next = added;
+	}
+	VEC_ADD(&path->items, struct path_item, tag, value, first);
+	*list = added + 1;
+}
+
+void path_relate(struct path *path, uint32_t from, enum relation relation, uint32_t to)
+{
+	if (from != PATH_NONE && to != PATH_NONE && from != to)
+		path_append(path, &path_hop(path, from)->relations, relation, to);
 }
 
 static void graph_append_link(struct path *path, uint32_t from, struct path_link link)

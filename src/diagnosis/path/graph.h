@@ -42,7 +42,18 @@ struct network_listener;
 	X(HOP_UNIT, "unit") /* or container; cluster.proxies for its server, or PATH_NONE */ \
 	X(HOP_PROBE, "probe") /* network.probes */ \
 	X(HOP_RESOURCE, "resource") /* cluster.resources */ \
-	X(HOP_NODE, "node") /* cluster.nodes */
+	X(HOP_NODE, "node") /* cluster.nodes */ \
+	/* The others come only from path_add_aside(). */ \
+	X(HOP_CLUSTER, "cluster") /* its modes and its membership */ \
+	X(HOP_QUORUM, "quorum") \
+	X(HOP_FENCING, "fencing") \
+	X(HOP_TICKET, "ticket") \
+	X(HOP_SOURCE, "source") \
+	X(HOP_INSTANCE, "instance") /* a resource on one node */ \
+	X(HOP_START, "start") /* of a resource, or of one in its promoted role */ \
+	X(HOP_PROMOTION, "promotion") /* of a resource */ \
+	X(HOP_APPLICATION, "application") \
+	X(HOP_OTHER, "other")
 
 /* X(enumerator, word in JSON), from good to bad. */
 #define HOP_STATES(X) \
@@ -102,14 +113,46 @@ enum hop_fault { HOP_FAULTS(X) FAULT_COUNT };
 enum link_kind { LINK_KINDS(X) LINK_KIND_COUNT };
 #undef X
 
+/* How a hop is related to one whose problems can explain its own. Unlike a link, a relation does
+ * not change its state. The first three hold without path_relate(). */
+enum relation {
+	SELF = 1 << 0,
+	IN_CLUSTER = 1 << 1,
+	NAMED = 1 << 2, /* in problem.also */
+	PART_OF = 1 << 3, /* a server of its backend, an instance of its resource */
+	ON_NODE = 1 << 4,
+	NEEDS = 1 << 5,
+	IN_GROUP = 1 << 6,
+	FOLLOWS = 1 << 7, /* by an order or a colocation */
+	FOLLOWS_PRIMARY = 1 << 8,
+	RECOVERS_WITH = 1 << 9, /* a member of its group that has just failed */
+	PLACED_ON = 1 << 10, /* the node that would run it */
+	HAS_LEFT = 1 << 11, /* a node, in this transition */
+	RUNS_IN = 1 << 12, /* a guest or remote node in its container or connection */
+	CONNECTS = 1 << 13, /* the reverse */
+	SERVED_BY = 1 << 14,
+	TRACKS = 1 << 15, /* a server */
+	ENABLES = 1 << 16, /* the reverse of FOLLOWS, between starts */
+};
+
+/* An item of a circular list. A list is the index of its last item plus 1, or 0 if it is empty. */
+struct path_item {
+	uint32_t tag;
+	uint32_t value;
+	uint32_t next;
+};
+
 struct hop {
 	const char *name;
 	uint32_t at; /* see HOP_KINDS */
 	uint32_t node; /* where it is: index into cluster.nodes, or PATH_NONE */
 	uint32_t first_link; /* what it needs, in the order of a request; or PATH_NONE */
 	uint32_t last_link;
+	uint32_t relations; /* a list of enum relation and hop */
+	uint32_t problems; /* while the rules run: a list of their family and index */
 	enum hop_kind kind : 8;
 	enum hop_fault fault : 8;
+	uint8_t losing; /* of a service: the enum severity of its failed requests */
 	bool suspected : 1; /* the fault is inferred, not observed */
 
 	/* Set by path_solve(). */
@@ -151,7 +194,9 @@ struct path {
 	struct {
 		struct vec pages; /* struct hop *: PATH_PAGE hops each, so that a hop never moves */
 		size_t count;
+		size_t aside; /* so many of the last ones are from path_add_aside() */
 	} hops;
+	struct vec items; /* struct path_item */
 	uint32_t *server_hops; /* per cluster.proxies: the hop of a server, plus 1; or NULL */
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
@@ -171,6 +216,15 @@ struct path *path_copy(const struct path *path);
 
 /* Adds a hop without a fault. `at` and `node` may be CLUSTER_NONE. */
 uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node);
+
+/* Adds a hop that has only relations and problems, and no state. Call it after the last path_add(). */
+uint32_t path_add_aside(struct path *path, enum hop_kind kind, const char *name);
+
+/* Appends an item to a list, unless it is the last one already. */
+void path_append(struct path *path, uint32_t *list, uint32_t tag, uint32_t value);
+
+/* Does nothing if a hop is PATH_NONE, or they are the same. */
+void path_relate(struct path *path, uint32_t from, enum relation relation, uint32_t to);
 
 /* Notes that hop `from` needs hop `to`; nothing if that is PATH_NONE. Cycles are allowed. */
 void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to);
@@ -196,6 +250,21 @@ static inline const struct path_link *path_link_at(const struct path *path, uint
 #define PATH_FOREACH_LINK(link, path, hop) \
 	for (const struct path_link *link = path_link_at(path, path_hop(path, hop)->first_link); \
 	     link != NULL; link = path_link_at(path, link->next))
+
+/* The item after one, or the first for NULL. NULL after the last. */
+static inline const struct path_item *path_next_item(const struct path *path, uint32_t list,
+						     const struct path_item *item)
+{
+	const struct path_item *all = path->items.items;
+	if (list == 0 || item == &all[list - 1])
+		return NULL;
+	return &all[item == NULL ? all[list - 1].next : item->next];
+}
+
+/* The body must not add items. */
+#define PATH_FOREACH_ITEM(item, path, list) \
+	for (const struct path_item *item = NULL; \
+	     (item = path_next_item(path, list, item)) != NULL;)
 
 /* The hop of a service, or PATH_NONE. `path` and `name` may be NULL. */
 uint32_t path_service(const struct path *path, const char *name);

@@ -4,6 +4,7 @@
 #include "diagnosis/path/impact.h"
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "model/cib.h"
@@ -227,4 +228,57 @@ uint32_t path_impact_only_vip(const struct path *path, uint32_t service)
 		only = vip;
 	}
 	return only;
+}
+
+/* Whether an operator has turned off the whole of a service without HAProxy: its group, or a VIP with nothing running behind it. */
+static bool path_impact_is_off(const struct path *path, uint32_t service)
+{
+	const struct pacemaker *pacemaker = path->cluster->pacemaker;
+	const size_t whole = cluster_resource_first(path->cluster, path_hop(path, service)->name);
+	if (whole == CLUSTER_NONE || pacemaker == NULL)
+		return false;
+	const struct pcmk_resource *r = &pacemaker->resources[whole];
+	/* The status has the target-role of a group on its members. */
+	for (size_t i = whole; i < pcmk_subtree_end(pacemaker, whole); i++) {
+		if (pcmk_is_leaf(&pacemaker->resources[i]) && !pcmk_is_kept_stopped(pacemaker, i))
+			return false;
+	}
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *behind = path_hop(path, link->to);
+		if (pcmk_is_leaf(r) && behind->kind == HOP_RESOURCE && behind->state == HOP_OK &&
+		    pacemaker->resources[behind->at].promotable == TRI_TRUE)
+			return false;
+	}
+	return true;
+}
+
+static bool path_impact_has_failed_haproxy(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
+		    snapshot->sources[i].status.state == FETCH_FAILED)
+			return true;
+	}
+	return false;
+}
+
+bool path_impact_is_outage(const struct path *path, uint32_t index)
+{
+	const struct hop *hop = path_hop(path, index);
+	if (hop->state != HOP_DOWN || hop->probable)
+		return false;
+	if (hop->kind == HOP_VIP)
+		return path->cluster->instance_count == 0 &&
+		       path_impact_has_failed_haproxy(path->cluster->snapshot);
+	return hop->at != PATH_NONE || !path_impact_is_off(path, index);
+}
+
+bool path_impact_passes(const struct path *path, uint32_t service, const char *haproxy)
+{
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t hop = path_needed(path, route->to, HOP_HAPROXY);
+		if (hop != PATH_NONE && same_text(path_hop(path, hop)->name, haproxy))
+			return true;
+	}
+	return false;
 }

@@ -50,3 +50,10 @@ bool path_impact_is_database_down(const struct path *path);
 
 /* The VIP of a service if it has just one that is on a node, else PATH_NONE. `service` may be PATH_NONE. */
 uint32_t path_impact_only_vip(const struct path *path, uint32_t service);
+
+/* Whether a service is certainly down although clients are still sent to it. A VIP counts only if
+ * no HAProxy has ever responded, so that its services are unknown. */
+bool path_impact_is_outage(const struct path *path, uint32_t hop);
+
+/* Whether a route to a service leads through the HAProxy of this name. */
+bool path_impact_passes(const struct path *path, uint32_t service, const char *haproxy);

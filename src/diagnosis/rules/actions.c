@@ -11,10 +11,10 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 #include "model/cib.h"
 #include "model/placement/place.h"
 
@@ -63,20 +63,21 @@ static void actions_describe_recovery(struct rule_context *ctx, struct problem *
 }
 
 /* A failure can put its node into standby (on-fail=standby), until it is cleaned up. */
-static void actions_explain_standby(struct rule_context *ctx, const struct pcmk_failure *f)
+static void actions_explain_standby(struct rule_context *ctx, const struct problem *p,
+				    const struct pcmk_failure *f)
 {
 	size_t node = map_get(&ctx->cluster->names, f->node);
 	size_t resource = cluster_resource_first(ctx->cluster, f->resource);
 	if (node == MAP_NONE || resource == CLUSTER_NONE ||
-	    ctx->causes.node_standby[node] == PROBLEM_NO_CAUSE || rules_cib(ctx) == NULL ||
+	    !hops_node_has(ctx, node, PROBLEM_NODE_STANDBY) || rules_cib(ctx) == NULL ||
 	    ctx->cluster->nodes[node].pcmk->standby_onfail != TRI_TRUE ||
 	    !resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "standby"))
 		return;
-	struct problem *standby = &ctx->items[ctx->causes.node_standby[node]];
+	struct problem *standby = &ctx->items[hops_on_node(ctx, node, PROBLEM_NODE_STANDBY)];
 	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);
 	standby->said.states = "in standby after failures";
 	rules_concern(ctx, standby, THING_RESOURCE, f->resource);
-	rules_set_cause(ctx, standby, rules_last(ctx));
+	hops_attach(ctx, p, standby->hop);
 }
 
 /* An instance that was restarted has not recovered while its clone still lacks its promotion, as when a Galera node rejoins. */
@@ -88,15 +89,12 @@ static bool actions_explain_unpromoted(struct rule_context *ctx, struct problem 
 		return false;
 	const size_t unit = pcmk_unit(ctx->pacemaker, first);
 	const struct pcmk_resource *clone = &ctx->pacemaker->resources[unit];
-	const size_t too_few =
-		clone->promotable == TRI_TRUE &&
-				placement_role(ctx->cluster, unit, f->node) == PCMK_ROLE_UNPROMOTED
-			? service_path_find(ctx, PROBLEM_PROMOTED_TOO_FEW, resource_facts_id(clone))
-			: PROBLEM_NO_CAUSE;
-	if (too_few == PROBLEM_NO_CAUSE)
+	if (clone->promotable != TRI_TRUE ||
+	    placement_role(ctx->cluster, unit, f->node) != PCMK_ROLE_UNPROMOTED ||
+	    !hops_has(ctx, HOP_RESOURCE, clone->id, PROBLEM_PROMOTED_TOO_FEW))
 		return false;
 	p->said.why = "restarted, but not promoted again yet";
-	rules_set_cause_to_last(ctx, too_few);
+	hops_attach_resource(ctx, p, unit);
 	return true;
 }
 
@@ -135,17 +133,9 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
 		actions_describe_recovery(ctx, p, f);
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, f->resource));
-	rules_set_cause(
-		ctx, p,
-		rules_find(&ctx->causes.resource_problems, resource_facts_base(ctx, f->resource)));
 	if (same_text(f->task, "promote"))
-		rules_set_cause(ctx, p,
-				rules_find(&ctx->causes.not_promoted,
-					   resource_facts_base(ctx, f->resource)));
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->node));
-	actions_explain_standby(ctx, f);
-	map_add(&ctx->causes.action_problems, p->subject, rules_last(ctx));
+		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, f->resource);
+	actions_explain_standby(ctx, p, f);
 }
 
 static void actions_find_failed(struct rule_context *ctx, bool old)
@@ -210,8 +200,6 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
 				 pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag)));
 	p->since_ms = h->last_failure.ms;
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.action_problems, p->subject));
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, h->resource));
 }
 
 /* Reports each fail count that has reached its threshold, or else is one below it. */
@@ -277,7 +265,6 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 		p->advice.first =
 			rules_look(ctx, "stonith_admin", "--history", f->target, "--verbose");
 	p->since_ms = f->completed.ms;
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 }
 
 /* The number of fencing events. If Pacemaker could not report them, the rule counts as skipped. */
@@ -331,7 +318,6 @@ void rule_fencing_pending(struct rule_context *ctx)
 		p->evidence = actions_fencing_evidence(ctx, f);
 		p->advice.first =
 			rules_look(ctx, "stonith_admin", "--history", f->target, "--verbose");
-		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, f->target));
 	}
 }
 
@@ -401,7 +387,6 @@ void rule_ticket(struct rule_context *ctx)
 		else
 			p->advice.first =
 				rules_look(ctx, "crm_ticket", "--info", "--ticket", ticket->id);
-		map_add(&ctx->causes.tickets, ticket->id, rules_last(ctx));
 	}
 }
 
@@ -412,7 +397,7 @@ void rule_ticket_expired(struct rule_context *ctx)
 	for (size_t i = 0; now_ms != CLOCK_UNKNOWN && i < ctx->pacemaker->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &ctx->pacemaker->tickets[i];
 		if (ticket->id == NULL || ticket->expires_ms <= 0 || ticket->expires_ms >= now_ms ||
-		    rules_find(&ctx->causes.tickets, ticket->id) != PROBLEM_NO_CAUSE)
+		    hops_has(ctx, HOP_TICKET, ticket->id, PROBLEM_TICKET_NOT_GRANTED))
 			continue;
 		struct problem *p = rules_add(ctx, THING_TICKET, ticket->id);
 		if (p == NULL)

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -46,31 +47,28 @@ static bool applications_needs_person(const struct application *a)
 	return false;
 }
 
-/* The cause is the loss of a node with a copy, or the problem of the resource there. If the agent refuses to start the
- * resource for a reason that needs a person, this problem is the cause of the failure instead. */
-static void applications_explain(struct rule_context *ctx, struct problem *p,
-				 const struct application *a)
+/* An application needs its resource, and the nodes of the copies that it lacks. If its agent refuses
+ * to start until an operator has acted, the resource needs the application instead. */
+static void applications_relate(struct rule_context *ctx, const struct problem *p,
+				const struct application *a)
 {
-	size_t failure = rules_find(&ctx->causes.resource_problems, a->resource);
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	const char *unit = a->unit == CLUSTER_NONE ? NULL : ctx->pacemaker->resources[a->unit].id;
+	hops_attach(ctx, p, hops_get(ctx, HOP_APPLICATION, unit));
 	if (applications_needs_person(a)) {
-		rules_set_cause_to_last(ctx, failure);
+		const size_t down = hops_on(ctx, HOP_RESOURCE, a->resource, ANY_RESOURCE_DOWN);
+		if (down != PROBLEM_NO_CAUSE)
+			path_relate(ctx->path, ctx->items[down].hop, NEEDS, p->hop);
 		return;
 	}
 	for (size_t i = 0; i < a->node_count; i++) {
 		const struct application_node *node = &a->nodes[i];
-		size_t at = map_get(&ctx->cluster->names, node->node);
-		if (at == MAP_NONE || (node->copy != COPY_BAD && node->copy != COPY_PLANNED))
-			continue;
-		rules_set_cause(ctx, p, ctx->causes.node_lost[at]);
-		rules_set_cause(ctx, p, ctx->causes.node_standby[at]);
-		rules_set_cause(ctx, p, ctx->causes.node_maintenance[at]);
-		rules_set_cause(ctx, p, ctx->causes.node_health[at]);
-		rules_set_cause(ctx, p,
-				rules_find(&ctx->causes.action_problems,
-					   rules_words(ctx, a->resource, "@", node->node)));
+		if (node->copy == COPY_BAD || node->copy == COPY_PLANNED)
+			hops_relate(ctx, p->hop, NEEDS, HOP_NODE, node->node);
+		if (node->copy == COPY_BAD)
+			path_relate(ctx->path, p->hop, SERVED_BY,
+				    hops_get_instance(ctx, unit, node->node));
 	}
-	rules_set_cause(ctx, p, failure);
+	hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, a->resource);
 }
 
 /* The wall names the one copy that leaves an application without failover: "sued1 OUT OF SYNC". NULL: there is no such one. */
@@ -115,10 +113,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 		p->advice.first = job;
 	}
 	p->since_ms = a->since_ms;
-	applications_explain(ctx, p, a);
-	if (a->unit != CLUSTER_NONE)
-		map_add(&ctx->causes.application_problems,
-			resource_facts_id(&ctx->pacemaker->resources[a->unit]), rules_last(ctx));
+	applications_relate(ctx, p, a);
 	return p;
 }
 
@@ -212,24 +207,6 @@ static bool applications_is_kept_off_by(const struct rule_context *ctx, size_t r
 	return false;
 }
 
-/* If a resource is down because constraints keep it off nodes without connectivity, this problem is the cause, and as grave. */
-static void applications_explain_kept_off(struct rule_context *ctx, const char *attribute)
-{
-	size_t cause = rules_last(ctx);
-	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
-		size_t i = ctx->resources.abnormal[k];
-		size_t stopped =
-			rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[i].id);
-		if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
-		    ctx->items[stopped].cause != PROBLEM_NO_CAUSE ||
-		    !applications_is_kept_off_by(ctx, i, attribute))
-			continue;
-		ctx->items[cause].severity =
-			severity_worse(ctx->items[cause].severity, ctx->items[stopped].severity);
-		rules_set_cause(ctx, &ctx->items[stopped], cause);
-	}
-}
-
 void rule_connectivity_lost(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < applications_known(ctx); i++) {
@@ -243,7 +220,11 @@ void rule_connectivity_lost(struct rule_context *ctx)
 			continue;
 		if (!cut)
 			p->severity = SEVERITY_WARNING;
-		applications_explain_kept_off(ctx, applications_ping_attribute(ctx, a));
+		const char *attribute = applications_ping_attribute(ctx, a);
+		for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
+			if (applications_is_kept_off_by(ctx, ctx->resources.abnormal[k], attribute))
+				hops_attach_resource(ctx, p, ctx->resources.abnormal[k]);
+		}
 	}
 }
 
@@ -290,8 +271,6 @@ void rule_storage_waits(struct rule_context *ctx)
 		p->advice.first = rules_look(ctx, "dlm_tool", "ls");
 		if (fencing)
 			rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[lost].name);
-		rules_set_cause(ctx, p,
-				fencing ? ctx->causes.node_lost[lost] : ctx->causes.no_quorum);
 	}
 }
 

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -170,7 +171,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 		p->said.why = "no server is available";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
 		server_facts_add_unit(ctx, p, reason->row);
-		rules_set_cause(ctx, p, proxy_views_unreachable_cause(ctx, reason->row));
+		proxy_views_relate_server(ctx, p->hop, reason->row);
 	}
 	if (reason->weightless == 0 && check != NULL && p->advice.first == check)
 		backends_offer_check(ctx, p, reason);
@@ -281,7 +282,6 @@ void rule_backend_down(struct rule_context *ctx)
 		if (is_idle)
 			p->said.state = "down in an idle HAProxy";
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
-		map_add(&ctx->haproxy.backend_problems, s->subject, rules_last(ctx));
 	}
 }
 
@@ -289,14 +289,13 @@ void rule_backend_down(struct rule_context *ctx)
 struct down_servers {
 	size_t count;
 	size_t first; /* row of the first */
-	size_t cause; /* the first cause if each has one, or PROBLEM_NO_CAUSE */
+	bool is_explained; /* each of them */
 };
 
 static struct down_servers backends_count_down(const struct rule_context *ctx, size_t service)
 {
 	const struct cluster_service *s = &ctx->cluster->services[service];
-	struct down_servers down = { .cause = PROBLEM_NO_CAUSE };
-	bool explained = true;
+	struct down_servers down = { .is_explained = true };
 	const struct cluster *c = ctx->cluster;
 	for (size_t k = proxy_views_odd_from(ctx, s->first_server);
 	     k < c->odd_proxy_count && c->odd_proxies[k] < s->first_server + s->servers_total;
@@ -307,12 +306,8 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 			continue;
 		if (down.count++ == 0)
 			down.first = i;
-		size_t cause = proxy_views_down_cause(ctx, i);
-		explained = explained && cause != PROBLEM_NO_CAUSE;
-		down.cause = down.cause == PROBLEM_NO_CAUSE ? cause : down.cause;
+		down.is_explained = down.is_explained && proxy_views_is_explained(ctx, i);
 	}
-	if (!explained)
-		down.cause = PROBLEM_NO_CAUSE;
 	return down;
 }
 
@@ -320,10 +315,7 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 static struct problem *backends_problem(struct rule_context *ctx, const struct cluster_service *s)
 {
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
-	if (p == NULL)
-		return rules_added(ctx, s->backend);
-	map_add(&ctx->haproxy.backend_problems, s->backend, rules_last(ctx));
-	return p;
+	return p != NULL ? p : rules_added(ctx, s->backend);
 }
 
 /* The servers of a service, without free slots. */
@@ -435,7 +427,7 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.each = true,
 	};
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
-	if (ctx->haproxy_now && ctx->causes.no_quorum == PROBLEM_NO_CAUSE &&
+	if (ctx->haproxy_now && !rules_has(ctx, PROBLEM_NO_QUORUM) &&
 	    ctx->impact.down_vips.count == 0 &&
 	    path_impact_reach(ctx->path, path_service(ctx->path, s->backend),
 			      &ctx->impact.down_vips) == REACH_WELL)
@@ -443,13 +435,13 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 	p->evidence = server_facts_evidence(ctx, most->row);
 	p->haproxy = ctx->cluster->proxies[most->row].instance;
 	p->advice.first = server_facts_check_step(ctx, down.first);
-	if (down.cause == PROBLEM_NO_CAUSE)
+	if (!down.is_explained)
 		server_facts_add_unit(ctx, p, down.first);
 	/* A cause counts only if it explains the loss in every HAProxy. */
-	if (most->count == 1 || down.cause == PROBLEM_NO_CAUSE)
-		p->cause = PROBLEM_NO_CAUSE;
-	if (most->count == 1)
-		rules_set_cause(ctx, p, down.cause);
+	if (most->count == 1 || !down.is_explained)
+		path_hop(ctx->path, p->hop)->relations = 0;
+	if (most->count == 1 && down.is_explained)
+		proxy_views_relate_server(ctx, p->hop, down.first);
 }
 
 void rule_backend_degraded(struct rule_context *ctx)
@@ -509,7 +501,7 @@ void rule_backend_margin(struct rule_context *ctx)
 		const struct cluster_service *s = &ctx->cluster->services[i];
 		if (s->servers_serving + s->backups_ready == 1 && backends_is_alone(ctx, s) &&
 		    (rules_added(ctx, s->backend) != NULL ||
-		     rules_find(&ctx->haproxy.backend_problems, s->backend) == PROBLEM_NO_CAUSE))
+		     !hops_has(ctx, HOP_BACKEND, s->backend, ANY_BACKEND_LOSS)))
 			backends_add_margin(ctx, s);
 	}
 }

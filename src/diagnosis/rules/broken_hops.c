@@ -7,10 +7,10 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 #include "model/remedy.h"
 
@@ -76,6 +76,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	if (source->status.state == FETCH_OK)
 		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
 	if (hop->suspected) {
+		p->basis = BASIS_INFERRED;
 		/* It may be only holter's connection, and a move would interrupt working services. */
 		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
 		p->advice.then =
@@ -85,13 +86,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 		p->advice.first = broken_hops_move_step(ctx, route->vip);
 		p->advice.then = rules_ask(ctx, rules_words(ctx, "then restart HAProxy on ", node));
 	}
-	rules_set_hop_problem(ctx, route->hop);
-	for (size_t i = 0; i < ctx->count; i++) {
-		if ((ctx->items[i].id == PROBLEM_SOURCE_FAILED ||
-		     ctx->items[i].id == PROBLEM_SOURCE_STALE) &&
-		    same_text(ctx->items[i].subject, source->name))
-			rules_set_cause_to_last(ctx, i);
-	}
+	hops_attach(ctx, p, route->hop);
 }
 
 void rule_haproxy_not_responding(struct rule_context *ctx)
@@ -111,9 +106,7 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 				    : NULL;
 	if (p == NULL)
 		return;
-	if (path_hop(ctx->path, route->service)->state != HOP_DOWN ||
-	    path_hop(ctx->path, route->hop)->suspected)
-		p->severity = SEVERITY_WARNING;
+	p->severity = SEVERITY_WARNING;
 	p->said = path_statement(ctx->path, route->hop);
 	p->said.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
 	p->said.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
@@ -124,7 +117,7 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 	p->advice.first = broken_hops_move_step(ctx, route->vip);
 	p->advice.then = rules_ask(
 		ctx, rules_words(ctx, "then update haproxy.cfg on ", node, " and reload it"));
-	rules_set_hop_problem(ctx, route->hop);
+	hops_attach(ctx, p, route->hop);
 }
 
 void rule_backend_missing(struct rule_context *ctx)
@@ -197,7 +190,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 				   "primary, and no colocation keeps it there",
 				   clone, text_or(node, "other nodes"), id);
 		rules_concern(ctx, p, THING_RESOURCE, clone);
-		rules_set_hop_problem(ctx, vip);
+		hops_attach(ctx, p, vip);
 		const struct cib_constraint *wrong = broken_hops_find_misplacement(ctx, id, clone);
 		if (wrong != NULL) {
 			broken_hops_blame_colocation(ctx, p, wrong);
@@ -244,7 +237,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 				      .why = "connections are neither accepted nor refused" };
 	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
 				  "; probe: ", failed->url, ": no TCP connection");
-	rules_set_cause_to_last(ctx, service_path_problem_of(ctx, probe));
+	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, failed->service));
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
 		p->said.name = arena_strdup(ctx->arena, probed);
@@ -315,7 +308,7 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t servic
 	if (p == NULL)
 		return;
 	rules_concern(ctx, p, THING_BACKEND, name);
-	service_path_set_cause(ctx, probe, (size_t)(p - ctx->items));
+	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, name));
 }
 
 static void broken_hops_check_proxied(struct rule_context *ctx)
@@ -327,9 +320,10 @@ static void broken_hops_check_proxied(struct rule_context *ctx)
 		if (!probe->has_timed_out || service == PATH_NONE)
 			continue;
 		const uint32_t route = broken_hops_find_unreached(ctx, service);
-		const size_t problem = service_path_find(ctx, PROBLEM_PROBE_FAILED, probe->service);
+		const size_t problem =
+			hops_on(ctx, HOP_BACKEND, probe->service, PROBLEM_PROBE_FAILED);
 		if (route != PATH_NONE && problem != PROBLEM_NO_CAUSE &&
-		    ctx->items[problem].cause == PROBLEM_NO_CAUSE)
+		    causality_predict(ctx, &ctx->items[problem]) == PROBLEM_NO_CAUSE)
 			broken_hops_report_blocked(ctx, service, route, problem);
 	}
 }

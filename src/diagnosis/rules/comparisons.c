@@ -17,9 +17,9 @@
 #include "diagnosis/changes/unstable.h"
 #include "diagnosis/requests/peers.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
-#include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
@@ -36,7 +36,7 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const char *subject = proxy_views_server_subject(ctx, server->row);
-	struct problem *p = rules_find(&ctx->haproxy.server_problems, subject) == PROBLEM_NO_CAUSE
+	struct problem *p = !hops_has(ctx, HOP_SERVER, subject, ANY_BAD_SERVER)
 				    ? proxy_views_add_row(ctx, row)
 				    : NULL;
 	if (p == NULL)
@@ -51,10 +51,6 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	p->advice.first = rules_note(ctx, "sends new requests to its peers",
 				     rules_do(ctx, DO_SERVER_DRAIN, p->subject));
 	p->advice.then = rules_ask(ctx, "then check the server's own log");
-	rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
-	if (server->node != CLUSTER_NONE)
-		rules_set_cause(ctx, p, ctx->causes.node_servers[server->node]);
-	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
 	return p;
 }
 
@@ -216,8 +212,6 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 		p->haproxy = checked;
 		p->advice.first = rules_look_on(ctx, node->name, "uptime");
 		p->advice.then = rules_ask(ctx, "if its load is normal, check its network link");
-		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row));
-		ctx->causes.node_servers[n] = rules_last(ctx);
 		return;
 	}
 }
@@ -226,7 +220,7 @@ void rule_node_unstable(struct rule_context *ctx)
 {
 	for (size_t n;
 	     slices_next(&ctx->slices, ctx->acks == NULL ? 0 : ctx->cluster->node_count, &n);) {
-		if (ctx->causes.node_servers[n] == PROBLEM_NO_CAUSE)
+		if (!hops_node_has(ctx, n, ANY_NODE_SERVERS))
 			comparisons_check_node(ctx, n);
 	}
 }
@@ -338,8 +332,7 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 	       strstr(status, "OK") == NULL &&
 	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||
 		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(ctx, row)) &&
-	       comparisons_is_current(ctx, server->instance) &&
-	       proxy_views_node_cause(ctx, row) == PROBLEM_NO_CAUSE;
+	       comparisons_is_current(ctx, server->instance) && !proxy_views_is_node_away(ctx, row);
 }
 
 /* The command that connects to a server from the node of its HAProxy. */
@@ -367,17 +360,7 @@ struct unreachable {
 	const char **names;
 	size_t count;
 	size_t first; /* index into rule_context.down */
-	bool is_outage; /* it has lost a whole backend that its clients need */
 };
-
-static bool comparisons_is_outage(const struct rule_context *ctx, size_t row)
-{
-	const size_t service = proxy_views_service(ctx, row);
-	const struct cluster *c = ctx->cluster;
-	return service != CLUSTER_NONE &&
-	       c->proxies[c->services[service].backend_row].row->state == HAP_STATE_DOWN &&
-	       !service_path_is_served(ctx, c->services[service].backend);
-}
 
 static void comparisons_add_unreachable(struct rule_context *ctx, const struct unreachable *all,
 					const struct other_view *view)
@@ -391,7 +374,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 						   NAMED_MAX, ctx->arena);
 	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
 						  NAMED_MAX, ctx->arena);
-	p->severity = all->is_outage ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,
@@ -414,7 +397,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	}
 	proxy_views_concern_server(ctx, p, row);
 	for (size_t i = 0; i < all->count; i++)
-		map_add(&ctx->haproxy.unreachable_servers, all->names[i], rules_last(ctx));
+		hops_attach(ctx, p, hops_get(ctx, HOP_SERVER, all->names[i]));
 }
 
 /* The sightings of one HAProxy follow each other. */
@@ -432,7 +415,6 @@ void rule_server_unreachable(struct rule_context *ctx)
 		    comparisons_is_shared_and_down(ctx, down->row)) {
 			all.first = all.count == 0 ? i : all.first;
 			all.names[all.count++] = down->subject;
-			all.is_outage = all.is_outage || comparisons_is_outage(ctx, down->row);
 		}
 		if (all.count == 0 || (i + 1 < ctx->haproxy.down.count &&
 				       rows[down[1].row].instance == rows[down->row].instance))
@@ -625,7 +607,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 	const struct cluster_service *s = &ctx->cluster->services[silence->service];
 	if (silence->idle_s < SILENCE_LEAST_S ||
 	    silence->rate * (double)MIN(silence->idle_s, SILENCE_MOST_S) < MISSED_LEAST ||
-	    rules_find(&ctx->haproxy.backend_problems, s->backend) != PROBLEM_NO_CAUSE)
+	    hops_has(ctx, HOP_BACKEND, s->backend, ANY_BACKEND_LOSS))
 		return NULL;
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
@@ -638,6 +620,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 		ctx, "haproxy:%s: %s had %.1f sessions per second, and none for %s", s->instance,
 		s->backend, silence->rate, CLOCK_DURATION(clock_span_ms(silence->idle_s)));
 	p->since_ms = ctx->now_ms - clock_span_ms(silence->idle_s);
+	p->basis = BASIS_INFERRED; /* the load may just have ended */
 	return p;
 }
 
@@ -682,9 +665,6 @@ static void comparisons_check_vip(struct rule_context *ctx, const struct silence
 	struct problem *p = comparisons_add_stopped(ctx, silence);
 	if (p == NULL)
 		return;
-	/* Clients that give up at a failover look like those that cannot reach the new node. */
-	if (!is_same_node)
-		p->severity = SEVERITY_WARNING;
 	p->said.why = rules_words(ctx, "traffic stopped when ", vip->id, " started on ",
 				  ctx->cluster->nodes[vip->node].name, " with address ",
 				  text_or(vip->address, "?"), ", which is probably the cause");

@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/vip_ban.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/cib.h"
@@ -79,9 +80,10 @@ static struct statement configuration_describe_useless(struct rule_context *ctx,
 }
 
 /* Adds to the problems of lost nodes why nothing can fence them. */
-static void configuration_mark_lost_nodes(struct rule_context *ctx, const char *why)
+static void configuration_mark_lost_nodes(struct rule_context *ctx, const struct problem *p,
+					  const char *why)
 {
-	size_t cause = ctx->items[rules_last(ctx)].cause;
+	const size_t cause = causality_predict(ctx, p);
 	for (size_t n = 0; n < ctx->cluster->node_count; n++)
 		nodes_mark_unfenceable(ctx, ctx->cluster->nodes[n].name, why, cause);
 }
@@ -96,14 +98,13 @@ static bool configuration_none_works(struct rule_context *ctx)
 	if (p == NULL)
 		return true;
 	p->said = configuration_describe_useless(ctx, &found);
+	p->has_no_effect = true;
 	rules_concern(ctx, p, THING_RESOURCE, found.device);
 	p->evidence = rules_text(ctx, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.trouble);
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, found.device));
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, found.device));
 	if (found.failed == 0)
-		configuration_mark_lost_nodes(ctx,
+		configuration_mark_lost_nodes(ctx, p,
 					      rules_words(ctx, found.device, " ", found.trouble));
 	return true;
 }
@@ -159,27 +160,9 @@ static void configuration_check_node(struct rule_context *ctx, const struct fenc
 							       : "fence devices",
 				 node, cover.doubtful ? "is known to work" : "is usable");
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list", node);
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, cover.device));
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, cover.device));
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
-	rules_set_cause(ctx, p, ctx->causes.stop_all);
+	hops_relate(ctx, p->hop, PART_OF, HOP_CLUSTER, "");
 	if (!cover.doubtful)
-		nodes_mark_unfenceable(ctx, node, p->said.why, p->cause);
-}
-
-/* Pacemaker starts nothing before there is a fencing device. */
-static void configuration_explain_stopped(struct rule_context *ctx, struct problem *device)
-{
-	size_t cause = rules_last(ctx);
-	for (size_t i = 0; i < cause && !ctx->cluster->has_fence_device; i++) {
-		if (ctx->items[i].cause != PROBLEM_NO_CAUSE ||
-		    ctx->items[i].id != PROBLEM_RESOURCE_STOPPED)
-			continue;
-		device->severity = severity_worse(device->severity, ctx->items[i].severity);
-		rules_set_cause(ctx, &ctx->items[i], cause);
-		if (ctx->items[i].cause == cause)
-			ctx->items[i].advice.first = device->advice.first;
-	}
+		nodes_mark_unfenceable(ctx, node, p->said.why, causality_predict(ctx, p));
 }
 
 /* Reports that no fencing device is configured, and nothing else fences. `cib` is NULL for a status text. */
@@ -204,8 +187,9 @@ static void configuration_none_configured(struct rule_context *ctx, const struct
 					"resource, no watchdog";
 	}
 	p->advice.first = rules_look(ctx, "stonith_admin", "--list-registered");
-	configuration_mark_lost_nodes(ctx, watchdog ? p->said.why : p->said.state);
-	configuration_explain_stopped(ctx, p);
+	configuration_mark_lost_nodes(ctx, p, watchdog ? p->said.why : p->said.state);
+	/* Pacemaker starts nothing before there is a fence device. */
+	p->has_no_effect = ctx->cluster->has_fence_device;
 }
 
 void rule_not_fenceable(struct rule_context *ctx)
@@ -321,21 +305,6 @@ static void configuration_keep_vip_banned(struct rule_context *ctx, struct probl
 	p->advice.first = NULL;
 }
 
-/* A replica is missing where it is banned. */
-static void configuration_explain_replica(struct rule_context *ctx, const struct pcmk_ban *ban)
-{
-	const size_t missing = rules_find(&ctx->causes.application_problems, ban->resource);
-	if (!rules_has_code(ctx, missing, PROBLEM_REPLICATION_DEGRADED) ||
-	    ban->promoted_only == TRI_TRUE)
-		return;
-	const struct application *a =
-		FIND_BY(ctx->cluster->applications, ctx->cluster->application_count, resource,
-			ctx->items[missing].about.name);
-	const struct application_node *replica = a == NULL ? NULL : application_on(a, ban->node);
-	if (replica != NULL && replica->copy == COPY_BAD)
-		rules_set_cause_to_last(ctx, missing);
-}
-
 static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ban *ban,
 				  const struct cib_constraint *constraint)
 {
@@ -357,7 +326,8 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 	configuration_keep_stale_banned(ctx, p, ban);
 	configuration_keep_vip_banned(ctx, p, ban);
 	configuration_describe_expiry(ctx, p, constraint);
-	configuration_explain_replica(ctx, ban);
+	if (ban->promoted_only != TRI_TRUE)
+		hops_attach(ctx, p, hops_get_instance(ctx, ban->resource, ban->node));
 }
 
 /* A constraint that the status does not list: it prefers a node, or has ended. */

@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/rules/hops.h"
 
 /* Problems of one rule beyond this limit are only counted. An operator reads the first ten, and a lost cluster of 20,000
  * resources must not take a second to check. */
@@ -51,8 +52,14 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 		.said = { .state = ctx->rule->help },
 		.evidence = "",
 		.since_ms = -1,
+		.family = ctx->run.family,
+		.basis = ctx->rule->kind == PROBLEM_UNREAD ? BASIS_UNKNOWN : BASIS_OBSERVED,
 		.cause = PROBLEM_NO_CAUSE,
 	};
+	if (ctx->families[problem->family].end == 0)
+		ctx->families[problem->family].first = (uint32_t)ctx->count - 1;
+	ctx->families[problem->family].end = (uint32_t)ctx->count;
+	hops_place(ctx, problem);
 	return problem;
 }
 
@@ -85,6 +92,7 @@ static struct problem *rule_context_add_of_haproxy(struct rule_context *ctx, enu
 	if (p == NULL)
 		return NULL;
 	p->haproxy = instance;
+	hops_relate(ctx, p->hop, PART_OF, HOP_HAPROXY, instance);
 	p->about.node = rule_context_haproxy_node(ctx->cluster, instance);
 	return p;
 }
@@ -136,47 +144,22 @@ void rules_skip(struct rule_context *ctx)
 	ctx->skipped[ctx->skipped_count++] = problem_code_name(ctx->rule->id);
 }
 
-size_t rules_last(const struct rule_context *ctx)
+size_t rules_first(const struct rule_context *ctx, enum problem_code code)
 {
-	assert(ctx->count > 0);
-	return ctx->count - 1;
-}
-
-void rules_set_cause(struct rule_context *ctx, struct problem *problem, size_t cause)
-{
-	/* A grave problem is not hidden below a lesser one. */
-	if (cause == PROBLEM_NO_CAUSE || problem->cause != PROBLEM_NO_CAUSE ||
-	    ctx->items[cause].severity < problem->severity)
-		return;
-	size_t self = (size_t)(problem - ctx->items);
-	for (size_t up = cause; up != PROBLEM_NO_CAUSE; up = ctx->items[up].cause) {
-		if (up == self)
-			return;
-	}
-	problem->cause = cause;
-}
-
-void rules_set_cause_to_last(struct rule_context *ctx, size_t effect)
-{
-	if (effect != PROBLEM_NO_CAUSE)
-		rules_set_cause(ctx, &ctx->items[effect], rules_last(ctx));
-}
-
-void rules_set_hop_problem(struct rule_context *ctx, uint32_t hop)
-{
-	if (ctx->hop_problems == NULL)
-		ctx->hop_problems =
-			arena_array(ctx->scratch, ctx->path->hops.count, sizeof(uint32_t));
-	ctx->hop_problems[hop] = (uint32_t)rules_last(ctx) + 1;
+	const size_t first = ctx->families[code].first;
+	return ctx->families[code].end == 0 || ctx->items[first].has_no_effect ? PROBLEM_NO_CAUSE
+									       : first;
 }
 
 unsigned rules_rank(const struct problem *problem)
 {
-	const bool lacks_data = problem->id == PROBLEM_SOURCE_STALE ||
-				(problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL);
+	const unsigned lowest = RULES_RANKS_EACH * problem->severity;
 	if (problem->over)
-		return 3 * problem->severity;
-	return 3 * problem->severity + (lacks_data ? 1 : 2);
+		return lowest;
+	if (problem->id == PROBLEM_SOURCE_STALE ||
+	    (problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL))
+		return lowest + 1;
+	return lowest + (problem->basis == BASIS_INFERRED && problem->kind == PROBLEM_LOSS ? 3 : 2);
 }
 
 size_t rules_root(const struct rule_context *ctx, size_t problem)
@@ -278,18 +261,6 @@ const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *n
 	return words == NULL ? rules_look_on(ctx, node, "grep", agent, log)
 			     : rules_look_on(ctx, node, "grep", "-e", agent, "-e",
 					     rules_words(ctx, words, "[[@ ]"), log);
-}
-
-size_t rules_find(const struct map *map, const char *key)
-{
-	size_t problem = map_get(map, key);
-	return problem == MAP_NONE ? PROBLEM_NO_CAUSE : problem;
-}
-
-size_t rules_of_node(const struct rule_context *ctx, const size_t *problems, const char *node)
-{
-	size_t n = map_get(&ctx->cluster->names, node);
-	return n == MAP_NONE ? PROBLEM_NO_CAUSE : problems[n];
 }
 
 int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject)

@@ -47,32 +47,11 @@ struct free_slots {
 	size_t count;
 };
 
-/* Problems that explain others, or PROBLEM_NO_CAUSE. */
-struct rule_causes {
-	size_t unreachable;
-	size_t corosync_down;
-	size_t maintenance_mode;
-	size_t stop_all;
-	size_t loopback; /* corosync reaches no other node, by its own fault */
-	size_t no_quorum;
-	size_t qdevice_lost;
-	size_t node_unclean; /* the first */
-	size_t *node_lost; /* per node */
-	size_t *node_standby;
-	size_t *node_maintenance;
-	size_t *node_health; /* if it keeps resources off the node */
-	size_t *node_servers; /* most of its servers are down */
-	struct map application_problems; /* by the id of its clone, bundle or resource */
-	struct map resource_problems; /* by id: the gravest one */
-	struct map action_problems; /* by "RESOURCE@NODE" */
-	struct map disabled; /* ids that target-role keeps stopped */
-	struct map unpromoted; /* ids that target-role keeps from being promoted */
-	struct map not_promoted; /* by id: the problem that no instance is promoted */
-	struct map unattended; /* ids of unmanaged resources that are down or not promoted */
-	struct map unwritable; /* by id: the problem that its file system is full or read-only */
-	struct map tickets; /* that are not granted */
-	struct map kept_down; /* by id: the problem that keeps it, or a part, stopped */
-	struct map waiting; /* by id: the problem that keeps a needed resource stopped */
+/* How the rules find hops (diagnosis/rules/hops.h). */
+struct rule_hops {
+	struct map named[HOP_KIND_COUNT];
+	uint32_t *nodes; /* per cluster.nodes */
+	struct map breaks; /* by service: the problem at which its path breaks */
 };
 
 /* What rules have found out about the impact on users. */
@@ -118,13 +97,11 @@ struct rule_haproxy {
 	struct served_side *sides; /* frontends and backends */
 	size_t side_count;
 	size_t side_cap;
-	struct map backend_problems; /* by backend: down, degraded or with one server in use */
-	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
-	struct map server_problems; /* by "backend/server" */
 };
 
 /* What the current rule keeps between its slices. It is cleared for the next rule. */
 struct rule_run {
+	uint8_t family; /* of its problems */
 	size_t added; /* problems */
 	size_t omitted; /* problems beyond the limit */
 	struct map subjects; /* of its problems */
@@ -152,6 +129,10 @@ struct rule_context {
 	struct problem *items;
 	size_t count;
 	size_t cap;
+	struct {
+		uint32_t first;
+		uint32_t end; /* 0: there is none */
+	} families[UINT8_MAX + 1]; /* where the items of each problem.family are */
 	struct problem_held *held;
 	size_t held_count;
 	size_t held_cap;
@@ -162,14 +143,13 @@ struct rule_context {
 
 	struct path_builder *path_builder; /* until the path is complete */
 	struct path *path; /* solved before the rules run */
-	uint32_t *hop_problems; /* per hop: the problem that reports its fault, plus 1; or NULL */
 
 	bool starting;
 	bool pacemaker_now; /* its source answers: the data is current */
 	bool corosync_now;
 	bool haproxy_now; /* each HAProxy that was read answers */
 
-	struct rule_causes causes;
+	struct rule_hops hops;
 	struct rule_impact impact;
 	struct rule_resources resources;
 	struct rule_haproxy haproxy;
@@ -206,21 +186,19 @@ struct problem *rules_added(struct rule_context *ctx, const char *subject);
 /* Notes that the current rule has no data to check: a source could not report it. */
 void rules_skip(struct rule_context *ctx);
 
-/* The index of the problem that rules_add() returned last. */
-size_t rules_last(const struct rule_context *ctx);
+/* The first problem with this code, unless it has no effect; else PROBLEM_NO_CAUSE. */
+size_t rules_first(const struct rule_context *ctx, enum problem_code code);
 
-/* Sets the cause of a problem, unless it has one or `cause` is less grave. */
-void rules_set_cause(struct rule_context *ctx, struct problem *problem, size_t cause);
+static inline bool rules_has(const struct rule_context *ctx, enum problem_code code)
+{
+	return rules_first(ctx, code) != PROBLEM_NO_CAUSE;
+}
 
-/* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
-void rules_set_cause_to_last(struct rule_context *ctx, size_t effect);
-
-/* Notes that the last problem reports the fault of a hop, so that the path can arrange it. */
-void rules_set_hop_problem(struct rule_context *ctx, uint32_t hop);
-
-/* Problems of a higher rank are listed first. With the same severity, a fault ranks above a lack of data, and that above what is over. */
+/* Problems of a higher rank are listed first. With the same severity, a probable outage comes
+ * before a fault, a lack of data, and what is over. */
 unsigned rules_rank(const struct problem *problem);
-#define RULES_RANK_COUNT (3 * SEVERITY_COUNT)
+#define RULES_RANKS_EACH 4
+#define RULES_RANK_COUNT (RULES_RANKS_EACH * SEVERITY_COUNT)
 
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
 size_t rules_root(const struct rule_context *ctx, size_t problem);
@@ -277,12 +255,6 @@ const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *n
 /* The CIB if it is current, else NULL. */
 const struct cib *rules_cib(const struct rule_context *ctx);
 
-/* The problem of a key in one of the maps above, or PROBLEM_NO_CAUSE. */
-size_t rules_find(const struct map *map, const char *key);
-
-/* The problem of a node, by its name (NULL: none), in one of the arrays above; or PROBLEM_NO_CAUSE. */
-size_t rules_of_node(const struct rule_context *ctx, const size_t *problems, const char *node);
-
 /* When a problem began, according to the history; or CLOCK_UNKNOWN. */
 int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject);
 
@@ -328,8 +300,8 @@ const char *quorum_name_here(const struct rule_context *ctx);
 /* Notes that a problem concerns that node. */
 void quorum_concern_here(struct rule_context *ctx, struct problem *p);
 
-/* Makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
-void nodes_set_guest_causes(struct rule_context *ctx);
+/* Relates guest and remote nodes to what they run in. Runs after all rules. */
+void nodes_relate_guests(struct rule_context *ctx);
 
 /* Adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
@@ -349,17 +321,9 @@ void booth_explain_tickets(struct rule_context *ctx);
 /* Adds resources that are down, and that Pacemaker does not start because it does not manage them. */
 void kept_stopped_find_left_down(struct rule_context *ctx);
 
-/* Makes the problem that a resource is down the cause of its failure. */
-void resources_set_failure_causes(struct rule_context *ctx);
-
-/* Makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
-void listeners_set_causes(struct rule_context *ctx);
-
-/* Makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
-void transitions_explain_moves(struct rule_context *ctx);
-
-/* If a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
-void sources_set_causes(struct rule_context *ctx);
+/* Relates each resource that is being moved to the node that it has left, and to a failure in its
+ * group. Runs after all rules. */
+void transitions_relate_moves(struct rule_context *ctx);
 
 /* Finds frontends and backends, with their counters; before the rules. */
 void lost_requests_prepare(struct rule_context *ctx);

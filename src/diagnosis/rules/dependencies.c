@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -16,158 +17,75 @@
 /* Resources that need a ticket stop within this time after its loss. */
 #define STOPPED_MS INT64_C(600000)
 
-/* `needing` cannot run without `needed`. */
-struct dependency {
-	const char *needing;
-	const char *needed;
-	size_t next; /* with the same `needed`, or MAP_NONE */
-};
-
-struct dependencies {
-	struct dependency *items;
-	size_t count;
-	size_t cap;
-	struct map first; /* by `needed` */
-	struct map known; /* keys that are no resource's id */
-	const char **reached; /* buffer for a walk through them */
-};
-
-const char *dependencies_promoted_key(const struct rule_context *ctx, const char *id)
+/* The start of a resource, by its key in cluster.ties_of. A promotion follows its own start. */
+static uint32_t dependencies_start(struct rule_context *ctx, const char *key)
 {
-	return cluster_promoted_key(ctx->scratch, id);
+	const uint32_t hop = hops_get(ctx, HOP_START, key);
+	const char *end = key == NULL ? NULL : strchr(key, '\n');
+	if (end != NULL)
+		path_relate(ctx->path,
+			    hops_get(ctx, HOP_START,
+				     arena_strndup(ctx->arena, key, (size_t)(end - key))),
+			    ENABLES, hop);
+	return hop;
 }
 
-static void dependencies_add_need(struct rule_context *ctx, struct dependencies *needs,
-				  const char *needing, const char *needed)
+static uint32_t dependencies_start_as(struct rule_context *ctx, const char *id, bool is_promoted)
 {
-	needs->items = arena_grow(ctx->scratch, needs->items, needs->count, &needs->cap,
-				  sizeof(*needs->items));
-	needs->items[needs->count] = (struct dependency){ .needing = needing,
-							  .needed = needed,
-							  .next = map_get(&needs->first, needed) };
-	map_set(&needs->first, needed, needs->count++);
+	return dependencies_start(ctx, is_promoted ? cluster_promoted_key(ctx->arena, id) : id);
 }
 
-/* A promoted resource needs its own start. */
-static void dependencies_add_start(struct rule_context *ctx, struct dependencies *needs,
-				   const char *key)
+/* The ties of a resource set share one hop for all that they follow, which keeps the cost linear. */
+static uint32_t dependencies_followed(struct rule_context *ctx, const struct cluster_tie *tie)
 {
-	const char *end = strchr(key, '\n');
-	if (end != NULL && map_add(&needs->known, key, 0))
-		dependencies_add_need(ctx, needs, key,
-				      arena_strndup(ctx->scratch, key, (size_t)(end - key)));
-}
-
-/* The key of a resource in a role: promoted, or just running. */
-static const char *dependencies_key(struct rule_context *ctx, struct dependencies *needs,
-				    const char *id, enum pcmk_role role)
-{
-	const char *key = role == PCMK_ROLE_PROMOTED ? dependencies_promoted_key(ctx, id) : id;
-	dependencies_add_start(ctx, needs, key);
-	return key;
-}
-
-/* The only resource that a tie names, or a key that stands for all of them, since other ties name the same ones. */
-static const char *dependencies_needed_key(struct rule_context *ctx, struct dependencies *needs,
-					   const struct cluster_tie *tie)
-{
+	const bool is_promoted = tie->role == PCMK_ROLE_PROMOTED;
 	if (tie->with_count == 1)
-		return dependencies_key(ctx, needs, tie->with[0], tie->role);
-	const char *all = arena_printf(ctx->scratch, "\n%p %d", (const void *)tie->with, tie->role);
-	bool is_new = map_add(&needs->known, all, 0);
-	for (size_t i = 0; is_new && i < tie->with_count; i++)
-		dependencies_add_need(ctx, needs, all,
-				      dependencies_key(ctx, needs, tie->with[i], tie->role));
-	return all;
+		return dependencies_start_as(ctx, tie->with[0], is_promoted);
+	const size_t known = ctx->path->hops.count;
+	const uint32_t set =
+		hops_get(ctx, HOP_START,
+			 arena_printf(ctx->arena, "%p %d", (const void *)tie->with, tie->role));
+	for (size_t i = 0; set == known && i < tie->with_count; i++)
+		path_relate(ctx->path, dependencies_start_as(ctx, tie->with[i], is_promoted),
+			    ENABLES, set);
+	return set;
 }
 
-static void dependencies_find_needs(struct rule_context *ctx, struct dependencies *needs)
+/* Attaches a problem that holds a start back to all those that follow it. */
+static void dependencies_spread(struct rule_context *ctx, uint32_t start, size_t hold)
 {
-	for (size_t i = 0; i < ctx->cluster->tie_count; i++) {
-		const struct cluster_tie *tie = &ctx->cluster->ties[i];
-		if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
+	struct vec reached = { 0 };
+	VEC_PUSH(&reached, uint32_t, start);
+	for (size_t i = 0; i < reached.count; i++) {
+		const uint32_t hop = ((const uint32_t *)reached.items)[i];
+		if (i > 0 && path_hop(ctx->path, hop)->problems != 0)
 			continue;
-		dependencies_add_start(ctx, needs, tie->of);
-		dependencies_add_need(ctx, needs, tie->of,
-				      dependencies_needed_key(ctx, needs, tie));
+		if (i > 0)
+			hops_attach(ctx, &ctx->items[hold], hop);
+		PATH_FOREACH_ITEM (next, ctx->path, path_hop(ctx->path, hop)->relations)
+			VEC_PUSH(&reached, uint32_t, next->value);
 	}
-	needs->reached = arena_array(ctx->scratch, needs->count + 1, sizeof(*needs->reached));
+	vec_done(&reached);
 }
 
-static void dependencies_free(struct dependencies *needs)
+static void dependencies_hold(struct rule_context *ctx, const char *id, bool is_promoted,
+			      size_t hold)
 {
-	map_done(&needs->first);
-	map_done(&needs->known);
-}
-
-/* Resources that need `id` wait for the same reason, and so do those that need them. */
-static void dependencies_spread(struct rule_context *ctx, const struct dependencies *needs,
-				const char *id, size_t cause)
-{
-	const char **reached = needs->reached;
-	size_t count = 0;
-	reached[count++] = id;
-	while (count > 0) {
-		const char *needed = reached[--count];
-		for (size_t n = map_get(&needs->first, needed); n != MAP_NONE;
-		     n = needs->items[n].next) {
-			if (map_add(&ctx->causes.waiting, needs->items[n].needing, cause))
-				reached[count++] = needs->items[n].needing;
-		}
-	}
-}
-
-static void dependencies_wait_for(struct rule_context *ctx, const struct dependencies *needs,
-				  const char *id, size_t cause)
-{
-	if (map_add(&ctx->causes.waiting, id, cause) && needs->count > 0)
-		dependencies_spread(ctx, needs, id, cause);
-}
-
-/* Whether an unmanaged leaf keeps running, or stays promoted, though it should not: resources that need it can start. */
-static bool dependencies_keeps_running(const struct rule_context *ctx, size_t leaf,
-				       const struct map *kept)
-{
-	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
-	return r->managed == TRI_FALSE &&
-	       (kept == &ctx->causes.unpromoted ? r->role == PCMK_ROLE_PROMOTED
-						: pcmk_is_running(r));
-}
-
-/* Notes a leaf that is kept stopped or unpromoted, and the resources around it: they do not run as a whole either. */
-static void dependencies_note_kept(struct rule_context *ctx, const struct dependencies *needs,
-				   size_t leaf, const struct map *kept)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t cause = PROBLEM_NO_CAUSE;
-	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
-		size_t own = rules_find(kept, all[up].id);
-		cause = own == PROBLEM_NO_CAUSE ? cause : own;
-	}
-	for (int32_t up = (int32_t)leaf; up >= 0 && cause != PROBLEM_NO_CAUSE;
-	     up = all[up].parent) {
-		const char *id = resource_facts_base(ctx, all[up].id);
-		if (id == NULL)
-			continue;
-		if (kept == &ctx->causes.unpromoted)
-			dependencies_wait_for(ctx, needs, dependencies_promoted_key(ctx, id),
-					      cause);
-		else if (map_add(&ctx->causes.kept_down, id, cause) && needs->count > 0)
-			dependencies_spread(ctx, needs, id, cause);
-	}
+	if (hold == PROBLEM_NO_CAUSE)
+		return;
+	const uint32_t start = dependencies_start_as(ctx, id, is_promoted);
+	hops_attach(ctx, &ctx->items[hold], start);
+	dependencies_spread(ctx, start, hold);
 }
 
 /* With loss-policy=stop a resource does not even run without a ticket that it needs only to be promoted. */
-static void dependencies_wait_for_ticket(struct rule_context *ctx, const struct dependencies *needs,
-					 const struct cib_constraint *c, const char *id,
-					 const char *role, size_t cause)
+static void dependencies_wait_for_ticket(struct rule_context *ctx, const struct cib_constraint *c,
+					 const char *id, const char *role, size_t ticket)
 {
-	enum pcmk_role wanted =
+	const enum pcmk_role wanted =
 		value_same(c->loss_policy, "stop") ? PCMK_ROLE_STARTED : value_role_named(role);
-	if (wanted == PCMK_ROLE_STARTED)
-		dependencies_wait_for(ctx, needs, id, cause);
-	else if (wanted == PCMK_ROLE_PROMOTED)
-		dependencies_wait_for(ctx, needs, dependencies_promoted_key(ctx, id), cause);
+	if (wanted == PCMK_ROLE_STARTED || wanted == PCMK_ROLE_PROMOTED)
+		dependencies_hold(ctx, id, wanted == PCMK_ROLE_PROMOTED, ticket);
 }
 
 /* Whether a resource was still running long after a ticket was seen to be missing: it does not need that ticket, whose loss
@@ -194,30 +112,30 @@ size_t dependencies_possible_ticket(const struct rule_context *ctx, size_t leaf,
 				    enum place_kind kind)
 {
 	struct no_place why;
-	if (rules_cib(ctx) != NULL || ctx->causes.tickets.used == 0 ||
-	    ctx->causes.no_quorum != PROBLEM_NO_CAUSE ||
-	    ctx->causes.node_unclean != PROBLEM_NO_CAUSE || no_node_can_take(ctx, leaf, kind, &why))
+	if (rules_cib(ctx) != NULL || !rules_has(ctx, PROBLEM_TICKET_NOT_GRANTED) ||
+	    rules_has(ctx, PROBLEM_NO_QUORUM) ||
+	    hops_has(ctx, HOP_FENCING, "", PROBLEM_NODE_UNCLEAN) ||
+	    no_node_can_take(ctx, leaf, kind, &why))
 		return PROBLEM_NO_CAUSE;
 	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
 		const char *ticket = ctx->pacemaker->tickets[i].id;
-		size_t cause = rules_find(&ctx->causes.tickets, ticket);
+		size_t cause = hops_on(ctx, HOP_TICKET, ticket, PROBLEM_TICKET_NOT_GRANTED);
 		if (cause != PROBLEM_NO_CAUSE && !dependencies_ran_without(ctx, leaf, ticket))
 			return cause;
 	}
 	return PROBLEM_NO_CAUSE;
 }
 
-static void dependencies_note_ticket(struct rule_context *ctx, const struct dependencies *needs,
-				     const struct cib_constraint *c)
+static void dependencies_note_ticket(struct rule_context *ctx, const struct cib_constraint *c)
 {
-	size_t cause = rules_find(&ctx->causes.tickets, c->ticket);
+	size_t cause = hops_on(ctx, HOP_TICKET, c->ticket, PROBLEM_TICKET_NOT_GRANTED);
 	if (c->kind != CIB_TICKET || cause == PROBLEM_NO_CAUSE)
 		return;
 	if (c->resource != NULL)
-		dependencies_wait_for_ticket(ctx, needs, c, c->resource, c->role, cause);
+		dependencies_wait_for_ticket(ctx, c, c->resource, c->role, cause);
 	for (size_t s = 0; s < c->set_count; s++) {
 		for (size_t i = 0; i < c->sets[s].resource_count; i++)
-			dependencies_wait_for_ticket(ctx, needs, c, c->sets[s].resources[i],
+			dependencies_wait_for_ticket(ctx, c, c->sets[s].resources[i],
 						     c->sets[s].role, cause);
 	}
 }
@@ -225,22 +143,29 @@ static void dependencies_note_ticket(struct rule_context *ctx, const struct depe
 void dependencies_prepare_waiting(struct rule_context *ctx)
 {
 	const struct cib *cib = rules_cib(ctx);
-	const struct map *const kept[] = { &ctx->causes.disabled, &ctx->causes.unpromoted };
-	struct dependencies needs = { 0 };
-	if (cib != NULL &&
-	    ctx->causes.disabled.used + ctx->causes.unpromoted.used + ctx->causes.tickets.used > 0)
-		dependencies_find_needs(ctx, &needs);
-	for (size_t m = 0; m < ARRAY_SIZE(kept); m++) {
-		for (size_t k = 0; k < ctx->resources.abnormal_count && kept[m]->used > 0; k++) {
-			if (!dependencies_keeps_running(ctx, ctx->resources.abnormal[k], kept[m]))
-				dependencies_note_kept(ctx, &needs, ctx->resources.abnormal[k],
-						       kept[m]);
-		}
+	if (cib == NULL || ctx->families[PROBLEM_TARGET_ROLE_STOPPED].end +
+					   ctx->families[PROBLEM_TARGET_ROLE_UNPROMOTED].end +
+					   ctx->families[PROBLEM_TICKET_NOT_GRANTED].end ==
+				   0)
+		return;
+	for (size_t i = 0; i < ctx->cluster->tie_count; i++) {
+		const struct cluster_tie *tie = &ctx->cluster->ties[i];
+		if (!tie->apart && tie->role != PCMK_ROLE_UNPROMOTED)
+			path_relate(ctx->path, dependencies_followed(ctx, tie), ENABLES,
+				    dependencies_start(ctx, tie->of));
 	}
-	for (size_t i = 0; cib != NULL && ctx->causes.tickets.used > 0 && i < cib->constraint_count;
-	     i++)
-		dependencies_note_ticket(ctx, &needs, &cib->constraints[i]);
-	dependencies_free(&needs);
+	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
+		const struct hop *hop = path_hop(ctx->path, i);
+		if (hop->kind != HOP_RESOURCE)
+			continue;
+		const size_t disabled = hops_at(ctx, i, CODES(PROBLEM_TARGET_ROLE_STOPPED));
+		if (disabled != PROBLEM_NO_CAUSE)
+			dependencies_spread(ctx, dependencies_start(ctx, hop->name), disabled);
+		dependencies_hold(ctx, hop->name, true,
+				  hops_at(ctx, i, CODES(PROBLEM_TARGET_ROLE_UNPROMOTED)));
+	}
+	for (size_t i = 0; i < cib->constraint_count; i++)
+		dependencies_note_ticket(ctx, &cib->constraints[i]);
 }
 
 /* The members of a group start in order and on the same node, unless both are switched off. */
@@ -249,18 +174,6 @@ static bool dependencies_is_in_order(const struct cluster *cluster, size_t group
 	const struct cib_resource *cib = cluster->resources[group].cib;
 	return cib == NULL || value_tri(cib_value(&cib->meta, "ordered")) != TRI_FALSE ||
 	       value_tri(cib_value(&cib->meta, "collocated")) != TRI_FALSE;
-}
-
-static void dependencies_add_groups(struct rule_context *ctx, struct dependencies *needs)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = 0; i + 1 < ctx->pacemaker->resource_count; i++) {
-		int32_t group = all[i].parent;
-		if (group >= 0 && all[group].kind == PCMK_GROUP && all[i + 1].parent == group &&
-		    dependencies_is_in_order(ctx->cluster, (size_t)group))
-			dependencies_add_need(ctx, needs, resource_facts_base(ctx, all[i + 1].id),
-					      resource_facts_base(ctx, all[i].id));
-	}
 }
 
 /* Whether an instance is promoted and has not failed. */
@@ -275,79 +188,49 @@ static bool dependencies_is_promoted(const struct rule_context *ctx, size_t unit
 	return false;
 }
 
-/* The problem that no instance is promoted, or that the resource does not run. */
-static size_t dependencies_problem(const struct rule_context *ctx, const char *key)
+/* Relates a problem of resource `waiting` to one that it follows, if that has a problem. */
+static void dependencies_follow(struct rule_context *ctx, const struct problem *p, size_t waiting,
+				const char *id, enum pcmk_role role)
 {
-	const char *end = strchr(key, '\n');
-	if (end == NULL || end == key)
-		return rules_find(&ctx->causes.resource_problems, key);
-	const char *id = arena_strndup(ctx->scratch, key, (size_t)(end - key));
-	size_t problem = rules_find(&ctx->causes.not_promoted, id);
-	size_t resource = map_get(&ctx->cluster->resource_ids, id);
-	return problem == PROBLEM_NO_CAUSE && resource != MAP_NONE &&
-			       !dependencies_is_promoted(ctx, resource)
-		       ? rules_find(&ctx->causes.resource_problems, id)
-		       : problem;
-}
-
-/* The failure after which a needed resource was restarted. A resource that was stopped before that still waits for it. */
-static size_t dependencies_restarted_by(const struct rule_context *ctx, const char *needing,
-					const char *needed)
-{
-	size_t waits = cluster_resource_first(ctx->cluster, needing);
-	size_t runs = cluster_resource_first(ctx->cluster, needed);
-	if (ctx->causes.action_problems.used == 0 || waits == CLUSTER_NONE || runs == CLUSTER_NONE)
-		return PROBLEM_NO_CAUSE;
-	const struct cluster_resource *first = &ctx->cluster->resources[runs];
-	int64_t stopped_ms = ctx->cluster->resources[waits].since_ms;
-	return first->pcmk->node_count == 0 || stopped_ms < 0 || first->since_ms < stopped_ms
-		       ? PROBLEM_NO_CAUSE
-		       : rules_find(&ctx->causes.action_problems,
-				    arena_printf(ctx->scratch, "%s@%s", needed,
-						 first->pcmk->nodes[0]));
-}
-
-/* The problem of an unmanaged or restarted resource is as grave as those that it causes. */
-static void dependencies_explain_by(struct rule_context *ctx, size_t stopped,
-				    const struct dependency *need)
-{
-	size_t cause = rules_find(&ctx->causes.unattended, need->needed);
-	bool holds = cause != PROBLEM_NO_CAUSE;
-	if (cause == PROBLEM_NO_CAUSE)
-		cause = dependencies_problem(ctx, need->needed);
-	if (cause == PROBLEM_NO_CAUSE) {
-		cause = dependencies_restarted_by(ctx, need->needing, need->needed);
-		holds = cause != PROBLEM_NO_CAUSE;
-	}
-	if (cause == stopped)
+	const uint32_t hop = hops_lookup(ctx, HOP_RESOURCE, id);
+	const size_t followed = cluster_resource_first(ctx->cluster, id);
+	if (hop == PATH_NONE || followed == CLUSTER_NONE)
 		return;
-	if (holds) {
-		ctx->items[cause].severity =
-			severity_worse(ctx->items[cause].severity, ctx->items[stopped].severity);
-		ctx->items[cause].over = false;
-	}
-	rules_set_cause(ctx, &ctx->items[stopped], cause);
-	/* The resource runs again only when the cause is fixed. */
-	if (cause != PROBLEM_NO_CAUSE && ctx->items[stopped].cause == cause)
-		rules_copy_steps(&ctx->items[stopped], &ctx->items[cause]);
-}
-
-/* Does the same for a key that stands for all members of a set: each of them may be the cause. */
-static void dependencies_explain_by_each(struct rule_context *ctx, const struct dependencies *needs,
-					 size_t stopped, const struct dependency *need)
-{
-	/* No resource id begins with a newline. */
-	if (need->needed[0] != '\n') {
-		dependencies_explain_by(ctx, stopped, need);
+	if (role == PCMK_ROLE_PROMOTED) {
+		if (!dependencies_is_promoted(ctx, followed))
+			path_relate(ctx->path, p->hop, FOLLOWS | FOLLOWS_PRIMARY, hop);
 		return;
 	}
-	for (size_t i = 0; i < needs->count; i++) {
-		if (strcmp(needs->items[i].needing, need->needed) == 0)
-			dependencies_explain_by(
-				ctx, stopped,
-				&(struct dependency){ .needing = need->needing,
-						      .needed = needs->items[i].needed });
+	path_relate(ctx->path, p->hop, FOLLOWS, hop);
+	/* What was stopped before the other one restarted after a failure still waits for it. */
+	const struct cluster_resource *r = &ctx->cluster->resources[followed];
+	const int64_t stopped_ms = ctx->cluster->resources[waiting].since_ms;
+	if (stopped_ms >= 0 && r->since_ms >= stopped_ms)
+		path_relate(ctx->path, p->hop, FOLLOWS,
+			    hops_get_instance(ctx, id, resource_facts_node_of(r->pcmk)));
+}
+
+/* Follows the constraints of the resource `id`, and the member before it in its group. */
+static void dependencies_follow_all(struct rule_context *ctx, const char *id, size_t problem)
+{
+	const struct cluster *c = ctx->cluster;
+	const size_t waiting = cluster_resource_first(c, id);
+	if (problem == PROBLEM_NO_CAUSE || waiting == CLUSTER_NONE ||
+	    resource_facts_failure(ctx, id, NULL) != NULL)
+		return;
+	const struct problem *p = &ctx->items[problem];
+	const char *key =
+		p->id == PROBLEM_RESOURCE_STOPPED ? id : cluster_promoted_key(ctx->scratch, id);
+	for (size_t i = map_get(&c->ties_of, key) + 1; i != 0; i = c->ties[i - 1].next) {
+		const struct cluster_tie *tie = &c->ties[i - 1];
+		for (size_t k = 0;
+		     !tie->apart && tie->role != PCMK_ROLE_UNPROMOTED && k < tie->with_count; k++)
+			dependencies_follow(ctx, p, waiting, tie->with[k], tie->role);
 	}
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	if (resource_facts_first_member(ctx, waiting) < waiting &&
+	    dependencies_is_in_order(c, (size_t)all[waiting].parent))
+		dependencies_follow(ctx, p, waiting, all[waiting - 1].id, PCMK_ROLE_STARTED);
 }
 
 /* The application of a resource, if it starts or is taken over; NULL: none. */
@@ -377,57 +260,59 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 				      .why = rules_words(ctx, a->title, " must be available first"),
 				      .then = a->text };
 	rules_concern(ctx, p, THING_APPLICATION, a->resource);
-	rules_set_cause(ctx, p,
-			rules_find(&ctx->causes.application_problems,
-				   resource_facts_id(&ctx->pacemaker->resources[a->unit])));
+	hops_relate(ctx, p->hop, NEEDS, HOP_APPLICATION, a->resource);
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
-			rules_set_cause(
-				ctx, p,
-				rules_of_node(ctx, ctx->causes.node_lost, a->nodes[i].node));
+			hops_relate(ctx, p->hop, NEEDS, HOP_NODE, a->nodes[i].node);
 	}
 }
 
 /* An address follows its promoted database by a score that is seldom INFINITY: SUSE's is 2000. */
 static void dependencies_follow_changes(struct rule_context *ctx, const struct cib *cib)
 {
-	for (size_t i = 0; i < cib->constraint_count && ctx->causes.resource_problems.used > 0;
-	     i++) {
+	for (size_t i = 0; i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
 		if (c->kind != CIB_COLOCATION || c->resource == NULL || c->with == NULL ||
 		    c->score == NULL || c->score[0] == '-' || strcmp(c->score, "0") == 0)
 			continue;
-		size_t stopped = rules_find(&ctx->causes.resource_problems, c->resource);
+		size_t stopped = hops_on(ctx, HOP_RESOURCE, c->resource, ANY_RESOURCE_DOWN);
 		const struct application *a = dependencies_changing(ctx, c->with);
 		if (a != NULL && rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) &&
-		    ctx->items[stopped].cause == PROBLEM_NO_CAUSE &&
+		    causality_predict(ctx, &ctx->items[stopped]) == PROBLEM_NO_CAUSE &&
 		    resource_facts_failure(ctx, c->resource, NULL) == NULL)
 			dependencies_follow_change(ctx, stopped, a);
 	}
 }
 
-void dependencies_set_causes(struct rule_context *ctx)
+void dependencies_relate(struct rule_context *ctx)
 {
-	const struct cib *cib = rules_cib(ctx);
-	struct dependencies needs = { 0 };
-	if (cib == NULL)
+	if (rules_cib(ctx) == NULL || (!rules_has(ctx, PROBLEM_RESOURCE_STOPPED) &&
+				       !rules_has(ctx, PROBLEM_RESOURCE_NOT_PROMOTED)))
 		return;
-	dependencies_follow_changes(ctx, cib);
-	size_t others = ctx->causes.unattended.used + ctx->causes.action_problems.used;
-	if (ctx->causes.resource_problems.used + ctx->causes.not_promoted.used + others < 2)
-		return;
-	dependencies_find_needs(ctx, &needs);
-	if (others > 0)
-		dependencies_add_groups(ctx, &needs);
-	for (size_t i = 0; i < needs.count; i++) {
-		const char *needing = needs.items[i].needing;
-		size_t stopped = dependencies_problem(ctx, needing);
-		if ((rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) ||
-		     rules_has_code(ctx, stopped, PROBLEM_RESOURCE_NOT_PROMOTED)) &&
-		    resource_facts_failure(ctx, needing, NULL) == NULL)
-			dependencies_explain_by_each(ctx, &needs, stopped, &needs.items[i]);
+	dependencies_follow_changes(ctx, rules_cib(ctx));
+	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
+		const struct hop *hop = path_hop(ctx->path, i);
+		if (hop->kind != HOP_RESOURCE || hop->problems == 0)
+			continue;
+		dependencies_follow_all(ctx, hop->name,
+					hops_at(ctx, i, CODES(PROBLEM_RESOURCE_STOPPED)));
+		dependencies_follow_all(ctx, hop->name,
+					hops_at(ctx, i, CODES(PROBLEM_RESOURCE_NOT_PROMOTED)));
 	}
-	dependencies_free(&needs);
+}
+
+size_t dependencies_promotion_waits_for(const struct rule_context *ctx, size_t i)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	size_t hold = PROBLEM_NO_CAUSE;
+	for (int32_t up = (int32_t)i; up >= 0 && hold == PROBLEM_NO_CAUSE; up = all[up].parent) {
+		const char *id = resource_facts_base(ctx, resource_facts_id(&all[up]));
+		hold = hops_on(ctx, HOP_START, cluster_promoted_key(ctx->scratch, id), ANY_HOLD);
+		/* An unpromoted resource that needs a ticket even to run is frozen. */
+		if (hold == PROBLEM_NO_CAUSE)
+			hold = hops_on(ctx, HOP_START, id, ANY_HOLD);
+	}
+	return hold;
 }
 
 /* The problem of an earlier group member that this one waits for, or PROBLEM_NO_CAUSE. */
@@ -439,8 +324,8 @@ static size_t dependencies_find_before(struct rule_context *ctx, size_t i)
 		return PROBLEM_NO_CAUSE;
 	for (size_t before = first; before < i; before++) {
 		const char *id = resource_facts_base(ctx, all[before].id);
-		size_t cause = rules_find(&ctx->causes.kept_down, id);
-		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&ctx->causes.waiting, id) : cause;
+		size_t cause = hops_on(ctx, HOP_RESOURCE, id, PROBLEM_TARGET_ROLE_STOPPED);
+		cause = cause == PROBLEM_NO_CAUSE ? hops_on(ctx, HOP_START, id, ANY_HOLD) : cause;
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
@@ -452,7 +337,7 @@ size_t dependencies_waits_for(struct rule_context *ctx, size_t i)
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
 		size_t cause =
-			rules_find(&ctx->causes.waiting, resource_facts_base(ctx, all[up].id));
+			hops_on(ctx, HOP_START, resource_facts_base(ctx, all[up].id), ANY_HOLD);
 		if (cause != PROBLEM_NO_CAUSE)
 			return cause;
 	}
@@ -460,8 +345,8 @@ size_t dependencies_waits_for(struct rule_context *ctx, size_t i)
 	size_t machine = resource_facts_configured(ctx, i);
 	return cause != PROBLEM_NO_CAUSE || machine == i
 		       ? cause
-		       : rules_find(&ctx->causes.kept_down,
-				    resource_facts_base(ctx, all[machine].id));
+		       : hops_on(ctx, HOP_RESOURCE, resource_facts_base(ctx, all[machine].id),
+				 PROBLEM_TARGET_ROLE_STOPPED);
 }
 
 /* The missing step for a ticket: one that is granted to this site may be in standby. */
@@ -512,7 +397,6 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 		ctx, "crm_resource", "--constraints", "-r",
 		resource_facts_id(
 			&ctx->pacemaker->resources[resource_facts_configured(ctx, unit)]));
-	rules_set_cause(ctx, p, cause);
-	resource_facts_note_problem(ctx, leaf);
+	hops_attach_resource(ctx, p, leaf);
 	return true;
 }

@@ -13,11 +13,11 @@
 /* Finds resources that need one that is kept stopped. Runs after the rules that report those. */
 void dependencies_prepare_waiting(struct rule_context *ctx);
 
-/* Makes the problem of a needed resource the cause of those that need it. Runs after the rules that report both. */
-void dependencies_set_causes(struct rule_context *ctx);
+/* Relates stopped resources to those that they follow. Runs after all rules. */
+void dependencies_relate(struct rule_context *ctx);
 
-/* The key of a promoted resource in the map `waiting`. */
-const char *dependencies_promoted_key(const struct rule_context *ctx, const char *id);
+/* The problem that keeps leaf `i` from being promoted, or PROBLEM_NO_CAUSE. */
+size_t dependencies_promotion_waits_for(const struct rule_context *ctx, size_t i);
 
 /* The problem that keeps leaf `i` stopped though nobody has stopped it, or PROBLEM_NO_CAUSE. */
 size_t dependencies_waits_for(struct rule_context *ctx, size_t i);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
@@ -60,7 +61,7 @@ static void down_resources_name_lost(struct rule_context *ctx, const struct clus
 static void down_resources_name_held_up(struct rule_context *ctx, const struct cluster_node *node,
 					struct naming *naming)
 {
-	size_t first = ctx->causes.node_unclean;
+	size_t first = hops_on(ctx, HOP_FENCING, "", PROBLEM_NODE_UNCLEAN);
 	if (node->pcmk->unclean != TRI_TRUE ||
 	    (first != PROBLEM_NO_CAUSE &&
 	     !subject_thing_is(&ctx->items[first].about, THING_NODE, node->name)))

@@ -8,6 +8,7 @@
 
 #include "base/same.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "model/field.h"
 #include "model/mounts/mounts.h"
@@ -51,7 +52,7 @@ static struct problem *filesystems_add(struct rule_context *ctx, const struct mo
 				      .place = mount->node,
 				      .why = why };
 	if (mounts_is_unwritable(mount))
-		map_add(&ctx->causes.unwritable, mount->resource, rules_last(ctx));
+		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, mount->resource));
 	return p;
 }
 
@@ -197,9 +198,6 @@ static void filesystems_check_unresponsive(struct rule_context *ctx, const struc
 		p->said.reason = mount->facts.reason;
 	p->evidence = rules_text(ctx, "statfs: %s: %s", mount->directory, mount->facts.reason);
 	p->advice.first = filesystems_kernel_log(ctx, mount);
-	/* DRBD and DLM suspend all I/O until a lost node is fenced. */
-	rules_set_cause(ctx, p, ctx->causes.node_unclean);
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 }
 
 void rule_filesystem_unresponsive(struct rule_context *ctx)

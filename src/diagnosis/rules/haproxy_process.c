@@ -12,6 +12,7 @@
 #include "base/find_text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 
@@ -34,6 +35,7 @@ void rule_process_full(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
+		hops_attach(ctx, p, hops_get(ctx, HOP_HAPROXY, source->instance));
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_IS_NOT,
@@ -401,10 +403,6 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 		ctx, checked ? "check the server's own log; \"option httpchk\" on a URL that "
 			       "exercises the application would detect this"
 			     : "add \"check\" to the server line so that HAProxy detects this");
-	const size_t node = ctx->cluster->proxies[at].node;
-	rules_set_cause(ctx, p,
-			node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[node]);
-	map_add(&ctx->haproxy.server_problems, p->subject, rules_last(ctx));
 }
 
 /* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were
@@ -448,19 +446,12 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
 	if (p == NULL)
 		return;
-	size_t cause = rules_last(ctx);
 	p->said = (struct statement){ .kind = "backend",
 				      .name = row->proxy,
 				      .verb = VERB_IS,
 				      .state = "failing nearly every request",
 				      .why = why };
 	p->evidence = proxy_views_error_counters(ctx, &all[backend]);
-	for (size_t i = first; i < backend; i++) {
-		struct problem *server =
-			rules_added(ctx, proxy_views_server_subject(ctx, all[i].row));
-		if (server != NULL)
-			rules_set_cause(ctx, server, cause);
-	}
 }
 
 void rule_server_fails(struct rule_context *ctx)

@@ -13,6 +13,7 @@
 #include "base/zone.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -113,7 +114,6 @@ void rule_operation_pending_long(struct rule_context *ctx)
 			p->advice.first = rules_refresh(ctx, resource_facts_base(ctx, r->id), NULL);
 		}
 		p->since_ms = seen;
-		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 	}
 }
 
@@ -149,7 +149,6 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 				 h->node, fails->count, fails->first);
 	p->advice.first = rules_look(ctx, "crm_resource", "--list-operations", "-r", h->resource);
 	p->since_ms = fails->begun_ms;
-	rules_set_cause_to_last(ctx, rules_find(&ctx->causes.action_problems, p->subject));
 }
 
 void rule_resource_looping(struct rule_context *ctx)
@@ -212,7 +211,6 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		p->severity = SEVERITY_INFO;
 		p->said.reason = "now stable";
 	}
-	rules_set_cause(ctx, p, proxy_views_down_cause(ctx, i));
 	map_add(&ctx->run.servers, subject, i);
 }
 
@@ -224,7 +222,7 @@ static const char *history_machine(const struct rule_context *ctx,
 	if (server->node != CLUSTER_NONE)
 		return ctx->cluster->nodes[server->node].name;
 	return address_host(server->row->texts[HAP_ADDR], host, sizeof(host))
-		       ? arena_strdup(ctx->scratch, host)
+		       ? arena_strdup(ctx->arena, host)
 		       : server->row->name;
 }
 
@@ -250,8 +248,12 @@ static void history_join_flapping(struct rule_context *ctx)
 			map_set(&first_of, machine, i);
 		machines[i - begin] = machine;
 	}
-	for (size_t i = begin; i < ctx->count; i++)
-		rules_set_cause(ctx, &ctx->items[i], map_get(&first_of, machines[i - begin]));
+	for (size_t i = begin; i < ctx->count; i++) {
+		const uint32_t machine = hops_get(ctx, HOP_NODE, machines[i - begin]);
+		path_relate(ctx->path, ctx->items[i].hop, ON_NODE, machine);
+		if (map_get(&first_of, machines[i - begin]) == i)
+			hops_attach(ctx, &ctx->items[i], machine);
+	}
 	map_done(&first_of);
 }
 
@@ -292,8 +294,6 @@ void rule_queue_growing(struct rule_context *ctx)
 			ctx, "haproxy:%s: %s/%s qcur=%" PRId64 ", up in each of the last %u polls",
 			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue,
 			row->queue_rising);
-		rules_set_cause(ctx, p,
-				rules_find(&ctx->haproxy.backend_problems, proxy->row->proxy));
 	}
 }
 

@@ -4,9 +4,9 @@
 /* Services that are down while Pacemaker moves or restarts a resource. Nothing has failed, but clients are not served. */
 
 #include "diagnosis/path/graph.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 
 /* A VIP moves in less, and a client's retransmission bridges that. */
@@ -35,7 +35,7 @@ static void interrupted_add(struct rule_context *ctx, uint32_t root, const char 
 	p->evidence =
 		rules_words(ctx, "pacemaker: ", hop->name, " is ", path_fault_word(hop->fault));
 	p->under_way = true;
-	resource_facts_note_problem(ctx, hop->at);
+	hops_attach_resource(ctx, p, hop->at);
 }
 
 static void interrupted_check(struct rule_context *ctx, uint32_t root)
@@ -51,7 +51,7 @@ static void interrupted_check(struct rule_context *ctx, uint32_t root)
 	const bool is_pause = hop->fault == FAULT_STOPPED && ctx->history != NULL &&
 			      rules_was_reported(ctx, ctx->rule->id, subject);
 	if ((!path_is_in_transition(ctx->path, root) && !is_pause) ||
-	    service_path_problem_of(ctx, root) != PROBLEM_NO_CAUSE) {
+	    causality_problem_of(ctx, root) != PROBLEM_NO_CAUSE) {
 		rules_hold_problem(ctx, subject); /* keeps the clock running */
 		return;
 	}

@@ -9,6 +9,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -75,8 +76,8 @@ static struct statement kept_stopped_describe_running(struct rule_context *ctx, 
 {
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
 	const char *address = NULL;
-	bool managed = ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
-		       ctx->causes.no_quorum == PROBLEM_NO_CAUSE;
+	bool managed =
+		!rules_has(ctx, PROBLEM_MAINTENANCE_MODE) && !rules_has(ctx, PROBLEM_NO_QUORUM);
 	for (size_t i = whole; i < end; i++) {
 		managed = managed && ctx->pacemaker->resources[i].managed != TRI_FALSE;
 		address = text_or(address, down_resources_address(ctx, i));
@@ -97,11 +98,28 @@ static struct statement kept_stopped_describe_running(struct rule_context *ctx, 
 /* A connection has the name of its remote node. Users miss the node, so the node's problem gets the command. */
 static void kept_stopped_explain_connection(struct rule_context *ctx, struct problem *p)
 {
-	size_t lost = rules_of_node(ctx, ctx->causes.node_lost, p->subject);
+	size_t lost = hops_on(ctx, HOP_NODE, p->subject, ANY_NODE_LOSS);
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
+	hops_relate(ctx, p->hop, CONNECTS, HOP_NODE, p->subject);
 	ctx->items[lost].advice.first = p->advice.first;
-	rules_set_cause(ctx, p, lost);
+}
+
+/* Attaches a target-role to the leaves that obey it. An unmanaged one keeps its role, so what needs it can start. */
+static void kept_stopped_attach(struct rule_context *ctx, struct problem *p, size_t whole,
+				size_t end)
+{
+	p->has_no_effect = true;
+	for (size_t i = whole; i < end; i++) {
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		const bool has_role = p->id == PROBLEM_TARGET_ROLE_STOPPED
+					      ? pcmk_is_running(r)
+					      : r->role == PCMK_ROLE_PROMOTED;
+		if (!pcmk_is_leaf(r) || (r->managed == TRI_FALSE && has_role))
+			continue;
+		p->has_no_effect = false;
+		hops_attach_resource(ctx, p, i);
+	}
 }
 
 void rule_target_role_stopped(struct rule_context *ctx)
@@ -136,7 +154,7 @@ void rule_target_role_stopped(struct rule_context *ctx)
 						      .verb = VERB_IS,
 						      .state = "disabled (target-role=Stopped)" };
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->causes.disabled, resource_facts_id(r), rules_last(ctx));
+		kept_stopped_attach(ctx, p, whole, done);
 		kept_stopped_explain_connection(ctx, p);
 	}
 }
@@ -171,7 +189,7 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 				       : "kept unpromoted by target-role",
 		};
 		kept_stopped_offer_start(ctx, p, whole, i);
-		map_add(&ctx->causes.unpromoted, resource_facts_id(r), rules_last(ctx));
+		kept_stopped_attach(ctx, p, whole, done);
 	}
 }
 
@@ -200,7 +218,7 @@ static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *
 		p->advice.first = ctx->items[nowhere.cause].advice.first;
 	else if (shown != NULL)
 		p->advice.first = shown;
-	rules_set_cause(ctx, p, nowhere.cause);
+	no_node_relate(ctx, p, &nowhere);
 }
 
 /* Whether a failed monitor keeps a leaf stopped until it is cleaned up. Pacemaker lists no such failure for unmanaged
@@ -246,7 +264,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[whole]);
 	const char *failed = resource_facts_base(ctx, ctx->pacemaker->resources[leaf].id);
 	const struct pcmk_failure *failure = resource_facts_failure(ctx, failed, NULL);
-	bool all = ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE;
+	bool all = rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
@@ -260,6 +278,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 		.whys = all ? "Pacemaker will not start them in maintenance mode"
 			    : "they are unmanaged",
 	};
+	hops_attach_resource(ctx, p, leaf);
 	if (kept_stopped_may_be_fence_device(ctx->pacemaker, leaf)) {
 		p->severity = SEVERITY_WARNING;
 		p->said.state = "stopped";
@@ -270,7 +289,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 					   ", and the status does not show their agents");
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Stopped managed=false", id);
-	p->advice.first = all ? ctx->items[ctx->causes.maintenance_mode].advice.first
+	p->advice.first = all ? ctx->items[rules_first(ctx, PROBLEM_MAINTENANCE_MODE)].advice.first
 			      : resource_facts_manage_step(ctx, whole);
 	const struct remedy_step *cleanup = resource_facts_next_step(ctx, failed, true);
 	if (failure != NULL || kept_stopped_has_failed_too_often(ctx, leaf) ||
@@ -292,8 +311,8 @@ void kept_stopped_find_left_down(struct rule_context *ctx)
 			continue;
 		size_t whole = resource_facts_whole(ctx->pacemaker, i, kept_stopped_is_left_down);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
-		if (rules_find(&ctx->causes.resource_problems,
-			       ctx->pacemaker->resources[whole].id) != PROBLEM_NO_CAUSE)
+		if (hops_has(ctx, HOP_RESOURCE, ctx->pacemaker->resources[whole].id,
+			     ANY_RESOURCE_DOWN))
 			continue;
 		/* Pacemaker would not start it even if it managed it. */
 		if (dependencies_waits_for(ctx, i) != PROBLEM_NO_CAUSE) {
@@ -301,7 +320,6 @@ void kept_stopped_find_left_down(struct rule_context *ctx)
 			continue;
 		}
 		kept_stopped_add_left_down(ctx, whole, i);
-		resource_facts_note_problem(ctx, i);
 	}
 }
 
@@ -338,8 +356,7 @@ void rule_shutdown_lock(struct rule_context *ctx)
 					 resource_facts_id(leaf), leaf->locked_to);
 		p->advice.first = rules_refresh(ctx, leaf->id, leaf->locked_to);
 		rules_concern(ctx, p, THING_NODE, leaf->locked_to);
-		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, leaf->locked_to));
-		resource_facts_note_problem(ctx, i);
+		hops_attach_resource(ctx, p, i);
 	}
 }
 
@@ -372,6 +389,5 @@ void rule_resource_disabled(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "pacemaker: %s target_role=%s", id,
 					 ctx->pacemaker->resources[i].target_role);
-		rules_set_cause(ctx, p, rules_find(&ctx->causes.disabled, id));
 	}
 }

@@ -8,9 +8,10 @@
 #include "diagnosis/rules/rule.h"
 #include "model/severity.h"
 
-/* The rules in the order in which they run: a cause before its effects. X(function, code, severity, kind, brief, help,
+/* The rules in the order in which they run: a rule sees only the problems of those before it.
+ * X(function, code, severity, kind, brief, help,
  * further fields of struct problem_rule …); a single finding may get a lower severity, as the help of its rule says. The root
- * cause of an outage is critical in any case (diagnosis/rules/service_path.h). */
+ * cause of an outage is critical in any case (diagnosis/rules/causality.h). */
 #define PROBLEM_RULES(X) \
 	X(rule_permission_denied, PROBLEM_PERMISSION_DENIED, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
 	  "NO ACCESS", "This user lacks permission to read the cluster, so its state is unknown.") \
@@ -259,7 +260,7 @@
 	X(rule_haproxy_not_responding, PROBLEM_HAPROXY_NOT_RESPONDING, SEVERITY_CRITICAL, \
 	  PROBLEM_LOSS, "HAPROXY HUNG", \
 	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
-	  "not serving clients either.") \
+	  "not serving clients either. This is a warning if holter cannot reach the host.") \
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
@@ -473,10 +474,10 @@
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.") \
-	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_WARNING, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
 	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded. " \
-	  "This is a warning if the VIP has moved, since the load may have ended then.") \
+	  "The load may also have ended then.") \
 	X(rule_idle_timeout, PROBLEM_IDLE_TIMEOUT, SEVERITY_INFO, PROBLEM_SIGN, "IDLE TIMEOUT", \
 	  "HAProxy's timeouts are closing most connections of a TCP backend while they are idle.") \
 	X(rule_server_standby, PROBLEM_SERVER_UP_ON_STANDBY_NODE, SEVERITY_WARNING, PROBLEM_SIGN, \

@@ -12,10 +12,10 @@
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/profile.h"
@@ -171,8 +171,12 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		if (!listeners_are_alike(broken, first))
 			continue;
 		listeners_add_step(ctx, p, broken);
-		if (broken->hop != PATH_NONE)
-			rules_set_hop_problem(ctx, broken->hop);
+		hops_attach(ctx, p, broken->hop);
+		if (p->about.kind != THING_RESOURCE)
+			continue;
+		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, p->about.name));
+		hops_attach(ctx, p, hops_get(ctx, HOP_APPLICATION, p->about.name));
+		hops_attach(ctx, p, hops_get_instance(ctx, p->about.name, broken->host->name));
 	}
 	if (state == LISTENER_FAILED)
 		remedy_add(
@@ -192,79 +196,6 @@ void rule_listener_broken(struct rule_context *ctx)
 			listeners_report(ctx, broken);
 	}
 	map_done(&seen);
-}
-
-static bool listeners_is_own(const struct rule_context *ctx, size_t problem)
-{
-	return rules_has_code(ctx, problem, PROBLEM_PROCESS_SUSPENDED) ||
-	       rules_has_code(ctx, problem, PROBLEM_UNIT_DOWN);
-}
-
-/* The problem of the listener at which a service breaks, or PROBLEM_NO_CAUSE. A backend that has lost all servers is its own root cause on
- * the path, since each server has another one. */
-static size_t listeners_find_cause(const struct rule_context *ctx, uint32_t service)
-{
-	uint32_t root = path_root_cause(ctx->path, service);
-	if (path_hop(ctx->path, root)->kind == HOP_BACKEND &&
-	    path_needed(ctx->path, root, HOP_SERVER) != PATH_NONE)
-		root = path_root_cause(ctx->path, path_needed(ctx->path, root, HOP_SERVER));
-	const size_t problem = service_path_problem_of(ctx, root);
-	return listeners_is_own(ctx, problem) ? problem : PROBLEM_NO_CAUSE;
-}
-
-/* Whether a problem says that a service fails, and not why. */
-static bool listeners_is_symptom(const struct problem *p)
-{
-	switch (p->id) {
-	case PROBLEM_BACKEND_DEGRADED:
-	case PROBLEM_BACKEND_DOWN:
-	case PROBLEM_PROBE_FAILED:
-	case PROBLEM_SERVER_FAILS_REQUESTS:
-	case PROBLEM_SERVER_OUTLIER: return true;
-	default: return p->of_clients;
-	}
-}
-
-static void listeners_explain_service(struct rule_context *ctx, uint32_t service)
-{
-	const struct hop *hop = path_hop(ctx->path, service);
-	const size_t cause = listeners_find_cause(ctx, service);
-	if (cause == PROBLEM_NO_CAUSE)
-		return;
-	if (hop->state == HOP_DOWN && !hop->probable)
-		ctx->items[cause].severity = SEVERITY_CRITICAL;
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (same_text(ctx->items[i].about.proxy, hop->name) &&
-		    listeners_is_symptom(&ctx->items[i]))
-			service_path_set_cause(ctx, i, cause);
-	}
-}
-
-/* Replication breaks off and the monitor fails while an instance is suspended. */
-static void listeners_explain_resource(struct rule_context *ctx, size_t cause)
-{
-	const struct thing *about = &ctx->items[cause].about;
-	for (size_t i = 0; about->kind == THING_RESOURCE && i < ctx->count; i++) {
-		const struct problem *p = &ctx->items[i];
-		if ((p->id == PROBLEM_DATA_UNPROTECTED || p->id == PROBLEM_REPLICATION_DEGRADED ||
-		     p->id == PROBLEM_RESOURCE_FAILED) &&
-		    same_text(p->about.name, about->name) &&
-		    (p->about.node == NULL || about->node == NULL ||
-		     same_text(p->about.node, about->node)))
-			service_path_set_cause(ctx, i, cause);
-	}
-}
-
-void listeners_set_causes(struct rule_context *ctx)
-{
-	if (ctx->path->listeners.count == 0)
-		return;
-	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
-		listeners_explain_service(ctx, *service);
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (listeners_is_own(ctx, i))
-			listeners_explain_resource(ctx, i);
-	}
 }
 
 /* A database that refuses logins passes health checks, which use another account. Only the logs of its clients show it. */
@@ -333,7 +264,7 @@ static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t 
 		   remedy_manual(MANUAL_FIX_FILE, client, NULL,
 				 rules_words(ctx, "fix the database login in the configuration of ",
 					     client)));
-	rules_set_hop_problem(ctx, database);
+	hops_attach(ctx, p, database);
 	return p;
 }
 
@@ -355,7 +286,7 @@ static void listeners_blame_database(struct rule_context *ctx, size_t effect)
 		return;
 	if (map_add(&ctx->run.servers, server->row->proxy, 0))
 		hop->fault = hop->fault == FAULT_NONE ? FAULT_SOME_ERRORS : FAULT_ERRORS;
-	service_path_set_cause(ctx, effect, (size_t)(p - ctx->items));
+	path_relate(ctx->path, ctx->items[effect].hop, NEEDS, database);
 }
 
 void rule_database_refuses(struct rule_context *ctx)

@@ -50,5 +50,4 @@ void rule_corosync_loopback(struct rule_context *ctx)
 	p->advice.then = rules_after(ctx, "remove this node's name from that line",
 				     rules_run(ctx, REMEDY_RISK_STOPS, NULL, "systemctl", "restart",
 					       "corosync", "pacemaker"));
-	ctx->causes.loopback = rules_last(ctx);
 }

@@ -45,8 +45,7 @@ void rule_node_loss(struct rule_context *ctx)
 {
 	const struct losses *losses = &ctx->cluster->snapshot->losses;
 	/* In maintenance mode nothing is recovered, whatever is lost: that has its own problem. */
-	if (ctx->pacemaker == NULL || ctx->starting ||
-	    ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+	if (ctx->pacemaker == NULL || ctx->starting || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return;
 	bool current = losses_are_current(ctx->cluster);
 	for (size_t i = 0; i < losses->count; i++) {

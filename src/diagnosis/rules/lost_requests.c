@@ -13,6 +13,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
@@ -107,7 +108,6 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL)
 		p->advice.first = lost_requests_log_step(ctx, way, side);
-	rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	return p;
 }
 
@@ -182,21 +182,13 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
 		ctx->impact.clients_lose = clients_lost;
 	}
-	/* A lost node is the cause if clients lose requests to its servers. */
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
-		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, row - i));
-	rules_set_cause(ctx, p,
-			rules_find(&ctx->haproxy.backend_problems, side->proxy->row->proxy));
+		path_relate(ctx->path, p->hop, SERVED_BY,
+			    hops_node(ctx, ctx->cluster->proxies[row - i].node));
 	p->evidence = proxy_views_error_counters(ctx, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, side, p);
-	/* The problem of a server that fails its requests is listed below that of its clients. */
-	for (size_t i = 1; i <= side->servers; i++) {
-		const char *server =
-			proxy_views_server_subject(ctx, ctx->cluster->proxies[row - i].row);
-		rules_set_cause_to_last(ctx, rules_find(&ctx->haproxy.server_problems, server));
-	}
 }
 
 /* The frontend was full between two readings, and is not full now. */

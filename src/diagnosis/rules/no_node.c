@@ -8,20 +8,9 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/listing/phrase.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
-
-/* The problem that keeps all resources off a node, or PROBLEM_NO_CAUSE. */
-static size_t no_node_cause(const struct rule_context *ctx, size_t n)
-{
-	const size_t causes[] = { ctx->causes.node_lost[n], ctx->causes.node_standby[n],
-				  ctx->causes.node_maintenance[n], ctx->causes.node_health[n] };
-	for (size_t i = 0; i < ARRAY_SIZE(causes); i++) {
-		if (causes[i] != PROBLEM_NO_CAUSE)
-			return causes[i];
-	}
-	return PROBLEM_NO_CAUSE;
-}
 
 /* Whether a node lacks only a resource that this one needs, and that runs elsewhere: it does not move for this one. */
 static bool no_node_is_lonely(const struct rule_context *ctx, size_t i, size_t n,
@@ -77,10 +66,10 @@ static bool no_node_has_one_cause(const struct rule_context *ctx, size_t i, size
 	    place_judge_after(ctx->cluster, i, n, PLACE_RUNNING, PLACE_UNHEALTHY).reason ==
 		    PLACE_NO_ROOM)
 		return false;
-	return (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->causes.node_standby[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->causes.node_maintenance[n] != PROBLEM_NO_CAUSE) +
-		       (ctx->causes.node_health[n] != PROBLEM_NO_CAUSE) ==
+	return (hops_node_has(ctx, n, ANY_NODE_LOSS)) +
+		       (hops_node_has(ctx, n, PROBLEM_NODE_STANDBY)) +
+		       (hops_node_has(ctx, n, PROBLEM_NODE_MAINTENANCE)) +
+		       (hops_node_has(ctx, n, PROBLEM_NODE_HEALTH)) ==
 	       1;
 }
 
@@ -120,8 +109,9 @@ static size_t no_node_guest_cause(const struct rule_context *ctx, size_t i, size
 	    container == CLUSTER_NONE ||
 	    (!needed && !placement_is_preferred(ctx->cluster, i, node->name)))
 		return PROBLEM_NO_CAUSE;
-	return rules_find(&ctx->causes.kept_down,
-			  resource_facts_base(ctx, ctx->pacemaker->resources[container].id));
+	return hops_on(ctx, HOP_RESOURCE,
+		       resource_facts_base(ctx, ctx->pacemaker->resources[container].id),
+		       PROBLEM_TARGET_ROLE_STOPPED);
 }
 
 /* Whether a node that takes other resources refuses one until the configuration or the node changes. Constraints and
@@ -158,7 +148,7 @@ static struct blocker no_node_find_blocker(const struct rule_context *ctx, size_
 			blocker.place.reason = PLACE_OPEN;
 		return blocker;
 	}
-	blocker.cause = no_node_cause(ctx, n);
+	blocker.cause = hops_on_node(ctx, n, ANY_NODE_CLOSED);
 	if (blocker.cause == PROBLEM_NO_CAUSE)
 		blocker.cause = no_node_guest_cause(ctx, i, n, needed);
 	if (blocker.place.reason != PLACE_APART)
@@ -171,8 +161,8 @@ static struct blocker no_node_find_blocker(const struct rule_context *ctx, size_
 static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t n, size_t cause,
 			       struct no_place *why)
 {
-	bool by_person =
-		cause == ctx->causes.node_standby[n] || cause == ctx->causes.node_maintenance[n];
+	bool by_person = rules_has_code(ctx, cause, PROBLEM_NODE_STANDBY) ||
+			 rules_has_code(ctx, cause, PROBLEM_NODE_MAINTENANCE);
 	if (why->cause == PROBLEM_NO_CAUSE ||
 	    ctx->items[cause].severity > ctx->items[why->cause].severity)
 		why->cause = cause;
@@ -180,7 +170,8 @@ static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t 
 		return;
 	if (by_person && placement_has_rival(ctx->cluster, i, ctx->cluster->nodes[n].name))
 		why->both[why->both[0] != PROBLEM_NO_CAUSE] = cause;
-	else if (why->easiest == PROBLEM_NO_CAUSE || cause == ctx->causes.node_standby[n]) {
+	else if (why->easiest == PROBLEM_NO_CAUSE ||
+		 cause == hops_on_node(ctx, n, PROBLEM_NODE_STANDBY)) {
 		why->easiest = cause;
 		why->by_person = by_person;
 	}
@@ -199,7 +190,7 @@ static void no_node_note_blocker(const struct rule_context *ctx, size_t i, size_
 	}
 	if (blocker->cause == PROBLEM_NO_CAUSE)
 		return;
-	if (blocker->cause == no_node_cause(ctx, n)) {
+	if (blocker->cause == hops_on_node(ctx, n, ANY_NODE_CLOSED)) {
 		no_node_note_cause(ctx, i, n, blocker->cause, why);
 		return;
 	}
@@ -220,7 +211,7 @@ static bool no_node_has_no_leader(const struct rule_context *ctx, size_t i, stru
 			why->ban = why->ban == NULL ? ban : why->ban;
 			continue;
 		}
-		size_t cause = no_node_cause(ctx, n);
+		size_t cause = hops_on_node(ctx, n, ANY_NODE_CLOSED);
 		if (placement_is_open(ctx->cluster, node->pcmk, i)
 			    ? placement_role(ctx->cluster, unit, node->name) != PCMK_ROLE_STOPPED
 			    : cause == PROBLEM_NO_CAUSE && !no_node_is_away_on_purpose(node->pcmk))
@@ -356,6 +347,12 @@ static const char *no_node_timed_constraint(const struct rule_context *ctx, size
 	return rules_cib(ctx) == NULL ? NULL : placement_timed_constraint(ctx->cluster, i);
 }
 
+void no_node_relate(struct rule_context *ctx, const struct problem *p, const struct no_place *why)
+{
+	if (why->cause != PROBLEM_NO_CAUSE)
+		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[why->cause].hop);
+}
+
 void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 		     const struct no_place *why, bool failed)
 {
@@ -377,7 +374,7 @@ void no_node_explain(struct rule_context *ctx, struct problem *p, size_t i,
 	else if (why->both[1] != PROBLEM_NO_CAUSE)
 		rules_in_turn(p, ctx->items[why->both[0]].advice.first,
 			      ctx->items[why->both[1]].advice.first);
-	rules_set_cause(ctx, p, why->cause);
+	no_node_relate(ctx, p, why);
 }
 
 const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, size_t i, size_t n)

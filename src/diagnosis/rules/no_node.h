@@ -24,6 +24,9 @@ struct no_place {
 bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind kind,
 		      struct no_place *why);
 
+/* Relates a problem to the closed node that would take its resource. */
+void no_node_relate(struct rule_context *ctx, const struct problem *p, const struct no_place *why);
+
 /* The reasons: "kim is in standby, and lea is offline". `it` stands for the resource, "each" if one sentence is about
  * several. The nodes and resources in them are added to those that `p` concerns, unless that is NULL. */
 const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
@@ -43,7 +44,6 @@ void rule_node_standby(struct rule_context *ctx)
 			p->said.then = "a holter job is running there";
 			p->advice.first = rules_show(ctx, DO_JOB_SHOW);
 		}
-		ctx->causes.node_standby[i] = rules_last(ctx);
 	}
 }
 
@@ -79,10 +79,10 @@ static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t 
 	size_t resource = nodes_carrier(ctx, i);
 	if (resource == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
-	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
-		return ctx->causes.maintenance_mode;
-	return rules_of_node(ctx, ctx->causes.node_maintenance,
-			     resource_facts_node_of(&ctx->pacemaker->resources[resource]));
+	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
+		return rules_first(ctx, PROBLEM_MAINTENANCE_MODE);
+	return hops_on(ctx, HOP_NODE, resource_facts_node_of(&ctx->pacemaker->resources[resource]),
+		       PROBLEM_NODE_MAINTENANCE);
 }
 
 /* Whether the connection or container of a remote or guest node is also unmanaged by itself. */
@@ -113,20 +113,18 @@ void rule_node_maintenance(struct rule_context *ctx)
 					      .why = "new failures there will not be recovered" };
 		p->evidence = rules_text(ctx, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(ctx, p, i);
-		rules_set_cause(ctx, p, ctx->causes.maintenance_mode);
-		p->kind = p->cause == PROBLEM_NO_CAUSE ? p->kind : PROBLEM_SIGN;
-		ctx->causes.node_maintenance[i] = rules_last(ctx);
+		if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
+			p->kind = PROBLEM_SIGN;
 	}
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
-		size_t cause = ctx->causes.node_maintenance[i] == PROBLEM_NO_CAUSE
+		size_t cause = !hops_node_has(ctx, i, PROBLEM_NODE_MAINTENANCE)
 				       ? PROBLEM_NO_CAUSE
 				       : node_modes_maintained_with(ctx, i);
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
-		struct problem *p = &ctx->items[ctx->causes.node_maintenance[i]];
+		struct problem *p = &ctx->items[hops_on_node(ctx, i, PROBLEM_NODE_MAINTENANCE)];
 		rules_in_turn(p, ctx->items[cause].advice.first,
 			      node_modes_is_left_alone(ctx, i) ? p->advice.first : NULL);
-		rules_set_cause(ctx, p, cause);
 	}
 }
 
@@ -166,7 +164,6 @@ void rule_node_health(struct rule_context *ctx)
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s health=%s", node->name, node->pcmk->health);
 		p->advice.first = rules_look(ctx, "crm_mon", "-1", "-A");
-		if (placement_is_unhealthy(ctx->cluster, node->pcmk, CLUSTER_NONE))
-			ctx->causes.node_health[i] = rules_last(ctx);
+		p->has_no_effect = !placement_is_unhealthy(ctx->cluster, node->pcmk, CLUSTER_NONE);
 	}
 }

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/impact.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/down_resources.h"
 #include "diagnosis/rules/list.h"
@@ -291,24 +292,20 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
 		p->advice.first = rules_look_on(ctx, node->name, "crm_mon", "-1");
-		rules_set_cause(ctx, p, ctx->causes.no_quorum);
+		hops_relate(ctx, p->hop, NEEDS, HOP_QUORUM, "");
 	} else {
 		nodes_describe_unclean(ctx, p, node);
 		nodes_explain_corosync(ctx, p, i);
-		rules_set_cause(ctx, p,
-				node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE
-							       : ctx->causes.loopback);
-		if (ctx->causes.node_unclean == PROBLEM_NO_CAUSE)
-			ctx->causes.node_unclean = rules_last(ctx);
+		hops_attach(ctx, p, hops_get(ctx, HOP_FENCING, ""));
+		hops_attach(ctx, p, hops_get(ctx, HOP_CLUSTER, ""));
 	}
-	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
 			    size_t cause)
 {
 	size_t n = map_get(&ctx->cluster->names, node);
-	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : ctx->causes.node_lost[n];
+	size_t lost = hops_on_node(ctx, n, ANY_NODE_LOSS);
 	if (!rules_has_code(ctx, lost, PROBLEM_NODE_UNCLEAN) ||
 	    ctx->cluster->nodes[n].pcmk->online == TRI_TRUE ||
 	    nodes_is_guest_node(ctx->cluster->nodes[n].pcmk) ||
@@ -400,7 +397,7 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 	if (!ctx->impact.moving_named)
 		moving = down_resources_moving(ctx, &p->down);
 	ctx->impact.moving_named = ctx->impact.moving_named || moving.count > 0;
-	bool is_known = node->instances == 0 && ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE;
+	bool is_known = node->instances == 0 && !rules_has(ctx, PROBLEM_MAINTENANCE_MODE);
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
 	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
@@ -495,7 +492,6 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 				      .state = "running corosync but not Pacemaker" };
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->advice.first = rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
-	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 /* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
@@ -592,8 +588,6 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	}
 	nodes_offer_rebuild(ctx, p, node->name);
 	nodes_explain_corosync(ctx, p, i);
-	rules_set_cause(ctx, p, ctx->causes.loopback);
-	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 /* Reports a remote node that Pacemaker still lists after its resource was removed. */
@@ -603,6 +597,7 @@ static void nodes_add_trace(struct rule_context *ctx, const struct cluster_node 
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
+	p->has_no_effect = true;
 	p->said = (struct statement){ .kind = "remote node",
 				      .name = node->name,
 				      .verb = VERB_IS,
@@ -644,7 +639,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
-	if (on_purpose || clean || ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+	if (on_purpose || clean || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .kind = nodes_is_guest_node(node->pcmk) ? "guest"
 									      : "remote node",
@@ -662,7 +657,6 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	p->advice.first = nodes_why_step(ctx, resource);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(ctx, p, node->name, resource);
-	ctx->causes.node_lost[i] = rules_last(ctx);
 }
 
 void rule_node_offline(struct rule_context *ctx)
@@ -710,9 +704,7 @@ static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t contain
 			*too_many = gravest == PROBLEM_NO_CAUSE;
 			continue;
 		}
-		size_t cause = ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE
-				       ? ctx->causes.node_lost[n]
-				       : ctx->causes.node_standby[n];
+		size_t cause = hops_on_node(ctx, n, ANY_NODE_EMPTIED);
 		*too_many = false;
 		if (cause == PROBLEM_NO_CAUSE)
 			return PROBLEM_NO_CAUSE;
@@ -723,44 +715,29 @@ static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t contain
 	return gravest;
 }
 
-/* Limits the severity of a problem. Graver problems are no longer listed below it. */
-static void nodes_lower(struct rule_context *ctx, struct problem *p, enum severity most)
-{
-	size_t self = (size_t)(p - ctx->items);
-	if (p->severity <= most)
-		return;
-	p->severity = most;
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].cause == self && ctx->items[i].severity > most)
-			ctx->items[i].cause = PROBLEM_NO_CAUSE;
-	}
-}
-
 /* A guest without a host is no graver than the problem that took the host away. */
 static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, size_t container)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[container];
-	if (p->cause != PROBLEM_NO_CAUSE || r->node_count > 0 ||
+	if (causality_predict(ctx, p) != PROBLEM_NO_CAUSE || r->node_count > 0 ||
 	    resource_facts_failure(ctx, r->id, NULL) != NULL)
 		return;
 	bool too_many;
 	size_t cause = nodes_no_host_cause(ctx, container, &too_many);
 	if (too_many) {
-		nodes_lower(ctx, p, SEVERITY_WARNING);
+		p->severity = SEVERITY_WARNING;
 		p->said.why = "no node is left for another replica";
 		p->said.whys = "no node is left for more replicas";
 	}
-	if (cause == PROBLEM_NO_CAUSE)
-		return;
-	nodes_lower(ctx, p, ctx->items[cause].severity);
-	rules_set_cause(ctx, p, cause);
+	if (cause != PROBLEM_NO_CAUSE)
+		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[cause].hop);
 }
 
 /* A remote node is unreachable while its connection is down: takes the reason and the severity from there. */
 static void nodes_explain_by_connection(struct rule_context *ctx, struct problem *p,
 					const char *connection)
 {
-	size_t stopped = rules_find(&ctx->causes.resource_problems, connection);
+	size_t stopped = hops_on(ctx, HOP_RESOURCE, connection, ANY_RESOURCE_DOWN);
 	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
 	    p->said.reason != NULL)
 		return;
@@ -768,7 +745,8 @@ static void nodes_explain_by_connection(struct rule_context *ctx, struct problem
 	p->said.why = why->said.why;
 	p->said.whys = why->said.whys;
 	p->advice.first = why->advice.first;
-	nodes_lower(ctx, p, why->severity);
+	if (why->severity < p->severity)
+		p->severity = why->severity;
 }
 
 /* Whether the container of a guest was started, but Pacemaker found no pacemaker_remote in it. */
@@ -789,7 +767,6 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 	const char *name = ctx->cluster->nodes[guest].name;
 	const struct pcmk_failure *f = resource_facts_failure(ctx, name, NULL);
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
-	size_t self = (size_t)(p - ctx->items);
 	p->said.verb = VERB_IS_NOT;
 	p->said.state = "responding";
 	p->said.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
@@ -800,48 +777,40 @@ static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p
 					", open port 3121, compare /etc/pacemaker/authkey"),
 			    rules_cleanup(ctx, name, NULL));
 	p->since_ms = f->last_change.ms;
-	size_t down =
-		rules_find(&ctx->causes.resource_problems, ctx->pacemaker->resources[container].id);
-	if (down != PROBLEM_NO_CAUSE && down != self)
-		rules_set_cause(ctx, &ctx->items[down], self);
+	path_relate(ctx->path, hops_get(ctx, HOP_RESOURCE, id), CONNECTS, p->hop);
 }
 
-void nodes_set_guest_causes(struct rule_context *ctx)
+static void nodes_relate_guest(struct rule_context *ctx, size_t i, size_t carrier)
+{
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[carrier];
+	const uint32_t hop = hops_node(ctx, i);
+	for (uint32_t n = 0; n < r->node_count; n++)
+		hops_relate(ctx, hop, ON_NODE, HOP_NODE, r->nodes[n]);
+	hops_relate(ctx, hop, RUNS_IN, HOP_RESOURCE, r->id);
+	hops_relate(ctx, hop, RUNS_IN, HOP_RESOURCE, resource_facts_unit_id(ctx, carrier));
+	if (r->node_count > 0)
+		return;
+	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");
+	hops_relate(ctx, hop, NEEDS, HOP_FENCING, "");
+}
+
+void nodes_relate_guests(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
-		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
-		if (ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE || node == NULL ||
-		    (!nodes_is_guest_node(node) && node->type != PCMK_NODE_REMOTE))
+		const size_t carrier = nodes_carrier(ctx, i);
+		const size_t lost = hops_on_node(ctx, i, ANY_NODE_LOSS);
+		if (carrier == CLUSTER_NONE)
 			continue;
-		size_t resource = nodes_carrier(ctx, i);
-		struct problem *p = &ctx->items[ctx->causes.node_lost[i]];
-		if (resource == CLUSTER_NONE)
-			continue;
-		if (nodes_does_not_answer(ctx, i, resource)) {
-			nodes_describe_no_answer(ctx, p, i, resource);
+		if (lost != PROBLEM_NO_CAUSE && nodes_does_not_answer(ctx, i, carrier)) {
+			nodes_describe_no_answer(ctx, &ctx->items[lost], i, carrier);
 			continue;
 		}
-		const struct pcmk_resource *r = &ctx->pacemaker->resources[resource];
-		if (node->type == PCMK_NODE_REMOTE)
-			nodes_explain_by_connection(ctx, p, r->id);
-		for (uint32_t n = 0; n < r->node_count; n++)
-			rules_set_cause(ctx, p,
-					rules_of_node(ctx, ctx->causes.node_lost, r->nodes[n]));
-		if (r->node_count == 0)
-			rules_set_cause(ctx, p, ctx->causes.no_quorum);
-		size_t unit = pcmk_unit(ctx->pacemaker, resource);
-		size_t whole = rules_find(&ctx->causes.resource_problems,
-					  ctx->pacemaker->resources[unit].id);
-		/* A guest is as grave as its container, which may wait for a ticket. */
-		if (nodes_is_guest_node(node) && r->node_count == 0 &&
-		    rules_has_code(ctx, whole, PROBLEM_RESOURCE_STOPPED))
-			nodes_lower(ctx, p, ctx->items[whole].severity);
-		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
-		rules_set_cause(ctx, p, whole);
-		if (r->node_count == 0)
-			rules_set_cause(ctx, p, ctx->causes.node_unclean);
-		if (node->type == PCMK_NODE_BUNDLE)
-			nodes_explain_by_host(ctx, p, resource);
+		nodes_relate_guest(ctx, i, carrier);
+		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
+		if (lost != PROBLEM_NO_CAUSE && node->type == PCMK_NODE_REMOTE)
+			nodes_explain_by_connection(ctx, &ctx->items[lost], node->name);
+		else if (lost != PROBLEM_NO_CAUSE && node->type == PCMK_NODE_BUNDLE)
+			nodes_explain_by_host(ctx, &ctx->items[lost], carrier);
 	}
 }
 
@@ -905,9 +874,9 @@ void nodes_protect_clients(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
-		struct problem *p = ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE
+		struct problem *p = !hops_node_has(ctx, i, ANY_NODE_LOSS)
 					    ? NULL
-					    : &ctx->items[ctx->causes.node_lost[i]];
+					    : &ctx->items[hops_on_node(ctx, i, ANY_NODE_LOSS)];
 		/* Only a checked server that is down shows that the host is off. */
 		if (p != NULL && node->servers_mark >= MARK_WARNING &&
 		    advice_does(p->advice.first, DO_PACEMAKER_START))

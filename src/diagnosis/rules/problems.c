@@ -14,6 +14,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/down_resources.h"
@@ -134,21 +135,8 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 		.pacemaker_now = snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER),
 		.corosync_now = snapshot_is_current(cluster->snapshot, SECTION_COROSYNC),
 		.haproxy_now = are_balancers_current(cluster->snapshot),
-		.causes.unreachable = PROBLEM_NO_CAUSE,
-		.causes.corosync_down = PROBLEM_NO_CAUSE,
-		.causes.maintenance_mode = PROBLEM_NO_CAUSE,
-		.causes.stop_all = PROBLEM_NO_CAUSE,
-		.causes.loopback = PROBLEM_NO_CAUSE,
-		.causes.no_quorum = PROBLEM_NO_CAUSE,
-		.causes.qdevice_lost = PROBLEM_NO_CAUSE,
-		.causes.node_unclean = PROBLEM_NO_CAUSE,
 	};
 	ctx->skipped = arena_array(ctx->arena, ARRAY_SIZE(rules), sizeof(*ctx->skipped));
-	ctx->causes.node_lost = no_causes(ctx, cluster->node_count);
-	ctx->causes.node_standby = no_causes(ctx, cluster->node_count);
-	ctx->causes.node_maintenance = no_causes(ctx, cluster->node_count);
-	ctx->causes.node_health = no_causes(ctx, cluster->node_count);
-	ctx->causes.node_servers = no_causes(ctx, cluster->node_count);
 	return ctx;
 }
 
@@ -170,23 +158,12 @@ static void judgement_free(struct rule_context *ctx)
 	for (size_t i = 0; i < ARRAY_SIZE(sightings); i++)
 		map_done(&sightings[i]->subjects);
 	problems_clear_run(&ctx->run);
-	map_done(&ctx->causes.application_problems);
-	map_done(&ctx->causes.resource_problems);
-	map_done(&ctx->causes.action_problems);
-	map_done(&ctx->causes.disabled);
-	map_done(&ctx->causes.unpromoted);
-	map_done(&ctx->causes.unattended);
-	map_done(&ctx->causes.not_promoted);
-	map_done(&ctx->causes.unwritable);
-	map_done(&ctx->causes.tickets);
-	map_done(&ctx->causes.kept_down);
-	map_done(&ctx->causes.waiting);
+	for (size_t i = 0; i < HOP_KIND_COUNT; i++)
+		map_done(&ctx->hops.named[i]);
+	map_done(&ctx->hops.breaks);
 	map_done(&ctx->resources.failures);
 	map_done(&ctx->impact.named_down);
 	map_done(&ctx->haproxy.free_slots_of);
-	map_done(&ctx->haproxy.backend_problems);
-	map_done(&ctx->haproxy.unreachable_servers);
-	map_done(&ctx->haproxy.server_problems);
 	arena_free(ctx->scratch);
 	free(ctx);
 }
@@ -207,9 +184,18 @@ static void end_rule(struct rule_context *ctx)
 	size_t kept = ctx->run.omitted;
 	ctx->run.added = 0; /* room for one more */
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
-	if (p != NULL)
-		p->said = (struct statement){ .state = rules_text(
-						      ctx, "%zu more like this not listed", kept) };
+	if (p == NULL)
+		return;
+	p->has_no_effect = true;
+	p->said = (struct statement){ .state = rules_text(ctx, "%zu more like this not listed",
+							  kept) };
+}
+
+static uint8_t problems_family(const struct problem_rule *rule)
+{
+	if (rule->find == rule_requests_lost)
+		return ANY_LOST_REQUESTS;
+	return rule->find == rule_clients_wait ? ANY_SLOW_REQUESTS : (uint8_t)rule->id;
 }
 
 static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
@@ -222,6 +208,7 @@ static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 	}
 	if (ctx->slices.at == 0)
 		problems_clear_run(&ctx->run);
+	ctx->run.family = problems_family(rule);
 	rule->find(ctx);
 	if (ctx->slices.at == 0)
 		end_rule(ctx);
@@ -357,17 +344,16 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 	proxy_views_prepare,
 	lost_requests_prepare,
 	service_path_prepare,
+	hops_prepare,
 };
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	resources_set_failure_causes,
-	dependencies_set_causes,
-	nodes_set_guest_causes,
-	transitions_explain_moves,
+	dependencies_relate,
+	nodes_relate_guests,
+	transitions_relate_moves,
+	causality_follow_relations,
 	service_path_conclude,
-	listeners_set_causes,
-	sources_set_causes,
 	sbd_explain_slots,
 	booth_explain_tickets,
 	down_resources_name_missed,
@@ -447,7 +433,6 @@ struct problems *problems_end(struct rule_context *ctx)
 		problems->impact = user_impact_find(ctx, &problems->items[0]);
 	problems->users = impact_sentence(&problems->impact, problems->arena);
 	problems->reaches = user_impact_reaches(ctx);
-	problems->request_losses = user_impact_request_losses(ctx);
 	problems->application_since_ms = problems_date_applications(ctx, items);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);

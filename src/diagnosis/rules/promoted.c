@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -105,22 +106,10 @@ static const struct pcmk_failure *promoted_promotion_failure(const struct rule_c
 /* The problem of a ticket that the other site has: here the resource stays unpromoted. */
 static size_t promoted_ticket_for(const struct rule_context *ctx, size_t leaf)
 {
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (int32_t up = (int32_t)leaf; up >= 0 && ctx->causes.waiting.used > 0;
-	     up = all[up].parent) {
-		const char *id = resource_facts_base(ctx, all[up].id);
-		size_t cause = id == NULL ? PROBLEM_NO_CAUSE
-					  : rules_find(&ctx->causes.waiting,
-						       dependencies_promoted_key(ctx, id));
-		/* An unpromoted resource that needs the ticket even to run is frozen. */
-		if (cause == PROBLEM_NO_CAUSE)
-			cause = rules_find(&ctx->causes.waiting, id);
-		if (cause != PROBLEM_NO_CAUSE)
-			return cause;
-	}
-	return promoted_promotion_failure(ctx, leaf) == NULL
-		       ? dependencies_possible_ticket(ctx, leaf, PLACE_PROMOTED)
-		       : PROBLEM_NO_CAUSE;
+	const size_t hold = dependencies_promotion_waits_for(ctx, leaf);
+	if (hold != PROBLEM_NO_CAUSE || promoted_promotion_failure(ctx, leaf) != NULL)
+		return hold;
+	return dependencies_possible_ticket(ctx, leaf, PLACE_PROMOTED);
 }
 
 static void promoted_describe_waiting(struct rule_context *ctx, struct problem *p, size_t cause)
@@ -138,7 +127,6 @@ static void promoted_describe_waiting(struct rule_context *ctx, struct problem *
 	else
 		p->said.why = rules_words(ctx, "it needs ", ticket ? "ticket " : "", needed);
 	p->advice.first = rules_look(ctx, "crm_resource", "--constraints", "-r", p->subject);
-	rules_set_cause(ctx, p, cause);
 }
 
 /* Constraints forbid promotion on all nodes where the resource runs, as those that DRBD adds while its peer is away. */
@@ -162,18 +150,7 @@ static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
 	/* A constraint that forbids promotion on all other nodes is seldom wrong: the node that may promote is missing. */
 	if (why->easiest != PROBLEM_NO_CAUSE && ctx->items[why->easiest].advice.first != NULL)
 		p->advice.first = ctx->items[why->easiest].advice.first;
-	rules_set_cause(ctx, p, why->cause);
-}
-
-/* Resources that need a promoted instance are stopped with it, whichever of its names their constraints use. */
-static void promoted_note_not(struct rule_context *ctx, size_t leaf)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
-		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&ctx->causes.not_promoted, resource_facts_base(ctx, all[up].id),
-				rules_last(ctx));
-	}
+	no_node_relate(ctx, p, why);
 }
 
 /* Whether the agent allows the promotion of an instance. TRI_UNKNOWN: it is in a container, or no attribute was read. */
@@ -256,16 +233,13 @@ static void promoted_add_not(struct rule_context *ctx, size_t unit, size_t leaf)
 		promoted_explain_ban(ctx, p, &why);
 	else if (failure == NULL)
 		promoted_explain(ctx, p, unit, leaf);
-	size_t application = rules_find(&ctx->causes.application_problems, id);
-	/* If the ban on promotion is known, it explains why the application is down, and not the other way round. */
-	if (has_no_node && application != PROBLEM_NO_CAUSE)
-		rules_set_cause_to_last(ctx, application);
-	else
-		rules_set_cause(ctx, p, application);
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
-	rules_set_cause(ctx, p, ctx->causes.node_unclean);
-	promoted_note_not(ctx, leaf);
+	/* A ban on promotion explains why the application is down, and not the other way around. */
+	if (!has_no_node)
+		hops_relate(ctx, p->hop, NEEDS, HOP_APPLICATION, id);
+	hops_relate(ctx, p->hop, NEEDS, HOP_QUORUM, "");
+	hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, id);
+	hops_relate(ctx, p->hop, NEEDS, HOP_FENCING, "");
+	hops_attach_resource(ctx, p, leaf);
 }
 
 /* Pacemaker promotes no unmanaged resource: the maintenance of its node or of the cluster has to end. */
@@ -274,12 +248,12 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	const struct pcmk_resource *follower = &ctx->pacemaker->resources[leaf];
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	size_t cause =
-		rules_of_node(ctx, ctx->causes.node_maintenance, resource_facts_node_of(follower));
-	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
-		cause = ctx->causes.maintenance_mode;
+		hops_on(ctx, HOP_NODE, resource_facts_node_of(follower), PROBLEM_NODE_MAINTENANCE);
+	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
+		cause = rules_first(ctx, PROBLEM_MAINTENANCE_MODE);
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */
 	if (cause == PROBLEM_NO_CAUSE && follower->blocked == TRI_TRUE)
-		cause = rules_find(&ctx->causes.resource_problems, follower->id);
+		cause = hops_on(ctx, HOP_RESOURCE, follower->id, ANY_RESOURCE_DOWN);
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
@@ -295,10 +269,9 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	p->advice.first = cause == PROBLEM_NO_CAUSE ? resource_facts_manage_step(ctx, unit)
 						    : ctx->items[cause].advice.first;
 	rules_concern_subject_of(ctx, p, cause);
-	if (cause != PROBLEM_NO_CAUSE && cause != ctx->causes.maintenance_mode)
-		rules_set_cause(ctx, p, cause);
-	promoted_note_not(ctx, leaf);
-	resource_facts_note_problem(ctx, leaf);
+	if (follower->blocked == TRI_TRUE)
+		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, follower->id);
+	hops_attach_resource(ctx, p, leaf);
 }
 
 void rule_not_promoted(struct rule_context *ctx)
@@ -344,7 +317,6 @@ static void promoted_add_too_few(struct rule_context *ctx, size_t unit,
 		rules_text(ctx, "pacemaker: %zu in %s with role=Promoted; cib: promoted-max=%zu",
 			   leaders->promoted, id, promoted_wanted_leaders(ctx, unit));
 	p->advice.first = rules_look(ctx, "crm_simulate", "--live-check", "--show-scores");
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
 }
 
 void rule_promoted_too_few(struct rule_context *ctx)

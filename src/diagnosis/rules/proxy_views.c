@@ -10,6 +10,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/placement/place.h"
 
@@ -159,12 +160,36 @@ static struct thing proxy_views_thing(struct rule_context *ctx, const struct clu
 	return thing;
 }
 
+/* The resource behind a server, if it has a problem and does not run on its node; else NULL. */
+static const char *proxy_views_find_stopped(const struct rule_context *ctx, size_t row)
+{
+	const struct cluster *c = ctx->cluster;
+	const size_t service = proxy_views_service(ctx, row);
+	const size_t resource =
+		service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
+	const size_t node = c->proxies[row].node;
+	if (resource == CLUSTER_NONE || node == CLUSTER_NONE || !ctx->pacemaker_now)
+		return NULL;
+	const char *id = c->resources[resource].pcmk->id;
+	if (!hops_has(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN))
+		return NULL;
+	return placement_role(c, resource, c->nodes[node].name) == PCMK_ROLE_STOPPED ? id : NULL;
+}
+
 struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
 	const struct thing about = proxy_views_thing(ctx, proxy);
+	const size_t row = (size_t)(proxy - ctx->cluster->proxies);
+	if (path_server(ctx->path, row) != PATH_NONE)
+		map_add(&ctx->hops.named[HOP_SERVER], about.name, path_server(ctx->path, row));
 	struct problem *p = rules_add_about(ctx, about.name, about);
-	if (p != NULL)
-		p->haproxy = proxy->instance;
+	if (p == NULL)
+		return NULL;
+	p->haproxy = proxy->instance;
+	if (about.kind == THING_SERVER)
+		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
+	else if (about.kind != THING_BACKEND)
+		hops_relate(ctx, p->hop, PART_OF, HOP_HAPROXY, proxy->instance);
 	return p;
 }
 
@@ -242,49 +267,35 @@ size_t proxy_views_service(const struct rule_context *ctx, size_t row)
 	return service == 0 ? CLUSTER_NONE : service - 1;
 }
 
-size_t proxy_views_node_cause(const struct rule_context *ctx, size_t row)
+bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row)
 {
-	size_t node = ctx->cluster->proxies[row].node;
-	if (node == CLUSTER_NONE)
-		return PROBLEM_NO_CAUSE;
-	return ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ? ctx->causes.node_lost[node]
-							       : ctx->causes.node_standby[node];
+	return hops_node_has(ctx, ctx->cluster->proxies[row].node, ANY_NODE_EMPTIED);
 }
 
-/* The problem of the resource behind a server, if it does not run on the server's node; or PROBLEM_NO_CAUSE. */
-static size_t proxy_views_stopped_cause(const struct rule_context *ctx, size_t row)
-{
-	const struct cluster *c = ctx->cluster;
-	size_t service = proxy_views_service(ctx, row);
-	size_t resource = service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
-	if (resource == CLUSTER_NONE || !ctx->pacemaker_now)
-		return PROBLEM_NO_CAUSE;
-	size_t cause = rules_find(&ctx->causes.resource_problems, c->resources[resource].pcmk->id);
-	const char *node = c->nodes[c->proxies[row].node].name;
-	return cause != PROBLEM_NO_CAUSE && placement_role(c, resource, node) == PCMK_ROLE_STOPPED
-		       ? cause
-		       : PROBLEM_NO_CAUSE;
-}
-
-size_t proxy_views_unreachable_cause(const struct rule_context *ctx, size_t row)
+bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row)
 {
 	const struct hap_row *server = ctx->cluster->proxies[row].row;
-	if (ctx->cluster->instance_count < 2)
-		return PROBLEM_NO_CAUSE;
-	return rules_find(&ctx->haproxy.unreachable_servers,
-			  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
+	return rules_has(ctx, PROBLEM_SERVER_UNREACHABLE) &&
+	       hops_has(ctx, HOP_SERVER,
+			arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name),
+			PROBLEM_SERVER_UNREACHABLE);
 }
 
-size_t proxy_views_down_cause(const struct rule_context *ctx, size_t row)
+bool proxy_views_is_explained(const struct rule_context *ctx, size_t row)
 {
-	size_t node = ctx->cluster->proxies[row].node;
-	size_t cause = proxy_views_node_cause(ctx, row);
-	if (cause == PROBLEM_NO_CAUSE)
-		cause = proxy_views_unreachable_cause(ctx, row);
-	if (cause != PROBLEM_NO_CAUSE || node == CLUSTER_NONE)
-		return cause;
-	cause = proxy_views_stopped_cause(ctx, row);
-	return cause != PROBLEM_NO_CAUSE ? cause : ctx->causes.node_servers[node];
+	return hops_node_has(ctx, ctx->cluster->proxies[row].node, ANY_NODE_EMPTIED,
+			     ANY_NODE_SERVERS) ||
+	       proxy_views_is_unreachable(ctx, row) || proxy_views_find_stopped(ctx, row) != NULL;
+}
+
+void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t row)
+{
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	path_relate(ctx->path, hop, ON_NODE, hops_node(ctx, server->node));
+	if (proxy_views_is_unreachable(ctx, row))
+		hops_relate(ctx, hop, NEEDS, HOP_SERVER,
+			    proxy_views_server_subject(ctx, server->row));
+	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
 }
 
 static void proxy_views_note_free_slot(struct rule_context *ctx, const struct hap_row *row,
@@ -329,10 +340,7 @@ static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_
 
 static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
 {
-	int64_t limit = row->numbers[HAP_SLIM];
-	int64_t sessions = row->numbers[HAP_SCUR];
-	bool taking = row->type == HAP_FRONTEND || row->type == HAP_LISTENER;
-	bool full = taking && (row->state == HAP_STATE_FULL || (limit > 0 && sessions >= limit));
+	const bool full = hap_is_at_limit(row);
 	if (!full && !hap_is_near_limit(row))
 		return;
 	const char *subject =

@@ -61,13 +61,17 @@ bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct 
  * resolve. */
 size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend);
 
-/* The problem of a row's node: lost or in standby. The second function also returns that of its resource, if it does not run
- * there, or that most servers of the node are down. */
-size_t proxy_views_node_cause(const struct rule_context *ctx, size_t row);
-size_t proxy_views_down_cause(const struct rule_context *ctx, size_t row);
+/* Whether the node of a server is lost or in standby. */
+bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row);
 
-/* The problem that a server is down from one HAProxy only, or PROBLEM_NO_CAUSE. */
-size_t proxy_views_unreachable_cause(const struct rule_context *ctx, size_t row);
+/* Whether a server is down from one HAProxy only. */
+bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row);
+
+/* Whether one of these explains that it is down, or a problem of its resource or its neighbors. */
+bool proxy_views_is_explained(const struct rule_context *ctx, size_t row);
+
+/* Relates a hop to a server, and to what that needs. */
+void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t row);
 
 /* The service that a server's row belongs to, or CLUSTER_NONE. */
 size_t proxy_views_service(const struct rule_context *ctx, size_t row);

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "model/loss.h"
 #include "model/network/liveness.h"
@@ -160,7 +161,7 @@ static const char *quorum_policy_words(struct rule_context *ctx, const char *pol
 	const char *place = alone == NULL ? "in this partition" : rules_words(ctx, "on ", alone);
 	if (same_text(policy, "ignore"))
 		return "Pacemaker is configured to ignore this";
-	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return NULL;
 	if (same_text(policy, "stop"))
 		return rules_words(ctx, "Pacemaker stops all resources ", place);
@@ -184,7 +185,7 @@ static bool quorum_may_others_continue(const struct corosync *c)
 static bool quorum_stops_all(const struct rule_context *ctx, const char *policy)
 {
 	const struct cluster *c = ctx->cluster;
-	if (!same_text(policy, "stop") || ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE ||
+	if (!same_text(policy, "stop") || rules_has(ctx, PROBLEM_MAINTENANCE_MODE) ||
 	    (c->service_count > 0 && c->balancer_count == 0))
 		return false;
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
@@ -338,15 +339,6 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 			 look);
 }
 
-/* No node joins, and no DC is elected, before corosync has seen all nodes. */
-static void quorum_explain_starting(struct rule_context *ctx)
-{
-	for (size_t i = 0; ctx->starting && i < ctx->causes.no_quorum; i++) {
-		if (ctx->items[i].id == PROBLEM_CLUSTER_STARTING)
-			rules_set_cause(ctx, &ctx->items[i], ctx->causes.no_quorum);
-	}
-}
-
 void rule_no_quorum(struct rule_context *ctx)
 {
 	bool pacemaker = ctx->pacemaker != NULL && ctx->pacemaker->summary.quorate == TRI_FALSE;
@@ -378,11 +370,10 @@ void rule_no_quorum(struct rule_context *ctx)
 	else
 		p->evidence = corosync ? "corosync: Quorate=No" : "pacemaker: with_quorum=false";
 	quorum_suggest_steps(ctx, p, &unseen);
-	rules_set_cause(ctx, p, ctx->causes.loopback);
+	p->has_no_effect = ignored;
 	if (ignored)
 		return;
-	ctx->causes.no_quorum = rules_last(ctx);
-	quorum_explain_starting(ctx);
+	hops_attach(ctx, p, hops_get(ctx, HOP_QUORUM, ""));
 	bool is_so_now = (corosync && ctx->corosync_now) || (pacemaker && ctx->pacemaker_now);
 	if (is_so_now && unseen.first != NULL && !corosync_waits_for_all(ctx->corosync))
 		ctx->impact.partition = quorum_find_impact(ctx, policy, &unseen);
@@ -447,22 +438,19 @@ void rule_qdevice_lost(struct rule_context *ctx)
 					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
 		p->advice.first = rules_look(ctx, "corosync-qdevice-tool", "-s");
 	}
-	rules_set_cause(ctx, p, ctx->causes.no_quorum); /* which mentions the device */
-	ctx->causes.qdevice_lost = rules_last(ctx);
 }
 
-/* The problem of the first node that is not a member, as the cause of missing votes. */
-static size_t quorum_lost_member(const struct rule_context *ctx)
+/* The cluster needs the votes of the nodes that are not members. */
+static void quorum_relate_absent(struct rule_context *ctx, uint32_t cluster)
 {
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		bool member = node->coro != NULL && node->coro->member == TRI_TRUE;
 		bool may_be = node->pcmk == NULL || node->pcmk->type == PCMK_NODE_MEMBER ||
 			      node->pcmk->type == PCMK_NODE_UNKNOWN;
-		if (!member && may_be && ctx->causes.node_lost[i] != PROBLEM_NO_CAUSE)
-			return ctx->causes.node_lost[i];
+		if (!member && may_be)
+			path_relate(ctx->path, cluster, NEEDS, hops_node(ctx, i));
 	}
-	return PROBLEM_NO_CAUSE;
 }
 
 void rule_votes_missing(struct rule_context *ctx)
@@ -480,9 +468,7 @@ void rule_votes_missing(struct rule_context *ctx)
 	p->evidence = rules_text(ctx, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
 	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-l");
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
-	rules_set_cause(ctx, p, quorum_lost_member(ctx));
-	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
+	quorum_relate_absent(ctx, p->hop);
 }
 
 void rule_quorum_margin(struct rule_context *ctx)
@@ -525,8 +511,7 @@ void rule_quorum_margin(struct rule_context *ctx)
 	p->evidence =
 		rules_text(ctx, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
 	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
-	rules_set_cause(ctx, p, quorum_lost_member(ctx));
-	rules_set_cause(ctx, p, ctx->causes.qdevice_lost);
+	quorum_relate_absent(ctx, p->hop);
 }
 
 /* The peer of a link that is listed with a node, mostly that node: by id, else by its position in the list; the number of
@@ -599,8 +584,8 @@ static void quorum_add_cut_off(struct rule_context *ctx)
 				      .state = "no link to any other node",
 				      .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
+	hops_attach(ctx, p, hops_get(ctx, HOP_CLUSTER, ""));
 	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
 }
 
 void rule_link_all_down(struct rule_context *ctx)
@@ -609,9 +594,7 @@ void rule_link_all_down(struct rule_context *ctx)
 	if (!quorum_has_links(ctx))
 		return;
 	const struct peer_links *links = quorum_count_links(ctx);
-	bool alone = corosync_own_links(c).cut_off;
-	size_t first = ctx->count;
-	if (alone)
+	if (corosync_own_links(c).cut_off)
 		quorum_add_cut_off(ctx);
 	for (size_t i = 0; i < c->node_count; i++) {
 		if (links[i].down == 0 || links[i].up > 0)
@@ -620,10 +603,6 @@ void rule_link_all_down(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[node].name);
 		if (p == NULL)
 			continue;
-		/* A node that was stopped or lost has no links: this is no graver than its own problem. */
-		size_t lost = ctx->causes.node_lost[node];
-		if (lost != PROBLEM_NO_CAUSE && ctx->items[lost].severity < p->severity)
-			p->severity = ctx->items[lost].severity;
 		p->said = (struct statement){ .kind = "all corosync links to",
 					      .kinds = "all corosync links to",
 					      .name = p->subject,
@@ -631,9 +610,6 @@ void rule_link_all_down(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "corosync: node %lld has %zu links, none connected",
 					 (long long)c->nodes[i].id, links[i].down);
 		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
-		if (alone && ctx->count > first + 1)
-			rules_set_cause(ctx, p, first);
-		rules_set_cause(ctx, p, lost);
 	}
 }
 
@@ -757,8 +733,7 @@ void rule_link_down(struct rule_context *ctx)
 }
 
 /* The two sources are read at different times: only a lasting difference counts. */
-static void quorum_add_difference(struct rule_context *ctx, const char *name, const char *state,
-				  size_t cause)
+static void quorum_add_difference(struct rule_context *ctx, const char *name, const char *state)
 {
 	if (!rules_lasts(ctx, name, ctx->limits->differ_ms))
 		return;
@@ -771,7 +746,6 @@ static void quorum_add_difference(struct rule_context *ctx, const char *name, co
 				      .then = "corosync and Pacemaker disagree" };
 	p->evidence = rules_text(ctx, "corosync: membership; pacemaker: online of %s", name);
 	p->advice.first = rules_look(ctx, "crm_node", "--list");
-	rules_set_cause(ctx, p, cause);
 }
 
 /* How the nodes of Pacemaker and corosync compare. */
@@ -821,17 +795,15 @@ void rule_membership_differs(struct rule_context *ctx)
 		if (node->pcmk == NULL) {
 			/* Pacemaker may have it under another name. */
 			if (member == TRI_TRUE && !sides.pacemaker_alone)
-				quorum_add_difference(ctx, node->name,
-						      "a corosync member, but unknown to Pacemaker",
-						      PROBLEM_NO_CAUSE);
+				quorum_add_difference(
+					ctx, node->name,
+					"a corosync member, but unknown to Pacemaker");
 		} else if (member == TRI_TRUE && node->pcmk->online == TRI_FALSE) {
 			quorum_add_difference(ctx, node->name,
-					      "a corosync member, but offline in Pacemaker",
-					      ctx->causes.node_lost[i]);
+					      "a corosync member, but offline in Pacemaker");
 		} else if (member == TRI_FALSE && node->pcmk->online == TRI_TRUE) {
 			quorum_add_difference(ctx, node->name,
-					      "online in Pacemaker, but not a corosync member",
-					      ctx->causes.node_lost[i]);
+					      "online in Pacemaker, but not a corosync member");
 		}
 	}
 }

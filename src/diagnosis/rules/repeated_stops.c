@@ -6,8 +6,8 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
-#include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 
 static void repeated_stops_describe(struct rule_context *ctx, struct problem *p, const char *daemon,
@@ -19,18 +19,9 @@ static void repeated_stops_describe(struct rule_context *ctx, struct problem *p,
 				      .place = host->name,
 				      .reason = stops_pace_text(stops, ctx->arena),
 				      .why = "it is stopped on request and does not crash" };
+	hops_attach(ctx, p, hops_get(ctx, HOP_NODE, host->name));
 	p->evidence = rules_text(ctx, "%s: systemd stopped %s at %s and %s", host->name, daemon,
 				 CLOCK_RFC3339(stops->at_ms[1]), CLOCK_RFC3339(stops->at_ms[0]));
-}
-
-/* Makes the last problem the cause of a problem with this code on the same host. */
-static void repeated_stops_explain(struct rule_context *ctx, enum problem_code code,
-				   const struct network_host *host)
-{
-	for (size_t i = 0; i < rules_last(ctx); i++) {
-		if (ctx->items[i].id == code && same_text(ctx->items[i].said.place, host->name))
-			service_path_set_cause(ctx, i, rules_last(ctx));
-	}
 }
 
 static void repeated_stops_add_haproxy(struct rule_context *ctx, const struct network_host *host)
@@ -39,8 +30,6 @@ static void repeated_stops_add_haproxy(struct rule_context *ctx, const struct ne
 	if (p == NULL)
 		return;
 	repeated_stops_describe(ctx, p, "HAProxy", host, &host->facts->stops[EDIT_HAPROXY]);
-	repeated_stops_explain(ctx, PROBLEM_HAPROXY_DOWN, host);
-	repeated_stops_explain(ctx, PROBLEM_VRRP_FAULT, host);
 }
 
 static void repeated_stops_add_keepalived(struct rule_context *ctx, const struct network_vip *vip,
@@ -52,7 +41,6 @@ static void repeated_stops_add_keepalived(struct rule_context *ctx, const struct
 	if (p == NULL)
 		return;
 	repeated_stops_describe(ctx, p, "keepalived", host, &host->facts->stops[EDIT_KEEPALIVED]);
-	repeated_stops_explain(ctx, PROBLEM_VRRP_FAULT, host);
 }
 
 /* The first VIP that a host's keepalived manages, or NULL. */

@@ -506,12 +506,3 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 	rules_hold_for_resource(ctx, subject);
 	return true;
 }
-
-void resource_facts_note_problem(struct rule_context *ctx, size_t i)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (int32_t up = (int32_t)i; up >= 0; up = all[up].parent) {
-		if (all[up].id != NULL && all[up].kind != PCMK_REPLICA)
-			map_add(&ctx->causes.resource_problems, all[up].id, rules_last(ctx));
-	}
-}

@@ -11,21 +11,19 @@
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "model/placement/place.h"
 
-/* The problem of the lost node that an instance is on, or PROBLEM_NO_CAUSE. */
-static size_t resources_lost_node(const struct rule_context *ctx, const struct pcmk_resource *r)
+static void resources_attach(struct rule_context *ctx, const struct problem *p, size_t leaf)
 {
-	for (uint32_t i = 0; i < r->node_count; i++) {
-		size_t lost = rules_of_node(ctx, ctx->causes.node_lost, r->nodes[i]);
-		if (lost != PROBLEM_NO_CAUSE)
-			return lost;
-	}
-	return PROBLEM_NO_CAUSE;
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+	hops_attach_resource(ctx, p, leaf);
+	for (uint32_t i = 0; i < r->node_count; i++)
+		hops_relate(ctx, p->hop, ON_NODE, HOP_NODE, r->nodes[i]);
 }
 
 /* The time at which Pacemaker retries a blocked resource without a cleanup, in words; or NULL. */
@@ -69,10 +67,10 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	service_path_grade_resource(ctx, p, i);
 	if (down) {
 		p->kind = PROBLEM_SIGN;
+		p->has_no_effect = true;
 		return;
 	}
-	rules_set_cause(ctx, p, resources_lost_node(ctx, r));
-	resource_facts_note_problem(ctx, i);
+	resources_attach(ctx, p, i);
 }
 
 /* Whether another problem reports the resource as down, with the nodes on which it cannot start. Pacemaker lists a container
@@ -82,8 +80,8 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 	size_t container = resource_facts_lost_container(ctx, &ctx->pacemaker->resources[i]);
 	if (container != CLUSTER_NONE)
 		return pcmk_unit(ctx->pacemaker, container) == pcmk_unit(ctx->pacemaker, i);
-	return ctx->causes.maintenance_mode == PROBLEM_NO_CAUSE &&
-	       ctx->causes.stop_all == PROBLEM_NO_CAUSE && !ctx->starting &&
+	return !rules_has(ctx, PROBLEM_MAINTENANCE_MODE) &&
+	       !rules_has(ctx, PROBLEM_STOP_ALL_RESOURCES) && !ctx->starting &&
 	       resource_facts_is_wanted(ctx, i);
 }
 
@@ -100,16 +98,6 @@ void rule_resource_failed(struct rule_context *ctx)
 	}
 }
 
-void resources_set_failure_causes(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->count; i++) {
-		struct problem *p = &ctx->items[i];
-		if (p->kind == PROBLEM_SIGN && p->id == PROBLEM_RESOURCE_FAILED)
-			rules_set_cause(ctx, p,
-					rules_find(&ctx->causes.resource_problems, p->subject));
-	}
-}
-
 /* The problem of the ticket whose loss has frozen a resource: Pacemaker leaves it as it is until the ticket is granted
  * again. */
 static size_t resources_frozen_by(const struct rule_context *ctx, size_t i)
@@ -117,9 +105,10 @@ static size_t resources_frozen_by(const struct rule_context *ctx, size_t i)
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
-	while (rules_cib(ctx) != NULL && ctx->causes.tickets.used > 0 &&
+	while (rules_cib(ctx) != NULL && rules_has(ctx, PROBLEM_TICKET_NOT_GRANTED) &&
 	       (claim = placement_next_claim(ctx->cluster, &up, &next)) != NULL) {
-		size_t ticket = rules_find(&ctx->causes.tickets, claim->constraint->ticket);
+		size_t ticket = hops_on(ctx, HOP_TICKET, claim->constraint->ticket,
+					PROBLEM_TICKET_NOT_GRANTED);
 		if (ticket != PROBLEM_NO_CAUSE &&
 		    same_text(claim->constraint->loss_policy, "freeze"))
 			return ticket;
@@ -141,7 +130,6 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 	p->advice.first =
 		rules_look(ctx, "crm_ticket", "--info", "--ticket", ctx->items[ticket].subject);
 	rules_concern_subject_of(ctx, p, ticket);
-	rules_set_cause(ctx, p, ticket);
 }
 
 /* Pacemaker leaves the resource running more than once: a person has to decide which instance is right. */
@@ -202,13 +190,10 @@ void rule_resource_blocked(struct rule_context *ctx)
 			next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
 		else
 			next_step_offer_known(ctx, p, r->id, resource_facts_node_of(r), failure);
-		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
-			rules_set_cause(ctx, p,
-					rules_find(&ctx->causes.resource_problems,
-						   ctx->pacemaker->resources[r->parent].id));
-		rules_set_cause(ctx, p, resources_lost_node(ctx, r));
-		resource_facts_note_problem(ctx, i);
+			hops_relate(ctx, p->hop, IN_GROUP, HOP_RESOURCE,
+				    ctx->pacemaker->resources[r->parent].id);
+		resources_attach(ctx, p, i);
 	}
 }
 
@@ -283,13 +268,10 @@ void rule_resource_multiple(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d",
 					 resource_facts_id(r), r->nodes_running_on);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", r->id);
-		if (resource_facts_is_left_multiple(ctx, i)) {
+		if (resource_facts_is_left_multiple(ctx, i))
 			resources_suggest_stop(ctx, p, r);
-			rules_set_cause_to_last(ctx,
-						rules_find(&ctx->causes.resource_problems, r->id));
-		}
 		resources_explain_outside_start(ctx, p, i);
-		resource_facts_note_problem(ctx, i);
+		hops_attach_resource(ctx, p, i);
 	}
 }
 
@@ -304,15 +286,14 @@ static size_t resources_maintained_node(const struct rule_context *ctx,
 {
 	for (uint32_t i = 0; i < r->node_count; i++) {
 		size_t node = map_get(&ctx->cluster->names, r->nodes[i]);
-		if (node != MAP_NONE && ctx->causes.node_maintenance[node] != PROBLEM_NO_CAUSE)
+		if (node != MAP_NONE && hops_node_has(ctx, node, PROBLEM_NODE_MAINTENANCE))
 			return node;
 	}
 	return CLUSTER_NONE;
 }
 
 /* For a cluster or node in maintenance one line has the number of its unmanaged resources. `node` NULL: the cluster. */
-static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count, const char *node,
-					  size_t cause)
+static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count, const char *node)
 {
 	struct problem *p = count == 0 ? NULL
 				       : rules_add(ctx, node == NULL ? THING_CLUSTER : THING_NODE,
@@ -324,10 +305,8 @@ static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count
 				   text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
-	rules_set_cause(ctx, p, cause);
 }
 
-/* Resources that need an unmanaged one that is down wait for a person. */
 static void resources_note_unattended(struct rule_context *ctx, struct problem *p, size_t whole)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
@@ -336,14 +315,6 @@ static void resources_note_unattended(struct rule_context *ctx, struct problem *
 			  all[pcmk_unit(ctx->pacemaker, whole)].promotable == TRI_TRUE;
 	if (role == PCMK_ROLE_STOPPED || leads_none)
 		p->said.then = leads_none ? "no instance is promoted" : "it is not running";
-	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++) {
-		const char *id = resource_facts_base(ctx, all[i].id);
-		if (id != NULL && role == PCMK_ROLE_STOPPED)
-			map_add(&ctx->causes.unattended, id, rules_last(ctx));
-		if (id != NULL && (role == PCMK_ROLE_STOPPED || leads_none))
-			map_add(&ctx->causes.unattended, dependencies_promoted_key(ctx, id),
-				rules_last(ctx));
-	}
 }
 
 static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole)
@@ -368,7 +339,7 @@ static void resources_follow_container(struct rule_context *ctx, struct problem 
 	if (cause == NULL)
 		return;
 	p->advice.first = cause->advice.first;
-	rules_set_cause(ctx, p, (size_t)(cause - ctx->items));
+	path_relate(ctx->path, p->hop, RUNS_IN, cause->hop);
 }
 
 static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
@@ -391,19 +362,14 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	p->evidence = rules_text(ctx, "pacemaker: %s managed=false%s", resource_facts_id(r),
 				 maintenance ? " maintenance=true" : "");
 	p->advice.first = resource_facts_manage_step(ctx, whole);
-	size_t cause = rules_find(&ctx->causes.resource_problems, r->id);
+	size_t cause = hops_on(ctx, HOP_RESOURCE, r->id, ANY_RESOURCE_DOWN);
 	const struct problem *down = cause == PROBLEM_NO_CAUSE ? NULL : &ctx->items[cause];
 	/* A resource that is down may need more than to be managed. */
 	if (down != NULL && p->advice.first != NULL &&
 	    (blocked ||
 	     (down->advice.first != NULL && remedy_is_same(down->advice.first, p->advice.first))))
 		rules_copy_steps(p, down);
-	rules_set_cause(ctx, p, cause);
 	resources_follow_container(ctx, p);
-	/* A guest is in maintenance if its connection, which has its name, is not managed. */
-	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++)
-		rules_set_cause_to_last(ctx, rules_of_node(ctx, ctx->causes.node_maintenance,
-							   ctx->pacemaker->resources[i].id));
 	resources_note_unattended(ctx, p, whole);
 }
 
@@ -417,7 +383,7 @@ void rule_resource_unmanaged(struct rule_context *ctx)
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		if (!resources_is_unmanaged(r) || r->orphaned == TRI_TRUE || i < done)
 			continue;
-		if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE) {
+		if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE)) {
 			in_all++;
 			continue;
 		}
@@ -430,10 +396,9 @@ void rule_resource_unmanaged(struct rule_context *ctx)
 		resources_add_unmanaged(ctx, whole);
 		done = pcmk_subtree_end(ctx->pacemaker, whole);
 	}
-	resources_add_unmanaged_count(ctx, in_all, NULL, ctx->causes.maintenance_mode);
+	resources_add_unmanaged_count(ctx, in_all, NULL);
 	for (size_t n = 0; n < ctx->cluster->node_count; n++)
-		resources_add_unmanaged_count(ctx, on_node[n], ctx->cluster->nodes[n].name,
-					      ctx->causes.node_maintenance[n]);
+		resources_add_unmanaged_count(ctx, on_node[n], ctx->cluster->nodes[n].name);
 }
 
 void rule_resource_orphaned(struct rule_context *ctx)

@@ -142,7 +142,6 @@ void sbd_check_node(struct rule_context *ctx, const struct fencing *fencing, con
 		rules_sbd_offer_look(ctx, p, loss);
 	} else if (found.slot != NULL && rules_sbd_may_clear(ctx, known)) {
 		rules_sbd_offer_clear(ctx, p, &found, false);
-		rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, node));
 		/* A restart would stop the resources of a working node. */
 		if (!pcmk_is_without_pacemaker(known->pcmk))
 			rules_in_turn(p, p->advice.first, NULL);

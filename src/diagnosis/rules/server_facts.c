@@ -154,7 +154,7 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 			ctx, problem,
 			rules_words(ctx, "nothing is listening on ", server->row->texts[HAP_ADDR]));
 	/* A unit that serves other HAProxys is not at fault. */
-	if (service == NULL || proxy_views_unreachable_cause(ctx, row) != PROBLEM_NO_CAUSE)
+	if (service == NULL || proxy_views_is_unreachable(ctx, row))
 		return;
 	const char *node = ctx->cluster->nodes[server->node].name;
 	if (service->intruder != NULL)

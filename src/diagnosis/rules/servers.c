@@ -9,6 +9,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -46,9 +47,8 @@ static void servers_note_down(struct rule_context *ctx, struct node_servers *by_
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	size_t node = all[at].node;
 	if (all[at].row->state != HAP_STATE_DOWN || node == CLUSTER_NONE ||
-	    proxy_views_node_cause(ctx, at) != PROBLEM_NO_CAUSE ||
-	    !servers_counts_for_node(ctx, at) ||
-	    proxy_views_unreachable_cause(ctx, at) != PROBLEM_NO_CAUSE)
+	    proxy_views_is_node_away(ctx, at) || !servers_counts_for_node(ctx, at) ||
+	    proxy_views_is_unreachable(ctx, at))
 		return;
 	struct node_servers *servers = &by_node[node];
 	struct node_down *here = &servers->here;
@@ -161,7 +161,6 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 		p->advice.first = server_facts_check_step(ctx, down->first);
 	server_facts_add_unit(ctx, p, down->first);
 	p->since_ms = server_facts_since_ms(ctx, row);
-	ctx->causes.node_servers[n] = rules_last(ctx);
 }
 
 /* Goes through all servers that are down first, then through their nodes. */
@@ -191,7 +190,7 @@ void rule_server_started(struct rule_context *ctx)
 		size_t node = c->proxies[s->row].node;
 		if (service == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    c->services[service].resource == CLUSTER_NONE ||
-		    ctx->causes.node_lost[node] != PROBLEM_NO_CAUSE ||
+		    hops_node_has(ctx, node, ANY_NODE_LOSS) ||
 		    c->proxies[s->row].standby != STANDBY_NONE)
 			continue;
 		size_t resource = c->services[service].resource;
@@ -219,8 +218,6 @@ void rule_server_started(struct rule_context *ctx)
 		rules_concern(ctx, p, THING_RESOURCE, id);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", id);
 		p->since_ms = server_facts_since_ms(ctx, row);
-		rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));
-		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	}
 }
 
@@ -229,7 +226,7 @@ static const char *servers_tracked(struct rule_context *ctx, const struct hap_ro
 {
 	const char *via = row->status == NULL ? NULL : strstr(row->status, "(via ");
 	if (via != NULL)
-		return arena_strndup(ctx->scratch, via + 5, strcspn(via + 5, ")"));
+		return arena_strndup(ctx->arena, via + 5, strcspn(via + 5, ")"));
 	return row->texts[HAP_TRACKED];
 }
 
@@ -239,16 +236,11 @@ static const char *const standby_reasons[] = {
 	[STANDBY_ASSUMED] = "probably a standby, but whether it works is unknown",
 };
 
-/* Takes two passes, since a server that tracks another must come after it. */
 void rule_server_down(struct rule_context *ctx)
 {
-	for (size_t i; slices_next(&ctx->slices, 2 * ctx->haproxy.down.count, &i);) {
-		bool tracking = i >= ctx->haproxy.down.count;
-		const struct sighting *s = &ctx->haproxy.down.items[i % ctx->haproxy.down.count];
+	for (size_t i; slices_next(&ctx->slices, ctx->haproxy.down.count, &i);) {
+		const struct sighting *s = &ctx->haproxy.down.items[i];
 		const struct hap_row *row = proxy_views_row(ctx, s);
-		const char *other = servers_tracked(ctx, row);
-		if ((other != NULL && other[0] != '\0') != tracking)
-			continue;
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
@@ -267,14 +259,11 @@ void rule_server_down(struct rule_context *ctx)
 		p->evidence = server_facts_evidence(ctx, s->row);
 		p->advice.first = server_facts_check_step(ctx, s->row);
 		p->since_ms = server_facts_since_ms(ctx, row);
-		if (standby == STANDBY_NONE) {
+		hops_relate(ctx, p->hop, TRACKS, HOP_SERVER, servers_tracked(ctx, row));
+		if (standby == STANDBY_NONE)
 			server_facts_add_unit(ctx, p, s->row);
-			rules_set_cause(ctx, p, rules_find(&ctx->haproxy.server_problems, other));
-			rules_set_cause(ctx, p, proxy_views_down_cause(ctx, s->row));
-			rules_set_cause(ctx, p,
-					rules_find(&ctx->haproxy.backend_problems, row->proxy));
-		}
-		map_add(&ctx->haproxy.server_problems, s->subject, rules_last(ctx));
+		else
+			p->hop = PATH_NONE;
 	}
 }
 
@@ -285,7 +274,7 @@ void rule_server_checks(struct rule_context *ctx)
 	for (size_t i;
 	     slices_next(&ctx->slices, c->servers_failing > 0 ? c->proxy_count : 0, &i);) {
 		const struct hap_row *row = c->proxies[i].row;
-		if (!c->proxies[i].failing || proxy_views_down_cause(ctx, i) != PROBLEM_NO_CAUSE)
+		if (!c->proxies[i].failing || proxy_views_is_explained(ctx, i))
 			continue;
 		struct problem *p = proxy_views_add_row(ctx, i);
 		if (p == NULL)
@@ -309,7 +298,7 @@ void rule_server_standby(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t n = 0; n < c->node_count && ctx->pacemaker_now; n++) {
-		if (ctx->causes.node_standby[n] == PROBLEM_NO_CAUSE)
+		if (!hops_node_has(ctx, n, PROBLEM_NODE_STANDBY))
 			continue;
 		for (size_t i = 0; i < c->nodes[n].server_count; i++) {
 			size_t at = c->nodes[n].servers[i];
@@ -332,7 +321,6 @@ void rule_server_standby(struct rule_context *ctx)
 			p->evidence =
 				rules_words(ctx, server_facts_evidence(ctx, at),
 					    "; pacemaker: ", c->nodes[n].name, " standby=true");
-			rules_set_cause(ctx, p, ctx->causes.node_standby[n]);
 		}
 	}
 }
@@ -369,11 +357,7 @@ static void servers_add_idle(struct rule_context *ctx, const struct sightings *s
 					      .then = proxy_views_seen_in(ctx, s) };
 		p->evidence = server_facts_evidence(ctx, s->row);
 		p->since_ms = server_facts_since_ms(ctx, row);
-		rules_set_cause(ctx, p, rules_find(&ctx->run.servers, other));
-		/* Servers are drained before their node is taken out of service. */
-		rules_set_cause(ctx, p, proxy_views_node_cause(ctx, s->row));
-		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
-		map_add(&ctx->run.servers, s->subject, rules_last(ctx));
+		hops_relate(ctx, p->hop, TRACKS, HOP_SERVER, other);
 	}
 }
 
@@ -399,7 +383,6 @@ void rule_server_no_address(struct rule_context *ctx)
 		};
 		p->evidence = server_facts_evidence(ctx, slots->row);
 		p->haproxy = ctx->cluster->proxies[slots->row].instance;
-		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, row->proxy));
 	}
 }
 

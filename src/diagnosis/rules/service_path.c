@@ -13,6 +13,7 @@
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
@@ -54,15 +55,6 @@ void service_path_prepare(struct rule_context *ctx)
 	ctx->path_builder = NULL;
 	path_solve(ctx->path);
 	ctx->impact.down_vips = path_impact_down_vips(ctx->path, ctx->arena);
-}
-
-size_t service_path_find(const struct rule_context *ctx, enum problem_code code, const char *name)
-{
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].id == code && same_text(ctx->items[i].about.name, name))
-			return i;
-	}
-	return PROBLEM_NO_CAUSE;
 }
 
 bool service_path_is_served(const struct rule_context *ctx, const char *name)
@@ -129,96 +121,6 @@ void service_path_grade_resource(struct rule_context *ctx, struct problem *p, si
 	p->severity = SEVERITY_WARNING;
 }
 
-/* The problem of a resource or of one that contains it, in one of the maps of the context. */
-static size_t service_path_find_around(const struct rule_context *ctx, const struct map *problems,
-				       size_t resource)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t problem = PROBLEM_NO_CAUSE;
-	for (int32_t i = (int32_t)resource; i >= 0 && problem == PROBLEM_NO_CAUSE;
-	     i = all[i].parent)
-		problem = rules_find(problems, all[i].id);
-	return problem;
-}
-
-/* The problem of an operator's request that stops a resource, or a member before it in its group. */
-static size_t service_path_find_disabled(const struct rule_context *ctx, size_t resource)
-{
-	const size_t first = resource_facts_first_member(ctx, resource);
-	size_t problem = ctx->causes.stop_all;
-	for (size_t i = resource + 1; problem == PROBLEM_NO_CAUSE && i-- > first;)
-		problem = service_path_find_around(ctx, &ctx->causes.disabled, i);
-	return problem;
-}
-
-static size_t service_path_resource_problem(const struct rule_context *ctx, const struct hop *hop)
-{
-	if (hop->fault == FAULT_DISABLED || hop->fault == FAULT_STOPPING) {
-		const size_t request = service_path_find_disabled(ctx, hop->at);
-		if (request != PROBLEM_NO_CAUSE || hop->fault == FAULT_DISABLED)
-			return request;
-	}
-	if (hop->fault == FAULT_READ_ONLY)
-		return PROBLEM_NO_CAUSE;
-	if (hop->fault == FAULT_UNWRITABLE)
-		return rules_find(&ctx->causes.unwritable, hop->name);
-	if (hop->fault != FAULT_NOT_PROMOTED)
-		return service_path_find_around(ctx, &ctx->causes.resource_problems, hop->at);
-	const size_t problem = rules_find(&ctx->causes.not_promoted, hop->name);
-	if (problem != PROBLEM_NO_CAUSE)
-		return problem;
-	/* A clone that is being stopped is demoted first. */
-	const size_t disabled = rules_find(&ctx->causes.disabled, hop->name);
-	return disabled != PROBLEM_NO_CAUSE ? disabled
-					    : rules_find(&ctx->causes.unpromoted, hop->name);
-}
-
-static size_t service_path_vip_problem(const struct rule_context *ctx, const struct hop *hop)
-{
-	const enum problem_code code =
-		hop->fault == FAULT_SHARED ? PROBLEM_VIP_SHARED : PROBLEM_VIP_UNHELD;
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].id == code && same_text(ctx->items[i].subject, hop->name))
-			return i;
-	}
-	return PROBLEM_NO_CAUSE;
-}
-
-size_t service_path_problem_of(const struct rule_context *ctx, uint32_t index)
-{
-	const struct hop *hop = path_hop(ctx->path, index);
-	if (hop->fault == FAULT_NONE)
-		return PROBLEM_NO_CAUSE;
-	if (ctx->hop_problems != NULL && ctx->hop_problems[index] != 0)
-		return ctx->hop_problems[index] - 1;
-	switch (hop->kind) {
-	case HOP_VIP: return service_path_vip_problem(ctx, hop);
-	case HOP_HAPROXY: return service_path_find(ctx, PROBLEM_HAPROXY_DOWN, hop->name);
-	case HOP_PROBE:
-		return service_path_find(ctx, PROBLEM_PROBE_FAILED,
-					 network_of(ctx->cluster)->probes[hop->at].service);
-	case HOP_FRONTEND: return service_path_find(ctx, PROBLEM_FRONTEND_CLOSED, hop->name);
-	case HOP_BACKEND:
-		return hop->fault == FAULT_DOWN
-			       ? rules_find(&ctx->haproxy.backend_problems, hop->name)
-			       : PROBLEM_NO_CAUSE;
-	case HOP_RESOURCE: return service_path_resource_problem(ctx, hop);
-	case HOP_NODE:
-		return hop->fault == FAULT_STANDBY ? ctx->causes.node_standby[hop->at]
-						   : ctx->causes.node_lost[hop->at];
-	default: return PROBLEM_NO_CAUSE;
-	}
-}
-
-size_t service_path_explain(const struct rule_context *ctx, uint32_t index)
-{
-	const struct hop *hop = path_hop(ctx->path, index);
-	size_t problem = service_path_problem_of(ctx, index);
-	if (problem == PROBLEM_NO_CAUSE && hop->kind == HOP_RESOURCE)
-		problem = rules_find(&ctx->causes.kept_down, hop->name);
-	return problem == PROBLEM_NO_CAUSE ? service_path_problem_of(ctx, hop->root) : problem;
-}
-
 /* Marks the server of a problem in each HAProxy that clients use. */
 static bool service_path_mark_server(struct path *path, uint32_t service, const char *name,
 				     enum hop_fault fault)
@@ -256,10 +158,12 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	const uint32_t service = path_service(ctx->path, p->about.proxy);
 	if (service == PATH_NONE)
 		return false;
+	struct hop *hop = path_hop(ctx->path, service);
+	if (!is_outlier)
+		hop->losing = severity_worse(hop->losing, p->severity);
 	if (p->about.kind == THING_SERVER)
 		return service_path_mark_server(ctx->path, service, p->about.name,
 						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
-	struct hop *hop = path_hop(ctx->path, service);
 	if (fails_all || (p->said.all > 0 && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
 	else if (hop->fault == FAULT_NONE)
@@ -301,10 +205,10 @@ static bool service_path_refute_needs(struct rule_context *ctx)
 static bool service_path_mark_other_site(struct rule_context *ctx)
 {
 	bool changed = false;
-	if (ctx->causes.tickets.used == 0)
+	if (!rules_has(ctx, PROBLEM_TICKET_NOT_GRANTED))
 		return false;
 	VEC_FOREACH (const uint32_t, resource, &ctx->path->down_resources) {
-		const size_t root = rules_root(ctx, service_path_explain(ctx, *resource));
+		const size_t root = rules_root(ctx, causality_explain(ctx, *resource));
 		if (!rules_has_code(ctx, root, PROBLEM_TICKET_NOT_GRANTED))
 			continue;
 		path_hop(ctx->path, *resource)->suspected = true;
@@ -399,152 +303,6 @@ static bool service_path_blame_database(struct rule_context *ctx)
 	return changed;
 }
 
-/* A cause is at least as severe as its effect. */
-static void service_path_raise(struct rule_context *ctx, size_t problem, enum severity severity)
-{
-	for (; problem != PROBLEM_NO_CAUSE; problem = ctx->items[problem].cause)
-		ctx->items[problem].severity =
-			severity_worse(ctx->items[problem].severity, severity);
-}
-
-void service_path_set_cause(struct rule_context *ctx, size_t effect, size_t cause)
-{
-	if (effect == cause || cause == PROBLEM_NO_CAUSE ||
-	    ctx->items[effect].cause != PROBLEM_NO_CAUSE)
-		return;
-	service_path_raise(ctx, cause, ctx->items[effect].severity);
-	rules_set_cause(ctx, &ctx->items[effect], cause);
-}
-
-/* Makes each problem on the chain from a service to its root cause an effect of the next one. Returns the last one, or
- * PROBLEM_NO_CAUSE. */
-static size_t service_path_chain_problems(struct rule_context *ctx, uint32_t service)
-{
-	size_t last = PROBLEM_NO_CAUSE;
-	for (uint32_t hop = service; hop != PATH_NONE; hop = path_hop(ctx->path, hop)->via) {
-		const size_t problem = service_path_problem_of(ctx, hop);
-		if (problem == PROBLEM_NO_CAUSE)
-			continue;
-		if (last != PROBLEM_NO_CAUSE)
-			service_path_set_cause(ctx, last, problem);
-		last = problem;
-	}
-	return last;
-}
-
-/* Whether an operator has turned off the whole of a service without HAProxy: its group, or a VIP with nothing running behind it. */
-static bool service_path_is_off(const struct rule_context *ctx, uint32_t service)
-{
-	const size_t whole =
-		cluster_resource_first(ctx->cluster, path_hop(ctx->path, service)->name);
-	if (whole == CLUSTER_NONE || ctx->pacemaker == NULL)
-		return false;
-	const struct pcmk_resource *r = &ctx->pacemaker->resources[whole];
-	/* The status has the target-role of a group on its members. */
-	for (size_t i = whole; i < pcmk_subtree_end(ctx->pacemaker, whole); i++) {
-		if (pcmk_is_leaf(&ctx->pacemaker->resources[i]) &&
-		    !pcmk_is_kept_stopped(ctx->pacemaker, i))
-			return false;
-	}
-	PATH_FOREACH_LINK (link, ctx->path, service) {
-		const struct hop *behind = path_hop(ctx->path, link->to);
-		if (pcmk_is_leaf(r) && behind->kind == HOP_RESOURCE && behind->state == HOP_OK &&
-		    ctx->pacemaker->resources[behind->at].promotable == TRI_TRUE)
-			return false;
-	}
-	return true;
-}
-
-/* Whether a service is down although clients are still sent to it. It makes no difference to them that Pacemaker is working on it. */
-static bool service_path_is_outage(const struct rule_context *ctx, uint32_t service, size_t problem)
-{
-	const struct hop *hop = path_hop(ctx->path, service);
-	const struct hop *root = path_hop(ctx->path, path_root_cause(ctx->path, service));
-	if (hop->state != HOP_DOWN || hop->probable)
-		return false;
-	if (root->kind != HOP_RESOURCE)
-		return hop->at != PATH_NONE;
-	/* It may run at another site. */
-	if (rules_has_code(ctx, rules_root(ctx, problem), PROBLEM_TICKET_NOT_GRANTED))
-		return false;
-	return hop->at != PATH_NONE || !service_path_is_off(ctx, service);
-}
-
-/* Arranges the problems on the path of a service. Returns the one that explains its lost requests, or PROBLEM_NO_CAUSE. */
-static size_t service_path_arrange(struct rule_context *ctx, uint32_t service)
-{
-	if (path_hop(ctx->path, service)->state != HOP_DOWN &&
-	    path_failed_need(ctx->path, service) == PATH_NONE)
-		return PROBLEM_NO_CAUSE;
-	const size_t root = service_path_chain_problems(ctx, service);
-	if (service_path_is_outage(ctx, service, root))
-		service_path_raise(ctx, root, SEVERITY_CRITICAL);
-	PATH_FOREACH_LINK (link, ctx->path, service) {
-		const size_t probe = path_hop(ctx->path, link->to)->kind == HOP_PROBE
-					     ? service_path_problem_of(ctx, link->to)
-					     : PROBLEM_NO_CAUSE;
-		if (probe != PROBLEM_NO_CAUSE)
-			service_path_set_cause(ctx, probe, root);
-	}
-	return path_hop(ctx->path, service)->at == PATH_NONE ? PROBLEM_NO_CAUSE : root;
-}
-
-static bool service_path_has_failed_haproxy(const struct snapshot *snapshot)
-{
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
-		    snapshot->sources[i].status.state == FETCH_FAILED)
-			return true;
-	}
-	return false;
-}
-
-/* If every HAProxy was down before holter started, the path has none of their services. Their VIPs still show the outage. */
-static void service_path_arrange_entries(struct rule_context *ctx)
-{
-	if (ctx->cluster->instance_count > 0 ||
-	    !service_path_has_failed_haproxy(ctx->cluster->snapshot))
-		return;
-	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
-		const struct hop *vip = path_hop(ctx->path, entry->vip);
-		if (entry->inferred || vip->state != HOP_DOWN || vip->probable)
-			continue;
-		const size_t root = service_path_chain_problems(ctx, entry->vip);
-		if (!rules_has_code(ctx, rules_root(ctx, root), PROBLEM_TICKET_NOT_GRANTED))
-			service_path_raise(ctx, root, SEVERITY_CRITICAL);
-	}
-}
-
-/* Whether a problem says what happens to the requests to a service: they fail or wait there, or in a HAProxy on the way. */
-static bool service_path_hits_requests(const struct rule_context *ctx, const struct problem *p,
-				       uint32_t service)
-{
-	if (!p->of_clients || p->over || p->severity < SEVERITY_WARNING)
-		return false;
-	if (p->about.proxy != NULL)
-		return path_service(ctx->path, p->about.proxy) == service;
-	PATH_FOREACH_LINK (route, ctx->path, service) {
-		const uint32_t haproxy = path_needed(ctx->path, route->to, HOP_HAPROXY);
-		if (haproxy != PATH_NONE &&
-		    same_text(path_hop(ctx->path, haproxy)->name, p->haproxy))
-			return true;
-	}
-	return false;
-}
-
-/* A probe only says that a service fails. If no hop is broken, HAProxy's counters may say why. */
-static void service_path_explain_probe(struct rule_context *ctx, uint32_t service)
-{
-	const uint32_t root = path_root_cause(ctx->path, service);
-	const size_t probe = path_hop(ctx->path, root)->kind == HOP_PROBE
-				     ? service_path_problem_of(ctx, root)
-				     : PROBLEM_NO_CAUSE;
-	for (size_t i = 0; probe != PROBLEM_NO_CAUSE && i < ctx->count; i++) {
-		if (service_path_hits_requests(ctx, &ctx->items[i], service))
-			service_path_set_cause(ctx, probe, i);
-	}
-}
-
 /* The services that fail because they need another one, for the problem that explains them. */
 struct dependents {
 	const char **names;
@@ -569,19 +327,17 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 			    dependents->probable ? " probably" : "", " failing as a result");
 }
 
-static void service_path_arrange_all(struct rule_context *ctx)
+/* Gives each root cause the services that it takes down. */
+static void service_path_name_services(struct rule_context *ctx)
 {
 	const struct path *path = ctx->path;
-	struct map roots = { 0 }; /* by service */
 	struct dependents *dependents = NULL; /* per problem */
-	service_path_arrange_entries(ctx);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
-		service_path_explain_probe(ctx, *service);
-		const size_t root = service_path_arrange(ctx, *service);
-		if (root == PROBLEM_NO_CAUSE)
+		const size_t root = map_get(&ctx->hops.breaks, hop->name);
+		if (root == MAP_NONE || hop->at == PATH_NONE ||
+		    (hop->state != HOP_DOWN && path_failed_need(path, *service) == PATH_NONE))
 			continue;
-		map_add(&roots, hop->name, root);
 		struct problem *cause = &ctx->items[rules_root(ctx, root)];
 		/* A drawing would make a guessed route look certain. */
 		if (cause->service == NULL && !hop->probable)
@@ -596,16 +352,24 @@ static void service_path_arrange_all(struct rule_context *ctx)
 		of->names[of->count++] = hop->name;
 		of->probable = of->probable || hop->probable;
 	}
-	for (size_t i = 0; roots.used > 0 && i < ctx->count; i++) {
-		struct problem *p = &ctx->items[i];
-		if (p->kind == PROBLEM_LOSS &&
-		    (p->of_clients || p->id == PROBLEM_BACKEND_DOWN ||
-		     p->id == PROBLEM_TRAFFIC_STOPPED || p->id == PROBLEM_SERVER_FAILS_REQUESTS))
-			rules_set_cause(ctx, p, rules_find(&roots, p->about.proxy));
-		if (dependents != NULL && dependents[i].count > 0)
-			service_path_name_dependents(ctx, p, &dependents[i]);
+	for (size_t i = 0; dependents != NULL && i < ctx->count; i++) {
+		if (dependents[i].count > 0)
+			service_path_name_dependents(ctx, &ctx->items[i], &dependents[i]);
 	}
-	map_done(&roots);
+}
+
+/* A service also loses its requests if it is down behind health checks that pass. */
+static void service_path_mark_failing(struct path *path)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		struct hop *hop = path_hop(path, *service);
+		if (hop->state != HOP_DOWN || hop->via == PATH_NONE)
+			continue;
+		if (path_hop(path, hop->via)->kind != HOP_ROUTE ||
+		    path_hop(path, hop->root)->fault == FAULT_SUSPENDED)
+			hop->losing = severity_worse(
+				hop->losing, hop->probable ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+	}
 }
 
 void service_path_conclude(struct rule_context *ctx)
@@ -617,6 +381,7 @@ void service_path_conclude(struct rule_context *ctx)
 		path_solve(ctx->path);
 	if (service_path_blame_database(ctx))
 		path_solve(ctx->path);
-	if (ctx->pacemaker == NULL || ctx->pacemaker_now)
-		service_path_arrange_all(ctx);
+	service_path_mark_failing(ctx->path);
+	causality_follow_path(ctx);
+	service_path_name_services(ctx);
 }

@@ -7,7 +7,9 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -98,7 +100,6 @@ void rule_permission_denied(struct rule_context *ctx)
 	if (first->section_kind == SECTION_PACEMAKER)
 		p->said.then = "with ACLs enabled, the user also needs an ACL role";
 	p->evidence = sources_state_evidence(ctx, first);
-	ctx->causes.unreachable = rules_last(ctx);
 }
 
 static bool sources_is_vip_known(const struct cluster *cluster)
@@ -133,7 +134,6 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	if (failed > 1)
 		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
 	p->evidence = sources_state_evidence(ctx, first);
-	ctx->causes.unreachable = rules_last(ctx);
 }
 
 static const char *sources_host_words(const struct snapshot_source *source)
@@ -143,8 +143,8 @@ static const char *sources_host_words(const struct snapshot_source *source)
 	return strcmp(source->kind, "local") == 0 ? "this host" : "the monitored host";
 }
 
-/* Reports the first source of a kind whose daemon does not run. False: there is none. */
-static bool sources_add_not_running(struct rule_context *ctx, enum section_kind kind,
+/* Reports the first source of a kind whose daemon does not run. */
+static void sources_add_not_running(struct rule_context *ctx, enum section_kind kind,
 				    const char *name, const char *unit)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
@@ -154,26 +154,21 @@ static bool sources_add_not_running(struct rule_context *ctx, enum section_kind 
 			continue;
 		struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 		if (p == NULL)
-			return false;
+			return;
 		p->said = (struct statement){ .name = name,
 					      .verb = VERB_IS_NOT,
 					      .state = "running",
 					      .place = sources_host_words(source) };
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = rules_look(ctx, "systemctl", "status", unit);
-		rules_set_cause(ctx, p, ctx->causes.corosync_down);
-		rules_set_cause(ctx, p, ctx->causes.unreachable);
-		return true;
 	}
-	return false;
 }
 
 void rule_corosync_down(struct rule_context *ctx)
 {
 	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
-	if (!ctx->pacemaker_now && !sources_is_pacemaker_denied(ctx->cluster->snapshot) &&
-	    sources_add_not_running(ctx, SECTION_COROSYNC, "corosync", "corosync"))
-		ctx->causes.corosync_down = rules_last(ctx);
+	if (!ctx->pacemaker_now && !sources_is_pacemaker_denied(ctx->cluster->snapshot))
+		sources_add_not_running(ctx, SECTION_COROSYNC, "corosync", "corosync");
 }
 
 void rule_pacemaker_not_running(struct rule_context *ctx)
@@ -206,6 +201,22 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status", "haproxy");
 }
 
+/* A HAProxy that Pacemaker does not run on its node cannot respond. */
+static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
+				   const struct snapshot_source *source)
+{
+	const struct cluster *c = ctx->cluster;
+	size_t node = cluster_source_node(c, source);
+	if (node == CLUSTER_NONE && source->host == NULL &&
+	    text_is_choice("local|unix|auto", source->kind))
+		node = quorum_node_here(ctx);
+	if (node == CLUSTER_NONE || c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
+		return;
+	path_relate(ctx->path, hop, NEEDS, hops_node(ctx, node));
+	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");
+	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, c->resources[c->balancers[0]].pcmk->id);
+}
+
 void rule_source_failed(struct rule_context *ctx)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
@@ -214,7 +225,7 @@ void rule_source_failed(struct rule_context *ctx)
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
 		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
-		    (corosync && ctx->causes.corosync_down != PROBLEM_NO_CAUSE &&
+		    (corosync && rules_has(ctx, PROBLEM_COROSYNC_DOWN) &&
 		     daemon_is_not_running(source)))
 			continue;
 		struct problem *p = rules_add_source(ctx, source);
@@ -235,7 +246,8 @@ void rule_source_failed(struct rule_context *ctx)
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = sources_daemon_step(ctx, source);
 		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
-		rules_set_cause(ctx, p, ctx->causes.unreachable);
+		if (source->section_kind == SECTION_HAPROXY)
+			sources_relate_haproxy(ctx, p->hop, source);
 	}
 }
 
@@ -259,59 +271,6 @@ void rule_configuration_unread(struct rule_context *ctx)
 	};
 	p->evidence = rules_text(ctx, "cib: state=failed, %s", why);
 	p->advice.first = rules_look(ctx, "cibadmin", "--query");
-}
-
-/* The node of a HAProxy is known from its last answer. If it has not answered yet, its name or host has it, or it is read on
- * the host itself. */
-static size_t sources_find_node(const struct rule_context *ctx,
-				const struct snapshot_source *source)
-{
-	for (size_t i = 0; i < ctx->cluster->instance_count && source->instance != NULL; i++) {
-		const struct cluster_instance *instance = &ctx->cluster->instances[i];
-		if (instance->node != CLUSTER_NONE && strcmp(instance->name, source->instance) == 0)
-			return instance->node;
-	}
-	const char *const names[] = { source->instance, source->host };
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		size_t node = map_get(&ctx->cluster->names, names[i]);
-		if (node != MAP_NONE)
-			return node;
-	}
-	bool local = source->host == NULL &&
-		     (strcmp(source->kind, "local") == 0 || strcmp(source->kind, "unix") == 0 ||
-		      strcmp(source->kind, "auto") == 0);
-	return local ? quorum_node_here(ctx) : CLUSTER_NONE;
-}
-
-static void sources_explain_source(struct rule_context *ctx, struct problem *p)
-{
-	const struct snapshot *snapshot = ctx->cluster->snapshot;
-	size_t node = CLUSTER_NONE;
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY &&
-		    strcmp(source->name, p->subject) == 0)
-			node = sources_find_node(ctx, source);
-	}
-	/* Pacemaker has a resource for HAProxy, and it does not run on this node. */
-	if (node == CLUSTER_NONE || ctx->cluster->balancer_count == 0 ||
-	    proxy_views_is_balancer_on(ctx->cluster, node))
-		return;
-	rules_set_cause(ctx, p, ctx->causes.node_lost[node]);
-	rules_set_cause(ctx, p, ctx->causes.node_standby[node]);
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
-	size_t balancer = ctx->cluster->balancers[0];
-	rules_set_cause(ctx, p,
-			rules_find(&ctx->causes.kept_down,
-				   resource_facts_id(&ctx->pacemaker->resources[balancer])));
-}
-
-void sources_set_causes(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].id == PROBLEM_SOURCE_FAILED)
-			sources_explain_source(ctx, &ctx->items[i]);
-	}
 }
 
 /* Other tools of Pacemaker list the nodes, too, but not their state. */
@@ -479,7 +438,6 @@ void rule_maintenance_mode(struct rule_context *ctx)
 				     .state = "in maintenance mode",
 				     .why = "new failures will not be detected or recovered" },
 		REMEDY_DO(ctx->arena, DO_MAINTENANCE_MODE, "off"));
-	ctx->causes.maintenance_mode = rules_last(ctx);
 }
 
 void rule_stop_all(struct rule_context *ctx)
@@ -490,7 +448,6 @@ void rule_stop_all(struct rule_context *ctx)
 			   &(struct statement){ .state = "all resources are stopped",
 						.why = "stop-all-resources is set" },
 			   REMEDY_DO(ctx->arena, DO_DELETE_PROPERTY, "stop-all-resources"));
-	ctx->causes.stop_all = rules_last(ctx);
 }
 
 void rule_stonith_disabled(struct rule_context *ctx)
@@ -504,7 +461,7 @@ void rule_stonith_disabled(struct rule_context *ctx)
 	/* With fencing and no device, Pacemaker manages no resource. */
 	if (cluster_can_fence(ctx->cluster))
 		return;
-	struct advice *advice = &ctx->items[rules_last(ctx)].advice;
+	struct advice *advice = &ctx->items[rules_first(ctx, PROBLEM_STONITH_DISABLED)].advice;
 	advice->then = rules_after(ctx, "configure a fence device first", advice->first);
 	advice->first = NULL;
 }

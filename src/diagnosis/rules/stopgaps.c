@@ -128,19 +128,13 @@ static void stopgaps_report(struct rule_context *ctx, const struct stopgap *stop
 	p->evidence = rules_text(ctx, "holter: %s took %s out of rotation at %s", stopgap->by,
 				 p->subject, CLOCK_RFC3339(stopgap->at_ms));
 	stopgaps_add_steps(ctx, p, stopgap, &ctx->cluster->proxies[row], &unit);
-	for (size_t i = 0; i < rules_last(ctx); i++) {
-		if ((ctx->items[i].id == PROBLEM_SERVER_MAINT ||
-		     ctx->items[i].id == PROBLEM_SERVER_DRAIN) &&
-		    subject_thing_is(&ctx->items[i].about, THING_SERVER, stopgap->subject))
-			rules_set_cause_to_last(ctx, i);
-	}
 }
 
 static void stopgaps_check_server(struct rule_context *ctx, const struct stopgap *stopgap)
 {
 	const size_t row = stopgaps_find_row(ctx, stopgap);
 	/* While its node is lost or in standby, the stopgap still serves its purpose. */
-	if (row == CLUSTER_NONE || proxy_views_node_cause(ctx, row) != PROBLEM_NO_CAUSE)
+	if (row == CLUSTER_NONE || proxy_views_is_node_away(ctx, row))
 		return;
 	/* A job puts its servers back when it is resumed. */
 	const size_t node = ctx->cluster->proxies[row].node;

@@ -13,6 +13,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/no_node.h"
@@ -195,32 +196,29 @@ static struct statement stopped_describe_down(struct rule_context *ctx, struct p
 /* A resource that goes down later than this after the fencing has another cause. */
 #define RECOVERY_MS INT64_C(60000)
 
-/* The problem of the node that was fenced when the resource went down: Pacemaker starts it elsewhere now. Or
- * PROBLEM_NO_CAUSE. */
-static size_t stopped_lost_with(const struct rule_context *ctx, const char *subject)
+/* Relates a resource to the node that was fenced when it went down. */
+static void stopped_relate_fenced(struct rule_context *ctx, const struct problem *p)
 {
-	int64_t since_ms = rules_since_ms(ctx, ctx->rule->id, subject);
+	int64_t since_ms = rules_since_ms(ctx, ctx->rule->id, p->subject);
 	for (size_t n = 0; since_ms >= 0 && n < ctx->cluster->node_count; n++) {
 		const struct pcmk_fencing *f =
-			ctx->causes.node_lost[n] == PROBLEM_NO_CAUSE
+			!hops_node_has(ctx, n, ANY_NODE_LOSS)
 				? NULL
 				: pcmk_last_fenced(ctx->pacemaker, ctx->cluster->nodes[n].name);
 		if (f != NULL && f->completed.ms >= 0 && since_ms > f->completed.ms - FENCING_MS &&
 		    since_ms < f->completed.ms + RECOVERY_MS)
-			return ctx->causes.node_lost[n];
+			path_relate(ctx->path, p->hop, NEEDS, hops_node(ctx, n));
 	}
-	return PROBLEM_NO_CAUSE;
 }
 
-/* Adds causes outside the resource: no quorum, or an unclean or fenced node. */
-static void stopped_explain(struct rule_context *ctx, struct problem *p, bool failed)
+static void stopped_relate(struct rule_context *ctx, struct problem *p, bool failed)
 {
-	rules_set_cause(ctx, p, ctx->causes.no_quorum);
+	hops_relate(ctx, p->hop, NEEDS, HOP_QUORUM, "");
 	/* Pacemaker recovers nothing before the node is fenced. */
 	if (failed)
 		return;
-	rules_set_cause(ctx, p, ctx->causes.node_unclean);
-	rules_set_cause(ctx, p, stopped_lost_with(ctx, p->subject));
+	hops_relate(ctx, p->hop, NEEDS, HOP_FENCING, "");
+	stopped_relate_fenced(ctx, p);
 }
 
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
@@ -232,20 +230,18 @@ static void stopped_describe_wait(struct rule_context *ctx, struct problem *p, s
 	p->advice.first = NULL;
 }
 
-/* Group members start in order and stop in reverse: one that is down delays those after it, one that does not stop those
- * before it. */
-static size_t stopped_problem_before(const struct rule_context *ctx, size_t i)
+/* Group members start in order and stop in reverse: one that is down delays those after it, and one
+ * that does not stop those before it. */
+static void stopped_relate_group(struct rule_context *ctx, const struct problem *p, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	size_t cause = all[i].parent < 0
-			       ? PROBLEM_NO_CAUSE
-			       : rules_find(&ctx->causes.resource_problems, all[all[i].parent].id);
-	size_t member = cause == PROBLEM_NO_CAUSE
-				? CLUSTER_NONE
-				: cluster_resource_first(ctx->cluster, ctx->items[cause].subject);
-	return member != CLUSTER_NONE && member > i && !pcmk_is_running(&all[member])
-		       ? PROBLEM_NO_CAUSE
-		       : cause;
+	const char *group = all[i].parent < 0 ? NULL : all[all[i].parent].id;
+	const size_t first = hops_on(ctx, HOP_RESOURCE, group, ANY_RESOURCE_DOWN);
+	if (first == PROBLEM_NO_CAUSE)
+		return;
+	const size_t member = cluster_resource_first(ctx->cluster, ctx->items[first].subject);
+	if (member == CLUSTER_NONE || member < i || pcmk_is_running(&all[member]))
+		hops_relate(ctx, p->hop, IN_GROUP, HOP_RESOURCE, group);
 }
 
 /* The recent failure of a member of a leaf's group, or NULL. Pacemaker then restarts the others, and that is no move. */
@@ -294,12 +290,13 @@ static void stopped_add(struct rule_context *ctx, size_t i)
 	else
 		no_node_explain_circle(ctx, p, i);
 	service_path_grade_resource(ctx, p, i);
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, r->id));
-	rules_set_cause(ctx, p, stopped_problem_before(ctx, i));
+	stopped_relate_group(ctx, p, i);
 	/* The connection of a guest or remote node has the node's name. */
-	rules_set_cause(ctx, p, rules_of_node(ctx, ctx->causes.node_lost, r->id));
-	stopped_explain(ctx, p, failure != NULL);
-	resource_facts_note_problem(ctx, i);
+	path_relate(ctx->path, p->hop, CONNECTS, hops_lookup(ctx, HOP_NODE, r->id));
+	stopped_relate(ctx, p, failure != NULL);
+	if (needed != CLUSTER_NONE)
+		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, resource_facts_unit_id(ctx, needed));
+	hops_attach_resource(ctx, p, i);
 }
 
 /* The leaf that explains why a clone or bundle is down on a node (NULL: anywhere). In a cloned group, another member may
@@ -433,10 +430,9 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 		no_node_explain_circle(ctx, p, partial->leaf);
 	else
 		service_path_grade_resource(ctx, p, partial->leaf);
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, unit->id));
-	stopped_explain(ctx, p, failure != NULL);
-	resource_facts_note_problem(ctx, partial->leaf);
-	resource_facts_note_problem(ctx, failed);
+	stopped_relate(ctx, p, failure != NULL);
+	hops_attach_resource(ctx, p, partial->leaf);
+	hops_attach_resource(ctx, p, failed);
 }
 
 /* The operation in progress, by role. */
@@ -489,7 +485,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 				     resource_facts_base(ctx, r->pcmk->id));
 	p->still_runs = r->pcmk->node_count > 0;
 	p->since_ms = r->since_ms;
-	resource_facts_note_problem(ctx, i);
+	hops_attach_resource(ctx, p, i);
 	return true;
 }
 
@@ -527,9 +523,8 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
 				 resource_facts_id(&ctx->pacemaker->resources[i]));
-	rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, id));
-	rules_set_cause(ctx, p, stopped_lost_with(ctx, id));
-	resource_facts_note_problem(ctx, i);
+	stopped_relate_fenced(ctx, p);
+	hops_attach_resource(ctx, p, i);
 }
 
 /* Whether the whole unit of a leaf was on lost nodes, and should run. */
@@ -554,7 +549,7 @@ static bool stopped_is_lost_whole(const struct rule_context *ctx, size_t leaf)
 static void stopped_add_lost(struct rule_context *ctx, size_t n)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
-	size_t cause = ctx->causes.node_lost[n];
+	size_t cause = hops_on_node(ctx, n, ANY_NODE_LOSS);
 	for (size_t k = 0; resource_facts_is_lost_node(ctx, n) && k < node->instances; k++) {
 		size_t i = ctx->cluster->placed[node->first_placed + k];
 		const char *id = resource_facts_unit_id(ctx, i);
@@ -570,41 +565,23 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 		p->was_lost = true;
 		rules_concern(ctx, p, THING_NODE, node->name);
 		p->advice.first = ctx->items[cause].advice.first;
-		rules_set_cause(ctx, p, cause);
-		resource_facts_note_problem(ctx, i);
-	}
-}
-
-/* Lists a resource that waits for a starting one below the problem of that one. */
-static void stopped_explain_following(struct rule_context *ctx)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t k = 0; k < ctx->resources.abnormal_count && ctx->cluster->under_way > 0; k++) {
-		size_t i = ctx->resources.abnormal[k];
-		struct problem *p = all[i].role == PCMK_ROLE_STOPPED
-					    ? rules_added(ctx, resource_facts_id(&all[i]))
-					    : NULL;
-		size_t needed = p != NULL && p->under_way ? no_node_follows(ctx, i) : CLUSTER_NONE;
-		if (needed == CLUSTER_NONE)
-			continue;
-		const struct problem *cause = rules_added(ctx, resource_facts_unit_id(ctx, needed));
-		if (cause != NULL)
-			rules_set_cause(ctx, p, (size_t)(cause - ctx->items));
+		path_relate(ctx->path, p->hop, PLACED_ON, hops_node(ctx, n));
+		hops_attach_resource(ctx, p, i);
 	}
 }
 
 void rule_resource_stopped(struct rule_context *ctx)
 {
-	if (ctx->pacemaker == NULL || ctx->starting || ctx->causes.stop_all != PROBLEM_NO_CAUSE)
+	if (ctx->pacemaker == NULL || ctx->starting || rules_has(ctx, PROBLEM_STOP_ALL_RESOURCES))
 		return;
 	dependencies_prepare_waiting(ctx);
 	kept_stopped_find_left_down(ctx);
 	for (size_t n = 0; n < ctx->cluster->node_count && !cluster_lacks_quorum(ctx->cluster);
 	     n++) {
-		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE)
+		if (hops_node_has(ctx, n, ANY_NODE_LOSS))
 			stopped_add_lost(ctx, n);
 	}
-	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE)
+	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return;
 	size_t done = 0; /* resources below this index are checked */
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
@@ -628,9 +605,8 @@ void rule_resource_stopped(struct rule_context *ctx)
 			    PCMK_ROLE_STARTING)
 			stopped_add_starting(ctx, ctx->resources.abnormal[k]);
 	}
-	stopped_explain_following(ctx);
 	size_t added = ctx->count;
 	interrupted_report(ctx);
 	for (; added < ctx->count; added++)
-		stopped_explain(ctx, &ctx->items[added], false);
+		stopped_relate(ctx, &ctx->items[added], false);
 }

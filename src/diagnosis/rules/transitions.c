@@ -9,10 +9,10 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 
 /* Between two operations of a transition, none is pending for at most this long. */
 #define PAUSE_MS INT64_C(5000)
@@ -80,70 +80,37 @@ static struct departure transitions_find_departure(const struct rule_context *ct
 	return transitions_find_operation(ctx, resource, "stop", ctx->status_ms - span_ms);
 }
 
-/* The problem of a member of the same group whose failure has made Pacemaker stop the resource. That member may be running again. */
-static size_t transitions_find_failed_member(struct rule_context *ctx, size_t resource,
-					     const struct departure *left)
+/* The failure of a member makes Pacemaker stop the others. That member may be running again. */
+static void transitions_relate_members(struct rule_context *ctx, uint32_t hop, size_t group,
+				       const struct departure *left)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	const int32_t group = all[resource].parent;
-	if (group < 0 || all[group].kind != PCMK_GROUP || ctx->causes.action_problems.used == 0)
-		return PROBLEM_NO_CAUSE;
-	const size_t end = pcmk_subtree_end(ctx->pacemaker, (size_t)group);
-	for (size_t i = (size_t)group + 1; i < end; i++) {
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, group);
+	for (size_t i = group + 1; i < end; i++) {
 		const struct pcmk_failure *failure =
 			resource_facts_failure(ctx, all[i].id, left->node);
 		if (failure == NULL || failure->last_change.ms < left->ms - RECOVERY_MS)
 			continue;
-		const size_t down = rules_find(&ctx->causes.resource_problems, all[i].id);
-		if (down != PROBLEM_NO_CAUSE)
-			return down;
-		return rules_find(&ctx->causes.action_problems,
-				  rules_words(ctx, all[i].id, "@", left->node));
-	}
-	return PROBLEM_NO_CAUSE;
-}
-
-/* The problem of a node that Pacemaker empties, or PROBLEM_NO_CAUSE. */
-static size_t transitions_find_evacuation(const struct rule_context *ctx, const char *node)
-{
-	const size_t *const reasons[] = { ctx->causes.node_standby, ctx->causes.node_health,
-					  ctx->causes.node_lost };
-	for (size_t i = 0; i < ARRAY_SIZE(reasons); i++) {
-		const size_t problem = rules_of_node(ctx, reasons[i], node);
-		if (problem != PROBLEM_NO_CAUSE)
-			return problem;
-	}
-	return PROBLEM_NO_CAUSE;
-}
-
-static void transitions_explain_move(struct rule_context *ctx, size_t problem)
-{
-	const struct problem *p = &ctx->items[problem];
-	const size_t resource =
-		p->cause == PROBLEM_NO_CAUSE ? transitions_find_waiting(ctx, p) : CLUSTER_NONE;
-	if (resource == CLUSTER_NONE)
-		return;
-	const struct departure left = transitions_find_departure(ctx, resource);
-	if (left.node == NULL)
-		return;
-	const size_t failed = transitions_find_failed_member(ctx, resource, &left);
-	if (failed == PROBLEM_NO_CAUSE) {
-		service_path_set_cause(ctx, problem, transitions_find_evacuation(ctx, left.node));
+		hops_relate(ctx, hop, RECOVERS_WITH, HOP_RESOURCE, all[i].id);
+		path_relate(ctx->path, hop, RECOVERS_WITH,
+			    hops_get_instance(ctx, all[i].id, left->node));
 		return;
 	}
-	/* A later member is listed below those before it. */
-	if (rules_root(ctx, failed) == problem)
-		ctx->items[failed].cause = PROBLEM_NO_CAUSE;
-	ctx->items[failed].over = false;
-	service_path_set_cause(ctx, problem, failed);
 }
 
-void transitions_explain_moves(struct rule_context *ctx)
+void transitions_relate_moves(struct rule_context *ctx)
 {
-	if (!ctx->pacemaker_now || ctx->status_ms < 0 || ctx->causes.resource_problems.used == 0)
-		return;
-	for (size_t i = 0; i < ctx->count; i++)
-		transitions_explain_move(ctx, i);
+	for (size_t i = 0; ctx->pacemaker_now && ctx->status_ms >= 0 && i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		const size_t resource = transitions_find_waiting(ctx, p);
+		if (resource == CLUSTER_NONE || causality_predict(ctx, p) != PROBLEM_NO_CAUSE)
+			continue;
+		const struct departure left = transitions_find_departure(ctx, resource);
+		const int32_t group = ctx->pacemaker->resources[resource].parent;
+		hops_relate(ctx, p->hop, HAS_LEFT, HOP_NODE, left.node);
+		if (left.node != NULL && group >= 0 && ctx->pacemaker->failure_count > 0)
+			transitions_relate_members(ctx, p->hop, (size_t)group, &left);
+	}
 }
 
 /* A node that has rejoined after it was fenced. */
@@ -195,7 +162,7 @@ static bool transitions_was_stopped(const struct rule_context *ctx, const struct
 static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
 				     const char *node)
 {
-	if (p->cause != PROBLEM_NO_CAUSE || p->over)
+	if (p->over || causality_predict(ctx, p) != PROBLEM_NO_CAUSE)
 		return false;
 	switch (p->id) {
 	case PROBLEM_NODE_PENDING:
@@ -263,9 +230,9 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 				  " ago, and has rejoined");
 	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	p->since_ms = fenced_ms;
-	for (size_t i = first; i < rules_last(ctx); i++) {
+	for (size_t i = first; i < ctx->count; i++) {
 		if (transitions_is_aftermath(ctx, &ctx->items[i], node->name))
-			service_path_set_cause(ctx, i, rules_last(ctx));
+			hops_attach(ctx, p, ctx->items[i].hop);
 	}
 }
 
@@ -278,8 +245,8 @@ void rule_node_recovering(struct rule_context *ctx)
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
 		const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
 		if (fenced != NULL && fenced->completed.ms >= ctx->status_ms - TRANSITION_MS &&
-		    node->pcmk != NULL && ctx->causes.node_lost[i] == PROBLEM_NO_CAUSE &&
-		    ctx->causes.node_standby[i] == PROBLEM_NO_CAUSE)
+		    node->pcmk != NULL && !hops_node_has(ctx, i, ANY_NODE_LOSS) &&
+		    !hops_node_has(ctx, i, PROBLEM_NODE_STANDBY))
 			transitions_check_node(ctx, node, fenced->completed.ms);
 	}
 }

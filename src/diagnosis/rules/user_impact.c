@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/impact.h"
+#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/down_resources.h"
 #include "diagnosis/rules/proxy_views.h"
@@ -75,7 +76,7 @@ static const char *user_impact_lost_name(const struct rule_context *ctx, size_t 
 {
 	const char *subject = ctx->items[problem].subject;
 	const char *unit = user_impact_unit_name(ctx, subject);
-	return rules_find(&ctx->causes.application_problems, unit) == problem ? unit : subject;
+	return hops_on(ctx, HOP_APPLICATION, unit, ANY_APPLICATION) == problem ? unit : subject;
 }
 
 /* Whether a HAProxy has not given its first answer yet. */
@@ -98,9 +99,6 @@ static bool user_impact_is_known(const struct rule_context *ctx)
 	if (!ctx->pacemaker_now || !ctx->haproxy_now ||
 	    user_impact_is_balancer_awaited(ctx->cluster->snapshot))
 		return false;
-	if (ctx->causes.unreachable != PROBLEM_NO_CAUSE ||
-	    ctx->causes.corosync_down != PROBLEM_NO_CAUSE)
-		return false;
 	for (size_t i = 0; i < ctx->count; i++) {
 		if (ctx->items[i].severity >= SEVERITY_UNKNOWN &&
 		    ctx->items[i].kind >= PROBLEM_DOUBT)
@@ -121,7 +119,7 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 		if (!pacemaker_is_fence_device(r) && r->orphaned != TRI_TRUE &&
 		    !resource_facts_is_connection(ctx, r->id))
 			user_impact_add_loss(ctx, losses, resource_facts_id(r),
-					     service_path_explain(ctx, *resource));
+					     causality_explain(ctx, *resource));
 	}
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
@@ -131,7 +129,7 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 		if (hop->state == HOP_DOWN && hop->at != PATH_NONE &&
 		    path_hop(path, hop->root)->fault != FAULT_ERRORS)
 			user_impact_add_loss(ctx, losses, hop->name,
-					     service_path_explain(ctx, *service));
+					     causality_explain(ctx, *service));
 	}
 }
 
@@ -188,7 +186,7 @@ static struct names user_impact_find_unwritten(struct rule_context *ctx)
 	struct names names = { .count = 0 };
 	for (size_t n = 0; n < ctx->cluster->node_count && names.count == 0; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		if (ctx->causes.node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
+		if (hops_node_has(ctx, n, ANY_NODE_LOSS) && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
 			names = down_resources_primaries_lost_with(ctx, node, NULL);
 	}
@@ -201,7 +199,7 @@ static struct impact user_impact_of_routes(struct rule_context *ctx)
 	uint32_t broken = PATH_NONE;
 	struct impact impact = path_impact_find_unreachable(ctx->path, &ctx->impact.down_vips,
 							    ctx->arena, &broken);
-	if (broken != PATH_NONE && service_path_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
+	if (broken != PATH_NONE && causality_problem_of(ctx, broken) != PROBLEM_NO_CAUSE) {
 		impact.kind = IMPACT_UNREACHABLE;
 		impact.cause = path_statement(ctx->path, broken);
 	} else if (ctx->impact.down_vips.count > 0) {
@@ -214,20 +212,10 @@ static struct impact user_impact_of_routes(struct rule_context *ctx)
 	return impact;
 }
 
-static bool user_impact_has_problem(const struct rule_context *ctx, enum problem_code code)
-{
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].id == code)
-			return true;
-	}
-	return false;
-}
-
 /* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
 static bool user_impact_is_unwatched(const struct rule_context *ctx)
 {
-	if (ctx->causes.maintenance_mode != PROBLEM_NO_CAUSE ||
-	    user_impact_has_problem(ctx, PROBLEM_NODE_MAINTENANCE))
+	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE) || rules_has(ctx, PROBLEM_NODE_MAINTENANCE))
 		return true;
 	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count; k++) {
 		if (ctx->pacemaker->resources[ctx->resources.abnormal[k]].maintenance == TRI_TRUE)
@@ -244,12 +232,11 @@ static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
 		return RISK_OF_NO_FAILOVER;
 	if (worst->severity < SEVERITY_CRITICAL)
 		return RISK_OF_NOTHING;
-	if (user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN))
+	if (rules_has(ctx, PROBLEM_QUORUM_MARGIN))
 		return RISK_OF_QUORUM;
-	if (user_impact_has_problem(ctx, PROBLEM_FENCING_FAILED))
+	if (rules_has(ctx, PROBLEM_FENCING_FAILED))
 		return RISK_OF_FENCING;
-	return user_impact_has_problem(ctx, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES
-								  : RISK_OF_UNKNOWN;
+	return rules_has(ctx, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES : RISK_OF_UNKNOWN;
 }
 
 /* Resources that users may miss for a moment. Those that are being stopped on purpose do not count: users miss them for longer. */
@@ -328,7 +315,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 	else
 		impact.lacks_spare_node = impact.others.count == 0 &&
 					  worst->id == PROBLEM_NODE_OFFLINE &&
-					  user_impact_has_problem(ctx, PROBLEM_QUORUM_MARGIN);
+					  rules_has(ctx, PROBLEM_QUORUM_MARGIN);
 	return impact;
 }
 
@@ -391,7 +378,7 @@ static struct impact user_impact_of_instance(struct rule_context *ctx, struct im
 			continue;
 		impact.kind = IMPACT_PRIMARY_UP;
 		impact.node = node;
-		if (rules_has_code(ctx, rules_find(&ctx->causes.application_problems, id),
+		if (rules_has_code(ctx, hops_on(ctx, HOP_APPLICATION, id, ANY_APPLICATION),
 				   PROBLEM_DATA_UNPROTECTED))
 			impact.risk = RISK_OF_NO_FAILOVER;
 		break;
@@ -425,29 +412,6 @@ static struct names user_impact_find_failing(struct rule_context *ctx,
 	return names;
 }
 
-const uint8_t *user_impact_request_losses(struct rule_context *ctx)
-{
-	const struct cluster *c = ctx->cluster;
-	struct map gravest = { 0 }; /* severities by backend */
-	uint8_t *losses = NULL;
-	for (size_t i = 0; i < ctx->count; i++) {
-		const struct problem *p = &ctx->items[i];
-		if (!service_path_loses_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
-			continue;
-		const char *service = user_impact_service_of(p);
-		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
-			map_set(&gravest, service, p->severity);
-		if (losses == NULL)
-			losses = arena_array(ctx->arena, c->service_count + 1, sizeof(*losses));
-	}
-	for (size_t i = 0; losses != NULL && i < c->service_count; i++) {
-		const size_t severity = map_get(&gravest, c->services[i].backend);
-		losses[i] = severity == MAP_NONE ? SEVERITY_OK : (uint8_t)severity;
-	}
-	map_done(&gravest);
-	return losses;
-}
-
 /* Whether a service has a server on the node that is still in use, and whose checks fail. */
 static bool user_impact_is_failing_on(const struct cluster *c, const struct cluster_node *node,
 				      const char *service)
@@ -465,7 +429,7 @@ static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct 
 {
 	if (node == NULL || node->pcmk == NULL || node->pcmk->online != TRI_FALSE)
 		return false;
-	const size_t lost = ctx->causes.node_lost[node - ctx->cluster->nodes];
+	const size_t lost = hops_on_node(ctx, (size_t)(node - ctx->cluster->nodes), ANY_NODE_LOSS);
 	for (size_t i = 0; i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
 		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
@@ -524,7 +488,7 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->severity < SEVERITY_WARNING || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
-	    ctx->impact.may_run_unseen || ctx->causes.no_quorum != PROBLEM_NO_CAUSE)
+	    ctx->impact.may_run_unseen || rules_has(ctx, PROBLEM_NO_QUORUM))
 		return unknown;
 
 	impact = user_impact_of_routes(ctx);

@@ -10,6 +10,5 @@
 /* `worst`: the first problem. */
 struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
 
-/* See problems.reaches and problems.request_losses. */
+/* See problems.reaches. */
 const uint8_t *user_impact_reaches(struct rule_context *ctx);
-const uint8_t *user_impact_request_losses(struct rule_context *ctx);

@@ -125,7 +125,6 @@ void rule_views_differ(struct rule_context *ctx)
 	if (most < 2)
 		return;
 	struct camp *camps = arena_array(ctx->scratch, most, sizeof(*camps));
-	size_t first = PROBLEM_NO_CAUSE;
 	for (size_t a = 0; a < ARRAY_SIZE(aspects); a++) {
 		const struct aspect *aspect = &aspects[a];
 		size_t count = find_camps(ctx, aspect, camps);
@@ -138,9 +137,6 @@ void rule_views_differ(struct rule_context *ctx)
 			p->said.state = aspect->text;
 			p->evidence = said;
 			p->advice.first = rules_look(ctx, aspect->command[0], aspect->command[1]);
-			rules_set_cause(ctx, p, first);
-			if (first == PROBLEM_NO_CAUSE)
-				first = rules_last(ctx);
 		}
 		for (size_t c = 0; c < count; c++)
 			bytes_done(&camps[c].nodes);

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
@@ -89,13 +90,13 @@ static bool has_haproxy(const struct rule_context *ctx, size_t node)
 	return false;
 }
 
-/* The last problem reports the HAProxy that the path has on this node, if it has one. */
-static void vip_note_holder(struct rule_context *ctx, size_t node)
+/* The problem reports the HAProxy that the path has on this node, if it has one. */
+static void vip_note_holder(struct rule_context *ctx, const struct problem *p, size_t node)
 {
 	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
 		if (entry->haproxy != PATH_NONE &&
 		    path_hop(ctx->path, entry->haproxy)->node == node)
-			rules_set_hop_problem(ctx, entry->haproxy);
+			hops_attach(ctx, p, entry->haproxy);
 	}
 }
 
@@ -125,8 +126,8 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 		p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
 					 node, haproxy, why);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", haproxy);
-		rules_set_cause(ctx, p, rules_find(&ctx->causes.resource_problems, haproxy));
-		vip_note_holder(ctx, vip->node);
+		hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE, haproxy);
+		vip_note_holder(ctx, p, vip->node);
 	}
 	map_done(&balancers);
 }

@@ -13,9 +13,9 @@
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 
@@ -65,6 +65,7 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 		return NULL;
 	p->said = (struct statement){ .kind = "VIP", .name = vip->address, .verb = VERB_IS };
 	p->evidence = vip_holders_evidence(ctx, vip);
+	hops_attach(ctx, p, hops_get(ctx, HOP_VIP, subject));
 	for (size_t i = 0; i < vip->frontends.count; i++)
 		rules_concern(ctx, p, THING_FRONTEND, vip->frontends.items[i]);
 	return p;
@@ -107,14 +108,14 @@ static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,
 	return vip_holders_log_step(ctx, host);
 }
 
-/* The problem that makes keepalived on a host give up a VIP: that its HAProxy is down. Or PROBLEM_NO_CAUSE. */
-static size_t vip_holders_fault_cause(const struct rule_context *ctx,
-				      const struct network_member *m)
+/* A keepalived in FAULT may be waiting for its HAProxy. */
+static void vip_holders_relate(struct rule_context *ctx, uint32_t hop,
+			       const struct network_member *m)
 {
-	if (m->vrrp == NULL || m->vrrp->state != VRRP_FAULT || m->host->haproxy == NULL ||
-	    m->host->facts->keepalived != PROCESS_RUNNING)
-		return PROBLEM_NO_CAUSE;
-	return service_path_find(ctx, PROBLEM_HAPROXY_DOWN, m->host->haproxy->instance);
+	hops_relate(ctx, hop, ON_NODE, HOP_NODE, m->host->name);
+	if (m->vrrp != NULL && m->vrrp->state == VRRP_FAULT && m->host->haproxy != NULL &&
+	    m->host->facts->keepalived == PROCESS_RUNNING)
+		hops_relate(ctx, hop, NEEDS, HOP_HAPROXY, m->host->haproxy->instance);
 }
 
 /* The resource of a VIP that Pacemaker reports as started and is not working on; else NULL. */
@@ -175,8 +176,7 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 	if (p->advice.first == NULL)
 		p->advice.first = vip_holders_log_step(ctx, vip->members[0].host);
 	for (size_t i = 0; i < vip->member_count; i++)
-		service_path_set_cause(ctx, rules_last(ctx),
-				       vip_holders_fault_cause(ctx, &vip->members[i]));
+		vip_holders_relate(ctx, p->hop, &vip->members[i]);
 }
 
 void rule_vip_unheld(struct rule_context *ctx)
@@ -278,17 +278,6 @@ void rule_vip_shared(struct rule_context *ctx)
 	}
 }
 
-/* Makes the last problem the cause of the failures to read a host's HAProxy. */
-static void vip_holders_explain_source(struct rule_context *ctx, const struct network_host *host)
-{
-	for (size_t i = 0; host->haproxy != NULL && i + 1 < ctx->count; i++) {
-		const struct problem *p = &ctx->items[i];
-		if ((p->id == PROBLEM_SOURCE_FAILED || p->id == PROBLEM_SOURCE_STALE) &&
-		    strcmp(p->subject, host->haproxy->name) == 0)
-			rules_set_cause_to_last(ctx, i);
-	}
-}
-
 static const char *vip_holders_why_stays(const struct vrrp_instance *vrrp)
 {
 	if (vrrp == NULL)
@@ -327,11 +316,6 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 		p->severity = SEVERITY_WARNING;
 		p->kind = PROBLEM_RISK;
 	}
-	vip_holders_explain_source(ctx, host);
-	if (is_stopped)
-		service_path_set_cause(
-			ctx, rules_last(ctx),
-			service_path_find(ctx, PROBLEM_HAPROXY_CONF_INVALID, instance));
 }
 
 /* Without haproxy.cfg, the service path assumes so if any HAProxy has responded. */
@@ -387,7 +371,7 @@ void rule_vrrp_fault(struct rule_context *ctx)
 			if (vip->holding == HOLDING_UNKNOWN)
 				p->said.then = "its holder is unknown";
 			p->advice.first = vip_holders_repair(ctx, m->host);
-			rules_set_cause(ctx, p, vip_holders_fault_cause(ctx, m));
+			vip_holders_relate(ctx, p->hop, m);
 		}
 	}
 }
@@ -417,18 +401,8 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 		p->evidence = rules_words(ctx, host->name, ": haproxy -c: ", facts->haproxy_error);
 		p->advice.first = rules_look_on(ctx, host->login, "haproxy", "-c", "-f",
 						text_or(facts->haproxy_conf, "haproxy.cfg"));
-		vip_holders_explain_source(ctx, host);
+		p->has_no_effect = facts->haproxy != PROCESS_STOPPED;
 	}
-}
-
-static bool vip_holders_is_on_path(const struct path *path, size_t leaf)
-{
-	for (uint32_t i = 0; i < path->hops.count; i++) {
-		const struct hop *hop = path_hop(path, i);
-		if (hop->kind == HOP_RESOURCE && hop->at == leaf && hop->fault == FAULT_FAILED)
-			return true;
-	}
-	return false;
 }
 
 static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
@@ -450,10 +424,8 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 				  " is started and in maintenance");
 	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl", "start", unit);
 	p->advice.then = rules_ask(ctx, "or end the maintenance, so that Pacemaker recovers it");
-	if (!vip_holders_is_on_path(ctx->path, leaf))
-		p->severity = SEVERITY_WARNING;
-	else
-		resource_facts_note_problem(ctx, leaf);
+	p->severity = SEVERITY_WARNING;
+	hops_attach_resource(ctx, p, leaf);
 }
 
 void rule_resource_dead(struct rule_context *ctx)
@@ -502,6 +474,7 @@ void rule_probe_failed(struct rule_context *ctx)
 					      .whys = "their probes failed" };
 		if (probe->works == TRI_UNKNOWN) {
 			p->severity = SEVERITY_UNKNOWN;
+			p->basis = BASIS_UNKNOWN;
 			p->said.verb = VERB_CANNOT;
 			p->said.state = "be probed";
 			p->said.why = p->said.whys = NULL;
@@ -510,8 +483,8 @@ void rule_probe_failed(struct rule_context *ctx)
 			p->kind = PROBLEM_LESS;
 			p->said.state = "failing intermittently";
 		}
+		hops_attach(ctx, p, hops_lookup(ctx, HOP_PROBE, probe->url));
 		p->evidence = rules_words(ctx, "probe: ", probe->url, ": ", probe->reason);
 		p->advice.first = vip_holders_probe_step(ctx, probe->url);
-		rules_set_cause(ctx, p, rules_find(&ctx->haproxy.backend_problems, probe->service));
 	}
 }

@@ -428,10 +428,11 @@ static const struct {
 enum severity words_service_losing(const struct world_cluster *wc,
 				   const struct cluster_service *service)
 {
-	return wc->problems == NULL || wc->problems->request_losses == NULL
-		       ? SEVERITY_OK
-		       : (enum severity)
-				 wc->problems->request_losses[service - wc->cluster->services];
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const uint32_t hop = path_service(path, service->backend);
+	if (path == NULL || hop == PATH_NONE)
+		return SEVERITY_OK;
+	return (enum severity)path_hop(path, hop)->losing;
 }
 
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
