@@ -29,6 +29,7 @@
 #include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/reason.h"
 #include "model/remedy.h"
 #include "model/tri.h"
 
@@ -246,6 +247,11 @@ static void fix_print_problem(const struct problem *p)
 {
 	fix_say("%s: %s [%s%s%s]", severity_name(p->severity), p->text, p->code,
 		p->subject[0] == '\0' ? "" : ":", p->subject);
+	struct arena *arena = arena_new();
+	const char *unknown = reason_unknown_text(p->reason, arena);
+	if (unknown != NULL)
+		fix_say("  %s", unknown);
+	arena_free(arena);
 }
 
 static void fix_print_step(const struct remedy *steps, size_t index)

@@ -151,7 +151,7 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 	const bool is_changing = network_hosts_take_change(engine->network) || differs;
 	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
-	services_suspect(engine->services, joiner_problems(engine->joiner));
+	services_suspect(engine->services, cluster, joiner_problems(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
 	engine_ask_changes(engine);
 	engine_notify(engine, differs || engine->has_news);

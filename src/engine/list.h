@@ -174,7 +174,8 @@ struct services_asked *services_new(const struct services_options *options,
 /* Also asks for the last error of the servers that are up, but fail requests according to these problems. Call it before `joined`. NULL is
  * fine for both. */
 struct problems;
-void services_suspect(struct services_asked *asked, const struct problems *problems);
+void services_suspect(struct services_asked *asked, const struct cluster *cluster,
+		      const struct problems *problems);
 
 /* See engine_want_service(). */
 void services_want(struct services_asked *asked, const char *word);

@@ -20,12 +20,17 @@
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "diagnosis/causes/causes.h"
 #include "engine/node_hosts.h"
 #include "engine/stored/service_notes.h"
 #include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+#include "model/server_state.h"
 #include "model/units/services.h"
+#include "model/units/triage.h"
 
 /* Questions that run at a time. */
 #define RUNNING_MAX 4
@@ -37,14 +42,18 @@
 /* A single reading does not wait longer. A busy node needs seconds to read its journal. */
 #define ONCE_TIMEOUT_MS ((int64_t)5000)
 
+/* A single reading asks again when it has learned a check port, or counted failing requests. */
+#define ONCE_QUESTIONS 3
+
 /* Limit for the servers of a node that are asked for. Those that are down come first. */
 #define SERVERS_MAX 200
 
 /* Limit for the servers and backends whose last error is asked for. */
 #define SUSPECTS_MAX 32
 
-/* A service logs its error up to this long before HAProxy's checks or counters show it. */
-#define NOTICED_S 60
+/* A service logs its error up to this long before HAProxy's checks show it, or its counters. */
+#define NOTICED_S   30
+#define SUSPECTED_S 60
 
 /* A backend, or one of its servers, that fails requests. */
 struct suspect {
@@ -63,6 +72,7 @@ struct services_node {
 	uint64_t down; /* hash of its servers that are down or suspect; 0: none */
 	uint64_t asked_down; /* `down` at the last question */
 	int64_t asked_ms; /* monotonic; 0: never */
+	unsigned questions;
 	unsigned failures; /* in a row */
 };
 
@@ -78,6 +88,8 @@ struct services_asked {
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
 	size_t suspect_count;
+	struct inquiry inquiries[CAUSES_EXAMINED_MOST];
+	size_t inquiry_count;
 	bool once; /* the cluster is read once; `asker` reads each answer once in any case */
 	bool joined; /* a cluster has been joined */
 	bool given_up;
@@ -213,20 +225,36 @@ static bool services_has_wanted(const struct services_asked *asked, const struct
 	return false;
 }
 
-void services_suspect(struct services_asked *asked, const struct problems *problems)
+static void services_find_inquiries(struct services_asked *asked, const struct cluster *cluster,
+				    const struct problems *problems)
+{
+	struct arena *arena = asked->suspects_arena;
+	size_t examined = 0;
+	asked->inquiry_count = 0;
+	for (size_t i = 0; i < problems->count && examined++ < CAUSES_EXAMINED_MOST;
+	     i = problem_effects_end(problems, i)) {
+		struct inquiry found;
+		if (causes_find_inquiry(cluster, &problems->items[i], arena, &found))
+			asked->inquiries[asked->inquiry_count++] =
+				(struct inquiry){ .node = arena_strdup(arena, found.node),
+						  .question = found.question };
+	}
+}
+
+void services_suspect(struct services_asked *asked, const struct cluster *cluster,
+		      const struct problems *problems)
 {
 	if (asked == NULL || problems == NULL)
 		return;
 	arena_free(asked->suspects_arena);
-	asked->suspects_arena = NULL;
+	asked->suspects_arena = arena_new();
+	services_find_inquiries(asked, cluster, problems);
 	asked->suspect_count = 0;
 	for (size_t i = 0; i < problems->count && asked->suspect_count < SUSPECTS_MAX; i++) {
 		const struct problem *p = &problems->items[i];
 		if (!causes_wants_log(p) && p->id != PROBLEM_STOPGAP_LEFT &&
 		    (p->id != PROBLEM_SERVER_FLAPPING || p->severity < SEVERITY_WARNING))
 			continue;
-		if (asked->suspects_arena == NULL)
-			asked->suspects_arena = arena_new();
 		asked->suspects[asked->suspect_count++] = (struct suspect){
 			arena_strdup(asked->suspects_arena, p->about.proxy),
 			arena_strdup(asked->suspects_arena,
@@ -246,35 +274,89 @@ static bool services_is_suspect(const struct services_asked *asked, const struct
 	return false;
 }
 
-/* Appends one line of a question (model/units/service_wire.h). */
-static void services_append_server(const struct services_asked *asked, const char *node,
-				   const struct hap_row *row, struct bytes *out)
+/* A question that is being written (model/units/service_wire.h). */
+struct services_question {
+	struct bytes text;
+	struct map lines; /* by their beginnings */
+	struct arena *arena;
+};
+
+/* False if the question has such a line already. */
+static bool services_begin_line(struct services_question *question, const char *beginning)
 {
-	const char *address = row->texts[HAP_ADDR];
-	const struct service_note *note = service_notes_find(asked->notes, node, address);
-	bytes_printf(out, "%s%s%s", out->len > 0 ? "\n" : "", address,
-		     row->state == HAP_STATE_DOWN ? " down=yes" : "");
+	if (!map_add(&question->lines, beginning, 0))
+		return false;
+	bytes_printf(&question->text, "%s%s", question->text.len > 0 ? "\n" : "", beginning);
+	return true;
+}
+
+/* `name` helps to guess the unit, and may be NULL. */
+static void services_append_port(const struct services_asked *asked, const struct hap_row *row,
+				 const struct service_note *note, const char *name,
+				 struct bytes *out)
+{
+	if (row->state == HAP_STATE_DOWN)
+		service_ask_word(out, "down", "yes");
 	if (row->state == HAP_STATE_DOWN && clock_span_ms(row->numbers[HAP_LASTCHG]) >= 0)
 		bytes_printf(out, " ago=%" PRId64, row->numbers[HAP_LASTCHG] + NOTICED_S);
 	else if (row->state != HAP_STATE_DOWN && services_is_suspect(asked, row))
-		bytes_printf(out, " ago=%d", NOTICED_S);
-	service_ask_word(out, "proxy", row->proxy);
+		bytes_printf(out, " ago=%d", SUSPECTED_S);
+	service_ask_word(out, "proxy", name);
 	if (note != NULL)
 		service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
 }
 
-/* Whether a server has an address that can be asked for, and no server before it has the same. */
-static bool services_is_first(const struct cluster *cluster, const struct cluster_node *node,
-			      size_t at)
+/* A check port is known only once a server is down, which may be too late for a note. The host's
+ * network report remembers all of its units. */
+static struct service_note services_recall_checker(const struct services_asked *asked,
+						   const struct cluster *cluster, const char *node,
+						   const char *address, struct arena *arena)
 {
-	const char *address = cluster->proxies[node->servers[at]].row->texts[HAP_ADDR];
-	if (!service_can_ask(address))
-		return false;
-	for (size_t i = 0; i < at; i++) {
-		if (same_text(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR], address))
-			return false;
+	const struct service_note *note = service_notes_find(asked->notes, node, address);
+	const struct network *network = network_of(cluster);
+	const struct network_host *host = FIND_BY(network->hosts, network->host_count, name, node);
+	struct network_endpoint at;
+	if (note != NULL)
+		return *note;
+	const bool is_known = host != NULL && facts_read_endpoint(address, arena, &at);
+	for (size_t i = 0; is_known && i < host->facts->listener_count; i++) {
+		const struct network_listener *listener = &host->facts->listeners[i];
+		if (!listener->is_resource && facts_accepts(&listener->at, at.address, at.port))
+			return (struct service_note){ .unit = listener->name };
 	}
-	return true;
+	return (struct service_note){ .unit = NULL };
+}
+
+static void services_append_server(const struct services_asked *asked,
+				   const struct cluster *cluster,
+				   const struct cluster_proxy *server,
+				   struct services_question *question)
+{
+	const struct hap_row *row = server->row;
+	const struct cluster_service *backend =
+		server->service == 0 ? NULL : &cluster->services[server->service - 1];
+	const char *node = cluster->nodes[server->node].name;
+	const char *own = row->texts[HAP_ADDR];
+	const char *checked = service_check_address(server, question->arena);
+	struct bytes *out = &question->text;
+	if (!services_begin_line(question, own))
+		return;
+	services_append_port(asked, row, service_notes_find(asked->notes, node, own), row->proxy,
+			     out);
+	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
+		service_ask_word(out, "http", "yes");
+	if (checked != NULL) {
+		const struct profile *profile = backend == NULL ? NULL : backend->profile;
+		if (!services_begin_line(question, checked))
+			return;
+		const struct service_note note =
+			services_recall_checker(asked, cluster, node, checked, question->arena);
+		services_append_port(asked, row, &note, profile == NULL ? NULL : profile->checker,
+				     out);
+	}
+	/* Without the server's state, the check may have another port. */
+	if (server->state != NULL && triage_fails_to_connect(row))
+		service_ask_word(out, "unreached", "yes");
 }
 
 /* The question about all servers of a node. NULL: none has an address. */
@@ -282,19 +364,24 @@ static char *services_question(const struct services_asked *asked, const struct 
 			       const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
-	struct bytes text = { 0 };
-	size_t count = 0;
+	struct services_question question = { .arena = arena_new() };
 	for (int down = 1; node != NULL && down >= 0; down--) {
-		for (size_t i = 0; i < node->server_count && count < SERVERS_MAX; i++) {
-			const struct hap_row *row = cluster->proxies[node->servers[i]].row;
-			if ((row->state == HAP_STATE_DOWN) != (down == 1) ||
-			    !services_is_first(cluster, node, i))
+		for (size_t i = 0; i < node->server_count && question.lines.used < SERVERS_MAX;
+		     i++) {
+			const struct cluster_proxy *server = &cluster->proxies[node->servers[i]];
+			if ((server->row->state == HAP_STATE_DOWN) != (down == 1) ||
+			    !service_can_ask(server->row->texts[HAP_ADDR]))
 				continue;
-			services_append_server(asked, name, row, &text);
-			count++;
+			services_append_server(asked, cluster, server, &question);
 		}
 	}
-	return text.data;
+	for (size_t i = 0; i < asked->inquiry_count; i++) {
+		if (same_text(asked->inquiries[i].node, name))
+			services_begin_line(&question, asked->inquiries[i].question);
+	}
+	map_done(&question.lines);
+	arena_free(question.arena);
+	return question.text.data;
 }
 
 static void services_ask(struct services_asked *asked, struct services_node *node, char *question)
@@ -303,6 +390,7 @@ static void services_ask(struct services_asked *asked, struct services_node *nod
 	free(node->subject);
 	node->subject = question;
 	node->asked_down = node->down;
+	node->questions++;
 	bool here = node->hosts == NULL;
 	const char *folder = asked->options.cluster->services;
 	const struct discovered item = {
@@ -335,8 +423,10 @@ static bool services_is_due(const struct services_asked *asked, const struct ser
 	if (node->running || (asked->options.idle && asked->wanted == NULL))
 		return false;
 	if (asked->once)
-		return node->asked_ms == 0 ? node->down != 0 || asked->wanted != NULL
-					   : node->down != 0 && node->asked_down == 0;
+		return node->asked_ms == 0
+			       ? node->down != 0 || asked->wanted != NULL
+			       : node->down != 0 && node->down != node->asked_down &&
+					 node->failures == 0 && node->questions < ONCE_QUESTIONS;
 	if (node->asked_ms == 0 || node->down != node->asked_down)
 		return true;
 	int64_t most_ms = collector_for(SECTION_SERVICES)->interval_ms;
@@ -455,9 +545,30 @@ static void services_follow_servers(const struct services_asked *asked,
 		if (node == NULL)
 			continue;
 		/* A standby is DOWN before and after it dies: only the result of its check changes. */
-		const bool is_refused = same_text(proxy->row->texts[HAP_CHECK_STATUS], "L4CON");
-		node->down =
-			hash_mix(hash_mix(node->down, cluster->odd_proxies[i]), is_refused) | 1;
+		node->down = hash_mix(node->down, triage_fails_to_connect(proxy->row));
+		/* The port of its check becomes known later. */
+		node->down = hash_mix(
+			node->down, proxy->state == NULL ? 0 : (uint64_t)proxy->state->check_port);
+		node->down = hash_mix(node->down, cluster->odd_proxies[i]) | 1;
+	}
+}
+
+/* A node without servers is added when there is something to ask it. */
+static void services_follow_inquiries(struct services_asked *asked)
+{
+	struct utsname own;
+	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
+	for (size_t i = 0; i < asked->inquiry_count; i++) {
+		const struct inquiry *inquiry = &asked->inquiries[i];
+		struct services_node *node =
+			FIND_BY(asked->nodes, asked->count, name, inquiry->node);
+		const char *host;
+		if (node == NULL && services_find_host(asked, here, inquiry->node, &host)) {
+			services_add_node(asked, inquiry->node, host);
+			node = &asked->nodes[asked->count - 1];
+		}
+		if (node != NULL)
+			node->down = hash_text(node->down, inquiry->question) | 1;
 	}
 }
 
@@ -467,6 +578,7 @@ static void services_joined(void *user, const struct cluster *cluster)
 	asked->joined = true;
 	services_follow_nodes(asked, cluster);
 	services_follow_servers(asked, cluster);
+	services_follow_inquiries(asked);
 	services_ask_due(asked, cluster);
 }
 

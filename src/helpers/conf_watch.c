@@ -59,7 +59,9 @@ void conf_watch_load(struct conf_watch *watch, int64_t at_ms)
 {
 	for (size_t i = 0; !watch->is_loaded && i < watch->edit_count; i++) {
 		watch->edits[i].is_loaded = true;
-		watch->edits[i].at_ms = at_ms;
+		/* An edit before the first reading may have been loaded by any earlier reload. */
+		if (watch->base != NULL)
+			watch->edits[i].at_ms = at_ms;
 	}
 	watch->is_loaded = true;
 }

@@ -3,104 +3,40 @@
 
 #include "helpers/failure_reason.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <time.h>
 
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "helpers/output_read.h"
 
-#define CONTAINER_ID_LEN 64
-
-static bool failure_reason_is_letter(char c)
+/* Returns the time at the beginning of a line, or -1. Without a time zone, it is local time. */
+static int64_t failure_reason_time(const char *line, int year)
 {
-	return isalnum((unsigned char)c) || c == '_';
-}
-
-/* Whether a line contains one of "a|b c|d" without a letter beside it. */
-static bool failure_reason_has(const char *line, const char *words, bool any_case)
-{
-	for (const char *word = words; *word != '\0'; word += strspn(word, "|")) {
-		size_t len = strcspn(word, "|");
-		for (const char *at = line; *at != '\0'; at++) {
-			bool same = any_case ? strncasecmp(at, word, len) == 0
-					     : strncmp(at, word, len) == 0;
-			if (same && (at == line || !failure_reason_is_letter(at[-1])) &&
-			    !failure_reason_is_letter(at[len]))
-				return true;
-		}
-		word += len;
-	}
-	return false;
-}
-
-/* Whether a line is the last one of a Python traceback: "sqlalchemy.exc.OperationalError: …". */
-static bool failure_reason_is_exception(const char *line)
-{
-	size_t len = 0;
-	while (failure_reason_is_letter(line[len]) || line[len] == '.')
-		len++;
-	return line[len] == ':' && ((len > 5 && memcmp(line + len - 5, "Error", 5) == 0) ||
-				    (len > 9 && memcmp(line + len - 9, "Exception", 9) == 0));
-}
-
-/* The same behind a prefix: oslo.log begins each line of a traceback with the time, the level and the logger. */
-static bool failure_reason_has_exception(const char *line)
-{
-	for (const char *at = strchr(line, ' '); at != NULL; at = strchr(at + 1, ' ')) {
-		if (failure_reason_is_exception(at + 1))
-			return true;
-	}
-	return false;
-}
-
-/* Whether a line is from podman or Docker, about a container, and not from its program. */
-static bool failure_reason_is_event(const char *line)
-{
-	size_t digits = 0;
-	for (const char *c = line; *c != '\0' && digits < CONTAINER_ID_LEN; c++)
-		digits = isxdigit((unsigned char)*c) ? digits + 1 : 0;
-	return digits == CONTAINER_ID_LEN || text_has_prefix(line, "conmon ") ||
-	       strchr(line, ' ') == NULL;
-}
-
-static enum failure_reason_rank failure_reason_rank_line(const char *line)
-{
-	if (failure_reason_is_event(line))
-		return LAST_WORDS_NONE;
-	if (failure_reason_has(
-		    line,
-		    "ERROR|CRITICAL|FATAL|PANIC|emerg|crit|Syntax error|Address already in "
-		    "use",
-		    false) ||
-	    failure_reason_is_exception(line))
-		return LAST_WORDS_STRONG;
-	return failure_reason_has(
-		       line,
-		       "error|fatal|panic|failed|denied|refused|cannot|invalid|unable|no such "
-		       "file",
-		       true)
-		       ? LAST_WORDS_WEAK
-		       : LAST_WORDS_ANY;
-}
-
-/* Returns the time at the beginning of a line, or -1. Logs of podman have the time zone, those of OpenStack's services and
- * uWSGI are in local time. */
-static int64_t failure_reason_time(const char *line)
-{
-	struct tm tm = { .tm_isdst = -1 };
+	static const char *const formats[] = {
+		"%Y-%m-%d %T", /* OpenStack, PostgreSQL, MariaDB */
+		"%Y/%m/%d %T", /* nginx */
+		"%a %b %d %T %Y", /* uWSGI */
+		"%a %b %d %T", /* Apache, which has microseconds before the year */
+		"%d %b %Y %T", /* Redis */
+		"%b %d %T", /* syslog, Pacemaker */
+	};
 	char word[40];
 	int64_t at_ms;
-	snprintf(word, sizeof(word), "%.*s", (int)strcspn(line, " "), line);
+	int skipped = *line == '[';
+	sscanf(line, "%*[0-9]:%*1[MSCX] %n", &skipped); /* Redis's process ID and role */
+	line += skipped;
+	snprintf(word, sizeof(word), "%.*s", (int)strcspn(line, " ]"), line);
 	if (strchr(word, 'T') != NULL && clock_parse(word, NULL, &at_ms))
 		return at_ms;
-	const char *end = strptime(line, "%Y-%m-%d %H:%M:%S", &tm);
-	if (end == NULL)
-		end = strptime(line, "%a %b %d %H:%M:%S %Y", &tm);
-	return end == NULL ? -1 : (int64_t)mktime(&tm) * 1000;
+	for (size_t i = 0; i < ARRAY_SIZE(formats); i++) {
+		struct tm tm = { .tm_year = year, .tm_isdst = -1 };
+		if (strptime(line, formats[i], &tm) != NULL)
+			return (int64_t)mktime(&tm) * 1000;
+	}
+	return -1;
 }
 
 /* Skips "2026-12-23T14:12:08.123+00:00 stdout F ", which a log of podman has before each line. */
@@ -114,26 +50,36 @@ static char *failure_reason_without_stream(char *line)
 										   : line;
 }
 
+/* The message in "… TAG…]: MESSAGE", or NULL. */
+static char *failure_reason_after(char *line, const char *tag)
+{
+	char *at = strstr(line, tag);
+	char *end = at == NULL ? NULL : strstr(at, "]:");
+	return end == NULL ? NULL : end + 2 + strspn(end + 2, " \t");
+}
+
 void failure_reason_read(struct failure_reason *words, char *log, int64_t since_ms)
 {
 	bool follows = false; /* the last line was kept, and ends with a colon */
 	bool is_other = false;
 	int64_t raised_ms = -1; /* the time of the kept line, if it has an exception */
+	struct tm since = { .tm_year = 0 };
+	localtime_r(&(time_t){ since_ms / 1000 }, &since);
 	for (char *line; (line = output_next_line(&log)) != NULL;) {
-		int64_t at_ms = failure_reason_time(line);
+		int64_t at_ms = failure_reason_time(line, since.tm_year);
 		if (at_ms >= 0)
 			is_other = at_ms / 1000 < since_ms / 1000 ||
 				   (words->until_ms != 0 && at_ms > words->until_ms);
 		char *text = failure_reason_without_stream(line);
-		enum failure_reason_rank rank =
-			is_other ? LAST_WORDS_NONE : failure_reason_rank_line(text);
+		if (words->tag != NULL && (text = failure_reason_after(text, words->tag)) == NULL)
+			continue;
+		enum error_rank rank = is_other ? ERROR_RANK_NONE : error_text_rank(text);
 		size_t len = strlen(text);
-		const bool is_raised =
-			rank == LAST_WORDS_STRONG && failure_reason_has_exception(text);
+		const bool is_raised = rank >= ERROR_RANK_STRONG && error_text_has_exception(text);
 		/* The notes and empty lines that end a traceback. */
 		if (at_ms >= 0 && at_ms == raised_ms && !is_raised && !follows)
 			continue;
-		if (rank != LAST_WORDS_NONE && rank >= words->rank) {
+		if (rank != ERROR_RANK_NONE && rank >= words->rank) {
 			raised_ms = is_raised ? at_ms : -1;
 			words->rank = rank;
 			bytes_reset(&words->text);

@@ -9,17 +9,11 @@
 #include <stdint.h>
 
 #include "base/bytes.h"
-
-/* How well a line explains a failure. */
-enum failure_reason_rank {
-	LAST_WORDS_NONE = 0, /* there is no line */
-	LAST_WORDS_ANY, /* the last line of the log */
-	LAST_WORDS_WEAK, /* something failed or was refused */
-	LAST_WORDS_STRONG, /* the line has the level of an error, or names an exception */
-};
+#include "model/units/error_text.h"
 
 struct failure_reason {
-	enum failure_reason_rank rank;
+	enum error_rank rank;
+	const char *tag; /* in a shared log, only lines with "TAG…]:" count; or NULL */
 	int64_t until_ms; /* later lines are left out; 0: none are */
 	struct bytes text; /* the line, and the next one if it ends with a colon */
 };

@@ -70,8 +70,7 @@ static const char *owner_read_group(struct arena *arena, const char *pid)
 		       : output_find_value(arena, text, "name=systemd:");
 }
 
-/* The processes of a control group, one on each line. */
-static char *owner_processes(struct arena *arena, const char *group)
+char *owner_processes(struct arena *arena, const char *group)
 {
 	static const char *const places[] = { "", "/unified", "/systemd" };
 	char *text = NULL;
@@ -290,7 +289,9 @@ const char *owner_read_socket_group(const char *line, struct arena *arena)
 static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
 {
 	const char *address = line + strspn(line, " ");
-	for (int i = 0; i < 3; i++) {
+	int64_t columns[3] = { 0 }; /* the state, the accept queue's length, and its limit */
+	for (size_t i = 0; i < ARRAY_SIZE(columns); i++) {
+		num_i64_bytes(address, strcspn(address, " "), 0, INT64_MAX, &columns[i]);
 		address += strcspn(address, " ");
 		address += strspn(address, " ");
 	}
@@ -298,6 +299,7 @@ static void owner_add_line(struct arena *arena, const char *line, struct vec *ou
 		return;
 	struct listener *listener = vec_add(out, sizeof(*listener));
 	listener->address = arena_strndup(arena, address, strcspn(address, " "));
+	listener->is_backlogged = columns[1] > columns[2];
 	listener->inode = output_find_value(arena, line, " ino:");
 	listener->owner.group = text_or(owner_read_socket_group(line, arena), "");
 }
@@ -584,9 +586,11 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 	output_run(argv, &text);
 	char *rest = text.data;
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
+		const bool is_inactive = strstr(line, " inactive ") != NULL;
 		line[strcspn(line, " ")] = '\0';
 		const char *core = owner_core_name(arena, line);
-		int fit = owner_rate_match(wanted, core);
+		/* A package's unused unit may have the same name as a deployment's. */
+		int fit = 2 * owner_rate_match(wanted, core) - is_inactive;
 		if (fit <= best || holder_of_unit(line) != HOLDER_NONE)
 			continue;
 		best = fit;

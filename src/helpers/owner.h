@@ -35,6 +35,7 @@ static inline bool owner_is_known(const struct owner *owner)
 struct listener {
 	const char *address; /* as ss prints it: "127.0.0.1:8774", "*:80" */
 	const char *inode; /* of the socket; NULL: unknown */
+	bool is_backlogged; /* its accept queue is full */
 	bool examined; /* owner_examine() has run */
 	struct owner owner;
 };
@@ -60,6 +61,9 @@ bool owner_is_service(const struct owner *owner);
 
 /* Whether any process in the owner's control group runs as this user, as the workers of a web server may. */
 bool owner_has_user(const struct owner *owner, int64_t uid, struct arena *arena);
+
+/* The processes of a control group, one on each line. */
+char *owner_processes(struct arena *arena, const char *group);
 
 /* Whether a unit has processes. False also for one outside of system.slice. */
 bool owner_unit_runs(const char *unit, struct arena *arena);

@@ -31,9 +31,11 @@
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/stop_requests.h"
+#include "helpers/suspects.h"
 #include "model/names.h"
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
+#include "model/units/triage.h"
 
 /* Limits for the printed end of a log. */
 
@@ -168,9 +170,13 @@ struct service_asked {
 	const char *address;
 	bool down;
 	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
+	int64_t until_ms; /* when the operation of `resource` ended */
+	bool is_unreached;
+	bool is_http;
 	bool lines; /* the end of its log must be printed */
 	const char *server; /* BACKEND/SERVER in HAProxy, or NULL, as all below */
 	const char *proxy;
+	const char *resource;
 	struct owner noted;
 	const char *logs[SERVICE_LOGS_MAX];
 	size_t log_count;
@@ -182,7 +188,7 @@ struct service_asked {
 /* Parses an argument, which is cut into its words. False if it is invalid. */
 static bool service_asked_read(char *text, struct service_asked *out)
 {
-	int64_t ago_s;
+	int64_t seconds;
 	*out = (struct service_asked){ .address = strsep(&text, " "), .noted.group = "" };
 	for (char *word; (word = strsep(&text, " ")) != NULL;) {
 		const char *value = strchr(word, '=');
@@ -191,8 +197,18 @@ static bool service_asked_read(char *text, struct service_asked *out)
 		value++;
 		if (text_has_prefix(word, "down="))
 			out->down = true;
-		else if (text_has_prefix(word, "ago=") && num_i64(value, 0, INT32_MAX, &ago_s))
-			out->failing_ms = MAX(clock_wall_ms() - ago_s * 1000, 1);
+		else if (text_has_prefix(word, "ago=") && num_i64(value, 0, INT32_MAX, &seconds))
+			out->failing_ms = MAX(clock_wall_ms() - seconds * 1000, 1);
+		else if (text_has_prefix(word, "from=") && num_i64(value, 1, UINT32_MAX, &seconds))
+			out->failing_ms = seconds * 1000;
+		else if (text_has_prefix(word, "until=") && num_i64(value, 1, UINT32_MAX, &seconds))
+			out->until_ms = seconds * 1000;
+		else if (text_has_prefix(word, "resource="))
+			out->resource = value;
+		else if (text_has_prefix(word, "unreached="))
+			out->is_unreached = true;
+		else if (text_has_prefix(word, "http="))
+			out->is_http = true;
 		else if (text_has_prefix(word, "lines="))
 			out->lines = true;
 		else if (text_has_prefix(word, "server="))
@@ -236,10 +252,12 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 	struct bytes text = { 0 };
 	const char *journal[12] = { "journalctl", "--quiet", "--no-pager", "--output=cat",
 				    "--lines=200" };
-	const char *const printed[] = { owner->engine, "logs", "--tail=200", owner->container,
-					NULL };
+	const char *since =
+		arena_printf(arena, "%" PRId64 ".%03d", since_ms / 1000, (int)(since_ms % 1000));
+	const char *const printed[] = { owner->engine, "logs",           "--tail=200", "--since",
+					since,         owner->container, NULL };
 	size_t count = 5;
-	journal[count++] = arena_printf(arena, "--since=@%" PRId64, since_ms / 1000);
+	journal[count++] = arena_printf(arena, "--since=@%s", since);
 	if (words->until_ms != 0)
 		journal[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
 	for (size_t i = 0; i < asked->log_count; i++) {
@@ -257,31 +275,37 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 	if (owner->container != NULL)
 		journal[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
 	bytes_reset(&text);
-	if (words->rank < LAST_WORDS_STRONG && owner_is_known(owner) && output_run(journal, &text))
+	if (words->rank < ERROR_RANK_STRONG && owner_is_known(owner) && output_run(journal, &text))
 		failure_reason_read(words, text.data, 0);
 	bytes_reset(&text);
-	if (words->rank < LAST_WORDS_WEAK && owner->engine != NULL && owner->container != NULL &&
+	if (words->rank < ERROR_RANK_WEAK && owner->engine != NULL && owner->container != NULL &&
 	    container_engine_query(printed, arena, &text))
 		failure_reason_read(words, text.data, since_ms);
 	bytes_done(&text);
 }
 
-/* Returns the line that explains a failure between two times; `until_ms` 0: until now. NULL: no readable log explains it. The last
- * line of a service that has exited is telling in any case, but that of a running one only if it is an error. */
+/* Frees a search, and returns its line, masked, if that has at least this rank; else NULL. */
+static const char *service_take_error(struct failure_reason *words, enum error_rank least,
+				      struct arena *arena)
+{
+	char line[LOG_REASON_SIZE];
+	const char *found = NULL;
+	if (words->rank >= least)
+		found = arena_strdup(arena, service_log_clean(words->text.data, words->text.len,
+							      line, sizeof(line)));
+	bytes_done(&words->text);
+	return found;
+}
+
+/* Returns the error that was logged between two times, or NULL. `until_ms` 0: until now. */
 static const char *service_find_reason(const struct service_asked *asked, const struct owner *owner,
 				       enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				       struct arena *arena)
 {
 	const struct owner open = service_log_restrict(owner, claim, arena);
-	struct failure_reason words = { .rank = LAST_WORDS_NONE, .until_ms = until_ms };
-	char log_reason[LOG_REASON_SIZE];
-	const char *found = NULL;
+	struct failure_reason words = { .until_ms = until_ms };
 	service_search_logs(asked, &open, since_ms, arena, &words);
-	if (words.rank >= (claim == CLAIM_LISTENS ? LAST_WORDS_WEAK : LAST_WORDS_ANY))
-		found = arena_strdup(arena, service_log_clean(words.text.data, words.text.len,
-							      log_reason, sizeof(log_reason)));
-	bytes_done(&words.text);
-	return found;
+	return service_take_error(&words, ERROR_RANK_WEAK, arena);
 }
 
 /* systemd restarts a service again and again: failures without a pause of this length count as one. */
@@ -329,7 +353,7 @@ static void service_failures_print(const struct service_asked *asked, const stru
 	};
 	char when[CLOCK_MOMENT_SIZE];
 	char node[256] = "";
-	const char *why = service_reason(&service, arena);
+	const char *why = triage_unit(&service, NULL, at_ms, arena).text;
 	gethostname(node, sizeof(node) - 1);
 	printf("%s %s holter-service-ask[%d]: %s lost its service: %s %s failed%s%s\n",
 	       clock_moment(at_ms, when), node, (int)getpid(), asked->server,
@@ -372,8 +396,8 @@ static void service_failures_find(const struct service_asked *asked, const struc
 	bytes_done(&text);
 }
 
-/* A failure before systemd's last start counts, too. */
-#define BEFORE_LAST_TRY_MS 30000
+/* HAProxy may not have checked a unit yet that started less than this long ago. */
+#define JUST_STARTED_MS 10000
 
 /* State of a unit in systemd. */
 struct unit_state {
@@ -448,7 +472,8 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 {
 	const char *const argv[] = { owner->engine, "inspect",
 				     "--format={{.State.Status}} {{.State.ExitCode}} "
-				     "{{json .State.FinishedAt}}",
+				     "{{json .State.FinishedAt}} {{json .State.StartedAt}} "
+				     "oom={{.State.OOMKilled}}",
 				     owner->container, NULL };
 	struct unit_state state = { .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
 	struct bytes text = { 0 };
@@ -462,6 +487,11 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 		if (!same_text(state.active, "exited") || ended == NULL ||
 		    !clock_parse(ended, NULL, &state.since_ms))
 			state.since_ms = -1;
+		const char *begun = strsep(&rest, "\"") == NULL ? NULL : strsep(&rest, "\"");
+		if (begun == NULL || !clock_parse(begun, NULL, &state.begun_ms))
+			state.begun_ms = -1;
+		if (strstr(text_or(rest, ""), "oom=true") != NULL && state.since_ms >= 0)
+			state.result = "oom-kill";
 	}
 	return state;
 }
@@ -570,18 +600,39 @@ static void service_print_owner(const struct owner *owner)
 		printf("resource %s\n", owner->resource);
 }
 
+/* From when on a log line can be the reason: this run wrote it, around the time of the failure. */
+static int64_t service_failing_since(const struct service_asked *asked,
+				     const struct unit_state *state)
+{
+	const int64_t begun_ms = MAX(state->begun_ms, 0);
+	if (text_is_choice("active|running|paused", state->active))
+		return MAX(begun_ms, asked->failing_ms);
+	/* In a restart loop, the last attempt may not have logged anything yet. */
+	const bool is_looping = same_text(state->sub, "auto-restart") ||
+				!same_text(text_or(state->restarts, "0"), "0");
+	if (state->since_ms < 0)
+		return MAX(begun_ms, asked->failing_ms);
+	return MAX(is_looping ? 0 : begun_ms, state->since_ms - FAILURES_BEFORE_MS);
+}
+
+/* `listener` NULL: the owner is not listening. */
 static void service_print_reason(const struct service_asked *asked, const struct owner *owner,
-				 const struct unit_state *state, enum service_claim claim,
+				 const struct unit_state *state, const struct listener *listener,
 				 struct arena *arena)
 {
-	bool runs = text_is_choice("active|running|paused", state->active);
-	int64_t since_ms =
-		state->begun_ms < 0 ? 0 : state->begun_ms - (runs ? 0 : BEFORE_LAST_TRY_MS);
-	if (runs)
-		since_ms = MAX(since_ms, asked->failing_ms);
-	const char *log_reason = service_find_reason(asked, owner, claim, since_ms, 0, arena);
-	if (log_reason != NULL)
-		printf("said %s\n", log_reason);
+	enum service_claim claim = service_has_failed(state) ? CLAIM_FAILED : CLAIM_NONE;
+	if (listener != NULL)
+		claim = CLAIM_LISTENS;
+	struct suspects_case failing = { .owner = owner,
+					 .listener = listener,
+					 .since_ms = service_failing_since(asked, state),
+					 .is_http = asked->is_http };
+	failing.error = service_find_reason(asked, owner, claim, failing.since_ms, 0, arena);
+	if (failing.error != NULL)
+		printf("said %s\n", failing.error);
+	else if (geteuid() == 0 && claim != CLAIM_NONE)
+		printf("healthy %s\n", reason_suspect_word(SUSPECT_LOG));
+	suspects_print(&failing, arena);
 }
 
 static void service_print_stops(const struct owner *owner, struct arena *arena)
@@ -637,13 +688,22 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 			      const struct listener *listener, struct arena *arena)
 {
 	const struct owner *owner = &listener->owner;
-	if (!service_print_listener(asked, owner, arena) || owner_is_pacemaker(owner))
+	const bool is_failing = asked->down || asked->failing_ms != 0;
+	if (!service_print_listener(asked, owner, arena) || owner_is_pacemaker(owner)) {
+		if (is_failing)
+			suspects_print(
+				&(struct suspects_case){ .owner = owner, .listener = listener },
+				arena);
 		return;
+	}
 	const struct unit_state state = service_ask_state(owner, arena);
 	service_print_state(owner, &state, arena);
 	service_print_shares(owner, listeners, listener);
-	if (asked->down || asked->failing_ms != 0) {
-		service_print_reason(asked, owner, &state, CLAIM_LISTENS, arena);
+	if (asked->is_unreached && !listener->is_backlogged && !service_has_failed(&state) &&
+	    clock_wall_ms() - state.begun_ms > JUST_STARTED_MS)
+		printf("filtered yes\n");
+	if (is_failing) {
+		service_print_reason(asked, owner, &state, listener, arena);
 		service_print_stops(owner, arena);
 	}
 	if (asked->lines)
@@ -675,8 +735,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 		return;
 	const struct unit_state state = service_ask_state(owner, arena);
 	service_print_state(owner, &state, arena);
-	service_print_reason(asked, owner, &state,
-			     service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE, arena);
+	service_print_reason(asked, owner, &state, NULL, arena);
 	service_print_stops(owner, arena);
 	if (asked->lines)
 		service_log_print(asked->logs, asked->log_count, owner, CLAIM_NONE, arena);
@@ -735,12 +794,77 @@ static enum service_tenure service_judge_tenure(const struct service_asked *aske
 	return TENURE_INTRUDER;
 }
 
+/* Pacemaker's log grows fast during a recovery. */
+#define AGENT_LOG_TAIL ((size_t)2 << 20)
+
+/* The error that a resource's agent logged during the failed operation, or NULL. */
+static const char *service_find_agent_error(const struct service_asked *asked, struct arena *arena)
+{
+	static const char *const logs[] = { "/var/log/pacemaker/pacemaker.log",
+					    "/var/log/cluster/corosync.log" };
+	struct failure_reason words = { .tag = arena_printf(arena, "(%s)[", asked->resource),
+					.until_ms = asked->until_ms };
+	for (size_t i = 0; i < ARRAY_SIZE(logs) && words.rank == ERROR_RANK_NONE; i++) {
+		struct bytes text = { 0 };
+		if (output_read_tail(logs[i], AGENT_LOG_TAIL, &text))
+			failure_reason_read(&words, text.data, asked->failing_ms);
+		bytes_done(&text);
+	}
+	return service_take_error(&words, ERROR_RANK_STRONG, arena);
+}
+
+/* Prints who is listening on a port that an error names, as in "could not bind to [::]:80". */
+static void service_print_port_holder(const char *error, const struct vec *listeners,
+				      struct arena *arena)
+{
+	error = error_text_message(error);
+	VEC_FOREACH (struct listener, listener, listeners) {
+		const struct owner *owner = &listener->owner;
+		const char *port = strrchr(listener->address, ':');
+		const char *at = port == NULL ? NULL : strstr(error, port);
+		if (at == NULL || strspn(at + strlen(port), "0123456789:") > 0)
+			continue;
+		owner_examine(listener, arena);
+		/* The resource itself may have started since. */
+		if (!owner_is_known(owner) || owner_is_pacemaker(owner))
+			continue;
+		printf("taken %s\n", text_or(owner->container, owner->unit));
+		return;
+	}
+}
+
+/* The program's own error says more than its agent's. */
+static void service_answer_resource(const struct service_asked *asked, const struct vec *listeners,
+				    struct arena *arena)
+{
+	const struct owner *owner = &asked->noted;
+	const struct unit_state state = service_ask_state(owner, arena);
+	const enum service_claim claim = service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE;
+	struct suspects_case failing = { .owner = owner, .since_ms = asked->failing_ms };
+	failing.error =
+		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
+	if (failing.error == NULL)
+		failing.error = service_find_agent_error(asked, arena);
+	if (claim == CLAIM_FAILED)
+		service_print_state(owner, &state, arena);
+	if (failing.error != NULL)
+		printf("said %s\n", failing.error);
+	if (error_text_kind(failing.error) == REASON_PORT_TAKEN &&
+	    !same_text(state.active, "active"))
+		service_print_port_holder(failing.error, listeners, arena);
+	suspects_print(&failing, arena);
+}
+
 static void service_answer_one(struct service_asked *asked, const struct vec *listeners,
 			       struct arena *arena)
 {
 	const struct listener *listener = owner_find(listeners, asked->address, arena);
 	struct owner expected;
 	printf("service %s\n", asked->address);
+	if (asked->resource != NULL) {
+		service_answer_resource(asked, listeners, arena);
+		return;
+	}
 	if (listener == NULL) {
 		if (!service_find_expected(asked, arena, &expected)) {
 			/* An empty list may mean that the sockets could not be listed. */

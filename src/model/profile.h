@@ -34,6 +34,7 @@ struct profile {
 	const char *programs; /* as they name themselves in logs */
 	const char *words; /* that suggest it in a name chosen by an operator */
 	const char *checks; /* URIs of its health checks */
+	const char *checker; /* the usual unit behind a separate health check port */
 	const char *primary_checks; /* URIs or expected strings that only a primary passes */
 	const char *replica_checks;
 	int standby_status; /* the HTTP status with which a standby declines a check; 0: none */

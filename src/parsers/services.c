@@ -83,6 +83,21 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 	}
 }
 
+/* `value`: "SUSPECT [SUBJECT]" */
+static void services_read_suspect(struct services_build *b, struct node_service *item,
+				  bool is_healthy, char *value)
+{
+	const char *word = strsep(&value, " ");
+	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
+		if (strcmp(word, reason_suspect_word(i)) != 0)
+			continue;
+		if (is_healthy)
+			item->healthy |= 1U << i;
+		else
+			item->faults[i] = arena_strdup(b->arena, text_or(value, ""));
+	}
+}
+
 static void services_read_line(struct services_build *b, const char *key, char *value)
 {
 	if (strcmp(key, "root") == 0) {
@@ -113,6 +128,12 @@ static void services_read_line(struct services_build *b, const char *key, char *
 		item->clustered = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "successor") == 0)
 		item->successor = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "filtered") == 0)
+		item->filtered = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "full") == 0)
+		item->full_mount = arena_strdup(b->arena, value);
+	else if (text_is_choice("healthy|fault", key))
+		services_read_suspect(b, item, strcmp(key, "healthy") == 0, value);
 	else
 		services_read_fact(b, item, key, value);
 }

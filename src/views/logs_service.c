@@ -8,11 +8,13 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
 #include "model/units/services.h"
+#include "model/units/triage.h"
 #include "model/world.h"
 #include "report/problems/about.h"
 #include "report/tables/list.h"
@@ -101,8 +103,7 @@ void logs_service_draw(const struct logs_service *service, const struct world_cl
 		asked == NULL || asked->section == NULL ? NULL : asked->section->data.services;
 	const struct service_words *lines =
 		answer != NULL && answer->count > 0 ? &answer->items[0].lines : &s->lines;
-	const char *reason =
-		service_is_down(s) || s->log_reason != NULL ? service_reason(s, arena) : NULL;
+	const char *reason = triage_unit(s, NULL, clock_wall_ms(), arena).text;
 	/* Show the newest line, unless the person has scrolled. */
 	bool at_end = page->count == 0 || page->top + (size_t)page->height >= page->count;
 	page_begin(page, rect.width);

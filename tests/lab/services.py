@@ -199,7 +199,7 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
         undeclared = holter(lab, "fix", "server-down:web/node1", "--yes")
         assert undeclared.returncode == 4 and "may hold data" in undeclared.stdout, undeclared.stdout + undeclared.stderr
         shown = fix(4, "--wait=2s")
-        assert shown.count("verifying the result") == 1 and "(manual): fix the configuration of web" in shown, shown
+        assert shown.count("verifying the result") == 1 and "(manual): fix the error logged by web" in shown, shown
         shown = fix(4)
         assert "it failed within the last hour" in shown and "verifying the result" not in shown, shown
         os.unlink(f"{files}/broken")

@@ -68,7 +68,7 @@ def check_frame(cluster, name, section, good, unjudged):
     for number, problem in enumerate(problems):
         where = f".problems[{number}]"
         keys = {"severity", "code", "subject", "text", "since", "evidence", "command", "cause", "acknowledged",
-                "otherwise", "otherwise_command", "steps", "change"}
+                "otherwise", "otherwise_command", "steps", "change", "reason"}
         yield from differences(sorted(keys), sorted(problem), where)
         if problem["code"] not in codes or problem["severity"] not in SEVERITIES[1:] or not problem["text"]:
             yield f"{where} is {problem!r}"

@@ -245,6 +245,27 @@ static void a_reload_is_blamed_for_the_section_that_it_has_changed(void **state)
 	}
 }
 
+static void an_edit_that_cannot_have_the_effect_is_only_a_note(void **state)
+{
+	static const char *const lines[] = { "\tdescription shop", "\thttp-request deny",
+					     "timeout check 1s\ttimeout check 5s",
+					     "\tserver b :8080", "\t" };
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
+		const char *edit = arena_printf(arena,
+						"edit\thaproxy\t/etc/haproxy/"
+						"haproxy.cfg\t1763999990000\t1\tbackend web\t%s\n",
+						lines[i]);
+		struct judged judged = judge_balancer("DOWN", edit, NULL);
+		const struct problem *p = judged_find(&judged, "backend-down", "web");
+		assert_null(p->change);
+		assert_null(strstr(p->text, "haproxy.cfg"));
+		assert_non_null(strstr(p->evidence, "; note: "));
+		judged_done(&judged);
+	}
+	arena_free(arena);
+}
+
 static void an_inspection_needs_its_program_and_its_log(void **state)
 {
 	struct judged judged = judge_balancer("UP", "lacks\tnc\nlogs-no-requests\n", NULL);
@@ -411,6 +432,7 @@ int main(void)
 		cmocka_unit_test(only_options_that_place_resources_are_blamed),
 		cmocka_unit_test(no_constraint_is_blamed_for_a_fault_of_replication),
 		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
+		cmocka_unit_test(an_edit_that_cannot_have_the_effect_is_only_a_note),
 		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
 		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),
 		cmocka_unit_test(only_holters_own_ban_is_cleared_unattended),

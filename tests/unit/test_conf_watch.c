@@ -127,6 +127,8 @@ static void of_an_earlier_edit_only_the_time_is_known(void **state)
 	conf_watch_read(&watch, WRONG_PORT, &recent, 2000);
 	assert_int_equal(watch.edit_count, 1);
 	assert_true(watch.edits[0].was == NULL && watch.edits[0].is == NULL);
+	conf_watch_load(&watch, recent.at_ms + CLOCK_MINUTE_MS);
+	assert_int_equal(watch.edits[0].at_ms, recent.at_ms);
 	watch_done(&watch);
 	/* The file with which the daemon was started is no edit. */
 	watch = (struct conf_watch){ .text = NULL };

@@ -186,16 +186,14 @@ static void a_paused_container_is_not_restarted_unattended(void **state)
 		"L7TOUT", NULL,
 		"service 192.0.2.1:80\nfound listens\nengine podman\ncontainer web\nstate paused "
 		"\n",
-		"do service-restart web/oak (low); fix-file; do service-restart web/oak (low)");
+		"do service-restart web/oak (low)");
 }
 
 static void a_node_on_which_all_services_are_late_is_checked_before_them(void **state)
 {
 	assert_first_steps("L7TOUT", "L7TOUT", WEB API,
 			   "repair-link; do service-restart web/oak (unattended); "
-			   "do service-restart api/oak (unattended); fix-file; "
-			   "do service-restart web/oak (unattended); "
-			   "do service-restart api/oak (unattended)");
+			   "do service-restart api/oak (unattended); inspect; inspect");
 }
 
 int main(void)

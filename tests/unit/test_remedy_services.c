@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "model/network/network.h"
+#include "model/reason.h"
 #include "model/remedy.h"
 #include "model/server_state.h"
 #include "model/tri.h"
@@ -87,8 +88,8 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 	static const struct {
 		const char *units, *expected;
 	} rows[] = {
-		{ FAILED, "service-restart web/oak (unattended); fix-file web on oak; "
-			  "service-restart web/oak; !repair-database; !unblock-traffic" },
+		{ FAILED, "service-restart web/oak (unattended); inspect on oak; "
+			  "!fix-file; !repair-database; !unblock-traffic" },
 		{ FAILED "shares 192.0.2.1:81\n", "service-restart web/oak (unattended)" },
 		{ RUNS "since 1\n", "service-restart web/oak (unattended)" },
 		{ STOPPED, "service-restart web/oak (low)" },
@@ -96,11 +97,11 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 		{ RUNS "stops api.service\n", "service-restart web/oak (stops)" },
 		{ UNIT("80", "guessed", "web", "active running"),
 		  "service-restart web/oak (stops)" },
-		{ FAILED "pacemaker yes\n", "!service-restart; fix-file web" },
+		{ FAILED "pacemaker yes\n", "!service-restart; inspect on oak" },
 		{ FAILED "taken nginx.service\n",
 		  "free-port nginx.service on oak; service-restart" },
 		{ FAILED "taken nginx.service\ncontrolled yes\n", "free-port; !service-restart" },
-		{ NULL, "!service-restart; !power-on; fix-file web on oak" },
+		{ NULL, "!service-restart; !power-on; !fix-file" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
 		assert_site(site_new("DOWN", "L7TOUT", "UP").b, rows[i].units,
@@ -171,7 +172,7 @@ static void a_server_that_another_haproxy_reaches_is_not_restarted(void **state)
 
 static void running_units_that_all_fail_the_same_check_point_to_haproxy_cfg(void **state)
 {
-	static const char config[] = "fix-file /etc/haproxy/haproxy.cfg; service-restart";
+	static const char config[] = "fix-file /etc/haproxy/haproxy.cfg; !service-restart";
 	static const char units[] = "!fix-file /etc; service-restart web/a; service-restart web/b";
 	static const struct {
 		const char *check;
@@ -180,7 +181,8 @@ static void running_units_that_all_fail_the_same_check_point_to_haproxy_cfg(void
 	} rows[] = {
 		{ "L7STS", 404, "listens", "active running", config },
 		{ "L7STS", 503, "listens", "active running", units },
-		{ "L4CON", -1, "noted", "active running", config },
+		{ "L4CON", -1, "noted", "active running\nshares *:88", config },
+		{ "L4CON", -1, "noted", "active running", units },
 		{ "L4CON", -1, "listens", "active running", units },
 		{ "L4CON", -1, "noted", "failed failed", units },
 		{ "L7RSP", -1, "noted", "active running", units },
@@ -211,8 +213,7 @@ static void working_servers_are_restarted_last_and_never_unattended(void **state
 		enum problem_code id;
 		const char *expected;
 	} rows[] = {
-		{ PROBLEM_PROBE_FAILED,
-		  "unblock-traffic web; fix-file /etc; service-restart web/oak (stops)" },
+		{ PROBLEM_PROBE_FAILED, "unblock-traffic web; fix-file /etc; !service-restart" },
 		{ PROBLEM_TRAFFIC_STOPPED, "unblock-traffic web; fix-file /etc; !service-restart" },
 		{ PROBLEM_APPLICATION_ERRORS,
 		  "wait; service-restart web/oak (stops); !unblock-traffic; !fix-file" },
@@ -220,7 +221,7 @@ static void working_servers_are_restarted_last_and_never_unattended(void **state
 		{ PROBLEM_CONNECTIONS_RETRIED, "unblock-traffic web; service-restart" },
 		{ PROBLEM_CONNECTIONS_SLOW, "unblock-traffic web; service-restart" },
 		{ PROBLEM_SERVERS_REFUSE, "unblock-traffic web; service-restart" },
-		{ PROBLEM_ANSWERS_CUT, "unblock-traffic web; service-restart" },
+		{ PROBLEM_ANSWERS_CUT, "!unblock-traffic web; service-restart" },
 		{ PROBLEM_BACKEND_WAS_DOWN, "wait; !service-restart" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
@@ -243,7 +244,7 @@ static void an_outlier_still_serves_but_a_failing_server_does_not(void **state)
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_OUTLIER),
 		    "service-restart web/oak (stops)");
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_oak(PROBLEM_SERVER_FAILS_REQUESTS),
-		    "service-restart web/oak (low); unblock-traffic web/oak");
+		    "service-restart web/oak (low); inspect on oak; !unblock-traffic");
 }
 
 static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
@@ -253,7 +254,7 @@ static void a_drain_comes_after_a_restart_unless_none_is_possible(void **state)
 	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, problem,
 		    "service-restart web/oak; server-drain web/oak");
 	assert_site(site_new("UP", "L7OK", "UP").b, NULL, problem,
-		    "server-drain web/oak; fix-file");
+		    "server-drain web/oak; !fix-file");
 }
 
 static void only_what_an_operator_took_out_is_put_back(void **state)
@@ -303,8 +304,9 @@ static void a_flapping_server_is_not_restarted(void **state)
 {
 	struct arena *arena = arena_new();
 	const struct problem flapping = about_oak(PROBLEM_SERVER_FLAPPING);
-	assert_site(site_new("UP", "L7OK", "UP").b, RUNS, flapping,
-		    "repair-link oak; fix-file web on oak; !stop-interference; !service-restart");
+	assert_site(
+		site_new("UP", "L7OK", "UP").b, RUNS, flapping,
+		"inspect on oak; !repair-link; !fix-file; !stop-interference; !service-restart");
 	assert_site(site_new("DOWN", "L4CON", "UP").b,
 		    arena_printf(arena, STOPPED "stopped %lld\nstopped %lld\n",
 				 (long long)BUILDER_NOW_MS - 9000,
@@ -508,16 +510,59 @@ static void a_stopped_unit_is_started_and_its_server_must_come_up(void **state)
 	remedies_add_units(snapshot, "oak", STOPPED);
 	struct judged judged = judge_snapshot(snapshot);
 	const struct remedy *steps = &judged_find(&judged, "server-down", "web/oak")->steps;
-	assert_int_equal(steps->count, 3);
+	assert_int_equal(steps->count, 1);
 	assert_string_equal(steps->items[0].text, "start web on oak");
 	assert_int_equal(steps->items[0].goal, GOAL_SERVER_UP);
-	assert_mentions(steps->items[1].text, "web on oak");
 	judged_done(&judged);
+}
+
+static void the_reason_survives_the_other_facts_and_decides_the_steps(void **state)
+{
+	static const struct {
+		const char *check, *units;
+		enum reason_kind kind;
+		const char *text, *steps;
+	} rows[] = {
+		{ "L7STS", RUNS "fault space /srv\nsaid ERROR it broke\n", REASON_DISK_FULL,
+		  "(/srv is full)", "free-space /srv on oak; !service-restart; !fix-file" },
+		{ "L4CON", FAILED "fault inodes /srv\n", REASON_NO_INODES, "no free inodes",
+		  "free-space /srv on oak; service-restart" },
+		{ "L7TOUT", RUNS "fault files 1024\n", REASON_FILE_LIMIT, "limit 1024",
+		  "service-restart; fix-file web on oak" },
+		{ "L4CON", FAILED "result signal 9\nfault oom\n", REASON_NO_MEMORY,
+		  "(out of memory)", "service-restart; fix-file web" },
+		{ "L4CON", FAILED "result signal 9\nsaid ERROR it broke\n", REASON_KILLED,
+		  "(killed by SIGKILL)", "service-restart; !fix-file" },
+		{ "L4CON", FAILED "since 5000\nstopped 5000\nsaid ERROR it broke\n", REASON_STOPPED,
+		  "(L4CON): unit web on oak was stopped", "service-restart; !fix-file" },
+		{ "L4CON", FAILED "said ERROR cannot parse /etc/web.conf\n", REASON_CONFIG,
+		  "(cannot parse", "fix-file web; service-restart; !inspect" },
+		{ "L4CON", RUNS "filtered yes\n", REASON_FILTERED, "probably blocked",
+		  "unblock-traffic; !service-restart; !repair-link" },
+		{ "L7TOUT", RUNS "fault connections\n", REASON_PACKET_LOSS, "large packets",
+		  "repair-link oak; !service-restart" },
+		/* A released helper reports the last line, whatever it is. */
+		{ "L4CON", FAILED "result exit-code 1\nsaid     ^^^^\n", REASON_UNKNOWN,
+		  "(exit status 1)", "service-restart; inspect; !fix-file" },
+		{ "L7STS", RUNS "full /backup\nsaid login failed for ann\n", REASON_UNKNOWN,
+		  "(L7STS)", "inspect on oak; !free-space; !fix-file" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct snapshot *snapshot =
+			builder_snapshot(site_new("DOWN", rows[i].check, "UP").b);
+		remedies_add_units(snapshot, "oak", rows[i].units);
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(judged.problems->items[0].reason->kind, rows[i].kind);
+		assert_mentions(judged_find(&judged, "server-down", "web/oak")->text, rows[i].text);
+		assert_remedy(judged.cluster, about_oak(PROBLEM_SERVER_DOWN), rows[i].steps);
+		judged_done(&judged);
+	}
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_reason_survives_the_other_facts_and_decides_the_steps),
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
 		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
 		cmocka_unit_test(a_check_without_any_response_points_to_the_network_or_the_host),

@@ -122,18 +122,28 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		  "2026-12-23 14:12:08.123 7 ERROR api (Background on this error at: x)\n"
 		  "2026-12-23 14:12:08.123 7 ERROR api \n",
 		  "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')" },
-		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", "bye for now" },
+		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", NULL },
+		{ "Traceback (most recent call last):\n    raise error\n    ^^^^^^^^^^^\n", NULL },
+		{ "812:M 28 Dec 2026 12:59:50.442 * Unable to partial resync with replica\n"
+		  "812:M 28 Dec 2026 12:59:51.168 # CONFIG REWRITE executed with success.\n",
+		  NULL },
+		{ "INFO 0 jobs failed\nWARNING cannot read the cache\n", NULL },
+		{ "812:M 01 Jan 2001 00:00:00.168 # Fatal error loading the DB\n", NULL },
+		{ "2001/01/01 00:00:00 [emerg] 7#7: bind() failed\n", NULL },
+		{ "[Mon Jan 01 00:00:00.123456 2001] [core:error] AH00037: no\n", NULL },
+		{ "write: No space left on device\nERROR exiting\n",
+		  "write: No space left on device" },
 		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
 		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",
 		  NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct failure_reason words = { .rank = LAST_WORDS_NONE };
+		struct failure_reason words = { .rank = ERROR_RANK_NONE };
 		struct bytes log = { 0 };
 		bytes_append_string(&log, rows[i].log);
 		failure_reason_read(&words, log.data, INT64_C(1000000000000));
 		if (rows[i].words == NULL)
-			assert_int_equal(words.rank, LAST_WORDS_NONE);
+			assert_int_equal(words.rank, ERROR_RANK_NONE);
 		else
 			assert_string_equal(words.text.data, rows[i].words);
 		bytes_done(&log);

@@ -20,6 +20,7 @@
 #include "model/application.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
+#include "model/network/edits.h"
 #include "model/network/network.h"
 #include "model/units/services.h"
 
@@ -35,9 +36,6 @@
 
 /* The clock of a node may differ from ours by this much. */
 #define CLOCKS_MS CLOCK_MINUTE_MS
-
-/* Operators read the first problems only, and each is compared with all changes. */
-#define BLAMED_MOST 32
 
 /* How well a change explains a problem. */
 enum fit {
@@ -278,6 +276,17 @@ static bool blame_is_of_placement(const struct suspects *s)
 	}
 }
 
+/* Whether the scheduler reads a node attribute. */
+static bool blame_is_placing_attribute(const struct cib *cib, const char *name)
+{
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		if (same_text(cib_value(&cib->constraints[i].others, "node-attribute"), name))
+			return true;
+	}
+	return text_has_prefix_of("#health|master-|site-name", name) ||
+	       cib_asks_for_attribute(cib, name);
+}
+
 /* Whether a change can keep a resource from running, or from running in the right place. */
 static bool blame_can_misplace(const struct suspects *s, const struct old_value *f)
 {
@@ -292,7 +301,9 @@ static bool blame_can_misplace(const struct suspects *s, const struct old_value 
 		       blame_is_placed_with(s->cluster->cib, s->resource, f->owner);
 	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
 	case OLD_VALUE_PROPERTY: return text_is_choice(PLACING_PROPERTIES, f->name);
-	case OLD_VALUE_NODE_ATTRIBUTE: return !blame_is_override(f);
+	case OLD_VALUE_NODE_ATTRIBUTE:
+		return !blame_is_override(f) &&
+		       blame_is_placing_attribute(s->cluster->cib, f->name);
 	case OLD_VALUE_PARAMETER: return blame_is_kin(s->cluster->cib, s->resource, f->owner);
 	default: return false;
 	}
@@ -367,26 +378,36 @@ static bool blame_is_runtime_in_effect(const struct cluster *cluster, const stru
 	return false;
 }
 
-/* Whether a unit of a failing backend is down: that is no fault of HAProxy's configuration. */
-static bool blame_has_dead_unit(const struct suspects *s)
-{
-	for (size_t i = 0; i < s->cluster->odd_proxy_count; i++) {
-		const struct cluster_proxy *proxy =
-			&s->cluster->proxies[s->cluster->odd_proxies[i]];
-		if (proxy->row->type != HAP_SERVER || !blame_has_proxy(s, proxy->row->proxy))
-			continue;
-		const struct node_service *service = service_behind(s->cluster, proxy);
-		if (service != NULL && service_is_down(service))
-			return true;
-	}
-	return false;
-}
-
 /* Whether a problem is about the way of requests through HAProxy. */
 static bool blame_is_of_haproxy(const struct problem *p)
 {
 	return p->about.proxy != NULL || p->about.kind == THING_HAPROXY ||
 	       p->id == PROBLEM_NODE_SERVERS_DOWN || blame_is_unreached(p);
+}
+
+/* Whether the failing host has shown a reason that no setting of the cluster accounts for. */
+static bool blame_is_explained(const struct suspects *s)
+{
+	const struct reason *reason = s->problem->reason;
+	if (reason == NULL)
+		return s->problem->id == PROBLEM_PROCESS_SUSPENDED;
+	switch (reason->kind) {
+	case REASON_DISK_FULL:
+	case REASON_NO_INODES:
+	case REASON_STORAGE:
+	case REASON_FILE_LIMIT:
+	case REASON_NO_MEMORY:
+	case REASON_KILLED:
+	case REASON_FILTERED:
+	case REASON_PACKET_LOSS: return true;
+	case REASON_ERROR:
+		if (s->problem->id == PROBLEM_APPLICATION_ERRORS)
+			return true;
+		break;
+	default: break;
+	}
+	return blame_is_of_haproxy(s->problem) && reason->unit != NULL &&
+	       service_is_down(reason->unit);
 }
 
 /* Settings. */
@@ -396,10 +417,10 @@ static enum fit blame_fit(const struct suspects *s, const struct old_value *f)
 	if (f->kind == OLD_VALUE_RUNTIME)
 		return blame_is_of_haproxy(s->problem) && blame_has_proxy(s, f->owner) &&
 				       blame_is_runtime_in_effect(s->cluster, f) &&
-				       !blame_has_dead_unit(s)
+				       !blame_is_explained(s)
 			       ? FIT_IF_RECENT
 			       : FIT_NONE;
-	if (s->cluster->cib == NULL)
+	if (s->cluster->cib == NULL || blame_is_explained(s))
 		return FIT_NONE;
 	/* Ruling a constraint out is faster than searching the CIB for it. */
 	if (f->kind == OLD_VALUE_CONSTRAINT && (s->resource == NULL || !blame_can_misplace(s, f)))
@@ -478,8 +499,42 @@ static bool blame_is_section_of(const struct suspects *s, const struct network_f
 	return blame_has_proxy(s, name);
 }
 
-static bool blame_edit_fits(const struct suspects *s, const struct network_facts *facts,
-			    const struct network_edit *edit)
+static enum edit_effect blame_needed_effect(const struct problem *p)
+{
+	switch (p->id) {
+	case PROBLEM_BACKEND_DEGRADED:
+	case PROBLEM_BACKEND_DOWN:
+	case PROBLEM_BACKEND_WAS_DOWN:
+	case PROBLEM_NODE_SERVERS_DOWN:
+	case PROBLEM_SERVER_DOWN:
+	case PROBLEM_SERVER_FLAPPING:
+	case PROBLEM_SERVER_UNREACHABLE: return EDIT_BREAKS_CHECKS;
+	case PROBLEM_APPLICATION_ERRORS:
+	case PROBLEM_CLIENT_ERRORS:
+	case PROBLEM_SERVER_FAILS_REQUESTS: return EDIT_BREAKS_RESPONSES;
+	default: return EDIT_BREAKS_DELIVERY;
+	}
+}
+
+/* Whether an edited line is that of a server that passes its checks. */
+static bool blame_is_of_healthy_server(const struct suspects *s, const char *line)
+{
+	if (line == NULL || !text_has_prefix(line, "server "))
+		return false;
+	line += strlen("server ");
+	const char *name = arena_strndup(s->causes->scratch, line, strcspn(line, " "));
+	for (size_t i = 0; i < s->cluster->odd_proxy_count; i++) {
+		const struct hap_row *row = s->cluster->proxies[s->cluster->odd_proxies[i]].row;
+		if (same_text(row->name, name) &&
+		    (s->proxies.used == 0 || blame_has_proxy(s, row->proxy)))
+			return false;
+	}
+	return true;
+}
+
+/* Whether an edit concerns what fails, and was made shortly before. */
+static bool blame_edit_coincides(const struct suspects *s, const struct network_facts *facts,
+				 const struct network_edit *edit)
 {
 	const struct problem *p = s->problem;
 	const bool is_known = edit->was != NULL || edit->is != NULL;
@@ -491,35 +546,57 @@ static bool blame_edit_fits(const struct suspects *s, const struct network_facts
 	if (edit->program == EDIT_KEEPALIVED)
 		return p->id == PROBLEM_VRRP_FAULT || p->id == PROBLEM_VIP_SHARED ||
 		       blame_is_unreached(p);
-	return blame_is_of_haproxy(p) && blame_is_section_of(s, facts, edit->section) &&
-	       !blame_has_dead_unit(s);
+	return blame_is_of_haproxy(p) && blame_is_section_of(s, facts, edit->section);
 }
 
-/* Adds the first edit of each host that fits, as a struct old_value. */
+static bool blame_edit_can_cause(const struct suspects *s, const struct network_edit *edit)
+{
+	const enum problem_code code = s->problem->id;
+	const enum edit_effect needed = blame_needed_effect(s->problem);
+	if (code == PROBLEM_HAPROXY_CONF_INVALID)
+		return true;
+	/* This version was running, so it did not keep HAProxy from starting. */
+	if (code == PROBLEM_HAPROXY_DOWN || code == PROBLEM_HAPROXY_NOT_RESPONDING)
+		return false;
+	if (needed == EDIT_BREAKS_CHECKS && blame_is_of_healthy_server(s, edit->is))
+		return false;
+	return (edits_effects(edit) & needed) != 0 && !blame_is_explained(s);
+}
+
+/* Adds each host's first edit that can be the cause, as a struct old_value. Without any, an edit
+ * that only coincides becomes a note. */
 static void blame_find_edits(const struct suspects *s, struct vec *changes)
 {
 	const struct network *network = network_of(s->cluster);
+	struct arena *arena = s->causes->arena;
+	const char *note = NULL;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_facts *facts = network->hosts[i].facts;
 		for (size_t k = 0; k < facts->edit_count; k++) {
 			const struct network_edit *edit = &facts->edits[k];
-			if (!blame_edit_fits(s, facts, edit))
+			const struct old_value change = { .kind = OLD_VALUE_FILE,
+							  .owner = network->hosts[i].name,
+							  .part = edit->section,
+							  .name = edit->file,
+							  .was = edit->was,
+							  .is = edit->is,
+							  .at_ms = edit->at_ms };
+			if (!blame_edit_coincides(s, facts, edit))
 				continue;
-			VEC_ADD(changes, struct old_value, .kind = OLD_VALUE_FILE,
-				.owner = network->hosts[i].name, .part = edit->section,
-				.name = edit->file, .was = edit->was, .is = edit->is,
-				.at_ms = edit->at_ms);
-			break;
+			if (blame_edit_can_cause(s, edit)) {
+				VEC_PUSH(changes, struct old_value, change);
+				break;
+			}
+			if (note == NULL)
+				note = arena_printf(arena, "note: %s",
+						    causes_change_evidence(&change, arena));
 		}
 	}
+	if (note != NULL && changes->count == 0)
+		s->problem->evidence = causes_append(s->problem->evidence, note, arena);
 }
 
 /* Problems. */
-
-static const char *blame_append(const char *text, const char *more, struct arena *arena)
-{
-	return text == NULL || text[0] == '\0' ? more : arena_printf(arena, "%s; %s", text, more);
-}
 
 static void blame_name(const struct causes *causes, struct problem *p,
 		       const struct old_value *change, int64_t onset_ms)
@@ -528,8 +605,8 @@ static void blame_name(const struct causes *causes, struct problem *p,
 	const char *words = arena_printf(
 		arena, "%s, %s", causes_change_words(change, p->about.name, causes->scratch),
 		causes_time_words(change, onset_ms, causes->now_ms, causes->scratch));
-	p->said.then = blame_append(p->said.then, words, arena);
-	p->evidence = blame_append(p->evidence, causes_change_evidence(change, arena), arena);
+	p->said.then = causes_append(p->said.then, words, arena);
+	p->evidence = causes_append(p->evidence, causes_change_evidence(change, arena), arena);
 }
 
 /* The rule's own steps are the fallback. */
@@ -560,6 +637,8 @@ static void blame_explain(const struct suspects *s)
 		if (!blame_is_override(change) && p->id != PROBLEM_HAPROXY_CONF_INVALID)
 			revert_add_step(&reverts, s->cluster, change, causes->arena);
 	}
+	if (p->change != NULL && p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
+		p->reason = NULL;
 	blame_put_first(causes, p, &reverts);
 	vec_done(&changes);
 }
@@ -668,9 +747,9 @@ void causes_blame_changes(const struct causes *causes)
 	for (size_t i = 0; i < causes->count; i++) {
 		struct problem *p = &causes->problems[i];
 		const char *names = blame_override_names(p);
-		if (names != NULL && overridden++ < BLAMED_MOST)
+		if (names != NULL && overridden++ < CAUSES_EXAMINED_MOST)
 			blame_override(causes, p, names);
-		else if (names == NULL && blame_is_root_cause(p) && roots++ < BLAMED_MOST)
+		else if (names == NULL && blame_is_root_cause(p) && roots++ < CAUSES_EXAMINED_MOST)
 			blame_root_cause(causes, i);
 	}
 }

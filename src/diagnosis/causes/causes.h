@@ -16,6 +16,9 @@ struct arena;
 struct cluster;
 struct history;
 
+/* Operators read the first problems only, and each costs a search. */
+#define CAUSES_EXAMINED_MOST 32
+
 /* Problems that the rules have found and linked to their causes, before their texts are made. */
 struct causes {
 	const struct cluster *cluster;
@@ -33,8 +36,21 @@ void causes_blame_changes(const struct causes *causes);
 /* Whether a change of the CIB can be behind a problem, so that earlier versions of it are worth reading. */
 bool causes_may_be_in_cib(const struct problem *problem);
 
-/* evidence.c: adds the last error of each service that runs, but fails requests. */
-void causes_quote_logs(const struct causes *causes);
+/* reasons.c: gives the problems of servers, units and resources their reason, or "unknown". */
+void causes_find_reasons(const struct causes *causes);
 
-/* Whether a problem is about such a service: a server, or all servers of a backend. */
+/* Whether a problem is about a server, or all servers of a backend, that run but fail requests. */
 bool causes_wants_log(const struct problem *problem);
+
+/* A question to a node about a failed resource, or a unit without a server. */
+struct inquiry {
+	const char *node;
+	const char *name; /* of the resource or unit */
+	const char *key; /* under which the node reports it (model/units/service_wire.h) */
+	const char *question;
+	const char *exit_reason; /* that the agent gave, or NULL */
+};
+
+/* inquiry.c: false if no node can add to a problem. The texts are in `arena` or the cluster. */
+bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
+			 struct arena *arena, struct inquiry *out);

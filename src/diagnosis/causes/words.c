@@ -131,3 +131,8 @@ const char *causes_change_evidence(const struct old_value *change, struct arena 
 			    causes_change_words(change, NULL, arena), xml[0] == '\0' ? "" : ": ",
 			    xml);
 }
+
+const char *causes_append(const char *text, const char *more, struct arena *arena)
+{
+	return text == NULL || text[0] == '\0' ? more : arena_printf(arena, "%s; %s", text, more);
+}

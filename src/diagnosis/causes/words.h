@@ -18,3 +18,6 @@ const char *causes_time_words(const struct old_value *change, int64_t onset_ms, 
 
 /* For the evidence, with the exact time and, of a constraint, its XML. */
 const char *causes_change_evidence(const struct old_value *change, struct arena *arena);
+
+/* "TEXT; MORE". `text` may be NULL or empty. */
+const char *causes_append(const char *text, const char *more, struct arena *arena);

@@ -76,6 +76,14 @@ bool remedy_advises_change(const struct remedy_finder *f);
 /* TRI_TRUE if any source hears a host (model/network/liveness.h), else TRI_FALSE if ssh to it fails. */
 int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
 
+/* reasons.c */
+
+/* Asks for the repair that a reason calls for on its host. False if it has none, or is NULL. */
+bool remedy_put_reason_fix(struct remedy_finder *f, const struct reason *reason);
+
+/* Shows the log of what fails, if its node has named one. */
+void remedy_put_log(struct remedy_finder *f, const struct reason *reason);
+
 /* nodes.c */
 void remedy_for_unclean_node(struct remedy_finder *f);
 void remedy_for_offline_node(struct remedy_finder *f);

@@ -16,6 +16,7 @@
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
+#include "model/reason.h"
 #include "model/tri.h"
 
 /* Whether the advice ends with a cleanup or a refresh, after which Pacemaker tries again. */
@@ -83,6 +84,9 @@ static bool resources_put_config_fixes(struct remedy_finder *f, const char *reso
 /* The catalog's advice for an exit reason is more precise than a request to fix the cause. */
 static void resources_put_cause_fix(struct remedy_finder *f, const char *resource, const char *node)
 {
+	const struct reason *reason = f->problem->reason;
+	if (reason != NULL && reason->kind != REASON_ERROR && remedy_put_reason_fix(f, reason))
+		return;
 	const struct remedy_step *advised = &f->advice.items[f->advice.count - 2];
 	const bool is_precise = advised->task == MANUAL_OTHER && !f->problem->lacks_reason;
 	remedy_ask(f, MANUAL_FIX_FILE, resource, node,

@@ -3,6 +3,7 @@
 
 /* Remedies for a service that is down or loses requests, from the faults of the hops on its path. */
 
+#include <errno.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -11,15 +12,19 @@
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/advice.h"
 #include "model/haproxy.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
+#include "model/profile.h"
 #include "model/server_state.h"
 #include "model/tri.h"
+#include "model/units/error_text.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
+#include "model/units/triage.h"
 
 /* More servers are not listed: the steps are found again once these are back. */
 #define SERVERS_LISTED 8
@@ -32,6 +37,7 @@ struct faulty_server {
 	const char *name; /* BACKEND/SERVER */
 	const char *node; /* or NULL */
 	struct restartable restartable;
+	struct reason reason;
 	bool is_serving; /* some of its requests may succeed */
 	bool is_database;
 	enum stateful stateful;
@@ -52,11 +58,21 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 {
 	if (all->count == SERVERS_LISTED || proxy->standby != STANDBY_NONE)
 		return;
+	const struct node_service *unit = service_behind(f->cluster, proxy);
+	/* One unit may serve several ports. */
+	for (size_t i = 0; unit != NULL && i < all->count; i++) {
+		const struct node_service *other = all->items[i].restartable.service;
+		if (other != NULL && all->items[i].proxy->node == proxy->node &&
+		    service_is_same_owner(unit->unit, unit->container, other->unit,
+					  other->container))
+			return;
+	}
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
 		.name = services_server_name(f, proxy->row),
 		.node = proxy->node == CLUSTER_NONE ? NULL : f->cluster->nodes[proxy->node].name,
 		.restartable = restartable_judge(f->cluster, proxy),
+		.reason = triage_server(f->cluster, proxy, f->now_ms, f->arena),
 		.is_serving = is_serving,
 		.is_database =
 			proxy->service != 0 && f->cluster->services[proxy->service - 1].is_database,
@@ -67,7 +83,7 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 /* A database that runs and fails its check may be a donor, a replica or in recovery, which a restart would undo. */
 static bool services_can_restart(const struct faulty_server *server)
 {
-	return server->restartable.answer == RESTARTABLE_YES &&
+	return server->restartable.answer == RESTARTABLE_YES && !server->reason.is_of_checker &&
 	       (server->stateful < STATEFUL_YES || service_is_down(server->restartable.service));
 }
 
@@ -110,69 +126,6 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 		step->risk = REMEDY_RISK_STOPS;
 }
 
-/* Whether a server can be restarted, and no earlier one is served by the same unit. */
-static bool services_needs_own_restart(const struct faulty_servers *all, size_t index)
-{
-	const struct faulty_server *server = &all->items[index];
-	if (!services_can_restart(server))
-		return false;
-	const struct node_service *unit = server->restartable.service;
-	for (const struct faulty_server *earlier = all->items; earlier < server; earlier++) {
-		const struct node_service *other = earlier->restartable.service;
-		if (services_can_restart(earlier) && same_text(earlier->node, server->node) &&
-		    service_is_same_owner(unit->unit, unit->container, other->unit,
-					  other->container))
-			return false;
-	}
-	return true;
-}
-
-static void services_put_restarts(struct remedy_finder *f, const struct faulty_servers *all)
-{
-	for (size_t i = 0; i < all->count; i++) {
-		if (services_needs_own_restart(all, i))
-			services_put_restart(f, &all->items[i]);
-	}
-}
-
-static const char *services_log_reason(struct remedy_finder *f, const struct faulty_server *server)
-{
-	const struct node_service *unit = server->restartable.service;
-	return unit == NULL ? NULL : service_reason(unit, f->scratch);
-}
-
-/* Of the units that have logged the same file as their reason, only one is tried. If it starts, the steps are found again. */
-static void services_put_trial_restarts(struct remedy_finder *f, const struct faulty_servers *all)
-{
-	const char *tried = NULL;
-	for (size_t i = 0; i < all->count; i++) {
-		const char *reason = services_log_reason(f, &all->items[i]);
-		if (!services_needs_own_restart(all, i) || same_text(reason, tried))
-			continue;
-		services_put_restart(f, &all->items[i]);
-		if (reason != NULL && strstr(reason, "/etc/") != NULL)
-			tried = reason;
-	}
-}
-
-/* The node of the only server, or NULL. */
-static const char *services_only_node(const struct faulty_servers *all)
-{
-	return all->count == 1 ? all->items[0].node : NULL;
-}
-
-static void services_put_unit_fix(struct remedy_finder *f, const struct faulty_servers *all)
-{
-	const struct faulty_server *first = &all->items[0];
-	const struct node_service *unit = first->restartable.service;
-	const char *name = text_or(unit == NULL ? NULL : service_name(unit, f->arena),
-				   first->proxy->row->proxy);
-	const char *node = services_only_node(all);
-	remedy_ask(f, MANUAL_FIX_FILE, name, node,
-		   remedy_text(f, "fix the configuration of %s%s%s", name,
-			       node == NULL ? "" : " on ", text_or(node, "")));
-}
-
 static void services_put_database_repair(struct remedy_finder *f, const char *database,
 					 const char *node)
 {
@@ -193,48 +146,6 @@ static void services_put_network_checks(struct remedy_finder *f, const char *sub
 			f, MANUAL_REPAIR_LINK, node, node,
 			remedy_text(f, "check the cables, switch ports and interfaces of %s", node))
 			->goal = GOAL_PROBLEM_GONE;
-}
-
-/* Whether HAProxy's own host rejected a health check, which says nothing about the server. */
-static bool services_is_blocked_locally(const struct hap_row *row)
-{
-	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
-	return row->state == HAP_STATE_DOWN &&
-	       text_is_choice("L4CON|SOCKERR", row->texts[HAP_CHECK_STATUS]) &&
-	       (strstr(result, "Permission denied") != NULL ||
-		strstr(result, "not permitted") != NULL ||
-		strstr(result, "Network is unreachable") != NULL);
-}
-
-/* Whether a health check did not even get a refusal. */
-static bool services_is_unreached(const struct hap_row *row)
-{
-	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
-	return row->state == HAP_STATE_DOWN &&
-	       (same_text(row->texts[HAP_CHECK_STATUS], "L4TOUT") ||
-		strstr(result, "No route") != NULL || strstr(result, "unreachable") != NULL);
-}
-
-/* Whether a unit runs, and HAProxy's check asks it at a port or for a page that it does not have. */
-static bool services_is_checked_wrongly(const struct faulty_server *server)
-{
-	const struct node_service *unit = server->restartable.service;
-	const struct hap_row *row = server->proxy->row;
-	if (unit == NULL || service_is_down(unit) || row->state != HAP_STATE_DOWN)
-		return false;
-	if (same_text(row->texts[HAP_CHECK_STATUS], "L7STS"))
-		return row->numbers[HAP_CHECK_CODE] / 100 == 4;
-	return same_text(row->texts[HAP_CHECK_STATUS], "L4CON") && unit->found != SERVICE_LISTENS;
-}
-
-/* The name of a server's unit or container if something keeps stopping it, else NULL. */
-static const char *services_find_stopped_name(struct remedy_finder *f,
-					      const struct cluster_proxy *proxy)
-{
-	const struct node_service *unit = service_behind(f->cluster, proxy);
-	if (unit == NULL || !service_keeps_being_stopped(unit, f->now_ms))
-		return NULL;
-	return service_name(unit, f->arena);
 }
 
 /* Whether another HAProxy still reaches a server that has been down in this one for a while. */
@@ -311,39 +222,23 @@ static void services_put_node_checks(struct remedy_finder *f, const char *node)
 	reset->risk = REMEDY_RISK_STOPS;
 }
 
-/* Puts the steps for a server whose fault is not in its unit. False: it may be. */
-static bool services_put_outer_repair(struct remedy_finder *f, const struct faulty_server *server)
+/* Whether the fault is between HAProxy and a server's unit. */
+static bool services_is_cut_off(const struct cluster *c, const struct faulty_server *server)
 {
-	const struct hap_row *row = server->proxy->row;
-	if (server->restartable.answer == RESTARTABLE_TAKEN) {
-		const struct node_service *unit = server->restartable.service;
-		const char *intruder = unit->intruder;
-		remedy_set_goal(remedy_ask(f, MANUAL_FREE_PORT, intruder, server->node,
-					   remedy_text(f, "stop %s on %s, or give it another port",
-						       intruder, server->node)),
-				GOAL_PORT_FREE, server->name);
-		if (unit->unit != NULL && !unit->pacemaker && !unit->controlled)
-			services_put_restart(f, server);
-		return true;
-	}
+	const enum reason_kind kind = server->reason.kind;
 	if (server->node == NULL)
-		return false;
+		return kind == REASON_FORBIDDEN;
+	return kind == REASON_FORBIDDEN || kind == REASON_FILTERED || kind == REASON_UNREACHABLE ||
+	       services_is_up_elsewhere(c, server) ||
+	       remedy_host_responds(c, server->node) == TRI_FALSE;
+}
+
+static void services_put_network_repair(struct remedy_finder *f, const struct faulty_server *server)
+{
 	const struct cluster *c = f->cluster;
-	const char *stopped = services_find_stopped_name(f, server->proxy);
-	if (stopped != NULL) {
-		remedy_put_interference(f, stopped, server->node);
-		if (services_can_restart(server) && service_is_down(server->restartable.service))
-			services_put_restart(f, server);
-		return true;
-	}
 	const struct cluster_instance *instance =
 		FIND_BY(c->instances, c->instance_count, name, server->proxy->instance);
-	if (instance != NULL && services_is_up_elsewhere(c, server)) {
-		services_put_firewall_check(f, server->name, instance);
-		services_put_network_checks(f, server->name, server->node);
-		return true;
-	}
-	if (services_is_blocked_locally(row)) {
+	if (server->reason.kind == REASON_FORBIDDEN) {
 		remedy_ask(f, MANUAL_UNBLOCK, server->name, NULL,
 			   remedy_text(f,
 				       "check the routes, firewall and SELinux policy "
@@ -351,59 +246,172 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 				       "connect to %s",
 				       server->name))
 			->goal = GOAL_PROBLEM_GONE;
-		return true;
+		return;
 	}
-	const int8_t responds = remedy_host_responds(f->cluster, server->node);
-	if (responds != TRI_FALSE && services_is_late(c, server->proxy) &&
-	    services_is_node_stalled(c, server->proxy->node))
-		services_put_node_checks(f, server->node);
-	if (responds != TRI_FALSE && !services_is_unreached(row))
-		return false;
 	remedy_put_inspections(f);
-	if (responds == TRI_TRUE)
-		services_put_network_checks(f, server->name, server->node);
-	else
+	if (remedy_host_responds(c, server->node) != TRI_TRUE) {
 		remedy_put_silent_host(f, server->node);
+		return;
+	}
+	if (instance != NULL && services_is_up_elsewhere(c, server))
+		services_put_firewall_check(f, server->name, instance);
+	/* A refusal has crossed the link. */
+	const bool is_silent =
+		server->reason.kind == REASON_UNREACHABLE || services_is_late(c, server->proxy);
+	services_put_network_checks(f, server->name, is_silent ? server->node : NULL);
+}
+
+/* Whether a server is running, and lacks the port or page that HAProxy checks. */
+static bool services_is_mismatched(const struct faulty_server *server)
+{
+	const struct reason *reason = &server->reason;
+	if (reason->kind == REASON_NO_LISTENER)
+		return reason->unit->shares.count > 0 &&
+		       triage_fails_to_connect(server->proxy->row);
+	return reason->kind == REASON_BAD_CHECK;
+}
+
+/* Whether a restart can work before an operator has done anything. */
+static bool services_may_restart_help(const struct cluster *c, const struct faulty_server *server)
+{
+	const struct reason *reason = &server->reason;
+	if (!services_can_restart(server) || services_is_cut_off(c, server))
+		return false;
+	const struct node_service *unit = server->restartable.service;
+	switch (reason->kind) {
+	case REASON_BACKLOG:
+	case REASON_ERROR:
+	case REASON_FILE_LIMIT:
+	case REASON_KILLED:
+	case REASON_NO_MEMORY:
+	case REASON_STARTING:
+	case REASON_STOPPED:
+	case REASON_UNKNOWN: return true;
+	case REASON_CONFIG: return false;
+	case REASON_NO_LISTENER: return !services_is_mismatched(server);
+	/* What only the log of a dead unit shows may have passed since. */
+	default: return reason->log_line != NULL && service_is_down(unit);
+	}
+}
+
+/* The repair for the reason of something that is running, which is all that it needs. */
+static bool services_put_fix(struct remedy_finder *f, const struct reason *reason)
+{
+	if (!remedy_put_reason_fix(f, reason))
+		return false;
+	f->problem->steps.items[f->problem->steps.count - 1].goal = GOAL_PROBLEM_GONE;
 	return true;
 }
 
-/* Each server is restarted in turn. If that does not help, an operator fixes what makes them fail, and they are restarted again. */
+/* unit-start takes only the units that the host is watching. */
+static void services_put_checker_start(struct remedy_finder *f, const struct reason *reason)
+{
+	const struct network *network = network_of(f->cluster);
+	const struct network_host *host =
+		FIND_BY(network->hosts, network->host_count, name, reason->node);
+	const char *unit = reason->unit->unit;
+	const char *const words[] = { "systemctl", "start", unit };
+	const struct remedy_step *manual =
+		advice_run(f->arena, REMEDY_RISK_LOW, reason->node, words, ARRAY_SIZE(words));
+	if (manual == NULL)
+		return;
+	const bool is_watched =
+		host != NULL &&
+		FIND_BY(host->facts->listeners, host->facts->listener_count, name, unit) != NULL;
+	struct remedy_step *step = is_watched ? remedy_do(f, DO_UNIT_START, reason->node, unit)
+					      : remedy_put(f, *manual);
+	step->text = remedy_text(f, "start %s on %s", reason->name, reason->node);
+	step->node = reason->node;
+	step->overrules = reason->kind == REASON_STOPPED;
+	/* Patroni responds to the check, and also runs the database. */
+	if (profile_has(service_profile(reason->unit), PROFILE_DATA))
+		step->risk = REMEDY_RISK_STOPS;
+}
+
+/* What an operator has to do about a server's reason. False: there is nothing specific. */
+static bool services_put_manual_fix(struct remedy_finder *f, const struct faulty_server *server)
+{
+	struct reason reason = server->reason;
+	const struct hap_row *row = server->proxy->row;
+	if (reason.kind == REASON_KEPT_STOPPED) {
+		remedy_put_interference(f, reason.name, reason.node);
+		return true;
+	}
+	if (reason.kind == REASON_LOGIN && triage_check_login_fix(row) != NULL) {
+		remedy_ask(f, MANUAL_REPAIR_DATABASE, row->proxy, NULL,
+			   triage_check_login_fix(row));
+		return true;
+	}
+	if (services_is_mismatched(server))
+		reason.kind = REASON_CONFIG;
+	if (!remedy_put_reason_fix(f, &reason))
+		return false;
+	if (reason.kind == REASON_PORT_TAKEN)
+		remedy_set_goal(&f->problem->steps.items[f->problem->steps.count - 1],
+				GOAL_PORT_FREE, server->name);
+	return true;
+}
+
+/* The steps for a server that a restart has not fixed, or cannot. */
+static void services_put_repair(struct remedy_finder *f, const struct faulty_server *server)
+{
+	const struct reason *reason = &server->reason;
+	const struct node_service *unit = reason->unit;
+	if (services_is_cut_off(f->cluster, server)) {
+		services_put_network_repair(f, server);
+		return;
+	}
+	if (reason->kind == REASON_BAD_CHECK ||
+	    (reason->kind == REASON_ERROR && !services_can_restart(server)))
+		remedy_put_inspections(f);
+	const bool is_down = unit != NULL && service_is_down(unit);
+	const bool has_fix = services_put_manual_fix(f, server);
+	if (is_down && reason->is_of_checker) {
+		services_put_checker_start(f, reason);
+	} else if (server->restartable.answer == RESTARTABLE_TAKEN) {
+		if (unit != NULL && unit->unit != NULL && !unit->pacemaker && !unit->controlled)
+			services_put_restart(f, server);
+	} else if (has_fix) {
+		if (services_can_restart(server) && (is_down || services_is_mismatched(server)))
+			services_put_restart(f, server);
+	} else if (!services_can_restart(server)) {
+		remedy_put_advice(f);
+	}
+	if (!has_fix && reason->kind != REASON_STOPPED)
+		remedy_put_log(f, reason);
+	if (!has_fix && !is_down && server->is_database &&
+	    !triage_fails_to_connect(server->proxy->row))
+		services_put_database_repair(f, server->proxy->row->proxy, server->node);
+}
+
+/* Restarts come first, so that none waits for an operator's work on another server. */
 static void services_put_repairs(struct remedy_finder *f, const struct faulty_servers *faulty)
 {
-	struct faulty_servers units = { .count = 0 };
-	size_t restartable = 0;
-	size_t checked_wrongly = 0;
+	const struct cluster *c = f->cluster;
+	size_t mismatched = 0;
 	for (size_t i = 0; i < faulty->count; i++) {
 		const struct faulty_server *server = &faulty->items[i];
-		if (services_put_outer_repair(f, server))
+		mismatched += services_is_mismatched(server);
+		if (!services_may_restart_help(c, server))
 			continue;
-		units.items[units.count++] = *server;
-		restartable += services_can_restart(server);
-		checked_wrongly += services_is_checked_wrongly(server);
+		if (services_is_late(c, server->proxy) &&
+		    services_is_node_stalled(c, server->proxy->node))
+			services_put_node_checks(f, server->node);
+		services_put_restart(f, server);
 	}
-	if (units.count == 0)
-		return;
-	const char *backend = units.items[0].proxy->row->proxy;
 	/* Several units are rarely wrong in the same way, and one rarely is checked differently. */
-	if (checked_wrongly == units.count && units.count > 1) {
+	if (mismatched == faulty->count && mismatched > 1) {
 		remedy_put_inspections(f);
 		remedy_put_config_fix(
 			f, NULL,
 			remedy_text(
 				f,
 				"fix the port or health check of %s in haproxy.cfg, and reload it",
-				backend));
-	} else {
-		services_put_trial_restarts(f, &units);
+				faulty->items[0].proxy->row->proxy));
+		return;
 	}
-	if (restartable == 0)
-		remedy_put_inspections(f);
-	if (units.items[0].is_database && restartable == 0)
-		services_put_database_repair(f, backend, services_only_node(&units));
-	services_put_unit_fix(f, &units);
-	services_put_restarts(f, &units);
-	if (hap_gets_clients(units.items[0].proxy->row) && units.count == 1)
-		services_put_network_checks(f, units.items[0].name, units.items[0].node);
+	for (size_t i = 0; i < faulty->count; i++)
+		services_put_repair(f, &faulty->items[i]);
 }
 
 static enum remedy_suspicion services_suspicion(const struct remedy_finder *f,
@@ -509,54 +517,81 @@ static void services_put_entry_checks(struct remedy_finder *f, const char *servi
 		->goal = GOAL_PROBLEM_GONE;
 }
 
-static bool services_fails_probe(const struct path *path, uint32_t service)
+static const struct network_probe *services_find_failed_probe(const struct path *path,
+							      uint32_t service)
 {
 	PATH_FOREACH_LINK (link, path, service) {
 		const struct hop *hop = path_hop(path, link->to);
 		if (hop->kind == HOP_PROBE && hop->state == HOP_DOWN)
-			return true;
+			return &network_of(path->cluster)->probes[hop->at];
 	}
-	return false;
+	return NULL;
+}
+
+/* Where to look if no server has shown a reason, by the way in which requests are lost. Returns
+ * false if they do not get as far as the servers. */
+static bool services_put_search(struct remedy_finder *f, uint32_t service, const char *database)
+{
+	const char *name = f->problem->about.proxy;
+	const struct network_probe *probe = services_find_failed_probe(f->path, service);
+	const char *config = remedy_text(
+		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
+	const enum problem_code code = f->problem->id;
+	const bool is_accepted = probe != NULL && !probe->is_unreached &&
+				 !same_text(probe->reason, strerror(ECONNREFUSED));
+	if (code == PROBLEM_TRAFFIC_STOPPED || (code == PROBLEM_PROBE_FAILED && !is_accepted)) {
+		services_put_entry_checks(f, name);
+		remedy_put_config_fix(f, NULL, config);
+		return false;
+	}
+	if (code == PROBLEM_CONNECTIONS_RETRIED || code == PROBLEM_CONNECTIONS_SLOW ||
+	    code == PROBLEM_SERVERS_REFUSE)
+		services_put_network_checks(f, name, NULL);
+	else if (database != NULL)
+		services_put_database_repair(f, database, NULL);
+	if (code == PROBLEM_ANSWERS_MISSING)
+		remedy_put_config_fix(f, NULL, config);
+	return true;
 }
 
 /* Requests fail or are slow, and no server stands out. */
 static void services_put_general_repairs(struct remedy_finder *f, uint32_t service,
 					 const struct faulty_servers *surveyed)
 {
-	struct faulty_servers *working = &(struct faulty_servers){ .count = 0 };
-	for (size_t i = 0; i < surveyed->count; i++)
-		services_add_faulty(f, working, surveyed->items[i].proxy, true);
 	const struct problem *p = f->problem;
-	const char *name = p->about.proxy;
-	const char *config = remedy_text(
-		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
-	if (p->id == PROBLEM_PROBE_FAILED || p->id == PROBLEM_TRAFFIC_STOPPED) {
-		remedy_put_inspections(f);
-		services_put_entry_checks(f, name);
-		remedy_put_config_fix(f, NULL, config);
-		if (p->id == PROBLEM_PROBE_FAILED)
-			services_put_restarts(f, working);
+	struct faulty_servers working = { .count = 0 };
+	struct faulty_servers explained = { .count = 0 };
+	for (size_t i = 0; i < surveyed->count; i++)
+		services_add_faulty(f, &working, surveyed->items[i].proxy, true);
+	if (p->id != PROBLEM_PROBE_FAILED && p->id != PROBLEM_TRAFFIC_STOPPED &&
+	    (working.count == 0 || !(p->of_clients || p->id == PROBLEM_SERVER_FAILS_REQUESTS)))
+		return;
+	if (p->reason != NULL && p->reason->unit == NULL && services_put_fix(f, p->reason))
+		return;
+	for (size_t i = 0; p->reason != NULL && i < working.count; i++) {
+		if (working.items[i].reason.kind != REASON_UNKNOWN)
+			explained.items[explained.count++] = working.items[i];
+	}
+	if (explained.count > 0) {
+		services_put_repairs(f, &explained);
 		return;
 	}
-	if (working->count == 0 || !(p->of_clients || p->id == PROBLEM_SERVER_FAILS_REQUESTS))
-		return;
 	remedy_put_inspections(f);
-	const char *database =
-		working->items[0].is_database ? name : services_find_database(f->path, service);
-	if (database != NULL)
-		services_put_database_repair(f, database, NULL);
-	if (p->id == PROBLEM_ANSWERS_MISSING)
-		remedy_put_config_fix(f, NULL, config);
-	if (p->id == PROBLEM_CONNECTIONS_RETRIED || p->id == PROBLEM_CONNECTIONS_SLOW ||
-	    p->id == PROBLEM_SERVERS_REFUSE || p->id == PROBLEM_ANSWERS_CUT)
-		services_put_network_checks(f, name, NULL);
-	/* The counted requests may have failed in an outage that is over, unless a probe still fails. */
-	if (!services_fails_probe(f->path, service))
+	const char *database = working.items[0].is_database
+				       ? p->about.proxy
+				       : services_find_database(f->path, service);
+	if (!services_put_search(f, service, database))
+		return;
+	remedy_put_log(f, &working.items[0].reason);
+	/* The counted requests may have failed in an outage that is over. */
+	if (services_find_failed_probe(f->path, service) == NULL)
 		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
 					  "wait to see whether it continues"));
 	/* Servers that have come back are not at fault for the time without them. */
-	if (p->id != PROBLEM_BACKEND_WAS_DOWN)
-		services_put_restarts(f, working);
+	for (size_t i = 0; p->id != PROBLEM_BACKEND_WAS_DOWN && i < working.count; i++) {
+		if (services_can_restart(&working.items[i]))
+			services_put_restart(f, &working.items[i]);
+	}
 	remedy_put_rest(f);
 }
 
@@ -588,20 +623,6 @@ static uint32_t services_find_probed(const struct remedy_finder *f)
 	return PATH_NONE;
 }
 
-/* PostgreSQL names the file if that is why it refuses a login. */
-static void services_put_access_fix(struct remedy_finder *f, uint32_t service)
-{
-	const char *reason = f->problem->said.reason;
-	const uint32_t vip = path_needed(f->path, service, HOP_VIP);
-	const char *node = vip == PATH_NONE ? NULL : path_node_name(f->path, vip);
-	if (reason == NULL || strstr(reason, "pg_hba.conf") == NULL)
-		return;
-	remedy_ask(f, MANUAL_FIX_FILE, "pg_hba.conf", node,
-		   remedy_text(f, "allow the login in pg_hba.conf on %s, and reload PostgreSQL",
-			       text_or(node, "the primary")))
-		->goal = GOAL_PROBLEM_GONE;
-}
-
 /* A service without HAProxy, whose probe fails although Pacemaker reports its resources as running. */
 static void services_put_direct_repairs(struct remedy_finder *f, uint32_t service)
 {
@@ -610,12 +631,18 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	if (f->problem->id != PROBLEM_PROBE_FAILED || f->problem->cause != PROBLEM_NO_CAUSE)
 		return;
 	size_t resource = services_find_probed_resource(f, service);
-	services_put_access_fix(f, service);
-	remedy_put_inspections(f);
 	if (resource != CLUSTER_NONE && c->resources[resource].pcmk->kind == PCMK_GROUP)
 		resource = pcmk_subtree_end(c->pacemaker, resource) - 1;
 	const struct pcmk_resource *r =
 		resource == CLUSTER_NONE ? NULL : c->resources[resource].pcmk;
+	const uint32_t vip = path_needed(f->path, service, HOP_VIP);
+	const struct reason reason = { .kind = error_text_kind(f->problem->said.reason),
+				       .name = r == NULL ? name : r->id,
+				       .node = vip == PATH_NONE ? NULL
+								: path_node_name(f->path, vip) };
+	if (services_put_fix(f, &reason))
+		return;
+	remedy_put_inspections(f);
 	if (r != NULL && !pcmk_is_leaf(r))
 		services_put_database_repair(f, r->id, NULL);
 	else if (r != NULL && !remedy_put_maintenance_end(f, resource))
@@ -756,15 +783,17 @@ void remedy_for_flapping_server(struct remedy_finder *f)
 	const struct cluster_proxy *proxy = services_find_row(f, &p->about, HAP_STATE_DOWN);
 	if (proxy == NULL)
 		proxy = services_find_row(f, &p->about, HAP_STATE_UP);
-	const char *stopped = proxy == NULL ? NULL : services_find_stopped_name(f, proxy);
-	if (stopped != NULL) {
-		remedy_put_interference(f, stopped, p->about.node);
+	if (proxy == NULL)
 		return;
+	const struct reason reason = triage_server(f->cluster, proxy, f->now_ms, f->arena);
+	if (reason.kind == REASON_KEPT_STOPPED) {
+		remedy_put_interference(f, reason.name, reason.node);
+	} else if (!remedy_put_reason_fix(f, &reason)) {
+		remedy_put_inspections(f);
+		remedy_put_log(f, &reason);
 	}
-	remedy_ask(f, MANUAL_REPAIR_LINK, p->about.node, p->about.node,
-		   remedy_text(f, "check the load and the network link of %s", p->about.node));
-	remedy_ask(f, MANUAL_FIX_FILE, p->about.proxy, p->about.node,
-		   remedy_text(f, "fix what makes %s fail", p->about.name));
+	if (reason.kind == REASON_UNREACHABLE || services_is_late(f->cluster, proxy))
+		services_put_node_checks(f, p->about.node);
 }
 
 void remedy_for_node_servers(struct remedy_finder *f)
@@ -778,7 +807,7 @@ void remedy_for_node_servers(struct remedy_finder *f)
 		if (proxy->row->state == HAP_STATE_DOWN && same_text(proxy->instance, p->haproxy))
 			services_add_faulty(f, &faulty, proxy, false);
 	}
-	if (faulty.count > 0 && !services_is_blocked_locally(faulty.items[0].proxy->row) &&
+	if (faulty.count > 0 && faulty.items[0].reason.kind != REASON_FORBIDDEN &&
 	    remedy_host_responds(c, p->about.name) == TRI_FALSE) {
 		remedy_put_silent_host(f, p->about.name);
 		return;

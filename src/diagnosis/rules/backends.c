@@ -18,6 +18,7 @@
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/units/triage.h"
 
 /* Why a server takes no requests, or NULL if it does. */
 static const char *backends_down_words(struct rule_context *ctx, const struct hap_row *row)
@@ -38,7 +39,7 @@ static const char *backends_down_words(struct rule_context *ctx, const struct ha
 }
 
 /* The common reason of some servers of a backend that is down: of the regular ones, or of the backups. */
-struct reason {
+struct checks {
 	const char *words; /* the text of all checks; "": they differ; NULL: they have none */
 	size_t row; /* of the first; CLUSTER_NONE: none is down */
 	size_t idle; /* in maintenance or drained */
@@ -67,7 +68,7 @@ static bool backends_is_rejected(const struct hap_row *row)
 	       text_is_choice("L7STS|L7RSP", row->texts[HAP_CHECK_STATUS]);
 }
 
-static void backends_add_reason(struct rule_context *ctx, struct reason *reason, size_t at)
+static void backends_add_reason(struct rule_context *ctx, struct checks *reason, size_t at)
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
 	const char *words = backends_down_words(ctx, row);
@@ -91,19 +92,19 @@ static void backends_add_reason(struct rule_context *ctx, struct reason *reason,
 	reason->row = at;
 }
 
-static bool backends_checks_agree(const struct reason *reason)
+static bool backends_checks_agree(const struct checks *reason)
 {
 	return reason->words != NULL && reason->words[0] != '\0';
 }
 
-static bool backends_all_refuse(const struct reason *reason)
+static bool backends_all_refuse(const struct checks *reason)
 {
 	return backends_checks_agree(reason) && reason->refused;
 }
 
 /* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
 static const char *backends_refusal_hint(const struct rule_context *ctx, const struct problem *p,
-					 const struct reason *reason)
+					 const struct checks *reason)
 {
 	if (!backends_all_refuse(reason) || p->said.why != NULL || !ctx->pacemaker_now ||
 	    ctx->pacemaker == NULL || ctx->resources.abnormal_count > 0 ||
@@ -113,26 +114,9 @@ static const char *backends_refusal_hint(const struct rule_context *ctx, const s
 	return "; Pacemaker reports no failure, so check the application and the firewall";
 }
 
-/* What to do if MySQL rejects the login of "option mysql-check" rather than being down; else NULL. By its error numbers. */
-static const char *backends_login_advice(const struct hap_row *server)
-{
-	switch (server->numbers[HAP_CHECK_CODE]) {
-	case 1043: /* ER_HANDSHAKE_ERROR */
-	case 1251: /* ER_NOT_SUPPORTED_AUTH_MODE */
-		return "MySQL is up but rejects the check's login: add post-41 to option "
-		       "mysql-check, "
-		       "and give its user the plugin mysql_native_password";
-	case 1045: /* ER_ACCESS_DENIED_ERROR */
-	case 1130: /* ER_HOST_NOT_PRIVILEGED */
-		return "MySQL is up but rejects the check's login: create the user of option "
-		       "mysql-check for HAProxy's hosts, without a password";
-	default: return NULL;
-	}
-}
-
 /* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
 static void backends_offer_check(struct rule_context *ctx, struct problem *p,
-				 const struct reason *reason)
+				 const struct checks *reason)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[reason->row];
 	const char *port = server_facts_check_port(ctx, server);
@@ -153,14 +137,14 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 {
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	/* regular servers, backups */
-	struct reason reasons[2] = { { .row = CLUSTER_NONE }, { .row = CLUSTER_NONE } };
+	struct checks reasons[2] = { { .row = CLUSTER_NONE }, { .row = CLUSTER_NONE } };
 	/* A backend's row follows those of its servers. */
 	for (size_t i = backend; i-- > 0 && strcmp(all[i].row->proxy, p->subject) == 0 &&
 				 strcmp(all[i].instance, all[backend].instance) == 0;) {
 		if (all[i].row->type == HAP_SERVER && all[i].standby == STANDBY_NONE)
 			backends_add_reason(ctx, &reasons[all[i].row->numbers[HAP_BCK] > 0], i);
 	}
-	const struct reason *reason = &reasons[reasons[0].count == 0];
+	const struct checks *reason = &reasons[reasons[0].count == 0];
 	const struct remedy_step *check =
 		reason->row == CLUSTER_NONE ? NULL : server_facts_check_step(ctx, reason->row);
 	p->advice.first = check;
@@ -176,7 +160,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	if (reason->weightless == 0 && check != NULL && p->advice.first == check)
 		backends_offer_check(ctx, p, reason);
 	if (reason->row != CLUSTER_NONE && p->advice.first == NULL)
-		p->advice.then = rules_ask(ctx, backends_login_advice(all[reason->row].row));
+		p->advice.then = rules_ask(ctx, triage_check_login_fix(all[reason->row].row));
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;

@@ -21,6 +21,7 @@
 #include "model/profile.h"
 #include "model/remedy.h"
 #include "model/tri.h"
+#include "model/units/error_text.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
 
@@ -200,30 +201,6 @@ void rule_listener_broken(struct rule_context *ctx)
 
 /* A database that refuses logins passes health checks, which use another account. Only the logs of its clients show it. */
 
-/* As MariaDB, MySQL and PostgreSQL word them. */
-static const char *const refusals[] = {
-	"Access denied for user",
-	"this account is locked",
-	"Too many connections",
-	"has exceeded the 'max_user_connections' resource",
-	"is blocked because of many connection errors",
-	"is not allowed to connect to this M",
-	"password authentication failed for user",
-	"pg_hba.conf",
-	"is not permitted to log in",
-	"too many clients already",
-};
-
-static bool listeners_was_refused(const struct node_service *unit)
-{
-	for (size_t i = 0; unit != NULL && unit->log_reason != NULL && i < ARRAY_SIZE(refusals);
-	     i++) {
-		if (strstr(unit->log_reason, refusals[i]) != NULL)
-			return true;
-	}
-	return false;
-}
-
 /* A server of a service whose unit has logged a refusal, or NULL. */
 static const struct cluster_proxy *listeners_find_refused(const struct rule_context *ctx,
 							  uint32_t service)
@@ -232,7 +209,8 @@ static const struct cluster_proxy *listeners_find_refused(const struct rule_cont
 	const uint32_t at = path_hop(ctx->path, service)->at;
 	for (size_t i = 0; at != PATH_NONE && i < c->services[at].servers_total; i++) {
 		const struct cluster_proxy *server = &c->proxies[c->services[at].first_server + i];
-		if (listeners_was_refused(service_behind(c, server)))
+		const struct node_service *unit = service_behind(c, server);
+		if (unit != NULL && reason_is_refusal(error_text_kind(unit->log_reason)))
 			return server;
 	}
 	return NULL;
@@ -251,7 +229,7 @@ static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t 
 	p->said = (struct statement){ .name = hop->name,
 				      .verb = VERB_IS,
 				      .state = "refusing logins",
-				      .reason = service_reason(unit, ctx->arena) };
+				      .reason = error_text_message(unit->log_reason) };
 	p->evidence = rules_words(ctx, ctx->cluster->nodes[server->node].name, ": ",
 				  service_owner_name(unit), " logged \"", unit->log_reason, "\"");
 	struct remedy_step step =

@@ -322,8 +322,8 @@ static void problems_add_causes(struct rule_context *ctx)
 		.arena = ctx->arena,
 		.scratch = ctx->scratch,
 	};
+	causes_find_reasons(&causes);
 	causes_blame_changes(&causes);
-	causes_quote_logs(&causes);
 }
 
 static void problems_find_steps(struct rule_context *ctx)

@@ -226,6 +226,10 @@ const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_r
 	} else if (proxy_views_is_coming_up(row)) {
 		return "health checks are passing again";
 	}
+	/* A response without a reason phrase leaves only HAProxy's "Layer7 wrong status". */
+	if (same_text(status, "L7STS") && row->numbers[HAP_CHECK_CODE] > 0 &&
+	    words == row->texts[HAP_CHECK_DESC])
+		words = rules_text(ctx, "status %d", (int)row->numbers[HAP_CHECK_CODE]);
 	if (words != NULL)
 		words += strspn(words, " ");
 	bool coded = status != NULL && status[0] != '\0';

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -13,9 +14,9 @@
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile.h"
-#include "model/units/restartable.h"
+#include "model/units/error_text.h"
 #include "model/units/services.h"
-#include "model/units/stateful.h"
+#include "model/units/triage.h"
 
 const char *server_facts_evidence(struct rule_context *ctx, size_t at)
 {
@@ -67,7 +68,7 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 		return rules_look(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol", url);
 	if (by_http)
 		return rules_look(ctx, "curl", secured ? "-ik" : "-i", url);
-	return words != NULL && strstr(words, "flush-hosts") != NULL
+	return error_text_kind(words) == REASON_HOST_BLOCKED
 		       ? rules_run(ctx, REMEDY_RISK_STOPS, host, "mysqladmin", "flush-hosts")
 		       : NULL;
 }
@@ -107,7 +108,8 @@ bool server_facts_is_refused(const struct hap_row *row)
 
 /* "container nova_api on ctl2 exited 3m ago" */
 static const char *server_facts_unit_words(struct rule_context *ctx,
-					   const struct node_service *service, const char *node)
+					   const struct node_service *service, const char *node,
+					   bool is_rejected)
 {
 	char ago[64] = "";
 	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
@@ -117,22 +119,12 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 		when = rules_words(ctx, " (last change ", ago, " ", clock_ago_word(), ")");
 	else if (ago[0] != '\0')
 		when = rules_words(ctx, " ", ago, " ", clock_ago_word());
-	bool listens = service->found == SERVICE_LISTENS && !service_is_down(service);
+	if (is_rejected && service->found == SERVICE_LISTENS && !service_is_down(service))
+		when = " but failing its health check";
 	return rules_words(ctx, service->container == NULL ? "unit " : "container ",
 			   service_name(service, ctx->arena), " on ", node,
 			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
-			   service_state_words(service),
-			   listens ? " but failing its health check" : "", when);
-}
-
-/* "; ctl2: tripleo_nova_api.service state=failed result=exit-code" */
-static const char *server_facts_unit_evidence(struct rule_context *ctx,
-					      const struct node_service *service, const char *node)
-{
-	return rules_words(ctx, "; ", node, ": ",
-			   service->unit == NULL ? service->container : service->unit,
-			   service->active == NULL ? "" : " state=", text_or(service->active, ""),
-			   service->result == NULL ? "" : " result=", text_or(service->result, ""));
+			   service_state_words(service), when);
 }
 
 static void server_facts_add_cause(struct rule_context *ctx, struct problem *problem,
@@ -146,40 +138,37 @@ static void server_facts_add_cause(struct rule_context *ctx, struct problem *pro
 void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	const struct restartable restartable = restartable_judge(ctx->cluster, server);
-	const struct node_service *service = restartable.service;
-	if (service == NULL && same_text(server->row->texts[HAP_CHECK_STATUS], "L7STS") &&
-	    service_listens(ctx->cluster, server) == TRI_FALSE)
-		server_facts_add_cause(
-			ctx, problem,
-			rules_words(ctx, "nothing is listening on ", server->row->texts[HAP_ADDR]));
 	/* A unit that serves other HAProxys is not at fault. */
-	if (service == NULL || proxy_views_is_unreachable(ctx, row))
+	if (server->node == CLUSTER_NONE ||
+	    services_source(ctx->cluster->snapshot, ctx->cluster->nodes[server->node].name) ==
+		    NULL ||
+	    proxy_views_is_unreachable(ctx, row))
 		return;
-	const char *node = ctx->cluster->nodes[server->node].name;
-	if (service->intruder != NULL)
+	const struct reason reason = triage_server(ctx->cluster, server, ctx->now_ms, ctx->arena);
+	const struct node_service *service = reason.unit;
+	problem->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
+	if (service == NULL || reason.kind == REASON_UNREACHABLE)
+		return;
+	if (service->closed)
 		server_facts_add_cause(
 			ctx, problem,
-			rules_words(ctx, service->intruder, " is using the port on ", node));
+			rules_words(ctx, "nothing is listening on ", service->address));
+	if (reason.kind == REASON_PORT_TAKEN && reason.subject != NULL)
+		server_facts_add_cause(ctx, problem,
+				       rules_words(ctx, reason.text, " on ", reason.node));
+	else if (reason.text != NULL)
+		problem->said.reason = reason.text;
 	if (service->pacemaker || service_name(service, ctx->scratch) == NULL)
 		return;
-	const char *why = service_reason(service, ctx->arena);
-	server_facts_add_cause(ctx, problem, server_facts_unit_words(ctx, service, node));
-	if (service_keeps_being_stopped(service, ctx->now_ms))
+	const bool is_rejected =
+		server->row->state == HAP_STATE_DOWN && reason.kind != REASON_FILTERED;
+	server_facts_add_cause(ctx, problem,
+			       server_facts_unit_words(ctx, service, reason.node, is_rejected));
+	if (reason.kind == REASON_KEPT_STOPPED)
 		server_facts_add_cause(ctx, problem,
 				       rules_words(ctx, "something stops it ",
 						   stops_pace_text(&service->stopped, ctx->arena)));
 	if (service->found != SERVICE_LISTENS && service->shares.count > 0)
 		server_facts_add_cause(
 			ctx, problem, rules_words(ctx, "it listens on ", service->shares.items[0]));
-	if (why != NULL)
-		problem->said.reason = why;
-	problem->evidence =
-		rules_words(ctx, problem->evidence, server_facts_unit_evidence(ctx, service, node));
-	/* With data, only the remedy may offer a restart: it adds the precautions and the risk. */
-	if (restartable.answer == RESTARTABLE_YES &&
-	    stateful_judge_server(ctx->cluster, server) < STATEFUL_YES &&
-	    (service->found != SERVICE_GUESSED || problem->advice.first == NULL))
-		problem->advice.first = rules_do(ctx, DO_SERVICE_RESTART,
-						 proxy_views_server_subject(ctx, server->row));
 }

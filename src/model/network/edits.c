@@ -3,9 +3,11 @@
 
 #include "model/network/edits.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/same.h"
@@ -165,4 +167,62 @@ struct network_edit *edits_compare(const char *before, const char *now,
 	vec_done(&newer);
 	arena_free(scratch);
 	return edits;
+}
+
+#define BREAKS_REQUESTS (EDIT_BREAKS_RESPONSES | EDIT_BREAKS_DELIVERY)
+#define BREAKS_ANYTHING (EDIT_BREAKS_CHECKS | BREAKS_REQUESTS)
+
+/* By the beginning of a line; the first match counts. Any other line can break delivery. */
+static const struct {
+	unsigned effects;
+	const char *prefixes;
+} keywords[] = {
+	{ 0, "description|id |node |log|no log|error-log|capture|declare|unique-id|stats "
+	     "|email-alert" },
+	{ 0, "option httplog|option httpslog|option tcplog|option log|option dontlog|option "
+	     "contstats" },
+	{ 0, "option socket-stats|option redispatch|option tcpka|option clitcpka|option srvtcpka" },
+	{ 0, "errorfile|errorloc|http-request capture|http-request set-log|http-response capture" },
+	{ 0, "http-response set-header|http-response add-header|http-response del-header" },
+	{ 0, "!|notification_email|smtp_|router_id" },
+	{ EDIT_BREAKS_CHECKS, "http-check|tcp-check|external-check|timeout check|option httpchk" },
+	{ EDIT_BREAKS_CHECKS, "option tcp-check|option mysql-|option pgsql-|option redis-" },
+	{ EDIT_BREAKS_CHECKS, "option ldap-|option smtpchk|option ssl-hello|option external-" },
+	{ EDIT_BREAKS_CHECKS | EDIT_BREAKS_DELIVERY, "timeout connect|timeout server" },
+	{ BREAKS_ANYTHING, "server|default-server|source|mode|resolvers|nameserver|ca-base" },
+	{ BREAKS_ANYTHING, "ssl-default-server|ssl-server-verify" },
+	{ BREAKS_REQUESTS, "http-|acl|use_backend|use-server|default_backend|cookie|stick" },
+};
+
+static unsigned edits_line_effects(const char *line)
+{
+	if (line == NULL)
+		return 0;
+	for (size_t i = 0; i < ARRAY_SIZE(keywords); i++) {
+		if (text_has_prefix_of(keywords[i].prefixes, line))
+			return keywords[i].effects;
+	}
+	return EDIT_BREAKS_DELIVERY;
+}
+
+/* Whether only the number of a timeout or limit has changed, and has grown. Zero means no limit. */
+static bool edits_relaxes_limit(const char *was, const char *is)
+{
+	if (was == NULL || is == NULL || !text_has_prefix_of("timeout|max|rate-limit|retries", was))
+		return false;
+	const size_t len = strcspn(was, "0123456789");
+	char *old_unit;
+	char *new_unit;
+	if (strncmp(was, is, len) != 0)
+		return false;
+	const long long old_limit = strtoll(was + len, &old_unit, 10);
+	const long long new_limit = strtoll(is + len, &new_unit, 10);
+	return old_limit > 0 && new_limit > old_limit && same_text(old_unit, new_unit);
+}
+
+unsigned edits_effects(const struct network_edit *edit)
+{
+	if (edits_relaxes_limit(edit->was, edit->is))
+		return 0;
+	return edits_line_effects(edit->was) | edits_line_effects(edit->is);
 }

@@ -18,3 +18,13 @@ struct arena;
 struct network_edit *edits_compare(const char *before, const char *now,
 				   const struct network_edit *like, struct arena *arena,
 				   size_t *count);
+
+/* What a line of a configuration can break. */
+enum edit_effect {
+	EDIT_BREAKS_CHECKS = 1 << 0, /* servers go down */
+	EDIT_BREAKS_RESPONSES = 1 << 1, /* servers return errors */
+	EDIT_BREAKS_DELIVERY = 1 << 2, /* requests are refused, delayed or cut off */
+};
+
+/* Returns bits of enum edit_effect: none for a harmless line, and if the line is unknown. */
+unsigned edits_effects(const struct network_edit *edit);

@@ -8,12 +8,21 @@
  *
  *   down=yes         HAProxy's check fails: the answer has the reason, also if something listens
  *   ago=SECONDS      it has been failing for at most this long: the answer has its last error since then, also if it is running
+ *   unreached=yes    HAProxy's check cannot connect to it
+ *   http=yes         its clients send a request as soon as they have connected
  *   lines=yes        also print the last lines of its log
  *   proxy=NAME       its backend in HAProxy, whose name helps to guess the unit
  *   unit=NAME        the unit that served the address
  *   container=NAME   the container that did
  *   engine=NAME      its engine: podman, docker
  *   log=PATH         a log file that its processes had open
+ *
+ * A key in place of the address asks why something without a server has failed. "unit:NAME" takes
+ * the words above. "resource:ID@TIME" also takes these:
+ *
+ *   resource=ID      the resource whose agent may have logged the reason
+ *   from=SECONDS     when the failed operation began, and
+ *   until=SECONDS    when it ended; both since 1970
  *
  * The single argument "all" asks for the owner and the logs of each port that anything listens on.
  *
@@ -47,6 +56,10 @@
  *   stops UNIT                    another unit that a restart of this one restarts; once for each
  *   log PATH                      once for each
  *   said TEXT                     the last line that says why it is down
+ *   healthy SUSPECT               it is failing, but not because of this (model/reason.h)
+ *   fault SUSPECT [SUBJECT]       it is failing because of this
+ *   full PATH                     a file system is full, but it is not known to write there
+ *   filtered yes                  in response to "unreached": it has been listening all the same
  *   line TEXT                     once for each of the last lines of its log, the newest last
  *   end                           last line: an answer without it was cut short
  */

@@ -3,17 +3,17 @@
 
 #include "model/units/services.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/names.h"
 #include "model/profile.h"
+#include "model/server_state.h"
 #include "model/snapshot.h"
 
 const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node)
@@ -21,19 +21,35 @@ const struct snapshot_source *services_source(const struct snapshot *snapshot, c
 	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
 }
 
-/* What its node has reported about a server, even if that is nothing; or NULL. */
-static const struct node_service *service_find_report(const struct cluster *cluster,
-						      const struct cluster_proxy *proxy)
+const struct node_service *service_reported(const struct cluster *cluster, const char *node,
+					    const char *address)
 {
-	const char *address = proxy->row->texts[HAP_ADDR];
-	if (address == NULL || proxy->node == CLUSTER_NONE || cluster->snapshot == NULL)
+	if (address == NULL || node == NULL || cluster->snapshot == NULL)
 		return NULL;
-	const struct snapshot_source *source =
-		services_source(cluster->snapshot, cluster->nodes[proxy->node].name);
+	const struct snapshot_source *source = services_source(cluster->snapshot, node);
 	if (source == NULL || source->section == NULL)
 		return NULL;
 	const struct node_services *services = source->section->data.services;
 	return FIND_BY(services->items, services->count, address, address);
+}
+
+static const struct node_service *service_find_report(const struct cluster *cluster,
+						      const struct cluster_proxy *proxy)
+{
+	if (proxy->node == CLUSTER_NONE)
+		return NULL;
+	return service_reported(cluster, cluster->nodes[proxy->node].name,
+				proxy->row->texts[HAP_ADDR]);
+}
+
+const char *service_check_address(const struct cluster_proxy *server, struct arena *arena)
+{
+	const char *address = server->row->texts[HAP_ADDR];
+	const int port = server->state == NULL ? 0 : (int)server->state->check_port;
+	if (port <= 0 || !service_can_ask(address) || port == names_address_port(address))
+		return NULL;
+	return arena_printf(arena, "%.*s:%d", (int)(strrchr(address, ':') - address), address,
+			    port);
 }
 
 const struct node_service *service_behind(const struct cluster *cluster,
@@ -163,13 +179,16 @@ bool service_keeps_being_stopped(const struct node_service *service, int64_t now
 /* Docker keeps only its latest events, so an older stop may have left no trace. */
 #define EVENTS_KEPT_MS INT64_C(600000)
 
+bool service_was_stopped(const struct node_service *service)
+{
+	return service_is_down(service) && service->stopped.count > 0 &&
+	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
+}
+
 static bool service_may_have_been_stopped(const struct node_service *service, int64_t now_ms)
 {
 	const int64_t age_ms = now_ms - service->since_ms;
-	if (service->stopped.count > 0 &&
-	    service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS)
-		return true;
-	if (service->exit_status == EXIT_SIGTERM)
+	if (service_was_stopped(service) || service->exit_status == EXIT_SIGTERM)
 		return true;
 	if (service->unit != NULL)
 		return same_text(service->result, "timeout") && age_ms > STOPS_WINDOW_MS;
@@ -195,6 +214,8 @@ const char *service_state_words(const struct node_service *service)
 {
 	const char *active = text_or(service->active, "");
 	bool contained = service->container != NULL;
+	if (text_is_choice("failed|exited", active) && service_was_stopped(service))
+		return "was stopped";
 	if (strcmp(active, "failed") == 0)
 		return contained ? "exited" : "failed";
 	if (text_is_choice("inactive|deactivating", active))
@@ -208,64 +229,4 @@ const char *service_state_words(const struct node_service *service)
 	if (service->found == SERVICE_LISTENS)
 		return "is running";
 	return service->restarts > 0 ? "keeps failing" : "is running but not listening on its port";
-}
-
-/* Skips the time, process, level and module that services of OpenStack write: "2026-12-23 14:12:08.000 7 CRITICAL nova [-] WORDS". */
-static const char *service_skip_prefix(const char *line)
-{
-	static const char *const marks[] = { " [-] ", " [None ", " [req-" };
-	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		const char *at = strstr(line, marks[i]);
-		const char *end = at == NULL ? NULL : strstr(at, "] ");
-		if (end != NULL)
-			return end + 2;
-	}
-	/* "2026/12/23 14:12:08 [emerg] 7#7: WORDS" of nginx, "[Wed Dec 23 14:12:08.1 2026] [core:error] WORDS" of apache. */
-	while (*line == '[' || isdigit((unsigned char)*line)) {
-		const char *end = *line == '[' ? strchr(line, ']') : strchr(line, ' ');
-		if (end == NULL)
-			break;
-		line = end + 1 + strspn(end + 1, " ");
-	}
-	return line;
-}
-
-/* Skips "ERROR ", "CRITICAL: ". */
-static const char *service_skip_level(const char *words)
-{
-	static const char *const levels[] = { "ERROR", "CRITICAL", "FATAL", "PANIC" };
-	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
-		size_t len = strlen(levels[i]);
-		if (text_has_prefix(words, levels[i]) && (words[len] == ':' || words[len] == ' '))
-			return words + len + strspn(words + len, ": ");
-	}
-	return words;
-}
-
-/* Skips the names of exceptions if more words follow: "Unhandled error: OperationalError: no connection to the database". */
-static const char *service_skip_names(const char *words)
-{
-	for (const char *colon; (colon = strstr(words, ": ")) != NULL; words = colon + 2) {
-		size_t len = (size_t)(colon - words);
-		bool named = (len >= 5 && memcmp(colon - 5, "Error", 5) == 0) ||
-			     (len >= 9 && memcmp(colon - 9, "Exception", 9) == 0) ||
-			     text_has_prefix(words, "Unhandled error: ");
-		if (!named || strchr(colon + 2, ' ') == NULL)
-			break;
-	}
-	return words;
-}
-
-const char *service_reason(const struct node_service *service, struct arena *arena)
-{
-	if (service->log_reason != NULL)
-		return service_skip_names(
-			service_skip_level(service_skip_prefix(service->log_reason)));
-	if (service->result == NULL || text_is_choice("success|-", service->result))
-		return NULL;
-	if (strcmp(service->result, "exit-code") == 0 && service->exit_status >= 0)
-		return arena_printf(arena, "exit status %d", (int)service->exit_status);
-	if (strcmp(service->result, "start-limit-hit") == 0)
-		return "start limit hit";
-	return strcmp(service->result, "oom-kill") == 0 ? "out of memory" : service->result;
 }

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/reason.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"
 
@@ -61,6 +62,10 @@ struct node_service {
 	struct service_words logs; /* files on the node */
 	const char *log_reason; /* the last log line with the reason why it is down */
 	struct service_words lines; /* the end of its log, if asked for */
+	unsigned healthy; /* a bit for each suspect that was examined and ruled out */
+	const char *faults[SUSPECT_COUNT]; /* the subject of each that is at fault, or "" */
+	const char *full_mount; /* a full file system that it is not known to use */
+	bool filtered; /* it was listening while HAProxy failed to connect */
 };
 
 struct node_services {
@@ -68,6 +73,13 @@ struct node_services {
 	const struct node_service *items;
 	size_t count;
 };
+
+/* What a node has reported about an address or key, even if that is nothing; or NULL. */
+const struct node_service *service_reported(const struct cluster *cluster, const char *node,
+					    const char *address);
+
+/* The address of a server's health check if that has a port of its own, else NULL. */
+const char *service_check_address(const struct cluster_proxy *server, struct arena *arena);
 
 /* Returns the service behind a server, now or earlier; NULL: its node has not reported one. */
 const struct node_service *service_behind(const struct cluster *cluster,
@@ -124,12 +136,11 @@ bool service_is_same_owner(const char *unit, const char *container, const char *
 /* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again. */
 bool service_is_down(const struct node_service *service);
 
+/* Whether it is down since a stop on request, however it exited then. */
+bool service_was_stopped(const struct node_service *service);
+
 /* Whether something keeps stopping it on request, and it has not failed on its own since. */
 bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms);
 
 /* Its state as a phrase, without its name: "has exited", "was stopped", "runs". */
 const char *service_state_words(const struct node_service *service);
-
-/* Why it is down, from its last line without times, levels and names of modules; else the result in systemd. In the
- * arena; NULL: not known. */
-const char *service_reason(const struct node_service *service, struct arena *arena);

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "model/problem.h"
+#include "model/reason.h"
 #include "model/remedy.h"
 #include "report/problems/author.h"
 #include "report/tables/words.h"
@@ -156,6 +157,9 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 		.by = problem_card_by(wc, index, arena),
 		.step = "",
 	};
+	/* Saved files and recordings have no hosts to examine. */
+	if (card.why == NULL && wc->snapshot->service_count > 0)
+		card.why = reason_unknown_text(problem->reason, arena);
 	if (clock_stands() ||
 	    (problem_command(problem) == NULL && PROBLEM_OTHERWISE(problem) == NULL))
 		return card;

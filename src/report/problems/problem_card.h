@@ -17,7 +17,7 @@ struct problem;
 struct problem_card {
 	const char *users; /* what people lose, if anything; only for the first problem */
 	const char *known; /* who has acknowledged it */
-	const char *why; /* the reason in the nodes' logs, if these were read for the events */
+	const char *why; /* the reason in the nodes' logs, or that the cause is unknown */
 	const char *by; /* the person whose work the command would undo */
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Decides which node to query about a problem that has no HAProxy server, and for what. */
+
+#include "diagnosis/causes/causes.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/bundle.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/units/services.h"
+#include "model/units/unit_name.h"
+
+/* Logs and Pacemaker's history have whole seconds. */
+#define ROUNDING_MS 2000
+
+/* The latest failure within the resource of a problem, or NULL. */
+static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
+						       const struct problem *p)
+{
+	const size_t first = cluster_resource_first(c, subject_resource(&p->about));
+	const struct pcmk_failure *latest = NULL;
+	if (first == CLUSTER_NONE)
+		return NULL;
+	const size_t end = pcmk_subtree_end(c->pacemaker, first);
+	for (size_t i = 0; i < c->pacemaker->failure_count; i++) {
+		const struct pcmk_failure *f = &c->pacemaker->failures[i];
+		const size_t failed = cluster_resource_first(c, f->resource);
+		if (failed < first || failed >= end || f->node == NULL || f->last_change.ms <= 0 ||
+		    (p->about.node != NULL && !same_text(p->about.node, f->node)))
+			continue;
+		/* After a failed monitor, something else keeps it from starting again. */
+		if (p->id == PROBLEM_RESOURCE_STOPPED && !same_text(f->task, "start"))
+			continue;
+		if (latest == NULL || f->last_change.ms > latest->last_change.ms)
+			latest = f;
+	}
+	return latest;
+}
+
+/* Adds where the resource's own program logs. */
+static void inquiry_add_logs(const struct cluster *c, size_t resource, struct arena *arena,
+			     struct bytes *question)
+{
+	const char *agent = text_or(c->resources[resource].pcmk->agent, "");
+	struct replica replica;
+	if (text_has_prefix_of("systemd:|service:", agent)) {
+		const char *unit = strchr(agent, ':') + 1;
+		if (strchr(unit, '.') == NULL)
+			unit = arena_printf(arena, "%s.service", unit);
+		service_ask_word(question, "unit", unit);
+	}
+	if (!bundle_replica(c->pacemaker, resource, &replica) || replica.container != resource)
+		return;
+	const struct cib_resource *bundle = c->resources[replica.bundle].cib;
+	if (bundle != NULL && bundle->storage != NULL)
+		service_ask_word(question, "log", bundle->storage->log);
+}
+
+static bool inquiry_for_resource(const struct cluster *c, const struct problem *p,
+				 struct arena *arena, struct inquiry *out)
+{
+	const struct pcmk_failure *f = inquiry_find_failure(c, p);
+	if (f == NULL)
+		return false;
+	const char *id = arena_strndup(arena, f->resource, strcspn(f->resource, ": \n"));
+	const int64_t at_ms = f->last_change.ms;
+	/* Depending on Pacemaker's version, that is the beginning or the end of the operation. */
+	const int64_t took_ms = MIN(MAX(f->exec_ms, 0), CLOCK_HOUR_MS) + ROUNDING_MS;
+	const int64_t unnoticed_ms = MIN(MAX(f->interval_ms, 0), CLOCK_HOUR_MS);
+	const char *key = arena_printf(arena, "resource:%s@%" PRId64, id, at_ms / 1000);
+	struct bytes question = { 0 };
+	bytes_printf(&question, "%s from=%" PRId64 " until=%" PRId64, key,
+		     MAX(at_ms - took_ms - unnoticed_ms, 0) / 1000, (at_ms + took_ms) / 1000);
+	service_ask_word(&question, "resource", id);
+	inquiry_add_logs(c, cluster_resource_first(c, f->resource), arena, &question);
+	*out = (struct inquiry){ bundle_host(c, f->node), id, key, arena_take(arena, &question),
+				 f->exit_reason };
+	return true;
+}
+
+/* The unit of a problem if it is down on this host, else NULL. */
+static const char *inquiry_find_unit(const struct problem *p, const struct network_host *host)
+{
+	const struct network_facts *facts = host->facts;
+	if (p->id != PROBLEM_UNIT_DOWN) {
+		const bool is_down =
+			facts->keepalived == PROCESS_STOPPED && facts->expects_keepalived;
+		return is_down ? "keepalived.service" : NULL;
+	}
+	for (size_t i = 0; same_text(host->name, p->about.name) && i < facts->listener_count; i++) {
+		if (unit_name_means(p->said.name, facts->listeners[i].name))
+			return facts->listeners[i].name;
+	}
+	return NULL;
+}
+
+static bool inquiry_for_unit(const struct cluster *c, const struct problem *p, struct arena *arena,
+			     struct inquiry *out)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		const char *unit = inquiry_find_unit(p, host);
+		if (unit == NULL || !same_text(text_or(p->about.node, host->name), host->name))
+			continue;
+		const char *key = arena_printf(arena, "unit:%s", unit);
+		*out = (struct inquiry){ host->name, unit, key,
+					 arena_printf(arena, "%s unit=%s", key, unit), NULL };
+		return service_can_ask(key);
+	}
+	return false;
+}
+
+bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
+			 struct arena *arena, struct inquiry *out)
+{
+	if (problem->severity < SEVERITY_WARNING)
+		return false;
+	switch (problem->id) {
+	case PROBLEM_FAILED_ACTION:
+	case PROBLEM_FAIL_COUNT_BAN:
+	case PROBLEM_RESOURCE_FAILED:
+	case PROBLEM_RESOURCE_LOOPING:
+	case PROBLEM_RESOURCE_STOPPED: return inquiry_for_resource(cluster, problem, arena, out);
+	case PROBLEM_UNIT_DOWN:
+	case PROBLEM_VIP_SHARED:
+	case PROBLEM_VIP_UNHELD:
+	case PROBLEM_VRRP_FAULT: return inquiry_for_unit(cluster, problem, arena, out);
+	default: return false;
+	}
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/reason.h"
+
+#include "base/arena.h"
+#include "base/bytes.h"
+
+#define X(id, ...) [id] = { __VA_ARGS__ },
+static const struct {
+	const char *word;
+	const char *label;
+	enum reason_kind kind;
+} suspects[SUSPECT_COUNT] = { REASON_SUSPECTS(X) };
+#undef X
+
+const char *reason_kind_word(enum reason_kind kind)
+{
+#define X(id, word) [id] = (word),
+	static const char *const words[REASON_KIND_COUNT] = { REASON_KINDS(X) };
+#undef X
+	return words[kind];
+}
+
+const char *reason_suspect_word(enum reason_suspect suspect)
+{
+	return suspects[suspect].word;
+}
+
+enum reason_kind reason_of_suspect(enum reason_suspect suspect)
+{
+	return suspects[suspect].kind;
+}
+
+bool reason_is_refusal(enum reason_kind kind)
+{
+	return kind == REASON_LOGIN || kind == REASON_ACCESS_RULE || kind == REASON_HOST_BLOCKED;
+}
+
+const char *reason_unknown_text(const struct reason *reason, struct arena *arena)
+{
+	if (reason == NULL || reason->kind != REASON_UNKNOWN)
+		return NULL;
+	struct bytes text = { 0 };
+	const char *separator = "; no fault found in: ";
+	bytes_append_string(&text, "cause unknown");
+	if (reason->name != NULL)
+		bytes_printf(&text, " for %s", reason->name);
+	if (reason->node != NULL)
+		bytes_printf(&text, " on %s", reason->node);
+	if (reason->node != NULL && reason->healthy == 0)
+		bytes_append_string(&text, "; the host was not examined");
+	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
+		if ((reason->healthy & 1U << i) == 0)
+			continue;
+		bytes_printf(&text, "%s%s", separator, suspects[i].label);
+		separator = ", ";
+	}
+	return arena_take(arena, &text);
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Why a server, unit or resource fails, as a typed fact. A problem's cause says where the service
+ * path breaks; its reason says what is wrong there, and decides the steps. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+struct arena;
+struct node_service;
+
+/* X(enumerator, word in JSON). A comment names the reason's subject, which may be unknown. */
+#define REASON_KINDS(X) \
+	X(REASON_UNKNOWN, "unknown") \
+	X(REASON_DISK_FULL, "disk-full") /* a mount point */ \
+	X(REASON_NO_INODES, "no-inodes") /* a mount point */ \
+	X(REASON_STORAGE, "storage-error") \
+	X(REASON_FILE_LIMIT, "file-limit") /* the limit */ \
+	X(REASON_NO_MEMORY, "out-of-memory") \
+	X(REASON_PORT_TAKEN, "port-taken") /* the unit that has it */ \
+	X(REASON_NO_ADDRESS, "address-missing") \
+	X(REASON_CONFIG, "configuration") \
+	X(REASON_LOGIN, "login-refused") \
+	X(REASON_ACCESS_RULE, "access-rule") \
+	X(REASON_HOST_BLOCKED, "host-blocked") \
+	X(REASON_READ_ONLY, "read-only") \
+	X(REASON_LOCKED, "locked") \
+	X(REASON_ERROR, "error") \
+	X(REASON_KILLED, "killed") \
+	X(REASON_STOPPED, "stopped") \
+	X(REASON_KEPT_STOPPED, "stopped-repeatedly") \
+	X(REASON_STARTING, "starting") \
+	X(REASON_NO_LISTENER, "not-listening") \
+	X(REASON_BACKLOG, "not-accepting") \
+	X(REASON_BAD_CHECK, "check-rejected") \
+	X(REASON_FORBIDDEN, "connect-forbidden") \
+	X(REASON_FILTERED, "filtered") \
+	X(REASON_PACKET_LOSS, "packet-loss") \
+	X(REASON_UNREACHABLE, "unreachable")
+
+/* What is examined on a failing host, the most conclusive first: X(enumerator, word on the wire and
+ * in JSON, label, the reason if it is at fault). */
+#define REASON_SUSPECTS(X) \
+	X(SUSPECT_MEMORY, "oom", "OOM kills", REASON_NO_MEMORY) \
+	X(SUSPECT_SPACE, "space", "disk space", REASON_DISK_FULL) \
+	X(SUSPECT_INODES, "inodes", "inodes", REASON_NO_INODES) \
+	X(SUSPECT_FILES, "files", "file descriptors", REASON_FILE_LIMIT) \
+	X(SUSPECT_LISTENER, "listener", "listener", REASON_BACKLOG) \
+	X(SUSPECT_CONNECTIONS, "connections", "connections", REASON_PACKET_LOSS) \
+	X(SUSPECT_LOG, "log", "log", REASON_ERROR)
+
+#define X(id, ...) id,
+enum reason_kind { REASON_KINDS(X) REASON_KIND_COUNT };
+enum reason_suspect { REASON_SUSPECTS(X) SUSPECT_COUNT };
+#undef X
+
+/* Each pointer may be NULL. */
+struct reason {
+	enum reason_kind kind;
+	const char *subject;
+	const char *text; /* for a headline; NULL: the state or the health check says it all */
+	const char *node;
+	const char *name; /* of what fails there: a unit, container, resource or server */
+	const struct node_service *unit; /* what the node has reported about it */
+	const char *log_line; /* the error that it rests on, as logged */
+	unsigned healthy; /* a bit for each suspect that was ruled out */
+	bool is_of_checker; /* `unit` serves a separate health check port, and no clients */
+};
+
+const char *reason_kind_word(enum reason_kind kind);
+const char *reason_suspect_word(enum reason_suspect suspect);
+enum reason_kind reason_of_suspect(enum reason_suspect suspect);
+
+/* Whether a database turns a client away. */
+bool reason_is_refusal(enum reason_kind kind);
+
+/* "cause unknown for web on node2; no fault found in: …". NULL if `reason` is NULL or known. */
+const char *reason_unknown_text(const struct reason *reason, struct arena *arena);

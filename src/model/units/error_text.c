@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/error_text.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/attr.h"
+#include "base/text.h"
+
+/* From strerror(3), MariaDB, MySQL, PostgreSQL, Redis, Apache, nginx and HAProxy. The first match
+ * counts, in any case. */
+static const struct {
+	enum reason_kind kind;
+	const char *phrases;
+} known_errors[] = {
+	{ REASON_DISK_FULL, "No space left on device|Disk quota exceeded|ENOSPC" },
+	{ REASON_STORAGE, "Read-only file system|Input/output error|Stale file handle" },
+	{ REASON_FILE_LIMIT, "Too many open files|EMFILE" },
+	{ REASON_NO_MEMORY, "Cannot allocate memory|out of memory|OutOfMemoryError|MemoryError" },
+	{ REASON_NO_MEMORY, "OOM command not allowed" },
+	{ REASON_PORT_TAKEN, "Address already in use|EADDRINUSE" },
+	{ REASON_NO_ADDRESS, "cannot bind socket (Cannot assign requested address" },
+	{ REASON_NO_ADDRESS, "bind: Cannot assign requested address" },
+	{ REASON_NO_ADDRESS, "Cannot assign requested address: AH00072" },
+	{ REASON_HOST_BLOCKED, "is blocked because of many connection errors|flush-hosts" },
+	{ REASON_ACCESS_RULE, "no pg_hba.conf entry|pg_hba.conf rejects" },
+	{ REASON_LOGIN, "Access denied for user|this account is locked|Too many connections" },
+	{ REASON_LOGIN, "max_user_connections' resource|is not allowed to connect to this" },
+	{ REASON_LOGIN, "password authentication failed for user|is not permitted to log in" },
+	{ REASON_LOGIN, "too many clients already|NOAUTH|WRONGPASS" },
+	{ REASON_READ_ONLY, "read-only option|in a read-only transaction|a read only replica" },
+	{ REASON_READ_ONLY, "default_transaction_read_only" },
+	{ REASON_LOCKED, "Lock wait timeout exceeded|due to lock timeout" },
+	{ REASON_CONFIG, "Syntax error on line|unknown keyword|unknown directive" },
+	{ REASON_CONFIG, "unknown variable|Bad directive|syntax error in file" },
+};
+
+#define CONTAINER_ID_LEN 64
+
+static bool error_text_is_letter(char c)
+{
+	return isalnum((unsigned char)c) || c == '_';
+}
+
+/* Whether a line contains one of "a|b c|d" without a letter beside it. */
+static bool error_text_has(const char *line, const char *words, bool any_case)
+{
+	for (const char *word = words; *word != '\0'; word += strspn(word, "|")) {
+		size_t len = strcspn(word, "|");
+		for (const char *at = line; *at != '\0'; at++) {
+			if (tolower((unsigned char)*at) != tolower((unsigned char)*word))
+				continue;
+			bool same = any_case ? strncasecmp(at, word, len) == 0
+					     : strncmp(at, word, len) == 0;
+			if (same && (at == line || !error_text_is_letter(at[-1])) &&
+			    !error_text_is_letter(at[len]))
+				return true;
+		}
+		word += len;
+	}
+	return false;
+}
+
+/* Whether a line is the last one of a Python traceback: "sqlalchemy.exc.OperationalError: …". */
+static bool error_text_is_exception(const char *line)
+{
+	size_t len = 0;
+	while (error_text_is_letter(line[len]) || line[len] == '.')
+		len++;
+	return line[len] == ':' && ((len > 5 && memcmp(line + len - 5, "Error", 5) == 0) ||
+				    (len > 9 && memcmp(line + len - 9, "Exception", 9) == 0));
+}
+
+/* oslo.log begins each line of a traceback with the time, the level and the logger. */
+bool error_text_has_exception(const char *line)
+{
+	for (const char *at = strchr(line, ' '); at != NULL; at = strchr(at + 1, ' ')) {
+		if (error_text_is_exception(at + 1))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a line is from podman or Docker, about a container, and not from its program. */
+static bool error_text_is_event(const char *line)
+{
+	size_t digits = 0;
+	for (const char *c = line; *c != '\0' && digits < CONTAINER_ID_LEN; c++)
+		digits = isxdigit((unsigned char)*c) ? digits + 1 : 0;
+	return digits == CONTAINER_ID_LEN || text_has_prefix(line, "conmon ") ||
+	       strchr(line, ' ') == NULL;
+}
+
+/* The level in "812:M 28 Dec 2026 12:59:50.442 * WORDS", or NULL for another format. */
+static const char *error_text_find_redis_level(const char *line)
+{
+	int len = 0;
+	sscanf(line, "%*[0-9]:%*1[MSCX] %*s %*s %*s %*s %*1[.*#-]%*1[ ]%n", &len);
+	return len == 0 ? NULL : line + len - 2;
+}
+
+/* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
+static bool error_text_is_routine(const char *line)
+{
+	const char *level = error_text_find_redis_level(line);
+	if (level != NULL && *level != '#')
+		return true;
+	return text_has_prefix_of("  |\t", line) ||
+	       error_text_has(line, "DEBUG|INFO|NOTICE|WARN|WARNING", false) ||
+	       error_text_has(line, "debug]|info]|note]|notice]|warn]|warning]", true) ||
+	       error_text_has(line, "level=debug|level=info|level=warn|level=warning", true);
+}
+
+enum reason_kind error_text_kind(const char *message)
+{
+	for (size_t i = 0; message != NULL && i < ARRAY_SIZE(known_errors); i++) {
+		if (error_text_has(message, known_errors[i].phrases, true))
+			return known_errors[i].kind;
+	}
+	return REASON_UNKNOWN;
+}
+
+static bool error_text_has_error_level(const char *line)
+{
+	return error_text_has(line, "ALERT|CRITICAL|ERROR|FATAL|PANIC|SEVERE|crit|emerg", false) ||
+	       error_text_has(line, "error]|error:|fatal:|panic:|level=error|level=fatal", true) ||
+	       error_text_has(line, "level\":\"error|level\":\"fatal", true) ||
+	       error_text_is_exception(line);
+}
+
+enum error_rank error_text_rank(const char *line)
+{
+	if (error_text_is_event(line) || error_text_is_routine(line))
+		return ERROR_RANK_NONE;
+	if (error_text_kind(line) != REASON_UNKNOWN)
+		return ERROR_RANK_KNOWN;
+	if (error_text_has_error_level(line))
+		return ERROR_RANK_STRONG;
+	if (error_text_has(line, "error|fatal|panic|failed|denied|refused|invalid|unable", true) ||
+	    error_text_has(line, "cannot|can't|could not|no such|not found|missing|bad", true))
+		return ERROR_RANK_WEAK;
+	return ERROR_RANK_NONE;
+}
+
+/* Skips the time, process, level and module, as in OpenStack's
+ * "2026-12-23 14:12:08.000 7 CRITICAL nova [-] WORDS". */
+static const char *error_text_skip_prefix(const char *line)
+{
+	static const char *const marks[] = { " [-] ", " [None ", " [req-" };
+	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
+		const char *at = strstr(line, marks[i]);
+		const char *end = at == NULL ? NULL : strstr(at, "] ");
+		if (end != NULL)
+			return end + 2;
+	}
+	const char *level = error_text_find_redis_level(line);
+	if (level != NULL)
+		return level + 2;
+	/* nginx: "2026/12/23 14:12:08 [emerg] 7#7: WORDS"; Apache: "[DATE] [core:error] WORDS" */
+	while (*line == '[' || isdigit((unsigned char)*line)) {
+		const char *end = *line == '[' ? strchr(line, ']') : strchr(line, ' ');
+		if (end == NULL)
+			break;
+		line = end + 1 + strspn(end + 1, " ");
+	}
+	return line;
+}
+
+/* Skips "ERROR ", "CRITICAL: ". */
+static const char *error_text_skip_level(const char *words)
+{
+	static const char *const levels[] = { "ERROR", "CRITICAL", "FATAL", "PANIC" };
+	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
+		size_t len = strlen(levels[i]);
+		if (text_has_prefix(words, levels[i]) && (words[len] == ':' || words[len] == ' '))
+			return words + len + strspn(words + len, ": ");
+	}
+	return words;
+}
+
+/* Skips the names of exceptions if more words follow: "OperationalError: no connection". */
+static const char *error_text_skip_names(const char *words)
+{
+	for (const char *colon; (colon = strstr(words, ": ")) != NULL; words = colon + 2) {
+		size_t len = (size_t)(colon - words);
+		bool named = (len >= 5 && memcmp(colon - 5, "Error", 5) == 0) ||
+			     (len >= 9 && memcmp(colon - 9, "Exception", 9) == 0) ||
+			     text_has_prefix(words, "Unhandled error: ");
+		if (!named || strchr(colon + 2, ' ') == NULL)
+			break;
+	}
+	return words;
+}
+
+const char *error_text_message(const char *line)
+{
+	return error_text_skip_names(error_text_skip_level(error_text_skip_prefix(line)));
+}

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/triage.h"
+
+#include <signal.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/snapshot.h"
+#include "model/units/error_text.h"
+#include "model/units/services.h"
+
+/* A shell or container engine adds this to the signal that has ended its child. */
+#define EXIT_SIGNALED 128
+
+static bool triage_conclude(struct reason *reason, enum reason_kind kind, const char *text)
+{
+	reason->kind = kind;
+	reason->text = text;
+	return true;
+}
+
+/* A unit that was ended from outside did not die of what it logged before. */
+static bool triage_outside_end(struct reason *reason, int64_t now_ms)
+{
+	const struct node_service *unit = reason->unit;
+	if (service_keeps_being_stopped(unit, now_ms))
+		return triage_conclude(reason, REASON_KEPT_STOPPED, NULL);
+	if (!service_is_down(unit))
+		return false;
+	if (same_text(unit->result, "oom-kill") || unit->faults[SUSPECT_MEMORY] != NULL)
+		return triage_conclude(reason, REASON_NO_MEMORY, "out of memory");
+	if (service_phase(unit, now_ms) == PHASE_STOPPED &&
+	    (service_was_stopped(unit) || same_text(unit->active, "paused")))
+		return triage_conclude(reason, REASON_STOPPED, NULL);
+	if (unit->exit_status == (same_text(unit->result, "signal") ? 0 : EXIT_SIGNALED) + SIGKILL)
+		return triage_conclude(reason, REASON_KILLED, "killed by SIGKILL");
+	return false;
+}
+
+static const char *triage_fault_text(enum reason_suspect suspect, const char *subject,
+				     struct arena *arena)
+{
+	switch (suspect) {
+	case SUSPECT_MEMORY: return "out of memory";
+	case SUSPECT_SPACE: return arena_printf(arena, "%s is full", subject);
+	case SUSPECT_INODES: return arena_printf(arena, "%s has no free inodes", subject);
+	case SUSPECT_FILES: return arena_printf(arena, "too many open files, limit %s", subject);
+	case SUSPECT_LISTENER: return "its accept queue is full";
+	case SUSPECT_CONNECTIONS: return "connections open but stall, probably on large packets";
+	default: return NULL;
+	}
+}
+
+static bool triage_suspects(struct reason *reason, struct arena *arena)
+{
+	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
+		const char *subject = reason->unit->faults[i];
+		if (subject == NULL)
+			continue;
+		reason->subject = *subject == '\0' ? NULL : subject;
+		return triage_conclude(reason, reason_of_suspect(i),
+				       triage_fault_text(i, subject, arena));
+	}
+	return false;
+}
+
+/* A running program logs minor failures all day, and an older helper reports any last line. */
+static bool triage_log(struct reason *reason)
+{
+	const struct node_service *unit = reason->unit;
+	const bool is_running = unit->found == SERVICE_LISTENS && !service_is_down(unit);
+	if (unit->log_reason == NULL ||
+	    error_text_rank(unit->log_reason) < (is_running ? ERROR_RANK_STRONG : ERROR_RANK_WEAK))
+		return false;
+	enum reason_kind kind = error_text_kind(unit->log_reason);
+	if (kind == REASON_UNKNOWN && !is_running && strstr(unit->log_reason, "/etc/") != NULL)
+		kind = REASON_CONFIG;
+	reason->log_line = unit->log_reason;
+	return triage_conclude(reason, kind == REASON_UNKNOWN ? REASON_ERROR : kind,
+			       error_text_message(unit->log_reason));
+}
+
+/* How a unit has exited, which does not say why. */
+static const char *triage_exit_text(const struct node_service *unit, struct arena *arena)
+{
+	if (unit->result == NULL || text_is_choice("success|-", unit->result))
+		return NULL;
+	if (text_is_choice("signal|core-dump", unit->result) && unit->exit_status > 0)
+		return arena_printf(arena, "crashed with signal %d", (int)unit->exit_status);
+	if (same_text(unit->result, "exit-code") && unit->exit_status >= 0)
+		return arena_printf(arena, "exit status %d", (int)unit->exit_status);
+	return same_text(unit->result, "start-limit-hit") ? "start limit hit" : unit->result;
+}
+
+struct reason triage_unit(const struct node_service *unit, const char *node, int64_t now_ms,
+			  struct arena *arena)
+{
+	struct reason reason = {
+		.node = node,
+		.name = service_name(unit, arena),
+		.unit = unit,
+		.healthy = unit->healthy,
+	};
+	if (unit->intruder != NULL) {
+		reason.subject = unit->intruder;
+		triage_conclude(&reason, REASON_PORT_TAKEN,
+				arena_printf(arena, "%s is using the port", unit->intruder));
+		return reason;
+	}
+	if (triage_outside_end(&reason, now_ms) || triage_suspects(&reason, arena) ||
+	    triage_log(&reason))
+		return reason;
+	const enum service_phase phase = service_phase(unit, now_ms);
+	reason.text = triage_exit_text(unit, arena);
+	if (phase == PHASE_STOPPED)
+		reason.kind = REASON_STOPPED;
+	else if (phase == PHASE_STARTING && unit->restarts <= 0 && reason.text == NULL)
+		reason.kind = REASON_STARTING;
+	else if (unit->closed || (phase == PHASE_RUNNING && unit->found != SERVICE_LISTENS))
+		reason.kind = REASON_NO_LISTENER;
+	return reason;
+}
+
+bool triage_fails_to_connect(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_DOWN &&
+	       text_is_choice("L4CON|L4TOUT|SOCKERR", row->texts[HAP_CHECK_STATUS]);
+}
+
+const char *triage_check_login_fix(const struct hap_row *row)
+{
+	switch (row->numbers[HAP_CHECK_CODE]) {
+	case 1043: /* ER_HANDSHAKE_ERROR */
+	case 1251: /* ER_NOT_SUPPORTED_AUTH_MODE */
+		return "MySQL is up but rejects the check's login: add post-41 to option "
+		       "mysql-check, and give its user the plugin mysql_native_password";
+	case 1045: /* ER_ACCESS_DENIED_ERROR */
+	case 1130: /* ER_HOST_NOT_PRIVILEGED */
+		return "MySQL is up but rejects the check's login: create the user of option "
+		       "mysql-check for HAProxy's hosts, without a password";
+	default: return NULL;
+	}
+}
+
+/* What the result of the health check shows on its own. */
+static enum reason_kind triage_check(const struct hap_row *row)
+{
+	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
+	const int64_t code = row->numbers[HAP_CHECK_CODE];
+	if (row->state != HAP_STATE_DOWN)
+		return REASON_UNKNOWN;
+	if (triage_check_login_fix(row) != NULL)
+		return REASON_LOGIN;
+	if (code >= 400 && code <= 405)
+		return REASON_BAD_CHECK;
+	if (!triage_fails_to_connect(row))
+		return error_text_kind(result);
+	if (strstr(result, "Permission denied") != NULL ||
+	    strstr(result, "not permitted") != NULL ||
+	    strstr(result, "Network is unreachable") != NULL)
+		return REASON_FORBIDDEN;
+	if (same_text(row->texts[HAP_CHECK_STATUS], "L4TOUT") ||
+	    strstr(result, "No route") != NULL || strstr(result, "unreachable") != NULL)
+		return REASON_UNREACHABLE;
+	return REASON_UNKNOWN;
+}
+
+/* By the node's report on the server's unit, or on the one that responds to its health check. */
+static struct reason triage_report(const struct cluster *cluster,
+				   const struct cluster_proxy *server, int64_t now_ms,
+				   struct arena *arena)
+{
+	const char *node = cluster->nodes[server->node].name;
+	const struct node_service *own =
+		service_reported(cluster, node, server->row->texts[HAP_ADDR]);
+	if (own == NULL)
+		return (struct reason){ .node = node };
+	const struct node_service *unit = own;
+	if (triage_fails_to_connect(server->row) && !service_is_down(own))
+		unit = service_reported(cluster, node, service_check_address(server, arena));
+	if (unit == NULL)
+		unit = own;
+	struct reason reason = triage_unit(unit, node, now_ms, arena);
+	reason.is_of_checker = unit != own && !service_is_same_owner(own->unit, own->container,
+								     unit->unit, unit->container);
+	if (unit->filtered && triage_fails_to_connect(server->row)) {
+		reason.log_line = NULL;
+		triage_conclude(&reason, REASON_FILTERED,
+				arena_printf(arena, "%s is open but probably blocked by a firewall",
+					     unit->address));
+	}
+	return reason;
+}
+
+struct reason triage_server(const struct cluster *cluster, const struct cluster_proxy *server,
+			    int64_t now_ms, struct arena *arena)
+{
+	struct reason reason = { .kind = REASON_UNKNOWN };
+	if (server->node != CLUSTER_NONE)
+		reason = triage_report(cluster, server, now_ms, arena);
+	if (reason.name == NULL)
+		reason.name = server->row->proxy;
+	const enum reason_kind checked = triage_check(server->row);
+	/* A check that does not arrive says nothing about the unit, whose report may be old. */
+	if (checked == REASON_FORBIDDEN || (checked == REASON_UNREACHABLE && reason.healthy == 0))
+		return (struct reason){ .kind = checked, .node = reason.node, .name = reason.name };
+	if (checked != REASON_UNKNOWN &&
+	    (reason.kind == REASON_UNKNOWN || reason.kind == REASON_ERROR)) {
+		reason.log_line = NULL;
+		triage_conclude(&reason, checked, NULL);
+	}
+	return reason;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Weighs what a node and HAProxy report about something that fails, and picks the one reason that
+ * survives all of it. Pure. */
+
+#pragma once
+
+#include <stdint.h>
+
+#include "model/reason.h"
+
+struct cluster;
+struct cluster_proxy;
+struct hap_row;
+
+/* The texts of a reason are in `arena`, or borrowed from the other arguments. */
+struct reason triage_unit(const struct node_service *unit, const char *node, int64_t now_ms,
+			  struct arena *arena);
+struct reason triage_server(const struct cluster *cluster, const struct cluster_proxy *server,
+			    int64_t now_ms, struct arena *arena);
+
+/* Whether a server is down because its health check cannot connect. */
+bool triage_fails_to_connect(const struct hap_row *row);
+
+/* The fix if MySQL rejects the login of "option mysql-check", else NULL. */
+const char *triage_check_login_fix(const struct hap_row *row);
