@@ -41,6 +41,7 @@ class Injector:
     def __init__(self, stage, holter, words):
         self.stage, self.lab, self.holter, self.words = stage, stage.lab, holter, words
         self.undos = []
+        self.is_repairing = False
         self.fault = ""  # the name of the one that is being injected; empty for steps that only set the scene
         self.done = []  # [node, what was done there], of faults only
         self.decoys = []  # what the other steps did
@@ -78,7 +79,9 @@ class Injector:
     def repair(self, task, names, nodes):
         """Undoes what a manual step asks for. Returns whether there was anything."""
         asked = [each for each in self.undos if each.is_asked_for(task, names, nodes)]
+        self.is_repairing = True
         self.undo(asked)
+        self.is_repairing = False
         return bool(asked)
 
     def can_end(self, fault):
@@ -103,6 +106,12 @@ def run(injector, place, script, undo=None, manual="", timeout=60):
         if undo:
             injector.add_undo(functools.partial(injector.lab.attempt, node, injector.fill(undo)), node, manual)
         injector.lab.run(node, injector.fill(script), timeout)
+
+
+@step
+def repairable(injector, function, manual):
+    """A manual step runs `function(injector)`. Unlike an undo, it does not run at the end of a case."""
+    injector.add_undo(lambda: injector.is_repairing and function(injector), manual=manual)
 
 
 @step

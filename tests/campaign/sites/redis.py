@@ -8,7 +8,7 @@ import contextlib
 import socket
 
 import clients
-from inject import firewall, kill, power_off, reboot, run, suspend, systemctl, until, with_holter
+from inject import firewall, kill, power_off, reboot, repairable, run, suspend, systemctl, until, with_holter
 from nodes import OBSERVER, wait_for
 from reasons import CRASHED, FILTERED, HOST_DEAD, STOPPED, SUSPENDED
 from scenes import VIP, address_of, unit
@@ -85,6 +85,19 @@ def setting(place, name, value, normal, login=""):
     return run(place, f"redis-cli config set {name} {value}", f"redis-cli {login} config set {name} {normal}", REPAIR)
 
 
+def promote(injector):
+    """Unless Sentinel has done it. The stopped master is to return as a replica."""
+    masters, replicas = reporting("role:master"), reporting("role:slave")
+    follow = f"replicaof {address_of((masters + replicas)[0])} 6379"
+    for node in [] if masters else replicas:
+        injector.lab.run(node, f"redis-cli {'replicaof no one' if node == replicas[0] else follow}; redis-cli config rewrite")
+    injector.lab.run(injector.words["primary"], f"echo {follow} >>/etc/redis/redis.conf")
+
+
+def demote(injector):
+    injector.lab.run(injector.words["replica"], f"redis-cli replicaof {address_of(injector.words['primary'])} 6379")
+
+
 def server(node):
     return f"backend:bk_redis@{node} redis-server@{node}"
 
@@ -92,6 +105,7 @@ def server(node):
 SCENE = Redis()
 REPAIR = "repair-database bk_redis ft_redis redis-server"
 NO_SENTINELS = systemctl("{data}", "stop redis-sentinel")
+PROMOTABLE = repairable(promote, REPAIR)
 REPLICA_CRASHED = fault("replica-crashed", server("{replica}"), CRASHED, [kill("{replica}", "redis-server")], reacts_s=2)
 CASES = [
     routine([systemctl("{balancers}", "reload haproxy")],
@@ -101,11 +115,13 @@ CASES = [
     planned("frontend-closed", [with_holter("do frontend-disable ft_redis --yes=ft_redis")]),
 
     # Only the replicas have the latest writes. They drop them if the master returns with its old snapshot.
-    fault("master-crashed", server("{primary}") + " redis-sentinel", CRASHED + "|sentinel", [NO_SENTINELS, kill("{primary}", "redis-server")], reacts_s=3),
+    fault("master-crashed", server("{primary}") + " redis-sentinel", CRASHED + "|sentinel",
+          [NO_SENTINELS, kill("{primary}", "redis-server"), PROMOTABLE], reacts_s=3),
     fault("replica-stopped", server("{replica}"), STOPPED, [systemctl("{replica}", "stop redis-server")], reacts_s=2),
     fault("two-masters", "=two-writers =two-primaries", "two|both|2 (servers|masters|primaries)|split|diverge",
-          [NO_SENTINELS, run("{replica}", "redis-cli replicaof no one")], breaks="redis-server@{replica}", reacts_s=3, grave=True),
-    fault("no-failover", server("{primary}") + " redis-sentinel", STOPPED, [NO_SENTINELS, systemctl("{primary}", "stop redis-server")], reacts_s=3),
+          [NO_SENTINELS, run("{replica}", "redis-cli replicaof no one"), repairable(demote, REPAIR)],
+          breaks="redis-server@{replica}", reacts_s=3, grave=True),
+    fault("no-failover", server("{primary}") + " redis-sentinel", STOPPED, [NO_SENTINELS, systemctl("{primary}", "stop redis-server"), PROMOTABLE], reacts_s=3),
     fault("password-required", "backend:bk_redis", "auth|password|PONG", [setting("{data}", "requirepass", "lab", "''", "-a lab")],
           breaks="redis-server", reacts_s=3),
     fault("out-of-memory", server("{primary}"), r"memory|\bOOM", [setting("{primary}", "maxmemory", 1, 0)], breaks="redis-server@{primary}"),
