@@ -250,8 +250,11 @@ static bool request_awaits_cib(const struct snapshot *snapshot, int64_t since_mo
 static bool request_awaits_drbd(const struct engine *engine, const struct cluster *cluster,
 				int64_t since_mono_ms)
 {
-	return FIND_BY(cluster->applications, cluster->application_count, kind, "drbd") != NULL &&
-	       !engine_has_tools(engine, since_mono_ms);
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		if (cluster->applications[i].agent == AGENT_DRBD)
+			return !engine_has_tools(engine, since_mono_ms);
+	}
+	return false;
 }
 
 bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)

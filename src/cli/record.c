@@ -162,6 +162,10 @@ static void record_on_changed(void *user)
 			enum recording_form form;
 			if (!record_form(source->section_kind, &form))
 				continue;
+			/* The hosts may turn out to have neither Pacemaker nor corosync. */
+			if (form != RECORDING_HAPROXY && source->section == NULL &&
+			    !engine_has_survey(fleet_engine(recorder->fleet, i)))
+				continue;
 			if (form == RECORDING_HAPROXY && snapshot_is_silent(source) &&
 			    source->status.confirmed_ms != CLOCK_UNKNOWN)
 				keeper_late(keeper, record_now(), form, source->name,

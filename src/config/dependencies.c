@@ -81,6 +81,31 @@ struct probe_login dependencies_split_login(const char *url, struct arena *arena
 	};
 }
 
+bool dependencies_read_purpose(const char *text, struct arena *arena,
+			       struct purpose_declaration *out, struct error *err)
+{
+	const char *rest = text;
+	const char *value = NULL;
+	int64_t count;
+	*out = (struct purpose_declaration){ .backend = dependencies_take_name(&rest, arena) };
+	if (out->backend != NULL && *rest++ == '=')
+		value = dependencies_take_name(&rest, arena);
+	if (value == NULL || *rest != '\0')
+		return error_set(err, "expected BACKEND=PURPOSE or BACKEND=NUMBER, not '%s'", text);
+	if (num_i64(value, 1, INT32_MAX, &count)) {
+		out->servers_wanted = (size_t)count;
+		return true;
+	}
+	for (; out->purpose < PURPOSE_COUNT; out->purpose++) {
+		if (strcmp(value, purpose_word(out->purpose)) == 0)
+			return true;
+	}
+	return error_set(err,
+			 "expected pool, primary, replicas, role, fallback, unused or a positive "
+			 "number for %s, not '%s'",
+			 out->backend, value);
+}
+
 bool dependencies_read_needs(const char *text, struct arena *arena, struct vec *needs,
 			     struct error *err)
 {

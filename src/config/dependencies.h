@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The cluster options `probe` and `needs`. */
+/* The cluster options `probe`, `needs` and `backend`. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,6 +9,7 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "model/network/facts.h"
+#include "model/purpose.h"
 
 struct arena;
 
@@ -28,6 +29,10 @@ struct probe_login {
 
 /* `url` was accepted by dependencies_read_probe(). */
 struct probe_login dependencies_split_login(const char *url, struct arena *arena);
+
+/* Parses "BACKEND=PURPOSE" or "BACKEND=NUMBER". */
+bool dependencies_read_purpose(const char *text, struct arena *arena,
+			       struct purpose_declaration *out, struct error *err);
 
 /* Parses "BACKEND=BACKEND[,BACKEND]…", and appends a struct network_need for each. */
 bool dependencies_read_needs(const char *text, struct arena *arena, struct vec *needs,

@@ -355,6 +355,10 @@ enum cluster_option_type {
 	  "tcp://HOST:PORT or postgresql://USER@HOST") \
 	X(CLUSTER_NEEDS, "needs", CLUSTER_LIST, NULL, \
 	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \
+	X(CLUSTER_BACKEND, "backend", CLUSTER_LIST, NULL, \
+	  "declare a backend's purpose (BACKEND=pool, primary, replicas, role, fallback or " \
+	  "unused) " \
+	  "or how many of its servers should be up (BACKEND=NUMBER)") \
 	X(CLUSTER_LABELS, "labels", CLUSTER_LIST, NULL, \
 	  "labels for filtering and grouping, such as site:berlin") \
 	X(CLUSTER_READ_ONLY, "read-only", CLUSTER_SWITCH, "no", \

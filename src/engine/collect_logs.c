@@ -159,6 +159,11 @@ static const struct {
 	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << DEBS | 1U << RPMS | 1U << UNITS | \
 	 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
 
+/* The exit status of a shell, or of nice, for a program that is not installed. */
+#define EXIT_NOT_FOUND 127
+
+#define OF_PACEMAKER (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
+
 struct question {
 	struct gathering *run;
 	enum what what;
@@ -168,6 +173,7 @@ struct question {
 	struct io_job *job; /* NULL if it has ended or never started */
 	struct bytes answer;
 	bool is_usable;
+	bool lacks_program;
 	char reason[384]; /* why the answer is missing or incomplete, or "" */
 };
 
@@ -195,6 +201,7 @@ struct gathering {
 	struct settings settings;
 	struct vec tables; /* struct table */
 	struct vec servers; /* const char *: "ADDRESS:PORT server=BACKEND/SERVER proxy=BACKEND" */
+	bool is_pacemaker_off;
 	struct service_notes *notes; /* NULL: HAProxy is not read */
 	bool services_asked;
 };
@@ -266,6 +273,19 @@ static void collect_fail_over(struct question *question)
 	collect_start(question);
 }
 
+/* Whether a question is about Pacemaker or corosync, at a site that has only HAProxy. */
+static bool collect_is_irrelevant(const struct question *question)
+{
+	const struct gathering *run = question->run;
+	if ((OF_PACEMAKER & 1U << question->what) == 0 || run->tables.count == 0)
+		return false;
+	for (size_t i = 0; !run->is_pacemaker_off && i < run->count; i++) {
+		if (run->questions[i].what == CIB)
+			return run->questions[i].lacks_program;
+	}
+	return run->is_pacemaker_off;
+}
+
 static void collect_on_done(void *user, const struct outcome *outcome)
 {
 	struct question *question = user;
@@ -275,6 +295,7 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	 * errors as XML. */
 	question->is_usable = question->answer.len > 0 &&
 			      !(question->what == FENCING && outcome->exit_status != 0);
+	question->lacks_program = outcome->exit_status == EXIT_NOT_FOUND;
 	collect_set_reason(question, outcome);
 	if (question->what == JOURNAL && !question->is_usable)
 		collect_start_log(question);
@@ -491,7 +512,8 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 	if (err.text[0] != '\0')
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
-	if (question->reason[0] != '\0' && questions[question->what].label != NULL) {
+	if (question->reason[0] != '\0' && questions[question->what].label != NULL &&
+	    !collect_is_irrelevant(question)) {
 		char note[512];
 		snprintf(note, sizeof(note), "%s of %s: %s", questions[question->what].label,
 			 question->node, question->reason);
@@ -568,6 +590,7 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	struct gathering run = {
 		.arena = arena_new(),
 		.wish = wish,
+		.is_pacemaker_off = source->kind == SOURCE_OFF,
 		.since_ms = since_ms,
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};

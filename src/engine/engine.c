@@ -190,6 +190,8 @@ static void engine_publish(struct engine *engine)
 	snapshot->permits = engine->settings->permits;
 	snapshot->rules = engine->settings->applications;
 	snapshot->rule_count = engine->settings->application_count;
+	snapshot->purposes = engine->settings->purposes;
+	snapshot->purpose_count = engine->settings->purpose_count;
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
@@ -410,6 +412,8 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 		network_hosts_new(engine->settings, discovery->service_helper,
 				  engine_is_asked_here(discovery), &engine->poller_options);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
+	engine_add_follow_up(engine, &usage_follow_up,
+			     usage_new(engine->settings, &engine->poller_options.tap));
 	struct probes *probes = probes_new(engine->settings, &engine->poller_options);
 	if (probes != NULL)
 		engine_add_follow_up(engine, &probes_follow_up, probes);

@@ -352,9 +352,28 @@ static void network_hosts_add_nodes(struct network_hosts *all)
 	network_hosts_start(all);
 }
 
+/* Without Pacemaker, only the servers' hosts can say which addresses and units they have. They are
+ * the further hosts of the configuration, and those on which the survey found no HAProxy. */
+static void network_hosts_add_servers(struct network_hosts *all, const struct snapshot *snapshot)
+{
+	const size_t before = all->hosts.count;
+	if (!all->started || !snapshot_is_haproxy_only(snapshot))
+		return;
+	network_hosts_add_list(all, all->cluster->hosts, all->cluster->host_count);
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_OFF &&
+		    source->host != NULL)
+			network_hosts_add_list(all, &source->host, 1);
+	}
+	if (all->hosts.count > before)
+		network_hosts_start(all);
+}
+
 static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
+	network_hosts_add_servers(all, snapshot);
 	if (!all->has_nodes && !all->polling.once && snapshot->cib != NULL &&
 	    snapshot->cib->data.cib->address_count > 0)
 		network_hosts_add_nodes(all);

@@ -214,7 +214,7 @@ static bool opinions_is_replica_behind(const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
-		for (size_t k = 0; strcmp(a->kind, "drbd") == 0 && k < a->part_count; k++) {
+		for (size_t k = 0; a->agent == AGENT_DRBD && k < a->part_count; k++) {
 			const struct application_node *part = &a->nodes[a->parts[k]];
 			if (part->out_of_sync || part->copy == COPY_BUSY)
 				return true;

@@ -12,6 +12,7 @@
 #include "helpers/daemons.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "model/profile.h"
 
 #define LISTENERS_MAX 128
 
@@ -63,9 +64,11 @@ static bool listener_watch_is_stateless(pid_t pid, struct arena *arena)
 {
 	char *program = output_read_text(arena, arena_printf(arena, "/proc/%d/cmdline", (int)pid));
 	program[strcspn(program, "\032")] = '\0'; /* the reader has replaced each NUL */
-	return text_is_choice(
-		"/usr/bin/memcached|/usr/sbin/memcached|/usr/local/bin/memcached|memcached",
-		program);
+	if (text_has_prefix_of("/usr/bin/|/usr/sbin/|/usr/local/bin/", program))
+		program = strrchr(program, '/') + 1;
+	const struct profile *profile = profile_of_program(program);
+	return profile_has(profile, PROFILE_STATELESS) &&
+	       text_is_choice(profile->programs, program);
 }
 
 static const struct watched_listener *listener_watch_find(const struct listener_watch *watch,

@@ -27,6 +27,7 @@
 #include "helpers/calls.h"
 #include "helpers/conf_watch.h"
 #include "helpers/daemons.h"
+#include "helpers/dead_ends.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/haproxy_unit.h"
@@ -123,6 +124,7 @@ struct network_watch {
 	struct vrrp_instance *instances;
 	size_t instance_count;
 	int64_t searched_ms;
+	struct vec dead_ends; /* struct network_dead_end, with strings in search_arena */
 	struct keepalived_log log;
 	int64_t keepalived_changed_ms; /* of its files, wall clock */
 
@@ -376,6 +378,7 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 	struct daemon_process master;
 	struct daemons_text files = { .text = NULL };
 	h->worker = 0;
+	w->dead_ends.count = 0;
 	if (!network_answer_find_haproxy(w, arena, &master))
 		return;
 	daemons_read_haproxy(&master, arena, &files);
@@ -386,6 +389,8 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 		master.files = network_answer_copy_names(&master.files, arena);
 		network_answer_load_haproxy(w, &master, files.changed_ms);
 	}
+
+	dead_ends_find(h->proxies, h->proxy_count, master.root, w->search_arena, &w->dead_ends);
 
 	int64_t loaded_ms = 0;
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
@@ -612,6 +617,8 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = network_answer_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->haproxy_conf = h->file;
+	facts->dead_ends = w->dead_ends.items;
+	facts->dead_end_count = w->dead_ends.count;
 	facts->haproxy_error = h->error;
 	facts->is_conf_unchecked = !h->is_judged;
 	facts->logs_no_requests = !h->logs_requests;

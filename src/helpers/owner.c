@@ -24,6 +24,7 @@
 #include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
 #include "model/names.h"
+#include "model/profile_names.h"
 #include "model/units/services.h"
 
 #define OWNER_ANCESTORS    16
@@ -141,15 +142,12 @@ static bool owner_starts_container(char *unit_file)
 
 const char *owner_guess_unit(const char *container, struct arena *arena)
 {
-	static const char *const forms[][2] = {
-		{ "tripleo_", "" }, { "kolla-", "-container" }, { "container-", "" }, { "", "" }
-	};
 	static const char *const folders[] = { "/etc/systemd/system", "/run/systemd/generator",
 					       "/run/systemd/system", "/usr/lib/systemd/system" };
-	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+	const char *unit;
+	for (size_t i = 0; (unit = profile_names_container_unit(container, i, arena)) != NULL;
+	     i++) {
 		for (size_t k = 0; k < ARRAY_SIZE(folders); k++) {
-			const char *unit = arena_printf(arena, "%s%s%s.service", forms[i][0],
-							container, forms[i][1]);
 			const char *path = arena_printf(arena, "%s/%s", folders[k], unit);
 			/* The host's nginx.service has nothing to do with a container named nginx. */
 			if (holder_of_unit(unit) == HOLDER_NONE &&
@@ -441,7 +439,7 @@ bool owner_is_service(const struct owner *owner)
 {
 	return owner_is_known(owner) && owner->holder == HOLDER_NONE &&
 	       !owner_is_pacemaker(owner) &&
-	       strstr(text_or(owner->container, owner->unit), "haproxy") == NULL;
+	       !profile_names_has_haproxy(text_or(owner->container, owner->unit));
 }
 
 bool owner_has_user(const struct owner *owner, int64_t uid, struct arena *arena)
@@ -493,63 +491,8 @@ bool owner_is_pacemaker(const struct owner *owner)
 	return owner->container != NULL && owner_is_replica(owner->container);
 }
 
-/* The name of a service without the additions of deployments: "tripleo_nova_api.service", "nova-api_be" and
- * "nova_api_back" are "nova_api". */
-static const char *owner_core_name(struct arena *arena, const char *name)
-{
-	static const char *const before[] = { "tripleo_", "kolla_", "openstack_", "container_" };
-	static const char *const behind[] = { ".service",  "_container", "_back",
-					      "_be",       "_front",     "_public",
-					      "_internal", "_external",  "_admin" };
-	char *core = arena_strdup(arena, name);
-	for (char *c = core; *c != '\0'; c++)
-		*c = *c == '-' ? '_' : (char)tolower((unsigned char)*c);
-	for (size_t i = 0; i < ARRAY_SIZE(before); i++)
-		core += text_has_prefix(core, before[i]) ? strlen(before[i]) : 0;
-	/* "nova_external_back" has two endings. */
-	for (size_t i = 0; i < 2 * ARRAY_SIZE(behind); i++) {
-		const char *end = behind[i % ARRAY_SIZE(behind)];
-		size_t len = strlen(core);
-		if (len > strlen(end) && strcmp(core + len - strlen(end), end) == 0)
-			core[len - strlen(end)] = '\0';
-	}
-	return core;
-}
-
-/* Backends whose service has another name in TripleO and OpenStack-Ansible. */
-static const char *owner_other_name(const char *core)
-{
-	static const char *const names[][2] = {
-		{ "nova_osapi", "nova_api" },
-		{ "nova_novncproxy", "nova_vnc_proxy" },
-		{ "nova_novnc_console", "nova_novncproxy" },
-		{ "nova_serialconsole_proxy", "nova_serialproxy" },
-		{ "heat_cfn", "heat_api_cfn" },
-		{ "swift_proxy_server", "swift_proxy" },
-		{ "keystone_service", "keystone_wsgi_public" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		if (strcmp(names[i][0], core) == 0)
-			return names[i][1];
-	}
-	return core;
-}
-
-/* How well a unit's name matches a backend's; 0: not at all. neutron_api or neutron_server serve "neutron". */
-static int owner_rate_match(const char *wanted, const char *core)
-{
-	size_t len = strlen(wanted);
-	size_t own = strlen(core);
-	if (strcmp(wanted, core) == 0)
-		return 3;
-	if (text_has_prefix(core, wanted) && text_is_choice("_api|_server", core + len))
-		return 2;
-	return text_has_prefix(wanted, core) && text_is_choice("_api|_server", wanted + own) ? 1
-											     : 0;
-}
-
 /* Guesses among all containers, also stopped ones: a container may have no unit. */
-static bool owner_guess_container(const char *wanted, struct arena *arena, struct owner *out)
+static bool owner_guess_container(const char *proxy, struct arena *arena, struct owner *out)
 {
 	static const char *const engines[] = { "podman", "docker" };
 	int best = 0;
@@ -560,7 +503,7 @@ static bool owner_guess_container(const char *wanted, struct arena *arena, struc
 		container_engine_query(argv, arena, &text);
 		char *rest = text.data;
 		for (char *line; (line = output_next_line(&rest)) != NULL;) {
-			int fit = owner_rate_match(wanted, owner_core_name(arena, line));
+			int fit = profile_names_rate_unit(proxy, line);
 			if (fit <= best)
 				continue;
 			best = fit;
@@ -580,7 +523,6 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 					    "--plain",        "--no-legend", "--full",
 					    "--type=service", NULL };
 	struct bytes text = { 0 };
-	const char *wanted = owner_other_name(owner_core_name(arena, proxy));
 	int best = 0;
 	*out = (struct owner){ .group = "" };
 	output_run(argv, &text);
@@ -588,18 +530,19 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
 		const bool is_inactive = strstr(line, " inactive ") != NULL;
 		line[strcspn(line, " ")] = '\0';
-		const char *core = owner_core_name(arena, line);
 		/* A package's unused unit may have the same name as a deployment's. */
-		int fit = 2 * owner_rate_match(wanted, core) - is_inactive;
+		int fit = 2 * profile_names_rate_unit(proxy, line) - is_inactive;
 		if (fit <= best || holder_of_unit(line) != HOLDER_NONE)
 			continue;
 		best = fit;
-		bool contained = text_has_prefix_of("tripleo_|kolla-|container-", line);
+		char buffer[NAMES_MAX];
+		const char *plain = profile_names_plain(line, NAME_OF_UNIT, buffer);
 		out->unit = arena_strdup(arena, line);
-		out->container = contained ? core : NULL;
+		out->container =
+			profile_names_is_container_unit(line) ? arena_strdup(arena, plain) : NULL;
 	}
 	bytes_done(&text);
-	return best > 0 || owner_guess_container(wanted, arena, out);
+	return best > 0 || owner_guess_container(proxy, arena, out);
 }
 
 /* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT

@@ -33,6 +33,7 @@
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
 #include "model/names.h"
+#include "model/profile_names.h"
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
@@ -140,7 +141,7 @@ static struct owner service_log_restrict(const struct owner *owner, enum service
 	struct owner open = *owner;
 	if (getenv("SUDO_UID") == NULL || claim == CLAIM_LISTENS)
 		return open;
-	if (claim == CLAIM_NONE && !text_has_prefix_of("tripleo_|kolla-", text_or(open.unit, "")))
+	if (claim == CLAIM_NONE && !profile_names_is_openstack_unit(open.unit))
 		open.unit = open.container = NULL;
 	if (open.unit != NULL && open.container != NULL &&
 	    !same_text(owner_guess_unit(open.container, arena), open.unit))

@@ -9,10 +9,10 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/hash.h"
 #include "base/num.h"
 #include "helpers/output_read.h"
+#include "model/profile.h"
 
 /* A key is 256 bits in Base64. Keystone may write into the directory, so nothing else gets a digest. */
 #define KEY_LEN 44
@@ -66,14 +66,9 @@ struct network_keys token_keys_read(const char *directory, struct arena *arena)
 
 struct network_keys token_keys_find(struct arena *arena)
 {
-	/* Where Keystone runs in a container, the last one may be a leftover. */
-	static const char *const directories[] = {
-		"/var/lib/config-data/puppet-generated/keystone/etc/keystone/fernet-keys",
-		"/var/lib/docker/volumes/keystone_fernet_tokens/_data",
-		"/etc/keystone/fernet-keys",
-	};
-	size_t i = 0;
-	while (i + 1 < ARRAY_SIZE(directories) && access(directories[i], F_OK) != 0)
-		i++;
-	return token_keys_read(directories[i], arena);
+	char *rest = arena_strdup(arena, profile_with(PROFILE_FERNET_KEYS)->key_directories);
+	const char *directory = strsep(&rest, "|");
+	while (rest != NULL && access(directory, F_OK) != 0)
+		directory = strsep(&rest, "|");
+	return token_keys_read(directory, arena);
 }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/output_read.h"
+#include "model/profile.h"
 
 /* A program that starts later than this after the unit's first process was not started by the unit's own start. */
 #define UNIT_START_S 120
@@ -199,7 +200,10 @@ enum holder unit_processes_judge(const char *unit, char *pids, const char *inode
 				 struct arena *arena)
 {
 	struct vec all = { 0 };
-	if (*pids == '\0')
+	/* Patroni detaches its PostgreSQL, and may start it at any time. */
+	const struct profile *profile = profile_of_unit(unit);
+	if (*pids == '\0' ||
+	    (profile != NULL && profile->manager != NULL && profile->manager->child != NULL))
 		return HOLDER_NONE;
 	unit_processes_read(pids, arena, &all);
 	/* The mount option hidepid hides them from users. */

@@ -95,12 +95,28 @@ struct application_node {
 	bool rejoins_async; /* as an asynchronous secondary */
 };
 
+/* The agents whose behavior matters outside of src/model/applications. */
+enum application_agent {
+	AGENT_OTHER = 0,
+	AGENT_DRBD,
+	AGENT_GALERA,
+	AGENT_HANA,
+	AGENT_MYSQL,
+	AGENT_PAF,
+	AGENT_PGSQL,
+	AGENT_PING,
+	AGENT_RABBITMQ,
+	AGENT_COUNT
+};
+
 struct application {
-	const char *kind; /* "hana" */
+	enum application_agent agent;
+	const struct cluster_service *service; /* its backend; NULL: Pacemaker runs it */
+	const char *kind; /* for output: "hana" */
 	const char *label; /* as shown: "SAP HANA" */
 	const char *title; /* with the application's name, if that adds something: "SAP HANA QAS" */
 	const char *name; /* "QAS" */
-	const char *resource; /* the primitive's id */
+	const char *resource; /* the primitive's id, or the backend's name */
 	const struct application_node *nodes; /* in the order of the cluster's */
 	size_t node_count;
 	const uint32_t *parts; /* those of `nodes` that have a part */

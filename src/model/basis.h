@@ -9,4 +9,5 @@ enum basis {
 	BASIS_UNKNOWN = 0,
 	BASIS_INFERRED, /* from a name or a port: it may add caution, and never allows an action */
 	BASIS_OBSERVED,
+	BASIS_DECLARED, /* in holter.conf */
 };

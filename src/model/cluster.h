@@ -18,6 +18,7 @@
 #include "model/corosync.h"
 #include "model/haproxy.h"
 #include "model/pacemaker.h"
+#include "model/purpose.h"
 #include "model/server_state.h"
 #include "model/snapshot.h"
 
@@ -79,6 +80,7 @@ enum standby {
 	STANDBY_RESOURCE, /* Pacemaker runs or has promoted its resource elsewhere */
 	STANDBY_ROLE, /* it declines a role check, and is up in another backend or is listening */
 	STANDBY_ASSUMED, /* it seems to decline a role check; whether it works is unknown */
+	STANDBY_UNNEEDED, /* its backend is unused, or has as many servers as were declared */
 };
 
 /* A row of one HAProxy, with the node that it was placed on: by alias, by the server's name, by that name
@@ -96,13 +98,6 @@ struct cluster_proxy {
 	bool has_address; /* a server that was looked up by a non-local address, not by alias or name */
 	uint8_t mark : 4; /* hap_mark(), except for a standby */
 	uint8_t standby : 4; /* enum standby */
-};
-
-/* Which servers are meant to pass a backend's health check. */
-enum purpose {
-	PURPOSE_POOL = 0, /* all */
-	PURPOSE_PRIMARY,
-	PURPOSE_REPLICAS,
 };
 
 /* A backend and what Pacemaker runs behind it: the resource of the backend's name, or the only one whose
@@ -131,10 +126,18 @@ struct cluster_service {
 	enum basis profile_basis;
 	enum purpose purpose;
 	enum basis purpose_basis;
+	enum purpose_reason purpose_reason;
+	uint32_t servers_wanted; /* as declared; 0: all */
 	bool is_http; /* its mode, whatever its check speaks */
 	bool is_database; /* others are likely to fail with it */
 	bool is_checked_by_string; /* its role check is a "tcp-check expect" */
+	bool check_names_role; /* with a word such as "leader" */
+	uint8_t route; /* enum network_route */
 };
+
+#define SERVICE_FOREACH_SERVER(server, cluster, s) \
+	for (const struct cluster_proxy *server = &(cluster)->proxies[(s)->first_server]; \
+	     server < &(cluster)->proxies[(s)->first_server + (s)->servers_total]; server++)
 
 /* A virtual address: a resource that leads people to its node, as the CIB has it. */
 struct cluster_vip {

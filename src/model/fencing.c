@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
+#include "model/profile.h"
 
 struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib,
 			    struct arena *arena)
@@ -70,7 +71,7 @@ static bool fencing_lacks_sbd(const struct cib *cib)
 
 static bool fencing_is_sbd(const struct cib_resource *device)
 {
-	return device != NULL && text_is_choice("external/sbd|fence_sbd", device->type);
+	return device != NULL && profile_type_has(device->type, PROFILE_SBD);
 }
 
 /* In an opt-in cluster a node can use only the devices that a constraint allows there. Constraints with a rule or a

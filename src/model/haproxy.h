@@ -328,6 +328,13 @@ static inline bool hap_is_backup(const struct hap_row *row)
 /* Whether a server has a part of its weight only, since it came up a short time ago (slowstart). */
 bool hap_is_starting_slowly(const struct hap_row *row);
 
+/* Whether a server has been up and then failed. One that never passed goes down at its first
+ * failed check, and others take several. */
+static inline bool hap_has_fallen(const struct hap_row *row)
+{
+	return row->numbers[HAP_CHKFAIL] > row->numbers[HAP_CHKDOWN];
+}
+
 /* Whether its last checks say the other thing than its state: "UP 2/5", "DOWN 1/2". */
 bool hap_is_turning(const struct hap_row *row);
 

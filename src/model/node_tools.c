@@ -13,6 +13,7 @@
 #include "model/corosync.h"
 #include "model/daemon.h"
 #include "model/pacemaker.h"
+#include "model/profile.h"
 #include "model/snapshot.h"
 
 /* Only an OCF agent has a provider: the systemd unit of this name replicates nothing that Pacemaker knows of. */
@@ -28,7 +29,7 @@ static bool node_tools_are_configured(const struct cib *cib)
 		return true;
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const char *type = cib->resources[i].type;
-		if (type != NULL && text_is_choice("drbd|external/sbd|fence_sbd", type))
+		if (profile_type_has(type, PROFILE_OWN_TOOLS))
 			return true;
 		if (node_tools_is_mariadb(&cib->resources[i]))
 			return true;

@@ -12,6 +12,28 @@
 #define STORE    (PROFILE_DATA | PROFILE_RESPONDS)
 #define DATABASE (STORE | PROFILE_DATABASE)
 
+/* Packages and installers disagree on the file's name, but Patroni also reads a directory. */
+static const char *const patroni_status[] = { "patronictl", "-c", "/etc/patroni", "list" };
+static const char *const redis_status[] = { "redis-cli", "info", "replication" };
+
+static const struct profile_manager patroni = {
+	.name = "Patroni",
+	.kind = "patroni",
+	.child = "PostgreSQL",
+	.status = { patroni_status, ARRAY_SIZE(patroni_status) },
+	.promote = "patronictl resume if the cluster is paused, otherwise patronictl failover",
+	.demote = "patronictl reinit",
+};
+
+static const struct profile_manager sentinel = {
+	.name = "Redis Sentinel",
+	.kind = "redis-sentinel",
+	.units = "redis-sentinel|sentinel|valkey-sentinel",
+	.status = { redis_status, ARRAY_SIZE(redis_status) },
+	.promote = "SENTINEL FAILOVER, or without Sentinel REPLICAOF NO ONE",
+	.demote = "REPLICAOF",
+};
+
 /* The first match counts, so whatever holds data comes first. */
 static const struct profile profiles[] = {
 	{ .name = "MySQL",
@@ -38,6 +60,7 @@ static const struct profile profiles[] = {
 	  .checker = "patroni",
 	  .primary_checks = "/leader|/master|/primary|/read-write",
 	  .replica_checks = "/async|/asynchronous|/quorum|/replica|/sync|/synchronous",
+	  .manager = &patroni,
 	  .standby_status = 503 },
 	{ .name = "PgBouncer",
 	  .traits = DATABASE | PROFILE_SINGLE_WRITER,
@@ -66,6 +89,7 @@ static const struct profile profiles[] = {
 	  .words = "keydb|redis|valkey",
 	  .primary_checks = "role:master",
 	  .replica_checks = "role:slave",
+	  .manager = &sentinel,
 	  .ports = { 6379 } },
 	{ .name = "RabbitMQ",
 	  .traits = STORE,
@@ -115,7 +139,10 @@ static const struct profile profiles[] = {
 	  .agents = "nfsserver",
 	  .units = "nfs-kernel-server|nfs-server",
 	  .helpers = "nfs-|rpc-statd.|rpcbind." },
-	{ .name = "DRBD", .traits = PROFILE_DATA, .agents = "drbd", .units = "drbd" },
+	{ .name = "DRBD",
+	  .traits = PROFILE_DATA | PROFILE_OWN_TOOLS,
+	  .agents = "drbd",
+	  .units = "drbd" },
 	{ .name = "a data store",
 	  .traits = PROFILE_DATA,
 	  .words = "activemq|arangodb|couchbase|kafka|loki|meilisearch|nats|nomad|"
@@ -129,7 +156,10 @@ static const struct profile profiles[] = {
 	{ .name = "a monitor",
 	  .traits = PROFILE_STATELESS,
 	  .agents = "ClusterMon|Delay|Dummy|HealthCPU|MailTo|SysInfo|ethmonitor|ping|pingd" },
-	{ .name = "HAProxy", .traits = PROFILE_STATELESS, .agents = "haproxy", .units = "haproxy" },
+	{ .name = "HAProxy",
+	  .traits = PROFILE_STATELESS | PROFILE_BALANCER,
+	  .agents = "haproxy",
+	  .units = "haproxy" },
 	{ .name = "nginx", .traits = PROFILE_STATELESS, .agents = "nginx", .units = "nginx" },
 	{ .name = "Apache",
 	  .traits = PROFILE_STATELESS,
@@ -141,11 +171,30 @@ static const struct profile profiles[] = {
 	  .traits = PROFILE_STATELESS | PROFILE_RESPONDS,
 	  .agents = "memcached",
 	  .units = "memcached",
+	  .programs = "memcached",
 	  .ports = { 11211 } },
 
+	{ .name = "a container",
+	  .traits = PROFILE_CARRIER | PROFILE_CONTAINER,
+	  .agents = "docker|podman|rkt" },
+	{ .name = "a program",
+	  .traits = PROFILE_CARRIER,
+	  .agents = "Dummy|Stateful|anything|remote" },
+	{ .name = "DLM", .traits = PROFILE_LOCK_MANAGER, .agents = "controld|dlm" },
+	{ .name = "a DLM client",
+	  .traits = PROFILE_NEEDS_LOCKS,
+	  .agents = "clvm|clvmd|lvmlockd|o2cb" },
+	{ .name = "SBD",
+	  .traits = PROFILE_SBD | PROFILE_OWN_TOOLS,
+	  .agents = "external/sbd|fence_sbd" },
 	{ .name = "BIND", .agents = "named", .units = "bind9|named|named-chroot" },
 	{ .name = "Tomcat", .agents = "tomcat", .units = "tomcat", .helpers = "tomcat" },
-	{ .name = "Keystone", .traits = PROFILE_FERNET_KEYS, .ports = { 5000, 35357 } },
+	{ .name = "Keystone",
+	  .traits = PROFILE_FERNET_KEYS,
+	  .key_directories =
+		  "/var/lib/config-data/puppet-generated/keystone/etc/keystone/fernet-keys|"
+		  "/var/lib/docker/volumes/keystone_fernet_tokens/_data|/etc/keystone/fernet-keys",
+	  .ports = { 5000, 35357 } },
 	{ .name = "HTTP", .traits = PROFILE_RESPONDS, .ports = { 80, 443, 8080, 8443 } },
 	{ .name = "mail", .traits = PROFILE_RESPONDS, .ports = { 25, 110, 143, 587, 993 } },
 	{ .name = "LDAP", .traits = PROFILE_RESPONDS, .ports = { 389, 636 } },
@@ -189,6 +238,19 @@ const struct profile *profile_of_unit(const char *unit)
 	return NULL;
 }
 
+const struct profile *profile_of_manager(const char *unit)
+{
+	char name[NAMES_MAX];
+	if (unit == NULL)
+		return NULL;
+	snprintf(name, sizeof(name), "%.*s", (int)strcspn(unit, "@."), unit);
+	PROFILE_FOREACH (p) {
+		if (p->manager != NULL && text_is_choice(p->manager->units, name))
+			return p;
+	}
+	return NULL;
+}
+
 const struct profile *profile_of_program(const char *program)
 {
 	PROFILE_FOREACH (p) {
@@ -209,6 +271,24 @@ const struct profile *profile_of_check(const char *check)
 			return p;
 	}
 	return NULL;
+}
+
+const struct profile *profile_with(enum profile_trait trait)
+{
+	PROFILE_FOREACH (p) {
+		if (profile_has(p, trait))
+			return p;
+	}
+	return NULL;
+}
+
+bool profile_type_has(const char *type, enum profile_trait trait)
+{
+	PROFILE_FOREACH (p) {
+		if (profile_has(p, trait) && text_is_choice(p->agents, type))
+			return true;
+	}
+	return false;
 }
 
 const struct profile *profile_of_port(int64_t port)
@@ -256,6 +336,12 @@ bool profile_name_has_word(const char *name, const char *words)
 	char folded[NAMES_MAX];
 	return name != NULL && name_fold(name, folded) > 0 &&
 	       profile_folded_has_word(folded, words);
+}
+
+bool profile_names_role(const char *check)
+{
+	return profile_name_has_word(check,
+				     "active|isactive|isleader|ismaster|leader|master|primary");
 }
 
 const struct profile *profile_of_name(const char *name)

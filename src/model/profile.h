@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/saying.h"
+
 /* An application that is neither STATELESS nor DATA may hold data, like one without a profile. */
 enum profile_trait {
 	PROFILE_STATELESS = 1 << 0,
@@ -20,9 +22,28 @@ enum profile_trait {
 	PROFILE_RESPONDS = 1 << 5, /* to every client, unlike a log collector */
 	PROFILE_FERNET_KEYS = 1 << 6,
 	PROFILE_MYSQL_PROTOCOL = 1 << 7,
+	PROFILE_BALANCER = 1 << 8,
+	PROFILE_CARRIER = 1 << 9, /* an agent that can run anything */
+	PROFILE_CONTAINER = 1 << 10,
+	PROFILE_LOCK_MANAGER = 1 << 11,
+	PROFILE_NEEDS_LOCKS = 1 << 12,
+	PROFILE_SBD = 1 << 13,
+	PROFILE_OWN_TOOLS = 1 << 14, /* only a tool on each node shows its state */
 };
 
 #define PROFILE_PORTS 8
+
+/* What fails an application over without Pacemaker. */
+struct profile_manager {
+	const char *name;
+	const char *kind; /* in JSON and metrics */
+	const char *units; /* that run beside the server; NULL: the server's own unit does it */
+	const char *child; /* the program that this unit starts, and that has the port; or NULL */
+	struct names
+		status; /* a command, to run on a member, that shows the members and their roles */
+	const char *promote; /* how an operator gets a primary if there is none */
+	const char *demote; /* how an operator turns a second primary into a replica */
+};
 
 /* Lists have the form "a|b", and may be NULL. */
 struct profile {
@@ -37,6 +58,8 @@ struct profile {
 	const char *checker; /* the usual unit behind a separate health check port */
 	const char *primary_checks; /* URIs or expected strings that only a primary passes */
 	const char *replica_checks;
+	const char *key_directories; /* of its Fernet keys; the first that exists is in use */
+	const struct profile_manager *manager; /* or NULL */
 	int standby_status; /* the HTTP status with which a standby declines a check; 0: none */
 	uint16_t ports[PROFILE_PORTS]; /* the default first */
 };
@@ -49,12 +72,22 @@ static inline bool profile_has(const struct profile *profile, enum profile_trait
 /* Each accepts NULL, and returns NULL for an unknown application. */
 const struct profile *profile_of_agent(const char *agent); /* "ocf:heartbeat:pgsql", "systemd:x" */
 const struct profile *profile_of_unit(const char *unit);
+const struct profile *profile_of_manager(const char *unit); /* the one that it fails over */
 const struct profile *profile_of_program(const char *program);
 const struct profile *profile_of_check(const char *check);
+
+/* The first one with a trait. */
+const struct profile *profile_with(enum profile_trait trait);
+
+/* Whether the type of an agent, of any class, has a trait. Fast enough for each resource. */
+bool profile_type_has(const char *type, enum profile_trait trait);
 
 /* These two only infer. */
 const struct profile *profile_of_port(int64_t port);
 const struct profile *profile_of_name(const char *name);
+
+/* Whether the URI or expected string of an unknown application's check seems to ask for its primary. */
+bool profile_names_role(const char *check);
 
 /* Whether a name has one of these lowercase words. Anything but a letter ends a word. */
 bool profile_name_has_word(const char *name, const char *words);

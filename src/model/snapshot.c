@@ -346,6 +346,17 @@ const struct snapshot_source *snapshot_awaited(const struct snapshot *snapshot)
 	return NULL;
 }
 
+bool snapshot_is_haproxy_only(const struct snapshot *snapshot)
+{
+	size_t first = 0;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY && source->status.state != FETCH_OFF)
+			return false;
+	}
+	return snapshot_haproxy(snapshot, &first) != NULL;
+}
+
 bool snapshot_is_silent(const struct snapshot_source *source)
 {
 	if (source->status.state == FETCH_FAILED)

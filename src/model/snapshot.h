@@ -233,6 +233,8 @@ struct snapshot {
 	int64_t wall_ms;
 	const struct application_rule *rules; /* of the configuration, which outlives it */
 	size_t rule_count;
+	const struct purpose_declaration *purposes; /* likewise */
+	size_t purpose_count;
 	struct permits permits;
 	const char *cluster_name; /* from configuration, or NULL: to be taken from the data */
 	struct snapshot_source *sources;
@@ -344,3 +346,6 @@ static inline bool snapshot_was_denied(const struct fetch_status *status)
 
 /* Milliseconds since the data was last known to be true, or -1 where there is none. */
 int64_t fetch_age_ms(const struct fetch_status *status, int64_t now_wall_ms);
+
+/* Whether a HAProxy was read, and Pacemaker and corosync are off, not merely failing. */
+bool snapshot_is_haproxy_only(const struct snapshot *snapshot);

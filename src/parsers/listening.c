@@ -7,8 +7,10 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/profile.h"
 #include "parsers/haproxy_proxies.h"
 
@@ -38,9 +40,7 @@ static int64_t listening_role(const char *check)
 {
 	const struct profile *profile = profile_of_check(check);
 	if (profile == NULL)
-		return profile_name_has_word(check, "active|ismaster|leader|master|primary")
-			       ? CHECK_SUGGESTS_PRIMARY
-			       : 0;
+		return profile_names_role(check) ? CHECK_SUGGESTS_PRIMARY : 0;
 	if (text_is_choice(profile->primary_checks, check))
 		return CHECK_WANTS_PRIMARY;
 	return text_is_choice(profile->replica_checks, check) ? CHECK_WANTS_REPLICA : 0;
@@ -122,12 +122,88 @@ static void listening_read_binds(struct network_proxy *proxy, const struct hapro
 							 &binds[proxy->bind_count]);
 }
 
+/* The backends that rules lead to. */
+struct listening_routes {
+	struct map named; /* to the best enum network_route */
+	bool has_rule;
+	bool is_dynamic; /* a rule computes the name, or an agent or script may use any backend */
+};
+
+static void listening_note_route(struct listening_routes *routes, const char *line,
+				 struct arena *arena)
+{
+	if (text_has_prefix(line, "filter spoe") || strstr(line, " lua.") != NULL)
+		routes->is_dynamic = true;
+	if (!text_has_prefix_of("use_backend |default_backend ", line))
+		return;
+	routes->has_rule = true;
+	const char *target = strchr(line, ' ') + 1;
+	const size_t len = strcspn(target, " ");
+	const char *name = arena_strndup(arena, target, len);
+	if (strpbrk(name, "%$") != NULL || len == 0)
+		routes->is_dynamic = true;
+	else if (target[len] == '\0')
+		map_set(&routes->named, name, ROUTE_DEFAULT);
+	else
+		map_add(&routes->named, name, ROUTE_CONDITIONAL);
+}
+
+static struct listening_routes listening_read_routes(const struct haproxy_proxies *all,
+						     struct arena *arena)
+{
+	struct listening_routes routes = { 0 };
+	for (size_t i = 0; i < all->count; i++) {
+		for (size_t k = 0; k < all->items[i].line_count; k++)
+			listening_note_route(&routes, all->items[i].lines[k], arena);
+	}
+	return routes;
+}
+
+static enum network_route listening_route(const struct listening_routes *routes,
+					  const char *backend)
+{
+	const size_t named = map_get(&routes->named, backend);
+	if (named != MAP_NONE)
+		return (enum network_route)named;
+	if (routes->is_dynamic)
+		return ROUTE_CONDITIONAL;
+	/* Without any rule, the frontends are probably in a file that was not read. */
+	return routes->has_rule ? ROUTE_NONE : ROUTE_DEFAULT;
+}
+
+/* The FILE of "use_backend %[path,map_beg(FILE)]", if its values are whole names; else NULL. */
+static const char *listening_find_map(const char *line, struct arena *arena)
+{
+	if (!text_has_prefix(line, "use_backend %["))
+		return NULL;
+	const char *converter = strstr(line, ",map");
+	const char *open = converter == NULL ? NULL : strchr(converter, '(');
+	const char *close = open == NULL ? NULL : strchr(open, ')');
+	if (close == NULL || close + 1 != strchr(line, ']') ||
+	    (close[2] != '\0' && close[2] != ' ') || text_has_prefix(converter, ",map_regm"))
+		return NULL;
+	return arena_strndup(arena, open + 1, strcspn(open + 1, ",)"));
+}
+
+static struct names listening_read_maps(const struct haproxy_proxy *from, struct arena *arena)
+{
+	struct vec files = { 0 };
+	for (size_t i = 0; i < from->line_count; i++) {
+		const char *file = listening_find_map(from->lines[i], arena);
+		if (file != NULL)
+			VEC_PUSH(&files, const char *, file);
+	}
+	const size_t count = files.count;
+	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
+}
+
 const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
 					   size_t *count)
 {
 	const struct haproxy_proxies all = haproxy_proxies_read(text, len, arena);
 	struct network_proxy *proxies = arena_array(arena, all.count, sizeof(*proxies));
 	struct listening_settings defaults = unset;
+	struct listening_routes routes = listening_read_routes(&all, arena);
 	*count = 0;
 	for (size_t i = 0; i < all.count; i++) {
 		const struct haproxy_proxy *from = &all.items[i];
@@ -145,7 +221,11 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		proxy->idle_ms = from->is_http ? -1 : listening_idle_ms(&settings);
 		if (strcmp(from->kind, "frontend") != 0)
 			proxy->backend = NULL;
+		if (strcmp(from->kind, "backend") == 0)
+			proxy->route = listening_route(&routes, from->name);
+		proxy->maps = listening_read_maps(from, arena);
 		listening_read_binds(proxy, from, arena);
 	}
+	map_done(&routes.named);
 	return proxies;
 }

@@ -18,6 +18,7 @@
 #include "history/incident/incidents.h"
 #include "history/timeline/timeline.h"
 #include "model/cluster_log.h"
+#include "model/profile_names.h"
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
@@ -304,10 +305,8 @@ static void incident_put_follow_ups(struct paper *paper, const struct incident_r
 /* Whether `unit` is the resource or its clone. */
 static bool incident_is_resource(const char *unit, const char *resource)
 {
-	size_t len = resource == NULL ? 0 : strlen(resource);
-	const char *rest = unit + len;
-	return len > 0 && strncmp(unit, resource, len) == 0 &&
-	       (*rest == '\0' || strcmp(rest, "-clone") == 0 || strcmp(rest, "-master") == 0);
+	return resource != NULL &&
+	       (strcmp(unit, resource) == 0 || profile_names_is_clone_of(unit, resource));
 }
 
 /* Whether a command clears the failures of the resource `barred`: it names this one or none. A group or clone around it has no

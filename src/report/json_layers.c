@@ -169,6 +169,8 @@ void emit_service(struct emitter *e, const struct cluster *cluster,
 		  resource == CLUSTER_NONE ? NULL : cluster->resources[resource].pcmk->id);
 	emit_number(e, "servers_up", (int64_t)service->servers_up);
 	emit_number(e, "servers_total", (int64_t)service->servers_total);
+	emit_text(e, "purpose", purpose_word(service->purpose));
+	emit_number(e, "standbys", (int64_t)service->standbys);
 	emit_texts(e, "nodes", service->nodes, service->node_count);
 }
 

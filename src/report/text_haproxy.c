@@ -190,7 +190,7 @@ static void put_servers(struct traffic *t, const struct cluster_service *service
 		const struct cluster_proxy *proxy =
 			&t->wc->cluster->proxies[service->first_server + i];
 		enum mark mark = proxy->mark;
-		if (mark == MARK_OK)
+		if (mark == MARK_OK || proxy->standby > STANDBY_RESOURCE)
 			continue;
 		if (printed++ < SERVERS_WRONG)
 			put_server(t, proxy);

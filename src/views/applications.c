@@ -17,7 +17,8 @@ static void applications_draw(const struct world *world, void *state, struct sur
 			      struct rect rect)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->pacemaker == NULL) {
+	if (wc == NULL || wc->cluster == NULL ||
+	    (wc->cluster->pacemaker == NULL && wc->cluster->application_count == 0)) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}

@@ -396,7 +396,9 @@ static void add_applications(struct details *d, const char *node)
 		if (part == NULL)
 			continue;
 		if (!any)
-			details_section_of(d, "Applications", SECTION_PACEMAKER);
+			details_section_of(d, "Applications",
+					   a->service == NULL ? SECTION_PACEMAKER
+							      : SECTION_HAPROXY);
 		any = true;
 		details_application_part(d, a, part);
 	}

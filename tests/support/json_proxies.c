@@ -39,6 +39,8 @@ static void check_services(json_t *services, const struct cluster *cluster)
 						      : cluster->resources[s->resource].pcmk->id);
 		take_number(&o, "servers_up", (int64_t)s->servers_up);
 		take_number(&o, "servers_total", (int64_t)s->servers_total);
+		take_text(&o, "purpose", purpose_word(s->purpose));
+		take_number(&o, "standbys", (int64_t)s->standbys);
 		take_texts(&o, "nodes", s->nodes, s->node_count);
 		all_taken(&o);
 	}

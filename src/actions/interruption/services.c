@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/profile.h"
 
 /* Agents that serve the cluster, not people. */
 static const char helpers[] =
@@ -52,8 +53,7 @@ static bool service_has_leader(const struct pacemaker *p, size_t unit)
 
 static bool service_is_container(const struct pcmk_resource *r)
 {
-	return text_is_choice("ocf:heartbeat:docker|ocf:heartbeat:podman|ocf:heartbeat:rkt",
-			      r->agent);
+	return profile_has(profile_of_agent(r->agent), PROFILE_CONTAINER);
 }
 
 /* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the

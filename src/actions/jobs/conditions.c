@@ -22,6 +22,7 @@
 #include "model/loss.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
+#include "model/roles.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */
@@ -181,10 +182,11 @@ JUDGE(conditions_judge_servers_elsewhere)
 				placement_role(c, service->resource, c->nodes[proxy->node].name) ==
 					PCMK_ROLE_UNPROMOTED;
 			elsewhere += (conditions_is_in_use(proxy) || takes_over) &&
-				     proxy->node != at &&
+				     proxy->node != at && !roles_is_fallback(service, proxy->row) &&
 				     !path_is_failing(view->path, service->first_server + s);
 		}
-		if (here > 0 && elsewhere == 0 && !conditions_moves(c, service)) {
+		if (here > 0 && elsewhere == 0 && service->purpose != PURPOSE_UNUSED &&
+		    !conditions_moves(c, service)) {
 			deny(out, "backend %s (HAProxy %s) has no active server except on %s",
 			     service->backend, service->instance, subject);
 			return;
@@ -465,6 +467,8 @@ static bool conditions_is_spare_standby(const struct cluster *c, const struct cl
 	if (server->standby == STANDBY_NONE)
 		return false;
 	const struct cluster_service *s = &c->services[server->service - 1];
+	if (s->purpose == PURPOSE_UNUSED)
+		return true;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		if (hap_gets_clients(c->proxies[i].row) &&
 		    c->proxies[i].node != map_get(&c->names, node))

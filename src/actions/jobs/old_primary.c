@@ -79,7 +79,7 @@ const char old_primary_rewind[] = AS_POSTGRES(
 /* Whether a node (NULL: any) is the primary of this application, if that is PostgreSQL with a lock. */
 static bool old_primary_is_led(const struct application *a, const char *node)
 {
-	if (strcmp(a->kind, "pgsql") != 0)
+	if (a->agent != AGENT_PGSQL)
 		return false;
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_PRIMARY &&

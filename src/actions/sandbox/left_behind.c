@@ -9,7 +9,6 @@
 #include "actions/commands/command.h"
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
-#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
@@ -109,19 +108,18 @@ static void left_behind_judge_rabbitmq(const struct leaving *l)
 void left_behind_judge(struct preview *preview, const struct plan *plan,
 		       const struct cluster *cluster)
 {
-	static const struct kind_judge {
-		const char *kind;
-		void (*judge)(const struct leaving *l);
-	} kinds[] = { { "pgsql", left_behind_judge_pgsql },
-		      { "hana", left_behind_judge_hana },
-		      { "galera", left_behind_judge_galera },
-		      { "rabbitmq", left_behind_judge_rabbitmq } };
+	static void (*const judges[AGENT_COUNT])(const struct leaving *l) = {
+		[AGENT_PGSQL] = left_behind_judge_pgsql,
+		[AGENT_HANA] = left_behind_judge_hana,
+		[AGENT_GALERA] = left_behind_judge_galera,
+		[AGENT_RABBITMQ] = left_behind_judge_rabbitmq,
+	};
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
 		/* The places of the resource's instances afterwards; NULL: the plan does not change them. */
 		const struct condition *end = preview_find_expected(preview, a->resource);
-		const struct kind_judge *kind = FIND_BY(kinds, ARRAY_SIZE(kinds), kind, a->kind);
-		for (size_t n = 0; end != NULL && kind != NULL && n < a->node_count; n++) {
+		for (size_t n = 0; end != NULL && judges[a->agent] != NULL && n < a->node_count;
+		     n++) {
 			const struct application_node *node = &a->nodes[n];
 			bool stays = place_set_has(&end->nodes, node->node);
 			const struct leaving l = {
@@ -139,7 +137,7 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 				.others = end->nodes.count > (size_t)stays,
 			};
 			if (node->copy == COPY_SERVES)
-				kind->judge(&l);
+				judges[a->agent](&l);
 		}
 	}
 }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 #include "diagnosis/changes/process.h"
+#include "diagnosis/wording/role_change.h"
 
 /* One instance, before and now. */
 struct diff_instance {
@@ -139,6 +140,28 @@ static struct event *diff_proxies_add(struct diff *d, const struct diff_instance
 	return event;
 }
 
+/* False if the row compares like that of any pool. */
+static bool diff_proxies_compare_role(struct diff *d, const struct diff_instance *in, size_t i)
+{
+	/* A backend's row follows those of its servers. */
+	const bool is_backend = i > 0 && in->now->rows[i].type == HAP_BACKEND;
+	const uint32_t service = d->now->proxies[in->first + i - is_backend].service;
+	const struct role_rows rows = { in->now, &in->now->rows[i], in->pairs[i],
+					(d->now->snapshot->wall_ms - d->before->snapshot->wall_ms) /
+						1000 };
+	struct role_change change;
+	if (service == 0 ||
+	    !role_change_find(&d->now->services[service - 1], &rows, d->arena, &change))
+		return false;
+	if (change.server != NULL && diff_room(d)) {
+		struct statement said = change_statement(change.kind, NULL);
+		said.why = change.text;
+		diff_proxies_add(d, in, change.server, change_kind_severity(change.kind), said)
+			->change = true;
+	}
+	return true;
+}
+
 static void diff_proxies_compare_row(struct diff *d, const struct diff_instance *in, size_t i)
 {
 	const struct hap_row *row = &in->now->rows[i];
@@ -182,7 +205,8 @@ void diff_rows(struct diff *d)
 			d->more = 0;
 			diff_proxies_check_reload(d, in);
 		}
-		diff_proxies_compare_row(d, in, i - in->first);
+		if (!diff_proxies_compare_role(d, in, i - in->first))
+			diff_proxies_compare_row(d, in, i - in->first);
 		if (i + 1 == in->first + in->now->row_count)
 			diff_proxies_add_rest(d, in);
 	}

@@ -16,6 +16,7 @@
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
+#include "model/profile_names.h"
 
 /* Without Pacemaker's current view of the cluster, nobody knows where its VIPs are. */
 static const struct pacemaker *build_current_status(const struct cluster *c)
@@ -105,21 +106,6 @@ struct frontends {
 
 #define SEVERAL (CLUSTER_NONE - 1)
 
-/* Whether a frontend serves HAProxy's own pages, by a word of its name: "stats" and "haproxy.stats" do, "statsd" does not. */
-static bool build_is_for_operators(const char *frontend)
-{
-	char name[NAMES_MAX];
-	if (text_is_choice("metrics|health|monitor", frontend))
-		return true;
-	if (name_fold(frontend, name) == 0)
-		return false;
-	for (char *rest = name, *word; (word = strsep(&rest, "_-.")) != NULL;) {
-		if (text_is_choice("stats|statistics|prometheus", word))
-			return true;
-	}
-	return false;
-}
-
 /* `backends`: the names of those that this HAProxy has. */
 static void build_note_frontend(struct frontends *all, const struct cluster *c, size_t row,
 				const struct map *backends)
@@ -133,7 +119,7 @@ static void build_note_frontend(struct frontends *all, const struct cluster *c, 
 		network_find_proxy(c, c->proxies[row].instance, frontend->proxy);
 	if (conf != NULL && conf->backend != NULL && !map_add(&all->defaults, conf->backend, row))
 		map_set(&all->defaults, conf->backend, SEVERAL);
-	if (!build_is_for_operators(frontend->proxy))
+	if (!profile_names_is_stats(frontend->proxy))
 		all->sole = all->sole == CLUSTER_NONE ? row : SEVERAL;
 }
 
@@ -361,11 +347,20 @@ static bool build_is_shared(const struct path_builder *b, size_t first)
 	return copies > 0 && 2 * copies >= all;
 }
 
+static bool build_is_unused(const struct path_builder *b, size_t first)
+{
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next) {
+		if (b->cluster->services[i].purpose != PURPOSE_UNUSED)
+			return false;
+	}
+	return true;
+}
+
 static void build_add_service(struct path_builder *b, size_t first)
 {
 	const struct cluster_service *s = &b->cluster->services[first];
 	const struct path_copy *copy = &b->copies[first];
-	if (copy->follows || s->servers_total == 0)
+	if (copy->follows || s->servers_total == 0 || build_is_unused(b, first))
 		return;
 	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
 	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);

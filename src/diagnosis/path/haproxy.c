@@ -11,6 +11,7 @@
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/impact.h"
 #include "model/application.h"
+#include "model/roles.h"
 #include "model/units/services.h"
 
 /* The node of a HAProxy that has never responded: by its name or host, or the local node. */
@@ -252,7 +253,7 @@ static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct 
 		    c->applications[i].class == APPLICATION_HEALTHY)
 			galera = &c->applications[i];
 	}
-	if (galera == NULL || b->pacemaker == NULL || !same_text(galera->kind, "galera"))
+	if (galera == NULL || b->pacemaker == NULL || galera->agent != AGENT_GALERA)
 		return PATH_NONE;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		const struct hap_row *row = c->proxies[i].row;
@@ -278,6 +279,8 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		if (roles_is_fallback(s, c->proxies[i].row))
+			continue;
 		/* A free slot of a server-template is no server. */
 		if (!has_servers_up || !hap_has_no_address(c->proxies[i].row))
 			path_need(b->path, hop, LINK_ANY,

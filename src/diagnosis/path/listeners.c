@@ -10,6 +10,7 @@
 #include "model/application.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/profile.h"
 #include "model/units/managed.h"
 #include "model/units/services.h"
 
@@ -160,6 +161,18 @@ static void listeners_link_resource(struct path_builder *b, struct path_listener
 		path_need(b->path, resource, LINK_ALL, listeners_get_hop(b->path, broken));
 }
 
+/* Whether a listener fails a backend over, as Sentinel does. No request needs it. */
+static bool listeners_is_manager(const struct cluster *c, const struct path_listener *broken)
+{
+	const struct profile *managed = profile_of_manager(broken->listener->name);
+	for (size_t i = 0; managed != NULL && i < c->application_count; i++) {
+		const struct cluster_service *s = c->applications[i].service;
+		if (s != NULL && s->profile == managed)
+			return true;
+	}
+	return false;
+}
+
 /* `first` is the first of the unit's listeners on its host. */
 static void listeners_add_broken(struct path_builder *b, const struct network_host *host,
 				 const struct network_listener *first)
@@ -181,7 +194,8 @@ static void listeners_add_broken(struct path_builder *b, const struct network_ho
 		listeners_link_resource(b, &broken);
 	}
 	listeners_link_callers(b, &broken);
-	if (broken.hop != PATH_NONE || broken.resource != CLUSTER_NONE)
+	if (broken.hop != PATH_NONE || broken.resource != CLUSTER_NONE ||
+	    listeners_is_manager(b->cluster, &broken))
 		VEC_PUSH(&b->path->listeners, struct path_listener, broken);
 }
 

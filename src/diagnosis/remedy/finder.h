@@ -122,6 +122,10 @@ void remedy_for_repeated_stops(struct remedy_finder *f);
 void remedy_for_vip(struct remedy_finder *f);
 void remedy_for_vip_without_haproxy(struct remedy_finder *f);
 
+/* roles.c: puts what precedes the repair of a backend's servers. True if that has to wait for a
+ * new primary. */
+bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s);
+
 /* services.c */
 void remedy_for_service(struct remedy_finder *f);
 void remedy_for_idle_server(struct remedy_finder *f);

@@ -229,6 +229,8 @@ bool review_step(struct review *review, const struct review_wish *wish, int64_t 
 /* Notes the sources that are not known. */
 static void review_note_unknown(struct review *review, bool upgrade)
 {
+	if (snapshot_is_haproxy_only(review->cluster->snapshot))
+		return;
 	if (review->cib == NULL)
 		review_note(review, "checks skipped: the Pacemaker configuration is unavailable");
 	if (review->cib != NULL && review->cib->nameless > 0)

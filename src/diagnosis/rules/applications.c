@@ -120,7 +120,7 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 /* Other resources need connectivity, and it has a rule of its own. */
 static bool applications_is_connectivity(const struct application *a)
 {
-	return strcmp(a->kind, "ping") == 0;
+	return a->agent == AGENT_PING;
 }
 
 /* Without the configuration the state of a healthy application is often not known; a copy that is known to be bad is
@@ -138,7 +138,11 @@ static bool applications_is_reported(const struct rule_context *ctx, const struc
 static size_t applications_known(const struct rule_context *ctx)
 {
 	bool known = !ctx->starting && ctx->pacemaker != NULL && ctx->pacemaker->node_count > 0;
-	return known ? ctx->cluster->application_count : 0;
+	size_t count = known ? ctx->cluster->application_count : 0;
+	/* Those without a resource come last, and have the problems of their backends. */
+	while (count > 0 && ctx->cluster->applications[count - 1].service != NULL)
+		count--;
+	return count;
 }
 
 /* If the cluster is checked repeatedly, the rule waits for the end of a move. */

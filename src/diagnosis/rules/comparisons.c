@@ -24,7 +24,6 @@
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
 #include "model/network/network.h"
-#include "model/profile.h"
 
 #define NAMED_MAX 3
 
@@ -421,102 +420,6 @@ void rule_server_unreachable(struct rule_context *ctx)
 			continue;
 		comparisons_add_unreachable(ctx, &all, &views[all.first]);
 		all = (struct unreachable){ .names = all.names };
-	}
-}
-
-/* Two servers of a database that take writes. */
-
-/* Queries that began before a switch of servers end within this time. */
-#define SWITCH_S 3
-
-/* Whether a backend sends all clients to one server at a time. With "option allbackups" it has the weight of all its backups. */
-static bool comparisons_uses_one(const struct rule_context *ctx, const struct cluster_service *s)
-{
-	int64_t most = 0;
-	if (s->backups == 0 || s->servers_total - s->backups > 1)
-		return false;
-	for (size_t i = 0; i < s->servers_total; i++)
-		most = MAX(most,
-			   ctx->cluster->proxies[s->first_server + i].row->numbers[HAP_WEIGHT]);
-	return ctx->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
-}
-
-static bool comparisons_is_primary(const struct cluster_proxy *server)
-{
-	return server->row->state == HAP_STATE_UP && !server->failing;
-}
-
-static bool comparisons_has_sessions(const struct cluster_proxy *server)
-{
-	return server->row->numbers[HAP_SCUR] > 0;
-}
-
-/* The names of the servers for which this is true, unless one has only just changed its state. */
-static struct names comparisons_select(struct rule_context *ctx, const struct cluster_service *s,
-				       bool (*is_wanted)(const struct cluster_proxy *server),
-				       int64_t settled_s)
-{
-	const char **names = arena_array(ctx->arena, s->servers_total, sizeof(*names));
-	size_t count = 0;
-	for (size_t i = 0; i < s->servers_total; i++) {
-		const struct cluster_proxy *server = &ctx->cluster->proxies[s->first_server + i];
-		if (is_wanted(server) && server->row->numbers[HAP_LASTCHG] >= settled_s)
-			names[count++] = server->row->name;
-	}
-	return (struct names){ names, count };
-}
-
-static void comparisons_add_writers(struct rule_context *ctx, const struct cluster_service *s,
-				    const struct names *writers, bool primaries)
-{
-	struct problem *p = writers->count < 2 ? NULL : proxy_views_add_row(ctx, s->backend_row);
-	if (p == NULL)
-		return;
-	const char *names = sentence_names_words(writers, NAMED_MAX, ctx->arena);
-	p->said = (struct statement){
-		.kind = "backend",
-		.name = s->backend,
-		.verb = VERB_IS,
-		.state = rules_words(ctx, "sending writes to ", names),
-		.why = primaries ? "each passes the health check for the primary, so their data "
-				   "will diverge"
-				 : "sessions stayed open when HAProxy switched servers",
-	};
-	p->evidence = rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names,
-				  primaries ? " are UP" : " have scur>0");
-	p->advice.then = rules_ask(
-		ctx, "decide which server has the right data, and make the other its replica");
-	if (primaries && s->purpose_basis != BASIS_OBSERVED) {
-		p->severity = SEVERITY_WARNING;
-		p->said.why = "each probably passes the health check for the primary, going by "
-			      "a haproxy.cfg that is not loaded";
-	} else if (!primaries) {
-		p->severity = SEVERITY_WARNING;
-		p->advice.then = rules_ask(
-			ctx,
-			"close the old sessions (shutdown sessions server); to prevent this, add "
-			"on-marked-up shutdown-backup-sessions and on-marked-down "
-			"shutdown-sessions to the servers");
-	}
-}
-
-void rule_two_writers(struct rule_context *ctx)
-{
-	const struct cluster *c = ctx->cluster;
-	for (size_t i; slices_next(&ctx->slices, c->service_count, &i);) {
-		const struct cluster_service *s = &c->services[i];
-		if (s->servers_total < 2 || s->is_http || s->purpose == PURPOSE_REPLICAS)
-			continue;
-		if (s->servers_up > 1 && s->purpose == PURPOSE_PRIMARY) {
-			const struct names up =
-				comparisons_select(ctx, s, comparisons_is_primary, 1);
-			comparisons_add_writers(ctx, s, &up, true);
-		} else if (comparisons_uses_one(ctx, s) &&
-			   profile_has(s->profile, PROFILE_SINGLE_WRITER)) {
-			const struct names used =
-				comparisons_select(ctx, s, comparisons_has_sessions, SWITCH_S);
-			comparisons_add_writers(ctx, s, &used, false);
-		}
 	}
 }
 

@@ -387,6 +387,10 @@
 	  "than its peers under similar traffic, or it alone fails intermittently.") \
 	X(rule_requests_lost, PROBLEM_NO_BACKEND, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO BACKEND", \
 	  "HAProxy is rejecting requests because no frontend rule routes them to a backend.") \
+	X(rule_map_dead_end, PROBLEM_MAP_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "BAD MAP", \
+	  "An entry in a use_backend map file names a backend that does not exist. This is a " \
+	  "warning unless the frontend is refusing requests.") \
 	X(rule_requests_lost, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO SERVERS", "HAProxy is rejecting requests for a backend that has no servers.") \
 	X(rule_requests_lost, PROBLEM_BACKEND_WAS_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
@@ -484,6 +488,9 @@
 	  "NOT DRAINED", "HAProxy is sending requests to a node that is in standby.") \
 	X(rule_sessions_near, PROBLEM_SESSIONS_NEAR_LIMIT, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NEARLY FULL", "A frontend, listener or server is close to its session limit.") \
+	X(rule_backend_unused, PROBLEM_BACKEND_UNUSED, SEVERITY_INFO, PROBLEM_SIGN, "UNUSED", \
+	  "A backend is down, but no rule leads to it, or it has had neither a server nor a " \
+	  "client. The option backend in holter.conf confirms or overrides this.") \
 	X(rule_server_no_address, PROBLEM_SERVER_NO_ADDRESS, SEVERITY_INFO, PROBLEM_SIGN, \
 	  "NO ADDRESS", \
 	  "Several servers of a backend have no address: they are free slots of a " \

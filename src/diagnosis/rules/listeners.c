@@ -161,6 +161,8 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	if (callers.count > 0)
 		p->said.why = rules_words(ctx, "it is used by ",
 					  sentence_names_words(&callers, NAMED_MAX, ctx->arena));
+	else if (profile_of_manager(first->listener->name) != NULL)
+		p->said.why = "automatic failover depends on it";
 	else
 		p->said.why = "connections are accepted but get no response";
 	p->evidence =

@@ -234,6 +234,7 @@ static const char *const standby_reasons[] = {
 	[STANDBY_RESOURCE] = "expected, since its resource is active elsewhere",
 	[STANDBY_ROLE] = "expected, since it is serving in another role",
 	[STANDBY_ASSUMED] = "probably a standby, but whether it works is unknown",
+	[STANDBY_UNNEEDED] = "expected, since its backend does not need it",
 };
 
 void rule_server_down(struct rule_context *ctx)

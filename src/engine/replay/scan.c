@@ -214,6 +214,8 @@ static enum step scan_read_sources(struct scan *scan, int64_t budget_us)
 	snapshot->cluster_name = scan->settings->name;
 	snapshot->rules = scan->settings->applications;
 	snapshot->rule_count = scan->settings->application_count;
+	snapshot->purposes = scan->settings->purposes;
+	snapshot->purpose_count = scan->settings->purpose_count;
 	scan->join = join_begin(snapshot, scan->settings->aliases, scan->settings->alias_count);
 	snapshot_unref(snapshot);
 	return STEP_JOIN;

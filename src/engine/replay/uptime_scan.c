@@ -15,6 +15,7 @@
 #include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
 #include "config/cluster.h"
+#include "diagnosis/wording/role_change.h"
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
@@ -24,6 +25,7 @@
 #include "model/join/join.h"
 
 struct uptime_scan {
+	struct map roles; /* backends to the services of `joined`: see state_watcher.find_roles */
 	const struct past *past;
 	const struct cluster_settings *cluster;
 	struct scene *scene;
@@ -70,10 +72,17 @@ static bool uptime_scan_join(struct uptime_scan *scan)
 		snapshot->cluster_name = scan->cluster->name;
 		snapshot->rules = scan->cluster->applications;
 		snapshot->rule_count = scan->cluster->application_count;
+		snapshot->purposes = scan->cluster->purposes;
+		snapshot->purpose_count = scan->cluster->purpose_count;
 		cluster_free(scan->joined);
 		scan->joined = join_cluster_build(snapshot, scan->cluster->aliases,
 						  scan->cluster->alias_count);
 		scan->stale = false;
+		map_done(&scan->roles);
+		for (size_t i = 0; i < scan->joined->service_count; i++) {
+			if (role_change_applies(&scan->joined->services[i]))
+				map_add(&scan->roles, scan->joined->services[i].backend, i);
+		}
 	}
 	snapshot_unref(snapshot);
 	return is_new;
@@ -195,6 +204,13 @@ static void uptime_scan_add_rows(void *user, size_t document, struct section *se
 		scan->stale = true;
 	VEC_FOREACH (const struct replaced_row, row, replaced)
 		scan->stale = scan->stale || !uptime_scan_is_same_row(&row->before, row->now);
+}
+
+static const struct cluster_service *uptime_scan_find_roles(void *user, const char *backend)
+{
+	const struct uptime_scan *scan = user;
+	const size_t at = map_get(&scan->roles, backend);
+	return at == MAP_NONE ? NULL : &scan->joined->services[at];
 }
 
 static void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
@@ -329,6 +345,7 @@ struct state_watcher uptime_scan_watcher(struct uptime_scan *scan)
 				       .go = uptime_scan_go,
 				       .take = uptime_scan_add_state,
 				       .take_rows = uptime_scan_add_rows,
+				       .find_roles = uptime_scan_find_roles,
 				       .periods = &hooks,
 				       .user = scan };
 }
@@ -343,6 +360,7 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 	vec_done(&scan->moments);
 	free(scan->configured);
 	cluster_free(scan->joined);
+	map_done(&scan->roles);
 	past_silences_free(scan->silences);
 	scene_free(scan->scene);
 	free(scan);

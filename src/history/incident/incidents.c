@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
+#include "model/profile_names.h"
 
 /* Something that begins this soon after the end of an incident belongs to it. */
 #define TOGETHER_MS 5000
@@ -617,9 +618,7 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 							     : MAP_NONE;
 		outage->is_address = at != MAP_NONE;
 		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
-		outage->services = strcasestr(text_or(outage->companion, ""), "haproxy") != NULL
-					   ? services
-					   : 0;
+		outage->services = profile_names_has_haproxy(outage->companion) ? services : 0;
 	}
 	map_done(&addresses);
 }

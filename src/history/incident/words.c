@@ -16,6 +16,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/timeline/timeline.h"
+#include "model/profile_names.h"
 
 /* Below this, a time is exact for people. */
 #define ABOUT_MS 2000
@@ -209,7 +210,7 @@ static bool words_is_node_named(const struct timeline_event *main, const char *n
 		return false;
 	/* Servers are often named after their nodes. */
 	if (KIND_IN(main->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)))
-		return strstr(main->subject, node) != NULL;
+		return profile_names_has_node(main->subject, node);
 	return same_text(main->node, node) || same_text(main->peer, node);
 }
 

@@ -449,8 +449,10 @@ static void account_read_pacemaker(struct look *look)
 		account_read_node(look, &cluster->pacemaker->nodes[i]);
 	account_read_failures(look);
 	account_read_resources(look);
-	for (size_t i = 0; i < cluster->application_count; i++)
-		account_read_application(look, &cluster->applications[i]);
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		if (cluster->applications[i].service == NULL)
+			account_read_application(look, &cluster->applications[i]);
+	}
 }
 
 /* Keeps the known name while the source that has it does not answer. */

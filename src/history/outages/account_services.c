@@ -393,6 +393,21 @@ static void account_services_note_hung(struct account *account, const struct sna
 	}
 }
 
+/* What shows a new backend to be unused is recorded a moment after its statistics. */
+static void account_services_forget_unused(struct account *account, const char *name, int64_t at_ms)
+{
+	const struct account_outage *outage =
+		account_current_outage(account, ACCOUNT_SERVICE, name);
+	if (outage == NULL)
+		return;
+	account_look_back(account, outage->from_ms);
+	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, name);
+	if (thing->up_ms > 0 || thing->outages.count > 1 || at_ms - outage->from_ms > FOUND_MS)
+		return;
+	account_take_back(account, ACCOUNT_SERVICE, name);
+	thing->known_ms = 0;
+}
+
 void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms)
 {
 	if (cluster->service_count == 0 && !account->recorded)
@@ -418,6 +433,11 @@ void account_services_read(struct account *account, const struct cluster *cluste
 		else if (thing->is_direct)
 			account_services_note_needs(account, path, *service, &thing->needs);
 		account_services_note_stray(thing, path, *service);
+	}
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *s = &cluster->services[i];
+		if (s->purpose == PURPOSE_UNUSED && path_service(path, s->backend) == PATH_NONE)
+			account_services_forget_unused(account, s->backend, at_ms);
 	}
 	account_services_note_hung(account, cluster->snapshot);
 }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "history/timeline/event.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 20000
@@ -160,18 +161,6 @@ static size_t cause_find_attribute(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
-/* Whether the server's name contains the node's: "node2-http". */
-static bool cause_is_server_on(const char *server, const char *node)
-{
-	size_t len = strlen(node);
-	for (const char *s = strstr(server, node); s != NULL; s = strstr(s + 1, node)) {
-		/* "node1" is not in "node12". */
-		if (s[len] < '0' || s[len] > '9')
-			return true;
-	}
-	return false;
-}
-
 /* "galera", or its container "galera-bundle-podman-0". */
 static bool cause_is_named_after_agent(const char *resource)
 {
@@ -208,7 +197,7 @@ static const char *cause_suspect_key(const struct timeline_event *event)
 static bool cause_takes_server(const struct timeline_event *event,
 			       const struct timeline_event *server)
 {
-	if (event->node == NULL || !cause_is_server_on(server->server, event->node))
+	if (event->node == NULL || !profile_names_has_node(server->server, event->node))
 		return false;
 	return KIND_IN(event->kind, KINDS_LOSS) ||
 	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/operation_key.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
 
 /* After a longer pause, a line belongs to another operation. */
 #define PAUSE_MS INT64_C(5000)
@@ -213,14 +214,11 @@ bool failure_words_is_service(struct log_piece service, const char *resource, co
 static bool failure_words_is_device(const char *fence_agent,
 				    const struct failure_question *question)
 {
-	static const char *const hints[] = { "fenc", "stonith", "ipmi", "drac", "sbd" };
 	char vendor[64] = "";
 	if (question->agent != NULL)
 		return text_has_prefix(question->agent, "stonith:");
-	for (size_t i = 0; i < ARRAY_SIZE(hints); i++) {
-		if (strcasestr(question->resource, hints[i]) != NULL)
-			return true;
-	}
+	if (profile_names_is_fence_device(question->resource))
+		return true;
 	/* "rsc_st_azure" of fence_azure_arm */
 	if (sscanf(fence_agent, "fence_%63[a-z]", vendor) == 1 &&
 	    text_has_prefix_of("st|rsc_st", question->resource))

@@ -23,12 +23,15 @@
 #include "collectors/next_status.h"
 #include "diagnosis/wording/compare.h"
 #include "diagnosis/wording/configured.h"
+#include "diagnosis/wording/role_change.h"
 #include "history/archives/past.h"
 #include "history/timeline/event.h"
 #include "history/timeline/reported.h"
 #include "model/cib.h"
+#include "model/cluster.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
+#include "model/join/join.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 
@@ -517,22 +520,39 @@ static void state_read_add_downtime(const struct state_reader *r, const struct h
 	event->later_ms = times > 1 ? (int32_t)last_ms : 0;
 }
 
+/* The cluster of one HAProxy alone, whose proxies are its rows. */
+static struct cluster *state_read_join(struct section *haproxy)
+{
+	struct snapshot *snapshot = snapshot_new(1);
+	snapshot->sources[0] = (struct snapshot_source){ .name = "haproxy",
+							 .kind = "file",
+							 .section_kind = SECTION_HAPROXY,
+							 .section = section_ref(haproxy) };
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	snapshot_unref(snapshot);
+	return cluster;
+}
+
 /* Without a reading before, HAProxy still knows when the state of each row changed last. */
-static void state_read_last_changes(struct state_reader *r, const struct haproxy *now,
+static void state_read_last_changes(struct state_reader *r, struct section *section,
 				    const char *node)
 {
+	const struct haproxy *now = section->data.haproxy;
+	struct cluster *cluster = state_read_join(section);
 	int64_t uptime_s = state_read_uptime(r, now);
 	r->gap_ms = INT64_MAX;
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		int64_t since_s = row->numbers[HAP_LASTCHG];
 		enum timeline_kind kind = change_row_kind(row);
-		if (kind == TIMELINE_KIND_COUNT || since_s < 0 || since_s >= uptime_s - START_S)
+		if (kind == TIMELINE_KIND_COUNT || since_s < 0 || since_s >= uptime_s - START_S ||
+		    cluster->proxies[i].standby != STANDBY_NONE)
 			continue;
 		state_read_add_row(r, row, kind, node);
 		if (kind == TIMELINE_SERVER_UP || kind == TIMELINE_BACKEND_UP)
 			state_read_add_downtime(r, row, node);
 	}
+	cluster_free(cluster);
 }
 
 /* Adds the servers of one reading that the other does not have: a reload can remove some. */
@@ -555,9 +575,19 @@ static void state_read_add_missing(struct state_reader *r, const struct haproxy 
 }
 
 /* `old` is NULL for a new row. */
-static void state_read_compare_row(const struct state_reader *r, const struct hap_row *old,
-				   const struct hap_row *row, const char *node)
+static void state_read_compare_row(const struct state_reader *r, const struct haproxy *table,
+				   const struct hap_row *old, const struct hap_row *row,
+				   const char *node)
 {
+	const struct cluster_service *service =
+		r->watcher == NULL ? NULL : r->watcher->find_roles(r->watcher->user, row->proxy);
+	const struct role_rows rows = { table, row, old, r->gap_ms / 1000 };
+	struct role_change role;
+	if (role_change_find(service, &rows, r->said->arena, &role)) {
+		if (role.server != NULL)
+			state_read_add_proxy(r, role.server, role.kind, node)->text = role.text;
+		return;
+	}
 	const struct row_change change = compare_row(old, row);
 	if (change.edit == ROW_NEW_STATE && change.kind != TIMELINE_KIND_COUNT)
 		state_read_add_row(r, row, change.kind, node);
@@ -572,7 +602,7 @@ static size_t state_read_compare_rows(struct state_reader *r, const struct hapro
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		const struct hap_row *old = hap_find(&finder, row);
-		state_read_compare_row(r, old, row, node);
+		state_read_compare_row(r, now, old, row, node);
 		known += old != NULL;
 	}
 	hap_finder_done(&finder);
@@ -589,11 +619,12 @@ static const char *state_read_haproxy_node(const struct haproxy *now,
 }
 
 static void state_read_haproxy(struct state_reader *r, const struct haproxy *before,
-			       const struct haproxy *now, const struct past_document *document)
+			       struct section *section, const struct past_document *document)
 {
+	const struct haproxy *now = section->data.haproxy;
 	const char *node = state_read_haproxy_node(now, document);
 	if (before == NULL) {
-		state_read_last_changes(r, now, node);
+		state_read_last_changes(r, section, node);
 		return;
 	}
 	size_t known = state_read_compare_rows(r, before, now, node);
@@ -741,7 +772,8 @@ bool state_reader_read_changes(struct state_reader *r, const struct past *past, 
 	state_read_advance(r, last, document, source, seen_ms);
 	const char *node = state_read_haproxy_node(last->section->data.haproxy, document);
 	VEC_FOREACH (const struct replaced_row, row, &replaced)
-		state_read_compare_row(r, &row->before, row->now, node);
+		state_read_compare_row(r, last->section->data.haproxy, &row->before, row->now,
+				       node);
 	vec_done(&replaced);
 	return true;
 }
@@ -784,8 +816,8 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		state_read_corosync(r, before == NULL ? NULL : before->data.corosync,
 				    section->data.corosync);
 	else
-		state_read_haproxy(r, before == NULL ? NULL : before->data.haproxy,
-				   section->data.haproxy, document);
+		state_read_haproxy(r, before == NULL ? NULL : before->data.haproxy, section,
+				   document);
 	section_unref(last->section);
 	last->section = section;
 	return true;

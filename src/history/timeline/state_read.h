@@ -19,6 +19,7 @@ struct period_hooks;
 struct reported;
 struct reported_event;
 struct state_reader;
+struct cluster_service;
 struct section;
 struct status_news;
 struct vec;
@@ -35,6 +36,8 @@ struct state_watcher {
 	/* Called instead of `take` if rows of a HAProxy's section were replaced in place: struct replaced_row. */
 	void (*take_rows)(void *user, size_t document, struct section *section,
 			  const struct vec *replaced);
+	/* The backend of this name in the last state if role_change_applies() to it, else NULL. */
+	const struct cluster_service *(*find_roles)(void *user, const char *backend);
 	const struct period_hooks *periods; /* NULL: it must see every state */
 	void *user;
 };

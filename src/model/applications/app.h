@@ -100,6 +100,7 @@ struct app {
 };
 
 struct application_kind {
+	enum application_agent agent;
 	const char *name; /* "hana" */
 	const char *title; /* "SAP HANA" */
 	const char *types; /* of OCF agents, of whatever provider: "SAPHana|SAPHanaController" */

@@ -404,6 +404,7 @@ void conclude_app(const struct app *a, struct application *out)
 	const char *label = text_or(a->label, a->kind->title);
 	size_t first = cluster_resource_first(a->cluster, a->id);
 	*out = (struct application){
+		.agent = a->kind->agent,
 		.kind = a->kind->name,
 		.label = label,
 		.title = strcasecmp(label, name) == 0 ? label : app_text(a, "%s %s", label, name),

@@ -384,6 +384,7 @@ static void drbd_judge(struct app *a)
 }
 
 const struct application_kind drbd_application = {
+	.agent = AGENT_DRBD,
 	.name = "drbd",
 	.title = "DRBD",
 	.types = "drbd",

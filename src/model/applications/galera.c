@@ -167,6 +167,7 @@ static void galera_judge(struct app *a)
 }
 
 const struct application_kind galera_application = {
+	.agent = AGENT_GALERA,
 	.name = "galera",
 	.title = "Galera",
 	.types = "galera",

@@ -517,6 +517,7 @@ static void hana_judge(struct app *a)
 }
 
 const struct application_kind hana_application = {
+	.agent = AGENT_HANA,
 	.name = "hana",
 	.title = "SAP HANA",
 	.types = "SAPHana|SAPHanaController",

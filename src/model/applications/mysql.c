@@ -66,6 +66,7 @@ static void mysql_judge(struct app *a)
 }
 
 const struct application_kind mysql_application = {
+	.agent = AGENT_MYSQL,
 	.name = "mysql",
 	.title = "MySQL",
 	.types = "mysql",

@@ -145,6 +145,7 @@ static void paf_judge(struct app *a)
 }
 
 const struct application_kind paf_application = {
+	.agent = AGENT_PAF,
 	.name = "paf",
 	.title = "PostgreSQL",
 	.types = "pgsqlms",

@@ -272,6 +272,7 @@ static void pgsql_judge(struct app *a)
 }
 
 const struct application_kind pgsql_application = {
+	.agent = AGENT_PGSQL,
 	.name = "pgsql",
 	.title = "PostgreSQL",
 	.types = "pgsql",

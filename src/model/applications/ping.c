@@ -147,6 +147,7 @@ static void ping_judge(struct app *a)
 }
 
 const struct application_kind ping_application = {
+	.agent = AGENT_PING,
 	.name = "ping",
 	.title = "Ping",
 	.types = "ping|pingd",

@@ -31,6 +31,7 @@ static void rabbitmq_judge(struct app *a)
 }
 
 const struct application_kind rabbitmq_application = {
+	.agent = AGENT_RABBITMQ,
 	.name = "rabbitmq",
 	.title = "RabbitMQ",
 	.types = "rabbitmq-cluster|rabbitmq-server-ha",

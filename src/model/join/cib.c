@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/join/steps.h"
+#include "model/profile_names.h"
 
 bool join_cib_nodes(struct cluster_join *join)
 {
@@ -143,17 +144,13 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 	return binary != NULL && strcmp(name == NULL ? binary : name + 1, "haproxy") == 0;
 }
 
-static bool join_cib_names_haproxy(const char *name)
-{
-	/* strcasestr() is slow, and few names have an x. */
-	return name != NULL && strpbrk(name, "xX") != NULL && strcasestr(name, "haproxy") != NULL;
-}
-
 /* Whether its agent, unit or container image is named after HAProxy: "systemd:tripleo_haproxy", "registry/haproxy:2.8". */
 static bool join_cib_mentions_haproxy(const struct cluster_resource *r)
 {
-	return join_cib_names_haproxy(r->pcmk->agent) || join_cib_names_haproxy(r->pcmk->image) ||
-	       (r->cib != NULL && join_cib_names_haproxy(cib_value(&r->cib->parameters, "image")));
+	return profile_names_has_haproxy(r->pcmk->agent) ||
+	       profile_names_has_haproxy(r->pcmk->image) ||
+	       (r->cib != NULL &&
+		profile_names_has_haproxy(cib_value(&r->cib->parameters, "image")));
 }
 
 /* The node of an instance: its own word, else its name or address. */

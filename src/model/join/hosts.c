@@ -2,12 +2,13 @@
 /* Copyright The holter authors */
 
 /* Nodes of a cluster that only HAProxy knows: the hosts of its servers. Servers at one address are one
- * host, whatever they are called; where no address is told, a name is all there is to go by. */
+ * host, whatever they are called, and a host that reports that address gives it its name. */
 
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/host.h"
 #include "model/join/steps.h"
 #include "model/network/facts.h"
 
@@ -63,22 +64,76 @@ static bool is_free_slot(const struct haproxy *haproxy, size_t i)
 	return false;
 }
 
-static void add_node(struct cluster_join *join, const char *name, const char *address)
+/* A VIP moves, and so identifies no host. */
+static bool hosts_is_vip(const struct network_facts *facts, const char *address)
 {
-	struct cluster_node *node = &join->nodes[join->cluster->node_count++];
-	node->name = name;
-	if (address != NULL) {
-		const char **addresses = arena_array(join->arena, 1, sizeof(*addresses));
-		addresses[0] = address;
-		node->addresses = addresses;
-		node->address_count = 1;
+	for (size_t i = 0; i < facts->instance_count; i++) {
+		if (facts_has_address(&facts->instances[i].addresses, address))
+			return true;
+	}
+	return false;
+}
+
+static void hosts_index_report(struct cluster_join *join, const struct network_facts *facts,
+			       size_t source)
+{
+	for (size_t i = 0; i < facts->addresses.count; i++) {
+		char key[ADDRESS_KEY_SIZE];
+		const char *address = facts->addresses.items[i];
+		/* Several hosts may have the address of a container bridge. */
+		if (address_key(address, key) && !hosts_is_vip(facts, address) &&
+		    !map_add(&join->host_reports, arena_strdup(join->scratch, key), source))
+			map_set(&join->host_reports, key, MAP_NONE);
 	}
 }
 
-/* A host bears the name of its servers where that is one name, and no other host's. */
+static void hosts_take_reported_names(struct cluster_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *section = snapshot->network[i].section;
+		if (section != NULL && section->data.network->host != NULL)
+			hosts_index_report(join, section->data.network, i);
+	}
+	for (size_t i = 0; snapshot->network_count > 0 && i < join->host_count; i++) {
+		struct host *host = &join->hosts[i];
+		char key[ADDRESS_KEY_SIZE];
+		const size_t source = address_key(host->address, key)
+					      ? map_get(&join->host_reports, key)
+					      : MAP_NONE;
+		if (source == MAP_NONE)
+			continue;
+		const char *name = snapshot->network[source].section->data.network->host;
+		if (!host_is_same(host->name, name))
+			host->name = name;
+		host->many_names = false;
+		host->is_reported = true;
+	}
+}
+
+/* `nodes` has those added so far, by name. A host may have several addresses. */
+static void hosts_add_node(struct cluster_join *join, struct map *nodes, const char *name,
+			   const char *address)
+{
+	const size_t at = map_add_or_get(nodes, name, join->cluster->node_count);
+	struct cluster_node *node = &join->nodes[at];
+	join->cluster->node_count += at == join->cluster->node_count;
+	node->name = name;
+	if (address == NULL)
+		return;
+	const char **addresses =
+		arena_array(join->arena, node->address_count + 1, sizeof(*addresses));
+	for (size_t i = 0; i < node->address_count; i++)
+		addresses[i] = node->addresses[i];
+	addresses[node->address_count++] = address;
+	node->addresses = addresses;
+}
+
+/* A host that has not reported is named after its servers, if that is one name and no other host's. */
 static void make_nodes(struct cluster_join *join)
 {
 	struct map names = { 0 }; /* of hosts with an address, to how many bear it */
+	struct map nodes = { 0 };
 	for (size_t i = 0; i < join->host_count; i++) {
 		const struct host *host = &join->hosts[i];
 		if (host->address != NULL && !host->many_names) {
@@ -92,12 +147,14 @@ static void make_nodes(struct cluster_join *join)
 		size_t bearers = map_get(&names, host->name);
 		if (host->address == NULL) {
 			if (bearers == MAP_NONE)
-				add_node(join, host->name, NULL);
+				hosts_add_node(join, &nodes, host->name, NULL);
 		} else {
-			bool named = !host->many_names && bearers == 1;
-			add_node(join, named ? host->name : host->address, host->address);
+			bool named = host->is_reported || (!host->many_names && bearers == 1);
+			hosts_add_node(join, &nodes, named ? host->name : host->address,
+				       host->address);
 		}
 	}
+	map_done(&nodes);
 	map_done(&names);
 }
 
@@ -132,6 +189,7 @@ bool join_hosts(struct cluster_join *join)
 	if (haproxy == NULL) {
 		join->source = 0;
 		join_hosts_add_balancers(join);
+		hosts_take_reported_names(join);
 		make_nodes(join);
 		return false;
 	}

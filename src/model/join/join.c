@@ -52,13 +52,14 @@ static bool join_network(struct cluster_join *join)
 
 /* Each step uses the results of those before it. */
 static bool (*const steps[])(struct cluster_join *join) = {
-	join_hosts,     join_nodes,         join_cib_nodes,   join_addresses,
-	join_resources, join_history,       join_fail_counts, join_placed,
-	join_proxies,   join_node_servers,  join_backends,    join_service_resources,
-	join_services,  join_configuration, join_vips,        join_leaves,
-	join_instances, join_ports,         join_unjoined,    join_ties,
-	join_locations, join_room,          join_set_results, join_applications,
-	join_network,   join_profiles,      join_standbys,
+	join_hosts,      join_nodes,         join_cib_nodes,   join_addresses,
+	join_resources,  join_history,       join_fail_counts, join_placed,
+	join_proxies,    join_node_servers,  join_backends,    join_service_resources,
+	join_services,   join_configuration, join_vips,        join_leaves,
+	join_instances,  join_ports,         join_unjoined,    join_ties,
+	join_locations,  join_room,          join_set_results, join_applications,
+	join_network,    join_profiles,      join_purposes,    join_standbys,
+	join_replicated,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */
@@ -144,7 +145,10 @@ static void join_free(struct cluster_join *join)
 	map_done(&join->backends_plain);
 	map_done(&join->agent_names);
 	map_done(&join->conf_proxies);
+	map_done(&join->declarations);
+	map_done(&join->idle_backends);
 	map_done(&join->host_keys);
+	map_done(&join->host_reports);
 	map_done(&join->cib_hosts);
 	applications_done(&join->applications);
 	arena_free(join->scratch);

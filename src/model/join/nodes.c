@@ -14,6 +14,7 @@
 #include "base/num.h"
 #include "model/join/steps.h"
 #include "model/names.h"
+#include "model/profile_names.h"
 
 static const char *pcmk_name(const struct pcmk_node *node)
 {
@@ -82,41 +83,11 @@ static size_t match_brief_name(const struct matcher *m, const struct pcmk_node *
 	return name_index_find_brief(&m->corosync_names, pcmk_name(node));
 }
 
-/* Words in the name of a node attribute that say: this is the node's own address … */
-static const char *const address_words[] = { "ip",   "ipaddr", "ipaddress", "addr",
-					     "ipv4", "ipv6",   "address",   NULL };
-/* … and that it is somebody else's. */
-static const char *const foreign_words[] = { "vip",      "virtual", "floating", "master",
-					     "promoted", "primary", "peer",     "remote",
-					     "gateway",  "gw",      "ping",     "service",
-					     "cluster",  "source",  NULL };
-
-static bool is_word(const char *word, size_t len, const char *const *list)
-{
-	for (; *list != NULL; list++) {
-		if (strlen(*list) == len && strncasecmp(*list, word, len) == 0)
-			return true;
-	}
-	return false;
-}
-
 /* Whether an attribute tells an address of its node: "ip", "node-ip", "ctlplane_ipaddr". */
 static bool attribute_is_address(const struct pcmk_attribute *attribute,
 				 char key[static ADDRESS_KEY_SIZE])
 {
-	static const char separators[] = "-_.:/ #";
-	bool own = false;
-	if (!address_key(attribute->value, key))
-		return false;
-	for (const char *s = attribute->name; *s != '\0';) {
-		size_t len = strcspn(s, separators);
-		if (is_word(s, len, foreign_words))
-			return false;
-		own = own || is_word(s, len, address_words);
-		s += len;
-		s += strspn(s, separators);
-	}
-	return own;
+	return address_key(attribute->value, key) && profile_names_is_own_address(attribute->name);
 }
 
 static size_t match_address(const struct matcher *m, const struct pcmk_node *node)

@@ -12,10 +12,20 @@
 #include "model/join/steps.h"
 #include "model/network/network.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
+#include "model/roles.h"
 #include "model/units/services.h"
 
-#define READ_WORDS \
-	"read|reader|readers|readonly|reads|replica|replicas|ro|slave|slaves|standby|standbys"
+/* Any host with a haproxy.cfg, or NULL. The HAProxys of a cluster mostly have the same one. */
+static const struct network_host *profiles_find_any_host(const struct cluster *c)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network->hosts[i].facts->haproxy_conf != NULL)
+			return &network->hosts[i];
+	}
+	return NULL;
+}
 
 /* The section of haproxy.cfg for a backend, or NULL. Call it for all backends in order. */
 static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
@@ -23,29 +33,21 @@ static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
 {
 	if (s == join->services || s[-1].instance != s->instance) {
 		const struct network_host *host = network_find_host(join->cluster, s->instance);
+		join->is_conf_borrowed = host == NULL;
+		if (host == NULL)
+			host = profiles_find_any_host(join->cluster);
 		join->conf_host = host;
 		map_done(&join->conf_proxies);
 		for (size_t i = 0; host != NULL && i < host->facts->proxy_count; i++) {
 			/* A frontend may have its backend's name. */
 			const struct network_proxy *proxy = &host->facts->proxies[i];
-			if (proxy->name != NULL && proxy->backend == NULL && proxy->check != 0)
+			if (proxy->name != NULL && proxy->backend == NULL &&
+			    (proxy->check != 0 || proxy->route != ROUTE_DEFAULT))
 				map_set(&join->conf_proxies, proxy->name, i);
 		}
 	}
 	const size_t at = map_get(&join->conf_proxies, s->backend);
 	return at == MAP_NONE ? NULL : &join->conf_host->facts->proxies[at];
-}
-
-/* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
- * " at step 6 of tcp-check (expect string 'role:master')" */
-bool join_profiles_expected(const struct hap_row *server, char out[static NAMES_MAX])
-{
-	const char *result = text_or(server->texts[HAP_LAST_CHK], "");
-	const char *quote = strchr(result, '\'');
-	if (quote == NULL || strstr(result, "unwanted") != NULL)
-		return false;
-	snprintf(out, NAMES_MAX, "%.*s", (int)strcspn(quote + 1, "'\r\n"), quote + 1);
-	return true;
 }
 
 /* Sets the purpose that a known check has, and returns that check's application. */
@@ -60,8 +62,11 @@ static const struct profile *profiles_take_check(struct cluster_service *s, cons
 }
 
 /* An edit that HAProxy has not loaded may have changed any check, also through "defaults". */
-static enum basis profiles_conf_basis(const struct network_facts *facts)
+static enum basis profiles_conf_basis(const struct cluster_join *join)
 {
+	const struct network_facts *facts = join->conf_host->facts;
+	if (join->is_conf_borrowed)
+		return BASIS_INFERRED;
 	for (size_t i = 0; i < facts->edit_count; i++) {
 		if (facts->edits[i].program == EDIT_HAPROXY && !facts->edits[i].is_loaded)
 			return BASIS_INFERRED;
@@ -76,7 +81,7 @@ static const struct profile *profiles_read_check(const struct cluster_join *join
 {
 	char expected[NAMES_MAX];
 	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
-		if (join_profiles_expected(join->proxies[s->first_server + i].row, expected) &&
+		if (roles_expected_string(join->proxies[s->first_server + i].row, expected) &&
 		    profile_of_check(expected) != NULL) {
 			s->is_checked_by_string = true;
 			s->purpose_basis = BASIS_OBSERVED;
@@ -85,7 +90,7 @@ static const struct profile *profiles_read_check(const struct cluster_join *join
 	}
 	if (conf == NULL)
 		return NULL;
-	s->purpose_basis = profiles_conf_basis(join->conf_host->facts);
+	s->purpose_basis = profiles_conf_basis(join);
 	const struct profile *profile = profiles_take_check(s, conf->check_uri);
 	if (profile == NULL && (conf->check & (CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA)) != 0) {
 		s->purpose = (conf->check & CHECK_WANTS_PRIMARY) != 0 ? PURPOSE_PRIMARY
@@ -154,11 +159,10 @@ static void profiles_offer(struct cluster_service *s, const struct profile *prof
 static enum purpose profiles_infer_purpose(const struct cluster_service *s,
 					   const struct network_proxy *conf)
 {
-	if (conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0 && s->servers_up <= 1)
+	if (s->check_names_role && s->servers_up <= 1)
 		return PURPOSE_PRIMARY;
 	if (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
-	    profile_name_has_word(s->backend, READ_WORDS) &&
-	    !profile_name_has_word(s->backend, "write|writer|writes"))
+	    profile_names_is_for_readers(s->backend))
 		return PURPOSE_REPLICAS;
 	/* With haproxy.cfg at hand, only the default URI is left in doubt: Patroni treats "/"
 	 * like "/primary". */
@@ -180,6 +184,10 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	profiles_offer(s, profiles_of_resource(join, s->resource), BASIS_OBSERVED);
 	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
 	const struct profile *checked = profiles_read_check(join, s, conf);
+	/* Patroni decides the roles, also if PgBouncer has the port. */
+	if (checked != NULL && checked->manager != NULL && s->resource == CLUSTER_NONE &&
+	    profile_has(s->profile, PROFILE_SINGLE_WRITER))
+		s->profile = checked;
 	profiles_offer(s, checked, s->purpose_basis);
 	profiles_offer(s, profiles_infer(c, s, unit), BASIS_INFERRED);
 
@@ -190,18 +198,23 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	s->is_database =
 		!s->is_http && (is_replicated || profile_has(s->profile, PROFILE_DATABASE));
 
-	join->names_role[s - join->services] =
-		conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0;
+	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
+	/* The configuration that HAProxy has loaded may still have a rule. */
+	if (s->route == ROUTE_NONE && profiles_conf_basis(join) != BASIS_OBSERVED)
+		s->route = ROUTE_CONDITIONAL;
+	s->check_names_role = conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0;
+	const bool is_checked =
+		s->purpose != PURPOSE_POOL || s->check_names_role || checked != NULL;
 	if (s->purpose == PURPOSE_POOL) {
 		s->purpose = profiles_infer_purpose(s, conf);
 		s->purpose_basis = BASIS_INFERRED;
 	}
+	if (s->purpose != PURPOSE_POOL)
+		s->purpose_reason = is_checked ? BECAUSE_CHECK : BECAUSE_NAME;
 }
 
 bool join_profiles(struct cluster_join *join)
 {
-	if (join->cursor == 0)
-		join->names_role = arena_array(join->scratch, join->service_count, sizeof(bool));
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < join->service_count; n++)
 		profiles_resolve(join, &join->services[join->cursor++]);
 	return join->cursor < join->service_count;

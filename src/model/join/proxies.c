@@ -86,10 +86,16 @@ static size_t place(struct cluster_join *join, struct cluster_proxy *server)
 			return name_index_find(&join->node_names, alias->node);
 	}
 	size_t node = find_name(join, row->name);
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	/* A server may be called like another host than the one that reports its address. */
+	if (join->host_count > 0 && join->cluster->snapshot->network_count > 0 &&
+	    address_host(row->texts[HAP_ADDR], host, sizeof(host)) && address_key(host, key) &&
+	    map_get(&join->host_reports, key) != MAP_NONE)
+		return join_node_of_address(join, key);
 	if (node != NAME_NONE)
 		return node;
 
-	char host[NAMES_MAX];
 	if (address_host(row->texts[HAP_ADDR], host, sizeof(host)))
 		return proxies_find_host(join, server, host, true);
 	/* No address is told, but many call a server by its own: "10.0.0.5:8080". */

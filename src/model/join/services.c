@@ -5,77 +5,13 @@
  * backends are put into a table and the resources are walked once. */
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "model/join/steps.h"
 #include "model/profile.h"
-
-/* What people put around the name of a thing; the plain form has '-' for '_' and no capitals. */
-struct affix {
-	const char *text;
-	size_t len;
-};
-#define AFFIX(text) \
-	{ \
-		text, sizeof(text) - 1 \
-	}
-#define AFFIX_END \
-	{ \
-		NULL, 0 \
-	}
-
-static const struct affix backend_prefixes[] = { AFFIX("be-"), AFFIX("bk-"), AFFIX("backend-"),
-						 AFFIX_END };
-static const struct affix backend_suffixes[] = { AFFIX("-be"),      AFFIX("-bk"),
-						 AFFIX("-backend"), AFFIX("-cluster"),
-						 AFFIX("-servers"), AFFIX_END };
-static const struct affix resource_prefixes[] = { AFFIX("openstack-"), AFFIX("cl-"), AFFIX("ms-"),
-						  AFFIX("clone-"),     AFFIX("p-"),  AFFIX("res-"),
-						  AFFIX("rsc-"),       AFFIX_END };
-static const struct affix resource_suffixes[] = { AFFIX("-clone"),      AFFIX("-master"),
-						  AFFIX("-promotable"), AFFIX("-bundle"),
-						  AFFIX(".service"),    AFFIX_END };
-
-/* Takes decorations off as long as there is one, and something is left. Returns the start. */
-static char *strip(char *name, size_t len, const struct affix *prefixes,
-		   const struct affix *suffixes)
-{
-	for (const struct affix *p = prefixes; p->text != NULL;) {
-		if (name[0] == p->text[0] && len > p->len && memcmp(name, p->text, p->len) == 0) {
-			name += p->len;
-			len -= p->len;
-			p = prefixes;
-		} else {
-			p++;
-		}
-	}
-	for (const struct affix *s = suffixes; s->text != NULL;) {
-		if (len > s->len && name[len - 1] == s->text[s->len - 1] &&
-		    memcmp(name + len - s->len, s->text, s->len) == 0) {
-			len -= s->len;
-			name[len] = '\0';
-			s = suffixes;
-		} else {
-			s++;
-		}
-	}
-	return name;
-}
-
-/* Writes the plain form of a name. Returns where it begins, or NULL where the name is too long. */
-static char *plain(const char *name, char buffer[static NAMES_MAX], const struct affix *prefixes,
-		   const struct affix *suffixes)
-{
-	size_t len = name_fold(name, buffer);
-	if (len == 0)
-		return NULL;
-	for (char *s = buffer; (s = strchr(s, '_')) != NULL;)
-		*s++ = '-';
-	return strip(buffer, len, prefixes, suffixes);
-}
+#include "model/profile_names.h"
 
 /* A new group for the backends of a name, in both tables. */
 static size_t add_group(struct cluster_join *join, const char *backend)
@@ -88,7 +24,7 @@ static size_t add_group(struct cluster_join *join, const char *backend)
 		.resource = CLUSTER_NONE,
 	};
 	map_add(&join->backends_exact, backend, group);
-	const char *name = plain(backend, buffer, backend_prefixes, backend_suffixes);
+	const char *name = profile_names_plain(backend, NAME_OF_BACKEND, buffer);
 	if (name == NULL)
 		return group;
 	size_t same = map_get(&join->backends_plain, name);
@@ -150,20 +86,10 @@ static size_t join_group_named(const struct cluster_join *join, const char *reso
 {
 	char buffer[NAMES_MAX];
 	return map_get(&join->backends_plain,
-		       plain(resource, buffer, resource_prefixes, resource_suffixes));
+		       profile_names_plain(resource, NAME_OF_RESOURCE, buffer));
 }
 
 /* What the name of an agent tells of the service that it runs: looked at once for each agent, which are few. */
-
-/* Agents that run anything, so that their name tells nothing of the service. */
-static const char carriers[] = "podman|docker|rkt|remote|anything|Dummy|Stateful";
-
-/* "haproxy", also as an instance of a unit, "haproxy@lb". */
-static bool is_haproxy(const char *type)
-{
-	size_t len = strcspn(type, "@.");
-	return len == 7 && strncasecmp(type, "haproxy", len) == 0;
-}
 
 static const struct join_agent unknown = { .group = MAP_NONE, .port = -1 };
 
@@ -176,9 +102,10 @@ static struct join_agent describe(const struct cluster_join *join, const char *n
 	const struct profile *profile = profile_of_agent(name);
 	return (struct join_agent){
 		.profile = profile,
-		.group = text_is_choice(carriers, type) ? MAP_NONE : join_group_named(join, type),
+		.group = profile_type_has(type, PROFILE_CARRIER) ? MAP_NONE
+								 : join_group_named(join, type),
 		.port = profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0],
-		.is_haproxy = is_haproxy(type),
+		.is_haproxy = profile_has(profile_of_unit(type), PROFILE_BALANCER),
 	};
 }
 
@@ -360,6 +287,17 @@ void join_listener(struct cluster_join *join, size_t resource, int port)
 	join->listener_heads[port] = (uint32_t)join->listener_count;
 }
 
+/* Without addresses, the default port of the application that a backend is named after; or -1. */
+static int services_guess_port(const struct cluster_join *join,
+			       const struct cluster_service *service)
+{
+	const struct hap_row *first = join->proxies[service->first_server].row;
+	if (names_address_port(first->texts[HAP_ADDR]) >= 0 || first->numbers[HAP_HRSP_5XX] >= 0)
+		return -1;
+	const struct profile *profile = profile_of_name(service->backend);
+	return profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0];
+}
+
 /* `stopped`: looks among the resources that run nowhere, and not among those on the nodes of the servers. */
 static size_t find_listener(const struct cluster_join *join, const struct cluster_service *service,
 			    bool stopped)
@@ -367,6 +305,8 @@ static size_t find_listener(const struct cluster_join *join, const struct cluste
 	const struct pacemaker *pacemaker = join->cluster->pacemaker;
 	size_t found = CLUSTER_NONE;
 	int port = service_port(join, service);
+	if (port < 0)
+		port = services_guess_port(join, service);
 	uint32_t next = port < 0 ? 0 : join->listener_heads[port];
 	while (next != 0) {
 		const struct listener *l = &join->listeners[next - 1];

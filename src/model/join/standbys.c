@@ -4,12 +4,16 @@
 /* Which servers are DOWN by design: Pacemaker runs their resource elsewhere, or they decline a
  * check that selects a role. Rules, jobs and screens all read the result, cluster_proxy.standby. */
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/join/steps.h"
 #include "model/placement/place.h"
 #include "model/profile.h"
+#include "model/roles.h"
 #include "model/units/services.h"
 
 /* An address in more backends is a shared web server. The limit also keeps the cost linear. */
@@ -33,36 +37,19 @@ struct standbys {
 
 static bool standbys_selects(const struct cluster_service *s, enum purpose purpose)
 {
-	return s->purpose == purpose && s->purpose_basis == BASIS_OBSERVED;
+	return s->purpose == purpose && s->purpose_basis >= BASIS_OBSERVED;
 }
 
-/* Whether a server's check failed in a way that can mean "not me". */
-static bool standbys_declines(const struct cluster_join *join, const struct cluster_service *s,
-			      const struct hap_row *row)
+static bool standbys_has_role_check(const struct cluster_service *s)
 {
-	const char *status = row->texts[HAP_CHECK_STATUS];
-	char expected[NAMES_MAX];
-	if (row->state != HAP_STATE_DOWN)
-		return false;
-	/* HAProxy waits for the expected string until the timeout, although Redis has responded. */
-	if (s->is_checked_by_string)
-		return text_is_choice("L7RSP|L7TOUT", status) &&
-		       (!join_profiles_expected(row, expected) ||
-			profile_of_check(expected) != NULL);
-	if (same_text(status, "L7RSP"))
-		return join->names_role[s - join->services];
-	/* HAProxy omits the code while the next check is running. */
-	if (row->numbers[HAP_CHECK_CODE] < 0)
-		return same_text(status, "L7STS");
-	if (s->profile_basis == BASIS_OBSERVED && s->profile->standby_status != 0)
-		return row->numbers[HAP_CHECK_CODE] == s->profile->standby_status;
-	return row->numbers[HAP_CHECK_CODE] == 503 || row->numbers[HAP_CHECK_CODE] == 429;
+	return purpose_selects_role(s->purpose) &&
+	       (s->purpose_reason == BECAUSE_CHECK || s->purpose_reason == BECAUSE_DECLARED);
 }
 
 static bool standbys_any_declines(const struct cluster_join *join, const struct cluster_service *s)
 {
 	SERVER_FOREACH (server, join, s) {
-		if (standbys_declines(join, s, server->row))
+		if (roles_declines(s, server->row))
 			return true;
 	}
 	return false;
@@ -128,7 +115,7 @@ static bool standbys_is_other_role(const struct cluster_service *s,
 				   const struct cluster_service *other, const struct hap_row *twin,
 				   const struct map *overlaps)
 {
-	if (s->purpose_basis == BASIS_OBSERVED && other->purpose_basis == BASIS_OBSERVED)
+	if (standbys_has_role_check(s) && standbys_has_role_check(other))
 		return s->purpose == PURPOSE_REPLICAS || other->purpose == PURPOSE_REPLICAS;
 	if (s->servers_up > 0 && map_get(overlaps, other->backend) == MAP_NONE)
 		return true;
@@ -138,15 +125,32 @@ static bool standbys_is_other_role(const struct cluster_service *s,
 }
 
 /* Whether a server declines as the standby of a backend that only seems to select a primary. */
-static bool standbys_is_plausible(const struct cluster_join *join, const struct cluster_service *s,
-				  const struct hap_row *row)
+static bool standbys_is_plausible(const struct cluster_service *s, const struct hap_row *row)
 {
 	const int64_t code = row->numbers[HAP_CHECK_CODE];
 	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
 		return false;
-	if (join->names_role[s - join->services] || s->is_checked_by_string)
+	if (s->check_names_role || s->is_checked_by_string)
 		return true;
 	return code < 0 || code == s->profile->standby_status;
+}
+
+/* The first three steps of a tcp-check may be connect, send and expect. A timeout after them
+ * follows a response. */
+static bool standbys_has_responded(const struct hap_row *row)
+{
+	static const char mark[] = "at step ";
+	const char *step = strstr(text_or(row->texts[HAP_LAST_CHK], ""), mark);
+	return !same_text(row->texts[HAP_CHECK_STATUS], "L7TOUT") ||
+	       (step != NULL && strtol(step + strlen(mark), NULL, 10) > 3);
+}
+
+/* Whether each server that declines is meant to, whatever the other backends show. */
+static bool standbys_are_expected(const struct cluster_service *s)
+{
+	if (s->purpose == PURPOSE_REPLICAS)
+		return s->purpose_basis >= BASIS_OBSERVED && s->servers_up + 1 == s->servers_total;
+	return standbys_selects(s, PURPOSE_PRIMARY) || standbys_selects(s, PURPOSE_ROLE);
 }
 
 static enum standby standbys_judge_role(const struct standbys *all, const struct cluster_service *s,
@@ -154,39 +158,68 @@ static enum standby standbys_judge_role(const struct standbys *all, const struct
 					const struct map *overlaps)
 {
 	const struct cluster_proxy *twin;
+	const int8_t listens = service_listens(all->join->cluster, server);
 	bool fails_elsewhere = false;
 	for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
 		const struct cluster_service *other = &all->join->services[twin->service - 1];
-		if (other == s)
+		if (other == s || (other->purpose == PURPOSE_UNUSED && listens == TRI_TRUE))
 			continue;
 		if (twin->row->state == HAP_STATE_UP &&
 		    standbys_is_other_role(s, other, twin->row, overlaps))
 			return STANDBY_ROLE;
-		if (twin->row->state == HAP_STATE_DOWN && !standbys_selects(other, PURPOSE_PRIMARY))
+		if (twin->row->state == HAP_STATE_DOWN && !roles_passes(twin->row) &&
+		    !standbys_selects(other, s->purpose))
 			fails_elsewhere = true;
 	}
-	const bool is_observed = standbys_selects(s, PURPOSE_PRIMARY);
-	if (fails_elsewhere || !(is_observed || standbys_is_plausible(all->join, s, server->row)))
-		return STANDBY_NONE;
+	const bool is_expected = standbys_are_expected(s);
 	/* Patroni declines in the same way if its PostgreSQL is dead. */
-	const int8_t listens = service_listens(all->join->cluster, server);
-	if (listens == TRI_FALSE)
+	if (fails_elsewhere || listens == TRI_FALSE ||
+	    !(is_expected || standbys_is_plausible(s, server->row)))
 		return STANDBY_NONE;
-	const bool has_responded = !same_text(server->row->texts[HAP_CHECK_STATUS], "L7TOUT");
-	return listens == TRI_TRUE && is_observed && has_responded ? STANDBY_ROLE : STANDBY_ASSUMED;
+	if (listens == TRI_TRUE && is_expected && standbys_has_responded(server->row))
+		return STANDBY_ROLE;
+	return STANDBY_ASSUMED;
 }
 
-static void standbys_find_by_role(const struct standbys *all, const struct cluster_service *s)
+/* Whether a backend selects a role that no server has: all decline and work in other backends, one
+ * of them as the only server there. */
+static bool standbys_is_vacant_role(const struct standbys *all, const struct cluster_service *s)
+{
+	const struct cluster_proxy *twin;
+	bool has_primary = false;
+	if (s->purpose != PURPOSE_POOL || s->servers_total < 2)
+		return false;
+	SERVER_FOREACH (server, all->join, s) {
+		bool works = false;
+		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
+			if (twin->row->state != HAP_STATE_UP)
+				continue;
+			works = true;
+			has_primary |= all->join->services[twin->service - 1].servers_up == 1;
+		}
+		if (!works || !roles_declines(s, server->row))
+			return false;
+	}
+	return has_primary;
+}
+
+static void standbys_find_by_role(const struct standbys *all, struct cluster_service *s)
 {
 	struct map overlaps = { 0 };
 	if (!standbys_any_declines(all->join, s))
 		return;
 	standbys_find_overlaps(all, s, &overlaps);
 	SERVER_FOREACH (server, all->join, s) {
-		if (standbys_declines(all->join, s, server->row))
+		if (roles_declines(s, server->row))
 			server->standby = standbys_judge_role(all, s, server, &overlaps);
 	}
 	map_done(&overlaps);
+	SERVER_FOREACH (server, all->join, s) {
+		if (server->standby == STANDBY_ROLE && s->purpose == PURPOSE_POOL) {
+			s->purpose = PURPOSE_ROLE;
+			s->purpose_reason = BECAUSE_COMPLEMENT;
+		}
+	}
 }
 
 static bool standbys_has_stopped_instance(const struct pacemaker *pacemaker, size_t resource)
@@ -258,7 +291,7 @@ static void standbys_count(struct cluster_join *join, struct cluster_service *s)
 {
 	SERVER_FOREACH (server, join, s)
 		s->standbys += server->standby != STANDBY_NONE;
-	if (s->standbys == s->servers_total)
+	if (s->standbys == s->servers_total && s->purpose != PURPOSE_UNUSED)
 		s->standbys = 0;
 	SERVER_FOREACH (server, join, s) {
 		if (s->standbys == 0)
@@ -266,6 +299,32 @@ static void standbys_count(struct cluster_join *join, struct cluster_service *s)
 		else if (server->standby != STANDBY_NONE)
 			server->mark = MARK_OFF;
 	}
+}
+
+static void standbys_mark_unneeded(struct cluster_join *join, const struct cluster_service *s)
+{
+	SERVER_FOREACH (server, join, s) {
+		if (server->row->state == HAP_STATE_DOWN)
+			server->standby = STANDBY_UNNEEDED;
+	}
+	if (s->purpose == PURPOSE_UNUSED)
+		join->proxies[s->backend_row].mark = MARK_OFF;
+}
+
+static void standbys_find(const struct standbys *all, struct cluster_service *s)
+{
+	if (join_purposes_is_idle(all->join, s) && standbys_is_vacant_role(all, s)) {
+		s->purpose = PURPOSE_UNUSED;
+		s->purpose_reason = BECAUSE_IDLE;
+	}
+	if (s->purpose == PURPOSE_UNUSED ||
+	    (s->servers_wanted > 0 && s->servers_up >= s->servers_wanted)) {
+		standbys_mark_unneeded(all->join, s);
+	} else if (s->purpose_basis != BASIS_DECLARED || purpose_selects_role(s->purpose)) {
+		standbys_find_by_role(all, s);
+		standbys_find_by_resource(all->join, s);
+	}
+	standbys_count(all->join, s);
 }
 
 static void standbys_mark_nodes(struct cluster_join *join)
@@ -298,11 +357,8 @@ bool join_standbys(struct cluster_join *join)
 	const struct cluster_service *end = &join->services[join->cursor];
 	standbys_index(&all, first, end);
 	for (struct cluster_service *s = first; s < end; s++) {
-		if (s->servers_up + s->servers_no_check == s->servers_total)
-			continue;
-		standbys_find_by_role(&all, s);
-		standbys_find_by_resource(join, s);
-		standbys_count(join, s);
+		if (s->servers_up + s->servers_no_check < s->servers_total)
+			standbys_find(&all, s);
 	}
 	map_done(&all.addresses);
 	vec_done(&all.twins);

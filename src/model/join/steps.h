@@ -104,8 +104,10 @@ struct cluster_join {
 	struct backend_group *groups;
 	size_t group_count;
 	const struct network_host *conf_host; /* of the HAProxy whose backends are being profiled */
-	bool *names_role; /* per service: its check has CHECK_SUGGESTS_PRIMARY */
+	bool is_conf_borrowed; /* that host has not reported, and another one stands in */
 	struct map conf_proxies; /* names to indices into that host's proxies */
+	struct map declarations; /* backends to indices into snapshot.purposes */
+	struct map idle_backends;
 
 	struct join_agent {
 		const struct profile *profile; /* or NULL */
@@ -122,10 +124,12 @@ struct cluster_join {
 		const char *name;
 		const char *address; /* NULL: not told */
 		bool many_names;
+		bool is_reported; /* `name` is what the host calls itself */
 	} * hosts; /* of a cluster that only HAProxy knows */
 	size_t host_count;
 	size_t host_cap;
 	struct map host_keys;
+	struct map host_reports; /* keys of addresses to indices into snapshot.network */
 
 	struct cluster_vip *vips;
 	size_t vip_cap;
@@ -247,8 +251,14 @@ bool join_room(struct cluster_join *join);
 /* profiles.c */
 bool join_profiles(struct cluster_join *join);
 
-/* Copies the string that a server's failed tcp-check expected. False if it names none. */
-bool join_profiles_expected(const struct hap_row *server, char out[static NAMES_MAX]);
+/* purposes.c */
+bool join_purposes(struct cluster_join *join);
+
+/* Whether a backend has had neither a server nor a client. */
+bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster_service *s);
+
+/* replicated.c */
+bool join_replicated(struct cluster_join *join);
 
 /* standbys.c */
 bool join_standbys(struct cluster_join *join);

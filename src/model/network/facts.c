@@ -30,6 +30,7 @@ static const char *const trouble_words[] = { "none",     "script",    "interface
 					     "password", "not-heard", NULL };
 static const char *const listener_words[] = { "unknown", "running", "suspended",
 					      "stopped", "failed",  NULL };
+static const char *const route_words[] = { "default", "conditional", "none", NULL };
 static const char *const program_words[] = { "haproxy", "keepalived", NULL };
 
 /* The lines that are only a word, and the bool that each one sets. */
@@ -155,9 +156,23 @@ static void facts_write_proxy(const struct network_proxy *proxy, struct bytes *o
 {
 	FIELDS_PUT(out, NULL, "proxy", proxy->name, proxy->backend, proxy->check_uri,
 		   NUMBER(proxy->check), NUMBER(proxy->idle_ms));
+	if (proxy->route != ROUTE_DEFAULT)
+		FIELDS_PUT(out, NULL, "route", route_words[proxy->route]);
 	for (size_t i = 0; i < proxy->bind_count; i++)
 		FIELDS_PUT(out, NULL, "bind", proxy->binds[i].address,
 			   NUMBER(proxy->binds[i].port));
+}
+
+static void facts_write_routing(const struct network_facts *facts, struct bytes *out)
+{
+	for (size_t i = 0; i < facts->proxy_count; i++)
+		facts_write_proxy(&facts->proxies[i], out);
+	for (size_t i = 0; i < facts->dead_end_count; i++) {
+		const struct network_dead_end *entry = &facts->dead_ends[i];
+		FIELDS_PUT(out, NULL, "dead-end", entry->frontend, entry->file, NUMBER(entry->line),
+			   entry->key, entry->backend);
+	}
+	facts_write_each(out, "idle-backend", &facts->idle_backends);
 }
 
 static void facts_write_keys(const struct network_keys *keys, struct bytes *out)
@@ -203,8 +218,7 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		FIELDS_PUT(out, NULL, "haproxy-unit", facts->haproxy_unit, facts->haproxy_failure);
 	for (size_t i = 0; i < facts->instance_count; i++)
 		facts_write_instance(&facts->instances[i], out);
-	for (size_t i = 0; i < facts->proxy_count; i++)
-		facts_write_proxy(&facts->proxies[i], out);
+	facts_write_routing(facts, out);
 	for (size_t i = 0; i < facts->edit_count; i++) {
 		const struct network_edit *edit = &facts->edits[i];
 		FIELDS_PUT(out, NULL, "edit", program_words[edit->program], edit->file,
@@ -251,6 +265,8 @@ struct facts_reader {
 	struct vec peers;
 	struct vec proxies;
 	struct vec binds; /* of the last proxy */
+	struct vec dead_ends;
+	struct vec idle_backends; /* const char * */
 	struct vec edits;
 	struct vec dead_units; /* const char * */
 	struct vec lacks; /* const char * */
@@ -402,6 +418,26 @@ static void facts_read_proxy(struct facts_reader *r)
 		.check = check < 0 ? 0 : check, .idle_ms = facts_number(r, 5));
 }
 
+static void facts_read_route(struct facts_reader *r)
+{
+	if (r->proxies.count == 0)
+		return;
+	struct network_proxy *last = vec_last(&r->proxies, sizeof(*last));
+	last->route = (enum network_route)facts_word(r, 1, route_words);
+}
+
+static void facts_read_dead_end(struct facts_reader *r)
+{
+	if (r->dead_ends.count < LIST_MAX)
+		VEC_ADD(&r->dead_ends, struct network_dead_end, facts_name(r, 1), facts_name(r, 2),
+			facts_number(r, 3), facts_text(r, 4), facts_name(r, 5));
+}
+
+static void facts_read_idle_backend(struct facts_reader *r)
+{
+	facts_push_name(r, &r->idle_backends);
+}
+
 static void facts_read_bind(struct facts_reader *r)
 {
 	VEC_PUSH(&r->binds, struct network_endpoint, facts_endpoint(r, 1));
@@ -527,6 +563,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "peer", 1, facts_read_peer },
 		{ "state", 5, facts_read_state },
 		{ "proxy", 5, facts_read_proxy },
+		{ "route", 1, facts_read_route },
+		{ "dead-end", 5, facts_read_dead_end },
+		{ "idle-backend", 1, facts_read_idle_backend },
 		{ "bind", 2, facts_read_bind },
 		{ "call", 5, facts_read_call },
 		{ "probe", 4, facts_read_probe },
@@ -588,6 +627,9 @@ static void facts_finish(struct facts_reader *r)
 	out->instances = vec_give(&r->instances, sizeof(*out->instances), r->arena);
 	out->proxy_count = r->proxies.count;
 	out->proxies = vec_give(&r->proxies, sizeof(*out->proxies), r->arena);
+	out->dead_end_count = r->dead_ends.count;
+	out->dead_ends = vec_give(&r->dead_ends, sizeof(*out->dead_ends), r->arena);
+	out->idle_backends = facts_move_names(&r->idle_backends, r->arena);
 	out->edit_count = r->edits.count;
 	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
 	out->dead_units = facts_move_names(&r->dead_units, r->arena);
@@ -611,6 +653,7 @@ static void facts_finish(struct facts_reader *r)
 	vec_done(&r->vips);
 	vec_done(&r->peers);
 	vec_done(&r->binds);
+	vec_done(&r->idle_backends);
 	fields_done(&r->line);
 }
 

@@ -73,12 +73,30 @@ enum network_check {
 	CHECK_SUGGESTS_PRIMARY = 16, /* its URI or expected text has a word such as "leader" */
 };
 
+/* How requests get to a backend. */
+enum network_route {
+	ROUTE_DEFAULT = 0, /* its own bind line, or a rule without a condition; or unknown */
+	ROUTE_CONDITIONAL,
+	ROUTE_NONE,
+};
+
+/* An entry of a use_backend map that names no backend. */
+struct network_dead_end {
+	const char *frontend;
+	const char *file;
+	int64_t line;
+	const char *key; /* NULL: it may be a secret */
+	const char *backend;
+};
+
 /* A frontend, backend or listen section of haproxy.cfg. */
 struct network_proxy {
 	const char *name;
 	const char *backend; /* default_backend, or NULL */
 	const char *check_uri; /* of an HTTP check, without its query; or NULL */
 	int64_t check; /* bits of enum network_check */
+	enum network_route route;
+	struct names maps; /* the files in which use_backend looks up a name; not in documents */
 	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */
 	const struct network_endpoint *binds;
 	size_t bind_count;
@@ -178,6 +196,8 @@ struct network_facts {
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
 	const struct network_proxy *proxies;
 	size_t proxy_count;
+	const struct network_dead_end *dead_ends;
+	size_t dead_end_count;
 	bool logs_no_requests;
 	bool is_conf_unchecked; /* it is not loaded, and could not be validated safely */
 
@@ -197,6 +217,7 @@ struct network_facts {
 	size_t probe_count;
 	const struct network_need *needs; /* declared ones */
 	size_t need_count;
+	struct names idle_backends; /* that have had neither a server nor a client */
 };
 
 /* The unit that starts HAProxy, or else the usual one. */

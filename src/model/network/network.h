@@ -21,6 +21,9 @@ struct snapshot_source;
 /* The source with the probes and the declared needs. */
 #define NETWORK_PROBES "probes"
 
+/* The source with the idle backends. */
+#define NETWORK_USAGE "usage"
+
 /* A host that has reported. */
 struct network_host {
 	const char *name; /* that of its node, if it is one */

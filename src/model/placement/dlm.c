@@ -5,17 +5,15 @@
 
 #include <string.h>
 
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/profile.h"
 
-/* The agents' types, of whichever provider. */
-#define MANAGERS "controld|dlm"
-#define CLIENTS  "lvmlockd|clvm|clvmd|o2cb"
-
-static bool dlm_has_type(const struct pcmk_resource *r, const char *types)
+static bool dlm_has_type(const struct pcmk_resource *r, enum profile_trait trait)
 {
 	const char *type = r->agent == NULL ? NULL : strrchr(r->agent, ':');
-	return type != NULL && text_is_choice(types, type + 1);
+	return type != NULL && profile_type_has(type + 1, trait);
 }
 
 /* Whether DLM was on a node; CLUSTER_NONE: on any. */
@@ -25,7 +23,7 @@ static bool dlm_has_manager(const struct cluster *cluster, size_t node)
 	size_t count =
 		node == CLUSTER_NONE ? cluster->first_unplaced : cluster->nodes[node].instances;
 	for (size_t i = first; i < first + count; i++) {
-		if (dlm_has_type(cluster->resources[cluster->placed[i]].pcmk, MANAGERS))
+		if (dlm_has_type(cluster->resources[cluster->placed[i]].pcmk, PROFILE_LOCK_MANAGER))
 			return true;
 	}
 	return false;
@@ -52,7 +50,7 @@ enum locks dlm_state(const struct cluster *cluster, size_t *node)
 static bool dlm_is_shared_filesystem(const struct cluster_resource *r)
 {
 	const char *type = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "fstype");
-	return type != NULL && dlm_has_type(r->pcmk, "Filesystem") &&
+	return type != NULL && same_text(r->cib->type, "Filesystem") &&
 	       text_is_choice("gfs2|gfs|ocfs2", type);
 }
 
@@ -62,7 +60,8 @@ bool dlm_is_needed(const struct cluster *cluster, size_t resource)
 	for (size_t i = resource; i < end; i++) {
 		const struct cluster_resource *r = &cluster->resources[i];
 		if (pcmk_is_leaf(r->pcmk) &&
-		    (dlm_has_type(r->pcmk, MANAGERS "|" CLIENTS) || dlm_is_shared_filesystem(r)))
+		    (dlm_has_type(r->pcmk, PROFILE_LOCK_MANAGER | PROFILE_NEEDS_LOCKS) ||
+		     dlm_is_shared_filesystem(r)))
 			return true;
 	}
 	return false;

@@ -220,17 +220,17 @@ static void recovery_find_applications(struct search *s)
 {
 	for (size_t i = 0; i < s->cluster->application_count; i++) {
 		const struct application *a = &s->cluster->applications[i];
-		if (strcmp(a->kind, "hana") == 0)
+		if (a->agent == AGENT_HANA)
 			recovery_find_copy(s, a, RECOVERY_HANA, recovery_is_refused);
-		else if (strcmp(a->kind, "pgsql") == 0)
+		else if (a->agent == AGENT_PGSQL)
 			recovery_find_copy(s, a, RECOVERY_PGSQL, recovery_is_locked);
-		else if (strcmp(a->kind, "paf") == 0)
+		else if (a->agent == AGENT_PAF)
 			recovery_find_paf(s, a);
-		else if (strcmp(a->kind, "mysql") == 0)
+		else if (a->agent == AGENT_MYSQL)
 			recovery_find_copy(s, a, RECOVERY_MYSQL, recovery_has_failed);
-		else if (strcmp(a->kind, "drbd") == 0)
+		else if (a->agent == AGENT_DRBD)
 			recovery_find_split(s, a);
-		else if (strcmp(a->kind, "galera") == 0)
+		else if (a->agent == AGENT_GALERA)
 			recovery_find_silent(s, a);
 	}
 }

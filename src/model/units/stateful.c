@@ -28,8 +28,8 @@ bool stateful_is_declared_safe(const struct cluster *cluster, const char *name)
 static bool stateful_is_pool_member(const struct cluster_service *s,
 				    const struct cluster_proxy *server)
 {
-	return s->is_http && s->purpose == PURPOSE_POOL && s->standbys == 0 &&
-	       s->servers_total - s->backups > 1 && !hap_is_backup(server->row);
+	return s->is_http && !purpose_selects_role(s->purpose) && s->servers_wanted == 0 &&
+	       s->standbys == 0 && s->servers_total - s->backups > 1 && !hap_is_backup(server->row);
 }
 
 /* The backend of a server if this unit serves it, else NULL. */
@@ -57,7 +57,7 @@ static enum stateful stateful_find_data(const struct cluster *c, const struct cl
 		const struct cluster_service *s = stateful_served_by(c, server, unit);
 		if (s == NULL)
 			continue;
-		has_data |= s->is_database || s->purpose != PURPOSE_POOL ||
+		has_data |= s->is_database || purpose_selects_role(s->purpose) ||
 			    profile_has(s->profile, PROFILE_DATA);
 		is_in_memory |=
 			s->is_checked_by_string || profile_has(s->profile, PROFILE_IN_MEMORY);

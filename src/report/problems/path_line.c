@@ -8,6 +8,7 @@
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/roles.h"
 
 static enum mark path_line_mark(enum hop_state state)
 {
@@ -37,8 +38,13 @@ static struct path_stop path_line_stop(const struct path *path, uint32_t index, 
 				  path_line_fault(path, index, arena) };
 	if (hop->kind == HOP_BACKEND && hop->at != PATH_NONE) {
 		const struct cluster_service *s = &path->cluster->services[hop->at];
-		stop.detail = arena_printf(arena, "%zu/%zu", s->servers_up + s->servers_no_check,
-					   s->servers_total);
+		char roles[NAMES_MAX];
+		stop.detail =
+			arena_strdup(arena, roles_summary(path->cluster, s, roles, sizeof(roles)));
+		if (stop.detail == NULL)
+			stop.detail =
+				arena_printf(arena, "%zu/%zu", s->servers_up + s->servers_no_check,
+					     s->servers_total);
 	} else if (hop->kind == HOP_HAPROXY) {
 		stop.name = arena_printf(arena, "HAProxy %s", text_or(node, hop->name));
 	} else if (hop->kind == HOP_FRONTEND) {

@@ -65,8 +65,13 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 {
 	const struct place place = applications_find_place(wc, row);
 	size_t unit = place.application->unit;
+	const struct cluster_service *service = place.application->service;
+	char key[SCRATCH_SIZE];
 	if (place.node != NULL)
 		subject_set(out, SUBJECT_NODE, place.node->node);
+	else if (service != NULL)
+		subject_set(out, SUBJECT_SERVICE,
+			    services_table.key(wc, (size_t)(service - wc->cluster->services), key));
 	else if (unit != CLUSTER_NONE)
 		subject_set(out, SUBJECT_RESOURCE, wc->cluster->resources[unit].key);
 	else

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
+#include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -49,7 +50,7 @@ static bool follows(const struct world_cluster *wc, size_t row)
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *server =
 			&wc->cluster->proxies[service->first_server + i];
-		if (server->node != CLUSTER_NONE &&
+		if (server->node != CLUSTER_NONE && server->standby == STANDBY_NONE &&
 		    (server->failing || !server_is_in_use(wc->cluster, server)) &&
 		    is_cause(&wc->cluster->nodes[server->node]))
 			return true;
@@ -69,7 +70,8 @@ CELL(service_status)
 		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
 	if (status != own) {
 		struct field field = cell_text_as(status, mark_severity(mark(wc, row)));
-		field.plain = service_reach(wc, service) == REACH_WELL
+		field.plain = service_reach(wc, service) == REACH_WELL ||
+					      service->purpose == PURPOSE_UNUSED
 				      ? own
 				      : words_service_plain(wc, service);
 		return field;
@@ -169,6 +171,8 @@ CELL(service_nodes)
 	const struct cluster_service *service = service_at(wc, row);
 	const struct cluster *cluster = wc->cluster;
 	size_t idle = 0;
+	if (roles_summary(cluster, service, scratch, SCRATCH_SIZE) != NULL)
+		return cell_text(scratch);
 	snprintf(scratch, SCRATCH_SIZE, "without");
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
@@ -339,6 +343,12 @@ CELL(served_status)
 	if (place.server == ITSELF)
 		return service_status(wc, place.service, now_ms, scratch);
 	const struct cluster_proxy *server = server_at(wc, &place);
+	if (server->standby == STANDBY_ROLE || server->standby == STANDBY_ASSUMED) {
+		const bool is_standby = service_at(wc, place.service)->purpose == PURPOSE_PRIMARY;
+		return (struct field){ .type = FIELD_TEXT,
+				       .text = is_standby ? "DOWN (standby)" : "DOWN (other role)",
+				       .plain = server->row->status };
+	}
 	return cell_text_as(proxy_status_words(server->row, scratch), mark_severity(server->mark));
 }
 

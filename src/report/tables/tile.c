@@ -13,6 +13,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/placement/place.h"
 #include "model/problem.h"
+#include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/verdict.h"
@@ -109,8 +110,10 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	tile->old = table_row_is_late(&services_table, wc, index, now_ms);
 	tile->word = text_or(service_word(wc, service), "?");
 	/* Servers do not matter if clients cannot reach the service, and prove nothing without checks. */
-	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL &&
-	    !words_service_is_unchecked(wc, service) &&
+	char roles[SCRATCH_SIZE];
+	const char *summary = roles_summary(cluster, service, roles, sizeof(roles));
+	if (service->servers_total > 0 && summary == NULL && service->purpose != PURPOSE_UNUSED &&
+	    service_reach(wc, service) == REACH_WELL && !words_service_is_unchecked(wc, service) &&
 	    words_service_losing(wc, service) < SEVERITY_WARNING)
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
 					  service_up(cluster, service), service->servers_total);
@@ -118,7 +121,7 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	if (failing > 0 && mark == MARK_INFO)
 		tile->word = arena_printf(arena, "%s, %zu failing", tile->word, failing);
 	tile->text = service->resource == CLUSTER_NONE
-			     ? ""
+			     ? arena_strdup(arena, text_or(summary, ""))
 			     : cluster->resources[service->resource].pcmk->id;
 }
 

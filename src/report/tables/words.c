@@ -14,6 +14,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "model/problem.h"
+#include "model/roles.h"
 #include "model/world.h"
 #include "report/tables/cell.h"
 
@@ -439,6 +440,8 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 {
 	const struct cluster *cluster = wc->cluster;
 	assert(service->backend_row < cluster->proxy_count);
+	if (roles_is_on_fallback(service))
+		return MARK_CRITICAL;
 	enum mark mark = cluster->proxies[service->backend_row].mark;
 	if (mark == MARK_OK)
 		mark = reaches[service_reach(wc, service)].mark;
@@ -469,6 +472,7 @@ bool words_service_is_unchecked(const struct world_cluster *wc,
 				const struct cluster_service *service)
 {
 	return service->servers_up == 0 && service->servers_no_check > 0 &&
+	       !roles_is_on_fallback(service) &&
 	       wc->cluster->proxies[service->backend_row].row->state == HAP_STATE_UP &&
 	       service_reach(wc, service) == REACH_WELL;
 }
@@ -489,6 +493,10 @@ const char *service_word(const struct world_cluster *wc, const struct cluster_se
 {
 	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;
 	enum reach reach = backend->state == HAP_STATE_UP ? service_reach(wc, service) : REACH_WELL;
+	if (service->purpose == PURPOSE_UNUSED)
+		return "unused";
+	if (roles_is_on_fallback(service))
+		return "FALLBACK";
 	if (words_service_is_unchecked(wc, service))
 		return "not checked";
 	if (reach == REACH_WELL && backend->state == HAP_STATE_UP &&

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Steps for a backend that selects a role. They use the application's own tools: holter does not
+ * fail it over. */
+
+#include "model/roles.h"
+
+#include "diagnosis/remedy/finder.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+#include "model/tri.h"
+#include "model/units/services.h"
+
+/* Whether no server can be the primary, and one could become it. A server that HAProxy merely
+ * cannot reach, or does not check, may still be it. */
+static bool roles_needs_promotion(const struct cluster *c, const struct cluster_service *s)
+{
+	size_t candidates = 0;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const bool is_closed = service_listens(c, server) == TRI_FALSE;
+		if (!is_closed && !roles_declines(s, server->row))
+			return false;
+		candidates += !is_closed;
+	}
+	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
+}
+
+static void roles_put_manager_starts(struct remedy_finder *f, const struct cluster_service *s)
+{
+	const struct network *network = network_of(f->cluster);
+	const char *name = roles_manager(s)->name;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const char *host = network->hosts[i].name;
+		const struct network_listener *unit =
+			roles_find_manager_unit(s, &network->hosts[i]);
+		if (unit == NULL || unit->state < LISTENER_STOPPED)
+			continue;
+		struct remedy_step *step = remedy_do(f, DO_UNIT_START, host, unit->name);
+		step->text = remedy_text(f, "start %s on %s", name, host);
+		step->node = host;
+		step->risk = REMEDY_RISK_STOPS;
+		step->overrules = unit->state == LISTENER_STOPPED;
+	}
+	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+				  remedy_text(f, "wait for %s to promote a replica", name)));
+}
+
+static void roles_put_promotion(struct remedy_finder *f, const struct cluster_service *s)
+{
+	const struct profile_manager *manager = roles_manager(s);
+	if (roles_count_managers(f->cluster, s).known > 0)
+		roles_put_manager_starts(f, s);
+	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend,
+				       manager == NULL ? "with the application's own tools"
+						       : manager->promote);
+	remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, NULL, text)->goal = GOAL_PROBLEM_GONE;
+}
+
+/* Redis restarts in the role that it last had, and HAProxy then sends it writes that are lost. */
+static void roles_put_demotions(struct remedy_finder *f, const struct cluster_service *s)
+{
+	SERVICE_FOREACH_SERVER (server, f->cluster, s) {
+		if (!hap_has_fallen(server->row) ||
+		    service_listens(f->cluster, server) != TRI_FALSE)
+			continue;
+		const char *node = f->cluster->nodes[server->node].name;
+		remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, node,
+			   remedy_text(f,
+				       "make sure that %s, a former primary, is configured to "
+				       "start as a replica",
+				       node));
+	}
+}
+
+bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s)
+{
+	const struct profile_manager *manager = roles_manager(s);
+	if (!roles_are_known(s) || s->resource != CLUSTER_NONE)
+		return false;
+	const char *member = roles_find_member(f->cluster, s);
+	if (manager != NULL && member != NULL)
+		remedy_put(f,
+			   remedy_inspect(f->arena, member, "check the roles and the replication",
+					  manager->status.items, manager->status.count));
+	if (roles_needs_promotion(f->cluster, s)) {
+		roles_put_promotion(f, s);
+		return true;
+	}
+	if (s->purpose == PURPOSE_PRIMARY && s->servers_up > 0 &&
+	    profile_has(s->profile, PROFILE_IN_MEMORY))
+		roles_put_demotions(f, s);
+	return false;
+}

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules that follow from what a backend is for: writes go to two servers, nobody uses it, or a map
+ * leads to none. */
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/server_facts.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+#include "model/roles.h"
+
+#define NAMED_MAX 3
+
+/* Queries that began before a switch of servers end within this time. */
+#define SWITCH_S 3
+
+/* Whether a backend sends all clients to one server at a time. With "option allbackups" it has the
+ * weight of all its backups. */
+static bool purposes_uses_one(const struct cluster *c, const struct cluster_service *s)
+{
+	int64_t most = 0;
+	if (s->backups == 0 || s->servers_total - s->backups > 1)
+		return false;
+	SERVICE_FOREACH_SERVER (server, c, s)
+		most = MAX(most, server->row->numbers[HAP_WEIGHT]);
+	return c->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
+}
+
+static bool purposes_is_primary(const struct cluster_proxy *server)
+{
+	return server->row->state == HAP_STATE_UP && !server->failing &&
+	       roles_passes(server->row) && server->row->numbers[HAP_LASTCHG] >= 1;
+}
+
+static bool purposes_has_sessions(const struct cluster_proxy *server)
+{
+	return server->row->numbers[HAP_SCUR] > 0 && server->row->numbers[HAP_LASTCHG] >= SWITCH_S;
+}
+
+static bool purposes_is_used_standby(const struct cluster_proxy *server)
+{
+	return server->standby != STANDBY_NONE && purposes_has_sessions(server);
+}
+
+static struct names purposes_select(struct rule_context *ctx, const struct cluster_service *s,
+				    bool (*is_wanted)(const struct cluster_proxy *server))
+{
+	const char **names = arena_array(ctx->arena, s->servers_total, sizeof(*names));
+	size_t count = 0;
+	SERVICE_FOREACH_SERVER (server, ctx->cluster, s) {
+		if (is_wanted(server))
+			names[count++] = server->row->name;
+	}
+	return (struct names){ names, count };
+}
+
+static struct problem *purposes_add_writers(struct rule_context *ctx,
+					    const struct cluster_service *s, struct names writers,
+					    const char *evidence)
+{
+	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
+	if (p == NULL)
+		return NULL;
+	const char *names = sentence_names_words(&writers, NAMED_MAX, ctx->arena);
+	p->said = (struct statement){ .kind = "backend",
+				      .name = s->backend,
+				      .verb = VERB_IS,
+				      .state = rules_words(ctx, "sending writes to ", names) };
+	p->evidence =
+		rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names, evidence);
+	return p;
+}
+
+static void purposes_check_primaries(struct rule_context *ctx, const struct cluster_service *s)
+{
+	const struct profile_manager *manager = roles_manager(s);
+	const struct names up = purposes_select(ctx, s, purposes_is_primary);
+	struct problem *p = up.count < 2 ? NULL : purposes_add_writers(ctx, s, up, " are UP");
+	if (p == NULL)
+		return;
+	p->said.why = "each passes the health check for the primary, so their data will diverge";
+	if (s->purpose_basis < BASIS_OBSERVED) {
+		p->severity = SEVERITY_WARNING;
+		p->said.why = "each probably passes the health check for the primary, going by "
+			      "a haproxy.cfg that may not be loaded";
+	}
+	const char *text = "decide which server has the right data, and make the other its replica";
+	if (manager != NULL) {
+		text = rules_words(ctx, text, " (", manager->demote, ")");
+		p->advice.first = advice_look(ctx->arena, roles_find_member(ctx->cluster, s),
+					      manager->status.items, manager->status.count);
+	}
+	p->advice.then = advice_keep(ctx->arena,
+				     remedy_manual(MANUAL_REPAIR_DATABASE, s->backend, NULL, text));
+}
+
+static void purposes_check_sessions(struct rule_context *ctx, const struct cluster_service *s)
+{
+	const bool has_roles = s->purpose == PURPOSE_PRIMARY;
+	const struct names used = purposes_select(
+		ctx, s, has_roles ? purposes_is_used_standby : purposes_has_sessions);
+	if (used.count < (has_roles ? 1 : 2))
+		return;
+	struct problem *p = purposes_add_writers(ctx, s, used, " have scur>0");
+	if (p == NULL)
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->said.why = has_roles ? "sessions stayed open on a server that is not the primary"
+				: "sessions stayed open when HAProxy switched servers";
+	p->advice.then = rules_ask(
+		ctx,
+		rules_words(
+			ctx,
+			"close the old sessions (shutdown sessions server); to prevent this, add ",
+			has_roles ? "" : "on-marked-up shutdown-backup-sessions and ",
+			"on-marked-down shutdown-sessions to the servers"));
+}
+
+void rule_two_writers(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i; slices_next(&ctx->slices, c->service_count, &i);) {
+		const struct cluster_service *s = &c->services[i];
+		const bool has_roles = s->purpose == PURPOSE_PRIMARY;
+		if (s->purpose == PURPOSE_REPLICAS ||
+		    (s->is_http && s->purpose_basis != BASIS_DECLARED))
+			continue;
+		if (has_roles && s->servers_up > 1)
+			purposes_check_primaries(ctx, s);
+		else if (has_roles || (profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
+				       purposes_uses_one(c, s)))
+			purposes_check_sessions(ctx, s);
+	}
+}
+
+void rule_backend_unused(struct rule_context *ctx)
+{
+	for (size_t i; slices_next(&ctx->slices, ctx->cluster->service_count, &i);) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (s->purpose != PURPOSE_UNUSED || s->purpose_basis == BASIS_DECLARED)
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, s->backend_row);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "backend",
+			.name = s->backend,
+			.verb = VERB_IS,
+			.state = s->purpose_basis == BASIS_OBSERVED ? "down but unused"
+								    : "down but probably unused",
+			.why = purpose_reason_text(s->purpose_reason),
+		};
+		p->evidence = server_facts_evidence(ctx, s->backend_row);
+	}
+}
+
+static void purposes_add_dead_end(struct rule_context *ctx, const struct network_host *host,
+				  const struct network_dead_end *entry)
+{
+	const struct thing frontend = { .kind = THING_FRONTEND,
+					.name = entry->frontend,
+					.proxy = entry->frontend };
+	struct problem *p = rules_add_about(ctx, entry->frontend, frontend);
+	if (p == NULL)
+		return;
+	const char *place = rules_text(ctx, "%s:%" PRId64, entry->file, entry->line);
+	p->said = (struct statement){
+		.kind = "frontend",
+		.name = entry->frontend,
+		.verb = VERB_IS,
+		.state = rules_words(ctx, "mapping ", text_or(entry->key, "a key"), " to ",
+				     entry->backend, ", which is not a backend"),
+		.reason = place,
+	};
+	p->evidence = rules_words(ctx, host->name, ": ", place, " has the value ", entry->backend);
+	remedy_add(&p->steps, ctx->arena,
+		   remedy_manual(MANUAL_FIX_FILE, entry->file, host->name,
+				 rules_words(ctx, "fix ", place, " on ", host->name,
+					     ", and reload HAProxy")));
+	/* The file may not be loaded, so only refused requests prove an outage. */
+	p->severity = SEVERITY_WARNING;
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *refused = &ctx->items[i];
+		if (refused->id == PROBLEM_NO_BACKEND && !refused->over &&
+		    same_text(refused->subject, entry->frontend))
+			p->severity = SEVERITY_CRITICAL;
+	}
+}
+
+void rule_map_dead_end(struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		for (size_t k = 0; k < host->facts->dead_end_count; k++)
+			purposes_add_dead_end(ctx, host, &host->facts->dead_ends[k]);
+	}
+}

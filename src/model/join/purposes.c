@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The purposes that no health check shows: a declared one, an unused backend, and a fallback. */
+
+#include "base/find_text.h"
+#include "model/join/steps.h"
+#include "model/network/network.h"
+#include "model/roles.h"
+
+static void purposes_index(struct cluster_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->purpose_count; i++)
+		map_set(&join->declarations, snapshot->purposes[i].backend, i);
+	const struct snapshot_source *usage =
+		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_USAGE);
+	if (usage == NULL || usage->section == NULL)
+		return;
+	const struct names *idle = &usage->section->data.network->idle_backends;
+	for (size_t i = 0; i < idle->count; i++)
+		map_add(&join->idle_backends, idle->items[i], i);
+}
+
+bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster_service *s)
+{
+	return map_get(&join->idle_backends, s->backend) != MAP_NONE;
+}
+
+/* A backend with working servers stays a service: its rule may have been removed by mistake. */
+static bool purposes_is_retired(const struct cluster *c, const struct cluster_service *s)
+{
+	if (s->route != ROUTE_NONE || c->proxies[s->backend_row].row->numbers[HAP_STOT] > 0)
+		return false;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (hap_gets_clients(server->row) && roles_passes(server->row))
+			return false;
+	}
+	return true;
+}
+
+/* A default backend or a primary is needed even before its first client comes. */
+static bool purposes_is_optional(const struct cluster_service *s)
+{
+	if (s->purpose == PURPOSE_PRIMARY || s->resource != CLUSTER_NONE)
+		return false;
+	return s->route != ROUTE_DEFAULT ||
+	       (s->purpose == PURPOSE_REPLICAS && s->purpose_reason == BECAUSE_CHECK);
+}
+
+static bool purposes_is_local(const struct hap_row *server)
+{
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	return address_host(server->texts[HAP_ADDR], host, sizeof(host)) &&
+	       address_key(host, key) && address_key_is_local(key);
+}
+
+/* In how many ways a server is set up less like a real one than `regular` is. */
+static int purposes_count_oddities(const struct hap_row *server, const struct hap_row *regular)
+{
+	const bool is_unchecked =
+		server->state == HAP_STATE_NO_CHECK && regular->state != HAP_STATE_NO_CHECK;
+	/* Servers on the loopback interface cannot share a port. */
+	if (purposes_is_local(regular))
+		return is_unchecked;
+	const bool has_other_port = names_address_port(server->texts[HAP_ADDR]) !=
+				    names_address_port(regular->texts[HAP_ADDR]);
+	return is_unchecked + has_other_port + purposes_is_local(server);
+}
+
+/* A peer, too, may differ from the regular servers in one way. */
+static bool purposes_has_fallback(const struct cluster *c, const struct cluster_service *s)
+{
+	if (!s->is_http || s->backups == 0 || s->backups == s->servers_total)
+		return false;
+	const struct cluster_proxy *regular = &c->proxies[s->first_server];
+	while (hap_is_backup(regular->row))
+		regular++;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (hap_is_backup(server->row) &&
+		    purposes_count_oddities(server->row, regular->row) < 2)
+			return false;
+	}
+	return true;
+}
+
+static void purposes_set(struct cluster_service *s, enum purpose purpose, enum basis basis,
+			 enum purpose_reason reason)
+{
+	s->purpose = purpose;
+	s->purpose_basis = basis;
+	s->purpose_reason = reason;
+}
+
+static void purposes_resolve(const struct cluster_join *join, struct cluster_service *s)
+{
+	const struct cluster *c = join->cluster;
+	const size_t declared = map_get(&join->declarations, s->backend);
+	if (declared != MAP_NONE) {
+		const struct purpose_declaration *line = &c->snapshot->purposes[declared];
+		purposes_set(s, line->purpose, BASIS_DECLARED, BECAUSE_DECLARED);
+		s->servers_wanted = (uint32_t)line->servers_wanted;
+	} else if (purposes_is_retired(c, s)) {
+		purposes_set(s, PURPOSE_UNUSED, BASIS_OBSERVED, BECAUSE_NO_ROUTE);
+	} else if (purposes_is_optional(s) && join_purposes_is_idle(join, s)) {
+		purposes_set(s, PURPOSE_UNUSED, BASIS_INFERRED, BECAUSE_IDLE);
+	} else if (s->purpose == PURPOSE_POOL && purposes_has_fallback(c, s)) {
+		purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
+	}
+}
+
+bool join_purposes(struct cluster_join *join)
+{
+	if (join->cursor == 0)
+		purposes_index(join);
+	for (size_t n = 0; n < JOIN_SLICE && join->cursor < join->service_count; n++)
+		purposes_resolve(join, &join->services[join->cursor++]);
+	return join->cursor < join->service_count;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The conventions by which operators and installers name things: the other half of profile.h.
+ * Whatever follows from them is an inference. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "model/names.h"
+
+struct arena;
+
+enum name_kind { NAME_OF_BACKEND, NAME_OF_RESOURCE, NAME_OF_UNIT };
+
+/* A name in lowercase, with '_' for '-', and without its usual affixes: "be_nova-api",
+ * "openstack-nova-api-clone" and "tripleo_nova_api.service" are "nova_api". Points into `buffer`;
+ * NULL if the name is empty or too long. */
+const char *profile_names_plain(const char *name, enum name_kind kind,
+				char buffer[static NAMES_MAX]);
+
+/* How well the name of a unit or container fits that of a backend; 0: not at all. */
+int profile_names_rate_unit(const char *backend, const char *unit);
+
+/* The nth name that the unit of a container may have; NULL after the last. */
+const char *profile_names_container_unit(const char *container, size_t n, struct arena *arena);
+
+/* Whether a unit has such a name, and whether that is an OpenStack installer's. NULL has none. */
+bool profile_names_is_container_unit(const char *unit);
+bool profile_names_is_openstack_unit(const char *unit);
+
+/* Whether `name` is what pcs calls a clone of this resource. */
+bool profile_names_is_clone_of(const char *name, const char *resource);
+
+/* Whether a server is named after a node: "node2-http", but not "node21". */
+bool profile_names_has_node(const char *server, const char *node);
+
+/* Whether a frontend is named for HAProxy's own pages: "haproxy.stats", but not "statsd". */
+bool profile_names_is_stats(const char *frontend);
+
+/* Whether a backend is named for clients that only read. */
+bool profile_names_is_for_readers(const char *backend);
+
+bool profile_names_is_fence_device(const char *resource);
+
+/* Whether a node attribute is named for the node's own address: "node-ip", but not "gateway-ip". */
+bool profile_names_is_own_address(const char *attribute);
+
+/* Of an agent, unit, image or resource. NULL is fine. */
+bool profile_names_has_haproxy(const char *name);

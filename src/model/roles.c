@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/roles.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+
+/* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
+ * " at step 6 of tcp-check (expect string 'role:master')" */
+bool roles_expected_string(const struct hap_row *server, char out[static NAMES_MAX])
+{
+	const char *result = text_or(server->texts[HAP_LAST_CHK], "");
+	const char *quote = strchr(result, '\'');
+	if (quote == NULL || strstr(result, "unwanted") != NULL)
+		return false;
+	snprintf(out, NAMES_MAX, "%.*s", (int)strcspn(quote + 1, "'\r\n"), quote + 1);
+	return true;
+}
+
+bool roles_declines(const struct cluster_service *s, const struct hap_row *server)
+{
+	const char *status = server->texts[HAP_CHECK_STATUS];
+	const int64_t code = server->numbers[HAP_CHECK_CODE];
+	const bool is_declared = s->purpose_basis == BASIS_DECLARED;
+	char expected[NAMES_MAX];
+	if (server->state != HAP_STATE_DOWN || (is_declared && !purpose_selects_role(s->purpose)))
+		return false;
+	/* HAProxy waits for the expected string until the timeout, although Redis has responded. */
+	if (s->is_checked_by_string)
+		return text_is_choice("L7RSP|L7TOUT", status) &&
+		       (!roles_expected_string(server, expected) ||
+			profile_of_check(expected) != NULL);
+	if (same_text(status, "L7TOUT"))
+		return roles_expected_string(server, expected) &&
+		       (is_declared || (s->check_names_role && profile_names_role(expected)));
+	if (is_declared)
+		return text_is_choice("L7RSP|L7STS|PROCERR", status);
+	if (same_text(status, "L7RSP"))
+		return s->check_names_role;
+	/* HAProxy omits the code while the next check is running. */
+	if (code < 0)
+		return same_text(status, "L7STS");
+	if (s->profile_basis == BASIS_OBSERVED && s->profile->standby_status != 0)
+		return code == s->profile->standby_status;
+	return code == 503 || code == 429 || (s->check_names_role && code >= 300 && code < 500);
+}
+
+bool roles_passes(const struct hap_row *server)
+{
+	const char *status = text_or(server->texts[HAP_CHECK_STATUS], "");
+	if (*status == '\0')
+		return server->state == HAP_STATE_UP || server->state == HAP_STATE_NO_CHECK;
+	return strstr(status, "OK") != NULL;
+}
+
+bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *server)
+{
+	return s->purpose == PURPOSE_FALLBACK && hap_is_backup(server);
+}
+
+bool roles_is_on_fallback(const struct cluster_service *s)
+{
+	return s->purpose == PURPOSE_FALLBACK && s->servers_serving == 0 && s->backups_ready > 0;
+}
+
+bool roles_are_known(const struct cluster_service *s)
+{
+	return purpose_selects_role(s->purpose) &&
+	       (s->purpose_basis >= BASIS_OBSERVED || s->standbys > 0);
+}
+
+const struct profile_manager *roles_manager(const struct cluster_service *s)
+{
+	if (s->profile == NULL || s->resource != CLUSTER_NONE || !purpose_selects_role(s->purpose))
+		return NULL;
+	return s->profile->manager;
+}
+
+const char *roles_find_member(const struct cluster *c, const struct cluster_service *s)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (server->node != CLUSTER_NONE &&
+		    (roles_passes(server->row) || roles_declines(s, server->row)))
+			return c->nodes[server->node].name;
+	}
+	return NULL;
+}
+
+const struct network_listener *roles_find_manager_unit(const struct cluster_service *s,
+						       const struct network_host *host)
+{
+	for (size_t i = 0; roles_manager(s) != NULL && i < host->facts->listener_count; i++) {
+		if (profile_of_manager(host->facts->listeners[i].name) == s->profile)
+			return &host->facts->listeners[i];
+	}
+	return NULL;
+}
+
+struct roles_managers roles_count_managers(const struct cluster *c, const struct cluster_service *s)
+{
+	const struct network *network = network_of(c);
+	struct roles_managers managers = { 0 };
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_listener *unit =
+			roles_find_manager_unit(s, &network->hosts[i]);
+		managers.known += unit != NULL;
+		managers.down += unit != NULL && unit->state > LISTENER_RUNNING;
+	}
+	return managers;
+}
+
+static void roles_append_primary(const struct cluster *c, const struct cluster_service *s,
+				 struct bytes *text)
+{
+	if (s->servers_up == 0)
+		bytes_append_string(text, "no primary");
+	if (s->servers_up > 1)
+		bytes_printf(text, "%zu primaries", s->servers_up);
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (s->servers_up == 1 && server->row->state == HAP_STATE_UP)
+			bytes_printf(text, "primary %s", server->row->name);
+	}
+	if (s->standbys > 0)
+		bytes_printf(text, ", %zu standby%s", s->standbys, s->standbys == 1 ? "" : "s");
+}
+
+const char *roles_summary(const struct cluster *c, const struct cluster_service *s, char *out,
+			  size_t size)
+{
+	struct bytes text = { 0 };
+	size_t down = 0;
+	if (!roles_are_known(s))
+		return NULL;
+	if (s->purpose == PURPOSE_PRIMARY)
+		roles_append_primary(c, s, &text);
+	else if (s->purpose == PURPOSE_REPLICAS)
+		bytes_printf(&text, "%zu replica%s", s->servers_up, s->servers_up == 1 ? "" : "s");
+	else
+		bytes_printf(&text, "%zu active, %zu in another role", s->servers_up, s->standbys);
+	SERVICE_FOREACH_SERVER (server, c, s)
+		down += server->row->state == HAP_STATE_DOWN && server->standby == STANDBY_NONE;
+	if (down > 0 && down < s->servers_total)
+		bytes_printf(&text, ", %zu down", down);
+	snprintf(out, size, "%s", text.data);
+	bytes_done(&text);
+	return out;
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The roles of a backend's servers, as their health checks show them. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "model/cluster.h"
+#include "model/names.h"
+
+struct network_host;
+struct network_listener;
+struct profile_manager;
+
+/* Copies the string that a server's failed tcp-check expected. False if it names none. */
+bool roles_expected_string(const struct hap_row *server, char out[static NAMES_MAX]);
+
+/* Whether a server is DOWN in a way that can mean "not me". A refused connection never does. */
+bool roles_declines(const struct cluster_service *s, const struct hap_row *server);
+
+/* Whether its last check passed. After a reload, HAProxy shows each server as UP until its first
+ * check. */
+bool roles_passes(const struct hap_row *server);
+
+/* Whether a server has a sorry page in place of the service. */
+bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *server);
+
+/* Whether such servers get all clients. */
+bool roles_is_on_fallback(const struct cluster_service *s);
+
+/* Whether a backend selects a role by more than its name. */
+bool roles_are_known(const struct cluster_service *s);
+
+/* What may fail the backend's primary over, unless Pacemaker does; or NULL. */
+const struct profile_manager *roles_manager(const struct cluster_service *s);
+
+/* The node of a server that responds to its check, or NULL. */
+const char *roles_find_member(const struct cluster *cluster, const struct cluster_service *s);
+
+/* That manager's own unit on a host, such as redis-sentinel.service; or NULL. */
+const struct network_listener *roles_find_manager_unit(const struct cluster_service *s,
+						       const struct network_host *host);
+
+struct roles_managers {
+	size_t known; /* hosts with such a unit */
+	size_t down;
+};
+
+struct roles_managers roles_count_managers(const struct cluster *cluster,
+					   const struct cluster_service *s);
+
+/* Whether too few of them are running to elect a primary. */
+static inline bool roles_lack_majority(struct roles_managers managers)
+{
+	return managers.known > 1 && 2 * managers.down >= managers.known;
+}
+
+/* "primary pg1, 2 standbys", "2 replicas, 1 down". NULL if the backend selects no role. */
+const char *roles_summary(const struct cluster *cluster, const struct cluster_service *s, char *out,
+			  size_t size);

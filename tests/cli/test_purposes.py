@@ -1,0 +1,132 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Role checks, unused backends and maps of a real HAProxy, which also plays the servers."""
+
+import json
+import os
+import socket
+import subprocess
+import unittest
+
+import cli_case
+from cli_case import HOLTER, run
+from test_haproxy import HAPROXY, a_free_port, until
+
+DEADLINE = 20
+CONFIGURATION = """
+global
+    stats socket {directory}/socket level admin
+    nbthread 1
+defaults
+    mode http
+    timeout connect 5s
+    timeout client 1m
+    timeout server 1m
+    default-server inter 100ms rise 1
+frontend servers
+    bind 127.0.0.1:{0},127.0.0.1:{1}
+    acl passes base -f {directory}/passing
+    http-request set-header host %[dst_port]
+    http-request return status 200 if passes
+    http-request return status 503
+frontend web
+    bind 127.0.0.1:{2}
+    use_backend %[path,map_beg({directory}/paths.map)]
+backend orders
+    option httpchk GET /primary
+    server a 127.0.0.1:{0} check
+    server b 127.0.0.1:{1} check
+backend extra
+    option httpchk GET /extra
+    server a 127.0.0.1:{0} check
+"""
+
+
+@unittest.skipUnless(HAPROXY, "haproxy is not installed")
+class Live(cli_case.Case):
+    def setUp(self):
+        super().setUp()
+        self.directory = self.folder.name
+        self.ports = [a_free_port() for _ in range(3)]
+        self.sources = ["--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.directory}/socket"]
+        self.env = {"PATH": os.environ["PATH"], "HOME": self.directory}
+        self.write("passing", f"{self.ports[0]}/primary\n")
+        os.chmod(self.write("paths.map", "/orders orders\n"), 0o644)
+        self.start_haproxy()
+
+    def spawn(self, *command):
+        process = subprocess.Popen(command, env=self.env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.terminate)
+        return process
+
+    def start_haproxy(self):
+        self.haproxy = self.spawn(HAPROXY, "-db", "-f", self.write("haproxy.cfg", CONFIGURATION.format(*self.ports, directory=self.directory)))
+        self.await_status("orders,b", "DOWN")
+        self.await_status("extra,a", "DOWN")
+
+    def tell(self, command):
+        with socket.socket(socket.AF_UNIX) as connection, connection.makefile() as response:
+            if connection.connect_ex(f"{self.directory}/socket") != 0:
+                return ""
+            connection.sendall(f"{command}\n".encode())
+            return response.read()
+
+    def await_status(self, server, status):
+        until(f"{server} to be {status}", DEADLINE, lambda: any(row.startswith(server) and f",{status}," in row for row in self.tell("show stat").split("\n")))
+
+    def snapshot(self):
+        cluster = json.loads(run("snapshot", "--format=json", *self.sources, env=self.env).stdout)["clusters"][0]
+        self.purposes = {service["name"]: service["purpose"] for service in cluster["services"]}
+        return [(problem["severity"], problem["text"]) for problem in cluster["problems"] if problem["severity"] != "info"]
+
+    def test_a_backend_is_unused_only_until_it_has_had_a_server(self):
+        self.assertEqual(self.snapshot(), [])
+        self.assertEqual(self.purposes, {"orders": "primary", "extra": "unused"})
+        self.tell(f"add acl {self.directory}/passing {self.ports[0]}/extra")
+        self.await_status("extra,a", "UP")
+        self.assertEqual(self.snapshot(), [])
+        self.haproxy.terminate()
+        self.haproxy.wait()
+        self.start_haproxy()
+        severity, text = self.snapshot()[0]
+        self.assertEqual(severity, "critical")
+        self.assertIn("extra is down", text)
+
+    def test_a_map_entry_that_names_no_backend(self):
+        self.write("paths.map", "# shop\r\n/orders\torders\r\n\r\n/shop shpo\r\n")
+        (severity, text), = self.snapshot()
+        self.assertEqual(severity, "warning")
+        self.assertRegex(text, "/shop to shpo.*paths.map:4")
+
+    def test_a_report_omits_an_unused_backend(self):
+        recordings = f"--recordings={self.directory}/recordings"
+        self.spawn(HOLTER, "record", recordings, *self.sources)
+
+        def has_only_orders():
+            text = run("report", f"{self.directory}/recordings/local", env=self.env).stdout
+            return "orders" in text and "extra" not in text
+        until("a report without the unused backend", DEADLINE, has_only_orders)
+
+
+class Declared(cli_case.Case):
+    def check(self, items):
+        statistics = self.write("stats.csv", cli_case.CSV)
+        path = self.write("holter.conf", f'cluster "c" {{\n  haproxy = {{"file:{statistics}"}}\n  backend = {{{items}}}\n}}\n')
+        return run("check", f"--config={path}")
+
+    def test_the_operator_has_the_last_word(self):
+        for value, status in (("pool", 1), ("2", 1), ("1", 0), ("unused", 0)):
+            with self.subTest(value):
+                self.assertEqual(self.check(f'"app = {value}"').returncode, status)
+
+    def test_a_wrong_line_is_an_error_with_its_place(self):
+        for items, message in (('"app=primry"', "not 'primry'"), ('"app=0"', "positive number"), ('"app"', "BACKEND=PURPOSE"), ('"app=1", "app=2"', "twice")):
+            with self.subTest(items):
+                done = self.check(items)
+                self.assertRegex(done.stdout + done.stderr, f"holter.conf:3.*{message}")
+
+
+if __name__ == "__main__":
+    cli_case.main()
