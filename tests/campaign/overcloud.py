@@ -33,14 +33,14 @@ def log_options(name):
 
 
 # The undercloud cannot log in on internalapi, where the nodes' own names point.
-BOOT = """mount --bind /srv/bin /usr/local/bin
+BOOT = f"""mount --bind /srv/bin /usr/local/bin
 chmod +x /usr/local/bin/*
 grep -q ^heat-admin: /etc/passwd || useradd --home-dir=/srv/heat-admin --create-home --shell=/bin/sh --password='*' heat-admin
 chmod 755 /run/lab-ssh
 chmod 440 /etc/sudoers.d/heat-admin
 iptables -A INPUT -s 10.77.1.254 -p tcp --dport 22 -j REJECT
 mkdir -p /var/log/containers/stdouts /var/log/pacemaker/bundles
-for name in mysql redis; do
+for name in mysql redis $(ls {GENERATED} | grep rabbitmq); do
     install -d -o $name -g $name /srv/$name /var/log/containers/$name
     mount --bind /srv/$name /var/lib/$name
 done
@@ -59,7 +59,7 @@ touch etc/libqb/force-filesystem-sockets
 for name in group alternatives pam.d security login.defs ld.so.cache nsswitch.conf services protocols; do cp -a /etc/$name etc; done
 sed 's/:x:/:*:/; /^root:/s,/sh$,/bash,' /etc/passwd >etc/passwd
 tar -c . | podman import --quiet --change='ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - {BASE_IMAGE}
-podman tag {BASE_IMAGE} {' '.join(map(image, ('haproxy', 'mariadb', 'redis', 'cinder-volume')))}
+podman tag {BASE_IMAGE} {' '.join(map(image, ('haproxy', 'mariadb', 'redis', 'rabbitmq', 'cinder-volume')))}
 for name in {' '.join(UNIT_CONTAINERS)}; do
     podman create --name=$name --network=host --conmon-pidfile=/run/$name.pid --label=managed_by=tripleo-Controller {log_options('$name')} \\
         --stop-signal=INT --volume=/var/lib/mysql:/var/lib/mysql --volume={GENERATED}/$name:/var/lib/kolla/config_files/src:ro {BASE_IMAGE} kolla_start
@@ -158,7 +158,14 @@ def database_bundle(name, image_name, service, promoted, port):
                   (f"/var/lib/{service}",) * 2, (f"/var/log/containers/{service}", f"/var/log/{service}"))
 
 
-def cib():
+def rabbitmq_commands():
+    return [*(f"node attribute {name} rabbitmq-role=true" for name in CONTROLLERS.values()),
+            database_bundle("rabbitmq-bundle", "rabbitmq", "rabbitmq", 0, 3122), opt_in("rabbitmq-bundle", "rabbitmq"),
+            "resource create rabbitmq ocf:heartbeat:rabbitmq-cluster meta notify=true container-attribute-target=host "
+            "op start timeout=200s stop timeout=200s monitor interval=120s timeout=120s bundle rabbitmq-bundle"]
+
+
+def cib(*more):
     members = {name: f"{name}.internalapi.localdomain" for name in CONTROLLERS.values()}
     commands = [
         "resource op defaults update timeout=120s",
@@ -181,7 +188,7 @@ def cib():
     for node, name in NAMES.items():
         commands += [f"stonith create stonith-{name} fence_lab pcmk_host_list={name} pcmk_host_map={name}:{node} op monitor interval=60s --force",
                      f"constraint location stonith-{name} avoids {name}=10000"]
-    return pcs.cib(members, commands)
+    return pcs.cib(members, [*commands, *more])
 
 
 def supervised(command):
@@ -216,6 +223,16 @@ def controller_files(node):
         "/etc/containers/storage.conf": lines("[storage]", 'driver = "vfs"', 'graphroot = "/srv/containers"', 'runroot = "/run/containers"'),
         "/etc/systemd/system/deploy.service": lines("[Unit]", "Before=corosync.service", "[Service]", "Type=oneshot", "RemainAfterExit=yes",
                                                     "ExecStart=/bin/sh -e /srv/deploy")}
+
+
+def rabbitmq_files(node):
+    cookie = "/var/lib/rabbitmq/.erlang.cookie"
+    frugal = "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none"
+    return {"/var/lib/pacemaker/cib/cib.xml": cib(*rabbitmq_commands()),
+            f"{GENERATED}/rabbitmq/run_command": f"echo lab >{cookie}; chown rabbitmq {cookie}; chmod 400 {cookie}\n{supervised('pacemaker-remoted')}",
+            f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq.conf": lines(f"listeners.tcp.1 = {internal(node)}:5672"),
+            f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq-env.conf": lines(
+                f"RABBITMQ_NODENAME=rabbit@{CONTROLLERS[node]}", f'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="{frugal}"', f'RABBITMQ_CTL_ERL_ARGS="{frugal}"')}
 
 
 def files(node):

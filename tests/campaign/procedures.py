@@ -5,6 +5,7 @@
 
 import concurrent.futures
 import os
+import re
 import time
 
 import inject
@@ -122,8 +123,16 @@ def recover(operator):
     operator.await_health()
 
 
+def rabbitmq(operator):
+    expect(re.search("RabbitMQ +3 nodes up", operator.run("status")), "all members are up")
+    operator.do("ban rabbitmq-bundle controller-1", "rabbitmq-bundle")
+    expect("rabbitmq-bundle@node2" not in operator.stage.instances(), "the replica has stopped")
+    operator.do("undo", "rabbitmq-bundle")
+    operator.await_health()
+
+
 def scene_for(names):
-    return tripleo.SCENE
+    return tripleo.WithRabbitmq() if "rabbitmq" in names else tripleo.SCENE
 
 
-ALL = {procedure.__name__: procedure for procedure in (move, promote, restart, cleanup, standby, patch, recover)}
+ALL = {procedure.__name__: procedure for procedure in (move, promote, restart, cleanup, standby, patch, recover, rabbitmq)}

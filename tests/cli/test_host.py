@@ -6,7 +6,9 @@
 import json
 import os
 import pathlib
+import socketserver
 import subprocess
+import threading
 import time
 
 import cli_case
@@ -25,6 +27,26 @@ case $* in
 *) exit 127 ;;
 esac
 """
+
+
+# A host whose HAProxy is in a container. Only the query of its socket really runs.
+CONTROLLER = r"""#!/bin/sh
+for command; do :; done
+case $* in
+-M*) printf 'holter-begins-here\n0\n'; exec cat ;;
+*"sudo -n sh -s"*) printf '%s\n' 'haproxy /proc/7' 'apart yes' 'file /haproxy.cfg' 'line stats socket /stats' "contained /stats $HOME/stats" 'end yes' ;;
+*"has pacemaker"*) printf 'haproxy /proc/7\nhidden yes\nend yes\n' ;;
+*"end yes"*) printf 'hostname lb\nend yes\n' ;;
+*holter-haproxy-ask*) exec sh -c "$(printf %s "$command" | sed s/holter-haproxy-ask/holter-absent/)" ;;
+*) exit 127 ;;
+esac
+"""
+
+
+class Statistics(socketserver.StreamRequestHandler):
+    def handle(self):
+        if self.rfile.readline() == b"show info; show stat\n":
+            self.wfile.write(b"Name: HAProxy\n\n# pxname,svname,status,type,\nweb,a,DOWN,2,\nweb,BACKEND,DOWN,1,\n\n")
 
 
 class Host(Case):
@@ -55,6 +77,16 @@ class Host(Case):
             result = run("snapshot", "--format=json", f"--host={hosts}", env=self.balancers())
             self.assertEqual({source["name"]: source["state"] for source in json.loads(result.stdout)["clusters"][0]["sources"]},
                              {"pacemaker": "off", "corosync": "off", "haproxy:late": "failed", "haproxy:lb": "off"})
+
+    def test_haproxy_in_a_container_is_found_and_read_with_sudo_alone(self):
+        environment = self.balancers()
+        self.write("ssh", CONTROLLER)
+        os.chmod(self.write("sudo", '#!/bin/sh\nshift\nexec "$@"\n'), 0o755)
+        with socketserver.UnixStreamServer(f"{self.folder.name}/stats", Statistics) as server:
+            threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+            result = run("check", "--host=heat-admin@lb", env=environment)
+            server.shutdown()
+        self.assertRegex(result.stdout, "CRITICAL: .*web")
 
     def test_do_gets_past_a_dead_host(self):
         result = run("do", "server-drain", "web/a", "--preview", "--host=late,lb", env=self.balancers())

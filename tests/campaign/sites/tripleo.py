@@ -111,6 +111,15 @@ class Tripleo(Site):
         return {**super().instances(lab, node), **{name.partition("-podman")[0]: pid for name, pid in containers(lab, node).items() if "-podman" in name}}
 
 
+class WithRabbitmq(Tripleo):
+    """Each operation of its agent starts several Erlang VMs, which is too slow for the scored cases."""
+    programs = (*Tripleo.programs, "/usr/sbin/rabbitmqctl")
+    start_s = 450
+
+    def files(self, node):
+        return {**super().files(node), **(overcloud.rabbitmq_files(node) if node in CONTROLLERS else {})}
+
+
 def reprobe(resource):
     """Saves the wait for a container's monitor, which runs once a minute."""
     return f"crm_resource --refresh --force --resource={resource} --node=$(hostname)"
