@@ -34,7 +34,8 @@ CONTROLLER = r"""#!/bin/sh
 for command; do :; done
 case $* in
 -M*) printf 'holter-begins-here\n0\n'; exec cat ;;
-*"sudo -n sh -s"*) printf '%s\n' 'haproxy /proc/7' 'apart yes' 'file /haproxy.cfg' 'line stats socket /stats' "contained /stats $HOME/stats" 'end yes' ;;
+*"sudo -n sh -s"*) printf '%s\n' 'haproxy /proc/7' 'apart yes' 'network same' \
+    'file /haproxy.cfg' 'line stats socket /stats' "contained /stats $HOME/stats" 'end yes' ;;
 *"has pacemaker"*) printf 'haproxy /proc/7\nhidden yes\nend yes\n' ;;
 *"end yes"*) printf 'hostname lb\nend yes\n' ;;
 *holter-haproxy-ask*) exec sh -c "$(printf %s "$command" | sed s/holter-haproxy-ask/holter-absent/)" ;;
