@@ -308,6 +308,23 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	return host;
 }
 
+/* Stops the helper of a node that was watched before its HAProxy was found. NULL: there is none. */
+static struct watched_host *network_hosts_take_over(struct network_hosts *all, const char *login)
+{
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (host->arguments != NULL || !same_text(host->source.host, login))
+			continue;
+		poller_free(host->poller);
+		host->poller = NULL;
+		section_unref(host->shown);
+		host->shown = NULL;
+		free(host->notes);
+		host->notes = NULL;
+		return host;
+	}
+	return NULL;
+}
+
 void network_hosts_add(struct network_hosts *all, const struct source *source)
 {
 	if (source->section != SECTION_HAPROXY ||
@@ -315,8 +332,11 @@ void network_hosts_add(struct network_hosts *all, const struct source *source)
 	    strchr(source->target, '\n') != NULL)
 		return;
 	struct watched_host *host = network_hosts_add_login(all, source->instance, source->host);
+	if (host == NULL && source->surveyed)
+		host = network_hosts_take_over(all, source->host);
 	if (host == NULL)
 		return;
+	host->source.is_sudoer = source->is_sudoer;
 	if (source_has_socket_file(source))
 		host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
 	host->awaited = true;

@@ -68,6 +68,12 @@ class Bundles(Case):
     def test_haproxy_is_restarted_through_pacemaker(self):
         self.assertIn("cli-ban-lb-on-n2", self.preview("haproxy-restart n2")["steps"][0]["command"])
 
+    def test_a_replica_counts_once_except_in_the_released_counters(self):
+        line = self.holter("check").stdout
+        self.assertIn("3 of 3 nodes online, 13 of 13 instances running", line)
+        self.assertIn("'nodes_online'=9", line)
+        self.assertNotIn("galera-bundle-0", self.holter("status").stdout)
+
     def test_a_sticky_vip_moves_to_the_named_node(self):
         for option in "", "--keep":
             preview = self.preview(f"move vip n2 {option}")

@@ -217,8 +217,7 @@ static const struct hop *backends_find_down_resource(const struct path *path, co
 static bool backends_lacks_primary(const struct rule_context *ctx, const struct cluster_service *s)
 {
 	if (s->resource == CLUSTER_NONE ||
-	    ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, s->resource)].promotable !=
-		    TRI_TRUE)
+	    !cluster_is_promotable(ctx->cluster, pcmk_unit(ctx->pacemaker, s->resource)))
 		return false;
 	const struct hop *clone = backends_find_down_resource(ctx->path, s->backend);
 	/* A primary that is suspended or waiting for its standby is still promoted. */

@@ -6,6 +6,7 @@
 
 #include "history/incident/incidents.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -14,6 +15,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/timeline/timeline.h"
+#include "model/names.h"
 
 /* The lost node is searched among this many causes of an event. */
 #define CAUSES_MAX 8
@@ -88,6 +90,10 @@ static size_t outages_find_thing(struct walk *w, const char *name,
 				 const struct timeline_event *event)
 {
 	const bool backend = event == NULL;
+	/* The containers of a bundle are its instances. */
+	if (!backend && event->unit != NULL && (event->traits & TIMELINE_CLONED) != 0 &&
+	    name_is_of_bundle(name, strlen(name), event->unit))
+		name = event->unit;
 	const char *key = arena_printf(w->arena, "%d %s", backend, name);
 	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
 	if (at == w->things.count)

@@ -16,6 +16,7 @@
 #include "diagnosis/path/graph.h"
 #include "history/outages/account.h"
 #include "history/outages/account_services.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
@@ -160,6 +161,8 @@ static enum account_state account_node_state(const struct look *look, const stru
 
 static void account_read_node(struct look *look, const struct pcmk_node *node)
 {
+	if (node->type == PCMK_NODE_BUNDLE) /* it comes and goes with its replica */
+		return;
 	const struct account_thing *known = account_find(look->account, ACCOUNT_NODE, node->name);
 	enum account_state before = known == NULL ? ACCOUNT_UNKNOWN : known->state;
 	const char *predicate = "";
@@ -181,6 +184,7 @@ static void account_read_node(struct look *look, const struct pcmk_node *node)
 }
 
 struct instances {
+	const char *name; /* in the account */
 	const struct pcmk_resource *first;
 	size_t index; /* of `first` */
 	size_t count;
@@ -195,13 +199,22 @@ static struct instances account_find_instances(const struct cluster *cluster, si
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	const struct pcmk_resource *unit = &pacemaker->resources[pcmk_unit(pacemaker, head)];
-	struct instances all = { .first = &pacemaker->resources[head], .index = head };
+	struct instances all = { .name = pacemaker->resources[head].id,
+				 .first = &pacemaker->resources[head],
+				 .index = head };
+	struct replica replica;
+	/* Without an inner resource, the containers of a bundle are its instances. */
+	const bool are_containers =
+		bundle_replica(pacemaker, head, &replica) && replica.container == head;
+	if (are_containers)
+		all.name = replica.name;
 	for (size_t i = head; i < cluster->resource_count; i++) {
 		/* Other instances of the resource are in the same clone or bundle. */
 		if (i > head && pacemaker->resources[i].depth <= unit->depth)
 			break;
 		const struct pcmk_resource *r = &pacemaker->resources[i];
-		if (cluster->resources[i].head != head || !pcmk_is_leaf(r))
+		if (!pcmk_is_leaf(r) || (are_containers ? bundle_is_support(pacemaker, i)
+							: cluster->resources[i].head != head))
 			continue;
 		bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
 		all.count++;
@@ -209,14 +222,14 @@ static struct instances account_find_instances(const struct cluster *cluster, si
 			all.failed_on = r->nodes[0];
 		bool lost = !failed && cluster->resources[i].on_unclean;
 		if (lost)
-			all.lost_on = r->nodes[0];
+			all.lost_on = bundle_host(cluster, r->nodes[0]);
 		if (failed || lost || !pcmk_is_running(r))
 			continue;
 		all.running++;
 		bool promoted = r->role == PCMK_ROLE_PROMOTED;
 		all.promoted += promoted;
 		if (r->node_count > 0 && (promoted || all.promoted == 0))
-			all.node = r->nodes[0];
+			all.node = bundle_host(cluster, r->nodes[0]);
 	}
 	return all;
 }
@@ -312,7 +325,7 @@ static enum account_state account_why_moved(struct look *look, const struct inst
 static enum account_state account_why_not(struct look *look, const struct instances *all)
 {
 	const struct account_thing *known =
-		account_find(look->account, ACCOUNT_RESOURCE, all->first->id);
+		account_find(look->account, ACCOUNT_RESOURCE, all->name);
 	const char *place = text_or(all->lost_on, known == NULL ? NULL : known->place);
 	const struct account_thing *node =
 		place == NULL ? NULL : account_find(look->account, ACCOUNT_NODE, place);
@@ -349,15 +362,14 @@ static enum account_state account_why_not(struct look *look, const struct instan
 	return account_why_moved(look, all, known);
 }
 
-/* Whether the resource is an instance of a promotable clone, so that one of them should be promoted. */
-static bool account_wants_promoted(const struct pacemaker *pacemaker, size_t index)
+/* Whether a leaf is a part of a bundle that another leaf stands for. */
+static bool account_is_part(const struct pacemaker *pacemaker, size_t leaf)
 {
-	for (int32_t i = pacemaker->resources[index].parent; i >= 0;
-	     i = pacemaker->resources[i].parent) {
-		if (pacemaker->resources[i].promotable == TRI_TRUE)
-			return true;
-	}
-	return false;
+	struct replica replica;
+	if (!bundle_replica(pacemaker, leaf, &replica))
+		return false;
+	const bool is_first = (size_t)pacemaker->resources[leaf].parent == replica.bundle + 1;
+	return bundle_is_support(pacemaker, leaf) || (leaf == replica.container && !is_first);
 }
 
 /* Returns whether it has noted that the resource is not up. */
@@ -366,17 +378,17 @@ static bool account_read_resource(struct look *look, size_t head)
 	const struct pacemaker *pacemaker = look->cluster->pacemaker;
 	const struct pcmk_resource *r = &pacemaker->resources[head];
 	if (!pcmk_is_leaf(r) || look->cluster->resources[head].head != head ||
-	    r->orphaned == TRI_TRUE)
+	    r->orphaned == TRI_TRUE || account_is_part(pacemaker, head))
 		return false;
 	struct instances all = account_find_instances(look->cluster, head);
-	bool promotes = account_wants_promoted(pacemaker, head);
+	bool promotes = cluster_is_promotable(look->cluster, pcmk_unit(pacemaker, head));
 	if (promotes ? all.promoted > 0 : all.running > 0) {
-		account_set(look->account, ACCOUNT_RESOURCE, r->id, ACCOUNT_UP, NULL,
+		account_set(look->account, ACCOUNT_RESOURCE, all.name, ACCOUNT_UP, NULL,
 			    promotes || all.count == 1 ? all.node : NULL);
 		return false;
 	}
 	enum account_state state = account_why_not(look, &all);
-	account_set(look->account, ACCOUNT_RESOURCE, r->id, state, look->cause, NULL);
+	account_set(look->account, ACCOUNT_RESOURCE, all.name, state, look->cause, NULL);
 	look->account->guesses = false;
 	return true;
 }

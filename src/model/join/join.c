@@ -52,14 +52,14 @@ static bool join_network(struct cluster_join *join)
 
 /* Each step uses the results of those before it. */
 static bool (*const steps[])(struct cluster_join *join) = {
-	join_hosts,      join_nodes,         join_cib_nodes,   join_addresses,
-	join_resources,  join_history,       join_fail_counts, join_placed,
-	join_proxies,    join_node_servers,  join_backends,    join_service_resources,
-	join_services,   join_configuration, join_vips,        join_leaves,
-	join_instances,  join_ports,         join_unjoined,    join_ties,
-	join_locations,  join_room,          join_set_results, join_applications,
-	join_network,    join_profiles,      join_purposes,    join_standbys,
-	join_replicated,
+	join_hosts,        join_nodes,         join_cib_nodes,   join_addresses,
+	join_resources,    join_history,       join_fail_counts, join_placed,
+	join_proxies,      join_node_servers,  join_backends,    join_service_resources,
+	join_services,     join_configuration, join_vips,        join_leaves,
+	join_instances,    join_ports,         join_unjoined,    join_ties,
+	join_locations,    join_room,          join_set_results, join_bundles,
+	join_applications, join_network,       join_profiles,    join_purposes,
+	join_standbys,     join_replicated,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */

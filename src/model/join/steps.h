@@ -211,6 +211,7 @@ bool join_fail_counts(struct cluster_join *join);
 
 /* placed.c */
 bool join_placed(struct cluster_join *join);
+bool join_bundles(struct cluster_join *join);
 
 /* proxies.c */
 bool join_proxies(struct cluster_join *join);

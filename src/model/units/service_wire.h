@@ -60,6 +60,7 @@
  *   fault SUSPECT [SUBJECT]       it is failing because of this
  *   full PATH                     a file system is full, but it is not known to write there
  *   filtered yes                  in response to "unreached": it has been listening all the same
+ *   logged TEXT                   in place of "said", from node_script.py: each line since the failure
  *   line TEXT                     once for each of the last lines of its log, the newest last
  *   end                           last line: an answer without it was cut short
  */
