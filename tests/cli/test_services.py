@@ -42,16 +42,52 @@ esac""")
         self.stand_in("dockerd", "read -r _")
         self.addCleanup(subprocess.Popen([f"{self.folder.name}/dockerd"], stdin=subprocess.PIPE).communicate)
 
-    def ask(self, *words):
+    def ask(self, *words, through=()):
         """The answers by their address: lists of lines."""
         path = f"{self.folder.name}:{os.environ['PATH']}"
-        done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), *words], capture_output=True, text=True,
+        done = subprocess.run([*through, os.path.join(BUILD, "holter-service-ask"), *words], capture_output=True, text=True,
                               env={"PATH": path}, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         first, *parts = done.stdout.split("\nservice ")
         self.assertTrue(first.startswith("holter-service 1\n"), first)
         self.assertTrue(parts[-1].endswith("\nend\n"), parts[-1])
         return {part.splitlines()[0]: part.splitlines()[1:] for part in parts}
+
+    def ask_after(self, script, question):
+        """The answer after a script has run in a private mount namespace, with an empty /mnt. The script's shell is nginx's only process."""
+        if subprocess.run(["unshare", "-rm", "true"], capture_output=True, check=False).returncode != 0:
+            self.skipTest("no mount namespace")
+        group = "/sys/fs/cgroup/system.slice/nginx.service"
+        prepare = f"mount -t tmpfs -o size=64k,nr_inodes=4 none /mnt; mount -t tmpfs none /sys/fs/cgroup; mkdir -p {group}; echo $$ >{group}/cgroup.procs"
+        return self.ask(question, through=("unshare", "-rm", "bash", "-ec", f'{prepare}; {script}; (ulimit -Sn 256; "$@"); true', "-"))[question.split()[0]]
+
+    def test_the_usual_suspects_are_at_fault_only_if_they_concern_the_unit(self):
+        fill, enospc = "head -c 64k /dev/zero >/mnt/a", "ERROR No space left on device: /mnt/b"
+        for script, log, expected in (("true", "INFO up", ("healthy oom", "healthy files", "healthy listener", "healthy log")),
+                                      (fill, "INFO up", ("full /mnt",)),
+                                      (fill, enospc, ("fault space /mnt",)),
+                                      (f"{fill}; exec 3>>/mnt/a", "INFO up", ("fault space /mnt",)),
+                                      ("touch /mnt/{a,b,c}", enospc, ("fault inodes /mnt",)),
+                                      ("exec 3<&0 4<&0; ulimit -Sn 5", "INFO up", ("fault files 5",)),
+                                      ("true", "oom-kill:task_memcg=/system.slice/nginx.service,task=nginx", ("fault oom ",)),
+                                      ("true", "oom-kill:task_memcg=/system.slice/cron.service,task=nginx", ("healthy oom",))):
+            self.stand_in("journalctl", f"echo '{log}'")
+            self.assertLessEqual(set(expected), set(self.ask_after(script, "10.0.0.2:80 down=yes ago=30")), script)
+
+    def test_an_agents_error_counts_only_during_the_failed_operation(self):
+        log = self.write("log", "Dec 23 04:26:10  apache(site)[7]:    ERROR: Syntax error on line 3\n"
+                                "Dec 23 04:26:40  apache(site)[8]:    ERROR: (98)Address already in use: could not bind to address [::]:80\n"
+                                "Dec 23 04:26:41  mysql(db)[9]:    ERROR: No space left on device\n")
+        script = f"export TZ=UTC; mount -t tmpfs none /var/log; mkdir /var/log/pacemaker; cp {log} /var/log/pacemaker/pacemaker.log"
+        self.assertIn("taken nginx.service", self.ask_after(script, "resource:site@1 resource=site from=1798000000 until=1798000005"))
+        self.assertNotIn("said", str(self.ask_after(script, "resource:site@1 resource=site from=1797999980 until=1797999990")))
+
+    def test_a_listener_is_filtered_unless_its_accept_queue_is_full(self):
+        self.assertIn("filtered yes", self.ask("10.0.0.2:5000 down=yes unreached=yes")["10.0.0.2:5000"])
+        self.stand_in("ss", "echo 'LISTEN 129 128 *:5000 *:* cgroup:/system.slice/apache2.service'")
+        answer = self.ask("10.0.0.2:5000 down=yes unreached=yes")["10.0.0.2:5000"]
+        self.assertIn("fault listener ", answer)
+        self.assertNotIn("filtered yes", answer)
 
     def test_the_port_decides(self):
         answer = self.ask("10.0.0.2:5000 proxy=glance_api", "10.0.0.2:80")

@@ -10,6 +10,7 @@
 #include "model/remedy.h"
 #include "model/server_state.h"
 #include "model/tri.h"
+#include "report/problems/problem_card.h"
 #include "support/builder.h"
 #include "support/judge.h"
 #include "support/recorded.h"
@@ -559,9 +560,41 @@ static void the_reason_survives_the_other_facts_and_decides_the_steps(void **sta
 	}
 }
 
+static void an_unknown_cause_says_what_was_ruled_out_and_where_to_look(void **state)
+{
+	struct arena *arena = arena_new();
+	struct snapshot *snapshot = builder_snapshot(site_new("DOWN", "L7STS", "UP").b);
+	remedies_add_units(snapshot, "oak", RUNS "healthy log\nhealthy space\nhealthy novelty\n");
+	struct judged judged = judge_snapshot(snapshot);
+	const struct world_cluster wc = { .snapshot = judged.cluster->snapshot,
+					  .cluster = judged.cluster,
+					  .problems = judged.problems };
+	assert_string_equal(problem_card(&wc, 0, BUILDER_NOW_MS, arena).why,
+			    "cause unknown for web on oak; no fault found in: disk space, log");
+	assert_mentions(problem_otherwise_command(judged.problems->items), "--unit=web.service");
+	judged_done(&judged);
+	arena_free(arena);
+}
+
+static void the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server(void **state)
+{
+	struct site site = site_new("DOWN", "L4CON", "UP");
+	builder_server_state(site.b, site.oak, 0)->check_port = 9200;
+	struct snapshot *snapshot = builder_snapshot(site.b);
+	remedies_add_units(snapshot, "oak", RUNS UNIT("9200", "noted", "check", "inactive dead"));
+	struct judged judged = judge_snapshot(snapshot);
+	assert_mentions(judged.problems->items->text, "unit check on oak was stopped");
+	assert_mentions(problem_command(judged.problems->items), "systemctl start check.service");
+	assert_remedy(judged.cluster, about_oak(PROBLEM_SERVER_DOWN), "!service-restart");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_unknown_cause_says_what_was_ruled_out_and_where_to_look),
+		cmocka_unit_test(
+			the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server),
 		cmocka_unit_test(the_reason_survives_the_other_facts_and_decides_the_steps),
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
 		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
