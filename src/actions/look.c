@@ -15,6 +15,7 @@
 #include "collectors/ask.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
+#include "model/cluster.h"
 
 #define TIMEOUT_MS ((int64_t)30000)
 #define OUTPUT_MAX ((size_t)1 << 20)
@@ -64,7 +65,13 @@ static bool look_make_request(struct look *look, const char *node, const char *c
 	look->request.host = source->host;
 	look->request.gate = engine_gate(look->options.engine);
 	if (node != NULL) {
-		look->request.argv = argv;
+		const struct logins *logins =
+			&engine_cluster(look->options.engine)->snapshot->logins;
+		const struct source there = {
+			.kind = SOURCE_SSH,
+			.sudo = logins_need_sudo(logins, node, LOGIN_READS, argv[0]),
+		};
+		look->request.argv = ask_with_rights(&there, argv, look->arena);
 		look->request.node = arena_strdup(look->arena, node);
 	}
 	look->request.timeout_ms = TIMEOUT_MS;

@@ -9,7 +9,6 @@
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/host.h"
-#include "base/same.h"
 #include "base/text.h"
 
 static bool shell_is_clean(const char *const *words, size_t count)
@@ -50,8 +49,6 @@ const char *shell_command_on(struct arena *arena, const char *host, const char *
 
 const char *shell_command(struct arena *arena, const char *const *words, size_t count)
 {
-	if (count > 1 && same_text(words[0], "ssh"))
-		return shell_command_on(arena, words[1], words + 2, count - 2);
 	if (!shell_is_clean(words, count))
 		return NULL;
 	struct bytes line = { 0 };

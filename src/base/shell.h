@@ -13,7 +13,7 @@
 struct arena;
 struct error;
 
-/* Joins words, each quoted where it must be; "ssh", HOST and more words are as shell_command_on() writes them. NULL if a word is NULL or
+/* Joins words, each quoted where it must be. NULL if a word is NULL or
  * must not reach a terminal. */
 const char *shell_command(struct arena *arena, const char *const *words, size_t count);
 #define SHELL_COMMAND(arena, ...) \

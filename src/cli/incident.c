@@ -127,6 +127,8 @@ static void incident_add_open(struct incident_report *report, const struct world
 			      struct arena *arena)
 {
 	const struct problems *problems = cluster->problems;
+	if (cluster->snapshot != NULL)
+		report->logins = logins_copy(&cluster->snapshot->logins, arena);
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
 		bool left = false;

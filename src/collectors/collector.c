@@ -3,6 +3,7 @@
 
 #include "collectors/collector.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,6 +20,10 @@
 #define EXIT_INSUFFICIENT_PRIV 4
 
 #define EXIT_SSH_FAILED 255
+
+/* Pacemaker's tools cannot connect: CRM_EX_DISCONNECT, and ENOTCONN before 2.0. */
+#define EXIT_DISCONNECTED     102
+#define EXIT_DISCONNECTED_1_1 107
 
 /* Words beyond this are no help to a person who reads them on one line. */
 #define WORDS_SIZE 400
@@ -47,13 +52,19 @@ static enum fetch_failure collector_classify_exit(int status, const char *words)
 	/* Only crm_mon always distinguishes a refusal from a stopped daemon. */
 	static const char *const ambiguous[] = { "annot initialize", "ould not initialize",
 						 "onnect to the CIB: ", NULL };
+	static const char *const stopped[] = { "ot connected", "cluster is not available",
+					       "CS_ERR_LIBRARY", NULL };
 	if (status <= 0 || status == EXIT_SSH_FAILED)
 		return FAILURE_OTHER;
 	if (status == EXIT_INSUFFICIENT_PRIV || says(words, denied))
 		return FAILURE_DENIED;
 	if (status == EXIT_FAILURE && says(words, sudo))
 		return FAILURE_SUDO_DENIED;
-	return says(words, ambiguous) ? FAILURE_MAYBE_DENIED : FAILURE_OTHER;
+	if (says(words, ambiguous))
+		return FAILURE_MAYBE_DENIED;
+	if (status == EXIT_DISCONNECTED || status == EXIT_DISCONNECTED_1_1 || says(words, stopped))
+		return FAILURE_NOT_RUNNING;
+	return FAILURE_OTHER;
 }
 
 enum fetch_failure collector_classify(const struct source *source, const struct request *request,
@@ -68,15 +79,19 @@ enum fetch_failure collector_classify(const struct source *source, const struct 
 	/* ssh does not report why it could not open a remote socket. */
 	if (request->kind == REQUEST_SOCKET && o->refused)
 		return request->host == NULL ? FAILURE_DENIED : FAILURE_MAYBE_DENIED;
-	/* A user's own command needs other permissions than the cluster's. */
-	if (request->kind != REQUEST_COMMAND || o->transport != TRANSPORT_OK ||
-	    source->kind == SOURCE_EXEC)
+	if (o->transport == TRANSPORT_FAILED && request->host != NULL)
+		return FAILURE_SSH;
+	if (request->kind != REQUEST_COMMAND || o->transport != TRANSPORT_OK)
 		return FAILURE_OTHER;
+	const enum fetch_failure failure = collector_classify_exit(o->exit_status, o->stderr_text);
+	/* A user's own command needs other permissions than the cluster's. */
+	if (source->kind == SOURCE_EXEC)
+		return snapshot_may_be_stopped(failure) ? FAILURE_NOT_RUNNING : FAILURE_OTHER;
 	/* A helper has connected to the socket for us. */
 	if (source->section == SECTION_HAPROXY &&
 	    strstr(o->stderr_text, ": Connection refused") != NULL)
 		return FAILURE_NO_LISTENER;
-	return collector_classify_exit(o->exit_status, o->stderr_text);
+	return failure;
 }
 
 const char *collector_rights_hint(const struct outcome *o, const char *words)
@@ -105,9 +120,9 @@ static bool ended_badly(const struct outcome *outcome, const char *how, int numb
 }
 
 /* HAProxy's is the only socket that is asked itself. */
-static const char *socket_hint(const char *reason)
+static const char *socket_hint(const struct outcome *outcome)
 {
-	return strstr(reason, " unix:") != NULL && strstr(reason, "Permission denied") != NULL
+	return outcome->refused && outcome->error == EACCES
 		       ? " (check the socket's mode and group in haproxy.cfg, and SELinux; or use "
 			 "a rule from contrib/sudoers)"
 		       : "";
@@ -121,7 +136,7 @@ bool collector_outcome_check(const struct outcome *outcome, int max_status, stru
 	case TRANSPORT_FAILED:
 		return error_set(err, "%s%s",
 				 outcome->reason[0] == '\0' ? "failed" : outcome->reason,
-				 socket_hint(outcome->reason));
+				 socket_hint(outcome));
 	case TRANSPORT_TIMEOUT:
 		return error_set(err, "timed out after %s",
 				 clock_duration(outcome->took_ms, took, sizeof(took)));

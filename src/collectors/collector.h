@@ -85,8 +85,8 @@ struct collector {
 	int (*next_dialect)(const struct source *source, const struct outcome *outcomes,
 			    size_t count);
 
-	/* Whether a helper's frame reports that the daemon refused this user. NULL: no frame does. */
-	bool (*is_denial)(const char *data, size_t len);
+	/* The failure that a helper's frame reports. NULL: no frame reports any. */
+	enum fetch_failure (*classify_frame)(const char *data, size_t len);
 
 	/* Whether a single reading can ask this source in a quicker way first: in dialect COLLECTOR_SINGLE. NULL: it cannot. */
 	bool (*has_single)(const struct source *source);

@@ -216,10 +216,14 @@ static struct section *corosync_parse_end(void *parser, const struct outcome *ou
 	return section;
 }
 
-static bool corosync_is_denial(const char *data, size_t len)
+static enum fetch_failure corosync_classify_frame(const char *data, size_t len)
 {
-	static const char line[] = "\n" COROSYNC_WIRE_DENIED "\n";
-	return memmem(data, len, line, strlen(line)) != NULL;
+	static const char denied[] = "\n" COROSYNC_WIRE_DENIED "\n";
+	static const char stopped[] = "\nerror " COROSYNC_WIRE_STOPPED "\n";
+	if (memmem(data, len, denied, strlen(denied)) != NULL)
+		return FAILURE_DENIED;
+	return memmem(data, len, stopped, strlen(stopped)) != NULL ? FAILURE_NOT_RUNNING
+								   : FAILURE_OTHER;
 }
 
 const struct collector corosync_collector = {
@@ -233,5 +237,5 @@ const struct collector corosync_collector = {
 	.parse_feed = whole_answer_feed,
 	.parse_end = corosync_parse_end,
 	.next_dialect = corosync_next_dialect,
-	.is_denial = corosync_is_denial,
+	.classify_frame = corosync_classify_frame,
 };

@@ -193,6 +193,7 @@ static void engine_publish(struct engine *engine)
 	snapshot->purposes = engine->settings->purposes;
 	snapshot->purpose_count = engine->settings->purpose_count;
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
+	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;

@@ -61,10 +61,11 @@ int64_t fetch_begun_ms(const struct fetch *fetch)
 
 static enum fetch_failure fetch_classify(const struct fetch *fetch)
 {
-	if (fetch->request_at == 0)
-		return FAILURE_OTHER;
-	size_t last = fetch->request_at - 1;
-	return collector_classify(fetch->source, &fetch->requests[last], &fetch->outcomes[last]);
+	enum fetch_failure failure = FAILURE_OTHER;
+	for (size_t i = fetch->request_at; i-- > 0 && failure == FAILURE_OTHER;)
+		failure =
+			collector_classify(fetch->source, &fetch->requests[i], &fetch->outcomes[i]);
+	return failure;
 }
 
 /* Tells the end, when nothing of it is left. */
@@ -154,10 +155,10 @@ static bool on_frame(void *user, const char *data, size_t len)
 		fetch->document = NULL;
 		fetch->callbacks->unreadable(fetch->user, err.text, FAILURE_OTHER);
 	} else if (!finish_document(fetch, &whole, 1, &err)) {
-		bool denied = fetch->collector->is_denial != NULL &&
-			      fetch->collector->is_denial(data, len);
-		fetch->callbacks->unreadable(fetch->user, err.text,
-					     denied ? FAILURE_DENIED : FAILURE_OTHER);
+		enum fetch_failure failure = FAILURE_OTHER;
+		if (fetch->collector->classify_frame != NULL)
+			failure = fetch->collector->classify_frame(data, len);
+		fetch->callbacks->unreadable(fetch->user, err.text, failure);
 	}
 	return true;
 }

@@ -8,7 +8,6 @@
 
 #include "base/host.h"
 #include "base/log.h"
-#include "base/text.h"
 
 /* Another host than the first is asked at least this long before an earlier one is again. */
 #define RETURN_MS 60000
@@ -28,20 +27,19 @@ void hosts_begin_round(struct hosts *hosts)
 }
 
 /* Puts the reason to those of the other hosts; ssh's own names its host already. */
-static void add_reason(struct hosts *hosts, const char *host, const char *reason)
+static void add_reason(struct hosts *hosts, const char *host, const char *reason, bool named)
 {
 	size_t len = strlen(hosts->reasons);
-	bool named = text_has_prefix(reason, "ssh ");
 	snprintf(hosts->reasons + len, sizeof(hosts->reasons) - len, "%s%s%s%s",
 		 len > 0 ? "; " : "", named ? "" : host_name(host), named ? "" : ": ", reason);
 }
 
-bool hosts_failed(struct hosts *hosts, struct source *source, const char **reason,
-		  int64_t now_mono_ms)
+bool hosts_failed(struct hosts *hosts, struct source *source, enum fetch_failure failure,
+		  const char **reason, int64_t now_mono_ms)
 {
 	if (source->host_count < 2)
 		return false;
-	add_reason(hosts, source->host, *reason);
+	add_reason(hosts, source->host, *reason, failure == FAILURE_SSH);
 	*reason = hosts->reasons;
 	bool more = ++hosts->failed < source->host_count;
 	if (more)

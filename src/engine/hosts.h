@@ -25,8 +25,8 @@ void hosts_use(struct hosts *hosts, struct source *source, size_t at, int64_t no
 
 /* It has failed. True where another one is to be asked at once, which the source then names; false where all
  * have been asked: the first is then the first again. `*reason` becomes that of the whole round. */
-bool hosts_failed(struct hosts *hosts, struct source *source, const char **reason,
-		  int64_t now_mono_ms);
+bool hosts_failed(struct hosts *hosts, struct source *source, enum fetch_failure failure,
+		  const char **reason, int64_t now_mono_ms);
 
 /* The host to go back to: the first of those before the one that is asked that `is_up`, once that one has been asked
  * for a minute; else the one that is asked. */

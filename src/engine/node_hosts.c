@@ -20,6 +20,8 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/identity.h"
+#include "model/tri.h"
+#include "model/units/services.h"
 
 #define QUERY_TIMEOUT_MS ((int64_t)18000)
 #define ANSWER_MAX       ((size_t)4 << 20)
@@ -33,6 +35,8 @@
 struct node_host {
 	struct node_hosts *all;
 	const char *name; /* for ssh; NULL: this machine */
+	const char
+		*node; /* what it last called itself; unlike `identity`, snapshots can borrow it */
 	bool configured;
 	bool by_command; /* not this machine, but where the command of an exec: source leads; it only serves as the reference */
 
@@ -124,12 +128,16 @@ static void node_hosts_on_answer(void *user, const struct outcome *outcome)
 		identity = identity_parse(text_or(host->answer.data, ""), host->answer.len);
 		error_set(&host->failure, "%s did not report its identity",
 			  text_or(host->name, "this host"));
+	} else if (outcome->transport != TRANSPORT_FAILED && host->name != NULL) {
+		error_prefix(&host->failure, "%s", host_name(host->name));
 	}
 	bytes_reset(&host->answer);
 	if (identity != NULL) {
 		if (host->identity != host->proven)
 			identity_free(host->identity);
 		host->identity = identity;
+		if (!same_or_none(host->node, identity_name(identity)))
+			host->node = arena_strdup(host->all->arena, identity_name(identity));
 		host->connection =
 			host->name == NULL ? 0 : io_host_connection(host->all->io, host->name);
 		host->admitted = false;
@@ -572,4 +580,41 @@ bool node_hosts_find(const struct io_gate *gate, const char *node, const char **
 		gate == NULL ? NULL : node_hosts_admitted((const struct node_hosts *)gate, node);
 	*host = known == NULL ? NULL : known->name;
 	return known != NULL;
+}
+
+static int8_t node_hosts_is_root(const struct snapshot *snapshot, const char *host)
+{
+	for (size_t i = 0; i < snapshot->service_count; i++) {
+		const struct snapshot_source *units = &snapshot->services[i];
+		if (units->section != NULL && same_text(units->host, host))
+			return units->section->data.services->root;
+	}
+	return TRI_UNKNOWN;
+}
+
+void node_hosts_publish(const struct io_gate *gate, struct snapshot *snapshot)
+{
+	const struct node_hosts *all = (const struct node_hosts *)gate;
+	struct logins *logins = &snapshot->logins;
+	if (all == NULL || all->hosts.count == 0)
+		return;
+	logins->items = xcalloc(all->hosts.count, sizeof(*logins->items));
+	VEC_FOREACH (struct node_host *const, each, &all->hosts) {
+		const struct node_host *host = *each;
+		if (host->name == NULL || host->refuted || !(host->configured || host->admitted))
+			continue;
+		const bool is_named = host->identity != NULL && identity_is_node(host->identity);
+		logins->items[logins->count++] = (struct login){
+			.host = host->name,
+			.node = is_named ? host->node : NULL,
+			.is_root = node_hosts_is_root(snapshot, host->name),
+		};
+	}
+	if (all->source == NULL || all->source->section != SECTION_PACEMAKER)
+		return;
+	const struct snapshot_source *status = snapshot_source_find(snapshot, all->source->name, 0);
+	logins->cluster_host = all->source->host;
+	logins->reads_by_sudo = all->source->sudo;
+	logins->reads_directly =
+		!all->source->sudo && status != NULL && status->status.state == FETCH_OK;
 }

@@ -19,6 +19,7 @@
 #include "config/cluster.h"
 
 struct io;
+struct snapshot;
 
 /* Queries nothing until a request needs it. `watches`: the cluster is read for a long time, so the source's first host is queried in
  * the background, and a host of another cluster cannot take its place. */
@@ -34,3 +35,6 @@ void node_hosts_follow(struct io_gate *gate, const struct source *source);
 /* Finds the host (NULL: this machine) that was last proven to be this node. For display and planning: only the gate decides where a
  * request runs. `gate` may be NULL. */
 bool node_hosts_find(const struct io_gate *gate, const char *node, const char **host);
+
+/* Sets the logins of a snapshot that has its sources and services. `gate` may be NULL. */
+void node_hosts_publish(const struct io_gate *gate, struct snapshot *snapshot);

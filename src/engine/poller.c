@@ -257,8 +257,10 @@ static void poller_read_when_due(struct poller *poller)
 static void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
 	const char *absent = poller->source.absent;
-	if (absent != NULL && absent[0] != '\0')
+	if (absent != NULL && absent[0] != '\0') {
 		reason = absent; /* the tool could only report that it found nothing */
+		failure = FAILURE_OTHER;
+	}
 	log_warning("%s: %s", poller->source.name, reason);
 	poller->answered = true;
 	poller->status.state = FETCH_FAILED;
@@ -318,10 +320,14 @@ static void poller_attempt_failed(struct poller *poller, const char *reason,
 		poller->source.sudo = false;
 		poller->by_sudo = false;
 	}
-	/* A host that denies access is up, whatever the others do. */
-	if (poller->hosts.failed == 0 || !snapshot_is_denial(poller->round_failure))
+	/* A host that denies access or has a stopped daemon is up, whatever the others do. */
+	const bool is_settled =
+		snapshot_is_denial(poller->round_failure) ||
+		(snapshot_may_be_stopped(poller->round_failure) && !snapshot_is_denial(failure));
+	if (poller->hosts.failed == 0 || !is_settled)
 		poller->round_failure = failure;
-	bool another = hosts_failed(&poller->hosts, &poller->source, &reason, clock_mono_ms());
+	bool another =
+		hosts_failed(&poller->hosts, &poller->source, failure, &reason, clock_mono_ms());
 	if (poller->source.host_count > 1)
 		poller_host_changed(poller);
 	if (another) {

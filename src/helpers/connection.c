@@ -18,6 +18,7 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/corosync_wire.h"
 
 _Static_assert(READING_LINKS == CFG_MAX_LINKS, "as many links as corosync has");
 
@@ -180,7 +181,7 @@ static void explain(cs_error_t rc, char *why, size_t size)
 {
 	switch (rc) {
 	case CS_ERR_LIBRARY:
-	case CS_ERR_BAD_HANDLE: snprintf(why, size, "corosync is not running on this host"); break;
+	case CS_ERR_BAD_HANDLE: snprintf(why, size, COROSYNC_WIRE_STOPPED); break;
 	case CS_ERR_ACCESS:
 		snprintf(
 			why, size,

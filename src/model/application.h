@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/problem.h"
+#include "model/remedy.h"
 #include "model/severity.h"
 
 /* The role of a node in an application. X(enumerator, word). */

@@ -28,7 +28,10 @@
 
 #pragma once
 
-#define COROSYNC_WIRE_DENIED  "denied"
+#define COROSYNC_WIRE_DENIED "denied"
+
+/* This error is part of the format: the helpers of every release send it. */
+#define COROSYNC_WIRE_STOPPED "corosync is not running on this host"
 #define COROSYNC_WIRE_MAGIC   "holter-corosync"
 #define COROSYNC_WIRE_VERSION 1
 

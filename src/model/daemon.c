@@ -3,35 +3,12 @@
 
 #include "model/daemon.h"
 
-#include <string.h>
-
 #include "base/text.h"
-
-static bool daemon_has_any(const char *text, const char *const *words)
-{
-	for (; *words != NULL; words++) {
-		if (strcasestr(text, *words) != NULL)
-			return true;
-	}
-	return false;
-}
 
 bool daemon_is_not_running(const struct snapshot_source *source)
 {
-	/* crm_mon's exit status 102 and its messages in several versions; those of corosync's tools and libraries. */
-	static const char *const pacemaker[] = { "not connected", "status 102", "status 107",
-						 "cluster is not available", NULL };
-	static const char *const corosync[] = { "CS_ERR_LIBRARY",
-						"Cannot initialize CMAP service",
-						"Cannot initialize QUORUM service",
-						"configuration API error 2",
-						"not running",
-						NULL };
-	if (source->status.state != FETCH_FAILED || snapshot_was_denied(&source->status) ||
-	    strcmp(source->kind, "file") == 0)
-		return false;
-	return daemon_has_any(source->status.reason,
-			      source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
+	return source->status.state == FETCH_FAILED &&
+	       snapshot_may_be_stopped(source->status.failure);
 }
 
 const struct snapshot_source *daemon_find_stopped_pacemaker(const struct snapshot *snapshot)

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/attr.h"
-#include "model/problem.h"
+#include "model/saying.h"
 
 struct arena;
 struct cluster;
@@ -164,6 +164,19 @@ struct remedy_step {
 	const char *command; /* remedy_line(), once a problem's steps are complete */
 };
 
+/* The steps that fix a problem, in order. */
+struct remedy {
+	struct remedy_step *items;
+	size_t count;
+	size_t cap;
+};
+
+/* What a rule or an application suggests (model/advice.h). A remedy builds its steps around it. */
+struct advice {
+	const struct remedy_step *first; /* a step with a command, or NULL */
+	const struct remedy_step *then; /* what follows it or is the alternative, or NULL */
+};
+
 /* The arguments `words` and `count` of the functions below, which copy the words. */
 #define REMEDY_WORDS(...) \
 	(const char *const[]){ __VA_ARGS__ }, ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ }))
@@ -207,7 +220,10 @@ bool remedy_is_valid(const struct remedy_step *step);
 /* The node on which a step's command line runs; NULL: any, or it runs holter. */
 const char *remedy_host(const struct remedy_step *step);
 
-/* The command line to paste into a shell on holter's host; NULL without a step or a command. */
+/* Whether that line has to be typed on some node, since it is neither ssh nor holter. */
+bool remedy_needs_node(const struct remedy_step *step);
+
+/* The command line to paste into a shell ; NULL without a step or a command. */
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
 			struct arena *arena);
 

@@ -7,6 +7,7 @@
 #include "base/same.h"
 #include "base/shell.h"
 #include "base/text.h"
+#include "model/cluster.h"
 #include "model/remedy.h"
 
 /* The operands follow a subcommand and a name, as in "do set-parameter". */
@@ -30,7 +31,7 @@ static const char *remedy_line_of_holter(const struct names *words, struct arena
 	return shell_command(arena, line, count);
 }
 
-const char *remedy_line(UNUSED const struct cluster *cluster, const struct remedy_step *step,
+const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
 			struct arena *arena)
 {
 	if (step == NULL || step->words.count == 0)
@@ -38,8 +39,7 @@ const char *remedy_line(UNUSED const struct cluster *cluster, const struct remed
 	if (step->action != DO_NOTHING && step->tool.count == 0)
 		return remedy_line_of_holter(&step->words, arena);
 	const struct names *words = step->tool.count > 0 ? &step->tool : &step->words;
-	const char *node = remedy_host(step);
-	if (node == NULL)
-		return shell_command(arena, words->items, words->count);
-	return shell_command_on(arena, node, words->items, words->count);
+	return logins_command(&cluster->snapshot->logins, remedy_host(step),
+			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES, *words,
+			      arena);
 }

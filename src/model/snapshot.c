@@ -179,6 +179,7 @@ void snapshot_unref(struct snapshot *snapshot)
 		section_unref(snapshot->addresses[i]);
 	for (size_t i = 0; i < snapshot->network_count; i++)
 		section_unref(snapshot->network[i].section);
+	free(snapshot->logins.items);
 	free(snapshot->network);
 	free(snapshot->addresses);
 	free(snapshot->opinions);

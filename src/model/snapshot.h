@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/attr.h"
+#include "model/logins.h"
 #include "model/simulated.h"
 
 struct addresses;
@@ -130,6 +131,8 @@ enum fetch_failure {
 	FAILURE_OTHER = 0,
 	FAILURE_LATE, /* no response in time */
 	FAILURE_NO_LISTENER, /* nothing listens on its socket */
+	FAILURE_NOT_RUNNING, /* its tool reports that the daemon is stopped */
+	FAILURE_SSH, /* ssh or the gate has failed; the reason names the host */
 	FAILURE_TOO_LARGE, /* the response exceeded its limit */
 	FAILURE_DENIED, /* the source refused this user */
 	FAILURE_SUDO_DENIED, /* sudo refused this user */
@@ -139,6 +142,11 @@ enum fetch_failure {
 static inline bool snapshot_is_denial(enum fetch_failure failure)
 {
 	return failure == FAILURE_DENIED || failure == FAILURE_SUDO_DENIED;
+}
+
+static inline bool snapshot_may_be_stopped(enum fetch_failure failure)
+{
+	return failure == FAILURE_NOT_RUNNING || failure == FAILURE_MAYBE_DENIED;
 }
 
 /* The state of one source's fetching. Times are milliseconds of the wall clock, -1 unknown. */
@@ -236,6 +244,7 @@ struct snapshot {
 	const struct purpose_declaration *purposes; /* likewise */
 	size_t purpose_count;
 	struct permits permits;
+	struct logins logins; /* it owns the array, and borrows the strings */
 	const char *cluster_name; /* from configuration, or NULL: to be taken from the data */
 	struct snapshot_source *sources;
 	size_t source_count;

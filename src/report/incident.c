@@ -19,6 +19,7 @@
 #include "history/timeline/timeline.h"
 #include "model/cluster_log.h"
 #include "model/profile_names.h"
+#include "model/remedy.h"
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
@@ -234,32 +235,44 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 	}
 }
 
-/* Returns a shell command with a name from a log, which is quoted. */
-static const char *incident_command(struct paper *paper, const char *before, const char *node,
-				    const char *behind)
+/* The command that follows up on a clue about a node. */
+static const char *incident_command(struct paper *paper, const struct logins *logins,
+				    const struct timeline_clue *clue)
 {
-	struct bytes quoted = { 0 };
-	bytes_append_quoted(&quoted, node);
-	const char *text = paper_text(paper, "%s%s%s", before, quoted.data, behind);
-	bytes_done(&quoted);
-	return text;
+#define COMMAND(node, access, ...) \
+	logins_command(logins, (node), (access), (struct names){ REMEDY_WORDS(__VA_ARGS__) }, \
+		       paper->arena)
+	switch (clue->kind) {
+	case CLUE_STAYS:
+		return COMMAND(clue->node, LOGIN_CHANGES, "systemctl", "start", "pacemaker");
+	case CLUE_SPLIT: return COMMAND(clue->node, LOGIN_READS, "drbdadm", "status");
+	case CLUE_DEAD: return COMMAND(clue->node, LOGIN_READS, "ipmitool", "sel", "elist");
+	case CLUE_BARRED:
+		return COMMAND(NULL, LOGIN_CHANGES, "crm_resource", "--cleanup",
+			       paper_text(paper, "--resource=%s", clue->resource),
+			       paper_text(paper, "--node=%s", clue->node));
+	case CLUE_DEVICE:
+	case CLUE_TRIED:
+		return COMMAND(NULL, LOGIN_READS, "stonith_admin",
+			       paper_text(paper, "--list=%s", clue->node));
+	default: return NULL;
+	}
+#undef COMMAND
 }
 
 /* The remaining task after a clue in a log. */
 struct follow_up {
-	const char *before; /* command up to the node's name; NULL: nothing to do */
-	const char *behind;
+	bool is_due;
 	unsigned ends; /* 1 << enum timeline_kind: later events of the node that settle it */
 };
 
 #define ENDS(kind) (1U << TIMELINE_##kind)
 
 static const struct follow_up follow_ups[CLUE_KIND_COUNT] = {
-	[CLUE_STAYS] = { "ssh ", " systemctl start pacemaker",
-			 ENDS(PACEMAKER_STARTED) | ENDS(NODE_JOINED) },
-	[CLUE_DEVICE] = { "stonith_admin --list=", "", ENDS(FENCED) | ENDS(NODE_JOINED) },
-	[CLUE_TRIED] = { "stonith_admin --list=", "", 0 },
-	[CLUE_SPLIT] = { "ssh ", " drbdadm status", 0 },
+	[CLUE_STAYS] = { true, ENDS(PACEMAKER_STARTED) | ENDS(NODE_JOINED) },
+	[CLUE_DEVICE] = { true, ENDS(FENCED) | ENDS(NODE_JOINED) },
+	[CLUE_TRIED] = { true, 0 },
+	[CLUE_SPLIT] = { true, 0 },
 };
 
 static bool incident_is_over(const struct timeline *t, const struct timeline_clue *clue,
@@ -294,11 +307,10 @@ static void incident_put_follow_ups(struct paper *paper, const struct incident_r
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
 		const struct follow_up *task = &follow_ups[clue->kind];
-		if (task->before == NULL || clue->node == NULL || clue->at_ms < incident->from_ms ||
+		if (!task->is_due || clue->node == NULL || clue->at_ms < incident->from_ms ||
 		    clue->at_ms > to_ms + BEHIND_MS || incident_is_over(t, clue, task->ends))
 			continue;
-		incident_put_clue(paper, clue,
-				  incident_command(paper, task->before, clue->node, task->behind));
+		incident_put_clue(paper, clue, incident_command(paper, &report->logins, clue));
 	}
 }
 
@@ -358,15 +370,14 @@ static void incident_put_barred(struct paper *paper, const struct incident_repor
 		if (clue->kind != CLUE_BARRED || clue->at_ms < incident->from_ms ||
 		    clue->at_ms > to_ms || incident_is_allowed_again(t, clue))
 			continue;
-		const char *cleanup = incident_command(
-			paper, "crm_resource --cleanup --resource=", clue->resource, " --node=");
 		count += incident_put_clue(paper, clue,
-					   incident_command(paper, cleanup, clue->node, ""));
+					   incident_command(paper, &report->logins, clue));
 	}
 }
 
 /* A machine that died could not log why; its hardware or hypervisor may know. */
-static void incident_put_hardware(struct paper *paper, const struct incident *incident)
+static void incident_put_hardware(struct paper *paper, const struct logins *logins,
+				  const struct incident *incident)
 {
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct timeline_clue *clue = incident->why[i].clue;
@@ -374,7 +385,7 @@ static void incident_put_hardware(struct paper *paper, const struct incident *in
 			continue;
 		paper_line(paper, 0, "%s: check its hardware or hypervisor logs for the cause",
 			   clue->node)
-			->code = incident_command(paper, "ssh ", clue->node, " ipmitool sel elist");
+			->code = incident_command(paper, logins, clue);
 	}
 }
 
@@ -411,7 +422,7 @@ static void incident_put_open(struct paper *paper, const struct incident_report 
 	if (incident->why_count == 0)
 		paper_line(paper, 0, "cause unknown; to list all events of this incident:")->code =
 			incident_events_command(paper, report, incident);
-	incident_put_hardware(paper, incident);
+	incident_put_hardware(paper, &report->logins, incident);
 	incident_put_follow_ups(paper, report, incident);
 	if (report->not_open != NULL) {
 		incident_put_barred(paper, report, incident);

@@ -13,6 +13,7 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "history/incident/focus.h"
+#include "model/logins.h"
 
 struct incident;
 struct incidents;
@@ -35,6 +36,7 @@ struct incident_report {
 	int64_t now_ms; /* end of the data */
 	struct vec failed; /* struct client_errors of `incident`, if they are recorded */
 	struct vec open; /* struct incident_open: problems and leftovers at the end */
+	struct logins logins;
 	const char *not_open; /* why `open` is not known, or NULL */
 };
 

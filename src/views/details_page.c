@@ -137,10 +137,11 @@ void details_row(struct details *d, const char *label, enum role role, const cha
 		add_pair(d, label, role, text);
 }
 
-void details_command(struct details *d, const char *label, const char *command)
+void details_command(struct details *d, const char *label, const struct remedy_step *step)
 {
+	const char *command = remedy_line(d->cluster, step, d->arena);
 	char place[128];
-	const char *where = problem_card_place(d->wc, command, place, sizeof(place));
+	const char *where = problem_card_place(d->wc, step, place, sizeof(place));
 	if (command == NULL || !clock_stands())
 		details_row(d, label, d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else

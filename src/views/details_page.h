@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "model/remedy.h"
 #include "model/stamp.h"
 #include "model/subject.h"
 #include "model/why.h"
@@ -60,7 +61,7 @@ void details_section_of(struct details *d, const char *title, enum section_kind 
 const char *details_host(const struct details *d);
 
 /* A command to run next; of a past what would have helped then. Nothing where it is NULL. */
-void details_command(struct details *d, const char *label, const char *command);
+void details_command(struct details *d, const char *label, const struct remedy_step *step);
 
 /* A label and its text; nothing where that is NULL or empty. The second takes a format. */
 void details_row(struct details *d, const char *label, enum role role, const char *text);

@@ -263,8 +263,7 @@ static void add_application(struct details *d, size_t index)
 				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""));
 			details_link(d, SUBJECT_NODE, part->node);
 		}
-		details_command(d, d->has_command ? "also" : "next",
-				remedy_line(d->wc->cluster, a->advice.first, d->arena));
+		details_command(d, d->has_command ? "also" : "next", a->advice.first);
 	}
 }
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/bytes.h"
-#include "base/host.h"
+#include "model/advice.h"
 #include "model/units/services.h"
 #include "views/details_page.h"
 
@@ -25,13 +25,7 @@ static void details_service_log(struct details *d, const struct node_service *se
 	bool file = service->logs.count > 0;
 	const char *const words[] = { file ? "tail" : "journalctl", "-n", "50",
 				      file ? service->logs.items[0] : "-u", service->unit };
-	struct bytes command = { 0 };
-	if ((!file && service->unit == NULL) || !host_check(node, strlen(node), NULL))
-		return;
-	bytes_printf(&command, "ssh %s ", node);
-	bytes_append_remote(&command, words, file ? 4 : 5);
-	details_command(d, "view log", command.data);
-	bytes_done(&command);
+	details_command(d, "view log", advice_look(d->arena, node, words, file ? 4 : 5));
 }
 
 void details_service(struct details *d, const struct cluster_proxy *proxy)

@@ -16,7 +16,6 @@
 #include "base/host.h"
 #include "base/map.h"
 #include "base/same.h"
-#include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
@@ -318,7 +317,7 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 		log = wc->snapshot->sources[i].log != NULL ? wc->snapshot->sources[i].log : log;
 	bool none = strcmp(log, "none") == 0;
 	const char *const journal[] = { "journalctl", "-u", "pacemaker", "-g", s->operation };
-	/* As rules_log_command() does. */
+	/* As rules_log_step() does. */
 	struct pcmk_key key = { 0 };
 	char agent[SUBJECT_KEY_SIZE + 3];
 	char output[SUBJECT_KEY_SIZE + 6];
@@ -327,8 +326,11 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 	snprintf(output, sizeof(output), "%s[[@ ]", s->operation);
 	const char *const file[] = { "grep", "-e", agent, "-e", output, log };
 	struct arena *arena = arena_new();
-	const char *command = shell_command_on(arena, s->node, none ? journal : file,
-					       none ? ARRAY_SIZE(journal) : ARRAY_SIZE(file));
+	struct names words = { file, ARRAY_SIZE(file) };
+	if (none)
+		words = (struct names){ journal, ARRAY_SIZE(journal) };
+	const char *command =
+		logins_command(&wc->snapshot->logins, s->node, LOGIN_READS, words, arena);
 	page_addf(&s->page, ROLE_WARNING, 2,
 		  "No lines from %s, where it failed. To see that node's log here, add it to hosts "
 		  "in holter.conf.%s",

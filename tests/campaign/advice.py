@@ -148,14 +148,14 @@ class Operator:
         return not FENCES.search(command) or not any(map(self.stage.lab.pid, named))
 
     def run(self, step, label):
-        """Only holter runs on the jump host, which shares its processes and files with this host; any other command runs on a node."""
+        """Only holter and ssh to a node run on the jump host, which shares its processes and files with this host; any other command runs on a node."""
         scene, instances, started = self.stage.scene, self.stage.instances(), time.time()
         if step["kind"] == "act":
             words, target = step["arguments"], step.get("confirm")
             options = [f"--yes={target}" if target else "--yes", f"--wait={scene.action_s}s"] if words[0] == "do" else ["--yes"]
             result = self.holter.run("holter", *words, *options, timeout=60)
-        elif (words := shlex.split(step["command"]))[0] == "ssh" and (node := scene.canonical(words[1].rpartition("@")[2])) in scene.nodes:
-            result = self.stage.lab.attempt(node, " ".join(words[2:]), 20)
+        elif (words := shlex.split(step["command"]))[0] == "ssh" and scene.canonical(words[1].rpartition("@")[2]) in scene.nodes:
+            result = self.holter.run(*words, timeout=20)
         else:
             result = self.stage.lab.attempt(scene.canonical(step.get("node") or "") or self.stage.cluster_node(), step["command"], 20)
         self.done.append(self.outcome(label, started, instances, result))

@@ -480,6 +480,13 @@ struct server_state *builder_server_state(struct builder *b, const struct hap_ro
 	return state;
 }
 
+void builder_stopped_daemon(struct builder *b, const char *name, enum section_kind section,
+			    const char *reason)
+{
+	builder_failed_source(b, name, "local", section, reason);
+	b->sources[b->source_count - 1].status.failure = FAILURE_NOT_RUNNING;
+}
+
 void builder_failed_source(struct builder *b, const char *name, const char *kind,
 			   enum section_kind section, const char *reason)
 {

@@ -84,3 +84,5 @@ void builder_cib(struct builder *b, const char *configuration);
 /* A source of which nothing was ever read. */
 void builder_failed_source(struct builder *b, const char *name, const char *kind,
 			   enum section_kind section, const char *reason);
+void builder_stopped_daemon(struct builder *b, const char *name, enum section_kind section,
+			    const char *reason);

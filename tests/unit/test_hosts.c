@@ -43,7 +43,7 @@ static size_t earlier(struct fixture *f, int64_t now_ms)
 static bool fails(struct fixture *f, const char **reason, int64_t now_ms)
 {
 	*reason = "timed out";
-	return hosts_failed(&f->hosts, &f->source, reason, now_ms);
+	return hosts_failed(&f->hosts, &f->source, FAILURE_LATE, reason, now_ms);
 }
 
 static void the_next_one_is_asked_and_then_the_first_again(void **state)

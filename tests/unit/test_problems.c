@@ -123,10 +123,9 @@ static void a_status_without_its_configuration_is_not_ok(void **state)
 static void stopped_daemons_are_told_from_failed_sources(void **state)
 {
 	struct builder *b = builder_new();
-	builder_failed_source(b, "pacemaker", "local", SECTION_PACEMAKER,
-			      "crm_mon is not connected to the cluster: Connection refused");
-	builder_failed_source(b, "corosync", "local", SECTION_COROSYNC,
-			      "Cannot initialize CMAP service");
+	builder_stopped_daemon(b, "pacemaker", SECTION_PACEMAKER,
+			       "crm_mon is not connected to the cluster: Connection refused");
+	builder_stopped_daemon(b, "corosync", SECTION_COROSYNC, "Cannot initialize CMAP service");
 	builder_haproxy(b, "lb");
 	struct judged judged = judged_build(b);
 	assert_int_equal(judged_find(&judged, "corosync-down", "")->severity, SEVERITY_CRITICAL);
@@ -138,8 +137,7 @@ static void stopped_daemons_are_told_from_failed_sources(void **state)
 
 	/* Pacemaker answers: corosync runs, and may not be asked. */
 	struct plane p = plane_new();
-	builder_failed_source(p.b, "corosync", "local", SECTION_COROSYNC,
-			      "Cannot initialize CMAP service");
+	builder_stopped_daemon(p.b, "corosync", SECTION_COROSYNC, "Cannot initialize CMAP service");
 	judged = judged_build(p.b);
 	assert_no_problem(&judged, "corosync-down");
 	judged_find(&judged, "source-failed", "corosync");

@@ -175,8 +175,8 @@ static void the_slot_of_a_node_that_is_being_fenced_is_left_alone(UNUSED void **
 static void a_slot_that_is_not_clear_explains_a_stopped_pacemaker(UNUSED void **state)
 {
 	struct scene scene = { .builder = builder_new() };
-	builder_failed_source(scene.builder, "pacemaker", "local", SECTION_PACEMAKER,
-			      "cluster is not available");
+	builder_stopped_daemon(scene.builder, "pacemaker", SECTION_PACEMAKER,
+			       "cluster is not available");
 	scene_judge(&scene, ON("oslo2", "/dev/a") SLOTS("/dev/a", "reset\toslo1"), NULL);
 	assert_mentions(scene_find(&scene, PROBLEM_PACEMAKER_NOT_RUNNING_HERE, "").text,
 			"SBD slot is not clear");

@@ -260,7 +260,10 @@ static void a_problem_names_the_author_of_its_change(void **state)
 					.cause = PROBLEM_NO_CAUSE };
 		struct problems problems = { .items = &item, .count = 1 };
 		problems_find_leftovers(&problems, arena);
-		const struct world_cluster wc = { .problems = &problems, .events = events };
+		const struct snapshot snapshot = { .refs = 1 };
+		const struct world_cluster wc = { .snapshot = &snapshot,
+						  .problems = &problems,
+						  .events = events };
 		const char *words = author_words(&wc, 0, arena);
 		if (cases[i].words == NULL) {
 			assert_null(words);
@@ -310,7 +313,10 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 					.cause = PROBLEM_NO_CAUSE };
 		struct problems problems = { .items = &item, .count = 1 };
 		problems_find_leftovers(&problems, arena);
-		const struct world_cluster wc = { .problems = &problems, .events = events };
+		const struct snapshot snapshot = { .refs = 1 };
+		const struct world_cluster wc = { .snapshot = &snapshot,
+						  .problems = &problems,
+						  .events = events };
 		assert_string_equal(author_words(&wc, 0, arena), cases[i].words);
 		event_list_done(&list);
 		events_free(events);
@@ -369,7 +375,10 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 		};
 		struct problems problems = { .items = &item, .count = 1 };
 		problems_find_leftovers(&problems, arena);
-		const struct world_cluster wc = { .problems = &problems, .events = events };
+		const struct snapshot snapshot = { .refs = 1 };
+		const struct world_cluster wc = { .snapshot = &snapshot,
+						  .problems = &problems,
+						  .events = events };
 		assert_string_equal(author_words(&wc, 0, arena), cases[i].words);
 	}
 	events_free(events);

@@ -133,6 +133,7 @@ static void finish(const struct transfer *transfer)
 	CURLcode result = transfer->result;
 	long os_error = 0;
 	curl->easy_getinfo(transfer->easy, CURLINFO_OS_ERRNO, &os_error);
+	job->outcome.error = result == CURLE_OK ? 0 : (int)os_error;
 	job->outcome.no_listener = job->request->is_probe && result == CURLE_COULDNT_CONNECT &&
 				   os_error == ECONNREFUSED;
 	/* libcurl takes a connection that closes within the head for an answer without a body. */

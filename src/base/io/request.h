@@ -107,6 +107,7 @@ struct outcome {
 	int64_t took_ms;
 	size_t bytes; /* of the answer */
 	char reason[256]; /* why the transport failed, in words; "" otherwise */
+	int error; /* a socket or HTTP: the errno behind that, or 0 */
 	bool refused; /* a socket: this user may not ask it; over ssh it may also be missing */
 	bool no_listener; /* a socket or a probe: the connection was refused */
 	bool unreached; /* a socket: the connection was neither accepted nor refused */

@@ -137,6 +137,8 @@ static void receive(struct io_job *job, int fd)
 	do {
 		n = recv(fd, job->io->chunk, IO_CHUNK, 0);
 	} while (n == -1 && errno == EINTR);
+	if (n == -1 && errno != EAGAIN)
+		job->outcome.error = errno;
 	if (n > 0)
 		io_job_data(job, job->io->chunk, (size_t)n);
 	else if (n == -1 && errno == EAGAIN)
@@ -166,6 +168,7 @@ static void try_failed(struct io_job *job, int error)
 	job->outcome.refused = error == EACCES;
 	job->outcome.no_listener = error == ECONNREFUSED;
 	job->outcome.unreached = error == ETIMEDOUT || error == EHOSTUNREACH;
+	job->outcome.error = error;
 	io_job_fail_soon(job, "cannot connect to %s: %s", job->request->target, strerror(error));
 }
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "model/remedy.h"
+#include "model/problem.h"
 
 struct cluster;
 

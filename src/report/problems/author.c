@@ -50,12 +50,16 @@ static bool author_is_configured(const struct problem *problem)
 }
 
 /* Adds the command that shows who was logged in on a host. */
-static struct author author_with_logins(const char *words, const char *host, struct arena *arena)
+static struct author author_with_logins(const struct world_cluster *wc, const char *words,
+					const char *host, struct arena *arena)
 {
-	return (struct author){ words, arena_printf(arena, "ssh %s last", host) };
+	const struct names last = { REMEDY_WORDS("last") };
+	return (struct author){ words, logins_command(&wc->snapshot->logins, host, LOGIN_READS,
+						      last, arena) };
 }
 
-static struct author author_of_change(const struct event *change, struct arena *arena)
+static struct author author_of_change(const struct world_cluster *wc, const struct event *change,
+				      struct arena *arena)
 {
 	const struct statement said = event_statement(change);
 	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
@@ -64,7 +68,7 @@ static struct author author_of_change(const struct event *change, struct arena *
 	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.place);
 	if (strcmp(said.name, "root") != 0 || !host_check(said.place, strlen(said.place), NULL))
 		return (struct author){ .words = words };
-	return author_with_logins(arena_printf(arena, "%s; to see who was logged in", words),
+	return author_with_logins(wc, arena_printf(arena, "%s; to see who was logged in", words),
 				  said.place, arena);
 }
 
@@ -106,7 +110,8 @@ static struct author author_of_balancer(const struct world_cluster *wc, const st
 			continue;
 		const char *node = wc->cluster->nodes[instance->node].name;
 		if (host_check(node, strlen(node), NULL))
-			return author_with_logins("unknown; to see who was logged in", node, arena);
+			return author_with_logins(wc, "unknown; to see who was logged in", node,
+						  arena);
 	}
 	return (struct author){
 		.words = "unknown; to see who was logged in, run \"last\" on the HAProxy host"
@@ -158,7 +163,7 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 		return (struct author){ .words = NULL };
 	const struct event *change = author_find_change(wc, p);
 	if (change != NULL)
-		return author_of_change(change, arena);
+		return author_of_change(wc, change, arena);
 	if (author_is_configured(p))
 		return (struct author){ .words = author_from_events(wc, p, arena) };
 	if (p->id != PROBLEM_NODE_OFFLINE)
@@ -166,7 +171,7 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 	const char *node = p->about.name;
 	if (!host_check(node, strlen(node), NULL))
 		return (struct author){ .words = "unknown" };
-	return author_with_logins("unknown; if the host is up, check", node, arena);
+	return author_with_logins(wc, "unknown; if the host is up, check", node, arena);
 }
 
 const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena)

@@ -8,7 +8,6 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
@@ -79,27 +78,19 @@ static const char *problem_card_why(const struct world_cluster *wc, const struct
 	return begin == NULL ? NULL : arena_strdup(arena, event_statement(begin).why);
 }
 
-/* Whether it does not matter where a command is typed: its program connects to the right host. */
-static bool problem_card_runs_anywhere(const char *command)
-{
-	char program[16];
-	snprintf(program, sizeof(program), "%.*s", (int)strcspn(command, " "), command);
-	return text_is_choice("ssh|holter", program);
-}
-
-const char *problem_card_place(const struct world_cluster *wc, const char *command, char *out,
-			       size_t size)
+const char *problem_card_place(const struct world_cluster *wc, const struct remedy_step *step,
+			       char *out, size_t size)
 {
 	const struct snapshot *snapshot = wc->snapshot;
 	size_t i = 0;
-	if (command == NULL || wc->world == NULL || problem_card_runs_anywhere(command))
+	if (step == NULL || wc->world == NULL || !remedy_needs_node(step))
 		return NULL;
 	while (i < snapshot->source_count && snapshot->sources[i].section_kind != SECTION_PACEMAKER)
 		i++;
 	const struct snapshot_source *source =
 		i == snapshot->source_count ? NULL : &snapshot->sources[i];
 	if (source != NULL && source->host != NULL)
-		snprintf(out, size, "on %s", host_name(source->host));
+		snprintf(out, size, "on %s", source->host);
 	else if (wc->world->count < 2)
 		return NULL;
 	else if (source != NULL && strcmp(source->kind, "local") == 0)
@@ -137,7 +128,7 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 	const struct remedy_step *step = problem_command_step(problem);
 	if (step == NULL)
 		return NULL;
-	const char *where = problem_card_place(wc, problem_command(problem), place, sizeof(place));
+	const char *where = problem_card_place(wc, step, place, sizeof(place));
 	if (undoes && where != NULL)
 		return arena_printf(arena, "(if unintended, %s)", where);
 	if (undoes)

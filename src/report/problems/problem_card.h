@@ -12,6 +12,7 @@
 #include "model/world.h"
 
 struct problem;
+struct remedy_step;
 
 /* NULL: there is nothing to show. Texts live as long as the problems and the arena. */
 struct problem_card {
@@ -28,8 +29,8 @@ struct problem_card {
 
 /* Where a command is to be typed, if the cluster is read over ssh or several are shown: "on node1". Returns `out`; NULL: here, or
  * anywhere. */
-const char *problem_card_place(const struct world_cluster *wc, const char *command, char *out,
-			       size_t size);
+const char *problem_card_place(const struct world_cluster *wc, const struct remedy_step *step,
+			       char *out, size_t size);
 
 /* The card of the problem with this index. A past state has no step, since nobody can change it any more. */
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/logins.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/host.h"
+#include "base/same.h"
+#include "base/shell.h"
+#include "base/text.h"
+#include "model/tri.h"
+
+/* Any user can inspect with these. */
+#define UNPRIVILEGED "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime"
+
+/* The prefixes of the tools that the group haclient may use, also for changes. */
+#define PACEMAKER_TOOLS "crm|cibadmin|attrd_updater|stonith_admin"
+
+struct logins logins_copy(const struct logins *logins, struct arena *arena)
+{
+	struct logins copy = *logins;
+	copy.cluster_host = arena_strdup(arena, logins->cluster_host);
+	copy.items = arena_array(arena, logins->count, sizeof(*copy.items));
+	for (size_t i = 0; i < logins->count; i++) {
+		const struct login *login = &logins->items[i];
+		copy.items[i] = (struct login){ arena_strdup(arena, login->host),
+						arena_strdup(arena, login->node), login->is_root };
+	}
+	return copy;
+}
+
+/* A host that is down cannot say who it is, so its spelling has to do. */
+static struct login logins_find(const struct logins *logins, const char *node)
+{
+	const struct login *alike = NULL;
+	for (size_t i = 0; i < logins->count; i++) {
+		const struct login *login = &logins->items[i];
+		if (same_text(login->node, node))
+			return *login;
+		if (alike == NULL &&
+		    (same_text(login->host, node) ||
+		     host_is_same(text_or(login->node, host_name(login->host)), node)))
+			alike = login;
+	}
+	return alike != NULL ? *alike : (struct login){ .host = node, .is_root = TRI_UNKNOWN };
+}
+
+/* Without a user, ssh's configuration decides. */
+static int8_t logins_is_root(const struct logins *logins, const char *node)
+{
+	if (node == NULL)
+		return TRI_UNKNOWN;
+	const struct login login = logins_find(logins, node);
+	if (strchr(login.host, '@') == NULL)
+		return login.is_root;
+	return tri_of(text_has_prefix(login.host, "root@"));
+}
+
+bool logins_need_sudo(const struct logins *logins, const char *node, enum login_access access,
+		      const char *program)
+{
+	if (access == LOGIN_READS && text_is_choice(UNPRIVILEGED, program))
+		return false;
+	/* A member of haclient can read the cluster and its logs, and may have no sudo at all. */
+	if (logins->reads_directly &&
+	    (access == LOGIN_READS || text_has_prefix_of(PACEMAKER_TOOLS, program)))
+		return false;
+	const int8_t is_root = logins_is_root(logins, text_or(node, logins->cluster_host));
+	return is_root == TRI_UNKNOWN ? logins->reads_by_sudo : is_root == TRI_FALSE;
+}
+
+const char *logins_command(const struct logins *logins, const char *node, enum login_access access,
+			   struct names words, struct arena *arena)
+{
+	if (!shell_can_write(node, words.items, words.count))
+		return NULL;
+	if (logins_need_sudo(logins, node, access, words.items[0])) {
+		const char **longer = arena_array(arena, words.count + 1, sizeof(*longer));
+		longer[0] = "sudo";
+		memcpy(longer + 1, words.items, words.count * sizeof(*longer));
+		words = (struct names){ longer, words.count + 1 };
+	}
+	if (node == NULL)
+		return shell_command(arena, words.items, words.count);
+	return shell_command_on(arena, logins_find(logins, node).host, words.items, words.count);
+}
