@@ -11,6 +11,7 @@
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
 #include "model/mounts/mounts.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
 
@@ -23,10 +24,42 @@ static enum hop_fault resources_node_fault(const struct pcmk_node *node)
 	return node->standby == TRI_TRUE ? FAULT_STANDBY : FAULT_NONE;
 }
 
+static bool resources_has_failed_connect(const struct cluster *c, const struct cluster_node *node)
+{
+	for (size_t i = 0; i < node->server_count; i++) {
+		if (text_is_choice("L4TOUT|L4CON",
+				   c->proxies[node->servers[i]].row->texts[HAP_CHECK_STATUS]))
+			return true;
+	}
+	return false;
+}
+
+/* Without a membership, a host that HAProxy cannot connect to is offline if holter cannot reach
+ * it either, and nothing else hears it. Any other host has no hop. */
+static uint32_t resources_add_silent_host(struct path_builder *b, size_t node)
+{
+	const struct cluster *c = b->cluster;
+	if (c->pacemaker != NULL || c->corosync != NULL || b->node_hops[node] == PATH_NONE)
+		return PATH_NONE;
+	if (b->node_hops[node] != 0)
+		return b->node_hops[node] - 1;
+	const struct liveness liveness = liveness_of(c, c->nodes[node].name);
+	b->node_hops[node] = PATH_NONE;
+	if (!liveness.is_unreachable || liveness.witness != WITNESS_NONE ||
+	    !resources_has_failed_connect(c, &c->nodes[node]))
+		return PATH_NONE;
+	const uint32_t hop = path_add(b->path, HOP_NODE, c->nodes[node].name, node, node);
+	path_hop(b->path, hop)->fault = FAULT_OFFLINE;
+	b->node_hops[node] = hop + 1;
+	return hop;
+}
+
 uint32_t path_add_node(struct path_builder *b, size_t node)
 {
-	if (node == CLUSTER_NONE || b->pacemaker == NULL || b->cluster->nodes[node].pcmk == NULL)
+	if (node == CLUSTER_NONE)
 		return PATH_NONE;
+	if (b->pacemaker == NULL || b->cluster->nodes[node].pcmk == NULL)
+		return resources_add_silent_host(b, node);
 	if (b->node_hops[node] == 0) {
 		const struct cluster_node *n = &b->cluster->nodes[node];
 		const uint32_t hop = path_add(b->path, HOP_NODE, n->name, node, node);

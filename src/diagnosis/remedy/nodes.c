@@ -155,6 +155,10 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	if (node == NULL || p->cause != PROBLEM_NO_CAUSE ||
 	    nodes_is_being_fenced(f->cluster, node->name))
 		return;
+	if (node->pcmk == NULL && node->coro == NULL) {
+		remedy_put_silent_host(f, node->name);
+		return;
+	}
 	const int8_t responds = remedy_host_responds(f->cluster, node->name);
 	if (nodes_has_obstacle(f)) {
 		remedy_put_inspections(f);

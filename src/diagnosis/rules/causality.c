@@ -5,7 +5,7 @@
 
 #include <sys/param.h>
 
-#include "base/arena.h"
+#include "base/attr.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 
@@ -436,7 +436,8 @@ static size_t causality_follow_service(struct rule_context *ctx, uint32_t servic
 	const struct path *path = ctx->path;
 	const struct hop *hop = path_hop(path, service);
 	const enum hop_kind end = path_hop(path, hop->root)->kind;
-	if (hop->state < HOP_DEGRADED)
+	/* An outdated status proves no outage. */
+	if (hop->state < HOP_DEGRADED || (end == HOP_RESOURCE && !ctx->pacemaker_now))
 		return PROBLEM_NO_CAUSE;
 	size_t root = end == HOP_PROBE ? causality_find_counted(ctx, service) : PROBLEM_NO_CAUSE;
 	if (root == PROBLEM_NO_CAUSE && (hop->state == HOP_DOWN || end == HOP_UNIT ||
@@ -469,7 +470,8 @@ void causality_follow_path(struct rule_context *ctx)
 {
 	/* If every HAProxy was down before holter started, only their VIPs show the outage. */
 	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
-		if (!entry->inferred && path_impact_is_outage(ctx->path, entry->vip))
+		if ((ctx->pacemaker == NULL || ctx->pacemaker_now) && !entry->inferred &&
+		    path_impact_is_outage(ctx->path, entry->vip))
 			causality_chain(ctx, entry->vip);
 	}
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {

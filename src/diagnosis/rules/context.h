@@ -50,7 +50,7 @@ struct free_slots {
 /* How the rules find hops (diagnosis/rules/hops.h). */
 struct rule_hops {
 	struct map named[HOP_KIND_COUNT];
-	uint32_t *nodes; /* per cluster.nodes */
+	uint32_t *nodes; /* per cluster.nodes: its hop, plus 1 */
 	struct map breaks; /* by service: the problem at which its path breaks */
 };
 

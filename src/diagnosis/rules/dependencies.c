@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/causality.h"
@@ -176,18 +177,6 @@ static bool dependencies_is_in_order(const struct cluster *cluster, size_t group
 	       value_tri(cib_value(&cib->meta, "collocated")) != TRI_FALSE;
 }
 
-/* Whether an instance is promoted and has not failed. */
-static bool dependencies_is_promoted(const struct rule_context *ctx, size_t unit)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
-		if (pcmk_is_leaf(&all[i]) && all[i].role == PCMK_ROLE_PROMOTED &&
-		    all[i].failed != TRI_TRUE)
-			return true;
-	}
-	return false;
-}
-
 /* Relates a problem of resource `waiting` to one that it follows, if that has a problem. */
 static void dependencies_follow(struct rule_context *ctx, const struct problem *p, size_t waiting,
 				const char *id, enum pcmk_role role)
@@ -197,7 +186,7 @@ static void dependencies_follow(struct rule_context *ctx, const struct problem *
 	if (hop == PATH_NONE || followed == CLUSTER_NONE)
 		return;
 	if (role == PCMK_ROLE_PROMOTED) {
-		if (!dependencies_is_promoted(ctx, followed))
+		if (!resource_facts_has_primary(ctx, followed))
 			path_relate(ctx->path, p->hop, FOLLOWS | FOLLOWS_PRIMARY, hop);
 		return;
 	}
@@ -352,13 +341,10 @@ size_t dependencies_waits_for(struct rule_context *ctx, size_t i)
 /* The missing step for a ticket: one that is granted to this site may be in standby. */
 static const char *dependencies_ticket_words(const struct rule_context *ctx, const char *id)
 {
-	for (size_t i = 0; i < ctx->pacemaker->ticket_count; i++) {
-		const struct pcmk_ticket *ticket = &ctx->pacemaker->tickets[i];
-		if (ticket->standby == TRI_TRUE && same_text(ticket->id, id) &&
-		    same_text(ticket->status, "granted"))
-			return " must be activated first";
-	}
-	return " must be granted first";
+	const struct pcmk_ticket *ticket =
+		FIND_BY(ctx->pacemaker->tickets, ctx->pacemaker->ticket_count, id, id);
+	return ticket != NULL && same_text(ticket->status, "granted") ? " must be activated first"
+								      : " must be granted first";
 }
 
 bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit, const char *node)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "diagnosis/path/impact.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -14,9 +15,7 @@
 #include "model/placement/place.h"
 
 struct naming {
-	const char **items;
-	size_t count;
-	size_t cap;
+	struct impact_list list;
 	struct things *things; /* gets the named resources, or NULL */
 };
 
@@ -36,9 +35,8 @@ static void down_resources_add_name(struct rule_context *ctx, struct naming *nam
 	if (naming->things != NULL)
 		subject_add_thing(naming->things,
 				  (struct thing){ .kind = THING_RESOURCE, .name = id }, ctx->arena);
-	naming->items = arena_grow(ctx->arena, naming->items, naming->count, &naming->cap,
-				   sizeof(*naming->items));
-	naming->items[naming->count++] = named ? id : rules_words(ctx, id, " ", address);
+	path_impact_add_name(ctx->arena, &naming->list,
+			     named ? id : rules_words(ctx, id, " ", address));
 }
 
 /* Names the resources that ran only on a lost node: those with an address, or those without. */
@@ -87,7 +85,7 @@ struct names down_resources_of_node(struct rule_context *ctx, const struct clust
 		down_resources_name_lost(ctx, node, &naming, false);
 	}
 	down_resources_name_held_up(ctx, node, &naming);
-	return (struct names){ naming.items, naming.count };
+	return path_impact_names(&naming.list);
 }
 
 /* Whether an instance of `unit` is promoted on another node. */
@@ -115,7 +113,7 @@ struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 		    !down_resources_is_promoted_elsewhere(ctx, pcmk_unit(ctx->pacemaker, i), node))
 			down_resources_add_name(ctx, &naming, i, resource_facts_id(r));
 	}
-	return (struct names){ naming.items, naming.count };
+	return path_impact_names(&naming.list);
 }
 
 const char *down_resources_unwritable(struct rule_context *ctx, const struct names *names)
@@ -163,7 +161,7 @@ struct names down_resources_moving(struct rule_context *ctx, struct things *thin
 		down_resources_name_moving(ctx, &naming, true);
 		down_resources_name_moving(ctx, &naming, false);
 	}
-	return (struct names){ naming.items, naming.count };
+	return path_impact_names(&naming.list);
 }
 
 bool down_resources_all_run(const struct rule_context *ctx)
@@ -215,38 +213,23 @@ static size_t down_resources_unnamed_cause(const struct rule_context *ctx, size_
 	return strcmp(ctx->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;
 }
 
-/* Copies the names to an array with room for `more`. */
-static const char **down_resources_grow_names(struct rule_context *ctx, const struct names *names,
-					      size_t more)
-{
-	const char **items = arena_array(ctx->arena, names->count + more, sizeof(const char *));
-	for (size_t i = 0; i < names->count; i++)
-		items[i] = names->items[i];
-	return items;
-}
-
 void down_resources_name_missed(struct rule_context *ctx)
 {
-	size_t *more = arena_array(ctx->scratch, ctx->count, sizeof(*more));
-	const char ***lists = arena_array(ctx->scratch, ctx->count, sizeof(const char **));
-	for (size_t i = 0; i < ctx->count; i++) {
-		size_t cause = down_resources_unnamed_cause(ctx, i);
-		if (cause != PROBLEM_NO_CAUSE)
-			more[cause]++;
-	}
+	struct impact_list *lists = arena_array(ctx->scratch, ctx->count, sizeof(*lists));
 	for (size_t i = 0; i < ctx->count; i++) {
 		size_t cause = down_resources_unnamed_cause(ctx, i);
 		if (cause == PROBLEM_NO_CAUSE)
 			continue;
 		struct names *missed = &ctx->items[cause].said.missed;
-		if (lists[cause] == NULL)
-			missed->items = lists[cause] =
-				down_resources_grow_names(ctx, missed, more[cause]);
+		for (size_t k = lists[cause].count; k < missed->count; k++)
+			path_impact_add_name(ctx->arena, &lists[cause], missed->items[k]);
 		/* Users know a file system or backend by another name than its resource. */
 		const struct problem *p = &ctx->items[i];
-		lists[cause][missed->count++] =
-			p->said.kind == NULL ? p->subject
-					     : rules_words(ctx, p->said.kind, " ", p->said.name);
+		path_impact_add_name(ctx->arena, &lists[cause],
+				     p->said.kind == NULL
+					     ? p->subject
+					     : rules_words(ctx, p->said.kind, " ", p->said.name));
+		*missed = path_impact_names(&lists[cause]);
 		subject_add_thing(&ctx->items[cause].down, p->about, ctx->arena);
 	}
 }

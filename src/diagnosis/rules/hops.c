@@ -21,6 +21,14 @@ uint32_t hops_lookup(const struct rule_context *ctx, enum hop_kind kind, const c
 	return (uint32_t)map_get(&ctx->hops.named[kind], hops_name(ctx, kind, name));
 }
 
+static void hops_index_node(struct rule_context *ctx, const struct hop *hop, uint32_t index)
+{
+	const size_t node =
+		hop->kind == HOP_NODE ? map_get(&ctx->cluster->names, hop->name) : MAP_NONE;
+	if (node != MAP_NONE)
+		ctx->hops.nodes[node] = index + 1;
+}
+
 uint32_t hops_get(struct rule_context *ctx, enum hop_kind kind, const char *name)
 {
 	if (name == NULL)
@@ -28,7 +36,8 @@ uint32_t hops_get(struct rule_context *ctx, enum hop_kind kind, const char *name
 	name = hops_name(ctx, kind, name);
 	const size_t hop = map_add_or_get(&ctx->hops.named[kind], name, ctx->path->hops.count);
 	if (hop == ctx->path->hops.count)
-		path_add_aside(ctx->path, kind, name);
+		hops_index_node(ctx, path_hop(ctx->path, path_add_aside(ctx->path, kind, name)),
+				(uint32_t)hop);
 	return (uint32_t)hop;
 }
 
@@ -43,17 +52,14 @@ uint32_t hops_get_instance(struct rule_context *ctx, const char *resource, const
 
 void hops_prepare(struct rule_context *ctx)
 {
-	const struct cluster *c = ctx->cluster;
+	ctx->hops.nodes = arena_array(ctx->scratch, ctx->cluster->node_count, sizeof(uint32_t));
 	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
 		const struct hop *hop = path_hop(ctx->path, i);
 		/* The names of servers and units are not unique. */
 		if (hop->fault != FAULT_NONE && hop->kind != HOP_SERVER && hop->kind != HOP_UNIT &&
-		    hop->name != NULL)
-			map_add(&ctx->hops.named[hop->kind], hop->name, i);
+		    hop->name != NULL && map_add(&ctx->hops.named[hop->kind], hop->name, i))
+			hops_index_node(ctx, hop, i);
 	}
-	ctx->hops.nodes = arena_array(ctx->scratch, c->node_count, sizeof(uint32_t));
-	for (size_t n = 0; n < c->node_count; n++)
-		ctx->hops.nodes[n] = hops_get(ctx, HOP_NODE, c->nodes[n].name);
 }
 
 void hops_attach(struct rule_context *ctx, const struct problem *p, uint32_t hop)

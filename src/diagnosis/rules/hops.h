@@ -81,7 +81,8 @@ size_t hops_at(const struct rule_context *ctx, uint32_t hop, const uint8_t *code
 #define hops_has(...)      (hops_on(__VA_ARGS__) != PROBLEM_NO_CAUSE)
 #define hops_node_has(...) (hops_on_node(__VA_ARGS__) != PROBLEM_NO_CAUSE)
 
+/* PATH_NONE: the node has no hop yet, and so no problem. */
 static inline uint32_t hops_node(const struct rule_context *ctx, size_t node)
 {
-	return node == CLUSTER_NONE ? PATH_NONE : ctx->hops.nodes[node];
+	return node == CLUSTER_NONE ? PATH_NONE : ctx->hops.nodes[node] - 1;
 }

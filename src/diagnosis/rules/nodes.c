@@ -659,6 +659,27 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 		nodes_explain_connection(ctx, p, node->name, resource);
 }
 
+/* Only the path knows of a dead host that is in no cluster. */
+static void nodes_check_host(struct rule_context *ctx, size_t i)
+{
+	const uint32_t hop = hops_node(ctx, i);
+	if (hop == PATH_NONE || path_hop(ctx->path, hop)->fault != FAULT_OFFLINE)
+		return;
+	struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[i].name);
+	if (p == NULL)
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){
+		.kind = "host",
+		.name = p->subject,
+		.verb = VERB_IS,
+		.state = "unreachable",
+		.why = "neither ssh nor HAProxy's health checks get a response"
+	};
+	p->evidence =
+		rules_words(ctx, "ssh: ", p->subject, " failed; haproxy: its servers are DOWN");
+}
+
 void rule_node_offline(struct rule_context *ctx)
 {
 	if (ctx->starting)
@@ -669,6 +690,8 @@ void rule_node_offline(struct rule_context *ctx)
 			if (ctx->pacemaker == NULL && node->coro != NULL &&
 			    node->coro->member == TRI_FALSE)
 				nodes_add_offline_member(ctx, i);
+			else
+				nodes_check_host(ctx, i);
 		} else if (rules_is_without_pacemaker(ctx, node)) {
 			if (nodes_was_just_fenced(ctx, node))
 				nodes_add_offline_member(ctx, i);

@@ -4,7 +4,6 @@
 /* HAProxy or keepalived is stopped on request again and again. The problem lasts while the daemon runs between two stops. */
 
 #include "base/clock.h"
-#include "base/same.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"

@@ -506,3 +506,13 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 	rules_hold_for_resource(ctx, subject);
 	return true;
 }
+
+bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
+		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
+			return true;
+	}
+	return false;
+}

@@ -111,3 +111,6 @@ void resource_facts_prepare_failures(struct rule_context *ctx);
 
 /* rules_add() about a leaf, with the subject of resource_facts_instance(). */
 struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i);
+
+/* Whether a clone has an instance that is promoted and has not failed. */
+bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit);

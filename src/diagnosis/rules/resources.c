@@ -10,7 +10,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
-#include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
@@ -307,7 +306,7 @@ static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
 }
 
-static void resources_note_unattended(struct rule_context *ctx, struct problem *p, size_t whole)
+static void resources_describe_role(struct rule_context *ctx, struct problem *p, size_t whole)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	enum pcmk_role role = placement_role(ctx->cluster, whole, NULL);
@@ -370,7 +369,7 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 	     (down->advice.first != NULL && remedy_is_same(down->advice.first, p->advice.first))))
 		rules_copy_steps(p, down);
 	resources_follow_container(ctx, p);
-	resources_note_unattended(ctx, p, whole);
+	resources_describe_role(ctx, p, whole);
 }
 
 void rule_resource_unmanaged(struct rule_context *ctx)

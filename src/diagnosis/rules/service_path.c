@@ -6,16 +6,12 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/clock.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/causality.h"
-#include "diagnosis/rules/proxy_views.h"
-#include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
@@ -92,10 +88,10 @@ static bool service_path_does_primary_serve(const struct rule_context *ctx, size
 /* The node that has the address of a VIP resource that is down, or NULL. */
 static const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)
 {
-	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
-		if (path_is_stray(ctx->path, i) &&
-		    path_hop(ctx->path, path_needed(ctx->path, i, HOP_RESOURCE))->at == leaf)
-			return path_node_name(ctx->path, i);
+	VEC_FOREACH (const uint32_t, vip, &ctx->path->vips) {
+		if (path_is_stray(ctx->path, *vip) &&
+		    path_hop(ctx->path, path_needed(ctx->path, *vip, HOP_RESOURCE))->at == leaf)
+			return path_node_name(ctx->path, *vip);
 	}
 	return NULL;
 }
@@ -305,9 +301,7 @@ static bool service_path_blame_database(struct rule_context *ctx)
 
 /* The services that fail because they need another one, for the problem that explains them. */
 struct dependents {
-	const char **names;
-	size_t count;
-	size_t cap;
+	struct impact_list names;
 	bool probable;
 };
 
@@ -317,7 +311,7 @@ struct dependents {
 static void service_path_name_dependents(struct rule_context *ctx, struct problem *p,
 					 const struct dependents *dependents)
 {
-	const struct names names = { dependents->names, dependents->count };
+	const struct names names = path_impact_names(&dependents->names);
 	for (size_t i = 0; i < names.count; i++)
 		rules_concern(ctx, p, THING_BACKEND, names.items[i]);
 	p->service = names.items[0];
@@ -347,13 +341,11 @@ static void service_path_name_services(struct rule_context *ctx)
 		if (dependents == NULL)
 			dependents = arena_array(ctx->scratch, ctx->count, sizeof(*dependents));
 		struct dependents *of = &dependents[rules_root(ctx, root)];
-		of->names =
-			arena_grow(ctx->scratch, of->names, of->count, &of->cap, sizeof(char *));
-		of->names[of->count++] = hop->name;
+		path_impact_add_name(ctx->scratch, &of->names, hop->name);
 		of->probable = of->probable || hop->probable;
 	}
 	for (size_t i = 0; dependents != NULL && i < ctx->count; i++) {
-		if (dependents[i].count > 0)
+		if (dependents[i].names.count > 0)
 			service_path_name_dependents(ctx, &ctx->items[i], &dependents[i]);
 	}
 }

@@ -5,14 +5,12 @@
 
 #include <string.h>
 
-#include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
-#include "diagnosis/rules/resource_facts.h"
 #include "model/cib_option.h"
 #include "model/daemon.h"
 #include "model/network/network.h"
@@ -201,7 +199,7 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status", "haproxy");
 }
 
-/* A HAProxy that Pacemaker does not run on its node cannot respond. */
+/* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */
 static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 				   const struct snapshot_source *source)
 {
@@ -210,9 +208,13 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 	if (node == CLUSTER_NONE && source->host == NULL &&
 	    text_is_choice("local|unix|auto", source->kind))
 		node = quorum_node_here(ctx);
-	if (node == CLUSTER_NONE || c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
+	if (node == CLUSTER_NONE)
 		return;
-	path_relate(ctx->path, hop, NEEDS, hops_node(ctx, node));
+	if (c->pacemaker == NULL && c->corosync == NULL)
+		hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
+	if (c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
+		return;
+	hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
 	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, c->resources[c->balancers[0]].pcmk->id);
 }

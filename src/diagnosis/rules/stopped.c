@@ -489,17 +489,6 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	return true;
 }
 
-/* Whether a clone has an instance that is promoted and has not failed. */
-static bool stopped_has_primary(const struct rule_context *ctx, size_t unit)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
-		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
-			return true;
-	}
-	return false;
-}
-
 /* Reports the start of a resource that was reported down: it may fail again. */
 static void stopped_add_starting(struct rule_context *ctx, size_t i)
 {
@@ -516,7 +505,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
-	if (unit != i && stopped_has_primary(ctx, unit)) {
+	if (unit != i && resource_facts_has_primary(ctx, unit)) {
 		p->severity = SEVERITY_WARNING;
 		p->said.place = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->still_runs = true;

@@ -25,30 +25,10 @@
 /* The services and resources that are affected. */
 struct loss_list {
 	struct impact_list names;
+	enum problem_code first; /* of the problem that is listed first */
 	bool has_more; /* than NAMED_MAX */
 	bool are_named; /* the first problem explains all of them */
 };
-
-/* The problem that is listed first. */
-static size_t user_impact_worst(const struct rule_context *ctx)
-{
-	size_t worst = PROBLEM_NO_CAUSE;
-	for (size_t i = 0; i < ctx->count; i++) {
-		if (ctx->items[i].cause == PROBLEM_NO_CAUSE &&
-		    (worst == PROBLEM_NO_CAUSE ||
-		     rules_rank(&ctx->items[i]) > rules_rank(&ctx->items[worst])))
-			worst = i;
-	}
-	return worst;
-}
-
-/* Whether a cause is listed first, alone or with others of the same fault. */
-static bool user_impact_is_read_first(const struct rule_context *ctx, size_t cause)
-{
-	size_t worst = user_impact_worst(ctx);
-	return cause == worst || (cause != PROBLEM_NO_CAUSE && worst != PROBLEM_NO_CAUSE &&
-				  ctx->items[cause].id == ctx->items[worst].id);
-}
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
 static void user_impact_add_loss(const struct rule_context *ctx, struct loss_list *losses,
@@ -61,7 +41,7 @@ static void user_impact_add_loss(const struct rule_context *ctx, struct loss_lis
 	else
 		path_impact_add_name(ctx->arena, &losses->names, name);
 	losses->are_named =
-		losses->are_named && user_impact_is_read_first(ctx, rules_root(ctx, problem));
+		losses->are_named && rules_has_code(ctx, rules_root(ctx, problem), losses->first);
 }
 
 /* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
@@ -134,9 +114,10 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 }
 
 /* A problem may also harm something that is up on the path, as an expired certificate or a second primary does. */
-static struct loss_list user_impact_find_losses(const struct rule_context *ctx)
+static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
+						const struct problem *worst)
 {
-	struct loss_list losses = { .are_named = true };
+	struct loss_list losses = { .first = worst->id, .are_named = true };
 	for (size_t i = 0; i < ctx->count && !losses.has_more; i++) {
 		const struct problem *p = &ctx->items[i];
 		if (p->kind != PROBLEM_LOSS || p->severity < SEVERITY_WARNING || p->over)
@@ -354,11 +335,10 @@ static struct impact user_impact_of_backends(struct rule_context *ctx, struct im
 /* New clients of a full HAProxy wait until their program gives up. */
 static struct impact user_impact_of_limit(struct rule_context *ctx, const char *instance)
 {
-	const struct cluster *c = ctx->cluster;
 	struct impact_list hit = { 0 };
-	for (size_t i = 0; i < c->service_count; i++) {
-		if (same_text(c->services[i].instance, instance))
-			path_impact_add_name(ctx->arena, &hit, c->services[i].name);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		if (path_impact_passes(ctx->path, *service, instance))
+			path_impact_add_name(ctx->arena, &hit, path_hop(ctx->path, *service)->name);
 	}
 	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
 				.hit = path_impact_names(&hit) };
@@ -499,7 +479,7 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 
 	if (!user_impact_is_known(ctx))
 		return unknown;
-	const struct loss_list losses = user_impact_find_losses(ctx);
+	const struct loss_list losses = user_impact_find_losses(ctx, worst);
 	const struct names failing = user_impact_find_failing(ctx, &losses);
 	if (losses.names.count > 0)
 		return user_impact_of_losses(ctx, worst, &losses, &failing);

@@ -10,6 +10,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
 #include "model/names.h"
@@ -78,16 +79,11 @@ static const char *reason(struct rule_context *ctx, const struct cluster_vip *vi
 static bool has_haproxy(const struct rule_context *ctx, size_t node)
 {
 	const struct cluster *c = ctx->cluster;
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		const struct pcmk_resource *r = c->resources[c->balancers[i]].pcmk;
-		if (pcmk_is_running(r) && pcmk_is_on(r, c->nodes[node].name))
-			return true;
-	}
 	for (size_t i = 0; i < c->instance_count; i++) {
 		if (c->instances[i].node == node)
 			return true;
 	}
-	return false;
+	return proxy_views_is_balancer_on(c, node);
 }
 
 /* The problem reports the HAProxy that the path has on this node, if it has one. */
