@@ -137,7 +137,7 @@ bool hap_is_full(const struct hap_info *info)
 	       info->connections >= info->max_connections;
 }
 
-bool hap_is_at_limit(const struct hap_row *row)
+bool haproxy_is_at_limit(const struct hap_row *row)
 {
 	const int64_t limit = row->numbers[HAP_SLIM];
 	return (row->type == HAP_FRONTEND || row->type == HAP_LISTENER) &&

@@ -276,7 +276,7 @@ bool hap_has_no_address(const struct hap_row *row);
 bool hap_is_full(const struct hap_info *info);
 
 /* Whether a frontend or listener has reached its session limit. */
-bool hap_is_at_limit(const struct hap_row *row);
+bool haproxy_is_at_limit(const struct hap_row *row);
 
 /* Finds the rows of one reading in another, which mostly has them in the same order. Begin with `rows` and `count`, the rest zeroed. */
 struct hap_finder {

@@ -180,7 +180,7 @@ uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
 	const uint32_t hop = path_add(b->path, HOP_FRONTEND, frontend->proxy, row, node);
 	if (frontend->state == HAP_STATE_PAUSED || frontend->state == HAP_STATE_STOPPED)
 		path_hop(b->path, hop)->fault = FAULT_CLOSED;
-	else if (hap_is_at_limit(frontend))
+	else if (haproxy_is_at_limit(frontend))
 		path_hop(b->path, hop)->fault = FAULT_FULL;
 	return hop;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The state of a run through all rules, and the functions that they share. Those named rules_*() are in context.c. */
+/* The state of a run through all rules, and the functions that they share. Those named rules_*() are in add.c and context.c. */
 
 #pragma once
 

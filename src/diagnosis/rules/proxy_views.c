@@ -344,7 +344,7 @@ static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_
 
 static void proxy_views_sight_limit(struct rule_context *ctx, const struct hap_row *row, size_t at)
 {
-	const bool full = hap_is_at_limit(row);
+	const bool full = haproxy_is_at_limit(row);
 	if (!full && !hap_is_near_limit(row))
 		return;
 	const char *subject =

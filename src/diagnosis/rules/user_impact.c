@@ -335,10 +335,11 @@ static struct impact user_impact_of_backends(struct rule_context *ctx, struct im
 /* New clients of a full HAProxy wait until their program gives up. */
 static struct impact user_impact_of_limit(struct rule_context *ctx, const char *instance)
 {
+	const struct cluster *c = ctx->cluster;
 	struct impact_list hit = { 0 };
-	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
-		if (path_impact_passes(ctx->path, *service, instance))
-			path_impact_add_name(ctx->arena, &hit, path_hop(ctx->path, *service)->name);
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (same_text(c->services[i].instance, instance))
+			path_impact_add_name(ctx->arena, &hit, c->services[i].name);
 	}
 	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
 				.hit = path_impact_names(&hit) };
