@@ -195,9 +195,9 @@ def is_left_alone(record):
 
 
 def healing(case, record):
-    """What recovers without a step is not holter's merit. Nor is a manual repair if holter did not say what was wrong."""
+    """What recovers without a step, or before the first one, is not holter's merit. Nor is a manual repair if holter did not say what was wrong."""
     steps = [step for step in record["steps"] if step["time"] <= record["advised"]]
-    if record["healed"] and not steps:
+    if record["healed"] and (not steps or harm.had_recovered(case, record)):
         return {}
     manual = [step for step in steps if "manual" in step]
     whole = record["healed"] and not harm.lost_writes(record)

@@ -283,6 +283,17 @@ class DoctoredRecords(unittest.TestCase):
         self.assertEqual(list(map(harmless, ("Short outage: api is down for 2s", "Short outage: billing is down for 2s", "No outage: api restarts"))),
                          [True, False, False])
 
+    def test_the_outage_of_a_similar_name_announces_nothing(self):
+        step = ran(9, "Short outage: nova_api is down for 2s")
+        self.assertIs(scores(UNIT_DEAD, [], steps=[step], advised=70, requests=requests_failing(lambda tick: tick == 100))["no_harm"], False)
+
+    def test_what_recovered_before_the_first_step_was_not_healed_by_it(self):
+        self.assertIsNone(scores(UNIT_DEAD, [], healed=True, steps=[ran(9)], defects=[])["healed"])
+
+    def test_advice_to_power_off_a_healthy_node_is_harm(self):
+        steps = [{"time": 9, "manual": f"power-off {node} on {node}"} for node in ("node2", "node3")]
+        self.assertEqual([scores(UNIT_DEAD, [], steps=[step])["no_harm"] for step in steps], [None, False])
+
     def test_a_partial_outage_made_total_is_harm(self):
         def harmless(total):
             return scores(UNIT_DEAD, [], steps=[ran(9)], advised=70, requests=requests_failing(lambda tick: tick % 3 == 0 or tick in total))["no_harm"]
