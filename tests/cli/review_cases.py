@@ -183,6 +183,11 @@ SAP = "<resources>" + "".join(
       <operations><op id="{name}-monitor" name="monitor" interval="10s"/></operations>
     </primitive>''' for name, instance in (("ascs", "PRD_ASCS00_sapascs"), ("ers", "PRD_ERS10_sapers")))
 
+SAP_STARTED = "".join(
+    f'''<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="SAPInstance">
+      <lrm_rsc_op id="{name}_last_0" operation_key="{name}_start_0" operation="start" call-id="20" rc-code="0" op-status="0"
+        interval="0" transition-key="9:1:0:a" transition-magic="0:0;9:1:0:a"/></lrm_resource>''' for name in ("ascs", "ers"))
+
 GALERA = """<resources><clone id="data">
   <meta_attributes id="data-m"><nvpair id="data-m1" name="promotable" value="true"/></meta_attributes>
   <primitive id="galera" class="ocf" provider="heartbeat" type="galera">
@@ -344,6 +349,8 @@ MISTAKES = [
     mistake("priority-delay-no-effect", "priority-fencing-delay", 'name="pcmk_delay_base" value="10s"', 'name="pcmk_delay_base" value="0s"',
             OPTIONS, option("priority-fencing-delay", "15s")),
     mistake("ascs-with-ers", "ers", "<resources>", SAP),
+    mistake("ascs-with-ers", "ers", "<resources>", SAP, '<lrm id="1"><lrm_resources>', '<lrm id="1"><lrm_resources>' + SAP_STARTED,
+            "<constraints>", '<constraints><rsc_colocation id="apart" rsc="ers" with-rsc="ascs" score="-5000"/>'),
     mistake("galera-one-promoted", "data", "<resources>", GALERA),
     mistake("consensus-short", "totem.consensus", *THIRD_NODE, "    token: 3000\n", "    token: 3000\n    consensus: 3100\n"),
     mistake("fencing-off", "stonith-enabled", 'name="stonith-enabled" value="true"', 'name="stonith-enabled" value="false"'),

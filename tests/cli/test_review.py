@@ -90,10 +90,10 @@ class Review(Case):
         self.assertIn("[corosync-conf-differs]", done.stdout)
         self.assertIn("totem.token is 3000 versus 5000", " ".join(done.stdout.split()))
 
-    def review_machines(self, cib, change=lambda node, name, text: text, **files):
+    def review_machines(self, cib, change=lambda node, name, text: text, nodes=("alpha", "beta"), **files):
         """Reviews a folder in which each node has its own files. These are of the time of the CIB."""
         self.write("cib.xml", cib.replace("<cib ", '<cib execution-date="1797909999" ', 1))
-        for node in ("alpha", "beta"):
+        for node in nodes:
             os.makedirs(os.path.join(self.folder.name, node), exist_ok=True)
             for name, text in {**MACHINE, "corosync.conf": CONF, **files}.items():
                 self.write(f"{node}/{name}", change(node, name, text).replace("NODE", node))
@@ -115,6 +115,12 @@ class Review(Case):
             found.append([(f["subject"], f["text"]) for f in json.loads(done.stdout)["findings"]])
         self.assertEqual(found[0], found[1])
         self.assertEqual(len(found[0]), 1)
+
+    def test_the_haproxy_cfg_that_differs_from_most_is_named(self):
+        nodes = "alpha", "beta", "gamma"
+        for odd in nodes:
+            findings = self.review_machines(CIB, lambda node, _, text: text.replace("listen database", "listen other") if node == odd else text, nodes)
+            self.assertEqual([(f["subject"], f"{odd} lacks it" in f["evidence"]) for f in findings if f["code"] == "haproxy-conf-differs"], [(odd, True)])
 
     def test_machines(self):
         """What one node has otherwise than the others, or otherwise than the cluster needs it."""

@@ -290,6 +290,28 @@ static bool clones_are_apart(const struct review *review, uint32_t a, uint32_t b
 	return false;
 }
 
+/* Stickiness can outweigh the colocation after a failover. */
+static void clones_check_ers_node(struct review *review, const struct cib_resource *ers,
+				  const struct cib_resource *ascs)
+{
+	const struct cluster *c = review->cluster;
+	const size_t copy = cluster_resource_first(c, ers->id);
+	const size_t central = cluster_resource_first(c, ascs->id);
+	if (copy == CLUSTER_NONE || central == CLUSTER_NONE)
+		return;
+	const struct pcmk_resource *r = c->resources[copy].pcmk;
+	if (r->node_count == 0 || !pcmk_is_on(c->resources[central].pcmk, r->nodes[0]))
+		return;
+	struct finding *finding = review_add(
+		review, ers->id, "%s is running on the same node as %s", ers->id, ascs->id);
+	finding->evidence = review_text(
+		review, "pacemaker: both are on %s, despite their colocation", r->nodes[0]);
+	finding->remedy = review_text(review,
+				      "move %s to another node, and keep its total stickiness "
+				      "below the colocation's score",
+				      review_top(review, ers)->id);
+}
+
 /* Reports an ERS that may run on the node of the ASCS whose locks it replicates. */
 static void clones_check_ers(struct review *review, uint32_t ers)
 {
@@ -301,8 +323,10 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 		if (name == NULL || own == NULL || strncmp(name, own, 3) != 0 ||
 		    strstr(name, "_ASCS") == NULL)
 			continue;
-		if (clones_are_apart(review, ers, i))
+		if (clones_are_apart(review, ers, i)) {
+			clones_check_ers_node(review, copy, r);
 			return;
+		}
 		const char *with = mend_escape(review, review_top(review, r)->id);
 		const char *id = mend_escape(review, review_top(review, copy)->id);
 		struct finding *finding = review_add(

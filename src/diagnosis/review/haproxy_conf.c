@@ -262,9 +262,10 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 		const char *title = haproxy_conf_title(review, proxy);
 		size_t at = map_get(&titles, title);
 		if (at == MAP_NONE) {
-			haproxy_conf_note_difference(c, title,
-						     review_text(review, "only %s has it",
-								 review_machine_name(machine)));
+			haproxy_conf_note_difference(
+				c, title,
+				review_text(review, back ? "only %s has it" : "%s lacks it",
+					    review_machine_name(c->machines[1])));
 			continue;
 		}
 		c->common += strcmp(proxy->kind, "defaults") != 0;
@@ -277,11 +278,39 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 		if (line != NULL)
 			haproxy_conf_note_difference(
 				c, title,
-				review_text(review, "only %s has this line: %s …",
-					    review_machine_name(c->machines[owner]),
+				review_text(review,
+					    owner == 1 ? "only %s has this line: %s …"
+						       : "%s lacks this line: %s …",
+					    review_machine_name(c->machines[1]),
 					    haproxy_conf_first_words(review, line)));
 	}
 	map_done(&titles);
+}
+
+static struct comparison haproxy_conf_compare(struct review *review, const struct machine *usual,
+					      const struct machine *other,
+					      const struct map *reported)
+{
+	struct comparison c = { .machines = { usual, other }, .reported = reported };
+	haproxy_conf_compare_proxies(review, &c, 0, false);
+	haproxy_conf_compare_proxies(review, &c, 1, true);
+	return c;
+}
+
+/* A machine whose file most others share, if there is one: the Boyer-Moore majority vote. */
+static size_t haproxy_conf_find_usual(struct review *review, const struct machine **machines,
+				      size_t count, const struct map *reported)
+{
+	size_t usual = 0;
+	for (size_t i = 1, lead = 1; i < count; i++) {
+		if (lead == 0)
+			usual = i;
+		if (haproxy_conf_compare(review, machines[usual], machines[i], reported).count == 0)
+			lead++;
+		else if (lead > 0)
+			lead--;
+	}
+	return usual;
 }
 
 void check_haproxy_conf_differs(struct review *review)
@@ -289,18 +318,17 @@ void check_haproxy_conf_differs(struct review *review)
 	size_t count;
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
 	struct map reported = haproxy_conf_find_reported(review);
-	for (size_t i = 1; i < count; i++) {
-		struct comparison c = { .machines = { machines[0], machines[i] },
-					.reported = &reported };
-		haproxy_conf_compare_proxies(review, &c, 0, false);
-		haproxy_conf_compare_proxies(review, &c, 1, true);
+	const size_t usual = haproxy_conf_find_usual(review, machines, count, &reported);
+	for (size_t i = 0; i < count; i++) {
+		const struct comparison c =
+			haproxy_conf_compare(review, machines[usual], machines[i], &reported);
 		/* Balancers without a common proxy have different tasks. */
-		if (c.count == 0 || c.common == 0)
+		if (i == usual || c.count == 0 || c.common == 0)
 			continue;
 		const char *name = review_machine_name(machines[i]);
 		struct finding *finding =
 			review_add(review, name, "haproxy.cfg differs between %s and %s", name,
-				   review_machine_name(machines[0]));
+				   review_machine_name(machines[usual]));
 		finding->evidence = review_text(
 			review, "haproxy.cfg, %s: %s%s", c.first, c.evidence,
 			c.count == 1 ? ""
