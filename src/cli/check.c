@@ -290,7 +290,8 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		return;
 	}
 	if (verdict->sentence_count == 0) {
-		const char *unchecked = counted_unchecked(wc->cluster, verdict->arena);
+		const char *unchecked =
+			counted_unchecked(wc->cluster, wc->problems, verdict->arena);
 		counted_cluster(line, wc->cluster);
 		if (unchecked != NULL)
 			bytes_printf(line, " (%s)", unchecked);
@@ -413,7 +414,8 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 		emit_problem(e, problem);
 	}
 	const char *unchecked[UNCHECKED_PART_COUNT];
-	emit_texts(e, "not_checked", unchecked, unchecked_keys(wc->cluster, unchecked));
+	emit_texts(e, "not_checked", unchecked,
+		   unchecked_keys(wc->cluster, wc->problems, unchecked));
 	emit_open(e, "figures", '{', false);
 	for (size_t i = 0; i < FIGURES; i++)
 		emit_number(e, figures[i].label, figures[i].value);

@@ -34,6 +34,7 @@ struct mounts_node {
 	struct poller *poller; /* of the last query; NULL: there was none */
 	bool running;
 	bool sudo;
+	bool is_expected; /* to respond: it has before, or a query began there and timed out */
 	struct section *answer; /* a reference; NULL: the last query failed, or there was none */
 	struct error failure; /* why there is no answer; "": no query has ended yet */
 	unsigned troubles; /* queries in a row that failed or found a blocked mount */
@@ -122,6 +123,8 @@ static struct section *mounts_merge(const struct mounts_asked *asked)
 				facts = node->answer->data.mounts->items[i].facts;
 			else if (node->failure.text[0] != '\0')
 				facts.reason = node->failure.text;
+			if (node->answer == NULL && node->is_expected)
+				facts.state = MOUNT_SILENT;
 			all->items[all->count++] = mounts_copy_row(row, facts, arena);
 		}
 	}
@@ -208,6 +211,10 @@ static void mounts_take_answer(const struct mounts_asked *asked, struct mounts_n
 	node->running = false;
 	section_unref(node->answer);
 	node->answer = answer.section;
+	const bool is_connected =
+		answer.host == NULL || io_host_is_up(asked->asker.polling.io, answer.host);
+	node->is_expected |=
+		answer.section != NULL || (is_connected && snapshot_is_silent(&answer));
 	error_set(&node->failure, "%s", answer.status.reason);
 	bool troubled = node->answer == NULL || mounts_has_state(node->answer, MOUNT_BLOCKED);
 	node->troubles = troubled ? node->troubles + 1 : 0;

@@ -18,8 +18,9 @@
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
 
-/* How long a single reading or an action waits for tools. Their answers are not essential. */
-#define ONCE_TIMEOUT_MS 3000
+/* How long an action waits for tools, and how long a single reading does. */
+#define ACTION_WAIT_MS  3000
+#define ONCE_TIMEOUT_MS 5000
 
 #define SOCKETS_SIZE 2048
 
@@ -131,7 +132,7 @@ static void opinions_refresh(void *asked)
 {
 	struct opinions *opinions = asked;
 	if (opinions->wanted && opinions->section == SECTION_TOOLS)
-		opinions->late_ms = clock_mono_ms() + ONCE_TIMEOUT_MS;
+		opinions->late_ms = clock_mono_ms() + ACTION_WAIT_MS;
 	for (size_t i = 0; opinions->wanted && i < opinions->count; i++)
 		poller_read(opinions->pollers[i]);
 }
@@ -257,7 +258,7 @@ static bool opinions_tick(void *asked, UNUSED const struct cluster *cluster)
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms)
 {
 	if (opinions == NULL || !opinions->wanted ||
-	    clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >= ONCE_TIMEOUT_MS)
+	    clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >= ACTION_WAIT_MS)
 		return true;
 	size_t ended = 0;
 	for (size_t i = 0; i < opinions->count; i++) {

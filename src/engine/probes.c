@@ -78,6 +78,8 @@ struct running_probe {
 	bool is_mysql; /* by its port, or by an earlier greeting */
 	struct mysql_handshake handshake;
 
+	const char *address; /* NULL: it has a host name */
+	char mac[sizeof("02:00:5e:00:53:01")];
 	struct network_probe *result;
 	char reason[sizeof(((struct outcome *)NULL)->reason)]; /* of the result */
 	char failure[sizeof(
@@ -141,8 +143,26 @@ static void probes_note_success(struct running_probe *probe)
 	probe->result->failing_ms = 0;
 	probe->result->has_timed_out = probe->result->is_unreached = false;
 	probe->result->is_refused = false;
+	probe->result->mac = NULL;
 	probe->result->is_intermittent = is_intermittent;
 	snprintf(probe->reason, sizeof(probe->reason), "%s", is_intermittent ? probe->failure : "");
+}
+
+/* False unless the kernel has resolved the address, which takes a host on the same segment. */
+static bool probes_find_mac(struct running_probe *probe)
+{
+	char line[256];
+	char address[16];
+	char flags[8];
+	bool is_found = false;
+	FILE *table = fopen("/proc/net/arp", "re");
+	if (table == NULL)
+		return false;
+	while (!is_found && fgets(line, sizeof(line), table) != NULL)
+		is_found = sscanf(line, "%15s %*s %7s %17s", address, flags, probe->mac) == 3 &&
+			   same_text(address, probe->address) && strcmp(flags, "0x0") != 0;
+	fclose(table);
+	return is_found;
 }
 
 /* Returns false if the next attempt has to confirm the failure. */
@@ -157,6 +177,7 @@ static bool probes_note_failure(struct running_probe *probe, const char *reason)
 	probe->result->has_timed_out = probe->has_timed_out;
 	probe->result->is_unreached = probe->is_unreached;
 	probe->result->is_refused = probe->is_refused;
+	probe->result->mac = probes_find_mac(probe) ? probe->mac : NULL;
 	probe->result->is_intermittent = false;
 	if (probe->failures == 2)
 		probe->result->failing_ms = clock_mono_ms() - probe->begun_ms;
@@ -430,6 +451,7 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 			profile_has(profile_of_port(names_address_port(strrchr(url, ':'))),
 				    PROFILE_MYSQL_PROTOCOL);
 		probe->result = &results[i];
+		probe->address = network_probe_address(&results[i], arena);
 		results[i].works = TRI_UNKNOWN;
 		results[i].reason = probe->reason;
 		/* A query may hold a token. */

@@ -5,8 +5,10 @@
 
 #include <errno.h>
 #include <ifaddrs.h>
+#include <net/ethernet.h>
 #include <net/if.h>
 #include <netdb.h>
+#include <netpacket/packet.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +21,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -537,6 +540,32 @@ static struct names network_answer_list_addresses(const struct ifaddrs *all, boo
 	return (struct names){ vec_give(&list, sizeof(const char *), arena), count };
 }
 
+/* Containers' interfaces come and go, and have no IPv4 address on this side. */
+static struct names network_answer_list_macs(const struct ifaddrs *all, struct arena *arena)
+{
+	struct map addressed = { 0 };
+	struct vec list = { 0 };
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
+		if (i->ifa_addr != NULL && i->ifa_addr->sa_family == AF_INET)
+			map_add(&addressed,
+				arena_strndup(arena, i->ifa_name, strcspn(i->ifa_name, ":")), 0);
+	}
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
+		const struct sockaddr_ll *link = (const void *)i->ifa_addr;
+		if (link == NULL || link->sll_family != AF_PACKET || link->sll_halen != ETH_ALEN ||
+		    (i->ifa_flags & IFF_LOOPBACK) != 0 ||
+		    map_get(&addressed, i->ifa_name) == MAP_NONE)
+			continue;
+		const unsigned char *a = link->sll_addr;
+		VEC_PUSH(&list, const char *,
+			 arena_printf(arena, "%02x:%02x:%02x:%02x:%02x:%02x", a[0], a[1], a[2],
+				      a[3], a[4], a[5]));
+	}
+	map_done(&addressed);
+	const size_t count = list.count;
+	return (struct names){ vec_give(&list, sizeof(const char *), arena), count };
+}
+
 static void network_answer_note_addresses(struct network_watch *w, const struct names *addresses)
 {
 	struct bytes now = { 0 };
@@ -619,6 +648,9 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	facts->haproxy_conf = h->file;
 	facts->dead_ends = w->dead_ends.items;
 	facts->dead_end_count = w->dead_ends.count;
+	if (h->file != NULL)
+		facts->more_confs =
+			(struct names){ h->start.files.items + 1, h->start.files.count - 1 };
 	facts->haproxy_error = h->error;
 	facts->is_conf_unchecked = !h->is_judged;
 	facts->logs_no_requests = !h->logs_requests;
@@ -730,6 +762,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	facts.host = arena_strdup(arena, here.nodename);
 	facts.addresses = network_answer_list_addresses(interfaces, false, arena);
 	facts.loopback = network_answer_list_addresses(interfaces, true, arena);
+	facts.macs = network_answer_list_macs(interfaces, arena);
 	network_answer_note_addresses(w, &facts.addresses);
 	if (network_answer_is_search_due(w))
 		network_answer_search(w, facts.host, arena);

@@ -221,6 +221,11 @@ class Pair(cli_case.Case):
             self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*) exit 127 ;; esac\n', 1))
         self.until_check(f"VIP {VIP} on lb1.*keepalived on lb2 not checked")
 
+    def test_a_helper_that_hangs_is_not_ok(self):
+        with open(os.path.join(self.folder.name, "ssh"), encoding="utf-8") as script:
+            self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*network*) exec sleep 60 ;; esac\n', 1))
+        self.until(lambda: self.holter("check", "--timeout=3s"), "lb2 is not reporting its VIPs")
+
     def test_the_vip_fails_over_until_no_host_is_left(self):
         self.start()
         self.until_check(f"OK: .*VIP {VIP} on lb1")
@@ -258,7 +263,7 @@ class Pair(cli_case.Case):
     def test_an_edit_of_keepalived_conf_is_a_draft_until_the_reload(self):
         self.start_one("lb1", logged="Entering MASTER")
         self.on("lb1", f"sed -i s/{VIP}/192.0.2.101/ /etc/keepalived/keepalived.conf")
-        self.assertNotIn("CRITICAL", self.check_on("lb1"))
+        self.assertRegex(self.check_on("lb1"), "WARNING: VIP 192.0.2.101 .*probably not been reloaded")
         self.on("lb1", "kill -HUP $(cat /run/keepalived.pid)")
         self.until(lambda: self.on("lb1", "cat /run/log"), "Reloading")
         self.assertNotIn("keepalived-draft", self.report("lb1"))

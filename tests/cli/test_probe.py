@@ -6,6 +6,7 @@
 import http.server
 import itertools
 import json
+import socket
 import threading
 
 import cli_case
@@ -29,11 +30,18 @@ class Probe(cli_case.Case):
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
+        return self.problems_of(server.server_port)
+
+    def problems_of(self, port, *options):
         stat = self.write("stat", "# pxname,svname,status,type\nweb,a,UP,2\nweb,BACKEND,UP,1\n")
         conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"file:{stat}"}}\n'
-                                         f'probe = {{"web=http://127.0.0.1:{server.server_port}/"}}\n}}\n')
-        snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}").stdout)
+                                         f'probe = {{"web=http://127.0.0.1:{port}/"}}\n}}\n')
+        snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}", *options).stdout)
         return [(p["code"], p["severity"]) for p in snapshot["clusters"][0]["problems"]]
+
+    def test_a_probe_that_has_not_ended_is_not_ok(self):
+        with socket.create_server(("127.0.0.1", 0)) as mute:
+            self.assertEqual(self.problems_of(mute.getsockname()[1], "--timeout=1s"), [("probe-failed", "unknown")])
 
     def test_one_failure_is_no_problem(self):
         self.assertEqual(self.problems([503, 200, 200, 200, 200, 200]), [])

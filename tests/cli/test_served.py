@@ -248,6 +248,22 @@ class Live(Case):
         result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
         self.assertRegex(result.stdout, r"next +holter do server-maint web/b\n")
 
+    def test_a_first_check_finds_a_server_that_hangs(self):
+        port = self.start(Situation(WEB + "timeout server 1m\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:{2}", ["works", "hangs"], 0, 0, None))
+
+        def send():
+            client = socket.create_connection(("127.0.0.1", port))
+            self.addCleanup(client.close)
+            client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
+
+        for _ in range(20):
+            send()
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            check = pool.submit(self.check, f"unix:{self.folder}/socket")
+            while concurrent.futures.wait([check], 0.1).not_done:
+                send()
+        self.assertIn("server b accepts them but has stopped responding", check.result())
+
     def put_back(self, kind, database):
         """Puts keystone's only server back while a client keeps asking. Its health check passes, whatever its requests get."""
         port = self.start(Situation("listen keystone\n    bind 127.0.0.1:{0}\n    server a 127.0.0.1:{1} check\n"
@@ -359,6 +375,19 @@ class Recorded(Case):
                 with open(path, "w", encoding="utf-8") as out:
                     out.write(re.sub(r"Uptime_sec: .*", f"Uptime_sec: {uptime_s}", info))
                     out.write("\n".join(",".join(row) for row in rows) + "\n\n")
+                said = self.check(f"file:{path}")
+                self.make_older(f"{self.folder}/holter/counted")
+            self.assertRegex(said, wanted)
+            os.remove(f"{self.folder}/holter/counted")
+
+    def test_connections_that_never_become_sessions(self):
+        path = f"{self.folder}/answer"
+        for limit, sessions, wanted in ((3, 30, "70 new clients were dropped.*maxsslconn"), (3, 100, "^CLUSTER OK"), (1000, 85, "^CLUSTER OK"),
+                                        (0, 30, "70 of 100 .*connections-dropped")):
+            for uptime_s, accepted, begun in (3600, 5000, 5000), (3660, 5100, 5000 + sessions):
+                with open(path, "w", encoding="utf-8") as out:
+                    out.write(f"Name: HAProxy\nPid: 7\nUptime_sec: {uptime_s}\nMaxSslConns: {limit}\nCurrSslConns: 0\n\n"
+                              f"# pxname,svname,status,type,smax,conn_tot,stot,ssl_sess,\nweb,FRONTEND,OPEN,0,3,{accepted},{begun},{begun},\n\n")
                 said = self.check(f"file:{path}")
                 self.make_older(f"{self.folder}/holter/counted")
             self.assertRegex(said, wanted)

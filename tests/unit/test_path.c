@@ -542,7 +542,8 @@ static void an_idle_haproxy_says_nothing_of_the_one_in_use(void **state)
 		const struct path *path = built.problems->path;
 		assert_int_equal(path_hop(path, path_service(path, "mysql"))->state,
 				 holder == 0 ? HOP_OK : HOP_UNKNOWN);
-		const char *words = counted_unchecked(built.cluster, built.problems->arena);
+		const char *words =
+			counted_unchecked(built.cluster, built.problems, built.problems->arena);
 		assert_int_equal(strstr(words, "active HAProxy not checked") != NULL, holder == 1);
 		built_done(&built);
 	}

@@ -160,6 +160,41 @@ static void an_outlier_stays_one_when_the_clock_is_set(void **state)
 	assert_int_equal(peers_judge(&b.group, 0).verdict, PEER_OUTLIER);
 }
 
+static void a_tcp_server_stands_out_if_it_alone_stops_responding(void **state)
+{
+	static const struct {
+		const char *what;
+		int64_t in, out, peers_out, mean_ms, peak;
+		enum peer_verdict verdict;
+	} rows[] = {
+		{ "no response", 900, 0, 900, 5, 5, PEER_OUTLIER },
+		{ "collectors", 900, 0, 0, 5, 5, PEER_ALIKE },
+		{ "goodbyes", 50, 0, 900, 5, 5, PEER_ALIKE },
+		{ "clients time out", 900, 10, 900, 2000, 8, PEER_OUTLIER },
+		{ "one session of a pool", 900, 800, 900, 2000, 2, PEER_ALIKE },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b;
+		backend_open(&b);
+		for (size_t k = 0; k < SERVERS; k++) {
+			b.rows[k].numbers[HAP_HRSP_5XX] = -1;
+			b.rows[k].numbers[HAP_STOT] = b.rows[k].numbers[HAP_BOUT] = 10;
+		}
+		backend_read(&b);
+		for (size_t k = 0; k < SERVERS; k++) {
+			b.rows[k].numbers[HAP_SMAX] = k == 0 ? rows[i].peak : 1;
+			b.rows[k].numbers[HAP_STOT] += 10;
+			b.rows[k].numbers[HAP_BIN] += rows[i].in;
+			b.rows[k].numbers[HAP_BOUT] += k == 0 ? rows[i].out : rows[i].peers_out;
+		}
+		b.rows[0].numbers[HAP_TTIME] = rows[i].mean_ms;
+		b.ms += 10000;
+		backend_read(&b);
+		if (peers_judge(&b.group, 0).verdict != rows[i].verdict)
+			fail_msg("%s", rows[i].what);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -168,6 +203,7 @@ int main(void)
 		cmocka_unit_test(
 			a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes),
 		cmocka_unit_test(a_slow_server_is_compared_with_its_fastest_peer_in_use),
+		cmocka_unit_test(a_tcp_server_stands_out_if_it_alone_stops_responding),
 		cmocka_unit_test(errors_from_before_the_first_reading_prove_nothing),
 		cmocka_unit_test(an_outlier_stays_one_when_the_clock_is_set),
 	};

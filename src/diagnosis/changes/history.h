@@ -139,6 +139,7 @@ struct history {
 	uint64_t note_turn;
 	int64_t observed_ms; /* the last one, -1: none */
 	int64_t judged_ms; /* when problems were noted or confirmed last, -1: never */
+	bool was_alarmed; /* the status was not OK then; not kept in files */
 	struct keyed rows; /* struct history_row */
 	/* By the index in cluster.proxies of the cluster that was observed last. */
 	struct history_row **by_proxy;

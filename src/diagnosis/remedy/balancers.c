@@ -78,6 +78,9 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 	balancers_put_interference(f, host, EDIT_HAPROXY);
 	if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
 		remedy_put_config_fix(f, host->haproxy->instance, NULL);
+	else if (host->facts->needs_nonlocal_bind)
+		remedy_ask(f, MANUAL_FIX_FILE, "/etc/sysctl.conf", host->name,
+			   remedy_text(f, "set net.ipv4.ip_nonlocal_bind=1 on %s", host->name));
 	/* Pacemaker has a reason, and a problem that names it. */
 	if (is_stopped && is_managed)
 		return;

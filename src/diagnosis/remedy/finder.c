@@ -50,6 +50,8 @@ void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const 
 	const struct network_host *known = host == NULL ? any : host;
 	const char *path =
 		known == NULL ? HAPROXY_CONF : text_or(known->facts->haproxy_conf, HAPROXY_CONF);
+	if (host != NULL && host->facts->haproxy_error != NULL)
+		path = text_or(facts_find_invalid_file(host->facts, f->arena), path);
 	const char *node = host == NULL ? instance : host->name;
 	if (text == NULL)
 		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));

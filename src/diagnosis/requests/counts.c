@@ -72,6 +72,17 @@ size_t requests_count_servers(const struct cluster_proxy *proxy, size_t in_front
 	return servers;
 }
 
+/* The connections that became no session, for a reason that has no counter. */
+static int64_t counts_dropped(const struct served_counts *counts)
+{
+	static const enum requests_count known[] = { SERVED_BEGUN, SERVED_TURNED_AWAY,
+						     SERVED_TURNED_AWAY_LATER, SERVED_TLS_FAILED };
+	int64_t dropped = counts->of[SERVED_DROPPED];
+	for (size_t i = 0; dropped > 0 && i < ARRAY_SIZE(known); i++)
+		dropped -= MIN(MAX(counts->of[known[i]], 0), dropped);
+	return dropped;
+}
+
 struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
 {
 	struct served_counts counts = { .ms = ms };
@@ -84,6 +95,7 @@ struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in
 				     : counts_sum_servers(proxy - servers, servers, whose, column);
 	}
 	requests_bound(&counts);
+	counts.of[SERVED_DROPPED] = counts_dropped(&counts);
 	if (proxy->row->numbers[HAP_HRSP_5XX] < 0) {
 		counts.of[SERVED_REQUESTS] = counts.of[SERVED_BEGUN];
 		counts.of[SERVED_GOOD] =
@@ -315,7 +327,11 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 	counts_note_success(readings, &read, anew);
 	readings->last = read;
 	readings->silent = (struct served_loss){ 0 };
+	readings->is_stalled = false;
 }
+
+/* Fewer open requests may just be slow ones. */
+#define STALLED_LEAST 4
 
 void requests_add_server(struct served_readings *backend, struct served_silence *silence,
 			 const struct hap_row *server, bool comparable)
@@ -340,6 +356,8 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 		*silence = now;
 		return;
 	}
+	backend->is_stalled |= open >= STALLED_LEAST && answered == 0 &&
+			       span_ms < 2 * SERVED_PAUSE_MS && numbers[HAP_LASTSESS] <= 1;
 	/* Those that came in the last second may still be answered. */
 	waiting -= counts_bounded(numbers[HAP_RATE]);
 	/* If no other clients come, a few may poll or upload something. */

@@ -52,7 +52,8 @@
 	X(SERVED_TURNED_AWAY_LATER, OWN, HAP_DSES) /* the same after the handshake */ \
 	X(SERVED_HTTP2_CONNECTIONS, OWN, HAP_HTTP2_CONNECTIONS) \
 	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS) \
-	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */
+	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */ \
+	X(SERVED_DROPPED, OWN, HAP_CONN_TOT) /* requests_count() leaves those that vanished */
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };
@@ -124,6 +125,7 @@ struct served_readings {
 	struct served_counts success;
 	int64_t success_rate; /* until then, per 1000 s; -1: not known */
 	bool never_succeeded; /* `success` is the start of the process */
+	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	struct served_delay delay;
 };
 

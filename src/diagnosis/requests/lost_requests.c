@@ -183,6 +183,17 @@ static const struct served_way ways[] = {
 		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
 	{
+		.code = PROBLEM_CONNECTIONS_DROPPED,
+		.type = HAP_FRONTEND,
+		.lost = { SERVED_DROPPED },
+		.fate = SERVED_REFUSED,
+		.least = 20,
+		.percent = 20,
+		.times = 5,
+		.why = "their connections ended before a session began",
+		.step = "check the frontend's log, accept-proxy in its bind lines, and maxsslconn",
+	},
+	{
 		.code = PROBLEM_REQUESTS_BROKEN,
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_BROKEN, SERVED_HTTP2_CONNECTIONS, SERVED_HTTP2_REQUESTS },
@@ -428,6 +439,9 @@ static struct served_loss lost_requests_count(const struct served_way *way,
 		loss.all += way->lost[i] >= SERVED_TURNED_AWAY
 				    ? requests_more(readings, way->lost[i])
 				    : 0;
+	/* The file of an older version lacks this counter. */
+	if (way->lost[0] == SERVED_DROPPED)
+		lost = requests_more(readings, SERVED_DROPPED);
 	if (way->of == SERVED_ASTRAY)
 		lost = MIN(lost, side->astray);
 	if (way->of == SERVED_MUTE)
@@ -559,6 +573,8 @@ bool requests_are_undecided(const struct served_side *side)
 	const struct served_readings *r = side->readings;
 	if (r == NULL || requests_span_ms(r) < 0 || side->proxy->row->numbers[HAP_RATE] <= 0)
 		return false;
+	if (r->is_stalled && lost_requests_count_hanging(side).lost == 0)
+		return true;
 	if (r->delay.requests > 0 && r->delay.requests < DELAY_LEAST)
 		return true;
 	const int64_t failed = MAX(lost_requests_since_success(r, SERVED_ERRORS),

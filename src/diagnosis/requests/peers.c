@@ -59,8 +59,7 @@ int64_t peers_recent_mean(int64_t mean_before, int64_t requests_before, int64_t 
 
 bool peers_are_comparable(const struct cluster_proxy *backend, size_t count)
 {
-	return count >= 2 && count <= PEERS_MAX && backend->row->numbers[HAP_HRSP_5XX] >= 0 &&
-	       backend->row->numbers[HAP_STOT] > 0;
+	return count >= 2 && count <= PEERS_MAX && backend->row->numbers[HAP_STOT] > 0;
 }
 
 static int64_t peers_number(const struct hap_row *row, enum hap_number number)
@@ -82,6 +81,53 @@ static int64_t peers_others_ms(const struct peer_group *group, size_t server)
 	return least;
 }
 
+static bool peers_is_tcp(const struct hap_row *row)
+{
+	return row->numbers[HAP_HRSP_5XX] < 0;
+}
+
+/* Long TCP sessions are usually those of a pool. They hang if they have piled up on one server,
+ * which has sent less than each of its quick peers. */
+static bool peers_are_sessions_slow(const struct peer_group *group, size_t server, int64_t mean_ms)
+{
+	const struct hap_row *own = group->servers[server].row;
+	for (size_t i = 0; i < group->count; i++) {
+		const struct hap_row *peer = group->servers[i].row;
+		if (i == server || peer->numbers[HAP_STOT] <= 0)
+			continue;
+		if (peer->numbers[HAP_TTIME] > mean_ms / SLOW_TIMES ||
+		    peer->numbers[HAP_SMAX] >= own->numbers[HAP_SMAX] / 2 ||
+		    peer->numbers[HAP_BOUT] <= own->numbers[HAP_BOUT])
+			return false;
+	}
+	return true;
+}
+
+/* A mere goodbye, such as MySQL's, is shorter. */
+#define QUESTION_BYTES 8
+
+/* Nothing counts TCP sessions without a response, but then no byte goes out. */
+static void peers_count_mute(struct peer_readings *r, const struct hap_row *row,
+			     struct peer_counts *now)
+{
+	const int64_t ended = now->requests - r->last.requests;
+	const int64_t in = MAX(row->numbers[HAP_BIN], 0);
+	now->bad[PEER_ERRORS] = r->last.bad[PEER_ERRORS];
+	if (r->bytes_out > 0 && row->numbers[HAP_BOUT] == r->bytes_out &&
+	    in - r->bytes_in >= QUESTION_BYTES * ended)
+		now->bad[PEER_ERRORS] += ended;
+	r->bytes_in = in;
+	r->bytes_out = row->numbers[HAP_BOUT];
+}
+
+static struct peer_counts peers_count_sessions(const struct hap_row *row, int64_t ms)
+{
+	const int64_t unconnected = peers_number(row, HAP_WRETR) + peers_number(row, HAP_WREDIS) +
+				    peers_number(row, HAP_ECON);
+	const int64_t ended = peers_number(row, HAP_STOT) - peers_number(row, HAP_SCUR);
+	return (struct peer_counts){ .ms = ms, .requests = MAX(ended - unconnected, 0) };
+}
+
 static struct peer_counts peers_count(const struct hap_row *row, int64_t ms)
 {
 	int64_t unanswered =
@@ -100,12 +146,14 @@ static struct peer_counts peers_count(const struct hap_row *row, int64_t ms)
 static void peers_count_slow(const struct peer_group *group, size_t server, struct peer_counts *now)
 {
 	struct peer_readings *r = group->readings[server];
-	int64_t mean_ms = peers_number(group->servers[server].row, HAP_RTIME);
+	const struct hap_row *row = group->servers[server].row;
+	int64_t mean_ms = peers_number(row, peers_is_tcp(row) ? HAP_TTIME : HAP_RTIME);
 	int64_t recent_ms = peers_recent_mean(r->mean_ms, r->last.requests, mean_ms, now->requests);
 	now->bad[PEER_SLOW] = r->last.bad[PEER_SLOW];
 	now->slow_ms = r->last.slow_ms;
 	r->mean_ms = mean_ms;
-	if (recent_ms < SLOW_MS)
+	if (recent_ms < SLOW_MS ||
+	    (peers_is_tcp(row) && !peers_are_sessions_slow(group, server, recent_ms)))
 		return;
 	int64_t others_ms = peers_others_ms(group, server);
 	if (others_ms < 0 || recent_ms < SLOW_TIMES * others_ms)
@@ -120,12 +168,16 @@ static void peers_add_server(const struct peer_group *group, size_t server, int6
 			     bool comparable)
 {
 	struct peer_readings *r = group->readings[server];
-	struct peer_counts now = peers_count(group->servers[server].row, ms);
+	const struct hap_row *row = group->servers[server].row;
+	struct peer_counts now =
+		peers_is_tcp(row) ? peers_count_sessions(row, ms) : peers_count(row, ms);
 	bool continues = comparable && r->last.ms > 0 && now.requests >= r->last.requests &&
 			 ms - r->last.ms <= SERVED_OLD_MS;
 	if (!continues)
 		*r = (struct peer_readings){ .base.ms = ms };
 	peers_count_slow(group, server, &now);
+	if (peers_is_tcp(row))
+		peers_count_mute(r, row, &now);
 	for (size_t fault = 0; continues && fault < PEER_FAULT_COUNT; fault++) {
 		int64_t more = now.bad[fault] - r->last.bad[fault];
 		if (more > 0 &&

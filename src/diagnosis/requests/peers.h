@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Compares the servers of an HTTP backend with each other. Pure.
+/* Compares the servers of a backend with each other. In TCP mode, a session counts as a request. Pure.
  *
  * The counters are compared since a common baseline. It follows the readings while no server has many bad responses, and stays where it is
  * once one has: so a fault is not diluted by the healthy time before it. */
@@ -43,6 +43,9 @@ struct peer_readings {
 	/* When a reading last had new bad responses, and the number of requests then; 0: none had. */
 	int64_t bad_ms;
 	int64_t bad_requests;
+	/* In TCP mode, at the last reading; not kept in files. */
+	int64_t bytes_in;
+	int64_t bytes_out;
 };
 
 /* A backend's servers with their readings, which have the same order. */

@@ -122,7 +122,7 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 {
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const int64_t *own = all[row].row->numbers;
-	if (own[HAP_SCUR] < WAITING_LEAST)
+	if (own[HAP_SCUR] < WAITING_LEAST || own[HAP_HRSP_5XX] < 0)
 		return false;
 	const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
 	*waited_ms = kept == NULL || kept->silence.ms < 0 ? 0 : kept->read_ms - kept->silence.ms;
@@ -134,8 +134,10 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 		peers += i != row && other[HAP_STOT] >= own[HAP_STOT] / 2 &&
 			 other[HAP_LASTSESS] >= 0 && other[HAP_LASTSESS] <= *waited_ms / 1000;
 	}
-	/* While requests keep coming, the rule on unanswered requests reports them. */
-	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS && own[HAP_LASTSESS] > *waited_ms / 4000;
+	/* While enough requests keep coming, the rule on unanswered requests reports them. */
+	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
+	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS &&
+	       requests_count_loss(requests_way_find(PROBLEM_ANSWERS_STOPPED), &side).lost == 0;
 }
 
 void rule_server_outlier(struct rule_context *ctx)

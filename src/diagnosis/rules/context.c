@@ -50,7 +50,7 @@ unsigned rules_rank(const struct problem *problem)
 	const unsigned lowest = RULES_RANKS_EACH * problem->severity;
 	if (problem->over)
 		return lowest;
-	if (problem->id == PROBLEM_SOURCE_STALE ||
+	if (problem->id == PROBLEM_SOURCE_STALE || problem->id == PROBLEM_SOURCE_SILENT ||
 	    (problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL))
 		return lowest + 1;
 	return lowest + (problem->basis == BASIS_INFERRED && problem->kind == PROBLEM_LOSS ? 3 : 2);

@@ -118,8 +118,7 @@ static void filesystems_check(struct rule_context *ctx,
 	for (size_t i = 0; ctx->pacemaker_now && section != NULL && i < section->data.mounts->count;
 	     i++) {
 		const struct mount *mount = &section->data.mounts->items[i];
-		unknown = unknown || mount->facts.state == MOUNT_UNKNOWN ||
-			  mount->facts.state == MOUNT_DENIED;
+		unknown = unknown || mounts_is_unknown(&mount->facts);
 		check(ctx, mount);
 	}
 	if (unknown)

@@ -10,6 +10,7 @@
 
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
@@ -76,6 +77,28 @@ static int64_t haproxy_process_rate(const struct hap_info *info, enum hap_proces
 						   : info->numbers[number];
 }
 
+/* Beyond maxsslconn, HAProxy accepts a connection and forgets it. Returns how many it has lost that
+ * way recently, if that matters, on frontends that have been at least half as busy as the limit: a
+ * session with TLS on both sides counts twice. */
+static int64_t haproxy_process_count_dropped(const struct rule_context *ctx, const char *instance,
+					     int64_t limit)
+{
+	struct served_loss loss = { 0 };
+	int64_t peak = 0;
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		if (side->readings == NULL || side->readings->last.of[SERVED_TLS] <= 0 ||
+		    side->proxy->row->type != HAP_FRONTEND ||
+		    !same_text(side->proxy->instance, instance))
+			continue;
+		peak += side->readings->last.of[SERVED_SESSIONS_PEAK];
+		loss.lost += requests_more(side->readings, SERVED_DROPPED);
+		loss.all += requests_more(side->readings, SERVED_BEGUN);
+	}
+	loss.all += loss.lost;
+	return peak >= limit / 2 && requests_loss_severity(&loss) != SEVERITY_OK ? loss.lost : 0;
+}
+
 static void haproxy_process_check_limit(struct rule_context *ctx,
 					const struct snapshot_source *source,
 					const struct process_limit *limit)
@@ -83,7 +106,11 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	const struct hap_info *info = haproxy_process_info(source);
 	int64_t now = haproxy_process_rate(info, limit->now);
 	int64_t most = info->numbers[limit->limit];
-	struct problem *p = most <= 0 || now < most ? NULL : rules_add_source(ctx, source);
+	const int64_t dropped = most > 0 && limit->limit == HAP_PROCESS_MAXSSLCONNS
+					? haproxy_process_count_dropped(ctx, source->instance, most)
+					: 0;
+	struct problem *p =
+		most <= 0 || (now < most && dropped == 0) ? NULL : rules_add_source(ctx, source);
 	if (p == NULL)
 		return;
 	p->of_clients = true;
@@ -91,7 +118,9 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 
 		.name = source->name,
 		.verb = VERB_COLON,
-		.state = "new clients are waiting",
+		.state = dropped > 0
+				 ? rules_text(ctx, "%" PRId64 " new clients were dropped", dropped)
+				 : "new clients are waiting",
 		.why = rules_text(ctx, "limit of %" PRId64 " %s (%s)", most, limit->of,
 				  limit->setting),
 	};

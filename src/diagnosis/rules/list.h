@@ -446,6 +446,10 @@
 	  "MANY DENIED", \
 	  "An HAProxy rule is rejecting far more connections than usual, and there are fewer " \
 	  "successful responses.") \
+	X(rule_requests_lost, PROBLEM_CONNECTIONS_DROPPED, SEVERITY_WARNING, PROBLEM_LESS, \
+	  "CONNS DROPPED", \
+	  "Far more connections than usual end before HAProxy begins a session, and there are " \
+	  "fewer successful responses.") \
 	X(rule_requests_lost, PROBLEM_REQUESTS_BROKEN, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "BAD REQUESTS", \
 	  "HAProxy is receiving far more invalid requests than usual, and there are fewer " \
@@ -513,7 +517,11 @@
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
 	  "A node has been joining the cluster for several minutes. Before Pacemaker 2.1.7, " \
-	  "detecting this requires earlier polls.")
+	  "detecting this requires earlier polls.") \
+	X(rule_source_silent, PROBLEM_SOURCE_SILENT, SEVERITY_WARNING, PROBLEM_UNREAD, \
+	  "NO REPORT", \
+	  "A host's report on its VIPs, file systems, tools or membership is overdue, so " \
+	  "problems there are not detected.")
 
 /* Rules that need a history, and are skipped without one. They run after the others. */
 #define PROBLEM_HISTORY_RULES(X) \

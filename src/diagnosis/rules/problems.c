@@ -418,6 +418,16 @@ static const int64_t *problems_date_applications(struct rule_context *ctx,
 	return since_ms;
 }
 
+static bool problems_has_open_requests(const struct rule_context *ctx)
+{
+	for (size_t i = 0; ctx->history == NULL && i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		if (side->servers > 0 && requests_are_undecided(side))
+			return true;
+	}
+	return false;
+}
+
 struct problems *problems_end(struct rule_context *ctx)
 {
 	assert(ctx->slices.step == STEPS);
@@ -442,6 +452,7 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->skipped_count = ctx->skipped_count;
 	problems->uncounted_first = ctx->uncounted_first;
 	problems->uncounted = ctx->uncounted;
+	problems->has_open_requests = problems_has_open_requests(ctx);
 	judgement_free(ctx);
 	return problems;
 }

@@ -194,9 +194,10 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 	if (host == NULL || host->facts->haproxy != PROCESS_STOPPED)
 		return;
 	p->severity = ctx->rule->severity;
-	p->said.reason = NULL;
+	p->said.reason = network_haproxy_reason(host);
 	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
-	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status", "haproxy");
+	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
+					facts_haproxy_unit(host->facts));
 }
 
 /* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */

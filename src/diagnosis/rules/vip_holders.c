@@ -104,7 +104,7 @@ static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,
 				 "keepalived");
 	if (network_is_haproxy_down(host))
 		return rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
-				 "haproxy");
+				 facts_haproxy_unit(host->facts));
 	return vip_holders_log_step(ctx, host);
 }
 
@@ -179,11 +179,25 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 		vip_holders_relate(ctx, p->hop, &vip->members[i]);
 }
 
+static void vip_holders_add_draft(struct rule_context *ctx, const struct network_vip *vip)
+{
+	struct problem *p = vip_holders_add(ctx, vip, vip->address);
+	if (p == NULL)
+		return;
+	p->basis = vip->basis;
+	p->kind = PROBLEM_DOUBT;
+	p->said.state = "not on any host";
+	p->said.why = "keepalived has probably not been reloaded since keepalived.conf changed";
+	p->advice.first = rules_ask(ctx, "if the change is ready, reload keepalived");
+}
+
 void rule_vip_unheld(struct rule_context *ctx)
 {
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
+		if (vip->basis == BASIS_INFERRED && rules_settles(ctx, vip->address, MOVE_MS))
+			vip_holders_add_draft(ctx, vip);
 		if (vip->holding != HOLDING_NONE)
 			continue;
 		if (vip->vip != CLUSTER_NONE)
@@ -301,10 +315,11 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	p->said = (struct statement){ .name = "HAProxy",
 				      .verb = VERB_IS_NOT,
 				      .state = is_stopped ? "running" : "responding",
+				      .reason = network_haproxy_reason(host),
 				      .place = host->name };
 	p->evidence = vip_holders_evidence(ctx, vip);
-	p->advice.first =
-		rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart", "haproxy");
+	p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
+				    facts_haproxy_unit(host->facts));
 	rules_concern(ctx, p, THING_VIP, vip->address);
 	if (m->holds) {
 		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
@@ -376,6 +391,22 @@ void rule_vrrp_fault(struct rule_context *ctx)
 	}
 }
 
+static const struct remedy_step *vip_holders_check_step(struct rule_context *ctx,
+							const struct network_host *host)
+{
+	const struct names *more = &host->facts->more_confs;
+	const char **words = arena_array(ctx->arena, 2 * more->count + 4, sizeof(*words));
+	size_t count = 0;
+	words[count++] = "haproxy";
+	words[count++] = "-c";
+	for (size_t i = 0; i <= more->count; i++) {
+		words[count++] = "-f";
+		words[count++] = i == 0 ? text_or(host->facts->haproxy_conf, "haproxy.cfg")
+					: more->items[i - 1];
+	}
+	return advice_look(ctx->arena, host->login, words, count);
+}
+
 void rule_haproxy_conf_invalid(struct rule_context *ctx)
 {
 	const struct network *network = network_of(ctx->cluster);
@@ -399,8 +430,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 					 "not restart",
 		};
 		p->evidence = rules_words(ctx, host->name, ": haproxy -c: ", facts->haproxy_error);
-		p->advice.first = rules_look_on(ctx, host->login, "haproxy", "-c", "-f",
-						text_or(facts->haproxy_conf, "haproxy.cfg"));
+		p->advice.first = vip_holders_check_step(ctx, host);
 		p->has_no_effect = facts->haproxy != PROCESS_STOPPED;
 	}
 }

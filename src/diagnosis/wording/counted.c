@@ -115,14 +115,17 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 
 #define HOSTS_NAMED 3
 
-static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker",  "corosync",
-							      "HAProxy",    "file systems",
-							      "keepalived", "haproxy.cfg" };
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker",     "corosync",
+							      "HAProxy",       "file systems",
+							      "keepalived",    "haproxy.cfg",
+							      "open requests", "database writes" };
 
-const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
+const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
+			      struct arena *arena)
 {
-	const struct unchecked found = unchecked_find(cluster);
-	const char *names = NULL;
+	const struct unchecked found = unchecked_find(cluster, problems);
+	const char *items[UNCHECKED_PART_COUNT];
+	struct names names = { items, 0 };
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
 		const char *name = part_names[part];
 		if (!found.parts[part])
@@ -137,9 +140,12 @@ const char *counted_unchecked(const struct cluster *cluster, struct arena *arena
 			name = arena_printf(arena, "%zu of %zu HAProxy instances",
 					    found.other_haproxies,
 					    found.other_haproxies + cluster->instance_count);
-		names = names == NULL ? name : arena_printf(arena, "%s and %s", names, name);
+		items[names.count++] = name;
 	}
-	return names == NULL ? NULL : arena_printf(arena, "%s not checked", names);
+	if (names.count == 0)
+		return NULL;
+	return arena_printf(arena, "%s not checked",
+			    sentence_names_words(&names, names.count, arena));
 }
 
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)
@@ -147,7 +153,8 @@ const char *counted_unchecked_of_all(const struct world *world, struct arena *ar
 	size_t counts[UNCHECKED_PART_COUNT] = { 0 };
 	const char *text = NULL;
 	for (size_t i = 0; i < world->count; i++) {
-		const struct unchecked found = unchecked_find(world->clusters[i].cluster);
+		const struct unchecked found =
+			unchecked_find(world->clusters[i].cluster, world->clusters[i].problems);
 		for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++)
 			counts[part] += found.parts[part];
 	}

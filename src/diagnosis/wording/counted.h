@@ -24,8 +24,9 @@ void counted_servers(struct bytes *out, const struct cluster_counts *counts, int
 /* Appends a summary of the cluster: "3 of 3 nodes online, all 11 instances running, all 9 servers up, quorate". */
 void counted_cluster(struct bytes *out, const struct cluster *cluster);
 
-/* What an OK does not cover: "corosync and HAProxy not checked"; NULL: nothing. `cluster` may be NULL. */
-const char *counted_unchecked(const struct cluster *cluster, struct arena *arena);
+/* What an OK does not cover: "corosync and HAProxy not checked"; NULL: nothing. Both may be NULL. */
+const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
+			      struct arena *arena);
 
 /* The same for several clusters: "corosync not checked in 2, HAProxy in 1". */
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena);

@@ -3,10 +3,13 @@
 
 #include "diagnosis/wording/unchecked.h"
 
+#include "model/application.h"
 #include "model/cluster.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
+#include "model/problem.h"
+#include "model/profile.h"
 
 size_t unchecked_count_haproxies(const struct cluster *cluster)
 {
@@ -19,8 +22,7 @@ size_t unchecked_count_haproxies(const struct cluster *cluster)
 static bool unchecked_has_mount(const struct section *section)
 {
 	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
-		enum mount_state state = section->data.mounts->items[i].facts.state;
-		if (state == MOUNT_UNKNOWN || state == MOUNT_DENIED)
+		if (mounts_is_unknown(&section->data.mounts->items[i].facts))
 			return true;
 	}
 	return false;
@@ -65,7 +67,24 @@ static bool unchecked_reads_idle(const struct cluster *cluster)
 	return has_vip;
 }
 
-struct unchecked unchecked_find(const struct cluster *cluster)
+static bool unchecked_has_database(const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		if (cluster->services[i].is_database)
+			return true;
+	}
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const size_t leaf =
+			cluster_resource_first(cluster, cluster->applications[i].resource);
+		if (leaf != CLUSTER_NONE &&
+		    profile_has(profile_of_agent(cluster->resources[leaf].pcmk->agent),
+				PROFILE_DATABASE))
+			return true;
+	}
+	return false;
+}
+
+struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
 {
 	struct unchecked found = { .other_haproxies = 0 };
 	if (cluster == NULL || cluster->snapshot == NULL)
@@ -75,6 +94,8 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
 	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
+	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
+	found.parts[UNCHECKED_WRITES] = unchecked_has_database(cluster);
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {
@@ -85,12 +106,14 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	return found;
 }
 
-size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
+size_t unchecked_keys(const struct cluster *cluster, const struct problems *problems,
+		      const char *keys[static UNCHECKED_PART_COUNT])
 {
-	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker",  "corosync",
-							       "haproxy",    "filesystems",
-							       "keepalived", "haproxy-conf" };
-	const struct unchecked found = unchecked_find(cluster);
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker",     "corosync",
+							       "haproxy",       "filesystems",
+							       "keepalived",    "haproxy-conf",
+							       "open-requests", "database-writes" };
+	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
 		if (found.parts[part])

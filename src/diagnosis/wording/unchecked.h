@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 struct cluster;
+struct problems;
 
 enum unchecked_part {
 	UNCHECKED_PACEMAKER = 0,
@@ -17,6 +18,8 @@ enum unchecked_part {
 	UNCHECKED_FILESYSTEMS,
 	UNCHECKED_KEEPALIVED,
 	UNCHECKED_HAPROXY_CONF,
+	UNCHECKED_OPEN_REQUESTS,
+	UNCHECKED_WRITES, /* no health check, monitor or probe shows a lock or a quota */
 	UNCHECKED_PART_COUNT
 };
 
@@ -26,11 +29,12 @@ struct unchecked {
 	bool reads_idle; /* the monitored ones get no clients: the VIPs are on other nodes */
 };
 
-/* `cluster` may be NULL. */
-struct unchecked unchecked_find(const struct cluster *cluster);
+/* Both may be NULL. */
+struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems);
 
 /* Fills `keys` with the parts as JSON has them, "haproxy". Returns their number. */
-size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT]);
+size_t unchecked_keys(const struct cluster *cluster, const struct problems *problems,
+		      const char *keys[static UNCHECKED_PART_COUNT]);
 
 /* How many more HAProxy instances Pacemaker runs than are monitored. */
 size_t unchecked_count_haproxies(const struct cluster *cluster);

@@ -19,6 +19,7 @@ struct pacemaker;
 /* X(enumerator, word in recordings) */
 #define MOUNT_STATES(X) \
 	X(MOUNT_UNKNOWN, "unknown") /* not queried, or the query failed */ \
+	X(MOUNT_SILENT, "silent") /* its node could be queried, but has not responded */ \
 	X(MOUNT_DENIED, "denied") /* this user may not query its usage */ \
 	X(MOUNT_MEASURED, "measured") \
 	X(MOUNT_BLOCKED, "blocked") /* statfs(2) did not return in time */ \
@@ -65,6 +66,12 @@ struct mounts mounts_list(const struct pacemaker *pacemaker, const struct cib *c
 
 /* Rounded up, as df(1) does; -1 if there is no limit. */
 int mounts_percent(struct mount_usage usage);
+
+static inline bool mounts_is_unknown(const struct mount_facts *facts)
+{
+	return facts->state == MOUNT_UNKNOWN || facts->state == MOUNT_SILENT ||
+	       facts->state == MOUNT_DENIED;
+}
 
 bool mounts_is_out_of_space(const struct mount_facts *facts);
 bool mounts_is_out_of_inodes(const struct mount_facts *facts);

@@ -63,6 +63,19 @@ const char *facts_haproxy_unit(const struct network_facts *facts)
 	return text_or(facts->haproxy_unit, "haproxy");
 }
 
+/* "parsing [/etc/haproxy/conf.d//api.cfg:14] : unknown keyword" */
+const char *facts_find_invalid_file(const struct network_facts *facts, struct arena *arena)
+{
+	const char *at = strstr(text_or(facts->haproxy_error, ""), "[/");
+	if (at == NULL)
+		return NULL;
+	char *path = arena_strndup(arena, at + 1, strcspn(at + 1, ":]"));
+	char *doubled = strstr(path, "//");
+	if (doubled != NULL)
+		memmove(doubled, doubled + 1, strlen(doubled));
+	return path;
+}
+
 const char *facts_state_name(enum vrrp_state state)
 {
 	return state_words[state];
@@ -213,6 +226,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   facts->haproxy_error);
 	facts_write_each(out, "address", &facts->addresses);
 	facts_write_each(out, "loopback", &facts->loopback);
+	facts_write_each(out, "mac", &facts->macs);
+	facts_write_each(out, "more-conf", &facts->more_confs);
 	facts_write_flags(host_flags, facts, out);
 	if (facts->haproxy_unit != NULL)
 		FIELDS_PUT(out, NULL, "haproxy-unit", facts->haproxy_unit, facts->haproxy_failure);
@@ -241,6 +256,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		FIELDS_PUT(out, NULL, "probe", probe->url, probe->service, NUMBER(probe->works),
 			   probe->reason);
 		facts_write_flags(probe_flags, probe, out);
+		if (probe->mac != NULL)
+			FIELDS_PUT(out, NULL, "sent-to", probe->mac);
 		if (probe->failing_ms > 0)
 			FIELDS_PUT(out, NULL, "failing", NUMBER(probe->failing_ms));
 	}
@@ -260,6 +277,8 @@ struct facts_reader {
 	struct fields line;
 	struct vec addresses; /* const char * */
 	struct vec loopback;
+	struct vec macs;
+	struct vec more_confs;
 	struct vec instances;
 	struct vec vips; /* const char *, of the last instance */
 	struct vec peers;
@@ -374,6 +393,16 @@ static void facts_read_haproxy_unit(struct facts_reader *r)
 	if (name[0] != '-' && strpbrk(name, "/*?[ ") == NULL && strstr(name, ".target") == NULL)
 		r->out->haproxy_unit = facts_text(r, 1);
 	r->out->haproxy_failure = facts_text(r, 2);
+}
+
+static void facts_read_mac(struct facts_reader *r)
+{
+	facts_push_name(r, &r->macs);
+}
+
+static void facts_read_more_conf(struct facts_reader *r)
+{
+	facts_push_name(r, &r->more_confs);
 }
 
 static void facts_read_vip(struct facts_reader *r)
@@ -535,6 +564,14 @@ static void facts_read_failing(struct facts_reader *r)
 	probe->failing_ms = ms;
 }
 
+static void facts_read_sent_to(struct facts_reader *r)
+{
+	if (r->probes.count == 0)
+		return;
+	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
+	probe->mac = facts_text(r, 1);
+}
+
 static void facts_read_flag(const struct facts_flag *flags, const char *word, void *owner)
 {
 	for (; flags->word != NULL; flags++) {
@@ -578,6 +615,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
 		{ "haproxy-unit", 2, facts_read_haproxy_unit },
+		{ "mac", 1, facts_read_mac },
+		{ "more-conf", 1, facts_read_more_conf },
+		{ "sent-to", 1, facts_read_sent_to },
 		{ "edit", 7, facts_read_edit },
 		{ "stopped", 2, facts_read_stopped },
 		{ "dead-unit", 1, facts_read_dead_unit },
@@ -623,6 +663,8 @@ static void facts_finish(struct facts_reader *r)
 	facts_end_proxy(r);
 	out->addresses = facts_move_names(&r->addresses, r->arena);
 	out->loopback = facts_move_names(&r->loopback, r->arena);
+	out->macs = facts_move_names(&r->macs, r->arena);
+	out->more_confs = facts_move_names(&r->more_confs, r->arena);
 	out->instance_count = r->instances.count;
 	out->instances = vec_give(&r->instances, sizeof(*out->instances), r->arena);
 	out->proxy_count = r->proxies.count;
@@ -648,6 +690,8 @@ static void facts_finish(struct facts_reader *r)
 	out->needs = vec_give(&r->needs, sizeof(*out->needs), r->arena);
 	vec_done(&r->addresses);
 	vec_done(&r->loopback);
+	vec_done(&r->macs);
+	vec_done(&r->more_confs);
 	vec_done(&r->dead_units);
 	vec_done(&r->lacks);
 	vec_done(&r->vips);

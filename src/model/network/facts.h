@@ -149,6 +149,7 @@ struct network_probe {
 	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
 	bool is_unreached; /* its connection was neither accepted nor refused */
 	bool is_refused; /* its connection was */
+	const char *mac; /* if it fails: where ARP sends it, as "02:00:5e:00:53:01"; or NULL */
 };
 
 /* One backend depends on another. */
@@ -176,6 +177,7 @@ struct network_facts {
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
 	bool is_silent; /* no `host`, although it has reported before, or its helper is running */
 	struct names addresses; /* of its interfaces, except the loopback */
+	struct names macs; /* of those that have an IPv4 address */
 	struct names
 		loopback; /* those added to the loopback, which several hosts may share (anycast, direct routing) */
 
@@ -192,6 +194,7 @@ struct network_facts {
 	const char *haproxy_failure; /* why that has failed, or NULL */
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
+	struct names more_confs; /* its other files and directories */
 	const char *
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
 	const struct network_proxy *proxies;
@@ -222,6 +225,9 @@ struct network_facts {
 
 /* The unit that starts HAProxy, or else the usual one. */
 const char *facts_haproxy_unit(const struct network_facts *facts);
+
+/* The file that `haproxy_error` names, or NULL. */
+const char *facts_find_invalid_file(const struct network_facts *facts, struct arena *arena);
 
 void facts_write(const struct network_facts *facts, struct bytes *out);
 

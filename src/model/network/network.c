@@ -596,6 +596,15 @@ bool network_is_haproxy_down(const struct network_host *host)
 	return snapshot_is_silent(host->haproxy);
 }
 
+const char *network_haproxy_reason(const struct network_host *host)
+{
+	if (host->facts->haproxy == PROCESS_SUSPENDED)
+		return "suspended";
+	if (host->facts->needs_nonlocal_bind)
+		return "cannot bind its address, and ip_nonlocal_bind is 0";
+	return host->facts->haproxy_failure;
+}
+
 static bool network_is_agent_of(const char *agent, const char *unit)
 {
 	if (agent == NULL || !text_has_prefix_of("systemd:|service:", agent))

@@ -169,7 +169,7 @@ static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena
 	verdict->earlier = verdict_earlier_hits(wc, arena);
 	verdict->text = verdict_qualify(verdict->earlier == NULL ? "no problems at that time"
 								 : "at that time",
-					counted_unchecked(wc->cluster, arena), arena);
+					counted_unchecked(wc->cluster, wc->problems, arena), arena);
 	if (verdict->earlier != NULL)
 		verdict->text = arena_printf(arena, "%s; %s", verdict->text, verdict->earlier);
 }
@@ -196,7 +196,8 @@ static void judge_calm(const struct world_cluster *wc, struct arena *arena, stru
 			verdict_judge_calm_past(wc, arena, verdict);
 		else
 			verdict->text = verdict_qualify(
-				verdict->text, counted_unchecked(wc->cluster, arena), arena);
+				verdict->text, counted_unchecked(wc->cluster, wc->problems, arena),
+				arena);
 		return;
 	}
 	verdict->word = "READING";

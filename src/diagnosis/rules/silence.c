@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The rule on follow-up queries that should be answered and are not. The problems that an answer
+ * would show are missing with it, and that must not look like health. */
+
+#include <string.h>
+
+#include "base/host.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/list.h"
+#include "model/mounts/mounts.h"
+#include "model/network/network.h"
+
+/* Whether another problem says that a host is down, or cannot be read. */
+static bool silence_is_reported(const struct rule_context *ctx, const char *host)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	const size_t node = map_get(&ctx->cluster->names, host);
+	const struct pcmk_node *pcmk = node == MAP_NONE ? NULL : ctx->cluster->nodes[node].pcmk;
+	bool is_any_read = false;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		is_any_read = is_any_read || source->status.state == FETCH_OK;
+		if (source->instance != NULL && host_is_same(source->instance, host) &&
+		    (source->status.state == FETCH_FAILED || source->status.state == FETCH_STALE))
+			return true;
+	}
+	return !is_any_read || (pcmk != NULL && pcmk->online != TRI_TRUE);
+}
+
+static bool silence_has_alarm(const struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (ctx->items[i].severity > SEVERITY_INFO)
+			return true;
+	}
+	return false;
+}
+
+/* A busy host misses a heartbeat now and then. That is reported at once only if it would end an alarm. */
+static void silence_add(struct rule_context *ctx, const char *host, const char *what,
+			const char *reason)
+{
+	const bool has_alarm = silence_has_alarm(ctx);
+	const bool ends_alarm = !has_alarm && ctx->history != NULL && ctx->history->was_alarmed;
+	if ((has_alarm && silence_is_reported(ctx, host)) ||
+	    (!ends_alarm && !rules_settles(ctx, host, ctx->limits->unread_ms)))
+		return;
+	struct problem *p = rules_add(ctx, THING_SOURCE, host);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .name = host,
+				      .verb = VERB_IS_NOT,
+				      .state = rules_words(ctx, "reporting ", what),
+				      .why = "problems there are not detected" };
+	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);
+}
+
+/* The master's state shows in its addresses. A backup's is only in the log. */
+static void silence_check_vrrp(struct rule_context *ctx, const struct network_host *host)
+{
+	const struct network_facts *facts = host->facts;
+	for (size_t i = 0; facts->keepalived == PROCESS_RUNNING && i < facts->instance_count; i++) {
+		const struct vrrp_instance *v = &facts->instances[i];
+		if (v->addresses.count == 0 && v->state == VRRP_FAULT)
+			silence_add(
+				ctx, host->name,
+				rules_words(ctx, "the VIPs of ", v->name, ", which is in FAULT"),
+				"no address was recognized in keepalived.conf");
+		else if (facts->is_log_late &&
+			 (v->addresses.count == 0 ||
+			  !facts_has_address(&facts->addresses, v->addresses.items[0])))
+			silence_add(ctx, host->name, "keepalived's state",
+				    "journalctl has not responded");
+	}
+}
+
+void rule_source_silent(struct rule_context *ctx)
+{
+	const struct snapshot *s = ctx->cluster->snapshot;
+	for (size_t i = 0; i < s->network_count; i++) {
+		const struct snapshot_source *source = &s->network[i];
+		if (source->section != NULL && source->section->data.network->is_silent &&
+		    text_has_prefix(source->name, NETWORK_PREFIX))
+			silence_add(ctx, source->name + strlen(NETWORK_PREFIX),
+				    "its VIPs and daemons", "holter-service-ask has not responded");
+	}
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->host_count; i++)
+		silence_check_vrrp(ctx, &network->hosts[i]);
+	for (size_t i = 0; s->mounts != NULL && i < s->mounts->data.mounts->count; i++) {
+		const struct mount *mount = &s->mounts->data.mounts->items[i];
+		if (mount->facts.state == MOUNT_SILENT)
+			silence_add(ctx, mount->node, "its file systems", mount->facts.reason);
+	}
+	for (size_t i = 0; i < s->tool_count; i++) {
+		const struct snapshot_source *tools = &s->tools[i];
+		if (snapshot_is_silent(tools) ||
+		    (tools->section != NULL && tools->status.state == FETCH_FAILED))
+			silence_add(ctx, tools->name, "its storage and fencing",
+				    tools->status.reason);
+	}
+	/* A single reading does not wait for these. */
+	for (size_t i = 0; i < s->opinion_count; i++) {
+		const struct snapshot_source *opinion = &s->opinions[i];
+		if (opinion->section != NULL && snapshot_is_silent(opinion))
+			silence_add(ctx, opinion->name, "its view of the cluster",
+				    opinion->status.reason);
+	}
+}
