@@ -283,6 +283,7 @@ class Pair(cli_case.Case):
         report = self.report("lb1")
         self.assertIn("haproxy-unit\tedge\tCannot fork.\n", report)
         self.assertNotIn("conf-unchecked", report)
+        self.assertIn("systemctl restart edge", self.holter("do", "haproxy-restart", "lb1", "--preview"))
         self.on("lb1", "echo ' nonsense' >>/etc/haproxy/more/api.cfg")
         self.assertIn("more/api.cfg:2", self.report("lb1"))
 

@@ -336,8 +336,8 @@ static void a_probe_that_fails_now_and_then_degrades_its_service(void **state)
 }
 
 /* A probe of shop has timed out. Each HAProxy has so many connections open, and these last responses took so long. */
-static struct judged judge_timeout(int64_t open, struct history *history, int64_t requests,
-				   int64_t mean_ms)
+static struct judged judge_probe(const char *probe, int64_t open, struct history *history,
+				 int64_t requests, int64_t mean_ms)
 {
 	static const char *const names[] = { "lb1", "lb2" };
 	const int64_t now_ms = BUILDER_NOW_MS + requests * 10;
@@ -357,10 +357,9 @@ static struct judged judge_timeout(int64_t open, struct history *history, int64_
 	struct snapshot *snapshot = builder_snapshot(b);
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		snapshot->sources[i].status.confirmed_ms = now_ms;
-	add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER"));
+	add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER") "mac\t02:00:00:00:00:01\n");
 	add_document(snapshot, "network:lb2", LB2 VRRP("BACKUP"));
-	add_document(snapshot, NETWORK_PROBES,
-		     "probe\thttp://192.0.2.100\tshop\t0\ttimed out\ntimed-out\n");
+	add_document(snapshot, NETWORK_PROBES, probe);
 	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
 	if (history != NULL)
 		history_observe(history, judged.cluster, now_ms);
@@ -370,16 +369,40 @@ static struct judged judge_timeout(int64_t open, struct history *history, int64_
 	return judged;
 }
 
+#define TIMED_OUT "probe\thttp://192.0.2.100\tshop\t0\ttimed out\ntimed-out\n"
+#define REFUSED(port, mac) \
+	"probe\thttp://192.0.2.100:" port "\tshop\t0\tConnection refused\nrefused\nsent-to\t" mac \
+	"\n"
+
+static void a_refusal_that_haproxy_does_not_see_breaks_the_path_at_the_vip(void **state)
+{
+	static const char *const probes[] = { REFUSED("80", "02:00:00:00:00:01"),
+					      REFUSED("80", "02:00:00:00:00:99") };
+	for (size_t i = 0; i < ARRAY_SIZE(probes); i++) {
+		struct judged judged = judge_probe(probes[i], 0, NULL, 100, 1);
+		const struct path *path = judged.problems->path;
+		assert_int_equal(
+			path_hop(path, path_root_cause(path, path_service(path, "shop")))->kind,
+			HOP_VIP);
+		assert_int_equal(judged.problems->items[0].steps.items[0].task,
+				 i == 0 ? MANUAL_UNBLOCK : MANUAL_STOP_INTERFERENCE);
+		judged_done(&judged);
+	}
+	struct judged judged = judge_probe(REFUSED("81", "02:00:00:00:00:01"), 0, NULL, 100, 1);
+	assert_no_problem(&judged, "vip-unreachable");
+	judged_done(&judged);
+}
+
 static void requests_that_do_not_reach_haproxy_are_lost_at_the_vip(void **state)
 {
-	struct judged judged = judge_timeout(0, NULL, 100, 1);
+	struct judged judged = judge_probe(TIMED_OUT, 0, NULL, 100, 1);
 	const struct problem *probe = judged_find(&judged, "probe-failed", "shop");
 	assert_cause(&judged, probe, "vip-unreachable", "192.0.2.100");
 	assert_int_equal(judged.problems->items[0].steps.items[0].task, MANUAL_UNBLOCK);
 	assert_string_equal(judged.problems->items[0].steps.items[0].node, "lb1");
 	judged_done(&judged);
 
-	judged = judge_timeout(5, NULL, 100, 1);
+	judged = judge_probe(TIMED_OUT, 5, NULL, 100, 1);
 	assert_no_problem(&judged, "vip-unreachable");
 	judged_done(&judged);
 }
@@ -388,9 +411,9 @@ static void two_readings_show_that_slow_responses_fail_a_probe(void **state)
 {
 	struct history *history = history_new();
 	history->single = true;
-	struct judged judged = judge_timeout(5, history, 100, 600);
+	struct judged judged = judge_probe(TIMED_OUT, 5, history, 100, 600);
 	judged_done(&judged);
-	judged = judge_timeout(5, history, 200, 1800);
+	judged = judge_probe(TIMED_OUT, 5, history, 200, 1800);
 	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "answers-slow", "shop");
 	judged_done(&judged);
 	history_free(history);
@@ -818,6 +841,7 @@ int main(void)
 		cmocka_unit_test(needs_are_learned_from_connections),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
 		cmocka_unit_test(a_probe_that_fails_now_and_then_degrades_its_service),
+		cmocka_unit_test(a_refusal_that_haproxy_does_not_see_breaks_the_path_at_the_vip),
 		cmocka_unit_test(requests_that_do_not_reach_haproxy_are_lost_at_the_vip),
 		cmocka_unit_test(two_readings_show_that_slow_responses_fail_a_probe),
 		cmocka_unit_test(a_unit_that_dies_in_maintenance_takes_its_service_down),

@@ -174,7 +174,8 @@ static void daemons_kill_suspended(const struct command_input *input, struct pla
 			  host->name);
 		return;
 	}
-	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill", "haproxy", "--signal=KILL");
+	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill",
+		    facts_haproxy_unit(host->facts), "--signal=KILL");
 }
 
 static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
@@ -278,8 +279,8 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	else
 		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
 			  host->name);
-	daemons_add_systemctl(input, plan, "restart", "haproxy")->undo_reason =
-		"a restart cannot be undone";
+	daemons_add_systemctl(input, plan, "restart", facts_haproxy_unit(host->facts))
+		->undo_reason = "a restart cannot be undone";
 	daemons_expect_answer(plan, host);
 	return true;
 }
@@ -323,7 +324,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	if (bundle != NULL)
 		daemons_reload_container(input, plan, bundle);
 	else
-		daemons_add_systemctl(input, plan, "reload", "haproxy");
+		daemons_add_systemctl(input, plan, "reload", facts_haproxy_unit(host->facts));
 	daemons_expect_answer(plan, host);
 	daemons_warn_of_runtime_states(input->cluster, plan, host);
 	plan_note_add(plan, "open connections finish in the old process; weights and limits that "

@@ -252,8 +252,9 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 /* A probe that has timed out twice would have arrived within this time. */
 #define UNREACHED_S 2
 
-/* Whether a HAProxy has neither new nor open connections for a route. */
-static bool broken_hops_is_unreached(const struct rule_context *ctx, uint32_t route)
+/* Whether a HAProxy has no new connections for a route, and none that a probe may be waiting on. */
+static bool broken_hops_is_unreached(const struct rule_context *ctx, uint32_t route,
+				     const struct network_probe *probe)
 {
 	const struct cluster *c = ctx->cluster;
 	const uint32_t frontend = path_needed(ctx->path, route, HOP_FRONTEND);
@@ -264,68 +265,109 @@ static bool broken_hops_is_unreached(const struct rule_context *ctx, uint32_t ro
 	const int64_t *front = c->proxies[path_hop(ctx->path, frontend)->at].row->numbers;
 	const int64_t *back =
 		c->proxies[c->services[path_hop(ctx->path, backend)->at].backend_row].row->numbers;
-	return front[HAP_SCUR] == 0 && front[HAP_RATE] == 0 &&
+	return (probe->is_refused || front[HAP_SCUR] == 0) && front[HAP_RATE] == 0 &&
 	       (back[HAP_STOT] == 0 || back[HAP_LASTSESS] >= UNREACHED_S);
 }
 
 /* The first route of a service, if each has a VIP and none is reached; else PATH_NONE. */
-static uint32_t broken_hops_find_unreached(const struct rule_context *ctx, uint32_t service)
+static uint32_t broken_hops_find_unreached(const struct rule_context *ctx, uint32_t service,
+					   const struct network_probe *probe)
 {
 	PATH_FOREACH_LINK (link, ctx->path, service) {
 		if (path_hop(ctx->path, link->to)->kind == HOP_ROUTE &&
 		    (link->inferred || path_needed(ctx->path, link->to, HOP_VIP) == PATH_NONE ||
 		     path_node_name(ctx->path, link->to) == NULL ||
-		     !broken_hops_is_unreached(ctx, link->to)))
+		     !broken_hops_is_unreached(ctx, link->to, probe)))
 			return PATH_NONE;
 	}
 	return path_needed(ctx->path, service, HOP_ROUTE);
 }
 
-static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t service, uint32_t route,
-				       size_t probe)
+/* Whether other services still get requests through a VIP, so that only a port is blocked. */
+static bool broken_hops_is_vip_used(const struct rule_context *ctx, uint32_t vip,
+				    const struct network_probe *probe)
 {
-	const char *name = path_hop(ctx->path, service)->name;
-	const uint32_t vip = path_needed(ctx->path, route, HOP_VIP);
-	const char *address = path_hop(ctx->path, vip)->name;
-	const char *node = path_node_name(ctx->path, vip);
-	struct problem *p = rules_add(ctx, THING_VIP, address);
-	if (p != NULL) {
-		p->said = (struct statement){
-			.kind = "VIP",
-			.name = address,
-			.verb = VERB_IS,
-			.state = "unreachable",
-			.place = node,
-			.why = rules_words(ctx, "requests for ", name,
-					   " time out before they reach HAProxy"),
-		};
-		p->evidence = rules_words(ctx, ctx->items[probe].evidence, "; haproxy on ", node,
-					  ": ", name, " scur=0 rate=0");
-		broken_hops_ask_unblock(ctx, p, node);
-	} else {
-		p = rules_added(ctx, address);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		PATH_FOREACH_LINK (link, ctx->path, *service) {
+			if (path_needed(ctx->path, link->to, HOP_VIP) == vip &&
+			    !broken_hops_is_unreached(ctx, link->to, probe))
+				return true;
+		}
 	}
-	if (p == NULL)
-		return;
-	rules_concern(ctx, p, THING_BACKEND, name);
-	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, name));
+	return false;
 }
 
+static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem *p,
+					const struct network_probe *probe, const char *node)
+{
+	p->said = (struct statement){
+		.kind = "VIP",
+		.name = p->subject,
+		.verb = VERB_IS,
+		.state = "unreachable",
+		.place = node,
+		.why = rules_words(ctx, "requests for ", probe->service,
+				   probe->is_refused ? " are refused" : " time out",
+				   " before they reach HAProxy"),
+	};
+	p->evidence =
+		rules_words(ctx, "probe: ", probe->url, ": ", text_or(probe->reason, "failed"),
+			    "; haproxy on ", node, ": ", probe->service, " rate=0");
+	if (!network_is_probe_diverted(ctx->cluster, probe, ctx->scratch)) {
+		broken_hops_ask_unblock(ctx, p, node);
+		return;
+	}
+	p->said.then = rules_words(ctx, "ARP resolves it to another host, ", probe->mac);
+	remedy_add(&p->steps, ctx->arena,
+		   remedy_manual(MANUAL_STOP_INTERFERENCE, p->subject, NULL,
+				 rules_words(ctx, "find the host with MAC ", probe->mac,
+					     ", and remove ", p->subject,
+					     " from it unless it is a router")));
+	broken_hops_ask_unblock(ctx, p, node);
+}
+
+static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
+				       const struct network_probe *probe)
+{
+	const uint32_t vip = path_needed(ctx->path, route, HOP_VIP);
+	const char *address = path_hop(ctx->path, vip)->name;
+	struct problem *p = rules_add(ctx, THING_VIP, address);
+	if (p != NULL)
+		broken_hops_explain_blocked(ctx, p, probe, path_node_name(ctx->path, vip));
+	else
+		p = rules_added(ctx, address);
+	if (p == NULL)
+		return;
+	const uint32_t broken = broken_hops_is_vip_used(ctx, vip, probe)
+					? path_needed(ctx->path, route, HOP_FRONTEND)
+					: vip;
+	path_hop(ctx->path, broken)->fault = FAULT_UNREACHABLE;
+	hops_attach(ctx, p, broken);
+	rules_concern(ctx, p, THING_BACKEND, probe->service);
+}
+
+/* An open frontend refuses nothing, so a refusal at its address comes from somewhere else. */
 static void broken_hops_check_proxied(struct rule_context *ctx)
 {
 	const struct network *network = network_of(ctx->cluster);
+	const size_t count = ctx->count;
 	for (size_t i = 0; i < network->probe_count; i++) {
 		const struct network_probe *probe = &network->probes[i];
 		const uint32_t service = path_service(ctx->path, probe->service);
-		if (!probe->has_timed_out || service == PATH_NONE)
+		const bool is_lost =
+			probe->has_timed_out ||
+			(probe->is_refused && network_is_probe_bound(network, probe, ctx->scratch));
+		if (!is_lost || service == PATH_NONE)
 			continue;
-		const uint32_t route = broken_hops_find_unreached(ctx, service);
+		const uint32_t route = broken_hops_find_unreached(ctx, service, probe);
 		const size_t problem =
 			hops_on(ctx, HOP_BACKEND, probe->service, PROBLEM_PROBE_FAILED);
 		if (route != PATH_NONE && problem != PROBLEM_NO_CAUSE &&
 		    causality_predict(ctx, &ctx->items[problem]) == PROBLEM_NO_CAUSE)
-			broken_hops_report_blocked(ctx, service, route, problem);
+			broken_hops_report_blocked(ctx, route, probe);
 	}
+	if (ctx->count > count)
+		path_solve(ctx->path);
 }
 
 void rule_vip_unreachable(struct rule_context *ctx)

@@ -94,6 +94,8 @@ struct rule_haproxy {
 	size_t free_slot_count;
 	size_t free_slot_cap;
 	struct map free_slots_of; /* by backend */
+	struct map outdated; /* the instances that no longer respond */
+	struct map current; /* if there are any: the backends and frontends of the others */
 	struct served_side *sides; /* frontends and backends */
 	size_t side_count;
 	size_t side_cap;

@@ -478,8 +478,8 @@
 	  "This is a warning if it fails intermittently.") \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
-	  "A host has the VIP of a service, but a probe's connections are neither accepted " \
-	  "nor refused, or time out without reaching HAProxy.") \
+	  "A host has the VIP of a service, but a probe's connections do not reach it, or do not " \
+	  "reach its HAProxy.") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.") \

@@ -314,7 +314,8 @@ void rule_requests_lost(struct rule_context *ctx)
 	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->proxy->row->type != way->type)
+		if (side->proxy->row->type != way->type ||
+		    proxy_views_is_outdated(ctx, side->proxy))
 			continue;
 		const struct served_loss loss = requests_count_loss(way, side);
 		size_t first = loss.all == 0 ? i

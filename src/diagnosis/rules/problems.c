@@ -164,6 +164,8 @@ static void judgement_free(struct rule_context *ctx)
 	map_done(&ctx->resources.failures);
 	map_done(&ctx->impact.named_down);
 	map_done(&ctx->haproxy.free_slots_of);
+	map_done(&ctx->haproxy.outdated);
+	map_done(&ctx->haproxy.current);
 	arena_free(ctx->scratch);
 	free(ctx);
 }
@@ -341,6 +343,7 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 	resource_facts_prepare_leaves,
 	resource_facts_prepare_remotes,
 	resource_facts_prepare_failures,
+	proxy_views_find_outdated,
 	proxy_views_prepare,
 	lost_requests_prepare,
 	service_path_prepare,

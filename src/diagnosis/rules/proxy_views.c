@@ -37,11 +37,38 @@ static struct sighting proxy_views_first_sighting(struct rule_context *ctx, cons
 	};
 }
 
+void proxy_views_find_outdated(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	if (ctx->haproxy_now)
+		return;
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->instance != NULL &&
+		    (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
+			map_add(&ctx->haproxy.outdated, source->instance, i);
+	}
+	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
+		const struct cluster_proxy *proxy = &c->proxies[i];
+		if (proxy->service == 0 &&
+		    map_get(&ctx->haproxy.outdated, proxy->instance) == MAP_NONE)
+			map_add(&ctx->haproxy.current, proxy->row->proxy, i);
+	}
+}
+
+bool proxy_views_is_outdated(const struct rule_context *ctx, const struct cluster_proxy *proxy)
+{
+	return !ctx->haproxy_now && map_get(&ctx->haproxy.outdated, proxy->instance) != MAP_NONE &&
+	       map_get(&ctx->haproxy.current, proxy->row->proxy) != MAP_NONE;
+}
+
 void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
 		       size_t row)
 {
 	const char *instance = ctx->cluster->proxies[row].instance;
 	size_t known = map_get(&sightings->subjects, subject);
+	if (proxy_views_is_outdated(ctx, &ctx->cluster->proxies[row]))
+		return;
 	if (known == MAP_NONE) {
 		sightings->items = arena_grow(ctx->scratch, sightings->items, sightings->count,
 					      &sightings->cap, sizeof(*sightings->items));
@@ -64,7 +91,8 @@ const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct s
 					      const char *subject, size_t row, size_t amount)
 {
 	size_t known = map_get(&sightings->subjects, subject);
-	if (known != MAP_NONE && amount < sightings->items[known].amount)
+	if (proxy_views_is_outdated(ctx, &ctx->cluster->proxies[row]) ||
+	    (known != MAP_NONE && amount < sightings->items[known].amount))
 		return NULL;
 	if (known != MAP_NONE && amount > sightings->items[known].amount)
 		sightings->items[known] = proxy_views_first_sighting(ctx, subject, row);
@@ -178,6 +206,8 @@ static const char *proxy_views_find_stopped(const struct rule_context *ctx, size
 
 struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
+	if (proxy_views_is_outdated(ctx, proxy))
+		return NULL;
 	const struct thing about = proxy_views_thing(ctx, proxy);
 	const size_t row = (size_t)(proxy - ctx->cluster->proxies);
 	if (path_server(ctx->path, row) != PATH_NONE)

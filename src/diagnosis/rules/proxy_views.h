@@ -82,3 +82,8 @@ struct problem *proxy_views_add_row(struct rule_context *ctx, size_t row);
 
 /* Notes that a problem concerns a server, by its index in cluster.proxies, and so the server's node. */
 void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, size_t row);
+
+/* Whether a row is from the last reading of a HAProxy that no longer responds, while another one
+ * reports the same proxy. Such a row makes no problem. */
+bool proxy_views_is_outdated(const struct rule_context *ctx, const struct cluster_proxy *proxy);
+void proxy_views_find_outdated(struct rule_context *ctx);

@@ -445,6 +445,24 @@ const char *network_probe_address(const struct network_probe *probe, struct aren
 	return network_url_endpoint(probe->url, arena).address;
 }
 
+bool network_is_probe_bound(const struct network *network, const struct network_probe *probe,
+			    struct arena *arena)
+{
+	const struct network_endpoint to = network_url_endpoint(probe->url, arena);
+	return network_find_backend(network, to.address, to.port) != NULL;
+}
+
+bool network_is_probe_diverted(const struct cluster *cluster, const struct network_probe *probe,
+			       struct arena *arena)
+{
+	const struct network_vip *vip =
+		network_find_vip(cluster, network_probe_address(probe, arena));
+	if (probe->mac == NULL || vip == NULL || vip->holding != HOLDING_ONE)
+		return false;
+	const struct names *macs = &vip->holder->facts->macs;
+	return macs->count > 0 && !text_is_among(macs->items, macs->count, probe->mac);
+}
+
 static const char *network_name_probe(const struct network_join *join, const char *url)
 {
 	const struct network_endpoint to = network_url_endpoint(url, join->arena);

@@ -91,6 +91,14 @@ const char *network_holder_name(const struct network_vip *vip);
 /* The IP address that a probe connects to; NULL: it has a host name. */
 const char *network_probe_address(const struct network_probe *probe, struct arena *arena);
 
+/* Whether haproxy.cfg binds the address and port of a probe. */
+bool network_is_probe_bound(const struct network *network, const struct network_probe *probe,
+			    struct arena *arena);
+
+/* Whether ARP sends a failing probe to another host than the only holder of its VIP. */
+bool network_is_probe_diverted(const struct cluster *cluster, const struct network_probe *probe,
+			       struct arena *arena);
+
 /* The host of a HAProxy instance, or NULL. */
 const struct network_host *network_find_host(const struct cluster *cluster, const char *instance);
 
