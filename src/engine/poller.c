@@ -50,7 +50,7 @@ struct poller {
 
 /* Never more than half of the time is spent reading. */
 #define COST 2
-/* HAProxy lists so many rows within milliseconds. */
+/* HAProxy lists so many rows within milliseconds. The cost of a user's command is unknown. */
 #define SMALL_ROWS 1000
 /* Repeated readings leave the cluster's own processes the first turn. */
 #define NICE 5
@@ -387,8 +387,9 @@ static void poller_set_section(struct poller *poller, struct section *section)
 	const struct collector *collector = collector_for(section->kind);
 	poller->timing.untold =
 		collector->goes_on_untold != NULL && collector->goes_on_untold(section);
-	poller->timing.is_small =
-		section->kind == SECTION_HAPROXY && section->data.haproxy->row_count <= SMALL_ROWS;
+	poller->timing.is_small = section->kind == SECTION_HAPROXY &&
+				  poller->source.kind != SOURCE_EXEC &&
+				  section->data.haproxy->row_count <= SMALL_ROWS;
 	section_unref(poller->section);
 	poller->section = section;
 	poller->source.last = section;

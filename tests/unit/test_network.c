@@ -474,14 +474,15 @@ static void a_silent_host_is_named_where_keepalived_is_in_use(void **state)
 	struct arena *arena = arena_new();
 	struct judged judged = judge_pair(LB1 HOLDS VRRP("MASTER"), "", "");
 	assert_string_equal(counted_unchecked(judged.cluster, judged.problems, arena),
-			    "keepalived on lb2 not checked");
+			    "keepalived on lb2 and database writes not checked");
 	judged_done(&judged);
 	judged = judge_pair(LB1, "", "");
-	assert_null(counted_unchecked(judged.cluster, judged.problems, arena));
+	assert_string_equal(counted_unchecked(judged.cluster, judged.problems, arena),
+			    "database writes not checked");
 	judged_done(&judged);
 	judged = judge_pair("", "", "");
 	assert_string_equal(counted_unchecked(judged.cluster, judged.problems, arena),
-			    "keepalived on lb1 and lb2 not checked");
+			    "keepalived on lb1 and lb2 and database writes not checked");
 	judged_done(&judged);
 	arena_free(arena);
 }

@@ -544,7 +544,9 @@ static void an_idle_haproxy_says_nothing_of_the_one_in_use(void **state)
 				 holder == 0 ? HOP_OK : HOP_UNKNOWN);
 		const char *words =
 			counted_unchecked(built.cluster, built.problems, built.problems->arena);
-		assert_int_equal(strstr(words, "active HAProxy not checked") != NULL, holder == 1);
+		assert_int_equal(strstr(words, "active HAProxy and database writes not checked") !=
+					 NULL,
+				 holder == 1);
 		built_done(&built);
 	}
 }

@@ -793,8 +793,8 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	assert_non_null(strstr(dump.data, "(last 24h): 2 critical, 1 warning, all resolved"));
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
-	assert_non_null(strstr(
-		verdict, "at that time; active HAProxy not checked; users were affected at "));
+	assert_non_null(strstr(verdict, "at that time; users were affected at "));
+	assert_non_null(strstr(verdict, "; active HAProxy and database writes not checked"));
 	assert_non_null(strstr(verdict, ", possibly also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
 	assert_non_null(strstr(users, "impact requests to web may have failed"));

@@ -173,10 +173,10 @@ void rule_node_servers(struct rule_context *ctx)
 		ctx->run.state =
 			arena_array(ctx->scratch, c->node_count, sizeof(struct node_servers));
 	for (size_t i; slices_next(&ctx->slices, c->odd_proxy_count + c->node_count, &i);) {
-		if (i < c->odd_proxy_count)
-			servers_note_down(ctx, ctx->run.state, c->odd_proxies[i]);
-		else
+		if (i >= c->odd_proxy_count)
 			servers_check_node(ctx, ctx->run.state, i - c->odd_proxy_count);
+		else if (!proxy_views_is_outdated(ctx, &c->proxies[c->odd_proxies[i]]))
+			servers_note_down(ctx, ctx->run.state, c->odd_proxies[i]);
 	}
 }
 

@@ -40,14 +40,17 @@ static bool silence_has_alarm(const struct rule_context *ctx)
 	return false;
 }
 
+static bool silence_would_end_alarm(const struct rule_context *ctx)
+{
+	return ctx->history != NULL && ctx->history->was_alarmed && !silence_has_alarm(ctx);
+}
+
 /* A busy host misses a heartbeat now and then. That is reported at once only if it would end an alarm. */
 static void silence_add(struct rule_context *ctx, const char *host, const char *what,
 			const char *reason)
 {
-	const bool has_alarm = silence_has_alarm(ctx);
-	const bool ends_alarm = !has_alarm && ctx->history != NULL && ctx->history->was_alarmed;
-	if ((has_alarm && silence_is_reported(ctx, host)) ||
-	    (!ends_alarm && !rules_settles(ctx, host, ctx->limits->unread_ms)))
+	if ((silence_has_alarm(ctx) && silence_is_reported(ctx, host)) ||
+	    (!silence_would_end_alarm(ctx) && !rules_settles(ctx, host, ctx->limits->unread_ms)))
 		return;
 	struct problem *p = rules_add(ctx, THING_SOURCE, host);
 	if (p == NULL)
@@ -102,6 +105,11 @@ void rule_source_silent(struct rule_context *ctx)
 		    (tools->section != NULL && tools->status.state == FETCH_FAILED))
 			silence_add(ctx, tools->name, "its storage and fencing",
 				    tools->status.reason);
+	}
+	/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
+	for (size_t i = 0; i < s->source_count; i++) {
+		if (snapshot_is_silent(&s->sources[i]) && silence_would_end_alarm(ctx))
+			silence_add(ctx, s->sources[i].name, "its status", "");
 	}
 	/* A single reading does not wait for these. */
 	for (size_t i = 0; i < s->opinion_count; i++) {

@@ -167,11 +167,11 @@ static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena
 				    struct verdict *verdict)
 {
 	verdict->earlier = verdict_earlier_hits(wc, arena);
-	verdict->text = verdict_qualify(verdict->earlier == NULL ? "no problems at that time"
-								 : "at that time",
-					counted_unchecked(wc->cluster, wc->problems, arena), arena);
+	const char *text = "no problems at that time";
 	if (verdict->earlier != NULL)
-		verdict->text = arena_printf(arena, "%s; %s", verdict->text, verdict->earlier);
+		text = arena_printf(arena, "at that time; %s", verdict->earlier);
+	verdict->text =
+		verdict_qualify(text, counted_unchecked(wc->cluster, wc->problems, arena), arena);
 }
 
 /* What is known where nothing is wrong. */
