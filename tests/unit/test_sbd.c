@@ -149,9 +149,8 @@ static void a_slot_is_cleared_on_each_device_with_a_message(UNUSED void **state)
 	scene.oslo2->online = TRI_FALSE;
 	scene.oslo2->expected_up = TRI_FALSE;
 	scene_judge(&scene, uncleared, NULL);
-	assert_string_equal(
-		problem_otherwise_command(&scene_find(&scene, PROBLEM_NODE_OFFLINE, "oslo2")),
-		clear);
+	const struct problem found = scene_find(&scene, PROBLEM_NODE_OFFLINE, "oslo2");
+	assert_string_equal(problem_otherwise_command(&found), clear);
 	scene_done(&scene);
 }
 
@@ -164,9 +163,9 @@ static void the_slot_of_a_node_that_is_being_fenced_is_left_alone(UNUSED void **
 		else
 			builder_fencing(scene.builder, "oslo2", "pending");
 		scene_judge(&scene, uncleared, NULL);
-		assert_string_equal(
-			problem_command(&scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2")),
-			"stonith_admin --list oslo2");
+		const struct problem found =
+			scene_find(&scene, PROBLEM_NODE_NOT_FENCEABLE, "oslo2");
+		assert_string_equal(problem_command(&found), "stonith_admin --list oslo2");
 		scene_done(&scene);
 	}
 }
