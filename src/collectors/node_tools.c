@@ -46,6 +46,10 @@ static const char script[] =
 	"printf \"" MARK "drbd-log\\n\"; dmesg 2>/dev/null | "
 	"grep -e drbd_sync_handshake: -e \"Split-Brain detected\" | tail -n 200; "
 	"printf \"\\n" MARK "end 0\\n\"; fi; "
+	"if ps -C corosync >/dev/null 2>&1; then "
+	"run corosync 5 corosync-cmapctl totem.crypto_ totem.secauth runtime.members.; "
+	"a=/etc/corosync/authkey; if [ -r $a ]; then "
+	"printf \"" MARK "authkey %.16s\\n\" \"$(sha256sum <$a)\"; fi; fi; "
 	"run qdevice 5 corosync-qdevice-tool -sv; "
 	"for w in /sys/class/watchdog/*; do if [ -r \"$w/state\" ]; then "
 	"printf \"" MARK "watchdog %s, %s\\n\" \"$(cat \"$w/identity\")\" \"$(cat \"$w/state\")\"; "
@@ -206,6 +210,8 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 		drbd_read_log(text, b->arena, b->tools);
 	else if (text_has_prefix(what, "mariadb ") && !failed)
 		node_tools_read_replica(b, what + strlen("mariadb "), text);
+	else if (strcmp(what, "corosync") == 0)
+		b->tools->totem = failed ? NULL : node_tools_totem_read(text, b->arena);
 	else if (failed)
 		node_tools_add_error(b, what, words);
 	else if (strcmp(what, "drbd") == 0)
@@ -237,6 +243,8 @@ static bool node_tools_read_fact(struct build *b, const char *line)
 {
 	if (text_has_prefix(line, "node "))
 		b->tools->node = arena_strdup(b->arena, line + strlen("node "));
+	else if (text_has_prefix(line, "authkey "))
+		b->tools->key_digest = arena_strdup(b->arena, line + strlen("authkey "));
 	else if (text_has_prefix(line, "offset "))
 		b->offset = arena_strdup(b->arena, line + strlen("offset "));
 	else if (text_has_prefix(line, "sbd-devices "))

@@ -11,12 +11,14 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/io/io.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "model/application.h"
 #include "model/cluster.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
+#include "model/tri.h"
 
 /* How long an action waits for tools, and how long a single reading does. */
 #define ACTION_WAIT_MS  3000
@@ -37,6 +39,7 @@ struct opinions {
 	size_t host_cap;
 	bool wanted; /* false: not asked yet */
 	bool given_up;
+	bool misses_live_node; /* see opinions_misses_live_node() */
 	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
 	int64_t wanted_ms; /* monotonic: since when they are wanted */
 	int64_t late_ms; /* monotonic: when the wait for the last refresh ends; 0: it has */
@@ -199,12 +202,42 @@ void opinions_allow_peers(struct opinions *opinions)
 		opinions->adds_peers = true;
 }
 
+static bool opinions_is_connected(const struct opinions *opinions, const char *node)
+{
+	for (size_t i = 0; node != NULL && i < opinions->host_count; i++) {
+		if (host_is_same(host_name(opinions->hosts[i]), node))
+			return io_host_is_up(opinions->polling.io, opinions->hosts[i]);
+	}
+	return false;
+}
+
+/* Whether a node is offline although holter is logged in to it. Its own corosync may know why. */
+static bool opinions_misses_live_node(const struct opinions *opinions,
+				      const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct section *section = snapshot->sources[i].section;
+		if (section == NULL || section->kind != SECTION_PACEMAKER)
+			continue;
+		for (size_t n = 0; n < section->data.pacemaker->node_count; n++) {
+			const struct pcmk_node *node = &section->data.pacemaker->nodes[n];
+			if (node->type == PCMK_NODE_MEMBER && node->online == TRI_FALSE &&
+			    opinions_is_connected(opinions, node->name))
+				return true;
+		}
+	}
+	return false;
+}
+
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct opinions *opinions = asked;
-	if (opinions->section == SECTION_TOOLS)
-		node_tools_list_sockets(snapshot, opinions->sockets, sizeof(opinions->sockets));
-	if (opinions->wanted || opinions->given_up || !node_tools_are_wanted(snapshot))
+	if (opinions->section != SECTION_TOOLS)
+		return;
+	node_tools_list_sockets(snapshot, opinions->sockets, sizeof(opinions->sockets));
+	opinions->misses_live_node = opinions_misses_live_node(opinions, snapshot);
+	if (opinions->wanted || opinions->given_up ||
+	    !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))
 		return;
 	opinions->wanted = true;
 	opinions->wanted_ms = clock_mono_ms();
@@ -232,7 +265,7 @@ static void opinions_joined(void *asked, const struct cluster *cluster)
 		return;
 	const bool is_behind = opinions_is_replica_behind(cluster);
 	for (size_t i = 0; i < opinions->count; i++)
-		poller_set_looked_at(opinions->pollers[i], is_behind);
+		poller_set_looked_at(opinions->pollers[i], is_behind || opinions->misses_live_node);
 }
 
 static void opinions_clock_set(void *asked)

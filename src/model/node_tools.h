@@ -119,6 +119,14 @@ struct mariadb_replica {
 	int64_t error; /* the number of the error that stopped the thread; 0: none */
 };
 
+/* What a running corosync has loaded, and whom it sees. */
+struct totem_state {
+	const char *cipher; /* "none", "aes256" */
+	const char *hash;
+	const int64_t *members; /* their ids, including its own */
+	size_t member_count;
+};
+
 struct node_tools {
 	const char *node; /* its own name */
 	const struct drbd_resource *drbd;
@@ -129,6 +137,8 @@ struct node_tools {
 	size_t sbd_count;
 	const char *watchdog; /* "iTCO_wdt, active"; NULL: the kernel reports none */
 	const struct qdevice_state *qdevice; /* NULL: there is none, or it did not answer */
+	const struct totem_state *totem; /* NULL: corosync is not running, or did not respond */
+	const char *key_digest; /* of /etc/corosync/authkey, only to compare; NULL: unreadable */
 	const struct booth_ticket *tickets;
 	size_t ticket_count;
 	const struct booth_peer *sites;

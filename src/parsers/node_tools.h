@@ -48,3 +48,6 @@ bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena
 bool node_tools_sbd_read_list(char *text, struct arena *arena, struct sbd_device *out,
 			      struct error *err);
 bool node_tools_sbd_read_dump(char *text, struct sbd_device *out, struct error *err);
+
+/* Reads the output of corosync-cmapctl, and overwrites it. NULL if it lists no member. */
+const struct totem_state *node_tools_totem_read(char *text, struct arena *arena);

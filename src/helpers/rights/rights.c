@@ -31,6 +31,8 @@ static const struct {
 	  ";]+)*)?" },
 	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cfgtool", "-s" },
+	{ RIGHTS_STATUS, "corosync-cmapctl",
+	  "totem\\.crypto_ totem\\.secauth runtime\\.members\\." },
 	{ RIGHTS_READ, "crm_mon", "--one-shot --inactive --output-as=xml" },
 	{ RIGHTS_READ, "crm_mon",
 	  "--one-shot --inactive --output-as=xml --exclude=operations,failcounts" },
