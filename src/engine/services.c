@@ -28,6 +28,7 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/profile.h"
+#include "model/roles.h"
 #include "model/server_state.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
@@ -153,6 +154,28 @@ static bool services_find_host(const struct services_asked *asked, const char *h
 		return true;
 	bool by_name = asked->wanted != NULL && asked->options.live;
 	*host = by_name && host_check(node, strlen(node), NULL) ? node : NULL;
+	return *host != NULL;
+}
+
+/* The host that has sent a network report for a node, or NULL. */
+static const struct network_host *services_find_reporter(const struct cluster *cluster, size_t node)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network->hosts[i].node == node)
+			return &network->hosts[i];
+	}
+	return NULL;
+}
+
+/* As services_find_host(), also if the host is listed by an address or an ssh alias. */
+static bool services_find_login(const struct services_asked *asked, const char *here,
+				const struct cluster *cluster, size_t node, const char **host)
+{
+	if (services_find_host(asked, here, cluster->nodes[node].name, host))
+		return true;
+	const struct network_host *reporter = services_find_reporter(cluster, node);
+	*host = reporter == NULL ? NULL : reporter->login;
 	return *host != NULL;
 }
 
@@ -339,10 +362,15 @@ static void services_append_server(const struct services_asked *asked,
 	const char *own = row->texts[HAP_ADDR];
 	const char *checked = service_check_address(server, question->arena);
 	struct bytes *out = &question->text;
+	/* A backend that selects a role is named after that, and not after its unit. */
+	const char *units =
+		backend == NULL || roles_manager(backend) == NULL ? NULL : backend->profile->units;
+	const char *name = units == NULL
+				   ? row->proxy
+				   : arena_strndup(question->arena, units, strcspn(units, "|"));
 	if (!services_begin_line(question, own))
 		return;
-	services_append_port(asked, row, service_notes_find(asked->notes, node, own), row->proxy,
-			     out);
+	services_append_port(asked, row, service_notes_find(asked->notes, node, own), name, out);
 	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
 		service_ask_word(out, "http", "yes");
 	if (checked != NULL) {
@@ -500,7 +528,7 @@ static void services_follow_nodes(struct services_asked *asked, const struct clu
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		const char *host;
-		if (node->server_count > 0 && services_find_host(asked, here, node->name, &host))
+		if (node->server_count > 0 && services_find_login(asked, here, cluster, i, &host))
 			key = hash_mix(key, hash_bytes(node->name, strlen(node->name)));
 	}
 	if (key == asked->key)
@@ -511,7 +539,7 @@ static void services_follow_nodes(struct services_asked *asked, const struct clu
 		const struct cluster_node *node = &cluster->nodes[i];
 		const char *host;
 		if (node->server_count > 0 && services_has_wanted(asked, cluster, node) &&
-		    services_find_host(asked, here, node->name, &host))
+		    services_find_login(asked, here, cluster, i, &host))
 			services_add_node(asked, node->name, host);
 	}
 }
@@ -524,6 +552,20 @@ static void services_follow_suspects(const struct services_asked *asked,
 		if (services_is_suspect(asked, cluster->proxies[found->servers[i]].row))
 			node->down = hash_mix(node->down, found->servers[i]) | 1;
 	}
+}
+
+/* Patroni declines a check in the same way after its PostgreSQL has died. Its host notices. */
+static uint64_t services_hash_listener(uint64_t hash, const struct cluster *cluster,
+				       const struct cluster_proxy *server)
+{
+	const struct network_host *host = services_find_reporter(cluster, server->node);
+	const int port = names_address_port(server->row->texts[HAP_ADDR]);
+	for (size_t i = 0; host != NULL && i < host->facts->listener_count; i++) {
+		const struct network_listener *listener = &host->facts->listeners[i];
+		if (listener->at.port == port && listener->state != LISTENER_UNKNOWN)
+			hash = hash_mix(hash, listener->state);
+	}
+	return hash;
 }
 
 /* Notes which servers of each node are down or suspect. */
@@ -546,6 +588,9 @@ static void services_follow_servers(const struct services_asked *asked,
 			continue;
 		/* A standby is DOWN before and after it dies: only the result of its check changes. */
 		node->down = hash_mix(node->down, triage_fails_to_connect(proxy->row));
+		if (proxy->service != 0 &&
+		    purpose_selects_role(cluster->services[proxy->service - 1].purpose))
+			node->down = services_hash_listener(node->down, cluster, proxy);
 		/* The port of its check becomes known later. */
 		node->down = hash_mix(
 			node->down, proxy->state == NULL ? 0 : (uint64_t)proxy->state->check_port);

@@ -201,9 +201,7 @@ enum holder unit_processes_judge(const char *unit, char *pids, const char *inode
 {
 	struct vec all = { 0 };
 	/* Patroni detaches its PostgreSQL, and may start it at any time. */
-	const struct profile *profile = profile_of_unit(unit);
-	if (*pids == '\0' ||
-	    (profile != NULL && profile->manager != NULL && profile->manager->child != NULL))
+	if (*pids == '\0' || profile_child_of_unit(unit) != NULL)
 		return HOLDER_NONE;
 	unit_processes_read(pids, arena, &all);
 	/* The mount option hidepid hides them from users. */

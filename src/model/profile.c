@@ -273,6 +273,12 @@ const struct profile *profile_of_check(const char *check)
 	return NULL;
 }
 
+const char *profile_child_of_unit(const char *unit)
+{
+	const struct profile *profile = profile_of_unit(unit);
+	return profile == NULL || profile->manager == NULL ? NULL : profile->manager->child;
+}
+
 const struct profile *profile_with(enum profile_trait trait)
 {
 	PROFILE_FOREACH (p) {

@@ -76,6 +76,9 @@ const struct profile *profile_of_manager(const char *unit); /* the one that it f
 const struct profile *profile_of_program(const char *program);
 const struct profile *profile_of_check(const char *check);
 
+/* The server that a unit supervises: "PostgreSQL" for patroni.service; or NULL. */
+const char *profile_child_of_unit(const char *unit);
+
 /* The first one with a trait. */
 const struct profile *profile_with(enum profile_trait trait);
 

@@ -11,6 +11,8 @@
 #include "base/text.h"
 #include "model/network/network.h"
 #include "model/profile.h"
+#include "model/tri.h"
+#include "model/units/services.h"
 
 /* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
  * " at step 6 of tcp-check (expect string 'role:master')" */
@@ -74,6 +76,18 @@ bool roles_are_known(const struct cluster_service *s)
 {
 	return purpose_selects_role(s->purpose) &&
 	       (s->purpose_basis >= BASIS_OBSERVED || s->standbys > 0);
+}
+
+bool roles_lack_primary(const struct cluster *c, const struct cluster_service *s)
+{
+	size_t candidates = 0;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const bool is_closed = service_listens(c, server) == TRI_FALSE;
+		if (!is_closed && !roles_declines(s, server->row))
+			return false;
+		candidates += !is_closed;
+	}
+	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
 }
 
 const struct profile_manager *roles_manager(const struct cluster_service *s)

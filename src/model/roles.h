@@ -34,6 +34,10 @@ bool roles_is_on_fallback(const struct cluster_service *s);
 /* Whether a backend selects a role by more than its name. */
 bool roles_are_known(const struct cluster_service *s);
 
+/* Whether no server can be the primary, and one could become it. A server that HAProxy merely
+ * cannot reach, or does not check, may still be it. */
+bool roles_lack_primary(const struct cluster *cluster, const struct cluster_service *s);
+
 /* What may fail the backend's primary over, unless Pacemaker does; or NULL. */
 const struct profile_manager *roles_manager(const struct cluster_service *s);
 

@@ -40,10 +40,10 @@ static bool timeline_begins_day(int64_t at_ms, char *last, size_t size)
 	return true;
 }
 
-/* Returns the source that covers a span: a node's log, or the operations that Pacemaker keeps. */
+/* Returns the source that covers a span: a node's log, or the states and their operations. */
 static const char *timeline_covered_by(const struct timeline_cover *cover)
 {
-	return text_or(cover->node, "Pacemaker's operation history");
+	return text_or(cover->node, "saved cluster states");
 }
 
 static void timeline_put_event(struct paper *paper, const struct timeline *t, size_t at,

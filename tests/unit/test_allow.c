@@ -157,9 +157,9 @@ static void a_replica_is_promoted_before_a_crashed_redis_primary_returns(void **
 	struct judged judged = judge_site(&site, arena);
 	const struct problem *p =
 		assert_judged(&judged, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, "on oak");
-	assert_mentions(p->steps.items[0].text, "promote a replica");
-	assert_int_equal(p->steps.items[1].risk, REMEDY_RISK_DATA);
-	assert_null(problem_command(p));
+	assert_int_equal(p->steps.count, 2);
+	assert_int_equal(p->steps.items[0].kind, REMEDY_INSPECT);
+	assert_mentions(p->steps.items[1].text, "promote a standby");
 	judged_done(&judged);
 	arena_free(arena);
 }

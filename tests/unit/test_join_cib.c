@@ -247,8 +247,11 @@ static void a_backend_is_served_by_what_listens_on_its_port(void **state)
 	builder_row(b, HAP_BACKEND, "mixed", "BACKEND", "UP");
 	server(b, "far", "far", "198.51.100.1:3306"); /* on no node of ours */
 	builder_row(b, HAP_BACKEND, "far", "BACKEND", "UP");
+	server(b, "mysql", "ctl1", NULL); /* at socket level "user" */
+	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "UP");
 	struct cluster *c = builder_join(b, NULL, 0);
 	assert_string_equal(service_of(c, "sql"), "db-clone");
+	assert_string_equal(service_of(c, "mysql"), "db-clone");
 	assert_string_equal(service_of(c, "kv"), "cache-clone");
 	assert_string_equal(service_of(c, "kv-default"), "");
 	assert_string_equal(service_of(c, "web"), "");

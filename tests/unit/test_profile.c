@@ -9,7 +9,10 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/same.h"
+#include "diagnosis/wording/role_change.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
+#include "model/remedy.h"
 #include "parsers/listening.h"
 #include "support/builder.h"
 #include "support/judge.h"
@@ -31,6 +34,7 @@ static const struct result {
 	const char *text;
 } results[] = {
 	['U'] = { "L7OK", 200, NULL },
+	['i'] = { "INI", -1, NULL },
 	['3'] = { "L7STS", 503, NULL },
 	['4'] = { "L7STS", 404, NULL },
 	['9'] = { "L7STS", 429, NULL },
@@ -77,6 +81,10 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "http-check expect string ACTIVE", "Uxx", "-AA" } } },
 	{ SEVERITY_WARNING, NULL, { { "http-check expect string ACTIVE", "UUx", "---" } } },
 	{ SEVERITY_WARNING, NULL, { { "http-check expect string OK", "Uxx", "---" } } },
+	{ SEVERITY_INFO, NULL, { { REPLICA, "3UU", "A--" } } },
+	{ SEVERITY_WARNING, NULL, { { REPLICA, "33U", "---" } } },
+	{ SEVERITY_INFO, NULL, { { "option httpchk GET /api/leader", "U44", "-AA" } } },
+	{ SEVERITY_INFO, NULL, { { MASTER, "Uii", "---" }, { SLAVE, "sUU", "R--" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "U33", "---" } } },
 };
 
@@ -86,15 +94,16 @@ struct building {
 	struct bytes document; /* the host's report of haproxy.cfg */
 };
 
-static void add_backend(struct building *to, const struct backend *backend, const char *name,
-			int port)
+/* Returns the last server. */
+static struct hap_row *add_backend(struct building *to, const struct backend *backend,
+				   const char *name, int port)
 {
+	struct hap_row *row = NULL;
 	for (int i = 0; i < 3; i++) {
 		const char letter = backend->results[i];
 		const struct result *result = &results[(size_t)letter];
-		struct hap_row *row =
-			builder_row(to->b, HAP_SERVER, name, arena_printf(to->arena, "n%d", i),
-				    letter == 'U' ? "UP" : "DOWN");
+		row = builder_row(to->b, HAP_SERVER, name, arena_printf(to->arena, "n%d", i),
+				  letter == 'U' || letter == 'i' ? "UP" : "DOWN");
 		row->texts[HAP_ADDR] = arena_printf(to->arena, "192.0.2.1%d:%d", i, port);
 		row->texts[HAP_MODE] = "tcp";
 		row->texts[HAP_CHECK_STATUS] = result->status;
@@ -105,12 +114,13 @@ static void add_backend(struct building *to, const struct backend *backend, cons
 	builder_row(to->b, HAP_BACKEND, name, "BACKEND",
 		    strchr(backend->results, 'U') == NULL ? "DOWN" : "UP");
 	if (backend->check == NULL)
-		return;
+		return row;
 	size_t count;
 	const char *text = arena_printf(to->arena, "backend %s\n  %s\n", name, backend->check);
 	const struct network_proxy *conf = listening_read(text, strlen(text), to->arena, &count);
 	bytes_printf(&to->document, "proxy\t%s\t\t%s\t%d\t-1\n", name,
 		     conf->check_uri == NULL ? "" : conf->check_uri, (int)conf->check);
+	return row;
 }
 
 /* Puts the backends of a site among healthy ones, with random names, ports and positions. */
@@ -215,6 +225,188 @@ static void a_port_or_name_is_only_an_inference(void **state)
 	arena_free(to.arena);
 }
 
+static struct building begin_site(void)
+{
+	struct building to = { .arena = arena_new(), .b = builder_new() };
+	builder_haproxy(to.b, "lb");
+	bytes_append_string(&to.document, "host\tlb\tunknown\trunning\t\t\n");
+	return to;
+}
+
+static struct snapshot *end_site(struct building *to)
+{
+	struct snapshot *snapshot = builder_snapshot(to->b);
+	remedies_add_network(snapshot, "network:lb", arena_take(to->arena, &to->document));
+	return snapshot;
+}
+
+static void only_an_optional_backend_can_be_unused(void **state)
+{
+	static const struct {
+		struct backend backend;
+		const char *route;
+		bool is_idle;
+		bool is_unused;
+	} rows[] = {
+		{ { HEALTH, .results = "ccc" }, "none", false, true },
+		{ { HEALTH, .results = "ccc" }, "conditional", true, true },
+		{ { HEALTH, .results = "ccc" }, "conditional", false, false },
+		{ { HEALTH, .results = "ccc" }, "default", true, false },
+		{ { REPLICA, .results = "33c" }, "default", true, true },
+		{ { REPLICA, .results = "333" }, "default", false, false },
+		{ { PRIMARY, .results = "333" }, "conditional", true, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct building to = begin_site();
+		add_backend(&to, &rows[i].backend, "x", 7000);
+		bytes_printf(&to.document, "route\t%s\n", rows[i].route);
+		struct snapshot *snapshot = end_site(&to);
+		remedies_add_network(snapshot, "usage", rows[i].is_idle ? "idle-backend\tx\n" : "");
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(judged.problems->items[0].id,
+				 rows[i].is_unused ? PROBLEM_BACKEND_UNUSED : PROBLEM_BACKEND_DOWN);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
+static void rules_show_how_requests_get_to_each_backend(void **state)
+{
+	static const char text[] =
+		"backend a\nbackend b\nbackend c\n"
+		"frontend f\n use_backend a if x\n use_backend b if y\n default_backend a\n"
+		" use_backend be_%[path,map(/m)]\n use_backend %[path,map_beg(/n,a)] if z\n";
+	struct arena *arena = arena_new();
+	size_t count;
+	const struct network_proxy *all = listening_read(
+		text, (size_t)(strstr(text, " use_backend be_") - text), arena, &count);
+	assert_int_equal(all[0].route, ROUTE_DEFAULT);
+	assert_int_equal(all[1].route, ROUTE_CONDITIONAL);
+	assert_int_equal(all[2].route, ROUTE_NONE);
+	all = listening_read(text, strlen(text), arena, &count);
+	assert_int_equal(all[2].route, ROUTE_CONDITIONAL);
+	assert_int_equal(all[3].maps.count, 1);
+	assert_string_equal(all[3].maps.items[0], "/n");
+	arena_free(arena);
+}
+
+static void a_sorry_page_does_not_serve_but_a_peer_does(void **state)
+{
+	for (int is_peer = 0; is_peer < 2; is_peer++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "web", "a", "DOWN")->texts[HAP_ADDR] = "192.0.2.1:80";
+		struct hap_row *backup = builder_row(b, HAP_SERVER, "web", "b", "no check");
+		backup->texts[HAP_ADDR] = is_peer ? "192.0.2.2:80" : "192.0.2.2:81";
+		backup->numbers[HAP_BCK] = 1;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] = "http";
+		struct judged judged = judge_snapshot(builder_snapshot(b));
+		assert_int_equal(judged.problems->verdict,
+				 is_peer ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+		judged_done(&judged);
+	}
+}
+
+static void roles_and_sessions_on_a_standby_are_shown(void **state)
+{
+	struct building to = begin_site();
+	add_backend(&to, &(struct backend){ PRIMARY, .results = "Uc3" }, "x", 7000)
+		->numbers[HAP_SCUR] = 25;
+	struct judged judged = judge_snapshot(end_site(&to));
+	assert_judged(&judged, PROBLEM_TWO_WRITERS, SEVERITY_WARNING,
+		      "to n2: sessions stayed open");
+	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "lost 1 of 2 standbys");
+	assert_int_equal(judged.cluster->application_count, 1);
+	assert_string_equal(judged.cluster->applications[0].title, "Patroni x");
+	assert_string_equal(judged.cluster->applications[0].text, "primary n0, 1 standby, 1 down");
+	judged_done(&judged);
+	arena_free(to.arena);
+}
+
+/* The hosts have other names than their servers. */
+static void sentinel_is_started_and_a_dead_master_is_not(void **state)
+{
+	struct building to = begin_site();
+	add_backend(&to, &(struct backend){ MASTER, .results = "cmm" }, "x", 7000);
+	struct snapshot *snapshot = end_site(&to);
+	for (int i = 0; i < 3; i++)
+		remedies_add_network(
+			snapshot, arena_printf(to.arena, "network:kv%d", i),
+			arena_printf(
+				to.arena,
+				"host\tkv%d\tunknown\tunknown\t\t\naddress\t192.0.2.1%d\n"
+				"listener\tredis-sentinel.service\t*\t26379\tstopped\t0\t0\t0\n",
+				i, i));
+	remedies_add_units(snapshot, "kv0",
+			   "service 192.0.2.10:7000\nfound noted\n"
+			   "unit redis-server.service\nstate failed failed\n");
+	struct judged judged = judge_snapshot(snapshot);
+	const struct remedy *steps =
+		&problem_with_steps(assert_judged(&judged, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,
+						  "no primary, and Redis Sentinel is down"))
+			 ->steps;
+	size_t starts = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		assert_int_not_equal(steps->items[i].action, DO_SERVICE_RESTART);
+		assert_int_not_equal(steps->items[i].allow, ALLOW_YES);
+		starts += steps->items[i].action == DO_UNIT_START;
+	}
+	assert_int_equal(starts, 3);
+	assert_judged(&judged, PROBLEM_UNIT_DOWN, SEVERITY_WARNING, "failover depends on it");
+	assert_string_equal(judged.cluster->applications[0].label, "Redis Sentinel");
+	judged_done(&judged);
+	arena_free(to.arena);
+}
+
+static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
+{
+	struct hap_row row = { .name = name, .type = HAP_SERVER };
+	row.state = letter == 'U' || letter == 'i' ? HAP_STATE_UP : HAP_STATE_DOWN;
+	row.texts[HAP_CHECK_STATUS] = results[(size_t)letter].status;
+	row.numbers[HAP_CHECK_CODE] = results[(size_t)letter].code;
+	row.numbers[HAP_LASTCHG] = age_s;
+	return row;
+}
+
+static void a_switchover_is_one_event(void **state)
+{
+	static const struct {
+		const char *letters; /* a before, a now, b now */
+		int64_t b_s;
+		const char *text;
+	} changes[] = {
+		{ "U33", 600, NULL },    { "3U3", 7, "switchover from b, no primary for 7s" },
+		{ "3UU", 600, NULL },    { "U3U", 4, "switchover from a, both in rotation for 4s" },
+		{ "3U3", 900, NULL },    { "i3U", 2, NULL },
+		{ "3cU", 600, "L4CON" },
+	};
+	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
+					   .purpose_basis = BASIS_OBSERVED };
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(changes); i++) {
+		const char *letters = changes[i].letters;
+		const struct hap_row before = aged_row("a", letters[0], 600);
+		const struct hap_row now[] = { aged_row("a", letters[1], 0),
+					       aged_row("b", letters[2], changes[i].b_s) };
+		const struct haproxy table = { .rows = now, .row_count = 2 };
+		struct role_change change;
+		assert_true(role_change_find(&s, &(struct role_rows){ &table, now, &before, 1 },
+					     arena, &change));
+		assert_int_equal(change.server != NULL, changes[i].text != NULL);
+		assert_mentions(change.text, changes[i].text);
+	}
+	arena_free(arena);
+}
+
+static void names_match_without_their_affixes(void **state)
+{
+	assert_true(profile_names_rate_unit("bk_redis", "redis-server.service") > 0);
+	assert_true(profile_names_rate_unit("nova_osapi", "tripleo_nova_api.service") > 0);
+	assert_int_equal(profile_names_rate_unit("bk_redis", "redis-sentinel.service"), 0);
+	assert_int_equal(profile_names_rate_unit("", ""), 0);
+	assert_false(profile_names_has_node("web/node12", "node1"));
+}
+
 static void agents_and_units_are_recognized_by_their_whole_name(void **state)
 {
 	assert_string_equal(profile_of_agent("ocf::heartbeat:pgsqlms")->name, "PostgreSQL");
@@ -232,6 +424,13 @@ int main(void)
 		cmocka_unit_test(names_ports_and_order_change_no_observed_result),
 		cmocka_unit_test(a_file_that_is_not_loaded_makes_nothing_critical),
 		cmocka_unit_test(a_port_or_name_is_only_an_inference),
+		cmocka_unit_test(only_an_optional_backend_can_be_unused),
+		cmocka_unit_test(rules_show_how_requests_get_to_each_backend),
+		cmocka_unit_test(a_sorry_page_does_not_serve_but_a_peer_does),
+		cmocka_unit_test(roles_and_sessions_on_a_standby_are_shown),
+		cmocka_unit_test(sentinel_is_started_and_a_dead_master_is_not),
+		cmocka_unit_test(a_switchover_is_one_event),
+		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

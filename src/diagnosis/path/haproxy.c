@@ -275,7 +275,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	const struct cluster_service *s = &c->services[service];
 	const uint32_t hop = path_add(b->path, HOP_BACKEND, s->backend, service, node);
 	b->backend_hops[service] = hop + 1;
-	if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN)
+	if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {

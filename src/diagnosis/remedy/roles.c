@@ -12,20 +12,6 @@
 #include "model/tri.h"
 #include "model/units/services.h"
 
-/* Whether no server can be the primary, and one could become it. A server that HAProxy merely
- * cannot reach, or does not check, may still be it. */
-static bool roles_needs_promotion(const struct cluster *c, const struct cluster_service *s)
-{
-	size_t candidates = 0;
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		const bool is_closed = service_listens(c, server) == TRI_FALSE;
-		if (!is_closed && !roles_declines(s, server->row))
-			return false;
-		candidates += !is_closed;
-	}
-	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
-}
-
 static void roles_put_manager_starts(struct remedy_finder *f, const struct cluster_service *s)
 {
 	const struct network *network = network_of(f->cluster);
@@ -83,7 +69,7 @@ bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_servi
 		remedy_put(f,
 			   remedy_inspect(f->arena, member, "check the roles and the replication",
 					  manager->status.items, manager->status.count));
-	if (roles_needs_promotion(f->cluster, s)) {
+	if (roles_lack_primary(f->cluster, s)) {
 		roles_put_promotion(f, s);
 		return true;
 	}

@@ -695,6 +695,9 @@ void remedy_for_service(struct remedy_finder *f)
 	}
 	if (services_put_all_back(f, &survey))
 		return;
+	const uint32_t at = path_hop(f->path, backend)->at;
+	if (survey.faulty.count > 0 && remedy_put_role_repairs(f, &f->cluster->services[at]))
+		return;
 	if (survey.faulty.count == 0) {
 		if (!services_put_cut_off_repair(f))
 			services_put_general_repairs(f, service, &survey.working);

@@ -18,6 +18,8 @@
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/profile.h"
+#include "model/roles.h"
 #include "model/units/triage.h"
 
 /* Why a server takes no requests, or NULL if it does. */
@@ -237,8 +239,35 @@ static void backends_blame_read_only(struct rule_context *ctx, struct problem *p
 		      resource_facts_id(&ctx->pacemaker->resources[path_hop(ctx->path, root)->at]));
 }
 
+/* Says what "down" means for a backend that is no plain pool. */
+static void backends_add_purpose(struct rule_context *ctx, size_t row, struct problem *p)
+{
+	const size_t service = row == 0 ? CLUSTER_NONE : proxy_views_service(ctx, row - 1);
+	if (service == CLUSTER_NONE)
+		return;
+	const struct cluster_service *s = &ctx->cluster->services[service];
+	const char *words = NULL;
+	if (roles_is_on_fallback(s))
+		words = s->purpose_basis == BASIS_DECLARED
+				? "all clients get the fallback"
+				: "all clients get the backup server, probably a sorry page";
+	else if (roles_lack_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE)
+		words = "no primary";
+	if (words == NULL)
+		return;
+	if (roles_lack_majority(roles_count_managers(ctx->cluster, s)))
+		words = rules_words(ctx, words, ", and ", roles_manager(s)->name, " is down");
+	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
+}
+
 void rule_backend_down(struct rule_context *ctx)
 {
+	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (roles_is_on_fallback(s))
+			proxy_views_sight(ctx, &ctx->haproxy.backends_down, s->backend,
+					  s->backend_row);
+	}
 	for (size_t i = 0; i < ctx->haproxy.backends_down.count; i++) {
 		const struct sighting *s = &ctx->haproxy.backends_down.items[i];
 		struct problem *p = proxy_views_add_row(ctx, s->row);
@@ -257,6 +286,7 @@ void rule_backend_down(struct rule_context *ctx)
 			p->kind = PROBLEM_RISK;
 		}
 		backends_explain_down(ctx, s->row, p);
+		backends_add_purpose(ctx, s->row, p);
 		backends_blame_read_only(ctx, p);
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
 		if ((p->by_person || backends_find_down_resource(ctx->path, s->subject) == NULL) &&
@@ -325,7 +355,13 @@ static bool backends_shares_backups(const struct rule_context *ctx, const struct
 /* Which servers are left if only one takes requests; NULL: several do. A server of weight 0 gets none, and is no backup. */
 static const char *backends_left_words(struct rule_context *ctx, const struct cluster_service *s)
 {
-	if (s->standbys > 0 && s->purpose != PURPOSE_REPLICAS)
+	char roles[NAMES_MAX];
+	if (roles_summary(ctx->cluster, s, roles, sizeof(roles)) != NULL)
+		return arena_strdup(ctx->arena, roles);
+	if (s->servers_wanted > 0)
+		return rules_text(ctx, "%zu up, %" PRIu32 " needed", s->servers_up,
+				  s->servers_wanted);
+	if (s->standbys > 0)
 		return NULL;
 	/* If all are backups, as in TripleO, one at a time is in use by design. */
 	if (s->backups == s->servers_total)
@@ -370,6 +406,8 @@ static const struct statement *backends_still_up(struct rule_context *ctx,
 	if (backends_lacks_primary(ctx, s)) {
 		statement->state = "up, but none of its servers is promoted";
 		statement->each = false;
+	} else if (roles_are_known(s)) {
+		statement->state = rules_words(ctx, "still up, with ", backends_left_words(ctx, s));
 	} else if (wanted == 0) {
 		statement->state =
 			rules_text(ctx, "still up, with %zu of %zu servers", backups_up, backups);
@@ -409,6 +447,9 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.then = proxy_views_seen_in(ctx, most),
 		.each = true,
 	};
+	if (s->purpose == PURPOSE_PRIMARY && roles_are_known(s))
+		p->said.state = rules_text(ctx, "lost %zu of %zu standbys", down.count,
+					   down.count + s->standbys);
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
 	if (ctx->haproxy_now && !rules_has(ctx, PROBLEM_NO_QUORUM) &&
 	    ctx->impact.down_vips.count == 0 &&
@@ -433,6 +474,7 @@ void rule_backend_degraded(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, count, &i);) {
 		const struct cluster_service *s = &ctx->cluster->services[i];
 		if (s->servers_up + s->servers_no_check == s->servers_total ||
+		    roles_is_on_fallback(s) ||
 		    ctx->cluster->proxies[s->backend_row].row->state == HAP_STATE_DOWN)
 			continue;
 		struct down_servers down = backends_count_down(ctx, i);

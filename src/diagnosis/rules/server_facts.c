@@ -121,10 +121,15 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 		when = rules_words(ctx, " ", ago, " ", clock_ago_word());
 	if (is_rejected && service->found == SERVICE_LISTENS && !service_is_down(service))
 		when = " but failing its health check";
+	const char *state = service_state_words(service);
+	const char *child = profile_child_of_unit(service->unit);
+	if (child != NULL && service->found != SERVICE_LISTENS && service->shares.count > 0 &&
+	    !service_is_down(service))
+		state = rules_words(ctx, "is up, but ", child, " is not running");
 	return rules_words(ctx, service->container == NULL ? "unit " : "container ",
 			   service_name(service, ctx->arena), " on ", node,
 			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
-			   service_state_words(service), when);
+			   state, when);
 }
 
 static void server_facts_add_cause(struct rule_context *ctx, struct problem *problem,
@@ -168,7 +173,8 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 		server_facts_add_cause(ctx, problem,
 				       rules_words(ctx, "something stops it ",
 						   stops_pace_text(&service->stopped, ctx->arena)));
-	if (service->found != SERVICE_LISTENS && service->shares.count > 0)
+	if (service->found != SERVICE_LISTENS && service->shares.count > 0 &&
+	    profile_child_of_unit(service->unit) == NULL)
 		server_facts_add_cause(
 			ctx, problem, rules_words(ctx, "it listens on ", service->shares.items[0]));
 }

@@ -342,11 +342,28 @@ static void standbys_mark_nodes(struct cluster_join *join)
 	}
 }
 
+/* To be DOWN is nothing odd in an unused backend. */
+static void standbys_drop_unused(struct cluster_join *join)
+{
+	size_t kept = 0;
+	for (size_t i = 0; i < join->cluster->odd_proxy_count; i++) {
+		const struct cluster_proxy *proxy = &join->proxies[join->odd_proxies[i]];
+		const bool is_unused =
+			proxy->mark == MARK_OFF && proxy->row->state == HAP_STATE_DOWN &&
+			(proxy->service == 0 ||
+			 join->services[proxy->service - 1].purpose == PURPOSE_UNUSED);
+		if (!is_unused)
+			join->odd_proxies[kept++] = join->odd_proxies[i];
+	}
+	join->cluster->odd_proxy_count = kept;
+}
+
 /* Each slice is one HAProxy. */
 bool join_standbys(struct cluster_join *join)
 {
 	if (join->cursor == join->service_count) {
 		standbys_mark_nodes(join);
+		standbys_drop_unused(join);
 		return false;
 	}
 	struct standbys all = { .join = join };
