@@ -230,6 +230,9 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 			       strcmp(subject, "cluster") == 0 ? "" : subject, "%s", text);
 	event->wall_ms = row->at_ms;
 	event->part = part;
+	/* holter-events/1 names a server as HAProxy does. */
+	if (event->kind == EVENT_PROXY)
+		event_set_owner(event, strcspn(subject, "/"));
 	event->is_grave = row->is_grave;
 	if (part == EVENT_STORY && row->incident.headline != NULL)
 		event_set_incident(event, &row->incident);

@@ -223,7 +223,6 @@ static void probes_done(void *user, const struct outcome *outcome)
 {
 	struct running_probe *probe = user;
 	char status[32];
-	const char *colon = strrchr(outcome->reason, ':');
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
 	probe->is_unreached = outcome->unreached;
 	probe->is_refused = outcome->no_listener;
@@ -238,7 +237,7 @@ static void probes_done(void *user, const struct outcome *outcome)
 	else if (outcome->transport == TRANSPORT_TIMEOUT)
 		probes_end(user, "timed out");
 	else
-		probes_end(user, colon != NULL && colon[1] == ' ' ? colon + 2 : outcome->reason);
+		probes_end(user, outcome->error != 0 ? strerror(outcome->error) : outcome->reason);
 }
 
 /* Sends and frees it. */

@@ -58,6 +58,7 @@ struct cluster_resource {
 		*fail_counts; /* of leaves; those with a fail count above 0 */
 	size_t fail_count_count;
 	int32_t migration_threshold; /* -1 not known */
+	bool is_keyed_by_node; /* its key or that of a parent names a node */
 	bool on_unclean; /* a leaf on a node that is to be fenced: nobody knows what runs there */
 	/* A leaf that is on no node with Pacemaker: on an unclean one, or on one that was stopped while the leaf was not managed. Its
 	 * role and nodes are those that it had then. */

@@ -140,3 +140,9 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 /* The evidence and all facts in one line, for a report: "…; watchdog: iTCO_wdt, active; ticket: shop is at
  * 192.0.2.21, expires 2026-12-20T07:09:12Z"; or NULL. */
 const char *fencing_proof(const struct fencing *fencing, const struct fencing_answer *answer);
+
+/* The failure that gets a node fenced: a failed stop, or one with on-fail=fence; or NULL. */
+const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, const char *node);
+
+/* What its resource did: "failed to stop", "failed". */
+const char *fencing_failure_words(const struct pcmk_failure *failure);

@@ -13,8 +13,10 @@
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
+#include "model/cluster.h"
 #include "model/node_tools.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
@@ -266,4 +268,37 @@ void fencing_facts_around(struct fencing_facts *facts, const struct cluster *clu
 	}
 	fencing_facts_add_qdevice(facts, cluster, tools);
 	fencing_facts_add_tickets(facts, cluster);
+}
+
+static bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure)
+{
+	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
+		const struct cib_operation *op = &r->operations[i];
+		if (same_text(op->name, failure->task) && same_text(op->on_fail, "fence") &&
+		    (op->interval_ms <= 0 || failure->interval_ms < 0 ||
+		     op->interval_ms == failure->interval_ms))
+			return true;
+	}
+	return false;
+}
+
+const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, const char *node)
+{
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	const struct pcmk_failure *stop = pcmk_failed_stop(pacemaker, node);
+	for (size_t i = 0; stop == NULL && i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *f = &pacemaker->failures[i];
+		if (!same_text(f->node, node))
+			continue;
+		const size_t resource = cluster_resource_first(cluster, f->resource);
+		if (resource != CLUSTER_NONE &&
+		    fencing_is_on_fail(cluster->resources[resource].cib, f))
+			return f;
+	}
+	return stop;
+}
+
+const char *fencing_failure_words(const struct pcmk_failure *failure)
+{
+	return same_text(failure->task, "stop") ? "failed to stop" : "failed";
 }

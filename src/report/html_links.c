@@ -244,8 +244,9 @@ const struct html_links *html_links_of_event(const struct html_links *links,
 		return NULL;
 	struct html_links *narrow = html_links_narrow(links, arena);
 	const struct statement said = event_statement(event);
-	html_links_allow(narrow, subjects[event->kind],
-			 arena_strndup(arena, event->subject, strcspn(event->subject, "@")));
+	char owner[EVENT_SUBJECT_SIZE];
+	const char *name = event_is_of_proxy(event) ? event->subject : event_owner(event, owner);
+	html_links_allow(narrow, subjects[event->kind], arena_strdup(arena, name));
 	html_links_allow(narrow, HTML_NODE, event->place);
 	html_links_allow(narrow, HTML_NODE, said.place);
 	html_links_allow(narrow, HTML_NODE, said.from);

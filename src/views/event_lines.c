@@ -86,13 +86,14 @@ static void event_lines_write_doubt(const struct events *events, const struct ev
 	for (size_t i = 0; i < events_count(events); i++) {
 		const struct event *event = events_newest(events, i);
 		const int64_t after_ms = event->wall_ms - incident->wall_ms;
-		const char *slash = strchr(event->subject, '/');
+		char backend[EVENT_SUBJECT_SIZE];
 		if (after_ms < -INCIDENT_SLACK_MS)
 			break;
 		if (event->kind == EVENT_PROXY && event->severity >= SEVERITY_WARNING &&
-		    slash != NULL && after_ms <= incident->lasted_ms + INCIDENT_SLACK_MS)
-			snprintf(words, sizeof(words), "requests to %.*s may have failed",
-				 (int)(slash - event->subject), event->subject);
+		    event_member(event) != NULL &&
+		    after_ms <= incident->lasted_ms + INCIDENT_SLACK_MS)
+			snprintf(words, sizeof(words), "requests to %s may have failed",
+				 event_owner(event, backend));
 	}
 	page_pair(page, ROLE_DIM, 0, "impact", ROLE_STRONG, IMPACT_WIDTH, words);
 }

@@ -46,8 +46,10 @@ static void what_happened_is_about_a_thing(void **state)
 	struct events *events = events_new();
 	struct event_list list = { 0 };
 	event_list_add(&list, EVENT_NODE, SEVERITY_INFO, "n1", "%s", "one");
-	event_list_add(&list, EVENT_STARTED, SEVERITY_INFO, "web@n2", "%s", "two");
-	event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/s1", "%s", "three");
+	event_set_owner(event_list_add(&list, EVENT_STARTED, SEVERITY_INFO, "web@n2", "%s", "two"),
+			strlen("web"));
+	event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/s1", "%s", "three"),
+			strlen("api"));
 	event_list_add(&list, EVENT_CLUSTER, SEVERITY_INFO, "", "%s", "four");
 	events_add(events, &list, NULL, BUILDER_NOW_MS);
 	built.wc.events = events;
@@ -114,11 +116,17 @@ static void a_problem_is_of_the_haproxy_that_has_it(void **state)
 	struct built built = built_new(b);
 	struct events *events = events_new();
 	struct event_list list = { 0 };
-	event_set_place(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/web1", "%s", "one"),
+	event_set_place(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
+						       "api/web1", "%s", "one"),
+					strlen("api")),
 			"lb2");
-	event_set_place(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/web1", "%s", "two"),
+	event_set_place(event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_INFO,
+						       "api/web1", "%s", "two"),
+					strlen("api")),
 			"gone");
-	event_set_place(event_list_add(&list, EVENT_FLAPPING, SEVERITY_INFO, "api/web1", "%s", "x"),
+	event_set_place(event_set_owner(event_list_add(&list, EVENT_FLAPPING, SEVERITY_INFO,
+						       "api/web1", "%s", "x"),
+					strlen("api")),
 			"lb3");
 	events_add(events, &list, NULL, BUILDER_NOW_MS);
 	built.wc.events = events;

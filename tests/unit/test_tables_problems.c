@@ -774,7 +774,9 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	/* The words of an agent make no outage. */
 	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db", "db failed; x down for 9s")
 		->part = EVENT_STORY;
-	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
+	event_set_owner(event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1",
+				       "server web/n1 is down"),
+			strlen("web"));
 	list.items[0].lasted_ms = 254300;
 	const struct world_past past = { .to_ms = clock_wall_ms() - 2 * 3600000L };
 	events_add(events, &list, NULL, past.to_ms);

@@ -3,6 +3,8 @@
 
 /* Compares HAProxy, each instance by itself, since each has its own view of the servers. */
 
+#include <string.h>
+
 #include "base/attr.h"
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
@@ -136,6 +138,7 @@ static struct event *diff_proxies_add(struct diff *d, const struct diff_instance
 	said.kind = hap_type_name(row->type);
 	said.name = diff_proxies_row_subject(d, row);
 	struct event *event = event_add_statement(d->out, EVENT_PROXY, severity, said.name, &said);
+	event_set_owner(event, strlen(diff_name(row->proxy)));
 	event_set_instance(event, in->name, in->several);
 	return event;
 }

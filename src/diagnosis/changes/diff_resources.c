@@ -22,9 +22,17 @@ static const char *place_of(const struct pcmk_resource *r)
 static const char *subject_of(struct diff *d, const struct cluster_resource *r)
 {
 	const char *place = place_of(r->pcmk);
-	if (place == NULL || strchr(r->key, '@') == NULL)
+	if (place == NULL || !r->is_keyed_by_node)
 		return id_of(r->pcmk);
 	return arena_printf(d->arena, "%s@%s", id_of(r->pcmk), place);
+}
+
+static struct event *diff_resources_add(struct diff *d, enum event_kind kind,
+					enum severity severity, const struct cluster_resource *r,
+					const struct statement *said)
+{
+	struct event *event = event_add_statement(d->out, kind, severity, subject_of(d, r), said);
+	return event_set_owner(event, strlen(id_of(r->pcmk)));
 }
 
 static void map_leaves(struct diff *d)
@@ -68,6 +76,7 @@ static struct event *tell(struct diff *d, const struct cluster_resource *r,
 	struct statement said = change_statement(change, id_of(r->pcmk));
 	said.place = place;
 	struct event *event = event_list_change(d->out, change, subject_of(d, r), &said);
+	event_set_owner(event, strlen(id_of(r->pcmk)));
 	event_set_place(event, place);
 	return event;
 }
@@ -95,8 +104,8 @@ static void tell_several(struct diff *d, const struct cluster_resource *now)
 {
 	const struct pcmk_resource *r = now->pcmk;
 	if (diff_room(d))
-		event_add_statement(
-			d->out, EVENT_RESOURCE, SEVERITY_CRITICAL, subject_of(d, now),
+		diff_resources_add(
+			d, EVENT_RESOURCE, SEVERITY_CRITICAL, now,
 			&(struct statement){ .name = id_of(r),
 					     .verb = VERB_RUNS,
 					     .place = r->nodes[0],
@@ -110,11 +119,11 @@ static void diff_resources_add_move(struct diff *d, const struct cluster_resourc
 	if (!diff_room(d))
 		return;
 	struct event *event =
-		event_add_statement(d->out, EVENT_STARTED, SEVERITY_INFO, subject_of(d, now),
-				    &(struct statement){ .name = id_of(now->pcmk),
-							 .state = "moved",
-							 .from = from,
-							 .place = place_of(now->pcmk) });
+		diff_resources_add(d, EVENT_STARTED, SEVERITY_INFO, now,
+				   &(struct statement){ .name = id_of(now->pcmk),
+							.state = "moved",
+							.from = from,
+							.place = place_of(now->pcmk) });
 	event->change = true;
 	event_set_place(event, place_of(now->pcmk));
 }
@@ -162,8 +171,8 @@ static void tell_failed(struct diff *d, const struct cluster_resource *now)
 	const char *place = place_of(now->pcmk);
 	if (diff_failure_told(d, id, place) || !diff_room(d))
 		return;
-	event_add_statement(
-		d->out, EVENT_RESOURCE, pacemaker_failure_severity(now->pcmk), subject_of(d, now),
+	diff_resources_add(
+		d, EVENT_RESOURCE, pacemaker_failure_severity(now->pcmk), now,
 		&(struct statement){ .name = id,
 				     .verb = VERB_FAILED,
 				     .place = place,
@@ -213,11 +222,11 @@ static void diff_resources_add_changes(struct diff *d, const struct cluster_reso
 		tell_failed(d, now);
 	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&
 		 diff_room(d))
-		event_add_statement(d->out, EVENT_RESOURCE, SEVERITY_OK, subject_of(d, now),
-				    &(struct statement){ .name = id_of(is),
-							 .verb = VERB_WORKS,
-							 .state = "again",
-							 .place = place_of(is) })
+		diff_resources_add(d, EVENT_RESOURCE, SEVERITY_OK, now,
+				   &(struct statement){ .name = id_of(is),
+							.verb = VERB_WORKS,
+							.state = "again",
+							.place = place_of(is) })
 			->change = true;
 	if (change.blocked != TRI_UNKNOWN)
 		tell_unit(d, is, VERB_NONE,

@@ -56,6 +56,25 @@ static struct event *event_add(struct event_list *list, enum event_kind kind,
 	return event;
 }
 
+struct event *event_set_owner(struct event *event, size_t len)
+{
+	event->owner_len = len < strlen(event->subject) ? len : 0;
+	return event;
+}
+
+const char *event_owner(const struct event *event, char out[static EVENT_SUBJECT_SIZE])
+{
+	memcpy(out, event->subject, EVENT_SUBJECT_SIZE);
+	if (event->owner_len > 0)
+		out[event->owner_len] = '\0';
+	return out;
+}
+
+const char *event_member(const struct event *event)
+{
+	return event->owner_len == 0 ? NULL : event->subject + event->owner_len + 1;
+}
+
 /* The kind of event for each change; the cluster, if there is no row. */
 static const enum event_kind kinds[TIMELINE_KIND_COUNT + 1] = {
 	[TIMELINE_START] = EVENT_STARTED,
@@ -372,7 +391,7 @@ static bool event_is_probed_again(const struct events *events, const struct even
 		if (event->wall_ms - other->wall_ms > LOOK_MS)
 			break;
 		if (!event_is_placing(other) && strncmp(event->subject, other->subject, len) == 0 &&
-		    (event->subject[len] == '\0' || event->subject[len] == '@'))
+		    (event->subject[len] == '\0' || (len > 0 && len == event->owner_len)))
 			return other->kind == EVENT_FORGOTTEN &&
 			       strcmp(other->place, event->place) == 0;
 	}
@@ -455,6 +474,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 		&(struct statement){
 			.name = event->subject, .verb = VERB_IS, .state = "flapping", .why = why });
 	flapping->wall_ms = now_ms;
+	flapping->owner_len = event->owner_len;
 	event_set_place(flapping, proxy ? event->place : "");
 	event_push(events, flapping);
 	event_list_done(&said);

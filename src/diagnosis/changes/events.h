@@ -62,6 +62,9 @@ struct event {
 	bool is_incident; /* event_set_incident() was called */
 	bool change; /* a change of state; too many of them are reported as flapping */
 	char subject[EVENT_SUBJECT_SIZE]; /* "ctl2", "nova_api/ctl2"; "" for the cluster */
+	/* If the subject is an instance or a server, the length of the resource or backend name that it
+ * begins with; else 0. */
+	size_t owner_len;
 	char text[EVENT_TEXT_SIZE]; /* only for output */
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
 	char place[EVENT_INSTANCE_SIZE];
@@ -78,6 +81,21 @@ struct event {
 	/* Strings, one after the other. Of an incident: see event_incident(). Else the sentence and the instances that report it. */
 	char pieces[EVENT_PIECES_SIZE];
 };
+
+/* Says that the subject is a part of a resource or backend, whose name has this length. Returns the event. */
+struct event *event_set_owner(struct event *event, size_t len);
+
+/* That name, or else the whole subject. Returns `out`. */
+const char *event_owner(const struct event *event, char out[static EVENT_SUBJECT_SIZE]);
+
+/* The instance's node or the server's name; NULL if the subject is neither. */
+const char *event_member(const struct event *event);
+
+static inline bool event_is_of_proxy(const struct event *event)
+{
+	return event->kind == EVENT_PROXY ||
+	       (event->kind == EVENT_FLAPPING && event->place[0] != '\0');
+}
 
 /* The parts of an incident, for views that give each its own line. */
 struct event_incident {
@@ -192,6 +210,9 @@ bool events_can_explain(const struct problem *problem, const char *word);
 /* Adds the changes of settings from before the start: struct old_value, by time, with the events of that time. */
 void recalled_old_values(struct old_values *old_values, const struct event_list *past,
 			 const struct vec *settings);
+
+/* A log and the status can differ this much on the time of one failure. */
+#define RECALLED_SLACK_MS INT64_C(2000)
 
 /* Adds the reasons of failures that the agents have only logged. */
 void recalled_reasons(struct history *history, const struct event_list *past);

@@ -120,6 +120,7 @@ struct history_reason {
 	char *node;
 	char *text;
 	int64_t at_ms;
+	int64_t until_ms; /* the logs show no successful start until then */
 };
 
 /* How often a thing has changed its state recently. */

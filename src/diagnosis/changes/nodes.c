@@ -6,18 +6,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/mem.h"
 #include "base/slices.h"
 #include "model/cluster.h"
+#include "model/fencing.h"
 
 void nodes_done(struct history_nodes *nodes)
 {
 	for (size_t i = 0; i < nodes->count; i++) {
 		free(nodes->items[i].name);
-		free(nodes->items[i].unstopped);
+		arena_free(nodes->items[i].arena);
 	}
 	free(nodes->items);
 	keyed_done(&nodes->fails);
@@ -46,14 +48,31 @@ struct history_node *nodes_history_add(struct history_nodes *nodes, const char *
 	return node;
 }
 
-/* Once the node is back, Pacemaker no longer lists this failure. */
-static void nodes_note_unstopped(struct history_node *node, const struct pacemaker *pacemaker)
+static void nodes_note_fatal(struct history_node *node, const struct cluster *cluster,
+			     int64_t fenced_ms)
 {
-	const struct pcmk_failure *f = pcmk_failed_stop(pacemaker, node->name);
-	if (f == NULL && node->left == HISTORY_LOST)
+	const struct pcmk_failure *f = fencing_find_failure(cluster, node->name);
+	if (f == NULL) {
+		if (node->left != HISTORY_LOST)
+			node->fatal = NULL;
 		return;
-	free(node->unstopped);
-	node->unstopped = f == NULL ? NULL : xstrdup(f->resource);
+	}
+	if (node->left != HISTORY_LOST || node->fatal == NULL)
+		node->fatal_fenced_ms = fenced_ms;
+	arena_free(node->arena);
+	struct arena *arena = node->arena = arena_new();
+	const struct pcmk_failure copy = {
+		.resource = arena_strdup(arena, f->resource),
+		.task = arena_strdup(arena, f->task),
+		.key = arena_strdup(arena, f->key),
+		.node = arena_strdup(arena, f->node),
+		.rc_text = arena_strdup(arena, f->rc_text),
+		.exit_reason = arena_strdup(arena, f->exit_reason),
+		.status = arena_strdup(arena, f->status),
+		.last_change.ms = f->last_change.ms,
+		.rc = f->rc,
+	};
+	node->fatal = arena_copy(arena, &copy, 1, sizeof(copy));
 }
 
 /* Between being online and being offline the node may have been unclean for less than an interval: then it was fenced since. */
@@ -61,8 +80,10 @@ static void nodes_read_state(struct history_node *node, const struct pcmk_node *
 			     const struct cluster *cluster)
 {
 	int64_t fenced = pcmk_fenced_ms(cluster->pacemaker, node->name, INT64_MAX);
+	if (node->left == HISTORY_HERE && now->online == TRI_FALSE)
+		node->fatal = NULL;
 	if (now->unclean == TRI_TRUE) {
-		nodes_note_unstopped(node, cluster->pacemaker);
+		nodes_note_fatal(node, cluster, fenced);
 		node->left = HISTORY_LOST;
 	} else if (now->online == TRI_TRUE && now->pending != TRI_TRUE) {
 		bool back = node->left != HISTORY_UNSEEN && node->left != HISTORY_HERE;
@@ -109,7 +130,7 @@ static void nodes_sweep(struct history_nodes *nodes, uint64_t turn)
 			continue;
 		}
 		free(nodes->items[i].name);
-		free(nodes->items[i].unstopped);
+		arena_free(nodes->items[i].arena);
 	}
 	nodes->count = kept;
 }
@@ -201,10 +222,15 @@ int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 	return last_ms;
 }
 
-const char *nodes_unstopped(const struct history_nodes *nodes, const char *name)
+const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes,
+					       const struct cluster *cluster, const char *name)
 {
 	const struct history_node *node = changes_nodes_find(nodes, name);
-	return node == NULL ? NULL : node->unstopped;
+	if (node == NULL || node->fatal == NULL)
+		return NULL;
+	const bool was_fenced =
+		pcmk_fenced_ms(cluster->pacemaker, name, INT64_MAX) > node->fatal_fenced_ms;
+	return node->left == HISTORY_LOST || was_fenced ? node->fatal : NULL;
 }
 
 /* Operations are rare: the offset of a clock that one has shown is valid for this time. */

@@ -12,7 +12,9 @@
 
 #include "diagnosis/changes/keyed.h"
 
+struct arena;
 struct cluster;
+struct pcmk_failure;
 struct slices;
 
 /* How a node has left. */
@@ -41,7 +43,10 @@ struct history_node {
 	enum history_left left;
 	int64_t fenced_ms; /* its last fencing that was known while it was here; -1: none */
 	uint64_t turn; /* the last turn in which it was seen */
-	char *unstopped; /* the resource that did not stop when the node was last unclean; NULL: none */
+	/* The failure that last made it UNCLEAN, or NULL. It is in `arena`, and is not saved. */
+	const struct pcmk_failure *fatal;
+	int64_t fatal_fenced_ms; /* its last fencing before that; -1: none */
+	struct arena *arena;
 	int64_t done_ms; /* the end of its newest operation that was read, by its own clock; -1: none */
 	int32_t done_call; /* its number */
 	/* how far its clock was ahead, at least, when this operation was read; below 0: behind */
@@ -92,8 +97,10 @@ int64_t nodes_came_ms(const struct history_nodes *nodes, const char *name);
 /* When a node (NULL: any) last came, left, or was put into or out of standby or maintenance; -1: not since it is watched. */
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name);
 
-/* The resource that did not stop when a node was last unclean; NULL: none, or not known. */
-const char *nodes_unstopped(const struct history_nodes *nodes, const char *node);
+/* The failure for which a node is UNCLEAN, or else was last fenced; NULL: none is known. Pacemaker
+ * forgets it with the fencing. It lives until the history next observes a cluster. */
+const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes,
+					       const struct cluster *cluster, const char *node);
 
 /* Returns how far a node's clock is ahead of the host that reports Pacemaker's status; below 0: behind; 0 also if it is
  * unknown. */

@@ -4,6 +4,7 @@
 /* Fills the history from the events before holter's start: former values of settings, and logged reasons of failures. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/mem.h"
 #include "base/same.h"
@@ -44,8 +45,24 @@ void recalled_old_values(struct old_values *old_values, const struct event_list 
 /* Beyond this many reasons, the oldest is dropped. */
 #define RECALLED_REASONS_MOST 200
 
-/* Clocks differ, and Pacemaker notes a failure after its agent has logged the reason. */
-#define RECALLED_BEFORE_MS INT64_C(60000)
+/* Pacemaker tries a resource that has failed on the other nodes within this time. */
+#define RECALLED_RETRY_MS INT64_C(60000)
+
+/* Until when a failure's reason can be that of further ones: until the next start, or as far as the
+ * logs were read. */
+static int64_t recalled_until_ms(const struct event_list *past, const struct event *failure)
+{
+	int64_t until_ms = failure->wall_ms + RECALLED_RETRY_MS;
+	int64_t read_ms = failure->wall_ms;
+	for (size_t i = 0; i < past->count; i++) {
+		const struct event *event = &past->items[i];
+		read_ms = MAX(read_ms, event->wall_ms);
+		if (event->kind == EVENT_STARTED && event->wall_ms > failure->wall_ms &&
+		    same_text(event->subject, failure->subject))
+			until_ms = MIN(until_ms, event->wall_ms);
+	}
+	return MIN(until_ms, read_ms);
+}
 
 void recalled_reasons(struct history *history, const struct event_list *past)
 {
@@ -60,7 +77,8 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 			memmove(oldest, oldest + 1, --history->reasons.count * sizeof(*oldest));
 		}
 		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
-			xstrdup(event->place), xstrdup(why), event->wall_ms);
+			xstrdup(event->place), xstrdup(why), event->wall_ms,
+			recalled_until_ms(past, event));
 		history->old_values.is_new = true; /* the rules must run again */
 	}
 }
@@ -72,7 +90,8 @@ const char *recalled_reason(const struct history *history, const char *resource,
 	bool is_here = false;
 	VEC_FOREACH (const struct history_reason, reason, &history->reasons) {
 		const bool same = same_text(reason->node, node);
-		if (reason->at_ms + RECALLED_BEFORE_MS < failed_ms ||
+		const int64_t until_ms = same ? reason->at_ms : reason->until_ms;
+		if (until_ms + RECALLED_SLACK_MS < failed_ms ||
 		    !same_text(reason->resource, resource) || (is_here && !same) ||
 		    (is_here == same && best != NULL && reason->at_ms < best->at_ms))
 			continue;

@@ -137,6 +137,8 @@ static const char *resource_key(struct cluster_join *join, size_t i)
 	    pacemaker->resources[before].parent == r->parent &&
 	    (parent == NULL || parent->kind != PCMK_CLONE))
 		key.number = (uint32_t)i;
+	join->resources[i].is_keyed_by_node =
+		key.node != NULL || (parent != NULL && join->resources[r->parent].is_keyed_by_node);
 	return key_text(join->arena, &key);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_rule.h"
 #include "model/cluster.h"
@@ -219,6 +220,20 @@ bool find_lead_ban(const struct question *q, struct place *place)
 	       place->ban->promoted_only == TRI_TRUE;
 }
 
+/* The condition of a constraint that only asks for one value of one node attribute, or NULL. */
+static const struct cib_expression *locations_find_opt_in(const struct cib_constraint *c)
+{
+	if (c->rule_count != 1 || c->rules[0].expression_count != 1 ||
+	    text_has_prefix(text_or(c->rules[0].score, ""), "-"))
+		return NULL;
+	const struct cib_expression *e = c->rules[0].expressions;
+	if (e->kind != CIB_EXPRESSION_ATTRIBUTE || e->attribute == NULL || e->attribute[0] == '#')
+		return NULL;
+	if (e->value == NULL || e->value_source != NULL || same_text(e->value, CIB_MASK))
+		return NULL;
+	return same_text(e->operation, "eq") ? e : NULL;
+}
+
 /* An opt-in cluster runs a resource only where a constraint allows it. If a constraint has resource-discovery=exclusive, this is so in any
  * cluster, and only such constraints count. */
 bool find_not_let(const struct question *q, struct place *place)
@@ -228,6 +243,7 @@ bool find_not_let(const struct question *q, struct place *place)
 	bool let = !opt_in;
 	bool exclusive = false;
 	bool let_exclusively = false;
+	const struct cib_expression *condition = NULL;
 	int32_t up = (int32_t)q->leaf;
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
@@ -239,13 +255,19 @@ bool find_not_let(const struct question *q, struct place *place)
 			continue;
 		bool names = locations_apply_to(cluster, claim, q->node, &score) != TRI_FALSE;
 		let = let || (names && score >= 0);
-		if (!value_same(claim->constraint->discovery, "exclusive"))
+		const bool is_exclusive = value_same(claim->constraint->discovery, "exclusive");
+		if (!names && (is_exclusive || !exclusive))
+			condition = locations_find_opt_in(claim->constraint);
+		if (!is_exclusive)
 			continue;
 		exclusive = true;
 		let_exclusively = let_exclusively || names;
 		place->what = claim->constraint->id;
 	}
-	return !let || (exclusive && !let_exclusively);
+	if (let && (!exclusive || let_exclusively))
+		return false;
+	place->opt_in = condition;
+	return true;
 }
 
 /* A resource that needs a ticket only for promotion runs without it, unless loss-policy is stop. */

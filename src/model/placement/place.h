@@ -13,6 +13,7 @@
 #include "model/placement/list.h"
 #include "model/saying.h"
 
+struct cib_expression;
 struct cib_rule;
 struct cluster;
 struct cluster_bar;
@@ -34,6 +35,8 @@ struct place {
 	int64_t needed;
 	int64_t left;
 	const struct pcmk_ban *ban; /* PLACE_BANNED */
+	/* PLACE_NOT_LET: the one attribute value by which a node opts in; NULL: it is not that simple */
+	const struct cib_expression *opt_in;
 };
 
 /* The first reason that keeps a resource off a node, or from being promoted there; both are indices into the cluster's arrays. For a group

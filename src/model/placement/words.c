@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/cib.h"
 #include "model/placement/place.h"
 
 #define X(reason, find, verb, words) [reason] = { verb, words },
@@ -58,6 +59,9 @@ char *placement_state(const struct place *place, char *out, size_t size)
 		at += written < 0 ? 0 : (size_t)written;
 		phrase += len;
 	}
+	if (place->opt_in != NULL && at < size)
+		snprintf(out + at, size - at, " without node attribute %s=%s",
+			 place->opt_in->attribute, place->opt_in->value);
 	text_trim_partial(out);
 	return out;
 }

@@ -190,23 +190,20 @@ static bool about_add_named(const struct world_cluster *wc, enum thing_kind kind
 	return add_things(wc, &(struct mention){ .thing = { .kind = kind, .name = name } }, out);
 }
 
-/* The subject of an event of a resource is its id, with the node for an instance: "galera@ctl2". */
 static bool about_add_event_resource(const struct world_cluster *wc, const struct event *event,
 				     struct vec *out)
 {
 	char id[EVENT_SUBJECT_SIZE];
-	const char *at = strchr(event->subject, '@');
-	snprintf(id, sizeof(id), "%.*s", (int)strcspn(event->subject, "@"), event->subject);
-	const struct mention mention = {
-		.thing = { .kind = THING_RESOURCE, .name = id, .node = at == NULL ? NULL : at + 1 }
-	};
+	const struct mention mention = { .thing = { .kind = THING_RESOURCE,
+						    .name = event_owner(event, id),
+						    .node = event_member(event) } };
 	return add_things(wc, &mention, out);
 }
 
 static bool about_add_event_proxy(const struct world_cluster *wc, const struct event *event,
 				  const char *instance, struct vec *out)
 {
-	const bool has_server = strchr(event->subject, '/') != NULL;
+	const bool has_server = event_member(event) != NULL;
 	const struct mention mention = {
 		.thing = { .kind = has_server ? THING_SERVER : THING_BACKEND,
 			   .name = event->subject },

@@ -6,8 +6,11 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/cluster.h"
+#include "model/pacemaker.h"
 #include "model/problem.h"
 #include "report/problems/about.h"
 #include "report/problems/problem_card.h"
@@ -15,20 +18,30 @@
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 
-/* Whether a subject is the other one, or below it: "db/db@n1" is below "db". */
-static bool finding_is_within(const struct subject *thing, const struct subject *of)
+/* Adds the members and instances of the resources among the subjects. */
+static void finding_add_members(const struct cluster *cluster, struct vec *subjects)
 {
-	size_t len = strlen(of->key);
-	return thing->kind == of->kind && strncmp(thing->key, of->key, len) == 0 &&
-	       (thing->key[len] == '\0' ||
-		(of->kind == SUBJECT_RESOURCE && strchr("/@", thing->key[len]) != NULL));
+	for (size_t i = 0, count = subjects->count; cluster != NULL && i < count; i++) {
+		const struct subject *subject = (const struct subject *)subjects->items + i;
+		if (subject->kind != SUBJECT_RESOURCE)
+			continue;
+		const struct cluster_resource *top =
+			FIND_BY(cluster->resources, cluster->resource_count, key, subject->key);
+		if (top == NULL)
+			continue;
+		const size_t first = (size_t)(top - cluster->resources);
+		for (size_t k = first + 1, end = pcmk_subtree_end(cluster->pacemaker, first);
+		     k < end; k++)
+			subject_set(vec_push(subjects, sizeof(struct subject)), SUBJECT_RESOURCE,
+				    cluster->resources[k].key);
+	}
 }
 
 static bool finding_share_thing(const struct vec *things, const struct vec *others)
 {
 	VEC_FOREACH (const struct subject, thing, things) {
 		VEC_FOREACH (const struct subject, other, others) {
-			if (finding_is_within(thing, other))
+			if (subject_is_same(thing, other))
 				return true;
 		}
 	}
@@ -51,6 +64,7 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 		return !command || problem_command(found) != NULL ? found : NULL;
 	}
 	subjects_about(wc, subject, &wanted);
+	finding_add_members(wc->cluster, &wanted);
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
 		struct vec things = { 0 };

@@ -43,6 +43,19 @@ static bool problem_card_is_of(const struct world_cluster *wc, const struct even
 					      subject_resource(&problem->about));
 }
 
+/* The logs may have been read before the problem began, and end with an earlier one. */
+static bool problem_card_is_current(const struct world_cluster *wc, const struct event *event,
+				    const struct problem *problem)
+{
+	const int64_t before_ms = problem->since_ms - event->wall_ms;
+	if (!problem->lacks_reason)
+		return before_ms < BEGIN_MS;
+	return before_ms <= RECALLED_SLACK_MS ||
+	       (wc->history != NULL &&
+		recalled_reason(wc->history, event->subject, problem->about.node,
+				problem->since_ms) != NULL);
+}
+
 /* The event of a log that explains why a problem began, if it is newer than `begin`; else `begin`. NULL: all was well again
  * since then. */
 static const struct event *problem_card_find_begin(const struct world_cluster *wc,
@@ -60,7 +73,7 @@ static const struct event *problem_card_find_begin(const struct world_cluster *w
 			well_ms = event->wall_ms;
 		if (event->word != NULL && events_can_explain(problem, event->word) &&
 		    event_statement(event).why != NULL &&
-		    problem->since_ms - event->wall_ms < BEGIN_MS &&
+		    problem_card_is_current(wc, event, problem) &&
 		    (begin == NULL || event->wall_ms > begin->wall_ms))
 			begin = event;
 	}

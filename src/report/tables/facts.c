@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/counted.h"
+#include "model/fencing.h"
 #include "model/loss.h"
 #include "model/network/network.h"
 #include "report/tables/words.h"
@@ -131,11 +132,13 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 	next_part(facts, "; ");
 	bytes_printf(&facts->text, "%s fenced at %s", last->target,
 		     clock_local(last->completed.ms, CLOCK_TIME, when, sizeof(when)));
-	const char *why = history == NULL ? NULL : nodes_unstopped(&history->nodes, last->target);
+	const struct pcmk_failure *why =
+		history == NULL ? NULL
+				: nodes_fatal_failure(&history->nodes, cluster, last->target);
 	if (why == NULL)
 		return true;
 	next_part(facts, ", ");
-	bytes_printf(&facts->text, "because %s failed to stop", why);
+	bytes_printf(&facts->text, "because %s %s", why->resource, fencing_failure_words(why));
 	return true;
 }
 

@@ -258,7 +258,7 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 	const char *place = text_or(problem->about.node, problem->said.place);
 	if (!subject_thing_is(&problem->about, THING_RESOURCE, r->pcmk->id))
 		return false;
-	return strchr(r->key, '@') == NULL || place == NULL || pcmk_is_on(r->pcmk, place);
+	return !r->is_keyed_by_node || place == NULL || pcmk_is_on(r->pcmk, place);
 }
 
 const struct application *words_resource_find_critical(const struct world_cluster *wc, size_t index)
