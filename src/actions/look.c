@@ -16,6 +16,7 @@
 #include "collectors/source.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/tool.h"
 
 #define TIMEOUT_MS ((int64_t)30000)
 #define OUTPUT_MAX ((size_t)1 << 20)
@@ -44,21 +45,13 @@ static void look_done(void *user, const struct outcome *outcome)
 	look->options.ended(look->options.user);
 }
 
-/* Whether the tool can read its CIB from a file. */
-static bool look_reads_file(const char *program)
-{
-	return text_is_choice("cibadmin|crm_attribute|crm_failcount|crm_mon|crm_resource|"
-			      "crm_simulate|crm_ticket",
-			      program);
-}
-
 static bool look_make_request(struct look *look, const char *node, const char *const *argv,
 			      struct error *err)
 {
 	const struct source *source = engine_source(look->options.engine, SECTION_PACEMAKER, NULL);
 	bool is_live = source != NULL && !look->options.is_simulated &&
 		       (source_is_live(source) || source_way(source) != SIZE_MAX);
-	if (!is_live && (source == NULL || node != NULL || !look_reads_file(argv[0])))
+	if (!is_live && (source == NULL || node != NULL || !tool_has(argv[0], TOOL_READS_CIB_FILE)))
 		return error_set(err, "this command needs a live cluster");
 	if (!ask_tool(source, argv, look->arena, &look->request, err))
 		return false;

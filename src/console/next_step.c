@@ -32,6 +32,7 @@
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/remedy.h"
+#include "model/tool.h"
 #include "report/problems/finding.h"
 #include "ui/keymap.h"
 #include "ui/prompt.h"
@@ -154,7 +155,7 @@ static bool next_step_run_tool(struct console_actions *act, const struct world *
 	output->display = act->display;
 	output->engine = options.engine;
 	output->title = xstrdup(title);
-	output->is_log = text_is_choice("grep|journalctl", step->words.items[0]);
+	output->is_log = tool_has(step->words.items[0], TOOL_PRINTS_LOG);
 	output->look = look_begin(&options, step->node, step->words.items, err);
 	if (output->look == NULL) {
 		next_step_closed(output);

@@ -10,13 +10,8 @@
 #include "base/same.h"
 #include "base/shell.h"
 #include "base/text.h"
+#include "model/tool.h"
 #include "model/tri.h"
-
-/* Any user can inspect with these. */
-#define UNPRIVILEGED "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime"
-
-/* The prefixes of the tools that the group haclient may use, also for changes. */
-#define PACEMAKER_TOOLS "crm|cibadmin|attrd_updater|stonith_admin"
 
 struct logins logins_copy(const struct logins *logins, struct arena *arena)
 {
@@ -61,11 +56,10 @@ static int8_t logins_is_root(const struct logins *logins, const char *node)
 bool logins_need_sudo(const struct logins *logins, const char *node, enum login_access access,
 		      const char *program)
 {
-	if (access == LOGIN_READS && text_is_choice(UNPRIVILEGED, program))
+	if (access == LOGIN_READS && tool_has(program, TOOL_UNPRIVILEGED))
 		return false;
 	/* A member of haclient can read the cluster and its logs, and may have no sudo at all. */
-	if (logins->reads_directly &&
-	    (access == LOGIN_READS || text_has_prefix_of(PACEMAKER_TOOLS, program)))
+	if (logins->reads_directly && (access == LOGIN_READS || tool_has(program, TOOL_PACEMAKER)))
 		return false;
 	const int8_t is_root = logins_is_root(logins, text_or(node, logins->cluster_host));
 	return is_root == TRI_UNKNOWN ? logins->reads_by_sudo : is_root == TRI_FALSE;

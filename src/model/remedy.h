@@ -151,6 +151,7 @@ struct remedy_step {
 	const char *confirm; /* ACT: the name that confirms it, as in --yes=NAME; NULL for a job */
 	enum remedy_goal goal;
 	const char *goal_subject;
+	bool reads_requests; /* INSPECT: it shows nothing unless HAProxy logs them */
 	bool overrules; /* ACT: it reverts what an operator has set, perhaps on purpose */
 	const struct cluster_proxy *server; /* of service-restart; NULL: unknown */
 	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */

@@ -33,6 +33,13 @@ struct arena *remedies_arena(void)
 	return advice_arena;
 }
 
+const struct remedy_step *remedies_request_log(const char *node)
+{
+	struct remedy_step step = REMEDY_LOOK(remedies_arena(), node, "read", "journalctl");
+	step.reads_requests = true;
+	return advice_keep(remedies_arena(), step);
+}
+
 void remedies_add_units(struct snapshot *snapshot, const char *node, const char *lines)
 {
 	static const struct source source = { .kind = SOURCE_LOCAL, .section = SECTION_SERVICES };

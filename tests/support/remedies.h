@@ -34,6 +34,9 @@ struct arena *remedies_arena(void);
 	advice_run(remedies_arena(), REMEDY_RISK_DATA, (node), REMEDY_WORDS(__VA_ARGS__))
 #define STEP_AFTER(task, step) advice_after(remedies_arena(), (task), (step))
 
+/* Reads HAProxy's request log. */
+const struct remedy_step *remedies_request_log(const char *node);
+
 /* Initializes a finished step that outputs show as this command line. */
 #define STEP_SHOWN(line) \
 	.kind = REMEDY_INSPECT, .words = { (const char *const[]){ line, NULL }, 1 }, \

@@ -15,6 +15,7 @@
 #include "support/builder.h"
 #include "support/plane.h"
 #include "support/recorded.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 #define NOW    BUILDER_NOW_MS
@@ -272,7 +273,7 @@ static void an_inspection_needs_its_program_and_its_log(void **state)
 	struct arena *arena = judged.problems->arena;
 	const struct remedy_step useless[] = {
 		REMEDY_LOOK(arena, "lb1", "test", "nc", "-zv", "192.0.2.1", "80"),
-		REMEDY_LOOK(arena, NULL, "read", "journalctl", "--identifier=haproxy"),
+		*remedies_request_log(NULL),
 	};
 	const struct remedy_step useful[] = {
 		REMEDY_LOOK(arena, "lb2", "test", "nc", "-zv", "192.0.2.1", "80"),

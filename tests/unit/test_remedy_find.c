@@ -109,8 +109,8 @@ static void no_inspection_is_offered_that_its_host_cannot_run(void **state)
 		{ STEP_LOOK("node1", "ss", "-ltn"), "inspect on node1" },
 		{ STEP_LOOK("node1", "grep", "web", "/var/log/syslog"), "!inspect" },
 		{ STEP_LOOK("node1", "grep", "web", "/var/log/messages"), "inspect on node1" },
-		{ STEP_LOOK("node1", "journalctl", "--identifier=haproxy"), "!inspect" },
-		{ STEP_LOOK("node2", "journalctl", "--identifier=haproxy"), "inspect on node2" },
+		{ remedies_request_log("node1"), "!inspect" },
+		{ remedies_request_log("node2"), "inspect on node2" },
 	};
 	struct snapshot *snapshot = builder_snapshot(plane_new().b);
 	remedies_add_network(snapshot, "network:node1",

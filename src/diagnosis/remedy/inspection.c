@@ -7,11 +7,12 @@
 #include "base/text.h"
 #include "model/network/network.h"
 
-static bool inspection_host_can_run(const struct network_facts *facts, const struct names *words)
+static bool inspection_host_can_run(const struct network_facts *facts,
+				    const struct remedy_step *step)
 {
+	const struct names *words = &step->words;
 	const struct names *lacks = &facts->lacks;
-	if (facts->logs_no_requests &&
-	    text_is_among(words->items, words->count, "--identifier=haproxy"))
+	if (facts->logs_no_requests && step->reads_requests)
 		return false;
 	const char *last = words->items[words->count - 1];
 	return !text_is_among(lacks->items, lacks->count, words->items[0]) &&
@@ -29,7 +30,7 @@ bool inspection_is_useful(const struct cluster *cluster, const struct remedy_ste
 		if (step->node != NULL && !same_text(step->node, host->name) &&
 		    !same_text(step->node, host->login))
 			continue;
-		if (inspection_host_can_run(host->facts, &step->words))
+		if (inspection_host_can_run(host->facts, step))
 			return true;
 		is_known = true;
 	}

@@ -87,9 +87,12 @@ static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx
 	const char *pattern =
 		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
 	size_t node = lost_requests_node(ctx, side->proxy->instance);
-	return rules_look_on(ctx, node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
-			     "journalctl", "--identifier=haproxy", "--since=-1h",
-			     rules_words(ctx, "--grep=", pattern));
+	struct remedy_step step = REMEDY_LOOK(
+		ctx->arena, node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
+		"look for the cause", "journalctl", "--identifier=haproxy", "--since=-1h",
+		rules_words(ctx, "--grep=", pattern));
+	step.reads_requests = true;
+	return advice_keep(ctx->arena, step);
 }
 
 static struct problem *lost_requests_add_problem(struct rule_context *ctx,

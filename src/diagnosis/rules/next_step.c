@@ -14,6 +14,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
+#include "model/tool.h"
 #include "parsers/catalogue/fill.h"
 
 struct step_names {
@@ -102,8 +103,7 @@ static const struct remedy_step *next_step_fill(struct rule_context *ctx,
 		return NULL;
 	if (step->kind == CATALOGUE_CHANGE)
 		return advice_keep(ctx->arena, remedy_act_named(ctx->arena, words, count));
-	/* Pacemaker's tools show the same on each node. */
-	if (text_has_prefix(words[0], "crm") || same_text(words[0], "stonith_admin"))
+	if (tool_has(words[0], TOOL_CLUSTER_WIDE))
 		return advice_look(ctx->arena, NULL, words, count);
 	const char *node = known->failure->node;
 	return node == NULL ? NULL : advice_look(ctx->arena, node, words, count);

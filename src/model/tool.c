@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/tool.h"
+
+#include "base/attr.h"
+#include "base/text.h"
+
+static const struct {
+	const char *programs;
+	unsigned traits;
+} tools[] = {
+	{ "cibadmin|crm_attribute|crm_failcount|crm_mon|crm_resource|crm_simulate|crm_ticket",
+	  TOOL_PACEMAKER | TOOL_CLUSTER_WIDE | TOOL_READS_CIB_FILE },
+	{ "crm_node|crm_rule|crm_standby|crm_verify|crmadmin|stonith_admin",
+	  TOOL_PACEMAKER | TOOL_CLUSTER_WIDE },
+	{ "attrd_updater", TOOL_PACEMAKER },
+	{ "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime", TOOL_UNPRIVILEGED },
+	{ "grep|journalctl|tail", TOOL_PRINTS_LOG },
+};
+
+bool tool_has(const char *program, enum tool_trait trait)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(tools); i++) {
+		if ((tools[i].traits & (unsigned)trait) != 0 &&
+		    text_is_choice(tools[i].programs, program))
+			return true;
+	}
+	return false;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What is known of the programs that steps run. A message file can name any program. */
+
+#pragma once
+
+#include <stdbool.h>
+
+enum tool_trait {
+	TOOL_UNPRIVILEGED = 1 << 0, /* any user can inspect with it */
+	TOOL_PACEMAKER = 1 << 1, /* the group haclient may use it, also for changes */
+	TOOL_CLUSTER_WIDE = 1 << 2, /* it shows the same on each node */
+	TOOL_READS_CIB_FILE = 1 << 3, /* instead of a live cluster, with CIB_file set */
+	TOOL_PRINTS_LOG = 1 << 4, /* its last lines matter most */
+};
+
+/* False for an unknown program. */
+bool tool_has(const char *program, enum tool_trait trait);
