@@ -103,12 +103,14 @@ void transitions_relate_moves(struct rule_context *ctx)
 	for (size_t i = 0; ctx->pacemaker_now && ctx->status_ms >= 0 && i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
 		const size_t resource = transitions_find_waiting(ctx, p);
-		if (resource == CLUSTER_NONE || causality_predict(ctx, p) != PROBLEM_NO_CAUSE)
+		if (resource == CLUSTER_NONE)
 			continue;
 		const struct departure left = transitions_find_departure(ctx, resource);
+		if (left.node == NULL || causality_predict(ctx, p) != PROBLEM_NO_CAUSE)
+			continue;
 		const int32_t group = ctx->pacemaker->resources[resource].parent;
 		hops_relate(ctx, p->hop, HAS_LEFT, HOP_NODE, left.node);
-		if (left.node != NULL && group >= 0 && ctx->pacemaker->failure_count > 0)
+		if (group >= 0 && ctx->pacemaker->failure_count > 0)
 			transitions_relate_members(ctx, p->hop, (size_t)group, &left);
 	}
 }
@@ -159,11 +161,9 @@ static bool transitions_was_stopped(const struct rule_context *ctx, const struct
 }
 
 /* Whether a problem is one that the loss of a node leaves behind until all has started again. */
-static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
-				     const char *node)
+static bool transitions_fits_loss(const struct rule_context *ctx, const struct problem *p,
+				  const char *node)
 {
-	if (p->over || causality_predict(ctx, p) != PROBLEM_NO_CAUSE)
-		return false;
 	switch (p->id) {
 	case PROBLEM_NODE_PENDING:
 	case PROBLEM_NODE_SERVERS_DOWN:
@@ -188,6 +188,13 @@ static bool transitions_is_aftermath(const struct rule_context *ctx, const struc
 	if (p->still_runs)
 		return same_text(p->said.place, node);
 	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED || !transitions_was_stopped(ctx, p, resource);
+}
+
+static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
+				     const char *node)
+{
+	return !p->over && transitions_fits_loss(ctx, p, node) &&
+	       causality_predict(ctx, p) == PROBLEM_NO_CAUSE;
 }
 
 /* Whether Pacemaker is working on the node, or has yet to start a clone instance. */
