@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -276,17 +277,19 @@ static void node_tools_read_all(struct build *b, char *text)
 		*stop = '\0';
 		text = stop + strlen(end);
 		const char *status = strsep(&text, "\n");
+		b->tools->is_late |= same_text(status, "124");
 		node_tools_read_answer(b, what, stop < answer ? stop : answer, status);
 	}
 }
 
-static struct section *node_tools_make(struct bytes *bytes)
+static struct section *node_tools_make(struct bytes *bytes, bool is_late)
 {
 	struct arena *arena = arena_new();
 	struct build *b = arena_alloc(arena, sizeof(*b));
 	struct node_tools *tools = arena_alloc(arena, sizeof(*tools));
 	b->arena = arena;
 	b->tools = tools;
+	tools->is_late = is_late;
 	tools->sbd = b->devices;
 	bytes_append(bytes, "", 0);
 	bytes_replace_nul(bytes);
@@ -306,7 +309,7 @@ static struct section *node_tools_end(void *user, const struct outcome *outcomes
 	if (outcomes != NULL && count > 0) {
 		bool late = outcomes[0].transport == TRANSPORT_TIMEOUT && answer->text.len > 0;
 		if (late || collector_outcome_check(&outcomes[0], 0, err))
-			section = node_tools_make(&answer->text);
+			section = node_tools_make(&answer->text, late);
 	}
 	whole_answer_free(answer);
 	return section;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/io/io.h"
 #include "base/mem.h"
@@ -20,7 +21,7 @@
 /* A renewed certificate is noticed after at most this time. */
 #define AGAIN_MS ((int64_t)600000)
 /* Certificates are an extra question: a single reading does not wait longer for them. */
-#define TIMEOUT_MS 2000
+#define TIMEOUT_MS 5000
 
 struct certificate_source {
 	struct certificate_ends *ends;
@@ -28,6 +29,7 @@ struct certificate_source {
 	struct source source;
 	struct certificates *asked; /* NULL: nothing is under way */
 	bool answered;
+	bool is_late; /* the last query has timed out */
 	int64_t asked_ms; /* monotonic; 0: never */
 	char *ended; /* file of the certificate that expired first, or NULL */
 	int64_t until_ms;
@@ -90,6 +92,7 @@ static void certificate_ends_answered(void *user)
 	if (certificates_are_whole(from->asked))
 		certificate_ends_read(from, certificates_text(from->asked));
 	from->answered = true;
+	from->is_late = certificates_are_late(from->asked);
 	from->ends->options.changed(from->ends->options.user);
 }
 
@@ -116,8 +119,9 @@ static void certificate_ends_follow(void *user, const struct snapshot *snapshot)
 	int64_t now_ms = clock_mono_ms();
 	for (size_t i = 0; i < ends->count; i++) {
 		struct certificate_source *from = ends->sources[i];
+		const int64_t again_ms = from->is_late ? 2 * TIMEOUT_MS : AGAIN_MS;
 		bool due = from->asked_ms == 0 ||
-			   (!ends->options.once && now_ms - from->asked_ms >= AGAIN_MS);
+			   (!ends->options.once && now_ms - from->asked_ms >= again_ms);
 		if (!due || !certificate_ends_can_ask(from, snapshot))
 			continue;
 		certificates_free(from->asked);
@@ -133,9 +137,12 @@ static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 {
 	const struct certificate_ends *ends = user;
 	struct history *history = joiner_history(ends->joiner);
-	for (size_t i = 0; history != NULL && i < ends->count; i++) {
+	for (size_t i = 0; i < ends->count; i++) {
 		const struct certificate_source *from = ends->sources[i];
-		if (from->answered && from->index < snapshot->source_count)
+		if (from->index >= snapshot->source_count)
+			continue;
+		snapshot->sources[from->index].owes_certificates = from->is_late;
+		if (history != NULL && from->answered && !from->is_late)
 			history_certificate_ended(history, from->source.instance, from->ended,
 						  from->until_ms);
 	}
@@ -151,6 +158,17 @@ static bool certificate_ends_is_awaited(const void *user, const struct snapshot 
 			return true;
 	}
 	return false;
+}
+
+static void certificate_ends_give_up(void *user, UNUSED const char *reason)
+{
+	const struct certificate_ends *ends = user;
+	for (size_t i = 0; i < ends->count; i++) {
+		struct certificate_source *from = ends->sources[i];
+		if (from->asked != NULL && !from->answered)
+			from->answered = from->is_late = true;
+	}
+	ends->options.changed(ends->options.user);
 }
 
 static void certificate_ends_free(void *user)
@@ -169,6 +187,7 @@ const struct follow_up_kind certificate_ends_follow_up = {
 	.publish = certificate_ends_publish,
 	.follow = certificate_ends_follow,
 	.is_awaited = certificate_ends_is_awaited,
+	.give_up = certificate_ends_give_up,
 	.free = certificate_ends_free,
 };
 
@@ -189,6 +208,7 @@ struct certificates {
 	size_t next; /* where the next name begins in `names` */
 	bool listed; /* `names` is complete */
 	bool whole; /* the last answer ended as it should */
+	bool is_late;
 	struct bytes text;
 	const char *refusal; /* or NULL */
 	void (*done)(void *user);
@@ -255,6 +275,7 @@ static void certificates_on_done(void *user, const struct outcome *outcome)
 	struct certificates *c = user;
 	c->job = NULL;
 	c->whole = outcome->transport == TRANSPORT_OK;
+	c->is_late = outcome->transport == TRANSPORT_TIMEOUT;
 	if (!c->listed)
 		certificates_read_names(c);
 	if (!c->whole || !certificates_ask_next(c))
@@ -286,6 +307,11 @@ struct bytes *certificates_text(struct certificates *certificates)
 bool certificates_are_whole(const struct certificates *certificates)
 {
 	return certificates->whole;
+}
+
+bool certificates_are_late(const struct certificates *certificates)
+{
+	return certificates->is_late;
 }
 
 const char *certificates_refusal(const struct certificates *certificates)

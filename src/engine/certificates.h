@@ -30,3 +30,6 @@ const char *certificates_refusal(const struct certificates *certificates);
 
 /* Cancels the request without calling `done`. NULL is fine. */
 void certificates_free(struct certificates *certificates);
+
+/* Whether the last query has timed out. */
+bool certificates_are_late(const struct certificates *certificates);

@@ -129,6 +129,7 @@ struct totem_state {
 
 struct node_tools {
 	const char *node; /* its own name */
+	bool is_late; /* a tool has timed out */
 	const struct drbd_resource *drbd;
 	size_t drbd_count;
 	const struct drbd_volume *volumes; /* of all resources */

@@ -180,6 +180,7 @@ struct snapshot_source {
 	/* HAProxy, where its socket tells: a reference, or NULL. */
 	struct section *server_states;
 	struct section *tables; /* the same, where metrics are written */
+	bool owes_certificates; /* the query for them has timed out */
 };
 
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */

@@ -283,7 +283,7 @@ class Pair(cli_case.Case):
         report = self.report("lb1")
         self.assertIn("haproxy-unit\tedge\tCannot fork.\n", report)
         self.assertNotIn("conf-unchecked", report)
-        self.assertIn("systemctl restart edge", self.holter("do", "haproxy-restart", "lb1", "--preview"))
+        self.assertIn("systemctl restart -- edge.service", self.holter("do", "haproxy-restart", "lb1", "--preview"))
         self.on("lb1", "echo ' nonsense' >>/etc/haproxy/more/api.cfg")
         self.assertIn("more/api.cfg:2", self.report("lb1"))
 
@@ -315,6 +315,17 @@ class Pair(cli_case.Case):
         self.start()
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
         self.until(lambda: self.holter("snapshot", "--format=json"), "no response: the process is suspended")
+
+    def test_a_frozen_control_group_is_suspended(self):
+        self.on("lb1", "mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup; while IFS=: read -r _ controller group; do mkdir -p ./$controller$group;"
+                       "echo frozen 1 >./$controller$group/cgroup.events; echo FROZEN >./$controller$group/freezer.state; done </proc/self/cgroup")
+        self.assertIn("\tsuspended\t", self.report("lb1"))
+
+    def test_a_haproxy_that_cannot_bind_the_vip_names_the_sysctl(self):
+        self.on("lb1", "echo 0 >/proc/sys/net/ipv4/ip_nonlocal_bind; kill $(cat /run/haproxy.pid)")
+        self.stand_in("systemctl", f"cat {self.write('shown', UNITS.replace('$MORE', ''))}")
+        self.stand_in("journalctl", "timeout 5 haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
+        self.until(lambda: self.holter("snapshot", "--format=json"), "set net.ipv4.ip_nonlocal_bind=1 on lb1")
 
     def test_the_holder_hangs_and_no_haproxy_cfg_is_readable(self):
         self.start()

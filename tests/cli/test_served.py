@@ -393,6 +393,33 @@ class Recorded(Case):
             self.assertRegex(said, wanted)
             os.remove(f"{self.folder}/holter/counted")
 
+    def test_requests_that_have_just_begun_to_wait_are_not_checked(self):
+        path = f"{self.folder}/answer"
+        for waiting in 4, 6:
+            with open(path, "w", encoding="utf-8") as out:
+                counters = f"{waiting},{100 + waiting},100,100,0,2,0"
+                out.write(f"Name: HAProxy\nPid: 7\nUptime_sec: {3600 + waiting}\n\n# pxname,svname,status,type,scur,stot,req_tot,hrsp_2xx,hrsp_5xx,rate,"
+                          f"lastsess,\nweb,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n")
+            said = self.check(f"file:{path}")
+        self.assertIn("open requests not checked", said)
+
+    def test_certificates_that_do_not_come_are_not_ok(self):
+        with open(os.path.join(FIXTURES, "ordinary-requests.txt"), "rb") as recording:
+            answer = b"Name: " + recording.read().split(b"Name: ")[1]
+
+        class Socket(socketserver.StreamRequestHandler):
+            def handle(self):
+                if b"ssl cert" in self.rfile.readline():
+                    wait_for_end(self.request)
+                else:
+                    self.wfile.write(answer)
+
+        with socketserver.ThreadingUnixStreamServer(f"{self.folder}/socket", Socket) as server:
+            threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+            done = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket", "--timeout=2s")
+            server.shutdown()
+        self.assertIn("haproxy:lb is not reporting its certificates", done.stdout)
+
     def test_what_a_process_lacks(self):
         """The second reading comes a minute after the first."""
         with open(os.path.join(FIXTURES, "ordinary-requests.txt"), encoding="utf-8") as recording:

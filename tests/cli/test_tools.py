@@ -27,7 +27,7 @@ class Tools(Case):
         os.chmod(self.write(name, f"#!/bin/sh\n{script}\n"), 0o755)
 
     def evidence(self, watchdog, device, sources=("--pacemaker=local", "--corosync=off", "--haproxy=off"), words=""):
-        """What is told of the node's fencing. A single reading waits for its tools for three seconds, in which a busy machine may not
+        """What is told of the node's fencing. A single reading waits for its tools for five seconds, in which a busy machine may not
         have started them: with `words` it is read again until these are there."""
         node = os.uname().nodename
         self.write("status", STATUS.replace('"n1"', f'"{node}"'))
@@ -43,6 +43,7 @@ class Tools(Case):
             self.readings += 1
             done = run("snapshot", "--format=json", *sources,
                        env={"PATH": f"{folder}:{os.environ['PATH']}"})
+            self.codes = [problem["code"] for problem in json.loads(done.stdout)["clusters"][0]["problems"]]
             fencing = json.loads(done.stdout)["clusters"][0]["nodes"][0]["fencing"]
             said = fencing["evidence"] or ""
             if words in said or time.monotonic() > end:
@@ -99,8 +100,9 @@ class Tools(Case):
             shift 2; exec /bin/sh -c "$script" "$@" """)
 
     def test_an_sbd_that_is_too_slow_is_no_lost_disk(self):
-        self.with_sbd("exec sleep 4")
+        self.with_sbd("exec sleep 8")
         self.assertIn("/dev/null: slot is unknown", self.evidence("true", "true", words="slot is unknown"))
+        self.assertIn("source-silent", self.codes)
 
     def test_a_slot_is_named_where_it_keeps_pacemaker_from_starting(self):
         node = os.uname().nodename

@@ -142,8 +142,12 @@ static struct step *daemons_add_tool(const struct command_input *input, struct p
 static struct step *daemons_add_systemctl(const struct command_input *input, struct plan *plan,
 					  const char *verb, const char *unit)
 {
-	return DAEMONS_RUN(input, plan, arena_printf(plan->arena, "%s %s", verb, unit), "systemctl",
-			   verb, unit);
+	const char *text = arena_printf(plan->arena, "%s %s", verb, unit);
+	/* The sudo roles allow the packaged units in this form, and those of containers in the other. */
+	if (text_is_choice("haproxy|keepalived", unit))
+		return DAEMONS_RUN(input, plan, text, "systemctl", verb, unit);
+	return DAEMONS_RUN(input, plan, text, "systemctl", verb, "--",
+			   arena_printf(plan->arena, "%s.service", unit));
 }
 
 static struct step *daemons_signal_container(const struct command_input *input, struct plan *plan,

@@ -284,7 +284,7 @@
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
 	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
-	  "has.") \
+	  "has. This is a warning if keepalived may not have loaded the address yet.") \
 	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
 	  "Two hosts have the same VIP, as when keepalived is master on both. Clients reach " \
 	  "either one at random.") \
@@ -520,7 +520,8 @@
 	  "detecting this requires earlier polls.") \
 	X(rule_source_silent, PROBLEM_SOURCE_SILENT, SEVERITY_WARNING, PROBLEM_UNREAD, \
 	  "NO REPORT", \
-	  "A host's report on its VIPs, file systems, tools or membership is overdue, so " \
+	  "A host's report on its VIPs, file systems, certificates, tools or membership is " \
+	  "overdue, so " \
 	  "problems there are not detected.")
 
 /* Rules that need a history, and are skipped without one. They run after the others. */

@@ -13,6 +13,7 @@
 #include "diagnosis/rules/list.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
+#include "model/node_tools.h"
 
 /* Whether another problem says that a host is down, or cannot be read. */
 static bool silence_is_reported(const struct rule_context *ctx, const char *host)
@@ -101,15 +102,20 @@ void rule_source_silent(struct rule_context *ctx)
 	}
 	for (size_t i = 0; i < s->tool_count; i++) {
 		const struct snapshot_source *tools = &s->tools[i];
-		if (snapshot_is_silent(tools) ||
-		    (tools->section != NULL && tools->status.state == FETCH_FAILED))
+		const bool is_cut =
+			tools->section != NULL && (tools->status.state == FETCH_FAILED ||
+						   tools->section->data.tools->is_late);
+		if (is_cut || snapshot_is_silent(tools))
 			silence_add(ctx, tools->name, "its storage and fencing",
 				    tools->status.reason);
 	}
-	/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
 	for (size_t i = 0; i < s->source_count; i++) {
-		if (snapshot_is_silent(&s->sources[i]) && silence_would_end_alarm(ctx))
-			silence_add(ctx, s->sources[i].name, "its status", "");
+		const struct snapshot_source *source = &s->sources[i];
+		if (source->owes_certificates && source->status.state == FETCH_OK)
+			silence_add(ctx, source->name, "its certificates", "");
+		/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
+		if (snapshot_is_silent(source) && silence_would_end_alarm(ctx))
+			silence_add(ctx, source->name, "its status", "");
 	}
 	/* A single reading does not wait for these. */
 	for (size_t i = 0; i < s->opinion_count; i++) {
