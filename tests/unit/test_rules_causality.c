@@ -44,6 +44,21 @@ static void a_host_that_nothing_hears_explains_its_servers_and_its_source(void *
 	judged_done(&judged);
 }
 
+static void a_replay_finds_that_host_by_the_recorded_error(void **state)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "oak");
+	builder_row(b, HAP_SERVER, "web", "elm", "DOWN")->texts[HAP_CHECK_STATUS] = "L4TOUT";
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+	builder_failed_source(b, "haproxy:elm", "file", SECTION_HAPROXY,
+			      "ssh: connect to host elm port 22: No route to host");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[1].instance = "elm";
+	struct judged judged = judge_snapshot(snapshot);
+	assert_judged(&judged, PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL, "elm");
+	judged_done(&judged);
+}
+
 static void one_observer_is_enough_to_keep_a_host_alive(void **state)
 {
 	static const char *const checks[] = { "L4TOUT", "L7STS", "L7TOUT" };
@@ -90,6 +105,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_host_that_nothing_hears_explains_its_servers_and_its_source),
+		cmocka_unit_test(a_replay_finds_that_host_by_the_recorded_error),
 		cmocka_unit_test(one_observer_is_enough_to_keep_a_host_alive),
 		cmocka_unit_test(a_tracked_server_is_the_cause_even_if_it_comes_later),
 		cmocka_unit_test(a_full_haproxy_explains_its_full_frontend),

@@ -66,13 +66,21 @@ static bool liveness_is_outdated(const struct cluster *c, enum section_kind kind
 	return false;
 }
 
+/* A recording has the name of a HAProxy and OpenSSH's error, but not the host. */
+static const char *liveness_source_host(const struct snapshot_source *source)
+{
+	if (source->host == NULL && strstr(source->status.reason, "ssh: connect to host ") != NULL)
+		return source->instance;
+	return source->host;
+}
+
 static void liveness_check_ssh(struct liveness_search *s, const struct snapshot_source *sources,
 			       size_t count, enum liveness_witness success)
 {
 	for (size_t i = 0; i < count; i++) {
 		const struct snapshot_source *source = &sources[i];
 		const struct fetch_status *status = &source->status;
-		if (!liveness_matches(s, source->host))
+		if (!liveness_matches(s, liveness_source_host(source)))
 			continue;
 		if (status->state == FETCH_OK)
 			liveness_add(s, success);
