@@ -39,6 +39,7 @@
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/program_watch.h"
 #include "helpers/stop_requests.h"
 #include "helpers/token_keys.h"
 #include "model/names.h"
@@ -116,6 +117,7 @@ struct network_watch {
 	struct arena *arena; /* of the calls */
 	struct vec calls;
 	struct listener_watch listeners;
+	struct program_watch programs;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;
@@ -771,6 +773,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_add_edits(w, arena, &facts);
 	network_answer_add_stops(w, arena, &facts);
 	facts.dead_units = host_tools_find_dead_units("/run/systemd", arena);
+	program_watch_report(&w->programs, arena, &facts);
 	facts.lacks = w->lacks;
 	facts.keys = token_keys_find(arena);
 	network_answer_add_units(w, arena, &facts);

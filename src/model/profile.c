@@ -160,12 +160,16 @@ static const struct profile profiles[] = {
 	  .traits = PROFILE_STATELESS | PROFILE_BALANCER,
 	  .agents = "haproxy",
 	  .units = "haproxy" },
-	{ .name = "nginx", .traits = PROFILE_STATELESS, .agents = "nginx", .units = "nginx" },
+	{ .name = "nginx",
+	  .traits = PROFILE_STATELESS,
+	  .agents = "nginx",
+	  .units = "nginx",
+	  .programs = "nginx" },
 	{ .name = "Apache",
 	  .traits = PROFILE_STATELESS,
 	  .agents = "apache",
 	  .units = "apache2|httpd",
-	  .programs = "apachectl|httpd",
+	  .programs = "apache2|apachectl|httpd",
 	  .words = "apache" },
 	{ .name = "memcached",
 	  .traits = PROFILE_STATELESS | PROFILE_RESPONDS,
@@ -203,6 +207,11 @@ static const struct profile profiles[] = {
 
 #define PROFILE_FOREACH(p) \
 	for (const struct profile *p = profiles; p < profiles + ARRAY_SIZE(profiles); p++)
+
+const struct profile *profile_at(size_t index)
+{
+	return index < ARRAY_SIZE(profiles) ? &profiles[index] : NULL;
+}
 
 const struct profile *profile_of_agent(const char *agent)
 {

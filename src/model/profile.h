@@ -69,6 +69,9 @@ static inline bool profile_has(const struct profile *profile, enum profile_trait
 	return profile != NULL && (profile->traits & trait) != 0;
 }
 
+/* All profiles in turn; NULL after the last. */
+const struct profile *profile_at(size_t index);
+
 /* Each accepts NULL, and returns NULL for an unknown application. */
 const struct profile *profile_of_agent(const char *agent); /* "ocf:heartbeat:pgsql", "systemd:x" */
 const struct profile *profile_of_unit(const char *unit);

@@ -445,6 +445,42 @@ static struct judged judge_dead_unit(bool is_in_maintenance)
 	return judged;
 }
 
+static void a_program_that_vanishes_after_its_start_is_down_before_the_next_monitor(void **state)
+{
+	static const struct {
+		const char *document;
+		bool is_dead;
+	} rows[] = {
+		{ HOST("n1", "192.0.2.1") "absent\tApache\t60000\n", true },
+		{ HOST("n1", "192.0.2.1") "absent\tApache\t40000\n", false },
+		{ HOST("n1", "192.0.2.1") "absent\tnginx\t60000\n", false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		builder_run(
+			b,
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "site", "ocf:heartbeat:apache"),
+			PCMK_ROLE_STARTED, "n1");
+		builder_cib(b, "<resources><primitive id='site' class='ocf' provider='heartbeat' "
+			       "type='apache'/></resources>");
+		struct snapshot *snapshot = builder_snapshot(b);
+		add_document(snapshot, "network:n1", rows[i].document);
+		struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+		struct cluster_resource started = judged.cluster->resources[0];
+		started.since_ms = 50000;
+		judged.cluster->resources = &started;
+		judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+		if (rows[i].is_dead)
+			assert_string_equal(
+				problem_command(judged_find(&judged, "resource-dead", "site")),
+				"holter do refresh site n1");
+		else
+			assert_no_problem(&judged, "resource-dead");
+		snapshot_unref(snapshot);
+		judged_done(&judged);
+	}
+}
+
 static void a_unit_that_dies_in_maintenance_takes_its_service_down(void **state)
 {
 	struct judged judged = judge_dead_unit(true);
@@ -818,6 +854,8 @@ static void a_damaged_mysql_handshake_does_not_depend_on_its_pieces(UNUSED void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(
+			a_program_that_vanishes_after_its_start_is_down_before_the_next_monitor),
 		cmocka_unit_test(a_damaged_mysql_handshake_does_not_depend_on_its_pieces),
 		cmocka_unit_test(a_mysql_handshake_is_finished_byte_by_byte),
 		cmocka_unit_test(keepalived_is_read),

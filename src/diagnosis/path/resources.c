@@ -11,6 +11,7 @@
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
 #include "model/mounts/mounts.h"
+#include "model/network/dead.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
@@ -312,9 +313,8 @@ static void resources_mark_unwritable(struct path_builder *b, const struct mount
 
 static void resources_mark_dead(struct path_builder *b, const struct network_host *host)
 {
-	for (size_t i = 0; i < host->facts->dead_units.count; i++) {
-		struct hop *hop = resources_find_running(
-			b, network_find_dead_resource(b->cluster, host, i), host->node);
+	for (struct dead_resource dead = { .next = 0 }; dead_find_next(b->cluster, host, &dead);) {
+		struct hop *hop = resources_find_running(b, dead.leaf, host->node);
 		if (hop != NULL)
 			hop->fault = FAULT_FAILED;
 	}

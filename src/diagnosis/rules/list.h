@@ -218,7 +218,7 @@
 	  .is_leftover = true, .option = "is-managed") \
 	X(rule_resource_dead, PROBLEM_RESOURCE_DEAD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RESOURCE DOWN", \
-	  "The systemd unit of a resource in maintenance has stopped, and Pacemaker still " \
+	  "A resource's systemd unit or server program has stopped, and Pacemaker still " \
 	  "reports it as started. This is a warning unless a service is down with it.", \
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_resource_orphaned, PROBLEM_RESOURCE_ORPHANED, SEVERITY_WARNING, PROBLEM_SIGN, \

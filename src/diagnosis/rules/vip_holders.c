@@ -17,7 +17,9 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/network/dead.h"
 #include "model/network/network.h"
+#include "model/units/stateful.h"
 
 /* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
 #define MOVE_MS 2000
@@ -435,11 +437,19 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 	}
 }
 
+/* A host reports a planned stop up to this long before Pacemaker does. */
+#define DEAD_SETTLE_MS 1500
+
 static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
-				 size_t leaf, const char *unit)
+				 const struct dead_resource *dead)
 {
-	const char *id = resource_facts_id(&ctx->pacemaker->resources[leaf]);
-	struct problem *p = resource_facts_add_leaf(ctx, leaf);
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[dead->leaf]);
+	const char *what = text_or(dead->unit, dead->program);
+	const bool is_monitored = !ctx->cluster->resources[dead->leaf].unwatched;
+	if (is_monitored &&
+	    !rules_settles(ctx, resource_facts_instance(ctx, dead->leaf), DEAD_SETTLE_MS))
+		return;
+	struct problem *p = resource_facts_add_leaf(ctx, dead->leaf);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -448,14 +458,29 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 		.state = "down",
 		.is_down = true,
 		.place = host->name,
-		.why = rules_words(ctx, unit, " has stopped, and Pacemaker is not monitoring it"),
+		.why = rules_words(ctx, what, " is not running, and Pacemaker ",
+				   is_monitored ? "has not noticed yet" : "is not monitoring it"),
 	};
-	p->evidence = rules_words(ctx, host->name, ": ", unit, " is not active; pacemaker: ", id,
-				  " is started and in maintenance");
-	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl", "start", unit);
-	p->advice.then = rules_ask(ctx, "or end the maintenance, so that Pacemaker recovers it");
+	p->evidence = rules_words(ctx, host->name, ": ", what, " has no process; pacemaker: ", id,
+				  " is started", is_monitored ? "" : " and in maintenance");
 	p->severity = SEVERITY_WARNING;
-	hops_attach_resource(ctx, p, leaf);
+	hops_attach_resource(ctx, p, dead->leaf);
+	if (!is_monitored && dead->unit != NULL) {
+		p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl",
+					    "start", dead->unit);
+		p->advice.then =
+			rules_ask(ctx, "or end the maintenance, so that Pacemaker recovers it");
+	} else if (!is_monitored) {
+		p->advice.then =
+			rules_ask(ctx, "end the maintenance, so that Pacemaker recovers it");
+	} else if (stateful_is_safe_resource(ctx->cluster, dead->leaf)) {
+		p->advice.first =
+			rules_do(ctx, DO_REFRESH, resource_facts_base(ctx, id), host->name);
+	} else {
+		/* A re-probe would hide the failure from a database's agent. */
+		remedy_add(&p->steps, ctx->arena,
+			   remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait for its next monitor"));
+	}
 }
 
 void rule_resource_dead(struct rule_context *ctx)
@@ -463,12 +488,9 @@ void rule_resource_dead(struct rule_context *ctx)
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; ctx->pacemaker_now && i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
-		for (size_t k = 0; k < host->facts->dead_units.count; k++) {
-			const size_t leaf = network_find_dead_resource(ctx->cluster, host, k);
-			if (leaf != CLUSTER_NONE)
-				vip_holders_add_dead(ctx, host, leaf,
-						     host->facts->dead_units.items[k]);
-		}
+		for (struct dead_resource dead = { .next = 0 };
+		     dead_find_next(ctx->cluster, host, &dead);)
+			vip_holders_add_dead(ctx, host, &dead);
 	}
 }
 

@@ -242,6 +242,9 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 	}
 	facts_write_stops(facts, out);
 	facts_write_each(out, "dead-unit", &facts->dead_units);
+	for (size_t i = 0; i < facts->absence_count; i++)
+		FIELDS_PUT(out, NULL, "absent", facts->absences[i].profile,
+			   NUMBER(facts->absences[i].since_ms));
 	facts_write_each(out, "lacks", &facts->lacks);
 	facts_write_keys(&facts->keys, out);
 	for (size_t i = 0; i < facts->listener_count; i++)
@@ -288,6 +291,7 @@ struct facts_reader {
 	struct vec idle_backends; /* const char * */
 	struct vec edits;
 	struct vec dead_units; /* const char * */
+	struct vec absences;
 	struct vec lacks; /* const char * */
 	struct vec keys; /* uint16_t */
 	struct vec key_ports; /* uint16_t */
@@ -497,6 +501,13 @@ static void facts_read_dead_unit(struct facts_reader *r)
 	facts_push_name(r, &r->dead_units);
 }
 
+static void facts_read_absent(struct facts_reader *r)
+{
+	int64_t since_ms;
+	if (r->absences.count < LIST_MAX && num_i64(r->line.items[2], 0, CLOCK_END_MS, &since_ms))
+		VEC_ADD(&r->absences, struct network_absence, facts_name(r, 1), since_ms);
+}
+
 static void facts_read_lacks(struct facts_reader *r)
 {
 	facts_push_name(r, &r->lacks);
@@ -621,6 +632,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "edit", 7, facts_read_edit },
 		{ "stopped", 2, facts_read_stopped },
 		{ "dead-unit", 1, facts_read_dead_unit },
+		{ "absent", 2, facts_read_absent },
 		{ "lacks", 1, facts_read_lacks },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
@@ -675,6 +687,8 @@ static void facts_finish(struct facts_reader *r)
 	out->edit_count = r->edits.count;
 	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
 	out->dead_units = facts_move_names(&r->dead_units, r->arena);
+	out->absence_count = r->absences.count;
+	out->absences = vec_give(&r->absences, sizeof(*out->absences), r->arena);
 	out->lacks = facts_move_names(&r->lacks, r->arena);
 	out->keys.count = r->keys.count;
 	out->keys.digests = vec_give(&r->keys, sizeof(*out->keys.digests), r->arena);

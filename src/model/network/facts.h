@@ -172,6 +172,12 @@ struct network_edit {
 	const char *is; /* NULL: it was removed */
 };
 
+/* An application that has no process on a host. */
+struct network_absence {
+	const char *profile; /* its name in model/profile.h */
+	int64_t since_ms; /* by the host's clock: when that was first noticed */
+};
+
 struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
@@ -208,6 +214,8 @@ struct network_facts {
 	const struct network_edit *edits;
 	size_t edit_count;
 	struct names dead_units; /* that Pacemaker has started, and that are no longer active */
+	const struct network_absence *absences;
+	size_t absence_count;
 	struct names lacks; /* common programs and logs that the host does not have */
 
 	struct network_keys keys;

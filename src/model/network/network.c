@@ -15,7 +15,6 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/tri.h"
-#include "model/units/unit_name.h"
 
 struct network_join {
 	const struct cluster *cluster;
@@ -621,26 +620,4 @@ const char *network_haproxy_reason(const struct network_host *host)
 	if (host->facts->needs_nonlocal_bind)
 		return "cannot bind its address, and ip_nonlocal_bind is 0";
 	return host->facts->haproxy_failure;
-}
-
-static bool network_is_agent_of(const char *agent, const char *unit)
-{
-	if (agent == NULL || !text_has_prefix_of("systemd:|service:", agent))
-		return false;
-	return unit_name_means(strchr(agent, ':') + 1, unit);
-}
-
-size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
-				  size_t unit)
-{
-	const struct cluster_node *node =
-		host->node == CLUSTER_NONE ? NULL : &cluster->nodes[host->node];
-	for (size_t i = 0; node != NULL && i < node->instances; i++) {
-		const size_t leaf = cluster->placed[node->first_placed + i];
-		const struct cluster_resource *r = &cluster->resources[leaf];
-		if (r->unwatched && r->pcmk->failed != TRI_TRUE &&
-		    network_is_agent_of(r->pcmk->agent, host->facts->dead_units.items[unit]))
-			return leaf;
-	}
-	return CLUSTER_NONE;
 }

@@ -112,7 +112,3 @@ bool network_is_haproxy_down(const struct network_host *host);
 
 /* Why it is down, as far as its host reports that; or NULL. */
 const char *network_haproxy_reason(const struct network_host *host);
-
-/* The resource of one of a host's dead units, if Pacemaker reports it as running and does not monitor it; else CLUSTER_NONE. */
-size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
-				  size_t unit);

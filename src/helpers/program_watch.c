@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/program_watch.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "helpers/output_read.h"
+#include "helpers/owner.h"
+#include "model/network/facts.h"
+#include "model/profile.h"
+
+/* Between two searches. For this long after an exit, each report searches: it may be a restart. */
+#define SEARCH_MS 5000
+
+struct watched_program {
+	const struct profile *profile;
+	pid_t pid; /* any of its processes; 0: it has none */
+	int64_t absent_ms; /* wall clock: when that was first noticed */
+};
+
+/* By the executable, since servers rename their processes. */
+static const struct profile *program_watch_identify(pid_t pid, struct arena *arena)
+{
+	char link[32];
+	char path[PATH_MAX];
+	snprintf(link, sizeof(link), "/proc/%d/exe", (int)pid);
+	const ssize_t len = readlink(link, path, sizeof(path) - 1);
+	/* Without CAP_SYS_PTRACE, as in a container, even root sees only the name. */
+	if (len < 0 && errno == EACCES)
+		return profile_of_program(
+			output_read_text(arena, arena_printf(arena, "/proc/%d/comm", (int)pid)));
+	path[len < 0 ? 0 : len] = '\0';
+	const char *slash = strrchr(path, '/');
+	return slash == NULL ? NULL : profile_of_program(slash + 1);
+}
+
+static bool program_watch_search(struct program_watch *watch, struct arena *arena)
+{
+	DIR *proc = opendir("/proc");
+	int64_t pid;
+	if (proc == NULL)
+		return false;
+	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid))
+			continue;
+		const struct profile *profile = program_watch_identify((pid_t)pid, arena);
+		VEC_FOREACH (struct watched_program, item, &watch->items) {
+			if (item->profile == profile && item->pid == 0)
+				item->pid = (pid_t)pid;
+		}
+	}
+	closedir(proc);
+	watch->searched_ms = clock_mono_ms();
+	return true;
+}
+
+static void program_watch_begin(struct program_watch *watch)
+{
+	const struct profile *profile;
+	for (size_t i = 0; (profile = profile_at(i)) != NULL; i++) {
+		if (profile->agents != NULL && profile->programs != NULL)
+			VEC_ADD(&watch->items, struct watched_program, profile, 0, clock_wall_ms());
+	}
+	watch->changed_ms = clock_mono_ms();
+}
+
+void program_watch_report(struct program_watch *watch, struct arena *arena,
+			  struct network_facts *facts)
+{
+	const int64_t now_ms = clock_mono_ms();
+	if (geteuid() != 0 || !owner_is_clustered(arena))
+		return;
+	if (watch->items.count == 0)
+		program_watch_begin(watch);
+	VEC_FOREACH (struct watched_program, item, &watch->items) {
+		if (item->pid == 0 || program_watch_identify(item->pid, arena) == item->profile)
+			continue;
+		item->pid = 0;
+		item->absent_ms = clock_wall_ms();
+		watch->changed_ms = now_ms;
+	}
+	const bool is_due =
+		now_ms - watch->changed_ms < SEARCH_MS || now_ms - watch->searched_ms >= SEARCH_MS;
+	if (is_due && !program_watch_search(watch, arena))
+		return;
+	struct network_absence *absences =
+		arena_array(arena, watch->items.count, sizeof(*absences));
+	facts->absences = absences;
+	VEC_FOREACH (const struct watched_program, item, &watch->items) {
+		if (item->pid == 0)
+			absences[facts->absence_count++] =
+				(struct network_absence){ item->profile->name, item->absent_ms };
+	}
+}

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/network/dead.h"
+
+#include <string.h>
+
+#include "base/find_text.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+#include "model/tri.h"
+#include "model/units/unit_name.h"
+
+/* Pacemaker's history has whole seconds, and a host reports once a second. */
+#define START_MS 2000
+
+static const char *dead_find_unit(const struct cluster_resource *r,
+				  const struct network_facts *facts)
+{
+	for (size_t i = 0; i < facts->dead_units.count; i++) {
+		const char *unit = facts->dead_units.items[i];
+		if (!unit_name_means(strchr(r->pcmk->agent, ':') + 1, unit))
+			continue;
+		const struct network_listener *listener =
+			FIND_BY(facts->listeners, facts->listener_count, name, unit);
+		/* A report can be older than a start, or than the recovery from a failure. */
+		const bool has_crashed = listener != NULL && listener->state == LISTENER_FAILED &&
+					 r->fail_count_count == 0;
+		return r->unwatched || has_crashed ? unit : NULL;
+	}
+	return NULL;
+}
+
+static const char *dead_find_program(const struct cluster_resource *r,
+				     const struct network_facts *facts)
+{
+	/* Galera's agent starts the server only on promotion. */
+	if (r->cib == NULL || r->since_ms < 0 ||
+	    (r->pcmk->role != PCMK_ROLE_STARTED && r->pcmk->role != PCMK_ROLE_PROMOTED))
+		return NULL;
+	const struct profile *profile = profile_of_agent(r->pcmk->agent);
+	if (profile == NULL)
+		return NULL;
+	/* These parameters select another executable. */
+	const char *path = text_or(cib_value(&r->cib->parameters, "httpd"),
+				   cib_value(&r->cib->parameters, "binary"));
+	if (path != NULL && profile_of_program(basename(path)) != profile)
+		return NULL;
+	const struct network_absence *absence =
+		FIND_BY(facts->absences, facts->absence_count, profile, profile->name);
+	return absence != NULL && absence->since_ms - START_MS > r->since_ms ? profile->name : NULL;
+}
+
+bool dead_find_next(const struct cluster *cluster, const struct network_host *host,
+		    struct dead_resource *dead)
+{
+	const struct network_facts *facts = host->facts;
+	if (host->node == CLUSTER_NONE || facts->dead_units.count + facts->absence_count == 0)
+		return false;
+	const struct cluster_node *node = &cluster->nodes[host->node];
+	while (dead->next < node->instances) {
+		dead->leaf = cluster->placed[node->first_placed + dead->next++];
+		dead->unit = dead->program = NULL;
+		const struct cluster_resource *r = &cluster->resources[dead->leaf];
+		if (r->pcmk->agent == NULL || r->pcmk->failed == TRI_TRUE || r->last_known ||
+		    (!r->unwatched && cluster->under_way > 0))
+			continue;
+		if (text_has_prefix_of("systemd:|service:", r->pcmk->agent))
+			dead->unit = dead_find_unit(r, facts);
+		else if (text_has_prefix(r->pcmk->agent, "ocf:heartbeat:"))
+			dead->program = dead_find_program(r, facts);
+		if (dead->unit != NULL || dead->program != NULL)
+			return true;
+	}
+	return false;
+}
