@@ -317,7 +317,7 @@ static const char *service_find_reason(const struct service_asked *asked, const 
 #define FAILURES_AFTER_MS  1000
 
 /* Whether one of this node's interfaces has the address. */
-static bool service_failures_is_here(const char *address)
+static bool service_is_here(const char *address)
 {
 	struct ifaddrs *all = NULL;
 	char host[NAMES_MAX];
@@ -536,7 +536,7 @@ static bool service_failures(int argc, char **argv)
 		struct service_asked asked;
 		ok = service_asked_read(arena_strdup(arena, argv[i]), &asked) &&
 		     asked.server != NULL;
-		if (!ok || !service_failures_is_here(asked.address))
+		if (!ok || !service_is_here(asked.address))
 			continue;
 		const struct listener *listener = owner_find(&listeners, asked.address, arena);
 		struct owner owner = listener == NULL ? asked.noted : listener->owner;
@@ -701,7 +701,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 	service_print_state(owner, &state, arena);
 	service_print_shares(owner, listeners, listener);
 	if (asked->is_unreached && !listener->is_backlogged && !service_has_failed(&state) &&
-	    clock_wall_ms() - state.begun_ms > JUST_STARTED_MS)
+	    clock_wall_ms() - state.begun_ms > JUST_STARTED_MS && service_is_here(asked->address))
 		printf("filtered yes\n");
 	if (is_failing) {
 		service_print_reason(asked, owner, &state, listener, arena);
@@ -846,6 +846,7 @@ static void service_answer_resource(const struct service_asked *asked, const str
 		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
 	if (failing.error == NULL)
 		failing.error = service_find_agent_error(asked, arena);
+	service_print_owner(owner);
 	if (claim == CLAIM_FAILED)
 		service_print_state(owner, &state, arena);
 	if (failing.error != NULL)

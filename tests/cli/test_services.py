@@ -82,12 +82,10 @@ esac""")
         self.assertIn("taken nginx.service", self.ask_after(script, "resource:site@1 resource=site from=1798000000 until=1798000005"))
         self.assertNotIn("said", str(self.ask_after(script, "resource:site@1 resource=site from=1797999980 until=1797999990")))
 
-    def test_a_listener_is_filtered_unless_its_accept_queue_is_full(self):
-        self.assertIn("filtered yes", self.ask("10.0.0.2:5000 down=yes unreached=yes")["10.0.0.2:5000"])
-        self.stand_in("ss", "echo 'LISTEN 129 128 *:5000 *:* cgroup:/system.slice/apache2.service'")
-        answer = self.ask("10.0.0.2:5000 down=yes unreached=yes")["10.0.0.2:5000"]
-        self.assertIn("fault listener ", answer)
-        self.assertNotIn("filtered yes", answer)
+    def test_a_listener_is_filtered_unless_its_accept_queue_is_full_or_the_address_is_wrong(self):
+        for address, queued, expected in (("127.0.0.1:80", 0, {"filtered yes"}), ("127.0.0.1:80", 129, {"fault listener "}), ("192.0.2.77:80", 0, set())):
+            self.stand_in("ss", f"echo 'LISTEN {queued} 128 *:80 *:* cgroup:/system.slice/apache2.service'")
+            self.assertEqual({"filtered yes", "fault listener "} & set(self.ask(f"{address} down=yes unreached=yes")[address]), expected)
 
     def test_the_port_decides(self):
         answer = self.ask("10.0.0.2:5000 proxy=glance_api", "10.0.0.2:80")

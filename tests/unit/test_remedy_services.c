@@ -589,9 +589,21 @@ static void the_unit_behind_a_separate_check_port_is_started_in_place_of_the_ser
 	judged_done(&judged);
 }
 
+static void curl_is_not_advised_for_the_port_of_a_database(void **state)
+{
+	struct builder *b = builder_members("oak", NULL);
+	builder_haproxy(b, "lb");
+	builder_server_state(b, add_server(b, "oak", "192.0.2.1:3306", "DOWN", "L7STS"), 0);
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+	struct judged judged = judge_snapshot(builder_snapshot(b));
+	assert_null(problem_command(judged_find(&judged, "server-down", "web/oak")));
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(curl_is_not_advised_for_the_port_of_a_database),
 		cmocka_unit_test(an_unknown_cause_says_what_was_ruled_out_and_where_to_look),
 		cmocka_unit_test(
 			the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server),

@@ -397,9 +397,7 @@ static bool blame_is_explained(const struct suspects *s)
 	case REASON_STORAGE:
 	case REASON_FILE_LIMIT:
 	case REASON_NO_MEMORY:
-	case REASON_KILLED:
-	case REASON_FILTERED:
-	case REASON_PACKET_LOSS: return true;
+	case REASON_KILLED: return true;
 	case REASON_ERROR:
 		if (s->problem->id == PROBLEM_APPLICATION_ERRORS)
 			return true;

@@ -92,7 +92,7 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	*out = (struct reason){ .node = inquiry.node };
 	if (unit != NULL)
 		*out = triage_unit(unit, inquiry.node, causes->now_ms, causes->arena);
-	out->name = text_or(out->name, inquiry.name);
+	out->name = inquiry.name;
 	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0')
 		out->kind = REASON_ERROR;
 	/* The rule has quoted the exit reason, which the agent has also logged. */

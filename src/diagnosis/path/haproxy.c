@@ -13,6 +13,7 @@
 #include "model/application.h"
 #include "model/roles.h"
 #include "model/units/services.h"
+#include "model/units/triage.h"
 
 /* The node of a HAProxy that has never responded: by its name or host, or the local node. */
 static size_t path_haproxy_find_source_node(const struct cluster *c,
@@ -206,7 +207,9 @@ static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *serv
 static uint32_t path_haproxy_add_unit(struct path_builder *b, size_t row)
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
-	const struct node_service *unit = service_behind(b->cluster, server);
+	const struct node_service *unit = triage_find_checker(b->cluster, server, b->scratch);
+	if (unit == NULL || !service_is_down(unit))
+		unit = service_behind(b->cluster, server);
 	if (unit == NULL || unit->pacemaker || (unit->unit == NULL && unit->container == NULL))
 		return PATH_NONE;
 	const uint32_t hop =

@@ -60,10 +60,12 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
 	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
-	/* A database does not speak HTTP: its check has another port, which only the server's state shows. */
-	if (by_http && proxy->state == NULL &&
-	    profile_has(profile_of_port(names_address_port(at_host)), PROFILE_DATABASE))
-		return NULL;
+	const struct profile *profile =
+		proxy->service == 0 ? NULL : ctx->cluster->services[proxy->service - 1].profile;
+	/* A database does not speak HTTP on its own port. */
+	if (service_check_address(proxy, ctx->scratch) == NULL &&
+	    (profile_has(profile, PROFILE_SINGLE_WRITER) || profile_has(profile, PROFILE_DATABASE)))
+		by_http = false;
 	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
 		return rules_look(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol", url);
 	if (by_http)

@@ -121,7 +121,8 @@ struct reason triage_unit(const struct node_service *unit, const char *node, int
 		reason.kind = REASON_STOPPED;
 	else if (phase == PHASE_STARTING && unit->restarts <= 0 && reason.text == NULL)
 		reason.kind = REASON_STARTING;
-	else if (unit->closed || (phase == PHASE_RUNNING && unit->found != SERVICE_LISTENS))
+	else if (unit->closed ||
+		 ((phase == PHASE_RUNNING || unit->pacemaker) && unit->found != SERVICE_LISTENS))
 		reason.kind = REASON_NO_LISTENER;
 	return reason;
 }
@@ -170,6 +171,19 @@ static enum reason_kind triage_check(const struct hap_row *row)
 	return REASON_UNKNOWN;
 }
 
+const struct node_service *triage_find_checker(const struct cluster *cluster,
+					       const struct cluster_proxy *server,
+					       struct arena *arena)
+{
+	if (server->node == CLUSTER_NONE || !triage_fails_to_connect(server->row))
+		return NULL;
+	const struct node_service *own = service_behind(cluster, server);
+	if (own != NULL && service_is_down(own))
+		return NULL;
+	return service_reported(cluster, cluster->nodes[server->node].name,
+				service_check_address(server, arena));
+}
+
 /* By the node's report on the server's unit, or on the one that responds to its health check. */
 static struct reason triage_report(const struct cluster *cluster,
 				   const struct cluster_proxy *server, int64_t now_ms,
@@ -180,19 +194,18 @@ static struct reason triage_report(const struct cluster *cluster,
 		service_reported(cluster, node, server->row->texts[HAP_ADDR]);
 	if (own == NULL)
 		return (struct reason){ .node = node };
-	const struct node_service *unit = own;
-	if (triage_fails_to_connect(server->row) && !service_is_down(own))
-		unit = service_reported(cluster, node, service_check_address(server, arena));
-	if (unit == NULL)
-		unit = own;
+	const struct node_service *checker = triage_find_checker(cluster, server, arena);
+	const struct node_service *unit = checker == NULL ? own : checker;
 	struct reason reason = triage_unit(unit, node, now_ms, arena);
 	reason.is_of_checker = unit != own && !service_is_same_owner(own->unit, own->container,
 								     unit->unit, unit->container);
 	if (unit->filtered && triage_fails_to_connect(server->row)) {
+		const char *fate = "probably blocked by a firewall";
+		if (triage_check(server->row) == REASON_UNREACHABLE)
+			fate = "its packets are filtered or lost";
 		reason.log_line = NULL;
 		triage_conclude(&reason, REASON_FILTERED,
-				arena_printf(arena, "%s is open but probably blocked by a firewall",
-					     unit->address));
+				arena_printf(arena, "%s is open, but %s", unit->address, fate));
 	}
 	return reason;
 }

@@ -23,5 +23,10 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 /* Whether a server is down because its health check cannot connect. */
 bool triage_fails_to_connect(const struct hap_row *row);
 
+/* The report on a server's separate check port, if that fails and its own unit is not down. */
+const struct node_service *triage_find_checker(const struct cluster *cluster,
+					       const struct cluster_proxy *server,
+					       struct arena *arena);
+
 /* The fix if MySQL rejects the login of "option mysql-check", else NULL. */
 const char *triage_check_login_fix(const struct hap_row *row);
