@@ -58,6 +58,23 @@ static char *failure_reason_after(char *line, const char *tag)
 	return end == NULL ? NULL : end + 2 + strspn(end + 2, " \t");
 }
 
+/* Removes the colors and the CR of a program that writes to a terminal, as in "podman run -t". */
+static void failure_reason_strip(char *line)
+{
+	char *end = line;
+	for (const char *at = line; *at != '\0'; at++) {
+		const size_t len =
+			text_has_prefix(at, "\033[") ? 2 + strspn(at + 2, "0123456789;") : 0;
+		if (len > 0 && at[len] == 'm')
+			at += len;
+		else
+			*end++ = *at;
+	}
+	while (end > line && strchr(" \t\r", end[-1]) != NULL)
+		end--;
+	*end = '\0';
+}
+
 void failure_reason_read(struct failure_reason *words, char *log, int64_t since_ms)
 {
 	bool follows = false; /* the last line was kept, and ends with a colon */
@@ -66,6 +83,7 @@ void failure_reason_read(struct failure_reason *words, char *log, int64_t since_
 	struct tm since = { .tm_year = 0 };
 	localtime_r(&(time_t){ since_ms / 1000 }, &since);
 	for (char *line; (line = output_next_line(&log)) != NULL;) {
+		failure_reason_strip(line);
 		int64_t at_ms = failure_reason_time(line, since.tm_year);
 		if (at_ms >= 0)
 			is_other = at_ms / 1000 < since_ms / 1000 ||

@@ -6,6 +6,7 @@
 import os
 import random
 import subprocess
+import time
 import unittest
 
 import cli_case
@@ -86,6 +87,13 @@ esac""")
         for address, queued, expected in (("127.0.0.1:80", 0, {"filtered yes"}), ("127.0.0.1:80", 129, {"fault listener "}), ("192.0.2.77:80", 0, set())):
             self.stand_in("ss", f"echo 'LISTEN {queued} 128 *:80 *:* cgroup:/system.slice/apache2.service'")
             self.assertEqual({"filtered yes", "fault listener "} & set(self.ask(f"{address} down=yes unreached=yes")[address]), expected)
+
+    @unittest.skipIf(time.monotonic() < 120, "the unit cannot be older than this host")
+    def test_an_error_that_was_also_logged_while_checks_passed_is_no_reason(self):
+        self.stand_in("systemctl", "echo ActiveState=active; echo InactiveExitTimestampMonotonic=1")
+        for earlier, is_reason in (("ERROR no icon", False), ("INFO up", True)):
+            self.stand_in("journalctl", f"case $* in *--until*) echo '{earlier}' ;; *) echo 'ERROR no icon' ;; esac")
+            self.assertEqual("said ERROR no icon" in self.ask("10.0.0.2:80 down=yes ago=30")["10.0.0.2:80"], is_reason)
 
     def test_the_port_decides(self):
         answer = self.ask("10.0.0.2:5000 proxy=glance_api", "10.0.0.2:80")

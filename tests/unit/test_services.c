@@ -127,6 +127,7 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		{ "812:M 28 Dec 2026 12:59:50.442 * Unable to partial resync with replica\n"
 		  "812:M 28 Dec 2026 12:59:51.168 # CONFIG REWRITE executed with success.\n",
 		  NULL },
+		{ "\033[1;31mERROR\033[0m line 3: \r\nno port\r\n", "ERROR line 3: no port" },
 		{ "INFO 0 jobs failed\nWARNING cannot read the cache\n", NULL },
 		{ "812:M 01 Jan 2001 00:00:00.168 # Fatal error loading the DB\n", NULL },
 		{ "2001/01/01 00:00:00 [emerg] 7#7: bind() failed\n", NULL },
