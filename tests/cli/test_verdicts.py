@@ -286,8 +286,32 @@ class Roots(Verdicts):
         status = "".join(state(n, (CUT if n == 1 else "") + ran("ping", n, kind=kind)).replace(
             "<lrm id", f'<transient_attributes id="{n}"><instance_attributes id="t{n}"><nvpair id="t{n}1" name="gateway" value="0"/>'
             "</instance_attributes></transient_attributes><lrm id") for n in (1, 2))
-        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; "
-                                                              "web is down (connectivity-lost)")
+        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target (192.0.2.1); "
+                                                              "n2 cannot reach any ping target (192.0.2.1); web is down (connectivity-lost)")
+        self.assertIn("check that 192.0.2.1 is up and responds to ping", self.advise(cib(status, ping + WEB, rule)))
+
+    def advise(self, text):
+        return run("snapshot", "--format=json", "--corosync=off", "--haproxy=off", f"--pacemaker=cib:{self.write('advised.xml', text)}").stdout
+
+    def opt_in(self, resource, history, resources, attributes="", on_n2=""):
+        """Only n1 has the attribute that the resource needs."""
+        rule = (f'<rsc_location id="l" rsc="{resource}" resource-discovery="exclusive"><rule id="r" score="0">'
+                '<expression id="e" attribute="web-role" operation="eq" value="true"/></rule></rsc_location>')
+        role = ('<transient_attributes id="1"><instance_attributes id="t"><nvpair id="t1" name="web-role" value="true"/>'
+                f'{attributes}</instance_attributes></transient_attributes><lrm id')
+        return self.advise(cib(state(1, CUT + history).replace("<lrm id", role) + state(2, on_n2), resources, rule))
+
+    def test_a_node_that_never_opted_in_is_no_reason_for_a_failure(self):
+        report = self.opt_in("web", ran("web", 1, task="stop"), WEB, '<nvpair id="t2" name="fail-count-web#start_0" value="INFINITY"/>')
+        self.assertIn("web is down", report)
+        self.assertNotIn("not allowed", report)
+
+    def test_a_missing_instance_names_the_attribute_that_its_node_lacks(self):
+        bundle = '<bundle id="webs"><podman image="web" replicas="2"/></bundle>'
+        kind = 'class="ocf" provider="heartbeat" type="podman"'
+        report = self.opt_in("webs", ran("webs-podman-0", 1, kind=kind), bundle, on_n2=ran("webs-podman-1", 2, task="stop", kind=kind))
+        self.assertIn("n2 is not allowed by any constraint without node attribute web-role=true", report)
+        self.assertIn("holter do set-attribute n2 web-role true", report)
 
     def test_nobody_leads_where_the_agent_lets_nobody(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'

@@ -40,6 +40,15 @@ static struct section *parse(const struct recorded *file, const char *name, stru
 	return section;
 }
 
+/* The recorded tool has failed with the words that the error quotes. */
+static enum fetch_failure recorded_classify(enum section_kind kind, const struct error *err)
+{
+	const struct source source = { .kind = SOURCE_LOCAL, .section = kind };
+	struct outcome outcome = { .exit_status = 1 };
+	snprintf(outcome.stderr_text, sizeof(outcome.stderr_text), "%s", err->text);
+	return collector_classify(&source, &(struct request){ .kind = REQUEST_COMMAND }, &outcome);
+}
+
 struct snapshot *recorded_snapshot(const struct recorded *files, size_t count)
 {
 	static const char *const names[] = {
@@ -61,6 +70,7 @@ struct snapshot *recorded_snapshot(const struct recorded *files, size_t count)
 		bool good = source->section != NULL;
 		source->status = (struct fetch_status){
 			.state = good ? FETCH_OK : FETCH_FAILED,
+			.failure = good ? FAILURE_OTHER : recorded_classify(files[i].kind, &err),
 			.changed_ms = good ? RECORDED_NOW_MS : -1,
 			.confirmed_ms = good ? RECORDED_NOW_MS : -1,
 			.tried_mono_ms = RECORDED_NOW_MS,

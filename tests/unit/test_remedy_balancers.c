@@ -58,7 +58,7 @@ static struct problem about(enum problem_code id, enum thing_kind kind, const ch
 	return (struct problem){ .id = id,
 				 .severity = SEVERITY_WARNING,
 				 .about = { .kind = kind, .name = name },
-				 .said = { .place = "lb1" } };
+				 .node = "lb1" };
 }
 
 static void a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip(void **state)
@@ -460,7 +460,7 @@ static void a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there(
 static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 {
 	struct problem fault = about(PROBLEM_VRRP_FAULT, THING_VIP, VIP);
-	fault.said.place = "lb2";
+	fault.node = "lb2";
 	assert_rows(fault, &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"), "!" }, 1);
 }
 

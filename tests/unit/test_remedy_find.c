@@ -230,7 +230,10 @@ static void a_manual_step_has_the_advice_of_the_rule_if_that_knows_the_reason(vo
 		struct problem failed = advising(STEP_LOOK(NULL, "crm_mon", "-1"), CLEANUP);
 		failed.id = PROBLEM_RESOURCE_FAILED;
 		failed.cause = PROBLEM_NO_CAUSE;
-		failed.lacks_reason = lacks_reason;
+		/* The agent gave none, but its log may have one that the catalog knows. */
+		failed.lacks_reason = true;
+		if (lacks_reason)
+			failed.advice.then = advice_if(arena, "once you know the cause", CLEANUP);
 		find_steps(&failed, 1, arena);
 		assert_int_equal(failed.steps.count, lacks_reason ? 4 : 3);
 		assert_string_equal(failed.steps.items[failed.steps.count - 2].text,

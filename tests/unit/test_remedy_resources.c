@@ -47,6 +47,8 @@ static void a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reaso
 		assert_remedy(cluster, problem,
 			      "inspect; fix-file vip on node1; cleanup vip node1");
 		problem.lacks_reason = true;
+		problem.advice.then =
+			advice_if(remedies_arena(), "once you know the cause", CLEANUP);
 		assert_remedy(cluster, problem,
 			      "cleanup vip node1 (unattended); fix-file vip; cleanup vip node1");
 	}

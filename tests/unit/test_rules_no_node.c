@@ -79,8 +79,7 @@ static void a_ban_on_the_only_allowed_node_is_reported(void **state)
 			 "</constraints>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
-			    "app is down: it is banned on node1; node2 and node3 are not allowed "
-			    "by any constraint");
+			    "app is down: it is banned on node1");
 	judged_done(&judged);
 }
 

@@ -141,6 +141,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 	struct problem items[] = {
 		{ .severity = SEVERITY_CRITICAL,
 		  .id = PROBLEM_RESOURCE_FAILED,
+		  .node = "ctl1",
 		  .about = { .kind = THING_RESOURCE, .name = "db" },
 		  .code = "resource-failed",
 		  .subject = "db",
@@ -148,7 +149,7 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_WARNING,
 		  .id = PROBLEM_FAILED_ACTION,
-		  .about = { .kind = THING_RESOURCE, .name = "db" },
+		  .about = { .kind = THING_RESOURCE, .name = "db", .node = "ctl1" },
 		  .code = "failed-action",
 		  .subject = "db",
 		  .said = { .name = "db",

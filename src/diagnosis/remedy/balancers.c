@@ -265,7 +265,7 @@ static void balancers_put_vrrp_repair(struct remedy_finder *f, const struct netw
 	for (size_t i = 0; i < 2 * vip->member_count; i++) {
 		const struct network_member *m = &vip->members[i % vip->member_count];
 		if (m->holds == (i < vip->member_count) &&
-		    (p->id != PROBLEM_VRRP_FAULT || same_text(m->host->name, p->said.place)))
+		    (p->id != PROBLEM_VRRP_FAULT || same_text(m->host->name, p->node)))
 			balancers_put_member_repair(f, m);
 	}
 	if (p->steps.count > count || p->id != PROBLEM_VIP_SHARED)
@@ -342,7 +342,7 @@ void remedy_for_repeated_stops(struct remedy_finder *f)
 	}
 	const struct network_vip *vip = balancers_find_vip(f);
 	for (size_t i = 0; vip != NULL && i < vip->member_count; i++) {
-		if (same_text(vip->members[i].host->name, p->said.place))
+		if (same_text(vip->members[i].host->name, p->node))
 			balancers_put_member_repair(f, &vip->members[i]);
 	}
 }

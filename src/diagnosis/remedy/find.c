@@ -37,6 +37,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_TARGET_ROLE_UNPROMOTED] = remedy_for_unpromoted_role,
 	[PROBLEM_DATA_UNPROTECTED] = remedy_for_replica,
 	[PROBLEM_REPLICATION_DEGRADED] = remedy_for_replica,
+	[PROBLEM_CONNECTIVITY_LOST] = remedy_for_connectivity,
 	[PROBLEM_FILESYSTEM_FULL] = remedy_for_file_system,
 	[PROBLEM_FILESYSTEM_NEARLY_FULL] = remedy_for_file_system,
 	[PROBLEM_FILESYSTEM_READ_ONLY] = remedy_for_file_system,

@@ -101,6 +101,7 @@ void remedy_for_old_failure(struct remedy_finder *f);
 void remedy_for_stopped_resource(struct remedy_finder *f);
 void remedy_for_unpromoted_role(struct remedy_finder *f);
 void remedy_for_replica(struct remedy_finder *f);
+void remedy_for_connectivity(struct remedy_finder *f);
 void remedy_for_file_system(struct remedy_finder *f);
 
 /* Ends the maintenance that hides a resource's failure from Pacemaker. False if there is none. */

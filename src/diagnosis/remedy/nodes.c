@@ -13,6 +13,7 @@
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
+#include "model/isolation.h"
 #include "model/network/liveness.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -41,6 +42,17 @@ static void nodes_put_network_check(struct remedy_finder *f, const char *node)
 			   remedy_text(f, "check the cables, switch ports and interfaces of %s",
 				       node)),
 		GOAL_PROBLEM_GONE, NULL);
+}
+
+/* corosync cannot tell a broken link from a filtered one. */
+static void nodes_put_link_checks(struct remedy_finder *f, const char *link, const char *node)
+{
+	remedy_ask(f, MANUAL_REPAIR_LINK, link, node,
+		   remedy_text(f, "check the cable, switch port and interface of %s", link))
+		->goal = GOAL_PROBLEM_GONE;
+	remedy_ask(f, MANUAL_UNBLOCK, link, node,
+		   "check that no firewall blocks corosync's UDP ports")
+		->goal = GOAL_PROBLEM_GONE;
 }
 
 void remedy_put_silent_host(struct remedy_finder *f, const char *host)
@@ -148,6 +160,35 @@ static bool nodes_is_being_fenced(const struct cluster *c, const char *node)
 	return pending != NULL && !pacemaker_is_unfencing(pending);
 }
 
+/* False if the node is not known to run corosync outside of the membership. */
+static bool nodes_put_isolation_repair(struct remedy_finder *f, const struct cluster_node *node)
+{
+	const enum isolation_kind kind = isolation_of(f->cluster, node).kind;
+	const char *name = node->name;
+	if (kind == ISOLATION_NONE)
+		return false;
+	remedy_put_inspections(f);
+	if (kind == ISOLATION_UNEXPLAINED) {
+		nodes_put_link_checks(f, name, name);
+		return true;
+	}
+	const char *file =
+		kind == ISOLATION_KEY ? "/etc/corosync/authkey" : "/etc/corosync/corosync.conf";
+	const char *text = remedy_text(
+		f, "make %s on %s match the other nodes, and restart corosync", file, name);
+	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, file, name, text);
+	step->risk = REMEDY_RISK_STOPS;
+	step->goal = GOAL_PROBLEM_GONE;
+	/* The other side may be the right one, and run the services. */
+	if (cluster_lacks_quorum(f->cluster)) {
+		step->node = NULL;
+		step->text = remedy_text(
+			f, "make %s the same on all nodes, and restart corosync where it changed",
+			file);
+	}
+	return true;
+}
+
 void remedy_for_offline_node(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
@@ -167,6 +208,8 @@ void remedy_for_offline_node(struct remedy_finder *f)
 		remedy_put_rest(f);
 		return;
 	}
+	if (nodes_put_isolation_repair(f, node))
+		return;
 	/* Servers without a health check are taken out of rotation first. */
 	if (advice_does(p->advice.first, DO_SERVER_MAINT) ||
 	    (nodes_advises_start(p) && responds != TRI_FALSE))
@@ -177,7 +220,8 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	remedy_do(f, DO_PACEMAKER_START, node->name);
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
-	nodes_put_network_check(f, node->name);
+	else if (!p->is_departure_known)
+		nodes_put_network_check(f, node->name);
 }
 
 /* A health agent sets a transient attribute, and resets it. A permanent one stays until it is deleted. */
@@ -217,17 +261,24 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	const char *unseen[UNSEEN_LISTED];
 	size_t count = 0;
 	for (size_t i = 0; i < c->node_count && count < UNSEEN_LISTED; i++) {
-		if (nodes_is_unseen(&c->nodes[i]))
+		if (nodes_is_unseen(&c->nodes[i]) && !nodes_put_isolation_repair(f, &c->nodes[i]))
 			unseen[count++] = c->nodes[i].name;
 	}
 	if (count == 0)
 		return;
 	remedy_put_inspections(f);
-	for (size_t i = 0; i < count; i++)
+	bool were_stopped = true;
+	for (size_t i = 0; i < count; i++) {
+		const struct pcmk_node *node = cluster_node_find(c, unseen[i])->pcmk;
+		if (node == NULL || node->expected_up != TRI_FALSE || node->unclean == TRI_TRUE ||
+		    pcmk_last_fenced(c->pacemaker, node->name) != NULL)
+			were_stopped = false;
 		nodes_put_power_on(f, unseen[i]);
-	remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
-				   "repair the network between the nodes"),
-			GOAL_PROBLEM_GONE, NULL);
+	}
+	if (!were_stopped)
+		remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
+					   "repair the network between the nodes"),
+				GOAL_PROBLEM_GONE, NULL);
 	/* A node that starts on the other side of a partition may get quorum there. */
 	for (size_t i = 0; i < count; i++)
 		remedy_do(f, DO_PACEMAKER_START, unseen[i])->risk = REMEDY_RISK_STOPS;
@@ -262,12 +313,7 @@ void remedy_for_link(struct remedy_finder *f)
 	if (p->cause != PROBLEM_NO_CAUSE)
 		return;
 	remedy_put_inspections(f);
-	remedy_ask(f, MANUAL_REPAIR_LINK, p->subject, node,
-		   remedy_text(f, "check the cable, switch port and interface of %s", p->subject))
-		->goal = GOAL_PROBLEM_GONE;
-	remedy_ask(f, MANUAL_UNBLOCK, p->subject, node,
-		   "check that no firewall blocks corosync's UDP ports")
-		->goal = GOAL_PROBLEM_GONE;
+	nodes_put_link_checks(f, p->subject, node);
 }
 
 /* Adds a node to the host list of the cluster's only fence device. */

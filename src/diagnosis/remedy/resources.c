@@ -81,16 +81,22 @@ static bool resources_put_config_fixes(struct remedy_finder *f, const char *reso
 	return f->problem->steps.count > count;
 }
 
+/* What the catalog has the operator do about the agent's reason, or NULL. */
+static const char *resources_find_task(const struct problem *p)
+{
+	const struct remedy_step *retry = p->advice.then;
+	return retry != NULL && retry->is_lead_in_task ? retry->lead_in : NULL;
+}
+
 /* The catalog's advice for an exit reason is more precise than a request to fix the cause. */
 static void resources_put_cause_fix(struct remedy_finder *f, const char *resource, const char *node)
 {
 	const struct reason *reason = f->problem->reason;
 	if (reason != NULL && reason->kind != REASON_ERROR && remedy_put_reason_fix(f, reason))
 		return;
-	const struct remedy_step *advised = &f->advice.items[f->advice.count - 2];
-	const bool is_precise = advised->task == MANUAL_OTHER && !f->problem->lacks_reason;
+	const char *task = resources_find_task(f->problem);
 	remedy_ask(f, MANUAL_FIX_FILE, resource, node,
-		   is_precise ? advised->text : remedy_text(f, "fix what makes %s fail", resource));
+		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource));
 }
 
 /* A cleanup aborts the transition in which Pacemaker recovers a database, and makes it forget which instance has failed. */
@@ -132,7 +138,7 @@ void remedy_for_failure(struct remedy_finder *f)
 	} else if (!resources_put_config_fixes(f, resource)) {
 		remedy_put_inspections(f);
 		/* Without a reason, the failure may have been transient. */
-		if (p->lacks_reason)
+		if (p->lacks_reason && resources_find_task(p) == NULL)
 			resources_put_retry(f, retry);
 		if (f->advice.count > 1)
 			resources_put_cause_fix(f, resource, retry->node);
@@ -154,6 +160,8 @@ void remedy_for_old_failure(struct remedy_finder *f)
 		remedy_put(f, *retry);
 	else if (p->id == PROBLEM_FAIL_COUNT_NEAR)
 		remedy_do(f, DO_CLEANUP, p->about.name, p->about.node);
+	else
+		remedy_put_rest(f);
 }
 
 /* Clears all bans that moves have left on a resource. A ban may be all that keeps a stale replica from being promoted. */
@@ -212,6 +220,35 @@ void remedy_for_replica(struct remedy_finder *f)
 			remedy_ask(f, MANUAL_UNBLOCK, a->resource, node,
 				   remedy_text(f, "check that %s can reach the primary", node))
 				->goal = GOAL_PROBLEM_GONE;
+	}
+}
+
+/* If another node reaches the ping targets, the fault is with those that do not. */
+void remedy_for_connectivity(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct application *a =
+		FIND_BY(c->applications, c->application_count, resource, f->problem->about.name);
+	const struct cib_resource *ping =
+		a == NULL || c->cib == NULL ? NULL : cib_resource_find(c->cib, a->resource);
+	const char *targets = ping == NULL ? NULL : cib_value(&ping->parameters, "host_list");
+	if (targets == NULL)
+		return;
+	bool are_up = false;
+	for (size_t i = 0; i < a->node_count; i++)
+		are_up = are_up || a->nodes[i].copy == COPY_SERVES;
+	remedy_put_advice(f);
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].role != APPLICATION_MEMBER || a->nodes[i].copy != COPY_BAD)
+			continue;
+		const char *node = are_up ? a->nodes[i].node : NULL;
+		const char *text =
+			are_up ? remedy_text(f, "repair the network from %s to %s", node, targets)
+			       : remedy_text(f,
+					     "check that %s is up and responds to ping, or fix "
+					     "host_list",
+					     targets);
+		remedy_ask(f, MANUAL_REPAIR_LINK, targets, node, text)->goal = GOAL_PROBLEM_GONE;
 	}
 }
 

@@ -10,12 +10,14 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
+#include "model/fencing.h"
 #include "model/placement/place.h"
 
 /* The reason of a failure that is over: "monitor: not running" would contradict that. */
@@ -153,9 +155,42 @@ void rule_failed_action(struct rule_context *ctx)
 	actions_find_failed(ctx, false);
 }
 
+/* A node can be back within seconds, and Pacemaker has then forgotten why it was fenced. */
+static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *node)
+{
+	if (node->online != TRI_TRUE || node->unclean == TRI_TRUE)
+		return;
+	const struct pcmk_failure *f =
+		nodes_fatal_failure(&ctx->history->nodes, ctx->cluster, node->name);
+	if (f == NULL ||
+	    ctx->now_ms - pcmk_fenced_ms(ctx->pacemaker, node->name, INT64_MAX) > CLOCK_HOUR_MS)
+		return;
+	const char *resource = arena_strdup(ctx->arena, f->resource);
+	struct problem *p = rules_add_on_node(ctx, resource, node->name);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = resource,
+		.state = fencing_failure_words(f),
+		.place = node->name,
+		.reason = resource_facts_failure_reason(ctx, f),
+		.why = "the node was fenced for that and has rejoined",
+	};
+	p->evidence = rules_text(ctx, "pacemaker: failure %s node=%s, before the fencing",
+				 text_or(f->key, "?"), node->name);
+	p->over = true;
+	p->since_ms = f->last_change.ms;
+	p->advice.first = rules_log_step(ctx, node->name, resource, f->key);
+	p->advice.then = rules_do(ctx, DO_FENCING_CLEANUP, node->name);
+}
+
 void rule_failed_action_old(struct rule_context *ctx)
 {
 	actions_find_failed(ctx, true);
+	if (ctx->history == NULL || ctx->pacemaker == NULL || ctx->pacemaker->fencing_count == 0)
+		return;
+	for (size_t i = 0; i < ctx->pacemaker->node_count; i++)
+		actions_add_fatal(ctx, &ctx->pacemaker->nodes[i]);
 }
 
 /* The number of failures in words, and the lag of the history if it is older than the rest. */

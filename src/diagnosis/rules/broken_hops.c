@@ -176,11 +176,12 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			continue;
 		const char *clone = path_hop(ctx->path, primary)->name;
 		const char *node = path_node_name(ctx->path, primary);
+		p->node = path_node_name(ctx->path, vip);
 		p->said = (struct statement){
 			.name = id,
 			.verb = VERB_IS,
 			.state = "on a replica",
-			.place = path_node_name(ctx->path, vip),
+			.place = p->node,
 			.why = rules_words(ctx, "writes to ", path_hop(ctx->path, vip)->name,
 					   " fail"),
 		};
@@ -205,7 +206,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 static void broken_hops_ask(struct rule_context *ctx, struct problem *p, enum remedy_task task,
 			    const char *text)
 {
-	struct remedy_step step = remedy_manual(task, p->subject, p->said.place, text);
+	struct remedy_step step = remedy_manual(task, p->subject, p->node, text);
 	step.goal = GOAL_PROBLEM_GONE;
 	remedy_add(&p->steps, ctx->arena, step);
 }
@@ -228,11 +229,12 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	struct problem *p = rules_add(ctx, THING_RESOURCE, own->id);
 	if (p == NULL)
 		return;
+	p->node = node;
 	p->said = (struct statement){ .kind = "VIP",
 				      .name = text_or(own->address, own->id),
 				      .verb = VERB_IS,
 				      .state = "unreachable",
-				      .place = node,
+				      .place = p->node,
 				      .reason = failed->reason,
 				      .why = "connections are neither accepted nor refused" };
 	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
@@ -241,7 +243,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
 		p->said.name = arena_strdup(ctx->arena, probed);
-		p->said.place = NULL;
+		p->said.place = p->node = NULL;
 		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
 		broken_hops_ask(ctx, p, MANUAL_OTHER,
 				rules_words(ctx, "check the ip parameter of ", own->id));
@@ -300,12 +302,13 @@ static bool broken_hops_is_vip_used(const struct rule_context *ctx, uint32_t vip
 static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem *p,
 					const struct network_probe *probe, const char *node)
 {
+	p->node = node;
 	p->said = (struct statement){
 		.kind = "VIP",
 		.name = p->subject,
 		.verb = VERB_IS,
 		.state = "unreachable",
-		.place = node,
+		.place = p->node,
 		.why = rules_words(ctx, "requests for ", probe->service,
 				   probe->is_refused ? " are refused" : " time out",
 				   " before they reach HAProxy"),

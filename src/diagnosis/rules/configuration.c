@@ -312,11 +312,12 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 		ctx, ban->id, (struct thing){ .kind = THING_RESOURCE, .name = ban->resource });
 	if (p == NULL)
 		return;
+	p->node = ban->node;
 	p->said = (struct statement){
 		.name = ban->resource,
 		.verb = VERB_IS,
 		.state = ban->promoted_only == TRI_TRUE ? "banned from promotion" : "banned",
-		.place = ban->node,
+		.place = p->node,
 		.why = "leftover move or ban constraint",
 		.then = configuration_place_words(ctx, p, ban->resource),
 	};
@@ -338,11 +339,12 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 		ctx, c->id, (struct thing){ .kind = THING_RESOURCE, .name = c->resource });
 	if (p == NULL)
 		return;
+	p->node = c->node;
 	p->said = (struct statement){
 		.name = c->resource,
 		.verb = VERB_IS,
 		.state = ban ? "banned" : "pinned",
-		.place = c->node,
+		.place = p->node,
 		.to_place = !ban,
 		.why = ban ? "leftover move or ban constraint" : "leftover move constraint",
 	};

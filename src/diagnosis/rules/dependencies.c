@@ -365,11 +365,12 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 	bool ticket = why->id == PROBLEM_TICKET_NOT_GRANTED;
 	bool unpromoted = why->id == PROBLEM_TARGET_ROLE_UNPROMOTED;
 	p->severity = SEVERITY_WARNING;
+	p->node = node;
 	p->said = (struct statement){
 		.name = id,
 		.verb = VERB_IS_NOT,
 		.state = "running",
-		.place = node,
+		.place = p->node,
 		.why = guessed ? rules_words(ctx, "possibly because of ticket ", why->subject,
 					     " (unknown without the CIB)")
 			       : rules_words(ctx, ticket ? "ticket " : "", why->subject,

@@ -86,6 +86,17 @@ static bool no_node_is_no_candidate(const struct rule_context *ctx, size_t i, si
 	return node == NULL || !placement_hosts(ctx->cluster, node, i) || rules_is_trace(ctx, n);
 }
 
+/* If any node has opted in to a resource, those that have not are no reason why it is down. */
+static bool no_node_has_opted_in(const struct rule_context *ctx, size_t i)
+{
+	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
+		if (!no_node_is_no_candidate(ctx, i, n) &&
+		    no_node_find_refusal(ctx, i, n).reason != PLACE_NOT_LET)
+			return true;
+	}
+	return false;
+}
+
 /* Whether constraints allow a resource only on guests that are down. */
 static bool no_node_needs_guest(const struct rule_context *ctx, size_t i)
 {
@@ -231,10 +242,13 @@ bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind 
 	if (kind == PLACE_PROMOTED)
 		return no_node_has_no_leader(ctx, i, why);
 	bool needed = no_node_needs_guest(ctx, i);
+	const bool has_opted_in = no_node_has_opted_in(ctx, i);
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
 		const struct blocker blocker = no_node_find_blocker(ctx, i, n, needed);
+		if (has_opted_in && blocker.place.reason == PLACE_NOT_LET)
+			continue;
 		if (blocker.place.reason == PLACE_OPEN && blocker.cause == PROBLEM_NO_CAUSE &&
 		    !blocker.lonely && !no_node_is_away_on_purpose(ctx->cluster->nodes[n].pcmk))
 			return false;
@@ -304,6 +318,7 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 		arena_array(ctx->arena, ctx->cluster->node_count, sizeof(*reasons));
 	size_t count = 0;
 	bool needed = no_node_needs_guest(ctx, i);
+	const bool has_opted_in = no_node_has_opted_in(ctx, i);
 	const char *general = why->held != PLACE_OPEN ? no_node_general_words(ctx, i) : NULL;
 	if (general != NULL)
 		return general;
@@ -311,6 +326,8 @@ const char *no_node_words(struct rule_context *ctx, struct problem *p, size_t i,
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
 		const struct blocker blocker = no_node_find_blocker(ctx, i, n, needed);
+		if (has_opted_in && blocker.place.reason == PLACE_NOT_LET)
+			continue;
 		reasons[count] = no_node_describe(ctx, n, &blocker, it);
 		if (reasons[count].state == NULL)
 			continue;
@@ -386,6 +403,9 @@ const char *no_node_explain_held(struct rule_context *ctx, struct problem *p, si
 	const struct no_place why = { .held = place.reason, .held_on = n };
 	rules_concern(ctx, p, THING_NODE, ctx->cluster->nodes[n].name);
 	p->advice.first = advice_or(no_node_step(ctx, &why, p->subject), p->advice.first);
+	if (place.opt_in != NULL)
+		p->advice.then = rules_do(ctx, DO_SET_ATTRIBUTE, ctx->cluster->nodes[n].name,
+					  place.opt_in->attribute, place.opt_in->value);
 	return rules_words(ctx, ctx->cluster->nodes[n].name, " ",
 			   placement_describe(&place, words, sizeof(words)));
 }

@@ -12,10 +12,11 @@
 static void repeated_stops_describe(struct rule_context *ctx, struct problem *p, const char *daemon,
 				    const struct network_host *host, const struct stops *stops)
 {
+	p->node = host->name;
 	p->said = (struct statement){ .name = daemon,
 				      .verb = VERB_IS,
 				      .state = "being stopped repeatedly",
-				      .place = host->name,
+				      .place = p->node,
 				      .reason = stops_pace_text(stops, ctx->arena),
 				      .why = "it is stopped on request and does not crash" };
 	hops_attach(ctx, p, hops_get(ctx, HOP_NODE, host->name));

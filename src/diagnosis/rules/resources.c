@@ -48,10 +48,11 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	if (ignored)
 		p->severity = SEVERITY_WARNING;
 	resource_facts_grade_fence_device(p, r);
+	p->node = resource_facts_node_of(r);
 	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_HAS,
 				      .state = "failed",
-				      .place = resource_facts_node_of(r),
+				      .place = p->node,
 				      .reason = resource_facts_failure_reason(ctx, failure),
 				      .then = ignored ? "its failures are ignored"
 					      : r->blocked == TRI_TRUE && !down
@@ -120,10 +121,11 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	p->severity = SEVERITY_WARNING;
+	p->node = resource_facts_node_of(r);
 	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_IS,
 				      .state = "frozen",
-				      .place = resource_facts_node_of(r),
+				      .place = p->node,
 				      .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
 							 " must be granted again") };
 	p->advice.first =
@@ -147,11 +149,12 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	size_t ticket = r->failed == TRI_TRUE ? PROBLEM_NO_CAUSE : resources_frozen_by(ctx, i);
+	p->node = resource_facts_node_of(r);
 	p->said = (struct statement){
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = "blocked",
-		.place = resource_facts_node_of(r),
+		.place = p->node,
 		.why = "manual cleanup required",
 
 		.then = resources_blocked_until(

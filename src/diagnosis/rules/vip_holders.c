@@ -382,7 +382,7 @@ void rule_vrrp_fault(struct rule_context *ctx)
 				continue;
 			p->said.verb = VERB_CANNOT;
 			p->said.state = m->holds ? "be released" : "fail over";
-			p->said.place = m->host->name;
+			p->said.place = p->node = m->host->name;
 			p->said.to_place = !m->holds;
 			p->said.why = why;
 			if (vip->holding == HOLDING_UNKNOWN)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/applications/app.h"
 
@@ -57,6 +58,13 @@ static const char *ping_service_on(const struct app *a, const struct app_node *n
 	return NULL;
 }
 
+/* " (192.0.2.1 192.0.2.2)", or "" without the configuration. */
+static const char *ping_targets(const struct app *a)
+{
+	const char *list = app_parameter(a, "host_list");
+	return list == NULL ? "" : app_text(a, " (%s)", list);
+}
+
 static void ping_judge_node(struct app *a, struct app_node *n, const char *name, int64_t wanted)
 {
 	int64_t value;
@@ -74,11 +82,11 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 	if (value >= wanted)
 		app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);
 	else if (value == 0)
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach any ping target",
-			n->node->name);
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach any ping target%s",
+			n->node->name, ping_targets(a));
 	else
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach some ping targets",
-			n->node->name);
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach some ping targets%s",
+			n->node->name, ping_targets(a));
 }
 
 /* Describes a service that stays on a node without connectivity, though others have it. */
@@ -91,11 +99,11 @@ static const char *ping_describe_cut_off(const struct app *a, const char *name)
 		const struct app_node *n = &a->nodes[i];
 		const char *service = ping_service_on(a, n);
 		if (n->out.role == APPLICATION_MEMBER && n->out.copy == COPY_BAD &&
-		    service != NULL && n->out.sync[0] == '0')
+		    service != NULL && same_text(app_attribute(n, "%s", name), "0"))
 			return app_text(a,
-					"%s cannot reach any ping target, but %s stays there: no "
+					"%s cannot reach any ping target%s, but %s stays there: no "
 					"constraint uses %s",
-					n->node->name, service, name);
+					n->node->name, ping_targets(a), service, name);
 	}
 	return NULL;
 }

@@ -87,7 +87,7 @@ bool followed_repeats(const struct effect_line *followed, const struct problem *
 	return cause->id == PROBLEM_RESOURCE_FAILED && followed->count == 1 &&
 	       first->id == PROBLEM_FAILED_ACTION &&
 	       subject_thing_is(&first->about, THING_RESOURCE, cause->about.name) &&
-	       same_text(first->said.place, cause->said.place);
+	       same_text(first->about.node, cause->node);
 }
 
 /* Problems that people notice come first; of the others, the line that stands for most problems. */
