@@ -3,7 +3,6 @@
 
 /* Remedies for a service that is down or loses requests, from the faults of the hops on its path. */
 
-#include <errno.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -392,12 +391,11 @@ static void services_put_repairs(struct remedy_finder *f, const struct faulty_se
 	for (size_t i = 0; i < faulty->count; i++) {
 		const struct faulty_server *server = &faulty->items[i];
 		mismatched += services_is_mismatched(server);
-		if (!services_may_restart_help(c, server))
-			continue;
-		if (services_is_late(c, server->proxy) &&
+		if (server->reason.unit != NULL && services_is_late(c, server->proxy) &&
 		    services_is_node_stalled(c, server->proxy->node))
 			services_put_node_checks(f, server->node);
-		services_put_restart(f, server);
+		if (services_may_restart_help(c, server))
+			services_put_restart(f, server);
 	}
 	/* Several units are rarely wrong in the same way, and one rarely is checked differently. */
 	if (mismatched == faulty->count && mismatched > 1) {
@@ -537,8 +535,7 @@ static bool services_put_search(struct remedy_finder *f, uint32_t service, const
 	const char *config = remedy_text(
 		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
 	const enum problem_code code = f->problem->id;
-	const bool is_accepted = probe != NULL && !probe->is_unreached &&
-				 !same_text(probe->reason, strerror(ECONNREFUSED));
+	const bool is_accepted = probe != NULL && !probe->is_unreached && !probe->is_refused;
 	if (code == PROBLEM_TRAFFIC_STOPPED || (code == PROBLEM_PROBE_FAILED && !is_accepted)) {
 		services_put_entry_checks(f, name);
 		remedy_put_config_fix(f, NULL, config);
