@@ -310,6 +310,7 @@ static void screen_update_tabs(struct screen *screen, const struct world *world)
 	if (screen_view(screen)->several && !screen->several)
 		trail_here(&screen->trail)->view = view_find("overview");
 	screen_lead_to_worst(screen, world);
+	screen->is_haproxy_only = wc != NULL && snapshot_is_haproxy_only(wc->snapshot);
 	screen->has_applications =
 		wc != NULL && wc->cluster != NULL && wc->cluster->application_count > 0;
 }
@@ -511,7 +512,7 @@ static bool screen_digit_key(struct screen *screen, const struct key *key)
 {
 	for (size_t i = 0; i < view_count && key->kind == KEY_CHAR; i++) {
 		if (views[i]->digit != '\0' && key->code == (unsigned char)views[i]->digit &&
-		    screen_has_tab(screen, views[i]))
+		    (views[i]->of_pacemaker || screen_has_tab(screen, views[i])))
 			return screen_show(screen, views[i]->name);
 	}
 	return false;

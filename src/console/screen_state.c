@@ -137,6 +137,8 @@ bool screen_is_opened(const struct screen *screen)
 
 bool screen_has_tab(const struct screen *screen, const struct view *view)
 {
+	if (view->of_pacemaker && screen->is_haproxy_only)
+		return view == views[current_view(screen)];
 	return view->open == NULL && !view->aside && (!view->several || screen->several) &&
 	       (!view->of_applications || screen->has_applications);
 }

@@ -61,6 +61,7 @@ struct screen {
 	bool led_to_overview; /* … or the overview, because of a problem */
 	size_t first_view; /* the view that these have replaced */
 	bool has_applications; /* the current cluster has a known database or storage */
+	bool is_haproxy_only;
 	int64_t looked_ms; /* time of the last key; CLOCK_UNKNOWN: none */
 	char message[160];
 	int64_t message_until_ms; /* 0: set with the next frame */

@@ -157,24 +157,13 @@ static bool services_find_host(const struct services_asked *asked, const char *h
 	return *host != NULL;
 }
 
-/* The host that has sent a network report for a node, or NULL. */
-static const struct network_host *services_find_reporter(const struct cluster *cluster, size_t node)
-{
-	const struct network *network = network_of(cluster);
-	for (size_t i = 0; i < network->host_count; i++) {
-		if (network->hosts[i].node == node)
-			return &network->hosts[i];
-	}
-	return NULL;
-}
-
 /* As services_find_host(), also if the host is listed by an address or an ssh alias. */
 static bool services_find_login(const struct services_asked *asked, const char *here,
 				const struct cluster *cluster, size_t node, const char **host)
 {
 	if (services_find_host(asked, here, cluster->nodes[node].name, host))
 		return true;
-	const struct network_host *reporter = services_find_reporter(cluster, node);
+	const struct network_host *reporter = network_host_of_node(cluster, node);
 	*host = reporter == NULL ? NULL : reporter->login;
 	return *host != NULL;
 }
@@ -558,14 +547,8 @@ static void services_follow_suspects(const struct services_asked *asked,
 static uint64_t services_hash_listener(uint64_t hash, const struct cluster *cluster,
 				       const struct cluster_proxy *server)
 {
-	const struct network_host *host = services_find_reporter(cluster, server->node);
-	const int port = names_address_port(server->row->texts[HAP_ADDR]);
-	for (size_t i = 0; host != NULL && i < host->facts->listener_count; i++) {
-		const struct network_listener *listener = &host->facts->listeners[i];
-		if (listener->at.port == port && listener->state != LISTENER_UNKNOWN)
-			hash = hash_mix(hash, listener->state);
-	}
-	return hash;
+	const struct network_listener *listener = network_find_listener(cluster, server);
+	return hash_mix(hash, listener == NULL ? LISTENER_UNKNOWN : listener->state);
 }
 
 /* Notes which servers of each node are down or suspect. */

@@ -92,7 +92,7 @@ static void usage_read_haproxy(struct usage *usage, const struct haproxy *haprox
 	for (size_t i = 0; i < haproxy->row_count; i++) {
 		const struct hap_row *row = &haproxy->rows[i];
 		if (row->type == HAP_SERVER && !has_served) {
-			has_served = roles_passes(row) || hap_has_fallen(row);
+			has_served = roles_passes(row) || haproxy_has_fallen(row);
 			has_failed |= row->state == HAP_STATE_DOWN;
 		}
 		if (row->type != HAP_BACKEND)

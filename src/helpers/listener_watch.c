@@ -12,6 +12,7 @@
 #include "helpers/daemons.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/upstream.h"
 #include "model/profile.h"
 
 #define LISTENERS_MAX 128
@@ -19,11 +20,16 @@
 /* How often systemd is queried about a unit that is down. */
 #define QUERY_MS 5000
 
+/* A replica reconnects within a second, so it has to lack its connection in two such samples. */
+#define UPSTREAM_MS 1900
+
 struct watched_listener {
 	struct network_listener report;
 	pid_t pid; /* 0: unknown, or it has exited */
 	bool is_container;
 	bool is_retired;
+	bool had_upstream; /* at the last sample */
+	int64_t sampled_ms; /* monotonic */
 	int64_t queried_ms; /* monotonic; 0: not since it was last running */
 };
 
@@ -164,6 +170,31 @@ static bool listener_watch_has_children(pid_t pid, struct arena *arena)
 	return *output_read_text(arena, path) != '\0';
 }
 
+static bool listener_watch_may_be_replica(const struct watched_listener *item)
+{
+	return profile_has(profile_of_unit(item->report.name), PROFILE_STREAMS);
+}
+
+bool listener_watch_has_replica(const struct listener_watch *watch)
+{
+	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
+		if (listener_watch_may_be_replica(item))
+			return true;
+	}
+	return false;
+}
+
+static void listener_watch_check_upstream(struct watched_listener *item, struct arena *arena)
+{
+	if (clock_mono_ms() - item->sampled_ms < UPSTREAM_MS ||
+	    !listener_watch_may_be_replica(item))
+		return;
+	const bool is_missing = item->pid != 0 && upstream_is_missing(item->pid, arena);
+	item->report.lacks_upstream = is_missing && !item->had_upstream;
+	item->had_upstream = !is_missing;
+	item->sampled_ms = clock_mono_ms();
+}
+
 /* Returns whether its process has just exited. */
 static bool listener_watch_check(struct watched_listener *item, struct arena *arena)
 {
@@ -194,6 +225,7 @@ bool listener_watch_report(struct listener_watch *watch, struct arena *arena,
 	facts->listener_count = 0;
 	VEC_FOREACH (struct watched_listener, item, &watch->items) {
 		has_exited = listener_watch_check(item, arena) || has_exited;
+		listener_watch_check_upstream(item, arena);
 		if (!item->is_retired)
 			reports[facts->listener_count++] = item->report;
 	}

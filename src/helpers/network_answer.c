@@ -719,7 +719,7 @@ static void network_answer_find_key_ports(struct network_watch *w, const struct 
 static void network_answer_sample_first(struct network_watch *w, const struct network_facts *facts)
 {
 	const bool is_urgent = daemons_is_any_suspended();
-	if (is_urgent)
+	if (is_urgent || listener_watch_has_replica(&w->listeners))
 		listener_watch_search(&w->listeners);
 	if (w->calls.count == 0)
 		calls_sample(facts, is_urgent ? CALLS_ALL : CALLS_TO_HAPROXY, w->arena, &w->calls);

@@ -330,7 +330,7 @@ bool hap_is_starting_slowly(const struct hap_row *row);
 
 /* Whether a server has been up and then failed. One that never passed goes down at its first
  * failed check, and others take several. */
-static inline bool hap_has_fallen(const struct hap_row *row)
+static inline bool haproxy_has_fallen(const struct hap_row *row)
 {
 	return row->numbers[HAP_CHKFAIL] > row->numbers[HAP_CHKDOWN];
 }

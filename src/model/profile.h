@@ -29,6 +29,8 @@ enum profile_trait {
 	PROFILE_NEEDS_LOCKS = 1 << 12,
 	PROFILE_SBD = 1 << 13,
 	PROFILE_OWN_TOOLS = 1 << 14, /* only a tool on each node shows its state */
+	PROFILE_STREAMS =
+		1 << 15, /* the listening process of a replica is connected to its primary */
 };
 
 #define PROFILE_PORTS 8

@@ -27,6 +27,7 @@ struct node_service;
 	X(REASON_HOST_BLOCKED, "host-blocked") \
 	X(REASON_READ_ONLY, "read-only") \
 	X(REASON_LOCKED, "locked") \
+	X(REASON_DETACHED, "not-replicating") \
 	X(REASON_ERROR, "error") \
 	X(REASON_KILLED, "killed") \
 	X(REASON_STOPPED, "stopped") \

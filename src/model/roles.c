@@ -90,6 +90,17 @@ bool roles_lack_primary(const struct cluster *c, const struct cluster_service *s
 	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
 }
 
+bool roles_is_detached(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct cluster_service *s =
+		server->service == 0 ? NULL : &c->services[server->service - 1];
+	if (s == NULL || s->purpose != PURPOSE_PRIMARY || s->servers_up != 1 ||
+	    !roles_declines(s, server->row))
+		return false;
+	const struct network_listener *listener = network_find_listener(c, server);
+	return listener != NULL && listener->lacks_upstream;
+}
+
 const struct profile_manager *roles_manager(const struct cluster_service *s)
 {
 	if (s->profile == NULL || s->resource != CLUSTER_NONE || !purpose_selects_role(s->purpose))

@@ -38,6 +38,9 @@ bool roles_are_known(const struct cluster_service *s);
  * cannot reach, or does not check, may still be it. */
 bool roles_lack_primary(const struct cluster *cluster, const struct cluster_service *s);
 
+/* Whether a standby is not connected to the primary that its backend has, as its host reports. */
+bool roles_is_detached(const struct cluster *cluster, const struct cluster_proxy *server);
+
 /* What may fail the backend's primary over, unless Pacemaker does; or NULL. */
 const struct profile_manager *roles_manager(const struct cluster_service *s);
 

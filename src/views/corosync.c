@@ -322,6 +322,7 @@ const struct view corosync_view = {
 	.name = "corosync",
 	.title = "Corosync",
 	.digit = '5',
+	.of_pacemaker = true,
 	.help = "Quorum, votes, membership and the links between nodes.",
 	.state_size = sizeof(struct corosync_state),
 	.init = init,

@@ -130,6 +130,9 @@ void details_gone(struct details *d, const struct subject *subject);
 /* A row of HAProxy that leads to its page; `index` is into cluster.proxies. */
 void details_proxy_row(struct details *d, const char *label, size_t index);
 
+/* What a backend is taken to be for, why, and how to override that. */
+void details_proxy_add_purpose(struct details *d, const struct cluster_service *s);
+
 /* How that row stands: a backend as people have the service. */
 enum mark details_proxy_mark(const struct details *d, size_t index);
 const char *details_proxy_word(const struct details *d, size_t index);

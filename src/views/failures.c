@@ -260,6 +260,7 @@ const struct view failures_view = {
 	.title = "Failures",
 	.brief = "Fails",
 	.digit = '6',
+	.of_pacemaker = true,
 	.help = "Failed actions, fencing history and manual overrides: bans, standby, maintenance, "
 		"and anything unmanaged, disabled or drained.",
 	.state_size = sizeof(struct parts_panes),

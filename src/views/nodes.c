@@ -73,10 +73,13 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 {
 	struct bytes up = { 0 };
 	struct bytes other = { 0 };
+	struct bytes standby = { 0 };
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct hap_row *r = cluster->proxies[node->servers[i]].row;
 		if (r->state == HAP_STATE_UP)
 			append_word(&up, r->proxy);
+		else if (cluster->proxies[node->servers[i]].standby > STANDBY_RESOURCE)
+			append_word(&standby, r->proxy);
 		else
 			bytes_printf(&other, "%s%s/%s %s", other.len > 0 ? ", " : "", r->proxy,
 				     r->name, r->status != NULL ? r->status : "?");
@@ -85,6 +88,8 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 		page_pair(page, ROLE_WARNING, LABEL_INDENT, "not up", ROLE_WARNING, TEXT_INDENT,
 			  other.data);
 	add_list(page, "servers up", &up);
+	add_list(page, "standby in", &standby);
+	bytes_done(&standby);
 	bytes_done(&up);
 	bytes_done(&other);
 }

@@ -191,15 +191,21 @@ struct rect parts_section(struct surface *surface, struct rect rect, const char 
 void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
 		   struct chrome *chrome)
 {
-	size_t count = wc->snapshot->source_count;
-	struct chrome_source *sources = arena_array(arena, count, sizeof(*sources));
-	for (size_t i = 0; i < count; i++) {
+	const bool is_haproxy_only = snapshot_is_haproxy_only(wc->snapshot);
+	struct chrome_source *sources =
+		arena_array(arena, wc->snapshot->source_count, sizeof(*sources));
+	size_t count = 0;
+	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
 		char text[64];
-		sources[i].name = source->name;
-		sources[i].mark = source_mark(source, now_ms);
-		sources[i].text =
-			arena_strdup(arena, source_words(source, now_ms, text, sizeof(text)));
+		if (is_haproxy_only && source->section_kind != SECTION_HAPROXY)
+			continue;
+		sources[count++] = (struct chrome_source){
+			.name = source->name,
+			.mark = source_mark(source, now_ms),
+			.text = arena_strdup(arena,
+					     source_words(source, now_ms, text, sizeof(text))),
+		};
 	}
 	chrome->sources = sources;
 	chrome->source_count = count;

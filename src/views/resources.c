@@ -36,6 +36,7 @@ const struct view resources_view = {
 	.name = "resources",
 	.title = "Resources",
 	.digit = '3',
+	.of_pacemaker = true,
 	.help = "Pacemaker resources: location, state and failures.",
 	.keys = keys,
 	.key_count = ARRAY_SIZE(keys),

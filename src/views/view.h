@@ -41,6 +41,7 @@ struct view {
 	bool several; /* it is of all clusters, and has its tab and key only where there are several */
 	bool aside; /* it has no tab: a name or a key opens it, and Esc closes it */
 	bool of_applications; /* … and only where the cluster has an application */
+	bool of_pacemaker; /* it has its key but no tab where only HAProxy is monitored */
 	const char *help; /* what it shows, one sentence */
 	const struct view_key *keys; /* or NULL */
 	size_t key_count;

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/same.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/wording/role_change.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
@@ -34,6 +35,7 @@ static const struct result {
 	const char *text;
 } results[] = {
 	['U'] = { "L7OK", 200, NULL },
+	['r'] = { "L7OK", 200, NULL }, /* still DOWN */
 	['i'] = { "INI", -1, NULL },
 	['3'] = { "L7STS", 503, NULL },
 	['4'] = { "L7STS", 404, NULL },
@@ -81,6 +83,7 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "http-check expect string ACTIVE", "Uxx", "-AA" } } },
 	{ SEVERITY_WARNING, NULL, { { "http-check expect string ACTIVE", "UUx", "---" } } },
 	{ SEVERITY_WARNING, NULL, { { "http-check expect string OK", "Uxx", "---" } } },
+	{ SEVERITY_INFO, NULL, { { PRIMARY, "Ur3", "-AA" } } },
 	{ SEVERITY_INFO, NULL, { { REPLICA, "3UU", "A--" } } },
 	{ SEVERITY_WARNING, NULL, { { REPLICA, "33U", "---" } } },
 	{ SEVERITY_INFO, NULL, { { "option httpchk GET /api/leader", "U44", "-AA" } } },
@@ -213,6 +216,7 @@ static void a_port_or_name_is_only_an_inference(void **state)
 	add_backend(&to, &(struct backend){ .results = "U33" }, "be_mysql", 3316);
 	add_backend(&to, &(struct backend){ .results = "Umm" }, "postgres2", 5432);
 	add_backend(&to, &(struct backend){ .results = "UUU" }, "feedback", 11211);
+	add_backend(&to, &(struct backend){ .results = "Utt" }, "cache", 6379);
 	struct cluster *c = builder_join(to.b, NULL, 0);
 	assert_int_equal(c->services[0].profile_basis, BASIS_INFERRED);
 	assert_int_equal(c->proxies[1].standby, STANDBY_ASSUMED);
@@ -221,6 +225,7 @@ static void a_port_or_name_is_only_an_inference(void **state)
 	assert_string_equal(c->services[2].profile->name, "Redis");
 	assert_int_equal(c->services[2].profile_basis, BASIS_OBSERVED);
 	assert_null(c->services[3].profile);
+	assert_int_equal(c->services[4].standbys, 2);
 	cluster_free(c);
 	arena_free(to.arena);
 }
@@ -358,6 +363,42 @@ static void sentinel_is_started_and_a_dead_master_is_not(void **state)
 	arena_free(to.arena);
 }
 
+static void a_replica_without_a_connection_is_no_standby(void **state)
+{
+	struct building to = begin_site();
+	add_backend(&to, &(struct backend){ MASTER, .results = "Umm" }, "x", 7000);
+	struct snapshot *snapshot = end_site(&to);
+	remedies_add_network(snapshot, "network:n1",
+			     "host\tn1\tunknown\tunknown\t\t\n"
+			     "listener\tredis.service\t*\t7000\trunning\t0\t0\t0\nno-upstream\n");
+	remedies_add_units(snapshot, "n1",
+			   "service 192.0.2.11:7000\nfound listens\nunit redis.service\n");
+	struct judged judged = judge_snapshot(snapshot);
+	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "not replicating");
+	judged_done(&judged);
+	arena_free(to.arena);
+}
+
+static void reloads_do_not_make_a_standby_flap(void **state)
+{
+	struct history *history = history_new();
+	struct judged judged = { 0 };
+	struct arena *arena = arena_new();
+	for (int poll = 0; poll < 12; poll++) {
+		struct building to = { .arena = arena, .b = builder_new() };
+		builder_haproxy(to.b, "lb");
+		struct hap_row *row = add_backend(
+			&to, &(struct backend){ .results = poll % 2 ? "Umm" : "Umi" }, "x", 7000);
+		row->numbers[HAP_CHKDOWN] = row->numbers[HAP_CHKFAIL] = poll % 2;
+		row->numbers[HAP_CHECK_FALL] = 3;
+		judge_poll(&judged, history, builder_snapshot(to.b), poll);
+	}
+	assert_null(judge_first(&judged, PROBLEM_SERVER_FLAPPING));
+	judged_done(&judged);
+	history_free(history);
+	arena_free(arena);
+}
+
 static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 {
 	struct hap_row row = { .name = name, .type = HAP_SERVER };
@@ -429,6 +470,8 @@ int main(void)
 		cmocka_unit_test(a_sorry_page_does_not_serve_but_a_peer_does),
 		cmocka_unit_test(roles_and_sessions_on_a_standby_are_shown),
 		cmocka_unit_test(sentinel_is_started_and_a_dead_master_is_not),
+		cmocka_unit_test(a_replica_without_a_connection_is_no_standby),
+		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),

@@ -228,6 +228,9 @@ static void history_count_downs(struct history_row *row, const struct hap_row *n
 {
 	int64_t downs = now->numbers[HAP_CHKDOWN];
 	int64_t fell = 0;
+	/* After each reload, a standby counts as UP until it fails its first check. */
+	if (downs == 1 && now->numbers[HAP_CHKFAIL] == 1 && now->numbers[HAP_CHECK_FALL] > 1)
+		return;
 	if (row->check_downs >= 0 && downs >= row->check_downs)
 		fell = downs - row->check_downs;
 	if (fell == 0 && row->state == HAP_STATE_UP && now->state == HAP_STATE_DOWN)

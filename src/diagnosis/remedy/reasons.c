@@ -28,6 +28,7 @@ static const struct reason_fix {
 	[REASON_ACCESS_RULE] = { MANUAL_FIX_FILE, "allow the login in", ", and reload PostgreSQL" },
 	[REASON_READ_ONLY] = { MANUAL_REPAIR_DATABASE, "turn off read-only mode for", "" },
 	[REASON_LOCKED] = { MANUAL_REPAIR_DATABASE, "end the transaction that is blocking", "" },
+	[REASON_DETACHED] = { MANUAL_UNBLOCK, "check that", " can reach the primary and log in" },
 	[REASON_ERROR] = { MANUAL_FIX_FILE, "fix the error logged by", "" },
 	[REASON_PACKET_LOSS] = { MANUAL_REPAIR_LINK, "check the MTU between HAProxy and", "" },
 };

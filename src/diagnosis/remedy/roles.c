@@ -47,7 +47,7 @@ static void roles_put_promotion(struct remedy_finder *f, const struct cluster_se
 static void roles_put_demotions(struct remedy_finder *f, const struct cluster_service *s)
 {
 	SERVICE_FOREACH_SERVER (server, f->cluster, s) {
-		if (!hap_has_fallen(server->row) ||
+		if (!haproxy_has_fallen(server->row) ||
 		    service_listens(f->cluster, server) != TRI_FALSE)
 			continue;
 		const char *node = f->cluster->nodes[server->node].name;

@@ -448,8 +448,9 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.each = true,
 	};
 	if (s->purpose == PURPOSE_PRIMARY && roles_are_known(s))
-		p->said.state = rules_text(ctx, "lost %zu of %zu standbys", down.count,
-					   down.count + s->standbys);
+		p->said.state = rules_text(ctx, "lost %zu of %zu standby%s", down.count,
+					   down.count + s->standbys,
+					   down.count + s->standbys == 1 ? "" : "s");
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
 	if (ctx->haproxy_now && !rules_has(ctx, PROBLEM_NO_QUORUM) &&
 	    ctx->impact.down_vips.count == 0 &&

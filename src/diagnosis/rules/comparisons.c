@@ -177,6 +177,7 @@ static bool comparisons_is_node_unstable(const struct rule_context *ctx,
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
 		if (server->instance != instance || server->spare ||
+		    server->standby != STANDBY_NONE ||
 		    (!hap_gets_clients(server->row) && server->row->state != HAP_STATE_DOWN))
 			continue;
 		used++;

@@ -35,6 +35,8 @@ struct problem *rules_added(struct rule_context *ctx, const char *subject)
 
 void rules_skip(struct rule_context *ctx)
 {
+	if (ctx->rule->of_pacemaker && snapshot_is_haproxy_only(ctx->cluster->snapshot))
+		return;
 	ctx->skipped[ctx->skipped_count++] = problem_code_name(ctx->rule->id);
 }
 

@@ -517,7 +517,8 @@
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
 	  "A node has been joining the cluster for several minutes. Before Pacemaker 2.1.7, " \
-	  "detecting this requires earlier polls.") \
+	  "detecting this requires earlier polls.", \
+	  .of_pacemaker = true) \
 	X(rule_source_silent, PROBLEM_SOURCE_SILENT, SEVERITY_WARNING, PROBLEM_UNREAD, \
 	  "NO REPORT", \
 	  "A host's report on its VIPs, file systems, certificates, tools or membership is " \
@@ -527,12 +528,14 @@
 /* Rules that need a history, and are skipped without one. They run after the others. */
 #define PROBLEM_HISTORY_RULES(X) \
 	X(rule_resource_looping, PROBLEM_RESOURCE_LOOPING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "RESTART LOOP", "A resource keeps failing and being restarted on a node.") \
+	  "RESTART LOOP", "A resource keeps failing and being restarted on a node.", \
+	  .of_pacemaker = true) \
 	X(rule_views_differ, PROBLEM_VIEWS_DIFFER, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
-	  "NODES DIFFER", "Nodes disagree on membership, quorum, the DC or the configuration.") \
+	  "NODES DIFFER", "Nodes disagree on membership, quorum, the DC or the configuration.", \
+	  .of_pacemaker = true) \
 	X(rule_operation_pending_long, PROBLEM_OPERATION_PENDING_LONG, SEVERITY_WARNING, \
 	  PROBLEM_RISK, "ACTION STUCK", \
-	  "A resource operation has been pending for several minutes.") \
+	  "A resource operation has been pending for several minutes.", .of_pacemaker = true) \
 	X(rule_server_flapping, PROBLEM_SERVER_FLAPPING, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "FLAPPING", \
 	  "A server goes down repeatedly. This is only informational once it has been up for two " \
@@ -549,7 +552,8 @@
 	X(rule_node_loss, PROBLEM_NODE_LOSS_NOT_SURVIVED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NO REDUNDANCY", \
 	  "If this node fails, some resources cannot fail over, or a clone is left without a " \
-	  "promoted instance. Pacemaker's scheduler computes this.")
+	  "promoted instance. Pacemaker's scheduler computes this.", \
+	  .of_pacemaker = true)
 
 #define X(function, code, severity, kind, brief, help, ...) void function(struct rule_context *ctx);
 PROBLEM_RULES(X)

@@ -42,6 +42,7 @@ struct problem_rule {
 	void (*find)(struct rule_context *context);
 	const char *option; /* the option or attribute with which a person causes it, or NULL */
 	bool needs_history; /* skipped without one */
+	bool of_pacemaker; /* not listed as skipped where only HAProxy is monitored */
 	bool needs_scheduler; /* skipped if it was not asked */
 	bool is_leftover; /* somebody has caused the state, and not undone it */
 };

@@ -176,6 +176,20 @@ static enum purpose profiles_infer_purpose(const struct cluster_service *s,
 								     : PURPOSE_POOL;
 }
 
+/* HAProxy omits the expected string while a check is running, which on a Redis replica is half of
+ * the time. */
+static bool profiles_hides_string(const struct cluster *c, const struct cluster_service *s)
+{
+	if (s->servers_up != 1 || !profile_has(s->profile, PROFILE_IN_MEMORY))
+		return false;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (same_text(server->row->texts[HAP_CHECK_STATUS], "L7TOUT") &&
+		    server->row->texts[HAP_LAST_CHK] == NULL)
+			return true;
+	}
+	return false;
+}
+
 static void profiles_resolve(struct cluster_join *join, struct cluster_service *s)
 {
 	const struct cluster *c = join->cluster;
@@ -208,6 +222,10 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	if (s->purpose == PURPOSE_POOL) {
 		s->purpose = profiles_infer_purpose(s, conf);
 		s->purpose_basis = BASIS_INFERRED;
+	}
+	if (s->purpose == PURPOSE_POOL && conf == NULL && profiles_hides_string(c, s)) {
+		s->purpose = PURPOSE_PRIMARY;
+		s->is_checked_by_string = true;
 	}
 	if (s->purpose != PURPOSE_POOL)
 		s->purpose_reason = is_checked ? BECAUSE_CHECK : BECAUSE_NAME;

@@ -203,15 +203,25 @@ static bool standbys_is_vacant_role(const struct standbys *all, const struct clu
 	return has_primary;
 }
 
+/* In a switchover, a server stays DOWN until it has passed "rise" checks in its new role. */
+static bool standbys_is_taking_role(const struct cluster_service *s, const struct hap_row *row)
+{
+	return standbys_has_role_check(s) && s->servers_up > 0 && row->state == HAP_STATE_DOWN &&
+	       roles_passes(row);
+}
+
 static void standbys_find_by_role(const struct standbys *all, struct cluster_service *s)
 {
 	struct map overlaps = { 0 };
-	if (!standbys_any_declines(all->join, s))
+	if (!standbys_any_declines(all->join, s) && !standbys_has_role_check(s))
 		return;
 	standbys_find_overlaps(all, s, &overlaps);
 	SERVER_FOREACH (server, all->join, s) {
-		if (roles_declines(s, server->row))
+		if (roles_declines(s, server->row) &&
+		    !roles_is_detached(all->join->cluster, server))
 			server->standby = standbys_judge_role(all, s, server, &overlaps);
+		else if (standbys_is_taking_role(s, server->row))
+			server->standby = STANDBY_ASSUMED;
 	}
 	map_done(&overlaps);
 	SERVER_FOREACH (server, all->join, s) {

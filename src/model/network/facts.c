@@ -206,6 +206,8 @@ static void facts_write_listener(const struct network_listener *listener, struct
 		   NUMBER(listener->has_children));
 	if (listener->is_stateless)
 		FIELDS_PUT(out, NULL, "stateless");
+	if (listener->lacks_upstream)
+		FIELDS_PUT(out, NULL, "no-upstream");
 }
 
 static void facts_write_stops(const struct network_facts *facts, struct bytes *out)
@@ -541,6 +543,14 @@ static void facts_read_stateless(struct facts_reader *r)
 	listener->is_stateless = true;
 }
 
+static void facts_read_no_upstream(struct facts_reader *r)
+{
+	if (r->listeners.count == 0 || r->listeners.count == LIST_MAX)
+		return;
+	struct network_listener *listener = vec_last(&r->listeners, sizeof(*listener));
+	listener->lacks_upstream = true;
+}
+
 static void facts_read_listener(struct facts_reader *r)
 {
 	/* As a process ID, 1 is init and -1 is every process. */
@@ -622,6 +632,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "key", 1, facts_read_key },
 		{ "key-port", 1, facts_read_key_port },
 		{ "listener", 7, facts_read_listener },
+		{ "no-upstream", 0, facts_read_no_upstream },
 		{ "stateless", 0, facts_read_stateless },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },

@@ -118,6 +118,7 @@ struct network_listener {
 	bool is_resource;
 	bool is_stateless; /* the program that it last ran keeps no data across a restart; false if that is unknown */
 	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
+	bool lacks_upstream; /* it has PROFILE_STREAMS, and no outgoing connection */
 	bool has_children; /* that process */
 };
 

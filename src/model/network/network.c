@@ -592,6 +592,32 @@ const struct network_host *network_find_host(const struct cluster *cluster, cons
 	return NULL;
 }
 
+const struct network_host *network_host_of_node(const struct cluster *cluster, size_t node)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; node != CLUSTER_NONE && i < network->host_count; i++) {
+		if (network->hosts[i].node == node)
+			return &network->hosts[i];
+	}
+	return NULL;
+}
+
+const struct network_listener *network_find_listener(const struct cluster *cluster,
+						     const struct cluster_proxy *server)
+{
+	const struct network_host *host = network_host_of_node(cluster, server->node);
+	const char *endpoint = server->row->texts[HAP_ADDR];
+	char address[NAMES_MAX];
+	if (host == NULL || !address_host(endpoint, address, sizeof(address)))
+		return NULL;
+	for (size_t i = 0; i < host->facts->listener_count; i++) {
+		if (facts_accepts(&host->facts->listeners[i].at, address,
+				  names_address_port(endpoint)))
+			return &host->facts->listeners[i];
+	}
+	return NULL;
+}
+
 const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,
 					       const char *name)
 {

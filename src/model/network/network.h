@@ -13,6 +13,7 @@
 
 struct arena;
 struct cluster;
+struct cluster_proxy;
 struct snapshot_source;
 
 /* The source of a host is called by this prefix and the name of its HAProxy instance, or else its own name. */
@@ -101,6 +102,11 @@ bool network_is_probe_diverted(const struct cluster *cluster, const struct netwo
 
 /* The host of a HAProxy instance, or NULL. */
 const struct network_host *network_find_host(const struct cluster *cluster, const char *instance);
+
+/* The host of a node (index into cluster.nodes), and its listener for a server; or NULL. */
+const struct network_host *network_host_of_node(const struct cluster *cluster, size_t node);
+const struct network_listener *network_find_listener(const struct cluster *cluster,
+						     const struct cluster_proxy *server);
 
 /* A section of the haproxy.cfg of an instance, or NULL. */
 const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,

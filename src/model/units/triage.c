@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/roles.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
@@ -218,6 +219,9 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 		reason = triage_report(cluster, server, now_ms, arena);
 	if (reason.name == NULL)
 		reason.name = server->row->proxy;
+	if (roles_is_detached(cluster, server))
+		triage_conclude(&reason, REASON_DETACHED,
+				"not replicating: no connection to the primary");
 	const enum reason_kind checked = triage_check(server->row);
 	/* A check that does not arrive says nothing about the unit, whose report may be old. */
 	if (checked == REASON_FORBIDDEN || (checked == REASON_UNREACHABLE && reason.healthy == 0))

@@ -101,6 +101,8 @@ CELL(get_pacemaker)
 {
 	char flags[SCRATCH_SIZE / 2];
 	const struct cluster_node *node = node_at(wc, row);
+	if (snapshot_is_haproxy_only(wc->snapshot))
+		return (struct field){ .plain = node_state_word(wc->cluster, node) };
 	node_flags(node, flags, sizeof(flags));
 	snprintf(scratch, SCRATCH_SIZE, "%s%s%s", node_state_word(wc->cluster, node),
 		 flags[0] != '\0' ? ", " : "", flags);
@@ -140,10 +142,12 @@ CELL(get_servers)
 	char worst[64] = "";
 	if (total == 0)
 		return cell_none();
+	size_t standbys = 0;
 	size_t away = 0; /* nobody checks them, and their node is lost */
 	for (size_t i = 0; i < total; i++) {
 		const struct cluster_proxy *server = &wc->cluster->proxies[node->servers[i]];
 		counts[server->row->state]++;
+		standbys += server->standby > STANDBY_RESOURCE;
 		away += server->row->state == HAP_STATE_NO_CHECK &&
 			!server_is_in_use(wc->cluster, server);
 	}
@@ -159,6 +163,8 @@ CELL(get_servers)
 	}
 	char worst_plain[sizeof(worst)];
 	memcpy(worst_plain, worst, sizeof(worst));
+	if (standbys > 0 && up + standbys == total)
+		snprintf(worst, sizeof(worst), ", %zu standby", standbys);
 	if (failing > 0 && counts[HAP_STATE_DOWN] == 0) {
 		snprintf(worst, sizeof(worst), ", %zu failing", failing);
 		snprintf(worst_plain, sizeof(worst_plain), ", %zu %s", failing,
@@ -230,7 +236,7 @@ static enum mark column_mark(const struct world_cluster *wc, size_t row, size_t 
 	const struct column *c = &columns[column];
 	if (c->get == get_corosync)
 		return corosync_mark(wc->cluster, node);
-	if (c->get == get_pacemaker)
+	if (c->get == get_pacemaker && !snapshot_is_haproxy_only(wc->snapshot))
 		return node_pacemaker_mark(wc->cluster, node);
 	if (c->get == get_resources)
 		return resources_mark(node);

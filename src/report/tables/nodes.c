@@ -34,6 +34,8 @@ CELL_IS(get_name, cell_text(node_at(wc, row)->name))
 CELL(get_state)
 {
 	const struct cluster_node *node = node_at(wc, row);
+	if (snapshot_is_haproxy_only(wc->snapshot))
+		return (struct field){ .plain = node_state_word(wc->cluster, node) };
 	return cell_text_as(node_state_word(wc->cluster, node),
 			    mark_severity(words_node_mark(wc, node)));
 }

@@ -166,13 +166,11 @@ static size_t member_count(const struct cluster *cluster)
 }
 
 /* The usual is short: "all 3", "without ctl2"; else their names. */
-CELL(service_nodes)
+CELL(services_node_list)
 {
 	const struct cluster_service *service = service_at(wc, row);
 	const struct cluster *cluster = wc->cluster;
 	size_t idle = 0;
-	if (roles_summary(cluster, service, scratch, SCRATCH_SIZE) != NULL)
-		return cell_text(scratch);
 	snprintf(scratch, SCRATCH_SIZE, "without");
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
@@ -187,6 +185,19 @@ CELL(service_nodes)
 		return cell_list(service->nodes, service->node_count, scratch);
 	snprintf(scratch, SCRATCH_SIZE, "all %zu", service->node_count);
 	return cell_text(scratch);
+}
+
+/* People read the roles, if there are any. CSV keeps the list. */
+CELL(service_nodes)
+{
+	const struct field list = services_node_list(wc, row, now_ms, scratch);
+	const size_t used = list.text == scratch ? strlen(scratch) + 1 : 0;
+	if (used > SCRATCH_SIZE / 2 || roles_summary(wc->cluster, service_at(wc, row),
+						     scratch + used, SCRATCH_SIZE - used) == NULL)
+		return list;
+	return (struct field){ .type = FIELD_TEXT,
+			       .text = scratch + used,
+			       .plain = list.text != NULL ? list.text : "" };
 }
 
 /* Of the requests of the last minute or two. */

@@ -129,6 +129,8 @@ enum mark node_pacemaker_mark(const struct cluster *cluster, const struct cluste
 
 enum mark node_mark(const struct cluster *cluster, const struct cluster_node *node)
 {
+	if (node->server_count > 0 && snapshot_is_haproxy_only(cluster->snapshot))
+		return node->servers_mark;
 	enum mark mark = node_pacemaker_mark(cluster, node);
 	const struct pcmk_node *p = node->pcmk;
 	bool is_up = p != NULL && p->online == TRI_TRUE && p->pending != TRI_TRUE;
