@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "collectors/node_script.h"
 
 /* Where an installation puts helpers. */
 #define HELPER_FOLDERS \
@@ -31,7 +32,18 @@
 		"s = _socket.socket(_socket.AF_UNIX); s.settimeout(60); s.connect(sys.argv[1]); " \
 		"s.sendall(sys.argv[2].encode() + b\"\\n\"); " \
 		"sys.stdout.buffer.writelines(iter(lambda: s.recv(65536), b\"\"))' \"$@\""
+
+/* sudo logs its arguments, so the script is its input. */
+#define SERVICES_BY_PYTHON \
+	"s=; { " FIND_PYTHON " && systemctl --quiet is-active pacemaker corosync pacemaker_remote && " \
+		"{ [ \"$(id -u)\" = 0 ] || { s='sudo -n'; " IS_SUDOER "; }; }; } 2>/dev/null || { " HELPER_MISSING "; }; " \
+	"printf %s \"$HOLTER_SCRIPT\" | $s \"$p\" -IS - \"$@\""
 /* clang-format on */
+
+#define EXIT_NOT_FOUND 127
+
+/* Dialects. The script is sent only where it is needed: it is long, and csh rejects its newlines. */
+enum { BY_HELPER = 0, BY_SCRIPT };
 
 static size_t count_words(const char *const *argv)
 {
@@ -179,8 +191,9 @@ static const char *const *ask_service_words(const struct source *source, struct 
 		words = arena_grow(arena, words, count, &cap, sizeof(*words));
 		words[count] = strsep(&rest, "\n");
 	}
-	return ask_helper_or(source->helper, source->is_sudoer, HELPER_MISSING, words, count,
-			     arena);
+	return ask_helper_or(source->helper, source->is_sudoer,
+			     source->dialect == BY_SCRIPT ? SERVICES_BY_PYTHON : HELPER_MISSING,
+			     words, count, arena);
 }
 
 const char *const *ask_helper(const struct source *source, struct arena *arena)
@@ -229,5 +242,19 @@ size_t ask_service_helper(const struct source *source, enum request_kind kind, s
 		return error_set(err, "holter-service-ask is not installed");
 	request->kind = kind;
 	request->argv = ask_service_words(source, arena);
+	if (source->dialect == BY_SCRIPT) {
+		const char **env = arena_array(arena, 2, sizeof(*env));
+		env[0] = arena_printf(arena, "HOLTER_SCRIPT=%s", node_script);
+		request->env = env;
+	}
 	return 1;
+}
+
+int ask_service_next_dialect(const struct source *source, const struct outcome *outcomes,
+			     size_t count)
+{
+	const bool is_missing = count == 1 && outcomes[0].transport == TRANSPORT_OK &&
+				outcomes[0].exit_status == EXIT_NOT_FOUND;
+	return is_missing && source->kind == SOURCE_SSH && source->dialect == BY_HELPER ? BY_SCRIPT
+											: -1;
 }

@@ -63,6 +63,10 @@ const char *const *ask_helper_words(const char *helper, const char *const *words
 size_t ask_service_helper(const struct source *source, enum request_kind kind, struct arena *arena,
 			  struct request *request, struct error *err);
 
+/* The `next_dialect` of these requests: a cluster node without the helper runs node_script.py. */
+int ask_service_next_dialect(const struct source *source, const struct outcome *outcomes,
+			     size_t count);
+
 /* Whether the source is a HAProxy's socket: UNIX, TCP, or UNIX on a host over ssh. */
 bool ask_is_socket(const struct source *source);
 
