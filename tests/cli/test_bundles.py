@@ -74,6 +74,12 @@ class Bundles(Case):
         self.assertIn("'nodes_online'=9", line)
         self.assertNotIn("galera-bundle-0", self.holter("status").stdout)
 
+    def test_a_replica_that_stops_for_a_standby_is_not_critical(self):
+        cib = started().replace('<nvpair id="n2-master_redis"', '<nvpair id="standby" name="standby" value="on"/><nvpair id="n2-master_redis"')
+        guest = re.search(r'<node_state [^>]*uname="n2".*?id="galera-bundle-podman-(\d)_last_0" operation_key="[^"]*_start_0', cib, re.S)[1]
+        cib = re.sub(f'(<node_state [^>]*uname="galera-bundle-{guest}".*?)<lrm_resource .*?</lrm_resource>', r"\1", cib, count=1, flags=re.S)
+        self.assertRegex(self.holter("status", cib).stdout, r"(?s)^. WARNING.*galera\s+is\s+down\s+on\s+n2")
+
     def test_a_sticky_vip_moves_to_the_named_node(self):
         for option in "", "--keep":
             preview = self.preview(f"move vip n2 {option}")

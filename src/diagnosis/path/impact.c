@@ -246,7 +246,7 @@ static bool path_impact_is_off(const struct path *path, uint32_t service)
 	PATH_FOREACH_LINK (link, path, service) {
 		const struct hop *behind = path_hop(path, link->to);
 		if (pcmk_is_leaf(r) && behind->kind == HOP_RESOURCE && behind->state == HOP_OK &&
-		    pacemaker->resources[behind->at].promotable == TRI_TRUE)
+		    cluster_is_promotable(path->cluster, behind->at))
 			return false;
 	}
 	return true;

@@ -15,6 +15,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/names.h"
 #include "model/network/liveness.h"
@@ -622,6 +623,21 @@ static void nodes_explain_connection(struct rule_context *ctx, struct problem *p
 		rules_put_first(ctx, p, look, "once the cause is fixed");
 }
 
+/* The bundle's own problem tells whether anything is down. Without a failure, Pacemaker is starting
+ * or stopping the replica. */
+static void nodes_describe_replica(struct rule_context *ctx, struct problem *p, const char *guest,
+				   const struct replica *replica)
+{
+	const struct pcmk_resource *container = &ctx->pacemaker->resources[replica->container];
+	if (resource_facts_failure(ctx, guest, NULL) == NULL &&
+	    resource_facts_failure(ctx, container->id, NULL) == NULL)
+		p->severity = SEVERITY_WARNING;
+	if (replica->host != NULL)
+		p->said.why =
+			rules_words(ctx, "it is the replica of ",
+				    resource_facts_base(ctx, replica->name), " on ", replica->host);
+}
+
 /* A remote or guest node is offline while its connection or container is down. */
 static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 {
@@ -634,6 +650,11 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	bool on_purpose =
 		resource != CLUSTER_NONE && pcmk_is_kept_stopped(ctx->pacemaker, resource);
 	if (on_purpose && nodes_is_guest_node(node->pcmk))
+		return;
+	/* Pacemaker may be moving or re-probing its connection. */
+	if (!on_purpose && resource != CLUSTER_NONE && node->pcmk->type == PCMK_NODE_REMOTE &&
+	    resource_facts_may_be_moving(ctx, node->name,
+					 resource_facts_failure(ctx, node->name, NULL)))
 		return;
 	struct problem *p = rules_add(ctx, THING_NODE, node->name);
 	if (p == NULL)
@@ -655,6 +676,9 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	if (resource != CLUSTER_NONE)
 		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
 	p->advice.first = nodes_why_step(ctx, resource);
+	struct replica replica;
+	if (bundle_replica(ctx->pacemaker, resource, &replica) && replica.container == resource)
+		nodes_describe_replica(ctx, p, node->name, &replica);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(ctx, p, node->name, resource);
 }

@@ -33,7 +33,7 @@ static void service_path_watch_resources(struct rule_context *ctx)
 	}
 	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
 		const size_t unit = ctx->resources.units[k];
-		if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE &&
+		if (cluster_is_promotable(ctx->cluster, unit) &&
 		    placement_role(c, unit, NULL) == PCMK_ROLE_UNPROMOTED)
 			path_build_watch(ctx->path_builder, unit);
 	}

@@ -19,6 +19,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -347,6 +348,40 @@ static const char *stopped_find_hold(struct rule_context *ctx, struct problem *p
 	return NULL;
 }
 
+/* A replica starts and stops in several steps, while the others serve. `host` is NULL if unknown. */
+static bool stopped_is_replica_changing(const struct rule_context *ctx,
+					const struct partial *partial, const char *host)
+{
+	const struct cluster_node *node = cluster_node_find(ctx->cluster, host);
+	if (node != NULL && node->pcmk != NULL &&
+	    (node->pcmk->standby == TRI_TRUE || node->pcmk->shutdown == TRI_TRUE))
+		return true;
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, partial->unit);
+	for (size_t i = partial->unit; i < end; i++) {
+		const int64_t since_ms = ctx->cluster->resources[i].since_ms;
+		if (since_ms >= 0 && ctx->status_ms >= 0 && ctx->status_ms - since_ms < RECOVERY_MS)
+			return true;
+	}
+	return ctx->cluster->under_way > 0;
+}
+
+/* `node`: where the bundle lacks a whole replica, or NULL. */
+static void stopped_describe_replica(struct rule_context *ctx, struct problem *p,
+				     const struct partial *partial, const char *node,
+				     bool has_failed)
+{
+	struct replica replica;
+	if (!bundle_replica(ctx->pacemaker, partial->leaf, &replica))
+		return;
+	if (partial->has_incomplete_part && replica.host != NULL) {
+		p->said.why = rules_words(ctx, resource_facts_base(ctx, replica.name),
+					  " is down on ", replica.host);
+		rules_concern(ctx, p, THING_NODE, replica.host);
+	}
+	if (!has_failed && stopped_is_replica_changing(ctx, partial, text_or(replica.host, node)))
+		p->severity = SEVERITY_WARNING;
+}
+
 /* Describes a unit that runs elsewhere, and lacks an instance on node `n` or a part of one. `reason`: the failure there, or
  * NULL. */
 static void stopped_describe_missing(struct rule_context *ctx, struct problem *p,
@@ -421,6 +456,8 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 		p->said = stopped_describe_down(ctx, p, resource_facts_id(unit), failure, why);
 	else
 		stopped_describe_missing(ctx, p, partial, n, why);
+	if (partial->running > 0)
+		stopped_describe_replica(ctx, p, partial, node, why != NULL);
 	stopped_offer_step(ctx, p, failed, failure, node);
 	p->evidence = rules_text(ctx, "pacemaker: %s in %s role=Stopped", resource_facts_id(leaf),
 				 resource_facts_id(unit));

@@ -102,8 +102,12 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 	struct map balancers = { 0 };
 	if (c->balancer_count == 0 || c->snapshot->cib_status.state != FETCH_OK)
 		return;
-	for (size_t i = 0; i < c->balancer_count; i++)
-		add_chain(c->cib, c->resources[c->balancers[i]].cib, &balancers);
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct cib_resource *own = c->resources[c->balancers[i]].cib;
+		const struct cib_resource *unit =
+			c->resources[pcmk_unit(c->pacemaker, c->balancers[i])].cib;
+		add_chain(c->cib, own == NULL ? unit : own, &balancers); /* a container has none */
+	}
 	for (size_t i = 0; i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		if (vip->node == CLUSTER_NONE || vip->again || has_haproxy(ctx, vip->node))
