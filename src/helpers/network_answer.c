@@ -641,6 +641,9 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	const struct watch_haproxy *h = &w->haproxy;
 	facts->proxies = h->proxies;
 	facts->proxy_count = h->proxy_count;
+	/* A dead container leaves only its socket. */
+	if (w->socket != NULL && w->daemons.haproxy.count == 0 && access(w->socket, W_OK) == 0)
+		facts->haproxy = network_answer_process(w, 0, arena);
 	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
 		return;
 	facts->haproxy = network_answer_process(w, h->worker, arena);

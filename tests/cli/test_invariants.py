@@ -85,10 +85,14 @@ class Invariants(cli_case.Case):
         counts = report["counts"]["resources"]
         self.assertIn(f"'instances_running'={counts['running']};", line)
         text = " ".join(self.ask(cluster, "snapshot").stdout.split())
+        # The text counts a bundle's replica once: without its container and its connection.
+        instances = [r for r in report["resources"] if r["kind"] == "primitive"]
+        carriers = [r for r in instances if re.fullmatch(r".*-box-(podman-\d+|\d+|ip-.*)", r["id"])]
         # A failed instance is still on a node for Pacemaker; the text counts it only as failed.
-        failed = len([r for r in report["resources"] if r["kind"] == "primitive" and r["failed"] and r["nodes"] and not r["last_known"]])
+        failed = len([r for r in instances if r not in carriers and r["failed"] and r["nodes"] and not r["last_known"]])
+        running = counts["running"] - failed - len([r for r in carriers if r["nodes"] and not r["last_known"]])
         # Of what nobody watches it is known that it ran.
-        self.assertRegex(text, rf"\b{counts['running'] - failed} of {counts['instances']} instances (running|running when last monitored)")
+        self.assertRegex(text, rf"\b{running} of {counts['instances'] - len(carriers)} instances (running|running when last monitored)")
         if report["problems"]:
             first = report["problems"][0]
             self.assertEqual(report["state"], first["severity"] if first["severity"] != "info" else "ok")

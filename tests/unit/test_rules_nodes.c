@@ -638,7 +638,7 @@ static void a_replica_without_a_node_of_its_own_is_reported(void **state)
 		add_bundle(&p, 3);
 		struct judged judged = judged_build(p.b);
 		const struct problem *lost = judged_find(&judged, "node-offline", "box-2");
-		assert_int_equal(lost->severity, standby ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+		assert_int_equal(lost->severity, SEVERITY_WARNING);
 		if (standby)
 			assert_cause(&judged, lost, "node-standby", "node3");
 		judged_done(&judged);

@@ -319,6 +319,23 @@ static void daemons_reload_container(const struct command_input *input, struct p
 	}
 }
 
+/* A new process takes every server for up, including a replica that its check normally keeps out. */
+static void daemons_warn_of_down_servers(const struct cluster *c, struct plan *plan,
+					 const struct network_host *host)
+{
+	for (size_t i = 0; host->haproxy != NULL && i < c->odd_proxy_count; i++) {
+		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
+		if (proxy->row->type != HAP_SERVER || proxy->row->state != HAP_STATE_DOWN ||
+		    !same_text(proxy->instance, host->haproxy->instance))
+			continue;
+		plan_warn(plan,
+			  "servers that are down, such as %s/%s, may get clients until their next "
+			  "check fails",
+			  proxy->row->proxy, proxy->row->name);
+		return;
+	}
+}
+
 static bool daemons_plan_haproxy_reload(const struct command_input *input, struct plan *plan,
 					UNUSED struct error *err)
 {
@@ -331,6 +348,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 		daemons_add_systemctl(input, plan, "reload", facts_haproxy_unit(host->facts));
 	daemons_expect_answer(plan, host);
 	daemons_warn_of_runtime_states(input->cluster, plan, host);
+	daemons_warn_of_down_servers(input->cluster, plan, host);
 	plan_note_add(plan, "open connections finish in the old process; weights and limits that "
 			    "were set at run time are reset");
 	return true;

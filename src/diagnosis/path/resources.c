@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
+#include "model/bundle.h"
 #include "model/mounts/mounts.h"
 #include "model/network/dead.h"
 #include "model/network/liveness.h"
@@ -73,7 +74,9 @@ uint32_t path_add_node(struct path_builder *b, size_t node)
 /* The node of a leaf, or CLUSTER_NONE. */
 static size_t resources_leaf_node(const struct path_builder *b, const struct pcmk_resource *leaf)
 {
-	return leaf->node_count == 0 ? CLUSTER_NONE : map_get(&b->cluster->names, leaf->nodes[0]);
+	return leaf->node_count == 0
+		       ? CLUSTER_NONE
+		       : map_get(&b->cluster->names, bundle_host(b->cluster, leaf->nodes[0]));
 }
 
 /* Whether a leaf ran last on a node that is gone. An unclean node that is online keeps its resources, and so does one on which
@@ -81,11 +84,11 @@ static size_t resources_leaf_node(const struct path_builder *b, const struct pcm
 static bool resources_is_on_lost_node(const struct path_builder *b,
 				      const struct pcmk_resource *leaf)
 {
-	const size_t node = resources_leaf_node(b, leaf);
-	const struct pcmk_node *on = node == CLUSTER_NONE ? NULL : b->cluster->nodes[node].pcmk;
-	if (on == NULL || leaf->node_count != 1)
+	const struct cluster_node *on =
+		leaf->node_count == 1 ? cluster_node_find(b->cluster, leaf->nodes[0]) : NULL;
+	if (on == NULL || on->pcmk == NULL)
 		return false;
-	const enum hop_fault fault = resources_node_fault(on);
+	const enum hop_fault fault = resources_node_fault(on->pcmk);
 	return fault == FAULT_LOST || (fault == FAULT_OFFLINE && leaf->managed == TRI_TRUE);
 }
 
@@ -131,8 +134,9 @@ static enum hop_fault resources_resource_fault(const struct path_builder *b, siz
 {
 	const struct pcmk_resource *r = &b->pacemaker->resources[resource];
 	if (all->running > 0)
-		return r->promotable == TRI_TRUE && all->promoted == 0 ? FAULT_NOT_PROMOTED
-								       : FAULT_NONE;
+		return cluster_is_promotable(b->cluster, resource) && all->promoted == 0
+			       ? FAULT_NOT_PROMOTED
+			       : FAULT_NONE;
 	if (all->failed)
 		return FAULT_FAILED;
 	if (all->transition != FAULT_NONE)
@@ -152,7 +156,8 @@ static bool resources_works_on(const struct path_builder *b, size_t resource, co
 {
 	for (size_t i = resource; i < pcmk_subtree_end(b->pacemaker, resource); i++) {
 		const struct pcmk_resource *r = &b->pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && pcmk_is_on(r, node) && r->role != PCMK_ROLE_STOPPING &&
+		if (pcmk_is_leaf(r) && !placement_carries(b->cluster, i) &&
+		    bundle_is_on(b->cluster, r, node) && r->role != PCMK_ROLE_STOPPING &&
 		    r->failed != TRI_TRUE && !resources_is_on_lost_node(b, r))
 			return true;
 	}

@@ -378,7 +378,8 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 					  " is down on ", replica.host);
 		rules_concern(ctx, p, THING_NODE, replica.host);
 	}
-	if (!has_failed && stopped_is_replica_changing(ctx, partial, text_or(replica.host, node)))
+	if (!has_failed && (partial->has_incomplete_part ||
+			    stopped_is_replica_changing(ctx, partial, text_or(replica.host, node))))
 		p->severity = SEVERITY_WARNING;
 }
 
