@@ -385,3 +385,27 @@ void daemons_read_keepalived(const struct daemon_process *process, struct arena 
 						    : "/etc/keepalived/keepalived.conf";
 	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
 }
+
+const char *daemons_find_newest_file(const struct daemon_process *process, struct arena *arena)
+{
+	const char *newest = NULL;
+	struct daemons_text seen = { .text = NULL };
+	for (size_t i = 0; i < process->files.count; i++) {
+		const char *name = process->files.items[i];
+		const char *path = daemons_path(process, name, arena);
+		const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
+		glob_t found;
+		if (glob(arena_printf(arena, "%s%s*.cfg", path, slash), 0, NULL, &found) != 0 &&
+		    glob(path, 0, NULL, &found) != 0)
+			continue;
+		for (size_t k = 0; k < found.gl_pathc; k++) {
+			const int64_t before_ms = seen.changed_ms;
+			daemons_read_file(found.gl_pathv[k], NULL, &seen);
+			if (seen.changed_ms > before_ms)
+				newest = arena_strdup(arena, found.gl_pathv[k] + strlen(path) -
+								     strlen(name));
+		}
+		globfree(&found);
+	}
+	return newest;
+}

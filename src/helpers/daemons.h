@@ -77,3 +77,6 @@ void daemons_read_haproxy(const struct daemon_process *process, struct arena *ar
 /* Reads keepalived.conf with the files that it includes. */
 void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
 			     struct daemons_text *out);
+
+/* The most recently changed file in HAProxy's files and directories, as it names it; or NULL. */
+const char *daemons_find_newest_file(const struct daemon_process *process, struct arena *arena);

@@ -199,9 +199,10 @@ const char *haproxy_unit_read_failure(const struct haproxy_unit *unit, struct ar
 	};
 	char *rest = output_run_text(arena, argv);
 	for (const char *line; (line = output_next_line(&rest)) != NULL;) {
-		/* That one is the only alert that HAProxy routinely survives. */
+		/* HAProxy survives the first, and logs the second at each stop, as before a restart. */
 		if (text_has_prefix(line, "[ALERT]") &&
-		    strstr(line, "has no server available") == NULL)
+		    strstr(line, "has no server available") == NULL &&
+		    strstr(line, "exited with code 143") == NULL)
 			return haproxy_check_find_alert(line, arena);
 	}
 	return NULL;

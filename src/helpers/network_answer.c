@@ -340,8 +340,9 @@ static void network_answer_load_haproxy(struct network_watch *w,
 										arena) };
 	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
 	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
+	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
 	conf_watch_read(&w->confs[EDIT_HAPROXY], text_or(text.data, ""),
-			&(struct network_edit){ .file = now.file, .at_ms = changed_ms },
+			&(struct network_edit){ .file = edited, .at_ms = changed_ms },
 			master->started_ms);
 	bytes_done(&text);
 	arena_free(h->arena);

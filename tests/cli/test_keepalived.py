@@ -279,7 +279,8 @@ class Pair(cli_case.Case):
                        "echo 'MORE=\"-f /etc/haproxy/more\"' >/run/options; kill $(cat /run/haproxy.pid)")
         self.assertNotIn("default_backend", self.until(lambda: self.report("lb1"), "\tstopped\t"))
         self.stand_in("systemctl", f"cat {self.write('shown', UNITS)}")
-        self.stand_in("journalctl", "echo '[ALERT]    (7) : backend a has no server available!'; echo '[ALERT]    (8) : Cannot fork.'")
+        self.stand_in("journalctl", "echo '[ALERT]    (7) : backend a has no server available!';"
+                                    "echo '[ALERT]    (6) : Current worker (7) exited with code 143 (Terminated)'; echo '[ALERT]    (8) : Cannot fork.'")
         report = self.report("lb1")
         self.assertIn("haproxy-unit\tedge\tCannot fork.\n", report)
         self.assertNotIn("conf-unchecked", report)
@@ -315,6 +316,11 @@ class Pair(cli_case.Case):
         self.start()
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
         self.until(lambda: self.holter("snapshot", "--format=json"), "no response: the process is suspended")
+
+    def test_an_edit_names_the_file_of_a_directory(self):
+        self.on("lb1", "cd /etc/haproxy; mkdir more; echo 'backend a' >more/a.cfg;"
+                       "haproxy -D -f $PWD/haproxy.cfg -f $PWD/more/ -st $(cat /run/haproxy.pid)")
+        self.until(lambda: self.on("lb1", "echo ' balance source' >>/etc/haproxy/more/a.cfg") + self.report("lb1"), "edit\thaproxy\t/etc/haproxy/more/a.cfg\t")
 
     def test_a_frozen_control_group_is_suspended(self):
         self.on("lb1", "mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup; while IFS=: read -r _ controller group; do mkdir -p ./$controller$group;"
