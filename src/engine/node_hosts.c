@@ -237,9 +237,17 @@ static bool node_hosts_appoint(struct node_host *host)
 	return true;
 }
 
+/* Without a cluster, no host is ever proven, so each request would wait for all hosts, and for a
+ * dead one until ssh gives up. One that only reads goes by what the others last reported. */
+static bool node_hosts_is_bystander(const struct node_host *host, const struct node_wait *wait)
+{
+	return wait->request->effect == EFFECT_READ && host->all->source == NULL &&
+	       host->identity != NULL && !identity_is_node(host->identity);
+}
+
 /* Renews the reference: the source's host, else the previous reference, else the first configured host that is a node. False while a
  * query is under way. `*old`: none of them responds. */
-static bool node_hosts_renew(struct node_hosts *all, int64_t since_ms, bool *old)
+static bool node_hosts_renew(struct node_hosts *all, const struct node_wait *wait, bool *old)
 {
 	struct node_host *const first[] = { node_hosts_current(all), all->reference };
 	*old = false;
@@ -250,9 +258,9 @@ static bool node_hosts_renew(struct node_hosts *all, int64_t since_ms, bool *old
 			i < ARRAY_SIZE(first)
 				? first[i]
 				: ((struct node_host **)all->hosts.items)[i - ARRAY_SIZE(first)];
-		if (host == NULL || !host->configured)
+		if (host == NULL || !host->configured || node_hosts_is_bystander(host, wait))
 			continue;
-		if (!node_hosts_is_asked(host, since_ms))
+		if (!node_hosts_is_asked(host, wait->since_ms))
 			return false;
 		if (node_hosts_appoint(host))
 			return true;
@@ -272,7 +280,7 @@ static bool node_hosts_decide_host(struct node_hosts *all, const struct node_wai
 		io_gate_refuse(wait->job, host->failure.text, false);
 		return true;
 	}
-	if (!node_hosts_renew(all, wait->since_ms, &old) || !asked)
+	if (!node_hosts_renew(all, wait, &old) || !asked)
 		return false;
 	if (node_hosts_judge(host, old, &why) >= IDENTITY_TRUSTED) {
 		io_gate_pass(wait->job, host->name);
@@ -314,7 +322,9 @@ static void node_hosts_consider(struct node_search *search, struct node_host *ho
 	if (is_other)
 		return;
 	if (!node_hosts_is_asked(host, search->wait->since_ms)) {
-		search->pending = true;
+		if (node_hosts_is_likely(host, node) ||
+		    !node_hosts_is_bystander(host, search->wait))
+			search->pending = true;
 		return;
 	}
 	if (!node_hosts_responds(host)) {
@@ -374,7 +384,7 @@ static void node_hosts_refuse_node(const struct node_search *search)
 static bool node_hosts_decide_node(struct node_hosts *all, const struct node_wait *wait)
 {
 	struct node_search search = { .wait = wait };
-	if (!node_hosts_renew(all, wait->since_ms, &search.old))
+	if (!node_hosts_renew(all, wait, &search.old))
 		return false;
 	struct node_host *named = node_hosts_get(all, wait->request->node);
 	VEC_FOREACH (struct node_host *, host, &all->hosts) {

@@ -14,6 +14,8 @@
 #include "model/profile.h"
 #include "model/profile_names.h"
 #include "model/remedy.h"
+#include "model/units/services.h"
+#include "model/units/triage.h"
 #include "parsers/listening.h"
 #include "support/builder.h"
 #include "support/judge.h"
@@ -439,6 +441,21 @@ static void a_switchover_is_one_event(void **state)
 	arena_free(arena);
 }
 
+static void patronis_log_is_no_reason_for_a_dead_postgresql(void **state)
+{
+	static const char *const api[] = { "0.0.0.0:8008" };
+	struct node_service unit = { .unit = "patroni.service",
+				     .active = "active",
+				     .found = SERVICE_GUESSED,
+				     .shares = { api, 1 },
+				     .log_reason = "ERROR: get_postgresql_status" };
+	struct arena *arena = arena_new();
+	assert_null(triage_unit(&unit, "a", 0, arena).log_line);
+	unit.active = "failed";
+	assert_non_null(triage_unit(&unit, "a", 0, arena).log_line);
+	arena_free(arena);
+}
+
 static void names_match_without_their_affixes(void **state)
 {
 	assert_true(profile_names_rate_unit("bk_redis", "redis-server.service") > 0);
@@ -473,6 +490,7 @@ int main(void)
 		cmocka_unit_test(a_replica_without_a_connection_is_no_standby),
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_switchover_is_one_event),
+		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 	};

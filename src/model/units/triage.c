@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/profile.h"
 #include "model/roles.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
@@ -77,6 +78,10 @@ static bool triage_log(struct reason *reason)
 	const bool is_running = unit->found == SERVICE_LISTENS && !service_is_down(unit);
 	if (unit->log_reason == NULL ||
 	    error_text_rank(unit->log_reason) < (is_running ? ERROR_RANK_STRONG : ERROR_RANK_WEAK))
+		return false;
+	/* Without its child, a supervisor logs its own failed connections, and not the cause. */
+	if (!is_running && !service_is_down(unit) && unit->shares.count > 0 &&
+	    profile_child_of_unit(unit->unit) != NULL)
 		return false;
 	enum reason_kind kind = error_text_kind(unit->log_reason);
 	if (kind == REASON_UNKNOWN && !is_running && strstr(unit->log_reason, "/etc/") != NULL)
