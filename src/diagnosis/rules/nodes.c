@@ -17,8 +17,11 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
 #include "model/cib.h"
+#include "model/fencing.h"
+#include "model/isolation.h"
 #include "model/names.h"
 #include "model/network/liveness.h"
+#include "model/node_tools.h"
 #include "model/opinion.h"
 #include "model/placement/place.h"
 #include "model/placement/recovery.h"
@@ -144,33 +147,29 @@ static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, con
 				   node));
 }
 
-/* The resource whose failure gets the node fenced (on-fail=fence), or NULL. */
-static const char *nodes_fenced_for(const struct rule_context *ctx, const char *node)
+/* The failure that gets or got a node fenced, or NULL. The problem then concerns its resource. */
+static const struct pcmk_failure *nodes_find_fatal(struct rule_context *ctx, struct problem *p,
+						   const struct pcmk_node *node)
 {
-	for (size_t i = 0; rules_cib(ctx) != NULL && i < ctx->pacemaker->failure_count; i++) {
-		const struct pcmk_failure *f = &ctx->pacemaker->failures[i];
-		size_t resource = cluster_resource_first(ctx->cluster, f->resource);
-		if (same_text(f->node, node) && resource != CLUSTER_NONE &&
-		    ctx->resources.failure_old[i] == 0 &&
-		    resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "fence"))
-			return f->resource;
-	}
-	return NULL;
+	const struct pcmk_failure *f = NULL;
+	if (node->online == TRI_TRUE)
+		f = fencing_find_failure(ctx->cluster, node->name);
+	else if (ctx->history != NULL)
+		f = nodes_fatal_failure(&ctx->history->nodes, ctx->cluster, node->name);
+	if (f != NULL)
+		rules_concern(ctx, p, THING_RESOURCE, arena_strdup(ctx->arena, f->resource));
+	return f;
 }
 
 /* An online node is mostly unclean because a resource could not be stopped on it. */
 static const char *nodes_unclean_state(struct rule_context *ctx, struct problem *p,
 				       const struct pcmk_node *node)
 {
-	if (node->online != TRI_TRUE)
-		return "UNCLEAN";
-	const struct pcmk_failure *f = pcmk_failed_stop(ctx->pacemaker, node->name);
-	const char *failed = f != NULL ? f->resource : nodes_fenced_for(ctx, node->name);
-	rules_concern(ctx, p, THING_RESOURCE, failed);
+	const struct pcmk_failure *f = nodes_find_fatal(ctx, p, node);
 	if (f != NULL)
-		return rules_words(ctx, "UNCLEAN because ", failed, " failed to stop");
-	return failed == NULL ? "UNCLEAN (online)"
-			      : rules_words(ctx, "UNCLEAN because ", failed, " failed");
+		return rules_words(ctx, "UNCLEAN because ", f->resource, " ",
+				   fencing_failure_words(f));
+	return node->online == TRI_TRUE ? "UNCLEAN (online)" : "UNCLEAN";
 }
 
 /* The lifetime of a request to fence the node, for crm_attribute -l; NULL: no request is known. */
@@ -254,6 +253,26 @@ static const struct opinion *nodes_find_silent(const struct rule_context *ctx, s
 	return NULL;
 }
 
+/* Explains why a node that runs corosync does not join. */
+static void nodes_explain_isolation(struct rule_context *ctx, struct problem *p,
+				    const struct cluster_node *node)
+{
+	const struct isolation found = isolation_of(ctx->cluster, node);
+	const char *why = "cannot reach the other nodes";
+	if (found.kind == ISOLATION_NONE)
+		return;
+	if (found.kind == ISOLATION_KEY)
+		why = "probably with another key (/etc/corosync/authkey differs)";
+	if (found.kind == ISOLATION_CRYPTO)
+		why = rules_text(ctx, "with crypto_cipher/crypto_hash %s/%s instead of %s/%s",
+				 found.own->cipher, found.own->hash, found.others->cipher,
+				 found.others->hash);
+	p->said.why = rules_words(ctx, "corosync is running there, but ", why);
+	p->said.whys = NULL;
+	p->advice = (struct advice){ .first = rules_look_on(ctx, node->name, "corosync-cfgtool",
+							    "-s") };
+}
+
 /* Explains why corosync is silent on a lost or stopped node, as far as the node itself shows it. */
 static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, size_t i)
 {
@@ -293,6 +312,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
 		p->advice.first = rules_look_on(ctx, node->name, "crm_mon", "-1");
+		nodes_explain_isolation(ctx, p, node);
 		hops_relate(ctx, p->hop, NEEDS, HOP_QUORUM, "");
 	} else {
 		nodes_describe_unclean(ctx, p, node);
@@ -552,6 +572,18 @@ static void nodes_offer_rebuild(struct rule_context *ctx, struct problem *p, con
 	p->advice.then = rules_if(ctx, "to rebuild its database and rejoin", job);
 }
 
+static void nodes_explain_fencing(struct rule_context *ctx, struct problem *p,
+				  const struct pcmk_node *node)
+{
+	const struct pcmk_failure *f = nodes_find_fatal(ctx, p, node);
+	if (f == NULL)
+		return;
+	p->is_departure_known = true;
+	p->said.why = rules_words(ctx, f->resource, " ", fencing_failure_words(f), " there (",
+				  resource_facts_failure_reason(ctx, f), ")");
+	p->said.whys = NULL;
+}
+
 static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
@@ -574,6 +606,8 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 			p->said = nodes_not_seen(ctx, p, node);
 		} else {
 			p->said = nodes_why_offline(ctx, node);
+			p->is_departure_known = meant;
+			nodes_explain_fencing(ctx, p, node->pcmk);
 			nodes_add_effect(ctx, p, node);
 			if (nodes_is_fenced(ctx, node))
 				p->brief = rules_words(ctx, node->name, " FENCED");
@@ -587,6 +621,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	} else {
 		p->advice.then = rules_ask(ctx, nodes_way_back(ctx, node, p));
 	}
+	nodes_explain_isolation(ctx, p, node);
 	nodes_offer_rebuild(ctx, p, node->name);
 	nodes_explain_corosync(ctx, p, i);
 }

@@ -100,7 +100,9 @@ void rule_source_silent(struct rule_context *ctx)
 		if (mount->facts.state == MOUNT_SILENT)
 			silence_add(ctx, mount->node, "its file systems", mount->facts.reason);
 	}
-	for (size_t i = 0; i < s->tool_count; i++) {
+	/* Elsewhere they only explain why a node is offline. */
+	const bool needs_tools = s->tool_count > 0 && node_tools_are_wanted(s);
+	for (size_t i = 0; needs_tools && i < s->tool_count; i++) {
 		const struct snapshot_source *tools = &s->tools[i];
 		const bool is_cut =
 			tools->section != NULL && (tools->status.state == FETCH_FAILED ||

@@ -406,11 +406,12 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 	const char *held = reason == NULL ? no_node_explain_held(ctx, p, partial->leaf, n) : NULL;
 	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(ctx, partial->unit)
 							 : CLUSTER_NONE;
+	p->node = ctx->cluster->nodes[n].name;
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS,
 				      .state = "down",
 				      .is_down = true,
-				      .place = ctx->cluster->nodes[n].name,
+				      .place = p->node,
 				      .reason = reason,
 				      .why = text_or(held, "it should be running there"),
 				      .whys = text_or(held, "they should be running there") };
@@ -511,11 +512,12 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_unit_id(ctx, i));
 	if (p == NULL)
 		return true;
+	p->node = resource_facts_node_of(r->pcmk);
 	p->said = (struct statement){
 		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
 		.state = rules_words(ctx, "been pending for ", CLOCK_DURATION(lasts_ms)),
-		.place = resource_facts_node_of(r->pcmk),
+		.place = p->node,
 	};
 	p->evidence = rules_text(ctx, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 resource_facts_id(r->pcmk));
@@ -545,7 +547,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
 	if (unit != i && resource_facts_has_primary(ctx, unit)) {
 		p->severity = SEVERITY_WARNING;
-		p->said.place = resource_facts_node_of(&ctx->pacemaker->resources[i]);
+		p->said.place = p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",

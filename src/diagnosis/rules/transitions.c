@@ -186,7 +186,7 @@ static bool transitions_fits_loss(const struct rule_context *ctx, const struct p
 			return false;
 	}
 	if (p->still_runs)
-		return same_text(p->said.place, node);
+		return same_text(p->node, node);
 	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED || !transitions_was_stopped(ctx, p, resource);
 }
 

@@ -450,10 +450,10 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
 		return user_impact_of_backends(ctx, impact, worst->about.proxy);
-	/* This problem has a place only if its clone runs elsewhere. */
-	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
-	    worst->said.place != NULL && down_resources_all_run(ctx))
-		return user_impact_of_instance(ctx, impact, worst->said.place);
+	/* This problem has a node only if its clone runs elsewhere. */
+	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED && worst->node != NULL &&
+	    down_resources_all_run(ctx))
+		return user_impact_of_instance(ctx, impact, worst->node);
 	if (!path_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
 	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);

@@ -255,7 +255,7 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 				const struct problem *problem)
 {
 	const struct cluster_resource *r = &cluster->resources[index];
-	const char *place = text_or(problem->about.node, problem->said.place);
+	const char *place = text_or(problem->about.node, problem->node);
 	if (!subject_thing_is(&problem->about, THING_RESOURCE, r->pcmk->id))
 		return false;
 	return !r->is_keyed_by_node || place == NULL || pcmk_is_on(r->pcmk, place);

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Why a node is away, and the steps that follow from that. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "collectors/collector.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "support/judge.h"
+#include "support/test.h"
+
+static bool asks_for(const struct problem *p, enum remedy_task task)
+{
+	for (size_t i = 0; i < p->steps.count; i++) {
+		if (p->steps.items[i].task == task)
+			return true;
+	}
+	return false;
+}
+
+static struct plane without_node3(void)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	p.nodes[2]->unclean = p.nodes[2]->expected_up = TRI_FALSE;
+	return p;
+}
+
+static void poll_fenced(struct judged *judged, struct history *h, struct plane p, int64_t fenced_s,
+			int64_t now_s)
+{
+	builder_fencing(p.b, "node3", "success")->completed.ms = BUILDER_NOW_MS + 1000 * fenced_s;
+	judge_poll(judged, h, builder_snapshot(p.b), now_s);
+}
+
+static void a_failed_stop_outlives_its_fencing_but_not_the_next_one(void **state)
+{
+	struct history *h = history_new();
+	struct judged judged = { 0 };
+	struct plane p = plane_new();
+	p.nodes[2]->unclean = TRI_TRUE;
+	builder_failure(p.b, "vip", "stop", "node3", 9, 1)->exit_reason = "device is busy";
+	judge_poll(&judged, h, builder_snapshot(p.b), 0);
+
+	poll_fenced(&judged, h, without_node3(), 1, 2);
+	const struct problem *offline = assert_judged(
+		&judged, PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL, "vip failed to stop there");
+	assert_mentions(offline->text, "device is busy");
+	assert_false(asks_for(offline, MANUAL_REPAIR_LINK));
+
+	poll_fenced(&judged, h, plane_new(), 1, 3);
+	const struct problem *old = assert_judged(&judged, PROBLEM_FAILED_ACTION_OLD,
+						  SEVERITY_WARNING, "vip failed to stop on node3");
+	assert_int_equal(old->steps.items[old->steps.count - 1].action, DO_FENCING_CLEANUP);
+	judge_poll(&judged, h, builder_snapshot(plane_new().b), 4);
+	assert_null(judge_first(&judged, PROBLEM_FAILED_ACTION_OLD));
+
+	poll_fenced(&judged, h, without_node3(), 5, 6);
+	offline = assert_judged(&judged, PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL, "fenced");
+	assert_null(strstr(offline->text, "failed to stop"));
+	assert_true(asks_for(offline, MANUAL_REPAIR_LINK));
+	judged_done(&judged);
+	history_free(h);
+}
+
+#define JOINED(id)         "runtime.members." #id ".status (str) = joined\n"
+#define LEFT(id)           "runtime.members." #id ".status (str) = left\n"
+#define AES                "totem.crypto_cipher (str) = aes256\ntotem.crypto_hash (str) = sha256\n"
+#define REPORT(lines, key) "@holter corosync\n" lines "\n@holter end 0\n@holter authkey " key "\n"
+
+static struct snapshot_source read_report(const char *text)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL, .section = SECTION_TOOLS };
+	struct error err;
+	return (struct snapshot_source){
+		.name = "a node",
+		.kind = "ssh",
+		.section_kind = SECTION_TOOLS,
+		.section = collector_parse(collector_for(SECTION_TOOLS), &source, text,
+					   strlen(text), NULL, &err),
+		.status.state = FETCH_OK,
+	};
+}
+
+static void a_node_that_runs_corosync_alone_is_compared_with_a_member(void **state)
+{
+	static const struct {
+		const char *report, *text;
+		enum remedy_task task;
+	} rows[] = {
+		{ REPORT(JOINED(3), "a"), "none/none instead of aes256/sha256", MANUAL_FIX_FILE },
+		{ REPORT(AES JOINED(3), "b"), "authkey differs", MANUAL_FIX_FILE },
+		{ REPORT("totem.secauth (str) = on\n" LEFT(1) JOINED(3), "a"),
+		  "cannot reach the other nodes", MANUAL_REPAIR_LINK },
+		/* A report from before it left says nothing. */
+		{ REPORT(JOINED(1) JOINED(2) JOINED(3), "b"), "was stopped", MANUAL_POWER_ON },
+		{ REPORT("runtime.members.x (str) = joined\n (str) = ", "b"), "was stopped",
+		  MANUAL_POWER_ON },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct snapshot *snapshot = builder_snapshot(without_node3().b);
+		snapshot_add_tools(snapshot, 2);
+		snapshot->tools[0] = read_report(REPORT(AES JOINED(1) JOINED(2) LEFT(3), "a"));
+		snapshot->tools[1] = read_report(rows[i].report);
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *p = judge_first(&judged, PROBLEM_NODE_OFFLINE);
+		assert_mentions(p->text, rows[i].text);
+		assert_true(asks_for(p, rows[i].task));
+		assert_int_equal(asks_for(p, MANUAL_REPAIR_LINK),
+				 rows[i].task == MANUAL_REPAIR_LINK);
+		judged_done(&judged);
+	}
+}
+
+static void a_logged_reason_is_not_that_of_a_later_failure(void **state)
+{
+	struct history *h = history_new();
+	struct event_list past = { 0 };
+	struct event *event = event_add_statement(
+		&past, EVENT_RESOURCE, SEVERITY_WARNING, "web",
+		&(struct statement){ .state = "failed", .why = "no status page" });
+	event->word = "failure";
+	event->wall_ms = 100000;
+	event_set_place(event, "node1");
+	event_list_add(&past, EVENT_STARTED, SEVERITY_INFO, "web", "started")->wall_ms = 120000;
+	event_list_add(&past, EVENT_NODE, SEVERITY_INFO, "node1", "later")->wall_ms = 150000;
+	recalled_reasons(h, &past);
+	assert_string_equal(recalled_reason(h, "web", "node1", 100000), "no status page");
+	assert_string_equal(recalled_reason(h, "web", "node2", 110000), "no status page");
+	assert_null(recalled_reason(h, "web", "node1", 110000));
+	assert_null(recalled_reason(h, "web", "node2", 130000));
+	event_list_done(&past);
+	history_free(h);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_failed_stop_outlives_its_fencing_but_not_the_next_one),
+		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
+		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
