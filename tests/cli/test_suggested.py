@@ -68,12 +68,16 @@ def call_arguments(source, at):
         tokens.append(token[0])
 
 
+# The macros that take a command, and how many arguments precede it.
+MACROS = {"REMEDY_WORDS": 0, "SHELL_COMMAND": 1, "rules_look": 1, "rules_look_on": 2, "rules_with_tool": 2, "rules_run": 3, "REMEDY_LOOK": 3, "REMEDY_RUN": 4}
+
+
 def source_commands():
-    for path in sorted(glob.glob(os.path.join(SOURCE, "src/diagnosis/rules/*.c")) + glob.glob(os.path.join(SOURCE, "src/diagnosis/review/*.c"))):
+    for path in [*glob.glob(f"{SOURCE}/src/diagnosis/rules/*.c"), *glob.glob(f"{SOURCE}/src/diagnosis/review/*.c"), f"{SOURCE}/src/model/advice.c"]:
         with open(path, encoding="utf-8") as file:
             source = file.read()
-        for call in re.finditer(r"\b(rules_command|SHELL_COMMAND)\(", source):
-            yield list(call_arguments(source, call.end()))[1:]
+        for call in re.finditer(rf"\b({'|'.join(MACROS)})\(", source):
+            yield list(call_arguments(source, call.end()))[MACROS[call[1]]:]
 
 
 def unwrap(words):

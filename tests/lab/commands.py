@@ -45,11 +45,11 @@ def every_command_of_the_table_has_a_test(lab):
 
 
 def proposed():
-    """The options of each program in the commands that the rules propose: {(program, option)}."""
+    """The options of Pacemaker's tools in the commands that the rules propose: {(program, option)}."""
     found = set()
-    for path in glob.glob(f"{HERE}/../../src/diagnosis/rules/*.c"):
+    for path in [*glob.glob(f"{HERE}/../../src/diagnosis/rules/*.c"), f"{HERE}/../../src/model/advice.c"]:
         with open(path, encoding="utf-8") as file:
-            calls = re.findall(r"rules_command\(\s*ctx,\s+((?:[^()]|\([^()]*\))*)\)", file.read())
+            calls = re.findall(r'"(?:crm\w+|cibadmin|stonith_admin)",(?:[^();}]|\([^()]*\))*', file.read())
         for words in (re.findall(r'"([^"]*)"', call) for call in calls):
             found.update((words[0], word.split("=")[0]) for word in words[1:] if re.match("--?[a-zA-Z]", word))
     return found
@@ -57,7 +57,7 @@ def proposed():
 
 def every_proposed_option_is_known(lab):
     """By Pacemaker's tools of the node's version, which take the words apart before they tell their own."""
-    options = {each for each in proposed() if re.match("crm|cibadmin|stonith_admin", each[0])}
+    options = proposed()
     assert len(options) > 30, options
     for program, word in sorted(options):
         said = lab.run("node1", program, word, "x", "--version").stderr
