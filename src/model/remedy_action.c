@@ -69,7 +69,7 @@ static const struct action_row {
 				  .overrules = true, .choices = 1 },
 	[DO_FENCING] = { "fencing", "enable fencing", .risk = STOPS, .overrules = true,
 			 .choices = 1 },
-	[DO_FENCING_CLEANUP] = { "fencing-cleanup", "clear the fencing history of %", .risk = LOW },
+	[DO_FENCING_CLEANUP] = { "fencing-cleanup", "clear the failed fencing of %", .risk = LOW },
 	[DO_FENCE] = { "fence", "fence %", .risk = DATA, .node = 1, .goal = GOAL_NODE_FENCED },
 	[DO_CONFIRM_FENCED] = { "confirm-fenced", "confirm that % is off", .risk = DATA, .node = 1,
 				.goal = GOAL_NODE_FENCED },

@@ -54,7 +54,9 @@ static void a_failed_stop_outlives_its_fencing_but_not_the_next_one(void **state
 	poll_fenced(&judged, h, plane_new(), 1, 3);
 	const struct problem *old = assert_judged(&judged, PROBLEM_FAILED_ACTION_OLD,
 						  SEVERITY_WARNING, "vip failed to stop on node3");
-	assert_int_equal(old->steps.items[old->steps.count - 1].action, DO_FENCING_CLEANUP);
+	assert_string_equal(problem_otherwise_command(old),
+			    "stonith_admin --cleanup --history node3");
+	assert_true(asks_for(old, MANUAL_RUN_COMMAND));
 	judge_poll(&judged, h, builder_snapshot(plane_new().b), 4);
 	assert_null(judge_first(&judged, PROBLEM_FAILED_ACTION_OLD));
 

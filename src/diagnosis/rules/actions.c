@@ -181,7 +181,9 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 	p->over = true;
 	p->since_ms = f->last_change.ms;
 	p->advice.first = rules_log_step(ctx, node->name, resource, f->key);
-	p->advice.then = rules_do(ctx, DO_FENCING_CLEANUP, node->name);
+	p->advice.then = rules_if(ctx, "once the cause is fixed, clear the record",
+				  rules_run(ctx, REMEDY_RISK_LOW, NULL, "stonith_admin",
+					    "--cleanup", "--history", node->name));
 }
 
 void rule_failed_action_old(struct rule_context *ctx)
