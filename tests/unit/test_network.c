@@ -23,6 +23,7 @@
 #include "model/remedy.h"
 #include "parsers/listening.h"
 #include "support/fixture.h"
+#include "support/judge.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -481,6 +482,23 @@ static void a_program_that_vanishes_after_its_start_is_down_before_the_next_moni
 	}
 }
 
+static void a_vip_needs_the_web_server_that_is_colocated_with_it(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "shop", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n1");
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "site", "ocf:heartbeat:apache");
+	builder_cib(b, "<resources><primitive id='shop' class='ocf' provider='heartbeat' "
+		       "type='IPaddr2'><instance_attributes id='a'><nvpair id='b' name='ip' "
+		       "value='192.0.2.100'/></instance_attributes></primitive><primitive "
+		       "id='site' class='ocf' provider='heartbeat' "
+		       "type='apache'/></resources><constraints><rsc_colocation id='c' rsc='site' "
+		       "with-rsc='shop' score='INFINITY'/></constraints>");
+	struct judged judged = judge_snapshot(builder_snapshot(b));
+	assert_shop(&judged, HOP_DOWN, FAULT_STOPPED);
+	judged_done(&judged);
+}
+
 static void a_unit_that_dies_in_maintenance_takes_its_service_down(void **state)
 {
 	struct judged judged = judge_dead_unit(true);
@@ -854,6 +872,7 @@ static void a_damaged_mysql_handshake_does_not_depend_on_its_pieces(UNUSED void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_vip_needs_the_web_server_that_is_colocated_with_it),
 		cmocka_unit_test(
 			a_program_that_vanishes_after_its_start_is_down_before_the_next_monitor),
 		cmocka_unit_test(a_damaged_mysql_handshake_does_not_depend_on_its_pieces),

@@ -38,8 +38,9 @@ static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
 		if (failed < first || failed >= end || f->node == NULL || f->last_change.ms <= 0 ||
 		    (p->about.node != NULL && !same_text(p->about.node, f->node)))
 			continue;
-		/* After a failed monitor, something else keeps it from starting again. */
-		if (p->id == PROBLEM_RESOURCE_STOPPED && !same_text(f->task, "start"))
+		/* Only a failed start keeps a resource stopped, or matters after its recovery. */
+		if ((p->id == PROBLEM_RESOURCE_STOPPED || p->id == PROBLEM_FAILED_ACTION_OLD) &&
+		    !same_text(f->task, "start"))
 			continue;
 		if (latest == NULL || f->last_change.ms > latest->last_change.ms)
 			latest = f;
@@ -128,6 +129,7 @@ bool causes_find_inquiry(const struct cluster *cluster, const struct problem *pr
 		return false;
 	switch (problem->id) {
 	case PROBLEM_FAILED_ACTION:
+	case PROBLEM_FAILED_ACTION_OLD:
 	case PROBLEM_FAIL_COUNT_BAN:
 	case PROBLEM_RESOURCE_FAILED:
 	case PROBLEM_RESOURCE_LOOPING:

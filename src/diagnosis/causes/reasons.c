@@ -98,6 +98,9 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	/* The rule has quoted the exit reason, which the agent has also logged. */
 	if (same_text(out->text, inquiry.exit_reason))
 		out->text = NULL;
+	/* It may be starting on another node by now. */
+	if (out->text != NULL && p->under_way)
+		out->text = arena_printf(causes->arena, "%s: %s", inquiry.node, out->text);
 	return true;
 }
 
@@ -159,7 +162,8 @@ void causes_find_reasons(const struct causes *causes)
 	for (size_t i = 0; i < causes->count; i++) {
 		struct problem *p = &causes->problems[i];
 		const bool is_root = p->cause == PROBLEM_NO_CAUSE;
-		if (p->reason == NULL && p->severity >= SEVERITY_WARNING && !p->over &&
+		if (p->reason == NULL && p->severity >= SEVERITY_WARNING &&
+		    (!p->over || p->id == PROBLEM_FAILED_ACTION_OLD) &&
 		    (is_root || causes_wants_log(p)) && examined++ < CAUSES_EXAMINED_MOST)
 			reasons_find(causes, p);
 		if (p->reason == NULL)

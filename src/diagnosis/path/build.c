@@ -411,6 +411,7 @@ void path_build_watch(struct path_builder *b, size_t resource)
 struct path *path_build_end(struct path_builder *b)
 {
 	struct path *path = b->path;
+	path_link_followers(b);
 	path_link_network(b);
 	path_link_listeners(b);
 	path_follow_constraints(b);

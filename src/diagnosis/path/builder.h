@@ -87,6 +87,9 @@ uint32_t path_add_vip_resource(struct path_builder *b, size_t resource);
 /* Adds the service behind a VIP that does not lead to HAProxy. */
 void path_add_direct_service(struct path_builder *b, size_t vip);
 
+/* Makes such a service need each known server, such as Apache, that must run with its VIP. */
+void path_link_followers(struct path_builder *b);
+
 /* Sets the faults of resources that Pacemaker reports as running, while their nodes know better. Call it when all have their hops. */
 void path_correct_resources(struct path_builder *b);
 

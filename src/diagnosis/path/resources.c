@@ -16,6 +16,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
+#include "model/profile.h"
 
 static enum hop_fault resources_node_fault(const struct pcmk_node *node)
 {
@@ -457,4 +458,29 @@ void path_add_direct_service(struct path_builder *b, size_t vip)
 		path_need(b->path, service, LINK_ALL, path_add_resource(b, whole));
 	resources_link_ties(b, service, LINK_ALL, whole);
 	resources_check_primary(b, address, resource);
+}
+
+static void resources_link_follower(struct path_builder *b, size_t resource,
+				    const struct cluster_tie *tie)
+{
+	if (tie->apart || tie->order || tie->with_count != 1)
+		return;
+	const uint32_t service = path_service(b->path, tie->with[0]);
+	if (service == PATH_NONE || path_hop(b->path, service)->at != PATH_NONE)
+		return;
+	const struct profile *profile = profile_of_agent(b->pacemaker->resources[resource].agent);
+	if (profile != NULL && profile->programs != NULL)
+		path_need(b->path, service, LINK_ALL, path_add_resource(b, resource));
+}
+
+void path_link_followers(struct path_builder *b)
+{
+	if (b->pacemaker == NULL || b->cluster->vip_count == 0 || b->cluster->ties_of.used == 0)
+		return;
+	for (size_t i = 0; i < b->pacemaker->resource_count;
+	     i = pcmk_subtree_end(b->pacemaker, i)) {
+		for (const struct cluster_tie *tie = NULL;
+		     (tie = resources_next_tie(b, i, tie)) != NULL;)
+			resources_link_follower(b, i, tie);
+	}
 }

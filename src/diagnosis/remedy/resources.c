@@ -146,13 +146,15 @@ void remedy_for_failure(struct remedy_finder *f)
 	resources_put_retry(f, retry);
 }
 
-/* The resource has recovered, so nothing is left to fix. */
+/* The resource has recovered, but its former node may still have a full disk or a taken port. */
 void remedy_for_old_failure(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct remedy_step *retry = resources_find_retry(f);
 	resources_await_recovery(f, p->about.name);
 	remedy_put_inspections(f);
+	if (p->reason != NULL && p->reason->subject != NULL)
+		remedy_put_reason_fix(f, p->reason);
 	if (retry != NULL &&
 	    resources_has_failed_stop(f, cluster_resource_first(f->cluster, retry->target)))
 		resources_put_retry(f, retry);
