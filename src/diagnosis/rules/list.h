@@ -80,7 +80,7 @@
 	  "NODE OFFLINE", \
 	  "A node that should be up is offline, or a lost node has not rejoined. This is a " \
 	  "warning after a clean shutdown, if only Pacemaker has stopped and corosync is still " \
-	  "running, or if a bundle has more replicas than eligible nodes. A guest node whose " \
+	  "running, or if a bundle's replica has stopped without a failure. A guest node whose " \
 	  "container was disabled is not a problem. Without Pacemaker, this is a warning for a " \
 	  "host that responds neither to ssh nor to health checks.", \
 	  .brief_state = "OFFLINE", .brief_plural = "NODES OFFLINE") \
