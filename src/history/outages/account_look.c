@@ -363,7 +363,7 @@ static enum account_state account_why_not(struct look *look, const struct instan
 }
 
 /* Whether a leaf is a part of a bundle that another leaf stands for. */
-static bool account_is_part(const struct pacemaker *pacemaker, size_t leaf)
+static bool account_look_is_part(const struct pacemaker *pacemaker, size_t leaf)
 {
 	struct replica replica;
 	if (!bundle_replica(pacemaker, leaf, &replica))
@@ -378,7 +378,7 @@ static bool account_read_resource(struct look *look, size_t head)
 	const struct pacemaker *pacemaker = look->cluster->pacemaker;
 	const struct pcmk_resource *r = &pacemaker->resources[head];
 	if (!pcmk_is_leaf(r) || look->cluster->resources[head].head != head ||
-	    r->orphaned == TRI_TRUE || account_is_part(pacemaker, head))
+	    r->orphaned == TRI_TRUE || account_look_is_part(pacemaker, head))
 		return false;
 	struct instances all = account_find_instances(look->cluster, head);
 	bool promotes = cluster_is_promotable(look->cluster, pcmk_unit(pacemaker, head));
