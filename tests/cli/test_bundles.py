@@ -29,7 +29,7 @@ NODES = "".join(f'<node id="{n}" uname="n{n}">{pairs("instance_attributes", f"n{
 CIB = f"""<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9" have-quorum="1" dc-uuid="1"><configuration>
 <crm_config>{pairs("cluster_property_set", "options", stonith_enabled="true")}</crm_config><nodes>{NODES}</nodes><resources>
 {database("galera", 3, 3123)}{database("redis", 1, 3124)}
-<bundle id="lb"><podman image="tag/openstack-haproxy:pcmklatest" replicas="3" network="host"/>
+<bundle id="lb"><podman image="tag/openstack-haproxy:pcmklatest" replicas="3" network="host" options="--log-opt path=/var/log/lb.log"/>
   <storage><storage-mapping id="run" source-dir="/srv/lb" target-dir="/var/lib/haproxy"/></storage></bundle>
 <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">{pairs("instance_attributes", "vip", ip="192.0.2.10")}
   {pairs("meta_attributes", "vip", resource_stickiness="INFINITY")}</primitive>
@@ -79,6 +79,11 @@ class Bundles(Case):
         guest = re.search(r'<node_state [^>]*uname="n2".*?id="galera-bundle-podman-(\d)_last_0" operation_key="[^"]*_start_0', cib, re.S)[1]
         cib = re.sub(f'(<node_state [^>]*uname="galera-bundle-{guest}".*?)<lrm_resource .*?</lrm_resource>', r"\1", cib, count=1, flags=re.S)
         self.assertRegex(self.holter("status", cib).stdout, r"(?s)^. WARNING.*galera\s+is\s+down\s+on\s+n2")
+
+    def test_the_log_of_a_removed_container_is_its_file(self):
+        cib = simulate(started(), *(f"--op-inject=lb-podman-0_start_0@n{n}=1" for n in (1, 2, 3)))
+        cib = cib.replace('exit-reason=""', 'exit-reason="Newly created podman container exited after start"')
+        self.assertIn("tail -n 50 /var/log/lb.log", self.holter("status", cib).stdout)
 
     def test_a_sticky_vip_moves_to_the_named_node(self):
         for option in "", "--keep":

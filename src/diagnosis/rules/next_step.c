@@ -59,6 +59,10 @@ static const char *next_step_find_name(void *user, const char *name)
 		return names->failure->node;
 	if (strcmp(name, "clone") == 0)
 		return unit == names->resource ? NULL : pacemaker->resources[unit].id;
+	if (strcmp(name, "bundle-log") == 0) {
+		const struct cib_resource *bundle = resource_facts_cib(names->ctx, unit);
+		return bundle == NULL || bundle->storage == NULL ? NULL : bundle->storage->log;
+	}
 	if (strcmp(name, "agent") == 0)
 		return r->agent;
 	if (strcmp(name, "unit") == 0)

@@ -20,7 +20,7 @@
 
 /* What the cluster supplies for a failed resource, besides its parameters. */
 static const char *const cluster_names[] = {
-	"node", "resource", "clone", "agent", "unit", "parameter", NULL,
+	"node", "resource", "clone", "agent", "unit", "parameter", "bundle-log", NULL,
 };
 
 /* The operations of resource agents and fence agents. */
