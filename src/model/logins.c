@@ -42,6 +42,11 @@ static struct login logins_find(const struct logins *logins, const char *node)
 	return alike != NULL ? *alike : (struct login){ .host = node, .is_root = TRI_UNKNOWN };
 }
 
+const char *logins_host(const struct logins *logins, const char *node)
+{
+	return logins_find(logins, node).host;
+}
+
 /* Without a user, ssh's configuration decides. */
 static int8_t logins_is_root(const struct logins *logins, const char *node)
 {

@@ -30,6 +30,9 @@ struct logins {
 
 enum login_access { LOGIN_READS, LOGIN_CHANGES };
 
+/* What ssh takes to reach a node. */
+const char *logins_host(const struct logins *logins, const char *node);
+
 struct logins logins_copy(const struct logins *logins, struct arena *arena);
 
 /* In both: `node` can also be a login's host. NULL stands for any node, and gets no ssh. */

@@ -8,6 +8,7 @@ import os
 import subprocess
 
 import pcs
+from nodes import SSHD
 
 CONTROLLERS = {"node1": "controller-0", "node2": "controller-1", "node3": "controller-2"}
 NAMES = {**CONTROLLERS, "node4": "compute-0"}
@@ -237,6 +238,8 @@ def rabbitmq_files(node):
 
 def files(node):
     common = {"/srv/boot": BOOT, "/etc/sudoers.d/heat-admin": "heat-admin ALL=(ALL) NOPASSWD:ALL\n"}
+    # This replaces the lab's SetEnv, which leaves a login without its home directory.
+    common["/etc/systemd/system/lab-sshd.service"] = SSHD.rstrip() + " -o SetEnv=LANG=C\n"
     if node in CONTROLLERS:
         return {**common, **controller_files(node)}
     return {**common, "/etc/systemd/system/pacemaker_remote.service": lines("[Service]", "ExecStart=/usr/local/bin/pacemaker-remoted", "Restart=on-failure")}

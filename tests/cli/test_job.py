@@ -197,6 +197,11 @@ class OnNodes(recover_case.Recovery):
         self.put("bin/ssh", recover_case.SSH.replace("#!/bin/sh\n", '#!/bin/sh\ncase "$*" in *first*) sleep 5.5 ;; esac\n'), 0o755)
         self.assertEqual(self.run_job((), "run on n1: first", "run on n1: second"), ["n1: first", "n1: second"])
 
+    def test_a_login_that_cannot_write_anywhere_stops_the_job(self):
+        self.put("bin/ssh", recover_case.SSH.replace('sed "', 'sed "s|mkdir -m 700|false|; '), 0o755)
+        self.put("conf", 'job "release" { stages = {"run on n1: first"} }\n')
+        self.assertIn("cannot create a directory in", self.do("release", "--yes", f"--config={self.lab}/conf").stderr)
+
     def test_the_preview_shows_a_command_as_a_shell_reads_it(self):
         result = self.do("patch", "n2", "--preview", "--run=apt-get -y upgrade && systemctl reboot")
         self.assertIn("sh -c 'apt-get -y upgrade && systemctl reboot'", " ".join(result.stdout.split()), result.stderr)

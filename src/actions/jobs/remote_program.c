@@ -30,7 +30,9 @@
 	"D=$d setsid sh -c '" BEGIN "' holter \"$@\" </dev/null >\"$d/output\" 2>&1 & " \
 	"while [ ! -s \"$d/pid\" ] && kill -0 $! 2>/dev/null; do sleep 0.1; done; fi; " \
 	"p=$(cat \"$d/pid\" 2>/dev/null); r=0; [ -n \"$p\" ] && kill -0 $p 2>/dev/null && r=1; " \
-	"if [ ! -d \"$d\" ]; then echo none; " \
+	"if [ ! -d \"$d\" ] && [ $# -gt 0 ] && [ \"$b\" = \"$want\" ]; then " \
+	"echo ended 126; echo \"cannot create a directory in ${d%/*}\"; " \
+	"elif [ ! -d \"$d\" ]; then echo none; " \
 	"elif [ -s \"$d/status\" ]; then echo \"ended $(cat \"$d/status\")\"; " \
 	"elif [ $r = 1 ]; then echo runs; else echo lost; fi; " \
 	"tail -n 4 \"$d/output\" 2>/dev/null; exit 0"

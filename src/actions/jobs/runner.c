@@ -26,6 +26,8 @@
 #include "base/user.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/logins.h"
+#include "model/snapshot.h"
 #include "model/tri.h"
 
 #define TICK_MS   1000
@@ -137,12 +139,27 @@ static void runner_work_wait(struct job_run *run)
 		runner_apply_verdict(run, &verdict);
 }
 
+/* Gives "ssh NODE [COMMAND]" the login that holter uses, and sudo if that needs it. */
+static const char *runner_with_login(struct job_run *run, const char *line)
+{
+	const struct logins *logins = &engine_cluster(run->options.engine)->snapshot->logins;
+	if (line == NULL || !text_has_prefix(line, "ssh "))
+		return line;
+	char *command = arena_strdup(run->arena, line + strlen("ssh "));
+	const char *node = strsep(&command, " ");
+	const char *host = logins_host(logins, node);
+	if (command == NULL)
+		return arena_printf(run->arena, "ssh %s", host);
+	const bool needs_sudo = logins_need_sudo(logins, node, LOGIN_CHANGES, "sh");
+	return arena_printf(run->arena, "ssh %s %s%s", host, needs_sudo ? "sudo " : "", command);
+}
+
 static void runner_work_ask(struct job_run *run)
 {
 	const struct job_stage *stage = stage_now(run);
 	const struct job_question question = {
 		.text = stage_text(run, stage->words),
-		.shows = stage_text(run, stage->shows),
+		.shows = runner_with_login(run, stage_text(run, stage->shows)),
 		.sentence = stage_text(run, stage->sentence),
 	};
 	if (stage->until == NULL) {

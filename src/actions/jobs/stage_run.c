@@ -16,6 +16,9 @@
 #include "base/text.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/logins.h"
+#include "model/snapshot.h"
+#include "model/tool.h"
 #include "model/tri.h"
 
 /* How long a node may be unreachable before its program has started. */
@@ -28,6 +31,24 @@ static bool stage_run_has_rebooted(const struct job_run *run, const char *node)
 	const char *before = text_or(job_value(values, STAGE_BOOTED), job_value(values, "boot"));
 	return before != NULL && stage_boot(run) != NULL && same_text(node, stage_node(run)) &&
 	       strcmp(before, stage_boot(run)) != 0;
+}
+
+/* Pacemaker's tools run with sudo if the login needs it; other programs run as the login. */
+static const char *const *stage_run_with_sudo(struct job_run *run, const char *node,
+					      const char *const *argv)
+{
+	const struct logins *logins = &engine_cluster(run->options.engine)->snapshot->logins;
+	if (!tool_has(argv[0], TOOL_PACEMAKER) ||
+	    !logins_need_sudo(logins, node, LOGIN_CHANGES, argv[0]))
+		return argv;
+	size_t count = 0;
+	while (argv[count] != NULL)
+		count++;
+	const char **longer = arena_array(run->arena, count + 3, sizeof(*longer));
+	longer[0] = "sudo";
+	longer[1] = "-n";
+	memcpy(longer + 2, argv, (count + 1) * sizeof(*longer));
+	return longer;
 }
 
 static void stage_run_begin_program(struct job_run *run, const char *node)
@@ -49,7 +70,8 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 		.outcome = "begun",
 	};
 	if (!audit_write(&record, clock_wall_ms(), &err) ||
-	    !job_program_ask(run->away, node, stage_program(run), stage_boot(run), argv, &err)) {
+	    !job_program_ask(run->away, node, stage_program(run), stage_boot(run),
+			     stage_run_with_sudo(run, node, argv), &err)) {
 		stage_stop(run, "%s", err.text);
 		return;
 	}
