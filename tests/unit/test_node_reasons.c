@@ -96,7 +96,7 @@ static void a_node_that_runs_corosync_alone_is_compared_with_a_member(void **sta
 		{ REPORT(JOINED(3), "a"), "none/none instead of aes256/sha256", MANUAL_FIX_FILE },
 		{ REPORT(AES JOINED(3), "b"), "authkey differs", MANUAL_FIX_FILE },
 		{ REPORT("totem.secauth (str) = on\n" LEFT(1) JOINED(3), "a"),
-		  "cannot reach the other nodes", MANUAL_REPAIR_LINK },
+		  "has not joined the other nodes", MANUAL_REPAIR_LINK },
 		/* A report from before it left says nothing. */
 		{ REPORT(JOINED(1) JOINED(2) JOINED(3), "b"), "was stopped", MANUAL_POWER_ON },
 		{ REPORT("runtime.members.x (str) = joined\n (str) = ", "b"), "was stopped",

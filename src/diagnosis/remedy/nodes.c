@@ -169,6 +169,9 @@ static bool nodes_put_isolation_repair(struct remedy_finder *f, const struct clu
 		return false;
 	remedy_put_inspections(f);
 	if (kind == ISOLATION_UNEXPLAINED) {
+		/* It may have just started. */
+		remedy_put(f, remedy_wait(GOAL_NODE_ONLINE, name,
+					  remedy_text(f, "wait for %s to join", name)));
 		nodes_put_link_checks(f, name, name);
 		return true;
 	}

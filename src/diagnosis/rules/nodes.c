@@ -258,7 +258,7 @@ static void nodes_explain_isolation(struct rule_context *ctx, struct problem *p,
 				    const struct cluster_node *node)
 {
 	const struct isolation found = isolation_of(ctx->cluster, node);
-	const char *why = "cannot reach the other nodes";
+	const char *why = "has not joined the other nodes";
 	if (found.kind == ISOLATION_NONE)
 		return;
 	if (found.kind == ISOLATION_KEY)
