@@ -36,12 +36,19 @@ class Probe(cli_case.Case):
         stat = self.write("stat", "# pxname,svname,status,type\nweb,a,UP,2\nweb,BACKEND,UP,1\n")
         conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"file:{stat}"}}\n'
                                          f'probe = {{"web=http://127.0.0.1:{port}/"}}\n}}\n')
-        snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}", *options).stdout)
-        return [(p["code"], p["severity"]) for p in snapshot["clusters"][0]["problems"]]
+        self.snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}", *options).stdout)
+        return [(p["code"], p["severity"]) for p in self.snapshot["clusters"][0]["problems"]]
 
     def test_a_probe_that_has_not_ended_is_not_ok(self):
         with socket.create_server(("127.0.0.1", 0)) as mute:
             self.assertEqual(self.problems_of(mute.getsockname()[1], "--timeout=1s"), [("probe-failed", "unknown")])
+
+    def test_a_probe_that_gets_no_connection_blames_no_server(self):
+        """A full backlog drops the probe's SYN."""
+        for backlog in 0, 8:
+            with socket.create_server(("127.0.0.1", 0), backlog=backlog) as mute, socket.create_connection(mute.getsockname()):
+                self.assertEqual(self.problems_of(mute.getsockname()[1]), [("probe-failed", "critical")])
+                self.assertEqual("check the bind lines" in json.dumps(self.snapshot), backlog == 0)
 
     def test_one_failure_is_no_problem(self):
         self.assertEqual(self.problems([503, 200, 200, 200, 200, 200]), [])

@@ -136,6 +136,7 @@ static void finish(const struct transfer *transfer)
 	job->outcome.error = result == CURLE_OK ? 0 : (int)os_error;
 	job->outcome.no_listener = job->request->is_probe && result == CURLE_COULDNT_CONNECT &&
 				   os_error == ECONNREFUSED;
+	job->outcome.unreached &= result == CURLE_COULDNT_CONNECT && os_error != ECONNREFUSED;
 	/* libcurl takes a connection that closes within the head for an answer without a body. */
 	if (result == CURLE_OK && transfer->head_ended)
 		io_job_end(job);
@@ -250,7 +251,7 @@ static void on_socket(void *user, int fd, uint32_t events)
 	act(socket_watch->http, fd, what);
 }
 
-static int watch_wanted(CURL *easy UNUSED, curl_socket_t fd, int what, void *user, void *assigned)
+static int watch_wanted(CURL *easy, curl_socket_t fd, int what, void *user, void *assigned)
 {
 	struct http *http = user;
 	struct socket_watch *socket_watch = assigned;
@@ -259,6 +260,13 @@ static int watch_wanted(CURL *easy UNUSED, curl_socket_t fd, int what, void *use
 		events |= EPOLLIN;
 	if (what == CURL_POLL_OUT || what == CURL_POLL_INOUT)
 		events |= EPOLLOUT;
+
+	/* libcurl waits for input only once it is connected. */
+	struct transfer *transfer = NULL;
+	if (what == CURL_POLL_IN)
+		curl->easy_getinfo(easy, CURLINFO_PRIVATE, &transfer);
+	if (transfer != NULL)
+		transfer->job->outcome.unreached = false;
 
 	if (what == CURL_POLL_REMOVE) {
 		if (socket_watch != NULL)
@@ -412,6 +420,7 @@ static bool set_transfer(struct transfer *transfer)
 /* Lets libcurl begin, in the next turn of the loop. False with `err`. */
 static bool begin(struct transfer *transfer, struct error *err)
 {
+	transfer->job->outcome.unreached = transfer->job->request->is_probe;
 	transfer->easy = curl->easy_init();
 	if (transfer->easy == NULL || !set_transfer(transfer))
 		return error_set(err, "this libcurl does not support this request");

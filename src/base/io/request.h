@@ -110,7 +110,7 @@ struct outcome {
 	int error; /* a socket or HTTP: the errno behind that, or 0 */
 	bool refused; /* a socket: this user may not ask it; over ssh it may also be missing */
 	bool no_listener; /* a socket or a probe: the connection was refused */
-	bool unreached; /* a socket: the connection was neither accepted nor refused */
+	bool unreached; /* likewise: the connection was neither accepted nor refused */
 	bool unproven; /* the gate refused the hosts that responded; nothing has run */
 	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
 };
