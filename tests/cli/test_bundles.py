@@ -82,7 +82,7 @@ class Bundles(Case):
 
     def test_the_log_of_a_removed_container_is_its_file(self):
         cib = simulate(started(), *(f"--op-inject=lb-podman-0_start_0@n{n}=1" for n in (1, 2, 3)))
-        cib = cib.replace('exit-reason=""', 'exit-reason="Newly created podman container exited after start"')
+        cib = cib.replace("Simulated action result", "Newly created podman container exited after start")
         self.assertIn("tail -n 50 /var/log/lb.log", self.holter("status", cib).stdout)
 
     def test_a_sticky_vip_moves_to_the_named_node(self):
