@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "diagnosis/causes/causes.h"
 #include "model/network/network.h"
 #include "model/reason.h"
 #include "model/remedy.h"
@@ -600,9 +601,25 @@ static void curl_is_not_advised_for_the_port_of_a_database(void **state)
 	judged_done(&judged);
 }
 
+static void an_outage_keeps_its_reason_while_a_server_is_still_down(void **state)
+{
+	struct arena *arena = arena_new();
+	struct snapshot *snapshot = builder_snapshot(site_new("DOWN", "L4CON", "UP").b);
+	remedies_add_units(snapshot, "oak", FAILED "said ERROR it broke\n");
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct problem outage = about_web(PROBLEM_BACKEND_WAS_DOWN);
+	outage.cause = PROBLEM_NO_CAUSE;
+	causes_find_reasons(&(struct causes){
+		.cluster = cluster, .problems = &outage, .count = 1, .arena = arena });
+	assert_mentions(outage.said.reason, "it broke");
+	cluster_free(cluster);
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_outage_keeps_its_reason_while_a_server_is_still_down),
 		cmocka_unit_test(curl_is_not_advised_for_the_port_of_a_database),
 		cmocka_unit_test(an_unknown_cause_says_what_was_ruled_out_and_where_to_look),
 		cmocka_unit_test(

@@ -41,7 +41,7 @@ bool causes_wants_log(const struct problem *problem)
 static bool reasons_is_of_checks(const struct problem *p)
 {
 	return p->id == PROBLEM_SERVER_DOWN || p->id == PROBLEM_BACKEND_DOWN ||
-	       p->id == PROBLEM_BACKEND_DEGRADED;
+	       p->id == PROBLEM_BACKEND_DEGRADED || p->id == PROBLEM_BACKEND_WAS_DOWN;
 }
 
 static bool reasons_is_failing(const struct problem *p, const struct cluster_proxy *server)
