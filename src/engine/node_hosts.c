@@ -68,6 +68,7 @@ struct node_hosts {
 	struct vec
 		hosts; /* struct node_host *: the configured ones in their order, and the others */
 	struct node_host *reference; /* NULL: none has responded yet */
+	bool has_nodes; /* a host has reported that it belongs to a cluster */
 	bool watches; /* the source may fail over later */
 	struct node_host *watched; /* is being queried to become the reference; or NULL */
 	struct vec waits; /* struct node_wait */
@@ -136,6 +137,7 @@ static void node_hosts_on_answer(void *user, const struct outcome *outcome)
 		if (host->identity != host->proven)
 			identity_free(host->identity);
 		host->identity = identity;
+		host->all->has_nodes |= identity_is_node(identity);
 		if (!same_or_none(host->node, identity_name(identity)))
 			host->node = arena_strdup(host->all->arena, identity_name(identity));
 		host->connection =
@@ -241,8 +243,8 @@ static bool node_hosts_appoint(struct node_host *host)
  * dead one until ssh gives up. One that only reads goes by what the others last reported. */
 static bool node_hosts_is_bystander(const struct node_host *host, const struct node_wait *wait)
 {
-	return wait->request->effect == EFFECT_READ && host->all->source == NULL &&
-	       host->identity != NULL && !identity_is_node(host->identity);
+	return wait->request->effect == EFFECT_READ && !host->all->has_nodes &&
+	       host->identity != NULL;
 }
 
 /* Renews the reference: the source's host, else the previous reference, else the first configured host that is a node. False while a
@@ -258,9 +260,10 @@ static bool node_hosts_renew(struct node_hosts *all, const struct node_wait *wai
 			i < ARRAY_SIZE(first)
 				? first[i]
 				: ((struct node_host **)all->hosts.items)[i - ARRAY_SIZE(first)];
-		if (host == NULL || !host->configured || node_hosts_is_bystander(host, wait))
+		if (host == NULL || !host->configured)
 			continue;
-		if (!node_hosts_is_asked(host, wait->since_ms))
+		if (!node_hosts_is_asked(host, wait->since_ms) &&
+		    !node_hosts_is_bystander(host, wait))
 			return false;
 		if (node_hosts_appoint(host))
 			return true;

@@ -111,15 +111,19 @@ class Live(cli_case.Case):
 
 
 class Declared(cli_case.Case):
-    def check(self, items):
+    def check(self, items, command="check"):
         statistics = self.write("stats.csv", cli_case.CSV)
         path = self.write("holter.conf", f'cluster "c" {{\n  haproxy = {{"file:{statistics}"}}\n  backend = {{{items}}}\n}}\n')
-        return run("check", f"--config={path}")
+        return run(command, f"--config={path}")
 
     def test_the_operator_has_the_last_word(self):
         for value, status in (("pool", 1), ("2", 1), ("1", 0), ("unused", 0)):
             with self.subTest(value):
                 self.assertEqual(self.check(f'"app = {value}"').returncode, status)
+
+    def test_a_misspelled_backend_is_reported(self):
+        self.assertIn("backend ap is declared in holter.conf", self.check('"ap=1"', "snapshot").stdout)
+        self.assertNotIn("is declared", self.check('"app=1"', "snapshot").stdout)
 
     def test_a_wrong_line_is_an_error_with_its_place(self):
         for items, message in (('"app=primry"', "not 'primry'"), ('"app=0"', "positive number"), ('"app"', "BACKEND=PURPOSE"), ('"app=1", "app=2"', "twice")):

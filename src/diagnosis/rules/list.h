@@ -496,6 +496,8 @@
 	X(rule_backend_unused, PROBLEM_BACKEND_UNUSED, SEVERITY_INFO, PROBLEM_SIGN, "UNUSED", \
 	  "A backend is down, but no rule leads to it, or it has had neither a server nor a " \
 	  "client. The option backend in holter.conf confirms or overrides this.") \
+	X(rule_backend_unknown, PROBLEM_BACKEND_UNKNOWN, SEVERITY_INFO, PROBLEM_SIGN, "NOT FOUND", \
+	  "The option backend in holter.conf names a backend that no HAProxy has.") \
 	X(rule_server_no_address, PROBLEM_SERVER_NO_ADDRESS, SEVERITY_INFO, PROBLEM_SIGN, \
 	  "NO ADDRESS", \
 	  "Several servers of a backend have no address: they are free slots of a " \

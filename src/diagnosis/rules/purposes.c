@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
@@ -94,7 +95,9 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		p->said.why = "each probably passes the health check for the primary, going by "
 			      "a haproxy.cfg that may not be loaded";
 	}
-	const char *text = "decide which server has the right data, and make the other its replica";
+	const char *text =
+		"stop writes on one server, copy the data that only it has to the other, "
+		"and only then make it a replica";
 	if (manager != NULL) {
 		text = rules_words(ctx, text, " (", manager->demote, ")");
 		p->advice.first = advice_look(ctx->arena, roles_find_member(ctx->cluster, s),
@@ -162,6 +165,36 @@ void rule_backend_unused(struct rule_context *ctx)
 		};
 		p->evidence = server_facts_evidence(ctx, s->backend_row);
 	}
+}
+
+void rule_backend_unknown(struct rule_context *ctx)
+{
+	const struct cluster *c = ctx->cluster;
+	struct map declared = { 0 };
+	if (c->snapshot->purpose_count == 0 || c->service_count == 0)
+		return;
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (c->services[i].purpose_basis == BASIS_DECLARED)
+			map_add(&declared, c->services[i].backend, i);
+	}
+	for (size_t i = 0; i < c->snapshot->purpose_count; i++) {
+		const char *name = c->snapshot->purposes[i].backend;
+		struct problem *p =
+			map_get(&declared, name) == MAP_NONE
+				? rules_add_about(ctx, name,
+						  (struct thing){ .kind = THING_CLUSTER })
+				: NULL;
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.kind = "backend",
+			.name = name,
+			.verb = VERB_IS,
+			.state = "declared in holter.conf, but not found in HAProxy"
+		};
+		p->evidence = rules_words(ctx, "HAProxy's statistics have no backend ", name);
+	}
+	map_done(&declared);
 }
 
 static void purposes_add_dead_end(struct rule_context *ctx, const struct network_host *host,

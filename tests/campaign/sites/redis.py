@@ -95,7 +95,11 @@ def promote(injector):
 
 
 def demote(injector):
-    injector.lab.run(injector.words["replica"], f"redis-cli replicaof {address_of(injector.words['primary'])} 6379")
+    """REPLICAOF discards a server's data, so it first refuses writes and hands over those that it has."""
+    master = address_of(injector.words["primary"])
+    injector.lab.run(injector.words["replica"], "redis-cli config set min-replicas-to-write 9; "
+                     f"redis-cli smembers written | xargs -r redis-cli -h {master} sadd written; "
+                     f"redis-cli replicaof {master} 6379; redis-cli config set min-replicas-to-write 0")
 
 
 def server(node):
