@@ -87,6 +87,21 @@ static struct snapshot_source read_report(const char *text)
 	};
 }
 
+static void a_lost_node_that_still_runs_is_in_another_partition(void **state)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	p.nodes[2]->unclean = TRI_TRUE;
+	struct snapshot *snapshot = builder_snapshot(p.b);
+	snapshot_add_tools(snapshot, 2);
+	snapshot->tools[0] = read_report(REPORT(AES JOINED(1) JOINED(2) LEFT(3), "a"));
+	snapshot->tools[1] = read_report(REPORT(AES LEFT(1) LEFT(2) JOINED(3), "a"));
+	struct judged judged = judge_snapshot(snapshot);
+	assert_judged(&judged, PROBLEM_NODE_UNCLEAN, SEVERITY_CRITICAL,
+		      "another corosync partition");
+	judged_done(&judged);
+}
+
 static void a_node_that_runs_corosync_alone_is_compared_with_a_member(void **state)
 {
 	static const struct {
@@ -142,6 +157,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_failed_stop_outlives_its_fencing_but_not_the_next_one),
+		cmocka_unit_test(a_lost_node_that_still_runs_is_in_another_partition),
 		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
 	};

@@ -317,6 +317,12 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	} else {
 		nodes_describe_unclean(ctx, p, node);
 		nodes_explain_corosync(ctx, p, i);
+		if (isolation_of(ctx->cluster, node).kind != ISOLATION_NONE) {
+			p->said.why = rules_words(
+				ctx, "it is running in another corosync partition",
+				p->said.why == NULL ? "" : "; ", text_or(p->said.why, ""));
+			p->said.whys = NULL;
+		}
 		hops_attach(ctx, p, hops_get(ctx, HOP_FENCING, ""));
 		hops_attach(ctx, p, hops_get(ctx, HOP_CLUSTER, ""));
 	}
