@@ -90,6 +90,23 @@ bool roles_lack_primary(const struct cluster *c, const struct cluster_service *s
 	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
 }
 
+bool roles_have_switched(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
+{
+	bool has_promoted = false;
+	bool has_demoted = false;
+	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
+		return false;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const int64_t age_s = server->row->numbers[HAP_LASTCHG];
+		if (age_s < 0 || age_s > within_s)
+			continue;
+		has_promoted |= server->row->state == HAP_STATE_UP;
+		has_demoted |=
+			server->standby > STANDBY_RESOURCE && haproxy_has_fallen(server->row);
+	}
+	return has_promoted && has_demoted;
+}
+
 bool roles_is_detached(const struct cluster *c, const struct cluster_proxy *server)
 {
 	const struct cluster_service *s =

@@ -38,6 +38,10 @@ bool roles_are_known(const struct cluster_service *s);
  * cannot reach, or does not check, may still be it. */
 bool roles_lack_primary(const struct cluster *cluster, const struct cluster_service *s);
 
+/* Whether one server became the primary, and another a standby, within this time. */
+bool roles_have_switched(const struct cluster *cluster, const struct cluster_service *s,
+			 int64_t within_s);
+
 /* Whether a standby is not connected to the primary that its backend has, as its host reports. */
 bool roles_is_detached(const struct cluster *cluster, const struct cluster_proxy *server);
 

@@ -401,6 +401,47 @@ static void reloads_do_not_make_a_standby_flap(void **state)
 	arena_free(arena);
 }
 
+/* The severity of past refusals, if n2 went DOWN this long before they began. */
+static enum severity judge_after_gap(int64_t down_s)
+{
+	struct history *history = history_new();
+	struct judged judged = { 0 };
+	struct arena *arena = arena_new();
+	for (int64_t poll = 0; poll < 25; poll++) {
+		struct building to = { .arena = arena, .b = builder_new() };
+		builder_haproxy(to.b, "lb");
+		struct hap_row *row = builder_row(to.b, HAP_SERVER, "x", "n1", "UP");
+		row->numbers[HAP_LASTCHG] = poll;
+		row->numbers[HAP_ECON] = 0;
+		row = builder_row(to.b, HAP_SERVER, "x", "n2", "DOWN");
+		row->texts[HAP_CHECK_STATUS] = results['m'].status;
+		row->texts[HAP_LAST_CHK] = results['m'].text;
+		row->numbers[HAP_LASTCHG] = down_s + poll;
+		row->numbers[HAP_CHKDOWN] = 1;
+		row->numbers[HAP_CHKFAIL] = row->numbers[HAP_CHECK_FALL] = 3;
+		row->numbers[HAP_ECON] = 0;
+		row = builder_row(to.b, HAP_BACKEND, "x", "BACKEND", "UP");
+		row->numbers[HAP_STOT] = 20 * poll;
+		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3);
+		judge_poll(&judged, history, builder_snapshot(to.b), (int)poll);
+	}
+	enum severity severity = SEVERITY_OK;
+	for (size_t i = 0; i < judged.problems->count; i++) {
+		if (judged.problems->items[i].over)
+			severity = judged.problems->items[i].severity;
+	}
+	judged_done(&judged);
+	history_free(history);
+	arena_free(arena);
+	return severity;
+}
+
+static void a_completed_switchover_is_no_warning(void **state)
+{
+	assert_int_equal(judge_after_gap(600), SEVERITY_WARNING);
+	assert_int_equal(judge_after_gap(0), SEVERITY_INFO);
+}
+
 static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 {
 	struct hap_row row = { .name = name, .type = HAP_SERVER };
@@ -489,6 +530,7 @@ int main(void)
 		cmocka_unit_test(sentinel_is_started_and_a_dead_master_is_not),
 		cmocka_unit_test(a_replica_without_a_connection_is_no_standby),
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
+		cmocka_unit_test(a_completed_switchover_is_no_warning),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),

@@ -18,6 +18,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
 #include "model/network/network.h"
+#include "model/roles.h"
 
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *ctx)
@@ -153,6 +154,19 @@ struct loss_end {
 	bool may_still_fail; /* requests, in another way */
 };
 
+/* The old primary may have left this long before the counted time began. */
+#define SWITCHOVER_S 30
+
+/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
+static bool lost_requests_is_of_switchover(const struct cluster *c, const struct served_side *side,
+					   const struct served_loss *loss)
+{
+	/* A backend's row follows those of its servers. */
+	const size_t service = side->servers == 0 ? 0 : side->proxy[-1].service;
+	return service != 0 && roles_have_switched(c, &c->services[service - 1],
+						   loss->span_ms / 1000 + SWITCHOVER_S);
+}
+
 static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
 				   const struct served_side *side, const struct served_loss *loss,
 				   struct loss_end end)
@@ -180,6 +194,8 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	} else if (end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		p->severity = MIN(severity, SEVERITY_WARNING);
+		if (lost_requests_is_of_switchover(ctx->cluster, side, loss))
+			p->severity = SEVERITY_INFO;
 		p->since_ms = end.ms;
 		p->said.then =
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
