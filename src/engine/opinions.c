@@ -229,11 +229,24 @@ static bool opinions_misses_live_node(const struct opinions *opinions,
 	return false;
 }
 
+/* The script succeeds even if its tools are refused, so it takes sudo once Pacemaker has needed it. */
+static void opinions_follow_sudo(struct opinions *opinions, const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER && source->status.by_sudo)
+			opinions->sudo = true;
+	}
+	for (size_t i = 0; opinions->sudo && i < opinions->count; i++)
+		poller_use_sudo(opinions->pollers[i]);
+}
+
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct opinions *opinions = asked;
 	if (opinions->section != SECTION_TOOLS)
 		return;
+	opinions_follow_sudo(opinions, snapshot);
 	node_tools_list_sockets(snapshot, opinions->sockets, sizeof(opinions->sockets));
 	opinions->misses_live_node = opinions_misses_live_node(opinions, snapshot);
 	if (opinions->wanted || opinions->given_up ||

@@ -704,6 +704,11 @@ void poller_turn_off(struct poller *poller, const char *reason)
 	poller->options.changed(poller->options.user);
 }
 
+void poller_use_sudo(struct poller *poller)
+{
+	poller->source.sudo = true;
+}
+
 void poller_turn_on(struct poller *poller)
 {
 	poller->source.kind = SOURCE_SSH;

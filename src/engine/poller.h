@@ -91,6 +91,9 @@ void poller_turn_off(struct poller *poller, const char *reason);
 /* Reverses poller_turn_off() for an ssh source, and reads it. */
 void poller_turn_on(struct poller *poller);
 
+/* Reads with sudo from now on. */
+void poller_use_sudo(struct poller *poller);
+
 /* Fails a first reading that is still under way. */
 void poller_give_up(struct poller *poller, const char *reason);
 
