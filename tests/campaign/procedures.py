@@ -118,6 +118,7 @@ def recover(operator):
         lab.boot(node)
     operator.await_script("node1", "crm_mon -1 | grep -q 'with quorum'; crm_attribute --name=maintenance-mode --delete")
     operator.await_script("node1", "[ $(crm_mon -1A | grep -c galera-last-committed) = 2 ]", 240)
+    operator.await_script("node1", "crm_mon -1 | grep -q 'redis.*Promoted' && crm_resource --wait --timeout=20s")
     operator.run("job", "recover", "galera", "--yes")
     expect(operator.stage.missing_writes()["mysql"] == [], "Galera has every acknowledged write")
     operator.await_health()
