@@ -232,58 +232,60 @@ class Console(unittest.TestCase):
                 time.sleep(0.01)
 
     def test_a_terminal_that_nobody_reads_costs_nothing(self):
-        with tempfile.TemporaryDirectory() as folder:
-            mark = os.path.join(folder, "read")
-            terminal = self.open(f"--pacemaker=exec:sh -c 'echo >>{mark}; exec cat {LAB}/healthy/crm_mon.xml'",
-                                 "--corosync=off", "--haproxy=off", "--interval=200ms")
-            terminal.wait_for(b"node1")
-            for key in b"123456" * 50:
-                os.write(terminal.master, bytes([key]))
+        folder = tempfile.mkdtemp()
+        self.addCleanup(remove, folder)
+        mark = os.path.join(folder, "read")
+        terminal = self.open(f"--pacemaker=exec:sh -c 'echo >>{mark}; exec cat {LAB}/healthy/crm_mon.xml'",
+                             "--corosync=off", "--haproxy=off", "--interval=200ms")
+        terminal.wait_for(b"node1")
+        for key in b"123456" * 50:
+            os.write(terminal.master, bytes([key]))
 
-            def after(readings):
-                """CPU seconds that it has used when there are so many more of them."""
-                wanted = os.path.getsize(mark) + readings
-                end = time.monotonic() + DEADLINE
-                while os.path.getsize(mark) < wanted:
-                    self.assertLess(time.monotonic(), end, "the console has stopped")
-                    time.sleep(0.01)
-                with open(f"/proc/{terminal.child.pid}/stat", encoding="ascii") as stat:
-                    fields = stat.read().rsplit(")", 1)[1].split()
-                return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        def after(readings):
+            """CPU seconds that it has used when there are so many more of them."""
+            wanted = os.path.getsize(mark) + readings
+            end = time.monotonic() + DEADLINE
+            while os.path.getsize(mark) < wanted:
+                self.assertLess(time.monotonic(), end, "the console has stopped")
+                time.sleep(0.01)
+            with open(f"/proc/{terminal.child.pid}/stat", encoding="ascii") as stat:
+                fields = stat.read().rsplit(")", 1)[1].split()
+            return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-            before = after(2)
-            # Waiting in a circle for the terminal would take as long as a reading does, 200 ms.
-            self.assertLess((after(5) - before) / 5, 0.1)
+        before = after(2)
+        # Waiting in a circle for the terminal would take as long as a reading does, 200 ms.
+        self.assertLess((after(5) - before) / 5, 0.1)
 
     @unittest.skipUnless(shutil.which("cc"), "there is no compiler")
     def test_a_clock_that_steps_is_told_and_stops_nothing(self):
-        with tempfile.TemporaryDirectory() as folder:
-            shim, step, mark = (os.path.join(folder, name) for name in ("step.so", "step", "read"))
-            subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, os.path.join(SOURCE, "tests", "support", "step.c")], check=True)
+        folder = tempfile.mkdtemp()
+        self.addCleanup(remove, folder)
+        shim, step, mark = (os.path.join(folder, name) for name in ("step.so", "step", "read"))
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, os.path.join(SOURCE, "tests", "support", "step.c")], check=True)
 
-            def set_clock(seconds, where=step):
-                with open(step + ".new", "w", encoding="ascii") as out:
-                    out.write(str(seconds))
-                os.rename(step + ".new", where)
+        def set_clock(seconds, where=step):
+            with open(step + ".new", "w", encoding="ascii") as out:
+                out.write(str(seconds))
+            os.rename(step + ".new", where)
 
-            set_clock(0)
-            # The tool, too, can set the clock: while it is read.
-            tool = f"echo >>{mark}; test -e {step}.read && mv {step}.read {step}; exec cat {LAB}/healthy/crm_mon.xml"
-            # After three times the interval data is late, which a slow machine must not come to.
-            terminal = self.open(f"--pacemaker=exec:sh -c '{tool}'", "--corosync=off", "--haproxy=off", "--interval=1s",
-                                 env={"LD_PRELOAD": shim, "STEP_FILE": step,
-                                      "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"})
-            terminal.wait_for(b"node1")
-            # Each of another length than the one before, or a terminal is sent only the digit that differs.
-            for where, seconds, words in ((step, -180, b"clock set back 3m"), (step, 7020, b"clock set forward 2h"),
-                                          (step + ".read", 7740, b"12m"), (step + ".read", -6660, b"back 4h")):
-                terminal.seen = b""
-                before = os.path.getsize(mark)
-                set_clock(seconds, where)
-                terminal.wait_for(words)
-                terminal.read_until(lambda seen, before=before: os.path.getsize(mark) > before + 1)
-                self.assertNotIn(b"stale", terminal.seen)
-            self.assertEqual(terminal.quit(), 0)
+        set_clock(0)
+        # The tool, too, can set the clock: while it is read.
+        tool = f"echo >>{mark}; test -e {step}.read && mv {step}.read {step}; exec cat {LAB}/healthy/crm_mon.xml"
+        # After three times the interval data is late, which a slow machine must not come to.
+        terminal = self.open(f"--pacemaker=exec:sh -c '{tool}'", "--corosync=off", "--haproxy=off", "--interval=1s",
+                             env={"LD_PRELOAD": shim, "STEP_FILE": step,
+                                  "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"})
+        terminal.wait_for(b"node1")
+        # Each of another length than the one before, or a terminal is sent only the digit that differs.
+        for where, seconds, words in ((step, -180, b"clock set back 3m"), (step, 7020, b"clock set forward 2h"),
+                                      (step + ".read", 7740, b"12m"), (step + ".read", -6660, b"back 4h")):
+            terminal.seen = b""
+            before = os.path.getsize(mark)
+            set_clock(seconds, where)
+            terminal.wait_for(words)
+            terminal.read_until(lambda seen, before=before: os.path.getsize(mark) > before + 1)
+            self.assertNotIn(b"stale", terminal.seen)
+        self.assertEqual(terminal.quit(), 0)
 
     def test_a_storm_of_sizes_ends_with_the_last(self):
         terminal = self.open()
