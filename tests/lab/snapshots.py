@@ -151,7 +151,7 @@ def snapshot_of_every_state_of_a_server(lab):
     lab.out("node1", "python3", f"{tests}/fixtures/make_haproxy.py", folder)
     tables = glob.glob(f"{folder}/*.csv")
     assert len(tables) > 10, tables
-    done = lab.run("node1", "env", f"HOLTER_BUILDDIR={os.path.dirname(lab.holter)}", "python3", f"{tests}/compare_json.py", *tables)
+    done = lab.run("node1", "env", f"HOLTER_BUILDDIR={os.path.dirname(lab.holter)}", "python3", f"{tests}/oracles/compare_json.py", *tables)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
