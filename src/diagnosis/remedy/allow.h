@@ -13,6 +13,7 @@
 
 #include "model/remedy.h"
 
+struct problem;
 struct remedy_finder;
 
 /* Judges an action of the finder's current problem, whose root cause is `root`. */
