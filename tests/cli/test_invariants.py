@@ -25,6 +25,18 @@ LACKING = ("no node is left for another replica", "has insufficient")
 ENDING = ("crm_standby --delete", "crm_resource --clear", "crm_resource --meta", "crm_attribute --delete")
 
 
+def count_surplus(report):
+    """With bundles, the text omits the clone instances that Pacemaker creates for their guests and for permanently banned hosts."""
+    guests = {node["name"] for node in report["nodes"] if node["type"] == "bundle"}
+    surplus = 0
+    for clone in (r["id"] for r in report["resources"] if r["kind"] == "clone"):
+        instances = [r for r in report["resources"] if r["parent"] == clone]
+        banned = {ban["node"] for ban in report["bans"] if ban["resource"] == clone and ban["id"].startswith("rule-")}
+        if guests and len(instances) == len(report["nodes"]):
+            surplus += min(len(guests | banned), sum(r["role"] == "Stopped" and not r["failed"] for r in instances))
+    return surplus
+
+
 @unittest.skipUnless(cli_case.have_scheduler(), "there is no crm_simulate")
 class Invariants(cli_case.Case):
     def ask(self, cluster, *words):
@@ -91,8 +103,9 @@ class Invariants(cli_case.Case):
         # A failed instance is still on a node for Pacemaker; the text counts it only as failed.
         failed = len([r for r in instances if r not in carriers and r["failed"] and r["nodes"] and not r["last_known"]])
         running = counts["running"] - failed - len([r for r in carriers if r["nodes"] and not r["last_known"]])
+        total = counts["instances"] - len(carriers) - count_surplus(report)
         # Of what nobody watches it is known that it ran.
-        self.assertRegex(text, rf"\b{running} of {counts['instances'] - len(carriers)} instances (running|running when last monitored)")
+        self.assertRegex(text, rf"\b{running} of {total} instances (running|running when last monitored)")
         if report["problems"]:
             first = report["problems"][0]
             self.assertEqual(report["state"], first["severity"] if first["severity"] != "info" else "ok")
