@@ -69,7 +69,10 @@ bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *se
 
 bool roles_is_on_fallback(const struct cluster_service *s)
 {
-	return s->purpose == PURPOSE_FALLBACK && s->servers_serving == 0 && s->backups_ready > 0;
+	if (s->purpose != PURPOSE_FALLBACK || s->servers_serving > 0 || s->backups_ready == 0)
+		return false;
+	/* A health check that passes outweighs a guess from the backup's address. */
+	return s->purpose_basis == BASIS_DECLARED || s->servers_no_check >= s->backups_ready;
 }
 
 bool roles_are_known(const struct cluster_service *s)

@@ -314,6 +314,22 @@ static void a_sorry_page_does_not_serve_but_a_peer_does(void **state)
 	}
 }
 
+static void an_odd_backup_that_passes_its_check_is_no_outage(void **state)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "web", "a", "DOWN")->texts[HAP_ADDR] = "192.0.2.1:80";
+	struct hap_row *backup = builder_row(b, HAP_SERVER, "web", "b", "UP");
+	backup->texts[HAP_ADDR] = "127.0.0.1:8080";
+	backup->numbers[HAP_BCK] = 1;
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] = "http";
+	struct judged judged = judge_snapshot(builder_snapshot(b));
+	assert_int_equal(judged.cluster->services[0].purpose, PURPOSE_FALLBACK);
+	assert_int_equal(judged.problems->verdict, SEVERITY_WARNING);
+	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "only a backup server");
+	judged_done(&judged);
+}
+
 static void roles_and_sessions_on_a_standby_are_shown(void **state)
 {
 	struct building to = begin_site();
@@ -526,6 +542,7 @@ int main(void)
 		cmocka_unit_test(only_an_optional_backend_can_be_unused),
 		cmocka_unit_test(rules_show_how_requests_get_to_each_backend),
 		cmocka_unit_test(a_sorry_page_does_not_serve_but_a_peer_does),
+		cmocka_unit_test(an_odd_backup_that_passes_its_check_is_no_outage),
 		cmocka_unit_test(roles_and_sessions_on_a_standby_are_shown),
 		cmocka_unit_test(sentinel_is_started_and_a_dead_master_is_not),
 		cmocka_unit_test(a_replica_without_a_connection_is_no_standby),

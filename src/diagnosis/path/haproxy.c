@@ -281,8 +281,10 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
+	const bool do_backups_serve =
+		s->servers_serving == 0 && s->backups_ready > 0 && !roles_is_on_fallback(s);
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
-		if (roles_is_fallback(s, c->proxies[i].row))
+		if (roles_is_fallback(s, c->proxies[i].row) && !do_backups_serve)
 			continue;
 		/* A free slot of a server-template is no server. */
 		if (!has_servers_up || !hap_has_no_address(c->proxies[i].row))
