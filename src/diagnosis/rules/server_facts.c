@@ -60,8 +60,10 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
 	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
+	const struct cluster_service *service =
+		proxy->service == 0 ? NULL : &ctx->cluster->services[proxy->service - 1];
 	const struct profile *profile =
-		proxy->service == 0 ? NULL : ctx->cluster->services[proxy->service - 1].profile;
+		service == NULL || service->is_http ? NULL : service->profile;
 	/* A database does not speak HTTP on its own port. */
 	if (service_check_address(proxy, ctx->scratch) == NULL &&
 	    (profile_has(profile, PROFILE_SINGLE_WRITER) || profile_has(profile, PROFILE_DATABASE)))
