@@ -21,7 +21,8 @@ STOPS_WINDOW_S = 10800  # as in model/units/stops.h
 HEARTBEAT_TICKS = 4
 # What listening_read() needs. The rest of haproxy.cfg may have secrets, and stays on the node.
 CONF_LINE = re.compile(r"\s*(global|defaults|frontend|backend|listen|peers|resolvers|ring|bind|mode|default_backend|timeout|server|default-server"
-                       r"|(tcp|http)-check\s+expect)\b.*|\s*(option\s+httpchk|http-check\s+send)(\s+(meth|uri|[A-Z]+)\b)*(\s+/[^\s?]*)?")
+                       r"|(tcp|http)-check\s+expect)\b.*|\s*(option\s+httpchk|http-check\s+send)(\s+(meth|uri|[A-Z]+)\b)*(\s+/[^\s?]*)?"
+                       r"|\s*(use_backend\s+\S+(\s+(if|unless)\b)?|filter\s+spoe|(tcp|http)-\S+\s+(\S+\s+)?lua\.)")
 
 
 def read(path: str, limit: int = 4 << 20) -> str:
@@ -77,7 +78,7 @@ def owner_of(pid: str) -> Facts:
     ancestor = pid
     while ancestor not in ("", "0", "1"):
         if status(ancestor, "Name") == "conmon":
-            return container_of(ancestor)
+            return container_of(ancestor) if status(ancestor, "Uid") == "0" else {}  # any user can choose any name
         ancestor = status(ancestor, "PPid")
     unit = find(r":/system\.slice/([^/\n]+\.service)$", read(f"/proc/{pid}/cgroup"))
     if unit in ("pacemaker.service", "pacemaker_remote.service"):

@@ -52,6 +52,7 @@ static void services_end_item(struct services_build *b)
 }
 
 #define REASON_SIZE 400
+#define LINE_SIZE   1000
 
 /* Keeps the last line of the highest rank. */
 static void services_read_logged(struct services_build *b, struct node_service *item,
@@ -67,6 +68,10 @@ static void services_read_logged(struct services_build *b, struct node_service *
 static void services_read_fact(struct services_build *b, struct node_service *item, const char *key,
 			       char *value)
 {
+	char clean[LINE_SIZE];
+	/* node_script.py does not mask secrets. */
+	if (strcmp(key, "line") == 0)
+		value = text_one_line(value, strlen(value), clean, sizeof(clean));
 	for (size_t i = 0; i < WORDS_COUNT; i++) {
 		if (strcmp(services_lists[i], key) == 0 && b->words[i].count < WORDS_MAX)
 			VEC_PUSH(&b->words[i], const char *, arena_strdup(b->arena, value));

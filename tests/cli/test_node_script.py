@@ -4,6 +4,7 @@
 """The script for nodes without holter's package. The campaign runs it on real ones, with --node-package=no."""
 
 import runpy
+from unittest import mock
 
 from cli_case import SOURCE, Case, main
 
@@ -26,6 +27,17 @@ class NodeScript(Case):
                  "http-check send hdr Authorization hush", "tcp-check expect string role:master")
         self.assertEqual([match.group() for match in map(SCRIPT["CONF_LINE"].match, lines) if match],
                          ["listen redis", "option httpchk GET /up", "http-check send", "tcp-check expect string role:master"])
+
+    def test_each_route_to_a_backend_is_kept_without_its_condition(self):
+        lines = ("use_backend api if { hdr(key) hush }", "use_backend %[path,map(/etc/paths)]", "filter spoe config hush", "http-request lua.route hush")
+        self.assertEqual([match.group() for match in map(SCRIPT["CONF_LINE"].match, lines) if match],
+                         ["use_backend api if", "use_backend %[path,map(/etc/paths)]", "filter spoe", "http-request lua."])
+
+    def test_a_rootless_container_is_not_taken_for_the_one_of_root(self):
+        for uid, container in (0, "web"), (1000, None):
+            files = {"/proc/7/status": f"Name:\tconmon\nUid:\t{uid}\n", "/proc/7/cmdline": "conmon\0-n\0web\0"}
+            with mock.patch.dict(SCRIPT["owner_of"].__globals__, read=lambda path: files.get(path, "")):
+                self.assertEqual(SCRIPT["owner_of"]("7").get("container"), container)
 
 
 if __name__ == "__main__":
