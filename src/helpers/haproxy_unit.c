@@ -118,6 +118,7 @@ static void haproxy_unit_add(const char *shown, struct arena *arena, struct vec 
 	if (suffix == NULL || !owner_is_name(id))
 		return;
 	*suffix = '\0';
+	const char *user = haproxy_unit_property(shown, "\nUser=", arena);
 	struct haproxy_unit unit = {
 		.name = id,
 		.environment = haproxy_unit_environment(shown, arena),
@@ -126,6 +127,7 @@ static void haproxy_unit_add(const char *shown, struct arena *arena, struct vec 
 			haproxy_unit_number(shown, "\nStateChangeTimestampMonotonic=", arena) /
 			1000,
 		.is_enabled = strstr(shown, "\nUnitFileState=enabled") != NULL,
+		.is_root = *user == '\0' || text_is_choice("root|0", user),
 		.has_failed = strstr(shown, "\nResult=success") == NULL,
 	};
 	if (haproxy_unit_number(shown, "\nExecMainCode=", arena) > CLD_EXITED)
@@ -167,7 +169,7 @@ void haproxy_unit_list(struct arena *arena, struct vec *out)
 		arena_strdup(arena,
 			     "systemctl show "
 			     "--property=Id,ExecStart,Environment,EnvironmentFiles,MainPID,Result,"
-			     "ExecMainCode,ExecMainStatus,UnitFileState,"
+			     "ExecMainCode,ExecMainStatus,UnitFileState,User,"
 			     "StateChangeTimestampMonotonic -- haproxy.service *haproxy*.service"),
 		" ", &argv);
 	haproxy_unit_add_local_names(&argv, arena);

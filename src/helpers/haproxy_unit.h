@@ -20,6 +20,7 @@ struct haproxy_unit {
 	int64_t pid; /* of its main process; 0: none */
 	int64_t changed_ms; /* of its state, monotonic; 0: not since it was loaded */
 	bool is_enabled;
+	bool is_root; /* it has no other User= */
 	bool has_failed;
 	int64_t signal; /* that ended its main process; 0: none did */
 };

@@ -239,6 +239,11 @@ static const struct daemon_process *network_answer_find_master(const struct netw
 
 static struct daemon_process network_answer_unit_start(const struct haproxy_unit *unit)
 {
+	/* Its user may own the environment file, and variables can make HAProxy load code. */
+	if (!unit->is_root)
+		return (struct daemon_process){ .root = "",
+						.files = unit->files,
+						.files_basis = BASIS_INFERRED };
 	return (struct daemon_process){ .root = "",
 					.files = unit->files,
 					.files_basis = BASIS_OBSERVED,
@@ -351,7 +356,7 @@ static void network_answer_load_haproxy(struct network_watch *w,
 
 /* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
  * that has our files is checked by our program. Root takes other files than the default only
- * from a unit, or from a HAProxy that is running as root. */
+ * from a unit or a HAProxy that runs as root. */
 static void network_answer_check_haproxy(struct network_watch *w,
 					 const struct daemon_process *master, struct arena *arena)
 {

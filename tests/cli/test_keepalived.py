@@ -287,6 +287,8 @@ class Pair(cli_case.Case):
         self.assertIn("systemctl restart -- edge.service", self.holter("do", "haproxy-restart", "lb1", "--preview"))
         self.on("lb1", "echo ' nonsense' >>/etc/haproxy/more/api.cfg")
         self.assertIn("more/api.cfg:2", self.report("lb1"))
+        self.write("shown", UNITS + "User=haproxy\n")
+        self.assertIn("conf-unchecked", self.report("lb1"))
 
     @unittest.skipUnless(POSTGRESQL and shutil.which("openssl"), "PostgreSQL or openssl is not installed")
     def test_a_probe_uses_tls_if_postgresql_demands_it(self):
