@@ -23,7 +23,7 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 
-/* Each host takes a connection and a process. */
+/* Each host takes a connection and a process. Those with a HAProxy have this limit to themselves. */
 #define HOSTS_MAX 16
 
 /* How long a single reading waits for a login, and then for the helper, which may listen for
@@ -55,6 +55,8 @@ struct network_hosts {
 	struct poller_options outer;
 	struct arena *arena;
 	struct vec hosts; /* struct watched_host */
+	size_t balancer_count; /* of those, the ones that were added for a HAProxy */
+	struct vec unwatched; /* const char *: the source names of HAProxy hosts beyond the limit */
 	bool started;
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
@@ -185,6 +187,7 @@ static void network_hosts_free(void *user)
 	}
 	section_unref(all->silence);
 	vec_done(&all->hosts);
+	vec_done(&all->unwatched);
 	arena_free(all->arena);
 	free(all);
 }
@@ -273,7 +276,7 @@ static void network_hosts_start(void *user)
 
 /* Adds a host unless it is watched already. `login` NULL: this host. */
 static struct watched_host *network_hosts_add_login(struct network_hosts *all, const char *name,
-						    const char *login)
+						    const char *login, bool is_balancer)
 {
 	struct error err;
 	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
@@ -284,9 +287,17 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 			return NULL;
 	}
 	/* A demo or a past has no hosts. */
-	if (all->hosts.count >= HOSTS_MAX || all->cluster->services != NULL ||
-	    all->cluster->network_count > 0 || (login == NULL && all->helper == NULL))
+	if (all->cluster->services != NULL || all->cluster->network_count > 0 ||
+	    (login == NULL && all->helper == NULL))
 		return NULL;
+	if (!is_balancer && all->hosts.count >= HOSTS_MAX)
+		return NULL;
+	const char *source_name = arena_printf(all->arena, NETWORK_PREFIX "%s", name);
+	if (all->balancer_count == HOSTS_MAX) {
+		VEC_PUSH(&all->unwatched, const char *, source_name);
+		return NULL;
+	}
+	all->balancer_count += is_balancer;
 
 	const char **hosts = arena_array(all->arena, 1, sizeof(*hosts));
 	hosts[0] = arena_strdup(all->arena, login);
@@ -294,7 +305,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	host->source = (struct source){
 		.kind = login == NULL ? SOURCE_LOCAL : SOURCE_SSH,
 		.section = SECTION_NETWORK,
-		.name = arena_printf(all->arena, NETWORK_PREFIX "%s", name),
+		.name = source_name,
 		.spec = text_or(hosts[0], "local"),
 		.hosts = login == NULL ? NULL : hosts,
 		.host_count = login != NULL,
@@ -331,7 +342,8 @@ void network_hosts_add(struct network_hosts *all, const struct source *source)
 	    (source->kind != SOURCE_UNIX && source->kind != SOURCE_SSH) ||
 	    strchr(source->target, '\n') != NULL)
 		return;
-	struct watched_host *host = network_hosts_add_login(all, source->instance, source->host);
+	struct watched_host *host =
+		network_hosts_add_login(all, source->instance, source->host, true);
 	if (host == NULL && source->surveyed)
 		host = network_hosts_take_over(all, source->host);
 	if (host == NULL)
@@ -349,7 +361,7 @@ static void network_hosts_add_list(struct network_hosts *all, const char *const 
 {
 	for (size_t i = 0; i < count; i++) {
 		struct watched_host *host =
-			network_hosts_add_login(all, host_name(logins[i]), logins[i]);
+			network_hosts_add_login(all, host_name(logins[i]), logins[i], false);
 		if (host == NULL)
 			continue;
 		host->source.gate = all->polling.gate;
@@ -363,7 +375,8 @@ static void network_hosts_add_nodes(struct network_hosts *all)
 	struct utsname here;
 	all->has_nodes = true;
 	if (all->here && uname(&here) == 0) {
-		struct watched_host *host = network_hosts_add_login(all, here.nodename, NULL);
+		struct watched_host *host =
+			network_hosts_add_login(all, here.nodename, NULL, false);
 		if (host != NULL)
 			host->awaited = all->polling.once;
 	}
@@ -457,6 +470,8 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 	const struct network_hosts *all = user;
 	VEC_FOREACH (const struct watched_host, host, &all->hosts)
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
+	VEC_FOREACH (const char *const, name, &all->unwatched)
+		snapshot_add_network(snapshot, *name, NULL, NULL);
 }
 
 const struct follow_up_kind network_hosts_follow_up = {

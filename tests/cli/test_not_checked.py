@@ -4,6 +4,7 @@
 """An OK names the parts of the cluster that holter has no data of."""
 
 import json
+import os
 
 from cli_case import CSV, STATUS, Case, main, run
 
@@ -39,6 +40,13 @@ class NotChecked(Case):
         self.assertIn("(corosync not checked) |", run("check", haproxy, *self.sources(one)).stdout)
         self.assertIn("(corosync and 1 of 2 HAProxy instances not checked) |",
                       run("check", haproxy, *self.sources(one + resource("lb2", "systemd:haproxy@b"))).stdout)
+
+    def test_hosts_beyond_the_limit_are_counted(self):
+        os.chmod(self.write("ssh", "#!/bin/sh\nexit 255\n"), 0o755)
+        hosts = [f"--haproxy=lb{n}=ssh:lb{n}.invalid:/run/stats" for n in range(18)]
+        done = run("check", "--ignore=source-failed", f"--haproxy=saved=file:{self.write('stats.csv', CSV.replace('DOWN', 'UP'))}", *hosts,
+                   env={"PATH": self.folder.name})
+        self.assertIn("keepalived on lb0, lb1, lb2 and 15 more", done.stdout)
 
     def test_each_report_names_it(self):
         sources = self.sources(resource("lb", "systemd:haproxy"))
