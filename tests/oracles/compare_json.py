@@ -27,6 +27,8 @@ from readers import corosync, haproxy, pacemaker  # noqa: E402
 SEVERITIES = ["ok", "info", "unknown", "warning", "critical"]
 # What is not read from a document, by those who look at it.
 FRAME = {"name", "state", "demo", "labels", "sources", "problems", "rules_skipped", "users", "path", "applications"}
+# These are not listed as skipped where only HAProxy is monitored.
+PACEMAKER_RULES = {"node-pending-long", "resource-looping", "views-differ", "operation-pending-long", "node-loss-not-survived"}
 AT_ONCE = 40  # clusters in one run
 
 
@@ -61,6 +63,8 @@ def check_frame(cluster, name, section, good, unjudged):
     yield from differences({}, cluster["labels"], ".labels")
     problems, (codes, skipped) = cluster["problems"], rules()
     skipped = [code for code in codes if code in unjudged] + skipped
+    if section == haproxy.SECTION and good:
+        skipped = [code for code in skipped if code not in PACEMAKER_RULES]
     yield from differences(skipped, cluster["rules_skipped"], ".rules_skipped")
     worst = max((problem["severity"] for problem in problems), key=SEVERITIES.index, default="ok")
     if good:
