@@ -413,8 +413,9 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 		network_hosts_new(engine->settings, discovery->service_helper,
 				  engine_is_asked_here(discovery), &engine->poller_options);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
-	engine_add_follow_up(engine, &usage_follow_up,
-			     usage_new(engine->settings, &engine->poller_options.tap));
+	engine_add_follow_up(
+		engine, &usage_follow_up,
+		usage_new(engine->settings, &engine->poller_options.tap, !engine->options.brief));
 	struct probes *probes = probes_new(engine->settings, &engine->poller_options);
 	if (probes != NULL)
 		engine_add_follow_up(engine, &probes_follow_up, probes);

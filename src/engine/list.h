@@ -67,7 +67,8 @@ void certificate_ends_add(struct certificate_ends *ends, size_t index, const str
 /* Publishes the backends that have had neither a server nor a client, as a network document. */
 extern const struct follow_up_kind usage_follow_up;
 struct usage;
-struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap);
+struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap,
+			bool saves);
 
 /* Checks whether another HAProxy of this machine listens on the same port as one that is read, and notes that in the joiner's history. */
 extern const struct follow_up_kind rivals_follow_up;

@@ -26,7 +26,7 @@
 struct usage {
 	struct arena *arena;
 	struct document_hook tap;
-	const char *path; /* NULL: there is no state directory */
+	const char *path; /* NULL: nothing is saved */
 	struct map served; /* the backends that have had a server */
 	struct bytes lines; /* the same, as in the file */
 	struct map failed; /* the backends in which a server has been DOWN */
@@ -69,7 +69,8 @@ static void usage_save(struct usage *usage)
 		log_debug("cannot save the backends in use: %s", err.text);
 }
 
-struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap)
+struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap,
+			bool saves)
 {
 	struct usage *usage = xcalloc(1, sizeof(*usage));
 	struct error err;
@@ -80,6 +81,8 @@ struct usage *usage_new(const struct cluster_settings *cluster, const struct doc
 		usage->path =
 			state_path("backends-", cluster_settings_name(cluster), usage->arena, &err);
 	usage_load(usage);
+	if (!saves)
+		usage->path = NULL;
 	return usage;
 }
 
