@@ -33,7 +33,7 @@ SETTINGS = (("set-meta data priority 7", 'name="priority"'), ("set-operation dat
             ("set-property batch-limit 4", 'name="batch-limit"'), ("set-attribute n1 room 9", 'name="room"'), ("delete-constraint home", 'id="home"'))
 # An ssh that also stands in for the helper of the host.
 NETWORK_HELPER = f"""#!/bin/sh
-case $* in *holter-service-ask*network*) ;; *) exec {promises.SOURCE}/tests/support/bin/ssh "$@" ;; esac
+case $* in *HOLTER_SCRIPT=*) exit 127 ;; *holter-service-ask*network*) ;; *) exec {promises.SOURCE}/tests/support/bin/ssh "$@" ;; esac
 echo "$@" >>"$LAB/asked"
 wc -c <{promises.FIXTURES}/network/document
 cat {promises.FIXTURES}/network/document

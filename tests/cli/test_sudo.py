@@ -27,6 +27,8 @@ exec "$@"
 SUDO_THAT_HELPS = """#!/bin/sh
 [ "$1" = -n ] || exit 9
 shift
+# This helper wants root while another test runs a HAProxy, and would ask forever.
+case $* in *holter-service-ask*) exit 1 ;; esac
 [ "$1" != -l ] && [ "$2" != --probe ] || exit 0
 case $1 in */holter-root-*) PATH=$PATH:${1%/*} && shift ;; esac
 printf '%s\\n' "$*" >>"$LAB/sudo"
