@@ -436,12 +436,13 @@ static void words_for_another_host_are_read_by_two_shells(void **state)
 
 static void a_command_line_has_no_word_that_a_shell_or_terminal_would_run(void **state)
 {
+	static const char *const words[] = { "ls", "/srv" };
 	struct arena *arena = arena_new();
 	assert_string_equal(SHELL_COMMAND(arena, "ls", "a; b"), "ls 'a; b'");
-	assert_string_equal(SHELL_COMMAND(arena, "ssh", "n1", "ls", "/srv"), "ssh n1 ls /srv");
+	assert_string_equal(shell_command_on(arena, "n1", words, 2), "ssh n1 ls /srv");
 	assert_null(SHELL_COMMAND(arena, "ls", "\x1b[2J"));
 	assert_null(SHELL_COMMAND(arena, "ls", NULL));
-	assert_null(SHELL_COMMAND(arena, "ssh", "-oProxyCommand=id", "ls"));
+	assert_null(shell_command_on(arena, "-oProxyCommand=id", words, 2));
 	arena_free(arena);
 }
 
