@@ -47,7 +47,7 @@ cibadmin*)
     write "$tool" "$@"
     exit
     ;;
-stonith_admin*--history* | ping*) exit 1 ;;
+stonith_admin*--history* | ping* | "corosync-cmapctl totem."*) exit 1 ;;
 drbdsetup*) exec cat "$LAB/drbd-$STAND_IN_HOST" ;;
 crm_attribute*--name=standby* | crm_resource*--ban* | crm_resource*--clear*) write "$tool" "$@" ;; # that is configuration, and no next state has it
 esac

@@ -14,7 +14,7 @@ import xml.etree.ElementTree as ET
 from cli_case import SOURCE, main
 
 OCF_ROOT = "/usr/lib/ocf"
-CLUSTER_NAMES = {"node", "resource", "clone", "agent", "unit", "parameter", "sender"}
+CLUSTER_NAMES = {"node", "resource", "clone", "agent", "unit", "parameter", "sender", "bundle-log"}
 CLONE_OPTIONS = {"clone-max", "clone-node-max", "globally-unique", "notify", "promotable", "promoted-max"}
 # Names in advice that look like parameters, but belong to the service or to Pacemaker.
 OF_OTHERS = set("""application_name max_replication_slots pg_ctl pg_hba primary_conninfo read_only recovery_target_timeline wal_level

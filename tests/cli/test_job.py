@@ -158,8 +158,8 @@ class OfTheConfiguration(Do):
             self.put("epoch", "2")
             self.put("kept", kept)
             written = '$([ "$(cat "$LAB/epoch")" = 2 ] || cat "$LAB/kept")'
-            # The other is there when every node has had the time to get the state that was written.
-            script = CIBADMIN.replace("case $1 in\n", 'case $1 in\n--create) (sleep 3; echo 3 >"$LAB/epoch") >/dev/null 2>&1 & ;;\n')
+            # The other takes the job as soon as its state was written.
+            script = CIBADMIN.replace("case $1 in\n", 'case $1 in\n--create) echo 3 >"$LAB/epoch" ;;\n')
             self.put("bin/cibadmin", script.replace("<crm_config/>", f"<crm_config>{written}</crm_config>"), 0o755)
             result = self.do("release", "--yes")
             self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
