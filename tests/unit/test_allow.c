@@ -184,12 +184,33 @@ static void an_own_ban_of_a_database_is_cleared_unless_that_starts_it(void **sta
 	arena_free(arena);
 }
 
+static void a_node_that_connects_a_guest_is_not_cleaned_up_unattended(void **state)
+{
+	struct arena *arena = arena_new();
+	for (int connects = 0; connects <= 1; connects++) {
+		struct builder *b = builder_members("oak", "elm", NULL);
+		builder_node(b, "db-0", "db-0", PCMK_NODE_BUNDLE)->container = "db-podman-0";
+		struct pcmk_resource *r =
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "db-0", "ocf:pacemaker:remote");
+		builder_run(b, r, PCMK_ROLE_STARTED, connects ? "oak" : "elm");
+		struct cluster *cluster = builder_join(b, NULL, 0);
+		struct problem standby = { .id = PROBLEM_NODE_STANDBY };
+		remedy_add(&standby.steps, arena, REMEDY_DO(arena, DO_NODE_CLEANUP, "oak"));
+		assert_remedy(cluster, standby,
+			      connects ? "node-cleanup oak (stops)"
+				       : "node-cleanup oak (unattended)");
+		cluster_free(cluster);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_what_is_known_to_hold_no_data_is_restarted),
 		cmocka_unit_test(only_what_has_crashed_or_hangs_is_restarted),
 		cmocka_unit_test(an_own_ban_of_a_database_is_cleared_unless_that_starts_it),
+		cmocka_unit_test(a_node_that_connects_a_guest_is_not_cleaned_up_unattended),
 		cmocka_unit_test(a_planned_outage_is_ended_only_on_request),
 		cmocka_unit_test(a_replica_is_promoted_before_a_crashed_redis_primary_returns),
 	};

@@ -148,9 +148,25 @@ static bool find_is_start_safe(const struct cluster *c)
 	       !same_text(policy, "ignore");
 }
 
+/* Whether one of these resources is a guest's connection that runs on `node` (NULL: on any). */
+static bool find_has_guest(const struct cluster *c, size_t first, size_t end, const char *node)
+{
+	for (size_t i = first; i < end; i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		const struct cluster_node *guest =
+			r->id == NULL ? NULL : cluster_node_find(c, r->id);
+		if (guest != NULL && guest->pcmk != NULL && guest->pcmk->container != NULL &&
+		    pcmk_is_running(r) && (node == NULL || pcmk_is_on(r, node)))
+			return true;
+	}
+	return false;
+}
+
 /* Whether a step may re-probe the connection of a running guest node, which gets it fenced. */
 static bool find_reprobes_guest(const struct cluster *c, const struct remedy_step *step)
 {
+	if (step->action == DO_NODE_CLEANUP)
+		return find_has_guest(c, 0, c->resource_count, step->node);
 	if (step->action != DO_CLEANUP && step->action != DO_REFRESH)
 		return false;
 	const size_t resource = cluster_resource_first(c, step->target);
@@ -159,15 +175,7 @@ static bool find_reprobes_guest(const struct cluster *c, const struct remedy_ste
 	const size_t unit = pcmk_unit(c->pacemaker, resource);
 	if (c->resources[unit].pcmk->kind == PCMK_CLONE)
 		return false;
-	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++) {
-		const struct pcmk_resource *r = c->resources[i].pcmk;
-		const struct cluster_node *guest =
-			r->id == NULL ? NULL : cluster_node_find(c, r->id);
-		if (guest != NULL && guest->pcmk != NULL && guest->pcmk->container != NULL &&
-		    pcmk_is_running(r) && (step->node == NULL || pcmk_is_on(r, step->node)))
-			return true;
-	}
-	return false;
+	return find_has_guest(c, unit, pcmk_subtree_end(c->pacemaker, unit), step->node);
 }
 
 static void find_assess_act(struct remedy_finder *f, const struct problem *root,
