@@ -306,6 +306,15 @@ class Roots(Verdicts):
         self.assertIn("web is down", report)
         self.assertNotIn("not allowed", report)
 
+    def test_nor_is_an_offline_node_that_lacks_a_permanent_attribute(self):
+        rule = ('<rsc_location id="l" rsc="web" resource-discovery="exclusive"><rule id="r" score="0">'
+                '<expression id="e" attribute="web-role" operation="eq" value="true"/></rule></rsc_location>')
+        own = ('uname="n1"><instance_attributes id="t"><nvpair id="t1" name="web-role" value="true"/>'
+               '<nvpair id="t2" name="standby" value="on"/></instance_attributes></node>')
+        nodes = state(1) + state(2, in_ccm="false", crmd="offline", join="down", expected="down")
+        report = " ".join(self.advise(cib(nodes, WEB, rule).replace('uname="n1"/>', own)).split())
+        self.assertRegex(report, "web is down: n1 is in standby(?![;,])")
+
     def test_a_missing_instance_names_the_attribute_that_its_node_lacks(self):
         bundle = '<bundle id="webs"><podman image="web" replicas="2"/></bundle>'
         kind = 'class="ocf" provider="heartbeat" type="podman"'

@@ -234,6 +234,19 @@ static const struct cib_expression *locations_find_opt_in(const struct cib_const
 	return same_text(e->operation, "eq") ? e : NULL;
 }
 
+/* Whether nodes opt in by a permanent attribute, which an offline node would have kept. */
+static bool locations_is_opt_in_permanent(const struct cluster *cluster,
+					  const struct cib_constraint *c)
+{
+	const struct cib_expression *e = locations_find_opt_in(c);
+	for (size_t i = 0; e != NULL && i < cluster->node_count; i++) {
+		const struct cluster_node *node = &cluster->nodes[i];
+		if (node->cib != NULL && cib_value(&node->cib->attributes, e->attribute) != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* An opt-in cluster runs a resource only where a constraint allows it. If a constraint has resource-discovery=exclusive, this is so in any
  * cluster, and only such constraints count. */
 bool find_not_let(const struct question *q, struct place *place)
@@ -253,7 +266,12 @@ bool find_not_let(const struct question *q, struct place *place)
 		int64_t score = 0;
 		if (claim->constraint->kind != CIB_LOCATION || value_is_promoted(claim->role))
 			continue;
-		bool names = locations_apply_to(cluster, claim, q->node, &score) != TRI_FALSE;
+		int8_t applies = locations_apply_to(cluster, claim, q->node, &score);
+		if (applies == TRI_UNKNOWN &&
+		    locations_is_opt_in_permanent(cluster, claim->constraint))
+			applies = placement_rule_holds(cluster, claim->constraint->rules, q->node,
+						       true);
+		const bool names = applies != TRI_FALSE;
 		let = let || (names && score >= 0);
 		const bool is_exclusive = value_same(claim->constraint->discovery, "exclusive");
 		if (!names && (is_exclusive || !exclusive))
