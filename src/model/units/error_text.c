@@ -134,6 +134,11 @@ static bool error_text_has_error_level(const char *line)
 
 enum error_rank error_text_rank(const char *line)
 {
+	/* Pacemaker logs whatever an agent prints on stderr behind these words. */
+	static const char relayed[] = "] error output [ ";
+	const char *at = strstr(line, relayed);
+	if (at != NULL)
+		line = at + strlen(relayed);
 	if (error_text_is_event(line) || error_text_is_routine(line))
 		return ERROR_RANK_NONE;
 	if (error_text_kind(line) != REASON_UNKNOWN)
