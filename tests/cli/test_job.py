@@ -157,9 +157,11 @@ class OfTheConfiguration(Do):
         for kept, said in (("", "it was stopped from elsewhere"), (other, "ann on n2 (process 7) has taken over the job")):
             self.put("epoch", "2")
             self.put("kept", kept)
-            written = '$([ "$(cat "$LAB/epoch")" = 2 ] || cat "$LAB/kept")'
-            # The other takes the job as soon as its state was written.
-            script = CIBADMIN.replace("case $1 in\n", 'case $1 in\n--create) echo 3 >"$LAB/epoch" ;;\n')
+            self.put("written")
+            written = '$(cat "$LAB/written")'
+            # The other takes the job at once. The epoch has the CIB read again when every node has had the time to get the state.
+            create = '--create) cp "$LAB/kept" "$LAB/written"; (sleep 3; echo 3 >"$LAB/epoch") >/dev/null 2>&1 & ;;'
+            script = CIBADMIN.replace("case $1 in\n", f"case $1 in\n{create}\n")
             self.put("bin/cibadmin", script.replace("<crm_config/>", f"<crm_config>{written}</crm_config>"), 0o755)
             result = self.do("release", "--yes")
             self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
