@@ -122,6 +122,7 @@ static void mariadb_judge(struct app *a)
 
 /* Keeps the name of MySQL, since both were one kind. */
 const struct application_kind mariadb_application = {
+	.agent = AGENT_MYSQL,
 	.name = "mysql",
 	.title = "MariaDB",
 	.types = "mariadb",
