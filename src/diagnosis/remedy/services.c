@@ -265,7 +265,7 @@ static bool services_is_mismatched(const struct faulty_server *server)
 {
 	const struct reason *reason = &server->reason;
 	if (reason->kind == REASON_NO_LISTENER)
-		return reason->unit->shares.count > 0 &&
+		return reason->unit != NULL && reason->unit->shares.count > 0 &&
 		       triage_fails_to_connect(server->proxy->row);
 	return reason->kind == REASON_BAD_CHECK;
 }
