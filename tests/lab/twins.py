@@ -107,12 +107,14 @@ def nothing_runs_in_a_twin_cluster(lab):
             shown = jump.run("status", "--host=prod1,node2", "--format=csv", "--table=sources", status=2)
             assert "host node2 is running Pacemaker in another cluster" in shown, shown
 
-            lab.run("node1", "crm_resource", "--move", "--resource=batch", "--node=node2")  # fails if it is there already
+            # A move's constraint would be a problem of its own, and could come first.
+            pin = '--xml-text=<rsc_location id="batch-on-node2" rsc="batch" node="node2" score="INFINITY"/>'
+            lab.out("node1", "cibadmin", "--create", "--scope=constraints", pin)
             lab.wait("resource batch node2", "stable")
             fail_batch(lab)
             check_next_step(jump, PARTIAL, r"no verified host for node2: node2 is running Pacemaker in another cluster")
             check_next_step(jump, OWN, r"│.*pacemaker-controld")
-            lab.out("node1", "crm_resource", "--clear", "--resource=batch")
+            lab.out("node1", "cibadmin", "--delete", "--scope=constraints", pin)
             lab.wait("stable")
             lab.out("node1", "crm_resource", "--cleanup", "--resource=batch")
             lab.wait("settled")
