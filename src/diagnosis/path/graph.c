@@ -133,13 +133,13 @@ static void graph_append_link(struct path *path, uint32_t from, struct path_link
 
 void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
-	graph_append_link(path, from, (struct path_link){ .to = to, .kind = kind });
+	graph_append_link(path, from, (struct path_link){ .to = to, .kind = (uint8_t)kind });
 }
 
 void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
 	graph_append_link(path, from,
-			  (struct path_link){ .to = to, .kind = kind, .inferred = true });
+			  (struct path_link){ .to = to, .kind = (uint8_t)kind, .inferred = true });
 }
 
 /* A state, and the link that leads to its cause. */
