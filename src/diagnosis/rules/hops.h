@@ -14,9 +14,9 @@
 /* A set of problem codes, as a string of bytes. */
 #define CODES(...) ((const uint8_t[]){ __VA_ARGS__, PROBLEM_NONE })
 
-static inline bool hops_is_among(const uint8_t *codes, uint8_t code)
+static inline bool hops_is_among(const uint8_t *codes, uint32_t code)
 {
-	return strchr((const char *)codes, code) != NULL;
+	return strchr((const char *)codes, (int)code) != NULL;
 }
 
 /* Members for such sets. */

@@ -156,7 +156,7 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 		return false;
 	struct hop *hop = path_hop(ctx->path, service);
 	if (!is_outlier)
-		hop->losing = severity_worse(hop->losing, p->severity);
+		hop->losing = (uint8_t)severity_worse(hop->losing, p->severity);
 	if (p->about.kind == THING_SERVER)
 		return service_path_mark_server(ctx->path, service, p->about.name,
 						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
@@ -359,7 +359,7 @@ static void service_path_mark_failing(struct path *path)
 			continue;
 		if (path_hop(path, hop->via)->kind != HOP_ROUTE ||
 		    path_hop(path, hop->root)->fault == FAULT_SUSPENDED)
-			hop->losing = severity_worse(
+			hop->losing = (uint8_t)severity_worse(
 				hop->losing, hop->probable ? SEVERITY_WARNING : SEVERITY_CRITICAL);
 	}
 }

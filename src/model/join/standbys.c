@@ -219,7 +219,7 @@ static void standbys_find_by_role(const struct standbys *all, struct cluster_ser
 	SERVER_FOREACH (server, all->join, s) {
 		if (roles_declines(s, server->row) &&
 		    !roles_is_detached(all->join->cluster, server))
-			server->standby = standbys_judge_role(all, s, server, &overlaps);
+			server->standby = (uint8_t)standbys_judge_role(all, s, server, &overlaps);
 		else if (standbys_is_taking_role(s, server->row))
 			server->standby = STANDBY_ASSUMED;
 	}
