@@ -587,6 +587,18 @@ static enum watch_news pacemaker_news(const char *data, size_t len, struct error
 	return WATCH_LOST;
 }
 
+/* If pacemakerd outlives the CIB manager, crm_mon exits with 0 and has the error in its XML. */
+static enum fetch_failure pacemaker_classify_frame(const char *data, size_t len)
+{
+	static const char *const stopped[] = { "ot connected", "<crm-mon-disconnected",
+					       "cluster is not available", NULL };
+	for (const char *const *words = stopped; *words != NULL; words++) {
+		if (memmem(data, len, *words, strlen(*words)) != NULL)
+			return FAILURE_NOT_RUNNING;
+	}
+	return FAILURE_OTHER;
+}
+
 const struct collector pacemaker_collector = {
 	.name = "pacemaker",
 	.section = SECTION_PACEMAKER,
@@ -601,6 +613,7 @@ const struct collector pacemaker_collector = {
 	.parse_beside = pacemaker_beside,
 	.parse_end = pacemaker_end,
 	.next_dialect = pacemaker_next_dialect,
+	.classify_frame = pacemaker_classify_frame,
 	.has_single = pacemaker_has_single,
 	.has_quick = pacemaker_has_quick,
 	.complete = pacemaker_complete,

@@ -4,6 +4,8 @@
 #include "engine/fetch.h"
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -29,6 +31,8 @@ struct fetch {
 	struct io_job *job;
 	struct document *document;
 	struct bytes text; /* of the document, where the tap wants it */
+	char head[2048]; /* the start of the output, which may be an error document */
+	size_t head_len;
 	int64_t begun_mono_ms;
 };
 
@@ -65,7 +69,11 @@ static enum fetch_failure fetch_classify(const struct fetch *fetch)
 	for (size_t i = fetch->request_at; i-- > 0 && failure == FAILURE_OTHER;)
 		failure =
 			collector_classify(fetch->source, &fetch->requests[i], &fetch->outcomes[i]);
-	return failure;
+	if (failure != FAILURE_OTHER || fetch->source->kind == SOURCE_FILE ||
+	    fetch->collector->classify_frame == NULL)
+		return failure;
+	/* Like a helper, a tool can report a failure in its output alone. */
+	return fetch->collector->classify_frame(fetch->head, fetch->head_len);
 }
 
 /* Tells the end, when nothing of it is left. */
@@ -127,6 +135,9 @@ static bool on_data(void *user, const char *data, size_t len)
 {
 	struct fetch *fetch = user;
 	struct error err;
+	const size_t kept = MIN(len, sizeof(fetch->head) - fetch->head_len);
+	memcpy(fetch->head + fetch->head_len, data, kept);
+	fetch->head_len += kept;
 	keep_text(fetch, data, len);
 	if (document_feed(fetch->document, data, len, &err))
 		return true;

@@ -344,6 +344,11 @@ class Pacemaker(Case):
         self.assertEqual(code, 3)
         self.assertEqual(cluster["sources"][0]["error"], "crm_mon reports: Could not connect to the CIB")
 
+    def test_a_lost_cib_with_exit_status_0_is_a_stopped_pacemaker(self):
+        _, cluster = self.snapshot(self.crm_mon("""echo '<pacemaker-result><status code="0" message="OK"><errors>
+            <error>Could not connect to the CIB: Transport endpoint is not connected</error></errors></status></pacemaker-result>'"""))
+        self.assertIn("pacemaker-not-running-here", [problem["code"] for problem in cluster["problems"]])
+
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
 class Demo(Case):
