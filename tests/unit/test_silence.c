@@ -115,6 +115,9 @@ static struct snapshot *read_site(const struct site *site)
 		source->status.state = site->state;
 		source->status.failure = FAILURE_LATE;
 		if (!site->has_last_reading) {
+			/* The builder keeps a HAProxy's name in its section. */
+			if (source->section_kind == SECTION_HAPROXY)
+				source->name = (1U << i) == HAPROXY_1 ? "haproxy:n1" : "haproxy:n2";
 			section_unref(source->section);
 			source->section = NULL;
 		}
