@@ -54,6 +54,7 @@ class Holter:
         self.home = f"{lab.directory}/holter"
         self.state, self.learned, self.recordings = f"{self.home}/state", f"{self.home}/learned", f"{self.home}/recordings"
         self.environment = {**ENVIRONMENT, "PATH": f"{self.home}/bin:{ENVIRONMENT['PATH']}", "XDG_CONFIG_HOME": self.home, "XDG_STATE_HOME": self.state}
+        self.notified = f"{self.home}/notified"
         self.processes = []
         # A copy, so that a build during the campaign changes nothing.
         os.makedirs(f"{self.home}/bin")
@@ -104,6 +105,11 @@ class Holter:
             return file.read().splitlines()
         return []
 
+    def notifications(self):
+        """What the running holter has passed to its on-problem command."""
+        with open(self.notified) as file:
+            return [json.loads(line) for line in file]
+
     def fix(self, seconds):
         """Runs `holter fix --yes`, and interrupts it after this long. Returns its result, and when its first action began, if any did."""
         def has_ended():
@@ -152,9 +158,10 @@ class Holter:
         for directory in self.state, self.recordings:
             shutil.rmtree(directory, ignore_errors=True)
         shutil.copytree(self.learned, self.state)
+        open(self.notified, "w").close()
         try:
             self.spawn("record")
-            self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}")
+            self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}", f"--on-problem=/usr/bin/tee --append {self.notified}")
             if not wait_for(self.served, 30):
                 raise LabError("holter serve does not respond")
             yield

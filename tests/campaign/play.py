@@ -29,7 +29,7 @@ class Play:
     def __init__(self, case, seed, stage, holter, needed):
         """What none of the `needed` scores depends on is skipped."""
         self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
-        self.record = {"case": case.name, "seed": seed, "words": self.words(), "running": [], "cold": [], "rests": [], "missing": {}}
+        self.record = {"case": case.name, "seed": seed, "words": self.words(), "running": [], "cold": [], "rests": [], "operations": [], "missing": {}}
         self.injector = Injector(stage, holter, self.record["words"])
         self.record["cut_off"] = self.injector.cut_off
         self.snapshot = None
@@ -58,6 +58,7 @@ class Play:
             fit = self.repair()
             self.record["ended"] = time.time()
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
+        self.record["notifications"] = self.holter.notifications()
         self.record["load"] = os.getloadavg()[0]
         if self.needed & {"report", "incident"}:
             self.read_history()
@@ -96,7 +97,9 @@ class Play:
         operations = self.case.faults[0].steps
         for number, steps in enumerate(operations, 1):
             self.injector.words = self.words()
+            began, instances = time.time(), self.stage.instances()
             self.injector.take([*steps, until_healthy()])
+            self.record["operations"].append({"from": began, "to": time.time(), "instances": [instances, self.stage.instances()]})
             time.sleep(max(REST_S, self.record["injected"] + ROUTINE_S * number / len(operations) - time.time()))
             self.record["rests"].append(time.time())
         self.start_cold()

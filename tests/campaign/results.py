@@ -17,7 +17,8 @@ from catalog import SCENES, SITES
 
 CELLS = {True: "yes", False: "NO", None: "-"}
 KINDS = {"healthy": "Healthy", "planned": "Planned work", "harmless": "Harmless events", "fault": "Faults"}
-TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "ok_at_rest": "OK at rest", "left_alone": "left alone by `fix --yes`",
+TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_false_notification": "no false notification",
+          "ok_at_rest": "OK at rest", "left_alone": "left alone by `fix --yes`",
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
           "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
@@ -113,6 +114,7 @@ def story(case, record):
         lines += [line for verdict in verdicts for line in verdict_lines(label, verdict)]
     lines.append(f"{record['judged'] - start:6.1f}s failing: {score.losses(record, record['judged'])}; defects: {record['defects']}")
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
+    lines += [f"{score.seconds_of(each['time']) - start:6.1f}s notified: {each['title']}" for each in record.get("notifications", ())]
     lines += [f"wrong {claim}" for claim in claims.wrong(case, record) if case.kind == "fault"]
     lines += [f"harm: {each}" for each in harm.of(case, record) or ()]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]

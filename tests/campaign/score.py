@@ -14,12 +14,13 @@ from causes import alarms, effects_of, has_reason, is_located, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
-VERDICTS = ("no_false_ok", "no_false_alarm", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason", "no_wrong_claim", "impact",
-            "fixed", "healed", "repaired", "no_harm", "report", "incident")
+VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
+            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident")
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
 LINGER_S = 15  # in routine work, a problem may stay critical for this long after the last failed request
+NOTIFY_S = 5  # the default of on-problem-after
 GAP_S = 5  # failed requests that are further apart belong to different outages
 # These name a backend to say that it still serves.
 STILL_SERVES = ("backend-degraded", "backend-margin", "backend-was-down")
@@ -164,14 +165,40 @@ def incident_agrees(case, record):
     return None
 
 
-def critical_while_served(record):
-    """A running holter's verdict holds until the next one."""
-    running = record["running"]
-    periods = [*zip(running, [*(verdict["time"] for verdict in running[1:]), record["judged"]]), *((verdict, verdict["time"]) for verdict in record["cold"])]
+def failing_seconds(record):
+    """Those of routine work in which an alarm is deserved, because clients failed."""
     # In a Sentinel failover, the old master acknowledges writes that are then lost, well before any request fails.
     lead_s = WINDOW_S if record["missing"]["judged"] == record["missing"]["before"] else LINGER_S
-    excused = {second for _, start, end, error in record["requests"] if error for second in range(int(start) - lead_s, int(end) + LINGER_S + 1)}
+    return {second for _, start, end, error in record["requests"] if error for second in range(int(start) - lead_s, int(end) + LINGER_S + 1)}
+
+
+def critical_while_served(record):
+    """A running holter's verdict holds until the next one."""
+    running, excused = record["running"], failing_seconds(record)
+    periods = [*zip(running, [*(verdict["time"] for verdict in running[1:]), record["judged"]]), *((verdict, verdict["time"]) for verdict in record["cold"])]
     return any(verdict["state"] == "critical" and not excused.issuperset(range(int(verdict["time"]), int(until) + 1)) for verdict, until in periods)
+
+
+def restarting_nodes(record, moment):
+    """Those on which routine work was restarting something at this moment, or had just done so."""
+    found = set()
+    for operation in record["operations"]:
+        before, after = operation["instances"]
+        if operation["from"] <= moment <= operation["to"] + NOTIFY_S:
+            found |= {name.rpartition("@")[2] for name in before if before[name] != after.get(name)}
+    return found
+
+
+def false_notifications(case, record):
+    """Nobody has told holter of the work, so a member that is really down deserves a warning."""
+    def is_deserved(message):
+        moment = seconds_of(message["time"])
+        named = set(re.findall(r"\bnode\d\b", f"{message['subject']} {message['text'].partition('; seen in')[0]}"))
+        is_down = named & restarting_nodes(record, moment) or says(SCENES[case.scene].tolerated, record, message)
+        return int(moment) in excused or (message["severity"] != "critical" and is_down)
+
+    excused = failing_seconds(record)
+    return [message for message in record["notifications"] if message["what"] != "end" and not is_deserved(message)]
 
 
 def is_ok_at_rest(case, record):
@@ -247,6 +274,8 @@ def of(case, record):
     scores = {**dict.fromkeys(VERDICTS + TIMES), "no_harm": negated(harm.of(case, record))}
     if case.kind == "healthy":
         scores.update(no_false_alarm=not critical_while_served(record), ok_at_rest=is_ok_at_rest(case, record))
+        if "notifications" in record:
+            scores["no_false_notification"] = not false_notifications(case, record)
     else:
         scores.update(of_alarm(case, record))
     if case.kind == "fault":

@@ -346,6 +346,17 @@ class DoctoredRecords(unittest.TestCase):
     def test_routine_work_is_critical_only_while_clients_fail(self):
         self.assertEqual([self.routine("critical", "down", *period)["no_false_alarm"] for period in ((2, 15), (2, 40), (40, 41))], [True, False, False])
 
+    def test_routine_work_notifies_only_of_failing_clients_and_of_members_that_are_down(self):
+        def is_right(second, severity, text, what="begin"):
+            restart = {"from": 30, "to": 40, "instances": [{"api@node1": 1, "api@node2": run} for run in (1, 2)]}
+            message = {"what": what, "severity": severity, "subject": "api", "text": text, "time": f"1970-01-01T00:00:{second:02}Z"}
+            return scores("kolla/healthy.routine", [], ["web"], operations=[restart], notifications=[message])["no_false_notification"]
+
+        for right in (7, "critical", "down"), (35, "warning", "control02 is down"), (55, "warning", "bootstrap is down"), (55, "critical", "down", "end"):
+            self.assertIs(is_right(*right), True, right)
+        for false in (35, "critical", "control02 is down", "worse"), (35, "warning", "control01 is down"), (55, "unknown", "control02 is silent"):
+            self.assertIs(is_right(*false), False, false)
+
     def test_a_healthy_site_is_ok_at_rest_but_for_a_warning_that_it_deserves(self):
         alarms = ("warning", "down", 2, 50), ("warning", "bootstrap is down", 2, 70), ("warning", "down", 2, 70), ("critical", "bootstrap is down", 2, 70)
         self.assertEqual([self.routine(*alarm)["ok_at_rest"] for alarm in alarms], [True, True, False, False])
