@@ -93,6 +93,17 @@ static void a_problem_has_messages_for_begin_worse_and_end(void **state)
 	done(&stage);
 }
 
+static void a_problem_that_becomes_informational_has_ended(void **state)
+{
+	struct stage stage = make_stage();
+	struct problem dead = wrong("n1", SEVERITY_WARNING);
+	struct problem standby = wrong("n1", SEVERITY_INFO);
+	assert_string_equal(pass(&stage, 30000, &dead, 1), "begin warning n1");
+	assert_string_equal(pass(&stage, 4000000, &standby, 1), "end warning n1");
+	assert_string_equal(pass(&stage, 30000, &dead, 1), "begin warning n1");
+	done(&stage);
+}
+
 static void effects_acknowledged_problems_and_infos_are_silent(void **state)
 {
 	struct stage stage = make_stage();
@@ -333,6 +344,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_problem_has_messages_for_begin_worse_and_end),
+		cmocka_unit_test(a_problem_that_becomes_informational_has_ended),
 		cmocka_unit_test(effects_acknowledged_problems_and_infos_are_silent),
 		cmocka_unit_test(a_problem_that_comes_and_goes_is_reported_once),
 		cmocka_unit_test(a_problem_of_short_appearances_is_reported),

@@ -160,10 +160,10 @@ static void notification_filter_update(const struct look *look,
 
 static void notification_filter_check(const struct look *look, const struct problem *problem)
 {
+	if (problem->severity < SEVERITY_UNKNOWN)
+		return;
 	struct notification_filter_problem *p = notification_filter_find(look->filter, problem);
-	bool silent = problem->cause != PROBLEM_NO_CAUSE ||
-		      problem->acked_until_ms > look->now_ms ||
-		      problem->severity < SEVERITY_UNKNOWN;
+	bool silent = problem->cause != PROBLEM_NO_CAUSE || problem->acked_until_ms > look->now_ms;
 	if (p == NULL && silent)
 		return;
 	if (p == NULL)

@@ -3,7 +3,7 @@
 
 /* Decides which messages about problems to send: one when a problem begins, one when it gets worse, one when it ends. There is none
  * for a problem that another one causes, that is acknowledged or that is only for information; but if the beginning of a problem was
- * reported, so is its end. Pure: time is an argument.
+ * reported, so is its end. One that becomes informational has ended. Pure: time is an argument.
  *
  * A change is reported when it has lasted for `settle_ms`. A problem that has come back must be gone for longer before its end is
  * reported: the first time 12 times, later 120 times as long. So a problem that comes and goes is reported once. */
