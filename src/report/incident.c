@@ -263,23 +263,21 @@ static const char *incident_command(struct paper *paper, const struct logins *lo
 /* The remaining task after a clue in a log. */
 struct follow_up {
 	bool is_due;
-	unsigned ends; /* 1 << enum timeline_kind: later events of the node that settle it */
+	uint64_t ends; /* 1 << enum timeline_kind: later events of the node that settle it */
 };
 
-#define ENDS(kind) (1U << TIMELINE_##kind)
-
 static const struct follow_up follow_ups[CLUE_KIND_COUNT] = {
-	[CLUE_STAYS] = { true, ENDS(PACEMAKER_STARTED) | ENDS(NODE_JOINED) },
-	[CLUE_DEVICE] = { true, ENDS(FENCED) | ENDS(NODE_JOINED) },
+	[CLUE_STAYS] = { true, KIND(PACEMAKER_STARTED) | KIND(NODE_JOINED) },
+	[CLUE_DEVICE] = { true, KIND(FENCED) | KIND(NODE_JOINED) },
 	[CLUE_TRIED] = { true, 0 },
 	[CLUE_SPLIT] = { true, 0 },
 };
 
 static bool incident_is_over(const struct timeline *t, const struct timeline_clue *clue,
-			     unsigned ends)
+			     uint64_t ends)
 {
 	for (size_t i = 0; i < t->count && ends != 0; i++) {
-		if ((ends & 1U << t->events[i].kind) != 0 && t->events[i].at_ms > clue->at_ms &&
+		if (KIND_IN(t->events[i].kind, ends) && t->events[i].at_ms > clue->at_ms &&
 		    same_text(t->events[i].node, clue->node))
 			return true;
 	}

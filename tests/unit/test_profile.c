@@ -471,28 +471,41 @@ static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 static void a_switchover_is_one_event(void **state)
 {
 	static const struct {
-		const char *letters; /* a before, a now, b now */
-		int64_t b_s;
+		const char *before; /* of a and b */
+		const char *now;
+		int64_t b_s; /* the age of b's state before; a's is 600s */
 		const char *text;
 	} changes[] = {
-		{ "U33", 600, NULL },    { "3U3", 7, "switchover from b, no primary for 7s" },
-		{ "3UU", 600, NULL },    { "U3U", 4, "switchover from a, both in rotation for 4s" },
-		{ "3U3", 900, NULL },    { "i3U", 2, NULL },
-		{ "3cU", 600, "L4CON" },
+		{ "U3", "33", 600, NULL },
+		{ "33", "U3", 7, "switchover from b, no primary for 7s" },
+		{ "3c", "Uc", 7, "switchover from b, no primary for 7s" },
+		{ "3U", "U3", 600, "switchover from b, no primary for less than 1s" },
+		{ "UU", "3U", 4, "switchover from a, two primaries for 4s" },
+		{ "3U", "UU", 600, "a and b" },
+		{ "cU", "UU", 600, "a and b" },
+		{ "UU", "U3", 4, "a is the only primary again" },
+		{ "33", "U3", 900, NULL },
+		{ "U3", "ii", 600, NULL },
+		{ "ii", "U3", 2, NULL },
 	};
 	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
 					   .purpose_basis = BASIS_OBSERVED };
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(changes); i++) {
-		const char *letters = changes[i].letters;
-		const struct hap_row before = aged_row("a", letters[0], 600);
-		const struct hap_row now[] = { aged_row("a", letters[1], 0),
-					       aged_row("b", letters[2], changes[i].b_s) };
-		const struct haproxy table = { .rows = now, .row_count = 2 };
-		struct role_change change;
-		assert_true(role_change_find(&s, &(struct role_rows){ &table, now, &before, 1 },
-					     arena, &change));
-		assert_int_equal(change.server != NULL, changes[i].text != NULL);
+		struct hap_row now[3] = { [2] = { .type = HAP_BACKEND, .state = HAP_STATE_UP } };
+		const struct haproxy table = { .rows = now, .row_count = 3 };
+		struct role_tally tally = { 0 };
+		for (size_t k = 0; k < 2; k++) {
+			const struct hap_row before =
+				aged_row(k == 0 ? "a" : "b", changes[i].before[k],
+					 k == 0 ? 600 : changes[i].b_s);
+			const char letter = changes[i].now[k];
+			now[k] = letter == changes[i].before[k] ? before
+								: aged_row(before.name, letter, 0);
+			role_change_tally(&tally, &s, &before, &now[k], 0);
+		}
+		const struct role_change change = role_change_conclude(&tally, &table, arena);
+		assert_int_equal(change.row != NULL, changes[i].text != NULL);
 		assert_mentions(change.text, changes[i].text);
 	}
 	arena_free(arena);

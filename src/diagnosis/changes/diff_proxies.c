@@ -20,6 +20,7 @@ struct diff_instance {
 	const struct hap_row **pairs; /* per row now: its row before, or NULL */
 	bool *found; /* per row before: it still exists */
 	struct process_signs signs;
+	struct role_tally tally; /* of the current backend */
 	bool reloaded;
 	bool another; /* of several processes another one has answered (nbproc): its counters are its own */
 	bool several; /* there are other instances, so a text names this one */
@@ -143,25 +144,39 @@ static struct event *diff_proxies_add(struct diff *d, const struct diff_instance
 	return event;
 }
 
-/* False if the row compares like that of any pool. */
-static bool diff_proxies_compare_role(struct diff *d, const struct diff_instance *in, size_t i)
+static void diff_proxies_add_role(struct diff *d, const struct diff_instance *in,
+				  struct role_change change)
 {
+	if (change.row == NULL || !diff_room(d))
+		return;
+	struct statement said = change_statement(change.kind, NULL);
+	said.why = change.text;
+	struct event *event =
+		diff_proxies_add(d, in, change.row, change_kind_severity(change.kind), said);
+	event->change = true;
+	event->is_switchover = change.kind == TIMELINE_SWITCHOVER;
+}
+
+/* False if the row compares like that of any pool. */
+static bool diff_proxies_compare_role(struct diff *d, struct diff_instance *in, size_t i)
+{
+	const struct hap_row *row = &in->now->rows[i];
 	/* A backend's row follows those of its servers. */
-	const bool is_backend = i > 0 && in->now->rows[i].type == HAP_BACKEND;
+	const bool is_backend = i > 0 && row->type == HAP_BACKEND;
 	const uint32_t service = d->now->proxies[in->first + i - is_backend].service;
-	const struct role_rows rows = { in->now, &in->now->rows[i], in->pairs[i],
-					(d->now->snapshot->wall_ms - d->before->snapshot->wall_ms) /
-						1000 };
-	struct role_change change;
-	if (service == 0 ||
-	    !role_change_find(&d->now->services[service - 1], &rows, d->arena, &change))
+	struct role_change change = { 0 };
+	if (service == 0)
 		return false;
-	if (change.server != NULL && diff_room(d)) {
-		struct statement said = change_statement(change.kind, NULL);
-		said.why = change.text;
-		diff_proxies_add(d, in, change.server, change_kind_severity(change.kind), said)
-			->change = true;
-	}
+	const struct cluster_service *s = &d->now->services[service - 1];
+	if (is_backend)
+		change = role_change_conclude(&in->tally, in->now, d->arena);
+	else
+		role_change_tally(&in->tally, s, in->pairs[i], row,
+				  (d->now->snapshot->wall_ms - d->before->snapshot->wall_ms) /
+					  1000);
+	if (change.row == NULL && !role_change_find(s, in->pairs[i], row, d->arena, &change))
+		return false;
+	diff_proxies_add_role(d, in, change);
 	return true;
 }
 

@@ -106,6 +106,8 @@ static const enum event_kind kinds[TIMELINE_KIND_COUNT + 1] = {
 	[TIMELINE_RAN_TWICE] = EVENT_RESOURCE,
 	[TIMELINE_CLIENTS_FAILED] = EVENT_PROXY,
 	[TIMELINE_SERVICE_DOWN] = EVENT_PROXY,
+	[TIMELINE_SWITCHOVER] = EVENT_PROXY,
+	[TIMELINE_TWO_PRIMARIES] = EVENT_PROXY,
 };
 
 enum event_kind event_kind_for(enum timeline_kind change)
@@ -370,8 +372,11 @@ static bool event_is_repeated(struct events *events, const struct event *event)
 	if (index == MAP_NONE)
 		return false;
 	const struct event *other = events_newest(events, index);
-	if (event->digest == 0 || other->digest != event->digest ||
-	    strcmp(other->place, event->place) == 0)
+	/* Each HAProxy measures a slightly different downtime. */
+	const bool is_same = event->is_switchover
+				     ? other->is_switchover
+				     : event->digest != 0 && other->digest == event->digest;
+	if (!is_same || strcmp(other->place, event->place) == 0)
 		return false;
 	struct event both = *other;
 	if (both.instance_count > 0 && event_add_instance(&both, event->place))
@@ -445,6 +450,16 @@ static bool event_merge_stop(struct events *events, struct event *event)
 	return true;
 }
 
+/* Drops the report that a backend had no primary, or two, once it proves to be a switchover. */
+static void event_merge_outage(struct events *events, const struct event *switchover)
+{
+	struct event backend = *switchover;
+	backend.subject[backend.owner_len] = '\0';
+	const size_t index = event_find_recent(events, &backend);
+	if (index != MAP_NONE && events_newest(events, index)->severity == SEVERITY_CRITICAL)
+		ring_remove(&events->ring, events->ring.count - 1 - index);
+}
+
 /* Reports once that a thing changes all the time. Only changes of HAProxy's servers get a lower severity from then on: a
  * node that is lost for the sixth time is lost. */
 static void event_check_flapping(struct events *events, struct event *event,
@@ -484,6 +499,8 @@ static void event_process(struct events *events, struct event event, struct hist
 			  int64_t now_ms)
 {
 	event.wall_ms = now_ms;
+	if (event.is_switchover)
+		event_merge_outage(events, &event);
 	if (event_is_repeated(events, &event))
 		return;
 	event_check_flapping(events, &event, history, now_ms);

@@ -60,6 +60,7 @@ struct event {
 	enum event_part part;
 	const char *word; /* of an event from logs: its kind in holter-events/1; else NULL */
 	bool is_incident; /* event_set_incident() was called */
+	bool is_switchover; /* it replaces the outage of its backend that it ends */
 	bool change; /* a change of state; too many of them are reported as flapping */
 	char subject[EVENT_SUBJECT_SIZE]; /* "ctl2", "nova_api/ctl2"; "" for the cluster */
 	/* If the subject is an instance or a server, the length of the resource or backend name that it

@@ -64,7 +64,10 @@ struct hap_row;
 	X(CLIENTS_FAILED, "clients-failed", SEVERITY_CRITICAL, "clients of", VERB_NONE, \
 	  "got errors") \
 	/* for a reason that only the service path shows */ \
-	X(SERVICE_DOWN, "service-down", SEVERITY_CRITICAL, "service", VERB_IS, "down")
+	X(SERVICE_DOWN, "service-down", SEVERITY_CRITICAL, "service", VERB_IS, "down") \
+	/* in a backend that selects a primary */ \
+	X(SWITCHOVER, "switchover", SEVERITY_WARNING, "server", VERB_IS, "now the primary") \
+	X(TWO_PRIMARIES, "two-primaries", SEVERITY_CRITICAL, "backend", VERB_HAS, "two primaries")
 
 #define X(id, ...) TIMELINE_##id,
 enum timeline_kind { TIMELINE_KINDS(X) TIMELINE_KIND_COUNT };

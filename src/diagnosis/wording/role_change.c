@@ -11,62 +11,22 @@
 /* After a reload, all standbys go down within this time. */
 #define FIRST_CHECKS_S 5
 
-enum role_state { STATE_OTHER, STATE_UNCHECKED, STATE_ACTIVE, STATE_STANDBY, STATE_FAILED };
+/* A backend's rows at one poll. */
+struct role_census {
+	const struct hap_row *backend;
+	const struct hap_row *primaries[2];
+	int count; /* of primaries */
+	const struct hap_row *former; /* of the other servers, the last to leave the rotation */
+};
 
-static enum role_state role_change_state(const struct cluster_service *s, const struct hap_row *row)
+static bool role_change_is_checked(const struct hap_row *row)
 {
-	if (row->state == HAP_STATE_UP)
-		return same_text(row->texts[HAP_CHECK_STATUS], "INI") ? STATE_UNCHECKED
-								      : STATE_ACTIVE;
-	if (row->state != HAP_STATE_DOWN)
-		return STATE_OTHER;
-	return roles_declines(s, row) || roles_passes(row) ? STATE_STANDBY : STATE_FAILED;
+	return row->state == HAP_STATE_UP || row->state == HAP_STATE_DOWN;
 }
 
-/* Of the other servers of the backend in this state, the last to enter it; or NULL. */
-static const struct hap_row *role_change_find_latest(const struct role_rows *rows,
-						     enum hap_state state)
+static bool role_change_is_standby(const struct cluster_service *s, const struct hap_row *row)
 {
-	const struct hap_row *end = rows->table->rows + rows->table->row_count;
-	const struct hap_row *latest = NULL;
-	const struct hap_row *row = rows->now;
-	while (row > rows->table->rows && row[-1].type == HAP_SERVER)
-		row--;
-	for (; row < end && row->type == HAP_SERVER; row++) {
-		if (row != rows->now && row->state == state &&
-		    (latest == NULL || row->numbers[HAP_LASTCHG] < latest->numbers[HAP_LASTCHG]))
-			latest = row;
-	}
-	return latest;
-}
-
-/* The later of its two changes completes a switchover. */
-static struct role_change role_change_find_switchover(const struct role_rows *rows,
-						      struct arena *arena)
-{
-	const struct role_change none = { 0 };
-	const bool is_promoted = rows->now->state == HAP_STATE_UP;
-	const struct hap_row *up = role_change_find_latest(rows, HAP_STATE_UP);
-	const struct hap_row *other =
-		is_promoted ? role_change_find_latest(rows, HAP_STATE_DOWN) : up;
-	if (other == NULL || (is_promoted && up != NULL))
-		return none;
-	const int64_t other_s = other->numbers[HAP_LASTCHG];
-	const int64_t gap_s = other_s - rows->now->numbers[HAP_LASTCHG];
-	/* If the other one was in its state first, this one has only returned to its old role. */
-	if (other_s < 0 || gap_s < (is_promoted ? 0 : 1) ||
-	    other_s + FIRST_CHECKS_S - rows->elapsed_s > rows->before->numbers[HAP_LASTCHG])
-		return none;
-	const char *gap = gap_s == 0 ? "less than 1s" : CLOCK_DURATION(clock_span_ms(gap_s));
-	if (is_promoted)
-		return (struct role_change){ rows->now, TIMELINE_SERVER_UP,
-					     arena_printf(arena,
-							  "switchover from %s, no primary for %s",
-							  other->name, gap) };
-	return (struct role_change){ other, TIMELINE_SERVER_UP,
-				     arena_printf(arena,
-						  "switchover from %s, both in rotation for %s",
-						  rows->now->name, gap) };
+	return row->state == HAP_STATE_DOWN && (roles_declines(s, row) || roles_passes(row));
 }
 
 bool role_change_applies(const struct cluster_service *s)
@@ -74,27 +34,148 @@ bool role_change_applies(const struct cluster_service *s)
 	return s->purpose == PURPOSE_UNUSED || roles_are_known(s);
 }
 
-bool role_change_find(const struct cluster_service *s, const struct role_rows *rows,
-		      struct arena *arena, struct role_change *out)
+bool role_change_find(const struct cluster_service *s, const struct hap_row *before,
+		      const struct hap_row *now, struct arena *arena, struct role_change *out)
 {
 	*out = (struct role_change){ 0 };
-	if (s == NULL || rows->before == NULL || !role_change_applies(s))
-		return false;
-	const enum role_state was = role_change_state(s, rows->before);
-	const enum role_state is = role_change_state(s, rows->now);
-	if (was == STATE_OTHER || is == STATE_OTHER)
+	if (s == NULL || before == NULL || !role_change_applies(s) ||
+	    !role_change_is_checked(before) || !role_change_is_checked(now))
 		return false;
 	if (s->purpose == PURPOSE_UNUSED)
 		return true;
-	if (rows->now->type != HAP_SERVER || (was == STATE_STANDBY) == (is == STATE_STANDBY))
+	const bool is_standby = role_change_is_standby(s, now);
+	if (now->type != HAP_SERVER || role_change_is_standby(s, before) == is_standby)
 		return false;
-	if (is == STATE_FAILED)
-		*out = (struct role_change){ rows->now, TIMELINE_SERVER_DOWN,
-					     change_check_words(rows->now, arena) };
-	else if (was == STATE_FAILED)
-		*out = (struct role_change){ rows->now, TIMELINE_SERVER_UP,
+	if (before->state != now->state)
+		return true;
+	if (is_standby)
+		*out = (struct role_change){ now, TIMELINE_SERVER_UP,
 					     "responding to its role check again" };
-	else if (s->purpose == PURPOSE_PRIMARY && (was == STATE_ACTIVE || is == STATE_ACTIVE))
-		*out = role_change_find_switchover(rows, arena);
+	else
+		*out = (struct role_change){ now, TIMELINE_SERVER_DOWN,
+					     change_check_words(now, arena) };
 	return true;
+}
+
+/* After a reload, each server is UP until its first check. */
+static bool role_change_is_untested(const struct hap_row *row)
+{
+	const char *status = row->texts[HAP_CHECK_STATUS];
+	return status == NULL || status[0] == '\0' || same_text(status, "INI");
+}
+
+static bool role_change_is_primary(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_UP && !role_change_is_untested(row) && roles_passes(row);
+}
+
+/* How long a server has been out of rotation. */
+static int64_t role_change_out_s(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_UP ? 0 : row->numbers[HAP_LASTCHG];
+}
+
+void role_change_tally(struct role_tally *tally, const struct cluster_service *s,
+		       const struct hap_row *before, const struct hap_row *now, int64_t elapsed_s)
+{
+	if (s == NULL || before == NULL || s->purpose != PURPOSE_PRIMARY || !roles_are_known(s) ||
+	    role_change_is_primary(before) == role_change_is_primary(now))
+		return;
+	const int64_t age_s = before->numbers[HAP_LASTCHG];
+	struct role_turn turn = { now, age_s < 0 ? -1 : age_s + elapsed_s };
+	tally->service = s;
+	if (role_change_is_primary(before)) {
+		tally->demoted = turn;
+		tally->gain--;
+		return;
+	}
+	/* It has only passed its first check, or missed a few. */
+	if (before->state == HAP_STATE_UP)
+		turn.former_s = -1;
+	tally->promoted = turn;
+	tally->gain++;
+}
+
+static struct role_census role_change_count(const struct haproxy *table, const struct hap_row *row)
+{
+	const struct hap_row *end = table->rows + table->row_count;
+	struct role_census census = { 0 };
+	while (row > table->rows && row[-1].type == HAP_SERVER)
+		row--;
+	for (; row < end && row->type == HAP_SERVER; row++) {
+		if (role_change_is_primary(row))
+			census.primaries[census.count++ > 0] = row;
+		else if (census.former == NULL ||
+			 role_change_out_s(row) < role_change_out_s(census.former))
+			census.former = row;
+	}
+	if (row < end && row->type == HAP_BACKEND)
+		census.backend = row;
+	return census;
+}
+
+static struct role_change role_change_switchover(const struct hap_row *from,
+						 const struct hap_row *to, const char *meanwhile,
+						 int64_t seconds, struct arena *arena)
+{
+	const char *span = seconds <= 0 ? "less than 1s" : CLOCK_DURATION(clock_span_ms(seconds));
+	return (struct role_change){ to, TIMELINE_SWITCHOVER,
+				     arena_printf(arena, "switchover from %s, %s for %s",
+						  from->name, meanwhile, span) };
+}
+
+/* The backend had several primaries. If the newer one remains, that was a switchover. */
+static struct role_change role_change_end_overlap(const struct role_census *census,
+						  struct role_turn demoted, struct arena *arena)
+{
+	const struct hap_row *primary = census->primaries[0];
+	if (census->backend->state == HAP_STATE_DOWN)
+		return (struct role_change){ 0 };
+	if (primary == NULL || role_change_is_untested(demoted.server))
+		return (struct role_change){ census->backend, TIMELINE_BACKEND_UP, NULL };
+	const int64_t up_s = primary->numbers[HAP_LASTCHG];
+	if (up_s + FIRST_CHECKS_S <= demoted.former_s)
+		return role_change_switchover(demoted.server, primary, "two primaries",
+					      up_s - role_change_out_s(demoted.server), arena);
+	return (struct role_change){ census->backend, TIMELINE_BACKEND_UP,
+				     arena_printf(arena, "%s is the only primary again",
+						  primary->name) };
+}
+
+/* The backend has a primary again. If no other had the role in between, it has only returned. */
+static struct role_change role_change_end_gap(const struct hap_row *former,
+					      struct role_turn promoted, struct arena *arena)
+{
+	const int64_t out_s = former == NULL ? -1 : role_change_out_s(former);
+	if (out_s < 0 || out_s + FIRST_CHECKS_S > promoted.former_s)
+		return (struct role_change){ 0 };
+	return role_change_switchover(former, promoted.server, "no primary",
+				      out_s - promoted.server->numbers[HAP_LASTCHG], arena);
+}
+
+struct role_change role_change_conclude(struct role_tally *tally, const struct haproxy *table,
+					struct arena *arena)
+{
+	const struct role_change none = { 0 };
+	const struct role_tally turns = *tally;
+	const struct hap_row *demoted = turns.demoted.server;
+	*tally = (struct role_tally){ 0 };
+	if (turns.service == NULL)
+		return none;
+	const struct role_census now =
+		role_change_count(table, demoted != NULL ? demoted : turns.promoted.server);
+	const bool had_several = now.count - turns.gain > 1;
+	if (now.backend == NULL || (now.count > 1 && had_several))
+		return none;
+	if (now.count > 1 && turns.service->purpose_basis >= BASIS_OBSERVED)
+		return (struct role_change){ now.backend, TIMELINE_TWO_PRIMARIES,
+					     arena_printf(arena, "%s and %s",
+							  now.primaries[0]->name,
+							  now.primaries[1]->name) };
+	if (had_several && demoted != NULL)
+		return role_change_end_overlap(&now, turns.demoted, arena);
+	if (now.count == 1 && turns.promoted.server != NULL)
+		return role_change_end_gap(demoted != NULL ? demoted : now.former, turns.promoted,
+					   arena);
+	return none;
 }

@@ -15,15 +15,8 @@ struct arena;
 struct cluster_service;
 struct haproxy;
 
-struct role_rows {
-	const struct haproxy *table;
-	const struct hap_row *now; /* in `table` */
-	const struct hap_row *before;
-	int64_t elapsed_s;
-};
-
 struct role_change {
-	const struct hap_row *server; /* NULL: there is no event */
+	const struct hap_row *row; /* of a server or a backend; NULL: there is no event */
 	enum timeline_kind kind;
 	const char *text; /* or NULL */
 };
@@ -31,6 +24,25 @@ struct role_change {
 /* Whether role_change_find() applies to this backend. */
 bool role_change_applies(const struct cluster_service *s);
 
-/* False if the rows compare as those of any pool. `s` may be NULL. */
-bool role_change_find(const struct cluster_service *s, const struct role_rows *rows,
-		      struct arena *arena, struct role_change *out);
+/* Compares one row. False if it compares like that of any pool. `s` and `before` may be NULL. */
+bool role_change_find(const struct cluster_service *s, const struct hap_row *before,
+		      const struct hap_row *now, struct arena *arena, struct role_change *out);
+
+/* The servers of one backend that became or ceased to be a primary between two polls. */
+struct role_tally {
+	const struct cluster_service *service; /* NULL: there are none */
+	int gain; /* in the number of primaries */
+	struct role_turn {
+		const struct hap_row *server; /* or NULL */
+		int64_t former_s; /* how long ago its former state began; -1: unknown */
+	} promoted, demoted;
+};
+
+/* Notes a row's change. `elapsed_s` is the age of `before`. `s` and `before` may be NULL. */
+void role_change_tally(struct role_tally *tally, const struct cluster_service *s,
+		       const struct hap_row *before, const struct hap_row *now, int64_t elapsed_s);
+
+/* What the tally amounts to: a switchover, a second primary, or the end of that. Clears the tally.
+ * `table` has its rows. */
+struct role_change role_change_conclude(struct role_tally *tally, const struct haproxy *table,
+					struct arena *arena);

@@ -43,6 +43,7 @@ static const char *fold_words(enum timeline_kind kind)
 		[TIMELINE_LINK_UP] = "links up, reported by",
 		[TIMELINE_SERVER_DOWN] = "servers down, reported by HAProxy on",
 		[TIMELINE_SERVER_UP] = "servers up, reported by HAProxy on",
+		[TIMELINE_TWO_PRIMARIES] = "backends with two primaries, reported by HAProxy on",
 		[TIMELINE_BACKEND_DOWN] = "backends down, reported by HAProxy on",
 	};
 	return words[kind];
@@ -52,7 +53,7 @@ static const char *fold_words(enum timeline_kind kind)
 static bool fold_is_seen_by_several(enum timeline_kind kind)
 {
 	return KIND_IN(kind, KIND(SERVER_DOWN) | KIND(SERVER_UP) | KIND(BACKEND_DOWN) |
-				     KIND(LINK_DOWN) | KIND(LINK_UP));
+				     KIND(TWO_PRIMARIES) | KIND(LINK_DOWN) | KIND(LINK_UP));
 }
 
 static bool fold_is_same(const struct group *group, const struct timeline_event *event)

@@ -74,6 +74,7 @@ enum severity incident_event_severity(const struct timeline_event *event)
 static int incident_rank(const struct timeline_event *event)
 {
 	switch (event->kind) {
+	case TIMELINE_TWO_PRIMARIES:
 	case TIMELINE_RAN_TWICE: return 10;
 	case TIMELINE_NODE_LOST: return 9;
 	case TIMELINE_QUORUM_LOST: return 8;
@@ -226,7 +227,7 @@ static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 
 /* The last event of these kinds, and with these traits, from a few seconds before a time until `later_ms` after it; or TIMELINE_NO_CAUSE. */
 static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_t later_ms,
-				 unsigned kinds, unsigned traits)
+				 uint64_t kinds, unsigned traits)
 {
 	size_t found = TIMELINE_NO_CAUSE;
 	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
@@ -398,7 +399,8 @@ static bool incident_is_of_node(const struct timeline_event *event)
 
 static bool incident_is_of_proxy(const struct timeline_event *event)
 {
-	return event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_UP;
+	return (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_UP) ||
+	       KIND_IN(event->kind, KINDS_ROLES);
 }
 
 /* Whether an event is about the service that is down, or about its backend or one of its servers: their checks fail later. */

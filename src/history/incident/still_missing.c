@@ -28,6 +28,13 @@ struct change {
 	bool away;
 };
 
+/* Whether one HAProxy reports a part of a switchover that another has already seen complete. */
+static bool still_missing_is_late(const struct timeline *t, const struct timeline_event *event)
+{
+	return event->cause < (size_t)(event - t->events) &&
+	       t->events[event->cause].kind == TIMELINE_SWITCHOVER;
+}
+
 static struct change still_missing_change(const struct walk *w, const struct timeline_event *event)
 {
 	const char *node = text_or(event->node, "");
@@ -47,6 +54,13 @@ static struct change still_missing_change(const struct walk *w, const struct tim
 	case TIMELINE_LINK_UP:
 		return (struct change){ arena_printf(w->arena, "%s %s", node, event->subject),
 					KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(LINK_DOWN)) };
+	case TIMELINE_TWO_PRIMARIES:
+	case TIMELINE_SWITCHOVER:
+	case TIMELINE_BACKEND_DOWN:
+	case TIMELINE_BACKEND_UP:
+		return (struct change){ arena_printf(w->arena, "/%s", event->backend),
+					event->kind == TIMELINE_TWO_PRIMARIES &&
+						!still_missing_is_late(w->timeline, event) };
 	default: return (struct change){ NULL, false };
 	}
 }

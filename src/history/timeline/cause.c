@@ -30,6 +30,11 @@
 /* Fencing is retried for this long. */
 #define FENCING_MS ((int64_t)10 * 60 * 1000)
 
+/* A backend that has no primary for longer, or two, had more than a switchover. */
+#define SWITCHOVER_MS 30000
+/* HAProxys see the same change this far apart. */
+#define CHECKS_MS 5000
+
 /* How many events back the failure of a server is searched. */
 #define LOOKED_AT_MAX 5000
 /* If decisions are unknown, actions of one decision are no further apart than this. */
@@ -58,6 +63,8 @@ struct finder {
 	size_t *later;
 	size_t *above; /* … its cause, or a cause of that; itself if it has none */
 	size_t *earlier_in_backend; /* … the event before it of its backend or one of its servers */
+	size_t *switchover; /* … the switchover of its backend that it is part of */
+	struct map backend_states; /* by backend: its last event of KINDS_OF_BACKENDS */
 	/* Events that can take a server down are chained by cause_suspect_key(). */
 	size_t *next_suspect;
 	struct map first_suspects; /* by that key: the first one that is not too old */
@@ -98,7 +105,7 @@ static size_t cause_find_near(const struct finder *f, size_t at, enum timeline_k
 	return TIMELINE_NO_CAUSE;
 }
 
-static size_t cause_find_before(const struct finder *f, size_t at, unsigned kinds, const char *node,
+static size_t cause_find_before(const struct finder *f, size_t at, uint64_t kinds, const char *node,
 				int64_t within_ms)
 {
 	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= within_ms;) {
@@ -263,7 +270,22 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 		    same_text(before->node, event->node))
 			return i;
 	}
-	return TIMELINE_NO_CAUSE;
+	return f->switchover[at];
+}
+
+#define KINDS_OF_BACKENDS (KIND(BACKEND_DOWN) | KIND(BACKEND_UP) | KINDS_ROLES)
+
+/* The event that left the backend in the state that this one ends or confirms: without a primary,
+ * or with two. If another HAProxy has just seen the same end, that has the same cause. */
+static size_t cause_find_backend_state(const struct finder *f, size_t at, uint64_t kinds)
+{
+	const size_t last = map_get(&f->backend_states, f->events[at].backend);
+	if (last == MAP_NONE || KIND_IN(f->events[last].kind, kinds))
+		return last;
+	const size_t cause = f->events[last].cause;
+	if (f->events[at].at_ms - f->events[last].at_ms > CHECKS_MS || cause == TIMELINE_NO_CAUSE)
+		return TIMELINE_NO_CAUSE;
+	return KIND_IN(f->events[cause].kind, kinds) ? cause : TIMELINE_NO_CAUSE;
 }
 
 /* Requests fail until HAProxy notices that a node is lost, or that a server of their backend is down. */
@@ -280,7 +302,7 @@ static size_t cause_find_failed_requests(const struct finder *f, size_t at)
 		    cause_is_behind(event->subject, near->backend))
 			server = i;
 	}
-	return server;
+	return server != TIMELINE_NO_CAUSE ? server : f->switchover[at];
 }
 
 /* Links go down a moment before the cluster notices the loss of a node: those to the node, and its own if it is cut off. */
@@ -540,8 +562,8 @@ static size_t cause_find_node_change(const struct finder *f, size_t at)
 static size_t cause_find_absence(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	size_t last =
-		cause_find_before(f, at, KINDS_GONE | 1U << event->kind, event->node, BOOT_MS);
+	size_t last = cause_find_before(f, at, KINDS_GONE | UINT64_C(1) << event->kind, event->node,
+					BOOT_MS);
 	bool is_gone = last != TIMELINE_NO_CAUSE && f->events[last].kind != event->kind;
 	return is_gone ? last : TIMELINE_NO_CAUSE;
 }
@@ -604,6 +626,13 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 	case TIMELINE_SERVER_DOWN: return cause_find_server(f, at);
 	case TIMELINE_SERVER_UP: return cause_find_server_down(f, at);
 	case TIMELINE_BACKEND_DOWN: return cause_find_backend(f, at);
+	case TIMELINE_SWITCHOVER:
+		return cause_find_backend_state(f, at, KIND(BACKEND_DOWN) | KIND(TWO_PRIMARIES));
+	case TIMELINE_TWO_PRIMARIES:
+	case TIMELINE_BACKEND_UP:
+		if (f->switchover[at] != TIMELINE_NO_CAUSE)
+			return f->switchover[at];
+		return cause_find_backend_state(f, at, KIND(TWO_PRIMARIES));
 	case TIMELINE_CLIENTS_FAILED: return cause_find_failed_requests(f, at);
 	case TIMELINE_LINK_DOWN:
 		cause = cause_find_link(f, at);
@@ -675,11 +704,42 @@ static void cause_link_servers(struct finder *f)
 	}
 }
 
+/* A switchover is known only at its end, so most of its parts precede it. */
+static void cause_link_switchovers(struct finder *f)
+{
+	f->switchover = xcalloc(f->count + 1, sizeof(*f->switchover));
+	for (size_t i = 0; i < f->count; i++) {
+		const int64_t at_ms = f->events[i].at_ms;
+		size_t k = f->earlier_in_backend[i];
+		const size_t last = k == MAP_NONE ? TIMELINE_NO_CAUSE : f->switchover[k];
+		f->switchover[i] = TIMELINE_NO_CAUSE;
+		if (last != TIMELINE_NO_CAUSE && at_ms - f->events[last].at_ms <= CHECKS_MS)
+			f->switchover[i] = last;
+		if (f->events[i].kind != TIMELINE_SWITCHOVER)
+			continue;
+		f->switchover[i] = i;
+		for (; k != MAP_NONE && f->switchover[k] == TIMELINE_NO_CAUSE &&
+		       at_ms - f->events[k].at_ms <= SWITCHOVER_MS;
+		     k = f->earlier_in_backend[k])
+			f->switchover[k] = i;
+	}
+}
+
+/* A switchover may follow the return of its backend by a moment, and still ends the outage. */
+static void cause_note_backend_state(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	if (KIND_IN(event->kind, KINDS_OF_BACKENDS) && event->backend != NULL &&
+	    (event->kind != TIMELINE_BACKEND_UP || f->switchover[at] == TIMELINE_NO_CAUSE))
+		map_set(&f->backend_states, event->backend, at);
+}
+
 void cause_find(struct timeline_event *events, size_t count)
 {
 	struct finder f = { .events = events, .count = count, .quorum_lost = TIMELINE_NO_CAUSE };
 	cause_link_resources(&f);
 	cause_link_servers(&f);
+	cause_link_switchovers(&f);
 	for (size_t i = 0; i < count; i++) {
 		size_t cause = cause_find_of_event(&f, i);
 		if (KIND_IN(events[i].kind, KINDS_OF_TRIGGERS))
@@ -690,6 +750,7 @@ void cause_find(struct timeline_event *events, size_t count)
 		if (cause_is_action(events[i].kind) && events[i].decision != NULL &&
 		    events[i].cause != TIMELINE_NO_CAUSE)
 			map_set(&f.decided, events[i].decision, i);
+		cause_note_backend_state(&f, i);
 		if (events[i].kind == TIMELINE_QUORUM_LOST)
 			f.quorum_lost = i;
 		if (KIND_IN(events[i].kind, KIND(NODE_LOST) | KIND(NODE_JOINED)) &&
@@ -699,6 +760,8 @@ void cause_find(struct timeline_event *events, size_t count)
 	map_done(&f.decided);
 	map_done(&f.presence);
 	map_done(&f.first_suspects);
+	map_done(&f.backend_states);
+	free(f.switchover);
 	free(f.next_suspect);
 	free(f.earlier_in_backend);
 	free(f.earlier);

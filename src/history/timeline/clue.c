@@ -19,7 +19,7 @@
 
 static const struct {
 	const char *name;
-	unsigned explains; /* 1 << enum timeline_kind */
+	uint64_t explains; /* 1 << enum timeline_kind */
 } rows[] = {
 #define X(id, name, explains, lasts_ms) { name, explains },
 	CLUE_KINDS(X)

@@ -24,10 +24,11 @@ struct log_quote {
 };
 
 /* Sets of kinds of events: KIND(START) | KIND(STOP). */
-#define KIND(id)             (1U << TIMELINE_##id)
+#define KIND(id)             (UINT64_C(1) << TIMELINE_##id)
 #define KINDS_LOSS           (KIND(NODE_LOST) | KIND(NODE_LEFT))
 #define KINDS_GONE           (KINDS_LOSS | KIND(FENCED))
-#define KIND_IN(kind, kinds) ((1U << (kind) & (kinds)) != 0)
+#define KINDS_ROLES          (KIND(SWITCHOVER) | KIND(TWO_PRIMARIES))
+#define KIND_IN(kind, kinds) ((UINT64_C(1) << (kind) & (kinds)) != 0)
 
 #define EXPLAINS_ATTEMPT (KIND(START) | KIND(FAILURE)) /* START: the reason of a failed one */
 #define EXPLAINS_FAILURE \
@@ -89,7 +90,7 @@ struct timeline_clue {
 	const char *resource;
 	const char *service; /* MESSAGE: the systemd unit that it is about, or NULL */
 	const char *fences; /* the node whose fencing an operator requests in this line, or NULL */
-	unsigned explains; /* MESSAGE: events, each as 1 << enum timeline_kind */
+	uint64_t explains; /* MESSAGE: events, each as 1 << enum timeline_kind */
 	const char *by; /* the node whose clock gave the time */
 	bool names_node; /* `text` has the node's name; other texts call it "it" */
 	uint32_t source; /* the document */

@@ -27,6 +27,7 @@ enum thing {
 	THING_DC,
 	THING_LINK,
 	THING_SERVER,
+	THING_PRIMARY,
 	THING_DAEMON,
 	THING_TWICE
 };
@@ -50,7 +51,9 @@ static enum thing drop_thing(enum timeline_kind kind)
 	case TIMELINE_SERVER_MAINTENANCE:
 	case TIMELINE_SERVER_DRAIN:
 	case TIMELINE_BACKEND_DOWN:
+	case TIMELINE_TWO_PRIMARIES:
 	case TIMELINE_BACKEND_UP: return THING_SERVER;
+	case TIMELINE_SWITCHOVER: return THING_PRIMARY;
 	default: return THING_NONE;
 	}
 }
@@ -76,6 +79,9 @@ static const char *drop_key(const struct sieve *sieve, enum thing thing,
 {
 	if (thing == THING_QUORUM || thing == THING_DC)
 		return thing == THING_DC ? "DC" : "quorum";
+	/* All HAProxys see the same switchover. */
+	if (thing == THING_PRIMARY)
+		return arena_printf(sieve->said->arena, "%d %s", (int)thing, event->backend);
 	return arena_printf(sieve->said->arena, "%d %s %s", (int)thing, text_or(event->node, ""),
 			    thing == THING_NODE || thing == THING_DAEMON ? "" : event->subject);
 }
@@ -106,7 +112,7 @@ static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
 		       !drop_is_gone_since(sieve, event->node, last);
 	if (thing == THING_NODE && event->kind != TIMELINE_NODE_JOINED)
 		return last->kind != TIMELINE_NODE_JOINED && event->at_ms - last->at_ms <= SIGHT_MS;
-	if (last->kind != event->kind)
+	if (last->kind != event->kind || !same_or_none(last->server, event->server))
 		return false;
 	if (thing == THING_TWICE)
 		return event->at_ms - last->at_ms <= AGAIN_MS;
@@ -129,7 +135,8 @@ static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
 static void drop_forget_backend(struct sieve *sieve, const struct timeline_event *server)
 {
 	struct timeline_event backend = *server;
-	if (server->kind != TIMELINE_SERVER_UP || same_text(server->backend, server->subject))
+	if (!KIND_IN(server->kind, KIND(SERVER_UP) | KIND(SWITCHOVER)) ||
+	    same_text(server->backend, server->subject))
 		return;
 	backend.subject = server->backend;
 	map_set(&sieve->lasts, drop_key(sieve, THING_SERVER, &backend), MAP_NONE);
@@ -145,6 +152,7 @@ void drop_repeated(const struct reported *said, struct vec *events)
 		enum thing thing = drop_thing(event.kind);
 		const char *name = thing == THING_NONE ? NULL : drop_key(&sieve, thing, &event);
 		size_t last = map_get(&sieve.lasts, name);
+		drop_forget_backend(&sieve, &event);
 		if (last != MAP_NONE &&
 		    drop_is_repetition(&sieve, thing, &sieve.events[last], &event)) {
 			sieve.events[last].source_count += event.source_count;
@@ -152,7 +160,6 @@ void drop_repeated(const struct reported *said, struct vec *events)
 		}
 		if (name != NULL)
 			map_set(&sieve.lasts, name, kept);
-		drop_forget_backend(&sieve, &event);
 		/* A warning is about a single daemon that was restarted: the node was there. */
 		bool started = event.kind == TIMELINE_PACEMAKER_STARTED &&
 			       event.severity < SEVERITY_WARNING;

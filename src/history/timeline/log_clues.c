@@ -549,11 +549,11 @@ static bool log_clues_is_program(struct log_piece program, const char *name)
 }
 
 /* Parses kinds of events: "node-lost failure". */
-static unsigned log_clues_parse_events(const char *words)
+static uint64_t log_clues_parse_events(const char *words)
 {
-	unsigned events = 0;
+	uint64_t events = 0;
 	for (enum timeline_kind kind = 0; kind < TIMELINE_KIND_COUNT; kind++)
-		events |= text_has_word(words, change_kind_name(kind)) ? 1U << kind : 0;
+		events |= text_has_word(words, change_kind_name(kind)) ? UINT64_C(1) << kind : 0;
 	return events;
 }
 

@@ -48,7 +48,7 @@ static int merge_compare_things(const struct reported_event *a, const struct rep
 	int y = (int)merge_class(b->kind);
 	if (x != y)
 		return x - y;
-	const unsigned of_cluster = KIND(QUORUM_LOST) | KIND(QUORUM_GAINED) | KIND(CONFIGURATION);
+	const uint64_t of_cluster = KIND(QUORUM_LOST) | KIND(QUORUM_GAINED) | KIND(CONFIGURATION);
 	int order = KIND_IN(a->kind, of_cluster) ? 0 : sorted_compare_names(a->node, b->node);
 	return order != 0 ? order : sorted_compare_names(a->subject, b->subject);
 }
@@ -208,7 +208,7 @@ static bool merge_is_of_node(enum timeline_kind kind)
 static bool merge_is_of_proxy(enum timeline_kind kind)
 {
 	return (kind >= TIMELINE_SERVER_DOWN && kind <= TIMELINE_BACKEND_UP) ||
-	       kind == TIMELINE_SERVER_REMOVED || kind == TIMELINE_SERVER_ADDED;
+	       KIND_IN(kind, KIND(SERVER_REMOVED) | KIND(SERVER_ADDED) | KINDS_ROLES);
 }
 
 /* HAProxy calls a server BACKEND/SERVER, and allows no slash in either name. */
@@ -222,7 +222,8 @@ static const char *merge_backend(struct reported *said, const struct reported_ev
 
 static const char *merge_server(const struct reported_event *e)
 {
-	if (!merge_is_of_proxy(e->kind) || KIND_IN(e->kind, KIND(BACKEND_DOWN) | KIND(BACKEND_UP)))
+	if (!merge_is_of_proxy(e->kind) ||
+	    KIND_IN(e->kind, KIND(BACKEND_DOWN) | KIND(BACKEND_UP) | KIND(TWO_PRIMARIES)))
 		return NULL;
 	const char *subject = text_or(e->subject, "");
 	const char *slash = strchr(subject, '/');

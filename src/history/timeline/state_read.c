@@ -574,23 +574,44 @@ static void state_read_add_missing(struct state_reader *r, const struct haproxy 
 	hap_finder_done(&finder);
 }
 
+/* Two states of one HAProxy. Their rows are compared in order, but some may be skipped. */
+struct row_comparison {
+	const struct haproxy *now;
+	const char *node;
+	int64_t elapsed_s; /* the age of the old rows */
+	struct role_tally tally;
+};
+
+static void state_read_add_role(const struct state_reader *r, struct role_change role,
+				const char *node)
+{
+	if (role.row != NULL)
+		state_read_add_proxy(r, role.row, role.kind, node)->text = role.text;
+}
+
+static void state_read_end_backend(const struct state_reader *r, struct row_comparison *rows)
+{
+	state_read_add_role(r, role_change_conclude(&rows->tally, rows->now, r->said->arena),
+			    rows->node);
+}
+
 /* `old` is NULL for a new row. */
-static void state_read_compare_row(const struct state_reader *r, const struct haproxy *table,
-				   const struct hap_row *old, const struct hap_row *row,
-				   const char *node)
+static void state_read_compare_row(const struct state_reader *r, struct row_comparison *rows,
+				   const struct hap_row *old, const struct hap_row *row)
 {
 	const struct cluster_service *service =
 		r->watcher == NULL ? NULL : r->watcher->find_roles(r->watcher->user, row->proxy);
-	const struct role_rows rows = { table, row, old, r->gap_ms / 1000 };
 	struct role_change role;
-	if (role_change_find(service, &rows, r->said->arena, &role)) {
-		if (role.server != NULL)
-			state_read_add_proxy(r, role.server, role.kind, node)->text = role.text;
+	if (service != rows->tally.service)
+		state_read_end_backend(r, rows);
+	role_change_tally(&rows->tally, service, old, row, rows->elapsed_s);
+	if (role_change_find(service, old, row, r->said->arena, &role)) {
+		state_read_add_role(r, role, rows->node);
 		return;
 	}
 	const struct row_change change = compare_row(old, row);
 	if (change.edit == ROW_NEW_STATE && change.kind != TIMELINE_KIND_COUNT)
-		state_read_add_row(r, row, change.kind, node);
+		state_read_add_row(r, row, change.kind, rows->node);
 }
 
 /* Returns how many rows both readings have. */
@@ -598,13 +619,15 @@ static size_t state_read_compare_rows(struct state_reader *r, const struct hapro
 				      const struct haproxy *now, const char *node)
 {
 	size_t known = 0;
+	struct row_comparison rows = { .now = now, .node = node, .elapsed_s = r->gap_ms / 1000 };
 	struct hap_finder finder = { .rows = before->rows, .count = before->row_count };
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		const struct hap_row *old = hap_find(&finder, row);
-		state_read_compare_row(r, now, old, row, node);
+		state_read_compare_row(r, &rows, old, row);
 		known += old != NULL;
 	}
+	state_read_end_backend(r, &rows);
 	hap_finder_done(&finder);
 	return known;
 }
@@ -770,10 +793,12 @@ bool state_reader_read_changes(struct state_reader *r, const struct past *past, 
 	if (r->watcher != NULL)
 		r->watcher->take_rows(r->watcher->user, source, last->section, &replaced);
 	state_read_advance(r, last, document, source, seen_ms);
-	const char *node = state_read_haproxy_node(last->section->data.haproxy, document);
+	/* The replaced rows have already been aged. */
+	struct row_comparison rows = { .now = last->section->data.haproxy };
+	rows.node = state_read_haproxy_node(rows.now, document);
 	VEC_FOREACH (const struct replaced_row, row, &replaced)
-		state_read_compare_row(r, last->section->data.haproxy, &row->before, row->now,
-				       node);
+		state_read_compare_row(r, &rows, &row->before, row->now);
+	state_read_end_backend(r, &rows);
 	vec_done(&replaced);
 	return true;
 }

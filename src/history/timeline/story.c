@@ -489,6 +489,17 @@ static void story_add_arrivals(struct story *s)
 	story_append(s, " joined the cluster");
 }
 
+static void story_add_switchover(struct story *s)
+{
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (e->kind != TIMELINE_SWITCHOVER)
+			continue;
+		story_add_clause(s, "%s took over after %s", e->server,
+				 STORY_SECONDS(e->at_ms - s->root->at_ms));
+		return;
+	}
+}
+
 static void story_add_return(struct story *s)
 {
 	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
@@ -592,10 +603,11 @@ static void story_add_effects(struct story *s)
 		story_add_fencing(s);
 		story_add_fates(s);
 	}
-	if (s->root->kind != TIMELINE_BACKEND_DOWN)
+	if (!KIND_IN(s->root->kind, KIND(BACKEND_DOWN) | KIND(SWITCHOVER)))
 		story_add_proxies(s, TIMELINE_BACKEND_DOWN);
 	if (s->root->kind != TIMELINE_SERVER_DOWN)
 		story_add_proxies(s, TIMELINE_SERVER_DOWN);
+	story_add_switchover(s);
 	story_add_return(s);
 	vec_done(&s->fates);
 	map_done(&s->fate_places);
