@@ -285,7 +285,7 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 		    node->pcmk->unclean != TRI_TRUE;
 	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
 	if (back || node == NULL)
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_RECOVERED);
 	p->said = (struct statement){ .name = rules_words(ctx, "fencing of ", f->target),
 				      .verb = VERB_HAS,
 				      .state = "failed",

@@ -38,7 +38,6 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 		rules_add_grow(ctx);
 	struct problem *problem = &ctx->items[ctx->count++];
 	*problem = (struct problem){
-		.severity = ctx->rule->severity,
 		.id = ctx->rule->id,
 		.about = about,
 		.code = problem_code_name(ctx->rule->id),
@@ -48,9 +47,9 @@ struct problem *rules_add_about(struct rule_context *ctx, const char *subject, s
 		.evidence = "",
 		.since_ms = -1,
 		.family = ctx->run.family,
-		.basis = ctx->rule->kind == PROBLEM_UNREAD ? BASIS_UNKNOWN : BASIS_OBSERVED,
 		.cause = PROBLEM_NO_CAUSE,
 	};
+	grade_begin(problem, ctx->rule);
 	if (ctx->families[problem->family].end == 0)
 		ctx->families[problem->family].first = (uint32_t)ctx->count - 1;
 	ctx->families[problem->family].end = (uint32_t)ctx->count;

@@ -223,7 +223,7 @@ void rule_connectivity_lost(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		if (!cut)
-			p->severity = SEVERITY_WARNING;
+			grade_note(p, GRADE_PARTIAL);
 		const char *attribute = applications_ping_attribute(ctx, a);
 		for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
 			if (applications_is_kept_off_by(ctx, ctx->resources.abnormal[k], attribute))

@@ -282,7 +282,7 @@ void rule_backend_down(struct rule_context *ctx)
 		p->evidence = server_facts_evidence(ctx, s->row);
 		const bool is_idle = service_path_is_served(ctx, s->subject);
 		if (is_idle) {
-			p->severity = SEVERITY_WARNING;
+			grade_note(p, GRADE_SERVED);
 			p->kind = PROBLEM_RISK;
 		}
 		backends_explain_down(ctx, s->row, p);

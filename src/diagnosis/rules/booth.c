@@ -87,7 +87,7 @@ static void booth_mark_passive(struct rule_context *ctx, size_t ticket)
 	}
 	for (size_t i = 0; i < ctx->count; i++) {
 		if (i == ticket || booth_is_effect(ctx, i, ticket))
-			ctx->items[i].severity = SEVERITY_INFO;
+			grade_note(&ctx->items[i], GRADE_HARMLESS);
 	}
 }
 

@@ -76,7 +76,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	if (source->status.state == FETCH_OK)
 		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
 	if (hop->suspected) {
-		p->basis = BASIS_INFERRED;
+		grade_set_basis(p, BASIS_INFERRED);
 		/* It may be only holter's connection, and a move would interrupt working services. */
 		p->said.why = rules_words(ctx, p->said.why, ", and holter cannot reach the host");
 		p->advice.then =
@@ -106,7 +106,6 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 				    : NULL;
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
 	p->said = path_statement(ctx->path, route->hop);
 	p->said.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
 	p->said.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");

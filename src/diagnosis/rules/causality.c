@@ -3,8 +3,6 @@
 
 #include "diagnosis/rules/causality.h"
 
-#include <sys/param.h>
-
 #include "base/attr.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
@@ -241,22 +239,6 @@ static const uint8_t reporters[FAULT_COUNT][CODES_MAX] = {
 	[FAULT_STANDBY] = { PROBLEM_NODE_STANDBY },
 };
 
-/* An inference is never critical, and a missing answer is never OK. */
-static enum severity causality_limit(const struct problem *p, enum severity severity)
-{
-	if (p->basis == BASIS_INFERRED)
-		return MIN(severity, SEVERITY_WARNING);
-	return p->basis == BASIS_UNKNOWN ? MAX(severity, SEVERITY_UNKNOWN) : severity;
-}
-
-static void causality_raise(struct rule_context *ctx, size_t problem, enum severity severity)
-{
-	for (; problem != PROBLEM_NO_CAUSE; problem = ctx->items[problem].cause) {
-		struct problem *p = &ctx->items[problem];
-		severity = p->severity = causality_limit(p, MAX(p->severity, severity));
-	}
-}
-
 static bool causality_fits(const struct rule_context *ctx, const struct problem *p, size_t cause,
 			   unsigned flags)
 {
@@ -272,11 +254,11 @@ static void causality_assign(struct rule_context *ctx, struct problem *p, size_t
 		return;
 	p->cause = cause;
 	if ((flags & RAISES) != 0) {
-		causality_raise(ctx, cause, p->severity);
+		grade_raise_for_effect(ctx->items, cause, p);
 		ctx->items[cause].over = ctx->items[cause].over && p->over;
 	}
 	if ((flags & CAPS) != 0)
-		p->severity = MIN(p->severity, ctx->items[cause].severity);
+		grade_cap_at_cause(p, &ctx->items[cause]);
 }
 
 /* Causes on related hops. */
@@ -354,8 +336,6 @@ static void causality_apply(struct rule_context *ctx, const struct causation *ro
 
 void causality_follow_relations(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->count; i++)
-		ctx->items[i].severity = causality_limit(&ctx->items[i], ctx->items[i].severity);
 	for (size_t i = 0; i < ARRAY_SIZE(causations); i++)
 		causality_apply(ctx, &causations[i]);
 }
@@ -413,7 +393,7 @@ static size_t causality_chain(struct rule_context *ctx, uint32_t from)
 	/* What waits for a ticket may run at another site. */
 	if (path_impact_is_outage(ctx->path, from) &&
 	    !rules_has_code(ctx, rules_root(ctx, last), PROBLEM_TICKET_NOT_GRANTED))
-		causality_raise(ctx, last, SEVERITY_CRITICAL);
+		grade_raise_for_outage(ctx->items, last);
 	return last;
 }
 

@@ -376,7 +376,6 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 						   NAMED_MAX, ctx->arena);
 	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
 						  NAMED_MAX, ctx->arena);
-	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,
@@ -526,7 +525,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 		ctx, "haproxy:%s: %s had %.1f sessions per second, and none for %s", s->instance,
 		s->backend, silence->rate, CLOCK_DURATION(clock_span_ms(silence->idle_s)));
 	p->since_ms = ctx->now_ms - clock_span_ms(silence->idle_s);
-	p->basis = BASIS_INFERRED; /* the load may just have ended */
+	grade_set_basis(p, BASIS_INFERRED); /* the load may just have ended */
 	return p;
 }
 

@@ -239,7 +239,7 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 {
 	if (c == NULL || c->expires.text == NULL)
 		return;
-	p->severity = SEVERITY_INFO;
+	grade_note(p, GRADE_HARMLESS);
 	if (c->expires.ms == CLOCK_UNKNOWN)
 		p->said.then = rules_words(ctx, "it expires at ", c->expires.text);
 	else
@@ -300,7 +300,7 @@ static void configuration_keep_vip_banned(struct rule_context *ctx, struct probl
 {
 	if (!vip_ban_protects(ctx->cluster, ban->resource, ban->node))
 		return;
-	p->severity = SEVERITY_INFO;
+	grade_note(p, GRADE_HARMLESS);
 	p->said.then = rules_words(ctx, "keep it until HAProxy works on ", ban->node);
 	p->advice.first = NULL;
 }

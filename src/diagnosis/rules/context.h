@@ -14,6 +14,7 @@
 #include "base/slices.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/requests/lost_requests.h"
+#include "diagnosis/rules/grade.h"
 #include "diagnosis/rules/rule.h"
 #include "model/advice.h"
 #include "model/cluster.h"

@@ -242,7 +242,7 @@ static void dependencies_follow_change(struct rule_context *ctx, size_t stopped,
 				       const struct application *a)
 {
 	struct problem *p = &ctx->items[stopped];
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_IN_TRANSITION);
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS_NOT,
 				      .state = "running yet",
@@ -364,7 +364,7 @@ bool dependencies_add_waiting(struct rule_context *ctx, size_t leaf, size_t unit
 	const struct problem *why = &ctx->items[cause];
 	bool ticket = why->id == PROBLEM_TICKET_NOT_GRANTED;
 	bool unpromoted = why->id == PROBLEM_TARGET_ROLE_UNPROMOTED;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_PLANNED);
 	p->node = node;
 	p->said = (struct statement){
 		.name = id,

@@ -416,7 +416,7 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 	struct problem *p = proxy_views_add_row(ctx, at);
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_PARTIAL);
 	p->said = (struct statement){
 		.kind = "server",
 		.name = p->subject,

@@ -208,7 +208,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 				 proxy->row->numbers[HAP_CHKDOWN]);
 	p->since_ms = row->downs[row->down_count - downs];
 	if (history_is_stable(ctx, row)) {
-		p->severity = SEVERITY_INFO;
+		grade_note(p, GRADE_HARMLESS);
 		p->said.reason = "now stable";
 	}
 	map_add(&ctx->run.servers, subject, i);

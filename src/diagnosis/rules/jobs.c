@@ -27,7 +27,7 @@ void rule_job(struct rule_context *ctx)
 	const char *stopped = jobs_find_stop(ctx);
 	const char *node = cib_value(&cib->job, "holter-job-value-node");
 	if (stopped == NULL)
-		p->severity = SEVERITY_INFO;
+		grade_note(p, GRADE_HARMLESS);
 	p->said = (struct statement){
 		.kind = "job",
 		.name = name,

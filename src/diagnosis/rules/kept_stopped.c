@@ -280,7 +280,7 @@ static void kept_stopped_add_left_down(struct rule_context *ctx, size_t whole, s
 	};
 	hops_attach_resource(ctx, p, leaf);
 	if (kept_stopped_may_be_fence_device(ctx->pacemaker, leaf)) {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_UNCONFIRMED);
 		p->said.state = "stopped";
 		p->said.is_down = false;
 		p->said.why =

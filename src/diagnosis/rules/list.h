@@ -220,7 +220,7 @@
 	  "RESOURCE DOWN", \
 	  "A resource's systemd unit or server program has stopped, and Pacemaker still " \
 	  "reports it as started. This is a warning unless a service is down with it.", \
-	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
+	  .needs_outage = true, .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_resource_orphaned, PROBLEM_RESOURCE_ORPHANED, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "ORPHANED", "A resource was removed from the configuration, but still exists.") \
 	X(rule_failed_action, PROBLEM_FAILED_ACTION, SEVERITY_WARNING, PROBLEM_SIGN, \
@@ -265,7 +265,8 @@
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
-	  "warning if another VIP may lead to the backend, or only one HAProxy has it.") \
+	  "warning if another VIP may lead to the backend, or only one HAProxy has it.", \
+	  .needs_outage = true) \
 	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "VIP ON REPLICA", \
 	  "A VIP that starts after a database is promoted is on a replica, because no " \
@@ -293,14 +294,16 @@
 	X(rule_listener_broken, PROBLEM_PROCESS_SUSPENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SUSPENDED", \
 	  "The process of a server, a resource or a unit that a service uses was suspended " \
-	  "(SIGSTOP). This is a warning if no service is down.") \
+	  "(SIGSTOP). This is a warning if no service is down.", \
+	  .needs_outage = true) \
 	X(rule_listener_broken, PROBLEM_UNIT_DOWN, SEVERITY_WARNING, PROBLEM_LESS, "UNIT DOWN", \
 	  "A unit that services connect to directly, such as memcached, has failed or was " \
 	  "stopped. Disable the unit if it is no longer needed.") \
 	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
 	  "NO ROUTE", \
 	  "Servers are down from one HAProxy and up from the others, so the fault is in that " \
-	  "HAProxy's network or configuration. This is a warning if no service is down.") \
+	  "HAProxy's network or configuration. This is a warning if no service is down.", \
+	  .needs_outage = true) \
 	X(rule_two_writers, PROBLEM_TWO_WRITERS, SEVERITY_CRITICAL, PROBLEM_LOSS, "TWO WRITERS", \
 	  "A database backend is sending writes to two servers. This is a warning if old " \
 	  "sessions have only stayed on a server that is no longer the active one.") \
@@ -482,7 +485,8 @@
 	  "reach its HAProxy.") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
-	  "A service is failing, and has logged that its database refuses its login.") \
+	  "A service is failing, and has logged that its database refuses its login.", \
+	  .needs_outage = true) \
 	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_WARNING, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
 	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded. " \

@@ -149,7 +149,6 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	if (p == NULL)
 		return;
 	const struct names callers = listeners_find_callers(ctx, first->hop);
-	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
 		.name = listeners_name(ctx, first),
@@ -227,7 +226,6 @@ static struct problem *listeners_add_refusal(struct rule_context *ctx, uint32_t 
 	struct problem *p = proxy_views_add_row(ctx, ctx->cluster->services[hop->at].backend_row);
 	if (p == NULL)
 		return NULL;
-	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = hop->name,
 				      .verb = VERB_IS,
 				      .state = "refusing logins",

@@ -172,9 +172,7 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 				   struct loss_end end)
 {
 	const bool clients_lost = ctx->impact.clients_lose;
-	enum severity severity = requests_loss_severity(loss);
-	if (severity > ctx->rule->severity && !loss->is_total)
-		severity = ctx->rule->severity;
+	const enum severity severity = requests_loss_severity(loss);
 	if (severity == SEVERITY_OK)
 		return;
 	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
@@ -187,15 +185,17 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		return;
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
-	p->severity = severity;
+	if (severity < SEVERITY_CRITICAL)
+		grade_note(p, GRADE_PARTIAL);
 	if (loss->is_total) {
+		grade_note(p, GRADE_TOTAL);
 		p->kind = PROBLEM_LOSS;
 		ctx->impact.clients_lose = true;
 	} else if (end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
-		p->severity = MIN(severity, SEVERITY_WARNING);
+		grade_note(p, GRADE_RECOVERED);
 		if (lost_requests_is_of_switchover(ctx->cluster, side, loss))
-			p->severity = SEVERITY_INFO;
+			grade_note(p, GRADE_HARMLESS);
 		p->since_ms = end.ms;
 		p->said.then =
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
@@ -282,7 +282,8 @@ void rule_tls_refused(struct rule_context *ctx)
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = requests_more(side->readings, SERVED_TLS);
 		ctx->impact.clients_lose = true;
-		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		if (good > 0)
+			grade_note(p, GRADE_PARTIAL);
 		p->of_clients = true;
 		p->said = (struct statement){
 

@@ -98,7 +98,7 @@ static void node_differences_add_feature_set(struct rule_context *ctx, const str
 	rules_concern(ctx, p, THING_NODE, a->name);
 	rules_concern(ctx, p, THING_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
-		p->severity = SEVERITY_INFO;
+		grade_note(p, GRADE_HARMLESS);
 		p->said = (struct statement){ .name = b->name,
 					      .verb = VERB_HAS,
 					      .state = rules_words(

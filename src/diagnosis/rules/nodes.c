@@ -513,7 +513,7 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add(ctx, THING_NODE, node->name);
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_UNCONFIRMED);
 	p->said = (struct statement){ .name = node->name,
 				      .verb = VERB_IS,
 				      .state = "running corosync but not Pacemaker" };
@@ -528,12 +528,12 @@ static const struct remedy_step *nodes_offline_step(struct rule_context *ctx,
 						    const struct cluster_node *node)
 {
 	/* Another start would end like the last one. */
-	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node))
+	if (grade_has(p, GRADE_PLANNED) && nodes_went_soon(ctx, node))
 		return rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 	if (node->pcmk == NULL || ctx->pacemaker == NULL)
 		return rules_look_on(ctx, node->name, "systemctl", "status", "corosync",
 				     "pacemaker");
-	if (p->severity == SEVERITY_WARNING)
+	if (grade_has(p, GRADE_PLANNED))
 		return nodes_start_step(ctx, node->name);
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING)
 		return rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
@@ -553,7 +553,7 @@ static const char *nodes_way_back(struct rule_context *ctx, const struct cluster
 	if (node->pcmk == NULL || p->advice.first == NULL ||
 	    liveness_is_heard(ctx->cluster, node->name))
 		return NULL;
-	if (p->severity == SEVERITY_WARNING)
+	if (grade_has(p, GRADE_PLANNED))
 		return rules_text(ctx, "if %s does not respond, power it on", node->name);
 	/* A node that is being fenced again is not starting yet. */
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING ||
@@ -597,7 +597,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	if (node->pcmk == NULL) { /* corosync cannot tell left from lost */
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_UNCONFIRMED);
 		p->said = (struct statement){ .kind = "node",
 					      .name = node->name,
 					      .verb = VERB_IS_NOT,
@@ -607,7 +607,8 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 				   (long long)node->coro->id);
 	} else {
 		bool meant = node->pcmk->expected_up != TRI_TRUE && !nodes_stays_away(ctx, node);
-		p->severity = meant ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+		if (meant)
+			grade_note(p, GRADE_PLANNED);
 		if (node->pcmk->expected_up == TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 			p->said = nodes_not_seen(ctx, p, node);
 		} else {
@@ -621,7 +622,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		p->evidence = nodes_evidence(ctx, node);
 	}
 	p->advice.first = nodes_offline_step(ctx, p, node);
-	if (p->severity == SEVERITY_WARNING && nodes_went_soon(ctx, node)) {
+	if (grade_has(p, GRADE_PLANNED) && nodes_went_soon(ctx, node)) {
 		p->advice.then =
 			rules_if(ctx, "once the cause is fixed", nodes_start_step(ctx, node->name));
 	} else {
@@ -638,7 +639,7 @@ static void nodes_add_trace(struct rule_context *ctx, const struct cluster_node 
 	struct problem *p = rules_add(ctx, THING_NODE, node->name);
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_PLANNED);
 	p->has_no_effect = true;
 	p->said = (struct statement){ .kind = "remote node",
 				      .name = node->name,
@@ -672,7 +673,7 @@ static void nodes_describe_replica(struct rule_context *ctx, struct problem *p, 
 	const struct pcmk_resource *container = &ctx->pacemaker->resources[replica->container];
 	if (resource_facts_failure(ctx, guest, NULL) == NULL &&
 	    resource_facts_failure(ctx, container->id, NULL) == NULL)
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_IN_TRANSITION);
 	if (replica->host != NULL)
 		p->said.why =
 			rules_words(ctx, "it is the replica of ",
@@ -702,7 +703,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 		return;
 	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
 	if (on_purpose || clean || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_PLANNED);
 	p->said = (struct statement){ .kind = nodes_is_guest_node(node->pcmk) ? "guest"
 									      : "remote node",
 				      .name = node->name,
@@ -733,7 +734,7 @@ static void nodes_check_host(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[i].name);
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_UNCONFIRMED);
 	p->said = (struct statement){
 		.kind = "host",
 		.name = p->subject,
@@ -813,7 +814,7 @@ static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, s
 	bool too_many;
 	size_t cause = nodes_no_host_cause(ctx, container, &too_many);
 	if (too_many) {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_SERVED);
 		p->said.why = "no node is left for another replica";
 		p->said.whys = "no node is left for more replicas";
 	}
@@ -821,7 +822,7 @@ static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, s
 		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[cause].hop);
 }
 
-/* A remote node is unreachable while its connection is down: takes the reason and the severity from there. */
+/* A remote node is unreachable while its connection is down: takes the reason from there. */
 static void nodes_explain_by_connection(struct rule_context *ctx, struct problem *p,
 					const char *connection)
 {
@@ -833,8 +834,6 @@ static void nodes_explain_by_connection(struct rule_context *ctx, struct problem
 	p->said.why = why->said.why;
 	p->said.whys = why->said.whys;
 	p->advice.first = why->advice.first;
-	if (why->severity < p->severity)
-		p->severity = why->severity;
 }
 
 /* Whether the container of a guest was started, but Pacemaker found no pacemaker_remote in it. */

@@ -117,7 +117,7 @@ static void promoted_describe_waiting(struct rule_context *ctx, struct problem *
 	const char *needed = ctx->items[cause].subject;
 	bool ticket = rules_has_code(ctx, cause, PROBLEM_TICKET_NOT_GRANTED);
 	rules_concern_subject_of(ctx, p, cause);
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_PLANNED);
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS_NOT,
 				      .state = "promoted here" };

@@ -91,7 +91,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		return;
 	p->said.why = "each passes the health check for the primary, so their data will diverge";
 	if (s->purpose_basis < BASIS_OBSERVED) {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_UNCONFIRMED);
 		p->said.why = "each probably passes the health check for the primary, going by "
 			      "a haproxy.cfg that may not be loaded";
 	}
@@ -117,7 +117,7 @@ static void purposes_check_sessions(struct rule_context *ctx, const struct clust
 	struct problem *p = purposes_add_writers(ctx, s, used, " have scur>0");
 	if (p == NULL)
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_UNCONFIRMED);
 	p->said.why = has_roles ? "sessions stayed open on a server that is not the primary"
 				: "sessions stayed open when HAProxy switched servers";
 	p->advice.then = rules_ask(
@@ -221,13 +221,13 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 				 rules_words(ctx, "fix ", place, " on ", host->name,
 					     ", and reload HAProxy")));
 	/* The file may not be loaded, so only refused requests prove an outage. */
-	p->severity = SEVERITY_WARNING;
 	for (size_t i = 0; i < ctx->count; i++) {
 		const struct problem *refused = &ctx->items[i];
 		if (refused->id == PROBLEM_NO_BACKEND && !refused->over &&
 		    same_text(refused->subject, entry->frontend))
-			p->severity = SEVERITY_CRITICAL;
+			return;
 	}
+	grade_note(p, GRADE_UNCONFIRMED);
 }
 
 void rule_map_dead_end(struct rule_context *ctx)

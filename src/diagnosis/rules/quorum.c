@@ -354,7 +354,7 @@ void rule_no_quorum(struct rule_context *ctx)
 		ctx->pacemaker == NULL ? NULL : ctx->pacemaker->summary.no_quorum_policy;
 	bool ignored = same_text(policy, "ignore");
 	if (ignored)
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_IGNORED);
 	const struct unseen unseen = quorum_find_unseen(ctx);
 	p->said = quorum_describe_loss(ctx, policy, &unseen);
 	quorum_concern_here(ctx, p);

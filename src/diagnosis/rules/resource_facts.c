@@ -63,7 +63,7 @@ void resource_facts_grade_fence_device(struct problem *p, const struct pcmk_reso
 {
 	if (!pacemaker_is_fence_device(r))
 		return;
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_SERVED);
 	p->kind = PROBLEM_RISK;
 }
 

@@ -46,7 +46,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 		resource_facts_failure(ctx, r->id, resource_facts_node_of(r));
 	bool ignored = r->failure_ignored == TRI_TRUE;
 	if (ignored)
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_IGNORED);
 	resource_facts_grade_fence_device(p, r);
 	p->node = resource_facts_node_of(r);
 	p->said = (struct statement){ .name = resource_facts_id(r),
@@ -120,7 +120,7 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 				      size_t ticket)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_PLANNED);
 	p->node = resource_facts_node_of(r);
 	p->said = (struct statement){ .name = resource_facts_id(r),
 				      .verb = VERB_IS,

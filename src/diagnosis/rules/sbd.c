@@ -156,7 +156,8 @@ static void rules_sbd_explain_node(struct rule_context *ctx, struct problem *p)
 	const struct uncleared found = rules_sbd_find_message(ctx->cluster->snapshot, node->name);
 	if (found.slot == NULL)
 		return;
-	if (rules_is_without_pacemaker(ctx, node) && p->severity == SEVERITY_WARNING) {
+	if (rules_is_without_pacemaker(ctx, node) &&
+	    grade_has(p, GRADE_PLANNED | GRADE_UNCONFIRMED)) {
 		rules_sbd_name_message(ctx, p, &found);
 		rules_sbd_offer_clear(ctx, p, &found, false);
 		return;

@@ -247,7 +247,7 @@ void rule_server_down(struct rule_context *ctx)
 			continue;
 		const enum standby standby = ctx->cluster->proxies[s->row].standby;
 		if (standby != STANDBY_NONE)
-			p->severity = SEVERITY_INFO;
+			grade_note(p, GRADE_HARMLESS);
 		p->said = (struct statement){
 			.kind = "server",
 			.name = s->subject,

@@ -114,7 +114,7 @@ void service_path_grade_resource(struct rule_context *ctx, struct problem *p, si
 					   ", and would not fail over");
 		p->kind = PROBLEM_RISK;
 	}
-	p->severity = SEVERITY_WARNING;
+	grade_note(p, GRADE_SERVED);
 }
 
 /* Marks the server of a problem in each HAProxy that clients use. */

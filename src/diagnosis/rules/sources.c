@@ -191,9 +191,6 @@ static const struct remedy_step *sources_daemon_step(struct rule_context *ctx,
 static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 				    const struct network_host *host)
 {
-	if (host == NULL || host->facts->haproxy != PROCESS_STOPPED)
-		return;
-	p->severity = ctx->rule->severity;
 	p->said.reason = network_haproxy_reason(host);
 	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
@@ -241,14 +238,16 @@ void rule_source_failed(struct rule_context *ctx)
 			.why = sources_reason(source),
 			.then = source->section == NULL ? NULL : "showing older data",
 		};
-		if (sources_is_denied(snapshot, source)) {
-			p->severity = SEVERITY_UNKNOWN;
+		p->evidence = sources_state_evidence(ctx, source);
+		p->advice.first = sources_daemon_step(ctx, source);
+		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
+		if (host != NULL && host->facts->haproxy == PROCESS_STOPPED) {
+			sources_explain_stopped(ctx, p, host);
+		} else if (sources_is_denied(snapshot, source)) {
+			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
 		}
-		p->evidence = sources_state_evidence(ctx, source);
-		p->advice.first = sources_daemon_step(ctx, source);
-		sources_explain_stopped(ctx, p, network_find_host(ctx->cluster, source->instance));
 		if (source->section_kind == SECTION_HAPROXY)
 			sources_relate_haproxy(ctx, p->hop, source);
 	}

@@ -380,7 +380,7 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 	}
 	if (!has_failed && (partial->has_incomplete_part ||
 			    stopped_is_replica_changing(ctx, partial, text_or(replica.host, node))))
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_IN_TRANSITION);
 }
 
 /* Describes a unit that runs elsewhere, and lacks an instance on node `n` or a part of one. `reason`: the failure there, or
@@ -420,7 +420,7 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 		stopped_describe_wait(ctx, p, starting);
 	} else if (reason == NULL && held == NULL &&
 		   pacemaker_omits(ctx->pacemaker, PCMK_OMITS_BANS)) {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_UNCONFIRMED);
 		p->said.state = "stopped";
 		p->said.is_down = false;
 		p->said.why = p->said.whys = "the status does not show whether this is intended";
@@ -546,7 +546,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
 	if (unit != i && resource_facts_has_primary(ctx, unit)) {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_SERVED);
 		p->said.place = p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->still_runs = true;
 	}

@@ -186,7 +186,7 @@ static void vip_holders_add_draft(struct rule_context *ctx, const struct network
 	struct problem *p = vip_holders_add(ctx, vip, vip->address);
 	if (p == NULL)
 		return;
-	p->basis = vip->basis;
+	grade_set_basis(p, vip->basis);
 	p->kind = PROBLEM_DOUBT;
 	p->said.state = "not on any host";
 	p->said.why = "keepalived has probably not been reloaded since keepalived.conf changed";
@@ -330,7 +330,7 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 					  rules_run(ctx, REMEDY_RISK_STOPS, host->login,
 						    "systemctl", "stop", "keepalived"));
 	} else {
-		p->severity = SEVERITY_WARNING;
+		grade_note(p, GRADE_SERVED);
 		p->kind = PROBLEM_RISK;
 	}
 }
@@ -463,7 +463,6 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	};
 	p->evidence = rules_words(ctx, host->name, ": ", what, " has no process; pacemaker: ", id,
 				  " is started", is_monitored ? "" : " and in maintenance");
-	p->severity = SEVERITY_WARNING;
 	hops_attach_resource(ctx, p, dead->leaf);
 	if (!is_monitored && dead->unit != NULL) {
 		p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl",
@@ -525,13 +524,13 @@ void rule_probe_failed(struct rule_context *ctx)
 								 " failed"),
 					      .whys = "their probes failed" };
 		if (probe->works == TRI_UNKNOWN) {
-			p->severity = SEVERITY_UNKNOWN;
-			p->basis = BASIS_UNKNOWN;
+			grade_note(p, GRADE_UNCHECKED);
+			grade_set_basis(p, BASIS_UNKNOWN);
 			p->said.verb = VERB_CANNOT;
 			p->said.state = "be probed";
 			p->said.why = p->said.whys = NULL;
 		} else if (probe->works == TRI_TRUE) {
-			p->severity = SEVERITY_WARNING;
+			grade_note(p, GRADE_PARTIAL);
 			p->kind = PROBLEM_LESS;
 			p->said.state = "failing intermittently";
 		}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/rules/grade.h"
+
+#include <sys/param.h>
+
+static void grade_set(struct problem *p, enum severity severity)
+{
+	if (p->basis == BASIS_INFERRED)
+		severity = MIN(severity, SEVERITY_WARNING);
+	if (p->basis == BASIS_UNKNOWN)
+		severity = MAX(severity, SEVERITY_UNKNOWN);
+	p->severity = severity;
+}
+
+void grade_begin(struct problem *p, const struct problem_rule *rule)
+{
+	p->basis = rule->kind == PROBLEM_UNREAD ? BASIS_UNKNOWN : BASIS_OBSERVED;
+	p->facts = rule->is_leftover ? GRADE_PLANNED : 0;
+	grade_set(p, rule->needs_outage ? SEVERITY_WARNING : rule->severity);
+}
+
+static enum severity grade_ceiling(const struct problem *p)
+{
+	if (grade_has(p, GRADE_HARMLESS))
+		return SEVERITY_INFO;
+	if (grade_has(p, GRADE_UNCHECKED))
+		return SEVERITY_UNKNOWN;
+	return SEVERITY_WARNING;
+}
+
+void grade_note(struct problem *p, enum grade_fact fact)
+{
+	p->facts |= (uint16_t)fact;
+	if (grade_has(p, GRADE_TOTAL))
+		grade_set(p, SEVERITY_CRITICAL);
+	else
+		grade_set(p, MIN(p->severity, grade_ceiling(p)));
+}
+
+void grade_set_basis(struct problem *p, enum basis basis)
+{
+	p->basis = basis;
+	grade_set(p, p->severity);
+}
+
+static void grade_raise(struct problem *all, size_t cause, enum severity severity, bool is_loss)
+{
+	for (; cause != PROBLEM_NO_CAUSE; cause = all[cause].cause) {
+		struct problem *p = &all[cause];
+		if (!is_loss && grade_has(p, GRADE_PLANNED))
+			severity = MIN(severity, SEVERITY_WARNING);
+		grade_set(p, MAX(p->severity, severity));
+		severity = p->severity;
+	}
+}
+
+void grade_raise_for_effect(struct problem *all, size_t cause, const struct problem *effect)
+{
+	grade_raise(all, cause, effect->severity, effect->kind == PROBLEM_LOSS);
+}
+
+void grade_raise_for_outage(struct problem *all, size_t cause)
+{
+	grade_raise(all, cause, SEVERITY_CRITICAL, true);
+}
+
+void grade_cap_at_cause(struct problem *effect, const struct problem *cause)
+{
+	grade_set(effect, MIN(effect->severity, cause->severity));
+}

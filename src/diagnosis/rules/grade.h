@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The only code that sets the severity of a problem (tests/style/check-grades.sh). A rule states
+ * facts, and the path says what is down. Three limits always hold:
+ *
+ * - An inference is never critical.
+ * - A missing answer is never OK.
+ * - Planned work is not critical while clients are served. */
+
+#pragma once
+
+#include "diagnosis/rules/rule.h"
+
+enum grade_fact {
+	/* These make a problem a warning, unless it turns out to cause something worse. */
+	GRADE_PLANNED = 1 << 0, /* an operator did it, or it waits for an operator's decision */
+	GRADE_IN_TRANSITION = 1 << 1, /* the cluster is starting, stopping or moving it */
+	GRADE_SERVED = 1 << 2, /* clients do not need it, or something else serves them */
+	GRADE_PARTIAL = 1 << 3, /* only some of the attempts fail */
+	GRADE_IGNORED = 1 << 4, /* the cluster is configured to ignore it */
+	GRADE_UNCONFIRMED = 1 << 5, /* the sources do not show whether it does harm */
+	GRADE_RECOVERED = 1 << 6,
+
+	GRADE_HARMLESS = 1 << 7, /* it is so by design, or needs no action: a notice */
+	GRADE_UNCHECKED = 1 << 8, /* holter is not able or allowed to check it: unknown */
+	GRADE_TOTAL = 1 << 9, /* every request fails: critical, whatever its rule */
+};
+
+/* Grades a new problem by its rule. */
+void grade_begin(struct problem *p, const struct problem_rule *rule);
+
+/* These grade a problem again. Their order does not matter. */
+void grade_note(struct problem *p, enum grade_fact fact);
+void grade_set_basis(struct problem *p, enum basis basis);
+
+static inline bool grade_has(const struct problem *p, unsigned any_of_facts)
+{
+	return (p->facts & any_of_facts) != 0;
+}
+
+/* For causality.c. The first two also raise the causes of `all[cause]`. */
+void grade_raise_for_effect(struct problem *all, size_t cause, const struct problem *effect);
+void grade_raise_for_outage(struct problem *all, size_t cause);
+void grade_cap_at_cause(struct problem *effect, const struct problem *cause);
