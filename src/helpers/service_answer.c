@@ -33,6 +33,7 @@
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
 #include "model/names.h"
+#include "model/network/firewall.h"
 #include "model/profile_names.h"
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
@@ -173,6 +174,7 @@ struct service_asked {
 	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
 	int64_t until_ms; /* when the operation of `resource` ended */
 	bool is_unreached;
+	bool is_detached;
 	bool is_http;
 	bool lines; /* the end of its log must be printed */
 	const char *server; /* BACKEND/SERVER in HAProxy, or NULL, as all below */
@@ -208,6 +210,8 @@ static bool service_asked_read(char *text, struct service_asked *out)
 			out->resource = value;
 		else if (text_has_prefix(word, "unreached="))
 			out->is_unreached = true;
+		else if (text_has_prefix(word, "detached="))
+			out->is_detached = true;
 		else if (text_has_prefix(word, "http="))
 			out->is_http = true;
 		else if (text_has_prefix(word, "lines="))
@@ -705,6 +709,18 @@ static void service_print_shares(const struct owner *owner, const struct vec *li
 	}
 }
 
+static void service_print_firewall(const char *address, enum firewall_direction direction,
+				   struct arena *arena)
+{
+	const bool is_ipv6 = strchr(address, ':') != strrchr(address, ':');
+	const char *const argv[] = { is_ipv6 ? "ip6tables-save" : "iptables-save", "--counters",
+				     NULL };
+	const char *rule = firewall_find_rule(output_run_text(arena, argv), direction,
+					      names_address_port(address), arena);
+	if (rule != NULL)
+		printf("firewall %s\n", rule);
+}
+
 static void service_answer_up(struct service_asked *asked, const struct vec *listeners,
 			      const struct listener *listener, struct arena *arena)
 {
@@ -721,8 +737,12 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 	service_print_state(owner, &state, arena);
 	service_print_shares(owner, listeners, listener);
 	if (asked->is_unreached && !listener->is_backlogged && !service_has_failed(&state) &&
-	    clock_wall_ms() - state.begun_ms > JUST_STARTED_MS && service_is_here(asked->address))
+	    clock_wall_ms() - state.begun_ms > JUST_STARTED_MS && service_is_here(asked->address)) {
 		printf("filtered yes\n");
+		service_print_firewall(asked->address, FIREWALL_IN, arena);
+	} else if (asked->is_detached) {
+		service_print_firewall(asked->address, FIREWALL_OUT, arena);
+	}
 	if (is_failing) {
 		service_print_reason(asked, owner, &state, listener, arena);
 		service_print_stops(owner, arena);

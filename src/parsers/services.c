@@ -158,6 +158,8 @@ static void services_read_line(struct services_build *b, const char *key, char *
 		item->successor = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "filtered") == 0)
 		item->filtered = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "firewall") == 0)
+		item->firewall_rule = arena_strdup(b->arena, value);
 	else if (strcmp(key, "full") == 0)
 		item->full_mount = arena_strdup(b->arena, value);
 	else if (text_is_choice("healthy|fault", key))

@@ -88,6 +88,14 @@ esac""")
             self.stand_in("ss", f"echo 'LISTEN {queued} 128 *:80 *:* cgroup:/system.slice/apache2.service'")
             self.assertEqual({"filtered yes", "fault listener "} & set(self.ask(f"{address} down=yes unreached=yes")[address]), expected)
 
+    def test_a_firewall_rule_is_named_only_for_the_direction_that_fails(self):
+        rule = "-p tcp -m tcp --dport 80 -j DROP"
+        self.stand_in("ss", "echo 'LISTEN 0 128 *:80 *:* cgroup:/system.slice/apache2.service'")
+        self.stand_in("iptables-save", f"printf '[1:60] -A %s {rule}\\n' INPUT OUTPUT")
+        for word, chains in ("unreached=yes", ["INPUT"]), ("detached=yes", ["OUTPUT"]), ("ago=5", []):
+            lines = self.ask(f"127.0.0.1:80 down=yes {word}")["127.0.0.1:80"]
+            self.assertEqual([line for line in lines if line.startswith("firewall")], [f"firewall {chain} {rule}" for chain in chains])
+
     @unittest.skipIf(time.monotonic() < 120, "the unit cannot be older than this host")
     def test_an_error_that_was_also_logged_while_checks_passed_is_no_reason(self):
         self.stand_in("systemctl", "echo ActiveState=active; echo InactiveExitTimestampMonotonic=1")

@@ -9,6 +9,7 @@
  *   down=yes         HAProxy's check fails: the answer has the reason, also if something listens
  *   ago=SECONDS      it has been failing for at most this long: the answer has its last error since then, also if it is running
  *   unreached=yes    HAProxy's check cannot connect to it
+ *   detached=yes     it is a replica without a connection to its primary
  *   http=yes         its clients send a request as soon as they have connected
  *   lines=yes        also print the last lines of its log
  *   proxy=NAME       its backend in HAProxy, whose name helps to guess the unit
@@ -60,6 +61,7 @@
  *   fault SUSPECT [SUBJECT]       it is failing because of this
  *   full PATH                     a file system is full, but it is not known to write there
  *   filtered yes                  in response to "unreached": it has been listening all the same
+ *   firewall RULE                 blocks its port: inbound if "filtered", outbound if "detached"
  *   logged TEXT                   in place of "said", from node_script.py: each line since the failure
  *   line TEXT                     once for each of the last lines of its log, the newest last
  *   end                           last line: an answer without it was cut short

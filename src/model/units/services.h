@@ -65,6 +65,7 @@ struct node_service {
 	unsigned healthy; /* a bit for each suspect that was examined and ruled out */
 	const char *faults[SUSPECT_COUNT]; /* the subject of each that is at fault, or "" */
 	const char *full_mount; /* a full file system that it is not known to use */
+	const char *firewall_rule; /* that has blocked packets for its port, or NULL */
 	bool filtered; /* it was listening while HAProxy failed to connect */
 };
 

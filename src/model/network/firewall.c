@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/network/firewall.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+
+/* Cuts the next word off a rule; "" at its end. A comment is one word, in quotes. */
+static const char *firewall_next_word(char **rest)
+{
+	char *word = *rest;
+	char *end = word;
+	for (bool is_quoted = false; *end != '\0' && (is_quoted || *end != ' '); end++) {
+		if (*end == '"')
+			is_quoted = !is_quoted;
+		else if (*end == '\\' && end[1] != '\0')
+			end++;
+	}
+	*rest = end + (*end != '\0');
+	*end = '\0';
+	return word;
+}
+
+/* `ports`: "80,6000:7000" */
+static bool firewall_has_port(const char *ports, int port)
+{
+	for (char *end;; ports = end + 1) {
+		const long first = strtol(ports, &end, 10);
+		const long last = *end == ':' ? strtol(end + 1, &end, 10) : first;
+		if (first <= port && port <= last)
+			return true;
+		if (*end != ',')
+			return false;
+	}
+}
+
+/* ufw and firewalld name their chains after the direction: ufw-user-output, OUTPUT_direct. */
+static bool firewall_is_chain_for(const char *chain, enum firewall_direction direction)
+{
+	return strcasestr(chain, "forward") == NULL &&
+	       (strcasestr(chain, "output") != NULL) == (direction == FIREWALL_OUT);
+}
+
+static bool firewall_blocks(char *rule, enum firewall_direction direction, int port)
+{
+	bool is_tcp = false;
+	bool has_port = false;
+	if (!firewall_is_chain_for(firewall_next_word(&rule), direction))
+		return false;
+	while (*rule != '\0') {
+		const char *word = firewall_next_word(&rule);
+		if (same_text(word, "!"))
+			firewall_next_word(&rule);
+		else if (same_text(word, "-p"))
+			is_tcp = same_text(firewall_next_word(&rule), "tcp");
+		else if (text_is_choice("--dport|--dports", word))
+			has_port = firewall_has_port(firewall_next_word(&rule), port);
+		else if (same_text(word, "-j"))
+			break;
+	}
+	return is_tcp && has_port && text_is_choice("DROP|REJECT", firewall_next_word(&rule));
+}
+
+/* A rule reads "[PACKETS:BYTES] -A CHAIN …". */
+const char *firewall_find_rule(const char *saved, enum firewall_direction direction, int port,
+			       struct arena *arena)
+{
+	static const char mark[] = "] -A ";
+	char *rest = arena_strdup(arena, saved);
+	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
+		const char *rule = strstr(line, mark);
+		if (line[0] != '[' || line[1] == '0' || rule == NULL)
+			continue;
+		rule += strlen(mark);
+		if (firewall_blocks(arena_strdup(arena, rule), direction, port))
+			return rule;
+	}
+	return NULL;
+}
