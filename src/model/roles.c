@@ -93,6 +93,16 @@ bool roles_lack_primary(const struct cluster *c, const struct cluster_service *s
 	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
 }
 
+bool roles_have_moved(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const int64_t age_s = server->row->numbers[HAP_LASTCHG];
+		if (s->servers_up > 0 && age_s >= 0 && age_s <= within_s)
+			return true;
+	}
+	return false;
+}
+
 bool roles_have_switched(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
 {
 	bool has_promoted = false;

@@ -38,6 +38,10 @@ bool roles_are_known(const struct cluster_service *s);
  * cannot reach, or does not check, may still be it. */
 bool roles_lack_primary(const struct cluster *cluster, const struct cluster_service *s);
 
+/* Whether a backend is up, and a server entered or left its rotation within this time. */
+bool roles_have_moved(const struct cluster *cluster, const struct cluster_service *s,
+		      int64_t within_s);
+
 /* Whether one server became the primary, and another a standby, within this time. */
 bool roles_have_switched(const struct cluster *cluster, const struct cluster_service *s,
 			 int64_t within_s);

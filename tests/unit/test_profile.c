@@ -417,8 +417,9 @@ static void reloads_do_not_make_a_standby_flap(void **state)
 	arena_free(arena);
 }
 
-/* The severity of past refusals, if n2 went DOWN this long before they began. */
-static enum severity judge_after_gap(int64_t down_s)
+/* The severity of past refusals, if n2 went DOWN this long before they began. Clients open new
+ * connections until `last_poll`. */
+static enum severity judge_after_gap(int64_t down_s, int64_t last_poll)
 {
 	struct history *history = history_new();
 	struct judged judged = { 0 };
@@ -435,16 +436,16 @@ static enum severity judge_after_gap(int64_t down_s)
 		row->numbers[HAP_LASTCHG] = down_s + poll;
 		row->numbers[HAP_CHKDOWN] = 1;
 		row->numbers[HAP_CHKFAIL] = row->numbers[HAP_CHECK_FALL] = 3;
-		row->numbers[HAP_ECON] = 0;
+		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3);
 		row = builder_row(to.b, HAP_BACKEND, "x", "BACKEND", "UP");
-		row->numbers[HAP_STOT] = 20 * poll;
+		row->numbers[HAP_STOT] = 20 * (poll < last_poll ? poll : last_poll);
 		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3);
 		judge_poll(&judged, history, builder_snapshot(to.b), (int)poll);
 	}
 	enum severity severity = SEVERITY_OK;
 	for (size_t i = 0; i < judged.problems->count; i++) {
-		if (judged.problems->items[i].over)
-			severity = judged.problems->items[i].severity;
+		if (judged.problems->items[i].of_clients)
+			severity = severity_worse(severity, judged.problems->items[i].severity);
 	}
 	judged_done(&judged);
 	history_free(history);
@@ -454,8 +455,11 @@ static enum severity judge_after_gap(int64_t down_s)
 
 static void a_completed_switchover_is_no_warning(void **state)
 {
-	assert_int_equal(judge_after_gap(600), SEVERITY_WARNING);
-	assert_int_equal(judge_after_gap(0), SEVERITY_INFO);
+	assert_int_equal(judge_after_gap(600, 25), SEVERITY_WARNING);
+	assert_int_equal(judge_after_gap(0, 25), SEVERITY_INFO);
+	/* A connection pool */
+	assert_int_equal(judge_after_gap(600, 3), SEVERITY_WARNING);
+	assert_int_equal(judge_after_gap(0, 3), SEVERITY_INFO);
 }
 
 static struct hap_row aged_row(const char *name, char letter, int64_t age_s)

@@ -154,6 +154,28 @@ struct loss_end {
 	bool may_still_fail; /* requests, in another way */
 };
 
+/* The backend of a side if it selects a role, else NULL. Its row follows those of its servers. */
+static const struct cluster_service *lost_requests_find_roles(const struct cluster *c,
+							      const struct served_side *side)
+{
+	const size_t service = side->servers == 0 ? 0 : side->proxy[-1].service;
+	return service != 0 && roles_are_known(&c->services[service - 1])
+		       ? &c->services[service - 1]
+		       : NULL;
+}
+
+/* Whether a role has moved since connections last failed. Pooled clients then open too few new
+ * ones to prove that they succeed. */
+static bool lost_requests_has_failed_over(const struct cluster *c, const struct served_way *way,
+					  const struct served_side *side)
+{
+	const struct cluster_service *s = lost_requests_find_roles(c, side);
+	const int64_t quiet_ms = side->readings->quiet[way->lost[0]].ms;
+	return (way->code == PROBLEM_BACKEND_WAS_DOWN || way->code == PROBLEM_SERVERS_REFUSE) &&
+	       s != NULL && quiet_ms > 0 &&
+	       roles_have_moved(c, s, (quiet_ms + SERVED_PAUSE_MS) / 1000);
+}
+
 /* The old primary may have left this long before the counted time began. */
 #define SWITCHOVER_S 30
 
@@ -161,10 +183,8 @@ struct loss_end {
 static bool lost_requests_is_of_switchover(const struct cluster *c, const struct served_side *side,
 					   const struct served_loss *loss)
 {
-	/* A backend's row follows those of its servers. */
-	const size_t service = side->servers == 0 ? 0 : side->proxy[-1].service;
-	return service != 0 && roles_have_switched(c, &c->services[service - 1],
-						   loss->span_ms / 1000 + SWITCHOVER_S);
+	const struct cluster_service *s = lost_requests_find_roles(c, side);
+	return s != NULL && roles_have_switched(c, s, loss->span_ms / 1000 + SWITCHOVER_S);
 }
 
 static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
@@ -337,7 +357,10 @@ void rule_requests_lost(struct rule_context *ctx)
 		if (side->proxy->row->type != way->type ||
 		    proxy_views_is_outdated(ctx, side->proxy))
 			continue;
-		const struct served_loss loss = requests_count_loss(way, side);
+		struct served_loss loss = requests_count_loss(way, side);
+		const bool has_failed_over =
+			loss.lost > 0 && lost_requests_has_failed_over(ctx->cluster, way, side);
+		loss.is_total = loss.is_total && !has_failed_over;
 		size_t first = loss.all == 0 ? i
 					     : map_add_or_get(&ctx->run.servers,
 							      side->proxy->row->proxy, i);
@@ -345,6 +368,8 @@ void rule_requests_lost(struct rule_context *ctx)
 		if (loss.lost == 0 || ends[first].ms == CLOCK_UNKNOWN)
 			continue;
 		int64_t ms = requests_loss_stopped_ms(way, side->readings, &loss);
+		if (has_failed_over)
+			ms = side->readings->last.ms - side->readings->quiet[way->lost[0]].ms;
 		if (is_failure && requests_has_recovered(side->readings, &loss))
 			ms = side->readings->calm_ms;
 		else
