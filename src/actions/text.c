@@ -22,8 +22,8 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/cluster.h"
+#include "model/saying.h"
 
 #define LINE_SIZE 1024
 
@@ -318,7 +318,7 @@ static void text_add_dependents(const struct plan *plan, const struct preview *p
 	}
 	if (needs == NULL)
 		return;
-	const char *who = sentence_names_words(&names, names.count, plan->arena);
+	const char *who = saying_list(&names, names.count, plan->arena);
 	if (probable)
 		text_add(plan, lines, SEVERITY_WARNING, "  may fail without %s: %s", needs, who);
 	else

@@ -362,7 +362,7 @@ static void services_append_server(const struct services_asked *asked,
 	services_append_port(asked, row, service_notes_find(asked->notes, node, own), name, out);
 	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
 		service_ask_word(out, "http", "yes");
-	if (roles_is_detached(cluster, server))
+	if (server->is_detached)
 		service_ask_word(out, "detached", "yes");
 	if (checked != NULL) {
 		const struct profile *profile = backend == NULL ? NULL : backend->profile;
@@ -550,7 +550,7 @@ static uint64_t services_hash_listener(uint64_t hash, const struct cluster *clus
 				       const struct cluster_proxy *server)
 {
 	const struct network_listener *listener = network_find_listener(cluster, server);
-	hash = hash_mix(hash, roles_is_detached(cluster, server));
+	hash = hash_mix(hash, server->is_detached);
 	return hash_mix(hash, listener == NULL ? LISTENER_UNKNOWN : listener->state);
 }
 

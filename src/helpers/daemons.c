@@ -204,7 +204,7 @@ static void daemons_add(pid_t pid, const char *program, struct arena *arena, str
 		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
-		.files = daemons_list_files(&words, arena), .files_basis = BASIS_OBSERVED,
+		.files = daemons_list_files(&words, arena), .knows_files = true,
 		.config_id = daemons_find_config_id(&words));
 }
 

@@ -9,7 +9,6 @@
 #include <sys/types.h>
 
 #include "base/vec.h"
-#include "model/basis.h"
 #include "model/saying.h"
 
 struct arena;
@@ -23,7 +22,7 @@ struct daemon_process {
 	int64_t started_ms; /* wall clock */
 	const char *root; /* in front of its paths: "/proc/PID/root" in a container, else "" */
 	struct names files; /* its configuration files and directories, as it names them */
-	enum basis files_basis; /* inferred: the default file, to which there may be more */
+	bool knows_files; /* otherwise they are a guess, to which there may be more */
 	struct names environment; /* of its unit, if `pid` is 0 */
 	const char *config_id; /* keepalived's --config-id, or NULL */
 };

@@ -166,7 +166,7 @@ bool haproxy_check_run(const struct daemon_process *process, struct arena *arena
 	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
 		return false;
 	/* Another file may define what this one refers to, but cannot excuse a syntax error. */
-	const bool is_sure = process->files_basis >= BASIS_OBSERVED ||
+	const bool is_sure = process->knows_files ||
 			     strstr(text, "Error(s) found in configuration file") != NULL;
 	/* An error that the confinement has caused says nothing about the file. */
 	if (WEXITSTATUS(status) == 1 && is_sure && strstr(text, strerror(EROFS)) == NULL)

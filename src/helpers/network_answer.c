@@ -243,10 +243,10 @@ static struct daemon_process network_answer_unit_start(const struct haproxy_unit
 	if (!unit->is_root)
 		return (struct daemon_process){ .root = "",
 						.files = unit->files,
-						.files_basis = BASIS_INFERRED };
+						.knows_files = false };
 	return (struct daemon_process){ .root = "",
 					.files = unit->files,
-					.files_basis = BASIS_OBSERVED,
+					.knows_files = true,
 					.environment = unit->environment };
 }
 
@@ -310,11 +310,11 @@ static bool network_answer_find_haproxy(struct network_watch *w, struct arena *a
 		*out = w->haproxy.start;
 		out->pid = 0;
 		/* Its environment has gone with it. */
-		out->files_basis = BASIS_INFERRED;
+		out->knows_files = false;
 	} else {
 		*out = (struct daemon_process){ .root = "",
 						.files = { haproxy_default, 1 },
-						.files_basis = BASIS_INFERRED };
+						.knows_files = false };
 		return w->socket == NULL || network_answer_has_socket(w, out, arena);
 	}
 	return true;
@@ -370,7 +370,7 @@ static void network_answer_check_haproxy(struct network_watch *w,
 		return;
 	if (master->uid != geteuid())
 		as_root(w->argc, w->argv);
-	const bool is_of_unit = master->pid == 0 && master->files_basis >= BASIS_OBSERVED;
+	const bool is_of_unit = master->pid == 0 && master->knows_files;
 	if (master->uid != geteuid() ||
 	    (geteuid() == 0 && !is_of_unit && !daemons_runs_our_haproxy(master->pid, arena))) {
 		if (geteuid() != 0 || master->files.count != 1 ||

@@ -96,7 +96,8 @@ struct cluster_proxy {
 	/* A server that is up and gets no new clients: its weight is 0, or it is a backup and others serve. */
 	bool spare;
 	bool failing; /* a server that is still up, and its last checks have failed */
-	bool has_address; /* a server that was looked up by a non-local address, not by alias or name */
+	bool has_address : 1; /* a server that was looked up by a non-local address, not by name */
+	bool is_detached : 1; /* a standby whose host reports no connection to the primary */
 	uint8_t mark : 4; /* hap_mark(), except for a standby */
 	uint8_t standby : 4; /* enum standby */
 };

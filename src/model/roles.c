@@ -9,10 +9,7 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/network/network.h"
 #include "model/profile.h"
-#include "model/tri.h"
-#include "model/units/services.h"
 
 /* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
  * " at step 6 of tcp-check (expect string 'role:master')" */
@@ -81,16 +78,9 @@ bool roles_are_known(const struct cluster_service *s)
 	       (s->purpose_basis >= BASIS_OBSERVED || s->standbys > 0);
 }
 
-bool roles_lack_primary(const struct cluster *c, const struct cluster_service *s)
+bool roles_expect_down(const struct cluster_service *s)
 {
-	size_t candidates = 0;
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		const bool is_closed = service_listens(c, server) == TRI_FALSE;
-		if (!is_closed && !roles_declines(s, server->row))
-			return false;
-		candidates += !is_closed;
-	}
-	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
+	return s->purpose == PURPOSE_UNUSED || roles_are_known(s);
 }
 
 bool roles_have_moved(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
@@ -120,17 +110,6 @@ bool roles_have_switched(const struct cluster *c, const struct cluster_service *
 	return has_promoted && has_demoted;
 }
 
-bool roles_is_detached(const struct cluster *c, const struct cluster_proxy *server)
-{
-	const struct cluster_service *s =
-		server->service == 0 ? NULL : &c->services[server->service - 1];
-	if (s == NULL || s->purpose != PURPOSE_PRIMARY || s->servers_up != 1 ||
-	    !roles_declines(s, server->row))
-		return false;
-	const struct network_listener *listener = network_find_listener(c, server);
-	return listener != NULL && listener->lacks_upstream;
-}
-
 const struct profile_manager *roles_manager(const struct cluster_service *s)
 {
 	if (s->profile == NULL || s->resource != CLUSTER_NONE || !purpose_selects_role(s->purpose))
@@ -146,29 +125,6 @@ const char *roles_find_member(const struct cluster *c, const struct cluster_serv
 			return c->nodes[server->node].name;
 	}
 	return NULL;
-}
-
-const struct network_listener *roles_find_manager_unit(const struct cluster_service *s,
-						       const struct network_host *host)
-{
-	for (size_t i = 0; roles_manager(s) != NULL && i < host->facts->listener_count; i++) {
-		if (profile_of_manager(host->facts->listeners[i].name) == s->profile)
-			return &host->facts->listeners[i];
-	}
-	return NULL;
-}
-
-struct roles_managers roles_count_managers(const struct cluster *c, const struct cluster_service *s)
-{
-	const struct network *network = network_of(c);
-	struct roles_managers managers = { 0 };
-	for (size_t i = 0; i < network->host_count; i++) {
-		const struct network_listener *unit =
-			roles_find_manager_unit(s, &network->hosts[i]);
-		managers.known += unit != NULL;
-		managers.down += unit != NULL && unit->state > LISTENER_RUNNING;
-	}
-	return managers;
 }
 
 static void roles_append_primary(const struct cluster *c, const struct cluster_service *s,

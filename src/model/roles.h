@@ -11,8 +11,6 @@
 #include "model/cluster.h"
 #include "model/names.h"
 
-struct network_host;
-struct network_listener;
 struct profile_manager;
 
 /* Copies the string that a server's failed tcp-check expected. False if it names none. */
@@ -34,9 +32,8 @@ bool roles_is_on_fallback(const struct cluster_service *s);
 /* Whether a backend selects a role by more than its name. */
 bool roles_are_known(const struct cluster_service *s);
 
-/* Whether no server can be the primary, and one could become it. A server that HAProxy merely
- * cannot reach, or does not check, may still be it. */
-bool roles_lack_primary(const struct cluster *cluster, const struct cluster_service *s);
+/* Whether DOWN need not be a fault in this backend. */
+bool roles_expect_down(const struct cluster_service *s);
 
 /* Whether a backend is up, and a server entered or left its rotation within this time. */
 bool roles_have_moved(const struct cluster *cluster, const struct cluster_service *s,
@@ -46,32 +43,11 @@ bool roles_have_moved(const struct cluster *cluster, const struct cluster_servic
 bool roles_have_switched(const struct cluster *cluster, const struct cluster_service *s,
 			 int64_t within_s);
 
-/* Whether a standby is not connected to the primary that its backend has, as its host reports. */
-bool roles_is_detached(const struct cluster *cluster, const struct cluster_proxy *server);
-
 /* What may fail the backend's primary over, unless Pacemaker does; or NULL. */
 const struct profile_manager *roles_manager(const struct cluster_service *s);
 
 /* The node of a server that responds to its check, or NULL. */
 const char *roles_find_member(const struct cluster *cluster, const struct cluster_service *s);
-
-/* That manager's own unit on a host, such as redis-sentinel.service; or NULL. */
-const struct network_listener *roles_find_manager_unit(const struct cluster_service *s,
-						       const struct network_host *host);
-
-struct roles_managers {
-	size_t known; /* hosts with such a unit */
-	size_t down;
-};
-
-struct roles_managers roles_count_managers(const struct cluster *cluster,
-					   const struct cluster_service *s);
-
-/* Whether too few of them are running to elect a primary. */
-static inline bool roles_lack_majority(struct roles_managers managers)
-{
-	return managers.known > 1 && 2 * managers.down >= managers.known;
-}
 
 /* "primary pg1, 2 standbys", "2 replicas, 1 down". NULL if the backend selects no role. */
 const char *roles_summary(const struct cluster *cluster, const struct cluster_service *s, char *out,

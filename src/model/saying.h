@@ -10,6 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct arena;
+struct bytes;
+
 /* X(enumerator, of one thing, of several) */
 #define VERBS(X) \
 	X(VERB_NONE, "", "") \
@@ -45,6 +48,13 @@ struct names {
 	const char *const *items;
 	size_t count;
 };
+
+/* "a", "a and b", "a, b and 3 more"; "" for none. */
+const char *saying_list(const struct names *names, size_t most, struct arena *arena);
+
+/* The same with a name in front, which may be NULL, and with `last` in place of " and ". */
+void saying_append_list(struct bytes *out, const char *first, const struct names *others,
+			size_t most, const char *last);
 
 /* A sentence is "KIND NAME VERB STATE on PLACE (REASON): WHY; MISSED are down; THEN", or "… from FROM to PLACE …". All but the state may
  * be missing. */

@@ -61,14 +61,14 @@ def forbidden_includes(includes, sources, libraries):
                 yield f"{file} includes {header}"
 
 
-def cycles(includes):
-    modules = collections.defaultdict(set)
+def cycles(includes, what, part_of):
+    parts = collections.defaultdict(set)
     for file, headers in includes.items():
-        modules[file[:-2]] |= {header[:-2] for quote, header in headers if quote == '"'} - {file[:-2]}
+        parts[part_of(file)] |= {part_of(header) for quote, header in headers if quote == '"' and header in includes} - {part_of(file)}
     try:
-        graphlib.TopologicalSorter(modules).prepare()
+        graphlib.TopologicalSorter(parts).prepare()
     except graphlib.CycleError as error:
-        yield "these modules include one another: " + ", ".join(error.args[1])
+        yield f"these {what} include one another: " + ", ".join(error.args[1])
 
 
 def stale_names(sources, libraries):
@@ -85,7 +85,8 @@ def stale_names(sources, libraries):
 def main():
     sources, libraries = read_rules()
     includes = {str(path.relative_to(SRC)): INCLUDE.findall(path.read_text(encoding="utf-8")) for path in sorted(SRC.rglob("*.[ch]"))}
-    failures = [*forbidden_includes(includes, sources, libraries), *cycles(includes), *stale_names(sources, libraries)]
+    failures = [*forbidden_includes(includes, sources, libraries), *stale_names(sources, libraries),
+                *cycles(includes, "modules", lambda file: file[:-2]), *cycles(includes, "directories", os.path.dirname)]
     for failure in failures:
         print("FAIL:", failure)
     return bool(failures)

@@ -12,7 +12,7 @@
 #include "actions/commands/servers.h"
 #include "actions/commands/settings.h"
 #include "base/attr.h"
-#include "diagnosis/wording/sentence.h"
+#include "model/saying.h"
 #include "model/tri.h"
 
 /* How long sessions are given to end, and resources to leave. */
@@ -79,8 +79,8 @@ static bool evacuate_warn_of_level(const struct cluster *cluster, struct plan *p
 			  "HAProxy's socket is at level user, which cannot drain servers: when "
 			  "they stop, their sessions are dropped, and requests to %s can fail "
 			  "until the health checks notice",
-			  sentence_names_words(&(struct names){ backends.items, backends.count },
-					       BACKENDS_NAMED, plan->arena));
+			  saying_list(&(struct names){ backends.items, backends.count },
+				      BACKENDS_NAMED, plan->arena));
 	map_done(&seen);
 	vec_done(&backends);
 	return read_only == node->server_count;

@@ -15,9 +15,9 @@
 #include "base/map.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/cluster.h"
 #include "model/placement/place.h"
+#include "model/saying.h"
 
 enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
 
@@ -118,7 +118,7 @@ static const char *forecast_title(const struct cluster *c, const struct used_ser
 		items[names.count] = c->proxies[vip->proxies[i]].row->proxy;
 		names.count += !text_is_among(items, names.count, items[names.count]);
 	}
-	return arena_printf(arena, "%s (to %s)", id, sentence_names_words(&names, 2, arena));
+	return arena_printf(arena, "%s (to %s)", id, saying_list(&names, 2, arena));
 }
 
 /* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. Names them, if such an
@@ -141,7 +141,7 @@ static void forecast_name_services(const struct cluster *c, struct forecast *for
 		if (c->services[i].servers_total > 0)
 			items[names.count++] = c->services[i].name;
 	}
-	forecast->services = names.count == 0 ? NULL : sentence_names_words(&names, 3, arena);
+	forecast->services = names.count == 0 ? NULL : saying_list(&names, 3, arena);
 	forecast->service_count = names.count;
 }
 

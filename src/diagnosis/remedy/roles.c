@@ -5,6 +5,7 @@
  * fail it over. */
 
 #include "model/roles.h"
+#include "model/network/managers.h"
 
 #include "diagnosis/remedy/finder.h"
 #include "model/network/network.h"
@@ -18,8 +19,7 @@ static void roles_put_manager_starts(struct remedy_finder *f, const struct clust
 	const char *name = roles_manager(s)->name;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const char *host = network->hosts[i].name;
-		const struct network_listener *unit =
-			roles_find_manager_unit(s, &network->hosts[i]);
+		const struct network_listener *unit = managers_find_unit(s, &network->hosts[i]);
 		if (unit == NULL || unit->state < LISTENER_STOPPED)
 			continue;
 		struct remedy_step *step = remedy_do(f, DO_UNIT_START, host, unit->name);
@@ -35,7 +35,7 @@ static void roles_put_manager_starts(struct remedy_finder *f, const struct clust
 static void roles_put_promotion(struct remedy_finder *f, const struct cluster_service *s)
 {
 	const struct profile_manager *manager = roles_manager(s);
-	if (roles_count_managers(f->cluster, s).known > 0)
+	if (managers_count(f->cluster, s).known > 0)
 		roles_put_manager_starts(f, s);
 	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend,
 				       manager == NULL ? "with the application's own tools"
@@ -69,7 +69,7 @@ bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_servi
 		remedy_put(f,
 			   remedy_inspect(f->arena, member, "check the roles and the replication",
 					  manager->status.items, manager->status.count));
-	if (roles_lack_primary(f->cluster, s)) {
+	if (service_lacks_primary(f->cluster, s)) {
 		roles_put_promotion(f, s);
 		return true;
 	}

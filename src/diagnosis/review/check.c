@@ -72,16 +72,7 @@ const char *review_text(struct review *review, const char *fmt, ...)
 
 const char *review_names(struct review *review, const char *const *names, size_t count)
 {
-	struct bytes text = { 0 };
-	size_t shown = count > NAMED_MOST + 1 ? NAMED_MOST : count;
-	for (size_t i = 0; i < shown; i++) {
-		bool last = i + 1 == count;
-		bytes_append_string(&text, i == 0 ? "" : last ? " and " : ", ");
-		bytes_append_string(&text, names[i]);
-	}
-	if (shown < count)
-		bytes_printf(&text, " and %zu more", count - shown);
-	return arena_take(review->arena, &text);
+	return saying_list(&(struct names){ names, count }, NAMED_MOST, review->arena);
 }
 
 const char *review_time(struct review *review, int64_t ms)

@@ -18,8 +18,10 @@
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/network/managers.h"
 #include "model/profile.h"
 #include "model/roles.h"
+#include "model/units/services.h"
 #include "model/units/triage.h"
 
 /* Why a server takes no requests, or NULL if it does. */
@@ -251,11 +253,11 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		words = s->purpose_basis == BASIS_DECLARED
 				? "all clients get the fallback"
 				: "all clients get the backup server, probably a sorry page";
-	else if (roles_lack_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE)
+	else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE)
 		words = "no primary";
 	if (words == NULL)
 		return;
-	if (roles_lack_majority(roles_count_managers(ctx->cluster, s)))
+	if (managers_lack_majority(managers_count(ctx->cluster, s)))
 		words = rules_words(ctx, words, ", and ", roles_manager(s)->name, " is down");
 	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
 }

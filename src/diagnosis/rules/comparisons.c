@@ -372,10 +372,10 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 	struct problem *p = rules_add_balancer(ctx, server->instance);
 	if (p == NULL)
 		return;
-	const char *servers = sentence_names_words(&(struct names){ all->names, all->count },
-						   NAMED_MAX, ctx->arena);
-	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
-						  NAMED_MAX, ctx->arena);
+	const char *servers =
+		saying_list(&(struct names){ all->names, all->count }, NAMED_MAX, ctx->arena);
+	const char *others =
+		saying_list(&(struct names){ view->up, view->up_count }, NAMED_MAX, ctx->arena);
 	p->said = (struct statement){
 		.kind = "HAProxy",
 		.name = server->instance,

@@ -16,10 +16,10 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/remedy.h"
+#include "model/saying.h"
 #include "model/tri.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
@@ -159,7 +159,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	};
 	if (callers.count > 0)
 		p->said.why = rules_words(ctx, "it is used by ",
-					  sentence_names_words(&callers, NAMED_MAX, ctx->arena));
+					  saying_list(&callers, NAMED_MAX, ctx->arena));
 	else if (profile_of_manager(first->listener->name) != NULL)
 		p->said.why = "automatic failover depends on it";
 	else

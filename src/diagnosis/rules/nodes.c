@@ -3,6 +3,7 @@
 
 /* Rules on nodes that are lost or stopped, as Pacemaker sees them, or corosync if Pacemaker was not read. */
 
+#include "base/arena.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -14,7 +15,6 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/fencing.h"
@@ -25,6 +25,7 @@
 #include "model/opinion.h"
 #include "model/placement/place.h"
 #include "model/placement/recovery.h"
+#include "model/saying.h"
 
 static const char *nodes_tri_word(int8_t value)
 {
@@ -408,7 +409,7 @@ static const char *nodes_left_alone(struct rule_context *ctx, struct problem *p,
 	if (left.count == 0)
 		return NULL;
 	ctx->impact.may_run_unseen = true;
-	return rules_words(ctx, "unknown whether ", sentence_names_words(&left, 2, ctx->arena),
+	return rules_words(ctx, "unknown whether ", saying_list(&left, 2, ctx->arena),
 			   left.count == 1 ? " is still running there"
 					   : " are still running there");
 }

@@ -15,10 +15,10 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/roles.h"
+#include "model/saying.h"
 
 #define NAMED_MAX 3
 
@@ -72,7 +72,7 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 	struct problem *p = proxy_views_add_row(ctx, s->backend_row);
 	if (p == NULL)
 		return NULL;
-	const char *names = sentence_names_words(&writers, NAMED_MAX, ctx->arena);
+	const char *names = saying_list(&writers, NAMED_MAX, ctx->arena);
 	p->said = (struct statement){ .kind = "backend",
 				      .name = s->backend,
 				      .verb = VERB_IS,

@@ -14,8 +14,8 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/server_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/placement/place.h"
+#include "model/saying.h"
 
 /* Servers of a node that are down and should serve, as one HAProxy sees them. */
 struct node_down {
@@ -112,7 +112,7 @@ static const char *servers_ports_words(struct rule_context *ctx, const struct cl
 		return NULL;
 	const struct names names = { ports, count };
 	return rules_words(ctx, count == 1 ? "port " : "ports ",
-			   sentence_names_words(&names, count, ctx->arena));
+			   saying_list(&names, count, ctx->arena));
 }
 
 /* Nothing listens on a port that refuses connections. The journal of systemd shows which unit has failed or was stopped

@@ -12,9 +12,9 @@
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/causality.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
+#include "model/saying.h"
 
 /* Only these resources can be down, so the path need not look at the others. */
 static void service_path_watch_resources(struct rule_context *ctx)
@@ -315,10 +315,9 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 	for (size_t i = 0; i < names.count; i++)
 		rules_concern(ctx, p, THING_BACKEND, names.items[i]);
 	p->service = names.items[0];
-	p->said.then =
-		rules_words(ctx, sentence_names_words(&names, DEPENDENTS_NAMED, ctx->scratch),
-			    names.count == 1 ? " is" : " are",
-			    dependents->probable ? " probably" : "", " failing as a result");
+	p->said.then = rules_words(ctx, saying_list(&names, DEPENDENTS_NAMED, ctx->scratch),
+				   names.count == 1 ? " is" : " are",
+				   dependents->probable ? " probably" : "", " failing as a result");
 }
 
 /* Gives each root cause the services that it takes down. */

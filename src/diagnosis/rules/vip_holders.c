@@ -16,9 +16,9 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/network/dead.h"
 #include "model/network/network.h"
+#include "model/saying.h"
 #include "model/units/stateful.h"
 
 /* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
@@ -157,10 +157,9 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 		return;
 	p->said.state = "not on any host";
 	if (!vip->keepalived) {
-		p->said.why =
-			rules_words(ctx, "HAProxy listens on it for ",
-				    sentence_names_words(&vip->frontends, NAMED_MAX, ctx->arena),
-				    ", but no resource has this address");
+		p->said.why = rules_words(ctx, "HAProxy listens on it for ",
+					  saying_list(&vip->frontends, NAMED_MAX, ctx->arena),
+					  ", but no resource has this address");
 		p->advice.then = rules_ask(
 			ctx, "compare the VIP resources' ip parameter with the bind lines in "
 			     "haproxy.cfg");

@@ -9,9 +9,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/text.h"
-#include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/network/network.h"
+#include "model/saying.h"
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
 {
@@ -131,9 +131,9 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 		if (!found.parts[part])
 			continue;
 		if (part == UNCHECKED_KEEPALIVED)
-			name = arena_printf(arena, "keepalived on %s",
-					    sentence_names_words(&network_of(cluster)->unreported,
-								 HOSTS_NAMED, arena));
+			name = arena_printf(
+				arena, "keepalived on %s",
+				saying_list(&network_of(cluster)->unreported, HOSTS_NAMED, arena));
 		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
 			name = "active HAProxy";
 		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
@@ -144,8 +144,7 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 	}
 	if (names.count == 0)
 		return NULL;
-	return arena_printf(arena, "%s not checked",
-			    sentence_names_words(&names, names.count, arena));
+	return arena_printf(arena, "%s not checked", saying_list(&names, names.count, arena));
 }
 
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)

@@ -29,16 +29,11 @@ static bool role_change_is_standby(const struct cluster_service *s, const struct
 	return row->state == HAP_STATE_DOWN && (roles_declines(s, row) || roles_passes(row));
 }
 
-bool role_change_applies(const struct cluster_service *s)
-{
-	return s->purpose == PURPOSE_UNUSED || roles_are_known(s);
-}
-
 bool role_change_find(const struct cluster_service *s, const struct hap_row *before,
 		      const struct hap_row *now, struct arena *arena, struct role_change *out)
 {
 	*out = (struct role_change){ 0 };
-	if (s == NULL || before == NULL || !role_change_applies(s) ||
+	if (s == NULL || before == NULL || !roles_expect_down(s) ||
 	    !role_change_is_checked(before) || !role_change_is_checked(now))
 		return false;
 	if (s->purpose == PURPOSE_UNUSED)

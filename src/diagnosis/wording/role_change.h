@@ -21,9 +21,6 @@ struct role_change {
 	const char *text; /* or NULL */
 };
 
-/* Whether role_change_find() applies to this backend. */
-bool role_change_applies(const struct cluster_service *s);
-
 /* Compares one row. False if it compares like that of any pool. `s` and `before` may be NULL. */
 bool role_change_find(const struct cluster_service *s, const struct hap_row *before,
 		      const struct hap_row *now, struct arena *arena, struct role_change *out);

@@ -38,32 +38,6 @@ static const char *const verbs[][2] = {
 #undef X
 };
 
-/* Adds the first names of a list, and the number of the others. `last` comes before the last one. */
-static void sentence_add_list(struct bytes *out, const char *first, const struct names *others,
-			      size_t most, const char *last)
-{
-	size_t count = others->count + (first != NULL);
-	/* "and 1 more" takes as much room as the name. */
-	size_t named = count <= most + 1 && most > 1 ? count : most < count ? most : count;
-	for (size_t i = 0; i < named; i++) {
-		const char *name = first == NULL ? others->items[i]
-				   : i == 0      ? first
-						 : others->items[i - 1];
-		const char *joint = i == 0 ? "" : i + 1 == count ? last : ", ";
-		bytes_append_string(out, joint);
-		bytes_append_string(out, name);
-	}
-	if (named < count)
-		bytes_printf(out, "%s%zu more", last, count - named);
-}
-
-const char *sentence_names_words(const struct names *names, size_t most, struct arena *arena)
-{
-	struct bytes out = { 0 };
-	sentence_add_list(&out, NULL, names, most, " and ");
-	return arena_take(arena, &out);
-}
-
 /* With thousands of problems, printf would take most of the time. */
 static void sentence_append(struct bytes *out, const char *separator, const char *words)
 {
@@ -81,8 +55,8 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 	else if (saying->kind != NULL)
 		bytes_printf(out, "%s%s ", saying->kind, several && !saying->either ? "s" : "");
 	if (saying->name != NULL)
-		sentence_add_list(out, saying->name, &saying->also, named,
-				  saying->either ? " or " : " and ");
+		saying_append_list(out, saying->name, &saying->also, named,
+				   saying->either ? " or " : " and ");
 	if (verb[0] != '\0')
 		sentence_append(out, saying->verb == VERB_COLON ? "" : " ", verb);
 	const char *state = several && saying->states != NULL ? saying->states : saying->state;
@@ -98,7 +72,7 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 	if (saying->place == NULL)
 		return;
 	bytes_append_string(out, saying->from != NULL || saying->to_place ? " to " : " on ");
-	sentence_add_list(out, saying->place, &saying->also_on, named, " and ");
+	saying_append_list(out, saying->place, &saying->also_on, named, " and ");
 }
 
 static bool sentence_has_text(const char *text)
@@ -120,7 +94,7 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 		sentence_append(out, before_why, why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
 		bytes_append_string(out, out->len == 0 ? "" : "; ");
-		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
+		saying_append_list(out, NULL, &saying->missed, form->named, " and ");
 		bytes_printf(out, " %s %sdown", verbs[VERB_IS][saying->missed.count > 1],
 			     saying->is_down ? "also " : "");
 	}

@@ -41,6 +41,3 @@ struct statement sentence_merge(const struct statement *const *all, size_t count
  * `most` of them the rest is counted. */
 const char *sentence_join(const struct statement *all, size_t count, size_t most,
 			  struct arena *arena);
-
-/* "a", "a and b", "a, b and 3 more"; "" for none. */
-const char *sentence_names_words(const struct names *names, size_t most, struct arena *arena);

@@ -15,7 +15,6 @@
 #include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
 #include "config/cluster.h"
-#include "diagnosis/wording/role_change.h"
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
@@ -23,6 +22,7 @@
 #include "history/timeline/periods.h"
 #include "model/cib.h"
 #include "model/join/join.h"
+#include "model/roles.h"
 
 struct uptime_scan {
 	struct map roles; /* backends to the services of `joined`: see state_watcher.find_roles */
@@ -80,7 +80,7 @@ static bool uptime_scan_join(struct uptime_scan *scan)
 		scan->stale = false;
 		map_done(&scan->roles);
 		for (size_t i = 0; i < scan->joined->service_count; i++) {
-			if (role_change_applies(&scan->joined->services[i]))
+			if (roles_expect_down(&scan->joined->services[i]))
 				map_add(&scan->roles, scan->joined->services[i].backend, i);
 		}
 	}

@@ -36,7 +36,7 @@ struct state_watcher {
 	/* Called instead of `take` if rows of a HAProxy's section were replaced in place: struct replaced_row. */
 	void (*take_rows)(void *user, size_t document, struct section *section,
 			  const struct vec *replaced);
-	/* The backend of this name in the last state if role_change_applies() to it, else NULL. */
+	/* The backend of this name in the last state if roles_expect_down() for it, else NULL. */
 	const struct cluster_service *(*find_roles)(void *user, const char *backend);
 	const struct period_hooks *periods; /* NULL: it must see every state */
 	void *user;

@@ -8,6 +8,7 @@
 #include "base/same.h"
 #include "model/advice.h"
 #include "model/join/steps.h"
+#include "model/network/managers.h"
 #include "model/profile.h"
 #include "model/roles.h"
 
@@ -78,7 +79,7 @@ static void replicated_add_nodes(const struct cluster *c, struct application *a)
 static void replicated_add_manager(const struct cluster *c, struct application *a)
 {
 	const struct profile_manager *manager = roles_manager(a->service);
-	const struct roles_managers units = roles_count_managers(c, a->service);
+	const struct managers units = managers_count(c, a->service);
 	if (manager == NULL || (manager->units != NULL && units.known == 0))
 		return;
 	a->kind = manager->kind;
@@ -91,7 +92,7 @@ static void replicated_add_manager(const struct cluster *c, struct application *
 			      units.known);
 	if (a->class == APPLICATION_HEALTHY)
 		a->class = APPLICATION_DEGRADED;
-	if (a->takeover != TAKEOVER_NONE && roles_lack_majority(units))
+	if (a->takeover != TAKEOVER_NONE && managers_lack_majority(units))
 		a->takeover = TAKEOVER_NO;
 }
 

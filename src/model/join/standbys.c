@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/join/steps.h"
+#include "model/network/network.h"
 #include "model/placement/place.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -217,8 +218,7 @@ static void standbys_find_by_role(const struct standbys *all, struct cluster_ser
 		return;
 	standbys_find_overlaps(all, s, &overlaps);
 	SERVER_FOREACH (server, all->join, s) {
-		if (roles_declines(s, server->row) &&
-		    !roles_is_detached(all->join->cluster, server))
+		if (roles_declines(s, server->row) && !server->is_detached)
 			server->standby = (uint8_t)standbys_judge_role(all, s, server, &overlaps);
 		else if (standbys_is_taking_role(s, server->row))
 			server->standby = STANDBY_ASSUMED;
@@ -321,8 +321,21 @@ static void standbys_mark_unneeded(struct cluster_join *join, const struct clust
 		join->proxies[s->backend_row].mark = MARK_OFF;
 }
 
+static void standbys_mark_detached(struct cluster_join *join, const struct cluster_service *s)
+{
+	SERVER_FOREACH (server, join, s) {
+		if (!roles_declines(s, server->row))
+			continue;
+		const struct network_listener *listener =
+			network_find_listener(join->cluster, server);
+		server->is_detached = listener != NULL && listener->lacks_upstream;
+	}
+}
+
 static void standbys_find(const struct standbys *all, struct cluster_service *s)
 {
+	if (s->purpose == PURPOSE_PRIMARY && s->servers_up == 1)
+		standbys_mark_detached(all->join, s);
 	if (join_purposes_is_idle(all->join, s) && standbys_is_vacant_role(all, s)) {
 		s->purpose = PURPOSE_UNUSED;
 		s->purpose_reason = BECAUSE_IDLE;

@@ -13,6 +13,7 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile.h"
+#include "model/roles.h"
 #include "model/server_state.h"
 #include "model/snapshot.h"
 
@@ -65,6 +66,18 @@ int8_t service_listens(const struct cluster *cluster, const struct cluster_proxy
 	if (service == NULL || (service->found == SERVICE_UNKNOWN && !service->closed))
 		return TRI_UNKNOWN;
 	return tri_of(service->found == SERVICE_LISTENS);
+}
+
+bool service_lacks_primary(const struct cluster *c, const struct cluster_service *s)
+{
+	size_t candidates = 0;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const bool is_closed = service_listens(c, server) == TRI_FALSE;
+		if (!is_closed && !roles_declines(s, server->row))
+			return false;
+		candidates += !is_closed;
+	}
+	return s->purpose == PURPOSE_PRIMARY && candidates > 0;
 }
 
 const struct profile *service_profile(const struct node_service *service)

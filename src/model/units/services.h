@@ -17,6 +17,7 @@ struct arena;
 struct bytes;
 struct cluster;
 struct cluster_proxy;
+struct cluster_service;
 struct profile;
 struct snapshot;
 struct snapshot_source;
@@ -88,6 +89,10 @@ const struct node_service *service_behind(const struct cluster *cluster,
 
 /* Whether a server's own port is open, as its node reports it (TRI_*). */
 int8_t service_listens(const struct cluster *cluster, const struct cluster_proxy *proxy);
+
+/* Whether no server can be the primary, and one could become it. A server that HAProxy merely
+ * cannot reach, or does not check, may still be it. */
+bool service_lacks_primary(const struct cluster *cluster, const struct cluster_service *s);
 
 /* The application that the name of its unit or container suggests, or NULL. */
 const struct profile *service_profile(const struct node_service *service);

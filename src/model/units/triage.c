@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/profile.h"
-#include "model/roles.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
@@ -234,7 +233,7 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 		reason = triage_report(cluster, server, now_ms, arena);
 	if (reason.name == NULL)
 		reason.name = server->row->proxy;
-	if (roles_is_detached(cluster, server)) {
+	if (server->is_detached) {
 		const char *why = text_or(triage_blame_firewall(&reason, arena),
 					  "no connection to the primary");
 		triage_conclude(&reason, REASON_DETACHED,

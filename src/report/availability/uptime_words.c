@@ -12,9 +12,9 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "diagnosis/wording/sentence.h"
 #include "history/incident/incidents.h"
 #include "history/outages/account.h"
+#include "model/saying.h"
 
 #define NAMED_MOST 3
 
@@ -130,7 +130,7 @@ static void uptime_words_add_target(struct bytes *text, const struct services *s
 		return;
 	}
 	bytes_printf(text, " The %s target was missed by %s", target,
-		     sentence_names_words(&missed, NAMED_MOST, arena));
+		     saying_list(&missed, NAMED_MOST, arena));
 	if (by_plan == missed.count)
 		bytes_append_string(text, ", but only because of planned downtime");
 	else if (by_plan > 0)
