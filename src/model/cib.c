@@ -134,6 +134,29 @@ const struct cib_resource *cib_resource_find(const struct cib *cib, const char *
 	return at == MAP_NONE ? NULL : &cib->resources[at];
 }
 
+const struct cib_resource *cib_top(const struct cib *cib, const struct cib_resource *r)
+{
+	while (r->parent >= 0)
+		r = &cib->resources[r->parent];
+	return r;
+}
+
+bool cib_is_within(const struct cib *cib, const struct cib_resource *r,
+		   const struct cib_resource *whole)
+{
+	if (r == NULL)
+		return false;
+	while (r != whole && r->parent >= 0)
+		r = &cib->resources[r->parent];
+	return r == whole;
+}
+
+bool cib_is_kin(const struct cib *cib, const struct cib_resource *r, const char *id)
+{
+	const struct cib_resource *other = cib_resource_find(cib, id);
+	return cib_is_within(cib, r, other) || cib_is_within(cib, other, r);
+}
+
 const char *const *cib_expand(const struct cib_tags *tags, const char *const *id, size_t *count)
 {
 	size_t at = map_get(&tags->ids, *id);

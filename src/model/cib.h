@@ -329,6 +329,16 @@ bool cib_is_mandatory(const char *kind);
 /* The resource of an id, or NULL. `id` may be NULL. */
 const struct cib_resource *cib_resource_find(const struct cib *cib, const char *id);
 
+/* The outermost resource around `r`, or `r` itself. */
+const struct cib_resource *cib_top(const struct cib *cib, const struct cib_resource *r);
+
+/* Whether `r` is `whole`, or within it. Both may be NULL. */
+bool cib_is_within(const struct cib *cib, const struct cib_resource *r,
+		   const struct cib_resource *whole);
+
+/* Whether `r` is the resource with this id, contains it, or is within it. Both may be NULL. */
+bool cib_is_kin(const struct cib *cib, const struct cib_resource *r, const char *id);
+
 /* The ids that the id in a constraint stands for: itself, or the members of a tag or template. */
 const char *const *cib_expand(const struct cib_tags *tags, const char *const *id, size_t *count);
 

@@ -299,6 +299,12 @@ const struct pcmk_failure *pcmk_failed_stop(const struct pacemaker *pacemaker, c
 	return NULL;
 }
 
+/* crm_mon gives only the name of the execution status, whose case depends on its version. */
+bool pacemaker_has_timed_out(const struct pcmk_failure *failure)
+{
+	return failure->status != NULL && strcasestr(failure->status, "Timed Out") != NULL;
+}
+
 const struct pcmk_node *pcmk_node_find(const struct pacemaker *pacemaker, const char *name)
 {
 	for (size_t i = 0; i < pacemaker->node_count; i++) {

@@ -357,6 +357,8 @@ const char *pcmk_failed_name(const struct pcmk_failure *failure);
  * status says why: "Timed Out", and exit codes are any. Never NULL. */
 const char *pcmk_failure_result(const struct pcmk_failure *failure);
 
+bool pacemaker_has_timed_out(const struct pcmk_failure *failure);
+
 /* A node by its name, which may be NULL; or NULL. */
 const struct pcmk_node *pcmk_node_find(const struct pacemaker *pacemaker, const char *name);
 

@@ -98,34 +98,10 @@ static bool blame_is_override(const struct old_value *f)
 
 /* Resources. */
 
-static const struct cib_resource *blame_parent(const struct cib *cib, const struct cib_resource *r)
+/* Whether the problem's resource is placed with this one: the members of a group are. */
+static bool blame_is_placed_with(const struct suspects *s, const char *id)
 {
-	return r->parent < 0 ? NULL : &cib->resources[r->parent];
-}
-
-static bool blame_is_within(const struct cib *cib, const struct cib_resource *inner,
-			    const struct cib_resource *outer)
-{
-	while (inner != NULL && inner != outer)
-		inner = blame_parent(cib, inner);
-	return inner != NULL;
-}
-
-/* Whether a resource is the one with this id, contains it, or is part of it. */
-static bool blame_is_kin(const struct cib *cib, const struct cib_resource *r, const char *id)
-{
-	const struct cib_resource *other = cib_resource_find(cib, id);
-	return r != NULL && other != NULL &&
-	       (blame_is_within(cib, r, other) || blame_is_within(cib, other, r));
-}
-
-/* The same, or both are in one group: its members are placed together. */
-static bool blame_is_placed_with(const struct cib *cib, const struct cib_resource *r,
-				 const char *id)
-{
-	while (r->parent >= 0)
-		r = blame_parent(cib, r);
-	return blame_is_kin(cib, r, id);
+	return cib_is_kin(s->cluster->cib, cib_top(s->cluster->cib, s->resource), id);
 }
 
 /* `id` may have the number of an instance. */
@@ -142,8 +118,8 @@ static const struct pcmk_failure *blame_find_failure(const struct suspects *s)
 	for (size_t i = 0; i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
 		if ((latest == NULL || f->last_change.ms > latest->last_change.ms) &&
-		    blame_is_within(s->cluster->cib, blame_find_resource(s->cluster, f->resource),
-				    s->resource))
+		    cib_is_within(s->cluster->cib, blame_find_resource(s->cluster, f->resource),
+				  s->resource))
 			latest = f;
 	}
 	/* A resource that has recovered from a failure can be stopped by something else. */
@@ -160,11 +136,6 @@ static bool blame_mentions(const char *reason, const char *text)
 	return reason != NULL && text != NULL && strlen(text) >= 3 && strstr(reason, text) != NULL;
 }
 
-static bool blame_has_timed_out(const struct pcmk_failure *failure)
-{
-	return failure->status != NULL && strcasestr(failure->status, "timed out") != NULL;
-}
-
 /* Whether a change can make an operation fail. */
 static enum fit blame_fit_failure(const struct suspects *s, const struct old_value *f)
 {
@@ -172,8 +143,8 @@ static enum fit blame_fit_failure(const struct suspects *s, const struct old_val
 	const struct cib_resource *failed = blame_find_resource(s->cluster, failure->resource);
 	const bool is_timeout = same_text(f->name, "timeout");
 	if (f->kind == OLD_VALUE_DEFAULT)
-		return is_timeout && blame_has_timed_out(failure) ? FIT_IF_RECENT : FIT_NONE;
-	if (!blame_is_kin(s->cluster->cib, failed, f->owner))
+		return is_timeout && pacemaker_has_timed_out(failure) ? FIT_IF_RECENT : FIT_NONE;
+	if (!cib_is_kin(s->cluster->cib, failed, f->owner))
 		return FIT_NONE;
 	if (f->kind == OLD_VALUE_PARAMETER)
 		return blame_mentions(failure->exit_reason, f->name) ||
@@ -188,13 +159,13 @@ static enum fit blame_fit_failure(const struct suspects *s, const struct old_val
 		return FIT_IF_RECENT;
 	/* A longer timeout is an attempt at a fix. */
 	const bool is_longer = f->was != NULL && value_ms(f->is, 0) > value_ms(f->was, 0);
-	return blame_has_timed_out(failure) && !is_longer ? FIT_NAMED : FIT_NONE;
+	return pacemaker_has_timed_out(failure) && !is_longer ? FIT_NAMED : FIT_NONE;
 }
 
 static bool blame_set_names(const struct suspects *s, const struct cib_set *set)
 {
 	for (size_t i = 0; i < set->resource_count; i++) {
-		if (blame_is_placed_with(s->cluster->cib, s->resource, set->resources[i]))
+		if (blame_is_placed_with(s, set->resources[i]))
 			return true;
 	}
 	return false;
@@ -207,7 +178,7 @@ static bool blame_constraint_names(const struct suspects *s, const struct old_va
 	const char *const *ids =
 		f->owner == NULL ? NULL : cib_expand(&cib->tags, &f->owner, &count);
 	if (blame_set_names(s, &(struct cib_set){ .resources = ids, .resource_count = count }) ||
-	    blame_is_placed_with(cib, s->resource, f->part))
+	    blame_is_placed_with(s, f->part))
 		return true;
 	for (size_t i = 0; f->owner == NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
@@ -235,7 +206,7 @@ static bool blame_has_replica(const struct suspects *s,
 {
 	for (size_t i = 0; i < s->cluster->application_count; i++) {
 		const struct application *a = &s->cluster->applications[i];
-		if (!blame_is_kin(s->cluster->cib, s->resource, a->resource))
+		if (!cib_is_kin(s->cluster->cib, s->resource, a->resource))
 			continue;
 		for (size_t k = 0; k < a->part_count; k++) {
 			if (matches(&a->nodes[a->parts[k]]))
@@ -297,14 +268,13 @@ static bool blame_can_misplace(const struct suspects *s, const struct old_value 
 	case OLD_VALUE_CONSTRAINT:
 		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f);
 	case OLD_VALUE_META:
-		return text_is_choice(PLACING_METAS, f->name) &&
-		       blame_is_placed_with(s->cluster->cib, s->resource, f->owner);
+		return text_is_choice(PLACING_METAS, f->name) && blame_is_placed_with(s, f->owner);
 	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
 	case OLD_VALUE_PROPERTY: return text_is_choice(PLACING_PROPERTIES, f->name);
 	case OLD_VALUE_NODE_ATTRIBUTE:
 		return !blame_is_override(f) &&
 		       blame_is_placing_attribute(s->cluster->cib, f->name);
-	case OLD_VALUE_PARAMETER: return blame_is_kin(s->cluster->cib, s->resource, f->owner);
+	case OLD_VALUE_PARAMETER: return cib_is_kin(s->cluster->cib, s->resource, f->owner);
 	default: return false;
 	}
 }
@@ -351,7 +321,7 @@ static bool blame_serves(const struct suspects *s, const char *id)
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *service = &c->services[i];
 		if (service->resource != CLUSTER_NONE && blame_has_proxy(s, service->backend) &&
-		    blame_is_kin(c->cib, c->resources[service->resource].cib, id))
+		    cib_is_kin(c->cib, c->resources[service->resource].cib, id))
 			return true;
 	}
 	return false;
@@ -697,8 +667,8 @@ static bool blame_has_set(const struct cluster *cluster, const struct problem *p
 		return f->kind == OLD_VALUE_NODE_ATTRIBUTE && same_text(f->owner, p->about.name);
 	default:
 		return f->kind == OLD_VALUE_META &&
-		       blame_is_kin(cluster->cib, blame_find_resource(cluster, p->about.name),
-				    f->owner);
+		       cib_is_kin(cluster->cib, blame_find_resource(cluster, p->about.name),
+				  f->owner);
 	}
 }
 

@@ -31,24 +31,10 @@ struct child {
 	bool is_new; /* it is nowhere else in the tree */
 };
 
-bool depends_is_within(const struct cib *cib, const struct cib_resource *r,
-		       const struct cib_resource *whole)
-{
-	while (r != whole && r->parent >= 0)
-		r = &cib->resources[r->parent];
-	return r == whole;
-}
-
-static uint32_t depends_outermost(const struct cib *cib, uint32_t at)
-{
-	while (cib->resources[at].parent >= 0)
-		at = (uint32_t)cib->resources[at].parent;
-	return at;
-}
-
 static void depends_index(struct walk *w, enum cib_constraint_kind kind)
 {
 	const struct bonds bonds = bond_expand(w->cib, kind, w->arena);
+	const struct cib_resource *all = w->cib->resources;
 	struct edge *edges = arena_array(w->arena, bonds.count, sizeof(*edges));
 	/* `first` is the dependent resource of a colocation, `then` that of an order. */
 	bool from_first = (kind == CIB_COLOCATION) == (w->direction == DEPENDS_ON);
@@ -58,7 +44,7 @@ static void depends_index(struct walk *w, enum cib_constraint_kind kind)
 		edge->bond = bond;
 		edge->near = from_first ? bond->first : bond->then;
 		edge->far = from_first ? bond->then : bond->first;
-		struct edge **head = &w->edges[depends_outermost(w->cib, edge->near)];
+		struct edge **head = &w->edges[cib_top(w->cib, &all[edge->near]) - all];
 		edge->next = *head;
 		*head = edge;
 	}
@@ -97,13 +83,12 @@ static void depends_add_members(struct walk *w, const struct cib_resource *r, st
 static void depends_add_bonds(struct walk *w, const struct cib_resource *r, struct vec *children)
 {
 	const struct cib *cib = w->cib;
-	for (struct edge *edge = w->edges[depends_outermost(cib, (uint32_t)(r - cib->resources))];
-	     edge != NULL; edge = edge->next) {
+	for (struct edge *edge = w->edges[cib_top(cib, r) - cib->resources]; edge != NULL;
+	     edge = edge->next) {
 		const struct cib_resource *near = &cib->resources[edge->near];
-		bool is_related =
-			depends_is_within(cib, r, near) || depends_is_within(cib, near, r);
+		bool is_related = cib_is_within(cib, r, near) || cib_is_within(cib, near, r);
 		if (edge->is_listed || !is_related ||
-		    depends_is_within(cib, &cib->resources[edge->far], r))
+		    cib_is_within(cib, &cib->resources[edge->far], r))
 			continue;
 		edge->is_listed = true;
 		VEC_PUSH(&depends_child(w, children, edge->far)->bonds, struct bond, *edge->bond);

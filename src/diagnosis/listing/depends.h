@@ -33,7 +33,3 @@ struct dependencies {
 /* Each bond is in the tree once, and a resource has children only in one place: so a cycle ends, too. */
 struct dependencies depends_tree(const struct cib *cib, const struct cib_resource *root,
 				 enum depends_direction direction, struct arena *arena);
-
-/* Whether `r` is `whole`, or within it. */
-bool depends_is_within(const struct cib *cib, const struct cib_resource *r,
-		       const struct cib_resource *whole);

@@ -135,21 +135,15 @@ struct effectives effective_defaults(const struct effective_context *c,
 	return effective_end(&all);
 }
 
-static bool effective_is_cloned(const struct cib *cib, const struct cib_resource *r)
-{
-	while (r->kind != CIB_CLONE && r->parent >= 0)
-		r = &cib->resources[r->parent];
-	return r->kind == CIB_CLONE;
-}
-
 static void effective_add_meta_defaults(struct collection *all, const struct cib_resource *r)
 {
 	static const char common[] = "target-role is-managed migration-threshold failure-timeout "
 				     "priority multiple-active";
 	const struct cib *cib = all->c->cib;
+	bool is_cloned = cib_top(cib, r)->kind == CIB_CLONE;
 	bool is_promotable = r->is_master || value_true(cib_value(&r->meta, "promotable"));
-	effective_add_plain(all, "resource-stickiness", effective_is_cloned(cib, r) ? "1" : "0",
-			    EFFECTIVE_BUILTIN, NULL);
+	effective_add_plain(all, "resource-stickiness", is_cloned ? "1" : "0", EFFECTIVE_BUILTIN,
+			    NULL);
 	for (const struct cib_option *o = NULL;
 	     (o = cib_option_next(CIB_OPTION_META, all->subject.features, o)) != NULL;) {
 		bool of_clone = r->kind == CIB_CLONE &&

@@ -17,18 +17,10 @@
 static const char *const sections[] = { "resources", "constraints", "properties", "defaults",
 					"fencing",   "nodes",       "tags" };
 
-static const struct cib_resource *selection_outermost(const struct cib *cib,
-						      const struct cib_resource *r)
-{
-	while (r->parent >= 0)
-		r = &cib->resources[r->parent];
-	return r;
-}
-
 bool selection_is_fencing(const struct cib *cib, const struct cib_resource *r)
 {
 	const struct cib_resource *end = cib->resources + cib->resource_count;
-	const struct cib_resource *top = selection_outermost(cib, r);
+	const struct cib_resource *top = cib_top(cib, r);
 	bool found = false;
 	for (const struct cib_resource *m = top; m < end && (m == top || m->parent >= 0); m++) {
 		if (m->kind == CIB_PRIMITIVE && !cib_is_fencing(m))
@@ -50,9 +42,7 @@ static bool selection_is_related(const struct cib *cib, const char *id,
 	size_t count = 0;
 	const char *const *ids = id == NULL ? NULL : cib_expand(&cib->tags, &id, &count);
 	for (size_t i = 0; i < count; i++) {
-		const struct cib_resource *named = cib_resource_find(cib, ids[i]);
-		if (named != NULL &&
-		    (depends_is_within(cib, r, named) || depends_is_within(cib, named, r)))
+		if (cib_is_kin(cib, r, ids[i]))
 			return true;
 	}
 	return same_text(id, r->id);
@@ -82,8 +72,7 @@ static bool selection_constrains(const struct cib *cib, const struct cib_constra
 		}
 	}
 	return selection_is_related(cib, c->resource, r) || selection_is_related(cib, c->with, r) ||
-	       (c->pattern != NULL &&
-		selection_matches(c->pattern, selection_outermost(cib, r)->id));
+	       (c->pattern != NULL && selection_matches(c->pattern, cib_top(cib, r)->id));
 }
 
 static bool selection_is_section(const struct selection *s, const char *section)
@@ -112,7 +101,7 @@ static void selection_mark(struct selection *s)
 		if (r->parent < 0)
 			is_fencing = selection_is_fencing(cib, r);
 		s->resources[i] = selection_is_section(s, is_fencing ? "fencing" : "resources") ||
-				  (named != NULL && depends_is_within(cib, r, named));
+				  (named != NULL && cib_is_within(cib, r, named));
 	}
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];

@@ -157,18 +157,10 @@ const struct review_agent *review_find_agent(const struct cib_resource *resource
 	return NULL;
 }
 
-const struct cib_resource *review_top(const struct review *review,
-				      const struct cib_resource *resource)
-{
-	while (resource->parent >= 0)
-		resource = &review->cib->resources[resource->parent];
-	return resource;
-}
-
 const struct cib_resource *review_find_clone(const struct review *review,
 					     const struct cib_resource *resource)
 {
-	const struct cib_resource *top = review_top(review, resource);
+	const struct cib_resource *top = cib_top(review->cib, resource);
 	return top->kind == CIB_CLONE || top->kind == CIB_BUNDLE ? top : NULL;
 }
 
@@ -184,7 +176,7 @@ bool review_is_promotable(const struct review *review, const struct cib_resource
 
 bool review_is_promoted_once(const struct review *review, const struct cib_resource *resource)
 {
-	const struct cib_resource *clone = review_top(review, resource);
+	const struct cib_resource *clone = cib_top(review->cib, resource);
 	const char *most = clone->kind == CIB_BUNDLE ? clone->promoted_max
 						     : cib_value(&clone->meta, "promoted-max");
 	most = most == NULL ? cib_value(&clone->meta, "master-max") : most;

@@ -134,11 +134,9 @@ struct review_agent {
 /* NULL: the agent is not known. */
 const struct review_agent *review_find_agent(const struct cib_resource *resource);
 
-/* The clone or bundle around a resource, or NULL. review_top(): the outermost resource around it, or itself. */
+/* The clone or bundle around a resource, or NULL. */
 const struct cib_resource *review_find_clone(const struct review *review,
 					     const struct cib_resource *resource);
-const struct cib_resource *review_top(const struct review *review,
-				      const struct cib_resource *resource);
 
 static inline const struct cib_resource *review_resource(const struct review *review, uint32_t i)
 {

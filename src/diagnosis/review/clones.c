@@ -309,7 +309,7 @@ static void clones_check_ers_node(struct review *review, const struct cib_resour
 	finding->remedy = review_text(review,
 				      "move %s to another node, and keep its total stickiness "
 				      "below the colocation's score",
-				      review_top(review, ers)->id);
+				      cib_top(review->cib, ers)->id);
 }
 
 /* Reports an ERS that may run on the node of the ASCS whose locks it replicates. */
@@ -327,8 +327,8 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 			clones_check_ers_node(review, copy, r);
 			return;
 		}
-		const char *with = mend_escape(review, review_top(review, r)->id);
-		const char *id = mend_escape(review, review_top(review, copy)->id);
+		const char *with = mend_escape(review, cib_top(review->cib, r)->id);
+		const char *id = mend_escape(review, cib_top(review->cib, copy)->id);
 		struct finding *finding = review_add(
 			review, copy->id, "%s can run on the same node as %s", copy->id, r->id);
 		finding->evidence = "cib: no colocation constraint keeps them apart";

@@ -251,8 +251,8 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 	    constraints_have_own_storage(review, first, then) ||
 	    bonds_has_path(review, first, then) || bonds_has_path(review, then, first))
 		return;
-	const char *before = mend_escape(review, review_top(review, storage)->id);
-	const char *after = mend_escape(review, review_top(review, user)->id);
+	const char *before = mend_escape(review, cib_top(review->cib, storage)->id);
+	const char *after = mend_escape(review, cib_top(review->cib, user)->id);
 	bool promote = review_is_promotable(review, storage);
 	struct finding *finding = review_add(
 		review, user->id, "no order constraint starts %s before %s", storage->id, user->id);
@@ -409,8 +409,8 @@ void check_ordered_but_apart(struct review *review)
 			continue;
 		/* Assume the missing colocation from here on, so that its consequences are not reported, too. */
 		bonds_join(review, bond->first, bond->then);
-		const char *with = mend_escape(review, review_top(review, storage)->id);
-		const char *id = mend_escape(review, review_top(review, user)->id);
+		const char *with = mend_escape(review, cib_top(review->cib, storage)->id);
+		const char *id = mend_escape(review, cib_top(review->cib, user)->id);
 		struct finding *finding = review_add(
 			review, user->id, "%s starts after %s but can run on a different node",
 			user->id, storage->id);

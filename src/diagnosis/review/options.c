@@ -240,7 +240,7 @@ static const char *options_find_service(const struct review *review)
 {
 	const struct cib *cib = review->cib;
 	if (cib->address_count > 0)
-		return review_top(review, &cib->resources[cib->addresses[0]])->id;
+		return cib_top(review->cib, &cib->resources[cib->addresses[0]])->id;
 	for (uint32_t i = 0; i < cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		if (r->parent < 0 && r->kind != CIB_TEMPLATE && !cib_is_fencing(r))

@@ -26,13 +26,10 @@ trials_find_location(const struct review *review, const struct cib_resource *res
 {
 	for (size_t i = 0; i < review->cib->constraint_count; i++) {
 		const struct cib_constraint *c = &review->cib->constraints[i];
-		for (const struct cib_resource *up = resource;
-		     c->kind == CIB_LOCATION && (!ban || pcmk_infinity(c->score) < 0) &&
-		     c->resource != NULL && up != NULL;
-		     up = up->parent < 0 ? NULL : &review->cib->resources[up->parent]) {
-			if (same_text(up->id, c->resource))
-				return c;
-		}
+		if (c->kind == CIB_LOCATION && (!ban || pcmk_infinity(c->score) < 0) &&
+		    cib_is_within(review->cib, resource,
+				  cib_resource_find(review->cib, c->resource)))
+			return c;
 	}
 	return NULL;
 }

@@ -88,17 +88,14 @@ static bool unique_is_tied(const struct review *review, const struct cib_resourc
 			   const struct cib_resource *b, bool apart)
 {
 	const struct cluster *cluster = review->cluster;
-	for (; a != NULL; a = a->parent < 0 ? NULL : &review->cib->resources[a->parent]) {
+	const struct cib *cib = review->cib;
+	for (; a != NULL; a = a->parent < 0 ? NULL : &cib->resources[a->parent]) {
 		size_t at = map_get(&cluster->ties_of, a->id);
 		for (; at != MAP_NONE; at = (size_t)cluster->ties[at].next - 1) {
 			const struct cluster_tie *tie = &cluster->ties[at];
 			for (size_t i = 0;
 			     tie->apart == apart && !tie->order && i < tie->with_count; i++) {
-				const struct cib_resource *up = b;
-				while (up != NULL && !same_text(up->id, tie->with[i]))
-					up = up->parent < 0 ? NULL
-							    : &review->cib->resources[up->parent];
-				if (up != NULL)
+				if (cib_is_within(cib, b, cib_resource_find(cib, tie->with[i])))
 					return true;
 			}
 		}
