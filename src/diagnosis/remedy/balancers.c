@@ -131,8 +131,8 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 	/* A move breaks all connections, and a busy HAProxy is late on its socket too. */
 	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
 	    host->haproxy->status.state == FETCH_STALE) {
-		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
-					  "wait until HAProxy responds or the query times out"));
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL,
+			     "wait until HAProxy responds or the query times out");
 		return;
 	}
 	remedy_put_vip_moves(f, map_get(&f->cluster->names, p->about.node), REMEDY_RISK_LOW);
@@ -204,12 +204,6 @@ void remedy_for_closed_frontend(struct remedy_finder *f)
 	}
 }
 
-static void balancers_put_keepalived_fix(struct remedy_finder *f, const char *host,
-					 const char *text)
-{
-	remedy_ask(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, host, text)->goal = GOAL_PROBLEM_GONE;
-}
-
 /* Repairs what keeps a host from taking or releasing a VIP of keepalived. */
 static void balancers_put_member_repair(struct remedy_finder *f, const struct network_member *m)
 {
@@ -226,17 +220,13 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && m->vrrp->trouble == VRRP_INTERFACE_DOWN) {
-		remedy_ask(f, MANUAL_REPAIR_LINK, host->name, host->name,
-			   remedy_text(f, "bring up %s on %s",
-				       text_or(m->vrrp->interface, "the VRRP interface"),
-				       host->name))
-			->goal = GOAL_PROBLEM_GONE;
+		remedy_repair(f, MANUAL_REPAIR_LINK, host->name, host->name, "bring up %s on %s",
+			      text_or(m->vrrp->interface, "the VRRP interface"), host->name);
 	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
 		   !loses_haproxy) {
-		balancers_put_keepalived_fix(
-			f, host->name,
-			remedy_text(f, "fix track script %s or what it checks on %s",
-				    text_or(m->vrrp->script, "?"), host->name));
+		remedy_repair(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, host->name,
+			      "fix track script %s or what it checks on %s",
+			      text_or(m->vrrp->script, "?"), host->name);
 	}
 }
 
@@ -272,13 +262,12 @@ static void balancers_put_vrrp_repair(struct remedy_finder *f, const struct netw
 		return;
 	remedy_put_inspections(f);
 	if (balancers_holders_differ(vip))
-		balancers_put_keepalived_fix(f, NULL,
-					     "make virtual_router_id and auth_pass the same on all "
-					     "hosts, and reload keepalived");
+		remedy_repair(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, NULL,
+			      "make virtual_router_id and auth_pass the same on all "
+			      "hosts, and reload keepalived");
 	else
-		remedy_ask(f, MANUAL_UNBLOCK, vip->address, NULL,
-			   "allow IP protocol 112 (VRRP) between the hosts")
-			->goal = GOAL_PROBLEM_GONE;
+		remedy_repair(f, MANUAL_UNBLOCK, vip->address, NULL,
+			      "allow IP protocol 112 (VRRP) between the hosts");
 }
 
 /* A probe finds the second copy, and Pacemaker then restarts the VIP on one node. */

@@ -311,7 +311,7 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 	if (effect != PROBLEM_NO_CAUSE)
 		find_complete(f, effect, p);
 	f->problem = p;
-	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait for its resources to start"));
+	remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for its resources to start");
 	for (size_t i = 0; effect != PROBLEM_NO_CAUSE && i < f->problems[effect].steps.count; i++)
 		remedy_put(f, f->problems[effect].steps.items[i]);
 }

@@ -36,6 +36,16 @@ struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, c
 	return remedy_put(f, remedy_manual(task, subject, node, text));
 }
 
+struct remedy_step *remedy_repair(struct remedy_finder *f, enum remedy_task task,
+				  const char *subject, const char *node, const char *fmt, ...)
+{
+	char text[512];
+	TEXT_FORMAT(text, fmt);
+	struct remedy_step *step = remedy_ask(f, task, subject, node, arena_strdup(f->arena, text));
+	step->goal = GOAL_PROBLEM_GONE;
+	return step;
+}
+
 void remedy_set_goal(struct remedy_step *step, enum remedy_goal goal, const char *subject)
 {
 	step->goal = goal;

@@ -54,6 +54,14 @@ struct remedy_step *remedy_put(struct remedy_finder *f, struct remedy_step step)
 struct remedy_step *remedy_ask(struct remedy_finder *f, enum remedy_task task, const char *subject,
 			       const char *node, const char *text);
 
+/* A manual step that should end the problem by itself. */
+struct remedy_step *remedy_repair(struct remedy_finder *f, enum remedy_task task,
+				  const char *subject, const char *node, const char *fmt, ...)
+	PRINTF_LIKE(5, 6);
+
+#define remedy_await(f, goal, subject, ...) \
+	remedy_put((f), remedy_wait((goal), (subject), remedy_text((f), __VA_ARGS__)))
+
 /* An action with its usual text and risk. */
 #define remedy_do(f, action, ...) remedy_put((f), REMEDY_DO((f)->arena, (action), __VA_ARGS__))
 
@@ -93,6 +101,7 @@ void remedy_for_missing_votes(struct remedy_finder *f);
 void remedy_for_link(struct remedy_finder *f);
 void remedy_for_unfenceable_node(struct remedy_finder *f);
 void remedy_for_job(struct remedy_finder *f);
+void remedy_put_cable_check(struct remedy_finder *f, const char *node);
 void remedy_put_silent_host(struct remedy_finder *f, const char *host);
 
 /* resources.c */

@@ -35,24 +35,19 @@ static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 			GOAL_NODE_UP, node);
 }
 
-static void nodes_put_network_check(struct remedy_finder *f, const char *node)
+void remedy_put_cable_check(struct remedy_finder *f, const char *node)
 {
-	remedy_set_goal(
-		remedy_ask(f, MANUAL_REPAIR_LINK, node, node,
-			   remedy_text(f, "check the cables, switch ports and interfaces of %s",
-				       node)),
-		GOAL_PROBLEM_GONE, NULL);
+	remedy_repair(f, MANUAL_REPAIR_LINK, node, node,
+		      "check the cables, switch ports and interfaces of %s", node);
 }
 
 /* corosync cannot tell a broken link from a filtered one. */
 static void nodes_put_link_checks(struct remedy_finder *f, const char *link, const char *node)
 {
-	remedy_ask(f, MANUAL_REPAIR_LINK, link, node,
-		   remedy_text(f, "check the cable, switch port and interface of %s", link))
-		->goal = GOAL_PROBLEM_GONE;
-	remedy_ask(f, MANUAL_UNBLOCK, link, node,
-		   "check that no firewall blocks corosync's UDP ports")
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_REPAIR_LINK, link, node,
+		      "check the cable, switch port and interface of %s", link);
+	remedy_repair(f, MANUAL_UNBLOCK, link, node,
+		      "check that no firewall blocks corosync's UDP ports");
 }
 
 void remedy_put_silent_host(struct remedy_finder *f, const char *host)
@@ -60,17 +55,14 @@ void remedy_put_silent_host(struct remedy_finder *f, const char *host)
 	const enum liveness_witness witness = liveness_of(f->cluster, host).witness;
 	if (witness == WITNESS_NONE) {
 		nodes_put_power_on(f, host);
-		nodes_put_network_check(f, host);
+		remedy_put_cable_check(f, host);
 		return;
 	}
-	remedy_ask(
-		f, MANUAL_UNBLOCK, host, host,
-		remedy_text(
-			f,
-			"check the route and ssh access from here to %s, which is %srunning (%s)",
-			host, liveness_is_certain(witness) ? "" : "probably ",
-			liveness_text(witness)))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_UNBLOCK, host, host,
+
+		      "check the route and ssh access from here to %s, which is %srunning (%s)",
+		      host, liveness_is_certain(witness) ? "" : "probably ",
+		      liveness_text(witness));
 }
 
 /* Whether the last attempt to fence a node has failed. The history has the newest first. */
@@ -125,8 +117,7 @@ void remedy_for_unclean_node(struct remedy_finder *f)
 	if (!enables)
 		remedy_put_inspections(f);
 	if (can_fence && (enables || !nodes_has_fencing_failed(c->pacemaker, name)))
-		remedy_put(f, remedy_wait(GOAL_NODE_FENCED, name,
-					  remedy_text(f, "wait until %s is fenced", name)));
+		remedy_await(f, GOAL_NODE_FENCED, name, "wait until %s is fenced", name);
 	if (can_fence) {
 		remedy_ask(f, MANUAL_REPAIR_FENCING, name, NULL,
 			   remedy_text(f, "repair the fence device of %s", name));
@@ -170,25 +161,24 @@ static bool nodes_put_isolation_repair(struct remedy_finder *f, const struct clu
 	remedy_put_inspections(f);
 	if (kind == ISOLATION_UNEXPLAINED) {
 		/* It may have just started. */
-		remedy_put(f, remedy_wait(GOAL_NODE_ONLINE, name,
-					  remedy_text(f, "wait for %s to join", name)));
+		remedy_await(f, GOAL_NODE_ONLINE, name, "wait for %s to join", name);
 		nodes_put_link_checks(f, name, name);
 		return true;
 	}
 	const char *file =
 		kind == ISOLATION_KEY ? "/etc/corosync/authkey" : "/etc/corosync/corosync.conf";
-	const char *text = remedy_text(
-		f, "make %s on %s match the other nodes, and restart corosync", file, name);
-	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, file, name, text);
-	step->risk = REMEDY_RISK_STOPS;
-	step->goal = GOAL_PROBLEM_GONE;
+	struct remedy_step *step;
 	/* The other side may be the right one, and run the services. */
-	if (cluster_lacks_quorum(f->cluster)) {
-		step->node = NULL;
-		step->text = remedy_text(
-			f, "make %s the same on all nodes, and restart corosync where it changed",
+	if (cluster_lacks_quorum(f->cluster))
+		step = remedy_repair(
+			f, MANUAL_FIX_FILE, file, NULL,
+			"make %s the same on all nodes, and restart corosync where it changed",
 			file);
-	}
+	else
+		step = remedy_repair(f, MANUAL_FIX_FILE, file, name,
+				     "make %s on %s match the other nodes, and restart corosync",
+				     file, name);
+	step->risk = REMEDY_RISK_STOPS;
 	return true;
 }
 
@@ -224,7 +214,7 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
 	else if (!p->is_departure_known)
-		nodes_put_network_check(f, node->name);
+		remedy_put_cable_check(f, node->name);
 }
 
 /* A health agent sets a transient attribute, and resets it. A permanent one stays until it is deleted. */
@@ -279,9 +269,8 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 		nodes_put_power_on(f, unseen[i]);
 	}
 	if (!were_stopped)
-		remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
-					   "repair the network between the nodes"),
-				GOAL_PROBLEM_GONE, NULL);
+		remedy_repair(f, MANUAL_REPAIR_LINK, NULL, NULL,
+			      "repair the network between the nodes");
 	/* A node that starts on the other side of a partition may get quorum there. */
 	for (size_t i = 0; i < count; i++)
 		remedy_do(f, DO_PACEMAKER_START, unseen[i])->risk = REMEDY_RISK_STOPS;
@@ -345,10 +334,8 @@ void remedy_for_unfenceable_node(struct remedy_finder *f)
 	remedy_put_advice(f);
 	if (node != NULL && nodes_knows_devices(f->cluster))
 		nodes_put_host_list(f, node);
-	remedy_ask(f, MANUAL_REPAIR_FENCING, node, NULL,
-		   remedy_text(f, "configure or repair a fence device for %s",
-			       text_or(node, "each node")))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_REPAIR_FENCING, node, NULL,
+		      "configure or repair a fence device for %s", text_or(node, "each node"));
 }
 
 void remedy_for_job(struct remedy_finder *f)

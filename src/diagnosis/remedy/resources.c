@@ -112,9 +112,8 @@ static void resources_await_recovery(struct remedy_finder *f, const char *resour
 		if (c->applications[i].class != APPLICATION_TRANSITIONAL)
 			continue;
 		remedy_put_inspections(f);
-		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
-					  remedy_text(f, "wait for Pacemaker to recover %s",
-						      resource)));
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to recover %s",
+			     resource);
 	}
 }
 
@@ -187,9 +186,8 @@ void remedy_for_stopped_resource(struct remedy_finder *f)
 	if (resources_find_retry(f) != NULL) {
 		remedy_for_failure(f);
 	} else if (p->under_way && f->advice.count == 0) {
-		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
-					  remedy_text(f, "wait for Pacemaker to start %s",
-						      p->subject)));
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to start %s",
+			     p->subject);
 	} else if (resource != CLUSTER_NONE && !remedy_advises_change(f) && !p->still_runs) {
 		resources_put_ban_removal(f, resource);
 		remedy_put_advice(f);
@@ -219,9 +217,8 @@ void remedy_for_replica(struct remedy_finder *f)
 	for (size_t i = 0; i < a->node_count; i++) {
 		const char *node = a->nodes[i].node;
 		if (a->nodes[i].copy == COPY_BAD && a->nodes[i].out_of_sync)
-			remedy_ask(f, MANUAL_UNBLOCK, a->resource, node,
-				   remedy_text(f, "check that %s can reach the primary", node))
-				->goal = GOAL_PROBLEM_GONE;
+			remedy_repair(f, MANUAL_UNBLOCK, a->resource, node,
+				      "check that %s can reach the primary", node);
 	}
 }
 
@@ -243,14 +240,14 @@ void remedy_for_connectivity(struct remedy_finder *f)
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role != APPLICATION_MEMBER || a->nodes[i].copy != COPY_BAD)
 			continue;
-		const char *node = are_up ? a->nodes[i].node : NULL;
-		const char *text =
-			are_up ? remedy_text(f, "repair the network from %s to %s", node, targets)
-			       : remedy_text(f,
-					     "check that %s is up and responds to ping, or fix "
-					     "host_list",
-					     targets);
-		remedy_ask(f, MANUAL_REPAIR_LINK, targets, node, text)->goal = GOAL_PROBLEM_GONE;
+		const char *node = a->nodes[i].node;
+		if (are_up)
+			remedy_repair(f, MANUAL_REPAIR_LINK, targets, node,
+				      "repair the network from %s to %s", node, targets);
+		else
+			remedy_repair(f, MANUAL_REPAIR_LINK, targets, NULL,
+				      "check that %s is up and responds to ping, or fix host_list",
+				      targets);
 	}
 }
 
@@ -271,18 +268,15 @@ void remedy_for_file_system(struct remedy_finder *f)
 	const struct problem *p = f->problem;
 	const char *directory = resources_find_mount_point(f);
 	const char *node = p->about.node;
-	struct remedy_step *step;
 	if (p->cause != PROBLEM_NO_CAUSE && p->id == PROBLEM_FILESYSTEM_UNRESPONSIVE)
 		return;
 	remedy_put_inspections(f);
 	if (p->id == PROBLEM_FILESYSTEM_FULL || p->id == PROBLEM_FILESYSTEM_NEARLY_FULL)
-		step = remedy_ask(f, MANUAL_FREE_SPACE, directory, node,
-				  remedy_text(f, "free space in %s on %s", directory, node));
+		remedy_repair(f, MANUAL_FREE_SPACE, directory, node, "free space in %s on %s",
+			      directory, node);
 	else
-		step = remedy_ask(
-			f, MANUAL_REPAIR_STORAGE, directory, node,
-			remedy_text(f, "repair the storage of %s on %s", directory, node));
-	step->goal = GOAL_PROBLEM_GONE;
+		remedy_repair(f, MANUAL_REPAIR_STORAGE, directory, node,
+			      "repair the storage of %s on %s", directory, node);
 	remedy_put_rest(f);
 }
 

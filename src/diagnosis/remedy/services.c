@@ -128,23 +128,17 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 static void services_put_database_repair(struct remedy_finder *f, const char *database,
 					 const char *node)
 {
-	remedy_ask(
-		f, MANUAL_REPAIR_DATABASE, database, node,
-		remedy_text(f, "check %s for read-only mode, locks and locked accounts", database))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_REPAIR_DATABASE, database, node,
+		      "check %s for read-only mode, locks and locked accounts", database);
 }
 
 static void services_put_network_checks(struct remedy_finder *f, const char *subject,
 					const char *node)
 {
-	remedy_ask(f, MANUAL_UNBLOCK, subject, NULL,
-		   remedy_text(f, "check the firewalls and routes between HAProxy and %s", subject))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_UNBLOCK, subject, NULL,
+		      "check the firewalls and routes between HAProxy and %s", subject);
 	if (node != NULL)
-		remedy_ask(
-			f, MANUAL_REPAIR_LINK, node, node,
-			remedy_text(f, "check the cables, switch ports and interfaces of %s", node))
-			->goal = GOAL_PROBLEM_GONE;
+		remedy_put_cable_check(f, node);
 }
 
 /* Whether another HAProxy still reaches a server that has been down in this one for a while. */
@@ -171,9 +165,7 @@ static void services_put_firewall_check(struct remedy_finder *f, const char *ser
 {
 	const char *host = instance->node == CLUSTER_NONE ? instance->name
 							  : f->cluster->nodes[instance->node].name;
-	remedy_ask(f, MANUAL_UNBLOCK, server, host,
-		   remedy_text(f, "check the firewall and routes of %s", host))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_UNBLOCK, server, host, "check the firewall and routes of %s", host);
 }
 
 /* Whether a server's checks time out, if only now and then, while its backend has other servers. */
@@ -208,16 +200,13 @@ static bool services_is_node_stalled(const struct cluster *c, size_t index)
 
 static void services_put_node_checks(struct remedy_finder *f, const char *node)
 {
-	remedy_ask(
-		f, MANUAL_REPAIR_LINK, node, node,
-		remedy_text(f, "check the load, cables, switch ports and interfaces of %s", node))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_REPAIR_LINK, node, node,
+		      "check the load, cables, switch ports and interfaces of %s", node);
 	if (liveness_is_heard(f->cluster, node))
 		return;
-	struct remedy_step *reset = remedy_ask(
-		f, MANUAL_POWER_ON, node, node,
-		remedy_text(f, "if %s keeps hanging, move its services away and reset it", node));
-	reset->goal = GOAL_PROBLEM_GONE;
+	struct remedy_step *reset =
+		remedy_repair(f, MANUAL_POWER_ON, node, node,
+			      "if %s keeps hanging, move its services away and reset it", node);
 	reset->risk = REMEDY_RISK_STOPS;
 }
 
@@ -238,13 +227,12 @@ static void services_put_network_repair(struct remedy_finder *f, const struct fa
 	const struct cluster_instance *instance =
 		FIND_BY(c->instances, c->instance_count, name, server->proxy->instance);
 	if (server->reason.kind == REASON_FORBIDDEN) {
-		remedy_ask(f, MANUAL_UNBLOCK, server->name, NULL,
-			   remedy_text(f,
-				       "check the routes, firewall and SELinux policy "
-				       "(haproxy_connect_any) of HAProxy's host, which cannot "
-				       "connect to %s",
-				       server->name))
-			->goal = GOAL_PROBLEM_GONE;
+		remedy_repair(f, MANUAL_UNBLOCK, server->name, NULL,
+
+			      "check the routes, firewall and SELinux policy "
+			      "(haproxy_connect_any) of HAProxy's host, which cannot "
+			      "connect to %s",
+			      server->name);
 		return;
 	}
 	remedy_put_inspections(f);
@@ -516,9 +504,8 @@ static const char *services_find_database(const struct path *path, uint32_t serv
 /* HAProxy sees nothing wrong, and a probe fails: the fault is in front of it. */
 static void services_put_entry_checks(struct remedy_finder *f, const char *service)
 {
-	remedy_ask(f, MANUAL_UNBLOCK, service, NULL,
-		   remedy_text(f, "check the firewalls and routes between clients and %s", service))
-		->goal = GOAL_PROBLEM_GONE;
+	remedy_repair(f, MANUAL_UNBLOCK, service, NULL,
+		      "check the firewalls and routes between clients and %s", service);
 }
 
 static const struct network_probe *services_find_failed_probe(const struct path *path,
@@ -588,8 +575,7 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	remedy_put_log(f, &working.items[0].reason);
 	/* The counted requests may have failed in an outage that is over. */
 	if (services_find_failed_probe(f->path, service) == NULL)
-		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
-					  "wait to see whether it continues"));
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
 	/* Servers that have come back are not at fault for the time without them. */
 	for (size_t i = 0; p->id != PROBLEM_BACKEND_WAS_DOWN && i < working.count; i++) {
 		if (services_can_restart(&working.items[i]))
