@@ -56,3 +56,8 @@ def corosync_conf(cluster, addresses, *totem):
 def has_failed(prefix, operation="", times=1):
     """A script that succeeds once Pacemaker lists so many failed actions of the resources that begin with this."""
     return f"[ $(crm_mon --output-as=xml | grep -c '<failure op_key=\"{prefix}[^\"]*_{operation}') -ge {times} ]"
+
+
+def has_settled(node):
+    """A script that succeeds once this node has joined and the DC is idle. The DC is also idle before the node has joined."""
+    return f"""cibadmin --query --xpath "//node_state[@uname='{node}'][@join='member']" --no-children && {IS_IDLE}"""

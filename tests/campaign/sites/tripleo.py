@@ -14,10 +14,10 @@ import os
 import clients
 import overcloud
 from clients import Ledger, Service
-from inject import cluster, edit, firewall, reboot, run, systemctl, until, until_healthy, with_holter
+from inject import cluster, edit, firewall, parameter, reboot, run, systemctl, until, until_healthy, with_holter
 from nodes import LabError
 from overcloud import CONTROLLERS, INTERNAL_VIP, PUBLIC_VIP, REDIS_VIP
-from pcs import IS_IDLE, has_failed
+from pcs import IS_IDLE, has_failed, has_settled
 from sites import Site, after_change, fault, planned, routine, while_cut_off
 
 CINDER = "openstack-cinder-volume"
@@ -136,9 +136,10 @@ HAPROXY_PIDS = (f"$(master=$(cat /run/containers/*/$(podman ps --quiet --no-trun
 HAPROXY = HAPROXY_CONTAINER + " haproxy-bundle@{front} haproxy@{front}"
 DIED = "killed|exited|died|not running|lost (its |the )?connection|found stopped"
 STOPPED = r"\S*( on [\w, ]+)? (is|was|has|are|were) (stopped|inactive|not running|exited)"
+PARTITION = "for chain in INPUT OUTPUT; do iptables {} $chain -p udp --dport 5405 -j DROP; done"
 CASES = [
     routine([cluster("pcs node standby {primary_name}"), until("{primary}", "! pgrep -x 'haproxy|pacemaker-remot'", 180), reboot("{primary}"),
-             until("{primary}", "pcs node unstandby {primary_name}")],
+             until("{primary}", "pcs node unstandby {primary_name}"), until("{primary}", has_settled("{primary_name}"), 240)],
             [run("{balancers}", "systemctl restart tripleo_keystone; until ss -Hltn src $(hostname):5000 | grep -q .; do sleep 0.3; done"),
              run("{balancers}", RELOAD_HAPROXY)],
             [cluster(f"pcs resource ban ip-{PUBLIC_VIP} {{front_name}} --wait; pcs resource clear ip-{PUBLIC_VIP}")]),
@@ -171,6 +172,12 @@ CASES = [
           breaks="haproxy-bundle@{front}", reacts_s=5),
     while_cut_off(fault("container.dead.redis", guest("redis", "{primary}"), DIED, [run("{primary}", "podman kill redis-bundle-podman-{redis}")],
                         breaks="redis-bundle@{primary}", grave=True), "{primary}"),
+    # The lab's fence agent is instant. The delay stands for a slow BMC, so that both partitions exist while holter is judged.
+    fault("link.dead.partition", "{front} link0 =views-differ", r"partition|split|links? .*(is|are) down|firewall",
+          [run("{front}", PARTITION.format("-A"), undo=PARTITION.format("-D"), manual="unblock-traffic|repair-link"),
+           until("{front}", "corosync-quorumtool -s | grep -q '^Quorate: *No'")],
+          prepare=(parameter("stonith-{front_name}", "pcmk_delay_base", "30s"),), wrong="power (it )?on|powered off|confirm-fenced",
+          breaks="boot@{front} haproxy-bundle@{front} galera-bundle@{front} redis-bundle@{front} " + CINDER, grave=True),
     fault("link.dead.remote", "node4", "3121|connection .*(lost|timed out|failed)|lost (its |the )?connection|did not respond|timed out",
           [firewall("node4", "INPUT -p tcp --dport 3121 -j DROP"), until("{front}", has_failed("compute-0"), 180)],
           breaks="boot@node4 pacemaker_remote@node4", grave=True, last=True),
