@@ -39,6 +39,7 @@ def is_about(thing, problem, verdict):
     =CODE                   a problem with this code
     ~ID                     one that has this identifier, of a constraint or a foreign unit, or whose effect has it as its subject
     NODE                    one whose subject is this node
+    ADDRESS                 one whose subject is this IPv6 address
     [KIND:]NAME[@NODE]      one whose subject has this name. It must single out this node. KIND is frontend, backend,
                             or unit: the service path must then have the units behind this backend as down."""
     effects = effects_of(verdict, problem)
@@ -53,6 +54,8 @@ def is_about(thing, problem, verdict):
         subject = f"haproxy:{subject}"
     if re.fullmatch(r"node\d", thing):
         return subject == thing
+    if "::" in thing:
+        return subject.partition("@")[0] == thing
     kind, name, node = re.fullmatch(r"(?:(\w+):)?([^@]+)(?:@(.+))?", thing).groups()
     names, nodes = parts_of(subject)
     if name not in names or (node and {node} not in ([nodes] if nodes else nodes_named(problem, effects))):

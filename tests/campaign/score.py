@@ -4,6 +4,7 @@
 # The scores of one played case: a pure function of its record. doc/dev/campaign.md defines them.
 
 import datetime
+import ipaddress
 import json
 import re
 
@@ -22,15 +23,23 @@ DIAGNOSIS_S = 5
 LINGER_S = 15  # in routine work, a problem may stay critical for this long after the last failed request
 NOTIFY_S = 5  # the default of on-problem-after
 GAP_S = 5  # failed requests that are further apart belong to different outages
+IPV6 = re.compile(r"(?<![\w\\])[\da-f]+(::?[\da-f]+){2,}\b", re.IGNORECASE)
 # These name a backend to say that it still serves.
 STILL_SERVES = ("backend-degraded", "backend-margin", "backend-was-down")
 # These say that a resource is down, even as a warning.
 STOPPED = ("resource-stopped", "target-role-stopped", "target-role-unpromoted", "resource-not-promoted")
 
 
+def compressed(match):
+    try:
+        return str(ipaddress.IPv6Address(match[0]))
+    except ValueError:
+        return match[0]
+
+
 def canonical(case, value):
-    """A record or a part of it, with the names of nodes that the expected answers use."""
-    return json.loads(SCENES[case.scene].canonical(json.dumps(value)))
+    """A record or a part of it, with the node names and the spelling of IPv6 addresses that the expected answers use."""
+    return json.loads(IPV6.sub(compressed, SCENES[case.scene].canonical(json.dumps(value))))
 
 
 def is_diagnosed(case, record, verdict):

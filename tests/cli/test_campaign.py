@@ -106,6 +106,10 @@ class Scores(unittest.TestCase):
         self.assertEqual([scores(HUNG, each, ["web"], every=3)["no_false_ok"] for each in ([], [warning])], [False, True])
         self.assertIsNone(scores(HUNG, [])["no_false_ok"])
 
+    def test_an_ipv6_address_is_located_in_any_spelling(self):
+        for address, is_right in ("2001:db8:77::a0", True), ("2001:db8:77:0:0:0:0:A0", True), ("2001:db8:77::a1", False):
+            self.assertIs(scores("pair/vip.dead.ipv6.cut-off", [problem("critical", "vip-unheld", address)])["located"], is_right)
+
     def test_a_cold_start_can_be_a_false_ok_on_its_own(self):
         silent = [{"problems": [], "started": 6, "time": 7}]
         result = scores(HUNG, [problem("critical", "any", "haproxy:node1")], ["web"], cold=silent)
