@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "collectors/node_script.h"
+#include "model/profile.h"
 
 /* Where an installation puts helpers. */
 #define HELPER_FOLDERS \
@@ -190,6 +191,17 @@ static const char *const *ask_service_words(const struct source *source, struct 
 	for (char *rest = arena_strdup(arena, source->subject); rest != NULL; count++) {
 		words = arena_grow(arena, words, count, &cap, sizeof(*words));
 		words[count] = strsep(&rest, "\n");
+	}
+	/* The script has no profiles of its own. */
+	const bool needs_programs =
+		source->dialect == BY_SCRIPT && source->section == SECTION_NETWORK;
+	const struct profile *profile;
+	for (size_t i = 0; needs_programs && (profile = profile_at(i)) != NULL; i++) {
+		if (profile->agents == NULL || profile->programs == NULL)
+			continue;
+		words = arena_grow(arena, words, count, &cap, sizeof(*words));
+		words[count++] =
+			arena_printf(arena, "program=%s=%s", profile->name, profile->programs);
 	}
 	return ask_helper_or(source->helper, source->is_sudoer,
 			     source->dialect == BY_SCRIPT ? SERVICES_BY_PYTHON : HELPER_MISSING,

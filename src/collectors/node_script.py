@@ -6,6 +6,7 @@ holter sends it over ssh and runs it as root, with Python 3.6 or later. It chang
 (model/units/service_wire.h, model/network/facts.h), and it leaves the interpretation of logs and haproxy.cfg to holter."""
 
 import calendar
+import contextlib
 import glob
 import os
 import re
@@ -135,10 +136,29 @@ def describe_unit(owner: Facts, asked: Facts) -> Iterator[str]:
     yield from (f"logged {line}" for line in log(owner, since, now))
 
 
+def agent_errors(resource: str, since: int, until: int) -> Iterator[str]:
+    """Lines have local time, and no year: "Dec 23 14:12:08  apache(site)[71]:  ERROR: TEXT"."""
+    pattern = rf"^(\w{{3}} +\d+ [\d:]{{8}})\S* .*?\({re.escape(resource)}\)\[\d+\]:\s*((?:ERROR|CRIT): .*)"
+    for stamp, text in re.findall(pattern, read("/var/log/pacemaker/pacemaker.log", 2 << 20), re.MULTILINE):
+        with contextlib.suppress(ValueError):
+            if since <= time.mktime(time.strptime(f"{time.localtime(until).tm_year} {stamp}", "%Y %b %d %H:%M:%S")) <= until:
+                yield text
+
+
+def describe_failure(asked: Facts, listeners: Dict[str, str]) -> Iterator[str]:
+    since, until = int(asked["from"]), int(asked["until"])
+    lines = log(asked, since, until) or list(agent_errors(asked.get("resource", ""), since, until))[-LOG_LINES:]
+    yield from (f"logged {line}" for line in lines)
+    port = find(r"Address already in use.*?\S(:\d+)(?:\s|$)", "\n".join(lines))
+    holder = next((owner_of(pid) for address, pid in listeners.items() if port and address.endswith(port)), {})
+    if holder.get("unit") and holder["unit"] != asked.get("unit"):
+        yield f"taken {holder['unit']}"
+
+
 def describe(address: str, asked: Facts, listeners: Dict[str, str]) -> Iterator[str]:
     yield f"service {address}"
     if address.startswith("resource:"):
-        yield from (f"logged {line}" for line in log(asked, int(asked["from"]), int(asked["until"])))
+        yield from describe_failure(asked, listeners)
         return
     port = address.rpartition(":")[2]
     own = next((each for each in (address, f"0.0.0.0:{port}", f"*:{port}", f"[::]:{port}") if each in listeners), None)
@@ -197,11 +217,30 @@ def haproxy_conf(processes: List[str]) -> Optional[str]:
     return "".join(f"{match.group()}\n" for match in map(CONF_LINE.match, lines) if match)
 
 
-def report_network(has_socket: bool) -> None:
+def program_of(pid: str) -> str:
+    """By the executable, since servers rename their processes. In a container, even root may see only the name."""
+    try:
+        return os.path.basename(os.readlink(f"/proc/{pid}/exe"))
+    except PermissionError:
+        return status(pid, "Name")
+    except OSError:
+        return ""
+
+
+def absences(programs: Facts, before: Dict[str, int]) -> Dict[str, int]:
+    """The profiles without a process, and since when, in milliseconds. `programs` has their prefixes: "apache2|httpd"."""
+    running = {program_of(pid) for pid in os.listdir("/proc") if pid.isdigit()}
+    return {profile: before.get(profile, int(time.time() * 1000)) for profile, prefixes in programs.items()
+            if not any(name.startswith(tuple(prefixes.split("|"))) for name in running)}
+
+
+def report_network(has_socket: bool, programs: Facts) -> None:
     """Sends a frame at each change, and heartbeats, until a write fails because holter has gone."""
     sent, known, conf, ticks = b"", [""], None, 0
     processes: List[str] = []
+    absent: Dict[str, int] = {}
     while True:
+        absent = absences(programs, absent)
         if ticks % HEARTBEAT_TICKS == 0 or not processes or not all(status(pid, "State") not in ("", "Z") for pid in processes):
             processes = haproxy_processes() if has_socket else []
         if processes and processes != known:
@@ -210,7 +249,7 @@ def report_network(has_socket: bool) -> None:
         addresses = re.findall(r"^\d+: (\S+)\s+inet6? ([\da-f.:]+).* scope (?:global|site)", run("ip", "-o", "address"), re.MULTILINE)
         if not addresses:
             sys.exit("cannot list the addresses of this host")
-        lines = ["holter-network\t1", f"host\t{os.uname().nodename}\tunknown\t{state}\t\t",
+        lines = ["holter-network\t1", f"host\t{os.uname().nodename}\tunknown\t{state}\t\t", *(f"absent\t{name}\t{ms}" for name, ms in absent.items()),
                  *sorted(f"{'loopback' if device == 'lo' else 'address'}\t{address}" for device, address in addresses), "end", conf or ""]
         document = "\n".join(lines).encode()
         if document != sent or ticks % HEARTBEAT_TICKS == 0:
@@ -226,4 +265,4 @@ if __name__ == "__main__":
     elif run("ps", "-C", "keepalived", "-o", "pid="):
         sys.exit("reading keepalived needs holter-node")  # a report without VRRP would pass for a healthy one
     else:
-        report_network(any(word.startswith("socket=") for word in sys.argv))
+        report_network(any(word.startswith("socket=") for word in sys.argv), dict(re.findall("^program=(.*)=(.*)", "\n".join(sys.argv), re.MULTILINE)))

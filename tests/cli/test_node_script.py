@@ -4,6 +4,7 @@
 """The script for nodes without holter's package. The campaign runs it on real ones, with --node-package=no."""
 
 import runpy
+import time
 from unittest import mock
 
 from cli_case import SOURCE, Case, main
@@ -17,6 +18,17 @@ class NodeScript(Case):
                                 "1969-12-31T20:30:20-03:30 stdout F west\n1970-01-01T00:00:21.0+00:00 stderr F late\n")
         self.assertEqual(list(SCRIPT["describe"]("resource:lb@15", {"from": "10", "until": "20", "log": log}, {})),
                          ["service resource:lb@15", "logged east", "logged west"])
+
+    def test_an_agent_error_is_of_this_operation_and_names_who_has_the_port(self):
+        error = "ERROR: (98)Address already in use: AH00072: make_sock: could not bind to address [::]:80"
+        entries = (90009, "site", "ERROR: early"), (90010, "site", error), (90010, "site2", "ERROR: other"), (90011, "site", "INFO: waiting")
+        log = "".join(f"{time.strftime('%b %d %T', time.localtime(at))}  apache({name})[7]:    {text}\n" for at, name, text in entries)
+        with mock.patch.dict(SCRIPT["describe"].__globals__, read=lambda path, limit: log, owner_of=lambda pid: {"unit": f"{pid}.service"}):
+            self.assertEqual(list(SCRIPT["describe_failure"]({"from": "90010", "until": "90020", "resource": "site"}, {"*:8080": "a", "*:80": "b"})),
+                             [f"logged {error}", "taken b.service"])
+
+    def test_a_program_is_absent_since_that_was_first_seen(self):
+        self.assertEqual(SCRIPT["absences"]({"Gone": "no-such-program", "Python": "pypy|python"}, {"Gone": 5, "Python": 6}), {"Gone": 5})
 
     def test_a_port_is_closed_only_if_the_listeners_are_known(self):
         for listeners, closed in ({}, False), ({"*:22": ""}, True), ({"*:80": ""}, False):
