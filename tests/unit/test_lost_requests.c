@@ -151,6 +151,31 @@ static int64_t shop_slow(struct shop *shop)
 	return requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &side);
 }
 
+static void test_slow_connections_end_before_their_average_does(UNUSED void **state)
+{
+	static const struct {
+		int64_t connections;
+		int64_t mean_ms;
+		bool is_slow;
+	} polls[] = { { 20, 9000, true },  { 40, 9000, true },  { 45, 8000, true },
+		      { 60, 6000, false }, { 60, 6000, false }, { 80, 5500, true } };
+	struct shop shop;
+	shop_open(&shop);
+	int64_t *numbers = shop.rows[SERVERS].numbers;
+	const struct served_side side = { .proxy = &shop.proxies[SERVERS],
+					  .readings = &shop.readings };
+	for (size_t i = 0; i < ARRAY_SIZE(polls); i++) {
+		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = polls[i].connections;
+		numbers[HAP_CTIME] = polls[i].mean_ms;
+		const struct served_counts now = requests_count(side.proxy, SERVERS, 0);
+		requests_note_delay(&shop.readings, &now, true);
+		shop_read(&shop, 2000 * (int64_t)(i + 1), true);
+		assert_int_equal(
+			requests_level(requests_way_find(PROBLEM_CONNECTIONS_SLOW), &side) > 0,
+			polls[i].is_slow);
+	}
+}
+
 /* A slow report may always have been slow. */
 static void test_answers_that_always_were_slow_are_no_problem(UNUSED void **state)
 {
@@ -444,6 +469,7 @@ static void test_random_counters_never_give_impossible_numbers(UNUSED void **sta
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_slow_connections_end_before_their_average_does),
 		cmocka_unit_test(test_one_reading_gives_no_account),
 		cmocka_unit_test(test_a_long_wait_in_the_queue_is_a_refusal),
 		cmocka_unit_test(test_a_server_that_refuses_is_no_queue),

@@ -53,7 +53,8 @@
 	X(SERVED_HTTP2_CONNECTIONS, OWN, HAP_HTTP2_CONNECTIONS) \
 	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS) \
 	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */ \
-	X(SERVED_DROPPED, OWN, HAP_CONN_TOT) /* requests_count() leaves those that vanished */
+	X(SERVED_DROPPED, OWN, HAP_CONN_TOT) /* requests_count() leaves those that vanished */ \
+	X(SERVED_CONNECT_MS, OWN, HAP_CTIME)
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };
@@ -127,6 +128,7 @@ struct served_readings {
 	bool never_succeeded; /* `success` is the start of the process */
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	struct served_delay delay;
+	int64_t quick_connects; /* since the last poll at which connecting was slow */
 };
 
 /* The last moment at which a server answered well, or had nothing to answer. */

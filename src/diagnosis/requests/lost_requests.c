@@ -544,11 +544,32 @@ int64_t requests_loss_stopped_ms(const struct served_way *way,
 #define DELAY_MS    2000
 #define DELAY_TIMES 10
 
+#define QUICK_CONNECT_MS 500
+#define QUICK_CONNECTS   10
+
+/* One stall keeps HAProxy's average high for hundreds of connections. It changes only when one ends. */
+static void lost_requests_note_connects(struct served_readings *readings, const int64_t *now)
+{
+	const int64_t *last = readings->last.of;
+	if (now[SERVED_CONNECT_MS] == last[SERVED_CONNECT_MS])
+		return;
+	const int64_t before = last[SERVED_REQUESTS] - last[SERVED_OPEN];
+	const int64_t ended = now[SERVED_REQUESTS] - now[SERVED_OPEN];
+	const int64_t ms =
+		peers_recent_mean(last[SERVED_CONNECT_MS], before, now[SERVED_CONNECT_MS], ended);
+	readings->quick_connects =
+		ms >= 0 && ms < QUICK_CONNECT_MS ? readings->quick_connects + ended - before : 0;
+}
+
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
 			 bool comparable)
 {
 	const struct served_counts *last = &readings->last;
 	struct served_delay *delay = &readings->delay;
+	if (comparable && last->ms >= 0)
+		lost_requests_note_connects(readings, now->of);
+	else
+		readings->quick_connects = 0;
 	if (!comparable || last->ms < 0 || now->of[SERVED_ERRORS] < 0) {
 		*delay = (struct served_delay){ 0 };
 		return;
@@ -654,6 +675,8 @@ int64_t requests_slow_mean_ms(const struct served_side *side)
 static bool lost_requests_is_quick_again(const struct served_way *way,
 					 const struct served_side *side)
 {
+	if (way->level == HAP_CTIME)
+		return side->readings != NULL && side->readings->quick_connects >= QUICK_CONNECTS;
 	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(side) : -1;
 	return recent_ms >= 0 && recent_ms < way->most / 2;
 }
