@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -101,8 +102,28 @@ bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf)
 	if (!pcmk_is_leaf(&pacemaker->resources[leaf]) ||
 	    !bundle_replica(pacemaker, leaf, &replica))
 		return false;
-	const size_t workload = replica.inner != CLUSTER_NONE ? replica.inner : replica.container;
+	const size_t workload = bundle_workload(&replica);
 	return workload != CLUSTER_NONE && leaf != workload;
+}
+
+const char *bundle_part_label(const char *name, enum replica_part part, struct arena *arena)
+{
+	if (part == PART_WORKLOAD)
+		return name;
+	return arena_printf(arena, "%s %s", name,
+			    part == PART_CONTAINER ? "container" : "connection");
+}
+
+const char *bundle_label(const struct cluster *cluster, const char *id, struct arena *arena)
+{
+	const size_t leaf = cluster_resource_first(cluster, id);
+	struct replica replica;
+	if (!bundle_replica(cluster->pacemaker, leaf, &replica) || replica.inner == CLUSTER_NONE)
+		return id;
+	if (leaf == replica.container)
+		return bundle_part_label(replica.name, PART_CONTAINER, arena);
+	return leaf == replica.connection ? bundle_part_label(replica.name, PART_CONNECTION, arena)
+					  : id;
 }
 
 bool bundle_is_haproxy_image(const char *image)

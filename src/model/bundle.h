@@ -9,6 +9,10 @@
 
 #include "model/cluster.h"
 
+struct arena;
+
+enum replica_part { PART_WORKLOAD = 0, PART_CONTAINER, PART_CONNECTION };
+
 struct replica {
 	/* Indices of resources; CLUSTER_NONE for a part that it lacks. */
 	size_t bundle;
@@ -19,6 +23,12 @@ struct replica {
 	const char *host; /* the node of its container; NULL: it is stopped */
 	const char *name; /* the inner resource, or else the bundle */
 };
+
+/* The leaf that does a replica's work; CLUSTER_NONE if the status omits it. */
+static inline size_t bundle_workload(const struct replica *replica)
+{
+	return replica->inner != CLUSTER_NONE ? replica->inner : replica->container;
+}
 
 /* Finds the replica that a resource is, or is a part of. False if there is none, also for
  * CLUSTER_NONE. */
@@ -41,6 +51,13 @@ bool bundle_is_on(const struct cluster *cluster, const struct pcmk_resource *lea
 /* Whether a leaf only supports its replica's workload, which is the inner resource, or else the
  * container. */
 bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf);
+
+/* "galera", "galera container" or "galera connection". */
+const char *bundle_part_label(const char *name, enum replica_part part, struct arena *arena);
+
+/* What a text calls a resource: the label of a container or connection around an inner resource,
+ * else its ID, which may be NULL. */
+const char *bundle_label(const struct cluster *cluster, const char *id, struct arena *arena);
 
 /* Whether an image, which may be NULL, is HAProxy's: "registry:8787/openstack-haproxy:latest". */
 bool bundle_is_haproxy_image(const char *image);

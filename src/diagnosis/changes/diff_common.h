@@ -13,6 +13,7 @@
 #include "base/slices.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/compare.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/haproxy.h"
 
@@ -67,6 +68,15 @@ static inline bool diff_is_set(struct diff *d, const char *node, const char *att
 {
 	return d->configured &&
 	       map_get(&d->told, arena_printf(d->arena, "%s@%s", attribute, node)) != MAP_NONE;
+}
+
+/* Rewords a statement about a replica's part: "galera container", on its host. */
+static inline struct statement diff_relabel(struct diff *d, const struct cluster *cluster,
+					    struct statement said)
+{
+	said.name = bundle_label(cluster, said.name, d->arena);
+	said.place = bundle_host(cluster, said.place);
+	return said;
 }
 
 /* diff_nodes.c */

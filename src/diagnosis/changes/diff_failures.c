@@ -85,13 +85,15 @@ static void tell_new(struct diff *d)
 		if (map_get(&known, failure_key(d, f)) != MAP_NONE ||
 		    diff_failure_told(d, resource_of(f), f->node) || !diff_room(d))
 			continue;
-		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(f),
-				    resource_of(f),
-				    &(struct statement){ .name = operation_name(f),
+		const struct statement said =
+			diff_relabel(d, d->now,
+				     (struct statement){ .name = operation_name(f),
 							 .verb = VERB_FAILED,
 							 .place = diff_name(f->node),
 							 .reason = diff_failure_words(
 								 d, resource_of(f), f->node) });
+		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(f),
+				    resource_of(f), &said);
 	}
 	map_done(&known);
 }

@@ -110,7 +110,8 @@ static void diff_nodes_compare_node(struct diff *d, const struct cluster_node *b
 			 pcmk_fenced_ms(d->now->pacemaker, now->name, INT64_MAX) >
 				 cluster_outlived_ms(d->before, now->name);
 	const struct node_change change = compare_node(&older, &newer, is_fenced);
-	if (change.has_new_standing)
+	struct replica replica;
+	if (change.has_new_standing && !bundle_replica_of_node(d->now, now->name, &replica))
 		diff_nodes_add_standing(d, now, &older, &newer, change.kind);
 	diff_nodes_add_flag(d, now->name, "standby", change.any_standby, "in standby",
 			    "out of standby");

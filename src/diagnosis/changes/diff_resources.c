@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "diagnosis/changes/diff_common.h"
+#include "model/bundle.h"
 
 static const char *id_of(const struct pcmk_resource *r)
 {
@@ -31,7 +32,8 @@ static struct event *diff_resources_add(struct diff *d, enum event_kind kind,
 					enum severity severity, const struct cluster_resource *r,
 					const struct statement *said)
 {
-	struct event *event = event_add_statement(d->out, kind, severity, subject_of(d, r), said);
+	const struct statement shown = diff_relabel(d, d->now, *said);
+	struct event *event = event_add_statement(d->out, kind, severity, subject_of(d, r), &shown);
 	return event_set_owner(event, strlen(id_of(r->pcmk)));
 }
 
@@ -75,9 +77,10 @@ static struct event *tell(struct diff *d, const struct cluster_resource *r,
 {
 	struct statement said = change_statement(change, id_of(r->pcmk));
 	said.place = place;
+	said = diff_relabel(d, change == TIMELINE_STOP ? d->before : d->now, said);
 	struct event *event = event_list_change(d->out, change, subject_of(d, r), &said);
 	event_set_owner(event, strlen(id_of(r->pcmk)));
-	event_set_place(event, place);
+	event_set_place(event, said.place);
 	return event;
 }
 
@@ -93,7 +96,8 @@ static void tell_stopped(struct diff *d, const struct cluster_resource *before,
 			 const struct pcmk_resource *now)
 {
 	const char *place = place_of(before->pcmk);
-	bool meant = (now != NULL && pcmk_is_disabled(now)) || !diff_node_serves(d->now, place) ||
+	bool meant = (now != NULL && pcmk_is_disabled(now)) ||
+		     !diff_node_serves(d->now, bundle_host(d->before, place)) ||
 		     d->now->pacemaker->summary.stop_all_resources == TRI_TRUE;
 	struct event *event = diff_room(d) ? tell(d, before, TIMELINE_STOP, place) : NULL;
 	if (event != NULL && !meant)
@@ -210,14 +214,32 @@ static bool in_maintenance(const struct cluster *cluster, const struct pcmk_reso
 	       (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE);
 }
 
+/* Whether the start or stop of a replica's part goes without saying: that of a connection always
+ * does, and any other if the workload starts or stops too. */
+static bool diff_resources_is_implied(const struct diff *d, const struct cluster_resource *before,
+				      const struct cluster_resource *now)
+{
+	const size_t leaf = (size_t)(now - d->now->resources);
+	struct replica was;
+	struct replica is;
+	if (!before->is_support || !now->is_support ||
+	    !bundle_replica(d->before->pacemaker, (size_t)(before - d->before->resources), &was) ||
+	    !bundle_replica(d->now->pacemaker, leaf, &is))
+		return false;
+	return leaf == is.connection ||
+	       change_is_running(d->before->resources[bundle_workload(&was)].pcmk) !=
+		       change_is_running(d->now->resources[bundle_workload(&is)].pcmk);
+}
+
 static void diff_resources_add_changes(struct diff *d, const struct cluster_resource *before,
 				       const struct cluster_resource *now)
 {
 	const struct pcmk_resource *was = before->pcmk;
 	const struct pcmk_resource *is = now->pcmk;
 	const struct resource_change change = compare_resource(was, is);
-	const bool has_new_node =
-		change.has_new_placement && diff_resources_add_placement(d, before, now);
+	const bool has_new_node = change.has_new_placement &&
+				  !diff_resources_is_implied(d, before, now) &&
+				  diff_resources_add_placement(d, before, now);
 	if (change.failed == TRI_TRUE)
 		tell_failed(d, now);
 	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&

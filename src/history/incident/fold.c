@@ -61,7 +61,8 @@ static bool fold_is_same(const struct group *group, const struct timeline_event 
 	const struct timeline_event *first = group->first;
 	return first->kind == event->kind && event->at_ms - group->last_ms <= PAUSE_MS &&
 	       fold_words(event->kind) != NULL &&
-	       (fold_is_seen_by_several(event->kind) || same_text(first->node, event->node)) &&
+	       (fold_is_seen_by_several(event->kind) ||
+		same_text(timeline_event_place(first), timeline_event_place(event))) &&
 	       (event->kind != TIMELINE_STOP || first->severity == event->severity) &&
 	       (event->kind != TIMELINE_FAILURE || timeline_event_repeats(first, event));
 }
@@ -79,6 +80,7 @@ static void fold_add(struct vec *groups, const struct timeline_event *event)
 {
 	struct group *items = groups->items;
 	struct group *group = NULL;
+	const char *name = text_or(event->label, event->subject);
 	for (size_t i = groups->count; i > 0 && groups->count - i < OPEN_MAX && group == NULL; i--)
 		group = fold_is_same(&items[i - 1], event) ? &items[i - 1] : NULL;
 	if (group == NULL) {
@@ -94,10 +96,10 @@ static void fold_add(struct vec *groups, const struct timeline_event *event)
 	/* Repeated failures are counted, but a thing that stops twice is one thing. */
 	group->times += event->subject == NULL || same_text(group->first->subject, event->subject);
 	if (event->kind != TIMELINE_FAILURE && event->kind != TIMELINE_FENCING_FAILED &&
-	    fold_is_named(group, event->subject))
+	    fold_is_named(group, name))
 		return;
 	if (group->count < NAMED_MAX)
-		group->names[group->count] = event->subject;
+		group->names[group->count] = name;
 	group->count++;
 }
 
@@ -109,7 +111,7 @@ static const char *fold_describe(const struct group *group, struct arena *arena)
 	if (group->count == 1 || first->kind == TIMELINE_FAILURE)
 		return arena_printf(arena, "%s (%zu times)", first->text, group->times);
 	char *text = arena_printf(arena, "%zu %s %s", group->count, fold_words(first->kind),
-				  text_or(first->node, "?"));
+				  text_or(timeline_event_place(first), "?"));
 	if (first->kind == TIMELINE_FENCING_FAILED)
 		return first->detail == NULL ? text
 					     : arena_printf(arena, "%s (%s)", text, first->detail);

@@ -31,6 +31,7 @@ enum timeline_trait {
 	TIMELINE_DID_NOT_STOP = 1 << 12, /* FAILURE: of a stop */
 	TIMELINE_PROBED = 1 << 13, /* FAILURE: of a probe, mostly where the resource never ran */
 	TIMELINE_BY_DRBD = 1 << 14, /* CONFIGURATION: DRBD has added its fencing constraint */
+	TIMELINE_SUPPORT = 1 << 15, /* a replica's container, connection or guest comes or goes */
 };
 
 /* Requests to a service that failed within some time. */
@@ -48,6 +49,8 @@ struct timeline_event {
 	enum severity severity;
 	const char *node; /* or NULL */
 	const char *resource; /* or a server of HAProxy (BACKEND/SERVER), or a backend; or NULL */
+	const char *label; /* what texts call the subject, if it is a part of a replica; or NULL */
+	const char *host; /* of the node, if that is a replica's guest; or NULL */
 	const char *unit; /* the outermost group or clone around the resource; or NULL */
 	const char *companion; /* the resource or clone that an address must run with, or NULL */
 	unsigned traits; /* enum timeline_trait */
@@ -73,6 +76,17 @@ struct timeline_event {
 	size_t cause; /* index of another event, or TIMELINE_NO_CAUSE */
 	char id[20]; /* the same for the same event each time */
 };
+
+/* What texts call the resource and the node of an event. */
+static inline const char *timeline_event_name(const struct timeline_event *event)
+{
+	return event->label != NULL ? event->label : event->resource;
+}
+
+static inline const char *timeline_event_place(const struct timeline_event *event)
+{
+	return event->host != NULL ? event->host : event->node;
+}
 
 /* Whether two events differ in nothing but their times and sources. */
 bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b);

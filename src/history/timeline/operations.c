@@ -19,6 +19,7 @@
 #include "base/vec.h"
 #include "diagnosis/wording/sentence.h"
 #include "history/timeline/event.h"
+#include "history/timeline/replicas.h"
 #include "history/timeline/reported.h"
 #include "model/cluster_log.h"
 
@@ -51,6 +52,7 @@ struct place {
 	struct vec *events;
 	const struct vec *absences;
 	const struct map *connections;
+	const struct replicas *replicas;
 	const struct vec *quick; /* when operations on each node were fast */
 	const struct vec *watches; /* const struct reported_event *: maintenance begins or ends */
 	const struct reported_operation *started; /* NULL: it does not run, or that is unknown */
@@ -82,6 +84,7 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		.raw = o->raw,
 		.cause = TIMELINE_NO_CAUSE,
 	};
+	replicas_label_operation(place->replicas, event);
 	if (map_get(place->connections, o->resource) == true)
 		event->traits |= TIMELINE_CONNECTION;
 	if ((event->traits & TIMELINE_ADDRESS) != 0)
@@ -95,15 +98,16 @@ static void operations_add(struct place *place, enum timeline_kind kind,
 			   const struct reported_operation *o)
 {
 	struct arena *arena = place->said->arena;
-	struct statement words = change_statement(kind, o->resource);
-	words.place = o->node;
+	struct timeline_event *event = operations_add_event(place, kind, o);
+	struct statement words = change_statement(kind, timeline_event_name(event));
+	words.place = timeline_event_place(event);
 	if (o->task == OPERATION_MIGRATE_FROM)
 		words.state = "live-migrated and is running";
 	const char *text = sentence_whole(&words, arena);
 	if (o->took_ms >= LONG_MS)
 		text = arena_printf(arena, "%s (took %s)", text,
 				    CLOCK_DURATION(o->took_ms / 1000 * 1000));
-	operations_add_event(place, kind, o)->text = text;
+	event->text = text;
 }
 
 /* Lists when nodes were gone, and their resources with them. */
@@ -170,7 +174,7 @@ static void operations_note_start(struct place *place, const struct reported_ope
 		event->within_ms = began - place->since_ms < 2000 ? 1000 : SLACK_MS;
 		event->traits |= TIMELINE_EARLIER;
 		event->text = arena_printf(place->said->arena, "%s stopped on %s for a restart",
-					   o->resource, o->node);
+					   timeline_event_name(event), timeline_event_place(event));
 	}
 	operations_add(place, TIMELINE_START, o);
 	place->started = o;
@@ -219,8 +223,9 @@ static void operations_add_end(struct place *place, const struct reported_operat
 	event->severity = SEVERITY_WARNING;
 	event->reasons = *reasons;
 	event->detail = clue_reasons_format(reasons, place->said->arena);
-	event->text = arena_printf(place->said->arena, "%s was found stopped on %s%s", o->resource,
-				   o->node, operations_why_words(place, reasons));
+	event->text = arena_printf(place->said->arena, "%s was found stopped on %s%s",
+				   timeline_event_name(event), timeline_event_place(event),
+				   operations_why_words(place, reasons));
 	place->ended = true;
 }
 
@@ -262,8 +267,8 @@ static void operations_format_failure(const struct place *place, struct timeline
 {
 	struct arena *arena = place->said->arena;
 	const char *why = operations_why_words(place, &event->reasons);
-	event->headline =
-		arena_printf(arena, "%s of %s failed on %s", task, event->resource, event->node);
+	event->headline = arena_printf(arena, "%s of %s failed on %s", task,
+				       timeline_event_name(event), timeline_event_place(event));
 	if (result == NULL) {
 		event->explanation = clue_reasons_format(&event->reasons, arena);
 		event->text = arena_printf(arena, "%s%s", event->headline, why);
@@ -326,8 +331,9 @@ static void operations_note_failure(struct place *place, const struct reported_o
 /* After a failed stop and a cleanup, a probe may find that the resource works. No start follows then. */
 static void operations_note_found(struct place *place, const struct reported_operation *o)
 {
-	operations_add_event(place, TIMELINE_START, o)->text = arena_printf(
-		place->said->arena, "%s was found running on %s", o->resource, o->node);
+	struct timeline_event *event = operations_add_event(place, TIMELINE_START, o);
+	event->text = arena_printf(place->said->arena, "%s was found running on %s",
+				   timeline_event_name(event), timeline_event_place(event));
 	place->started = o;
 	place->failed = NULL;
 	place->ended = false;
@@ -393,17 +399,21 @@ void operations_add_events(struct reported *said, struct vec *events)
 	struct vec absences = { 0 };
 	struct vec quick = { 0 };
 	struct map connections = { 0 };
+	operations_merge(said, &done);
+	struct replicas replicas = replicas_find(&done, said->arena);
 	const struct place unknown = {
 		.said = said,
 		.events = events,
 		.absences = &absences,
 		.connections = &connections,
+		.replicas = &replicas,
 		.quick = &quick,
 		.watches = &watches,
 	};
 	struct place place = unknown;
 	operations_find_absences(events, &absences);
-	operations_merge(said, &done);
+	VEC_FOREACH (struct timeline_event, event, events)
+		replicas_label_guest(&replicas, event);
 	operations_find_connections(said, events, &done, &connections);
 	operations_find_quick(&done, &quick);
 	struct operation_done *items = done.items;
@@ -421,4 +431,5 @@ void operations_add_events(struct reported *said, struct vec *events)
 	vec_done(&quick);
 	vec_done(&watches);
 	map_done(&connections);
+	replicas_done(&replicas);
 }

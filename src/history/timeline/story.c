@@ -209,7 +209,7 @@ static const struct timeline_event *story_find_gone(const struct story *s)
 	if (KIND_IN(s->root->kind, KINDS_LOSS))
 		return s->root;
 	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
-		if (KIND_IN(e->kind, KINDS_GONE))
+		if (KIND_IN(e->kind, KINDS_GONE) && (e->traits & TIMELINE_SUPPORT) == 0)
 			return e;
 	}
 	return NULL;
@@ -236,32 +236,34 @@ static bool story_failed_there(const struct story *s, const struct timeline_even
 
 static void story_note_fate(struct story *s, const struct timeline_event *e)
 {
-	struct fate *fate = story_find_fate(s, e->resource);
+	if ((e->traits & TIMELINE_SUPPORT) != 0)
+		return;
+	const char *node = timeline_event_place(e);
+	struct fate *fate = story_find_fate(s, timeline_event_name(e));
 	if (e->kind == TIMELINE_PROMOTE) {
-		fate->promoted = e->node;
+		fate->promoted = node;
 	} else if ((e->traits & TIMELINE_DID_NOT_STOP) != 0) {
-		fate->stuck = e->node;
+		fate->stuck = node;
 	} else if (e->kind == TIMELINE_FAILURE) {
-		story_note_refusal(fate, e->node);
+		story_note_refusal(fate, node);
 	} else if (e->kind == TIMELINE_STOP) {
 		if (fate->started == NULL) {
 			if (fate->stopped == NULL || story_failed_there(s, e))
-				fate->stopped = e->node;
+				fate->stopped = node;
 		} else if (fate->stopped == NULL && (e->traits & TIMELINE_CLONED) == 0 &&
-			   strcmp(fate->started, e->node) != 0) {
+			   strcmp(fate->started, node) != 0) {
 			/* This stop ends a live migration. */
-			fate->stopped = e->node;
+			fate->stopped = node;
 			fate->away = fate->started;
 		}
 	} else {
 		/* A resource that starts elsewhere ran on the node that is gone. */
 		if (s->gone != NULL && fate->stopped == NULL && e->at_ms >= s->gone->at_ms &&
-		    strcmp(e->node, s->gone->node) != 0)
-			fate->stopped = s->gone->node;
-		if (fate->away == NULL && fate->stopped != NULL &&
-		    strcmp(e->node, fate->stopped) != 0)
-			fate->away = e->node;
-		fate->started = e->node;
+		    strcmp(node, timeline_event_place(s->gone)) != 0)
+			fate->stopped = timeline_event_place(s->gone);
+		if (fate->away == NULL && fate->stopped != NULL && strcmp(node, fate->stopped) != 0)
+			fate->away = node;
+		fate->started = node;
 	}
 }
 
@@ -626,7 +628,7 @@ char *story_part(const struct timeline *timeline, const struct stories *stories,
 	case STORY_EFFECTS: story_add_effects(&s); break;
 	case STORY_WHOLE:
 		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
-			s.subject = s.root->resource;
+			s.subject = timeline_event_name(s.root);
 		story_add_root(&s, s.root->text);
 		story_add_effects(&s);
 		break;
