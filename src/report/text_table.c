@@ -113,7 +113,8 @@ struct printing {
 
 static bool text_table_omits(const struct printing *p, size_t row, enum mark mark)
 {
-	return mark == MARK_OK && p->wanted->is_detail != NULL && p->wanted->is_detail(p->wc, row);
+	return (mark == MARK_OK || mark == MARK_OFF) && p->wanted->is_detail != NULL &&
+	       p->wanted->is_detail(p->wc, row);
 }
 
 /* Prints the rows of one mark, or all for MARK_COUNT, up to the limit. */

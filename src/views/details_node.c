@@ -57,7 +57,8 @@ static void add_running(struct details *d, const struct cluster_node *node)
 	for (size_t i = 0; i < d->cluster->resource_count; i++) {
 		const struct cluster_resource *r = &d->cluster->resources[i];
 		char scratch[SCRATCH_SIZE];
-		if (!pcmk_is_leaf(r->pcmk) || !pcmk_is_on(r->pcmk, node->name))
+		if (!pcmk_is_leaf(r->pcmk) || !bundle_is_on(d->cluster, r->pcmk, node->name) ||
+		    (r->is_support && words_resource_mark(d->wc, i) == MARK_OK))
 			continue;
 		if (shown++ >= ROWS_MAX)
 			continue;

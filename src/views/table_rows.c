@@ -250,10 +250,16 @@ static bool has_below(const struct table_rows *rows, const struct world_cluster 
 	       table->depth(wc, row + 1) > table->depth(wc, row);
 }
 
+static bool table_rows_starts_folded(const struct table *table, const struct world_cluster *wc,
+				     size_t row)
+{
+	return table->folds || (table->folds_row != NULL && table->folds_row(wc, row));
+}
+
 bool table_rows_is_folded(const struct table_rows *rows, const struct world_cluster *wc, size_t row)
 {
 	char scratch[SCRATCH_SIZE];
-	if (!rows->table->folds)
+	if (!table_rows_starts_folded(rows->table, wc, row))
 		return !keyset_is_empty(&rows->folded) &&
 		       keyset_has(&rows->folded, rows->table->key(wc, row, scratch));
 	/* What is looked for may be below. */
@@ -265,7 +271,7 @@ void table_rows_fold(struct table_rows *rows, const struct world_cluster *wc, si
 {
 	char scratch[SCRATCH_SIZE];
 	if (keyset_put(&rows->folded, rows->table->key(wc, row, scratch),
-		       fold != rows->table->folds))
+		       fold != table_rows_starts_folded(rows->table, wc, row)))
 		rows->changed = true;
 }
 
@@ -445,7 +451,7 @@ bool table_rows_update(struct table_rows *rows, const struct world_cluster *wc, 
 	for (size_t i = 0; i < total && !keyset_is_empty(&rows->marked); i++)
 		rows->marked_count += table_rows_is_marked(rows, wc, i);
 	if (rows->filter.is_set || rows->only_wrong || rows->table->folds ||
-	    !keyset_is_empty(&rows->folded))
+	    rows->table->folds_row != NULL || !keyset_is_empty(&rows->folded))
 		choose(rows, wc, now_ms);
 	return true;
 }

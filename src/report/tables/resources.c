@@ -42,6 +42,11 @@ static bool follows(const struct world_cluster *wc, size_t row)
 	return resource_sum(wc->cluster, row).unclean > 0;
 }
 
+static bool resources_is_replica(const struct world_cluster *wc, size_t row)
+{
+	return resource_at(wc, row)->pcmk->kind == PCMK_REPLICA;
+}
+
 CELL(get_name)
 {
 	const struct pcmk_resource *r = resource_at(wc, row)->pcmk;
@@ -220,6 +225,7 @@ const struct table resources_table = {
 	.key = key,
 	.also = also,
 	.depth = depth,
+	.folds_row = resources_is_replica,
 	.kind = SUBJECT_RESOURCE,
 	.mark = mark,
 	.is_down = is_down,

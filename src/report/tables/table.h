@@ -103,6 +103,8 @@ struct table {
 	/* A row's depth in a tree, or NULL for a flat table. A row's children follow it. */
 	int (*depth)(const struct world_cluster *wc, size_t row);
 	bool folds; /* what is below a row is hidden until a person asks for it */
+	bool (*folds_row)(const struct world_cluster *wc,
+			  size_t row); /* the same for some, or NULL */
 	/* What its rows are about: the thing of this kind with the row's key, where `subject` is NULL. */
 	enum subject_kind kind;
 	/* Says it where rows are about different kinds of things, or their keys are not those of the things. */

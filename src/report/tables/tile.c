@@ -76,6 +76,8 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->node_count, arena);
 	for (size_t i = 0; cluster != NULL && i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
+		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE)
+			continue;
 		const bool alone = words_node_lacks_quorum(cluster, node);
 		const char *state = alone ? "no quorum" : node_state_word(cluster, node);
 		const char *fault = alone ? NULL : tile_node_fault(cluster, node, arena);

@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -72,6 +73,9 @@ struct resource_sum resource_sum(const struct cluster *cluster, size_t index)
 			sum_unit(&sum, &before);
 			before = sum;
 		}
+		/* A clone has instances for the guests of bundles, which cannot run them. */
+		if (resource->is_support && cluster->resources[index].pcmk->kind == PCMK_CLONE)
+			continue;
 		if (pcmk_is_leaf(resource->pcmk) && !pcmk_is_spare(cluster->pacemaker, i))
 			sum_leaf(&sum, resource);
 	}
@@ -146,8 +150,20 @@ static bool words_resource_is_missed(const struct world_cluster *wc, size_t inde
 	return false;
 }
 
+/* The workload of a replica whose parts all run; any other resource stands for itself. */
+static size_t words_resource_stand_in(const struct cluster *cluster, size_t index)
+{
+	struct replica replica;
+	if (cluster->resources[index].pcmk->kind != PCMK_REPLICA ||
+	    !bundle_replica(cluster->pacemaker, index, &replica) ||
+	    bundle_workload(&replica) == CLUSTER_NONE)
+		return index;
+	return resource_mark(cluster, index) == MARK_OK ? bundle_workload(&replica) : index;
+}
+
 const char *resource_state_word(const struct world_cluster *wc, size_t index, char *scratch)
 {
+	index = words_resource_stand_in(wc->cluster, index);
 	const struct cluster_resource *resource = &wc->cluster->resources[index];
 	const struct pcmk_resource *r = resource->pcmk;
 	if (!pcmk_is_leaf(r)) {
