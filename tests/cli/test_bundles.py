@@ -80,6 +80,38 @@ class Bundles(Case):
         cib = re.sub(f'(<node_state [^>]*uname="galera-bundle-{guest}".*?)<lrm_resource .*?</lrm_resource>', r"\1", cib, count=1, flags=re.S)
         self.assertRegex(self.holter("status", cib).stdout, r"(?s)^. WARNING.*galera\s+is\s+down\s+on\s+n2")
 
+    def problems(self, cib, haproxy="off"):
+        return json.loads(self.holter("status --format=json", cib, haproxy).stdout)["clusters"][0]["problems"]
+
+    def test_a_clone_has_no_instances_for_guests(self):
+        self.assertRegex(self.holter("status").stdout, "trigger-clone +2/2 Started")
+
+    def test_a_lost_opt_in_attribute_is_a_warning_that_names_it(self):
+        rule = ('<rsc_location id="role" rsc="lb" resource-discovery="exclusive"><rule id="role-rule" score="0">'
+                '<expression id="role-is" attribute="lb-role" operation="eq" value="true"/></rule></rsc_location></constraints>')
+        cib = re.sub(r'<nvpair id="(n\d)-master_redis"', r'<nvpair id="\1-role" name="lb-role" value="true"/>\g<0>', CIB.replace("</constraints>", rule))
+        first = self.problems(simulate(re.sub('<nvpair id="n2-role".*?>', "", started(cib))))[0]
+        self.assertEqual(first["severity"], "warning")
+        self.assertRegex(first["text"], "lb is down on n2.*lb-role=true")
+
+    def test_a_failed_container_is_one_failed_resource(self):
+        cib = re.sub(r'(operation_key="galera-bundle-podman-0_monitor_60000"[^>]*rc-code=)"0"', r'\1"7"', started())
+        failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
+        self.assertRegex("\n".join(failed), r"^galera container has failed on n\d.*$")
+
+    def test_an_unreadable_haproxy_names_the_vips_of_its_node(self):
+        for node in "n1", "n2":
+            first = self.problems(started(), f"{node}=unix:{self.folder.name}/gone")[0]
+            self.assertEqual((first["severity"], "VIP 192.0.2.10" in first["evidence"]), ("warning", node == "n1"))
+
+    def test_diff_and_events_show_a_replica_on_its_host(self):
+        before = self.write("before.xml", started())
+        after = simulate(started().replace('<nvpair id="n2-master_redis"', '<nvpair id="standby" name="standby" value="on"/><nvpair id="n2-master_redis"'))
+        for words, line in (("diff", before, self.write("after.xml", after)), "galera stopped on n2"), (("events", before), "redis promoted on n3"):
+            shown = run(*words).stdout
+            self.assertIn(line, shown)
+            self.assertNotIn("galera-bundle-", shown)
+
     def test_the_log_of_a_removed_container_is_its_file(self):
         cib = simulate(started(), *(f"--op-inject=lb-podman-0_start_0@n{n}=1" for n in (1, 2, 3)))
         cib = cib.replace("Simulated action result", "Newly created podman container exited after start")

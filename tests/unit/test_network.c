@@ -420,6 +420,71 @@ static void two_readings_show_that_slow_responses_fail_a_probe(void **state)
 	history_free(history);
 }
 
+#define VIP_XML(id, address) \
+	"<primitive id='" id \
+	"' class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes id='a" id \
+	"'><nvpair id='b" id "' name='ip' value='" address "'/></instance_attributes></primitive>"
+
+static void a_group_is_down_without_its_second_vip(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "v4", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n1");
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "v6", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n1");
+	builder_cib(b, "<resources><group id='shop'>" VIP_XML("v4", "192.0.2.100")
+			       VIP_XML("v6", "2001:db8::1") "</group></resources>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:n1", HOST("n1", "192.0.2.1") HOLDS);
+	struct judged judged = judge_snapshot(snapshot);
+	assert_shop(&judged, HOP_DOWN, FAULT_UNHELD);
+	judged_done(&judged);
+}
+
+static void a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip(void **state)
+{
+	static const char *const holders[] = { "n1", "n2" };
+	for (size_t i = 0; i < ARRAY_SIZE(holders); i++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		builder_run(
+			b,
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+			PCMK_ROLE_STARTED, holders[i]);
+		struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "lb", NULL);
+		bundle->image = "haproxy";
+		builder_run(b,
+			    builder_resource(b,
+					     builder_resource(b, bundle, PCMK_REPLICA, "0", NULL),
+					     PCMK_PRIMITIVE, "lb-podman-0", "ocf:heartbeat:podman"),
+			    PCMK_ROLE_STARTED, "n1");
+		builder_cib(b,
+			    "<resources>" VIP_XML(
+				    "vip", "192.0.2.100") "<bundle id='lb'><podman "
+							  "image='haproxy'/></bundle></"
+							  "resources><constraints><rsc_colocation "
+							  "id='c' rsc='vip' with-rsc='lb' "
+							  "score='INFINITY'/></constraints>");
+		builder_haproxy(b, "n2");
+		builder_row(b, HAP_SERVER, "shop", "a", "UP");
+		builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+		builder_failed_source(b, "haproxy:n1", "ssh", SECTION_HAPROXY, "refused");
+		struct snapshot *snapshot = builder_snapshot(b);
+		snapshot->sources[snapshot->source_count - 1].instance = "n1";
+		add_document(snapshot, "network:n1",
+			     i == 0 ? "host\tn1\tunknown\tstopped\t\t\n" HOLDS
+				    : "host\tn1\tunknown\tstopped\t\t\n");
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *dead =
+			judged_find(&judged, "resource-dead", "lb-podman-0@n1");
+		assert_int_equal(dead->severity, i == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING);
+		assert_string_equal(problem_command(dead), "holter do haproxy-restart n1");
+		assert_cause(&judged, judged_find(&judged, "source-failed", "haproxy:n1"),
+			     "resource-dead", "lb-podman-0@n1");
+		judged_done(&judged);
+	}
+}
+
 /* The host of a group reports that the unit of its application is no longer active. */
 static struct judged judge_dead_unit(bool is_in_maintenance)
 {
@@ -872,6 +937,8 @@ static void a_damaged_mysql_handshake_does_not_depend_on_its_pieces(UNUSED void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_group_is_down_without_its_second_vip),
+		cmocka_unit_test(a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip),
 		cmocka_unit_test(a_vip_needs_the_web_server_that_is_colocated_with_it),
 		cmocka_unit_test(
 			a_program_that_vanishes_after_its_start_is_down_before_the_next_monitor),

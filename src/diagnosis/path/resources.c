@@ -447,10 +447,14 @@ void path_add_direct_service(struct path_builder *b, size_t vip)
 	size_t whole = resource;
 	while (b->pacemaker->resources[whole].parent >= 0)
 		whole = (size_t)b->pacemaker->resources[whole].parent;
-	/* A group with several VIPs is one service, and a backend of its name is in front of it. */
+	/* A group with several VIPs is one service that needs them all. A backend of its name is in front of it. */
 	const char *name = b->pacemaker->resources[whole].id;
-	if (path_service(b->path, name) != PATH_NONE)
+	const uint32_t known = path_service(b->path, name);
+	if (known != PATH_NONE) {
+		if (path_hop(b->path, known)->at == PATH_NONE)
+			path_need(b->path, known, LINK_ALL, path_add_vip(b, vip));
 		return;
+	}
 	const uint32_t service = path_add(b->path, HOP_SERVICE, name, CLUSTER_NONE, CLUSTER_NONE);
 	const uint32_t address = path_add_vip(b, vip);
 	path_need(b->path, service, LINK_ALL, address);

@@ -16,6 +16,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/fencing.h"
 #include "model/placement/place.h"
@@ -114,9 +115,9 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	bool old = ctx->resources.failure_old[i] != 0;
 	bool well = old && name != NULL && actions_is_running(ctx, f->resource);
 	p->said = (struct statement){
-		.name = text_or(name, "an operation"),
+		.name = text_or(bundle_label(ctx->cluster, name, ctx->arena), "an operation"),
 		.verb = VERB_FAILED,
-		.place = text_or(f->node, "?"),
+		.place = text_or(bundle_host(ctx->cluster, f->node), "?"),
 		.reason =
 			well ? actions_past_reason(ctx, f) : resource_facts_failure_reason(ctx, f),
 		.then = name == NULL ? "this version of Pacemaker does not report the resource"

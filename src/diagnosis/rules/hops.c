@@ -78,6 +78,15 @@ void hops_attach_resource(struct rule_context *ctx, const struct problem *p, siz
 	}
 }
 
+void hops_attach_holder(struct rule_context *ctx, const struct problem *p, size_t node)
+{
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (entry->haproxy != PATH_NONE &&
+		    path_hop(ctx->path, entry->haproxy)->node == node)
+			hops_attach(ctx, p, entry->haproxy);
+	}
+}
+
 void hops_relate(struct rule_context *ctx, uint32_t from, enum relation relation,
 		 enum hop_kind kind, const char *name)
 {

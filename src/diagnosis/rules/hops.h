@@ -66,6 +66,9 @@ void hops_attach(struct rule_context *ctx, const struct problem *p, uint32_t hop
 /* The same for a resource (index into cluster.resources) and those that contain it. */
 void hops_attach_resource(struct rule_context *ctx, const struct problem *p, size_t resource);
 
+/* The same for the HAProxy of a node, if a VIP leads there. */
+void hops_attach_holder(struct rule_context *ctx, const struct problem *p, size_t node);
+
 /* Relates a hop to that of a thing. Does nothing if `name` is NULL. */
 void hops_relate(struct rule_context *ctx, uint32_t from, enum relation relation,
 		 enum hop_kind kind, const char *name);

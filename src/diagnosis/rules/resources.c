@@ -15,12 +15,16 @@
 #include "diagnosis/rules/next_step.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
+#include "model/bundle.h"
 #include "model/placement/place.h"
 
 static void resources_attach(struct rule_context *ctx, const struct problem *p, size_t leaf)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+	struct replica replica;
 	hops_attach_resource(ctx, p, leaf);
+	if (bundle_replica(ctx->pacemaker, leaf, &replica))
+		hops_attach(ctx, p, hops_get(ctx, HOP_RESOURCE, replica.name));
 	for (uint32_t i = 0; i < r->node_count; i++)
 		hops_relate(ctx, p->hop, ON_NODE, HOP_NODE, r->nodes[i]);
 }
@@ -49,15 +53,16 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 		grade_note(p, GRADE_IGNORED);
 	resource_facts_grade_fence_device(p, r);
 	p->node = resource_facts_node_of(r);
-	p->said = (struct statement){ .name = resource_facts_id(r),
-				      .verb = VERB_HAS,
-				      .state = "failed",
-				      .place = p->node,
-				      .reason = resource_facts_failure_reason(ctx, failure),
-				      .then = ignored ? "its failures are ignored"
-					      : r->blocked == TRI_TRUE && !down
-						      ? resources_blocked_until(ctx, i, failure)
-						      : NULL };
+	p->said = (struct statement){
+		.name = bundle_label(ctx->cluster, resource_facts_id(r), ctx->arena),
+		.verb = VERB_HAS,
+		.state = "failed",
+		.place = bundle_host(ctx->cluster, p->node),
+		.reason = resource_facts_failure_reason(ctx, failure),
+		.then = ignored                           ? "its failures are ignored"
+			: r->blocked == TRI_TRUE && !down ? resources_blocked_until(ctx, i, failure)
+							  : NULL
+	};
 	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
 	p->advice.first = resource_facts_next_step(ctx, r->id, true);
@@ -85,6 +90,26 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 	       resource_facts_is_wanted(ctx, i);
 }
 
+static bool resources_has_own_failure(const struct rule_context *ctx, size_t leaf)
+{
+	if (leaf == CLUSTER_NONE)
+		return false;
+	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
+	return r->failed == TRI_TRUE &&
+	       resource_facts_failure(ctx, r->id, resource_facts_node_of(r)) != NULL;
+}
+
+/* When a container or its connection fails, Pacemaker marks the other parts as failed too. */
+static bool resources_failed_with_replica(const struct rule_context *ctx, size_t leaf)
+{
+	struct replica replica;
+	if (!bundle_replica(ctx->pacemaker, leaf, &replica))
+		return false;
+	if (resources_has_own_failure(ctx, replica.container))
+		return leaf != replica.container;
+	return resources_has_own_failure(ctx, replica.connection) && leaf != replica.connection;
+}
+
 void rule_resource_failed(struct rule_context *ctx)
 {
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
@@ -93,6 +118,7 @@ void rule_resource_failed(struct rule_context *ctx)
 		bool down = r->failed == TRI_TRUE &&
 			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
 		if (r->failed == TRI_TRUE &&
+		    !resources_failed_with_replica(ctx, ctx->resources.abnormal[k]) &&
 		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
 			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
 	}

@@ -215,6 +215,23 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 	hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
 	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, c->resources[c->balancers[0]].pcmk->id);
+	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE,
+		    c->resources[pcmk_unit(c->pacemaker, c->balancers[0])].pcmk->id);
+}
+
+/* A missing socket can be a dead HAProxy or a wrong path, so this says only what is at stake. */
+static void sources_name_vips(struct rule_context *ctx, struct problem *p, size_t source)
+{
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (entry->haproxy == PATH_NONE ||
+		    path_hop(ctx->path, entry->haproxy)->at != source)
+			continue;
+		const char *vip = path_hop(ctx->path, entry->vip)->name;
+		p->evidence = rules_words(ctx, p->evidence, "; its node holds VIP ", vip);
+		if (path_hop(ctx->path, entry->haproxy)->fault == FAULT_UNREADABLE &&
+		    p->said.then == NULL)
+			p->said.then = "the services behind its VIPs are unchecked";
+	}
 }
 
 void rule_source_failed(struct rule_context *ctx)
@@ -248,8 +265,10 @@ void rule_source_failed(struct rule_context *ctx)
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
 		}
-		if (source->section_kind == SECTION_HAPROXY)
+		if (source->section_kind == SECTION_HAPROXY) {
 			sources_relate_haproxy(ctx, p->hop, source);
+			sources_name_vips(ctx, p, i);
+		}
 	}
 }
 

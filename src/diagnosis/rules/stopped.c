@@ -348,27 +348,9 @@ static const char *stopped_find_hold(struct rule_context *ctx, struct problem *p
 	return NULL;
 }
 
-/* A replica starts and stops in several steps, while the others serve. `host` is NULL if unknown. */
-static bool stopped_is_replica_changing(const struct rule_context *ctx,
-					const struct partial *partial, const char *host)
-{
-	const struct cluster_node *node = cluster_node_find(ctx->cluster, host);
-	if (node != NULL && node->pcmk != NULL &&
-	    (node->pcmk->standby == TRI_TRUE || node->pcmk->shutdown == TRI_TRUE))
-		return true;
-	const size_t end = pcmk_subtree_end(ctx->pacemaker, partial->unit);
-	for (size_t i = partial->unit; i < end; i++) {
-		const int64_t since_ms = ctx->cluster->resources[i].since_ms;
-		if (since_ms >= 0 && ctx->status_ms >= 0 && ctx->status_ms - since_ms < RECOVERY_MS)
-			return true;
-	}
-	return ctx->cluster->under_way > 0;
-}
-
-/* `node`: where the bundle lacks a whole replica, or NULL. */
+/* The other replicas serve while one is missing, or starts or stops in its several steps. */
 static void stopped_describe_replica(struct rule_context *ctx, struct problem *p,
-				     const struct partial *partial, const char *node,
-				     bool has_failed)
+				     const struct partial *partial, bool has_failed)
 {
 	struct replica replica;
 	if (!bundle_replica(ctx->pacemaker, partial->leaf, &replica))
@@ -377,10 +359,10 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 		p->said.why = rules_words(ctx, resource_facts_base(ctx, replica.name),
 					  " is down on ", replica.host);
 		rules_concern(ctx, p, THING_NODE, replica.host);
+		hops_relate(ctx, p->hop, PLACED_ON, HOP_NODE, replica.host);
 	}
-	if (!has_failed && (partial->has_incomplete_part ||
-			    stopped_is_replica_changing(ctx, partial, text_or(replica.host, node))))
-		grade_note(p, GRADE_IN_TRANSITION);
+	if (!has_failed)
+		grade_note(p, partial->has_incomplete_part ? GRADE_IN_TRANSITION : GRADE_SERVED);
 }
 
 /* Describes a unit that runs elsewhere, and lacks an instance on node `n` or a part of one. `reason`: the failure there, or
@@ -459,7 +441,7 @@ static void stopped_add_unit(struct rule_context *ctx, const struct partial *par
 	else
 		stopped_describe_missing(ctx, p, partial, n, why);
 	if (partial->running > 0)
-		stopped_describe_replica(ctx, p, partial, node, why != NULL);
+		stopped_describe_replica(ctx, p, partial, why != NULL);
 	stopped_offer_step(ctx, p, failed, failure, node);
 	p->evidence = rules_text(ctx, "pacemaker: %s in %s role=Stopped", resource_facts_id(leaf),
 				 resource_facts_id(unit));

@@ -86,16 +86,6 @@ static bool has_haproxy(const struct rule_context *ctx, size_t node)
 	return proxy_views_is_balancer_on(c, node);
 }
 
-/* The problem reports the HAProxy that the path has on this node, if it has one. */
-static void vip_note_holder(struct rule_context *ctx, const struct problem *p, size_t node)
-{
-	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
-		if (entry->haproxy != PATH_NONE &&
-		    path_hop(ctx->path, entry->haproxy)->node == node)
-			hops_attach(ctx, p, entry->haproxy);
-	}
-}
-
 void rule_vip_without_proxy(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
@@ -127,7 +117,7 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 					 node, haproxy, why);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", haproxy);
 		hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE, haproxy);
-		vip_note_holder(ctx, p, vip->node);
+		hops_attach_holder(ctx, p, vip->node);
 	}
 	map_done(&balancers);
 }

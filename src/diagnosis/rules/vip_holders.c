@@ -463,6 +463,10 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	p->evidence = rules_words(ctx, host->name, ": ", what, " has no process; pacemaker: ", id,
 				  " is started", is_monitored ? "" : " and in maintenance");
 	hops_attach_resource(ctx, p, dead->leaf);
+	if (dead->is_haproxy) {
+		hops_attach(ctx, p, hops_get(ctx, HOP_HAPROXY, host->haproxy->instance));
+		hops_attach_holder(ctx, p, host->node);
+	}
 	if (!is_monitored && dead->unit != NULL) {
 		p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl",
 					    "start", dead->unit);
@@ -471,6 +475,8 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	} else if (!is_monitored) {
 		p->advice.then =
 			rules_ask(ctx, "end the maintenance, so that Pacemaker recovers it");
+	} else if (dead->is_haproxy) {
+		p->advice.first = rules_do(ctx, DO_HAPROXY_RESTART, host->name);
 	} else if (stateful_is_safe_resource(ctx->cluster, dead->leaf)) {
 		p->advice.first =
 			rules_do(ctx, DO_REFRESH, resource_facts_base(ctx, id), host->name);

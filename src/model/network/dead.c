@@ -53,11 +53,27 @@ static const char *dead_find_program(const struct cluster_resource *r,
 	return absence != NULL && absence->since_ms - START_MS > r->since_ms ? profile->name : NULL;
 }
 
+static bool dead_is_haproxy_gone(const struct network_host *host)
+{
+	return host->facts->haproxy == PROCESS_STOPPED && network_is_haproxy_down(host);
+}
+
+static bool dead_is_started_balancer(const struct cluster *cluster, size_t leaf)
+{
+	for (size_t i = 0; i < cluster->balancer_count; i++) {
+		if (cluster->balancers[i] == leaf)
+			return cluster->resources[leaf].pcmk->role == PCMK_ROLE_STARTED;
+	}
+	return false;
+}
+
 bool dead_find_next(const struct cluster *cluster, const struct network_host *host,
 		    struct dead_resource *dead)
 {
 	const struct network_facts *facts = host->facts;
-	if (host->node == CLUSTER_NONE || facts->dead_units.count + facts->absence_count == 0)
+	const bool lacks_haproxy = dead_is_haproxy_gone(host);
+	if (host->node == CLUSTER_NONE ||
+	    (facts->dead_units.count + facts->absence_count == 0 && !lacks_haproxy))
 		return false;
 	const struct cluster_node *node = &cluster->nodes[host->node];
 	while (dead->next < node->instances) {
@@ -67,10 +83,13 @@ bool dead_find_next(const struct cluster *cluster, const struct network_host *ho
 		if (r->pcmk->agent == NULL || r->pcmk->failed == TRI_TRUE || r->last_known ||
 		    (!r->unwatched && cluster->under_way > 0))
 			continue;
+		dead->is_haproxy = lacks_haproxy && dead_is_started_balancer(cluster, dead->leaf);
 		if (text_has_prefix_of("systemd:|service:", r->pcmk->agent))
 			dead->unit = dead_find_unit(r, facts);
 		else if (text_has_prefix(r->pcmk->agent, "ocf:heartbeat:"))
 			dead->program = dead_find_program(r, facts);
+		if (dead->is_haproxy)
+			dead->program = "HAProxy";
 		if (dead->unit != NULL || dead->program != NULL)
 			return true;
 	}

@@ -17,6 +17,7 @@ struct dead_resource {
 	size_t leaf; /* index into cluster.resources */
 	const char *unit; /* that is no longer active, or NULL */
 	const char *program; /* otherwise: the application that has no process */
+	bool is_haproxy; /* it is network_host.haproxy */
 	size_t next;
 };
 
