@@ -150,7 +150,7 @@ def describe_failure(asked: Facts, listeners: Dict[str, str]) -> Iterator[str]:
     lines = log(asked, since, until) or list(agent_errors(asked.get("resource", ""), since, until))[-LOG_LINES:]
     yield from (f"logged {line}" for line in lines)
     port = find(r"Address already in use.*?\S(:\d+)(?:\s|$)", "\n".join(lines))
-    holder = next((owner_of(pid) for address, pid in listeners.items() if port and address.endswith(port)), {})
+    holder: Facts = next((owner_of(pid) for address, pid in listeners.items() if port and address.endswith(port)), {})
     if holder.get("unit") and holder["unit"] != asked.get("unit"):
         yield f"taken {holder['unit']}"
 
