@@ -8,6 +8,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "history/recording/haproxy_state.h"
 #include "history/recording/reader.h"
 #include "history/recording/writer.h"
 #include "support/test.h"
@@ -311,6 +312,31 @@ static void test_other_versions_are_refused(UNUSED void **state)
 	}
 }
 
+static void a_running_check_keeps_only_the_text_of_the_same_result(void **state)
+{
+	static const struct {
+		const char *read, *recorded;
+	} polls[] = {
+		{ "L7OK,200,OK", ",L7OK,200,OK," },
+		{ "* L7OK,0,", ",L7OK,200,OK," },
+		{ "* L4TOUT,,", ",L4TOUT,,," },
+	};
+	struct haproxy_state_memory memory = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(polls); i++) {
+		struct bytes in = { 0 };
+		struct bytes out = { 0 };
+		bytes_printf(
+			&in,
+			"# pxname,svname,status,check_status,check_code,last_chk\nweb,a,UP,%s\n",
+			polls[i].read);
+		assert_true(haproxy_state_keep(&memory, in.data, in.len, 0, &out));
+		assert_non_null(strstr(out.data, polls[i].recorded));
+		bytes_done(&in);
+		bytes_done(&out);
+	}
+	haproxy_state_memory_done(&memory);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -322,6 +348,7 @@ int main(void)
 		cmocka_unit_test(test_a_long_chain_is_refused),
 		cmocka_unit_test(test_only_a_document_is_a_difference),
 		cmocka_unit_test(test_other_versions_are_refused),
+		cmocka_unit_test(a_running_check_keeps_only_the_text_of_the_same_result),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

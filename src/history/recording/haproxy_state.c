@@ -283,14 +283,20 @@ static int64_t haproxy_state_since(struct csv_cell age, int64_t at_ms, int64_t b
 	return before_s != -1 && moved_s <= GRAIN_S && moved_s >= -GRAIN_S ? before_s : since_s;
 }
 
-/* Appends the last check. While another one runs ("* L7OK"), HAProxy leaves out the last result, which is still valid. */
+static bool haproxy_state_has_status(const struct table_row *row, const char *status, size_t len)
+{
+	return strcspn(row->check + 1, ",") == len && memcmp(row->check + 1, status, len) == 0;
+}
+
+/* Appends the last check. While another one runs ("* L7OK"), HAProxy leaves out its code and text.
+ * Those of the previous poll still apply, unless the status has changed since. */
 static void haproxy_state_put_check(struct table_row *row, const struct csv_cell *cells, bool known,
 				    struct bytes *out)
 {
 	struct csv_cell status = cells[COLUMN_CHECK_STATUS];
 	struct bytes check = { 0 };
 	bool running = haproxy_state_begins(status.text, status.len, "* ");
-	if (running && known) {
+	if (running && known && haproxy_state_has_status(row, status.text + 2, status.len - 2)) {
 		bytes_append_string(out, row->check);
 		return;
 	}
