@@ -737,6 +737,20 @@ static void a_wrong_clock_of_the_asked_host_is_not_a_nodes(void **state)
 	history_free(h);
 }
 
+static void operations_from_a_partition_say_nothing_of_the_clock(void **state)
+{
+	struct history *h = history_new();
+	assert_false(is_clock_told(look_at_clock(h, NOW - 1000, NOW), "node2"));
+	struct plane p = plane_new();
+	plane_lose(&p, 1);
+	builder_pacemaker(p.b)->last_update.ms = NOW + 300000;
+	assert_false(is_clock_told(look(&p, h, NOW + 300000), "node2"));
+	assert_false(is_clock_told(look_at_clock(h, NOW + 5000, NOW + 302000), "node2"));
+	assert_false(is_clock_told(look_at_clock(h, NOW + 6000, NOW + 304000), "node2"));
+	assert_true(is_clock_told(look_at_clock(h, NOW + 100000, NOW + 400000), "node2"));
+	history_free(h);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -768,6 +782,7 @@ int main(void)
 		cmocka_unit_test(a_part_that_moves_is_no_emergency),
 		cmocka_unit_test(since_when_is_known_of_what_began_while_we_looked),
 		cmocka_unit_test(what_only_follows_is_missed_when_nobody_is_promoted_in_time),
+		cmocka_unit_test(operations_from_a_partition_say_nothing_of_the_clock),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

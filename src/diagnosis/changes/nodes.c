@@ -349,8 +349,15 @@ static void nodes_read_clocks(struct history_nodes *nodes, const struct cluster 
 		const struct cluster_node *now = cluster_node_find(cluster, node->name);
 		if (!compares)
 			node->clock_ms = -1;
+		/* A node that rejoins reports the operations that ended while it was cut off. */
+		const bool is_member =
+			!node->is_away && (node->came_ms < 0 || now_ms - node->came_ms >= SOON_MS);
 		if (now != NULL && now->done != NULL)
-			nodes_read_clock(node, now->done, nodes, here_ms, now_ms, compares);
+			nodes_read_clock(node, now->done, nodes, here_ms, now_ms,
+					 compares && is_member);
+		/* A state file does not keep when it came back. */
+		if (node->is_away)
+			node->done_ms = -1;
 	}
 	nodes->has_read = true;
 	nodes->read_ms = here_ms;
