@@ -286,8 +286,8 @@ class Roots(Verdicts):
         status = "".join(state(n, (CUT if n == 1 else "") + ran("ping", n, kind=kind)).replace(
             "<lrm id", f'<transient_attributes id="{n}"><instance_attributes id="t{n}"><nvpair id="t{n}1" name="gateway" value="0"/>'
             "</instance_attributes></transient_attributes><lrm id") for n in (1, 2))
-        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target (192.0.2.1); "
-                                                              "n2 cannot reach any ping target (192.0.2.1); web is down (connectivity-lost)")
+        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 gets no reply from any ping target (192.0.2.1); "
+                                                              "n2 gets no reply from any ping target (192.0.2.1); web is down (connectivity-lost)")
         self.assertIn("check that 192.0.2.1 is up and responds to ping", self.advise(cib(status, ping + WEB, rule)))
 
     def advise(self, text):

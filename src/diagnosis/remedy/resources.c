@@ -243,7 +243,8 @@ void remedy_for_connectivity(struct remedy_finder *f)
 		const char *node = a->nodes[i].node;
 		if (are_up)
 			remedy_repair(f, MANUAL_REPAIR_LINK, targets, node,
-				      "repair the network from %s to %s", node, targets);
+				      "check the network and ICMP filters from %s to %s", node,
+				      targets);
 		else
 			remedy_repair(f, MANUAL_REPAIR_LINK, targets, NULL,
 				      "check that %s is up and responds to ping, or fix host_list",

@@ -82,11 +82,12 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 	if (value >= wanted)
 		app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);
 	else if (value == 0)
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach any ping target%s",
-			n->node->name, ping_targets(a));
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD,
+			"%s gets no reply from any ping target%s", n->node->name, ping_targets(a));
 	else
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach some ping targets%s",
-			n->node->name, ping_targets(a));
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD,
+			"%s gets no reply from some ping targets%s", n->node->name,
+			ping_targets(a));
 }
 
 /* Describes a service that stays on a node without connectivity, though others have it. */
@@ -100,10 +101,11 @@ static const char *ping_describe_cut_off(const struct app *a, const char *name)
 		const char *service = ping_service_on(a, n);
 		if (n->out.role == APPLICATION_MEMBER && n->out.copy == COPY_BAD &&
 		    service != NULL && same_text(app_attribute(n, "%s", name), "0"))
-			return app_text(a,
-					"%s cannot reach any ping target%s, but %s stays there: no "
-					"constraint uses %s",
-					n->node->name, ping_targets(a), service, name);
+			return app_text(
+				a,
+				"%s gets no reply from any ping target%s, but %s stays there: no "
+				"constraint uses %s",
+				n->node->name, ping_targets(a), service, name);
 	}
 	return NULL;
 }
