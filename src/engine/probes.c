@@ -61,6 +61,8 @@ struct running_probe {
 	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
 	bool is_unreached; /* in the last attempt */
 	bool is_refused; /* likewise */
+	bool was_unreached; /* in the last attempt that failed */
+	bool was_refused; /* likewise */
 	int64_t attempt_ms; /* monotonic: the start of the current attempt */
 	int64_t lapsed_ms[2]; /* monotonic: its last two recoveries, newest first; 0: none */
 	bool is_quick; /* its last response was */
@@ -141,8 +143,9 @@ static void probes_note_success(struct running_probe *probe)
 	probe->is_quick = took_ms <= QUICK_MS;
 	probe->result->works = TRI_TRUE;
 	probe->result->failing_ms = 0;
-	probe->result->has_timed_out = probe->result->is_unreached = false;
-	probe->result->is_refused = false;
+	probe->result->has_timed_out = false;
+	probe->result->is_unreached = is_intermittent && probe->was_unreached;
+	probe->result->is_refused = is_intermittent && probe->was_refused;
 	probe->result->mac = NULL;
 	probe->result->is_intermittent = is_intermittent;
 	snprintf(probe->reason, sizeof(probe->reason), "%s", is_intermittent ? probe->failure : "");
@@ -169,6 +172,8 @@ static bool probes_find_mac(struct running_probe *probe)
 static bool probes_note_failure(struct running_probe *probe, const char *reason)
 {
 	snprintf(probe->failure, sizeof(probe->failure), "%s", reason);
+	probe->was_unreached = probe->is_unreached;
+	probe->was_refused = probe->is_refused;
 	if (++probe->failures == 1)
 		return false;
 	snprintf(probe->reason, sizeof(probe->reason), "%s", reason);

@@ -39,6 +39,8 @@ struct node_service;
 	X(REASON_FORBIDDEN, "connect-forbidden") \
 	X(REASON_FILTERED, "filtered") \
 	X(REASON_PACKET_LOSS, "packet-loss") \
+	X(REASON_BAD_LINK, "link-unstable") \
+	X(REASON_STALLED, "host-stalled") \
 	X(REASON_UNREACHABLE, "unreachable")
 
 /* What is examined on a failing host, the most conclusive first: X(enumerator, word on the wire and

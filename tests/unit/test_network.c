@@ -20,6 +20,7 @@
 #include "model/network/mysql.h"
 #include "model/network/network.h"
 #include "model/network/postgresql.h"
+#include "model/reason.h"
 #include "model/remedy.h"
 #include "parsers/listening.h"
 #include "support/fixture.h"
@@ -934,6 +935,35 @@ static void a_damaged_mysql_handshake_does_not_depend_on_its_pieces(UNUSED void 
 	}
 }
 
+static void the_steps_for_a_probe_follow_from_how_it_fails(void **state)
+{
+	static const struct {
+		const char *probe;
+		enum reason_kind kind;
+		bool unblocks, edits;
+	} rows[] = {
+		{ "probe\thttp://192.0.2.100\tshop\t1\trefused\nintermittent\nrefused\n",
+		  REASON_FILTERED, true, false },
+		{ "probe\thttp://192.0.2.100\tshop\t1\tHTTP 500\nintermittent\n", REASON_UNKNOWN,
+		  false, false },
+		{ REFUSED("81", "02:00:00:00:00:01"), REASON_NO_LISTENER, false, true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct judged judged = judge_probe(rows[i].probe, 0, NULL, 100, 1);
+		const struct problem *p = judged_find(&judged, "probe-failed", "shop");
+		bool unblocks = false;
+		bool edits = false;
+		for (size_t k = 0; k < p->steps.count; k++) {
+			unblocks |= p->steps.items[k].task == MANUAL_UNBLOCK;
+			edits |= p->steps.items[k].task == MANUAL_FIX_FILE;
+		}
+		assert_int_equal(p->reason->kind, rows[i].kind);
+		assert_int_equal(unblocks, rows[i].unblocks);
+		assert_int_equal(edits, rows[i].edits);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -973,6 +1003,7 @@ int main(void)
 		cmocka_unit_test(an_outage_lasts_until_its_probe_works_again),
 		cmocka_unit_test(a_vip_that_cannot_start_serves_while_a_node_has_its_address),
 		cmocka_unit_test(an_outage_does_not_reach_back_to_when_a_stray_vip_served),
+		cmocka_unit_test(the_steps_for_a_probe_follow_from_how_it_fails),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

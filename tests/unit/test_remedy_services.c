@@ -216,7 +216,7 @@ static void working_servers_are_restarted_last_and_never_unattended(void **state
 		const char *expected;
 	} rows[] = {
 		{ PROBLEM_PROBE_FAILED, "unblock-traffic web; fix-file /etc; !service-restart" },
-		{ PROBLEM_TRAFFIC_STOPPED, "unblock-traffic web; fix-file /etc; !service-restart" },
+		{ PROBLEM_TRAFFIC_STOPPED, "!unblock-traffic; !service-restart" },
 		{ PROBLEM_APPLICATION_ERRORS,
 		  "wait; service-restart web/oak (stops); !unblock-traffic; !fix-file" },
 		{ PROBLEM_ANSWERS_MISSING, "fix-file /etc; service-restart web/oak (stops)" },

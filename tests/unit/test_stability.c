@@ -9,7 +9,9 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/changes/unstable.h"
 #include "model/join/join.h"
+#include "model/reason.h"
 #include "support/plane.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 #define BACKENDS 2
@@ -24,6 +26,8 @@ struct counters {
 	int64_t downs;
 	int64_t check_ms;
 	int64_t mean_ms;
+	int64_t connect_ms;
+	const char *check;
 	bool is_down;
 };
 
@@ -32,14 +36,20 @@ struct site {
 	struct history *history;
 	int64_t now_ms;
 	struct judged judged;
+	const char *report; /* of node3, or NULL */
 };
 
 static void site_add_server(struct builder *b, const char *backend, size_t node,
 			    const struct counters *c)
 {
-	int64_t *numbers =
-		builder_row(b, HAP_SERVER, backend, plane_names[node], c->is_down ? "DOWN" : "UP")
-			->numbers;
+	static const char *const addresses[NODES] = { "192.0.2.1:80", "192.0.2.2:80",
+						      "192.0.2.3:80" };
+	struct hap_row *row =
+		builder_row(b, HAP_SERVER, backend, plane_names[node], c->is_down ? "DOWN" : "UP");
+	int64_t *numbers = row->numbers;
+	row->texts[HAP_ADDR] = addresses[node];
+	row->texts[HAP_CHECK_STATUS] = c->check;
+	numbers[HAP_CTIME] = c->connect_ms;
 	numbers[HAP_STOT] = c->begun;
 	numbers[HAP_SCUR] = c->begun - c->answered;
 	numbers[HAP_HRSP_2XX] = c->answered;
@@ -70,6 +80,8 @@ static void site_poll(struct site *s, int64_t requests)
 	}
 	s->now_ms += POLL_MS;
 	struct snapshot *snapshot = builder_snapshot(b);
+	if (s->report != NULL)
+		remedies_add_units(snapshot, "node3", s->report);
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		snapshot->sources[i].status.confirmed_ms = s->now_ms;
 	if (s->judged.cluster != NULL)
@@ -207,6 +219,65 @@ static void a_slow_server_shows_by_its_backlog(void **state)
 	assert_false(is_lag_reported(5, 900)); /* some requests take long on any server */
 }
 
+static bool asks_for(const struct problem *p, enum remedy_task task)
+{
+	for (size_t i = 0; i < p->steps.count; i++) {
+		if (p->steps.items[i].task == task)
+			return true;
+	}
+	return false;
+}
+
+static void only_late_connections_point_to_the_link(void **state)
+{
+	static const struct {
+		const char *check;
+		int64_t rise_ms;
+		enum reason_kind kind;
+	} rows[] = {
+		{ "L4TOUT", 0, REASON_BAD_LINK }, { "L7TOUT", 9, REASON_BAD_LINK },
+		{ "L7TOUT", 0, REASON_STALLED },  { "L4CON", 9, REASON_UNKNOWN },
+		{ "L7STS", 0, REASON_UNKNOWN },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site s;
+		site_begin(&s);
+		for (int poll = 0; poll < 3; poll++) {
+			for (size_t k = 0; k < BACKENDS; k++) {
+				s.of[k][2].failed_checks++;
+				s.of[k][2].connect_ms += rows[i].rise_ms;
+				s.of[k][2].check = poll < 2 ? rows[i].check : "L7OK";
+			}
+			site_poll(&s, 3);
+		}
+		const struct problem *p = judged_find(&s.judged, "node-unstable", "node3");
+		assert_int_equal(p->reason->kind, rows[i].kind);
+		assert_int_equal(asks_for(p, MANUAL_REPAIR_LINK), rows[i].kind == REASON_BAD_LINK);
+		assert_false(asks_for(p, MANUAL_POWER_ON));
+		site_done(&s);
+	}
+}
+
+#define LISTENS "service 192.0.2.3:80\nfound listens\nunit web.service\nstate active running\n"
+
+static void retries_to_a_port_that_stayed_open_point_to_the_network(void **state)
+{
+	static const char *const reports[] = { LISTENS "since 1\nhealthy listener\n",
+					       LISTENS "healthy listener\n", LISTENS "since 1\n" };
+	for (size_t i = 0; i < ARRAY_SIZE(reports); i++) {
+		struct site s;
+		site_begin(&s);
+		s.report = reports[i];
+		for (int poll = 0; poll < 3; poll++) {
+			s.of[0][2].retried++;
+			site_poll(&s, 3);
+		}
+		const struct problem *p = judged_find(&s.judged, "server-outlier", "web/node3");
+		assert_int_equal(asks_for(p, MANUAL_UNBLOCK), i == 0);
+		site_done(&s);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -215,6 +286,8 @@ int main(void)
 		cmocka_unit_test(one_restart_is_no_instability_but_two_are),
 		cmocka_unit_test(evenly_spread_retries_are_no_alarm),
 		cmocka_unit_test(a_slow_server_shows_by_its_backlog),
+		cmocka_unit_test(only_late_connections_point_to_the_link),
+		cmocka_unit_test(retries_to_a_port_that_stayed_open_point_to_the_network),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

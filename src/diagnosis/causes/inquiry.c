@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
@@ -22,6 +23,9 @@
 
 /* Logs and Pacemaker's history have whole seconds. */
 #define ROUNDING_MS 2000
+
+/* A probe comes every second, so an older error is not about it. */
+#define PROBED_S 10
 
 /* The latest failure within the resource of a problem, or NULL. */
 static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
@@ -122,6 +126,27 @@ static bool inquiry_for_unit(const struct cluster *c, const struct problem *p, s
 	return false;
 }
 
+/* A service without HAProxy is whatever listens on the probed port of its VIP's node. */
+static bool inquiry_for_probe(const struct cluster *c, const struct problem *p, struct arena *arena,
+			      struct inquiry *out)
+{
+	const struct network_probe *probe =
+		network_find_failed_probe(network_of(c), p->about.proxy);
+	if (probe == NULL || probe->is_unreached ||
+	    FIND_BY(c->services, c->service_count, backend, probe->service) != NULL)
+		return false;
+	const struct network_endpoint to = network_url_endpoint(probe->url, arena);
+	const struct cluster_vip *vip =
+		to.address == NULL ? NULL : FIND_BY(c->vips, c->vip_count, address, to.address);
+	if (vip == NULL || vip->node == CLUSTER_NONE)
+		return false;
+	const char *key = arena_printf(arena, strchr(to.address, ':') == NULL ? "%s:%d" : "[%s]:%d",
+				       to.address, (int)to.port);
+	*out = (struct inquiry){ c->nodes[vip->node].name, probe->service, key,
+				 arena_printf(arena, "%s ago=%d", key, PROBED_S), NULL };
+	return true;
+}
+
 bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
 			 struct arena *arena, struct inquiry *out)
 {
@@ -134,6 +159,7 @@ bool causes_find_inquiry(const struct cluster *cluster, const struct problem *pr
 	case PROBLEM_RESOURCE_FAILED:
 	case PROBLEM_RESOURCE_LOOPING:
 	case PROBLEM_RESOURCE_STOPPED: return inquiry_for_resource(cluster, problem, arena, out);
+	case PROBLEM_PROBE_FAILED: return inquiry_for_probe(cluster, problem, arena, out);
 	case PROBLEM_UNIT_DOWN:
 	case PROBLEM_VIP_SHARED:
 	case PROBLEM_VIP_UNHELD:

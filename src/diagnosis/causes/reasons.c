@@ -5,18 +5,27 @@
 
 #include "diagnosis/causes/causes.h"
 
+#include <sys/param.h>
+
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/causes/words.h"
+#include "diagnosis/changes/unstable.h"
 #include "model/cluster.h"
+#include "model/network/liveness.h"
+#include "model/network/network.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
 
 /* The servers of one problem that are compared. */
 #define SERVERS_MOST 8
+
+/* A unit that is active may take this long to open its port. */
+#define STARTUP_MS 10000
 
 bool causes_wants_log(const struct problem *problem)
 {
@@ -53,6 +62,21 @@ static bool reasons_is_failing(const struct problem *p, const struct cluster_pro
 	return hap_gets_clients(server->row) && !server->spare;
 }
 
+/* A socket that has been listening all along, with room in its queue, fails no connection. */
+static struct reason reasons_triage_server(const struct causes *causes, size_t row)
+{
+	const struct cluster *c = causes->cluster;
+	const struct stability *series = unstable_find(causes->history, c, row);
+	struct reason reason = triage_server(c, &c->proxies[row], causes->now_ms, causes->arena);
+	if (reason.kind == REASON_UNKNOWN && (series->symptoms & SYMPTOM_FAILED_CONNECT) != 0 &&
+	    (reason.healthy & (1U << SUSPECT_LISTENER)) != 0 && reason.unit->since_ms > 0 &&
+	    causes->now_ms - reason.unit->since_ms > series->series_ms + STARTUP_MS) {
+		reason.kind = REASON_FILTERED;
+		reason.text = "its port is open, so connections are probably filtered or lost";
+	}
+	return reason;
+}
+
 /* The first known reason among the servers of a problem. False if it has no failing server. */
 static bool reasons_triage_servers(const struct causes *causes, const struct problem *p,
 				   struct reason *out)
@@ -68,7 +92,7 @@ static bool reasons_triage_servers(const struct causes *causes, const struct pro
 			if (!reasons_is_failing(p, server))
 				continue;
 			const struct reason reason =
-				triage_server(c, server, causes->now_ms, causes->arena);
+				reasons_triage_server(causes, s->first_server + k);
 			if (count++ == 0 || reason.kind != REASON_UNKNOWN)
 				*out = reason;
 			if (reason.kind != REASON_UNKNOWN)
@@ -104,17 +128,93 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	return true;
 }
 
+/* Tells a bad link from a stalling host, by how the checks of a node's unstable servers fail. */
+static bool reasons_triage_node(const struct causes *causes, const struct problem *p,
+				struct reason *out)
+{
+	const struct cluster *c = causes->cluster;
+	const struct cluster_node *node = cluster_node_find(c, p->about.name);
+	const struct stability *series = NULL;
+	unsigned symptoms = 0;
+	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
+		const struct stability *own = unstable_find(causes->history, c, node->servers[i]);
+		symptoms |= own->symptoms;
+		if (stability_judge(own) == STABILITY_UNSTABLE)
+			series = own;
+	}
+	*out = (struct reason){ .node = p->about.name };
+	if (series == NULL) {
+		const struct liveness liveness = liveness_of(c, p->about.name);
+		out->kind = REASON_UNREACHABLE;
+		out->text = "it is not responding to ssh either";
+		return liveness.is_unreachable && liveness.witness == WITNESS_NONE;
+	}
+	const char *what = "connections were slow or lost";
+	if ((symptoms & SYMPTOM_LATE_CONNECT) != 0) {
+		out->kind = REASON_BAD_LINK;
+	} else if (symptoms == SYMPTOM_LATE_RESPONSE) {
+		out->kind = REASON_STALLED;
+		what = "connections opened but responses were slow";
+	} else {
+		return p->reason == NULL;
+	}
+	out->text =
+		arena_printf(causes->arena, "%s %d times in %s", what,
+			     MAX(series->lapses, series->downs), CLOCK_DURATION(series->series_ms));
+	return true;
+}
+
+/* False unless the probe is refused, and haproxy.cfg is known. */
+static bool reasons_triage_refusal(const struct causes *causes, const struct problem *p,
+				   struct reason *out)
+{
+	const struct network *network = network_of(causes->cluster);
+	const struct network_probe *probe = network_find_failed_probe(network, p->about.proxy);
+	if (probe == NULL || !probe->is_refused || p->cause != PROBLEM_NO_CAUSE)
+		return false;
+	if (network_is_probe_bound(network, probe, causes->scratch)) {
+		out->kind = REASON_FILTERED;
+		out->text = "HAProxy binds that port, so probably a firewall is rejecting it";
+		return true;
+	}
+	const struct network_endpoint *bind = network_find_bind(network, probe->service);
+	if (bind == NULL)
+		return false;
+	out->kind = REASON_NO_LISTENER;
+	out->text = arena_printf(causes->arena, "haproxy.cfg binds %s to %s port %d",
+				 probe->service, text_or(bind->address, "*"), (int)bind->port);
+	return true;
+}
+
+static bool reasons_is_of_node(const struct problem *p)
+{
+	return p->id == PROBLEM_NODE_UNSTABLE || p->id == PROBLEM_NODE_SERVERS_DOWN;
+}
+
 static bool reasons_triage(const struct causes *causes, const struct problem *p, struct reason *out)
 {
+	if (reasons_is_of_node(p))
+		return reasons_triage_node(causes, p, out);
 	if (!causes_wants_log(p) && !reasons_is_of_checks(p))
 		return reasons_triage_inquiry(causes, p, out);
 	if (p->id != PROBLEM_PROBE_FAILED)
 		return reasons_triage_servers(causes, p, out);
 	/* A probe has the server's own response. */
 	*out = (struct reason){ .kind = error_text_kind(p->said.reason), .name = p->about.proxy };
-	if (out->kind == REASON_UNKNOWN)
-		reasons_triage_servers(causes, p, out);
+	if (out->kind == REASON_UNKNOWN && !reasons_triage_refusal(causes, p, out) &&
+	    !reasons_triage_servers(causes, p, out))
+		reasons_triage_inquiry(causes, p, out);
 	return true;
+}
+
+/* The rule on a node has looked at only one of its servers. */
+static bool reasons_is_open(const struct problem *p)
+{
+	if (p->reason == NULL)
+		return true;
+	return reasons_is_of_node(p) &&
+	       (p->reason->kind == REASON_UNKNOWN || p->reason->kind == REASON_UNREACHABLE ||
+		p->reason->kind == REASON_FILTERED);
 }
 
 static void reasons_add_evidence(struct problem *p, struct arena *arena)
@@ -162,7 +262,7 @@ void causes_find_reasons(const struct causes *causes)
 	for (size_t i = 0; i < causes->count; i++) {
 		struct problem *p = &causes->problems[i];
 		const bool is_root = p->cause == PROBLEM_NO_CAUSE;
-		if (p->reason == NULL && p->severity >= SEVERITY_WARNING &&
+		if (reasons_is_open(p) && p->severity >= SEVERITY_WARNING &&
 		    (!p->over || p->id == PROBLEM_FAILED_ACTION_OLD) &&
 		    (is_root || causes_wants_log(p)) && examined++ < CAUSES_EXAMINED_MOST)
 			reasons_find(causes, p);

@@ -9,8 +9,8 @@
 /* A single reading waits this long for another lapse. */
 #define AWAITED_MS 4000
 
-static const struct stability *unstable_find(const struct history *history,
-					     const struct cluster *cluster, size_t row)
+const struct stability *unstable_find(const struct history *history, const struct cluster *cluster,
+				      size_t row)
 {
 	static const struct stability unread;
 	const struct history_row *kept =

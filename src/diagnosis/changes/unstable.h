@@ -16,6 +16,10 @@ struct history;
 enum stability_verdict unstable_judge(const struct history *history, const struct cluster *cluster,
 				      size_t row);
 
+/* Its readings, which are empty without a history. */
+const struct stability *unstable_find(const struct history *history, const struct cluster *cluster,
+				      size_t row);
+
 /* Whether it lags, and none of its peers does. */
 bool unstable_lags(const struct history *history, const struct cluster *cluster, size_t row);
 

@@ -60,6 +60,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_FRONTEND_FULL] = remedy_for_haproxy_setting,
 	[PROBLEM_FRONTEND_ERRORS] = remedy_for_haproxy_setting,
 	[PROBLEM_RATE_LIMITED] = remedy_for_haproxy_setting,
+	[PROBLEM_TRAFFIC_STOPPED] = remedy_put_advice,
 	[PROBLEM_TWO_WRITERS] = remedy_put_advice,
 	[PROBLEM_NO_BACKEND] = remedy_for_haproxy_setting,
 	[PROBLEM_BACKEND_WITHOUT_SERVERS] = remedy_for_haproxy_setting,

@@ -101,8 +101,10 @@ void remedy_for_missing_votes(struct remedy_finder *f);
 void remedy_for_link(struct remedy_finder *f);
 void remedy_for_unfenceable_node(struct remedy_finder *f);
 void remedy_for_job(struct remedy_finder *f);
-void remedy_put_cable_check(struct remedy_finder *f, const char *node);
 void remedy_put_silent_host(struct remedy_finder *f, const char *host);
+
+/* `condition` begins the text, and may be "". */
+void remedy_put_link_check(struct remedy_finder *f, const char *node, const char *condition);
 
 /* resources.c */
 void remedy_for_failure(struct remedy_finder *f);

@@ -26,19 +26,20 @@ static const struct cluster_node *nodes_find_member(const struct remedy_finder *
 											    : NULL;
 }
 
+/* From outside, a host that is off looks like one without a network. */
 static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 {
 	if (liveness_is_heard(f->cluster, node))
 		return;
-	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node,
-				   remedy_text(f, "power on %s, or reset it if it hangs", node)),
-			GOAL_NODE_UP, node);
+	const char *text = remedy_text(
+		f, "if its console shows it off or hung, power on %s or reset it", node);
+	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node, text), GOAL_NODE_UP, node);
 }
 
-void remedy_put_cable_check(struct remedy_finder *f, const char *node)
+void remedy_put_link_check(struct remedy_finder *f, const char *node, const char *condition)
 {
 	remedy_repair(f, MANUAL_REPAIR_LINK, node, node,
-		      "check the cables, switch ports and interfaces of %s", node);
+		      "%scheck the cables, switch ports and interfaces of %s", condition, node);
 }
 
 /* corosync cannot tell a broken link from a filtered one. */
@@ -55,11 +56,10 @@ void remedy_put_silent_host(struct remedy_finder *f, const char *host)
 	const enum liveness_witness witness = liveness_of(f->cluster, host).witness;
 	if (witness == WITNESS_NONE) {
 		nodes_put_power_on(f, host);
-		remedy_put_cable_check(f, host);
+		remedy_put_link_check(f, host, "if it is running, ");
 		return;
 	}
 	remedy_repair(f, MANUAL_UNBLOCK, host, host,
-
 		      "check the route and ssh access from here to %s, which is %srunning (%s)",
 		      host, liveness_is_certain(witness) ? "" : "probably ",
 		      liveness_text(witness));
@@ -214,7 +214,7 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	if (responds == TRI_TRUE)
 		remedy_put_inspections(f);
 	else if (!p->is_departure_known)
-		remedy_put_cable_check(f, node->name);
+		remedy_put_link_check(f, node->name, "if it does not join, ");
 }
 
 /* A health agent sets a transient attribute, and resets it. A permanent one stays until it is deleted. */

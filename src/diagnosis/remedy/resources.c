@@ -95,7 +95,9 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	if (reason != NULL && reason->kind != REASON_ERROR && remedy_put_reason_fix(f, reason))
 		return;
 	const char *task = resources_find_task(f->problem);
-	remedy_ask(f, MANUAL_FIX_FILE, resource, node,
+	/* Nothing points to a file unless the resource has reported an error. */
+	const bool has_error = task != NULL || (reason != NULL && reason->kind == REASON_ERROR);
+	remedy_ask(f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
 		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource));
 }
 
@@ -123,8 +125,7 @@ void remedy_for_failure(struct remedy_finder *f)
 	const struct remedy_step *retry = resources_find_retry(f);
 	if (retry == NULL && p->id == PROBLEM_RESOURCE_LOOPING) {
 		remedy_put_advice(f);
-		remedy_ask(f, MANUAL_FIX_FILE, p->about.name, p->about.node,
-			   remedy_text(f, "fix what makes %s fail", p->about.name));
+		resources_put_cause_fix(f, p->about.name, p->about.node);
 		remedy_do(f, DO_CLEANUP, p->about.name, p->about.node);
 	}
 	if (retry == NULL)

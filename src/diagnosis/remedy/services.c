@@ -66,12 +66,17 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 					  other->container))
 			return;
 	}
+	struct reason reason = triage_server(f->cluster, proxy, f->now_ms, f->arena);
+	/* The problem's reason also rests on earlier polls. */
+	const struct reason *known = f->problem->reason;
+	if (reason.kind == REASON_UNKNOWN && known != NULL && unit != NULL && known->unit == unit)
+		reason = *known;
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
 		.name = services_server_name(f, proxy->row),
 		.node = proxy->node == CLUSTER_NONE ? NULL : f->cluster->nodes[proxy->node].name,
 		.restartable = restartable_judge(f->cluster, proxy),
-		.reason = triage_server(f->cluster, proxy, f->now_ms, f->arena),
+		.reason = reason,
 		.is_serving = is_serving,
 		.is_database =
 			proxy->service != 0 && f->cluster->services[proxy->service - 1].is_database,
@@ -132,13 +137,10 @@ static void services_put_database_repair(struct remedy_finder *f, const char *da
 		      "check %s for read-only mode, locks and locked accounts", database);
 }
 
-static void services_put_network_checks(struct remedy_finder *f, const char *subject,
-					const char *node)
+static void services_put_network_checks(struct remedy_finder *f, const char *subject)
 {
 	remedy_repair(f, MANUAL_UNBLOCK, subject, NULL,
 		      "check the firewalls and routes between HAProxy and %s", subject);
-	if (node != NULL)
-		remedy_put_cable_check(f, node);
 }
 
 /* Whether another HAProxy still reaches a server that has been down in this one for a while. */
@@ -198,16 +200,16 @@ static bool services_is_node_stalled(const struct cluster *c, size_t index)
 	return false;
 }
 
-static void services_put_node_checks(struct remedy_finder *f, const char *node)
+/* Several services of a node fail together. Returns false if the reason is not in the node. */
+static bool services_put_node_checks(struct remedy_finder *f, const char *node,
+				     enum reason_kind kind)
 {
-	remedy_repair(f, MANUAL_REPAIR_LINK, node, node,
-		      "check the load, cables, switch ports and interfaces of %s", node);
-	if (liveness_is_heard(f->cluster, node))
-		return;
-	struct remedy_step *reset =
-		remedy_repair(f, MANUAL_POWER_ON, node, node,
-			      "if %s keeps hanging, move its services away and reset it", node);
-	reset->risk = REMEDY_RISK_STOPS;
+	if (kind == REASON_BAD_LINK)
+		remedy_put_link_check(f, node, "");
+	else if (kind == REASON_STALLED)
+		remedy_repair(f, MANUAL_OTHER, node, node,
+			      "check %s for CPU load, swapping, I/O wait and VM pauses", node);
+	return kind == REASON_BAD_LINK || kind == REASON_STALLED;
 }
 
 /* Whether the fault is between HAProxy and a server's unit. */
@@ -242,10 +244,10 @@ static void services_put_network_repair(struct remedy_finder *f, const struct fa
 	}
 	if (instance != NULL && services_is_up_elsewhere(c, server))
 		services_put_firewall_check(f, server->name, instance);
+	services_put_network_checks(f, server->name);
 	/* A refusal has crossed the link. */
-	const bool is_silent =
-		server->reason.kind == REASON_UNREACHABLE || services_is_late(c, server->proxy);
-	services_put_network_checks(f, server->name, is_silent ? server->node : NULL);
+	if (server->reason.kind == REASON_UNREACHABLE || services_is_late(c, server->proxy))
+		remedy_put_link_check(f, server->node, "");
 }
 
 /* Whether a server is running, and lacks the port or page that HAProxy checks. */
@@ -387,8 +389,11 @@ static void services_put_repairs(struct remedy_finder *f, const struct faulty_se
 		mismatched += services_is_mismatched(server);
 		if (server->reason.unit != NULL && services_is_late(c, server->proxy) &&
 		    services_is_node_stalled(c, server->proxy->node))
-			services_put_node_checks(f, server->node);
-		if (services_may_restart_help(c, server))
+			services_put_node_checks(f, server->node,
+						 triage_fails_to_connect(server->proxy->row)
+							 ? REASON_BAD_LINK
+							 : REASON_STALLED);
+		else if (services_may_restart_help(c, server))
 			services_put_restart(f, server);
 	}
 	/* Several units are rarely wrong in the same way, and one rarely is checked differently. */
@@ -508,35 +513,37 @@ static void services_put_entry_checks(struct remedy_finder *f, const char *servi
 		      "check the firewalls and routes between clients and %s", service);
 }
 
-static const struct network_probe *services_find_failed_probe(const struct path *path,
-							      uint32_t service)
+static const struct network_probe *services_find_failed_probe(const struct remedy_finder *f)
 {
-	PATH_FOREACH_LINK (link, path, service) {
-		const struct hop *hop = path_hop(path, link->to);
-		if (hop->kind == HOP_PROBE && hop->state == HOP_DOWN)
-			return &network_of(path->cluster)->probes[hop->at];
-	}
-	return NULL;
+	return network_find_failed_probe(network_of(f->cluster), f->problem->about.proxy);
+}
+
+static bool services_is_probe_accepted(const struct remedy_finder *f)
+{
+	const struct network_probe *probe = services_find_failed_probe(f);
+	return probe != NULL && !probe->is_unreached && !probe->is_refused;
 }
 
 /* Where to look if no server has shown a reason, by the way in which requests are lost. Returns
  * false if they do not get as far as the servers. */
-static bool services_put_search(struct remedy_finder *f, uint32_t service, const char *database)
+static bool services_put_search(struct remedy_finder *f, const char *database)
 {
 	const char *name = f->problem->about.proxy;
-	const struct network_probe *probe = services_find_failed_probe(f->path, service);
+	const enum reason_kind reason =
+		f->problem->reason == NULL ? REASON_UNKNOWN : f->problem->reason->kind;
 	const char *config = remedy_text(
 		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
 	const enum problem_code code = f->problem->id;
-	const bool is_accepted = probe != NULL && !probe->is_unreached && !probe->is_refused;
-	if (code == PROBLEM_TRAFFIC_STOPPED || (code == PROBLEM_PROBE_FAILED && !is_accepted)) {
-		services_put_entry_checks(f, name);
-		remedy_put_config_fix(f, NULL, config);
+	if (code == PROBLEM_PROBE_FAILED && !services_is_probe_accepted(f)) {
+		if (reason != REASON_NO_LISTENER)
+			services_put_entry_checks(f, name);
+		if (reason != REASON_FILTERED)
+			remedy_put_config_fix(f, NULL, config);
 		return false;
 	}
 	if (code == PROBLEM_CONNECTIONS_RETRIED || code == PROBLEM_CONNECTIONS_SLOW ||
 	    code == PROBLEM_SERVERS_REFUSE)
-		services_put_network_checks(f, name, NULL);
+		services_put_network_checks(f, name);
 	else if (database != NULL)
 		services_put_database_repair(f, database, NULL);
 	if (code == PROBLEM_ANSWERS_MISSING)
@@ -553,7 +560,7 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	struct faulty_servers explained = { .count = 0 };
 	for (size_t i = 0; i < surveyed->count; i++)
 		services_add_faulty(f, &working, surveyed->items[i].proxy, true);
-	if (p->id != PROBLEM_PROBE_FAILED && p->id != PROBLEM_TRAFFIC_STOPPED &&
+	if (p->id != PROBLEM_PROBE_FAILED &&
 	    (working.count == 0 || !(p->of_clients || p->id == PROBLEM_SERVER_FAILS_REQUESTS)))
 		return;
 	if (p->reason != NULL && p->reason->unit == NULL && services_put_fix(f, p->reason))
@@ -570,11 +577,11 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	const char *database = working.items[0].is_database
 				       ? p->about.proxy
 				       : services_find_database(f->path, service);
-	if (!services_put_search(f, service, database))
+	if (!services_put_search(f, database))
 		return;
 	remedy_put_log(f, &working.items[0].reason);
 	/* The counted requests may have failed in an outage that is over. */
-	if (services_find_failed_probe(f->path, service) == NULL)
+	if (services_find_failed_probe(f) == NULL)
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
 	/* Servers that have come back are not at fault for the time without them. */
 	for (size_t i = 0; p->id != PROBLEM_BACKEND_WAS_DOWN && i < working.count; i++) {
@@ -629,14 +636,17 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 				       .name = r == NULL ? name : r->id,
 				       .node = vip == PATH_NONE ? NULL
 								: path_node_name(f->path, vip) };
-	if (services_put_fix(f, &reason))
+	const struct reason *found = f->problem->reason;
+	if (services_put_fix(f, &reason) ||
+	    (found != NULL && found->kind != REASON_ERROR && services_put_fix(f, found)))
 		return;
 	remedy_put_inspections(f);
 	if (r != NULL && !pcmk_is_leaf(r))
 		services_put_database_repair(f, r->id, NULL);
 	else if (r != NULL && !remedy_put_maintenance_end(f, resource))
 		remedy_do(f, DO_RESTART, r->id);
-	services_put_entry_checks(f, name);
+	if (!services_is_probe_accepted(f))
+		services_put_entry_checks(f, name);
 }
 
 /* Whether the requests of a problem were lost in a HAProxy that cannot reach the backend's servers. Clients may have left it since. */
@@ -759,7 +769,9 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 	if (p->severity == SEVERITY_CRITICAL)
 		remedy_put_vip_moves(f, instance->node, REMEDY_RISK_STOPS);
 	remedy_put_inspections(f);
-	if (up == NULL || same_or_none(up->row->texts[HAP_ADDR], down->row->texts[HAP_ADDR]))
+	/* A check that gets a response has passed every firewall. */
+	if (!text_is_choice("L6RSP|L7STS", down->row->texts[HAP_CHECK_STATUS]) &&
+	    (up == NULL || same_or_none(up->row->texts[HAP_ADDR], down->row->texts[HAP_ADDR])))
 		services_put_firewall_check(f, server->name, instance);
 	remedy_put_config_fix(
 		f, instance->name,
@@ -784,8 +796,10 @@ void remedy_for_flapping_server(struct remedy_finder *f)
 		remedy_put_inspections(f);
 		remedy_put_log(f, &reason);
 	}
-	if (reason.kind == REASON_UNREACHABLE || services_is_late(f->cluster, proxy))
-		services_put_node_checks(f, p->about.node);
+	if (reason.kind == REASON_UNREACHABLE)
+		services_put_node_checks(f, p->about.node, REASON_BAD_LINK);
+	else if (services_is_late(f->cluster, proxy))
+		services_put_node_checks(f, p->about.node, REASON_STALLED);
 }
 
 void remedy_for_node_servers(struct remedy_finder *f)
@@ -794,6 +808,8 @@ void remedy_for_node_servers(struct remedy_finder *f)
 	const struct problem *p = f->problem;
 	const struct cluster_node *node = cluster_node_find(c, p->about.name);
 	struct faulty_servers faulty = { .count = 0 };
+	if (p->reason != NULL && services_put_node_checks(f, p->about.name, p->reason->kind))
+		return;
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];
 		if (proxy->row->state == HAP_STATE_DOWN && same_text(proxy->instance, p->haproxy))
@@ -804,8 +820,5 @@ void remedy_for_node_servers(struct remedy_finder *f)
 		remedy_put_silent_host(f, p->about.name);
 		return;
 	}
-	/* Its servers come and go together. */
-	if (p->id != PROBLEM_NODE_SERVERS_DOWN)
-		services_put_node_checks(f, p->about.name);
 	services_put_repairs(f, &faulty);
 }

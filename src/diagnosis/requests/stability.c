@@ -6,6 +6,8 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/requests/counts.h"
 
 /* A series of lapses ends after this time without one. */
@@ -17,6 +19,10 @@
 
 #define SLOW_CHECK_MS  1000
 #define QUICK_CHECK_MS 250
+
+/* The kernel accepts a connection however busy its programs are, so if the mean connect time
+ * rises by this much between two readings, the network is slow. */
+#define CONNECT_RISE_MS 2
 
 /* Failed connections count if they are this share of a reading's requests, */
 #define FAILED_PERCENT 5
@@ -47,6 +53,7 @@ static struct stability_counts stability_count(const struct hap_row *row)
 		.failed_checks = stability_number(row->numbers[HAP_CHKFAIL]),
 		.downs = stability_number(row->numbers[HAP_CHKDOWN]),
 		.check_ms = stability_number(row->numbers[HAP_CHECK_DURATION]),
+		.connect_ms = stability_number(row->numbers[HAP_CTIME]),
 		.begun = stability_number(row->numbers[HAP_STOT]),
 		.answered = stability_number(hap_answered(row)),
 		.failed = stability_number(hap_unanswered(row)),
@@ -79,6 +86,21 @@ static void stability_note_bad(struct stability *s, bool is_lapse)
 	s->was_ever_bad = true;
 }
 
+static void stability_note_symptoms(struct stability *s, const struct hap_row *row,
+				    const struct stability_counts *now)
+{
+	const char *check = row->texts[HAP_CHECK_STATUS];
+	if (now->retried > s->last.retried || same_text(check, "L4CON"))
+		s->symptoms |= SYMPTOM_FAILED_CONNECT;
+	/* The connect time includes the pause before a retry. */
+	const bool is_slow = now->connect_ms >= s->last.connect_ms + CONNECT_RISE_MS &&
+			     (s->symptoms & SYMPTOM_FAILED_CONNECT) == 0;
+	if (is_slow || same_text(check, "L4TOUT"))
+		s->symptoms |= SYMPTOM_LATE_CONNECT;
+	if (text_is_choice("L6TOUT|L7TOUT", check) || now->check_ms >= SLOW_CHECK_MS)
+		s->symptoms |= SYMPTOM_LATE_RESPONSE;
+}
+
 /* Counters say nothing of when they grew, so a first reading has only the present to go by. */
 static void stability_begin(struct stability *s, const struct hap_row *row,
 			    const struct stability_counts *now)
@@ -87,8 +109,10 @@ static void stability_begin(struct stability *s, const struct hap_row *row,
 	const bool has_changed = now->downs > 0 && since_s >= 0 && since_s <= RETURNED_S;
 	*s = (struct stability){ .last = *now, .has_last = true, .downs = has_changed };
 	s->was_bad = has_changed || stability_is_failing(row) || now->check_ms >= SLOW_CHECK_MS;
-	if (s->was_bad)
-		stability_note_bad(s, true);
+	if (!s->was_bad)
+		return;
+	stability_note_bad(s, true);
+	stability_note_symptoms(s, row, now);
 }
 
 static void stability_count_lapses(struct stability *s, const struct hap_row *row,
@@ -111,9 +135,11 @@ static void stability_count_lapses(struct stability *s, const struct hap_row *ro
 	s->series_ms = stability_later(s->series_ms, elapsed_ms);
 	s->calm_ms = stability_later(s->calm_ms, elapsed_ms);
 	if (s->calm_ms > SERIES_GAP_MS)
-		s->lapses = s->downs = 0;
+		s->lapses = s->downs = s->symptoms = 0;
 	if (is_bad)
 		stability_note_bad(s, has_worked);
+	if (s->lapses > 0)
+		stability_note_symptoms(s, row, now);
 	s->downs = (uint8_t)MIN(s->downs + MAX(now->downs - last->downs, 0), UINT8_MAX);
 	s->was_bad = is_bad || stability_is_failing(row) || row->state == HAP_STATE_DOWN;
 }

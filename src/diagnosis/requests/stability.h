@@ -15,10 +15,18 @@ struct stability_counts {
 	int64_t failed_checks;
 	int64_t downs;
 	int64_t check_ms;
+	int64_t connect_ms; /* HAProxy's mean of the last 1024 */
 	int64_t begun;
 	int64_t answered;
 	int64_t failed; /* requests without a response */
 	int64_t retried;
+};
+
+/* How a server's lapses have shown. */
+enum stability_symptom {
+	SYMPTOM_FAILED_CONNECT = 1 << 0,
+	SYMPTOM_LATE_CONNECT = 1 << 1,
+	SYMPTOM_LATE_RESPONSE = 1 << 2,
 };
 
 /* The readings of one server. Zero-initialize it. A lapse is a failed or slow check, or failed connections, after which it worked again. */
@@ -29,6 +37,7 @@ struct stability {
 	bool lags;
 	uint8_t lapses; /* in the current series */
 	uint8_t downs;
+	uint8_t symptoms;
 	int32_t series_ms; /* since its first lapse */
 	int32_t calm_ms; /* since the last bad reading */
 	bool was_ever_bad;

@@ -229,13 +229,15 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	if (p == NULL)
 		return;
 	p->node = node;
-	p->said = (struct statement){ .kind = "VIP",
-				      .name = text_or(own->address, own->id),
-				      .verb = VERB_IS,
-				      .state = "unreachable",
-				      .place = p->node,
-				      .reason = failed->reason,
-				      .why = "connections are neither accepted nor refused" };
+	p->said = (struct statement){
+		.kind = "VIP",
+		.name = text_or(own->address, own->id),
+		.verb = VERB_IS,
+		.state = "unreachable",
+		.place = p->node,
+		.reason = failed->reason,
+		.why = "connections get no response, and are probably filtered"
+	};
 	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
 				  "; probe: ", failed->url, ": no TCP connection");
 	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, failed->service));
@@ -316,6 +318,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 		rules_words(ctx, "probe: ", probe->url, ": ", text_or(probe->reason, "failed"),
 			    "; haproxy on ", node, ": ", probe->service, " rate=0");
 	if (!network_is_probe_diverted(ctx->cluster, probe, ctx->scratch)) {
+		p->said.then = "probably filtered on the way";
 		broken_hops_ask_unblock(ctx, p, node);
 		return;
 	}
@@ -333,6 +336,11 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
 {
 	const uint32_t vip = path_needed(ctx->path, route, HOP_VIP);
 	const char *address = path_hop(ctx->path, vip)->name;
+	const bool is_used = broken_hops_is_vip_used(ctx, vip, probe);
+	/* Then the refusal has come from the VIP, which is reachable. */
+	if (is_used && probe->is_refused &&
+	    !network_is_probe_diverted(ctx->cluster, probe, ctx->scratch))
+		return;
 	struct problem *p = rules_add(ctx, THING_VIP, address);
 	if (p != NULL)
 		broken_hops_explain_blocked(ctx, p, probe, path_node_name(ctx->path, vip));
@@ -340,9 +348,7 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
 		p = rules_added(ctx, address);
 	if (p == NULL)
 		return;
-	const uint32_t broken = broken_hops_is_vip_used(ctx, vip, probe)
-					? path_needed(ctx->path, route, HOP_FRONTEND)
-					: vip;
+	const uint32_t broken = is_used ? path_needed(ctx->path, route, HOP_FRONTEND) : vip;
 	path_hop(ctx->path, broken)->fault = FAULT_UNREACHABLE;
 	hops_attach(ctx, p, broken);
 	rules_concern(ctx, p, THING_BACKEND, probe->service);
@@ -359,7 +365,7 @@ static void broken_hops_check_proxied(struct rule_context *ctx)
 		const bool is_lost =
 			probe->has_timed_out ||
 			(probe->is_refused && network_is_probe_bound(network, probe, ctx->scratch));
-		if (!is_lost || service == PATH_NONE)
+		if (!is_lost || probe->is_intermittent || service == PATH_NONE)
 			continue;
 		const uint32_t route = broken_hops_find_unreached(ctx, service, probe);
 		const size_t problem =
@@ -380,6 +386,7 @@ void rule_vip_unreachable(struct rule_context *ctx)
 		if (ctx->pacemaker_now && vip != PATH_NONE &&
 		    path_node_name(ctx->path, vip) != NULL &&
 		    path_hop(ctx->path, root)->kind == HOP_PROBE &&
+		    path_hop(ctx->path, root)->state == HOP_DOWN &&
 		    network_of(ctx->cluster)->probes[path_hop(ctx->path, root)->at].is_unreached)
 			broken_hops_report_unreached(ctx, vip, root);
 	}

@@ -243,7 +243,7 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 			return;
 	}
 	if (vip->keepalived) {
-		p->said.why = "each is master, so VRRP adverts are probably not getting through";
+		p->said.why = "each is master, so VRRP adverts are probably blocked";
 		p->advice.then = rules_ask(
 			ctx, "check that the firewalls allow IP protocol 112 between them");
 		return;

@@ -427,7 +427,7 @@ static const char *network_url_authority(const char *url, struct arena *arena)
 }
 
 /* The address is NULL for a host name. */
-static struct network_endpoint network_url_endpoint(const char *url, struct arena *arena)
+struct network_endpoint network_url_endpoint(const char *url, struct arena *arena)
 {
 	const char *authority = network_url_authority(url, arena);
 	const char *colon = strrchr(authority, ':');
@@ -449,6 +449,32 @@ bool network_is_probe_bound(const struct network *network, const struct network_
 {
 	const struct network_endpoint to = network_url_endpoint(probe->url, arena);
 	return network_find_backend(network, to.address, to.port) != NULL;
+}
+
+const struct network_probe *network_find_failed_probe(const struct network *network,
+						      const char *service)
+{
+	for (size_t i = 0; i < network->probe_count; i++) {
+		const struct network_probe *probe = &network->probes[i];
+		if (same_text(probe->service, service) &&
+		    (probe->works == TRI_FALSE || probe->is_intermittent))
+			return probe;
+	}
+	return NULL;
+}
+
+const struct network_endpoint *network_find_bind(const struct network *network, const char *backend)
+{
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->proxy_count; k++) {
+			const struct network_proxy *proxy = &facts->proxies[k];
+			if (proxy->bind_count > 0 &&
+			    same_text(text_or(proxy->backend, proxy->name), backend))
+				return proxy->binds;
+		}
+	}
+	return NULL;
 }
 
 bool network_is_probe_diverted(const struct cluster *cluster, const struct network_probe *probe,

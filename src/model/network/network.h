@@ -92,6 +92,17 @@ const char *network_holder_name(const struct network_vip *vip);
 /* The IP address that a probe connects to; NULL: it has a host name. */
 const char *network_probe_address(const struct network_probe *probe, struct arena *arena);
 
+/* Where a URL leads. The address is NULL for a host name. */
+struct network_endpoint network_url_endpoint(const char *url, struct arena *arena);
+
+/* The first probe of a service that fails, if only intermittently; or NULL. */
+const struct network_probe *network_find_failed_probe(const struct network *network,
+						      const char *service);
+
+/* The first address on which haproxy.cfg accepts the clients of a backend, or NULL. */
+const struct network_endpoint *network_find_bind(const struct network *network,
+						 const char *backend);
+
 /* Whether haproxy.cfg binds the address and port of a probe. */
 bool network_is_probe_bound(const struct network *network, const struct network_probe *probe,
 			    struct arena *arena);
