@@ -40,6 +40,7 @@ struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
 	bool is_grave;
+	bool is_failed_stop;
 	struct event_incident incident; /* without a headline: the event is the main one of none */
 	int64_t lasted_ms;
 };
@@ -123,6 +124,8 @@ static void earlier_events_read_note(struct rows *rows, const struct row *note)
 	struct event_incident *incident = &above->incident;
 	if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0) {
 		above->is_grave = true;
+	} else if (strcmp(kind, EVENTS_WIRE_FATAL) == 0) {
+		above->is_failed_stop = true;
 	} else if (strcmp(kind, EVENTS_WIRE_ENDED) == 0) {
 		num_i64(text, 0, INT64_MAX, &above->lasted_ms);
 	} else if (strcmp(kind, EVENTS_WIRE_HEADLINE) == 0) {
@@ -145,7 +148,7 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
 	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_HEADLINE
-						    "|" EVENTS_WIRE_OUTAGE,
+						    "|" EVENTS_WIRE_OUTAGE "|" EVENTS_WIRE_FATAL,
 				  kind)) {
 		earlier_events_read_note(rows, &row);
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {
@@ -234,6 +237,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 	if (event->kind == EVENT_PROXY)
 		event_set_owner(event, strcspn(subject, "/"));
 	event->is_grave = row->is_grave;
+	event->is_failed_stop = row->is_failed_stop;
 	if (part == EVENT_STORY && row->incident.headline != NULL)
 		event_set_incident(event, &row->incident);
 	event->lasted_ms = part == EVENT_STORY ? row->lasted_ms : 0;

@@ -41,6 +41,7 @@
 
 /* The same if a check needs them only for the last changes. */
 #define RECALL_CHANGES_MS ((int64_t)4000)
+#define RECALL_FENCING_MS ((int64_t)6000)
 
 struct follow_up {
 	const struct follow_up_kind *kind;
@@ -628,12 +629,39 @@ static void engine_on_saved_cibs(void *user, bool is_denied)
 	engine_notify(engine, true);
 }
 
+static bool engine_has_recent_fencing(const struct pacemaker *status)
+{
+	for (size_t i = 0; status != NULL && status->fencing_count > 0 && i < status->node_count;
+	     i++) {
+		const int64_t fenced_ms = pcmk_fenced_ms(status, status->nodes[i].name, INT64_MAX);
+		if (clock_wall_ms() - fenced_ms < CLOCK_HOUR_MS)
+			return true;
+	}
+	return false;
+}
+
+/* Fencing erases the failure that caused it, so a single reading has to find that in the logs. */
+static void engine_ask_fencing_reason(struct engine *engine)
+{
+	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
+	const struct cluster *cluster = joiner_cluster(engine->joiner);
+	if (!engine->options.once || engine->options.brief || engine->has_given_up ||
+	    engine->earlier != NULL || pacemaker == NULL || cluster == NULL ||
+	    joiner_history(engine->joiner) == NULL ||
+	    !engine_has_recent_fencing(cluster->pacemaker))
+		return;
+	engine->earlier =
+		earlier_events_new(engine->poller_options.io, pacemaker, engine->settings, NULL,
+				   "2h", RECALL_FENCING_MS, engine_on_earlier_events, engine);
+}
+
 /* Reads the changes from before the first reading, as soon as a problem may be due to one. */
 static void engine_ask_changes(struct engine *engine)
 {
 	const struct problems *problems = joiner_problems(engine->joiner);
 	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
 	struct history *history = joiner_history(engine->joiner);
+	engine_ask_fencing_reason(engine);
 	if (engine->saved_cibs != NULL || engine->options.brief || engine->has_given_up ||
 	    history == NULL || problems == NULL || pacemaker == NULL ||
 	    !saved_cibs_may_help(pacemaker, joiner_cluster(engine->joiner)->cib))

@@ -153,6 +153,40 @@ static void a_logged_reason_is_not_that_of_a_later_failure(void **state)
 	history_free(h);
 }
 
+static void a_single_reading_takes_the_failed_stop_from_the_logs(void **state)
+{
+	static const struct {
+		int64_t failed_s;
+		bool is_stop, explains;
+	} rows[] = {
+		{ -5, true, true }, { -5, false, false }, { -900, true, false }, { 30, true, false }
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct history *h = history_new();
+		struct judged judged = { 0 };
+		struct event_list past = { 0 };
+		struct event *event = event_add_statement(
+			&past, EVENT_RESOURCE, SEVERITY_WARNING, "vip",
+			&(struct statement){ .state = "failed", .why = "device is busy" });
+		event->is_failed_stop = rows[i].is_stop;
+		event->wall_ms = BUILDER_NOW_MS + rows[i].failed_s * 1000;
+		event_set_place(event, "node3");
+		h->single = true;
+		recalled_reasons(h, &past);
+		struct plane p = without_node3();
+		struct pcmk_fencing *fencing = builder_fencing(p.b, "node3", "success");
+		fencing->completed.ms = BUILDER_NOW_MS;
+		fencing->client = "pacemaker-controld.1";
+		judge_poll(&judged, h, builder_snapshot(p.b), 60);
+		const struct problem *offline = judge_first(&judged, PROBLEM_NODE_OFFLINE);
+		assert_int_equal(strstr(offline->text, "device is busy") != NULL, rows[i].explains);
+		assert_int_equal(asks_for(offline, MANUAL_REPAIR_LINK), !rows[i].explains);
+		judged_done(&judged);
+		event_list_done(&past);
+		history_free(h);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -160,6 +194,7 @@ int main(void)
 		cmocka_unit_test(a_lost_node_that_still_runs_is_in_another_partition),
 		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
+		cmocka_unit_test(a_single_reading_takes_the_failed_stop_from_the_logs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -56,6 +56,7 @@ struct event {
 	uint64_t number; /* unique in its ring */
 	enum severity severity; /* OK: something is well again */
 	bool is_grave; /* a failure from logs, whose problem was critical: see event_shown_severity() */
+	bool is_failed_stop; /* likewise from logs */
 	enum event_kind kind;
 	enum event_part part;
 	const char *word; /* of an event from logs: its kind in holter-events/1; else NULL */

@@ -48,17 +48,8 @@ struct history_node *nodes_history_add(struct history_nodes *nodes, const char *
 	return node;
 }
 
-static void nodes_note_fatal(struct history_node *node, const struct cluster *cluster,
-			     int64_t fenced_ms)
+static void nodes_keep_fatal(struct history_node *node, const struct pcmk_failure *f)
 {
-	const struct pcmk_failure *f = fencing_find_failure(cluster, node->name);
-	if (f == NULL) {
-		if (node->left != HISTORY_LOST)
-			node->fatal = NULL;
-		return;
-	}
-	if (node->left != HISTORY_LOST || node->fatal == NULL)
-		node->fatal_fenced_ms = fenced_ms;
 	arena_free(node->arena);
 	struct arena *arena = node->arena = arena_new();
 	const struct pcmk_failure copy = {
@@ -73,6 +64,39 @@ static void nodes_note_fatal(struct history_node *node, const struct cluster *cl
 		.rc = f->rc,
 	};
 	node->fatal = arena_copy(arena, &copy, 1, sizeof(copy));
+}
+
+static void nodes_note_fatal(struct history_node *node, const struct cluster *cluster,
+			     int64_t fenced_ms)
+{
+	const struct pcmk_failure *f = fencing_find_failure(cluster, node->name);
+	if (f == NULL) {
+		if (node->left != HISTORY_LOST)
+			node->fatal = NULL;
+		return;
+	}
+	if (node->left != HISTORY_LOST || node->fatal == NULL || node->is_fatal_recalled)
+		node->fatal_fenced_ms = fenced_ms;
+	node->is_fatal_recalled = false;
+	nodes_keep_fatal(node, f);
+}
+
+void nodes_recall_failed_stop(struct history_nodes *nodes, const char *name, const char *resource,
+			      const char *reason, int64_t at_ms)
+{
+	struct history_node *node = nodes_history_add(nodes, name);
+	if (node->fatal != NULL &&
+	    (!node->is_fatal_recalled || node->fatal->last_change.ms > at_ms))
+		return;
+	node->is_fatal_recalled = true;
+	/* The logged reason begins with the result. */
+	nodes_keep_fatal(node, &(struct pcmk_failure){ .resource = resource,
+						       .task = "stop",
+						       .key = resource,
+						       .node = name,
+						       .rc_text = reason,
+						       .last_change.ms = at_ms,
+						       .rc = 1 });
 }
 
 /* Between being online and being offline the node may have been unclean for less than an interval: then it was fenced since. */
@@ -222,12 +246,30 @@ int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 	return last_ms;
 }
 
+/* A failed stop gets its node fenced within this time. */
+#define FENCING_MS (5 * CLOCK_MINUTE_MS)
+
+/* Whether a node's last fencing is the first after this time, and no other is due. */
+static bool nodes_was_fenced_after(const struct cluster *cluster, const char *name, int64_t at_ms)
+{
+	const struct cluster_node *node = cluster_node_find(cluster, name);
+	const int64_t fenced_ms = pcmk_fenced_ms(cluster->pacemaker, name, INT64_MAX);
+	at_ms -= CLOCK_SECOND_MS; /* the fencing history may have whole seconds */
+	return node != NULL && node->pcmk != NULL && node->pcmk->unclean != TRI_TRUE &&
+	       fenced_ms >= at_ms && fenced_ms - at_ms <= FENCING_MS &&
+	       pcmk_fenced_ms(cluster->pacemaker, name, fenced_ms - 1) < at_ms;
+}
+
 const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes,
 					       const struct cluster *cluster, const char *name)
 {
 	const struct history_node *node = changes_nodes_find(nodes, name);
 	if (node == NULL || node->fatal == NULL)
 		return NULL;
+	if (node->is_fatal_recalled)
+		return nodes_was_fenced_after(cluster, name, node->fatal->last_change.ms)
+			       ? node->fatal
+			       : NULL;
 	const bool was_fenced =
 		pcmk_fenced_ms(cluster->pacemaker, name, INT64_MAX) > node->fatal_fenced_ms;
 	return node->left == HISTORY_LOST || was_fenced ? node->fatal : NULL;

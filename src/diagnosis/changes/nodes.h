@@ -46,6 +46,7 @@ struct history_node {
 	/* The failure that last made it UNCLEAN, or NULL. It is in `arena`, and is not saved. */
 	const struct pcmk_failure *fatal;
 	int64_t fatal_fenced_ms; /* its last fencing before that; -1: none */
+	bool is_fatal_recalled; /* from logs */
 	struct arena *arena;
 	int64_t done_ms; /* the end of its newest operation that was read, by its own clock; -1: none */
 	int32_t done_call; /* its number */
@@ -130,3 +131,7 @@ void nodes_observe_operations(struct history_nodes *nodes, const struct cluster 
 void nodes_set_clock(struct history_nodes *nodes, int64_t by_ms);
 
 void nodes_done(struct history_nodes *nodes);
+
+/* Takes a failed stop from the logs, unless a later failure is known. `reason` may be NULL. */
+void nodes_recall_failed_stop(struct history_nodes *nodes, const char *name, const char *resource,
+			      const char *reason, int64_t at_ms);

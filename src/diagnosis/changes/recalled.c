@@ -69,6 +69,11 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 	for (size_t i = 0; i < past->count; i++) {
 		const struct event *event = &past->items[i];
 		const char *why = event_statement(event).why;
+		if (event->is_failed_stop) {
+			nodes_recall_failed_stop(&history->nodes, event->place, event->subject, why,
+						 event->wall_ms);
+			history->old_values.is_new = true;
+		}
 		if (!same_text(event->word, "failure") || why == NULL || why[0] == '\0')
 			continue;
 		if (history->reasons.count == RECALLED_REASONS_MOST) {

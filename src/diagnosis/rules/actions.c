@@ -162,7 +162,7 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 	if (node->online != TRI_TRUE || node->unclean == TRI_TRUE)
 		return;
 	const struct pcmk_failure *f =
-		nodes_fatal_failure(&ctx->history->nodes, ctx->cluster, node->name);
+		nodes_fatal_failure(&ctx->acks->nodes, ctx->cluster, node->name);
 	if (f == NULL ||
 	    ctx->now_ms - pcmk_fenced_ms(ctx->pacemaker, node->name, INT64_MAX) > CLOCK_HOUR_MS)
 		return;
@@ -190,7 +190,7 @@ static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *
 void rule_failed_action_old(struct rule_context *ctx)
 {
 	actions_find_failed(ctx, true);
-	if (ctx->history == NULL || ctx->pacemaker == NULL || ctx->pacemaker->fencing_count == 0)
+	if (ctx->acks == NULL || ctx->pacemaker == NULL || ctx->pacemaker->fencing_count == 0)
 		return;
 	for (size_t i = 0; i < ctx->pacemaker->node_count; i++)
 		actions_add_fatal(ctx, &ctx->pacemaker->nodes[i]);

@@ -155,8 +155,8 @@ static const struct pcmk_failure *nodes_find_fatal(struct rule_context *ctx, str
 	const struct pcmk_failure *f = NULL;
 	if (node->online == TRI_TRUE)
 		f = fencing_find_failure(ctx->cluster, node->name);
-	else if (ctx->history != NULL)
-		f = nodes_fatal_failure(&ctx->history->nodes, ctx->cluster, node->name);
+	else if (ctx->acks != NULL)
+		f = nodes_fatal_failure(&ctx->acks->nodes, ctx->cluster, node->name);
 	if (f != NULL)
 		rules_concern(ctx, p, THING_RESOURCE, arena_strdup(ctx->arena, f->resource));
 	return f;
@@ -615,7 +615,8 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		} else {
 			p->said = nodes_why_offline(ctx, node);
 			p->is_departure_known = meant;
-			nodes_explain_fencing(ctx, p, node->pcmk);
+			if (!meant)
+				nodes_explain_fencing(ctx, p, node->pcmk);
 			nodes_add_effect(ctx, p, node);
 			if (nodes_is_fenced(ctx, node))
 				p->brief = rules_words(ctx, node->name, " FENCED");

@@ -7,6 +7,10 @@
  *
  *   kind EVENTS_WIRE_GRAVE     has no other cells
  *
+ * Below a failed stop, which gets its node fenced:
+ *
+ *   kind EVENTS_WIRE_FATAL     has no other cells
+ *
  * Below the main event of an incident,
  *
  *   kind EVENTS_WIRE_HEADLINE  `text` is what happened, and `reason` why
@@ -29,6 +33,7 @@
 
 #define EVENTS_WIRE_ASK      "HOLTER_EVENTS_WIRE"
 #define EVENTS_WIRE_GRAVE    "grave"
+#define EVENTS_WIRE_FATAL    "fatal"
 #define EVENTS_WIRE_ENDED    "ended"
 #define EVENTS_WIRE_HEADLINE "headline"
 #define EVENTS_WIRE_OUTAGE   "outage"
