@@ -101,8 +101,8 @@ bool remedy_is_same(const struct remedy_step *a, const struct remedy_step *b)
 	}
 	if (a->kind == REMEDY_ACT)
 		return true;
-	/* Nothing but its text identifies such a request, so only a copy is the same. */
-	if (a->task == MANUAL_OTHER)
+	/* Without a goal, nothing but its text identifies such a request, so only a copy is the same. */
+	if (a->task == MANUAL_OTHER && (a->subject == NULL || a->goal == GOAL_NONE))
 		return a->text == b->text;
 	return same_or_none(a->node, b->node) && same_or_none(a->subject, b->subject) &&
 	       a->goal == b->goal && same_or_none(a->goal_subject, b->goal_subject);

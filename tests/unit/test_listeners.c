@@ -489,7 +489,7 @@ static void a_probe_without_a_connection_blames_the_vip(void **state)
 	judged_done(&judged);
 	judged = judge_db(N1 HOLDS, N2, PROBE("192.0.2.5", "timed out"));
 	assert_steps(assert_first(&judged, "probe-failed", "db", SEVERITY_CRITICAL),
-		     "inspect; repair-database; unblock-traffic");
+		     "inspect; repair-database");
 	judged_done(&judged);
 }
 

@@ -273,7 +273,7 @@ static void a_probe_that_is_named_after_a_database_asks_for_its_repair(void **st
 	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
 	snapshot_unref(snapshot);
 	const struct remedy *steps = &judged_find(&judged, "probe-failed", "db")->steps;
-	assert_int_equal(steps->count, 3);
+	assert_int_equal(steps->count, 2);
 	assert_int_equal(steps->items[1].task, MANUAL_REPAIR_DATABASE);
 	assert_string_equal(steps->items[1].subject, "db-clone");
 	judged_done(&judged);

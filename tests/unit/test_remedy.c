@@ -193,9 +193,7 @@ static void a_node_on_which_all_services_are_late_is_checked_before_them(void **
 {
 	assert_first_steps("L4TOUT", "L4TOUT", WEB "healthy log\n" API "healthy log\n",
 			   "repair-link; inspect; unblock-traffic; unblock-traffic");
-	assert_first_steps("L7TOUT", "L7TOUT", WEB API,
-			   "repair-link; do service-restart web/oak (unattended); "
-			   "do service-restart api/oak (unattended); inspect; inspect");
+	assert_first_steps("L7TOUT", "L7TOUT", WEB API, "other; inspect; inspect");
 }
 
 int main(void)

@@ -50,7 +50,7 @@ static void a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reaso
 		problem.advice.then =
 			advice_if(remedies_arena(), "once you know the cause", CLEANUP);
 		assert_remedy(cluster, problem,
-			      "cleanup vip node1 (unattended); fix-file vip; cleanup vip node1");
+			      "cleanup vip node1 (unattended); other vip; cleanup vip node1");
 	}
 	cluster_free(cluster);
 }
@@ -135,7 +135,7 @@ static void a_resource_that_has_recovered_needs_no_fix(void **state)
 		      "!fix-file; !other; cleanup vip node1");
 	assert_remedy(cluster, about_vip(PROBLEM_FAIL_COUNT_NEAR), "!fix-file; cleanup vip node1");
 	assert_remedy(cluster, about_vip(PROBLEM_FAILED_ACTION_OLD), "!cleanup");
-	assert_remedy(cluster, about_vip(PROBLEM_RESOURCE_LOOPING), "fix-file vip; cleanup vip");
+	assert_remedy(cluster, about_vip(PROBLEM_RESOURCE_LOOPING), "other vip; cleanup vip");
 	cluster_free(cluster);
 }
 

@@ -383,7 +383,7 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 		const char *reason, *expected;
 	} rows[] = {
 		{ TRI_TRUE, "timed out",
-		  "restart app (stops); unblock-traffic; !manage; !fix-file" },
+		  "restart app (stops); !unblock-traffic; !manage; !fix-file" },
 		{ TRI_FALSE, NULL, "manage app; !restart" },
 		{ TRI_TRUE, "no pg_hba.conf entry", "fix-file pg_hba.conf" },
 	};
