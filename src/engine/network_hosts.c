@@ -468,8 +468,12 @@ static bool network_hosts_is_awaited(const void *user, UNUSED const struct snaps
 static void network_hosts_publish(void *user, struct snapshot *snapshot)
 {
 	const struct network_hosts *all = user;
-	VEC_FOREACH (const struct watched_host, host, &all->hosts)
+	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
+		if (host->poller != NULL && poller_status(host->poller)->pushed)
+			snapshot->network[snapshot->network_count - 1].status.confirmed_ms =
+				poller_status(host->poller)->confirmed_ms;
+	}
 	VEC_FOREACH (const char *const, name, &all->unwatched)
 		snapshot_add_network(snapshot, *name, NULL, NULL);
 }

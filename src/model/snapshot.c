@@ -367,6 +367,13 @@ bool snapshot_is_silent(const struct snapshot_source *source)
 	       text_is_choice("unix|tcp|ssh|local|auto", source->kind);
 }
 
+bool snapshot_is_outlasted(const struct snapshot_source *source, int64_t heard_ms)
+{
+	const struct fetch_status *status = &source->status;
+	return heard_ms <= 0 || status->confirmed_ms <= 0 ||
+	       heard_ms >= status->confirmed_ms + status->interval_ms + status->took_ms;
+}
+
 bool snapshot_is_current(const struct snapshot *snapshot, enum section_kind kind)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {

@@ -186,6 +186,10 @@ struct snapshot_source {
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */
 bool snapshot_is_silent(const struct snapshot_source *source);
 
+/* Whether a response at `heard_ms` came after this source fell silent, and so shows that its host
+ * is still reachable. True if either time is unknown. */
+bool snapshot_is_outlasted(const struct snapshot_source *source, int64_t heard_ms);
+
 /* What stops if a node is lost. */
 struct lost {
 	const char *node;

@@ -360,6 +360,32 @@ static void a_database_is_known_by_its_port_and_http_services_are_supposed_to_ne
 	cluster_free(cluster);
 }
 
+static void a_silent_haproxy_hangs_only_if_its_host_was_heard_since(void **state)
+{
+	for (int is_heard = 0; is_heard <= 1; is_heard++) {
+		struct builder *b = builder_members("oak", "elm", NULL);
+		add_pair(b, 0);
+		builder_haproxy(b, "oak");
+		builder_row(b, HAP_SERVER, "web", "a", "UP");
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct snapshot_source *source = &snapshot->sources[snapshot->source_count - 1];
+		source->kind = "ssh";
+		source->host = "oak";
+		source->status = (struct fetch_status){ .state = FETCH_FAILED,
+							.failure = FAILURE_LATE,
+							.confirmed_ms = BUILDER_NOW_MS - 9000,
+							.interval_ms = 2000 };
+		remedies_add_network(snapshot, "network:oak",
+				     "host\toak\tunknown\trunning\t\t\naddress\t192.0.2.5\n");
+		snapshot->network[0].status.confirmed_ms = BUILDER_NOW_MS - (is_heard ? 0 : 8000);
+		assert_root(snapshot, "web",
+			    (struct root){ HOP_HAPROXY,
+					   is_heard ? FAULT_NOT_RESPONDING : FAULT_UNREADABLE,
+					   false });
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -381,6 +407,7 @@ int main(void)
 			a_vip_of_keepalived_matters_only_to_the_frontends_that_listen_on_it),
 		cmocka_unit_test(
 			a_database_is_known_by_its_port_and_http_services_are_supposed_to_need_it),
+		cmocka_unit_test(a_silent_haproxy_hangs_only_if_its_host_was_heard_since),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

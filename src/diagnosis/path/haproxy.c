@@ -81,6 +81,7 @@ static bool path_haproxy_has_response(const struct snapshot_source *sources, siz
 {
 	for (size_t i = 0; i < count; i++) {
 		if (sources[i].status.state == FETCH_OK &&
+		    snapshot_is_outlasted(haproxy, sources[i].status.confirmed_ms) &&
 		    (same_text(sources[i].host, haproxy->host) || same_text(sources[i].name, node)))
 			return true;
 	}
@@ -106,7 +107,8 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 							     b->cluster->nodes[hop->node].name);
 	const bool is_late = snapshot_is_silent(source);
 	hop->fault = FAULT_UNREADABLE;
-	if (is_late && (is_reached || source->section != NULL)) {
+	/* If nothing responds over ssh, only holter may be cut off. */
+	if (is_late && (is_reached || (source->section != NULL && source->host == NULL))) {
 		hop->fault = FAULT_NOT_RESPONDING;
 		hop->suspected = !is_reached;
 	} else if (is_reached && source->host == NULL && b->cluster->under_way == 0 &&

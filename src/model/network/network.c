@@ -112,6 +112,7 @@ static void network_add_hosts(struct network_join *join)
 			.name = is_member ? cluster->nodes[node].name : facts->host,
 			.node = node,
 			.login = source->host,
+			.heard_ms = source->status.confirmed_ms,
 			.haproxy = FIND_BY(snapshot->sources, snapshot->source_count, instance,
 					   instance),
 			.facts = facts,
@@ -662,7 +663,8 @@ bool network_is_haproxy_down(const struct network_host *host)
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return host->haproxy->status.state == FETCH_FAILED;
 	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
-	return snapshot_is_silent(host->haproxy);
+	return snapshot_is_silent(host->haproxy) &&
+	       snapshot_is_outlasted(host->haproxy, host->heard_ms);
 }
 
 const char *network_haproxy_reason(const struct network_host *host)

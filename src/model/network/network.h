@@ -33,6 +33,7 @@ struct network_host {
 	const struct snapshot_source
 		*haproxy; /* its HAProxy; NULL: none is configured for holter */
 	const struct network_facts *facts;
+	int64_t heard_ms; /* its last heartbeat; 0: unknown */
 };
 
 enum network_holding {
