@@ -96,6 +96,7 @@ struct watch_haproxy {
 	const struct network_proxy *proxies;
 	size_t proxy_count;
 	bool logs_requests;
+	bool sets_no_limit;
 	pid_t worker; /* the newest process; 0: none */
 };
 
@@ -345,6 +346,9 @@ static void network_answer_load_haproxy(struct network_watch *w,
 										arena) };
 	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
 	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
+	now.sets_no_limit = text.len > 0 && strstr(text.data, "maxconnrate") == NULL &&
+			    strstr(text.data, "maxsessrate") == NULL &&
+			    strstr(text.data, "maxssl") == NULL;
 	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
 	conf_watch_read(&w->confs[EDIT_HAPROXY], text_or(text.data, ""),
 			&(struct network_edit){ .file = edited, .at_ms = changed_ms },
@@ -665,6 +669,7 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	facts->haproxy_error = h->error;
 	facts->is_conf_unchecked = !h->is_judged;
 	facts->logs_no_requests = !h->logs_requests;
+	facts->sets_no_limit = h->sets_no_limit;
 }
 
 static void network_answer_add_edits(const struct network_watch *w, struct arena *arena,

@@ -464,6 +464,14 @@ static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 	assert_rows(fault, &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"), "!" }, 1);
 }
 
+static void a_limit_from_the_socket_is_reloaded_away_but_not_unattended(void **state)
+{
+	assert_rows(about(PROBLEM_HAPROXY_LIMITED, THING_SOURCE, "haproxy:lb1"),
+		    &(struct row){ "host\tlb1\trunning\trunning\t/srv/lb.cfg\t\nsets-no-limit\n",
+				   "haproxy-reload lb1 (low); fix-file" },
+		    1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -491,6 +499,7 @@ int main(void)
 		cmocka_unit_test(
 			a_limit_of_one_process_is_fixed_in_its_file_and_reloaded_only_there),
 		cmocka_unit_test(a_vrrp_fault_is_repaired_only_on_its_own_host),
+		cmocka_unit_test(a_limit_from_the_socket_is_reloaded_away_but_not_unattended),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

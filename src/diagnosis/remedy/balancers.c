@@ -169,6 +169,15 @@ void remedy_for_haproxy_setting(struct remedy_finder *f)
 	if (p->over)
 		return;
 	remedy_put_inspections(f);
+	const struct network_host *host =
+		source == NULL ? NULL : network_find_host(f->cluster, source->instance);
+	if (p->id == PROBLEM_HAPROXY_LIMITED && host != NULL && host->facts->sets_no_limit) {
+		struct remedy_step *step = remedy_do(f, DO_HAPROXY_RELOAD, host->name);
+		step->text = remedy_text(
+			f, "reload HAProxy on %s, because the limit is not in haproxy.cfg",
+			host->name);
+		step->overrules = true;
+	}
 	remedy_put_config_fix(f, NULL, p->advice.then == NULL ? NULL : p->advice.then->text);
 	balancers_put_reloads(f, source == NULL ? NULL : source->instance);
 }

@@ -46,6 +46,7 @@ static const struct facts_flag host_flags[] = {
 	{ "log-late", offsetof(struct network_facts, is_log_late) },
 	{ "needs-nonlocal-bind", offsetof(struct network_facts, needs_nonlocal_bind) },
 	{ "conf-unchecked", offsetof(struct network_facts, is_conf_unchecked) },
+	{ "sets-no-limit", offsetof(struct network_facts, sets_no_limit) },
 	{ "logs-no-requests", offsetof(struct network_facts, logs_no_requests) },
 	{ NULL, 0 },
 };

@@ -209,6 +209,7 @@ struct network_facts {
 	const struct network_dead_end *dead_ends;
 	size_t dead_end_count;
 	bool logs_no_requests;
+	bool sets_no_limit; /* its files mention no global limit but maxconn */
 	bool is_conf_unchecked; /* it is not loaded, and could not be validated safely */
 
 	struct stops stops[2]; /* by enum network_program; only of a host with keepalived */
