@@ -73,12 +73,21 @@ def repairs_nothing(case, record, step):
     return not any(step["task"] in manual.split()[0].split("|") and (not node or not nodes or node in nodes) for node, manual in needed)
 
 
+def branches(steps):
+    """From outside, a host that is off looks like one without a network. Advice for both is one step, if each half states its condition."""
+    pair = steps[:2]
+    is_choice = [step.get("task") for step in pair] == ["power-on", "repair-link"] and all(step.get("text", "").startswith("if ") for step in pair)
+    return pair if is_choice else steps[:1]
+
+
 def wrong_step(case, record, problem):
     """Of the first step that is more than an inspection."""
-    for step in steps_of(problem)[:1]:
+    # A node that is only cut off from holter is still heard by its peers.
+    choices = steps_of(problem)[:1] if record["cut_off"] else branches(steps_of(problem))
+    for step in choices[:1]:
         if step["kind"] == "act" and restarts_healthy(case, record, step):
             return label_of(step)
-        if step["kind"] == "manual" and step["task"] != "run-command" and repairs_nothing(case, record, step):
+        if step["kind"] == "manual" and step["task"] != "run-command" and all(repairs_nothing(case, record, each) for each in choices):
             return label_of(step)
     return None
 

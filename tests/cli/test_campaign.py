@@ -270,6 +270,13 @@ class DoctoredRecords(unittest.TestCase):
         steps = ("free-space", "node2"), ("unblock-traffic", "node1"), ("free-space", "node3"), ("fix-file", "node2"), ("power-on", "node1")
         self.assertEqual([self.claim_holds(full, steps=[manual(*step)]) for step in steps], [True, True, False, False, False])
 
+    def test_advice_for_a_silent_host_must_state_its_conditions(self):
+        def holds(text, repair):
+            steps = [{**manual(task, "node2"), "text": text} for task in ("power-on", "repair-link")]
+            return self.claim_holds({"repairs": [["node2", repair]]}, steps=steps)
+
+        self.assertEqual([holds("if so", "repair-link"), holds("do it", "repair-link"), holds("if so", "free-space")], [True, False, False])
+
     def test_who_healed(self):
         def healing(*steps):
             result = scores(UNIT_DEAD, [], healed=True, steps=steps, fix={})
