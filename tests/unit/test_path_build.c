@@ -378,6 +378,7 @@ static void a_silent_haproxy_hangs_only_if_its_host_was_heard_since(void **state
 							.interval_ms = 2000 };
 		remedies_add_network(snapshot, "network:oak",
 				     "host\toak\tunknown\trunning\t\t\naddress\t192.0.2.5\n");
+		snapshot->network[0].host = "oak";
 		snapshot->network[0].status.confirmed_ms = BUILDER_NOW_MS - (is_heard ? 0 : 8000);
 		assert_root(snapshot, "web",
 			    (struct root){ HOP_HAPROXY,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
@@ -107,8 +108,13 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 							     b->cluster->nodes[hop->node].name);
 	const bool is_late = snapshot_is_silent(source);
 	hop->fault = FAULT_UNREADABLE;
-	/* If nothing responds over ssh, only holter may be cut off. */
-	if (is_late && (is_reached || (source->section != NULL && source->host == NULL))) {
+	/* If the host's heartbeats have stopped as well, nothing points to HAProxy. */
+	const struct snapshot *s = b->cluster->snapshot;
+	const struct snapshot_source *report =
+		source->host == NULL ? NULL
+				     : FIND_BY(s->network, s->network_count, host, source->host);
+	const bool is_cut_off = report != NULL && report->section != NULL;
+	if (is_late && (is_reached || (source->section != NULL && !is_cut_off))) {
 		hop->fault = FAULT_NOT_RESPONDING;
 		hop->suspected = !is_reached;
 	} else if (is_reached && source->host == NULL && b->cluster->under_way == 0 &&
