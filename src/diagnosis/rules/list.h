@@ -261,7 +261,8 @@
 	X(rule_haproxy_not_responding, PROBLEM_HAPROXY_NOT_RESPONDING, SEVERITY_CRITICAL, \
 	  PROBLEM_LOSS, "HAPROXY HUNG", \
 	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
-	  "not serving clients either. This is a warning if holter cannot reach the host.") \
+	  "not serving clients either. This is a warning if holter reads nothing else from that " \
+	  "host, and only source-failed if the whole host has stopped responding.") \
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
