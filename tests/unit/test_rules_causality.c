@@ -101,9 +101,37 @@ static void a_service_behind_a_full_frontend_is_not_shown_as_up(void **state)
 	judged_done(&judged);
 }
 
+static void a_backend_that_is_down_has_the_mark_of_its_problem(void **state)
+{
+	for (int has_vip = 0; has_vip <= 1; has_vip++) {
+		struct plane p = plane_new();
+		p.balancer->node = "node1";
+		builder_haproxy(p.b, "node2")->node = "node2";
+		builder_row(p.b, HAP_SERVER, "galera", "node1", "MAINT");
+		builder_row(p.b, HAP_BACKEND, "galera", "BACKEND", "DOWN");
+		plane_stop(p.vip);
+		builder_run(p.b, p.vip, PCMK_ROLE_STARTED, has_vip ? "node2" : "node1");
+		builder_cib(p.b,
+			    "<resources><group id='front'><primitive id='vip' class='ocf' "
+			    "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'>"
+			    "<nvpair id='ip' name='ip' value='192.0.2.5'/></instance_attributes>"
+			    "</primitive><primitive id='haproxy' class='systemd' type='haproxy'/>"
+			    "</group></resources>");
+		struct judged judged = judged_build(p.b);
+		const struct world_cluster wc = { .cluster = judged.cluster,
+						  .problems = judged.problems };
+		const enum severity severity = has_vip ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		assert_judged(&judged, PROBLEM_BACKEND_DOWN, severity, NULL);
+		assert_int_equal(service_mark(&wc, &judged.cluster->services[1]),
+				 mark_of_severity(severity));
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_backend_that_is_down_has_the_mark_of_its_problem),
 		cmocka_unit_test(a_host_that_nothing_hears_explains_its_servers_and_its_source),
 		cmocka_unit_test(a_replay_finds_that_host_by_the_recorded_error),
 		cmocka_unit_test(one_observer_is_enough_to_keep_a_host_alive),

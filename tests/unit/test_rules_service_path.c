@@ -233,7 +233,9 @@ static void the_impact_names_each_starting_resource_once(void **state)
 	struct judged judged = judged_build(d.b);
 	const struct impact *impact = &judged.problems->impact;
 	assert_int_equal(impact->kind, IMPACT_MOVING);
-	assert_int_equal(impact->hit.count, 2);
+	/* The primary serves while its replica starts. */
+	assert_int_equal(impact->hit.count, 1);
+	assert_string_equal(impact->hit.items[0], "web-clone");
 	judged_done(&judged);
 }
 

@@ -140,6 +140,25 @@ static void what_needs_a_disabled_resource_waits_for_it(void **state)
 	}
 }
 
+static void a_stopped_set_is_explained_by_the_failed_member_of_another(void **state)
+{
+	struct plane p = plane_new();
+	stopped(&p, NULL, "app1");
+	stopped(&p, NULL, "app2");
+	stopped(&p, NULL, "base");
+	builder_failure(p.b, "base", "start", "node1", 9, 1);
+	builder_cib(p.b, "<constraints><rsc_order><resource_set sequential=\"false\">"
+			 "<resource_ref id=\"mail\"/><resource_ref id=\"base\"/></resource_set>"
+			 "<resource_set sequential=\"false\"><resource_ref id=\"app1\"/>"
+			 "<resource_ref id=\"app2\"/></resource_set></rsc_order></constraints>");
+	struct judged judged = judged_build(p.b);
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "app1"), "resource-stopped",
+		     "base");
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "app2"), "resource-stopped",
+		     "base");
+	judged_done(&judged);
+}
+
 /* The one that failed is what there is to mend. */
 static void what_needs_a_failed_resource_is_explained_by_it(void **state)
 {
@@ -505,6 +524,7 @@ static void a_frozen_clone_is_promoted_with_its_ticket(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_stopped_set_is_explained_by_the_failed_member_of_another),
 		cmocka_unit_test(what_needs_a_ticket_waits_for_it),
 		cmocka_unit_test(what_stops_without_a_ticket_waits_for_it_whatever_its_role),
 		cmocka_unit_test(without_the_cib_a_missing_ticket_may_be_the_reason),

@@ -420,7 +420,7 @@ static void an_address_that_may_be_up_is_not_called_down(void **state)
 	} cases[] = {
 		{ TRI_FALSE, TRI_TRUE, TRI_TRUE, MARK_CRITICAL },
 		{ TRI_TRUE, TRI_TRUE, TRI_TRUE, MARK_OK }, /* unclean, but it still runs */
-		{ TRI_FALSE, TRI_FALSE, TRI_TRUE, MARK_OK }, /* the others may have it */
+		{ TRI_FALSE, TRI_FALSE, TRI_TRUE, MARK_UNKNOWN }, /* the others may have it */
 		{ TRI_FALSE, TRI_TRUE, TRI_FALSE, MARK_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

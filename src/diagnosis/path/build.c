@@ -208,6 +208,7 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 		.holder_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
 		.instance_hops = arena_array(scratch, cluster->instance_count, sizeof(uint32_t)),
 	};
+	b->path->knows_resources = b->pacemaker != NULL && cluster->resource_count > 0;
 	b->path->server_hops = xcalloc(cluster->proxy_count + 1, sizeof(uint32_t));
 	b->copies = arena_array(scratch, cluster->service_count, sizeof(*b->copies));
 	b->is_entry = arena_array(scratch, cluster->vip_count, sizeof(*b->is_entry));

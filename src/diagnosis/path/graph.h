@@ -153,7 +153,13 @@ struct hop {
 	uint32_t problems; /* while the rules run: a list of their family and index */
 	enum hop_kind kind : 8;
 	enum hop_fault fault : 8;
-	uint8_t losing; /* of a service: the enum severity of its failed requests */
+
+	/* Of a service, for the screens. Set by service_path_conclude(). */
+	uint8_t losing; /* the enum severity of its failed requests */
+	uint8_t reach; /* enum reach */
+	uint8_t mark; /* enum mark */
+	bool is_served : 1; /* see service_path_is_served() */
+
 	bool suspected : 1; /* the fault is inferred, not observed */
 
 	/* Set by path_solve(). */
@@ -206,6 +212,8 @@ struct path {
 	struct vec listeners; /* struct path_listener */
 	/* uint32_t: the primitives, clones and bundles that Pacemaker reports as down, and is not starting or stopping */
 	struct vec down_resources;
+	struct vec moving_resources; /* uint32_t: those that it is starting or stopping */
+	bool knows_resources; /* without Pacemaker's status, these two are empty */
 	struct map service_names; /* to their hops */
 };
 

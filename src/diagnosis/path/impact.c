@@ -54,6 +54,18 @@ struct names path_impact_down_vips(const struct path *path, struct arena *arena)
 	return path_impact_names(&down);
 }
 
+bool path_impact_do_all_run(const struct path *path)
+{
+	const struct pacemaker *pacemaker = path->cluster->pacemaker;
+	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
+		const size_t leaf = pcmk_subtree_end(pacemaker, path_hop(path, *resource)->at) - 1;
+		if (!pcmk_is_kept_stopped(pacemaker, leaf) &&
+		    !pacemaker_is_fence_device(&pacemaker->resources[leaf]))
+			return false;
+	}
+	return path->knows_resources && path->moving_resources.count == 0;
+}
+
 struct names path_impact_down_entries(const struct path *path, struct arena *arena)
 {
 	struct impact_list down = { 0 };

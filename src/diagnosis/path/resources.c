@@ -192,7 +192,9 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 				      resource, has_one_node ? all.node : CLUSTER_NONE);
 	b->resource_hops[resource] = hop + 1;
 	path_hop(b->path, hop)->fault = fault;
-	if (fault != FAULT_NONE && fault != FAULT_STARTING && fault != FAULT_STOPPING)
+	if (fault == FAULT_STARTING || fault == FAULT_STOPPING)
+		VEC_PUSH(&b->path->moving_resources, uint32_t, hop);
+	else if (fault != FAULT_NONE)
 		VEC_PUSH(&b->path->down_resources, uint32_t, hop);
 	/* Another partition may run it. */
 	path_hop(b->path, hop)->suspected =

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The only code that gives a problem its cause, or a severity for what it takes down. A cause has
- * to be on a related hop and of a kind that can have that effect, or lie further along the path of
- * a broken service. */
+/* The only code that gives a problem its cause. A cause has to be on a related hop and of a kind
+ * that can have that effect, or lie further along the path of a broken service. */
 
 #pragma once
 

@@ -62,7 +62,6 @@ struct rule_impact {
 	struct map named_down; /* ids of resources that a node's problem names as down */
 	bool moving_named; /* a node's problem names the resources that are moving */
 	struct names down_vips; /* path_impact_down_vips() */
-	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
 };
 
 /* Indexes of Pacemaker's resources, from resource_facts.c. */

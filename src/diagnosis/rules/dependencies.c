@@ -36,6 +36,12 @@ static uint32_t dependencies_start_as(struct rule_context *ctx, const char *id, 
 	return dependencies_start(ctx, is_promoted ? cluster_promoted_key(ctx->arena, id) : id);
 }
 
+static const char *dependencies_set_key(struct rule_context *ctx, const struct cluster_tie *tie)
+{
+	return arena_printf(ctx->arena, "%p %zu %d", (const void *)tie->with, tie->with_count,
+			    tie->role);
+}
+
 /* The ties of a resource set share one hop for all that they follow, which keeps the cost linear. */
 static uint32_t dependencies_followed(struct rule_context *ctx, const struct cluster_tie *tie)
 {
@@ -43,9 +49,7 @@ static uint32_t dependencies_followed(struct rule_context *ctx, const struct clu
 	if (tie->with_count == 1)
 		return dependencies_start_as(ctx, tie->with[0], is_promoted);
 	const size_t known = ctx->path->hops.count;
-	const uint32_t set =
-		hops_get(ctx, HOP_START,
-			 arena_printf(ctx->arena, "%p %d", (const void *)tie->with, tie->role));
+	const uint32_t set = hops_get(ctx, HOP_START, dependencies_set_key(ctx, tie));
 	for (size_t i = 0; set == known && i < tie->with_count; i++)
 		path_relate(ctx->path, dependencies_start_as(ctx, tie->with[i], is_promoted),
 			    ENABLES, set);
@@ -199,8 +203,70 @@ static void dependencies_follow(struct rule_context *ctx, const struct problem *
 			    hops_get_instance(ctx, id, resource_facts_node_of(r->pcmk)));
 }
 
+/* The members of a resource set that stand for it as causes; NULL: there is none. */
+struct culprits {
+	const char *down; /* the first with the most severe problem */
+	const char *unpromoted;
+	const char *restarted; /* the last one after a failure */
+};
+
+static struct culprits dependencies_find_culprits(struct rule_context *ctx,
+						  const struct cluster_tie *tie)
+{
+	struct culprits found = { 0 };
+	enum severity worst = SEVERITY_OK;
+	int64_t last_ms = -1;
+	for (size_t k = 0; k < tie->with_count; k++) {
+		const char *id = tie->with[k];
+		const size_t at = cluster_resource_first(ctx->cluster, id);
+		if (at == CLUSTER_NONE ||
+		    (tie->role == PCMK_ROLE_PROMOTED && resource_facts_has_primary(ctx, at)))
+			continue;
+		const size_t down = hops_on(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN);
+		if (down != PROBLEM_NO_CAUSE && ctx->items[down].severity > worst) {
+			worst = ctx->items[down].severity;
+			found.down = id;
+		}
+		if (found.unpromoted == NULL &&
+		    hops_has(ctx, HOP_RESOURCE, id, PROBLEM_RESOURCE_NOT_PROMOTED))
+			found.unpromoted = id;
+		const struct cluster_resource *r = &ctx->cluster->resources[at];
+		if (r->since_ms >= last_ms &&
+		    resource_facts_failure(ctx, id, resource_facts_node_of(r->pcmk)) != NULL) {
+			last_ms = r->since_ms;
+			found.restarted = id;
+		}
+	}
+	return found;
+}
+
+/* Each set is searched once, however many resources follow it. */
+struct set_cache {
+	struct map keys;
+	struct vec culprits;
+};
+
+static void dependencies_follow_tie(struct rule_context *ctx, struct set_cache *sets,
+				    const struct problem *p, size_t waiting,
+				    const struct cluster_tie *tie)
+{
+	if (tie->with_count == 1) {
+		dependencies_follow(ctx, p, waiting, tie->with[0], tie->role);
+		return;
+	}
+	const size_t at =
+		map_add_or_get(&sets->keys, dependencies_set_key(ctx, tie), sets->culprits.count);
+	if (at == sets->culprits.count)
+		VEC_PUSH(&sets->culprits, struct culprits, dependencies_find_culprits(ctx, tie));
+	const struct culprits *found = (const struct culprits *)sets->culprits.items + at;
+	dependencies_follow(ctx, p, waiting, found->down, tie->role);
+	dependencies_follow(ctx, p, waiting, found->unpromoted, tie->role);
+	dependencies_follow(ctx, p, waiting, found->restarted, tie->role);
+}
+
 /* Follows the constraints of the resource `id`, and the member before it in its group. */
-static void dependencies_follow_all(struct rule_context *ctx, const char *id, size_t problem)
+static void dependencies_follow_all(struct rule_context *ctx, struct set_cache *sets,
+				    const char *id, size_t problem)
 {
 	const struct cluster *c = ctx->cluster;
 	const size_t waiting = cluster_resource_first(c, id);
@@ -212,9 +278,8 @@ static void dependencies_follow_all(struct rule_context *ctx, const char *id, si
 		p->id == PROBLEM_RESOURCE_STOPPED ? id : cluster_promoted_key(ctx->scratch, id);
 	for (size_t i = map_get(&c->ties_of, key) + 1; i != 0; i = c->ties[i - 1].next) {
 		const struct cluster_tie *tie = &c->ties[i - 1];
-		for (size_t k = 0;
-		     !tie->apart && tie->role != PCMK_ROLE_UNPROMOTED && k < tie->with_count; k++)
-			dependencies_follow(ctx, p, waiting, tie->with[k], tie->role);
+		if (!tie->apart && tie->role != PCMK_ROLE_UNPROMOTED)
+			dependencies_follow_tie(ctx, sets, p, waiting, tie);
 	}
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	if (resource_facts_first_member(ctx, waiting) < waiting &&
@@ -279,15 +344,18 @@ void dependencies_relate(struct rule_context *ctx)
 				       !rules_has(ctx, PROBLEM_RESOURCE_NOT_PROMOTED)))
 		return;
 	dependencies_follow_changes(ctx, rules_cib(ctx));
+	struct set_cache sets = { 0 };
 	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
 		const struct hop *hop = path_hop(ctx->path, i);
 		if (hop->kind != HOP_RESOURCE || hop->problems == 0)
 			continue;
-		dependencies_follow_all(ctx, hop->name,
+		dependencies_follow_all(ctx, &sets, hop->name,
 					hops_at(ctx, i, CODES(PROBLEM_RESOURCE_STOPPED)));
-		dependencies_follow_all(ctx, hop->name,
+		dependencies_follow_all(ctx, &sets, hop->name,
 					hops_at(ctx, i, CODES(PROBLEM_RESOURCE_NOT_PROMOTED)));
 	}
+	map_done(&sets.keys);
+	vec_done(&sets.culprits);
 }
 
 size_t dependencies_promotion_waits_for(const struct rule_context *ctx, size_t i)

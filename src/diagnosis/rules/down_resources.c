@@ -88,19 +88,6 @@ struct names down_resources_of_node(struct rule_context *ctx, const struct clust
 	return path_impact_names(&naming.list);
 }
 
-/* Whether an instance of `unit` is promoted on another node. */
-static bool down_resources_is_promoted_elsewhere(const struct rule_context *ctx, size_t unit,
-						 const struct cluster_node *node)
-{
-	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		const struct cluster_node *other = &ctx->cluster->nodes[n];
-		if (other != node &&
-		    placement_role(ctx->cluster, unit, other->name) == PCMK_ROLE_PROMOTED)
-			return true;
-	}
-	return false;
-}
-
 struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 						const struct cluster_node *node,
 						struct things *things)
@@ -109,8 +96,11 @@ struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 	for (size_t k = 0; k < node->instances; k++) {
 		size_t i = ctx->cluster->placed[node->first_placed + k];
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
-		if (r->role == PCMK_ROLE_PROMOTED &&
-		    !down_resources_is_promoted_elsewhere(ctx, pcmk_unit(ctx->pacemaker, i), node))
+		const uint32_t unit =
+			hops_lookup(ctx, HOP_RESOURCE, resource_facts_unit_id(ctx, i));
+		if (r->role == PCMK_ROLE_PROMOTED && unit != PATH_NONE &&
+		    path_hop(ctx->path, unit)->state == HOP_DOWN &&
+		    path_hop(ctx->path, unit)->fault != FAULT_AWAITS_REPLICA)
 			down_resources_add_name(ctx, &naming, i, resource_facts_id(r));
 	}
 	return path_impact_names(&naming.list);
@@ -162,28 +152,6 @@ struct names down_resources_moving(struct rule_context *ctx, struct things *thin
 		down_resources_name_moving(ctx, &naming, false);
 	}
 	return path_impact_names(&naming.list);
-}
-
-bool down_resources_all_run(const struct rule_context *ctx)
-{
-	if (ctx->pacemaker->resource_count == 0)
-		return false;
-	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
-		size_t i = ctx->resources.abnormal[k];
-		if (ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING)
-			return false;
-		if (!pcmk_is_running(&ctx->pacemaker->resources[i]) &&
-		    !pcmk_is_kept_stopped(ctx->pacemaker, i) &&
-		    !placement_serves(ctx->cluster, pcmk_unit(ctx->pacemaker, i)))
-			return false;
-	}
-	for (size_t k = 0; k < ctx->resources.unit_count; k++) {
-		size_t unit = ctx->resources.units[k];
-		if (ctx->pacemaker->resources[unit].promotable == TRI_TRUE &&
-		    placement_role(ctx->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
-			return false;
-	}
-	return true;
 }
 
 /* Whether a problem reports that its subject is down everywhere. */

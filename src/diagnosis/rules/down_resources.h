@@ -27,8 +27,5 @@ const char *down_resources_unwritable(struct rule_context *ctx, const struct nam
 /* The resources that are moving now: "web-ip 10.77.0.100". */
 struct names down_resources_moving(struct rule_context *ctx, struct things *things);
 
-/* Whether all resources run that nobody keeps stopped. */
-bool down_resources_all_run(const struct rule_context *ctx);
-
 /* Adds the names of resources that are down to their root cause. */
 void down_resources_name_missed(struct rule_context *ctx);

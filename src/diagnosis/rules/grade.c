@@ -45,6 +45,13 @@ void grade_set_basis(struct problem *p, enum basis basis)
 	grade_set(p, p->severity);
 }
 
+enum severity grade_hop(const struct hop *hop)
+{
+	if (hop->state == HOP_DOWN && !hop->probable)
+		return SEVERITY_CRITICAL;
+	return hop->state >= HOP_DEGRADED ? SEVERITY_WARNING : SEVERITY_OK;
+}
+
 static void grade_raise(struct problem *all, size_t cause, enum severity severity, bool is_loss)
 {
 	for (; cause != PROBLEM_NO_CAUSE; cause = all[cause].cause) {

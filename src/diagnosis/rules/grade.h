@@ -10,6 +10,7 @@
 
 #pragma once
 
+#include "diagnosis/path/graph.h"
 #include "diagnosis/rules/rule.h"
 
 enum grade_fact {
@@ -38,6 +39,9 @@ static inline bool grade_has(const struct problem *p, unsigned any_of_facts)
 {
 	return (p->facts & any_of_facts) != 0;
 }
+
+/* The severity of a solved hop's state. */
+enum severity grade_hop(const struct hop *hop);
 
 /* For causality.c. The first two also raise the causes of `all[cause]`. */
 void grade_raise_for_effect(struct problem *all, size_t cause, const struct problem *effect);

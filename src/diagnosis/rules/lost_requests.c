@@ -108,7 +108,6 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->said = (struct statement){
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
 	};
-	ctx->impact.clients_lose = ctx->impact.clients_lose || ctx->rule->severity > SEVERITY_INFO;
 	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL)
 		p->advice.first = lost_requests_log_step(ctx, way, side);
@@ -191,7 +190,6 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 				   const struct served_side *side, const struct served_loss *loss,
 				   struct loss_end end)
 {
-	const bool clients_lost = ctx->impact.clients_lose;
 	const enum severity severity = requests_loss_severity(loss);
 	if (severity == SEVERITY_OK)
 		return;
@@ -210,7 +208,6 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	if (loss->is_total) {
 		grade_note(p, GRADE_TOTAL);
 		p->kind = PROBLEM_LOSS;
-		ctx->impact.clients_lose = true;
 	} else if (end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		grade_note(p, GRADE_RECOVERED);
@@ -219,7 +216,6 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		p->since_ms = end.ms;
 		p->said.then =
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
-		ctx->impact.clients_lose = clients_lost;
 	}
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
@@ -301,7 +297,6 @@ void rule_tls_refused(struct rule_context *ctx)
 			continue;
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = requests_more(side->readings, SERVED_TLS);
-		ctx->impact.clients_lose = true;
 		if (good > 0)
 			grade_note(p, GRADE_PARTIAL);
 		p->of_clients = true;

@@ -429,7 +429,7 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
 	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
-		       : is_known && down_resources_all_run(ctx)
+		       : is_known && path_impact_do_all_run(ctx->path)
 			       ? "resources are running on other nodes"
 			       : NULL;
 }

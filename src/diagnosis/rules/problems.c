@@ -445,7 +445,6 @@ struct problems *problems_end(struct rule_context *ctx)
 	if (ctx->count > 0)
 		problems->impact = user_impact_find(ctx, &problems->items[0]);
 	problems->users = impact_sentence(&problems->impact, problems->arena);
-	problems->reaches = user_impact_reaches(ctx);
 	problems->application_since_ms = problems_date_applications(ctx, items);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);

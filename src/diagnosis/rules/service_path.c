@@ -349,18 +349,33 @@ static void service_path_name_services(struct rule_context *ctx)
 	}
 }
 
-/* A service also loses its requests if it is down behind health checks that pass. */
-static void service_path_mark_failing(struct path *path)
+static enum reach service_path_reach(const struct rule_context *ctx, uint32_t service)
 {
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		struct hop *hop = path_hop(path, *service);
-		if (hop->state != HOP_DOWN || hop->via == PATH_NONE)
-			continue;
-		if (path_hop(path, hop->via)->kind != HOP_ROUTE ||
-		    path_hop(path, hop->root)->fault == FAULT_SUSPENDED)
-			hop->losing = (uint8_t)severity_worse(
-				hop->losing, hop->probable ? SEVERITY_WARNING : SEVERITY_CRITICAL);
-	}
+	/* Whom the other partition serves is unknown, and this one is about to stop. */
+	if (cluster_lacks_quorum(ctx->cluster) &&
+	    path_hop(ctx->path, service)->state >= HOP_DEGRADED)
+		return REACH_UNSEEN;
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
+		return REACH_WELL;
+	return path_impact_reach(ctx->path, service, &ctx->impact.down_vips);
+}
+
+static void service_path_rate(struct rule_context *ctx, uint32_t service)
+{
+	struct hop *hop = path_hop(ctx->path, service);
+	hop->reach = (uint8_t)service_path_reach(ctx, service);
+	hop->is_served = service_path_is_served(ctx, hop->name);
+	/* It also loses its requests if it is down behind health checks that pass. */
+	if (hop->state == HOP_DOWN && hop->via != PATH_NONE &&
+	    (path_hop(ctx->path, hop->via)->kind != HOP_ROUTE ||
+	     path_hop(ctx->path, hop->root)->fault == FAULT_SUSPENDED))
+		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
+	/* An outdated status proves no outage. */
+	const bool is_unsure = hop->reach == REACH_UNSURE || hop->reach == REACH_UNSEEN ||
+			       (hop->state == HOP_DOWN && !ctx->pacemaker_now &&
+				path_hop(ctx->path, hop->root)->kind == HOP_RESOURCE);
+	hop->mark = (uint8_t)mark_of_severity(
+		severity_worse(is_unsure ? SEVERITY_UNKNOWN : grade_hop(hop), hop->losing));
 }
 
 void service_path_conclude(struct rule_context *ctx)
@@ -372,7 +387,8 @@ void service_path_conclude(struct rule_context *ctx)
 		path_solve(ctx->path);
 	if (service_path_blame_database(ctx))
 		path_solve(ctx->path);
-	service_path_mark_failing(ctx->path);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
+		service_path_rate(ctx, *service);
 	causality_follow_path(ctx);
 	service_path_name_services(ctx);
 }

@@ -74,9 +74,7 @@ static bool user_impact_is_balancer_awaited(const struct snapshot *snapshot)
 /* Whether every source is current, so that nothing can be down unnoticed. */
 static bool user_impact_is_known(const struct rule_context *ctx)
 {
-	if (ctx->pacemaker == NULL || ctx->pacemaker->resource_count == 0 || ctx->starting)
-		return false;
-	if (!ctx->pacemaker_now || !ctx->haproxy_now ||
+	if (!ctx->path->knows_resources || !ctx->pacemaker_now || !ctx->haproxy_now ||
 	    user_impact_is_balancer_awaited(ctx->cluster->snapshot))
 		return false;
 	for (size_t i = 0; i < ctx->count; i++) {
@@ -130,35 +128,21 @@ static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
 	return losses;
 }
 
-/* The backends of a kind; each HAProxy has the same ones. */
-static struct names user_impact_find_backends(struct rule_context *ctx,
-					      bool (*fits)(const struct cluster *,
-							   const struct cluster_service *))
+/* The services that pass health checks, or those that are up without any. */
+static struct names user_impact_find_backends(struct rule_context *ctx, bool are_checked)
 {
-	const struct cluster *c = ctx->cluster;
 	struct impact_list names = { 0 };
-	const char *instance = NULL;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		if ((instance != NULL && instance != s->instance) || !fits(c, s))
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const uint32_t backend = path_needed(
+			ctx->path, path_needed(ctx->path, *service, HOP_ROUTE), HOP_BACKEND);
+		if (backend == PATH_NONE || path_hop(ctx->path, backend)->state == HOP_DOWN)
 			continue;
-		instance = s->instance;
-		path_impact_add_name(ctx->arena, &names, s->name);
+		const struct cluster_service *s =
+			&ctx->cluster->services[path_hop(ctx->path, backend)->at];
+		if ((s->servers_up > 0) == are_checked)
+			path_impact_add_name(ctx->arena, &names, s->name);
 	}
 	return path_impact_names(&names);
-}
-
-const uint8_t *user_impact_reaches(struct rule_context *ctx)
-{
-	const struct cluster *c = ctx->cluster;
-	uint8_t *reaches = arena_array(ctx->arena, c->service_count, sizeof(*reaches));
-	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
-		return reaches;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const uint32_t service = path_service(ctx->path, c->services[i].backend);
-		reaches[i] = (uint8_t)path_impact_reach(ctx->path, service, &ctx->impact.down_vips);
-	}
-	return reaches;
 }
 
 /* Resources without a promoted instance, since it was on a lost node. An unclean node that is online still has its own. */
@@ -224,16 +208,11 @@ static enum impact_risk user_impact_find_risk(const struct rule_context *ctx,
 static struct impact user_impact_of_moves(struct rule_context *ctx)
 {
 	struct impact_list moving = { 0 };
-	for (size_t k = 0; ctx->pacemaker != NULL && k < ctx->resources.abnormal_count &&
-			   moving.count < NAMED_MAX;
-	     k++) {
-		size_t i = ctx->resources.abnormal[k];
-		const char *id = resource_facts_base(ctx, ctx->pacemaker->resources[i].id);
-		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
-		if (id != NULL && !again &&
-		    ctx->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
-		    !pcmk_is_kept_stopped(ctx->pacemaker, i))
-			path_impact_add_name(ctx->arena, &moving, id);
+	VEC_FOREACH (const uint32_t, resource, &ctx->path->moving_resources) {
+		const struct hop *hop = path_hop(ctx->path, *resource);
+		if (hop->name != NULL && moving.count < NAMED_MAX &&
+		    !pcmk_is_kept_stopped(ctx->pacemaker, hop->at))
+			path_impact_add_name(ctx->arena, &moving, hop->name);
 	}
 	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
 				.hit = path_impact_names(&moving),
@@ -257,18 +236,6 @@ static const struct application *user_impact_find_takeover(const struct cluster 
 	return NULL;
 }
 
-static bool user_impact_passes_checks(UNUSED const struct cluster *c,
-				      const struct cluster_service *s)
-{
-	return s->servers_up > 0;
-}
-
-static bool user_impact_lacks_checks(UNUSED const struct cluster *c,
-				     const struct cluster_service *s)
-{
-	return s->servers_up == 0 && s->servers_no_check > 0;
-}
-
 /* The impact if nothing is lost. */
 static struct impact user_impact_without_losses(struct rule_context *ctx,
 						const struct problem *worst)
@@ -277,7 +244,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 	const struct application *a = user_impact_find_takeover(c);
 	if (a != NULL)
 		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
-	if (!down_resources_all_run(ctx))
+	if (!path_impact_do_all_run(ctx->path))
 		return user_impact_of_moves(ctx);
 	const bool is_unwatched = user_impact_is_unwatched(ctx);
 	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
@@ -288,11 +255,11 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
-	impact.others = user_impact_find_backends(ctx, user_impact_lacks_checks);
+	impact.others = user_impact_find_backends(ctx, false);
 	impact.has_backends = c->service_count > 0;
 	impact.risk = user_impact_find_risk(ctx, worst);
 	if (is_unwatched)
-		impact.hit = user_impact_find_backends(ctx, user_impact_passes_checks);
+		impact.hit = user_impact_find_backends(ctx, true);
 	else
 		impact.lacks_spare_node = impact.others.count == 0 &&
 					  worst->id == PROBLEM_NODE_OFFLINE &&
@@ -373,6 +340,18 @@ static const char *user_impact_service_of(const struct problem *problem)
 	return text_or(problem->about.proxy, problem->subject);
 }
 
+/* Whether clients lose requests or wait, although their services are up. */
+static bool user_impact_do_clients_suffer(const struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->severity >= SEVERITY_WARNING && !p->over &&
+		    (p->of_clients || service_path_loses_requests(p)))
+			return true;
+	}
+	return false;
+}
+
 /* The services that are up and lose requests. */
 static struct names user_impact_find_failing(struct rule_context *ctx,
 					     const struct loss_list *losses)
@@ -444,15 +423,15 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 				 .hit = path_impact_names(&losses->names),
 				 .hits_more = losses->has_more,
 				 .others = *failing };
-	if (ctx->impact.clients_lose || failing->count > 0 || !losses->are_named ||
-	    impact.hits_more || user_impact_is_unwatched(ctx) ||
+	if (user_impact_do_clients_suffer(ctx) || !losses->are_named || impact.hits_more ||
+	    user_impact_is_unwatched(ctx) ||
 	    path_impact_of_unchecked(ctx->path, ctx->arena).kind != IMPACT_UNKNOWN)
 		return impact;
 	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(ctx->cluster) > 0)
 		return user_impact_of_backends(ctx, impact, worst->about.proxy);
 	/* This problem has a node only if its clone runs elsewhere. */
 	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED && worst->node != NULL &&
-	    down_resources_all_run(ctx))
+	    path_impact_do_all_run(ctx->path))
 		return user_impact_of_instance(ctx, impact, worst->node);
 	if (!path_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
@@ -484,7 +463,7 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 	const struct names failing = user_impact_find_failing(ctx, &losses);
 	if (losses.names.count > 0)
 		return user_impact_of_losses(ctx, worst, &losses, &failing);
-	if (ctx->impact.clients_lose || failing.count > 0)
+	if (user_impact_do_clients_suffer(ctx))
 		return user_impact_of_requests(ctx, worst, &failing);
 	return user_impact_without_losses(ctx, worst);
 }

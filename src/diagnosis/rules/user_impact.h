@@ -9,6 +9,3 @@
 
 /* `worst`: the first problem. */
 struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
-
-/* See problems.reaches. */
-const uint8_t *user_impact_reaches(struct rule_context *ctx);

@@ -371,17 +371,22 @@ static bool is_full(const struct snapshot *snapshot, const char *instance)
 	return false;
 }
 
+/* NULL before the cluster is judged, and for a backend that is unused or has no servers. */
+static const struct hop *words_service_hop(const struct world_cluster *wc,
+					   const struct cluster_service *service)
+{
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const uint32_t hop = path_service(path, service->backend);
+	return path == NULL || hop == PATH_NONE ? NULL : path_hop(path, hop);
+}
+
 enum reach service_reach(const struct world_cluster *wc, const struct cluster_service *service)
 {
+	const struct hop *hop = words_service_hop(wc, service);
+	/* This also holds for the backends and HAProxys that are on no route. */
 	if (is_full(wc->cluster->snapshot, service->instance))
 		return REACH_FULL;
-	/* Whom the other side serves is not known, and this one is about to stop. */
-	if (cluster_lacks_quorum(wc->cluster) &&
-	    service_up(wc->cluster, service) < service->servers_total)
-		return REACH_UNSEEN;
-	return wc->problems == NULL || wc->problems->reaches == NULL
-		       ? REACH_WELL
-		       : (enum reach)wc->problems->reaches[service - wc->cluster->services];
+	return hop == NULL ? REACH_WELL : (enum reach)hop->reach;
 }
 
 /* Three failed checks, ten seconds apart. */
@@ -417,48 +422,40 @@ size_t service_up(const struct cluster *cluster, const struct cluster_service *s
 }
 
 /* What people have of a service that HAProxy calls up. */
-static const struct {
-	enum mark mark;
-	const char *word;
-} reaches[] = {
-	[REACH_WELL] = { MARK_OK, "UP" },
-	[REACH_UNSURE] = { MARK_UNKNOWN, "UNREACHABLE?" },
-	[REACH_UNSEEN] = { MARK_UNKNOWN, "UNKNOWN" },
-	[REACH_FULL] = { MARK_CRITICAL, "FULL" },
-	[REACH_NONE] = { MARK_CRITICAL, "UNREACHABLE" },
+static const char *const reaches[] = {
+	[REACH_UNSURE] = "UNREACHABLE?",
+	[REACH_UNSEEN] = "UNKNOWN",
+	[REACH_FULL] = "FULL",
+	[REACH_NONE] = "UNREACHABLE",
 };
 
 enum severity words_service_losing(const struct world_cluster *wc,
 				   const struct cluster_service *service)
 {
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
-	const uint32_t hop = path_service(path, service->backend);
-	if (path == NULL || hop == PATH_NONE)
-		return SEVERITY_OK;
-	return (enum severity)path_hop(path, hop)->losing;
+	const struct hop *hop = words_service_hop(wc, service);
+	return hop == NULL ? SEVERITY_OK : (enum severity)hop->losing;
 }
 
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
 {
-	const struct cluster *cluster = wc->cluster;
-	assert(service->backend_row < cluster->proxy_count);
-	if (roles_is_on_fallback(service))
-		return MARK_CRITICAL;
-	enum mark mark = cluster->proxies[service->backend_row].mark;
-	if (mark == MARK_OK)
-		mark = reaches[service_reach(wc, service)].mark;
-	for (size_t i = 0; i < service->servers_total && (mark == MARK_OK || mark == MARK_INFO);
-	     i++) {
-		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
+	const struct hop *hop = words_service_hop(wc, service);
+	enum mark own = wc->cluster->proxies[service->backend_row].mark;
+	if (roles_is_on_fallback(service) ||
+	    (own == MARK_OK && service_reach(wc, service) == REACH_FULL))
+		own = MARK_CRITICAL;
+	if (own != MARK_OK)
+		return own == MARK_CRITICAL && hop != NULL && hop->is_served ? MARK_WARNING : own;
+	if (hop != NULL && hop->mark != MARK_OK)
+		return (enum mark)hop->mark;
+	/* The path has neither the servers of an idle HAProxy nor checks that have just begun to fail. */
+	SERVICE_FOREACH_SERVER (server, wc->cluster, service) {
 		if (server->mark >= MARK_UNKNOWN || (server->row->state == HAP_STATE_NO_CHECK &&
-						     !server_is_in_use(cluster, server)))
-			mark = MARK_WARNING;
-		else if (server->mark == MARK_INFO)
-			mark = MARK_INFO;
+						     !server_is_in_use(wc->cluster, server)))
+			return MARK_WARNING;
+		if (server->mark == MARK_INFO)
+			own = MARK_INFO;
 	}
-	const enum severity losing = words_service_losing(wc, service);
-	return losing >= SEVERITY_WARNING && losing > mark_severity(mark) ? mark_of_severity(losing)
-									  : mark;
+	return own;
 }
 
 size_t words_service_count_failing(const struct cluster *cluster,
@@ -504,7 +501,7 @@ const char *service_word(const struct world_cluster *wc, const struct cluster_se
 	if (reach == REACH_WELL && backend->state == HAP_STATE_UP &&
 	    words_service_losing(wc, service) >= SEVERITY_WARNING)
 		return "UP, errors";
-	return reach == REACH_WELL ? backend->status : reaches[reach].word;
+	return reach == REACH_WELL ? backend->status : reaches[reach];
 }
 
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out)
