@@ -11,7 +11,6 @@
 #include "base/arena.h"
 #include "base/mem.h"
 #include "base/slices.h"
-#include "base/text.h"
 #include "diagnosis/path/builder.h"
 #include "model/names.h"
 #include "model/network/network.h"

@@ -5,7 +5,6 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "model/cib.h"
 

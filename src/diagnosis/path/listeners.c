@@ -5,7 +5,6 @@
  * accepts connections, and Pacemaker's monitor waits for it until its timeout. */
 
 #include "base/same.h"
-#include "base/text.h"
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
 #include "model/names.h"

@@ -3,8 +3,6 @@
 
 /* The hops that Pacemaker reports: nodes, resources and VIPs. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"

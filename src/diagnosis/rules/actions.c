@@ -241,8 +241,9 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 }
 
 /* Reports each fail count that has reached its threshold, or else is one below it. */
-static void actions_find_fail_counts(struct rule_context *ctx, bool reached)
+void rule_fail_count(struct rule_context *ctx)
 {
+	const bool reached = ctx->rule->id == PROBLEM_FAIL_COUNT_BAN;
 	for (size_t i = 0; i < ctx->cluster->fail_counted_count; i++) {
 		const struct cluster_resource *r =
 			&ctx->cluster->resources[ctx->cluster->fail_counted[i]];
@@ -257,16 +258,6 @@ static void actions_find_fail_counts(struct rule_context *ctx, bool reached)
 				actions_add_fail_count(ctx, r, h, reached);
 		}
 	}
-}
-
-void rule_fail_count_ban(struct rule_context *ctx)
-{
-	actions_find_fail_counts(ctx, true);
-}
-
-void rule_fail_count_near(struct rule_context *ctx)
-{
-	actions_find_fail_counts(ctx, false);
 }
 
 static const char *actions_fencing_evidence(struct rule_context *ctx, const struct pcmk_fencing *f)

@@ -4,8 +4,6 @@
 /* Rules on the databases and storage of the cluster: no node serves them, or no other node could take over. A state that is
  * so by design, or that a person has caused for a while, is no problem. */
 
-#include <string.h>
-
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
@@ -154,39 +152,21 @@ static bool applications_settles(struct rule_context *ctx, const struct applicat
 	return false;
 }
 
-static void applications_add_class(struct rule_context *ctx, enum application_class class)
+void rule_application_class(struct rule_context *ctx)
 {
+	static const enum application_class classes[] = {
+		[PROBLEM_TWO_PRIMARIES] = APPLICATION_TWO_PRIMARIES,
+		[PROBLEM_APPLICATION_DOWN] = APPLICATION_NOT_SERVED,
+		[PROBLEM_DATA_UNPROTECTED] = APPLICATION_UNPROTECTED,
+		[PROBLEM_REPLICATION_DEGRADED] = APPLICATION_DEGRADED,
+		[PROBLEM_APPLICATION_UNKNOWN] = APPLICATION_UNKNOWN,
+	};
 	for (size_t i = 0; i < applications_known(ctx); i++) {
 		const struct application *a = &ctx->cluster->applications[i];
-		if (a->class == class && applications_is_reported(ctx, a) &&
+		if (a->class == classes[ctx->rule->id] && applications_is_reported(ctx, a) &&
 		    applications_settles(ctx, a))
 			applications_add(ctx, a, a->state);
 	}
-}
-
-void rule_two_primaries(struct rule_context *ctx)
-{
-	applications_add_class(ctx, APPLICATION_TWO_PRIMARIES);
-}
-
-void rule_application_down(struct rule_context *ctx)
-{
-	applications_add_class(ctx, APPLICATION_NOT_SERVED);
-}
-
-void rule_data_unprotected(struct rule_context *ctx)
-{
-	applications_add_class(ctx, APPLICATION_UNPROTECTED);
-}
-
-void rule_replication_degraded(struct rule_context *ctx)
-{
-	applications_add_class(ctx, APPLICATION_DEGRADED);
-}
-
-void rule_application_unknown(struct rule_context *ctx)
-{
-	applications_add_class(ctx, APPLICATION_UNKNOWN);
 }
 
 /* The node attribute in which the agent reports how many hosts a node reaches. */

@@ -312,11 +312,9 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 	const struct cluster_service *s = &ctx->cluster->services[service];
 	struct down_servers down = { .is_explained = true };
 	const struct cluster *c = ctx->cluster;
-	for (size_t k = proxy_views_odd_from(ctx, s->first_server);
-	     k < c->odd_proxy_count && c->odd_proxies[k] < s->first_server + s->servers_total;
-	     k++) {
-		size_t i = c->odd_proxies[k];
-		if (c->proxies[i].row->state != HAP_STATE_DOWN ||
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		/* The first test spares most servers a cache miss. */
+		if (c->proxies[i].mark == MARK_OK || c->proxies[i].row->state != HAP_STATE_DOWN ||
 		    c->proxies[i].standby != STANDBY_NONE)
 			continue;
 		if (down.count++ == 0)

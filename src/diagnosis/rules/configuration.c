@@ -4,10 +4,7 @@
 /* Rules that need the configuration, in part or in all: on nodes without a fencing device, and on constraints that moves and
  * bans have left behind. */
 
-#include <string.h>
-
 #include "base/clock.h"
-#include "base/find_text.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"

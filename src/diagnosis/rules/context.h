@@ -42,12 +42,6 @@ struct sightings {
 	size_t cap;
 };
 
-/* Servers of a backend without an address. */
-struct free_slots {
-	size_t row; /* the first: index into cluster.proxies */
-	size_t count;
-};
-
 /* How the rules find hops (diagnosis/rules/hops.h). */
 struct rule_hops {
 	struct map named[HOP_KIND_COUNT];
@@ -90,10 +84,8 @@ struct rule_haproxy {
 	struct sightings near; /* their limit of sessions */
 	struct sightings full;
 	struct sightings closed; /* frontends */
-	struct free_slots *free_slots;
-	size_t free_slot_count;
-	size_t free_slot_cap;
-	struct map free_slots_of; /* by backend */
+	struct sightings
+		free_slots; /* by backend; `count` is that of its servers without an address */
 	struct map outdated; /* the instances that no longer respond */
 	struct map current; /* if there are any: the backends and frontends of the others */
 	struct served_side *sides; /* frontends and backends */
@@ -339,9 +331,6 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 /* Whether or not the stop of a node was planned, clients fail until HAProxy stops using its unchecked servers: puts that step before
  * the start of the node. It is called after all rules, since other problems copy the start. */
 void nodes_protect_clients(struct rule_context *ctx);
-#include <stddef.h>
-
-struct rule_context;
 
 /* The last part of rule_resource_stopped(): reports the services that are down during a move or restart, unless a problem explains them. */
 void interrupted_report(struct rule_context *ctx);

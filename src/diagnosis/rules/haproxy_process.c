@@ -5,11 +5,9 @@
  * are up answer with errors. */
 
 #include <inttypes.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/attr.h"
-#include "base/find_text.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
@@ -152,62 +150,6 @@ static bool haproxy_process_has_grown(const struct rule_context *ctx,
 	return tally->grown_ms >= 0 && ctx->now_ms - tally->grown_ms < PASSED_MS;
 }
 
-static const struct history_instance *haproxy_process_history(const struct rule_context *ctx,
-							      size_t instance)
-{
-	return ctx->acks == NULL
-		       ? NULL
-		       : history_instance(ctx->acks, ctx->cluster->instances[instance].name);
-}
-
-/* Resources that a process has lacked in the last minutes. */
-static const struct process_want {
-	enum problem_code code;
-	size_t tally; /* in struct history_instance */
-	const char *key; /* of "show info" */
-	const char *state;
-	const char *why;
-	const char *step;
-} process_wants[] = {
-	{ PROBLEM_HAPROXY_WAS_FULL, offsetof(struct history_instance, full), "MaxconnReached",
-	  "new clients recently had to wait", "maxconn was reached",
-	  "raise maxconn in the global section, or find out who is opening the connections" },
-	{ PROBLEM_HAPROXY_NO_MEMORY, offsetof(struct history_instance, memory), "PoolFailed",
-	  "connections recently failed", "out of memory",
-	  "check the host with free -m; if it has memory left, raise the unit's MemoryMax or "
-	  "HAProxy's -m option" },
-};
-
-void rule_process_lacked(struct rule_context *ctx)
-{
-	const struct process_want *want = process_wants;
-	while (want->code != ctx->rule->id)
-		want++;
-	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		if (kept == NULL)
-			continue;
-		const struct history_tally *tally =
-			(const void *)((const char *)kept + want->tally);
-		struct problem *p =
-			haproxy_process_has_grown(ctx, tally)
-				? rules_add_haproxy(ctx, ctx->cluster->instances[i].name)
-				: NULL;
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){ .kind = "HAProxy",
-					      .kinds = "HAProxy",
-					      .name = p->subject,
-					      .verb = VERB_COLON,
-					      .state = want->state,
-					      .why = want->why };
-		p->evidence = rules_text(ctx, "haproxy:%s: %s=%" PRId64, kept->name, want->key,
-					 tally->count);
-		p->advice.then = rules_ask(ctx, want->step);
-		p->since_ms = tally->grown_ms;
-	}
-}
-
 /* Whether something was found for this long, until now. */
 static bool haproxy_process_lasts(const struct rule_context *ctx, const struct history_spell *spell,
 				  int64_t least_ms)
@@ -216,143 +158,137 @@ static bool haproxy_process_lasts(const struct rule_context *ctx, const struct h
 	       ctx->now_ms - spell->to_ms < PASSED_MS;
 }
 
+/* What only the history of a process shows. */
+static const struct process_trouble {
+	enum problem_code code;
+	enum verb verb;
+	const char *state;
+	const char *why;
+	const char *step;
+} process_troubles[] = {
+	{ PROBLEM_HAPROXY_WAS_FULL, VERB_COLON, "new clients recently had to wait",
+	  "maxconn was reached",
+	  "raise maxconn in the global section, or find out who is opening the connections" },
+	{ PROBLEM_HAPROXY_NO_MEMORY, VERB_COLON, "connections recently failed", "out of memory",
+	  "check the host with free -m; if it has memory left, raise the unit's MemoryMax or "
+	  "HAProxy's -m option" },
+	{ PROBLEM_HAPROXY_BUSY, VERB_COLON, "all clients are delayed", "not enough CPU",
+	  "check with top -H which process is using the CPU; give HAProxy more threads (nbthread) "
+	  "or fewer regular expressions" },
+	{ PROBLEM_PEERS_APART, VERB_CANNOT, "reach one of its peers",
+	  "clients lose stickiness if another HAProxy takes over",
+	  "find the peer with \"show peers\" on the HAProxy socket, then: nc -zv PEER PORT" },
+	{ PROBLEM_PORT_SHARED, VERB_COLON, "some clients reach another HAProxy", NULL,
+	  "stop the process that does not belong to the unit (systemctl status haproxy)" },
+	{ PROBLEM_NAMES_NOT_RESOLVED, VERB_CANNOT, "resolve server names",
+	  "servers without an address get no requests", HAPROXY_ASK_NAMES },
+};
+
+static struct problem *haproxy_process_add(struct rule_context *ctx, const char *name,
+					   int64_t since_ms, const char *evidence)
+{
+	const struct process_trouble *trouble = process_troubles;
+	while (trouble->code != ctx->rule->id)
+		trouble++;
+	struct problem *p = rules_add_haproxy(ctx, name);
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){ .kind = "HAProxy",
+				      .kinds = trouble->verb == VERB_COLON ? "HAProxy" : NULL,
+				      .name = name,
+				      .verb = trouble->verb,
+				      .state = trouble->state,
+				      .why = trouble->why };
+	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
+	p->advice.then = rules_ask(ctx, trouble->step);
+	p->since_ms = since_ms;
+	return p;
+}
+
+/* `key`: the counter's name in "show info". */
+static void haproxy_process_check_tally(struct rule_context *ctx, const char *name,
+					const struct history_tally *tally, const char *key)
+{
+	if (haproxy_process_has_grown(ctx, tally))
+		haproxy_process_add(ctx, name, tally->grown_ms,
+				    rules_text(ctx, "%s=%" PRId64, key, tally->count));
+}
+
+static void haproxy_process_check_certificate(struct rule_context *ctx, const char *name,
+					      const struct history_instance *kept)
+{
+	if (kept->ended == NULL)
+		return;
+	struct problem *p = rules_add(ctx, THING_CERTIFICATE, rules_words(ctx, kept->ended));
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.kind = "certificate",
+		.name = p->subject,
+		.verb = VERB_HAS,
+		.state = "expired",
+		.why = "clients refuse to connect",
+		.then = rules_words(ctx, "seen in ", name),
+	};
+	p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s", name, p->subject);
+	p->advice.then = rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");
+	p->haproxy = name;
+	p->since_ms = kept->ended_ms;
+}
+
+static void haproxy_process_check_rival(struct rule_context *ctx, const char *name,
+					const struct history_instance *kept)
+{
+	struct problem *p = kept->rival < 0 ? NULL : haproxy_process_add(ctx, name, -1, "");
+	if (p == NULL)
+		return;
+	p->said.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
+				 kept->rival, kept->rival_port);
+	p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival, kept->rival_port);
+	p->advice.first =
+		rules_look(ctx, "ss", "-ltnp", rules_text(ctx, "sport = :%d", kept->rival_port));
+}
+
 /* A second without rest may be a burst, or a large page of statistics. */
 #define BUSY_MS 10000
-
-void rule_process_busy(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		struct problem *p =
-			kept == NULL || !haproxy_process_lasts(ctx, &kept->busy, BUSY_MS)
-				? NULL
-				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){ .kind = "HAProxy",
-					      .kinds = "HAProxy",
-					      .name = p->subject,
-					      .verb = VERB_COLON,
-					      .state = "all clients are delayed",
-					      .why = "not enough CPU" };
-		p->evidence = rules_text(ctx, "haproxy:%s: Idle_pct is below 10", kept->name);
-		p->advice.then = rules_ask(
-			ctx, "check with top -H which process is using the CPU; give HAProxy "
-			     "more threads (nbthread) or fewer regular expressions");
-		p->since_ms = kept->busy.from_ms;
-	}
-}
-
 /* After a reload, peers need some seconds. */
 #define PEERS_APART_MS 60000
-
-void rule_peers_apart(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		struct problem *p =
-			kept == NULL || !haproxy_process_lasts(ctx, &kept->apart, PEERS_APART_MS)
-				? NULL
-				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){
-			.kind = "HAProxy",
-			.name = p->subject,
-			.verb = VERB_CANNOT,
-			.state = "reach one of its peers",
-			.why = "clients lose stickiness if another HAProxy takes over",
-		};
-		p->evidence = rules_text(ctx, "haproxy:%s: ConnectedPeers is below ActivePeers",
-					 kept->name);
-		p->advice.then = rules_ask(
-			ctx, "find the peer with \"show peers\" on the HAProxy socket, then: nc "
-			     "-zv PEER PORT");
-		p->since_ms = kept->apart.from_ms;
-	}
-}
-
-void rule_certificate_ended(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		struct problem *p = kept == NULL || kept->ended == NULL
-					    ? NULL
-					    : rules_add(ctx, THING_CERTIFICATE,
-							rules_text(ctx, "%s", kept->ended));
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){
-			.kind = "certificate",
-			.name = p->subject,
-			.verb = VERB_HAS,
-			.state = "expired",
-			.why = "clients refuse to connect",
-			.then = rules_words(ctx, "seen in ", ctx->cluster->instances[i].name),
-		};
-		p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s",
-					 ctx->cluster->instances[i].name, p->subject);
-		p->advice.then =
-			rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");
-		p->haproxy = ctx->cluster->instances[i].name;
-		p->since_ms = kept->ended_ms;
-	}
-}
-
-void rule_port_shared(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		struct problem *p =
-			kept == NULL || kept->rival < 0
-				? NULL
-				: rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){
-			.kind = "HAProxy",
-			.kinds = "HAProxy",
-			.name = p->subject,
-			.verb = VERB_COLON,
-			.state = "some clients reach another HAProxy",
-			.why = rules_text(ctx, "process %" PRId64 " is also listening on port %d",
-					  kept->rival, kept->rival_port),
-		};
-		p->evidence = rules_text(ctx, "/proc/%" PRId64 ": port %d", kept->rival,
-					 kept->rival_port);
-		p->advice.first = rules_look(ctx, "ss", "-ltnp",
-					     rules_text(ctx, "sport = :%d", kept->rival_port));
-		p->advice.then = rules_ask(
-			ctx, "stop the process that does not belong to the unit (systemctl "
-			     "status haproxy)");
-	}
-}
-
 /* One name may be missing for a moment. */
 #define UNRESOLVED_MS ((int64_t)60000)
 
-void rule_names_unresolved(struct rule_context *ctx)
+static void haproxy_process_check_history(struct rule_context *ctx, const char *name,
+					  const struct history_instance *kept)
 {
+	const enum problem_code code = ctx->rule->id;
+	if (code == PROBLEM_HAPROXY_WAS_FULL)
+		haproxy_process_check_tally(ctx, name, &kept->full, "MaxconnReached");
+	if (code == PROBLEM_HAPROXY_NO_MEMORY)
+		haproxy_process_check_tally(ctx, name, &kept->memory, "PoolFailed");
+	if (code == PROBLEM_HAPROXY_BUSY && haproxy_process_lasts(ctx, &kept->busy, BUSY_MS))
+		haproxy_process_add(ctx, name, kept->busy.from_ms, "Idle_pct is below 10");
+	if (code == PROBLEM_PEERS_APART && haproxy_process_lasts(ctx, &kept->apart, PEERS_APART_MS))
+		haproxy_process_add(ctx, name, kept->apart.from_ms,
+				    "ConnectedPeers is below ActivePeers");
+	if (code == PROBLEM_CERTIFICATE_ENDED)
+		haproxy_process_check_certificate(ctx, name, kept);
+	if (code == PROBLEM_PORT_SHARED)
+		haproxy_process_check_rival(ctx, name, kept);
 	/* Free slots of a template are looked up again and again. */
-	for (size_t i = 0; ctx->haproxy.free_slot_count == 0 && i < ctx->cluster->instance_count;
-	     i++) {
-		const struct history_instance *kept = haproxy_process_history(ctx, i);
-		if (kept == NULL || !haproxy_process_has_grown(ctx, &kept->unresolved) ||
-		    !rules_lasts(ctx, kept->name, UNRESOLVED_MS))
-			continue;
-		struct problem *p = rules_add_haproxy(ctx, ctx->cluster->instances[i].name);
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){
-			.kind = "HAProxy",
-			.name = p->subject,
-			.verb = VERB_CANNOT,
-			.state = "resolve server names",
-			.why = "servers without an address get no requests",
-		};
-		p->evidence = rules_text(ctx, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
-					 kept->unresolved.count);
-		p->advice.then = rules_ask(ctx, HAPROXY_ASK_NAMES);
+	if (code == PROBLEM_NAMES_NOT_RESOLVED && ctx->haproxy.free_slots.count == 0 &&
+	    haproxy_process_has_grown(ctx, &kept->unresolved) &&
+	    rules_lasts(ctx, name, UNRESOLVED_MS))
+		haproxy_process_add(
+			ctx, name, -1,
+			rules_text(ctx, "FailedResolutions=%" PRId64, kept->unresolved.count));
+}
+
+void rule_process_history(struct rule_context *ctx)
+{
+	for (size_t i = 0; ctx->acks != NULL && i < ctx->cluster->instance_count; i++) {
+		const char *name = ctx->cluster->instances[i].name;
+		const struct history_instance *kept = history_instance(ctx->acks, name);
+		if (kept != NULL)
+			haproxy_process_check_history(ctx, name, kept);
 	}
 }
 

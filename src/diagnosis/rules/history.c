@@ -324,12 +324,8 @@ void rule_drain_lost(struct rule_context *ctx)
 
 void rule_haproxy_reloaded(struct rule_context *ctx)
 {
-	const char *last = NULL;
-	for (size_t i = 0; i < ctx->cluster->proxy_count; i++) {
-		const char *name = ctx->cluster->proxies[i].instance;
-		if (name == NULL || name == last)
-			continue;
-		last = name;
+	for (size_t i = 0; i < ctx->cluster->instance_count; i++) {
+		const char *name = ctx->cluster->instances[i].name;
 		const struct history_instance *instance = history_instance(ctx->history, name);
 		if (instance == NULL || instance->reloaded_ms < 0 ||
 		    ctx->now_ms - instance->reloaded_ms >= ctx->limits->news_ms)

@@ -160,10 +160,10 @@
 	  "fence device, and for a resource that is only waiting for a ticket or for a disabled " \
 	  "resource.", \
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
-	X(rule_two_primaries, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_application_class, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "TWO PRIMARIES", \
 	  "Two nodes are primary for the same database or storage. Their data will diverge.") \
-	X(rule_application_down, PROBLEM_APPLICATION_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_application_class, PROBLEM_APPLICATION_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DATA OFFLINE", "A database or storage is not available on any node.") \
 	X(rule_storage_waits, PROBLEM_STORAGE_WAITS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "I/O BLOCKED", \
@@ -182,16 +182,16 @@
 	  PROBLEM_RISK, "LOW SPACE", \
 	  "A file system that the cluster mounts has used 90% of its inodes, or 90% of its space " \
 	  "with less than 100 GiB free.") \
-	X(rule_data_unprotected, PROBLEM_DATA_UNPROTECTED, SEVERITY_CRITICAL, PROBLEM_RISK, \
+	X(rule_application_class, PROBLEM_DATA_UNPROTECTED, SEVERITY_CRITICAL, PROBLEM_RISK, \
 	  "NO FAILOVER", \
 	  "A database or storage is running, but no other node could take over without data " \
 	  "loss. This is not reported if the configuration allows no takeover, or if an operator " \
 	  "put the other node in standby or maintenance.") \
-	X(rule_replication_degraded, PROBLEM_REPLICATION_DEGRADED, SEVERITY_WARNING, PROBLEM_RISK, \
+	X(rule_application_class, PROBLEM_REPLICATION_DEGRADED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "DEGRADED", \
 	  "A database or storage replica is missing or out of sync, but another node could take " \
 	  "over.") \
-	X(rule_application_unknown, PROBLEM_APPLICATION_UNKNOWN, SEVERITY_WARNING, PROBLEM_DOUBT, \
+	X(rule_application_class, PROBLEM_APPLICATION_UNKNOWN, SEVERITY_WARNING, PROBLEM_DOUBT, \
 	  "SYNC UNKNOWN", \
 	  "A database or storage agent does not report whether another node could take over.") \
 	X(rule_application_changing_long, PROBLEM_APPLICATION_CHANGING_LONG, SEVERITY_WARNING, \
@@ -227,11 +227,10 @@
 	  "ACTION FAILED", "A resource action has failed on a node.") \
 	X(rule_failed_action_old, PROBLEM_FAILED_ACTION_OLD, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "OLD FAILURE", "An action failed and later succeeded. Only the failure record remains.") \
-	X(rule_fail_count_ban, PROBLEM_FAIL_COUNT_BAN, SEVERITY_WARNING, PROBLEM_SIGN, \
-	  "RSC BANNED", \
+	X(rule_fail_count, PROBLEM_FAIL_COUNT_BAN, SEVERITY_WARNING, PROBLEM_SIGN, "RSC BANNED", \
 	  "A resource's fail count on a node has reached its migration-threshold, so it can no " \
 	  "longer run there.") \
-	X(rule_fail_count_near, PROBLEM_FAIL_COUNT_NEAR, SEVERITY_WARNING, PROBLEM_RISK, \
+	X(rule_fail_count, PROBLEM_FAIL_COUNT_NEAR, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "ONE TRY LEFT", \
 	  "A resource's fail count on a node is one below its migration-threshold. The next " \
 	  "failure bans it there.") \
@@ -318,31 +317,33 @@
 	  "HAPROXY SLOW", \
 	  "An HAProxy process has reached a global limit on the connection rate or on TLS " \
 	  "connections. New clients wait.") \
-	X(rule_process_lacked, PROBLEM_HAPROXY_WAS_FULL, SEVERITY_WARNING, PROBLEM_LESS, \
+	X(rule_process_history, PROBLEM_HAPROXY_WAS_FULL, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "WAS FULL", \
 	  "An HAProxy process reached its global maxconn between two polls in the last few " \
 	  "minutes.") \
-	X(rule_process_lacked, PROBLEM_HAPROXY_NO_MEMORY, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_process_history, PROBLEM_HAPROXY_NO_MEMORY, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "OUT OF MEMORY", \
 	  "An HAProxy process ran out of memory for connections or requests between two polls in " \
 	  "the last few minutes.") \
-	X(rule_process_busy, PROBLEM_HAPROXY_BUSY, SEVERITY_WARNING, PROBLEM_LESS, "HAPROXY BUSY", \
+	X(rule_process_history, PROBLEM_HAPROXY_BUSY, SEVERITY_WARNING, PROBLEM_LESS, \
+	  "HAPROXY BUSY", \
 	  "An HAProxy process has been CPU-bound for at least ten seconds, which delays all of " \
 	  "its clients.") \
-	X(rule_peers_apart, PROBLEM_PEERS_APART, SEVERITY_WARNING, PROBLEM_RISK, "PEER DOWN", \
+	X(rule_process_history, PROBLEM_PEERS_APART, SEVERITY_WARNING, PROBLEM_RISK, "PEER DOWN", \
 	  "HAProxy has been unable to reach one of its peers for at least a minute. Peers " \
 	  "synchronize stick tables.") \
-	X(rule_certificate_ended, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_process_history, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CERT EXPIRED", \
 	  "A certificate that HAProxy uses has expired, so clients refuse to connect.") \
 	X(rule_tls_refused, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
 	  "Far more TLS handshakes are failing than usual: clients reject the certificate or " \
 	  "have no TLS version in common with HAProxy. This is a warning if other handshakes " \
 	  "succeed.") \
-	X(rule_port_shared, PROBLEM_PORT_SHARED, SEVERITY_WARNING, PROBLEM_LESS, "PORT SHARED", \
+	X(rule_process_history, PROBLEM_PORT_SHARED, SEVERITY_WARNING, PROBLEM_LESS, \
+	  "PORT SHARED", \
 	  "Two HAProxy processes are listening on the same port, each with its own configuration " \
 	  "and servers. Clients reach either one at random.") \
-	X(rule_names_unresolved, PROBLEM_NAMES_NOT_RESOLVED, SEVERITY_WARNING, PROBLEM_RISK, \
+	X(rule_process_history, PROBLEM_NAMES_NOT_RESOLVED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "DNS FAILING", \
 	  "HAProxy cannot resolve server names: the name servers are not responding, or a name " \
 	  "does not exist.") \

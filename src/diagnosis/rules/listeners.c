@@ -4,8 +4,6 @@
 /* Rules on the programs behind the services, as their hosts report them: a process is suspended, a unit that others need is down, a
  * database refuses them, or their keys differ. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"

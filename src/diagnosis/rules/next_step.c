@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-#include "base/arena.h"
-#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"

@@ -132,6 +132,7 @@ struct rule_context *problems_begin(const struct cluster *cluster, const struct 
 		.status_ms = status_ms(cluster, now_ms),
 		.arena = arena_new(),
 		.scratch = arena_new(),
+		.starting = cluster->pacemaker != NULL && pcmk_is_starting(cluster->pacemaker),
 		.pacemaker_now = snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER),
 		.corosync_now = snapshot_is_current(cluster->snapshot, SECTION_COROSYNC),
 		.haproxy_now = are_balancers_current(cluster->snapshot),
@@ -163,7 +164,7 @@ static void judgement_free(struct rule_context *ctx)
 	map_done(&ctx->hops.breaks);
 	map_done(&ctx->resources.failures);
 	map_done(&ctx->impact.named_down);
-	map_done(&ctx->haproxy.free_slots_of);
+	map_done(&ctx->haproxy.free_slots.subjects);
 	map_done(&ctx->haproxy.outdated);
 	map_done(&ctx->haproxy.current);
 	arena_free(ctx->scratch);
@@ -339,7 +340,6 @@ static void problems_find_steps(struct rule_context *ctx)
 
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *ctx) = {
-	resource_facts_prepare_nodes,
 	resource_facts_prepare_leaves,
 	resource_facts_prepare_remotes,
 	resource_facts_prepare_failures,

@@ -9,7 +9,6 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/placement/place.h"
@@ -281,20 +280,6 @@ bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct 
 	return service != NULL && service->node_count > 1;
 }
 
-size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row)
-{
-	size_t low = 0;
-	size_t high = ctx->cluster->odd_proxy_count;
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		if (ctx->cluster->odd_proxies[middle] < row)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
-}
-
 size_t proxy_views_service(const struct rule_context *ctx, size_t row)
 {
 	uint32_t service = ctx->cluster->proxies[row].service;
@@ -332,26 +317,10 @@ void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t ro
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
 }
 
-static void proxy_views_note_free_slot(struct rule_context *ctx, const struct hap_row *row,
-				       size_t at)
-{
-	size_t known = map_get(&ctx->haproxy.free_slots_of, row->proxy);
-	if (known == MAP_NONE) {
-		known = ctx->haproxy.free_slot_count;
-		ctx->haproxy.free_slots = arena_grow(
-			ctx->scratch, ctx->haproxy.free_slots, ctx->haproxy.free_slot_count,
-			&ctx->haproxy.free_slot_cap, sizeof(*ctx->haproxy.free_slots));
-		ctx->haproxy.free_slots[ctx->haproxy.free_slot_count++] =
-			(struct free_slots){ .row = at };
-		map_add(&ctx->haproxy.free_slots_of, row->proxy, known);
-	}
-	ctx->haproxy.free_slots[known].count++;
-}
-
 size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend)
 {
-	size_t known = map_get(&ctx->haproxy.free_slots_of, backend);
-	size_t count = known == MAP_NONE ? 0 : ctx->haproxy.free_slots[known].count;
+	size_t known = map_get(&ctx->haproxy.free_slots.subjects, backend);
+	size_t count = known == MAP_NONE ? 0 : ctx->haproxy.free_slots.items[known].count;
 	return count > 1 ? count : 0;
 }
 
@@ -368,7 +337,7 @@ static void proxy_views_sight_server(struct rule_context *ctx, const struct hap_
 	const char *subject = proxy_views_server_subject(ctx, row);
 	/* Counts each slot once, however many HAProxies report it. */
 	if (hap_has_no_address(row) && map_get(&ctx->haproxy.maint.subjects, subject) == MAP_NONE)
-		proxy_views_note_free_slot(ctx, row, at);
+		proxy_views_sight(ctx, &ctx->haproxy.free_slots, row->proxy, at);
 	proxy_views_sight(ctx, sightings, subject, at);
 }
 

@@ -32,9 +32,6 @@ static inline const struct hap_row *proxy_views_row(const struct rule_context *c
 	return ctx->cluster->proxies[s->row].row;
 }
 
-/* The index in odd_proxies of the first one at or after `row`, or their number. */
-size_t proxy_views_odd_from(const struct rule_context *ctx, size_t row);
-
 /* "seen in ctl1, ctl2" if there are several instances, else NULL. */
 const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting);
 

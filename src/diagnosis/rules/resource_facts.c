@@ -251,20 +251,14 @@ size_t resource_facts_configured(const struct rule_context *ctx, size_t i)
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
-static const char *resource_facts_manage_target(struct rule_context *ctx, size_t i)
-{
-	i = resource_facts_configured(ctx, i);
-	return resource_facts_meta_owner(
-		ctx, i, resource_facts_is_in_maintenance(ctx, i) ? "maintenance" : "is-managed");
-}
-
 const struct remedy_step *resource_facts_manage_step(struct rule_context *ctx, size_t i)
 {
-	bool maintenance = resource_facts_is_in_maintenance(ctx, resource_facts_configured(ctx, i));
-	const char *id = resource_facts_manage_target(ctx, i);
+	i = resource_facts_configured(ctx, i);
+	const bool maintenance = resource_facts_is_in_maintenance(ctx, i);
+	const char *name = maintenance ? "maintenance" : "is-managed";
+	const char *id = resource_facts_meta_owner(ctx, i, name);
 	return rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_MANAGE, id), "crm_resource", "--meta",
-			       "-r", id, "-p", maintenance ? "maintenance" : "is-managed", "-v",
-			       maintenance ? "false" : "true");
+			       "-r", id, "-p", name, "-v", maintenance ? "false" : "true");
 }
 
 const char *resource_facts_exit_reason(const struct pcmk_failure *failure)
@@ -318,6 +312,10 @@ void resource_facts_prepare_remotes(struct rule_context *ctx)
 	const struct cluster *cluster = ctx->cluster;
 	struct map containers = { 0 };
 	struct map connections = { 0 };
+	ctx->resources.node_container =
+		arena_array(ctx->scratch, cluster->node_count, sizeof(size_t));
+	ctx->resources.node_connection =
+		arena_array(ctx->scratch, cluster->node_count, sizeof(size_t));
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
 		ctx->resources.node_container[i] = CLUSTER_NONE;
@@ -458,16 +456,6 @@ void resource_facts_prepare_failures(struct rule_context *ctx)
 	if (gone)
 		resource_facts_check_gone(ctx);
 	resource_facts_keep_unknown(ctx);
-}
-
-void resource_facts_prepare_nodes(struct rule_context *ctx)
-{
-	size_t nodes = ctx->cluster->node_count;
-	ctx->resources.node_container =
-		arena_array(ctx->scratch, nodes, sizeof(*ctx->resources.node_container));
-	ctx->resources.node_connection =
-		arena_array(ctx->scratch, nodes, sizeof(*ctx->resources.node_connection));
-	ctx->starting = ctx->pacemaker != NULL && pcmk_is_starting(ctx->pacemaker);
 }
 
 bool resource_facts_is_wanted(const struct rule_context *ctx, size_t i)

@@ -102,9 +102,8 @@ const char *resource_facts_expiry_words(struct rule_context *ctx, const struct c
 const struct remedy_step *resource_facts_recovery_step(struct rule_context *ctx,
 						       const char *resource, const char *node);
 
-/* Prepare the data that the rules share, in this order: what each node has; the leaves that are not simply
+/* Prepare the data that the rules share, in this order: the leaves that are not simply
  * running; the containers and connections of guest and remote nodes; failed actions by resource, and which are old. */
-void resource_facts_prepare_nodes(struct rule_context *ctx);
 void resource_facts_prepare_leaves(struct rule_context *ctx);
 void resource_facts_prepare_remotes(struct rule_context *ctx);
 void resource_facts_prepare_failures(struct rule_context *ctx);

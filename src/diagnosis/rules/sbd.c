@@ -3,8 +3,6 @@
 
 /* What SBD's devices add to the problems of nodes: a lost device, and a fencing message that keeps sbd, and so Pacemaker, from starting. */
 
-#include <string.h>
-
 #include "base/same.h"
 #include "diagnosis/rules/context.h"
 #include "model/daemon.h"

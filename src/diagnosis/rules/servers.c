@@ -364,8 +364,8 @@ static void servers_add_idle(struct rule_context *ctx, const struct sightings *s
 
 void rule_server_no_address(struct rule_context *ctx)
 {
-	for (size_t i = 0; i < ctx->haproxy.free_slot_count; i++) {
-		const struct free_slots *slots = &ctx->haproxy.free_slots[i];
+	for (size_t i = 0; i < ctx->haproxy.free_slots.count; i++) {
+		const struct sighting *slots = &ctx->haproxy.free_slots.items[i];
 		const struct hap_row *row = ctx->cluster->proxies[slots->row].row;
 		const struct thing backend = { .kind = THING_BACKEND,
 					       .name = row->proxy,

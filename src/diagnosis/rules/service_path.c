@@ -3,8 +3,6 @@
 
 #include "diagnosis/rules/service_path.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"

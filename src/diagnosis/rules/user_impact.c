@@ -44,18 +44,12 @@ static void user_impact_add_loss(const struct rule_context *ctx, struct loss_lis
 		losses->are_named && rules_has_code(ctx, rules_root(ctx, problem), losses->first);
 }
 
-/* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
-static const char *user_impact_unit_name(const struct rule_context *ctx, const char *name)
-{
-	size_t first = cluster_resource_first(ctx->cluster, name);
-	return first == CLUSTER_NONE ? name : resource_facts_unit_id(ctx, first);
-}
-
 /* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
 static const char *user_impact_lost_name(const struct rule_context *ctx, size_t problem)
 {
 	const char *subject = ctx->items[problem].subject;
-	const char *unit = user_impact_unit_name(ctx, subject);
+	const size_t first = cluster_resource_first(ctx->cluster, subject);
+	const char *unit = first == CLUSTER_NONE ? subject : resource_facts_unit_id(ctx, first);
 	return hops_on(ctx, HOP_APPLICATION, unit, ANY_APPLICATION) == problem ? unit : subject;
 }
 
