@@ -58,8 +58,10 @@ bool path_impact_do_all_run(const struct path *path)
 	const struct pacemaker *pacemaker = path->cluster->pacemaker;
 	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
 		const size_t leaf = pcmk_subtree_end(pacemaker, path_hop(path, *resource)->at) - 1;
-		if (!pcmk_is_kept_stopped(pacemaker, leaf) &&
-		    !pacemaker_is_fence_device(&pacemaker->resources[leaf]))
+		const struct pcmk_resource *r = &pacemaker->resources[leaf];
+		/* A started fence device also works while its node is lost. */
+		const bool can_fence = pacemaker_is_fence_device(r) && pcmk_is_running(r);
+		if (!can_fence && !pcmk_is_kept_stopped(pacemaker, leaf))
 			return false;
 	}
 	return path->knows_resources && path->moving_resources.count == 0;

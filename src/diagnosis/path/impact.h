@@ -22,7 +22,7 @@ struct names path_impact_names(const struct impact_list *list);
 /* Pacemaker's VIPs that are down, without those that another partition or site may have. */
 struct names path_impact_down_vips(const struct path *path, struct arena *arena);
 
-/* Whether every resource is known to serve, except disabled ones and fence devices. */
+/* Whether every resource that is not disabled is known to serve. */
 bool path_impact_do_all_run(const struct path *path);
 
 /* The VIPs in front of HAProxy that are down, keepalived's included. */
