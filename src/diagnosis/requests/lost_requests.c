@@ -333,6 +333,8 @@ static int64_t lost_requests_count_mute(const struct served_side *side, int64_t 
 	int64_t ended = requests_count_answered(&readings->last) -
 			requests_count_answered(&readings->first);
 	int64_t got = requests_more(readings, SERVED_BYTES_IN);
+	/* No server accepted these. */
+	ended -= requests_more(readings, SERVED_UNCONNECTED);
 	if (readings->first.of[SERVED_BEGUN] < 0)
 		return 0; /* a file of an older version */
 	if (got == 0)
