@@ -469,6 +469,7 @@ static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 	row.texts[HAP_CHECK_STATUS] = results[(size_t)letter].status;
 	row.numbers[HAP_CHECK_CODE] = results[(size_t)letter].code;
 	row.numbers[HAP_LASTCHG] = age_s;
+	row.numbers[HAP_CHKDOWN] = 1;
 	return row;
 }
 
@@ -491,6 +492,7 @@ static void a_switchover_is_one_event(void **state)
 		{ "33", "U3", 900, NULL },
 		{ "U3", "ii", 600, NULL },
 		{ "ii", "U3", 2, NULL },
+		{ "33", "Ui", 900, NULL },
 	};
 	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
 					   .purpose_basis = BASIS_OBSERVED };
@@ -506,6 +508,7 @@ static void a_switchover_is_one_event(void **state)
 			const char letter = changes[i].now[k];
 			now[k] = letter == changes[i].before[k] ? before
 								: aged_row(before.name, letter, 0);
+			now[k].numbers[HAP_CHKDOWN] = strchr(changes[i].now, 'i') == NULL;
 			role_change_tally(&tally, &s, &before, &now[k], 0);
 		}
 		const struct role_change change = role_change_conclude(&tally, &table, arena);

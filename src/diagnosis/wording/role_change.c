@@ -84,8 +84,9 @@ void role_change_tally(struct role_tally *tally, const struct cluster_service *s
 		tally->gain--;
 		return;
 	}
-	/* It has only passed its first check, or missed a few. */
-	if (before->state == HAP_STATE_UP)
+	/* It never left the rotation, or a reload has erased which server had the role. */
+	if (before->state == HAP_STATE_UP ||
+	    now->numbers[HAP_CHKDOWN] < before->numbers[HAP_CHKDOWN])
 		turn.former_s = -1;
 	tally->promoted = turn;
 	tally->gain++;
