@@ -57,10 +57,11 @@ class NotChecked(Case):
             self.assertEqual(cluster["not_checked"], ["corosync", "haproxy"])
 
     def test_database_writes_are_never_covered(self):
-        stats = self.write("stats.csv", "# pxname,svname,status,type,addr,mode\nshop,a,UP,2,192.0.2.1:5432,tcp\nshop,BACKEND,UP,1,,tcp\n")
-        sources = "--pacemaker=off", "--corosync=off", f"--haproxy=file:{stats}"
-        self.assertIn("(database writes not checked) |", run("check", *sources).stdout)
-        self.assertEqual(json.loads(run("snapshot", "--format=json", *sources).stdout)["clusters"][0]["not_checked"], ["database-writes"])
+        for port in 5432, 6379:
+            stats = self.write("stats.csv", f"# pxname,svname,status,type,addr,mode\nshop,a,UP,2,192.0.2.1:{port},tcp\nshop,BACKEND,UP,1,,tcp\n")
+            sources = "--pacemaker=off", "--corosync=off", f"--haproxy=file:{stats}"
+            self.assertIn("(database writes not checked) |", run("check", *sources).stdout)
+            self.assertEqual(json.loads(run("snapshot", "--format=json", *sources).stdout)["clusters"][0]["not_checked"], ["database-writes"])
 
     def test_many_clusters_are_counted(self):
         source = self.sources(resource("lb", "systemd:haproxy"))[0].removeprefix("--pacemaker=")

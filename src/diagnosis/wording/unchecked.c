@@ -70,7 +70,9 @@ static bool unchecked_reads_idle(const struct cluster *cluster)
 static bool unchecked_has_database(const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
-		if (cluster->services[i].is_database)
+		const struct cluster_service *s = &cluster->services[i];
+		if (s->is_database ||
+		    (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER)))
 			return true;
 	}
 	for (size_t i = 0; i < cluster->application_count; i++) {
