@@ -253,7 +253,7 @@ static bool node_hosts_renew(struct node_hosts *all, const struct node_wait *wai
 {
 	struct node_host *const first[] = { node_hosts_current(all), all->reference };
 	*old = false;
-	if (all->watched != NULL)
+	if (all->watched != NULL && !node_hosts_is_bystander(all->watched, wait))
 		return false;
 	for (size_t i = 0; i < ARRAY_SIZE(first) + all->hosts.count; i++) {
 		struct node_host *host =
