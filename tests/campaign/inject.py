@@ -12,7 +12,7 @@ import subprocess
 import threading
 from typing import Callable
 
-from nodes import ENVIRONMENT, HERE, LabError, wait_for
+from nodes import ENVIRONMENT, HERE, LabError, execute, wait_for
 
 # The subjects by which a step may ask to fix a file, besides its path.
 OWNERS = {"/etc/haproxy/": "haproxy.cfg haproxy haproxy-clone", "/etc/keepalived/": "keepalived.conf keepalived", "/etc/web.conf": "web", "/etc/api/": "api",
@@ -259,6 +259,9 @@ def power_off(injector, place):
         injector.note(node, "power off")
         injector.add_undo(functools.partial(injector.lab.boot, node), node, "power-on")
         injector.lab.do("kill", node)
+        # Orphaned sockets can keep its network stack alive for a while, and that would refuse connections.
+        for link in 0, 1:
+            execute(["ip", "link", "delete", f"{node}-{link}"], 10, env=ENVIRONMENT)
 
 
 @step
