@@ -574,6 +574,9 @@ static void services_follow_servers(const struct services_asked *asked,
 			continue;
 		/* A standby is DOWN before and after it dies: only the result of its check changes. */
 		node->down = hash_mix(node->down, triage_fails_to_connect(proxy->row));
+		/* A host that shuts down refuses connections first, and then falls silent. */
+		node->down = hash_mix(node->down,
+				      same_text(proxy->row->texts[HAP_CHECK_STATUS], "L4TOUT"));
 		if (proxy->service != 0 &&
 		    purpose_selects_role(cluster->services[proxy->service - 1].purpose))
 			node->down = services_hash_listener(node->down, cluster, proxy);

@@ -43,6 +43,7 @@ static const struct result {
 	['4'] = { "L7STS", 404, NULL },
 	['9'] = { "L7STS", 429, NULL },
 	['c'] = { "L4CON", -1, "Connection refused" },
+	['d'] = { "L4TOUT", -1, NULL },
 	['t'] = { "L7TOUT", -1, NULL },
 	['x'] = { "L7RSP", 200, "HTTP content check did not match" },
 	['m'] = { "L7TOUT", -1, " at step 5 of tcp-check (expect string 'role:master')" },
@@ -397,6 +398,33 @@ static void a_replica_without_a_connection_is_no_standby(void **state)
 	arena_free(to.arena);
 }
 
+static void a_host_that_nobody_hears_is_the_cause(void **state)
+{
+	static const struct {
+		const char *results;
+		enum problem_code first;
+		enum severity severity;
+	} rows[] = {
+		{ "Udm", PROBLEM_NODE_OFFLINE, SEVERITY_WARNING },
+		{ "mdm", PROBLEM_NODE_OFFLINE, SEVERITY_CRITICAL },
+		{ "cdc", PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL },
+		{ "Ucm", PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ MASTER, .results = rows[i].results }, "x",
+			    7000);
+		struct snapshot *snapshot = end_site(&to);
+		remedies_add_units(snapshot, "n1", "");
+		snapshot->services[0].status.state = FETCH_FAILED;
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(judged.problems->items[0].id, rows[i].first);
+		assert_int_equal(judged.problems->items[0].severity, rows[i].severity);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 static void reloads_do_not_make_a_standby_flap(void **state)
 {
 	struct history *history = history_new();
@@ -566,6 +594,7 @@ int main(void)
 		cmocka_unit_test(roles_and_sessions_on_a_standby_are_shown),
 		cmocka_unit_test(sentinel_is_started_and_a_dead_master_is_not),
 		cmocka_unit_test(a_replica_without_a_connection_is_no_standby),
+		cmocka_unit_test(a_host_that_nobody_hears_is_the_cause),
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_completed_switchover_is_no_warning),
 		cmocka_unit_test(a_switchover_is_one_event),
