@@ -85,8 +85,9 @@ class Guests(Case):
 
     def test_the_step_is_not_unattended(self):
         cluster = json.loads(run("status", "--format=json", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off").stdout)["clusters"][0]
-        steps = [step for problem in cluster["problems"] for step in problem["steps"] if "--cleanup -r rabbitmq-bundle-0" in str(step["command"])]
+        steps = [step for problem in cluster["problems"] for step in problem["steps"] if "do cleanup rabbitmq-bundle-0" in str(step["command"])]
         self.assertEqual({(step["risk"], step["unattended"]) for step in steps}, {("stops", False)})
+        self.assertNotIn("--cleanup -r rabbitmq-bundle", str(cluster["problems"]))
 
     def test_an_unmanaged_bundle_is_not_restarted(self):
         subprocess.run(["env", f"CIB_file={self.cib}", "crm_resource", "--resource=rabbitmq-bundle", "--meta", "--set-parameter=is-managed",

@@ -241,14 +241,22 @@ static struct remedy find_list_advice(const struct advice *advice, struct arena 
 	return steps;
 }
 
+static void find_render_step(struct remedy_finder *f, struct remedy_step *step)
+{
+	/* Only holter's own command protects the guest, or warns of its restart. */
+	if (find_reprobes_guest(f->cluster, step))
+		step->tool = (struct names){ 0 };
+	step->command = remedy_line(f->cluster, step, f->arena);
+}
+
 static void find_render(struct remedy_finder *f, struct problem *p)
 {
 	for (size_t i = 0; i < p->steps.count; i++)
-		p->steps.items[i].command = remedy_line(f->cluster, &p->steps.items[i], f->arena);
+		find_render_step(f, &p->steps.items[i]);
 	if (p->advice.then == NULL)
 		return;
 	struct remedy_step *then = arena_copy(f->arena, p->advice.then, 1, sizeof(*then));
-	then->command = remedy_line(f->cluster, then, f->arena);
+	find_render_step(f, then);
 	p->advice.then = then;
 }
 
