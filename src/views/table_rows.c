@@ -351,6 +351,8 @@ static bool is_wanted(struct table_rows *rows, const struct world_cluster *wc, s
 		bool found = choice->found_depth < DEPTH_MAX;
 		if (found == rows->filter.inverted)
 			return false;
+	} else if (rows->table->hides_row != NULL && rows->table->hides_row(wc, row)) {
+		return false;
 	}
 	return !rows->only_wrong || is_wrong(rows, wc, row);
 }
@@ -451,7 +453,8 @@ bool table_rows_update(struct table_rows *rows, const struct world_cluster *wc, 
 	for (size_t i = 0; i < total && !keyset_is_empty(&rows->marked); i++)
 		rows->marked_count += table_rows_is_marked(rows, wc, i);
 	if (rows->filter.is_set || rows->only_wrong || rows->table->folds ||
-	    rows->table->folds_row != NULL || !keyset_is_empty(&rows->folded))
+	    rows->table->folds_row != NULL || rows->table->hides_row != NULL ||
+	    !keyset_is_empty(&rows->folded))
 		choose(rows, wc, now_ms);
 	return true;
 }

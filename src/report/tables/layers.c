@@ -247,6 +247,12 @@ static enum mark column_mark(const struct world_cluster *wc, size_t row, size_t 
 		       : node->servers_mark;
 }
 
+static bool layers_is_healthy_replica(const struct world_cluster *wc, size_t row)
+{
+	const struct pcmk_node *node = node_at(wc, row)->pcmk;
+	return node != NULL && node->type == PCMK_NODE_BUNDLE && mark(wc, row) == MARK_OK;
+}
+
 const struct table layers_table = {
 	.name = "layers",
 	.title = "Layers",
@@ -256,6 +262,7 @@ const struct table layers_table = {
 	.key = key,
 	.kind = SUBJECT_NODE,
 	.mark = mark,
+	.hides_row = layers_is_healthy_replica,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,
 	.column_mark = column_mark,

@@ -47,6 +47,13 @@ static bool resources_is_replica(const struct world_cluster *wc, size_t row)
 	return resource_at(wc, row)->pcmk->kind == PCMK_REPLICA;
 }
 
+/* A clone's instance for a node that cannot run one. */
+static bool resources_is_surplus(const struct world_cluster *wc, size_t row)
+{
+	const struct cluster_resource *r = resource_at(wc, row);
+	return r->is_support && !resources_is_replica(wc, (size_t)r->pcmk->parent);
+}
+
 CELL(get_name)
 {
 	const struct pcmk_resource *r = resource_at(wc, row)->pcmk;
@@ -225,6 +232,7 @@ const struct table resources_table = {
 	.key = key,
 	.also = also,
 	.depth = depth,
+	.hides_row = resources_is_surplus,
 	.folds_row = resources_is_replica,
 	.kind = SUBJECT_RESOURCE,
 	.mark = mark,

@@ -105,6 +105,8 @@ struct table {
 	bool folds; /* what is below a row is hidden until a person asks for it */
 	bool (*folds_row)(const struct world_cluster *wc,
 			  size_t row); /* the same for some, or NULL */
+	/* Whether the console shows a row only to a filter; or NULL. */
+	bool (*hides_row)(const struct world_cluster *wc, size_t row);
 	/* What its rows are about: the thing of this kind with the row's key, where `subject` is NULL. */
 	enum subject_kind kind;
 	/* Says it where rows are about different kinds of things, or their keys are not those of the things. */
