@@ -142,6 +142,8 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		{ "notice: db_start_0[81] error output [ Schema validation is disabled ]\n", NULL },
 		{ "notice: db_start_0[81] error output [ cannot open ibdata1 ]\n",
 		  "notice: db_start_0[81] error output [ cannot open ibdata1 ]" },
+		{ "(pcmk__add_logfile)  warning: Logging is disabled: No such file or directory\n",
+		  NULL },
 		{ "INFO 0 jobs failed\nWARNING cannot read the cache\n", NULL },
 		{ "812:M 01 Jan 2001 00:00:00.168 # Fatal error loading the DB\n", NULL },
 		{ "2001/01/01 00:00:00 [emerg] 7#7: bind() failed\n", NULL },

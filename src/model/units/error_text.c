@@ -109,6 +109,10 @@ static bool error_text_is_routine(const char *line)
 	const char *level = error_text_find_redis_level(line);
 	if (level != NULL && *level != '#')
 		return true;
+	/* Pacemaker's daemons begin with the level, or with "(FUNCTION) LEVEL". */
+	const char *rest = line[0] == '(' ? line + strcspn(line, " \t") : line;
+	if (text_has_prefix_of("debug:|info:|notice:|warning:", rest + strspn(rest, " \t")))
+		return true;
 	return text_has_prefix_of("  |\t", line) ||
 	       error_text_has(line, "DEBUG|INFO|NOTICE|WARN|WARNING", false) ||
 	       error_text_has(line, "debug]|info]|note]|notice]|warn]|warning]", true) ||
