@@ -486,6 +486,25 @@ static void a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip(void **state)
 	}
 }
 
+static void a_late_poll_through_sudo_is_no_outage(void **state)
+{
+	for (int by_sudo = 0; by_sudo < 2; by_sudo++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb1");
+		builder_row(b, HAP_SERVER, "shop", "a", "UP");
+		builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct snapshot_source *source = &snapshot->sources[snapshot->source_count - 1];
+		source->kind = "ssh";
+		source->status = (struct fetch_status){ .state = FETCH_STALE, .by_sudo = by_sudo };
+		add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER"));
+		struct judged judged = judge_snapshot(snapshot);
+		assert_shop(&judged, by_sudo ? HOP_UNKNOWN : HOP_DOWN,
+			    by_sudo ? FAULT_UNREADABLE : FAULT_NOT_RESPONDING);
+		judged_done(&judged);
+	}
+}
+
 /* The host of a group reports that the unit of its application is no longer active. */
 static struct judged judge_dead_unit(bool is_in_maintenance)
 {
@@ -967,6 +986,7 @@ static void the_steps_for_a_probe_follow_from_how_it_fails(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_late_poll_through_sudo_is_no_outage),
 		cmocka_unit_test(a_group_is_down_without_its_second_vip),
 		cmocka_unit_test(a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip),
 		cmocka_unit_test(a_vip_needs_the_web_server_that_is_colocated_with_it),

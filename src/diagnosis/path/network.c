@@ -136,6 +136,17 @@ const struct network_proxy *path_find_binds(const struct cluster *c, size_t fron
 	return conf != NULL && conf->bind_count > 0 ? conf : NULL;
 }
 
+static enum hop_fault network_process_fault(const struct network_host *host)
+{
+	if (host->facts->haproxy == PROCESS_STOPPED)
+		return FAULT_STOPPED;
+	/* Each poll through sudo starts programs, which a busy host delays. Only a timeout counts. */
+	if (host->facts->haproxy == PROCESS_RUNNING && host->haproxy->status.by_sudo &&
+	    host->haproxy->status.state == FETCH_STALE)
+		return FAULT_UNREADABLE;
+	return FAULT_NOT_RESPONDING;
+}
+
 bool path_judge_process(const struct path_builder *b, struct hop *hop)
 {
 	const struct network *network = network_of(b->cluster);
@@ -143,8 +154,7 @@ bool path_judge_process(const struct path_builder *b, struct hop *hop)
 		const struct network_host *host = &network->hosts[i];
 		if (host->node != hop->node || !network_is_haproxy_down(host))
 			continue;
-		hop->fault = host->facts->haproxy == PROCESS_STOPPED ? FAULT_STOPPED
-								     : FAULT_NOT_RESPONDING;
+		hop->fault = network_process_fault(host);
 		return true;
 	}
 	return false;
