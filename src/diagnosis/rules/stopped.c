@@ -529,7 +529,8 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
 	if (unit != i && resource_facts_has_primary(ctx, unit)) {
 		grade_note(p, GRADE_SERVED);
-		p->said.place = p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
+		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
+		p->said.place = bundle_host(ctx->cluster, p->node);
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",

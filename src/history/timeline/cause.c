@@ -326,6 +326,9 @@ static bool cause_follows_failure(const struct finder *f, size_t trigger, size_t
 	const struct timeline_event *event = &f->events[at];
 	if (same_text(failure->resource, event->resource))
 		return true;
+	/* What runs in a guest is recovered with its connection. */
+	if (event->host != NULL && same_text(failure->resource, event->node))
+		return true;
 	for (size_t i = f->later[trigger];
 	     i != TIMELINE_NO_CAUSE && f->events[i].began_ms - event->at_ms <= PAUSE_MS;
 	     i = f->later[i]) {
@@ -597,6 +600,8 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		return cause;
 	case TIMELINE_NODE_LOST: return cause_find_loss(f, at);
 	case TIMELINE_NODE_LEFT:
+		if ((event->traits & TIMELINE_SUPPORT) != 0)
+			return cause_find_action(f, at);
 		return cause_find_before(f, at, KIND(PACEMAKER_STOPPED), event->node, FENCING_MS);
 	case TIMELINE_PACEMAKER_STARTED:
 	case TIMELINE_NODE_JOINED: return cause_find_absence(f, at);
