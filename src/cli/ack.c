@@ -92,8 +92,8 @@ static void print_ended(const struct check_match *match, const struct history *k
 	printf("the acknowledgement of ");
 	print_name(match->code, match->subject);
 	printf(" was removed");
-	for (size_t i = 0; i < known->ack_count; i++) {
-		const struct history_ack *ack = &known->acks[i];
+	for (size_t i = 0; i < known->acks.count; i++) {
+		const struct history_ack *ack = known->acks.items[i];
 		if (strcmp(ack->code, match->code) != 0 ||
 		    (ack->subject != NULL && match->subject != NULL))
 			continue;
@@ -189,8 +189,8 @@ static int ack_list(const char *cluster, struct arena *arena)
 	const int64_t now_ms = clock_wall_ms();
 	const char *path = state_path("acknowledged-", cluster, arena, &err);
 	bool ok = path != NULL && state_read(path, cluster, &known, &err);
-	for (size_t i = 0; known != NULL && i < known->ack_count; i++) {
-		const struct history_ack *ack = &known->acks[i];
+	for (size_t i = 0; known != NULL && i < known->acks.count; i++) {
+		const struct history_ack *ack = known->acks.items[i];
 		if (ack->until_ms <= now_ms)
 			continue;
 		active++;

@@ -298,7 +298,7 @@ void read_once_save_counts(const struct read_once *reading)
 	struct error err;
 	bool kept = false;
 	for (size_t i = 0; reading->counts != NULL && i < fleet_count(reading->fleet); i++)
-		kept = kept || fleet_history(reading->fleet, i)->instance_count > 0;
+		kept = kept || fleet_history(reading->fleet, i)->instances.count > 0;
 	int lock = kept ? state_lock(reading->counts, &err) : -1;
 	if (lock != -1)
 		read_once_save_histories(reading, reading->counts, true, &err);

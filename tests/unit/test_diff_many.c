@@ -86,7 +86,7 @@ static void slices_tell_the_same_events(void **state)
 		diff = diff_begin(before, now, &sliced);
 		for (int turn = 0; turn < dropped; turn++)
 			assert_true(diff_step(diff, 0));
-		diff_cancel(diff);
+		diff_end(diff);
 		event_list_done(&sliced);
 	}
 	cluster_free(before);

@@ -371,7 +371,7 @@ static void acknowledged_problems_say_by_whom_and_until_when(void **state)
 	assert_string_equal(history_ack(h, "node-standby", "ctl2", NOW)->by, "bob"); /* longer */
 	history_acknowledge(h, "node-standby", NULL, NOW, "bob", NOW); /* taken back */
 	assert_null(history_ack(h, "node-standby", "ctl1", NOW));
-	assert_int_equal(h->ack_count, 1);
+	assert_int_equal(h->acks.count, 1);
 	history_free(h);
 }
 
@@ -479,7 +479,7 @@ static void a_damaged_line_is_reported_and_the_rest_is_used(void **state)
 	assert_false(file_history_load(data, len, "two", &back, &err));
 	assert_int_equal(back->since.count, h->since.count - 1);
 	assert_int_equal(back->rows.count, h->rows.count);
-	assert_int_equal(back->ack_count, h->ack_count);
+	assert_int_equal(back->acks.count, h->acks.count);
 	history_free(back);
 	since[1] = 's';
 
@@ -520,7 +520,7 @@ static void lines_of_a_later_version_are_kept(void **state)
 	if (!file_history_load(text, strlen(text), "x", &back, &err))
 		fail_msg("%s", err.text);
 	assert_int_equal(back->judged_ms, 8);
-	assert_int_equal(back->ack_count, 1);
+	assert_int_equal(back->acks.count, 1);
 	size_t len;
 	char *data = saved(back, back, &len);
 	assert_non_null(strstr(data, "\nmood\tgood\t%41\n"));

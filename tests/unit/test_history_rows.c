@@ -158,7 +158,7 @@ static void an_observation_can_be_dropped(void **state)
 		struct observation *observation = history_observe_begin(h, first, NOW);
 		for (int turn = 0; turn < dropped; turn++)
 			assert_true(history_observe_step(observation, 0));
-		history_observe_cancel(observation);
+		history_observe_end(observation);
 		history_observe(h, second, NOW + 1000);
 		assert_int_equal(h->rows.count, 2 * MANY);
 		assert_int_equal(h->by_proxy[0]->state, HAP_STATE_DOWN);

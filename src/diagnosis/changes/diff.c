@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "diagnosis/changes/diff_common.h"
@@ -186,20 +187,13 @@ static void tell_bans(struct diff *d, const struct pacemaker *in, const struct p
 	map_done(&known);
 }
 
-static const struct pcmk_ticket *find_ticket(const struct pacemaker *in, const char *id)
-{
-	for (size_t i = 0; i < in->ticket_count; i++) {
-		if (strcmp(diff_name(in->tickets[i].id), id) == 0)
-			return &in->tickets[i];
-	}
-	return NULL;
-}
-
 static void tell_ticket(struct diff *d, const struct pcmk_ticket *now)
 {
-	const char *id = diff_name(now->id);
-	const struct pcmk_ticket *before = find_ticket(d->before->pacemaker, id);
-	if (now->status != NULL && (before == NULL || !same_or_none(before->status, now->status)))
+	const struct pacemaker *older = d->before->pacemaker;
+	const char *id = now->id;
+	const struct pcmk_ticket *before = FIND_BY(older->tickets, older->ticket_count, id, id);
+	if (id != NULL && now->status != NULL &&
+	    (before == NULL || !same_or_none(before->status, now->status)))
 		event_list_add(d->out, EVENT_CLUSTER,
 			       strcmp(now->status, "granted") == 0 ? SEVERITY_OK : SEVERITY_WARNING,
 			       id, "ticket %s %s", id, now->status);
@@ -222,11 +216,12 @@ static void diff_tickets(struct diff *d)
 	if (!diff_pacemaker(d) || diff_is_omitted(d, PCMK_OMITS_TICKETS))
 		return;
 	const struct pacemaker *before = d->before->pacemaker;
-	for (size_t i = 0; i < d->now->pacemaker->ticket_count; i++)
-		tell_ticket(d, &d->now->pacemaker->tickets[i]);
+	const struct pacemaker *now = d->now->pacemaker;
+	for (size_t i = 0; i < now->ticket_count; i++)
+		tell_ticket(d, &now->tickets[i]);
 	for (size_t i = 0; i < before->ticket_count; i++) {
-		const char *id = diff_name(before->tickets[i].id);
-		if (find_ticket(d->now->pacemaker, id) == NULL)
+		const char *id = before->tickets[i].id;
+		if (id != NULL && FIND_BY(now->tickets, now->ticket_count, id, id) == NULL)
 			event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, id,
 				       "ticket %s no longer exists", id);
 	}
@@ -353,7 +348,7 @@ bool diff_step(struct diff *d, int64_t budget_us)
 	return slices_run(&d->slices, ARRAY_SIZE(steps), take_step, d, budget_us);
 }
 
-void diff_cancel(struct diff *d)
+void diff_end(struct diff *d)
 {
 	map_done(&d->told);
 	map_done(&d->failures);
@@ -363,12 +358,6 @@ void diff_cancel(struct diff *d)
 	hap_finder_done(&d->rows);
 	arena_free(d->arena);
 	free(d);
-}
-
-void diff_end(struct diff *d)
-{
-	assert(d->slices.step == ARRAY_SIZE(steps));
-	diff_cancel(d);
 }
 
 /* For `holter diff`: the live console only reports who changed the configuration. */

@@ -25,11 +25,8 @@ struct diff *diff_begin(const struct cluster *before, const struct cluster *now,
 /* Works for about `budget_us` microseconds (at least a piece). True: more to do. */
 bool diff_step(struct diff *diff, int64_t budget_us);
 
-/* Ends one whose step said false. */
+/* Ends a comparison, or drops an unfinished one, whose events so far remain. */
 void diff_end(struct diff *diff);
-
-/* Drops one that is not wanted any more; the events that were told stay. */
-void diff_cancel(struct diff *diff);
 
 /* The whole at once, for who asks what is different between two documents. `configured` has their configurations, or is NULL where one of them
  * has none: an event is added for each setting that is another, and the status does not tell it again. */

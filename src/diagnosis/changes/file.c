@@ -230,8 +230,8 @@ static void file_save_findings(struct writing *w, const struct history *item)
 		file_put_number(w, since->seen_ms);
 		file_put_number(w, since->exact);
 	}
-	for (size_t i = 0; i < item->ack_count; i++) {
-		const struct history_ack *ack = &item->acks[i];
+	for (size_t i = 0; i < item->acks.count; i++) {
+		const struct history_ack *ack = item->acks.items[i];
 		file_begin_line(w, ack->subject == NULL ? "ack-all" : "ack");
 		file_put_text(w, ack->code);
 		file_put_text(w, text_or(ack->subject, ""));
@@ -255,8 +255,8 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 		for (size_t i = 0; i < rows->count; i++)
 			file_save_answers(&w, rows->items[i]);
 	}
-	for (size_t i = 0; i < history->instance_count; i++)
-		file_save_instance(&w, &history->instances[i]);
+	for (size_t i = 0; i < history->instances.count; i++)
+		file_save_instance(&w, history->instances.items[i]);
 	for (size_t i = 0; i < rows->count; i++)
 		file_save_served(&w, rows->items[i]);
 	for (size_t i = 0; i < rows->count; i++)

@@ -24,7 +24,7 @@
 /* An instance of HAProxy in the cluster that is observed. */
 struct seen_instance {
 	size_t first; /* the index of its first row in cluster.proxies */
-	size_t kept; /* index into history.instances */
+	struct history_instance *kept;
 	struct process_signs signs;
 	bool is_new; /* this reading was not observed before */
 	int64_t read_ms;
@@ -166,15 +166,13 @@ static bool history_is_row(const struct history_row *row, const char *instance,
 
 struct history_instance *history_instance_add(struct history *history, const char *name)
 {
-	struct history_instance *known =
-		FIND_BY(history->instances, history->instance_count, name, name);
-	if (known != NULL)
-		return known;
-	history->instances = xreallocarray(history->instances, history->instance_count + 1,
-					   sizeof(*history->instances));
-	struct history_instance *instance = &history->instances[history->instance_count++];
+	struct history_instance *instance = keyed_find(&history->instances, name);
+	if (instance != NULL)
+		return instance;
+	char *key = xstrdup(name);
+	instance = keyed_add(&history->instances, key, sizeof(*instance));
 	*instance = (struct history_instance){
-		.name = xstrdup(name),
+		.name = key,
 		.process = -1,
 		.pid = -1,
 		.uptime_s = -1,
@@ -374,11 +372,9 @@ static void history_rows_find(struct observation *o)
 		history_make_room(history, o->cluster->proxy_count);
 	for (size_t i; slices_next(&o->slices, o->cluster->proxy_count, &i);) {
 		const char *name = text_or(proxies[i].instance, "");
-		if (i == 0 || proxies[i].instance != proxies[i - 1].instance) {
-			const struct history_instance *kept = history_instance_add(history, name);
+		if (i == 0 || proxies[i].instance != proxies[i - 1].instance)
 			VEC_ADD(&o->instances, struct seen_instance, .first = i,
-				.kept = (size_t)(kept - history->instances));
-		}
+				.kept = history_instance_add(history, name));
 		struct seen_instance *seen = vec_last(&o->instances, sizeof(*seen));
 		struct history_row *row = history->by_proxy[i];
 		if (!history_is_row(row, name, proxies[i].row))
@@ -435,7 +431,7 @@ static void history_update_strain(struct history_instance *kept, const struct ha
  * state. */
 static void history_begin_instance(struct observation *o, struct seen_instance *seen)
 {
-	struct history_instance *kept = &o->history->instances[seen->kept];
+	struct history_instance *kept = seen->kept;
 	const struct snapshot_source *source = history_source(o->cluster->snapshot, kept->name);
 	const struct hap_info *info = source == NULL ? NULL : source->section->data.haproxy->info;
 	int64_t pid = info == NULL ? -1 : info->pid;
@@ -598,7 +594,7 @@ struct peer_group history_peers(const struct history *history, const struct clus
 
 const struct history_instance *history_instance(const struct history *history, const char *name)
 {
-	return FIND_BY(history->instances, history->instance_count, name, name);
+	return keyed_find(&history->instances, name);
 }
 
 size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t now_ms)
@@ -624,11 +620,11 @@ void history_free(struct history *history)
 		history_row_done(history->rows.items[i]);
 	keyed_done(&history->rows);
 	free(history->by_proxy);
-	for (size_t i = 0; i < history->instance_count; i++) {
-		free(history->instances[i].name);
-		free(history->instances[i].ended);
+	for (size_t i = 0; i < history->instances.count; i++) {
+		struct history_instance *instance = history->instances.items[i];
+		free(instance->ended);
 	}
-	free(history->instances);
+	keyed_done(&history->instances);
 	nodes_done(&history->nodes);
 	old_values_done(&history->old_values);
 	history_problems_done(history);
@@ -699,16 +695,17 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	nodes_set_clock(&history->nodes, by_ms);
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_shift_row(history->rows.items[i], by_ms);
-	for (size_t i = 0; i < history->instance_count; i++) {
-		history_shift(&history->instances[i].confirmed_ms, by_ms);
-		history_shift(&history->instances[i].reloaded_ms, by_ms);
-		history_shift(&history->instances[i].full.grown_ms, by_ms);
-		history_shift(&history->instances[i].unresolved.grown_ms, by_ms);
-		history_shift(&history->instances[i].memory.grown_ms, by_ms);
-		history_shift(&history->instances[i].busy.from_ms, by_ms);
-		history_shift(&history->instances[i].busy.to_ms, by_ms);
-		history_shift(&history->instances[i].apart.from_ms, by_ms);
-		history_shift(&history->instances[i].apart.to_ms, by_ms);
+	for (size_t i = 0; i < history->instances.count; i++) {
+		struct history_instance *instance = history->instances.items[i];
+		history_shift(&instance->confirmed_ms, by_ms);
+		history_shift(&instance->reloaded_ms, by_ms);
+		history_shift(&instance->full.grown_ms, by_ms);
+		history_shift(&instance->unresolved.grown_ms, by_ms);
+		history_shift(&instance->memory.grown_ms, by_ms);
+		history_shift(&instance->busy.from_ms, by_ms);
+		history_shift(&instance->busy.to_ms, by_ms);
+		history_shift(&instance->apart.from_ms, by_ms);
+		history_shift(&instance->apart.to_ms, by_ms);
 	}
 	for (size_t i = 0; i < history->since.count; i++) {
 		struct history_since *since = history->since.items[i];
@@ -740,16 +737,10 @@ bool history_observe_step(struct observation *o, int64_t budget_us)
 	return slices_run(&o->slices, ARRAY_SIZE(steps), history_run_step, o, budget_us);
 }
 
-void history_observe_cancel(struct observation *o)
+void history_observe_end(struct observation *o)
 {
 	vec_done(&o->instances);
 	free(o);
-}
-
-void history_observe_end(struct observation *o)
-{
-	assert(o->slices.step == ARRAY_SIZE(steps));
-	history_observe_cancel(o);
 }
 
 void history_observe(struct history *history, const struct cluster *cluster, int64_t now_ms)

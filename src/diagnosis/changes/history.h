@@ -145,16 +145,13 @@ struct history {
 	/* By the index in cluster.proxies of the cluster that was observed last. */
 	struct history_row **by_proxy;
 	size_t proxy_count;
-	struct history_instance *instances;
-	size_t instance_count;
+	struct keyed instances; /* struct history_instance */
 	struct history_nodes nodes;
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
 	struct keyed since; /* struct history_since */
-	struct history_ack *acks;
-	size_t ack_count;
-	struct map ack_keys;
+	struct keyed acks; /* struct history_ack */
 	struct keyed flaps; /* struct history_flap */
 	/* char *: lines from the file of a later version, which are written back unchanged */
 	struct vec kept;
@@ -180,11 +177,8 @@ struct observation *history_observe_begin(struct history *history, const struct 
 /* Works for about `budget_us` microseconds (at least a piece). True: more to do. */
 bool history_observe_step(struct observation *observation, int64_t budget_us);
 
-/* Ends an observation whose step returned false. */
+/* Ends an observation, or drops an unfinished one, whose results so far remain. */
 void history_observe_end(struct observation *observation);
-
-/* Drops an observation that is not needed any more. Its results so far remain. */
-void history_observe_cancel(struct observation *observation);
 
 void history_observe(struct history *history, const struct cluster *cluster, int64_t now_ms);
 
@@ -246,7 +240,7 @@ const struct history_ack *history_ack(const struct history *history, const char 
 				      const char *subject, int64_t now_ms);
 
 /* For loading saved history: adds a finding, or notes that it is still there; returns the row (`as` has its type and names)
- * or instance, added if missing. An instance is valid until the next call. */
+ * or instance, added if missing. */
 struct history_since *history_add_since(struct history *history, const char *code,
 					const char *subject, int64_t seen_ms, bool told);
 struct history_row *history_row_add(struct history *history, const char *instance,

@@ -12,7 +12,6 @@
 
 static void history_ack_done(struct history_ack *ack)
 {
-	free(ack->key);
 	free(ack->code);
 	free(ack->subject);
 	free(ack->by);
@@ -20,10 +19,9 @@ static void history_ack_done(struct history_ack *ack)
 
 void history_problems_done(struct history *history)
 {
-	for (size_t i = 0; i < history->ack_count; i++)
-		history_ack_done(&history->acks[i]);
-	free(history->acks);
-	map_done(&history->ack_keys);
+	for (size_t i = 0; i < history->acks.count; i++)
+		history_ack_done(history->acks.items[i]);
+	keyed_done(&history->acks);
 	keyed_done(&history->since);
 	keyed_done(&history->flaps);
 }
@@ -148,58 +146,41 @@ static struct history_ack *history_find_ack(const struct history *history, const
 					    const char *subject)
 {
 	char *key = history_ack_key(code, subject);
-	size_t known = map_get(&history->ack_keys, key);
+	struct history_ack *ack = keyed_find(&history->acks, key);
 	free(key);
-	return known == MAP_NONE ? NULL : &history->acks[known];
+	return ack;
 }
 
 void history_acknowledge(struct history *history, const char *code, const char *subject,
 			 int64_t until_ms, const char *by, int64_t now_ms)
 {
-	char *key = history_ack_key(code, subject);
-	size_t index = map_add_or_get(&history->ack_keys, key, history->ack_count);
-	if (index < history->ack_count) {
-		free(key);
-	} else {
-		/* The array doubles when its count is a power of two. */
-		if ((index & (index - 1)) == 0)
-			history->acks =
-				xreallocarray(history->acks, 2 * index + 1, sizeof(*history->acks));
-		history->acks[history->ack_count++] = (struct history_ack){
-			.key = key, .code = xstrdup(code), .subject = xstrdup(subject)
-		};
+	struct history_ack *ack = history_find_ack(history, code, subject);
+	if (ack == NULL) {
+		ack = keyed_add(&history->acks, history_ack_key(code, subject), sizeof(*ack));
+		ack->code = xstrdup(code);
+		ack->subject = xstrdup(subject);
 	}
-	struct history_ack *ack = &history->acks[index];
 	free(ack->by);
 	ack->by = xstrdup(by);
 	ack->until_ms = until_ms;
 	/* While a file is loaded, the time is unknown, and the file may have many acknowledgements. */
 	if (now_ms < 0)
 		return;
-	map_done(&history->ack_keys);
-	size_t kept = 0;
-	for (size_t i = 0; i < history->ack_count; i++) {
-		if (history->acks[i].until_ms <= now_ms) {
-			history_ack_done(&history->acks[i]);
+	for (size_t i = 0; i < history->acks.count; i++) {
+		ack = history->acks.items[i];
+		if (ack->until_ms > now_ms)
 			continue;
-		}
-		map_add(&history->ack_keys, history->acks[i].key, kept);
-		history->acks[kept++] = history->acks[i];
+		history_ack_done(ack);
+		keyed_drop(&history->acks, i);
 	}
-	history->ack_count = kept;
+	keyed_compact(&history->acks);
 }
 
 void history_swap_acks(struct history *a, struct history *b)
 {
-	struct history_ack *acks = a->acks;
-	struct map keys = a->ack_keys;
-	size_t count = a->ack_count;
+	const struct keyed acks = a->acks;
 	a->acks = b->acks;
-	a->ack_keys = b->ack_keys;
-	a->ack_count = b->ack_count;
 	b->acks = acks;
-	b->ack_keys = keys;
-	b->ack_count = count;
 }
 
 const struct history_ack *history_ack(const struct history *history, const char *code,

@@ -289,19 +289,13 @@ int64_t nodes_clock_offset_ms(const struct history_nodes *nodes, const char *nam
 /* Failures further apart than this are no loop. */
 #define FAILS_CALM_MS ((int64_t)180 * 1000)
 
-static struct history_fails *nodes_failing(const struct history_nodes *nodes, const char *resource,
-					   const char *node)
+struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,
+				  const char *node)
 {
 	char *key = keyed_join(resource, '@', node);
 	struct history_fails *fails = keyed_find(&nodes->fails, key);
 	free(key);
 	return fails;
-}
-
-const struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,
-					const char *node)
-{
-	return nodes_failing(nodes, resource, node);
 }
 
 struct history_fails *nodes_add_fails(struct history_nodes *nodes, const char *resource,
@@ -332,7 +326,7 @@ static void nodes_note_fails(struct history_nodes *nodes, const struct pcmk_hist
 			     const struct history_moment *moment)
 {
 	int64_t now_ms = moment->now_ms;
-	struct history_fails *fails = nodes_failing(nodes, h->resource, h->node);
+	struct history_fails *fails = nodes_fails(nodes, h->resource, h->node);
 	if (fails == NULL) {
 		fails = nodes_add_fails(nodes, h->resource, h->node);
 		/* A failure in the first status may be old; in a later one it is new. */

@@ -112,8 +112,8 @@ int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, 
 			   int64_t now_ms);
 
 /* The recent failures of a resource on a node, or NULL. */
-const struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,
-					const char *node);
+struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,
+				  const char *node);
 
 /* For loading saved history: returns the node, added if missing; adds a failing resource. */
 struct history_node *nodes_history_add(struct history_nodes *nodes, const char *name);

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
@@ -401,15 +402,6 @@ void old_values_recall(struct old_values *old_values, const struct cib *older,
 	});
 }
 
-static bool old_values_has_constraint(const struct old_value *f, const struct cib *cib)
-{
-	for (size_t i = 0; i < cib->constraint_count; i++) {
-		if (same_text(cib->constraints[i].id, f->name))
-			return true;
-	}
-	return false;
-}
-
 /* The pairs among which a setting is, or NULL. */
 static const struct cib_pairs *old_values_pairs(const struct old_value *f, const struct cib *cib)
 {
@@ -434,7 +426,8 @@ static const struct cib_pairs *old_values_pairs(const struct old_value *f, const
 bool old_values_is_in_effect(const struct old_value *old_value, const struct cib *cib)
 {
 	if (old_value->kind == OLD_VALUE_CONSTRAINT)
-		return old_values_has_constraint(old_value, cib) == (old_value->is != NULL);
+		return (FIND_BY(cib->constraints, cib->constraint_count, id, old_value->name) !=
+			NULL) == (old_value->is != NULL);
 	const struct cib_pairs *pairs = old_values_pairs(old_value, cib);
 	const struct cib_pair *pair = pairs == NULL ? NULL : cib_pair_find(pairs, old_value->name);
 	return pairs != NULL && old_values_is_open(pair) && old_values_is_setting(cib, old_value) &&

@@ -113,11 +113,11 @@ void scan_free(struct scan *scan)
 	if (scan->join != NULL)
 		join_cluster_cancel(scan->join);
 	if (scan->observation != NULL)
-		history_observe_cancel(scan->observation);
+		history_observe_end(scan->observation);
 	if (scan->context != NULL)
 		problems_cancel(scan->context);
 	if (scan->diff != NULL)
-		diff_cancel(scan->diff);
+		diff_end(scan->diff);
 	event_list_done(&scan->changes);
 	cluster_free(scan->joined);
 	cluster_free(scan->cluster);
