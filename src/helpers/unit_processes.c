@@ -22,12 +22,6 @@
 
 #define UNIT_ANCESTORS 32
 
-/* Programs that wrap a server, carry its log or name its Erlang node, and have no purpose without it. */
-#define UNIT_WRAPPERS \
-	"sh|bash|dash|ksh|su|runuser|sudo|(sd-pam)|tini|dumb-init|mysqld_safe|mariadbd-safe|" \
-	"logger|epmd|" \
-	"tee|cat|sleep|rotatelogs|cronolog|systemd-cat"
-
 struct unit_process {
 	int64_t pid;
 	int64_t parent;
@@ -138,7 +132,7 @@ static bool unit_processes_descends(const struct vec *all, const struct unit_pro
 
 static bool unit_processes_is_wrapper(const struct unit_process *process)
 {
-	return text_is_choice(UNIT_WRAPPERS, process->name);
+	return profile_is_wrapper(process->name);
 }
 
 /* Whether all processes but wrappers run the same program. */

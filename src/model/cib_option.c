@@ -374,7 +374,7 @@ static bool cib_option_is_duration(const char *value)
 }
 
 /* Returns what Pacemaker expects instead of this value; NULL if it is valid. */
-static const char *cib_option_expected(enum cib_option_type type, const char *value)
+static const char *cib_option_expected_form(enum cib_option_type type, const char *value)
 {
 	const char *magnitude = value + (value[0] == '+' || value[0] == '-');
 	switch (type) {
@@ -428,16 +428,25 @@ static const char *cib_option_join(const char *const *words, struct arena *arena
 	return arena_take(arena, &text);
 }
 
+const char *cib_option_expected(const struct cib_option *option, const char *value,
+				struct arena *arena)
+{
+	if (option->type != CIB_OPTION_CHOICE)
+		return cib_option_expected_form(option->type, value);
+	const char *const *choices = cib_option_split(option->choices, arena);
+	if (cib_option_is_listed(choices, value) ||
+	    cib_option_is_listed(cib_option_split(option->old_choices, arena), value))
+		return NULL;
+	return cib_option_join(choices, arena);
+}
+
 bool cib_option_check(const struct cib_option *option, const char *name, const char *value,
 		      struct error *err)
 {
 	struct arena *arena = arena_new();
-	const char *expected = cib_option_expected(option->type, value);
+	const char *expected = cib_option_expected(option, value, arena);
 	const char *const *choices = cib_option_split(
 		option->type == CIB_OPTION_BOOLEAN ? "true|false" : option->choices, arena);
-	if (option->type == CIB_OPTION_CHOICE && !cib_option_is_listed(choices, value) &&
-	    !cib_option_is_listed(cib_option_split(option->old_choices, arena), value))
-		expected = cib_option_join(choices, arena);
 	const char *nearest = text_nearest(value, choices);
 	if (expected != NULL && nearest != NULL)
 		error_set(err, "%s must be %s, not '%s'; did you mean %s?", name, expected, value,

@@ -86,6 +86,10 @@ const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t fe
 const char *const *cib_option_names(enum cib_option_scope scope, int32_t features,
 				    struct arena *arena);
 
+/* What Pacemaker expects instead of this value: "true or false"; NULL if it is valid. */
+const char *cib_option_expected(const struct cib_option *option, const char *value,
+				struct arena *arena);
+
 /* False with `err`, which calls the option `name`, if Pacemaker would ignore or misread the value. */
 bool cib_option_check(const struct cib_option *option, const char *name, const char *value,
 		      struct error *err);

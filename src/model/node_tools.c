@@ -19,7 +19,8 @@
 /* Only an OCF agent has a provider: the systemd unit of this name replicates nothing that Pacemaker knows of. */
 static bool node_tools_is_mariadb(const struct cib_resource *resource)
 {
-	return resource->provider != NULL && same_text(resource->type, "mariadb");
+	return resource->provider != NULL &&
+	       profile_type_has(resource->type, PROFILE_REPLICA_QUERY);
 }
 
 static bool node_tools_are_configured(const struct cib *cib)

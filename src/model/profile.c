@@ -41,6 +41,7 @@ static const struct profile profiles[] = {
 	  .agents = "galera|mariadb|mysql",
 	  .units = "mariadb|mysql|mysqld",
 	  .programs = "mariadbd|mysqld",
+	  .wrappers = "mariadbd-safe|mysqld_safe",
 	  .words = "galera|mariadb|mysql|mysqld|percona|pxc",
 	  .checker = "clustercheck",
 	  .ports = { 3306 } },
@@ -95,6 +96,7 @@ static const struct profile profiles[] = {
 	  .traits = STORE,
 	  .agents = "rabbitmq-cluster|rabbitmq-server-ha",
 	  .units = "rabbitmq-server",
+	  .wrappers = "epmd",
 	  .words = "rabbit|rabbitmq",
 	  .ports = { 5672, 15672 } },
 	{ .name = "Elasticsearch",
@@ -154,8 +156,12 @@ static const struct profile profiles[] = {
 	  .traits = PROFILE_STATELESS,
 	  .agents = "IPaddr|IPaddr2|IPsrcaddr|IPv6addr|Route|SendArp|azure-lb" },
 	{ .name = "a monitor",
-	  .traits = PROFILE_STATELESS,
-	  .agents = "ClusterMon|Delay|Dummy|HealthCPU|MailTo|SysInfo|ethmonitor|ping|pingd" },
+	  .traits = PROFILE_STATELESS | PROFILE_WATCHES,
+	  .agents = "ClusterMon|HealthCPU|MailTo|SysInfo|ethmonitor|ping|pingd" },
+	{ .name = "a disk monitor",
+	  .traits = PROFILE_WATCHES,
+	  .agents = "HealthIOWait|HealthSMART|diskd" },
+	{ .name = "a placeholder", .traits = PROFILE_STATELESS, .agents = "Delay|Dummy" },
 	{ .name = "HAProxy",
 	  .traits = PROFILE_STATELESS | PROFILE_BALANCER,
 	  .agents = "haproxy",
@@ -183,7 +189,10 @@ static const struct profile profiles[] = {
 	  .agents = "docker|podman|rkt" },
 	{ .name = "a program",
 	  .traits = PROFILE_CARRIER,
-	  .agents = "Dummy|Stateful|anything|remote" },
+	  .agents = "Dummy|Stateful|anything|remote",
+	  .wrappers = "sh|bash|dash|ksh|su|runuser|sudo|(sd-pam)|tini|dumb-init|logger|tee|cat|"
+		      "sleep|rotatelogs|cronolog|systemd-cat" },
+	{ .name = "MariaDB replication", .traits = PROFILE_REPLICA_QUERY, .agents = "mariadb" },
 	{ .name = "DLM", .traits = PROFILE_LOCK_MANAGER, .agents = "controld|dlm" },
 	{ .name = "a DLM client",
 	  .traits = PROFILE_NEEDS_LOCKS,
@@ -297,10 +306,19 @@ const struct profile *profile_with(enum profile_trait trait)
 	return NULL;
 }
 
-bool profile_type_has(const char *type, enum profile_trait trait)
+bool profile_is_wrapper(const char *program)
 {
 	PROFILE_FOREACH (p) {
-		if (profile_has(p, trait) && text_is_choice(p->agents, type))
+		if (text_is_choice(p->wrappers, program))
+			return true;
+	}
+	return false;
+}
+
+bool profile_type_has(const char *type, unsigned traits)
+{
+	PROFILE_FOREACH (p) {
+		if ((p->traits & traits) != 0 && text_is_choice(p->agents, type))
 			return true;
 	}
 	return false;

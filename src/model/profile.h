@@ -31,6 +31,8 @@ enum profile_trait {
 	PROFILE_OWN_TOOLS = 1 << 14, /* only a tool on each node shows its state */
 	PROFILE_STREAMS =
 		1 << 15, /* the listening process of a replica is connected to its primary */
+	PROFILE_WATCHES = 1 << 16, /* it only measures or notifies */
+	PROFILE_REPLICA_QUERY = 1 << 17, /* only SHOW SLAVE STATUS shows whether it replicates */
 };
 
 #define PROFILE_PORTS 8
@@ -55,6 +57,7 @@ struct profile {
 	const char *units; /* as packaged, without version, instance and ".service" */
 	const char *helpers; /* prefixes of further units whose programs its agents run */
 	const char *programs; /* as they name themselves in logs */
+	const char *wrappers; /* programs that have no purpose without it */
 	const char *words; /* that suggest it in a name chosen by an operator */
 	const char *checks; /* URIs of its health checks */
 	const char *checker; /* the usual unit behind a separate health check port */
@@ -87,8 +90,12 @@ const char *profile_child_of_unit(const char *unit);
 /* The first one with a trait. */
 const struct profile *profile_with(enum profile_trait trait);
 
-/* Whether the type of an agent, of any class, has a trait. Fast enough for each resource. */
-bool profile_type_has(const char *type, enum profile_trait trait);
+/* Whether the type of an agent, of any class, has one of these traits. Fast enough for each
+ * resource. */
+bool profile_type_has(const char *type, unsigned traits);
+
+/* Whether a program only wraps a server, or carries its log. */
+bool profile_is_wrapper(const char *program);
 
 /* These two only infer. */
 const struct profile *profile_of_port(int64_t port);

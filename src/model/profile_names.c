@@ -201,3 +201,15 @@ bool profile_names_has_haproxy(const char *name)
 	/* strcasestr() is slow, and few names have an x. */
 	return name != NULL && strpbrk(name, "xX") != NULL && strcasestr(name, "haproxy") != NULL;
 }
+
+bool profile_names_is_monitoring(const char *name)
+{
+	static const char *const words[] = { "exporter", "prometheus", "telegraf",  "zabbix-agent",
+					     "nrpe",     "collectd",   "filebeat",  "munin",
+					     "datadog",  "MailTo",     "ClusterMon" };
+	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(words); i++) {
+		if (strcasestr(name, words[i]) != NULL)
+			return true;
+	}
+	return false;
+}

@@ -50,3 +50,6 @@ bool profile_names_is_own_address(const char *attribute);
 
 /* Of an agent, unit, image or resource. NULL is fine. */
 bool profile_names_has_haproxy(const char *name);
+
+/* Whether a resource or its agent is named for a monitoring tool. NULL is fine. */
+bool profile_names_is_monitoring(const char *name);

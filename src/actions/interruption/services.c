@@ -8,12 +8,17 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile.h"
+#include <string.h>
 
-/* Agents that serve the cluster, not people. */
-static const char helpers[] =
-	"stonith:|ocf:pacemaker:ping|ocf:pacemaker:ClusterMon|ocf:pacemaker:SysInfo|"
-	"ocf:pacemaker:Health|ocf:pacemaker:controld|ocf:pacemaker:remote|ocf:heartbeat:clvm|"
-	"ocf:heartbeat:lvmlockd|ocf:heartbeat:ethmonitor|ocf:heartbeat:MailTo";
+/* Whether an agent serves the cluster, not people. */
+static bool service_is_for_cluster(const char *agent)
+{
+	if (text_has_prefix_of("stonith:|ocf:pacemaker:remote", agent))
+		return true;
+	return text_has_prefix(agent, "ocf:") &&
+	       profile_type_has(strrchr(agent, ':') + 1,
+				PROFILE_WATCHES | PROFILE_LOCK_MANAGER | PROFILE_NEEDS_LOCKS);
+}
 
 static void service_add_use(struct used_services *s, const struct pcmk_resource *leaf,
 			    uint32_t part, bool promoted, bool own)
@@ -120,7 +125,7 @@ static bool service_serves_people(const struct pacemaker *p, size_t unit)
 	for (size_t i = unit; i < end; i++) {
 		const struct pcmk_resource *r = &p->resources[i];
 		if (pcmk_is_leaf(r) && pcmk_is_running(r) &&
-		    !(r->agent != NULL && text_has_prefix_of(helpers, r->agent)))
+		    !(r->agent != NULL && service_is_for_cluster(r->agent)))
 			return true;
 	}
 	return false;

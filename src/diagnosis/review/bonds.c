@@ -13,15 +13,10 @@
 
 #define NO_EDGE UINT32_MAX
 
-void bonds_add_named(const struct review *review, const char *id, struct vec *resources)
-{
-	bond_add_named(review->cib, id, resources);
-}
-
 void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops)
 {
 	struct vec named = { 0 };
-	bonds_add_named(review, id, &named);
+	bond_add_named(review->cib, id, &named);
 	VEC_FOREACH (const uint32_t, resource, &named)
 		tops[review->tops[*resource]] = 1;
 	vec_done(&named);

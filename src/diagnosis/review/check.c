@@ -14,29 +14,19 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "diagnosis/review/agents.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
 
 /* The most names in a sentence. */
 #define NAMED_MOST 3
-
-static const char *PRINTF_LIKE(2, 0)
-	review_check_format(struct review *review, const char *fmt, va_list args)
-{
-	char text[512];
-	if (vsnprintf(text, sizeof(text), fmt, args) >= (int)sizeof(text))
-		text_trim_partial(text);
-	return arena_strdup(review->arena, text);
-}
+#define TEXT_SIZE  512
 
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
 {
 	struct finding *finding = vec_add(&review->findings, sizeof(*finding));
-	va_list args;
-	va_start(args, fmt);
-	finding->text = review_check_format(review, fmt, args);
-	va_end(args);
+	char text[TEXT_SIZE];
+	TEXT_FORMAT(text, fmt);
+	finding->text = arena_strdup(review->arena, text);
 	finding->code = review->check->code;
 	finding->severity = review->check->severity;
 	finding->effect = review->check->effect;
@@ -44,6 +34,15 @@ struct finding *review_add(struct review *review, const char *subject, const cha
 	finding->problem = review->check->problem;
 	finding->subject = text_or(subject, "");
 	return finding;
+}
+
+bool review_is_reported(const struct review *review, const char *code, const char *subject)
+{
+	VEC_FOREACH (const struct finding, finding, &review->findings) {
+		if (same_text(finding->code, code) && same_text(finding->subject, subject))
+			return true;
+	}
+	return false;
 }
 
 void review_report_refusals(struct review *review, enum review_program program)
@@ -63,11 +62,9 @@ void review_report_refusals(struct review *review, enum review_program program)
 
 const char *review_text(struct review *review, const char *fmt, ...)
 {
-	va_list args;
-	va_start(args, fmt);
-	const char *text = review_check_format(review, fmt, args);
-	va_end(args);
-	return text;
+	char text[TEXT_SIZE];
+	TEXT_FORMAT(text, fmt);
+	return arena_strdup(review->arena, text);
 }
 
 const char *review_names(struct review *review, const char *const *names, size_t count)
@@ -129,30 +126,20 @@ const char *review_nearest_name(const char *name, const char *const *known)
 	return near != NULL && review_check_same_digits(name, near) ? near : NULL;
 }
 
-bool review_is_agent(const struct cib_resource *resource, const char *agent)
+bool review_is_agent(const struct cib_resource *resource, const char *agents)
 {
 	const char *own = resource->agent;
-	if (own != NULL && text_has_prefix(own, "ocf:") && !text_has_prefix(agent, "ocf:"))
+	if (own != NULL && text_has_prefix(own, "ocf:") && !text_has_prefix(agents, "ocf:"))
 		own += strlen("ocf:");
-	return same_text(own, agent);
+	return text_is_choice(agents, own);
 }
 
-bool review_is_any_agent(const struct cib_resource *resource, const char *agents)
+const struct cib_resource *review_find_inside(const struct review *review, uint32_t resource,
+					      const char *agents)
 {
-	const char *own = text_or(resource->agent, "");
-	return text_is_choice(agents, text_has_prefix(own, "ocf:") ? own + strlen("ocf:") : own);
-}
-
-const struct review_agent *review_find_agent(const struct cib_resource *resource)
-{
-	static const struct review_agent agents[] = {
-#define X(name, limits) { name, limits },
-		REVIEW_AGENTS(X)
-#undef X
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(agents); i++) {
-		if (review_is_agent(resource, agents[i].name))
-			return &agents[i];
+	for (uint32_t i = resource; i < review->ends[resource]; i++) {
+		if (review_is_agent(review_resource(review, i), agents))
+			return review_resource(review, i);
 	}
 	return NULL;
 }

@@ -50,6 +50,7 @@ struct review {
 	struct vec accepted; /* struct finding: code, subject and the person who accepted it */
 	struct vec slow; /* struct slow_run: actions near their time limit */
 	struct map runs; /* runs that are noted, and actions to their index in `slow` */
+	struct map uneven; /* backends whose servers differ between the balancers */
 	struct slices slices; /* of review_step() */
 	bool upgrade; /* only checks for an upgrade run */
 	const struct review_check *check; /* the running one */
@@ -85,6 +86,8 @@ void review_report_refusals(struct review *review, enum review_program program);
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
 
+bool review_is_reported(const struct review *review, const char *code, const char *subject);
+
 /* The id of an element for a sentence. A CIB that no schema has checked may lack it. */
 static inline const char *review_id(const char *id)
 {
@@ -119,20 +122,13 @@ const char *review_option(const struct review *review, const char *name, const c
 /* The known name that `name` probably misspells, or NULL. Digits are never misspelt: node3 is not node2. `known` ends with NULL. */
 const char *review_nearest_name(const char *name, const char *const *known);
 
-/* Whether the agent of a resource is `agent`: "PROVIDER:TYPE" of OCF, or with another class ("stonith:fence_sbd"). */
-bool review_is_agent(const struct cib_resource *resource, const char *agent);
+/* Whether the agent of a resource is one of "a|b": each "PROVIDER:TYPE" of OCF, or with another
+ * class ("stonith:fence_sbd"). */
+bool review_is_agent(const struct cib_resource *resource, const char *agents);
 
-/* The same for one of "a|b|c". */
-bool review_is_any_agent(const struct cib_resource *resource, const char *agents);
-
-/* From the metadata of an agent. */
-struct review_agent {
-	const char *name; /* "heartbeat:IPaddr2" */
-	const char *limits; /* " start=60 stop=60 ": seconds */
-};
-
-/* NULL: the agent is not known. */
-const struct review_agent *review_find_agent(const struct cib_resource *resource);
+/* The first one with such an agent within a resource, or NULL. */
+const struct cib_resource *review_find_inside(const struct review *review, uint32_t resource,
+					      const char *agents);
 
 /* The clone or bundle around a resource, or NULL. */
 const struct cib_resource *review_find_clone(const struct review *review,
@@ -226,11 +222,8 @@ const char *mend_escape(struct review *review, const char *text);
 /* Expands all constraints of the CIB into the fields of struct review. */
 void bonds_find(struct review *review);
 
-/* Adds the index (uint32_t) of every resource that an id in a constraint names: the resource itself, those with this tag, or those made
- * from this template. */
-void bonds_add_named(const struct review *review, const char *id, struct vec *resources);
-
-/* Sets `tops`, by resource, to 1 for the outermost resources around those. */
+/* Sets `tops`, by resource, to 1 for the outermost resources around those that an id in a
+ * constraint names. */
 void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops);
 
 /* Whether orders lead from one resource to the other, directly or through others; members of one group count as ordered. True if the search

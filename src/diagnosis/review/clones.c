@@ -51,7 +51,7 @@ void check_notify_missing(struct review *review)
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		const struct cib_resource *around = review_find_clone(review, r);
-		if (!review_is_any_agent(r, agents) || !review_is_promotable(review, r) ||
+		if (!review_is_agent(r, agents) || !review_is_promotable(review, r) ||
 		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
 					 "notify")) ||
 		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
@@ -74,7 +74,7 @@ static bool clones_needs_promotion(const struct cib_resource *r)
 		"ovn:ovndb-servers";
 	if (review_is_agent(r, "heartbeat:pgsql"))
 		return text_is_choice("sync|async", cib_value(&r->parameters, "rep_mode"));
-	return review_is_any_agent(r, agents);
+	return review_is_agent(r, agents);
 }
 
 void clones_check_promotable(struct review *review)
@@ -123,12 +123,8 @@ void check_galera_one_promoted(struct review *review)
 /* The promotable DRBD in a resource, or NULL. */
 static const struct cib_resource *clones_find_drbd(const struct review *review, uint32_t resource)
 {
-	for (uint32_t i = resource; i < review->ends[resource]; i++) {
-		const struct cib_resource *r = review_resource(review, i);
-		if (review_is_agent(r, "linbit:drbd") && review_is_promotable(review, r))
-			return r;
-	}
-	return NULL;
+	const struct cib_resource *r = review_find_inside(review, resource, "linbit:drbd");
+	return r != NULL && review_is_promotable(review, r) ? r : NULL;
 }
 
 /* The file system, volume group or pool in a resource, or NULL. */
@@ -136,11 +132,7 @@ static const struct cib_resource *clones_find_mount(const struct review *review,
 {
 	static const char agents[] =
 		"heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|heartbeat:ZFS";
-	for (uint32_t i = resource; i < review->ends[resource]; i++) {
-		if (review_is_any_agent(review_resource(review, i), agents))
-			return review_resource(review, i);
-	}
-	return NULL;
+	return review_find_inside(review, resource, agents);
 }
 
 void check_order_before_promotion(struct review *review)
@@ -197,13 +189,10 @@ const struct cib_resource *clones_find_primary(const struct review *review, uint
 		"heartbeat:pgsqlms|heartbeat:pgsql|heartbeat:mysql|heartbeat:mariadb|"
 		"heartbeat:redis|heartbeat:db2|heartbeat:SAPHana|heartbeat:SAPHanaController|"
 		"suse:SAPHana|suse:SAPHanaController|mssql:ag";
-	for (uint32_t i = resource; i < review->ends[resource]; i++) {
-		const struct cib_resource *r = review_resource(review, i);
-		if (review_is_any_agent(r, agents) && review_is_promotable(review, r) &&
-		    review_is_promoted_once(review, r))
-			return r;
-	}
-	return NULL;
+	const struct cib_resource *r = review_find_inside(review, resource, agents);
+	if (r == NULL || !review_is_promotable(review, r))
+		return NULL;
+	return review_is_promoted_once(review, r) ? r : NULL;
 }
 
 static const struct cib_resource *clones_find_address(const struct review *review,

@@ -557,7 +557,7 @@ static void constraints_find_banned(struct review *review, size_t left)
 		const struct cib_constraint *c = &cib->constraints[i];
 		named.count = 0;
 		if (constraints_is_ban(c))
-			bonds_add_named(review, c->resource, &named);
+			bond_add_named(review->cib, c->resource, &named);
 		VEC_FOREACH (const uint32_t, resource, &named)
 			VEC_ADD(&bans, struct ban, *resource, c);
 	}

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/check.h"
@@ -152,11 +153,7 @@ const char *corosync_key_name(struct review *review, const char *name)
 
 const struct corosync_key *corosync_find_key(const char *name)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-		if (strcmp(keys[i].name, name) == 0)
-			return &keys[i];
-	}
-	return NULL;
+	return FIND_BY(keys, ARRAY_SIZE(keys), name, name);
 }
 
 const char *corosync_find_misplaced(const char *name)

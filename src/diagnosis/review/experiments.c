@@ -12,6 +12,7 @@
 #include "diagnosis/review/list.h"
 #include "model/cib_option.h"
 #include "model/names.h"
+#include "model/profile_names.h"
 
 /* `critical` came with Pacemaker 2.1.0. */
 #define HAS_CRITICAL CIB_FEATURES(3, 7, 0)
@@ -206,25 +207,16 @@ static void experiments_plan_return(struct review *review, const struct bond *bo
 /* Whether a resource only watches or reports, by its name or that of its agent. */
 static bool experiments_is_minor(const struct cib_resource *r)
 {
-	static const char *const words[] = { "exporter", "prometheus", "telegraf",  "zabbix-agent",
-					     "nrpe",     "collectd",   "filebeat",  "munin",
-					     "datadog",  "MailTo",     "ClusterMon" };
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (strcasestr(r->id, words[i]) != NULL ||
-		    strcasestr(text_or(r->type, ""), words[i]) != NULL)
-			return true;
-	}
-	return false;
+	return profile_names_is_monitoring(r->id) || profile_names_is_monitoring(r->type);
 }
 
 /* Whether a primary is of no use without a resource, and so is right to follow it. */
 static bool experiments_is_essential(const struct cib_resource *r)
 {
 	return cib_is_address_agent(r->agent) || cib_shares_address(r) ||
-	       review_is_any_agent(r,
-				   "heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|"
-				   "heartbeat:IPsrcaddr|heartbeat:Route|heartbeat:ethmonitor|"
-				   "pacemaker:ping|suse:SAPHanaTopology|heartbeat:SAPHanaTopology");
+	       review_is_agent(r, "heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|"
+				  "heartbeat:IPsrcaddr|heartbeat:Route|heartbeat:ethmonitor|"
+				  "pacemaker:ping|suse:SAPHanaTopology|heartbeat:SAPHanaTopology");
 }
 
 /* Fails each resource that is beside a primary. */
@@ -293,15 +285,6 @@ void experiments_observe(struct review *review, size_t i, const struct pacemaker
 {
 	((struct planned *)review->experiments.items)[i].after =
 		experiments_find_nodes(review, settled);
-}
-
-static bool experiments_is_reported(const struct review *review, const char *subject)
-{
-	VEC_FOREACH (const struct finding, finding, &review->findings) {
-		if (finding->code == review->check->code && same_text(finding->subject, subject))
-			return true;
-	}
-	return false;
 }
 
 /* The colocation of a resource with a clone, or NULL. */
@@ -391,7 +374,7 @@ static void experiments_judge_failure(struct review *review, const struct planne
 	const char *primary = review_resource(review, clone)->id;
 	const char *node = review->settled[clone];
 	if (node == NULL || same_text(planned->after[clone], node) ||
-	    experiments_is_reported(review, r->id))
+	    review_is_reported(review, review->check->code, r->id))
 		return;
 	struct finding *finding =
 		review_add(review, r->id, "a failure of %s demotes %s", r->id, primary);
@@ -423,22 +406,13 @@ void experiments_check_failure(struct review *review)
 	}
 }
 
-static bool experiments_has_sap(const struct review *review, uint32_t resource)
-{
-	for (uint32_t i = review->tops[resource]; i < review->ends[review->tops[resource]]; i++) {
-		if (review_is_agent(review_resource(review, i), "heartbeat:SAPInstance"))
-			return true;
-	}
-	return false;
-}
-
 void experiments_check_return(struct review *review)
 {
 	VEC_FOREACH (const struct planned, planned, &review->experiments) {
 		const struct bond *bond = planned->bond;
 		if (planned->kind != EXPERIMENT_RETURN || planned->after == NULL ||
 		    !same_text(planned->after[bond->first], planned->after[bond->then]) ||
-		    experiments_is_reported(review, bond->constraint->id))
+		    review_is_reported(review, review->check->code, bond->constraint->id))
 			continue;
 		const char *first = review_resource(review, bond->first)->id;
 		const char *lost = planned->experiment.lost;
@@ -453,7 +427,9 @@ void experiments_check_return(struct review *review)
 					      "keep the total stickiness and location scores of %s "
 					      "below %d, or make the score more negative",
 					      first, (int)-bond->score);
-		if (bond->score > APART_SCORE && !experiments_has_sap(review, bond->first))
+		if (bond->score > APART_SCORE &&
+		    review_find_inside(review, review->tops[bond->first],
+				       "heartbeat:SAPInstance") == NULL)
 			finding->severity = SEVERITY_INFO;
 	}
 }

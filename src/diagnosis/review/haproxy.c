@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "diagnosis/review/list.h"
+#include "model/names.h"
 
 /* The index after the last server of the backend that begins at `at`. */
 static size_t haproxy_servers_end(const struct cluster *cluster, size_t at)
@@ -104,6 +105,7 @@ void check_balancers_differ(struct review *review)
 		size_t backends = map_get(&counts, row->proxy);
 		if (backends == MAP_NONE || end - i >= backends)
 			continue;
+		map_add(&review->uneven, row->proxy, 0);
 		const char *subject = review_text(review, "%s/%s", row->proxy, row->name);
 		struct finding *finding = review_add(
 			review, subject, "server %s is missing on some load balancers", subject);
@@ -116,15 +118,6 @@ void check_balancers_differ(struct review *review)
 }
 
 /* After an edit of haproxy.cfg, a server-state-file restores the old port of a server, and a reload does not mend that. */
-
-/* The port after the last colon of an address; NULL if it is no number. A name, a variable or a socket cannot be compared. */
-static const char *haproxy_port(const char *address)
-{
-	const char *port = address == NULL ? NULL : strrchr(address, ':');
-	return port == NULL || port[1] == '\0' || port[1 + strspn(port + 1, "0123456789")] != '\0'
-		       ? NULL
-		       : port + 1;
-}
 
 /* The address in the line "server NAME ADDRESS …" of a proxy, or NULL. */
 static const char *haproxy_configured_address(struct review *review,
@@ -144,13 +137,14 @@ static void haproxy_compare_port(struct review *review, const struct machine *ma
 				 const struct haproxy_proxy *proxy, const struct hap_row *row)
 {
 	const char *wanted = haproxy_configured_address(review, proxy, row->name);
-	const char *port = haproxy_port(wanted);
-	const char *used = haproxy_port(row->texts[HAP_ADDR]);
-	if (port == NULL || used == NULL || strcmp(port, used) == 0)
+	const int port = names_address_port(strrchr(text_or(wanted, ""), ':'));
+	const int used = names_address_port(row->texts[HAP_ADDR]);
+	/* A name, a variable or a socket cannot be compared. */
+	if (port < 0 || used < 0 || port == used)
 		return;
 	struct finding *finding =
 		review_add(review, review_text(review, "%s/%s", row->proxy, row->name),
-			   "HAProxy is using port %s for server %s/%s, not %s", used, row->proxy,
+			   "HAProxy is using port %d for server %s/%s, not %d", used, row->proxy,
 			   row->name, port);
 	finding->evidence = review_text(review, "haproxy.cfg on %s: %s; HAProxy: %s",
 					review_machine_name(machine), wanted, row->texts[HAP_ADDR]);

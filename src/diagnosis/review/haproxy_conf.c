@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
+#include "model/profile_names.h"
 
 /* "frontend www", or "defaults". */
 static const char *haproxy_conf_title(struct review *review, const struct haproxy_proxy *proxy)
@@ -72,8 +73,7 @@ static bool haproxy_conf_runs_everywhere(const struct review *review, const stru
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		if (r->kind == CIB_PRIMITIVE && r->type != NULL &&
-		    strstr(r->type, "haproxy") != NULL)
+		if (r->kind == CIB_PRIMITIVE && profile_names_has_haproxy(r->type))
 			return review_find_clone(review, r) != NULL;
 	}
 	return text_is_among(machine->units, machine->unit_count, "haproxy");
@@ -218,21 +218,8 @@ static const char *haproxy_conf_first_words(struct review *review, const char *l
 	return review_text(review, "%.*s", (int)MIN(len, 100), line);
 }
 
-/* The backends that check_balancers_differ() has reported. */
-static struct map haproxy_conf_find_reported(struct review *review)
-{
-	struct map reported = { 0 };
-	VEC_FOREACH (const struct finding, finding, &review->findings) {
-		size_t len = strcspn(finding->subject, "/");
-		if (strcmp(finding->code, "balancers-differ") == 0)
-			map_add(&reported, arena_strndup(review->arena, finding->subject, len), 0);
-	}
-	return reported;
-}
-
 struct comparison {
 	const struct machine *machines[2];
-	const struct map *reported; /* names of proxies whose lines are not compared */
 	const char *first; /* title of the first section that differs, or NULL */
 	const char *evidence;
 	size_t count;
@@ -272,7 +259,7 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 		size_t owner;
 		const struct haproxy_proxy *const sides[] = { proxy, &other->haproxy.items[at] };
 		const char *line =
-			back || map_get(c->reported, proxy->name) != MAP_NONE
+			back || map_get(&review->uneven, proxy->name) != MAP_NONE
 				? NULL
 				: haproxy_conf_find_difference(review, sides, c->machines, &owner);
 		if (line != NULL)
@@ -288,10 +275,9 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 }
 
 static struct comparison haproxy_conf_compare(struct review *review, const struct machine *usual,
-					      const struct machine *other,
-					      const struct map *reported)
+					      const struct machine *other)
 {
-	struct comparison c = { .machines = { usual, other }, .reported = reported };
+	struct comparison c = { .machines = { usual, other } };
 	haproxy_conf_compare_proxies(review, &c, 0, false);
 	haproxy_conf_compare_proxies(review, &c, 1, true);
 	return c;
@@ -299,13 +285,13 @@ static struct comparison haproxy_conf_compare(struct review *review, const struc
 
 /* A machine whose file most others share, if there is one: the Boyer-Moore majority vote. */
 static size_t haproxy_conf_find_usual(struct review *review, const struct machine **machines,
-				      size_t count, const struct map *reported)
+				      size_t count)
 {
 	size_t usual = 0;
 	for (size_t i = 1, lead = 1; i < count; i++) {
 		if (lead == 0)
 			usual = i;
-		if (haproxy_conf_compare(review, machines[usual], machines[i], reported).count == 0)
+		if (haproxy_conf_compare(review, machines[usual], machines[i]).count == 0)
 			lead++;
 		else if (lead > 0)
 			lead--;
@@ -317,11 +303,10 @@ void check_haproxy_conf_differs(struct review *review)
 {
 	size_t count;
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
-	struct map reported = haproxy_conf_find_reported(review);
-	const size_t usual = haproxy_conf_find_usual(review, machines, count, &reported);
+	const size_t usual = haproxy_conf_find_usual(review, machines, count);
 	for (size_t i = 0; i < count; i++) {
 		const struct comparison c =
-			haproxy_conf_compare(review, machines[usual], machines[i], &reported);
+			haproxy_conf_compare(review, machines[usual], machines[i]);
 		/* Balancers without a common proxy have different tasks. */
 		if (i == usual || c.count == 0 || c.common == 0)
 			continue;
@@ -337,5 +322,4 @@ void check_haproxy_conf_differs(struct review *review)
 		finding->remedy =
 			"copy the correct haproxy.cfg to all load balancers, then reload them";
 	}
-	map_done(&reported);
 }

@@ -196,7 +196,7 @@ static int64_t machines_fencing_ms(const struct review *review)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		if (!text_is_choice("external/sbd|fence_sbd", r->type))
+		if (!profile_type_has(r->type, PROFILE_SBD))
 			continue;
 		int64_t ms = value_ms(cib_value(&r->parameters, "pcmk_reboot_timeout"), -1);
 		if (ms > 0)

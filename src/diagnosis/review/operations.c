@@ -13,9 +13,11 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "diagnosis/review/agents.h"
 #include "diagnosis/review/list.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
+#include "model/profile.h"
 
 #define MONITOR_EVERY_MS   10000
 #define MONITOR_TIMEOUT_MS 20000
@@ -164,21 +166,18 @@ void check_monitor_ignored(struct review *review)
 	}
 }
 
-/* Whether a resource only measures or notifies: it does no harm if it runs twice, or not at all. */
-static bool operations_is_auxiliary(const struct cib_resource *resource)
+/* What only measures or notifies does no harm if it runs twice, or not at all. */
+static bool operations_is_essential(const struct cib_resource *resource)
 {
-	return review_is_any_agent(
-		resource, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd|pacemaker:SysInfo|"
-			  "heartbeat:SysInfo|pacemaker:ClusterMon|heartbeat:ClusterMon|"
-			  "heartbeat:MailTo|heartbeat:diskd|pacemaker:HealthCPU|"
-			  "pacemaker:HealthSMART");
+	return operations_is_service(resource) &&
+	       !profile_type_has(resource->type, PROFILE_WATCHES);
 }
 
 static void operations_find_ignored(struct review *review, bool stops)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		if (!operations_is_service(r) || operations_is_auxiliary(r))
+		if (!operations_is_essential(r))
 			continue;
 		for (size_t n = 0; n < r->operation_count; n++) {
 			const struct cib_operation *op = &r->operations[n];
@@ -358,31 +357,36 @@ static bool operations_was_quick(const struct cluster *cluster, const struct cib
 	return false;
 }
 
-/* The limit that an agent advises for an operation; 0: none. */
-static int64_t operations_advised_ms(const struct review_agent *agent, const char *task)
+static const char *const tasks[] = { "start", "stop", "promote", "demote", "monitor" };
+
+/* The seconds that a resource's agent advises for each of `tasks`; NULL: it is not known. */
+static const int *operations_find_advice(const struct cib_resource *resource)
 {
-	char word[16];
-	int64_t seconds;
-	snprintf(word, sizeof(word), " %s=", task);
-	const char *at = strstr(agent->limits, word);
-	const char *digits = at == NULL ? "" : at + strlen(word);
-	return num_i64_bytes(digits, strcspn(digits, " "), 1, 86400, &seconds) ? seconds * 1000 : 0;
+	static const struct {
+		const char *name;
+		int seconds[ARRAY_SIZE(tasks)];
+	} agents[] = {
+#define X(name, ...) { name, { __VA_ARGS__ } },
+		REVIEW_AGENTS(X)
+#undef X
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(agents); i++) {
+		if (review_is_agent(resource, agents[i].name))
+			return agents[i].seconds;
+	}
+	return NULL;
 }
 
 void check_limit_below_advice(struct review *review)
 {
-	static const char *const tasks[] = { "start", "stop", "promote", "demote", "monitor" };
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		const struct review_agent *agent =
-			operations_is_service(r) && !operations_is_auxiliary(r)
-				? review_find_agent(r)
-				: NULL;
-		for (size_t t = 0; agent != NULL && t < ARRAY_SIZE(tasks); t++) {
+		const int *advice = operations_is_essential(r) ? operations_find_advice(r) : NULL;
+		for (size_t t = 0; advice != NULL && t < ARRAY_SIZE(tasks); t++) {
 			if (text_is_choice("promote|demote", tasks[t]) &&
 			    !review_is_promotable(review, r))
 				continue;
-			int64_t advice_ms = operations_advised_ms(agent, tasks[t]);
+			int64_t advice_ms = advice[t] * INT64_C(1000);
 			int64_t limit_ms = operations_least_limit_ms(review, r, tasks[t]);
 			if (limit_ms * 2 >= advice_ms ||
 			    operations_was_quick(review->cluster, r, tasks[t], limit_ms))

@@ -45,7 +45,7 @@ static const struct cib_resource *options_find_dlm(const struct review *review)
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		if (r->kind == CIB_PRIMITIVE &&
-		    review_is_any_agent(r, "pacemaker:controld|heartbeat:lvmlockd"))
+		    review_is_agent(r, "pacemaker:controld|heartbeat:lvmlockd"))
 			return r;
 	}
 	return NULL;
@@ -258,7 +258,7 @@ void check_ping_no_effect(struct review *review)
 	for (uint32_t i = 0; looked < PINGS_MOST && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		if (r->kind != CIB_PRIMITIVE ||
-		    !review_is_any_agent(r, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd"))
+		    !review_is_agent(r, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd"))
 			continue;
 		const char *name = text_or(cib_value(&r->parameters, "name"), "pingd");
 		looked++;

@@ -291,6 +291,7 @@ static void review_drop(struct review *review)
 	vec_done(&review->accepted);
 	vec_done(&review->slow);
 	map_done(&review->runs);
+	map_done(&review->uneven);
 	map_done(&review->node_names);
 	free(review);
 }

@@ -59,19 +59,6 @@ void check_nowhere_without_node(struct review *review)
 	}
 }
 
-/* Whether check_not_interleaved() has reported why a clone restarts. */
-static bool trials_is_reported(const struct review *review, const struct cib_resource *clone)
-{
-	if (clone == NULL)
-		return false;
-	VEC_FOREACH (const struct finding, finding, &review->findings) {
-		if (strcmp(finding->code, "not-interleaved") == 0 &&
-		    same_text(finding->subject, clone->id))
-			return true;
-	}
-	return false;
-}
-
 /* Reports the resources that restart, or those that move, when a node comes back. */
 static void trials_check_return(struct review *review, size_t first, enum review_outcome outcome)
 {
@@ -83,7 +70,7 @@ static void trials_check_return(struct review *review, size_t first, enum review
 	for (size_t i = first; i < review->trials.count && strcmp(trials[i].node, node) == 0; i++) {
 		const struct cib_resource *r = trials_find_resource(review, &trials[i]);
 		if (trials[i].outcome != outcome || r == NULL || cib_is_fencing(r) ||
-		    trials_is_reported(review, review_find_clone(review, r)) ||
+		    review_is_reported(review, "not-interleaved", cib_top(review->cib, r)->id) ||
 		    trials_find_location(review, r, false) != NULL)
 			continue;
 		reason = reason == NULL ? trials[i].reason : reason;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Invalid values of cluster options and meta attributes. Sources: lib/common/options.c of Pacemaker 3.0, and Pacemaker Explained on the
- * options of resources, groups and clones. */
+/* Invalid values of cluster options and meta attributes. */
 
 #include <string.h>
 
@@ -13,125 +12,67 @@
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
 
-/* The values that are allowed: one of these, or one of several words with "|" between them. */
-static const char truth[] = "true or false";
-static const char number[] = "a number";
-static const char duration[] = "a duration";
-
-struct known_value {
-	const char *name;
-	const char *must_be;
-};
-
-static const struct known_value options[] = {
-	{ "no-quorum-policy", "stop|freeze|ignore|demote|suicide|fence" },
-	{ "fencing-action", "reboot|off|poweroff" },
-	{ "placement-strategy", "default|utilization|minimal|balanced" },
-	{ "node-health-strategy", "none|migrate-on-red|only-green|progressive|custom" },
-	{ "symmetric-cluster", truth },
-	{ "maintenance-mode", truth },
-	{ "start-failure-is-fatal", truth },
-	{ "enable-startup-probes", truth },
-	{ "shutdown-lock", truth },
-	{ "fencing-enabled", truth },
-	{ "concurrent-fencing", truth },
-	{ "startup-fencing", truth },
-	{ "stop-all-resources", truth },
-	{ "enable-acl", truth },
-	{ "fencing-timeout", duration },
-	{ "priority-fencing-delay", duration },
-	{ "cluster-recheck-interval", duration },
-};
-
-static const struct known_value metas[] = {
-	{ "target-role", "started|stopped|promoted|unpromoted|master|slave" },
-	{ "multiple-active", "block|stop_only|stop_start|stop_unexpected" },
-	{ "requires", "nothing|quorum|fencing|unfencing" },
-	{ "migration-threshold", number },
-	{ "resource-stickiness", number },
-	{ "priority", number },
-	{ "clone-max", number },
-	{ "clone-node-max", number },
-	{ "promoted-max", number },
-	{ "master-max", number },
-	{ "failure-timeout", duration },
-	{ "is-managed", truth },
-	{ "maintenance", truth },
-	{ "notify", truth },
-	{ "interleave", truth },
-	{ "ordered", truth },
-	{ "globally-unique", truth },
-	{ "promotable", truth },
-	{ "allow-migrate", truth },
-};
-
-/* Pacemaker ignores the case of a value. */
-static bool values_is_valid(struct review *review, const struct known_value *known,
-			    const char *value)
+/* Returns the evidence that Pacemaker cannot read a value, or NULL. It reads more than holter would
+ * set: "60 s" as a duration, a count as a score, and a score by its color. */
+static const char *values_find_flaw(struct review *review, const struct cib_option *option,
+				    const char *value)
 {
-	int64_t any;
-	if (known->must_be == truth)
-		return value_tri(value) != TRI_UNKNOWN;
-	if (known->must_be == number)
-		return pcmk_infinity(value) != 0 || num_i64(value, INT32_MIN, INT32_MAX, &any);
-	if (known->must_be == duration)
-		return value_ms(value, -1) >= 0;
-	return text_is_choice(known->must_be, value_fold(value, review->arena));
+	struct cib_option read = *option;
+	if (read.type == CIB_OPTION_COUNT || read.type == CIB_OPTION_INTEGER)
+		read.type = CIB_OPTION_SCORE;
+	const bool is_duration =
+		read.type == CIB_OPTION_DURATION || read.type == CIB_OPTION_SIGNED_DURATION;
+	if (value == NULL || (is_duration && value_ms(value, -1) >= 0) ||
+	    (read.type == CIB_OPTION_SCORE && text_is_choice("red|yellow|green", value)))
+		return NULL;
+	const char *expected = cib_option_expected(&read, value, review->arena);
+	if (expected == NULL)
+		return NULL;
+	return review_text(review, "cib: %s=%s; expected %s", option->name, value, expected);
 }
 
-/* The truth value that was misspelt, as in "ture", or NULL. */
-static const char *values_correct(const struct known_value *known, const char *value)
+/* The value to set in place of an invalid one, such as "ture"; NULL: none. */
+static const char *values_correct(const struct cib_option *option, const char *value)
 {
 	static const char *const words[] = { "true", "false", NULL };
-	return known->must_be == truth ? review_nearest_name(value, words) : NULL;
-}
-
-/* "cib: no-quorum-policy=halt; it must be stop, freeze or ignore" */
-static const char *values_evidence(struct review *review, const struct known_value *known,
-				   const char *value)
-{
-	const char *choices = known->must_be;
-	const char *words = "";
-	for (size_t len; *choices != '\0'; choices += len + (choices[len] != '\0')) {
-		len = strcspn(choices, "|");
-		words = review_text(review, "%s%s%.*s", words,
-				    *words == '\0'         ? ""
-				    : choices[len] == '\0' ? " or "
-							   : ", ",
-				    (int)len, choices);
-	}
-	return review_text(review, "cib: %s=%s; expected %s", known->name, value, words);
+	if (strcmp(option->name, "migration-threshold") == 0)
+		return "3";
+	return option->type == CIB_OPTION_BOOLEAN ? review_nearest_name(value, words) : NULL;
 }
 
 /* Checks the values that a resource, a template or the resource defaults set themselves. */
 static void values_check_metas(struct review *review, const char *id, const struct cib_pairs *pairs)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(metas); i++) {
-		const struct cib_pair *pair = cib_pair_find(pairs, metas[i].name);
-		if (pair == NULL || pair->from != NULL || pair->masked ||
-		    values_is_valid(review, &metas[i], pair->value))
+	for (const struct cib_option *o = NULL;
+	     (o = cib_option_next(CIB_OPTION_META, 0, o)) != NULL;) {
+		const struct cib_pair *pair = cib_pair_find(pairs, o->name);
+		if (pair == NULL || pair->from != NULL || pair->masked)
 			continue;
-		const char *meant = strcmp(pair->name, "migration-threshold") == 0
-					    ? "3"
-					    : values_correct(&metas[i], pair->value);
+		const char *flaw = values_find_flaw(review, o, pair->value);
+		if (flaw == NULL)
+			continue;
 		struct finding *finding = review_add(review, id, "\"%s\" is not a valid %s for %s",
 						     pair->value, pair->name, id);
-		finding->evidence = values_evidence(review, &metas[i], pair->value);
-		finding->command = mend_meta(review, id, pair->name, meant);
+		finding->evidence = flaw;
+		finding->command =
+			mend_meta(review, id, pair->name, values_correct(o, pair->value));
 	}
 }
 
 void check_value_invalid(struct review *review)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(options); i++) {
-		const char *value = cib_option_value(review->cib, options[i].name);
-		if (value == NULL || values_is_valid(review, &options[i], value))
+	const int32_t features = cib_features(review->cib->feature_set);
+	for (const struct cib_option *o = NULL;
+	     (o = cib_option_next(CIB_OPTION_PROPERTY, features, o)) != NULL;) {
+		const char *value = cib_option_value(review->cib, o->name);
+		const char *flaw = values_find_flaw(review, o, value);
+		if (flaw == NULL)
 			continue;
-		const char *name = cib_option_name(review->cluster, options[i].name);
+		const char *name = cib_option_name(review->cluster, o->name);
 		struct finding *finding =
 			review_add(review, name, "\"%s\" is not a valid value for %s", value, name);
-		finding->evidence = values_evidence(review, &options[i], value);
-		finding->command = mend_option(review, name, values_correct(&options[i], value));
+		finding->evidence = flaw;
+		finding->command = mend_option(review, name, values_correct(o, value));
 	}
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
