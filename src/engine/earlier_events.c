@@ -94,9 +94,6 @@ static const char *earlier_events_cell(const struct row *row, enum events_wire_c
 /* Reads the change of a setting, which follows its event. */
 static void earlier_events_read_setting(struct rows *rows, const struct row *row)
 {
-	/* " (root, crmsh on node1)" */
-	const char *author = row->cells[EVENTS_WIRE_SOURCE];
-	author += strspn(author, " (");
 	struct old_value change = {
 		.kind = old_values_kind_find(row->cells[EVENTS_WIRE_CHANGED]),
 		.owner = earlier_events_cell(row, EVENTS_WIRE_RESOURCE, 0),
@@ -104,8 +101,7 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 		.name = row->cells[EVENTS_WIRE_SUBJECT],
 		.is = earlier_events_cell(row, EVENTS_WIRE_TEXT, 1),
 		.was = earlier_events_cell(row, EVENTS_WIRE_REASON, 1),
-		.by = author[0] == '\0' ? NULL
-					: arena_strndup(rows->arena, author, strcspn(author, ")")),
+		.by = earlier_events_cell(row, EVENTS_WIRE_SOURCE, 0),
 	};
 	if (rows->items.count == 0 || change.kind > OLD_VALUE_NODE_ATTRIBUTE)
 		return;
@@ -251,7 +247,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 		event,
 		&(struct statement){ .state = is_long ? "failed" : row->cells[EVENTS_WIRE_TEXT],
 				     .why = is_long ? why : row->cells[EVENTS_WIRE_REASON] });
-	event->word = kind == TIMELINE_KIND_COUNT ? NULL : change_kind_name(kind);
+	event->logged = kind;
 	event_set_place(event, row->cells[EVENTS_WIRE_NODE]);
 	event_set_changed(event, row->cells[EVENTS_WIRE_CHANGED]);
 	return event;

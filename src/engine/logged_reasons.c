@@ -91,7 +91,7 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 		reasons->newest_ms = now_ms;
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
-		if (!events_can_explain(p, NULL))
+		if (!events_can_explain(p, TIMELINE_KIND_COUNT))
 			continue;
 		int64_t begun_ms = history_since_ms(history, p->code, p->subject);
 		/* Only its source knows when a problem began that was there before the first reading. */

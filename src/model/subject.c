@@ -52,6 +52,13 @@ const char *subject_text(const struct subject *subject, char *out, size_t size)
 	return out;
 }
 
+const char *subject_of_link(const char *node, int id, struct arena *arena)
+{
+	if (node == NULL)
+		return arena_printf(arena, "link%d", id);
+	return arena_printf(arena, "%s/link%d", node, id);
+}
+
 bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name)
 {
 	return thing->kind == kind && name != NULL && same_text(thing->name, name);

@@ -88,6 +88,9 @@ struct things {
 	size_t cap;
 };
 
+/* The name of a THING_LINK. `node` may be NULL. */
+const char *subject_of_link(const char *node, int id, struct arena *arena);
+
 bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name);
 
 /* The id of the resource that a thing is, or whose application it is; else NULL. */

@@ -36,7 +36,7 @@ static const char table[] = HEADER
 	"2026-03-02T10:00:03.000Z,start,ok,mars,desk,desk,desk started on mars,log,c,a,50,a,,,,,\n"
 	"2026-03-02T10:05:00.000Z,configuration,info,,,cluster,x set,cib,d,,50,d,x set by "
 	"ada,standby@mars x,,,\n"
-	",setting,,,vip,nic,:eth7,\" (ada, pcs on mars)\",,,,,,parameter,,,:eth0\n"
+	",setting,,,vip,nic,:eth7,\"ada, pcs on mars\",,,,,,parameter,,,:eth0\n"
 	",setting,,,vip,ip,,,,,,,,parameter,,,:192.0.2.7\n"
 	"2026-03-02T09:30:00.000Z,covered,,,,,Pacemaker's history,,,,,,,,,,\n"
 	"2026-03-02T09:00:00.000Z,covered,,,,,mars,,,,,,,,,,\n"
@@ -68,10 +68,10 @@ static void test_a_story_is_listed_above_its_events(void **state)
 	assert_event(events, 3, "shop started on mars", EVENT_BELOW);
 	assert_event(events, 4, "desk started on mars", EVENT_BELOW);
 	assert_string_equal(events_newest(events, 3)->place, "mars");
-	assert_null(events_newest(events, 0)->word);
-	assert_string_equal(events_newest(events, 1)->word, "configuration");
+	assert_false(event_is_logged(events_newest(events, 0)));
+	assert_int_equal(events_newest(events, 1)->logged, TIMELINE_CONFIGURATION);
 	assert_string_equal(events_newest(events, 1)->changed, "standby@mars x");
-	assert_string_equal(events_newest(events, 2)->word, "node-lost");
+	assert_int_equal(events_newest(events, 2)->logged, TIMELINE_NODE_LOST);
 	assert_non_null(strstr(events_coverage(events, told, sizeof(told)),
 			       "from Pacemaker's history, mars; 1 source is missing"));
 	event_list_done(&past);

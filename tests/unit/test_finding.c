@@ -102,13 +102,13 @@ static void a_finding_has_its_cause_effects_and_next_step(UNUSED void **state)
 static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
 {
 	static const struct {
-		const char *word;
+		enum timeline_kind kind;
 		bool is_over;
 		bool is_why;
-	} rows[] = { { "node-lost", false, true },
-		     { "node-lost", false, true },
-		     { "node-lost", true, false },
-		     { "configuration", false, false } };
+	} rows[] = { { TIMELINE_NODE_LOST, false, true },
+		     { TIMELINE_NODE_LOST, false, true },
+		     { TIMELINE_NODE_LOST, true, false },
+		     { TIMELINE_CONFIGURATION, false, false } };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct built built = two_nodes();
 		struct arena *arena = arena_new();
@@ -119,7 +119,7 @@ static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
 						     "n1 was lost (its power failed)");
 		event->wall_ms = BUILDER_NOW_MS - 200000;
 		event->part = EVENT_STORY;
-		event->word = rows[i].word;
+		event->logged = rows[i].kind;
 		event_set_statement(event,
 				    &(struct statement){ .state = "n1 was lost (its power failed)",
 							 .why = "its power failed" });
@@ -165,7 +165,7 @@ static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 	struct event *event = event_list_add(&past, EVENT_RESOURCE, SEVERITY_WARNING, "vip",
 					     "start of vip failed on n1");
 	event->part = EVENT_BELOW;
-	event->word = "failure";
+	event->logged = TIMELINE_FAILURE;
 	event_set_statement(event, &(struct statement){ .state = "start of vip failed on n1",
 							.why = "error: no such file" });
 	events_add_past(events, &past, &cover);

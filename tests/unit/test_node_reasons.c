@@ -139,7 +139,7 @@ static void a_logged_reason_is_not_that_of_a_later_failure(void **state)
 	struct event *event = event_add_statement(
 		&past, EVENT_RESOURCE, SEVERITY_WARNING, "web",
 		&(struct statement){ .state = "failed", .why = "no status page" });
-	event->word = "failure";
+	event->logged = TIMELINE_FAILURE;
 	event->wall_ms = 100000;
 	event_set_place(event, "node1");
 	event_list_add(&past, EVENT_STARTED, SEVERITY_INFO, "web", "started")->wall_ms = 120000;

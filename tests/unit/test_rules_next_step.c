@@ -36,7 +36,7 @@ static void a_logged_reason_chooses_the_step(void **state)
 	failure->last_change.ms = NOW;
 	struct event *event = event_list_add(&past, EVENT_RESOURCE, SEVERITY_WARNING, "stamp",
 					     "start of stamp failed on node1");
-	event->word = "failure";
+	event->logged = TIMELINE_FAILURE;
 	event->wall_ms = NOW - 1000;
 	event_set_place(event, "node1");
 	event_set_statement(event, &(struct statement){ .state = "failed",

@@ -29,7 +29,7 @@ static const char *events_json_kind_name(const struct event *event)
 		[EVENT_CHANGE] = "cluster",
 	};
 	_Static_assert(ARRAY_SIZE(names) == EVENT_KIND_COUNT, "each kind has its name");
-	return event->word != NULL ? event->word : names[event->kind];
+	return event_is_logged(event) ? change_kind_name(event->logged) : names[event->kind];
 }
 
 static bool events_json_has_resource(enum event_kind kind)
@@ -40,7 +40,7 @@ static bool events_json_has_resource(enum event_kind kind)
 
 static const char *events_json_node(const struct event *event)
 {
-	if (event->word != NULL)
+	if (event_is_logged(event))
 		return event->place;
 	if (event->kind == EVENT_NODE || event->kind == EVENT_FENCING)
 		return event->subject;
@@ -50,7 +50,7 @@ static const char *events_json_node(const struct event *event)
 /* For events from `holter events`, the resource can also be a server of HAProxy, or the subject of a change. */
 static const char *events_json_resource(const struct event *event)
 {
-	bool is_named = event->word != NULL &&
+	bool is_named = event_is_logged(event) &&
 			(event->kind == EVENT_PROXY || (event->kind == EVENT_CLUSTER &&
 							strcmp(event->subject, event->place) != 0));
 	return is_named || events_json_has_resource(event->kind) ? event->subject : "";

@@ -12,7 +12,9 @@
 #include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
+#include "model/subject.h"
 
 static void diff_sources(struct diff *d)
 {
@@ -50,10 +52,11 @@ static void diff_dc(struct diff *d, const struct summary_change *change,
 	bool moved = before->dc_present != TRI_FALSE;
 	struct statement said = change_statement(TIMELINE_NEW_DC, diff_name(now->dc));
 	if (change->has_lost_dc) {
-		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_CRITICAL, "",
-			       "%s is no longer the DC; the cluster has no DC",
-			       diff_name(before->dc))
-			->change = true;
+		said = (struct statement){ .name = diff_name(before->dc),
+					   .verb = VERB_IS_NO_LONGER,
+					   .state = "the DC; the cluster has no DC" };
+		event_add_statement(d->out, EVENT_CLUSTER, SEVERITY_CRITICAL, "", &said)->change =
+			true;
 	} else if (change->has_new_dc) {
 		if (moved)
 			said.reason = arena_printf(d->arena, "previously %s", before->dc);
@@ -300,18 +303,17 @@ static void diff_corosync_add_link(void *user, const struct corosync *now,
 	bool up = link->connected == TRI_TRUE;
 	/* A node that is gone has no links: this is no news. */
 	bool gone = peer != NULL && peer->member == TRI_FALSE;
-	const char *subject = peer == NULL ? arena_printf(d->arena, "link%d", link->id)
-					   : arena_printf(d->arena, "%s/link%d",
-							  diff_corosync_name(d, peer), link->id);
-	const char *name = peer == NULL ? arena_printf(d->arena, "link %d", link->id)
-					: arena_printf(d->arena, "link %d to %s", link->id,
-						       diff_corosync_name(d, peer));
+	const char *to = peer == NULL ? NULL : diff_corosync_name(d, peer);
+	const char *name = to == NULL ? arena_printf(d->arena, "link %d", link->id)
+				      : arena_printf(d->arena, "link %d to %s", link->id, to);
+	const char *subject = subject_of_link(to, link->id, d->arena);
 	enum timeline_kind change = up ? TIMELINE_LINK_UP : TIMELINE_LINK_DOWN;
 	struct statement said = change_statement(change, name);
 	if (local != NULL)
 		said.reason =
 			arena_printf(d->arena, "reported by %s", diff_corosync_name(d, local));
 	struct event *event = event_list_change(d->out, change, subject, &said);
+	event_set_owner(event, strlen(text_or(to, "")));
 	if (gone && !up)
 		event->severity = SEVERITY_INFO;
 }

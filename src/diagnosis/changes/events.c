@@ -51,7 +51,8 @@ static struct event *event_add(struct event_list *list, enum event_kind kind,
 		list->items = xreallocarray(list->items, list->cap, sizeof(*list->items));
 	}
 	struct event *event = &list->items[list->count++];
-	*event = (struct event){ .kind = kind, .severity = severity };
+	*event =
+		(struct event){ .kind = kind, .severity = severity, .logged = TIMELINE_KIND_COUNT };
 	event_copy(event->subject, sizeof(event->subject), subject);
 	return event;
 }
@@ -264,6 +265,25 @@ struct event_incident event_incident(const struct event *event)
 	for (size_t i = 0; i < event->outage_count; i++)
 		incident.outages[i] = event_piece(event, i);
 	return incident;
+}
+
+bool event_concerns(const struct event *event, const char *name)
+{
+	char owner[EVENT_SUBJECT_SIZE];
+	const struct statement said = event_statement(event);
+	const char *const things[] = { event->subject,      event_owner(event, owner),
+				       event_member(event), event->place,
+				       said.name,           said.from,
+				       said.place };
+	for (size_t i = 0; i < ARRAY_SIZE(things); i++) {
+		if (same_text(things[i], name))
+			return true;
+	}
+	for (size_t i = 1; i <= event->instance_count; i++) {
+		if (same_text(event_piece(event, i), name))
+			return true;
+	}
+	return false;
 }
 
 /* Names one more instance in the text: "… (in lb1, lb2)". False if there is no room for it. */
@@ -545,25 +565,25 @@ const char *events_coverage(const struct events *events, char *text, size_t size
 	return text;
 }
 
-bool events_can_explain(const struct problem *problem, const char *word)
+bool events_can_explain(const struct problem *problem, enum timeline_kind kind)
 {
 	static const struct {
 		enum problem_code code;
-		const char *word;
+		enum timeline_kind kind;
 	} rows[] = {
-		{ PROBLEM_NODE_UNCLEAN, "node-lost" },
-		{ PROBLEM_NODE_OFFLINE, "node-lost" },
-		{ PROBLEM_SERVER_DOWN, "server-down" },
-		{ PROBLEM_BACKEND_DOWN, "backend-down" },
-		{ PROBLEM_FENCING_FAILED, "fencing-failed" },
-		{ PROBLEM_NODE_UNCLEAN, "fencing-failed" },
-		{ PROBLEM_NO_QUORUM, "quorum-lost" },
+		{ PROBLEM_NODE_UNCLEAN, TIMELINE_NODE_LOST },
+		{ PROBLEM_NODE_OFFLINE, TIMELINE_NODE_LOST },
+		{ PROBLEM_SERVER_DOWN, TIMELINE_SERVER_DOWN },
+		{ PROBLEM_BACKEND_DOWN, TIMELINE_BACKEND_DOWN },
+		{ PROBLEM_FENCING_FAILED, TIMELINE_FENCING_FAILED },
+		{ PROBLEM_NODE_UNCLEAN, TIMELINE_FENCING_FAILED },
+		{ PROBLEM_NO_QUORUM, TIMELINE_QUORUM_LOST },
 	};
+	const bool is_any = kind == TIMELINE_KIND_COUNT;
 	if (problem->lacks_reason)
-		return word == NULL || strcmp(word, "failure") == 0;
+		return is_any || kind == TIMELINE_FAILURE;
 	for (size_t i = 0; problem->said.reason == NULL && i < ARRAY_SIZE(rows); i++) {
-		if (problem->id == rows[i].code &&
-		    (word == NULL || strcmp(word, rows[i].word) == 0))
+		if (problem->id == rows[i].code && (is_any || kind == rows[i].kind))
 			return true;
 	}
 	return false;
@@ -572,8 +592,7 @@ bool events_can_explain(const struct problem *problem, const char *word)
 bool event_has_hit(const struct event *event)
 {
 	return event->outage_count > 0 ||
-	       (event->part != EVENT_BELOW &&
-		same_text(event->word, change_kind_name(TIMELINE_CLIENTS_FAILED)));
+	       (event->part != EVENT_BELOW && event->logged == TIMELINE_CLIENTS_FAILED);
 }
 
 bool event_may_have_hit(const struct event *event)

@@ -59,13 +59,14 @@ struct event {
 	bool is_failed_stop; /* likewise from logs */
 	enum event_kind kind;
 	enum event_part part;
-	const char *word; /* of an event from logs: its kind in holter-events/1; else NULL */
+	enum timeline_kind
+		logged; /* its kind in the logs; TIMELINE_KIND_COUNT: it is not from there */
 	bool is_incident; /* event_set_incident() was called */
 	bool is_switchover; /* it replaces the outage of its backend that it ends */
 	bool change; /* a change of state; too many of them are reported as flapping */
 	char subject[EVENT_SUBJECT_SIZE]; /* "ctl2", "nova_api/ctl2"; "" for the cluster */
-	/* If the subject is an instance or a server, the length of the resource or backend name that it
- * begins with; else 0. */
+	/* If the subject is an instance, a server or a link, the length of the resource, backend or
+	 * node name that it begins with; else 0. */
 	size_t owner_len;
 	char text[EVENT_TEXT_SIZE]; /* only for output */
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
@@ -90,8 +91,16 @@ struct event *event_set_owner(struct event *event, size_t len);
 /* That name, or else the whole subject. Returns `out`. */
 const char *event_owner(const struct event *event, char out[static EVENT_SUBJECT_SIZE]);
 
-/* The instance's node or the server's name; NULL if the subject is neither. */
+/* The rest: an instance's node, a server's name or "link0"; else NULL. */
 const char *event_member(const struct event *event);
+
+/* Whether an event is about the thing with this name or a part of it, or has happened there. */
+bool event_concerns(const struct event *event, const char *name);
+
+static inline bool event_is_logged(const struct event *event)
+{
+	return event->logged != TIMELINE_KIND_COUNT;
+}
 
 static inline bool event_is_of_proxy(const struct event *event)
 {
@@ -205,9 +214,9 @@ static inline size_t events_count(const struct events *events)
 /* The event at `index`, 0 being the newest. */
 const struct event *events_newest(const struct events *events, size_t index);
 
-/* Whether an event of this kind (`word`, as in struct event; NULL: any) from the nodes' logs can explain why a problem
+/* Whether an event of this kind (TIMELINE_KIND_COUNT: any) from the nodes' logs can explain why a problem
  * began. All other problems get their reason from the sources. */
-bool events_can_explain(const struct problem *problem, const char *word);
+bool events_can_explain(const struct problem *problem, enum timeline_kind kind);
 
 /* Adds the changes of settings from before the start: struct old_value, by time, with the events of that time. */
 void recalled_old_values(struct old_values *old_values, const struct event_list *past,

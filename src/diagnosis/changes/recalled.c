@@ -19,13 +19,12 @@ static bool recalled_is_failing(const struct event_list *past, const char *resou
 	const struct event *last = NULL;
 	for (size_t i = 0; i < past->count; i++) {
 		const struct event *event = &past->items[i];
-		if (event->word != NULL && event->wall_ms < at_ms &&
-		    (last == NULL || event->wall_ms >= last->wall_ms) &&
+		if (event->wall_ms < at_ms && (last == NULL || event->wall_ms >= last->wall_ms) &&
 		    strcmp(event->subject, resource) == 0 &&
-		    text_has_prefix_of("start|failure", event->word))
+		    (event->logged == TIMELINE_START || event->logged == TIMELINE_FAILURE))
 			last = event;
 	}
-	return last != NULL && strcmp(last->word, "failure") == 0;
+	return last != NULL && last->logged == TIMELINE_FAILURE;
 }
 
 void recalled_old_values(struct old_values *old_values, const struct event_list *past,
@@ -74,7 +73,7 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 						 event->wall_ms);
 			history->old_values.is_new = true;
 		}
-		if (!same_text(event->word, "failure") || why == NULL || why[0] == '\0')
+		if (event->logged != TIMELINE_FAILURE || why == NULL || why[0] == '\0')
 			continue;
 		if (history->reasons.count == RECALLED_REASONS_MOST) {
 			struct history_reason *oldest = history->reasons.items;

@@ -617,8 +617,7 @@ void rule_link_all_down(struct rule_context *ctx)
 static void quorum_add_link(struct rule_context *ctx, const struct coro_link *link, const char *to,
 			    size_t left)
 {
-	const char *subject = to == NULL ? arena_printf(ctx->arena, "link%d", link->id)
-					 : arena_printf(ctx->arena, "%s/link%d", to, link->id);
+	const char *subject = subject_of_link(to, link->id, ctx->arena);
 	struct problem *p = rules_add_about(
 		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = to });
 	if (p == NULL)
@@ -647,8 +646,7 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link *link)
 {
 	const char *name = quorum_here(ctx);
-	const char *subject =
-		arena_printf(ctx->arena, "%s/link%d", text_or(name, "here"), link->id);
+	const char *subject = subject_of_link(text_or(name, "here"), link->id, ctx->arena);
 	struct problem *p = rules_add_about(
 		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = name });
 	if (p == NULL)
@@ -665,7 +663,7 @@ static void quorum_add_own_link(struct rule_context *ctx, const struct coro_link
 static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const char *node,
 				     bool is_own, int64_t apart_ms)
 {
-	const char *subject = rules_text(ctx, "%s/link%d", node, id);
+	const char *subject = subject_of_link(node, id, ctx->arena);
 	struct problem *p = rules_add_about(
 		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = node });
 	if (p == NULL)

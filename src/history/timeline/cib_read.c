@@ -123,13 +123,16 @@ static bool cib_read_add_hash(struct known *known, uint64_t hash)
 	return true;
 }
 
+/* PCMK_EXEC_TIMEOUT, an op-status. */
+#define EXEC_TIMEOUT 2
+
 static const char *cib_read_reason(const struct cib_reader *r, const struct record_source *source,
 				   int32_t status)
 {
 	const char *reason = cib_read_attribute(r, source, SW_EXIT_REASON);
 	if (reason != NULL && reason[0] != '\0')
 		return reason;
-	return status == 2 ? "timed out" : NULL;
+	return status == EXEC_TIMEOUT ? "timed out" : NULL;
 }
 
 static const struct member *cib_read_find_node(const struct state *state, const char *name)
@@ -206,6 +209,7 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 		.by = r->node,
 		.resource = r->resource,
 		.reason = cib_read_reason(r, source, o->status),
+		.has_timed_out = o->status == EXEC_TIMEOUT,
 		.digest = cib_read_attribute(r, source, SW_OP_DIGEST),
 		.restart_digest = cib_read_attribute(r, source, SW_OP_RESTART_DIGEST),
 		.source = r->source,
@@ -376,7 +380,7 @@ static const char *cib_read_author(struct cib_reader *r)
 	long long count = cib_read_count_changes(r);
 	if (count < 2 || by[0] == '\0' || r->newer->at_ms - r->older->at_ms < TOGETHER_MS)
 		return by;
-	return arena_printf(r->said->arena, " (the last of %lld changes: %s", count, by + 2);
+	return arena_printf(r->said->arena, "the last of %lld changes: %s", count, by);
 }
 
 static void cib_read_add_change(struct cib_reader *r, const struct configured_change *change)

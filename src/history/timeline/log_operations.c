@@ -90,6 +90,7 @@ static void log_operations_add_reason(struct log_reader *r, struct reported_oper
 	else
 		operation->reason =
 			log_read_join(said, question.result, log_piece_of(answer.reason->text));
+	operation->has_timed_out = reported_is_timeout(operation->reason);
 	if (answer.first != NULL)
 		operation->first_error =
 			log_plain(answer.first->text, strlen(answer.first->text), said->intern);

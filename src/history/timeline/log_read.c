@@ -52,7 +52,7 @@ static void log_read_configuration(struct log_reader *r, struct log_piece text)
 	if (!log_changes_read(&r->changes, r->said, text, &by))
 		return;
 	struct reported_event *event = log_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
-	reported_set_change(r->said, event, change, arena_printf(r->said->arena, " (%s)", by), by);
+	reported_set_change(r->said, event, change, by, by);
 	event->subject = reported_text(r->said, r->changes.version);
 	event->vague = true;
 	*change = (struct configured_change){ .count = 0 };

@@ -103,7 +103,7 @@ static void merge_keep_own(struct arena *arena, struct group *group, const struc
 		return;
 	group->best.several = false;
 	group->best.text = same_text(own->tool, all->tool)
-				   ? arena_printf(arena, "%s%s", own->change, all->author)
+				   ? reported_with_author(arena, own->change, all->author)
 				   : own->text;
 	group->best.changed = own->changed;
 	group->best.by_drbd = own->by_drbd;

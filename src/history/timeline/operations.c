@@ -248,13 +248,6 @@ static bool operations_were_slow(const struct place *place, const struct reporte
 	return quick == NULL || quick->at_ms > o->ended_ms + LOAD_MS;
 }
 
-/* "Timed Out after 20s", "error (Resource agent did not complete within 20s)" */
-static bool operations_has_timed_out(const struct reported_operation *o)
-{
-	return o->reason != NULL && (strncasecmp(o->reason, "timed out", 9) == 0 ||
-				     strstr(o->reason, "did not complete within") != NULL);
-}
-
 /* What Pacemaker or an agent adds to a result: "(no answer on port 9000)" of "error (no answer on port 9000)". NULL: nothing. */
 static const char *operations_exit_reason(const char *result)
 {
@@ -299,7 +292,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	bool begins = o->task == OPERATION_START || o->task == OPERATION_PROMOTE ||
 		      o->task == OPERATION_RELOAD || o->task == OPERATION_MIGRATE_FROM;
 	enum timeline_kind kind = begins ? TIMELINE_START : TIMELINE_FAILURE;
-	bool late = operations_has_timed_out(o);
+	bool late = o->has_timed_out;
 	const struct clue_question question = {
 		.kind = not_running ? TIMELINE_STOP : kind,
 		.node = o->node,

@@ -69,6 +69,7 @@ static void operations_complete(struct reported_operation *to,
 		to->restart_digest = from->restart_digest;
 	}
 	to->decision = text_or(to->decision, from->decision);
+	to->has_timed_out = to->has_timed_out || from->has_timed_out;
 	to->logged = to->logged || from->logged;
 	if (from->expected != RESULT_OK)
 		to->expected = from->expected;

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -195,8 +196,19 @@ const char *reported_author(struct reported *said, const char *user, const char 
 {
 	if (user == NULL)
 		return "";
-	return arena_printf(said->arena, " (%s%s%s%s%s)", user, client == NULL ? "" : ", ",
+	return arena_printf(said->arena, "%s%s%s%s%s", user, client == NULL ? "" : ", ",
 			    text_or(client, ""), origin == NULL ? "" : " on ", text_or(origin, ""));
+}
+
+const char *reported_with_author(struct arena *arena, const char *change, const char *author)
+{
+	return author[0] == '\0' ? change : arena_printf(arena, "%s (%s)", change, author);
+}
+
+bool reported_is_timeout(const char *result)
+{
+	return result != NULL && (strncasecmp(result, "Timed Out", strlen("Timed Out")) == 0 ||
+				  strstr(result, "did not complete within") != NULL);
 }
 
 /* Returns NULL for "". */
@@ -212,7 +224,7 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 	event->change = text_or(reported_keep(said, change->text), "configuration changed");
 	event->author = author;
 	event->tool = tool;
-	event->text = arena_printf(said->arena, "%s%s", event->change, author);
+	event->text = reported_with_author(said->arena, event->change, author);
 	event->resource = reported_keep(said, change->resource);
 	event->changed = reported_keep(said, change->names);
 	event->settings = change->settings[0] == '\0'

@@ -68,6 +68,7 @@ struct reported_operation {
 	const char *digest; /* of its parameters, or NULL */
 	const char *restart_digest; /* of those that a reload cannot change */
 	const char *decision; /* transition and controller, or NULL */
+	bool has_timed_out;
 	bool initiated; /* the request is the DC's, which the node then passes to its executor */
 	bool logged; /* from a log, which would have the operations before it, too */
 	uint32_t source; /* of the document */
@@ -93,7 +94,7 @@ struct reported_event {
 	/* CONFIGURATION: the author and CONFIGURED_END, then as in struct configured_change; or NULL */
 	const char *settings;
 	const char *change; /* CONFIGURATION: `text` without its author … */
-	const char *author; /* … and this: " (root, crmsh on node1)" */
+	const char *author; /* … and this: "root, crmsh on node1" */
 	const char *tool; /* "crmsh on node1", or NULL */
 	enum configured_watch watch; /* CONFIGURATION: of node, resource or all */
 	bool by_drbd; /* CONFIGURATION: as in struct configured_change */
@@ -185,9 +186,16 @@ void reported_learn_privates(struct reported *said, const char *names);
 /* Marks the value as a secret if any agent calls this parameter of a resource private. */
 void reported_hide_private(const struct reported *said, struct configured_item *item);
 
-/* " (root, crmsh on node1)": who changed the configuration, with which tool and where; "" if unknown. */
+/* "root, crmsh on node1": who changed the configuration, with which tool and where; "" if unknown. */
 const char *reported_author(struct reported *said, const char *user, const char *client,
 			    const char *origin);
+
+/* "CHANGE (AUTHOR)" */
+const char *reported_with_author(struct arena *arena, const char *change, const char *author);
+
+/* Whether a result in Pacemaker's words, or NULL, is a timeout: "Timed Out after 20s", "error
+ * (Resource agent did not complete within 20s)". */
+bool reported_is_timeout(const char *result);
 
 /* Notes a change of the configuration. `author`: as from reported_author(); `tool`: "crmsh on node1", or NULL. */
 void reported_set_change(struct reported *said, struct reported_event *event,

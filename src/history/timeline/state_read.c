@@ -129,6 +129,7 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 		.node = reported_text(r->said, node),
 		.resource = reported_text(r->said, resource),
 		.reason = reported_text(r->said, reason),
+		.has_timed_out = reported_is_timeout(reason),
 		.source = r->source,
 	};
 	operation.by = operation.node;
@@ -236,7 +237,8 @@ static void state_read_add_configuration(struct state_reader *r,
 	state_read_describe_change(r, event, &r->options);
 	event->own = r->options.count == 0 && !change->is_by_user;
 	/* Unique for each change: an option that is set and reset within seconds makes two events. */
-	event->subject = is_changed ? arena_printf(r->said->arena, "%s%s", written, r->by)
+	event->subject = is_changed ? reported_with_author(r->said->arena,
+							   reported_text(r->said, written), r->by)
 				    : arena_printf(r->said->arena, "%s %s", event->text,
 						   text_or(written, ""));
 	state_read_date_change(r, event, before, now);

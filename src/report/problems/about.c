@@ -215,13 +215,14 @@ static bool about_add_event_proxy(const struct world_cluster *wc, const struct e
 static bool about_add_event(const struct world_cluster *wc, const struct event *event,
 			    struct vec *out)
 {
+	char node[EVENT_SUBJECT_SIZE];
 	if (event->subject[0] == '\0')
 		return about_add_named(wc, THING_CLUSTER, NULL, out);
 	switch (event->kind) {
 	case EVENT_SOURCE: return false;
 	case EVENT_NODE:
 	case EVENT_FENCING:
-	case EVENT_LINK: return about_add_named(wc, THING_NODE, event->subject, out);
+	case EVENT_LINK: return about_add_named(wc, THING_NODE, event_owner(event, node), out);
 	case EVENT_RESOURCE:
 	case EVENT_STARTED:
 	case EVENT_STOPPED:

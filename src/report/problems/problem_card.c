@@ -71,7 +71,7 @@ static const struct event *problem_card_find_begin(const struct world_cluster *w
 			continue;
 		if (event->severity == SEVERITY_OK && event->wall_ms > well_ms)
 			well_ms = event->wall_ms;
-		if (event->word != NULL && events_can_explain(problem, event->word) &&
+		if (event_is_logged(event) && events_can_explain(problem, event->logged) &&
 		    event_statement(event).why != NULL &&
 		    problem_card_is_current(wc, event, problem) &&
 		    (begin == NULL || event->wall_ms > begin->wall_ms))
@@ -84,7 +84,7 @@ static const struct event *problem_card_find_begin(const struct world_cluster *w
 static const char *problem_card_why(const struct world_cluster *wc, const struct problem *problem,
 				    struct arena *arena)
 {
-	if (!events_can_explain(problem, NULL))
+	if (!events_can_explain(problem, TIMELINE_KIND_COUNT))
 		return NULL;
 	const struct event *begin = problem_card_find_begin(wc, wc->events, problem, NULL);
 	begin = problem_card_find_begin(wc, wc->logged, problem, begin);
