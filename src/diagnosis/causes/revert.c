@@ -7,7 +7,6 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "model/cluster.h"
 
 /* Whether any instance of a resource is running, and would restart with other parameters. */

@@ -3,8 +3,6 @@
 
 /* Failed actions: new ones, and those that were cleaned up. */
 
-#include <string.h>
-
 #include "base/same.h"
 #include "diagnosis/changes/diff_common.h"
 

@@ -5,14 +5,12 @@
 
 #include "diagnosis/changes/history.h"
 
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/slices.h"

@@ -8,7 +8,6 @@
 
 #include "base/mem.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"

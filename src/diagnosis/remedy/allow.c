@@ -5,7 +5,6 @@
 
 #include "base/clock.h"
 #include "base/find_text.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/network/network.h"

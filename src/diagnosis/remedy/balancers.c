@@ -3,9 +3,6 @@
 
 /* Remedies for HAProxy's process and configuration, for keepalived, and for the VIPs in front of them. */
 
-#include <string.h>
-
-#include "base/arena.h"
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/same.h"
@@ -16,7 +13,6 @@
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
-#include "model/tri.h"
 
 #define KEEPALIVED_CONF "/etc/keepalived/keepalived.conf"
 

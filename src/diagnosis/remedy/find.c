@@ -3,8 +3,6 @@
 
 #include "diagnosis/remedy/find.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"

@@ -3,8 +3,6 @@
 
 /* Remedies for nodes, quorum, corosync links and fencing. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"

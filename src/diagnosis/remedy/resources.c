@@ -3,7 +3,6 @@
 
 /* Remedies for Pacemaker's resources, databases and file systems. */
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"

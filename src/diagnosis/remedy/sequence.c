@@ -6,7 +6,6 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/hash.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/cluster.h"

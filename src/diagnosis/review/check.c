@@ -10,7 +10,6 @@
 #include <strings.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"

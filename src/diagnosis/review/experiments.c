@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/list.h"

@@ -11,7 +11,6 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/text.h"
-#include "base/vec.h"
 #include "diagnosis/review/list.h"
 #include "model/profile_names.h"
 

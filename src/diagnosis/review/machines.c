@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/find_text.h"
 #include "base/map.h"
 #include "base/shell.h"

@@ -3,13 +3,11 @@
 
 /* Problems of operations: monitors that see nothing, failures that are ignored, actions that came near their time limit. */
 
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/same.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
 #include "model/names.h"

@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-#include "base/attr.h"
-#include "base/num.h"
 #include "base/text.h"
 #include "diagnosis/review/list.h"
 #include "model/cib_option.h"
