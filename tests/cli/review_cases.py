@@ -385,6 +385,7 @@ MISTAKES = [
     mistake("parameter-misplaced", "shop-address", '<nvpair id="shop-address-p1"',
             '<nvpair id="x" name="resource-stickiness" value="9"/><nvpair id="shop-address-p1"'),
     mistake("value-invalid", "no-quorum-policy", OPTIONS, option("no-quorum-policy", "halt")),
+    mistake("value-invalid", "dc-deadtime", OPTIONS, option("dc-deadtime", "long")),
     mistake("value-invalid", "shop-database", 'name="migration-threshold" value="3"', 'name="migration-threshold" value="three"'),
     mistake("value-invalid", "cache-clone", 'id="cache-clone-m1" name="interleave" value="true"', 'id="cache-clone-m1" name="interleave" value="ture"'),
     mistake("together-without-order", "new", "<resources>", resource("systemd::orders"),

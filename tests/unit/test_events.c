@@ -275,6 +275,29 @@ static void the_ring_keeps_the_last_and_cuts_long_words(void **state)
 	events_free(events);
 }
 
+static void an_event_concerns_its_things_and_not_its_words(UNUSED void **state)
+{
+	struct event_list list = { 0 };
+	const struct statement said = { .name = "web",
+					.state = "moved",
+					.from = "n1",
+					.place = "n2",
+					.reason = "no database" };
+	const struct event *event =
+		event_add_statement(&list, EVENT_STARTED, SEVERITY_INFO, "web", &said);
+	assert_true(event_concerns(event, "web"));
+	assert_true(event_concerns(event, "n1"));
+	assert_true(event_concerns(event, "n2"));
+	assert_false(event_concerns(event, "moved"));
+	assert_false(event_concerns(event, "database"));
+
+	event = event_set_owner(
+		event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/n3", "it is up"), 3);
+	assert_true(event_concerns(event, "api"));
+	assert_true(event_concerns(event, "n3"));
+	event_list_done(&list);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -282,6 +305,7 @@ int main(void)
 		cmocka_unit_test(an_outage_begins_with_the_loss_of_the_node),
 		cmocka_unit_test(an_outage_does_not_end_with_the_return_of_the_node),
 		cmocka_unit_test(a_cleanup_is_no_restart),
+		cmocka_unit_test(an_event_concerns_its_things_and_not_its_words),
 		cmocka_unit_test(what_three_balancers_say_is_said_once),
 		cmocka_unit_test(an_incident_keeps_its_parts_however_long_they_are),
 		cmocka_unit_test(flapping_is_news_once_and_ends_with_calm),
