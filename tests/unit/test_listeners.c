@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "collectors/collector.h"
+#include "diagnosis/causes/causes.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "helpers/output_read.h"
@@ -26,8 +27,10 @@
 #include "model/world.h"
 #include "report/tables/facts.h"
 #include "report/tables/tile.h"
+#include "support/judge.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 #define N1 "host\tn1\tunknown\tunknown\t\t\naddress\t192.0.2.1\n"
@@ -680,6 +683,25 @@ static void a_read_only_database_is_not_shown_as_ok(void **state)
 	}
 }
 
+static void the_node_of_a_probed_vip_is_examined(void **state)
+{
+	struct arena *arena = arena_new();
+	struct inquiry inquiry;
+	struct snapshot *snapshot = replication_new((struct replication){ 0 });
+	remedies_add_network(snapshot, NETWORK_PROBES, PROBE("192.0.2.5", "timed out"));
+	remedies_add_units(
+		snapshot, "n1",
+		"service 192.0.2.5:5432\nfound listens\npacemaker yes\nfault space /srv\n");
+	struct judged judged = judge_snapshot(snapshot);
+	const struct problem *p =
+		assert_judged(&judged, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, "/srv is full");
+	assert_steps(p, "free-space");
+	assert_true(causes_find_inquiry(judged.cluster, p, arena, &inquiry));
+	assert_string_equal(inquiry.question, "192.0.2.5:5432 ago=10");
+	judged_done(&judged);
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -708,6 +730,7 @@ int main(void)
 		cmocka_unit_test(one_slow_reading_of_pacemaker_is_no_problem),
 		cmocka_unit_test(a_read_only_database_is_no_proof_of_downtime_of_its_callers),
 		cmocka_unit_test(a_read_only_database_is_not_shown_as_ok),
+		cmocka_unit_test(the_node_of_a_probed_vip_is_examined),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/hash.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/role_change.h"
@@ -162,7 +163,8 @@ static struct judged judge_disguised(const struct site *site, unsigned seed, siz
 	return judge_snapshot(snapshot);
 }
 
-static void assert_disguised(const struct site *site, unsigned seed)
+/* Returns a digest of the problems, without their names and order. */
+static uint64_t assert_disguised(const struct site *site, unsigned seed)
 {
 	struct arena *arena = arena_new();
 	size_t positions[2];
@@ -184,15 +186,27 @@ static void assert_disguised(const struct site *site, unsigned seed)
 		assert_mentions(worst->text, "nothing is listening on 192.0.2.11:");
 	if (worst->severity != site->expected)
 		fail_msg("site %td, seed %u: %s", site - sites, seed, worst->text);
+	uint64_t digest = 0;
+	for (size_t i = 0; i < judged.problems->count; i++) {
+		const struct problem *p = &judged.problems->items[i];
+		const char *cause =
+			p->cause == PROBLEM_NO_CAUSE ? "" : judged.problems->items[p->cause].code;
+		digest += hash_text(hash_text(p->severity, p->code), cause);
+	}
 	judged_done(&judged);
 	arena_free(arena);
+	return digest;
 }
 
 static void names_ports_and_order_change_no_observed_result(void **state)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(sites); i++) {
-		for (unsigned seed = 1; seed <= 24; seed++)
-			assert_disguised(&sites[i], seed);
+		const uint64_t first = assert_disguised(&sites[i], 1);
+		for (unsigned seed = 2; seed <= 24; seed++) {
+			if (assert_disguised(&sites[i], seed) != first)
+				fail_msg("site %zu: seeds 1 and %u have different problems", i,
+					 seed);
+		}
 	}
 }
 
