@@ -125,6 +125,13 @@ class Events(Told):
             self.assertIn(",failure,warning,", table)
             self.assertEqual("\n,grave," in table, bool(env))
 
+    def test_another_holter_is_told_of_a_failed_stop(self):
+        self.put("pe-input-1.bz2", cib(51, nodes=[("mars", "true", operation("shop", "start", 50, 8))]))
+        for task in "stop", "start":
+            self.put("pe-input-2.bz2", cib(60, nodes=[("mars", "true", operation("shop", task, 52, 9, result=1))]))
+            table = cli_case.run("events", self.folder.name, env={"HOLTER_EVENTS_WIRE": "1"}).stdout
+            self.assertEqual("\n,fatal," in table, task == "stop", table)
+
     def test_who_changed_what(self):
         self.put("pe-input-1.bz2", cib(10))
         self.put("pe-input-2.bz2", cib(40, epoch=2, updates=0,

@@ -345,6 +345,19 @@ static void test_a_failure_is_red_on_a_screen_and_keeps_its_severity(void **stat
 	event_list_done(&past);
 }
 
+static void test_a_failed_stop_is_marked(void **state)
+{
+	static const char text[] =
+		HEADER "2026-03-02T10:00:00Z,failure,warning,mars,fs,fs,x,log,a,,50,a,x,,,,busy\n"
+		       ",fatal,,,,,,,,,,,,,,,\n";
+	struct event_list past = { 0 };
+	struct event_cover cover;
+	assert_true(earlier_events_read(text, strlen(text), &past, &cover));
+	assert_int_equal(past.count, 1);
+	assert_true(past.items[0].is_failed_stop);
+	event_list_done(&past);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -360,6 +373,7 @@ int main(void)
 						io_run_teardown),
 		cmocka_unit_test(test_the_day_summary_has_each_interruption),
 		cmocka_unit_test(test_a_failure_is_red_on_a_screen_and_keeps_its_severity),
+		cmocka_unit_test(test_a_failed_stop_is_marked),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
