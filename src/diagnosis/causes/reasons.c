@@ -164,6 +164,19 @@ static bool reasons_triage_node(const struct causes *causes, const struct proble
 	return true;
 }
 
+static bool reasons_has_new_haproxy(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct section *section = snapshot->sources[i].section;
+		if (section == NULL || section->kind != SECTION_HAPROXY)
+			continue;
+		const struct hap_info *info = section->data.haproxy->info;
+		if (info != NULL && info->uptime_s >= 0 && info->uptime_s < STARTUP_MS / 1000)
+			return true;
+	}
+	return false;
+}
+
 /* False unless the probe is refused, and haproxy.cfg is known. */
 static bool reasons_triage_refusal(const struct causes *causes, const struct problem *p,
 				   struct reason *out)
@@ -173,12 +186,15 @@ static bool reasons_triage_refusal(const struct causes *causes, const struct pro
 	if (probe == NULL || !probe->is_refused || p->cause != PROBLEM_NO_CAUSE)
 		return false;
 	if (network_is_probe_bound(network, probe, causes->scratch)) {
+		/* One that keeps crashing refuses connections, too. */
+		if (reasons_has_new_haproxy(causes->cluster->snapshot))
+			return false;
 		out->kind = REASON_FILTERED;
 		out->text = "HAProxy binds that port, so probably a firewall is rejecting it";
 		return true;
 	}
 	const struct network_endpoint *bind = network_find_bind(network, probe->service);
-	if (bind == NULL)
+	if (bind == NULL || bind->port == network_url_endpoint(probe->url, causes->scratch).port)
 		return false;
 	out->kind = REASON_NO_LISTENER;
 	out->text = arena_printf(causes->arena, "haproxy.cfg binds %s to %s port %d",
