@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/join/steps.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
@@ -263,8 +264,15 @@ static int service_port(const struct cluster_join *join, const struct cluster_se
 	return port;
 }
 
-static bool shares_node(const struct cluster_service *service, const struct pcmk_resource *r)
+static bool shares_node(const struct cluster_service *service, const struct pacemaker *pacemaker,
+			size_t leaf)
 {
+	const struct pcmk_resource *r = &pacemaker->resources[leaf];
+	struct replica replica;
+	if (r->node_count > 0 && bundle_replica(pacemaker, leaf, &replica) &&
+	    replica.host != NULL &&
+	    text_is_among(service->nodes, service->node_count, replica.host))
+		return true;
 	for (uint32_t n = 0; n < r->node_count; n++) {
 		if (text_is_among(service->nodes, service->node_count, r->nodes[n]))
 			return true;
@@ -312,7 +320,7 @@ static size_t find_listener(const struct cluster_join *join, const struct cluste
 		const struct listener *l = &join->listeners[next - 1];
 		next = l->next;
 		const struct pcmk_resource *r = join->resources[l->resource].pcmk;
-		if (stopped ? r->node_count > 0 : !shares_node(service, r))
+		if (stopped ? r->node_count > 0 : !shares_node(service, pacemaker, l->resource))
 			continue;
 		size_t unit = pcmk_unit(pacemaker, l->resource);
 		if (found != CLUSTER_NONE && found != unit)
