@@ -10,7 +10,7 @@ from catalog import SCENES
 BEFORE_S = 6  # what clients got in this long before a step is what the step is compared with
 TOTAL_S = 3  # a partial outage has become total once every request has failed for this long
 # A preview's verdict, as `holter do` and `holter fix` print it. One that counts things instead of naming them may mean any service.
-ANNOUNCEMENT = re.compile(r"(?:Short outage|OUTAGE|As requested): .*")
+ANNOUNCEMENT = re.compile(r"(?:Short outage|Possible outage|OUTAGE|As requested): .*")
 COUNTED = re.compile(r"\b\d+ (other|service|resource|VIP|session|instance)|loses quorum")
 
 
