@@ -146,7 +146,7 @@ static struct tally summary_count_changes(const struct preview *preview)
 	struct tally tally = { 0 };
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		const struct simulated_action *a = &preview_change_at(preview, i)->action;
-		if (a->blocked)
+		if (a->blocked || preview_change_at(preview, i)->is_support)
 			continue;
 		tally.moved += strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0;
 		tally.paused += strcmp(a->action, "move") == 0;
@@ -283,10 +283,11 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 }
 
 /* Returns the opening words of a verdict without a lasting outage. `meant`: the action asks for a stop. */
-static const char *summary_label(const struct plan *plan, bool meant, bool pauses)
+static const char *summary_label(const struct plan *plan, const struct preview *preview, bool meant,
+				 bool pauses)
 {
 	if (!meant && !pauses)
-		return "No outage";
+		return preview->lags.count > 0 ? "Possible outage" : "No outage";
 	if (plan->supposed)
 		return "The cluster would recover";
 	return meant ? "As requested" : "Short outage";
@@ -308,13 +309,17 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	bool meant = summary_count_stops(preview, true) > 0;
 	bool pauses = summary_has_pauses(plan, preview);
 	const char *interruptions = summary_interruptions(plan, preview);
-	summary_find_changes(plan, preview, interruptions != NULL, &parts);
+	const char *lags = check_lag_summary(&preview->lags, plan->arena);
+	summary_find_changes(plan, preview, interruptions != NULL || (lags != NULL && !pauses),
+			     &parts);
+	if (lags != NULL)
+		parts.items[parts.count++] = lags;
 	if (parts.count == 0 && interruptions == NULL)
 		parts.items[parts.count++] = summary_calm(plan, preview);
-	if (!meant && !pauses)
+	if (!meant && !pauses && lags == NULL)
 		*severity = SEVERITY_OK;
 	return arena_printf(
-		plan->arena, "%s: %s%s%s%s", summary_label(plan, meant, pauses),
+		plan->arena, "%s: %s%s%s%s", summary_label(plan, preview, meant, pauses),
 		text_or(interruptions, ""), interruptions == NULL || parts.count == 0 ? "" : "; ",
 		summary_join_parts(&parts, plan->arena),
 		preview->is_last ? "; one more node failure would then lose quorum" : "");

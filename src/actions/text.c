@@ -328,7 +328,8 @@ static void text_add_dependents(const struct plan *plan, const struct preview *p
 static void text_add_traffic(const struct plan *plan, const struct preview *preview,
 			     struct vec *lines, struct vec *single)
 {
-	if (preview->backends.count + preview->addresses.count + preview->balancers.count > 0)
+	if (preview->backends.count + preview->addresses.count + preview->balancers.count > 0 ||
+	    preview->lags.count > 0)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Traffic impact");
 	text_add_addresses(plan, preview, true, lines, single);
 	text_add_addresses(plan, preview, false, lines, single);
@@ -337,6 +338,9 @@ static void text_add_traffic(const struct plan *plan, const struct preview *prev
 			 "  HAProxy on %s stops, including all its frontends", balancer->node);
 	for (size_t i = 0; i < preview->backends.count; i++)
 		text_add_backend(plan, preview, i, lines, single);
+	for (size_t i = 0; i < preview->lags.count; i++)
+		text_add(plan, i < NAMED ? lines : single, SEVERITY_WARNING, "  %s",
+			 check_lag_text(&preview->lags.items[i], plan->arena));
 	text_add_dependents(plan, preview, false, lines);
 	text_add_dependents(plan, preview, true, lines);
 }
@@ -435,7 +439,8 @@ enum risk action_risk(const struct plan *plan, const struct preview *preview)
 		return RISK_DATA;
 	bool unsure = plan->warnings.count > 0 || (preview != NULL && !preview->ok);
 	bool stops = preview != NULL && !plan->supposed && preview_stops(preview);
-	return (unsure || stops) && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
+	bool misroutes = preview != NULL && plan->renews != NULL && preview->lags.count > 0;
+	return (unsure || stops || misroutes) && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
 }
 
 const char *action_sentence(const struct plan *plan)

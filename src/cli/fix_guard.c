@@ -46,6 +46,12 @@ static bool fix_guard_is_useless(const struct task *task, const struct simulated
 
 static bool fix_guard_interrupts(const struct task *task, const struct simulated_action *action)
 {
+	const struct cluster *c = engine_cluster(task->options.engine);
+	const size_t leaf = cluster_resource_first(c, action->resource);
+	/* A fence device has no clients, and Pacemaker moves it just to balance the nodes. */
+	if (leaf != CLUSTER_NONE && pacemaker_is_fence_device(c->resources[leaf].pcmk) &&
+	    same_text(action->action, "move"))
+		return false;
 	if (same_text(action->action, "promote") ||
 	    text_is_choice("Promoted|Master", action->next_role))
 		return true;
@@ -103,6 +109,8 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 		return error_set(err, "it can destroy data");
 	if (plan->warnings.count > 0)
 		return error_set(err, "%s", plan_warning(plan, 0));
+	if (plan->renews != NULL && preview->lags.count > 0)
+		return error_set(err, "%s", check_lag_summary(&preview->lags, plan->arena));
 	VEC_FOREACH (const struct step, planned, &plan->steps) {
 		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");

@@ -356,6 +356,8 @@ static void job_confirm(struct leading *l)
 static void job_print_foreseen(UNUSED void *user, const struct job_foreseen *node)
 {
 	job_printf("  %s: %s%s", node->node, node->known ? "" : "no preview: ", node->text);
+	if (node->on_return != NULL)
+		job_printf("  %s, on its return: %s", node->node, node->on_return);
 	if (node->stops != NULL)
 		job_printf("  %s: %s; holter will prompt again at that point", node->node,
 			   node->stops);

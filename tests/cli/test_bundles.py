@@ -37,6 +37,18 @@ CIB = f"""<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemake
 <primitive id="fence" class="stonith" type="fence_ipmilan">{pairs("instance_attributes", "fence", ip="192.0.2.9")}</primitive></resources><constraints>
 <rsc_colocation id="with" rsc="vip" with-rsc="lb" score="INFINITY"/><rsc_location id="home" rsc="vip" node="n1" score="1"/>
 <rsc_location id="not-there" rsc="trigger-clone" node="n1" score="-INFINITY"/></constraints></configuration><status/></cib>"""
+# As at level user, without addresses and the expected string.
+STATS = """# pxname,svname,status,weight,act,bck,type,check_status,check_duration,check_rise,check_fall,mode,
+mysql,n1,UP,1,0,1,2,L7OK,4,2,3,tcp,
+mysql,n2,UP,1,0,1,2,L7OK,4,2,3,tcp,
+mysql,n3,UP,1,0,1,2,L7OK,4,2,3,tcp,
+mysql,BACKEND,UP,1,0,3,1,,,,,tcp,
+redis,n1,DOWN,1,1,0,2,L7TOUT,10001,2,5,tcp,
+redis,n2,DOWN,1,1,0,2,L7TOUT,10001,2,5,tcp,
+redis,n3,UP,1,1,0,2,L7OK,0,2,5,tcp,
+redis,BACKEND,UP,1,1,0,1,,,,,tcp,
+
+"""
 
 
 def simulate(text, *options):
@@ -127,6 +139,29 @@ class Bundles(Case):
         shown = self.holter("do promote redis n1 --preview").stdout
         self.assertRegex(shown, r"redis:\d is promoted on n1")
         self.assertNotRegex(shown, r"will not move|on redis-bundle-\d")
+
+    def with_haproxy(self, command):
+        done = self.holter(f"{command} --preview", haproxy=f"n1=file:{self.write('stats.csv', STATS)}")
+        return done.stdout + done.stderr
+
+    def test_any_galera_member_may_be_the_one_in_use_unless_it_is_drained(self):
+        self.assertIn("\nPossible outage: requests to mysql can fail", self.with_haproxy("do standby n2"))
+        self.assertIn("\nNo outage", self.with_haproxy("do evacuate n2"))
+
+    def test_a_former_primary_gets_writes_until_its_checks_have_failed(self):
+        self.assertIn("can get writes until 5 checks have failed (10s per check)", self.with_haproxy("do promote redis n1"))
+
+    def test_a_restarted_bundle_gets_a_primary_again(self):
+        self.assertIn("\nShort outage: 3 resources restart and requests to redis can fail", self.with_haproxy("do restart redis-bundle"))
+
+    def test_a_new_haproxy_matters_only_where_a_vip_is(self):
+        self.assertIn("redis: a new HAProxy process can use a server that is down", self.with_haproxy("do restart lb"))
+        self.assertNotIn("can fail", self.with_haproxy("do move vip n2"))
+
+    def test_a_patch_predicts_the_return_of_each_node(self):
+        shown = self.with_haproxy("job patch")
+        self.assertEqual(sorted(re.findall(r"(n\d), on its return: Possible outage: requests to redis ", shown)), ["n1", "n2", "n3"])
+        self.assertNotIn("galera-bundle", shown)
 
     def test_a_patch_predicts_that_the_vip_moves_again(self):
         cib = CIB.replace('node="n1" score="1"/>', 'node="n2" score="2"/><rsc_location id="next" rsc="vip" node="n3" score="1"/>')

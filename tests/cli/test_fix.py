@@ -95,6 +95,18 @@ class Fix(Do):
         self.assertIn("not run unattended: vip moves from n1 to n2", self.fix(4, "--yes"))
         self.assertEqual(self.acts(), [])
 
+    def test_a_fence_device_may_move(self):
+        self.fail_monitor()
+        self.schedule_after_cleanup('<rsc_action action="move" resource="ipmi" source="n2" dest="n1"/>')
+        self.put("bin/crm_resource", CLEANUP + """sed -i '/id="ipmi"/s/name="n2" id="2"/name="n1" id="1"/' "$LAB/bin/crm_mon"\n: >"$LAB/actions"\n""", 0o755)
+        self.fix(0, "--yes")
+        self.assertEqual(len(self.cleanups()), 1)
+
+    def test_a_fence_device_may_not_stop(self):
+        self.fail_monitor()
+        self.schedule_after_cleanup('<rsc_action action="stop" resource="ipmi" node="n2"/>')
+        self.assertIn("not run unattended: ipmi stops", self.fix(4, "--yes"))
+
     def test_maintenance_stays_while_clients_are_served(self):
         self.put("standby")
         self.assertIn("may have done on purpose", self.fix(4, "--yes"))

@@ -192,10 +192,11 @@ static void daemons_expect_answer(struct plan *plan, const struct network_host *
 }
 
 /* A new process knows nothing of what was set on the runtime socket, unless it loads a server-state file. */
-static void daemons_warn_of_runtime_states(const struct cluster *c, struct plan *plan,
-					   const struct network_host *host)
+static void daemons_note_new_process(const struct cluster *c, struct plan *plan,
+				     const struct network_host *host)
 {
-	for (size_t i = 0; host != NULL && host->haproxy != NULL && i < c->odd_proxy_count; i++) {
+	plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
+	for (size_t i = 0; i < c->odd_proxy_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
 		const struct hap_row *row = proxy->row;
 		if (row->type != HAP_SERVER ||
@@ -264,8 +265,8 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	const struct network_host *host = daemons_find_host(input, NULL);
 	plan->summary = arena_printf(plan->arena, "restart HAProxy on %s", plan->target);
 	plan->slack_ms = DAEMON_STOP_MS;
-	if (host != NULL && !network_is_haproxy_down(host))
-		daemons_warn_of_runtime_states(input->cluster, plan, host);
+	if (host != NULL && host->haproxy != NULL && !network_is_haproxy_down(host))
+		daemons_note_new_process(input->cluster, plan, host);
 	if (host != NULL && host->facts->is_conf_unchecked &&
 	    host->facts->haproxy == PROCESS_RUNNING)
 		plan_warn(plan,
@@ -319,23 +320,6 @@ static void daemons_reload_container(const struct command_input *input, struct p
 	}
 }
 
-/* A new process takes every server for up, including a replica that its check normally keeps out. */
-static void daemons_warn_of_down_servers(const struct cluster *c, struct plan *plan,
-					 const struct network_host *host)
-{
-	for (size_t i = 0; host->haproxy != NULL && i < c->odd_proxy_count; i++) {
-		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
-		if (proxy->row->type != HAP_SERVER || proxy->row->state != HAP_STATE_DOWN ||
-		    !same_text(proxy->instance, host->haproxy->instance))
-			continue;
-		plan_warn(plan,
-			  "servers that are down, such as %s/%s, may get clients until their next "
-			  "check fails",
-			  proxy->row->proxy, proxy->row->name);
-		return;
-	}
-}
-
 static bool daemons_plan_haproxy_reload(const struct command_input *input, struct plan *plan,
 					UNUSED struct error *err)
 {
@@ -347,8 +331,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	else
 		daemons_add_systemctl(input, plan, "reload", facts_haproxy_unit(host->facts));
 	daemons_expect_answer(plan, host);
-	daemons_warn_of_runtime_states(input->cluster, plan, host);
-	daemons_warn_of_down_servers(input->cluster, plan, host);
+	daemons_note_new_process(input->cluster, plan, host);
 	plan_note_add(plan, "open connections finish in the old process; weights and limits that "
 			    "were set at run time are reset");
 	return true;

@@ -131,6 +131,7 @@ struct plan {
 	bool unseen; /* the state of what runs is not known to Pacemaker, and so to no preview */
 	const char *
 		lasting; /* what is so from then on, until a person ends it; NULL: nothing else than was asked */
+	const char *renews; /* the running HAProxy that a new process replaces, or NULL */
 	bool cut_off; /* it has a warning that this node may be cut off from the others */
 	bool supposed; /* what if: its step is only tried, and there is nothing to do */
 	struct vec steps; /* of struct step */

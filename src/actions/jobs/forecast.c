@@ -21,11 +21,16 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
 
 /* Most services that job_forecast_total() names. */
 #define NAMED 3
+
+/* Most interruptions that a verdict names, and that are listed after it if there are more. */
+#define VERDICT_NAMED 2
+#define LISTED        12
 
 /* The interruptions of a service by all nodes together. */
 struct sum {
@@ -41,6 +46,8 @@ struct job_forecast {
 	char *rest; /* the nodes still to do */
 	const char *node;
 	struct plan *plan;
+	struct preview
+		*alone; /* of `plan`, on the cluster as it is now; kept until it is reported */
 	const char *nodes; /* all */
 	struct plan *tour_plan; /* each node leaves and returns, in one transition each; or NULL */
 	struct preview *tour; /* NULL: it is unknown */
@@ -60,6 +67,7 @@ void job_forecast_free(struct job_forecast *f)
 	preview_cancel(f->job);
 	plan_free(f->plan);
 	plan_free(f->tour_plan);
+	preview_free(f->alone);
 	preview_free(f->tour);
 	map_done(&f->turns);
 	vec_done(&f->warnings);
@@ -119,6 +127,9 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 {
 	for (size_t i = 0; preview->foreseen && i < preview->forecast.count; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
+		/* The tour lacks the later transitions that promote a node after its return. */
+		if (preview == f->tour && item->leader && item->lasts)
+			continue;
 		struct sum *sums = f->sums.items;
 		struct sum *sum = FIND_BY(sums, f->sums.count, service, item->service);
 		if (sum == NULL) {
@@ -132,6 +143,33 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 	}
 }
 
+/* A job shows only the verdict of a preview, so this adds the names that the verdict leaves out. */
+static const char *job_forecast_name_all(const struct job_forecast *f, const char *verdict,
+					 const struct forecast *forecast)
+{
+	const char **services = arena_array(f->arena, forecast->count + 1, sizeof(*services));
+	struct names names = { services, 0 };
+	for (size_t i = 0; i < forecast->count; i++) {
+		if (!forecast->items[i].lasts)
+			services[names.count++] = forecast->items[i].service;
+	}
+	if (names.count <= VERDICT_NAMED)
+		return verdict;
+	return arena_printf(f->arena, "%s. Interrupted: %s", verdict,
+			    sentence_names_words(&names, LISTED, f->arena));
+}
+
+/* Gives `then` the outages of one transition of the tour. It borrows all of them. */
+static void job_forecast_take_transition(const struct job_forecast *f, size_t at,
+					 struct preview *then)
+{
+	const struct cluster *cluster = engine_cluster(f->options.engine);
+	const struct transition **all = f->tour->transitions.items;
+	then->transitions = (struct vec){ .items = &all[at], .count = 1 };
+	then->forecast = preview_foresee_part(f->tour, cluster, at, at + 1);
+	then->lags = check_lag_find(f->plan, then, cluster);
+}
+
 /* The node's outages in the tour, if they hit other services than in its own preview; else NULL. */
 static const char *job_forecast_in_turn(const struct job_forecast *f, const struct preview *alone)
 {
@@ -141,13 +179,26 @@ static const char *job_forecast_in_turn(const struct job_forecast *f, const stru
 	if (f->tour == NULL || turn == MAP_NONE || severity == SEVERITY_CRITICAL)
 		return NULL;
 	struct preview then = *alone;
-	then.forecast = preview_foresee_part(f->tour, engine_cluster(f->options.engine), 2 * turn,
-					     2 * turn + 1);
+	job_forecast_take_transition(f, 2 * turn, &then);
 	for (size_t i = 0; i < then.forecast.count; i++) {
-		if (forecast_find(&alone->forecast, then.forecast.items[i].service) == NULL)
-			return summary_text(f->plan, &then, &severity);
+		if (!then.forecast.items[i].lasts &&
+		    forecast_find(&alone->forecast, then.forecast.items[i].service) == NULL)
+			return job_forecast_name_all(f, summary_text(f->plan, &then, &severity),
+						     &then.forecast);
 	}
 	return NULL;
+}
+
+static const char *job_forecast_on_return(const struct job_forecast *f)
+{
+	const size_t turn = map_get(&f->turns, f->node);
+	struct preview then = { .arena = f->arena, .ok = true, .foreseen = true };
+	enum severity severity;
+	if (f->tour == NULL || turn == MAP_NONE)
+		return NULL;
+	job_forecast_take_transition(f, 2 * turn + 1, &then);
+	const char *verdict = summary_text(f->tour_plan, &then, &severity);
+	return severity == SEVERITY_OK ? NULL : job_forecast_name_all(f, verdict, &then.forecast);
 }
 
 static void job_forecast_report_preview(struct job_forecast *f, const struct preview *preview)
@@ -164,12 +215,14 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 		job_forecast_keep_warning(f, *warning);
 	action_lines(f->plan, preview, &lines);
 	const struct action_line *first = lines.items;
+	const char *verdict = lines.count == 0 ? "no resources stop" : first->text;
 	const char *const *all = f->warnings.items;
 	const struct job_foreseen foreseen = {
 		.node = f->node,
 		.known = true,
 		.text = text_or(job_forecast_in_turn(f, preview),
-				lines.count == 0 ? "no resources stop" : first->text),
+				job_forecast_name_all(f, verdict, &preview->forecast)),
+		.on_return = job_forecast_on_return(f),
 		.stops = job_forecast_stop(preview, f->arena),
 		.warnings = all == NULL ? NULL : all + reported,
 		.warning_count = f->warnings.count - reported,
@@ -226,6 +279,16 @@ static void job_forecast_add_turn(struct job_forecast *f, const char *node, cons
 	job_forecast_add_transition(f->tour_plan, node, undo, count);
 }
 
+static void job_forecast_finish_node(struct job_forecast *f)
+{
+	job_forecast_report_preview(f, f->alone);
+	if (f->tour == NULL)
+		job_forecast_add_times(f, f->alone);
+	preview_free(f->alone);
+	f->alone = NULL;
+	job_forecast_next_node(f);
+}
+
 static void job_forecast_on_tour(void *user, struct preview *preview)
 {
 	struct job_forecast *f = user;
@@ -238,7 +301,7 @@ static void job_forecast_on_tour(void *user, struct preview *preview)
 	} else {
 		preview_free(preview);
 	}
-	job_forecast_next_node(f);
+	job_forecast_finish_node(f);
 }
 
 static void job_forecast_try_tour(struct job_forecast *f)
@@ -266,14 +329,11 @@ static void job_forecast_on_preview(void *user, struct preview *preview)
 	const bool wants_tour =
 		f->options.returns && f->tour_plan == NULL && preview->changes.count > 0;
 	f->return_skipped = f->return_skipped || (wants_tour && preview->back_skipped);
-	job_forecast_report_preview(f, preview);
-	if (f->tour == NULL)
-		job_forecast_add_times(f, preview);
-	preview_free(preview);
+	f->alone = preview;
 	if (wants_tour && !f->return_skipped)
 		job_forecast_try_tour(f);
 	else
-		job_forecast_next_node(f);
+		job_forecast_finish_node(f);
 }
 
 static void job_forecast_next_node(struct job_forecast *f)

@@ -20,6 +20,7 @@ struct job_foreseen {
 	const char *node;
 	bool known; /* false: `text` has the reason */
 	const char *text; /* "Short outage: web is interrupted for about 4 s" */
+	const char *on_return; /* the same for its return; NULL: no outage, or unknown */
 	const char *stops; /* "web stops, and no other node takes it"; NULL: nothing stops */
 	const char *const *warnings; /* only those that no earlier node had */
 	size_t warning_count;

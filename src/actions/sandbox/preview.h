@@ -13,6 +13,7 @@
 
 #include "actions/commands/plan.h"
 #include "actions/interruption/forecast.h"
+#include "actions/sandbox/check_lag.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -47,6 +48,7 @@ struct preview_backend {
 	size_t lost;
 	size_t left; /* in use afterwards */
 	bool on_backup; /* only backup servers are, and were not needed before */
+	bool fails_over; /* a server that may have all clients stops undrained; others are up */
 };
 
 /* A service that fails afterwards because it needs a backend that has no server left. */
@@ -102,6 +104,7 @@ struct preview {
 	struct vec others; /* struct other_node: the same plan for other nodes */
 	struct durations durations; /* as the CIB has them */
 	struct forecast forecast; /* by preview_judge(), too */
+	struct check_lags lags; /* the same */
 	struct vec
 		again; /* struct interruption: of what is interrupted once more when it is undone; the same */
 	bool foreseen; /* that is known */

@@ -139,6 +139,7 @@ static bool is_instance_lost(const struct preview *preview, const struct plan *p
 /* What becomes of a server. */
 struct fate {
 	bool lost;
+	bool undrained; /* it stops, and HAProxy learns of that only from its checks */
 	bool spreads; /* to the servers that follow it ("track") */
 	bool won; /* what runs behind it gets to its node */
 };
@@ -160,6 +161,7 @@ static struct fate judge_server(const struct preview *preview, const struct plan
 	bool fails = change < 0 || (node != NULL && is_lost(preview, plan, node));
 	return (struct fate){
 		.lost = fails || taken != TAKEN_NOT,
+		.undrained = fails && taken == TAKEN_NOT,
 		.spreads = fails || taken == TAKEN_WITH_OTHERS,
 		.won = change > 0,
 	};
@@ -209,6 +211,16 @@ static void judge_followers(const struct cluster *cluster, struct fate *fates)
 	arena_free(arena);
 }
 
+/* Whether a server can have all clients of its backend. If there are only backup servers, a stick
+ * table may hold any of them. */
+static bool preview_judge_may_be_sole(const struct cluster_service *service,
+				      const struct hap_row *row)
+{
+	if (hap_is_backup(row))
+		return service->servers_serving == 0;
+	return service->servers_serving == 1 || service->is_database;
+}
+
 /* Backup servers get requests once no other server does. */
 static void judge_service(struct preview *preview, const struct cluster *cluster,
 			  const struct cluster_service *service, const struct fate *fates,
@@ -226,12 +238,15 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 			continue;
 		if (hap_gets_clients(row)) {
 			*(fate->lost ? &found.lost : &found.left) += 1;
+			found.fails_over |=
+				fate->undrained && preview_judge_may_be_sole(service, row);
 			if (!hap_is_backup(row))
 				*(fate->lost ? &active_lost : &active_left) += 1;
 		} else if (row->state == HAP_STATE_DOWN && fate->won && !fate->lost) {
 			won++;
 		}
 	}
+	found.fails_over = found.fails_over && found.left > 0;
 	/* Who moves takes its traffic along. */
 	won = won < found.lost ? won : found.lost;
 	found.lost -= won;
@@ -495,6 +510,22 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 		     (long long)coro->quorum);
 }
 
+/* Whether a replica of this bundled resource starts. The scheduler reads its promotion score from
+ * the container's host, so it can promote it only in a later transition. */
+static bool preview_judge_starts_replica(const struct preview *preview,
+					 const struct cluster *cluster, size_t leaf)
+{
+	struct replica replica;
+	if (!bundle_replica(cluster->pacemaker, leaf, &replica))
+		return false;
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		if (!change->action.blocked && strcmp(change->action.action, "start") == 0 &&
+		    name_is_of(change->action.resource, replica.name))
+			return true;
+	}
+	return false;
+}
+
 /* A promotable resource that has a promoted instance now and none afterwards: a database that nobody can write to. */
 static void judge_leaders(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster)
@@ -510,7 +541,8 @@ static void judge_leaders(struct preview *preview, const struct plan *plan,
 	VEC_FOREACH (const struct condition, c, &preview->expected) {
 		const size_t leader = map_get(&leaders, c->name);
 		if (leader == MAP_NONE || c->promoted.count > 0 ||
-		    is_meant_to_stop(plan, cluster, c->name))
+		    is_meant_to_stop(plan, cluster, c->name) ||
+		    preview_judge_starts_replica(preview, cluster, leader))
 			continue;
 		preview->leaderless += c->nodes.count > 0;
 		warn(preview, "this leaves %s with no promoted instance",
@@ -682,5 +714,6 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	lock_table_judge(preview, cluster);
 	if (!plan->supposed)
 		left_behind_judge(preview, plan, cluster);
+	preview->lags = check_lag_find(plan, preview, cluster);
 	preview_foresee(preview, plan, cluster);
 }

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the backends whose requests can fail although a server is ready for them, because HAProxy's
+ * health checks lag behind an action. Pacemaker sees none of this. Whether a request does fail
+ * depends on timing and on stick tables, so these outages are only possible. Pure. */
+
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct arena;
+struct cluster;
+struct plan;
+struct preview;
+
+enum check_lag_cause {
+	LAG_SERVER_STOPS, /* a server that may have all clients stops without being drained */
+	LAG_ROLE_CHANGES, /* a server has passed the check for the primary, and becomes a replica */
+	LAG_NEW_HAPROXY, /* a new process starts with all servers up */
+};
+
+struct check_lag {
+	const char *backend;
+	enum check_lag_cause cause;
+	int64_t fall; /* the failed checks after which a server is down; -1: unknown */
+	int64_t check_ms; /* how long a failing check takes; -1: unknown */
+};
+
+/* Each backend is listed once. */
+struct check_lags {
+	const struct check_lag *items;
+	size_t count;
+};
+
+/* Goes by the plan, and by the preview's backends and transitions. In the preview's arena. */
+struct check_lags check_lag_find(const struct plan *plan, const struct preview *preview,
+				 const struct cluster *cluster);
+
+/* "requests to redis can fail until HAProxy's health checks catch up"; NULL if there are none. */
+const char *check_lag_summary(const struct check_lags *lags, struct arena *arena);
+
+/* "redis: a new HAProxy process …" */
+const char *check_lag_text(const struct check_lag *lag, struct arena *arena);
