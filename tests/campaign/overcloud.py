@@ -160,10 +160,11 @@ def database_bundle(name, image_name, service, promoted, port):
 
 
 def rabbitmq_commands():
+    """The timeouts are longer than TripleO's: a start runs a dozen Erlang VMs, and can take minutes on a busy host."""
     return [*(f"node attribute {name} rabbitmq-role=true" for name in CONTROLLERS.values()),
             database_bundle("rabbitmq-bundle", "rabbitmq", "rabbitmq", 0, 3122), opt_in("rabbitmq-bundle", "rabbitmq"),
             "resource create rabbitmq ocf:heartbeat:rabbitmq-cluster meta notify=true container-attribute-target=host "
-            "op start timeout=200s stop timeout=200s monitor interval=120s timeout=120s bundle rabbitmq-bundle"]
+            "op start timeout=600s stop timeout=600s notify timeout=300s monitor interval=600s timeout=300s --force bundle rabbitmq-bundle"]
 
 
 def cib(*more):
@@ -228,11 +229,12 @@ def controller_files(node):
 
 def rabbitmq_files(node):
     cookie = "/var/lib/rabbitmq/.erlang.cookie"
-    frugal = "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none"
+    frugal = "+S 1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none"
     return {"/var/lib/pacemaker/cib/cib.xml": cib(*rabbitmq_commands()),
             f"{GENERATED}/rabbitmq/run_command": f"echo lab >{cookie}; chown rabbitmq {cookie}; chmod 400 {cookie}\n{supervised('pacemaker-remoted')}",
             f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq.conf": lines(f"listeners.tcp.1 = {internal(node)}:5672"),
             f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq-env.conf": lines(
+                "RABBITMQ_SCHEDULER_BIND_TYPE=u",  # by default, all three brokers would be bound to the first CPU
                 f"RABBITMQ_NODENAME=rabbit@{CONTROLLERS[node]}", f'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="{frugal}"', f'RABBITMQ_CTL_ERL_ARGS="{frugal}"')}
 
 

@@ -114,7 +114,7 @@ class Tripleo(Site):
 class WithRabbitmq(Tripleo):
     """Each operation of its agent starts several Erlang VMs, which is too slow for the scored cases."""
     programs = (*Tripleo.programs, "/usr/sbin/rabbitmqctl")
-    start_s = 450
+    start_s = 900
 
     def files(self, node):
         return {**super().files(node), **(overcloud.rabbitmq_files(node) if node in CONTROLLERS else {})}
