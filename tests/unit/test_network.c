@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "actions/commands/command.h"
+#include "actions/sandbox/preview.h"
+#include "actions/summary.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -806,6 +808,38 @@ static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **s
 	judged_done(&judged);
 }
 
+static void assert_reload_verdict(const char *second_server, const char *expected)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_SERVER, "shop", "a", "UP");
+	builder_row(b, HAP_SERVER, "shop", "b", second_server);
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:lb1", LB1);
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	struct error err;
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find("haproxy-reload", &err),
+					     .values = { "lb1" } };
+	struct plan *plan = command_plan(&input, &err);
+	assert_non_null(plan);
+	struct preview preview = { .arena = plan->arena, .ok = true };
+	enum severity severity;
+	preview.lags = check_lag_find(plan, &preview, cluster);
+	assert_string_equal(summary_text(plan, &preview, &severity), expected);
+	plan_free(plan);
+	cluster_free(cluster);
+	snapshot_unref(snapshot);
+}
+
+static void a_reload_can_send_clients_to_a_server_that_is_down(void **state)
+{
+	assert_reload_verdict("UP", "No outage: the service restarts on lb1");
+	assert_reload_verdict("DOWN", "Possible outage: requests to shop can fail until HAProxy's "
+				      "health checks catch up");
+}
+
 /* HAProxy reports the service as up all the time. */
 static void an_outage_lasts_until_its_probe_works_again(void **state)
 {
@@ -1015,6 +1049,7 @@ int main(void)
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
+		cmocka_unit_test(a_reload_can_send_clients_to_a_server_that_is_down),
 		cmocka_unit_test(a_probe_that_fails_now_and_then_degrades_its_service),
 		cmocka_unit_test(a_refusal_that_haproxy_does_not_see_breaks_the_path_at_the_vip),
 		cmocka_unit_test(requests_that_do_not_reach_haproxy_are_lost_at_the_vip),
