@@ -21,9 +21,9 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/saying.h"
 
 /* Most services that job_forecast_total() names. */
 #define NAMED 3
@@ -156,7 +156,7 @@ static const char *job_forecast_name_all(const struct job_forecast *f, const cha
 	if (names.count <= VERDICT_NAMED)
 		return verdict;
 	return arena_printf(f->arena, "%s. Interrupted: %s", verdict,
-			    sentence_names_words(&names, LISTED, f->arena));
+			    saying_list(&names, LISTED, f->arena));
 }
 
 /* Gives `then` the outages of one transition of the tour. It borrows all of them. */

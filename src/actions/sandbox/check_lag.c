@@ -12,9 +12,9 @@
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/same.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/cluster.h"
 #include "model/placement/place.h"
+#include "model/saying.h"
 
 #define BACKENDS_NAMED 3
 
@@ -153,7 +153,7 @@ const char *check_lag_summary(const struct check_lags *lags, struct arena *arena
 		backends[i] = lags->items[i].backend;
 	const struct names names = { backends, lags->count };
 	return arena_printf(arena, "requests to %s can fail until HAProxy's health checks catch up",
-			    sentence_names_words(&names, BACKENDS_NAMED, arena));
+			    saying_list(&names, BACKENDS_NAMED, arena));
 }
 
 const char *check_lag_text(const struct check_lag *lag, struct arena *arena)
