@@ -824,10 +824,12 @@ static void assert_reload_verdict(const char *second_server, const char *expecte
 					     .values = { "lb1" } };
 	struct plan *plan = command_plan(&input, &err);
 	assert_non_null(plan);
-	struct preview preview = { .arena = plan->arena, .ok = true };
+	struct preview preview = { .arena = plan->arena, .ok = true, .foreseen = true };
 	enum severity severity;
 	preview.lags = check_lag_find(plan, &preview, cluster);
 	assert_string_equal(summary_text(plan, &preview, &severity), expected);
+	assert_int_equal(preview_is_within(&preview, 1000, &err), severity == SEVERITY_OK);
+	assert_true(preview_is_within(&preview, 5000, &err));
 	plan_free(plan);
 	cluster_free(cluster);
 	snapshot_unref(snapshot);

@@ -63,17 +63,15 @@ static struct run_transition *forecast_run_all(const struct forecast_input *inpu
 	return runs;
 }
 
-/* HAProxy's default for the time between two checks, which its statistics do not have. */
-#define CHECK_MS 2000
-
 /* Time until HAProxy uses a server again: if it has marked the server as down, `rise` checks must succeed first. */
 static int64_t forecast_checks_ms(const struct used_service *service, int64_t gap_ms,
 				  enum which which)
 {
 	int64_t missed = which == MOST ? service->fall - 1 : service->fall;
-	if (service->rise <= 0 || which == LEAST || gap_ms < missed * CHECK_MS || gap_ms == 0)
+	if (service->rise <= 0 || which == LEAST || gap_ms < missed * FORECAST_CHECK_MS ||
+	    gap_ms == 0)
 		return 0;
-	return service->rise * CHECK_MS - (which == LIKELY ? CHECK_MS / 2 : 0);
+	return service->rise * FORECAST_CHECK_MS - (which == LIKELY ? FORECAST_CHECK_MS / 2 : 0);
 }
 
 /* Longer operations can make an interruption shorter, so the range is sorted here. */

@@ -16,6 +16,9 @@
 struct arena;
 struct cluster;
 
+/* HAProxy's default for the time between two checks, which its statistics do not have. */
+#define FORECAST_CHECK_MS 2000
+
 /* All interruptions of one service. */
 struct interruption {
 	const char *service;

@@ -17,6 +17,7 @@
 #include "model/saying.h"
 
 #define BACKENDS_NAMED 3
+#define DEFAULT_FALL   3
 
 /* What the plan's transitions do. */
 struct lag_facts {
@@ -104,6 +105,9 @@ static struct check_lag check_lag_measure(const struct cluster *c, const struct 
 		if (server->row->state == HAP_STATE_DOWN)
 			lag.check_ms = MAX(lag.check_ms, server->row->numbers[HAP_CHECK_DURATION]);
 	}
+	/* A new process gives a server no credit, so the first failure counts. */
+	if (cause == LAG_NEW_HAPROXY)
+		lag.fall = 1;
 	return lag;
 }
 
@@ -144,6 +148,12 @@ struct check_lags check_lag_find(const struct plan *plan, const struct preview *
 	return lags;
 }
 
+int64_t check_lag_estimate_ms(const struct check_lag *lag)
+{
+	const int64_t checks = lag->fall > 0 ? MIN(lag->fall, INT32_MAX) : DEFAULT_FALL;
+	return checks * (MIN(MAX(lag->check_ms, 0), INT32_MAX) + FORECAST_CHECK_MS);
+}
+
 const char *check_lag_summary(const struct check_lags *lags, struct arena *arena)
 {
 	if (lags->count == 0)
@@ -166,8 +176,7 @@ const char *check_lag_text(const struct check_lag *lag, struct arena *arena)
 	};
 	const char *until = "its check fails";
 	const char *pace = "";
-	/* A new process gives a server no credit, so the first failure counts. */
-	if (lag->cause != LAG_NEW_HAPROXY && lag->fall > 1)
+	if (lag->fall > 1)
 		until = arena_printf(arena, "%" PRId64 " checks have failed", lag->fall);
 	/* A "tcp-check expect" waits for its string until the timeout. */
 	if (lag->cause != LAG_SERVER_STOPS && lag->check_ms >= CLOCK_SECOND_MS)

@@ -24,7 +24,7 @@ enum check_lag_cause {
 struct check_lag {
 	const char *backend;
 	enum check_lag_cause cause;
-	int64_t fall; /* the failed checks after which a server is down; -1: unknown */
+	int64_t fall; /* the failed checks that end it; -1: unknown */
 	int64_t check_ms; /* how long a failing check takes; -1: unknown */
 };
 
@@ -37,6 +37,9 @@ struct check_lags {
 /* Goes by the plan, and by the preview's backends and transitions. In the preview's arena. */
 struct check_lags check_lag_find(const struct plan *plan, const struct preview *preview,
 				 const struct cluster *cluster);
+
+/* How long it lasts at HAProxy's default check interval. */
+int64_t check_lag_estimate_ms(const struct check_lag *lag);
 
 /* "requests to redis can fail until HAProxy's health checks catch up"; NULL if there are none. */
 const char *check_lag_summary(const struct check_lags *lags, struct arena *arena);

@@ -177,8 +177,11 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 			return error_set(err, "service %s would have no servers left",
 					 backend->backend);
 	}
-	if (preview->lags.count > 0)
-		return error_set(err, "%s", check_lag_summary(&preview->lags, preview->arena));
+	for (size_t i = 0; i < preview->lags.count; i++) {
+		if (check_lag_estimate_ms(&preview->lags.items[i]) > limit_ms)
+			return error_set(err, "%s",
+					 check_lag_text(&preview->lags.items[i], preview->arena));
+	}
 	return (!preview->ends_quorum || error_set(err, "the cluster loses quorum")) &&
 	       (preview->unrecovered == 0 || error_set(err, "some resources are not recovered"));
 }
