@@ -312,6 +312,8 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	const char *lags = check_lag_summary(&preview->lags, plan->arena);
 	summary_find_changes(plan, preview, interruptions != NULL || (lags != NULL && !pauses),
 			     &parts);
+	if (lags != NULL && interruptions == NULL)
+		lags = arena_printf(plan->arena, "%s until HAProxy's health checks catch up", lags);
 	if (lags != NULL)
 		parts.items[parts.count++] = lags;
 	if (parts.count == 0 && interruptions == NULL)

@@ -110,7 +110,7 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 	if (plan->warnings.count > 0)
 		return error_set(err, "%s", plan_warning(plan, 0));
 	if (plan->renews != NULL && preview->lags.count > 0)
-		return error_set(err, "%s", check_lag_summary(&preview->lags, plan->arena));
+		return error_set(err, "%s", check_lag_text(preview->lags.items, plan->arena));
 	VEC_FOREACH (const struct step, planned, &plan->steps) {
 		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");

@@ -162,7 +162,7 @@ const char *check_lag_summary(const struct check_lags *lags, struct arena *arena
 	for (size_t i = 0; i < lags->count; i++)
 		backends[i] = lags->items[i].backend;
 	const struct names names = { backends, lags->count };
-	return arena_printf(arena, "requests to %s can fail until HAProxy's health checks catch up",
+	return arena_printf(arena, "requests to %s can fail",
 			    saying_list(&names, BACKENDS_NAMED, arena));
 }
 

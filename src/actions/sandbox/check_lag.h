@@ -41,7 +41,7 @@ struct check_lags check_lag_find(const struct plan *plan, const struct preview *
 /* How long it lasts at HAProxy's default check interval. */
 int64_t check_lag_estimate_ms(const struct check_lag *lag);
 
-/* "requests to redis can fail until HAProxy's health checks catch up"; NULL if there are none. */
+/* "requests to redis can fail"; NULL if there are none. */
 const char *check_lag_summary(const struct check_lags *lags, struct arena *arena);
 
 /* "redis: a new HAProxy process …" */
