@@ -200,7 +200,8 @@ def recover(operator):
 
 
 def rabbitmq(operator):
-    expect(re.search("RabbitMQ +3 nodes up", operator.run("status")), "all members are up")
+    joined = "".join(rf"\W+{name} +member +joined" for name in CONTROLLERS.values())
+    expect(re.search(rf"RabbitMQ +OK.*\s+3 nodes up{joined}", operator.run("status")), "each controller is shown as a member")
     shown = operator.do("ban rabbitmq-bundle controller-1", "rabbitmq-bundle")
     expect(re.search(r"rabbitmq\S* stops on controller-1", shown), "the preview names the replica by its host")
     expect("rabbitmq-bundle@node2" not in operator.stage.instances(), "the replica has stopped")

@@ -139,8 +139,8 @@ class Rehearsal(Rehearsing):
         terminal.resize(80, 24)
         self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
-        self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+s; +│\n"
-                                 r" │ redis accepts no writes for about \d+s; requests to mysql can fail +│")
+        self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+s;( redis +│\n │| +│\n │ redis) "
+                                 r"accepts no writes for about \d+s; requests to mysql and redis can fail +│")
         self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
         self.assertIn("│ Recommended: evacuate controller-0 instead (sessions finish, same outage)", screen)
         self.assertNotIn("more line", screen)
