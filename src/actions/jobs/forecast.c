@@ -167,7 +167,7 @@ static void job_forecast_take_transition(const struct job_forecast *f, size_t at
 	const struct transition **all = f->tour->transitions.items;
 	then->transitions = (struct vec){ .items = &all[at], .count = 1 };
 	then->forecast = preview_foresee_part(f->tour, cluster, at, at + 1);
-	then->lags = check_lag_find(f->plan, then, cluster);
+	preview_foresee_lags(then, f->plan, cluster);
 }
 
 /* The node's outages in the tour, if they hit other services than in its own preview; else NULL. */

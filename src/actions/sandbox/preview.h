@@ -12,8 +12,8 @@
 #include <stdint.h>
 
 #include "actions/commands/plan.h"
+#include "actions/interruption/check_lag.h"
 #include "actions/interruption/forecast.h"
-#include "actions/sandbox/check_lag.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -176,6 +176,10 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 /* The part of that for how long each service is interrupted. */
 void preview_foresee(struct preview *preview, const struct plan *plan,
 		     const struct cluster *cluster);
+
+/* The part that sets `lags`, from the transitions and `backends`. */
+void preview_foresee_lags(struct preview *preview, const struct plan *plan,
+			  const struct cluster *cluster);
 
 /* The interruptions that the transitions from `first` up to `end` add to those before them. */
 struct forecast preview_foresee_part(struct preview *preview, const struct cluster *cluster,

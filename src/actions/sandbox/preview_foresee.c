@@ -129,6 +129,24 @@ static bool preview_foresee_fences_member(const struct plan *plan, const struct 
 	return false;
 }
 
+void preview_foresee_lags(struct preview *preview, const struct plan *plan,
+			  const struct cluster *cluster)
+{
+	struct map failing_over = { 0 };
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		if (backend->fails_over)
+			map_add(&failing_over, backend->backend, 0);
+	}
+	const struct check_lag_input input = {
+		.cluster = cluster,
+		.transitions = &preview->transitions,
+		.failing_over = &failing_over,
+		.renews = plan->renews,
+	};
+	preview->lags = check_lag_find(&input, preview->arena);
+	map_done(&failing_over);
+}
+
 void preview_foresee(struct preview *preview, const struct plan *plan,
 		     const struct cluster *cluster)
 {

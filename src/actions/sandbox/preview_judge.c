@@ -714,6 +714,6 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	lock_table_judge(preview, cluster);
 	if (!plan->supposed)
 		left_behind_judge(preview, plan, cluster);
-	preview->lags = check_lag_find(plan, preview, cluster);
+	preview_foresee_lags(preview, plan, cluster);
 	preview_foresee(preview, plan, cluster);
 }

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "actions/sandbox/check_lag.h"
+#include "actions/interruption/check_lag.h"
 
 #include <inttypes.h>
 #include <sys/param.h>
 
+#include "actions/interruption/forecast.h"
 #include "actions/interruption/transition.h"
-#include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/vec.h"
 #include "model/cluster.h"
 #include "model/placement/place.h"
 #include "model/saying.h"
@@ -60,11 +61,12 @@ static bool check_lag_start_together(const struct transition *t, const struct ma
 	return found;
 }
 
-static struct lag_facts check_lag_read_transitions(const struct preview *preview,
-						   const struct cluster *c)
+static struct lag_facts check_lag_read_transitions(const struct check_lag_input *input,
+						   struct arena *arena)
 {
+	const struct cluster *c = input->cluster;
 	struct lag_facts facts = {
-		.gains_replica = arena_array(preview->arena, c->resource_count + 1, sizeof(bool)),
+		.gains_replica = arena_array(arena, c->resource_count + 1, sizeof(bool)),
 	};
 	struct map haproxys = { 0 };
 	struct map vips = { 0 };
@@ -74,7 +76,7 @@ static struct lag_facts check_lag_read_transitions(const struct preview *preview
 		if (c->vips[i].id != NULL && placement_leads_to_haproxy(c, &c->vips[i]))
 			map_add(&vips, c->vips[i].id, 0);
 	}
-	VEC_FOREACH (const struct transition *const, t, &preview->transitions) {
+	VEC_FOREACH (const struct transition *const, t, input->transitions) {
 		if (*t == NULL)
 			continue;
 		check_lag_note_replicas(c, *t, &facts);
@@ -111,27 +113,22 @@ static struct check_lag check_lag_measure(const struct cluster *c, const struct 
 	return lag;
 }
 
-struct check_lags check_lag_find(const struct plan *plan, const struct preview *preview,
-				 const struct cluster *cluster)
+struct check_lags check_lag_find(const struct check_lag_input *input, struct arena *arena)
 {
-	const struct lag_facts facts = check_lag_read_transitions(preview, cluster);
-	struct map failing_over = { 0 };
+	const struct cluster *cluster = input->cluster;
+	const struct lag_facts facts = check_lag_read_transitions(input, arena);
 	struct map listed = { 0 };
 	struct vec found = { 0 };
-	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
-		if (backend->fails_over)
-			map_add(&failing_over, backend->backend, 0);
-	}
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *s = &cluster->services[i];
-		const bool is_new = facts.starts_haproxy || same_text(plan->renews, s->instance);
+		const bool is_new = facts.starts_haproxy || same_text(input->renews, s->instance);
 		enum check_lag_cause cause;
 		if (s->servers_up == 0 || s->purpose == PURPOSE_UNUSED)
 			continue;
 		if (s->purpose == PURPOSE_PRIMARY && s->is_checked_by_string &&
 		    s->resource != CLUSTER_NONE && facts.gains_replica[s->resource])
 			cause = LAG_ROLE_CHANGES;
-		else if (map_get(&failing_over, s->backend) != MAP_NONE)
+		else if (map_get(input->failing_over, s->backend) != MAP_NONE)
 			cause = LAG_SERVER_STOPS;
 		else if (is_new && check_lag_keeps_server_out(cluster, s))
 			cause = LAG_NEW_HAPROXY;
@@ -139,12 +136,12 @@ struct check_lags check_lag_find(const struct plan *plan, const struct preview *
 			continue;
 		if (map_add(&listed, s->backend, 0))
 			VEC_PUSH(&found, struct check_lag,
-				 check_lag_measure(cluster, s, cause, preview->arena));
+				 check_lag_measure(cluster, s, cause, arena));
 	}
-	map_done(&failing_over);
 	map_done(&listed);
 	struct check_lags lags = { .count = found.count };
-	lags.items = vec_give(&found, sizeof(*lags.items), preview->arena);
+	lags.items = vec_give(&found, sizeof(*lags.items), arena);
+	vec_done(&found);
 	return lags;
 }
 

@@ -12,8 +12,8 @@
 
 struct arena;
 struct cluster;
-struct plan;
-struct preview;
+struct map;
+struct vec;
 
 enum check_lag_cause {
 	LAG_SERVER_STOPS, /* a server that may have all clients stops without being drained */
@@ -34,9 +34,14 @@ struct check_lags {
 	size_t count;
 };
 
-/* Goes by the plan, and by the preview's backends and transitions. In the preview's arena. */
-struct check_lags check_lag_find(const struct plan *plan, const struct preview *preview,
-				 const struct cluster *cluster);
+struct check_lag_input {
+	const struct cluster *cluster; /* before the action */
+	const struct vec *transitions; /* of const struct transition *; NULL for an unknown one */
+	const struct map *failing_over; /* the names of the backends with LAG_SERVER_STOPS */
+	const char *renews; /* the HAProxy that a new process replaces, or NULL */
+};
+
+struct check_lags check_lag_find(const struct check_lag_input *input, struct arena *arena);
 
 /* How long it lasts at HAProxy's default check interval. */
 int64_t check_lag_estimate_ms(const struct check_lag *lag);
