@@ -285,6 +285,9 @@ struct cluster {
 		*odd_proxies; /* those that are not simply up, or near a limit: hap_is_odd() */
 	size_t odd_proxy_count;
 	size_t servers_failing; /* see cluster_proxy.failing */
+	size_t servers_standby; /* DOWN because they have another role */
+	size_t servers_unneeded; /* STANDBY_UNNEEDED */
+	bool has_assumed_standbys;
 	const struct cluster_service *services;
 	size_t service_count;
 	const struct cluster_vip *vips; /* in the CIB's order */

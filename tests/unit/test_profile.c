@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/role_change.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
@@ -595,6 +596,25 @@ static void agents_and_units_are_recognized_by_their_whole_name(void **state)
 	assert_null(profile_of_agent("ocf:"));
 }
 
+static void an_ok_says_whether_the_standbys_were_checked(void **state)
+{
+	for (int has_replicas = 0; has_replicas < 2; has_replicas++) {
+		struct building to = begin_site();
+		struct bytes summary = { 0 };
+		add_backend(&to, &(struct backend){ PRIMARY, .results = "U33" }, "x", 7000);
+		if (has_replicas)
+			add_backend(&to, &(struct backend){ REPLICA, .results = "3UU" }, "y", 7000);
+		struct judged judged = judge_snapshot(end_site(&to));
+		const char *unchecked = counted_unchecked(judged.cluster, NULL, to.arena);
+		assert_int_equal(strstr(unchecked, "standbys") == NULL, has_replicas);
+		counted_cluster(&summary, judged.cluster);
+		assert_mentions(arena_take(to.arena, &summary),
+				has_replicas ? "3 in another role" : "2 in another role");
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -615,6 +635,7 @@ int main(void)
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
+		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -100,6 +100,10 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 	if (counts->haproxy.servers > 0) {
 		bytes_append_string(out, sep);
 		counted_servers(out, counts, 0);
+		if (cluster->servers_standby > 0)
+			bytes_printf(out, ", %zu in another role", cluster->servers_standby);
+		if (cluster->servers_unneeded > 0)
+			bytes_printf(out, ", %zu not needed", cluster->servers_unneeded);
 		sep = ", ";
 	} else {
 		const size_t sofar = out->len;
@@ -115,10 +119,10 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 
 #define HOSTS_NAMED 3
 
-static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker",     "corosync",
-							      "HAProxy",       "file systems",
-							      "keepalived",    "haproxy.cfg",
-							      "open requests", "database writes" };
+static const char *const part_names[UNCHECKED_PART_COUNT] = {
+	"Pacemaker",   "corosync",      "HAProxy",  "file systems",   "keepalived",
+	"haproxy.cfg", "open requests", "standbys", "database writes"
+};
 
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
 			      struct arena *arena)

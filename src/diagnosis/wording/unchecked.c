@@ -97,6 +97,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
+	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	found.parts[UNCHECKED_WRITES] = unchecked_has_database(cluster);
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
@@ -111,10 +112,10 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 size_t unchecked_keys(const struct cluster *cluster, const struct problems *problems,
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
-	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker",     "corosync",
-							       "haproxy",       "filesystems",
-							       "keepalived",    "haproxy-conf",
-							       "open-requests", "database-writes" };
+	static const char *const all[UNCHECKED_PART_COUNT] = {
+		"pacemaker",    "corosync",      "haproxy",  "filesystems",    "keepalived",
+		"haproxy-conf", "open-requests", "standbys", "database-writes"
+	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {

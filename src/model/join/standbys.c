@@ -306,8 +306,12 @@ static void standbys_count(struct cluster_join *join, struct cluster_service *s)
 	SERVER_FOREACH (server, join, s) {
 		if (s->standbys == 0)
 			server->standby = STANDBY_NONE;
-		else if (server->standby != STANDBY_NONE)
-			server->mark = MARK_OFF;
+		if (server->standby == STANDBY_NONE)
+			continue;
+		server->mark = MARK_OFF;
+		join->cluster->servers_unneeded += server->standby == STANDBY_UNNEEDED;
+		join->cluster->servers_standby += server->standby != STANDBY_UNNEEDED;
+		join->cluster->has_assumed_standbys |= server->standby == STANDBY_ASSUMED;
 	}
 }
 

@@ -453,12 +453,13 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 	bool is_down = add_down_services(facts, cluster);
 	is_down = add_full(facts, cluster->snapshot) || is_down;
 	enum mark mark = add_servers(facts, cluster, history);
-	int64_t standbys = 0;
-	for (size_t i = 0; i < cluster->service_count; i++)
-		standbys += (int64_t)cluster->services[i].standbys;
-	if (blame_count(facts, counts->haproxy.servers_down - standbys, "DOWN", MARK_WARNING))
+	const int64_t standbys = (int64_t)cluster->servers_standby;
+	const int64_t unneeded = (int64_t)cluster->servers_unneeded;
+	if (blame_count(facts, counts->haproxy.servers_down - standbys - unneeded, "DOWN",
+			MARK_WARNING))
 		mark = MARK_WARNING;
 	add_count(facts, standbys, "in another role");
+	add_count(facts, unneeded, "not needed");
 	int64_t failing = (int64_t)cluster->servers_failing;
 	if (blame_count(facts, failing, failing == 1 ? "failing check" : "failing checks",
 			MARK_INFO) &&
