@@ -26,6 +26,7 @@
 	X(BECAUSE_NAME, "its name or port suggests it") \
 	X(BECAUSE_COMPLEMENT, "the servers that fail its check are up in another backend") \
 	X(BECAUSE_ODD_BACKUP, "its backup servers are configured unlike the others") \
+	X(BECAUSE_ERROR_PAGE, "its backup servers return only errors") \
 	X(BECAUSE_NO_ROUTE, "no rule in haproxy.cfg leads to it") \
 	X(BECAUSE_IDLE, "it has had neither a server nor a client")
 

@@ -69,7 +69,12 @@ bool roles_is_on_fallback(const struct cluster_service *s)
 	if (s->purpose != PURPOSE_FALLBACK || s->servers_serving > 0 || s->backups_ready == 0)
 		return false;
 	/* A health check that passes outweighs a guess from the backup's address. */
-	return s->purpose_basis == BASIS_DECLARED || s->servers_no_check >= s->backups_ready;
+	return s->purpose_basis >= BASIS_OBSERVED || s->servers_no_check >= s->backups_ready;
+}
+
+bool roles_is_outage_inferred(const struct cluster_service *s)
+{
+	return roles_is_on_fallback(s) && s->purpose_basis < BASIS_OBSERVED;
 }
 
 bool roles_are_known(const struct cluster_service *s)

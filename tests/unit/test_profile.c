@@ -315,17 +315,39 @@ static void rules_show_how_requests_get_to_each_backend(void **state)
 
 static void a_sorry_page_does_not_serve_but_a_peer_does(void **state)
 {
-	for (int is_peer = 0; is_peer < 2; is_peer++) {
+	static const struct purpose_declaration line = { "web", PURPOSE_FALLBACK, 0 };
+	static const struct {
+		const char *address;
+		enum hap_number responses;
+		bool is_declared;
+		enum problem_code code;
+		enum severity severity;
+		const char *words;
+	} rows[] = {
+		{ "192.0.2.2:80", HAP_HRSP_2XX, false, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING,
+		  "only a backup" },
+		{ "192.0.2.2:81", HAP_HRSP_2XX, false, PROBLEM_BACKEND_DOWN, SEVERITY_WARNING,
+		  "web=fallback" },
+		{ "192.0.2.2:81", HAP_HRSP_5XX, false, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,
+		  "the sorry page" },
+		{ "192.0.2.2:80", HAP_HRSP_2XX, true, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,
+		  "the sorry page" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_new();
 		builder_haproxy(b, "lb");
 		builder_row(b, HAP_SERVER, "web", "a", "DOWN")->texts[HAP_ADDR] = "192.0.2.1:80";
 		struct hap_row *backup = builder_row(b, HAP_SERVER, "web", "b", "no check");
-		backup->texts[HAP_ADDR] = is_peer ? "192.0.2.2:80" : "192.0.2.2:81";
+		backup->texts[HAP_ADDR] = rows[i].address;
 		backup->numbers[HAP_BCK] = 1;
+		backup->numbers[rows[i].responses] = 3;
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] = "http";
-		struct judged judged = judge_snapshot(builder_snapshot(b));
-		assert_int_equal(judged.problems->verdict,
-				 is_peer ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+		struct snapshot *snapshot = builder_snapshot(b);
+		snapshot->purposes = &line;
+		snapshot->purpose_count = rows[i].is_declared;
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(judged.problems->verdict, rows[i].severity);
+		assert_judged(&judged, rows[i].code, rows[i].severity, rows[i].words);
 		judged_done(&judged);
 	}
 }

@@ -249,12 +249,18 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		return;
 	const struct cluster_service *s = &ctx->cluster->services[service];
 	const char *words = NULL;
-	if (roles_is_on_fallback(s))
-		words = s->purpose_basis == BASIS_DECLARED
-				? "all clients get the fallback"
-				: "all clients get the backup server, probably a sorry page";
-	else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE)
+	if (roles_is_outage_inferred(s)) {
+		grade_set_basis(p, BASIS_INFERRED);
+		p->said.state = "probably down";
+		words = rules_words(
+			ctx,
+			"all clients get a backup that looks like a sorry page (if so, declare \"",
+			s->backend, "=fallback\")");
+	} else if (roles_is_on_fallback(s)) {
+		words = "all clients get the sorry page";
+	} else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE) {
 		words = "no primary";
+	}
 	if (words == NULL)
 		return;
 	if (managers_lack_majority(managers_count(ctx->cluster, s)))
@@ -293,7 +299,7 @@ void rule_backend_down(struct rule_context *ctx)
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
 		if ((p->by_person || backends_find_down_resource(ctx->path, s->subject) == NULL) &&
 		    !proxy_views_do_servers_refuse(ctx, p))
-			p->said.state = rules_words(ctx, "down", proxy_views_only_here(ctx));
+			p->said.state = rules_words(ctx, p->said.state, proxy_views_only_here(ctx));
 		if (is_idle)
 			p->said.state = "down in an idle HAProxy";
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));

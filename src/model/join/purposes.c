@@ -85,6 +85,20 @@ static bool purposes_has_fallback(const struct cluster *c, const struct cluster_
 	return true;
 }
 
+static bool purposes_do_backups_fail(const struct cluster *c, const struct cluster_service *s)
+{
+	bool has_errors = false;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (!hap_is_backup(server->row))
+			continue;
+		if (server->row->numbers[HAP_HRSP_2XX] > 0 ||
+		    server->row->numbers[HAP_HRSP_3XX] > 0)
+			return false;
+		has_errors |= server->row->numbers[HAP_HRSP_5XX] > 0;
+	}
+	return has_errors;
+}
+
 static void purposes_set(struct cluster_service *s, enum purpose purpose, enum basis basis,
 			 enum purpose_reason reason)
 {
@@ -106,7 +120,10 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 	} else if (purposes_is_optional(s) && join_purposes_is_idle(join, s)) {
 		purposes_set(s, PURPOSE_UNUSED, BASIS_INFERRED, BECAUSE_IDLE);
 	} else if (s->purpose == PURPOSE_POOL && purposes_has_fallback(c, s)) {
-		purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
+		if (purposes_do_backups_fail(c, s))
+			purposes_set(s, PURPOSE_FALLBACK, BASIS_OBSERVED, BECAUSE_ERROR_PAGE);
+		else
+			purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
 	}
 }
 
