@@ -99,6 +99,7 @@ static const struct site {
 struct building {
 	struct arena *arena;
 	struct builder *b;
+	const char *mode; /* of the backends, or NULL */
 	struct bytes document; /* the host's report of haproxy.cfg */
 };
 
@@ -120,7 +121,8 @@ static struct hap_row *add_backend(struct building *to, const struct backend *ba
 		row->numbers[HAP_LASTCHG] = 600;
 	}
 	builder_row(to->b, HAP_BACKEND, name, "BACKEND",
-		    strchr(backend->results, 'U') == NULL ? "DOWN" : "UP");
+		    strchr(backend->results, 'U') == NULL ? "DOWN" : "UP")
+		->texts[HAP_MODE] = to->mode;
 	if (backend->check == NULL)
 		return row;
 	size_t count;
@@ -637,6 +639,29 @@ static void an_ok_says_whether_the_standbys_were_checked(void **state)
 	}
 }
 
+static void two_primaries_are_found_by_an_http_check(void **state)
+{
+	static const struct {
+		struct backend backend;
+		enum severity severity;
+	} rows[] = {
+		{ { PRIMARY, .results = "UU3" }, SEVERITY_CRITICAL },
+		{ { PRIMARY, .results = "UUU" }, SEVERITY_WARNING },
+		{ { "http-check expect string ACTIVE", .results = "UUx" }, SEVERITY_WARNING },
+		{ { "option httpchk GET /api/leader", .results = "UU4" }, SEVERITY_WARNING },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct building to = begin_site();
+		to.mode = "http";
+		add_backend(&to, &rows[i].backend, "x", 7000);
+		struct judged judged = judge_snapshot(end_site(&to));
+		assert_judged(&judged, PROBLEM_TWO_WRITERS, rows[i].severity, "n1");
+		assert_int_equal(judged.problems->items[0].id, PROBLEM_TWO_WRITERS);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -658,6 +683,7 @@ int main(void)
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
+		cmocka_unit_test(two_primaries_are_found_by_an_http_check),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

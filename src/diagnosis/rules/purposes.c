@@ -91,9 +91,17 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		return;
 	p->said.why = "each passes the health check for the primary, so their data will diverge";
 	if (s->purpose_basis < BASIS_OBSERVED) {
-		grade_note(p, GRADE_UNCONFIRMED);
-		p->said.why = "each probably passes the health check for the primary, going by "
-			      "a haproxy.cfg that may not be loaded";
+		grade_set_basis(p, BASIS_INFERRED);
+		p->said.verb = VERB_HAS;
+		p->said.state = rules_text(ctx, "%zu active servers", up.count);
+		p->said.why = rules_words(
+			ctx, sentence_names_words(&up, NAMED_MAX, ctx->arena),
+			" pass a health check that probably only the primary should pass");
+		p->advice.then = rules_ask(
+			ctx, rules_words(ctx, "check their roles, then declare backend = {\"",
+					 s->backend, "=primary\"} or \"", s->backend,
+					 "=pool\" in holter.conf"));
+		return;
 	}
 	const char *text =
 		"stop writes on one server, copy the data that only it has to the other, "
@@ -129,19 +137,23 @@ static void purposes_check_sessions(struct rule_context *ctx, const struct clust
 			"on-marked-down shutdown-sessions to the servers"));
 }
 
+/* HAProxy chooses a server for each HTTP request, so old HTTP sessions end by themselves. */
+static bool purposes_has_one_writer(const struct cluster *c, const struct cluster_service *s)
+{
+	if (s->purpose == PURPOSE_REPLICAS || (s->is_http && s->purpose_basis != BASIS_DECLARED))
+		return false;
+	return s->purpose == PURPOSE_PRIMARY ||
+	       (profile_has(s->profile, PROFILE_SINGLE_WRITER) && purposes_uses_one(c, s));
+}
+
 void rule_two_writers(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t i; slices_next(&ctx->slices, c->service_count, &i);) {
 		const struct cluster_service *s = &c->services[i];
-		const bool has_roles = s->purpose == PURPOSE_PRIMARY;
-		if (s->purpose == PURPOSE_REPLICAS ||
-		    (s->is_http && s->purpose_basis != BASIS_DECLARED))
-			continue;
-		if (has_roles && s->servers_up > 1)
+		if (s->purpose == PURPOSE_PRIMARY && s->servers_up > 1)
 			purposes_check_primaries(ctx, s);
-		else if (has_roles || (profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
-				       purposes_uses_one(c, s)))
+		else if (purposes_has_one_writer(c, s))
 			purposes_check_sessions(ctx, s);
 	}
 }

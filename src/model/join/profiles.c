@@ -159,7 +159,8 @@ static void profiles_offer(struct cluster_service *s, const struct profile *prof
 static enum purpose profiles_infer_purpose(const struct cluster_service *s,
 					   const struct network_proxy *conf)
 {
-	if (s->check_names_role && s->servers_up <= 1)
+	/* If three servers pass, the word more likely means something else. */
+	if (s->check_names_role && s->servers_up <= 2)
 		return PURPOSE_PRIMARY;
 	if (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
 	    profile_names_is_for_readers(s->backend))
@@ -211,6 +212,10 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	s->is_http = row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
 	s->is_database =
 		!s->is_http && (is_replicated || profile_has(s->profile, PROFILE_DATABASE));
+
+	/* Any web application may have a page /leader. Only a server that declines proves a role. */
+	if (s->is_http && s->purpose == PURPOSE_PRIMARY && s->servers_up == s->servers_total)
+		s->purpose_basis = BASIS_INFERRED;
 
 	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
 	/* The configuration that HAProxy has loaded may still have a rule. */
