@@ -98,6 +98,7 @@ struct cluster_proxy {
 	bool failing; /* a server that is still up, and its last checks have failed */
 	bool has_address : 1; /* a server that was looked up by a non-local address, not by name */
 	bool is_detached : 1; /* a standby whose host reports no connection to the primary */
+	bool is_timed : 1; /* a backend whose responses all take equally long, as long polls do */
 	uint8_t mark : 4; /* hap_mark(), except for a standby */
 	uint8_t standby : 4; /* enum standby */
 };

@@ -223,6 +223,8 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 			proxy->backend = NULL;
 		if (strcmp(from->kind, "backend") == 0)
 			proxy->route = listening_route(&routes, from->name);
+		if (from->is_http && from->servers > 0)
+			proxy->response_ms = settings.server_ms;
 		proxy->maps = listening_read_maps(from, arena);
 		listening_read_binds(proxy, from, arena);
 	}

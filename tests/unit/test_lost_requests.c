@@ -466,6 +466,19 @@ static void test_random_counters_never_give_impossible_numbers(UNUSED void **sta
 	}
 }
 
+static void test_a_backend_that_was_quick_is_not_long_polling(void **state)
+{
+	struct shop shop;
+	shop_open(&shop);
+	count(&shop, SERVERS, HAP_STOT, 30);
+	count(&shop, SERVERS, HAP_REQ_TOT, 30);
+	shop_read(&shop, 0, true);
+	shop.rows[SERVERS].numbers[HAP_RTIME] = 8000;
+	shop.proxies[SERVERS].is_timed = true;
+	shop_read(&shop, 60000, false);
+	assert_int_equal(shop_slow(&shop), 8000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -488,6 +501,7 @@ int main(void)
 		cmocka_unit_test(test_a_server_hangs_from_its_first_request),
 		cmocka_unit_test(test_a_hanging_database_is_no_pool),
 		cmocka_unit_test(test_random_counters_never_give_impossible_numbers),
+		cmocka_unit_test(test_a_backend_that_was_quick_is_not_long_polling),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -662,6 +662,37 @@ static void two_primaries_are_found_by_an_http_check(void **state)
 	}
 }
 
+static void equally_long_responses_well_within_the_timeout_are_long_polls(void **state)
+{
+	static const struct {
+		int64_t longest_ms, aborts;
+		int timeout_ms;
+		enum severity severity;
+	} rows[] = {
+		{ 8200, 0, 50000, SEVERITY_INFO },
+		{ 20000, 0, 50000, SEVERITY_WARNING },
+		{ 8200, 0, 10000, SEVERITY_WARNING },
+		{ 8200, 30, 50000, SEVERITY_WARNING },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct building to = begin_site();
+		builder_row(to.b, HAP_SERVER, "chat", "a", "UP");
+		int64_t *numbers = builder_row(to.b, HAP_BACKEND, "chat", "BACKEND", "UP")->numbers;
+		numbers[HAP_STOT] = 100;
+		numbers[HAP_SCUR] = 5;
+		numbers[HAP_RTIME] = 8000;
+		numbers[HAP_RTIME_MAX] = rows[i].longest_ms;
+		numbers[HAP_CLI_ABRT] = rows[i].aborts;
+		bytes_printf(&to.document, "proxy\tchat\t\t\t0\t-1\nresponse-timeout\t%d\n",
+			     rows[i].timeout_ms);
+		struct judged judged = judge_snapshot(end_site(&to));
+		assert_judged(&judged, PROBLEM_ANSWERS_SLOW, rows[i].severity,
+			      "responses are taking");
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -684,6 +715,7 @@ int main(void)
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
 		cmocka_unit_test(two_primaries_are_found_by_an_http_check),
+		cmocka_unit_test(equally_long_responses_well_within_the_timeout_are_long_polls),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

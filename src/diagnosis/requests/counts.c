@@ -85,7 +85,7 @@ static int64_t counts_dropped(const struct served_counts *counts)
 
 struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
 {
-	struct served_counts counts = { .ms = ms };
+	struct served_counts counts = { .ms = ms, .is_timed = proxy->is_timed };
 	size_t servers = requests_count_servers(proxy, in_front);
 	for (size_t i = 0; i < SERVED_COUNT; i++) {
 		enum hap_number column = (enum hap_number)counted[i].column;
@@ -131,9 +131,8 @@ int64_t requests_first_usual(const struct served_counts *counts)
 	int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
 	if (requests < USUAL_LEAST)
 		return -1;
-	return counts_answer_ms(counts) < PATIENT_MS || lost * 20 > requests
-		       ? 0
-		       : counts_answer_ms(counts);
+	const bool is_polling = counts->is_timed || counts_answer_ms(counts) >= PATIENT_MS;
+	return is_polling && lost * 20 <= requests ? counts_answer_ms(counts) : 0;
 }
 
 /* Each reading counts for the time since the one before, if there were requests. */

@@ -71,6 +71,7 @@ static inline bool requests_queue_was_full(const struct hap_row *server)
 struct served_counts {
 	int64_t ms; /* wall clock; -1: never read */
 	int64_t of[SERVED_COUNT]; /* -1: not counted */
+	bool is_timed; /* see cluster_proxy; not saved */
 };
 
 /* The number of a backend's servers: their rows come directly before its own. `in_front`: the rows of the same HAProxy

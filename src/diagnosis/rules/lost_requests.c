@@ -397,16 +397,27 @@ void rule_clients_wait(struct rule_context *ctx)
 		int64_t level = requests_level(way, &ctx->haproxy.sides[i]);
 		if (level < 0)
 			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
+		const bool is_polling = level < 0 && way->level == HAP_RTIME &&
+					ctx->haproxy.sides[i].proxy->is_timed;
+		if (is_polling)
+			level = row->numbers[HAP_RTIME];
 		if (level < 0)
 			continue;
+		const bool clients_lost = ctx->impact.clients_lose;
 		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
 						    : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
 			ctx, way, &ctx->haproxy.sides[i],
 			rules_words(ctx, way->around[0], value, way->around[1]));
-		if (p != NULL)
-			p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
-						 ctx->haproxy.sides[i].proxy->instance, row->proxy,
-						 row->name, hap_number_column(way->level), level);
+		if (p == NULL)
+			continue;
+		if (is_polling) {
+			grade_note(p, GRADE_HARMLESS);
+			p->said.why = "probably long polling, since all take equally long";
+			ctx->impact.clients_lose = clients_lost;
+		}
+		p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
+					 ctx->haproxy.sides[i].proxy->instance, row->proxy,
+					 row->name, hap_number_column(way->level), level);
 	}
 }

@@ -16,6 +16,8 @@
 #include "model/roles.h"
 #include "model/units/services.h"
 
+#define LONG_POLL_MS 5000
+
 /* Any host with a haproxy.cfg, or NULL. The HAProxys of a cluster mostly have the same one. */
 static const struct network_host *profiles_find_any_host(const struct cluster *c)
 {
@@ -42,7 +44,8 @@ static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
 			/* A frontend may have its backend's name. */
 			const struct network_proxy *proxy = &host->facts->proxies[i];
 			if (proxy->name != NULL && proxy->backend == NULL &&
-			    (proxy->check != 0 || proxy->route != ROUTE_DEFAULT))
+			    (proxy->check != 0 || proxy->route != ROUTE_DEFAULT ||
+			     proxy->response_ms > 0))
 				map_set(&join->conf_proxies, proxy->name, i);
 		}
 	}
@@ -191,6 +194,15 @@ static bool profiles_hides_string(const struct cluster *c, const struct cluster_
 	return false;
 }
 
+/* A timer ends each long poll after the same time, and "timeout server" leaves ample room for it.
+ * Under load, response times vary. */
+static bool profiles_is_timed(const struct hap_row *backend, const struct network_proxy *conf)
+{
+	const int64_t longest_ms = backend->numbers[HAP_RTIME_MAX];
+	return conf != NULL && longest_ms >= LONG_POLL_MS && longest_ms <= conf->response_ms / 2 &&
+	       backend->numbers[HAP_RTIME] >= longest_ms - longest_ms / 5;
+}
+
 static void profiles_resolve(struct cluster_join *join, struct cluster_service *s)
 {
 	const struct cluster *c = join->cluster;
@@ -207,6 +219,7 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	profiles_offer(s, profiles_infer(c, s, unit), BASIS_INFERRED);
 
 	const struct hap_row *row = c->proxies[s->backend_row].row;
+	join->proxies[s->backend_row].is_timed = profiles_is_timed(row, conf);
 	const bool is_replicated =
 		s->resource != CLUSTER_NONE && c->resources[s->resource].application != 0;
 	s->is_http = row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");

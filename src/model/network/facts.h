@@ -97,6 +97,7 @@ struct network_proxy {
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
 	struct names maps; /* the files in which use_backend looks up a name; not in documents */
+	int64_t response_ms; /* "timeout server" of an HTTP backend; 0 or less: unknown */
 	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */
 	const struct network_endpoint *binds;
 	size_t bind_count;
