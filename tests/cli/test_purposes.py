@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """Role checks, unused backends and maps of a real HAProxy, which also plays the servers."""
 
+import http.client
 import json
 import os
 import socket
@@ -33,6 +34,8 @@ frontend servers
 frontend web
     bind 127.0.0.1:{2}
     use_backend %[path,map_beg({directory}/paths.map)]
+    default_backend unknown
+backend unknown
 backend orders
     option httpchk GET /primary
     server a 127.0.0.1:{0} check
@@ -83,7 +86,7 @@ class Live(cli_case.Case):
 
     def test_a_backend_is_unused_only_until_it_has_had_a_server(self):
         self.assertEqual(self.snapshot(), [])
-        self.assertEqual(self.purposes, {"orders": "primary", "extra": "unused"})
+        self.assertEqual(self.purposes, {"unknown": "pool", "orders": "primary", "extra": "unused"})
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/extra")
         self.await_status("extra,a", "UP")
         self.assertEqual(self.snapshot(), [])
@@ -99,6 +102,24 @@ class Live(cli_case.Case):
         (severity, text), = self.snapshot()
         self.assertEqual(severity, "warning")
         self.assertRegex(text, "/shop to shpo.*paths.map:4")
+
+    def request(self, path, count):
+        for _ in range(count):
+            connection = http.client.HTTPConnection("127.0.0.1", self.ports[2])
+            connection.request("GET", path)
+            connection.getresponse().read()
+            connection.close()
+
+    def test_an_error_page_is_an_outage_only_if_most_clients_get_it(self):
+        def check():
+            return run("check", *self.sources, env=self.env).stdout
+        self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
+        check()
+        self.request("/orders", 150)
+        self.request("/wp-login.php", 20)
+        self.assertRegex(check(), "^CLUSTER OK")
+        self.request("/typo", 300)
+        self.assertRegex(check(), "^CLUSTER CRITICAL.*unknown")
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"

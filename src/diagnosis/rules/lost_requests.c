@@ -186,6 +186,49 @@ static bool lost_requests_is_of_switchover(const struct cluster *c, const struct
 	return s != NULL && roles_have_switched(c, s, loss->span_ms / 1000 + SWITCHOVER_S);
 }
 
+/* A default backend without servers is the usual error page for unknown hosts. All of its requests
+ * fail by design, so what matters is their share of the requests of its frontends. */
+static struct served_loss lost_requests_count_strays(const struct rule_context *ctx,
+						     const struct served_side *backend)
+{
+	const struct network_host *host = network_find_host(ctx->cluster, backend->proxy->instance);
+	const char *name = backend->proxy->row->proxy;
+	struct served_loss strays = { .span_ms = requests_span_ms(backend->readings) };
+	struct map frontends = { 0 };
+	for (size_t i = 0; host != NULL && i < host->facts->proxy_count; i++) {
+		if (same_text(host->facts->proxies[i].backend, name))
+			map_add(&frontends, host->facts->proxies[i].name, i);
+	}
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		const struct hap_row *row = side->proxy->row;
+		if (side->readings == NULL)
+			continue;
+		if (row->type == HAP_BACKEND && same_text(row->proxy, name))
+			strays.lost += requests_more(side->readings, SERVED_UNCONNECTED);
+		if (row->type == HAP_FRONTEND && map_get(&frontends, row->proxy) != MAP_NONE)
+			strays.all += requests_more(side->readings, SERVED_REQUESTS);
+	}
+	map_done(&frontends);
+	return strays;
+}
+
+/* Restates the problem of such a backend, unless it gets most requests. Returns whether it did. */
+static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
+					struct problem *p)
+{
+	const struct served_loss strays = lost_requests_count_strays(ctx, backend);
+	if (strays.lost * 2 >= strays.all)
+		return false;
+	grade_note(p, strays.lost * 5 < strays.all ? GRADE_HARMLESS : GRADE_PARTIAL);
+	p->said.some = strays.lost;
+	p->said.all = strays.all;
+	p->said.state = rules_words(ctx, "requests matched no rule in the last ",
+				    lost_requests_span_words(ctx, strays.span_ms));
+	p->said.why = "this default backend has no servers, so they get its error page";
+	return true;
+}
+
 static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
 				   const struct served_side *side, const struct served_loss *loss,
 				   struct loss_end end)
@@ -201,6 +244,11 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
 		return;
+	p->evidence = proxy_views_error_counters(ctx, side->proxy);
+	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p)) {
+		ctx->impact.clients_lose = clients_lost;
+		return;
+	}
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	if (severity < SEVERITY_CRITICAL)
@@ -221,7 +269,6 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	for (size_t i = 1; i <= side->servers; i++)
 		path_relate(ctx->path, p->hop, SERVED_BY,
 			    hops_node(ctx, ctx->cluster->proxies[row - i].node));
-	p->evidence = proxy_views_error_counters(ctx, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, side, p);
 }
