@@ -479,6 +479,20 @@ static void test_a_backend_that_was_quick_is_not_long_polling(void **state)
 	assert_int_equal(shop_slow(&shop), 8000);
 }
 
+static void test_long_polling_is_recognized_after_the_first_reading(void **state)
+{
+	struct shop shop;
+	shop_open(&shop);
+	count(&shop, SERVERS, HAP_STOT, 30);
+	count(&shop, SERVERS, HAP_REQ_TOT, 30);
+	count(&shop, SERVERS, HAP_RTIME, 8000);
+	shop_read(&shop, 0, true);
+	assert_int_equal(shop_slow(&shop), 8000);
+	shop.proxies[SERVERS].is_timed = true;
+	shop_read(&shop, 1000, true);
+	assert_int_equal(shop_slow(&shop), -1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -502,6 +516,7 @@ int main(void)
 		cmocka_unit_test(test_a_hanging_database_is_no_pool),
 		cmocka_unit_test(test_random_counters_never_give_impossible_numbers),
 		cmocka_unit_test(test_a_backend_that_was_quick_is_not_long_polling),
+		cmocka_unit_test(test_long_polling_is_recognized_after_the_first_reading),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -135,6 +135,15 @@ int64_t requests_first_usual(const struct served_counts *counts)
 	return is_polling && lost * 20 <= requests ? counts_answer_ms(counts) : 0;
 }
 
+/* The first reading often comes before haproxy.cfg, without which no backend is timed. */
+static bool counts_lack_usual(const struct served_counts *before, const struct served_counts *now)
+{
+	if (before->ms < 0 || before->of[SERVED_USUAL_MS] == -1)
+		return true;
+	return now->is_timed && before->of[SERVED_USUAL_MS] == 0 &&
+	       before->of[SERVED_MEAN_MS] > now->of[SERVED_MEAN_MS] / 2;
+}
+
 /* Each reading counts for the time since the one before, if there were requests. */
 static int64_t counts_update_usual(const struct served_counts *before,
 				   const struct served_counts *now)
@@ -307,7 +316,7 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		  bool comparable)
 {
 	struct served_counts read = *now;
-	read.of[SERVED_USUAL_MS] = readings->next.ms < 0 || readings->next.of[SERVED_USUAL_MS] == -1
+	read.of[SERVED_USUAL_MS] = counts_lack_usual(&readings->next, now)
 					   ? requests_first_usual(now)
 					   : counts_update_usual(&readings->next, now);
 	bool anew = !comparable || readings->last.ms < 0 || now->ms < readings->last.ms ||

@@ -445,7 +445,8 @@ void rule_clients_wait(struct rule_context *ctx)
 		if (level < 0)
 			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
 		const bool is_polling = level < 0 && way->level == HAP_RTIME &&
-					ctx->haproxy.sides[i].proxy->is_timed;
+					ctx->haproxy.sides[i].proxy->is_timed &&
+					row->numbers[HAP_SCUR] > 0;
 		if (is_polling)
 			level = row->numbers[HAP_RTIME];
 		if (level < 0)
