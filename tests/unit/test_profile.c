@@ -42,6 +42,9 @@ static const struct result {
 	['r'] = { "L7OK", 200, NULL }, /* still DOWN */
 	['i'] = { "INI", -1, NULL },
 	['3'] = { "L7STS", 503, NULL },
+	['f'] = { "L7STS", 503, NULL }, /* has been up */
+	['P'] = { "L7OK", 200, NULL }, /* has been down */
+	['b'] = { "L7TOUT", -1, " at step 9 of tcp-check (expect binary)" },
 	['4'] = { "L7STS", 404, NULL },
 	['9'] = { "L7STS", 429, NULL },
 	['c'] = { "L4CON", -1, "Connection refused" },
@@ -94,6 +97,9 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "option httpchk GET /api/leader", "U44", "-AA" } } },
 	{ SEVERITY_INFO, NULL, { { MASTER, "Uii", "---" }, { SLAVE, "sUU", "R--" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "U33", "---" } } },
+	{ SEVERITY_WARNING, NULL, { { NULL, "Uff", "---" } } },
+	{ SEVERITY_WARNING, NULL, { { HEALTH, "Uff", "---" }, { HEALTH, "UUU", "---" } } },
+	{ SEVERITY_INFO, NULL, { { HEALTH, "Pf3", "-RR" }, { HEALTH, "UUU", "---" } } },
 };
 
 struct building {
@@ -112,16 +118,18 @@ static struct hap_row *add_backend(struct building *to, const struct backend *ba
 		const char letter = backend->results[i];
 		const struct result *result = &results[(size_t)letter];
 		row = builder_row(to->b, HAP_SERVER, name, arena_printf(to->arena, "n%d", i),
-				  letter == 'U' || letter == 'i' ? "UP" : "DOWN");
+				  strchr("UPi", letter) != NULL ? "UP" : "DOWN");
 		row->texts[HAP_ADDR] = arena_printf(to->arena, "192.0.2.1%d:%d", i, port);
 		row->texts[HAP_MODE] = "tcp";
 		row->texts[HAP_CHECK_STATUS] = result->status;
 		row->texts[HAP_LAST_CHK] = result->text;
 		row->numbers[HAP_CHECK_CODE] = result->code;
 		row->numbers[HAP_LASTCHG] = 600;
+		row->numbers[HAP_CHKDOWN] = strchr("Ui", letter) == NULL;
+		row->numbers[HAP_CHKFAIL] = letter == 'f' ? 3 : row->numbers[HAP_CHKDOWN];
 	}
 	builder_row(to->b, HAP_BACKEND, name, "BACKEND",
-		    strchr(backend->results, 'U') == NULL ? "DOWN" : "UP")
+		    strpbrk(backend->results, "UP") == NULL ? "DOWN" : "UP")
 		->texts[HAP_MODE] = to->mode;
 	if (backend->check == NULL)
 		return row;

@@ -204,6 +204,21 @@ static bool standbys_is_vacant_role(const struct standbys *all, const struct clu
 	return has_primary;
 }
 
+/* Whether servers have failed while another one has been up all along. They were up together, then,
+ * which no guess about roles explains. */
+static bool standbys_were_peers(const struct cluster_join *join, const struct cluster_service *s)
+{
+	bool has_fallen = false;
+	SERVER_FOREACH (server, join, s) {
+		const struct hap_row *row = server->row;
+		if (row->state == HAP_STATE_UP &&
+		    (row->numbers[HAP_CHKDOWN] != 0 || row->numbers[HAP_DOWNTIME] > 0))
+			return false;
+		has_fallen |= row->state == HAP_STATE_DOWN && haproxy_has_fallen(row);
+	}
+	return has_fallen && s->servers_up > 0;
+}
+
 /* In a switchover, a server stays DOWN until it has passed "rise" checks in its new role. */
 static bool standbys_is_taking_role(const struct cluster_service *s, const struct hap_row *row)
 {
@@ -214,7 +229,8 @@ static bool standbys_is_taking_role(const struct cluster_service *s, const struc
 static void standbys_find_by_role(const struct standbys *all, struct cluster_service *s)
 {
 	struct map overlaps = { 0 };
-	if (!standbys_any_declines(all->join, s) && !standbys_has_role_check(s))
+	if (!standbys_has_role_check(s) &&
+	    (!standbys_any_declines(all->join, s) || standbys_were_peers(all->join, s)))
 		return;
 	standbys_find_overlaps(all, s, &overlaps);
 	SERVER_FOREACH (server, all->join, s) {
