@@ -373,8 +373,9 @@ bool profile_name_has_word(const char *name, const char *words)
 
 bool profile_names_role(const char *check)
 {
-	return profile_name_has_word(check,
-				     "active|isactive|isleader|ismaster|leader|master|primary");
+	return profile_name_has_word(
+		check,
+		"active|isactive|isactivemaster|isleader|ismaster|isprimary|leader|master|primary");
 }
 
 const struct profile *profile_of_name(const char *name)

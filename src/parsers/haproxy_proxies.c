@@ -69,6 +69,8 @@ static void haproxy_proxies_open_section(struct proxies_reader *r, const char *c
 	if (count > 1 && strcmp(words[1], "from") != 0)
 		proxy.name = words[1];
 	if (defaults != NULL) {
+		proxy.defaults =
+			(size_t)(defaults - (const struct haproxy_proxy *)r->proxies.items) + 1;
 		proxy.timeouts = defaults->timeouts;
 		proxy.is_http = defaults->is_http;
 		proxy.forwards = defaults->forwards;

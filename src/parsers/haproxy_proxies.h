@@ -27,6 +27,7 @@ struct haproxy_bind {
 struct haproxy_proxy {
 	const char *kind; /* "frontend", "backend", "listen"; "defaults": inherited by others */
 	const char *name; /* "": none */
+	size_t defaults; /* the section that it inherits from: its index plus 1; 0: none */
 	unsigned timeouts; /* enum haproxy_timeout, with those of its defaults */
 	bool is_http;
 	bool forwards; /* for HTTP or TCP, and not for logs and the like */

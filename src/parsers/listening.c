@@ -3,11 +3,13 @@
 
 #include "parsers/listening.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -20,6 +22,7 @@ struct listening_settings {
 	int64_t client_ms; /* -1: not set */
 	int64_t server_ms;
 	int64_t tunnel_ms;
+	bool asks_for_recovery; /* its tcp-check runs pg_is_in_recovery() */
 };
 
 static const struct listening_settings unset = { .client_ms = -1,
@@ -51,12 +54,33 @@ static void listening_read_expect(struct network_proxy *proxy, const char *line,
 				  struct arena *arena)
 {
 	const char *pattern = strstr(line, "string ");
-	if (pattern == NULL || text_has_word(line, "!"))
+	if (pattern == NULL)
 		return;
+	const bool is_negated = text_has_word(line, "!") != profile_name_has_word(pattern, "false");
+	if (is_negated) {
+		proxy->check |= profile_name_has_word(pattern, "follower|passive|standby")
+					? CHECK_SUGGESTS_PRIMARY
+					: 0;
+		return;
+	}
 	pattern += strlen("string ");
 	pattern += strspn(pattern, "\"'^");
 	const char *first = arena_strndup(arena, pattern, strcspn(pattern, " \"'\\$"));
 	proxy->check |= listening_role(profile_of_check(first) == NULL ? pattern : first);
+}
+
+/* "pg_is_in_recovery", the name of the column in PostgreSQL's response */
+#define RECOVERY_HEX "70675f69735f696e5f7265636f76657279"
+
+/* A tcp-check that speaks PostgreSQL's protocol expects that column, and then "f" or "t". */
+static void listening_read_binary(struct listening_settings *s, const char *hex)
+{
+	if (strcasestr(hex, RECOVERY_HEX) != NULL)
+		s->asks_for_recovery = true;
+	else if (s->asks_for_recovery && strcmp(hex, "66") == 0)
+		s->proxy.check |= CHECK_WANTS_PRIMARY;
+	else if (s->asks_for_recovery && strcmp(hex, "74") == 0)
+		s->proxy.check |= CHECK_WANTS_REPLICA;
 }
 
 /* The URI is the first word that begins with a slash. Its query may hold a secret. */
@@ -96,6 +120,8 @@ static void listening_read_line(struct listening_settings *s, const char *line, 
 		s->tunnel_ms = listening_timeout_ms(last);
 	else if (text_has_prefix_of("option httpchk|http-check send ", line))
 		listening_read_uri(&s->proxy, line, arena);
+	else if (text_has_prefix(line, "tcp-check expect binary "))
+		listening_read_binary(s, last);
 	else if (text_has_prefix_of("tcp-check expect |http-check expect ", line))
 		listening_read_expect(&s->proxy, line, arena);
 	else if (text_has_prefix_of("server |default-server ", line) &&
@@ -202,17 +228,17 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 {
 	const struct haproxy_proxies all = haproxy_proxies_read(text, len, arena);
 	struct network_proxy *proxies = arena_array(arena, all.count, sizeof(*proxies));
-	struct listening_settings defaults = unset;
+	struct listening_settings *inherited = xcalloc(all.count + 1, sizeof(*inherited));
+	inherited[0] = unset;
 	struct listening_routes routes = listening_read_routes(&all, arena);
 	*count = 0;
 	for (size_t i = 0; i < all.count; i++) {
 		const struct haproxy_proxy *from = &all.items[i];
-		bool is_defaults = strcmp(from->kind, "defaults") == 0;
-		struct listening_settings settings = is_defaults ? unset : defaults;
+		struct listening_settings settings = inherited[from->defaults];
 		for (size_t k = 0; k < from->line_count; k++)
 			listening_read_line(&settings, from->lines[k], arena);
-		if (is_defaults) {
-			defaults = settings;
+		if (strcmp(from->kind, "defaults") == 0) {
+			inherited[i + 1] = settings;
 			continue;
 		}
 		struct network_proxy *proxy = &proxies[(*count)++];
@@ -228,6 +254,7 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		proxy->maps = listening_read_maps(from, arena);
 		listening_read_binds(proxy, from, arena);
 	}
+	free(inherited);
 	map_done(&routes.named);
 	return proxies;
 }

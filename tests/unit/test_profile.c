@@ -29,6 +29,9 @@
 #define MASTER  "tcp-check expect string role:master"
 #define SLAVE   "tcp-check expect string role:slave"
 #define HEALTH  "option httpchk GET /health"
+#define NOT_IN_RECOVERY \
+	"tcp-check expect binary 70675f69735f696e5f7265636f7665727900\n" \
+	"tcp-check expect binary 66"
 
 #define FILLERS 12
 
@@ -97,6 +100,12 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "option httpchk GET /api/leader", "U44", "-AA" } } },
 	{ SEVERITY_INFO, NULL, { { MASTER, "Uii", "---" }, { SLAVE, "sUU", "R--" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "U33", "---" } } },
+	{ SEVERITY_INFO, "found listens\nunit x.service\n", { { NOT_IN_RECOVERY, "Ubb", "-AA" } } },
+	{ SEVERITY_CRITICAL, NULL, { { NOT_IN_RECOVERY, "UUb", "--A" } } },
+	{ SEVERITY_WARNING, NULL, { { "tcp-check expect binary 66", "Ubb", "---" } } },
+	{ SEVERITY_INFO, NULL, { { "http-check expect ! string PASSIVE", "Uxx", "-AA" } } },
+	{ SEVERITY_INFO, NULL, { { "http-check expect string standby=false", "Uxx", "-AA" } } },
+	{ SEVERITY_WARNING, NULL, { { "http-check expect string leader=false", "Uxx", "---" } } },
 	{ SEVERITY_WARNING, NULL, { { NULL, "Uff", "---" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "Uff", "---" }, { HEALTH, "UUU", "---" } } },
 	{ SEVERITY_INFO, NULL, { { HEALTH, "Pf3", "-RR" }, { HEALTH, "UUU", "---" } } },
@@ -701,6 +710,18 @@ static void equally_long_responses_well_within_the_timeout_are_long_polls(void *
 	}
 }
 
+static void a_check_comes_from_the_defaults_that_a_backend_names(void **state)
+{
+	static const char text[] = "defaults web\n " HEALTH "\ndefaults db\n " PRIMARY
+				   "\nbackend a from web\nbackend b\n";
+	struct arena *arena = arena_new();
+	size_t count;
+	const struct network_proxy *all = listening_read(text, strlen(text), arena, &count);
+	assert_string_equal(all[0].check_uri, "/health");
+	assert_string_equal(all[1].check_uri, "/primary");
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -724,6 +745,7 @@ int main(void)
 		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
 		cmocka_unit_test(two_primaries_are_found_by_an_http_check),
 		cmocka_unit_test(equally_long_responses_well_within_the_timeout_are_long_polls),
+		cmocka_unit_test(a_check_comes_from_the_defaults_that_a_backend_names),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -137,11 +137,13 @@ static bool standbys_is_plausible(const struct cluster_service *s, const struct 
 }
 
 /* The first three steps of a tcp-check may be connect, send and expect. A timeout after them
- * follows a response. */
+ * follows a response. A binary check does not say what it missed, which may be the login. */
 static bool standbys_has_responded(const struct hap_row *row)
 {
 	static const char mark[] = "at step ";
 	const char *step = strstr(text_or(row->texts[HAP_LAST_CHK], ""), mark);
+	if (step != NULL && strstr(row->texts[HAP_LAST_CHK], "binary)") != NULL)
+		return false;
 	return !same_text(row->texts[HAP_CHECK_STATUS], "L7TOUT") ||
 	       (step != NULL && strtol(step + strlen(mark), NULL, 10) > 3);
 }
