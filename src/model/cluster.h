@@ -130,6 +130,8 @@ struct cluster_service {
 	enum purpose purpose;
 	enum basis purpose_basis;
 	enum purpose_reason purpose_reason;
+	const char *detour; /* while it is down: the backend that haproxy.cfg uses instead */
+	uint32_t detour_server; /* one of its own that works there: index into proxies, plus 1 */
 	uint32_t servers_wanted; /* as declared; 0: all */
 	bool is_http; /* its mode, whatever its check speaks */
 	bool is_database; /* others are likely to fail with it */

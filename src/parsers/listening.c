@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/profile.h"
+#include "parsers/detour.h"
 #include "parsers/haproxy_proxies.h"
 
 /* The settings of a section that others inherit from "defaults". */
@@ -151,6 +152,7 @@ static void listening_read_binds(struct network_proxy *proxy, const struct hapro
 /* The backends that rules lead to. */
 struct listening_routes {
 	struct map named; /* to the best enum network_route */
+	struct map shared; /* those that several rules name */
 	bool has_rule;
 	bool is_dynamic; /* a rule computes the name, or an agent or script may use any backend */
 };
@@ -166,6 +168,8 @@ static void listening_note_route(struct listening_routes *routes, const char *li
 	const char *target = strchr(line, ' ') + 1;
 	const size_t len = strcspn(target, " ");
 	const char *name = arena_strndup(arena, target, len);
+	if (map_get(&routes->named, name) != MAP_NONE)
+		map_add(&routes->shared, name, 0);
 	if (strpbrk(name, "%$") != NULL || len == 0)
 		routes->is_dynamic = true;
 	else if (target[len] == '\0')
@@ -223,6 +227,28 @@ static struct names listening_read_maps(const struct haproxy_proxy *from, struct
 	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
 }
 
+/* A detour counts only if no other rule leads to the backend. */
+static void listening_add_detours(const struct haproxy_proxies *all,
+				  const struct listening_routes *routes,
+				  struct network_proxy *proxies, size_t count, struct arena *arena)
+{
+	struct map backends = { 0 };
+	for (size_t i = 0; i < count && !routes->is_dynamic; i++) {
+		if (proxies[i].bind_count == 0 &&
+		    map_get(&routes->shared, proxies[i].name) == MAP_NONE)
+			map_add(&backends, proxies[i].name, i);
+	}
+	for (size_t i = 0; i < all->count; i++) {
+		struct detour detour;
+		if (!detour_read(&all->items[i], arena, &detour))
+			continue;
+		const size_t at = map_get(&backends, detour.from);
+		if (at != MAP_NONE)
+			proxies[at].detour = detour.to;
+	}
+	map_done(&backends);
+}
+
 const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
 					   size_t *count)
 {
@@ -254,7 +280,9 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		proxy->maps = listening_read_maps(from, arena);
 		listening_read_binds(proxy, from, arena);
 	}
+	listening_add_detours(&all, &routes, proxies, *count, arena);
 	free(inherited);
+	map_done(&routes.shared);
 	map_done(&routes.named);
 	return proxies;
 }

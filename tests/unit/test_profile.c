@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/role_change.h"
@@ -722,6 +723,57 @@ static void a_check_comes_from_the_defaults_that_a_backend_names(void **state)
 	arena_free(arena);
 }
 
+static void a_detour_serves_only_with_a_server_of_the_backend(void **state)
+{
+	for (int is_same = 0; is_same < 2; is_same++) {
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ REPLICA, .results = "3cc" }, "readers", 7000);
+		bytes_append_string(&to.document, "detour\tany\n");
+		add_backend(&to, &(struct backend){ HEALTH, .results = "Ucc" }, "any",
+			    is_same ? 7000 : 80);
+		struct judged judged = judge_snapshot(end_site(&to));
+		const enum severity expected = is_same ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+		assert_int_equal(judged.problems->verdict, expected);
+		assert_judged(&judged, PROBLEM_BACKEND_DOWN, expected,
+			      is_same ? "any is serving" : "readers");
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
+static void a_detour_is_a_rule_that_depends_only_on_nbsrv(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "default_backend a\nuse_backend b if { nbsrv(a) eq 0 }", "b" },
+		{ "default_backend a\nacl ok nbsrv(a) gt 0\nuse_backend b if !ok", "b" },
+		{ "default_backend b\nacl few nbsrv(a) lt 2\nuse_backend a unless few", "b" },
+		{ "default_backend a\nuse_backend b if { nbsrv(a) ge 1 }", NULL },
+		{ "default_backend a\nuse_backend b if { nbsrv(a) eq 0 } LOCALHOST", NULL },
+		{ "default_backend a\nuse_backend b if { nbsrv(c) eq 0 }", NULL },
+		{ "default_backend a\nuse_backend b if { nbsrv(a) eq 0 }\n"
+		  "frontend g\ndefault_backend a",
+		  NULL },
+	};
+	struct arena *arena = arena_new();
+	size_t count;
+	unsigned seed = 1;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char *text = arena_printf(arena, "backend a\nfrontend f\n%s", rows[i][0]);
+		const size_t len = strlen(text);
+		const char *detour = listening_read(text, len, arena, &count)->detour;
+		assert_string_equal(text_or(detour, ""), text_or(rows[i][1], ""));
+		/* Whatever the damage, a detour is a name from the file. */
+		for (int round = 0; round < 200; round++) {
+			char *damaged = arena_strdup(arena, text);
+			const size_t at = len - 1 - (size_t)rand_r(&seed) % strlen(rows[i][0]);
+			damaged[at] = " !(){}\n0"[rand_r(&seed) % 8];
+			detour = listening_read(damaged, len, arena, &count)->detour;
+			assert_non_null(strstr(damaged, text_or(detour, "")));
+		}
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -746,6 +798,8 @@ int main(void)
 		cmocka_unit_test(two_primaries_are_found_by_an_http_check),
 		cmocka_unit_test(equally_long_responses_well_within_the_timeout_are_long_polls),
 		cmocka_unit_test(a_check_comes_from_the_defaults_that_a_backend_names),
+		cmocka_unit_test(a_detour_serves_only_with_a_server_of_the_backend),
+		cmocka_unit_test(a_detour_is_a_rule_that_depends_only_on_nbsrv),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -286,7 +286,10 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	const struct cluster_service *s = &c->services[service];
 	const uint32_t hop = path_add(b->path, HOP_BACKEND, s->backend, service, node);
 	b->backend_hops[service] = hop + 1;
-	if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
+	if (s->detour_server != 0)
+		path_need(b->path, hop, LINK_ANY,
+			  path_haproxy_add_server(b, s->detour_server - 1, s->resource));
+	else if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
 	path_hop(b->path, hop)->suspected = roles_is_outage_inferred(s);
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;

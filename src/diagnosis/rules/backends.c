@@ -249,7 +249,12 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		return;
 	const struct cluster_service *s = &ctx->cluster->services[service];
 	const char *words = NULL;
-	if (roles_is_outage_inferred(s)) {
+	if (s->detour_server != 0) {
+		grade_note(p, GRADE_SERVED);
+		p->kind = PROBLEM_LESS;
+		p->said.is_down = false;
+		words = rules_words(ctx, s->detour, " is serving its clients");
+	} else if (roles_is_outage_inferred(s)) {
 		grade_set_basis(p, BASIS_INFERRED);
 		p->said.state = "probably down";
 		words = rules_words(

@@ -95,7 +95,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		p->said.verb = VERB_HAS;
 		p->said.state = rules_text(ctx, "%zu active servers", up.count);
 		p->said.why = rules_words(
-			ctx, sentence_names_words(&up, NAMED_MAX, ctx->arena),
+			ctx, saying_list(&up, NAMED_MAX, ctx->arena),
 			" pass a health check that probably only the primary should pass");
 		p->advice.then = rules_ask(
 			ctx, rules_words(ctx, "check their roles, then declare backend = {\"",

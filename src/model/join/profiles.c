@@ -45,7 +45,7 @@ static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
 			const struct network_proxy *proxy = &host->facts->proxies[i];
 			if (proxy->name != NULL && proxy->backend == NULL &&
 			    (proxy->check != 0 || proxy->route != ROUTE_DEFAULT ||
-			     proxy->response_ms > 0))
+			     proxy->response_ms > 0 || proxy->detour != NULL))
 				map_set(&join->conf_proxies, proxy->name, i);
 		}
 	}
@@ -234,6 +234,9 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	/* The configuration that HAProxy has loaded may still have a rule. */
 	if (s->route == ROUTE_NONE && profiles_conf_basis(join) != BASIS_OBSERVED)
 		s->route = ROUTE_CONDITIONAL;
+	if (conf != NULL && row->state == HAP_STATE_DOWN &&
+	    profiles_conf_basis(join) == BASIS_OBSERVED)
+		s->detour = conf->detour;
 	s->check_names_role = conf != NULL && (conf->check & CHECK_SUGGESTS_PRIMARY) != 0;
 	const bool is_checked =
 		s->purpose != PURPOSE_POOL || s->check_names_role || checked != NULL;

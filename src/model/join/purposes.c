@@ -39,10 +39,11 @@ static bool purposes_is_retired(const struct cluster *c, const struct cluster_se
 	return true;
 }
 
-/* A default backend or a primary is needed even before its first client comes. */
+/* A default backend or a primary is needed even before its first client comes, and a backend with a
+ * detour gets no clients while it is down. */
 static bool purposes_is_optional(const struct cluster_service *s)
 {
-	if (s->purpose == PURPOSE_PRIMARY || s->resource != CLUSTER_NONE)
+	if (s->purpose == PURPOSE_PRIMARY || s->resource != CLUSTER_NONE || s->detour != NULL)
 		return false;
 	return s->route != ROUTE_DEFAULT ||
 	       (s->purpose == PURPOSE_REPLICAS && s->purpose_reason == BECAUSE_CHECK);

@@ -354,10 +354,30 @@ static void standbys_mark_detached(struct cluster_join *join, const struct clust
 	}
 }
 
+/* Only a server that both backends have shows that the detour is no sorry page. Nothing can stand in
+ * for a primary. */
+static void standbys_find_detour(const struct standbys *all, struct cluster_service *s)
+{
+	const struct cluster_proxy *twin;
+	if (s->detour == NULL || s->purpose == PURPOSE_PRIMARY)
+		return;
+	SERVER_FOREACH (server, all->join, s) {
+		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
+			if (twin->row->state != HAP_STATE_UP || !hap_gets_clients(twin->row) ||
+			    !same_text(twin->row->proxy, s->detour))
+				continue;
+			s->detour_server = (uint32_t)(twin - all->join->proxies) + 1;
+			all->join->proxies[s->backend_row].mark = MARK_WARNING;
+			return;
+		}
+	}
+}
+
 static void standbys_find(const struct standbys *all, struct cluster_service *s)
 {
 	if (s->purpose == PURPOSE_PRIMARY && s->servers_up == 1)
 		standbys_mark_detached(all->join, s);
+	standbys_find_detour(all, s);
 	if (join_purposes_is_idle(all->join, s) && standbys_is_vacant_role(all, s)) {
 		s->purpose = PURPOSE_UNUSED;
 		s->purpose_reason = BECAUSE_IDLE;

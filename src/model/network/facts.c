@@ -172,6 +172,8 @@ static void facts_write_proxy(const struct network_proxy *proxy, struct bytes *o
 		   NUMBER(proxy->check), NUMBER(proxy->idle_ms));
 	if (proxy->response_ms > 0)
 		FIELDS_PUT(out, NULL, "response-timeout", NUMBER(proxy->response_ms));
+	if (proxy->detour != NULL)
+		FIELDS_PUT(out, NULL, "detour", proxy->detour);
 	if (proxy->route != ROUTE_DEFAULT)
 		FIELDS_PUT(out, NULL, "route", route_words[proxy->route]);
 	for (size_t i = 0; i < proxy->bind_count; i++)
@@ -464,6 +466,14 @@ static void facts_read_response_timeout(struct facts_reader *r)
 	last->response_ms = facts_number(r, 1);
 }
 
+static void facts_read_detour(struct facts_reader *r)
+{
+	if (r->proxies.count == 0)
+		return;
+	struct network_proxy *last = vec_last(&r->proxies, sizeof(*last));
+	last->detour = facts_text(r, 1);
+}
+
 static void facts_read_route(struct facts_reader *r)
 {
 	if (r->proxies.count == 0)
@@ -633,6 +643,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "state", 5, facts_read_state },
 		{ "proxy", 5, facts_read_proxy },
 		{ "response-timeout", 1, facts_read_response_timeout },
+		{ "detour", 1, facts_read_detour },
 		{ "route", 1, facts_read_route },
 		{ "dead-end", 5, facts_read_dead_end },
 		{ "idle-backend", 1, facts_read_idle_backend },

@@ -96,6 +96,7 @@ struct network_proxy {
 	const char *check_uri; /* of an HTTP check, without its query; or NULL */
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
+	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
 	struct names maps; /* the files in which use_backend looks up a name; not in documents */
 	int64_t response_ms; /* "timeout server" of an HTTP backend; 0 or less: unknown */
 	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */

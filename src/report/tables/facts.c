@@ -347,7 +347,7 @@ static bool add_down_services(struct facts *facts, const struct cluster *cluster
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *s = &cluster->services[i];
 		if (cluster->proxies[s->backend_row].row->state != HAP_STATE_DOWN ||
-		    s->purpose == PURPOSE_UNUSED)
+		    s->purpose == PURPOSE_UNUSED || s->detour_server != 0)
 			continue;
 		first = first == NULL ? s->name : first;
 		others = others || strcmp(first, s->name) != 0;
