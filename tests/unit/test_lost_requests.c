@@ -493,6 +493,22 @@ static void test_long_polling_is_recognized_after_the_first_reading(void **state
 	assert_int_equal(shop_slow(&shop), -1);
 }
 
+static void test_refused_connections_were_not_accepted(void **state)
+{
+	struct shop shop;
+	shop_open(&shop);
+	const struct served_side side = { &shop.proxies[SERVERS], SERVERS, &shop.readings, 0 };
+	shop.rows[SERVERS].numbers[HAP_HRSP_5XX] = -1;
+	count(&shop, SERVERS, HAP_BOUT, 1000);
+	shop_read(&shop, 0, true);
+	count(&shop, SERVERS, HAP_STOT, 30);
+	count(&shop, SERVERS, HAP_BIN, 3000);
+	count(&shop, SERVERS, HAP_ECON, 20);
+	shop_read(&shop, 5000, true);
+	assert_int_equal(
+		requests_count_loss(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &side).lost, 10);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -517,6 +533,7 @@ int main(void)
 		cmocka_unit_test(test_random_counters_never_give_impossible_numbers),
 		cmocka_unit_test(test_a_backend_that_was_quick_is_not_long_polling),
 		cmocka_unit_test(test_long_polling_is_recognized_after_the_first_reading),
+		cmocka_unit_test(test_refused_connections_were_not_accepted),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -774,6 +774,21 @@ static void a_detour_is_a_rule_that_depends_only_on_nbsrv(void **state)
 	arena_free(arena);
 }
 
+static void a_host_with_a_working_instance_is_not_blamed(void **state)
+{
+	struct building to = begin_site();
+	for (int i = 0; i < 3; i++)
+		builder_row(to.b, HAP_SERVER, "web", arena_printf(to.arena, "w%d", i),
+			    i == 0 ? "UP" : "DOWN")
+			->texts[HAP_ADDR] = arena_printf(to.arena, "192.0.2.9:800%d", i);
+	builder_row(to.b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct judged judged = judge_snapshot(end_site(&to));
+	assert_int_not_equal(judged.cluster->proxies[1].node, CLUSTER_NONE);
+	assert_int_equal(judged.problems->items[0].id, PROBLEM_BACKEND_DEGRADED);
+	judged_done(&judged);
+	arena_free(to.arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -800,6 +815,7 @@ int main(void)
 		cmocka_unit_test(a_check_comes_from_the_defaults_that_a_backend_names),
 		cmocka_unit_test(a_detour_serves_only_with_a_server_of_the_backend),
 		cmocka_unit_test(a_detour_is_a_rule_that_depends_only_on_nbsrv),
+		cmocka_unit_test(a_host_with_a_working_instance_is_not_blamed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -128,12 +128,25 @@ static void servers_describe_refusal(struct rule_context *ctx, struct problem *p
 	p->advice.then = rules_ask(ctx, "if it shows a stopped unit, restart that unit");
 }
 
+/* If a host runs several servers of a backend and one of them works, the host is not to blame. */
+static bool servers_has_working_peer(const struct cluster *c, const struct cluster_node *node,
+				     size_t row)
+{
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *peer = &c->proxies[node->servers[i]];
+		if (peer->service == c->proxies[row].service && peer->row->state == HAP_STATE_UP)
+			return true;
+	}
+	return false;
+}
+
 static void servers_check_node(struct rule_context *ctx, const struct node_servers *by_node,
 			       size_t n)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[n];
 	const struct node_down *down = &by_node[n].most;
-	if (down->count < NODE_SERVERS_LEAST)
+	if (down->count < NODE_SERVERS_LEAST ||
+	    servers_has_working_peer(ctx->cluster, node, down->first))
 		return;
 	size_t checked = servers_count_checked(ctx, node, down);
 	const struct hap_row *row = ctx->cluster->proxies[down->first].row;
