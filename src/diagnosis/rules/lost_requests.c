@@ -245,10 +245,8 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	if (p == NULL)
 		return;
 	p->evidence = proxy_views_error_counters(ctx, side->proxy);
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p)) {
-		ctx->impact.clients_lose = clients_lost;
+	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p))
 		return;
-	}
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	if (severity < SEVERITY_CRITICAL)
@@ -451,7 +449,6 @@ void rule_clients_wait(struct rule_context *ctx)
 			level = row->numbers[HAP_RTIME];
 		if (level < 0)
 			continue;
-		const bool clients_lost = ctx->impact.clients_lose;
 		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
 						    : rules_text(ctx, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
@@ -462,7 +459,6 @@ void rule_clients_wait(struct rule_context *ctx)
 		if (is_polling) {
 			grade_note(p, GRADE_HARMLESS);
 			p->said.why = "probably long polling, since all take equally long";
-			ctx->impact.clients_lose = clients_lost;
 		}
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
 					 ctx->haproxy.sides[i].proxy->instance, row->proxy,
