@@ -700,6 +700,9 @@ static int review_live(const struct settings *settings)
 		error_set(&err, "could not read the Pacemaker configuration");
 		error_tell(&err, status);
 	} else if (signal == 0) {
+		/* Discovery has found Pacemaker unused, even if its tools are installed. */
+		if (cluster.pacemaker.kind == SOURCE_AUTO && snapshot_is_haproxy_only(wc->snapshot))
+			cluster.pacemaker.kind = SOURCE_OFF;
 		struct past *past =
 			collect_past(settings, &cluster, GATHER_CONFIGURATION, 0, &signal, &err);
 		struct review_report report = { .cluster = wc->name,

@@ -18,6 +18,7 @@
 #include "base/host.h"
 #include "base/io/main_loop.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -281,7 +282,9 @@ static bool collect_is_irrelevant(const struct question *question)
 		return false;
 	for (size_t i = 0; !run->is_pacemaker_off && i < run->count; i++) {
 		if (run->questions[i].what == CIB)
-			return run->questions[i].lacks_program;
+			return run->questions[i].lacks_program ||
+			       (run->questions[i].host == NULL &&
+				!program_is_installed("cibadmin"));
 	}
 	return run->is_pacemaker_off;
 }

@@ -434,14 +434,8 @@ static void add_fencing(struct details *d, const char *node)
 		details_say(d, ROLE_DIM, "None reported.");
 }
 
-void details_node(struct details *d, const struct cluster_node *node)
+static void details_node_add_member(struct details *d, const struct cluster_node *node)
 {
-	char way[SCRATCH_SIZE];
-	details_title(d, nodes_table.mark(d->wc, (size_t)(node - d->cluster->nodes)),
-		      details_way("Nodes", node->name, way, sizeof(way)), "%s",
-		      node_state_word(d->cluster, node));
-	details_problems_of(d, concern_of_node(d->wc, node, d->arena));
-	add_applications(d, node->name);
 	add_running(d, node);
 	add_could_not(d, node);
 	add_state(d, node);
@@ -453,6 +447,21 @@ void details_node(struct details *d, const struct cluster_node *node)
 		add_fenceable(d, node);
 	add_devices(d, node->name);
 	add_fencing(d, node->name);
+}
+
+void details_node(struct details *d, const struct cluster_node *node)
+{
+	const bool is_plain_host = snapshot_is_haproxy_only(d->cluster->snapshot);
+	char way[SCRATCH_SIZE];
+	details_title(d, nodes_table.mark(d->wc, (size_t)(node - d->cluster->nodes)),
+		      details_way("Nodes", node->name, way, sizeof(way)), "%s",
+		      is_plain_host ? "" : node_state_word(d->cluster, node));
+	details_problems_of(d, concern_of_node(d->wc, node, d->arena));
+	add_applications(d, node->name);
+	if (is_plain_host)
+		add_servers(d, node);
+	else
+		details_node_add_member(d, node);
 	details_events(d, node->name);
 	details_logs(d, node->name);
 }

@@ -121,6 +121,11 @@ class Live(cli_case.Case):
         self.request("/typo", 300)
         self.assertRegex(check(), "^CLUSTER CRITICAL.*unknown")
 
+    def test_a_review_does_not_miss_pacemaker(self):
+        text = run("review", *self.sources[1:], env={**self.env, "PATH": self.directory}).stdout
+        self.assertIn("risk", text)
+        self.assertNotRegex(text, "CIB|corosync|Pacemaker")
+
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"
         self.spawn(HOLTER, "record", recordings, *self.sources)
