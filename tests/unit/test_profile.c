@@ -789,6 +789,21 @@ static void a_host_with_a_working_instance_is_not_blamed(void **state)
 	arena_free(to.arena);
 }
 
+static void a_host_that_was_never_up_may_be_retired(void **state)
+{
+	for (int was_up = 0; was_up < 2; was_up++) {
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ HEALTH, .results = "UUd" }, "api", 6443)
+			->numbers[HAP_CHKFAIL] = was_up ? 3 : 1;
+		struct judged judged = judge_snapshot(end_site(&to));
+		struct problem worst = judged.problems->items[0];
+		worst.steps.count = 0;
+		assert_remedy(judged.cluster, worst, was_up ? "!fix-file" : "fix-file");
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -816,6 +831,7 @@ int main(void)
 		cmocka_unit_test(a_detour_serves_only_with_a_server_of_the_backend),
 		cmocka_unit_test(a_detour_is_a_rule_that_depends_only_on_nbsrv),
 		cmocka_unit_test(a_host_with_a_working_instance_is_not_blamed),
+		cmocka_unit_test(a_host_that_was_never_up_may_be_retired),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -49,12 +49,30 @@ static void nodes_put_link_checks(struct remedy_finder *f, const char *link, con
 		      "check that no firewall blocks corosync's UDP ports");
 }
 
+/* Whether a host is known only by servers that have been down since HAProxy started. */
+static bool nodes_may_be_retired(const struct cluster *c, const char *host)
+{
+	const struct cluster_node *node = cluster_node_find(c, host);
+	if (node == NULL || node->pcmk != NULL || node->coro != NULL)
+		return false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = c->proxies[node->servers[i]].row;
+		if (row->numbers[HAP_CHKDOWN] != 1 || haproxy_has_fallen(row))
+			return false;
+	}
+	return node->server_count > 0;
+}
+
 void remedy_put_silent_host(struct remedy_finder *f, const char *host)
 {
 	const enum liveness_witness witness = liveness_of(f->cluster, host).witness;
 	if (witness == WITNESS_NONE) {
 		nodes_put_power_on(f, host);
 		remedy_put_link_check(f, host, "if it is running, ");
+		if (nodes_may_be_retired(f->cluster, host))
+			remedy_repair(f, MANUAL_FIX_FILE, "haproxy.cfg", NULL,
+				      "if %s is retired, remove its servers from haproxy.cfg",
+				      host);
 		return;
 	}
 	remedy_repair(f, MANUAL_UNBLOCK, host, host,
