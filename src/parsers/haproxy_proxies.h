@@ -48,3 +48,16 @@ struct haproxy_proxies haproxy_proxies_read(const char *text, size_t len, struct
 
 /* The timeouts whose absence HAProxy warns of when it starts: without them, dead connections stay. */
 unsigned haproxy_timeouts_missing(const struct haproxy_proxy *proxy);
+
+/* A frontend's switch to another backend when one has no server left:
+ *
+ *     use_backend writers if { nbsrv(readers) eq 0 }
+ *     default_backend readers */
+struct haproxy_detour {
+	const char *from;
+	const char *to;
+};
+
+/* False unless the frontend has one use_backend rule, which depends on nothing but nbsrv(). */
+bool haproxy_proxies_find_detour(const struct haproxy_proxy *frontend, struct arena *arena,
+				 struct haproxy_detour *out);

@@ -14,7 +14,6 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/profile.h"
-#include "parsers/detour.h"
 #include "parsers/haproxy_proxies.h"
 
 /* The settings of a section that others inherit from "defaults". */
@@ -239,8 +238,8 @@ static void listening_add_detours(const struct haproxy_proxies *all,
 			map_add(&backends, proxies[i].name, i);
 	}
 	for (size_t i = 0; i < all->count; i++) {
-		struct detour detour;
-		if (!detour_read(&all->items[i], arena, &detour))
+		struct haproxy_detour detour;
+		if (!haproxy_proxies_find_detour(&all->items[i], arena, &detour))
 			continue;
 		const size_t at = map_get(&backends, detour.from);
 		if (at != MAP_NONE)
