@@ -346,7 +346,8 @@ static void network_answer_load_haproxy(struct network_watch *w,
 										arena) };
 	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
 	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
-	now.sets_no_limit = text.len > 0 && strstr(text.data, "maxconnrate") == NULL &&
+	now.sets_no_limit = text.len > 0 && !files.denied && !files.is_cut &&
+			    strstr(text.data, "maxconnrate") == NULL &&
 			    strstr(text.data, "maxsessrate") == NULL &&
 			    strstr(text.data, "maxssl") == NULL;
 	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
