@@ -117,6 +117,7 @@ static bool fix_read_once(struct fixing *f)
 		.acks = true,
 		.counts = true,
 		.counts_anew = f->has_acted,
+		.explains_fencing = true,
 	};
 	fix_release(f);
 	if (f->signal_status != 0)

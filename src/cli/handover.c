@@ -41,6 +41,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 		.acks = saved == NULL,
+		.explains_fencing = saved == NULL,
 		.simulation = saved,
 	};
 	struct read_once *reading = read_once_run(settings, &options, err);

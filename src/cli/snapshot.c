@@ -122,6 +122,7 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 		options.recalls = simulation == NULL && has_events;
 		options.tells_day = options.recalls && form.table == NULL;
 		options.exports = form.format->is_metrics;
+		options.explains_fencing = simulation == NULL && !options.exports;
 		reading = read_once_run(settings, &options, &err);
 	}
 	if (reading == NULL)

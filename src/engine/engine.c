@@ -39,7 +39,7 @@
 #define RECALL_DAYS_MS ((int64_t)180000)
 #define RECALL_ONCE_MS ((int64_t)15000)
 
-/* The same if a check needs them only for the last changes. */
+/* The same if they are needed only for the last changes, or for the cause of a fencing. */
 #define RECALL_CHANGES_MS ((int64_t)4000)
 #define RECALL_FENCING_MS ((int64_t)6000)
 
@@ -645,9 +645,8 @@ static void engine_ask_fencing_reason(struct engine *engine)
 {
 	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
 	const struct cluster *cluster = joiner_cluster(engine->joiner);
-	if (!engine->options.once || engine->options.brief || engine->has_given_up ||
-	    engine->earlier != NULL || pacemaker == NULL || cluster == NULL ||
-	    joiner_history(engine->joiner) == NULL ||
+	if (!engine->options.explains_fencing || engine->has_given_up || engine->earlier != NULL ||
+	    pacemaker == NULL || cluster == NULL || joiner_history(engine->joiner) == NULL ||
 	    !engine_has_recent_fencing(cluster->pacemaker))
 		return;
 	engine->earlier =

@@ -23,6 +23,7 @@ struct read_once_options {
 	bool counts; /* get HAProxy's counts since this user's last such run, or within a second */
 	bool counts_anew; /* with `counts`: always within a second */
 	bool exports; /* also ask for data that only metrics need */
+	bool explains_fencing; /* wait some seconds for the logs after a recent fencing */
 	bool recalls; /* wait some seconds for the events of the last day */
 	bool tells_day; /* and for the summary of that day, if there is a recording */
 };

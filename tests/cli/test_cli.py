@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 import unittest
 
 import cli_case
@@ -290,6 +291,23 @@ class Pacemaker(Case):
             case $* in *--as-xml*--inactive*) cat {status};; esac"""))
         self.assertEqual(code, 0)
         self.assertEqual(cluster["counts"]["resources"]["running"], 1)
+
+    def test_a_snapshot_searches_the_logs_after_a_fencing_and_a_check_does_not(self):
+        failed, fenced = (time.gmtime(time.time() - ago) for ago in (130, 120))
+        history = ('<fence_history><fence_event action="reboot" target="n1" client="pacemaker-controld.9" origin="n2" status="success" '
+                   f'completed="{time.strftime("%F %TZ", fenced)}"/></fence_history>')
+        env = self.crm_mon("cat " + self.write("status.xml", STATUS.replace("<status ", history + "<status ")))
+        line = time.strftime("%FT%T.000000+0000 n1 pacemaker-controld[9]:  notice: Result of stop operation for vip on n1: error", failed)
+        searched = os.path.join(self.folder.name, "searched")
+        tools = {"journalctl": f"case $* in *controld*) : >{searched}; echo '{line}';; esac",
+                 **dict.fromkeys(("tar", "tail", "ssh", "cibadmin", "stonith_admin"), "exit 1")}
+        for name, text in tools.items():
+            os.chmod(self.write(name, "#!/bin/sh\n" + text), 0o755)
+        run("check", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=env)
+        self.assertFalse(os.path.exists(searched))
+        _, cluster = self.snapshot(env)
+        self.assertIn("vip failed to stop on n1", "\n".join(problem["text"] for problem in cluster["problems"]))
+        self.assertTrue(os.path.exists(searched))
 
     def placed(self, getent, *args, csv=CSV.replace("app,n1,", "app,web1,").replace("type,", "type,addr,")):
         """Where servers are by a stand-in for getent, and what that was asked. Its words are a script's."""
