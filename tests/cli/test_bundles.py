@@ -107,9 +107,10 @@ class Bundles(Case):
         self.assertRegex(first["text"], "lb is down on n2.*lb-role=true")
 
     def test_a_failed_container_is_one_failed_resource(self):
-        cib = re.sub(r'(operation_key="galera-bundle-podman-0_monitor_60000"[^>]*rc-code=)"0"', r'\1"7"', started())
-        failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
-        self.assertRegex("\n".join(failed), r"^galera container has failed on n\d.*$")
+        for monitor in "podman-0_monitor_60000", "0_monitor_30000":
+            cib = re.sub(f'(operation_key="galera-bundle-{monitor}"[^>]*rc-code=)"0"', r'\1"7"', started())
+            failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
+            self.assertRegex("\n".join(failed), r"^galera container has failed on n\d \(monitor: .*$")
 
     def test_an_unreadable_haproxy_names_the_vips_of_its_node(self):
         for node in "n1", "n2":

@@ -108,9 +108,11 @@ static void resources_await_recovery(struct remedy_finder *f, const char *resour
 	if (!resources_is_application(c, first))
 		return;
 	const size_t unit = pcmk_unit(c->pacemaker, first);
+	const bool is_replica_restarting =
+		c->under_way > 0 && c->resources[first].is_support && !f->problem->over;
 	for (size_t i = c->resources[unit].application - 1;
 	     i < c->application_count && c->applications[i].unit == unit; i++) {
-		if (c->applications[i].class != APPLICATION_TRANSITIONAL)
+		if (c->applications[i].class != APPLICATION_TRANSITIONAL && !is_replica_restarting)
 			continue;
 		remedy_put_inspections(f);
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to recover %s",

@@ -136,6 +136,12 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
 		actions_describe_recovery(ctx, p, f);
+	/* Pacemaker tries one container of a bundle after the other on a node. */
+	struct replica replica;
+	if (!old && bundle_replica(ctx->pacemaker,
+				   cluster_resource_first(ctx->cluster, f->resource), &replica))
+		hops_relate(ctx, p->hop, PART_OF, HOP_RESOURCE,
+			    ctx->pacemaker->resources[replica.bundle].id);
 	if (same_text(f->task, "promote"))
 		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, f->resource);
 	actions_explain_standby(ctx, p, f);

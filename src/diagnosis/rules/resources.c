@@ -39,6 +39,20 @@ static const char *resources_blocked_until(struct rule_context *ctx, size_t i,
 					   failure->last_change.ms);
 }
 
+/* A container that dies is mostly noticed by its connection first. */
+static const struct pcmk_failure *resources_find_failure(const struct rule_context *ctx,
+							 size_t leaf)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	const char *node = resource_facts_node_of(&all[leaf]);
+	const struct pcmk_failure *own = resource_facts_failure(ctx, all[leaf].id, node);
+	struct replica replica;
+	if (own != NULL || !bundle_replica(ctx->pacemaker, leaf, &replica) ||
+	    leaf != replica.container || replica.connection == CLUSTER_NONE)
+		return own;
+	return resource_facts_failure(ctx, all[replica.connection].id, node);
+}
+
 /* `down`: another problem reports that the resource is down, and this is only a sign of it. */
 static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 {
@@ -46,8 +60,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	struct problem *p = resource_facts_add_leaf(ctx, i);
 	if (p == NULL)
 		return;
-	const struct pcmk_failure *failure =
-		resource_facts_failure(ctx, r->id, resource_facts_node_of(r));
+	const struct pcmk_failure *failure = resources_find_failure(ctx, i);
 	bool ignored = r->failure_ignored == TRI_TRUE;
 	if (ignored)
 		grade_note(p, GRADE_IGNORED);
@@ -90,24 +103,15 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 	       resource_facts_is_wanted(ctx, i);
 }
 
-static bool resources_has_own_failure(const struct rule_context *ctx, size_t leaf)
+/* When a container or its connection fails, Pacemaker marks all parts of the replica as failed. */
+static bool resources_failed_with_container(const struct rule_context *ctx, size_t leaf)
 {
-	if (leaf == CLUSTER_NONE)
-		return false;
-	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
-	return r->failed == TRI_TRUE &&
-	       resource_facts_failure(ctx, r->id, resource_facts_node_of(r)) != NULL;
-}
-
-/* When a container or its connection fails, Pacemaker marks the other parts as failed too. */
-static bool resources_failed_with_replica(const struct rule_context *ctx, size_t leaf)
-{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	struct replica replica;
-	if (!bundle_replica(ctx->pacemaker, leaf, &replica))
+	if (!bundle_replica(ctx->pacemaker, leaf, &replica) || replica.container == CLUSTER_NONE ||
+	    leaf == replica.container || all[replica.container].failed != TRI_TRUE)
 		return false;
-	if (resources_has_own_failure(ctx, replica.container))
-		return leaf != replica.container;
-	return resources_has_own_failure(ctx, replica.connection) && leaf != replica.connection;
+	return leaf == replica.connection || resources_find_failure(ctx, leaf) == NULL;
 }
 
 void rule_resource_failed(struct rule_context *ctx)
@@ -118,7 +122,7 @@ void rule_resource_failed(struct rule_context *ctx)
 		bool down = r->failed == TRI_TRUE &&
 			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
 		if (r->failed == TRI_TRUE &&
-		    !resources_failed_with_replica(ctx, ctx->resources.abnormal[k]) &&
+		    !resources_failed_with_container(ctx, ctx->resources.abnormal[k]) &&
 		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
 			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
 	}

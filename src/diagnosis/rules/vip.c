@@ -117,6 +117,8 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 					 node, haproxy, why);
 		p->advice.first = rules_look(ctx, "crm_resource", "--locate", "-r", haproxy);
 		hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE, haproxy);
+		hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE,
+			    resource_facts_unit_id(ctx, c->balancers[0]));
 		hops_attach_holder(ctx, p, vip->node);
 	}
 	map_done(&balancers);
