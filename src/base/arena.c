@@ -108,21 +108,23 @@ void *arena_alloc(struct arena *arena, size_t size)
 	return memset(alloc_raw(arena, size), 0, size);
 }
 
-void *arena_array(struct arena *arena, size_t count, size_t size)
+void *arena_array_raw(struct arena *arena, size_t count, size_t size)
 {
 	size_t bytes;
 	if (__builtin_mul_overflow(count, size, &bytes))
 		die("out of memory (%zu times %zu bytes)", count, size);
-	return arena_alloc(arena, bytes);
+	return alloc_raw(arena, bytes);
+}
+
+void *arena_array(struct arena *arena, size_t count, size_t size)
+{
+	return memset(arena_array_raw(arena, count, size), 0, count * size);
 }
 
 void *arena_copy(struct arena *arena, const void *data, size_t count, size_t size)
 {
-	size_t bytes;
-	if (__builtin_mul_overflow(count, size, &bytes))
-		die("out of memory (%zu times %zu bytes)", count, size);
-	void *copy = alloc_raw(arena, bytes);
-	return bytes == 0 ? copy : memcpy(copy, data, bytes);
+	void *copy = arena_array_raw(arena, count, size);
+	return count == 0 || size == 0 ? copy : memcpy(copy, data, count * size);
 }
 
 char *arena_strndup(struct arena *arena, const char *s, size_t len)

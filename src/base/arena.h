@@ -25,6 +25,9 @@ void *arena_alloc(struct arena *arena, size_t size) RETURNS_NONNULL;
 /* As arena_alloc() for an array; dies where the product overflows. */
 void *arena_array(struct arena *arena, size_t count, size_t size) RETURNS_NONNULL;
 
+/* The same, not zeroed: for a large array whose items are all assigned. */
+void *arena_array_raw(struct arena *arena, size_t count, size_t size) RETURNS_NONNULL;
+
 /* A copy of an array. `data` may be NULL if it is empty. */
 void *arena_copy(struct arena *arena, const void *data, size_t count, size_t size) RETURNS_NONNULL;
 

@@ -12,3 +12,12 @@
 #define FALLTHROUGH            __attribute__((fallthrough)) /* clang takes no comment for it */
 
 #define ARRAY_SIZE(a) (sizeof(a) / sizeof((a)[0]))
+
+/* Begins to load what a loop will read PREFETCH_AHEAD items later. The processor does not foresee
+ * reads through pointers, or of structs as large as a row of HAProxy. Any address is fine. */
+#define PREFETCH_AHEAD 6
+#ifdef __GNUC__
+#define PREFETCH(address) __builtin_prefetch(address)
+#else
+#define PREFETCH(address) ((void)(address))
+#endif

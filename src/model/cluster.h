@@ -103,6 +103,12 @@ struct cluster_proxy {
 	uint8_t standby : 4; /* enum standby */
 };
 
+/* Spares a healthy server the cache miss for its row. */
+static inline bool cluster_is_down(const struct cluster_proxy *server)
+{
+	return server->mark != MARK_OK && server->row->state == HAP_STATE_DOWN;
+}
+
 /* A backend and what Pacemaker runs behind it: the resource of the backend's name, or the only one whose
  * name or agent is the same but for the usual decorations ("galera-clone", "systemd:openstack-keystone",
  * "nova_api" for nova-api), else the only one that listens on the port of all its servers and is on a node of

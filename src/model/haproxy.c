@@ -71,12 +71,14 @@ static bool haproxy_has_passed(const struct hap_row *row)
 
 bool hap_is_turning(const struct hap_row *row)
 {
+	const char *count = row->status == NULL ? NULL : strchr(row->status, ' ');
+	if (count == NULL)
+		return false;
 	/* One that has just started needs a check until it is up for good, "UP 1/3", and from 3.5 on several. */
 	if (row->state == HAP_STATE_UP && haproxy_has_passed(row))
 		return false;
-	const char *count = row->status == NULL ? NULL : strchr(row->status, ' ');
-	return (row->state == HAP_STATE_UP || row->state == HAP_STATE_DOWN) && count != NULL &&
-	       count[1] >= '0' && count[1] <= '9' && strchr(count, '/') != NULL;
+	return (row->state == HAP_STATE_UP || row->state == HAP_STATE_DOWN) && count[1] >= '0' &&
+	       count[1] <= '9' && strchr(count, '/') != NULL;
 }
 
 enum mark hap_mark(const struct hap_row *row)

@@ -200,10 +200,12 @@ size_t name_index_find_brief(const struct name_index *index, const char *name)
 size_t name_index_find(const struct name_index *index, const char *name)
 {
 	char folded[NAMES_MAX];
-	if (name == NULL || name_fold(name, folded) == 0)
-		return NAME_NONE;
-	cut_domain(folded);
-	size_t brief = map_get(&index->brief, folded);
+	/* Most names are short and in lower case already. */
+	size_t brief = map_get(&index->brief, name);
+	if (brief == MAP_NONE && name != NULL && name_fold(name, folded) > 0) {
+		cut_domain(folded);
+		brief = map_get(&index->brief, folded);
+	}
 	/* Who alone has the name without a domain is also the one who has the whole. */
 	return brief == NAME_AMBIGUOUS ? name_index_find_full(index, name) : known(brief);
 }

@@ -340,6 +340,11 @@ static bool profile_is_letter(char c)
 	return c >= 'a' && c <= 'z';
 }
 
+static bool profile_is_word_start(const char *name, const char *at)
+{
+	return profile_is_letter(*at) && (at == name || !profile_is_letter(at[-1]));
+}
+
 static bool profile_begins_with_word(const char *text, const char *words)
 {
 	/* This runs for each backend and row, so it skips ahead to the first letter. */
@@ -356,9 +361,7 @@ static bool profile_begins_with_word(const char *text, const char *words)
 static bool profile_folded_has_word(const char *name, const char *words)
 {
 	for (const char *at = name; words != NULL && *at != '\0'; at++) {
-		const bool begins =
-			profile_is_letter(*at) && (at == name || !profile_is_letter(at[-1]));
-		if (begins && profile_begins_with_word(at, words))
+		if (profile_is_word_start(name, at) && profile_begins_with_word(at, words))
 			return true;
 	}
 	return false;
@@ -383,9 +386,17 @@ const struct profile *profile_of_name(const char *name)
 	char folded[NAMES_MAX];
 	if (name == NULL || name_fold(name, folded) == 0)
 		return NULL;
-	PROFILE_FOREACH (p) {
-		if (profile_folded_has_word(folded, p->words))
-			return p;
+	const struct profile *first = NULL;
+	for (const char *at = folded; *at != '\0'; at++) {
+		if (!profile_is_word_start(folded, at))
+			continue;
+		PROFILE_FOREACH (p) {
+			if (p == first ||
+			    (p->words != NULL && profile_begins_with_word(at, p->words))) {
+				first = p;
+				break;
+			}
+		}
 	}
-	return NULL;
+	return first;
 }

@@ -58,6 +58,7 @@ struct history *history_new(void)
 /* Frees what a row owns besides its key. */
 static void history_row_done(struct history_row *row)
 {
+	free(row->downs);
 	free(row->served);
 	free(row->peer);
 	free(row->sessions);
@@ -81,6 +82,7 @@ static void history_row_copy(struct keyed *rows, const struct history_row *row)
 	copy->proxy = key + (row->proxy - row->key);
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
+	copy->downs = history_copy_bytes(row->downs, HISTORY_DOWNS * sizeof(*row->downs));
 	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
 	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
@@ -212,6 +214,8 @@ static int64_t history_rate(int64_t before, int64_t now, int64_t elapsed_ms)
 
 void history_row_down(struct history_row *row, int64_t now_ms)
 {
+	if (row->downs == NULL)
+		row->downs = xcalloc(HISTORY_DOWNS, sizeof(*row->downs));
 	if (row->down_count == HISTORY_DOWNS) {
 		memmove(row->downs, row->downs + 1, (HISTORY_DOWNS - 1) * sizeof(row->downs[0]));
 		row->down_count--;

@@ -50,7 +50,7 @@ struct history_row {
 	int64_t session_rate;
 	uint32_t queue_rising; /* readings in a row in which the queue has grown */
 	uint32_t down_count; /* entries of `downs` */
-	int64_t downs[HISTORY_DOWNS]; /* the last times that it went down, oldest first */
+	int64_t *downs; /* the last HISTORY_DOWNS times that it went down, oldest first; or NULL */
 	int64_t state_s; /* how long it had been in its state, by HAProxy; -1: not known */
 	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
 	/* The numbers of HTTP answers at the start of the last window of some minutes, and of the current one. */

@@ -4,8 +4,10 @@
 /* The hops that HAProxy reports, from the process to the units behind its servers. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -296,6 +298,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	const bool do_backups_serve =
 		s->servers_serving == 0 && s->backups_ready > 0 && !roles_is_on_fallback(s);
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		PREFETCH(&c->proxies[MIN(i + PREFETCH_AHEAD, c->proxy_count - 1)].row->status);
 		if (roles_is_fallback(s, c->proxies[i].row) && !do_backups_serve)
 			continue;
 		/* A free slot of a server-template is no server. */

@@ -67,7 +67,8 @@ size_t requests_count_servers(const struct cluster_proxy *proxy, size_t in_front
 {
 	size_t servers = 0;
 	while (proxy->row->type == HAP_BACKEND && servers < in_front &&
-	       (proxy - servers - 1)->row->type == HAP_SERVER)
+	       ((proxy - servers - 1)->service != 0 ||
+		(proxy - servers - 1)->row->type == HAP_SERVER))
 		servers++;
 	return servers;
 }

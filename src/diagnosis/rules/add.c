@@ -4,6 +4,7 @@
 /* Adds a problem of the current rule, at the hop of its subject. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
@@ -18,7 +19,7 @@
 /* Problems are large, and arena_grow() would touch four times the memory that they need. */
 static void rules_add_grow(struct rule_context *ctx)
 {
-	ctx->cap = ctx->cap == 0 ? 16 : ctx->cap * 4;
+	ctx->cap = ctx->cap < 4096 ? MAX(ctx->cap, 1) * 16 : ctx->cap * 4;
 	struct problem *items = xreallocarray(NULL, ctx->cap, sizeof(*items));
 	if (ctx->count > 0)
 		memcpy(items, ctx->items, ctx->count * sizeof(*items));

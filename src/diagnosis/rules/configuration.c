@@ -202,7 +202,7 @@ void rule_not_fenceable(struct rule_context *ctx)
 	if (cib == NULL)
 		return;
 	const struct fencing fencing = fencing_find(ctx->cluster, cib, ctx->scratch);
-	if (!configuration_is_fencing_configured(cib))
+	if (fencing.count == 0 && !configuration_is_fencing_configured(cib))
 		configuration_none_configured(ctx, cib);
 	/* Guests and bundles are fenced by stopping their container. */
 	for (size_t i = 0; fencing.count > 0 && i < ctx->cluster->node_count; i++) {

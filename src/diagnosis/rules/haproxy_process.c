@@ -337,7 +337,7 @@ static bool haproxy_process_has_errors(const struct hap_row *server)
 static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
-	if (row->type != HAP_SERVER || !haproxy_process_has_errors(row))
+	if (!haproxy_process_has_errors(row) || row->type != HAP_SERVER)
 		return false;
 	if (!hap_gets_clients(row) || requests_queue_was_full(row))
 		return false;
@@ -423,7 +423,12 @@ void rule_server_fails(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
-		if (c->proxies[i].row->type == HAP_BACKEND)
+		const struct hap_row *next =
+			c->proxies[MIN(i + PREFETCH_AHEAD, c->proxy_count - 1)].row;
+		PREFETCH(&next->numbers[HAP_HRSP_5XX]);
+		PREFETCH(&next->numbers[HAP_ERESP]);
+		PREFETCH(&next->numbers[HAP_SRV_ABRT]);
+		if (c->proxies[i].service == 0 && c->proxies[i].row->type == HAP_BACKEND)
 			haproxy_process_check_backend(ctx, i);
 		else if (haproxy_process_is_failing_server(ctx, i))
 			haproxy_process_add_failing_server(ctx, i);

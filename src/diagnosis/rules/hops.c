@@ -53,6 +53,7 @@ uint32_t hops_get_instance(struct rule_context *ctx, const char *resource, const
 void hops_prepare(struct rule_context *ctx)
 {
 	ctx->hops.nodes = arena_array(ctx->scratch, ctx->cluster->node_count, sizeof(uint32_t));
+	map_reserve(&ctx->hops.named[HOP_SERVER], ctx->cluster->odd_proxy_count);
 	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
 		const struct hop *hop = path_hop(ctx->path, i);
 		/* The names of servers and units are not unique. */

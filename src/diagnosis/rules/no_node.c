@@ -177,7 +177,7 @@ static void no_node_note_cause(const struct rule_context *ctx, size_t i, size_t 
 	if (why->cause == PROBLEM_NO_CAUSE ||
 	    ctx->items[cause].severity > ctx->items[why->cause].severity)
 		why->cause = cause;
-	if (!no_node_has_one_cause(ctx, i, n))
+	if ((!by_person && why->easiest != PROBLEM_NO_CAUSE) || !no_node_has_one_cause(ctx, i, n))
 		return;
 	if (by_person && placement_has_rival(ctx->cluster, i, ctx->cluster->nodes[n].name))
 		why->both[why->both[0] != PROBLEM_NO_CAUSE] = cause;

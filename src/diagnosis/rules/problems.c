@@ -248,7 +248,7 @@ static struct problem *ordered(struct rule_context *ctx)
 		.items = ctx->items,
 		.first = no_causes(ctx, ctx->count + 1),
 		.next = no_causes(ctx, ctx->count + 1),
-		.out = arena_array(ctx->arena, ctx->count, sizeof(*forest.out)),
+		.out = arena_array_raw(ctx->arena, ctx->count, sizeof(*forest.out)),
 		.arena = ctx->arena,
 	};
 	size_t root = ctx->count; /* the parent of all that nothing explains */

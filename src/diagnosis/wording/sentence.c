@@ -51,9 +51,13 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 	bool several = saying->also.count > 0;
 	const char *verb = verbs[saying->verb][several];
 	if (several && saying->kinds != NULL)
-		bytes_printf(out, "%s ", saying->kinds);
+		bytes_append_string(out, saying->kinds);
+	else if (several && saying->kind != NULL && !saying->either)
+		bytes_printf(out, "%ss", saying->kind);
 	else if (saying->kind != NULL)
-		bytes_printf(out, "%s%s ", saying->kind, several && !saying->either ? "s" : "");
+		bytes_append_string(out, saying->kind);
+	if (out->len > 0)
+		bytes_append_string(out, " ");
 	if (saying->name != NULL)
 		saying_append_list(out, saying->name, &saying->also, named,
 				   saying->either ? " or " : " and ");

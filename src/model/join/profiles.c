@@ -84,7 +84,8 @@ static const struct profile *profiles_read_check(const struct cluster_join *join
 {
 	char expected[NAMES_MAX];
 	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
-		if (roles_expected_string(join->proxies[s->first_server + i].row, expected) &&
+		const struct cluster_proxy *server = &join->proxies[s->first_server + i];
+		if (server->mark != MARK_OK && roles_expected_string(server->row, expected) &&
 		    profile_of_check(expected) != NULL) {
 			s->is_checked_by_string = true;
 			s->purpose_basis = BASIS_OBSERVED;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "model/join/steps.h"
 
 /* How far a server is looked for beyond where it should be. */
@@ -21,7 +22,7 @@ static void begin(struct cluster_join *join)
 		counts_haproxy(&join->cluster->counts, haproxy);
 		rows += haproxy->row_count;
 	}
-	join->proxies = arena_array(join->arena, rows, sizeof(*join->proxies));
+	join->proxies = arena_array_raw(join->arena, rows, sizeof(*join->proxies));
 	join->service_on_node = arena_array(join->scratch, join->cluster->node_count,
 					    sizeof(*join->service_on_node));
 
@@ -282,8 +283,18 @@ bool join_proxies(struct cluster_join *join)
 				       : source->server_states->data.server_states;
 		join->state_next = 0;
 	}
-	for (size_t n = 0; n < JOIN_SLICE && join->cursor < haproxy->row_count; n++)
+	for (size_t n = 0; n < JOIN_SLICE && join->cursor < haproxy->row_count; n++) {
+		if (join->cursor + PREFETCH_AHEAD < haproxy->row_count) {
+			const struct hap_row *next = &haproxy->rows[join->cursor + PREFETCH_AHEAD];
+			PREFETCH(next);
+			PREFETCH(&next->state);
+			PREFETCH(next[-PREFETCH_AHEAD / 2].name);
+			PREFETCH(&next->numbers[HAP_SLIM]);
+			PREFETCH(&next->numbers[HAP_WEIGHT]);
+			PREFETCH(&next->numbers[HAP_BCK]);
+		}
 		add_row(join, &haproxy->rows[join->cursor++], instance);
+	}
 	if (join->cursor == haproxy->row_count) {
 		join->cursor = 0;
 		join->source++;

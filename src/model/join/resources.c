@@ -19,9 +19,9 @@ static void begin(struct cluster_join *join)
 	size_t count = cluster->pacemaker->resource_count;
 	assert(count < JOIN_NONE);
 	cluster->resource_count = count;
-	join->resources = arena_array(join->arena, count, sizeof(*join->resources));
-	join->resource_next = arena_array(join->scratch, count, sizeof(*join->resource_next));
-	join->resource_tail = arena_array(join->scratch, count, sizeof(*join->resource_tail));
+	join->resources = arena_array_raw(join->arena, count, sizeof(*join->resources));
+	join->resource_next = arena_array_raw(join->scratch, count, sizeof(*join->resource_next));
+	join->resource_tail = arena_array_raw(join->scratch, count, sizeof(*join->resource_tail));
 	join->clone_on_node =
 		arena_array(join->scratch, cluster->node_count, sizeof(*join->clone_on_node));
 	join->clone_on_node_count =
@@ -64,9 +64,6 @@ static char *put(char *out, const char *s, size_t len)
 static const char *key_text(struct arena *arena, const struct key *key)
 {
 	char number[16] = "";
-	if (key->prefix == NULL && key->node == NULL && key->number == 0 &&
-	    key->id[key->id_len] == '\0')
-		return arena_strndup(arena, key->id, key->id_len);
 	size_t prefix_len = key->prefix == NULL ? 0 : strlen(key->prefix);
 	size_t node_len = key->node == NULL ? 0 : strlen(key->node);
 	size_t number_len = 0;
@@ -139,6 +136,8 @@ static const char *resource_key(struct cluster_join *join, size_t i)
 		key.number = (uint32_t)i;
 	join->resources[i].is_keyed_by_node =
 		key.node != NULL || (parent != NULL && join->resources[r->parent].is_keyed_by_node);
+	if (key.id == r->id && parent == NULL && key.node == NULL && key.number == 0)
+		return r->id;
 	return key_text(join->arena, &key);
 }
 
@@ -186,6 +185,8 @@ bool join_resources(struct cluster_join *join)
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < cluster->resource_count; n++) {
 		uint32_t i = (uint32_t)join->cursor++;
 		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
+		if (i + PREFETCH_AHEAD < cluster->resource_count)
+			PREFETCH(r[PREFETCH_AHEAD].id);
 		chain(join, i);
 		join->resources[i].key = resource_key(join, i);
 		uint32_t head = join->resources[i].head;

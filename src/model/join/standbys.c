@@ -50,7 +50,7 @@ static bool standbys_has_role_check(const struct cluster_service *s)
 static bool standbys_any_declines(const struct cluster_join *join, const struct cluster_service *s)
 {
 	SERVER_FOREACH (server, join, s) {
-		if (roles_declines(s, server->row))
+		if (cluster_is_down(server) && roles_declines(s, server->row))
 			return true;
 	}
 	return false;
@@ -294,7 +294,7 @@ static void standbys_find_by_resource(const struct cluster_join *join,
 	if (s->resource == CLUSTER_NONE || !snapshot_is_current(c->snapshot, SECTION_PACEMAKER))
 		return;
 	SERVER_FOREACH (server, join, s) {
-		if (server->row->state != HAP_STATE_DOWN || server->node == CLUSTER_NONE ||
+		if (!cluster_is_down(server) || server->node == CLUSTER_NONE ||
 		    !standbys_can_take_over(&c->nodes[server->node]))
 			continue;
 		const enum pcmk_role here =
