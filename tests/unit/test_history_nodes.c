@@ -253,9 +253,9 @@ static void nodes_that_are_not_configured_any_more_are_forgotten(void **state)
 {
 	struct history *h = history_new();
 	see(h, HERE, -1);
-	assert_int_equal(h->nodes.count, 2);
+	assert_int_equal(h->nodes.members.count, 2);
 	see(h, NOT_CONFIGURED, -1);
-	assert_int_equal(h->nodes.count, 1);
+	assert_int_equal(h->nodes.members.count, 1);
 	assert_int_equal(nodes_left(&h->nodes, "ctl1"), HISTORY_HERE);
 	history_free(h);
 }

@@ -200,11 +200,12 @@ static void file_save_served(struct writing *w, const struct history_row *row)
 
 static void file_save_nodes(struct writing *w, const struct history_nodes *nodes)
 {
-	for (size_t i = 0; i < nodes->count; i++) {
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		const struct history_node *node = nodes->members.items[i];
 		file_begin_line(w, "node");
-		file_put_text(w, nodes->items[i].name);
-		file_put_word(w, lefts, (int)nodes->items[i].left);
-		file_put_number(w, nodes->items[i].fenced_ms);
+		file_put_text(w, node->name);
+		file_put_word(w, lefts, (int)node->left);
+		file_put_number(w, node->fenced_ms);
 	}
 	for (size_t i = 0; i < nodes->fails.count; i++) {
 		const struct history_fails *item = nodes->fails.items[i];

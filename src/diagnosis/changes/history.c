@@ -93,8 +93,8 @@ struct history *history_copy_rows(const struct history *history)
 	struct history *copy = history_new();
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_row_copy(&copy->rows, history->rows.items[i]);
-	for (size_t i = 0; i < history->nodes.count; i++) {
-		const struct history_node *node = &history->nodes.items[i];
+	for (size_t i = 0; i < history->nodes.members.count; i++) {
+		const struct history_node *node = history->nodes.members.items[i];
 		nodes_history_add(&copy->nodes, node->name)->changed_ms = node->changed_ms;
 	}
 	return copy;

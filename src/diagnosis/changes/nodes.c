@@ -9,7 +9,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/slices.h"
 #include "model/cluster.h"
@@ -17,28 +16,23 @@
 
 void nodes_done(struct history_nodes *nodes)
 {
-	for (size_t i = 0; i < nodes->count; i++) {
-		free(nodes->items[i].name);
-		arena_free(nodes->items[i].arena);
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		struct history_node *node = nodes->members.items[i];
+		arena_free(node->arena);
 	}
-	free(nodes->items);
+	keyed_done(&nodes->members);
 	keyed_done(&nodes->fails);
-}
-
-static struct history_node *changes_nodes_find(const struct history_nodes *nodes, const char *name)
-{
-	return FIND_BY(nodes->items, nodes->count, name, name);
 }
 
 struct history_node *nodes_history_add(struct history_nodes *nodes, const char *name)
 {
-	struct history_node *known = changes_nodes_find(nodes, name);
+	struct history_node *known = keyed_find(&nodes->members, name);
 	if (known != NULL)
 		return known;
-	nodes->items = xreallocarray(nodes->items, nodes->count + 1, sizeof(*nodes->items));
-	struct history_node *node = &nodes->items[nodes->count++];
+	char *key = xstrdup(name);
+	struct history_node *node = keyed_add(&nodes->members, key, sizeof(*node));
 	*node = (struct history_node){
-		.name = xstrdup(name),
+		.name = key,
 		.fenced_ms = -1,
 		.done_ms = -1,
 		.clock_ms = -1,
@@ -147,16 +141,14 @@ static void nodes_note_state(struct history_node *node, const struct pcmk_node *
 
 static void nodes_sweep(struct history_nodes *nodes, uint64_t turn)
 {
-	size_t kept = 0;
-	for (size_t i = 0; i < nodes->count; i++) {
-		if (nodes->items[i].turn == turn) {
-			nodes->items[kept++] = nodes->items[i];
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		struct history_node *node = nodes->members.items[i];
+		if (node->turn == turn)
 			continue;
-		}
-		free(nodes->items[i].name);
-		arena_free(nodes->items[i].arena);
+		arena_free(node->arena);
+		keyed_drop(&nodes->members, i);
 	}
-	nodes->count = kept;
+	keyed_compact(&nodes->members);
 }
 
 /* Before a cluster has formed, every node is reported as unclean. */
@@ -193,7 +185,7 @@ static void nodes_note_links(struct history_node *node, const struct cluster_nod
 int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, int32_t link,
 			   int64_t now_ms)
 {
-	const struct history_node *known = changes_nodes_find(nodes, node);
+	const struct history_node *known = keyed_find(&nodes->members, node);
 	if (known == NULL || link < 0 || link >= HISTORY_LINKS)
 		return -1;
 	const int64_t *down_ms = known->links[link].down_ms;
@@ -225,21 +217,21 @@ void nodes_observe(struct history_nodes *nodes, const struct cluster *cluster,
 
 bool nodes_left_soon(const struct history_nodes *nodes, const char *name)
 {
-	const struct history_node *node = changes_nodes_find(nodes, name);
+	const struct history_node *node = keyed_find(&nodes->members, name);
 	return node != NULL && node->is_away && node->went_soon;
 }
 
 int64_t nodes_came_ms(const struct history_nodes *nodes, const char *name)
 {
-	const struct history_node *node = changes_nodes_find(nodes, name);
+	const struct history_node *node = keyed_find(&nodes->members, name);
 	return node == NULL ? -1 : node->came_ms;
 }
 
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 {
 	int64_t last_ms = -1;
-	for (size_t i = 0; i < nodes->count; i++) {
-		const struct history_node *node = &nodes->items[i];
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		const struct history_node *node = nodes->members.items[i];
 		if (node->changed_ms > last_ms && (name == NULL || strcmp(node->name, name) == 0))
 			last_ms = node->changed_ms;
 	}
@@ -263,7 +255,7 @@ static bool nodes_was_fenced_after(const struct cluster *cluster, const char *na
 const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes,
 					       const struct cluster *cluster, const char *name)
 {
-	const struct history_node *node = changes_nodes_find(nodes, name);
+	const struct history_node *node = keyed_find(&nodes->members, name);
 	if (node == NULL || node->fatal == NULL)
 		return NULL;
 	if (node->is_fatal_recalled)
@@ -280,7 +272,7 @@ const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes
 
 int64_t nodes_clock_offset_ms(const struct history_nodes *nodes, const char *name, int64_t now_ms)
 {
-	const struct history_node *node = changes_nodes_find(nodes, name);
+	const struct history_node *node = keyed_find(&nodes->members, name);
 	return node == NULL || node->clock_ms < 0 || now_ms - node->clock_ms > CLOCK_HOLDS_MS
 		       ? 0
 		       : node->clock_off_ms;
@@ -380,8 +372,8 @@ static void nodes_read_clocks(struct history_nodes *nodes, const struct cluster 
 	int64_t apart_ms = (here_ms - nodes->read_ms) - (now_ms - nodes->read_wall_ms);
 	bool compares = nodes->has_read && nodes->read_ms >= 0 && here_ms >= 0 &&
 			llabs(apart_ms) < CLOCK_SET_MS;
-	for (size_t i = 0; i < nodes->count; i++) {
-		struct history_node *node = &nodes->items[i];
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		struct history_node *node = nodes->members.items[i];
 		const struct cluster_node *now = cluster_node_find(cluster, node->name);
 		if (!compares)
 			node->clock_ms = -1;
@@ -425,8 +417,8 @@ void nodes_observe_operations(struct history_nodes *nodes, const struct cluster 
 
 void nodes_set_clock(struct history_nodes *nodes, int64_t by_ms)
 {
-	for (size_t i = 0; i < nodes->count; i++) {
-		struct history_node *node = &nodes->items[i];
+	for (size_t i = 0; i < nodes->members.count; i++) {
+		struct history_node *node = nodes->members.items[i];
 		node->changed_ms += node->changed_ms < 0 ? 0 : by_ms;
 		node->clock_ms += node->clock_ms < 0 ? 0 : by_ms;
 	}
@@ -440,6 +432,6 @@ void nodes_set_clock(struct history_nodes *nodes, int64_t by_ms)
 
 enum history_left nodes_left(const struct history_nodes *nodes, const char *name)
 {
-	const struct history_node *node = changes_nodes_find(nodes, name);
+	const struct history_node *node = keyed_find(&nodes->members, name);
 	return node == NULL ? HISTORY_UNSEEN : node->left;
 }

@@ -73,8 +73,7 @@ struct history_fails {
 
 /* Zeroed to begin. */
 struct history_nodes {
-	struct history_node *items;
-	size_t count;
+	struct keyed members; /* struct history_node */
 	struct keyed fails; /* struct history_fails */
 	bool has_read; /* operations were read, at the time below */
 	int64_t read_ms; /* by the clock of the host that is asked for Pacemaker's status, -1 not known … */

@@ -139,6 +139,10 @@ static inline const struct cib_resource *review_resource(const struct review *re
 	return &review->cib->resources[i];
 }
 
+#define REVIEW_FOREACH_RESOURCE(r, review) \
+	for (const struct cib_resource *r = (review)->cib->resources; \
+	     r != NULL && r < (review)->cib->resources + (review)->cib->resource_count; r++)
+
 /* The names of all nodes, with remote and guest nodes. Ends with NULL. */
 const char *const *review_nodes(struct review *review);
 

@@ -48,8 +48,7 @@ void check_notify_missing(struct review *review)
 {
 	static const char agents[] = "linbit:drbd|heartbeat:pgsql|heartbeat:pgsqlms|mssql:ag|"
 				     "heartbeat:redis|heartbeat:mysql|heartbeat:mariadb";
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *around = review_find_clone(review, r);
 		if (!review_is_agent(r, agents) || !review_is_promotable(review, r) ||
 		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
@@ -79,8 +78,7 @@ static bool clones_needs_promotion(const struct cib_resource *r)
 
 void clones_check_promotable(struct review *review)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *clone = review_find_clone(review, r);
 		if (clone == NULL || clone->kind != CIB_CLONE || !clones_needs_promotion(r) ||
 		    review_is_promotable(review, r))

@@ -70,8 +70,7 @@ void check_timeout_missing(struct review *review)
 /* Whether HAProxy also runs where its address may be missing: started by the system, or as a clone. */
 static bool haproxy_conf_runs_everywhere(const struct review *review, const struct machine *machine)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (r->kind == CIB_PRIMITIVE && profile_names_has_haproxy(r->type))
 			return review_find_clone(review, r) != NULL;
 	}

@@ -193,8 +193,7 @@ void check_enabled_at_boot(struct review *review)
 /* The time limit for fencing by an SBD disk. */
 static int64_t machines_fencing_ms(const struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!profile_type_has(r->type, PROFILE_SBD))
 			continue;
 		int64_t ms = value_ms(cib_value(&r->parameters, "pcmk_reboot_timeout"), -1);

@@ -84,7 +84,7 @@ void check_option_misspelt(struct review *review)
 	const struct cib_pairs *pairs = &review->cib->properties;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
-		bool is_meta = names_is_among(pair->name, cib_option_metas);
+		bool is_meta = cib_option_is_meta(pair->name);
 		const char *meant = names_is_among(pair->name, options) ? NULL
 				    : is_meta                           ? pair->name
 					      : review_nearest_name(pair->name, options);
@@ -111,7 +111,7 @@ static void names_check_metas(struct review *review, const char *const *options,
 {
 	for (size_t n = 0; n < pairs->count; n++) {
 		const struct cib_pair *pair = &pairs->items[n];
-		if (pair->from != NULL || names_is_among(pair->name, cib_option_metas))
+		if (pair->from != NULL || cib_option_is_meta(pair->name))
 			continue;
 		const char *meant = review_nearest_name(pair->name, cib_option_metas);
 		bool is_option = meant == NULL && names_is_among(pair->name, options);
@@ -163,8 +163,7 @@ static void names_check_operations(struct review *review)
 					 mend_default(review, "op_defaults", meant, pair->value),
 					 mend_default(review, "op_defaults", pair->name, NULL));
 	}
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		for (size_t k = 0; k < r->operation_count; k++) {
 			const struct cib_operation *op = &r->operations[k];
 			for (size_t n = 0; op->from == NULL && n < op->nested.count; n++) {
@@ -184,10 +183,8 @@ void check_meta_misspelt(struct review *review)
 {
 	names_check_operations(review);
 	const char *const *options = names_of_options(review);
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review)
 		names_check_metas(review, options, r->id, &r->meta);
-	}
 	names_check_metas(review, options, MEND_DEFAULTS, &review->cib->resource_defaults);
 }
 
@@ -227,8 +224,7 @@ static void names_each_parameter(struct review *review,
 {
 	const char *agent = NULL;
 	const char *known = NULL;
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if ((r->kind != CIB_PRIMITIVE && r->kind != CIB_TEMPLATE) || r->agent == NULL)
 			continue;
 		/* Agents are interned: equal ones have the same address. */
@@ -247,7 +243,7 @@ static void names_check_place(struct review *review, const struct cib_resource *
 			      const struct cib_pair *pair, const char *known)
 {
 	/* If the agent is not known, only a name with a dash is surely none of its parameters. */
-	if (!names_is_among(pair->name, cib_option_metas) ||
+	if (!cib_option_is_meta(pair->name) ||
 	    (known == NULL ? strchr(pair->name, '-') == NULL
 			   : names_has_parameter(known, pair->name)))
 		return;
@@ -300,7 +296,7 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 	    names_nearest_parameter(review, r, fencing_parameters, pair->name) != NULL)
 		known = fencing_parameters;
 	if (known == NULL || names_has_parameter(known, pair->name) ||
-	    names_is_among(pair->name, cib_option_metas) ||
+	    cib_option_is_meta(pair->name) ||
 	    text_has_prefix_of("CRM_meta|OCF_|trace_|$", pair->name))
 		return;
 	const char *meant = names_nearest_parameter(review, r, known, pair->name);
@@ -339,8 +335,7 @@ static bool names_is_misspelt(struct review *review, const struct cib_resource *
 
 void check_parameter_missing(struct review *review)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const char *known =
 			r->kind == CIB_PRIMITIVE ? names_known_parameters(review, r) : NULL;
 		size_t active;

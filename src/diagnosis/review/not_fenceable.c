@@ -86,8 +86,7 @@ static const struct cib_resource *not_fenceable_find_useless(struct review *revi
 							     const char *node)
 {
 	const struct cib_resource *found = NULL;
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!not_fenceable_is_device(r) || not_fenceable_is_useful(r) ||
 		    (cib_can_fence(r, node) == TRI_FALSE &&
 		     !not_fenceable_is_misspelt(review, r, node)))
@@ -143,8 +142,7 @@ static void not_fenceable_check_node(struct review *review, const char *node, st
 {
 	const struct cib_constraint *ban = NULL;
 	const struct cib_resource *device = NULL;
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!not_fenceable_is_useful(r))
 			continue;
 		bool is_for = cib_can_fence(r, node) != TRI_FALSE;
@@ -172,8 +170,7 @@ static void not_fenceable_check_node(struct review *review, const char *node, st
 static size_t not_fenceable_count_devices(const struct review *review, bool with_disabled)
 {
 	size_t count = 0;
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		count += not_fenceable_is_device(r) && !not_fenceable_only_waits(r) &&
 			 (with_disabled || !review_is_disabled(r));
 	}
@@ -231,8 +228,7 @@ void check_watchdog_two_nodes(struct review *review)
 
 void check_unfencing_missing(struct review *review)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!not_fenceable_is_useful(r) ||
 		    !text_is_choice("fence_scsi|fence_mpath", r->type) ||
 		    value_same(cib_value(&r->meta, "provides"), "unfencing"))

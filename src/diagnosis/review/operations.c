@@ -60,8 +60,7 @@ static bool operations_is_service(const struct cib_resource *resource)
 
 void check_no_monitor(struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!operations_is_service(r))
 			continue;
 		struct monitors monitors = operations_find_monitors(r);
@@ -84,8 +83,7 @@ void check_no_monitor(struct review *review)
 
 void check_monitor_disabled(struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		struct monitors monitors = operations_find_monitors(r);
 		if (monitors.first != NULL || monitors.off == NULL || !operations_is_service(r))
 			continue;
@@ -110,8 +108,7 @@ static bool operations_is_never_promoted(const struct review *review,
 
 void check_promoted_not_monitored(struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!operations_is_service(r) || !review_is_promotable(review, r) ||
 		    operations_is_never_promoted(review, r))
 			continue;
@@ -143,8 +140,7 @@ static const struct cib_operation *operations_same_monitor(const struct cib_reso
 
 void check_monitor_ignored(struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		for (size_t n = 1; operations_is_service(r) && n < r->operation_count; n++) {
 			const struct cib_operation *op = &r->operations[n];
 			const struct cib_operation *first = operations_same_monitor(r, n);
@@ -173,8 +169,7 @@ static bool operations_is_essential(const struct cib_resource *resource)
 
 static void operations_find_ignored(struct review *review, bool stops)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!operations_is_essential(r))
 			continue;
 		for (size_t n = 0; n < r->operation_count; n++) {
@@ -377,8 +372,7 @@ static const int *operations_find_advice(const struct cib_resource *resource)
 
 void check_limit_below_advice(struct review *review)
 {
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const int *advice = operations_is_essential(r) ? operations_find_advice(r) : NULL;
 		for (size_t t = 0; advice != NULL && t < ARRAY_SIZE(tasks); t++) {
 			if (text_is_choice("promote|demote", tasks[t]) &&

@@ -42,8 +42,7 @@ void check_quorum_ignored(struct review *review)
 /* The resource that provides the locks of GFS2 or OCFS2, or NULL. */
 static const struct cib_resource *options_find_dlm(const struct review *review)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (r->kind == CIB_PRIMITIVE &&
 		    review_is_agent(r, "pacemaker:controld|heartbeat:lvmlockd"))
 			return r;
@@ -222,8 +221,7 @@ void check_health_no_effect(struct review *review)
 	const char *strategy = review_option(review, "node-health-strategy", "none");
 	if (!value_same(strategy, "none"))
 		return;
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (r->kind != CIB_PRIMITIVE || r->type == NULL ||
 		    !text_has_prefix(r->type, "Health"))
 			continue;

@@ -82,8 +82,7 @@ void check_token_short_for_cloud(struct review *review)
 		{ "fence_gce", 20000 },
 	};
 	int64_t token_ms = corosync_conf_number(review->conf, "totem.token", 3000);
-	for (size_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = &review->cib->resources[i];
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cloud *cloud = FIND_BY(clouds, ARRAY_SIZE(clouds), type, r->type);
 		if (cloud == NULL || !cib_is_fencing(r) || token_ms >= cloud->token_ms)
 			continue;

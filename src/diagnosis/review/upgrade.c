@@ -19,8 +19,7 @@
 
 static void upgrade_find_lost_resources(struct review *review)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		struct finding *finding;
 		if (value_same(r->class_name, "nagios") || value_same(r->class_name, "upstart")) {
 			finding = review_add(review, r->id,
@@ -260,8 +259,7 @@ static bool upgrade_runs_on(const struct review *review, const char *mark)
 static void upgrade_report_file_systems(struct review *review, const char *type,
 					const char *distribution, const char *instead)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		const char *own = cib_value(&r->parameters, "fstype");
 		if (r->kind != CIB_PRIMITIVE || !review_is_agent(r, "heartbeat:Filesystem") ||
 		    !same_text(own, type))
@@ -283,8 +281,7 @@ void check_agent_removed(struct review *review)
 	if (upgrade_runs_on(review, ".el") || upgrade_runs_on(review, ".fc"))
 		return;
 	upgrade_report_file_systems(review, "ocfs2", "SUSE Linux Enterprise 16", "GFS2");
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review) {
 		for (size_t n = 0; r->kind == CIB_PRIMITIVE && n < ARRAY_SIZE(removed_agents);
 		     n++) {
 			if (!review_is_agent(r, removed_agents[n].agent))

@@ -72,9 +72,7 @@ void check_value_invalid(struct review *review)
 		finding->evidence = flaw;
 		finding->command = mend_option(review, name, values_correct(o, value));
 	}
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
+	REVIEW_FOREACH_RESOURCE (r, review)
 		values_check_metas(review, r->id, &r->meta);
-	}
 	values_check_metas(review, MEND_DEFAULTS, &review->cib->resource_defaults);
 }
