@@ -117,14 +117,15 @@ void path_relate(struct path *path, uint32_t from, enum relation relation, uint3
 		path_append(path, &path_hop(path, from)->relations, relation, to);
 }
 
-static void graph_append_link(struct path *path, uint32_t from, struct path_link link)
+static void graph_append_link(struct path *path, uint32_t from, enum link_kind kind, uint32_t to,
+			      bool inferred)
 {
-	if (link.to == PATH_NONE || link.to == from)
+	if (to == PATH_NONE || to == from)
 		return;
 	struct hop *hop = path_hop(path, from);
 	const uint32_t index = (uint32_t)path->links.count;
-	link.next = PATH_NONE;
-	VEC_PUSH(&path->links, struct path_link, link);
+	VEC_ADD(&path->links, struct path_link, .to = to, .next = PATH_NONE, .kind = (uint8_t)kind,
+		.inferred = inferred);
 	if (hop->last_link == PATH_NONE)
 		hop->first_link = index;
 	else
@@ -134,13 +135,12 @@ static void graph_append_link(struct path *path, uint32_t from, struct path_link
 
 void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
-	graph_append_link(path, from, (struct path_link){ .to = to, .kind = (uint8_t)kind });
+	graph_append_link(path, from, kind, to, false);
 }
 
 void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
-	graph_append_link(path, from,
-			  (struct path_link){ .to = to, .kind = (uint8_t)kind, .inferred = true });
+	graph_append_link(path, from, kind, to, true);
 }
 
 /* A state, and the link that leads to its cause. */

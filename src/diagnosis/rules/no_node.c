@@ -242,12 +242,14 @@ bool no_node_can_take(const struct rule_context *ctx, size_t i, enum place_kind 
 	if (kind == PLACE_PROMOTED)
 		return no_node_has_no_leader(ctx, i, why);
 	bool needed = no_node_needs_guest(ctx, i);
-	const bool has_opted_in = no_node_has_opted_in(ctx, i);
+	int8_t has_opted_in = TRI_UNKNOWN;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		if (no_node_is_no_candidate(ctx, i, n))
 			continue;
 		const struct blocker blocker = no_node_find_blocker(ctx, i, n, needed);
-		if (has_opted_in && blocker.place.reason == PLACE_NOT_LET)
+		if (blocker.place.reason == PLACE_NOT_LET && has_opted_in == TRI_UNKNOWN)
+			has_opted_in = tri_of(no_node_has_opted_in(ctx, i));
+		if (blocker.place.reason == PLACE_NOT_LET && has_opted_in == TRI_TRUE)
 			continue;
 		if (blocker.place.reason == PLACE_OPEN && blocker.cause == PROBLEM_NO_CAUSE &&
 		    !blocker.lonely && !no_node_is_away_on_purpose(ctx->cluster->nodes[n].pcmk))

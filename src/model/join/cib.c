@@ -209,6 +209,8 @@ bool join_leaves(struct cluster_join *join)
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < cluster->resource_count; n++) {
 		size_t i = join->cursor++;
 		const struct cluster_resource *r = &join->resources[i];
+		if (i + PREFETCH_AHEAD < cluster->resource_count && r[PREFETCH_AHEAD].cib != NULL)
+			PREFETCH(r[PREFETCH_AHEAD].cib->parameters.items);
 		if (!cluster->mentions_haproxy && (r->cib == NULL || r->cib != leaf->cib))
 			cluster->mentions_haproxy = join_cib_mentions_haproxy(r);
 		if (!pcmk_is_leaf(r->pcmk))

@@ -146,6 +146,8 @@ bool join_service_resources(struct cluster_join *join)
 		return false;
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < cluster->resource_count; n++) {
 		size_t i = join->cursor++;
+		if (i + PREFETCH_AHEAD < cluster->resource_count)
+			PREFETCH(cluster->pacemaker->resources[i + PREFETCH_AHEAD].id);
 		if (join->resources[i].head == i) /* instances of one id are one offer */
 			offer_resource(join, i);
 	}
@@ -285,8 +287,8 @@ void join_listener(struct cluster_join *join, size_t resource, int port)
 	if (join->listener_heads == NULL) {
 		join->listener_heads =
 			arena_array(join->scratch, PORT_MAX + 1, sizeof(*join->listener_heads));
-		join->listeners = arena_array(join->scratch, join->cluster->resource_count,
-					      sizeof(*join->listeners));
+		join->listeners = arena_array_raw(join->scratch, join->cluster->resource_count,
+						  sizeof(*join->listeners));
 	}
 	join->listeners[join->listener_count++] = (struct listener){
 		.resource = (uint32_t)resource,
