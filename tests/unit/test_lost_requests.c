@@ -474,23 +474,19 @@ static void test_a_backend_that_was_quick_is_not_long_polling(void **state)
 	count(&shop, SERVERS, HAP_REQ_TOT, 30);
 	shop_read(&shop, 0, true);
 	shop.rows[SERVERS].numbers[HAP_RTIME] = 8000;
-	shop.proxies[SERVERS].is_timed = true;
 	shop_read(&shop, 60000, false);
-	assert_int_equal(shop_slow(&shop), 8000);
+	assert_false(requests_were_always_slow(&shop.readings.last));
 }
 
-static void test_long_polling_is_recognized_after_the_first_reading(void **state)
+static void test_an_idle_backend_was_not_quick(void **state)
 {
 	struct shop shop;
 	shop_open(&shop);
-	count(&shop, SERVERS, HAP_STOT, 30);
+	shop_read(&shop, 0, true);
 	count(&shop, SERVERS, HAP_REQ_TOT, 30);
 	count(&shop, SERVERS, HAP_RTIME, 8000);
-	shop_read(&shop, 0, true);
-	assert_int_equal(shop_slow(&shop), 8000);
-	shop.proxies[SERVERS].is_timed = true;
-	shop_read(&shop, 1000, true);
-	assert_int_equal(shop_slow(&shop), -1);
+	shop_read(&shop, 9000, true);
+	assert_true(requests_were_always_slow(&shop.readings.last));
 }
 
 static void test_refused_connections_were_not_accepted(void **state)
@@ -532,7 +528,7 @@ int main(void)
 		cmocka_unit_test(test_a_hanging_database_is_no_pool),
 		cmocka_unit_test(test_random_counters_never_give_impossible_numbers),
 		cmocka_unit_test(test_a_backend_that_was_quick_is_not_long_polling),
-		cmocka_unit_test(test_long_polling_is_recognized_after_the_first_reading),
+		cmocka_unit_test(test_an_idle_backend_was_not_quick),
 		cmocka_unit_test(test_refused_connections_were_not_accepted),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -86,7 +86,7 @@ static int64_t counts_dropped(const struct served_counts *counts)
 
 struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
 {
-	struct served_counts counts = { .ms = ms, .is_timed = proxy->is_timed };
+	struct served_counts counts = { .ms = ms };
 	size_t servers = requests_count_servers(proxy, in_front);
 	for (size_t i = 0; i < SERVED_COUNT; i++) {
 		enum hap_number column = (enum hap_number)counted[i].column;
@@ -126,23 +126,34 @@ static int64_t counts_answer_ms(const struct served_counts *counts)
 /* Long polling takes this long by design. If a fault causes such times, some answers never come, and clients leave. */
 #define PATIENT_MS 15000
 
-int64_t requests_first_usual(const struct served_counts *counts)
+static bool counts_do_clients_wait(const struct served_counts *counts)
 {
-	int64_t requests = counts->of[SERVED_REQUESTS];
-	int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
-	if (requests < USUAL_LEAST)
-		return -1;
-	const bool is_polling = counts->is_timed || counts_answer_ms(counts) >= PATIENT_MS;
-	return is_polling && lost * 20 <= requests ? counts_answer_ms(counts) : 0;
+	const int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
+	return lost * 20 <= counts->of[SERVED_REQUESTS];
 }
 
-/* The first reading often comes before haproxy.cfg, without which no backend is timed. */
-static bool counts_lack_usual(const struct served_counts *before, const struct served_counts *now)
+int64_t requests_first_usual(const struct served_counts *counts)
 {
-	if (before->ms < 0 || before->of[SERVED_USUAL_MS] == -1)
-		return true;
-	return now->is_timed && before->of[SERVED_USUAL_MS] == 0 &&
-	       before->of[SERVED_MEAN_MS] > now->of[SERVED_MEAN_MS] / 2;
+	const int64_t ms = counts_answer_ms(counts);
+	if (counts->of[SERVED_REQUESTS] < USUAL_LEAST)
+		return -1;
+	return ms >= PATIENT_MS && counts_do_clients_wait(counts) ? ms : 0;
+}
+
+bool requests_were_always_slow(const struct served_counts *counts)
+{
+	return counts->of[SERVED_QUICKEST_MS] > counts->of[SERVED_MEAN_MS] / 2 &&
+	       counts_do_clients_wait(counts);
+}
+
+static int64_t counts_update_quickest(const struct served_counts *before,
+				      const struct served_counts *now)
+{
+	const int64_t quickest_ms = before->ms < 0 ? -1 : before->of[SERVED_QUICKEST_MS];
+	if (now->of[SERVED_REQUESTS] < USUAL_LEAST)
+		return quickest_ms;
+	return quickest_ms < 0 ? now->of[SERVED_MEAN_MS]
+			       : MIN(quickest_ms, now->of[SERVED_MEAN_MS]);
 }
 
 /* Each reading counts for the time since the one before, if there were requests. */
@@ -317,7 +328,8 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		  bool comparable)
 {
 	struct served_counts read = *now;
-	read.of[SERVED_USUAL_MS] = counts_lack_usual(&readings->next, now)
+	read.of[SERVED_QUICKEST_MS] = counts_update_quickest(&readings->last, now);
+	read.of[SERVED_USUAL_MS] = readings->next.ms < 0 || readings->next.of[SERVED_USUAL_MS] == -1
 					   ? requests_first_usual(now)
 					   : counts_update_usual(&readings->next, now);
 	bool anew = !comparable || readings->last.ms < 0 || now->ms < readings->last.ms ||

@@ -54,7 +54,8 @@
 	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS) \
 	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */ \
 	X(SERVED_DROPPED, OWN, HAP_CONN_TOT) /* requests_count() leaves those that vanished */ \
-	X(SERVED_CONNECT_MS, OWN, HAP_CTIME)
+	X(SERVED_CONNECT_MS, OWN, HAP_CTIME) \
+	X(SERVED_QUICKEST_MS, OWN, HAP_RTIME) /* requests_add() keeps the lowest; -1: unknown */
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };
@@ -71,7 +72,6 @@ static inline bool requests_queue_was_full(const struct hap_row *server)
 struct served_counts {
 	int64_t ms; /* wall clock; -1: never read */
 	int64_t of[SERVED_COUNT]; /* -1: not counted */
-	bool is_timed; /* see cluster_proxy; not saved */
 };
 
 /* The number of a backend's servers: their rows come directly before its own. `in_front`: the rows of the same HAProxy
@@ -144,6 +144,9 @@ struct served_readings requests_readings_none(void);
 
 /* The usual time of an answer, by a first reading; -1: there were too few. */
 int64_t requests_first_usual(const struct served_counts *counts);
+
+/* Whether responses have taken about this long in every reading, and clients wait for them. */
+bool requests_were_always_slow(const struct served_counts *counts);
 
 /* Adds a reading. `comparable`: it is of the same process as the last one. */
 void requests_add(struct served_readings *readings, const struct served_counts *now,

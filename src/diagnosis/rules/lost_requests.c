@@ -434,6 +434,14 @@ static int64_t lost_requests_too_slow_ms(const struct rule_context *ctx,
 	return -1;
 }
 
+static bool lost_requests_is_polling(const struct served_side *side)
+{
+	const struct served_counts now = requests_count(side->proxy, 0, 0);
+	const bool has_history = side->readings != NULL && side->readings->last.ms >= 0;
+	return side->proxy->is_timed &&
+	       requests_were_always_slow(has_history ? &side->readings->last : &now);
+}
+
 void rule_clients_wait(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
@@ -442,11 +450,6 @@ void rule_clients_wait(struct rule_context *ctx)
 		int64_t level = requests_level(way, &ctx->haproxy.sides[i]);
 		if (level < 0)
 			level = lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]);
-		const bool is_polling = level < 0 && way->level == HAP_RTIME &&
-					ctx->haproxy.sides[i].proxy->is_timed &&
-					row->numbers[HAP_SCUR] > 0;
-		if (is_polling)
-			level = row->numbers[HAP_RTIME];
 		if (level < 0)
 			continue;
 		const char *value = way->limit == 0 ? CLOCK_DURATION(level)
@@ -456,7 +459,8 @@ void rule_clients_wait(struct rule_context *ctx)
 			rules_words(ctx, way->around[0], value, way->around[1]));
 		if (p == NULL)
 			continue;
-		if (is_polling) {
+		if (way->level == HAP_RTIME && lost_requests_is_polling(&ctx->haproxy.sides[i]) &&
+		    lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]) < 0) {
 			grade_note(p, GRADE_HARMLESS);
 			p->said.why = "probably long polling, since all take equally long";
 		}
