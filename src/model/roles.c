@@ -11,6 +11,8 @@
 #include "base/text.h"
 #include "model/profile.h"
 
+#define SQL_BOOLEANS "f|t" /* the results of pg_is_in_recovery() */
+
 /* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
  * " at step 6 of tcp-check (expect string 'role:master')" */
 bool roles_expected_string(const struct hap_row *server, char out[static NAMES_MAX])
@@ -35,7 +37,8 @@ bool roles_declines(const struct cluster_service *s, const struct hap_row *serve
 	if (s->is_checked_by_string)
 		return text_is_choice("L7RSP|L7TOUT", status) &&
 		       (!roles_expected_string(server, expected) ||
-			profile_of_check(expected) != NULL);
+			profile_of_check(expected) != NULL ||
+			text_is_choice(SQL_BOOLEANS, expected));
 	if (same_text(status, "L7TOUT"))
 		return roles_expected_string(server, expected) &&
 		       (is_declared || (s->check_names_role && profile_names_role(expected)));

@@ -48,7 +48,10 @@ static const struct result {
 	['3'] = { "L7STS", 503, NULL },
 	['f'] = { "L7STS", 503, NULL }, /* has been up */
 	['P'] = { "L7OK", 200, NULL }, /* has been down */
-	['b'] = { "L7TOUT", -1, " at step 9 of tcp-check (expect binary)" },
+	['b'] = { "L7RSP", -1, "TCPCHK did not match content (binary) at step 9" },
+	['B'] = { "L7TOUT", -1, " at step 33 of tcp-check (expect binary 'f')" },
+	['L'] = { "L7TOUT", -1, " at step 9 of tcp-check (expect binary 'R')" }, /* the login */
+	['F'] = { "L7STS", -1, NULL }, /* has been up, and the next check is running */
 	['4'] = { "L7STS", 404, NULL },
 	['9'] = { "L7STS", 429, NULL },
 	['c'] = { "L4CON", -1, "Connection refused" },
@@ -101,6 +104,8 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "option httpchk GET /api/leader", "U44", "-AA" } } },
 	{ SEVERITY_INFO, NULL, { { MASTER, "Uii", "---" }, { SLAVE, "sUU", "R--" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "U33", "---" } } },
+	{ SEVERITY_WARNING, NULL, { { NOT_IN_RECOVERY, "UBL", "-A-" } } },
+	{ SEVERITY_WARNING, NULL, { { "option httpchk GET /v1/sys/health", "UFF", "---" } } },
 	{ SEVERITY_INFO, "found listens\nunit x.service\n", { { NOT_IN_RECOVERY, "Ubb", "-AA" } } },
 	{ SEVERITY_CRITICAL, NULL, { { NOT_IN_RECOVERY, "UUb", "--A" } } },
 	{ SEVERITY_WARNING, NULL, { { "tcp-check expect binary 66", "Ubb", "---" } } },
@@ -136,7 +141,8 @@ static struct hap_row *add_backend(struct building *to, const struct backend *ba
 		row->numbers[HAP_CHECK_CODE] = result->code;
 		row->numbers[HAP_LASTCHG] = 600;
 		row->numbers[HAP_CHKDOWN] = strchr("Ui", letter) == NULL;
-		row->numbers[HAP_CHKFAIL] = letter == 'f' ? 3 : row->numbers[HAP_CHKDOWN];
+		row->numbers[HAP_CHKFAIL] =
+			strchr("fF", letter) != NULL ? 3 : row->numbers[HAP_CHKDOWN];
 	}
 	builder_row(to->b, HAP_BACKEND, name, "BACKEND",
 		    strpbrk(backend->results, "UP") == NULL ? "DOWN" : "UP")

@@ -137,7 +137,7 @@ static bool standbys_is_plausible(const struct cluster_service *s, const struct 
 }
 
 /* The first three steps of a tcp-check may be connect, send and expect. A timeout after them
- * follows a response. A binary check does not say what it missed, which may be the login. */
+ * follows a response. A binary mismatch does not say what it missed, which may be the login. */
 static bool standbys_has_responded(const struct hap_row *row)
 {
 	static const char mark[] = "at step ";
@@ -206,6 +206,13 @@ static bool standbys_is_vacant_role(const struct standbys *all, const struct clu
 	return has_primary;
 }
 
+/* A plain health check, such as Vault's, may or may not be configured to accept standbys. */
+static bool standbys_may_be_pool(const struct cluster_service *s)
+{
+	return !standbys_has_role_check(s) || (s->purpose_basis == BASIS_INFERRED &&
+					       s->profile != NULL && s->profile->checks != NULL);
+}
+
 /* Whether servers have failed while another one has been up all along. They were up together, then,
  * which no guess about roles explains. */
 static bool standbys_were_peers(const struct cluster_join *join, const struct cluster_service *s)
@@ -231,8 +238,9 @@ static bool standbys_is_taking_role(const struct cluster_service *s, const struc
 static void standbys_find_by_role(const struct standbys *all, struct cluster_service *s)
 {
 	struct map overlaps = { 0 };
-	if (!standbys_has_role_check(s) &&
-	    (!standbys_any_declines(all->join, s) || standbys_were_peers(all->join, s)))
+	if (!standbys_has_role_check(s) && !standbys_any_declines(all->join, s))
+		return;
+	if (standbys_may_be_pool(s) && standbys_were_peers(all->join, s))
 		return;
 	standbys_find_overlaps(all, s, &overlaps);
 	SERVER_FOREACH (server, all->join, s) {
