@@ -122,7 +122,11 @@ class Live(cli_case.Case):
         self.assertRegex(check(), "^CLUSTER CRITICAL.*unknown")
 
     def test_a_review_does_not_miss_pacemaker(self):
-        text = run("review", *self.sources[1:], env={**self.env, "PATH": self.directory}).stdout
+        without_tools = ["unshare", "-rm", "sh", "-ec", 'mount -t tmpfs none /usr/sbin; exec "$@"', "sh"]
+        if subprocess.run([*without_tools, "true"], capture_output=True, check=False).returncode != 0:
+            self.skipTest("namespaces are unavailable")
+        text = subprocess.run([*without_tools, HOLTER, "review", *self.sources[1:]], env={**self.env, "PATH": "/usr/bin:/bin"},
+                              capture_output=True, text=True, check=False).stdout
         self.assertIn("risk", text)
         self.assertNotRegex(text, "CIB|corosync|Pacemaker")
 
