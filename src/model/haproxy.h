@@ -100,7 +100,7 @@ enum hap_state {
 	X(HAP_HTTP2_CONNECTIONS, "h2_goaway_resp", "errors_http2_connections") \
 	X(HAP_HTTP2_REQUESTS, "h2_rst_stream_resp", "errors_http2_requests")
 
-/* More of them, which only metrics tell: X(enumerator, column). They stand behind the others. */
+/* Rarely needed ones, which only hap_number() can read: X(enumerator, column). */
 #define HAP_COUNTS(X) \
 	X(HAP_COMP_IN, "comp_in") \
 	X(HAP_COMP_OUT, "comp_out") \

@@ -701,11 +701,14 @@ static void equally_long_responses_well_within_the_timeout_are_long_polls(void *
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct building to = begin_site();
 		builder_row(to.b, HAP_SERVER, "chat", "a", "UP");
-		int64_t *numbers = builder_row(to.b, HAP_BACKEND, "chat", "BACKEND", "UP")->numbers;
+		struct hap_row *backend = builder_row(to.b, HAP_BACKEND, "chat", "BACKEND", "UP");
+		int64_t *numbers = backend->numbers;
+		backend->counts =
+			arena_array(to.arena, HAP_ALL_COUNT - HAP_NUMBER_COUNT, sizeof(int64_t));
 		numbers[HAP_STOT] = 100;
 		numbers[HAP_SCUR] = 5;
 		numbers[HAP_RTIME] = 8000;
-		numbers[HAP_RTIME_MAX] = rows[i].longest_ms;
+		backend->counts[HAP_RTIME_MAX - HAP_NUMBER_COUNT] = rows[i].longest_ms;
 		numbers[HAP_CLI_ABRT] = rows[i].aborts;
 		bytes_printf(&to.document, "proxy\tchat\t\t\t0\t-1\nresponse-timeout\t%d\n",
 			     rows[i].timeout_ms);
