@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/role_change.h"
 #include "model/profile.h"
@@ -20,6 +21,7 @@
 #include "model/units/services.h"
 #include "model/units/triage.h"
 #include "parsers/listening.h"
+#include "report/tables/words.h"
 #include "support/builder.h"
 #include "support/judge.h"
 #include "support/remedies.h"
@@ -745,6 +747,15 @@ static void a_detour_serves_only_with_a_server_of_the_backend(void **state)
 		assert_int_equal(judged.problems->verdict, expected);
 		assert_judged(&judged, PROBLEM_BACKEND_DOWN, expected,
 			      is_same ? "any is serving" : "readers");
+
+		/* A detour hides no outage elsewhere on the path. */
+		const struct world_cluster wc = { .cluster = judged.cluster,
+						  .problems = judged.problems };
+		const struct path *path = judged.problems->path;
+		assert_int_equal(service_mark(&wc, judged.cluster->services),
+				 mark_of_severity(expected));
+		path_hop(path, path_service(path, "readers"))->mark = MARK_CRITICAL;
+		assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_CRITICAL);
 		judged_done(&judged);
 		arena_free(to.arena);
 	}

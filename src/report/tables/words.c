@@ -440,6 +440,8 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 {
 	const struct hop *hop = words_service_hop(wc, service);
 	enum mark own = wc->cluster->proxies[service->backend_row].mark;
+	if (hop != NULL && hop->mark == MARK_CRITICAL)
+		return MARK_CRITICAL;
 	if (roles_is_outage_inferred(service))
 		return MARK_WARNING;
 	if (roles_is_on_fallback(service) ||
