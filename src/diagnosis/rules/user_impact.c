@@ -204,8 +204,10 @@ static struct impact user_impact_of_moves(struct rule_context *ctx)
 	struct impact_list moving = { 0 };
 	VEC_FOREACH (const uint32_t, resource, &ctx->path->moving_resources) {
 		const struct hop *hop = path_hop(ctx->path, *resource);
+		/* The target-role of a clone may be on its primitive. */
+		const size_t leaf = pcmk_subtree_end(ctx->pacemaker, hop->at) - 1;
 		if (hop->name != NULL && moving.count < NAMED_MAX &&
-		    !pcmk_is_kept_stopped(ctx->pacemaker, hop->at))
+		    !pcmk_is_kept_stopped(ctx->pacemaker, leaf))
 			path_impact_add_name(ctx->arena, &moving, hop->name);
 	}
 	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
