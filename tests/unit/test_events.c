@@ -295,6 +295,14 @@ static void an_event_concerns_its_things_and_not_its_words(UNUSED void **state)
 		event_list_add(&list, EVENT_PROXY, SEVERITY_INFO, "api/n3", "it is up"), 3);
 	assert_true(event_concerns(event, "api"));
 	assert_true(event_concerns(event, "n3"));
+	assert_false(event_concerns(event, ""));
+
+	struct event *change = event_list_add(&list, EVENT_CLUSTER, SEVERITY_INFO, "", "changed");
+	event_set_changed(change, "standby@n10 target-role@web");
+	assert_true(event_concerns(change, ""));
+	assert_true(event_concerns(change, "n10"));
+	assert_true(event_concerns(change, "web"));
+	assert_false(event_concerns(change, "n1"));
 	event_list_done(&list);
 }
 

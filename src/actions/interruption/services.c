@@ -3,12 +3,13 @@
 
 #include "actions/interruption/services.h"
 
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile.h"
-#include <string.h>
 
 /* Whether an agent serves the cluster, not people. */
 static bool service_is_for_cluster(const char *agent)

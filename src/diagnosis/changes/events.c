@@ -267,8 +267,22 @@ struct event_incident event_incident(const struct event *event)
 	return incident;
 }
 
+/* Each changed item is "NAME" or "NAME@OWNER". */
+static bool event_has_changed(const struct event *event, const char *name)
+{
+	for (const char *at = event->changed; *at != '\0'; at += strspn(at, " @")) {
+		const size_t len = strcspn(at, " @");
+		if (strncmp(at, name, len) == 0 && name[len] == '\0')
+			return true;
+		at += len;
+	}
+	return false;
+}
+
 bool event_concerns(const struct event *event, const char *name)
 {
+	if (name[0] == '\0')
+		return event->subject[0] == '\0';
 	char owner[EVENT_SUBJECT_SIZE];
 	const struct statement said = event_statement(event);
 	const char *const things[] = { event->subject,      event_owner(event, owner),
@@ -283,7 +297,7 @@ bool event_concerns(const struct event *event, const char *name)
 		if (same_text(event_piece(event, i), name))
 			return true;
 	}
-	return false;
+	return event_has_changed(event, name);
 }
 
 /* Names one more instance in the text: "… (in lb1, lb2)". False if there is no room for it. */

@@ -94,7 +94,8 @@ const char *event_owner(const struct event *event, char out[static EVENT_SUBJECT
 /* The rest: an instance's node, a server's name or "link0"; else NULL. */
 const char *event_member(const struct event *event);
 
-/* Whether an event is about the thing with this name or a part of it, or has happened there. */
+/* Whether an event is about the thing with this name or a part of it, or has happened there.
+ * "" is the cluster. */
 bool event_concerns(const struct event *event, const char *name);
 
 static inline bool event_is_logged(const struct event *event)
