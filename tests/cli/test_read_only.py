@@ -68,6 +68,8 @@ class Web:
 def reads(line):
     """Whether a call of Pacemaker's tools changes nothing of the cluster."""
     words = line.split("\t")
+    if words[:3] == ["sudo", "-n", "-l"]:  # asks whether a rule matches, and runs nothing
+        return True
     if words[:2] == ["sudo", "-n"]:
         words = words[2:]
     if words[-1] == "COPY" or words[0] in ("crm_mon", "tail", "journalctl"):
