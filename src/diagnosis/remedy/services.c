@@ -346,11 +346,16 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 {
 	const struct reason *reason = &server->reason;
 	const struct node_service *unit = reason->unit;
+	/* The rule may be the end of an allowlist, without which the port is open to everybody. */
 	if ((reason->kind == REASON_FILTERED || reason->kind == REASON_DETACHED) &&
 	    reason->subject != NULL)
-		remedy_ask(f, MANUAL_UNBLOCK, server->name, reason->node,
-			   remedy_text(f, "fix or delete this iptables rule on %s: %s",
-				       reason->node, reason->subject))
+		remedy_ask(
+			f, MANUAL_UNBLOCK, server->name, reason->node,
+			remedy_text(f,
+				    "if this iptables rule on %s blocks %s, allow that traffic: %s",
+				    reason->node,
+				    reason->kind == REASON_DETACHED ? "replication" : "HAProxy",
+				    reason->subject))
 			->goal = GOAL_PROBLEM_GONE;
 	if (services_is_cut_off(f->cluster, server)) {
 		services_put_network_repair(f, server);
