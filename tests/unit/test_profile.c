@@ -611,6 +611,24 @@ static void a_switchover_is_one_event(void **state)
 	arena_free(arena);
 }
 
+static void an_inferred_purpose_proves_no_second_primary(void **state)
+{
+	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
+					   .purpose_basis = BASIS_INFERRED,
+					   .standbys = 1 };
+	const struct hap_row before = aged_row("a", 'U', 600);
+	const struct hap_row now[] = { aged_row("a", '3', 0),
+				       aged_row("b", 'U', 4),
+				       { .type = HAP_BACKEND, .state = HAP_STATE_UP } };
+	const struct haproxy table = { .rows = now, .row_count = ARRAY_SIZE(now) };
+	struct arena *arena = arena_new();
+	struct role_tally tally = { 0 };
+	role_change_tally(&tally, &s, &before, &now[0], 0);
+	const struct role_change change = role_change_conclude(&tally, &table, arena);
+	assert_mentions(change.text, "both in rotation for 4s");
+	arena_free(arena);
+}
+
 static void patronis_log_is_no_reason_for_a_dead_postgresql(void **state)
 {
 	static const char *const api[] = { "0.0.0.0:8008" };
@@ -841,6 +859,7 @@ int main(void)
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_completed_switchover_is_no_warning),
 		cmocka_unit_test(a_switchover_is_one_event),
+		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),

@@ -122,8 +122,11 @@ static struct role_change role_change_switchover(const struct hap_row *from,
 
 /* The backend had several primaries. If the newer one remains, that was a switchover. */
 static struct role_change role_change_end_overlap(const struct role_census *census,
-						  struct role_turn demoted, struct arena *arena)
+						  const struct role_tally *tally,
+						  struct arena *arena)
 {
+	const struct role_turn demoted = tally->demoted;
+	const bool is_certain = tally->service->purpose_basis >= BASIS_OBSERVED;
 	const struct hap_row *primary = census->primaries[0];
 	if (census->backend->state == HAP_STATE_DOWN)
 		return (struct role_change){ 0 };
@@ -131,11 +134,12 @@ static struct role_change role_change_end_overlap(const struct role_census *cens
 		return (struct role_change){ census->backend, TIMELINE_BACKEND_UP, NULL };
 	const int64_t up_s = primary->numbers[HAP_LASTCHG];
 	if (up_s + FIRST_CHECKS_S <= demoted.former_s)
-		return role_change_switchover(demoted.server, primary, "two primaries",
+		return role_change_switchover(demoted.server, primary,
+					      is_certain ? "two primaries" : "both in rotation",
 					      up_s - role_change_out_s(demoted.server), arena);
 	return (struct role_change){ census->backend, TIMELINE_BACKEND_UP,
-				     arena_printf(arena, "%s is the only primary again",
-						  primary->name) };
+				     arena_printf(arena, "%s is the only %s again", primary->name,
+						  is_certain ? "primary" : "active server") };
 }
 
 /* The backend has a primary again. If no other had the role in between, it has only returned. */
@@ -169,7 +173,7 @@ struct role_change role_change_conclude(struct role_tally *tally, const struct h
 							  now.primaries[0]->name,
 							  now.primaries[1]->name) };
 	if (had_several && demoted != NULL)
-		return role_change_end_overlap(&now, turns.demoted, arena);
+		return role_change_end_overlap(&now, &turns, arena);
 	if (now.count == 1 && turns.promoted.server != NULL)
 		return role_change_end_gap(demoted != NULL ? demoted : now.former, turns.promoted,
 					   arena);
