@@ -196,8 +196,9 @@ static struct served_loss lost_requests_count_strays(const struct rule_context *
 	struct served_loss strays = { .span_ms = requests_span_ms(backend->readings) };
 	struct map frontends = { 0 };
 	for (size_t i = 0; host != NULL && i < host->facts->proxy_count; i++) {
-		if (same_text(host->facts->proxies[i].backend, name))
-			map_add(&frontends, host->facts->proxies[i].name, i);
+		const struct network_proxy *proxy = &host->facts->proxies[i];
+		if (proxy->name != NULL && same_text(proxy->backend, name))
+			map_add(&frontends, proxy->name, i);
 	}
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
