@@ -32,6 +32,7 @@
 #define MASTER  "tcp-check expect string role:master"
 #define SLAVE   "tcp-check expect string role:slave"
 #define HEALTH  "option httpchk GET /health"
+#define ACTIVE  "option httpchk GET /active"
 #define NOT_IN_RECOVERY \
 	"tcp-check expect binary 70675f69735f696e5f7265636f7665727900\n" \
 	"tcp-check expect binary 66"
@@ -115,6 +116,8 @@ static const struct site {
 	{ SEVERITY_INFO, NULL, { { "http-check expect string standby=false", "Uxx", "-AA" } } },
 	{ SEVERITY_WARNING, NULL, { { "http-check expect string leader=false", "Uxx", "---" } } },
 	{ SEVERITY_WARNING, NULL, { { NULL, "Uff", "---" } } },
+	{ SEVERITY_WARNING, NULL, { { ACTIVE, "Uff", "---" } } },
+	{ SEVERITY_INFO, NULL, { { ACTIVE, "Pf3", "-AA" } } },
 	{ SEVERITY_WARNING, NULL, { { HEALTH, "Uff", "---" }, { HEALTH, "UUU", "---" } } },
 	{ SEVERITY_INFO, NULL, { { HEALTH, "Pf3", "-RR" }, { HEALTH, "UUU", "---" } } },
 };
@@ -691,6 +694,8 @@ static void two_primaries_are_found_by_an_http_check(void **state)
 	} rows[] = {
 		{ { PRIMARY, .results = "UU3" }, SEVERITY_CRITICAL },
 		{ { PRIMARY, .results = "UUU" }, SEVERITY_WARNING },
+		{ { PRIMARY, .results = "UUc" }, SEVERITY_WARNING },
+		{ { ACTIVE, .results = "UPc" }, SEVERITY_WARNING },
 		{ { "http-check expect string ACTIVE", .results = "UUx" }, SEVERITY_WARNING },
 		{ { "option httpchk GET /api/leader", .results = "UU4" }, SEVERITY_WARNING },
 	};
@@ -704,6 +709,16 @@ static void two_primaries_are_found_by_an_http_check(void **state)
 		judged_done(&judged);
 		arena_free(to.arena);
 	}
+}
+
+static void two_servers_that_were_always_active_are_a_pool(void **state)
+{
+	struct building to = begin_site();
+	add_backend(&to, &(struct backend){ ACTIVE, .results = "UUc" }, "x", 7000);
+	struct judged judged = judge_snapshot(end_site(&to));
+	assert_int_equal(judged.cluster->services[0].purpose, PURPOSE_POOL);
+	judged_done(&judged);
+	arena_free(to.arena);
 }
 
 static void equally_long_responses_well_within_the_timeout_are_long_polls(void **state)
@@ -865,6 +880,7 @@ int main(void)
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
 		cmocka_unit_test(two_primaries_are_found_by_an_http_check),
+		cmocka_unit_test(two_servers_that_were_always_active_are_a_pool),
 		cmocka_unit_test(equally_long_responses_well_within_the_timeout_are_long_polls),
 		cmocka_unit_test(a_check_comes_from_the_defaults_that_a_backend_names),
 		cmocka_unit_test(a_detour_serves_only_with_a_server_of_the_backend),

@@ -5,6 +5,7 @@
  * best first: the resource agent, the unit, the health check, and then ports and names. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
@@ -160,11 +161,32 @@ static void profiles_offer(struct cluster_service *s, const struct profile *prof
 	s->profile_basis = basis;
 }
 
-static enum purpose profiles_infer_purpose(const struct cluster_service *s,
+static bool profiles_any_declines(const struct cluster *c, const struct cluster_service *s)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (roles_declines(s, server->row))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a word such as "active" in the check can mean a role. It means something else if three
+ * servers pass, or if two always have and none declines. */
+static bool profiles_may_have_primary(const struct cluster *c, const struct cluster_service *s)
+{
+	if (s->servers_up != 2)
+		return s->servers_up < 2;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (server->row->state == HAP_STATE_UP && server->row->numbers[HAP_CHKDOWN] > 0)
+			return true;
+	}
+	return profiles_any_declines(c, s);
+}
+
+static enum purpose profiles_infer_purpose(const struct cluster *c, const struct cluster_service *s,
 					   const struct network_proxy *conf)
 {
-	/* If three servers pass, the word more likely means something else. */
-	if (s->check_names_role && s->servers_up <= 2)
+	if (s->check_names_role && profiles_may_have_primary(c, s))
 		return PURPOSE_PRIMARY;
 	if (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER) &&
 	    profile_names_is_for_readers(s->backend))
@@ -228,7 +250,8 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 		!s->is_http && (is_replicated || profile_has(s->profile, PROFILE_DATABASE));
 
 	/* Any web application may have a page /leader. Only a server that declines proves a role. */
-	if (s->is_http && s->purpose == PURPOSE_PRIMARY && s->servers_up == s->servers_total)
+	if (s->is_http && s->purpose == PURPOSE_PRIMARY &&
+	    s->servers_up >= MIN(s->servers_total, 2) && !profiles_any_declines(c, s))
 		s->purpose_basis = BASIS_INFERRED;
 
 	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
@@ -242,7 +265,7 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	const bool is_checked =
 		s->purpose != PURPOSE_POOL || s->check_names_role || checked != NULL;
 	if (s->purpose == PURPOSE_POOL) {
-		s->purpose = profiles_infer_purpose(s, conf);
+		s->purpose = profiles_infer_purpose(c, s, conf);
 		s->purpose_basis = BASIS_INFERRED;
 	}
 	if (s->purpose == PURPOSE_POOL && conf == NULL && profiles_hides_string(c, s)) {

@@ -206,11 +206,14 @@ static bool standbys_is_vacant_role(const struct standbys *all, const struct clu
 	return has_primary;
 }
 
-/* A plain health check, such as Vault's, may or may not be configured to accept standbys. */
+/* A plain health check, such as Vault's, may or may not be configured to accept standbys, and
+ * every server of a pool may call itself "active". */
 static bool standbys_may_be_pool(const struct cluster_service *s)
 {
-	return !standbys_has_role_check(s) || (s->purpose_basis == BASIS_INFERRED &&
-					       s->profile != NULL && s->profile->checks != NULL);
+	if (!standbys_has_role_check(s))
+		return true;
+	return s->purpose_basis == BASIS_INFERRED &&
+	       (s->check_names_role || (s->profile != NULL && s->profile->checks != NULL));
 }
 
 /* Whether servers have failed while another one has been up all along. They were up together, then,
