@@ -138,6 +138,8 @@ enum hap_number { HAP_NUMBERS(X) HAP_COUNTS(Y) HAP_ALL_COUNT };
 
 #define HAP_NUMBER_COUNT HAP_COMP_IN /* of those that are told everywhere */
 
+#define HAP_LONG_POLL_MS 5000 /* an rtime_max of at least this is read even without metrics */
+
 /* The texts of a row, the same way. */
 #define HAP_TEXTS(X) \
 	X(HAP_CHECK_STATUS, "check_status", "check_status") \

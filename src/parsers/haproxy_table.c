@@ -197,7 +197,8 @@ static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 	for (size_t i = 0; i < count; i++) {
 		size_t w = haproxy_table_find_wanted(csv_cell(&table->cells, i));
 		if (w == ARRAY_SIZE(wanted) || seen[w] ||
-		    (wanted[w].kind == KIND_COUNT && !table->wants_counts))
+		    (wanted[w].kind == KIND_COUNT && !table->wants_counts &&
+		     wanted[w].index != HAP_RTIME_MAX - HAP_NUMBER_COUNT))
 			continue;
 		seen[w] = true;
 		table->columns[table->column_count++] = (struct haproxy_column){
@@ -490,9 +491,13 @@ static void haproxy_table_set_count(struct haproxy_table *table, struct hap_row 
 				    struct csv_cell cell)
 {
 	const size_t size = (HAP_ALL_COUNT - HAP_NUMBER_COUNT) * sizeof(*row->counts);
+	const int64_t count = haproxy_number(cell);
+	/* Without metrics, only a long rtime_max is needed, which few rows have. */
+	if (!table->wants_counts && count < HAP_LONG_POLL_MS)
+		return;
 	if (row->counts == NULL)
 		row->counts = memset(arena_alloc(table->arena, size), 0xff, size); /* all -1 */
-	row->counts[index] = haproxy_number(cell);
+	row->counts[index] = count;
 }
 
 /* Sets a name or the status. Blanks alone are no name. */

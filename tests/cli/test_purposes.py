@@ -3,11 +3,13 @@
 # Copyright The holter authors
 """Role checks, unused backends and maps of a real HAProxy, which also plays the servers."""
 
+import concurrent.futures
 import http.client
 import json
 import os
 import socket
 import subprocess
+import time
 import unittest
 
 import cli_case
@@ -15,6 +17,7 @@ from cli_case import HOLTER, run
 from test_haproxy import HAPROXY, a_free_port, until
 
 DEADLINE = 20
+POLL_S = 6
 CONFIGURATION = """
 global
     stats socket {directory}/socket level admin
@@ -129,6 +132,22 @@ class Live(cli_case.Case):
                               capture_output=True, text=True, check=False).stdout
         self.assertIn("risk", text)
         self.assertNotRegex(text, "CIB|corosync|Pacemaker")
+
+    def test_long_polls_are_a_notice(self):
+        with socket.create_server(("127.0.0.1", 0), backlog=20) as server:
+            self.tell("disable health orders/a")
+            self.tell(f"set server orders/a addr 127.0.0.1 port {server.getsockname()[1]}")
+            with concurrent.futures.ThreadPoolExecutor(12) as clients:
+                for _ in range(12):
+                    clients.submit(self.request, "/orders", 1)
+                polls = [server.accept()[0] for _ in range(12)]
+                time.sleep(POLL_S)
+                for poll in polls:
+                    with poll:
+                        poll.recv(4096)
+                        poll.sendall(b"HTTP/1.0 204 No Content\r\n\r\n")
+        problems = json.loads(run("check", "--format=json", *self.sources, env=self.env).stdout)["clusters"][0]["problems"]
+        self.assertEqual([problem["status"] for problem in problems if problem["code"] == "answers-slow"], ["ok"])
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"

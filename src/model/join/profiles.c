@@ -17,8 +17,6 @@
 #include "model/roles.h"
 #include "model/units/services.h"
 
-#define LONG_POLL_MS 5000
-
 /* Any host with a haproxy.cfg, or NULL. The HAProxys of a cluster mostly have the same one. */
 static const struct network_host *profiles_find_any_host(const struct cluster *c)
 {
@@ -222,7 +220,8 @@ static bool profiles_hides_string(const struct cluster *c, const struct cluster_
 static bool profiles_is_timed(const struct hap_row *backend, const struct network_proxy *conf)
 {
 	const int64_t longest_ms = hap_number(backend, HAP_RTIME_MAX);
-	return conf != NULL && longest_ms >= LONG_POLL_MS && longest_ms <= conf->response_ms / 2 &&
+	return conf != NULL && longest_ms >= HAP_LONG_POLL_MS &&
+	       longest_ms <= conf->response_ms / 2 &&
 	       backend->numbers[HAP_RTIME] >= longest_ms - longest_ms / 5;
 }
 
