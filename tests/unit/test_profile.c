@@ -558,6 +558,36 @@ static void a_completed_switchover_is_no_warning(void **state)
 	assert_int_equal(judge_after_gap(0, 3), SEVERITY_INFO);
 }
 
+static void refusals_by_a_replica_are_a_notice_once_it_is_back(void **state)
+{
+	struct history *history = history_new();
+	struct judged judged = { 0 };
+	struct arena *arena = arena_new();
+	for (int64_t poll = 0; poll < 6; poll++) {
+		struct building to = { .arena = arena, .b = builder_new() };
+		const int64_t refused = 20 * (poll < 3 ? poll : 3);
+		builder_haproxy(to.b, "lb");
+		struct hap_row *row = builder_row(to.b, HAP_SERVER, "x", "n1", "UP");
+		row->numbers[HAP_LASTCHG] = poll < 4 ? 600 + poll : poll - 4;
+		row->numbers[HAP_ECON] = refused;
+		row = builder_row(to.b, HAP_BACKEND, "x", "BACKEND", "UP");
+		row->numbers[HAP_STOT] = 20 * poll;
+		row->numbers[HAP_ECON] = refused;
+		static const struct purpose_declaration replicas = { .backend = "x",
+								     .purpose = PURPOSE_REPLICAS };
+		struct snapshot *snapshot = builder_snapshot(to.b);
+		snapshot->purposes = &replicas;
+		snapshot->purpose_count = 1;
+		judge_poll(&judged, history, snapshot, (int)poll);
+		if (poll == 3)
+			assert_judged(&judged, PROBLEM_SERVERS_REFUSE, SEVERITY_CRITICAL, NULL);
+	}
+	assert_judged(&judged, PROBLEM_SERVERS_REFUSE, SEVERITY_INFO, NULL);
+	judged_done(&judged);
+	history_free(history);
+	arena_free(arena);
+}
+
 static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 {
 	struct hap_row row = { .name = name, .type = HAP_SERVER };
@@ -873,6 +903,7 @@ int main(void)
 		cmocka_unit_test(a_host_that_nobody_hears_is_the_cause),
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_completed_switchover_is_no_warning),
+		cmocka_unit_test(refusals_by_a_replica_are_a_notice_once_it_is_back),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),

@@ -170,7 +170,8 @@ static bool lost_requests_has_failed_over(const struct cluster *c, const struct 
 {
 	const struct cluster_service *s = lost_requests_find_roles(c, side);
 	const int64_t quiet_ms = side->readings->quiet[way->lost[0]].ms;
-	return (way->code == PROBLEM_BACKEND_WAS_DOWN || way->code == PROBLEM_SERVERS_REFUSE) &&
+	return (way->code == PROBLEM_BACKEND_WAS_DOWN || way->code == PROBLEM_SERVERS_REFUSE ||
+		way->code == PROBLEM_CONNECTIONS_RETRIED) &&
 	       s != NULL && quiet_ms > 0 &&
 	       roles_have_moved(c, s, (quiet_ms + SERVED_PAUSE_MS) / 1000);
 }
@@ -183,6 +184,10 @@ static bool lost_requests_is_of_switchover(const struct cluster *c, const struct
 					   const struct served_loss *loss)
 {
 	const struct cluster_service *s = lost_requests_find_roles(c, side);
+	/* So does the restart of a replica. */
+	if (s != NULL && s->purpose == PURPOSE_REPLICAS)
+		return s->servers_up + s->standbys == s->servers_total &&
+		       roles_have_moved(c, s, loss->span_ms / 1000);
 	return s != NULL && roles_have_switched(c, s, loss->span_ms / 1000 + SWITCHOVER_S);
 }
 
