@@ -445,39 +445,45 @@ static void a_group_is_down_without_its_second_vip(void **state)
 	judged_done(&judged);
 }
 
+#define LB_XML(network) \
+	"<resources>" VIP_XML( \
+		"vip", \
+		"192.0.2.100") "<bundle id='lb'><podman image='haproxy' network='" network \
+			       "'/></bundle></resources><constraints><rsc_colocation id='c' " \
+			       "rsc='vip' with-rsc='lb' score='INFINITY'/></constraints>"
+
+/* The container on n1 was started `age_ms` ago, and its host has no HAProxy process. */
+static struct judged judge_dead_bundle(const char *cib, bool has_vip, int64_t age_ms)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, has_vip ? "n1" : "n2");
+	struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "lb", NULL);
+	bundle->image = "haproxy";
+	struct pcmk_resource *replica = builder_resource(b, bundle, PCMK_REPLICA, "0", NULL);
+	builder_run(
+		b,
+		builder_resource(b, replica, PCMK_PRIMITIVE, "lb-podman-0", "ocf:heartbeat:podman"),
+		PCMK_ROLE_STARTED, "n1");
+	struct pcmk_history *history = builder_history(b, "lb-podman-0", "n1", 0, 3);
+	builder_operation(b, history, "start", 1, 0)->last_change.ms = BUILDER_NOW_MS - age_ms;
+	builder_cib(b, cib);
+	builder_haproxy(b, "n2");
+	builder_row(b, HAP_SERVER, "shop", "a", "UP");
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	builder_failed_source(b, "haproxy:n1", "ssh", SECTION_HAPROXY, "refused");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[snapshot->source_count - 1].instance = "n1";
+	add_document(snapshot, "network:n1",
+		     has_vip ? "host\tn1\tunknown\tstopped\t\t\n" HOLDS
+			     : "host\tn1\tunknown\tstopped\t\t\n");
+	return judge_snapshot(snapshot);
+}
+
 static void a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip(void **state)
 {
-	static const char *const holders[] = { "n1", "n2" };
-	for (size_t i = 0; i < ARRAY_SIZE(holders); i++) {
-		struct builder *b = builder_members("n1", "n2", NULL);
-		builder_run(
-			b,
-			builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
-			PCMK_ROLE_STARTED, holders[i]);
-		struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "lb", NULL);
-		bundle->image = "haproxy";
-		builder_run(b,
-			    builder_resource(b,
-					     builder_resource(b, bundle, PCMK_REPLICA, "0", NULL),
-					     PCMK_PRIMITIVE, "lb-podman-0", "ocf:heartbeat:podman"),
-			    PCMK_ROLE_STARTED, "n1");
-		builder_cib(b,
-			    "<resources>" VIP_XML(
-				    "vip", "192.0.2.100") "<bundle id='lb'><podman "
-							  "image='haproxy'/></bundle></"
-							  "resources><constraints><rsc_colocation "
-							  "id='c' rsc='vip' with-rsc='lb' "
-							  "score='INFINITY'/></constraints>");
-		builder_haproxy(b, "n2");
-		builder_row(b, HAP_SERVER, "shop", "a", "UP");
-		builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
-		builder_failed_source(b, "haproxy:n1", "ssh", SECTION_HAPROXY, "refused");
-		struct snapshot *snapshot = builder_snapshot(b);
-		snapshot->sources[snapshot->source_count - 1].instance = "n1";
-		add_document(snapshot, "network:n1",
-			     i == 0 ? "host\tn1\tunknown\tstopped\t\t\n" HOLDS
-				    : "host\tn1\tunknown\tstopped\t\t\n");
-		struct judged judged = judge_snapshot(snapshot);
+	for (int i = 0; i < 2; i++) {
+		struct judged judged = judge_dead_bundle(LB_XML("host"), i == 0, 600000);
 		const struct problem *dead =
 			judged_find(&judged, "resource-dead", "lb-podman-0@n1");
 		assert_int_equal(dead->severity, i == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING);
@@ -505,6 +511,16 @@ static void a_late_poll_through_sudo_is_no_outage(void **state)
 			    by_sudo ? FAULT_UNREADABLE : FAULT_NOT_RESPONDING);
 		judged_done(&judged);
 	}
+}
+
+static void a_haproxy_bundle_that_is_new_or_has_its_own_network_is_not_dead(void **state)
+{
+	struct judged judged = judge_dead_bundle(LB_XML("host"), false, 3000);
+	assert_no_problem(&judged, "resource-dead");
+	judged_done(&judged);
+	judged = judge_dead_bundle(LB_XML("bridge"), false, 600000);
+	assert_no_problem(&judged, "resource-dead");
+	judged_done(&judged);
 }
 
 /* The host of a group reports that the unit of its application is no longer active. */
@@ -1024,6 +1040,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_late_poll_through_sudo_is_no_outage),
 		cmocka_unit_test(a_group_is_down_without_its_second_vip),
+		cmocka_unit_test(a_haproxy_bundle_that_is_new_or_has_its_own_network_is_not_dead),
 		cmocka_unit_test(a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip),
 		cmocka_unit_test(a_vip_needs_the_web_server_that_is_colocated_with_it),
 		cmocka_unit_test(

@@ -439,12 +439,23 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 /* A host reports a planned stop up to this long before Pacemaker does. */
 #define DEAD_SETTLE_MS 1500
 
+/* A container counts as started while its entry point is still preparing to run HAProxy. */
+#define ENTRY_POINT_MS 10000
+
+static bool vip_holders_has_just_started(const struct rule_context *ctx, size_t leaf)
+{
+	const int64_t since_ms = ctx->cluster->resources[leaf].since_ms;
+	return since_ms >= 0 && ctx->status_ms >= 0 && ctx->status_ms - since_ms < ENTRY_POINT_MS;
+}
+
 static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
 				 const struct dead_resource *dead)
 {
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[dead->leaf]);
 	const char *what = text_or(dead->unit, dead->program);
 	const bool is_monitored = !ctx->cluster->resources[dead->leaf].unwatched;
+	if (dead->is_haproxy && dead->unit == NULL && vip_holders_has_just_started(ctx, dead->leaf))
+		return;
 	if (is_monitored &&
 	    !rules_settles(ctx, resource_facts_instance(ctx, dead->leaf), DEAD_SETTLE_MS))
 		return;

@@ -58,6 +58,22 @@ static bool dead_is_haproxy_gone(const struct network_host *host)
 	return host->facts->haproxy == PROCESS_STOPPED && network_is_haproxy_down(host);
 }
 
+/* A host sees only the HAProxy of its own network namespace. */
+static bool dead_is_on_host_network(const struct cluster *cluster, size_t leaf)
+{
+	const struct cluster_resource *unit =
+		&cluster->resources[pcmk_unit(cluster->pacemaker, leaf)];
+	if (unit->pcmk->kind != PCMK_BUNDLE)
+		return true;
+	for (size_t i = 0; unit->cib != NULL && i < unit->cib->container.count; i++) {
+		const char *settings = text_or(unit->cib->container.items[i].value, "");
+		if (strstr(settings, "network=host") != NULL ||
+		    strstr(settings, "--net=host") != NULL)
+			return true;
+	}
+	return false;
+}
+
 static bool dead_is_started_balancer(const struct cluster *cluster, size_t leaf)
 {
 	for (size_t i = 0; i < cluster->balancer_count; i++) {
@@ -83,7 +99,8 @@ bool dead_find_next(const struct cluster *cluster, const struct network_host *ho
 		if (r->pcmk->agent == NULL || r->pcmk->failed == TRI_TRUE || r->last_known ||
 		    (!r->unwatched && cluster->under_way > 0))
 			continue;
-		dead->is_haproxy = lacks_haproxy && dead_is_started_balancer(cluster, dead->leaf);
+		dead->is_haproxy = lacks_haproxy && dead_is_started_balancer(cluster, dead->leaf) &&
+				   dead_is_on_host_network(cluster, dead->leaf);
 		if (text_has_prefix_of("systemd:|service:", r->pcmk->agent))
 			dead->unit = dead_find_unit(r, facts);
 		else if (text_has_prefix(r->pcmk->agent, "ocf:heartbeat:"))
