@@ -145,12 +145,18 @@ def agent_errors(resource: str, since: int, until: int) -> Iterator[str]:
                 yield text
 
 
+def collides(one: str, other: str) -> bool:
+    """Whether two HOST:PORT addresses cannot both be bound."""
+    (host, _, port), (other_host, _, other_port) = one.rpartition(":"), other.rpartition(":")
+    return port == other_port and (host == other_host or bool({host, other_host} & {"*", "0.0.0.0", "[::]"}))
+
+
 def describe_failure(asked: Facts, listeners: Dict[str, str]) -> Iterator[str]:
     since, until = int(asked["from"]), int(asked["until"])
     lines = log(asked, since, until) or list(agent_errors(asked.get("resource", ""), since, until))[-LOG_LINES:]
     yield from (f"logged {line}" for line in lines)
-    port = find(r"Address already in use.*?\S(:\d+)(?:\s|$)", "\n".join(lines))
-    holder: Facts = next((owner_of(pid) for address, pid in listeners.items() if port and address.endswith(port)), {})
+    wanted = find(r"Address already in use.*? (\S+:\d+)(?:\s|$)", "\n".join(lines))
+    holder: Facts = next((owner_of(pid) for address, pid in listeners.items() if collides(wanted, address)), {})
     if holder.get("unit") and holder["unit"] != asked.get("unit"):
         yield f"taken {holder['unit']}"
 

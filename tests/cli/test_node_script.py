@@ -27,6 +27,12 @@ class NodeScript(Case):
             self.assertEqual(list(SCRIPT["describe_failure"]({"from": "90010", "until": "90020", "resource": "site"}, {"*:8080": "a", "*:80": "b"})),
                              [f"logged {error}", "taken b.service"])
 
+    def test_a_listener_on_another_address_has_not_taken_the_port(self):
+        error = "(98)Address already in use: AH00072: make_sock: could not bind to address 192.0.2.1:80"
+        with mock.patch.dict(SCRIPT["describe"].__globals__, log=lambda *_: [error], owner_of=lambda pid: {"unit": pid}):
+            lines = list(SCRIPT["describe_failure"]({"from": "1", "until": "2"}, {"192.0.2.100:80": "haproxy", "192.0.2.1:80": "nginx"}))
+        self.assertEqual(lines[1:], ["taken nginx"])
+
     def test_a_program_is_absent_since_that_was_first_seen(self):
         self.assertEqual(SCRIPT["absences"]({"Gone": "no-such-program", "Python": "pypy|python"}, {"Gone": 5, "Python": 6}), {"Gone": 5})
 
