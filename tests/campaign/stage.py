@@ -161,16 +161,23 @@ class Stage:
         return self.settle(seconds)
 
     def reset_pacemaker(self):
-        """Returns False if there is no quorum yet."""
+        """Returns False if there is no quorum yet, or a command has failed."""
         node, status = self.status()
         if status is None:
             return False
+        try:
+            self.restore_cib(node, status)
+        except LabError as error:  # a delayed fencing can hit this node
+            print(f"{self.scene.name}: retrying the reset: {error}", flush=True)
+            return False
+        return True
+
+    def restore_cib(self, node, status):
         script = [f"cibadmin --replace --scope={name} --xml-text {shlex.quote(self.sections[name])}"
                   for name, text in self.read_sections(node).items() if text != self.sections[name]]
         script += [f"crm_attribute --node={each.get('name')} --name={mode} --delete"
                    for each in status.iterfind("nodes/node") for mode in ("standby", "maintenance") if each.get(mode) == "true"]
         self.lab.run(node, "\n".join(script))
-        return True
 
     def settle(self, seconds):
         return wait_for(lambda: self.scene.is_lost(self.lab) or (self.tidy() and self.healthy()), seconds, 0.7) and not self.scene.is_lost(self.lab)
