@@ -112,6 +112,14 @@ class Bundles(Case):
             failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
             self.assertRegex("\n".join(failed), r"^galera container has failed on n\d \(monitor: .*$")
 
+    def test_a_restarting_replica_is_awaited_before_a_cleanup(self):
+        cib = re.sub('(operation_key="redis-bundle-0_monitor_30000"[^>]*rc-code=)"0"', r'\1"7"', started())
+        cib = re.sub('(<node_state [^>]*uname="redis-bundle-0".*?)<lrm_resource .*?</lrm_resource>', r"\1", cib, count=1, flags=re.S)
+        cib = re.sub('<lrm_rsc_op id="redis-bundle-podman-0_monitor_60000"[^>]*>', "", cib)
+        cib = re.sub('("redis-bundle-podman-0_start_0"[^>]*)rc-code="0" op-status="0"', r'\1rc-code="193" op-status="-1"', cib)
+        failed = next(problem for problem in self.problems(cib) if problem["code"] == "resource-failed")
+        self.assertEqual([step["kind"] for step in failed["steps"]][:3], ["inspect", "wait", "act"])
+
     def test_an_unreadable_haproxy_names_the_vips_of_its_node(self):
         for node in "n1", "n2":
             first = self.problems(started(), f"{node}=unix:{self.folder.name}/gone")[0]
