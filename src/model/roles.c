@@ -155,6 +155,7 @@ const char *roles_summary(const struct cluster *c, const struct cluster_service 
 {
 	struct bytes text = { 0 };
 	size_t down = 0;
+	const char *last_down = NULL;
 	if (!roles_are_known(s))
 		return NULL;
 	if (s->purpose == PURPOSE_PRIMARY)
@@ -163,9 +164,15 @@ const char *roles_summary(const struct cluster *c, const struct cluster_service 
 		bytes_printf(&text, "%zu replica%s", s->servers_up, s->servers_up == 1 ? "" : "s");
 	else
 		bytes_printf(&text, "%zu active, %zu in another role", s->servers_up, s->standbys);
-	SERVICE_FOREACH_SERVER (server, c, s)
-		down += server->row->state == HAP_STATE_DOWN && server->standby == STANDBY_NONE;
-	if (down > 0 && down < s->servers_total)
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (server->row->state != HAP_STATE_DOWN || server->standby != STANDBY_NONE)
+			continue;
+		down++;
+		last_down = server->row->name;
+	}
+	if (down == 1 && s->purpose == PURPOSE_PRIMARY)
+		bytes_printf(&text, ", %s down", last_down);
+	else if (down > 0 && down < s->servers_total)
 		bytes_printf(&text, ", %zu down", down);
 	snprintf(out, size, "%s", text.data);
 	bytes_done(&text);

@@ -410,7 +410,7 @@ static void roles_and_sessions_on_a_standby_are_shown(void **state)
 	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "lost 1 of 2 standbys");
 	assert_int_equal(judged.cluster->application_count, 1);
 	assert_string_equal(judged.cluster->applications[0].title, "Patroni x");
-	assert_string_equal(judged.cluster->applications[0].text, "primary n0, 1 standby, 1 down");
+	assert_string_equal(judged.cluster->applications[0].text, "primary n0, 1 standby, n1 down");
 	judged_done(&judged);
 	arena_free(to.arena);
 }
@@ -462,6 +462,7 @@ static void a_replica_without_a_connection_is_no_standby(void **state)
 			   "service 192.0.2.11:7000\nfound listens\nunit redis.service\n");
 	struct judged judged = judge_snapshot(snapshot);
 	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "not replicating");
+	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "1 standby, n1 down");
 	judged_done(&judged);
 	arena_free(to.arena);
 }
