@@ -75,11 +75,6 @@ bool roles_is_on_fallback(const struct cluster_service *s)
 	return s->purpose_basis >= BASIS_OBSERVED || s->servers_no_check >= s->backups_ready;
 }
 
-bool roles_is_outage_inferred(const struct cluster_service *s)
-{
-	return roles_is_on_fallback(s) && s->purpose_basis < BASIS_OBSERVED;
-}
-
 bool roles_are_known(const struct cluster_service *s)
 {
 	return purpose_selects_role(s->purpose) &&

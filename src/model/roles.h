@@ -29,9 +29,6 @@ bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *se
 /* Whether such servers get all clients. */
 bool roles_is_on_fallback(const struct cluster_service *s);
 
-/* Whether they do, but may be working peers: a sorry page with status 200 looks like one. */
-bool roles_is_outage_inferred(const struct cluster_service *s);
-
 /* Whether a backend selects a role by more than its name. */
 bool roles_are_known(const struct cluster_service *s);
 

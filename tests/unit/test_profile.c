@@ -357,8 +357,8 @@ static void a_sorry_page_does_not_serve_but_a_peer_does(void **state)
 	} rows[] = {
 		{ "192.0.2.2:80", HAP_HRSP_2XX, false, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING,
 		  "only a backup" },
-		{ "192.0.2.2:81", HAP_HRSP_2XX, false, PROBLEM_BACKEND_DOWN, SEVERITY_WARNING,
-		  "web=fallback" },
+		{ "192.0.2.2:81", HAP_HRSP_2XX, false, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,
+		  "probably a sorry page" },
 		{ "192.0.2.2:81", HAP_HRSP_5XX, false, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,
 		  "the sorry page" },
 		{ "192.0.2.2:80", HAP_HRSP_2XX, true, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL,

@@ -293,7 +293,6 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 			  path_haproxy_add_server(b, s->detour_server - 1, s->resource));
 	else if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
-	path_hop(b->path, hop)->suspected = roles_is_outage_inferred(s);
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
 	const bool do_backups_serve =
 		s->servers_serving == 0 && s->backups_ready > 0 && !roles_is_on_fallback(s);

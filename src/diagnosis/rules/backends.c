@@ -254,13 +254,8 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		p->kind = PROBLEM_LESS;
 		p->said.is_down = false;
 		words = rules_words(ctx, s->detour, " is serving its clients");
-	} else if (roles_is_outage_inferred(s)) {
-		grade_set_basis(p, BASIS_INFERRED);
-		p->said.state = "probably down";
-		words = rules_words(
-			ctx,
-			"all clients get a backup that looks like a sorry page (if so, declare \"",
-			s->backend, "=fallback\")");
+	} else if (roles_is_on_fallback(s) && s->purpose_basis < BASIS_OBSERVED) {
+		words = "all clients get an unchecked backup, probably a sorry page";
 	} else if (roles_is_on_fallback(s)) {
 		words = "all clients get the sorry page";
 	} else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE) {

@@ -442,8 +442,6 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 	enum mark own = wc->cluster->proxies[service->backend_row].mark;
 	if (hop != NULL && hop->mark == MARK_CRITICAL)
 		return MARK_CRITICAL;
-	if (roles_is_outage_inferred(service))
-		return MARK_WARNING;
 	if (roles_is_on_fallback(service) ||
 	    (own == MARK_OK && service_reach(wc, service) == REACH_FULL))
 		own = MARK_CRITICAL;
