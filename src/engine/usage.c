@@ -3,7 +3,8 @@
 
 /* Finds the idle backends. A reload resets HAProxy's counters, so the names of those that have had
  * a server are kept in the state file "backends-CLUSTER", one per line. Recordings have no
- * counters, and get the result as a document. */
+ * counters, and get the result as a document. An error page, which has clients but has never had a
+ * server line, counts as idle, too. */
 
 #include "engine/list.h"
 
@@ -100,7 +101,10 @@ static void usage_read_haproxy(struct usage *usage, const struct haproxy *haprox
 		}
 		if (row->type != HAP_BACKEND)
 			continue;
-		if (has_served && is_live)
+		const bool is_empty = i == 0 || row[-1].type != HAP_SERVER;
+		if (is_empty && is_live && row->numbers[HAP_ECON] > 0)
+			VEC_PUSH(&pass->candidates, const char *, row->proxy);
+		else if (has_served && is_live)
 			usage_add_served(usage, row->proxy);
 		else if (has_served || row->numbers[HAP_STOT] != 0)
 			map_add(&pass->busy, row->proxy, 0);

@@ -67,8 +67,13 @@ class Live(cli_case.Case):
         self.addCleanup(process.terminate)
         return process
 
-    def start_haproxy(self):
-        self.haproxy = self.spawn(HAPROXY, "-db", "-f", self.write("haproxy.cfg", CONFIGURATION.format(*self.ports, directory=self.directory)))
+    def restart_haproxy(self, configuration=CONFIGURATION):
+        self.haproxy.terminate()
+        self.haproxy.wait()
+        self.start_haproxy(configuration)
+
+    def start_haproxy(self, configuration=CONFIGURATION):
+        self.haproxy = self.spawn(HAPROXY, "-db", "-f", self.write("haproxy.cfg", configuration.format(*self.ports, directory=self.directory)))
         self.await_status("orders,b", "DOWN")
         self.await_status("extra,a", "DOWN")
 
@@ -93,9 +98,7 @@ class Live(cli_case.Case):
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/extra")
         self.await_status("extra,a", "UP")
         self.assertEqual(self.snapshot(), [])
-        self.haproxy.terminate()
-        self.haproxy.wait()
-        self.start_haproxy()
+        self.restart_haproxy()
         severity, text = self.snapshot()[0]
         self.assertEqual(severity, "critical")
         self.assertIn("extra is down", text)
@@ -148,6 +151,17 @@ class Live(cli_case.Case):
                         poll.sendall(b"HTTP/1.0 204 No Content\r\n\r\n")
         problems = json.loads(run("check", "--format=json", *self.sources, env=self.env).stdout)["clusters"][0]["problems"]
         self.assertEqual([problem["status"] for problem in problems if problem["code"] == "answers-slow"], ["ok"])
+
+    def test_a_default_backend_that_lost_its_server_lines_is_no_error_page(self):
+        self.restart_haproxy(CONFIGURATION.replace("\nbackend unknown\n", "\nbackend unknown\n    server a 127.0.0.1:{0} check\n"))
+        self.await_status("unknown,a", "L4OK")
+        self.assertEqual(self.snapshot(), [])
+        self.restart_haproxy()
+        self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
+        run("check", *self.sources, env=self.env)
+        self.request("/orders", 150)
+        self.request("/shop", 20)
+        self.assertRegex(run("check", *self.sources, env=self.env).stdout, "^CLUSTER CRITICAL.*unknown")
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"

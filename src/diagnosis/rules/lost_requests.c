@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/context.h"
@@ -219,10 +220,22 @@ static struct served_loss lost_requests_count_strays(const struct rule_context *
 	return strays;
 }
 
+static bool lost_requests_never_had_server(const struct snapshot *snapshot, const char *backend)
+{
+	const struct snapshot_source *usage =
+		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_USAGE);
+	if (usage == NULL || usage->section == NULL)
+		return false;
+	const struct names *idle = &usage->section->data.network->idle_backends;
+	return text_is_among(idle->items, idle->count, backend);
+}
+
 /* Restates the problem of such a backend, unless it gets most requests. Returns whether it did. */
 static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
 					struct problem *p)
 {
+	if (!lost_requests_never_had_server(ctx->cluster->snapshot, backend->proxy->row->proxy))
+		return false;
 	const struct served_loss strays = lost_requests_count_strays(ctx, backend);
 	if (strays.lost * 2 >= strays.all)
 		return false;

@@ -24,7 +24,7 @@ static void purposes_index(struct cluster_join *join)
 
 bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster_service *s)
 {
-	return map_get(&join->idle_backends, s->backend) != MAP_NONE;
+	return s->servers_total > 0 && map_get(&join->idle_backends, s->backend) != MAP_NONE;
 }
 
 /* A backend with working servers stays a service: its rule may have been removed by mistake. */
