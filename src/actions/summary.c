@@ -139,6 +139,7 @@ struct tally {
 	size_t paused; /* of these: stopped first, not migrated live */
 	size_t restarted;
 	size_t promoted;
+	size_t stopped;
 };
 
 static struct tally summary_count_changes(const struct preview *preview)
@@ -150,6 +151,7 @@ static struct tally summary_count_changes(const struct preview *preview)
 			continue;
 		tally.moved += strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0;
 		tally.paused += strcmp(a->action, "move") == 0;
+		tally.stopped += strcmp(a->action, "stop") == 0;
 		tally.promoted += strcmp(a->action, "promote") == 0;
 		tally.restarted +=
 			strcmp(a->action, "restart") == 0 || strcmp(a->action, "recover") == 0 ||
@@ -232,6 +234,8 @@ static void summary_find_changes(const struct plan *plan, const struct preview *
 	summary_count_part(parts, plan, summary_count_cut(plan), "session is closed",
 			   "sessions are closed");
 	summary_add_weaker(plan, preview, parts);
+	if (parts->count == 0)
+		summary_count_part(parts, plan, tally.stopped, "instance stops", "instances stop");
 }
 
 static const char *summary_outage(const struct plan *plan, const struct preview *preview,

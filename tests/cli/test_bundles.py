@@ -149,6 +149,10 @@ class Bundles(Case):
         self.assertRegex(shown, r"redis:\d is promoted on n1")
         self.assertNotRegex(shown, r"will not move|on redis-bundle-\d")
 
+    def test_a_banned_replica_is_one_instance_that_stops(self):
+        cib = started().replace("</constraints>", '<rsc_location id="stay" rsc="fence" node="n1" score="1"/></constraints>')
+        self.assertIn("\nNo outage: 1 instance stops\n", self.holter("do ban redis-bundle n2 --preview", cib).stdout)
+
     def with_haproxy(self, command):
         done = self.holter(f"{command} --preview", haproxy=f"n1=file:{self.write('stats.csv', STATS)}")
         return done.stdout + done.stderr

@@ -141,7 +141,6 @@ struct check_lags check_lag_find(const struct check_lag_input *input, struct are
 	map_done(&listed);
 	struct check_lags lags = { .count = found.count };
 	lags.items = vec_give(&found, sizeof(*lags.items), arena);
-	vec_done(&found);
 	return lags;
 }
 
