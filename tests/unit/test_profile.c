@@ -533,7 +533,8 @@ static enum severity judge_after_gap(int64_t down_s, int64_t last_poll)
 		row->numbers[HAP_LASTCHG] = down_s + poll;
 		row->numbers[HAP_CHKDOWN] = 1;
 		row->numbers[HAP_CHKFAIL] = row->numbers[HAP_CHECK_FALL] = 3;
-		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3);
+		/* One connection times out late. */
+		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3) + (poll == 24);
 		row = builder_row(to.b, HAP_BACKEND, "x", "BACKEND", "UP");
 		row->numbers[HAP_STOT] = 20 * (poll < last_poll ? poll : last_poll);
 		row->numbers[HAP_ECON] = 20 * (poll < 3 ? poll : 3);

@@ -164,6 +164,16 @@ static const struct cluster_service *lost_requests_find_roles(const struct clust
 		       : NULL;
 }
 
+/* Connections to a dead server go on timing out after HAProxy has taken it out of rotation. */
+static bool lost_requests_do_all_accept(const struct cluster *c, const struct cluster_service *s)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (server->row->state != HAP_STATE_DOWN && server->row->numbers[HAP_ECON] != 0)
+			return false;
+	}
+	return s->servers_up > 0;
+}
+
 /* Whether a role has moved since connections last failed. Pooled clients then open too few new
  * ones to prove that they succeed. */
 static bool lost_requests_has_failed_over(const struct cluster *c, const struct served_way *way,
@@ -171,6 +181,8 @@ static bool lost_requests_has_failed_over(const struct cluster *c, const struct 
 {
 	const struct cluster_service *s = lost_requests_find_roles(c, side);
 	const int64_t quiet_ms = side->readings->quiet[way->lost[0]].ms;
+	if (s != NULL && way->code == PROBLEM_SERVERS_REFUSE && lost_requests_do_all_accept(c, s))
+		return true;
 	return (way->code == PROBLEM_BACKEND_WAS_DOWN || way->code == PROBLEM_SERVERS_REFUSE ||
 		way->code == PROBLEM_CONNECTIONS_RETRIED) &&
 	       s != NULL && quiet_ms > 0 &&
