@@ -203,7 +203,9 @@ def false_notifications(case, record):
     def is_deserved(message):
         moment = seconds_of(message["time"])
         named = set(re.findall(r"\bnode\d\b", f"{message['subject']} {message['text'].partition('; seen in')[0]}"))
-        is_down = named & restarting_nodes(record, moment) or says(SCENES[case.scene].tolerated, record, message)
+        # A message has no effects, so only its step names the server that a backend has lost.
+        whole = {"text": f"{message['text']} {message.get('next')}"}
+        is_down = named & restarting_nodes(record, moment) or says(SCENES[case.scene].tolerated, record, whole)
         return int(moment) in excused or (message["severity"] != "critical" and is_down)
 
     excused = failing_seconds(record)
