@@ -225,7 +225,7 @@ static struct owner owner_of_container(struct arena *arena, const char *engine, 
 	return owner;
 }
 
-static bool owner_is_wildcard(const char *address)
+bool owner_is_wildcard(const char *address)
 {
 	return text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", address);
 }

@@ -40,6 +40,9 @@ struct listener {
 	struct owner owner;
 };
 
+/* Whether ADDRESS:PORT stands for all addresses of the host. */
+bool owner_is_wildcard(const char *address);
+
 /* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far. */
 void owner_list(struct arena *arena, struct vec *out);
 

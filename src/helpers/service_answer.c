@@ -854,6 +854,22 @@ static const char *service_find_agent_error(const struct service_asked *asked, s
 	return service_take_error(&words, ERROR_RANK_STRONG, arena);
 }
 
+/* Whether an error names an address that cannot be bound beside this one. HAProxy on a VIP often
+ * has the same port as its servers. */
+static bool service_names_address(const char *error, const char *address, struct arena *arena)
+{
+	const char *port = strrchr(address, ':');
+	const char *at = port == NULL ? NULL : strstr(error, port);
+	if (at == NULL || strspn(at + strlen(port), "0123456789:") > 0)
+		return false;
+	const char *host = at;
+	while (host > error && strchr(" '\"(/=", host[-1]) == NULL)
+		host--;
+	const char *named = arena_printf(arena, "%.*s%s", (int)(at - host), host, port);
+	return host == at || owner_is_wildcard(named) || owner_is_wildcard(address) ||
+	       strcmp(named, address) == 0;
+}
+
 /* Prints who is listening on a port that an error names, as in "could not bind to [::]:80". */
 static void service_print_port_holder(const char *error, const struct vec *listeners,
 				      struct arena *arena)
@@ -861,9 +877,7 @@ static void service_print_port_holder(const char *error, const struct vec *liste
 	error = error_text_message(error);
 	VEC_FOREACH (struct listener, listener, listeners) {
 		const struct owner *owner = &listener->owner;
-		const char *port = strrchr(listener->address, ':');
-		const char *at = port == NULL ? NULL : strstr(error, port);
-		if (at == NULL || strspn(at + strlen(port), "0123456789:") > 0)
+		if (!service_names_address(error, listener->address, arena))
 			continue;
 		owner_examine(listener, arena);
 		/* The resource itself may have started since. */

@@ -83,6 +83,13 @@ esac""")
         self.assertIn("taken nginx.service", self.ask_after(script, "resource:site@1 resource=site from=1798000000 until=1798000005"))
         self.assertNotIn("said", str(self.ask_after(script, "resource:site@1 resource=site from=1797999980 until=1797999990")))
 
+    def test_only_a_listener_on_the_same_address_holds_a_port(self):
+        for address, is_taken in ("10.0.0.2", True), ("0.0.0.0", True), ("10.0.0.3", False), ("110.0.0.2", False):
+            log = self.write("log", f"Dec 23 04:26:40  nginx(site)[8]:    ERROR: bind() to {address}:5000 failed (98: Address already in use)\n")
+            script = f"export TZ=UTC; mount -t tmpfs none /var/log; mkdir /var/log/pacemaker; cp {log} /var/log/pacemaker/pacemaker.log"
+            facts = self.ask_after(script, "resource:site@1 resource=site from=1798000000 until=1798000005")
+            self.assertEqual("taken apache2.service" in facts, is_taken, address)
+
     def test_a_listener_is_filtered_unless_its_accept_queue_is_full_or_the_address_is_wrong(self):
         for address, queued, expected in (("127.0.0.1:80", 0, {"filtered yes"}), ("127.0.0.1:80", 129, {"fault listener "}), ("192.0.2.77:80", 0, set())):
             self.stand_in("ss", f"echo 'LISTEN {queued} 128 *:80 *:* cgroup:/system.slice/apache2.service'")
