@@ -165,8 +165,8 @@ const char *check_lag_summary(const struct check_lags *lags, struct arena *arena
 const char *check_lag_text(const struct check_lag *lag, struct arena *arena)
 {
 	static const char *const causes[] = {
-		[LAG_SERVER_STOPS] = "if the server that stops is in use, its clients and the "
-				     "services that need it fail",
+		[LAG_SERVER_STOPS] = ("if the server that stops is in use, its clients and the "
+				      "services that need it fail"),
 		[LAG_ROLE_CHANGES] = "a replica that was just started or demoted can get writes",
 		[LAG_NEW_HAPROXY] = "a new HAProxy process can use a server that is down",
 	};
