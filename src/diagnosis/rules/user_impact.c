@@ -85,7 +85,7 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 	const struct path *path = ctx->path;
 	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {
 		const struct pcmk_resource *r =
-			&ctx->pacemaker->resources[path_hop(path, *resource)->at];
+			ctx->cluster->resources[path_hop(path, *resource)->at].pcmk;
 		if (losses->has_more)
 			return;
 		if (!pacemaker_is_fence_device(r) && r->orphaned != TRI_TRUE &&
