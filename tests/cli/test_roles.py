@@ -113,6 +113,8 @@ class Roles(cli_case.Case):
         self.members["overlap", "b"].is_primary = True
         self.see("gap", "is down")
         self.see("overlap", "two primaries")
+        until("the slower HAProxy in the recording", DEADLINE,
+              lambda: any("two primaries" in event["text"] and "lb2" in event["text"] for event in self.recorded("events")["events"]), 0.3)
         self.members["gap", "b"].is_primary = True
         self.members["overlap", "a"].is_primary = False
         for backend, meanwhile in ("gap", "no primary"), ("overlap", "two primaries"):

@@ -664,6 +664,24 @@ static void an_inferred_purpose_proves_no_second_primary(void **state)
 	arena_free(arena);
 }
 
+static void an_overlap_between_two_polls_is_no_gap(void **state)
+{
+	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
+					   .purpose_basis = BASIS_OBSERVED };
+	const struct hap_row before[] = { aged_row("a", 'U', 600), aged_row("b", '3', 600) };
+	const struct hap_row now[] = { aged_row("a", '3', 1),
+				       aged_row("b", 'U', 4),
+				       { .type = HAP_BACKEND, .state = HAP_STATE_UP } };
+	const struct haproxy table = { .rows = now, .row_count = ARRAY_SIZE(now) };
+	struct arena *arena = arena_new();
+	struct role_tally tally = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(before); i++)
+		role_change_tally(&tally, &s, &before[i], &now[i], 5);
+	const struct role_change change = role_change_conclude(&tally, &table, arena);
+	assert_mentions(change.text, "from a, both in rotation for 3s");
+	arena_free(arena);
+}
+
 static void patronis_log_is_no_reason_for_a_dead_postgresql(void **state)
 {
 	static const char *const api[] = { "0.0.0.0:8008" };
@@ -908,6 +926,7 @@ int main(void)
 		cmocka_unit_test(refusals_by_a_replica_are_a_notice_once_it_is_back),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
+		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),

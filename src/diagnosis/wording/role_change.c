@@ -149,8 +149,12 @@ static struct role_change role_change_end_gap(const struct hap_row *former,
 	const int64_t out_s = former == NULL ? -1 : role_change_out_s(former);
 	if (out_s < 0 || out_s + FIRST_CHECKS_S > promoted.former_s)
 		return (struct role_change){ 0 };
-	return role_change_switchover(former, promoted.server, "no primary",
-				      out_s - promoted.server->numbers[HAP_LASTCHG], arena);
+	const int64_t gap_s = out_s - promoted.server->numbers[HAP_LASTCHG];
+	/* An overlap can begin and end between two polls. */
+	if (gap_s < 0)
+		return role_change_switchover(former, promoted.server, "both in rotation", -gap_s,
+					      arena);
+	return role_change_switchover(former, promoted.server, "no primary", gap_s, arena);
 }
 
 struct role_change role_change_conclude(struct role_tally *tally, const struct haproxy *table,
