@@ -17,12 +17,12 @@
 #define VRRP_GROUP    "224.0.0.18"
 
 /* Offsets in an IPv4 header, and in an advert. */
-#define IP_PROTOCOL    9
-#define IP_SOURCE      12
-#define IP_HEADER_MIN  20
-#define VRRP_PRIORITY  2
-#define VRRP_COUNT     3
-#define VRRP_ADDRESSES 8
+#define IPV4_PROTOCOL   9
+#define IPV4_SOURCE     12
+#define IPV4_HEADER_MIN 20
+#define VRRP_PRIORITY   2
+#define VRRP_COUNT      3
+#define VRRP_ADDRESSES  8
 
 /* A master is down after this many missing adverts. */
 #define ADVERTS_MISSED 3
@@ -69,9 +69,9 @@ static struct adverts_entry *adverts_find(const struct adverts *adverts, struct 
 static size_t adverts_skip_headers(const unsigned char *packet, size_t len)
 {
 	const size_t ip = (size_t)(packet[0] & 15) * 4;
-	if (ip < IP_HEADER_MIN || len < ip + VRRP_ADDRESSES)
+	if (ip < IPV4_HEADER_MIN || len < ip + VRRP_ADDRESSES)
 		return 0;
-	if (packet[IP_PROTOCOL] != IPPROTO_AH)
+	if (packet[IPV4_PROTOCOL] != IPPROTO_AH)
 		return ip;
 	return packet[ip] == VRRP_PROTOCOL ? ip + ((size_t)packet[ip + 1] + 2) * 4 : 0;
 }
@@ -82,11 +82,12 @@ static void adverts_read_packet(struct adverts *adverts, const unsigned char *pa
 	char source[INET_ADDRSTRLEN];
 	const size_t header = adverts_skip_headers(packet, len);
 	if (header == 0 || len < header + VRRP_ADDRESSES ||
-	    facts_has_address(own, inet_ntop(AF_INET, packet + IP_SOURCE, source, sizeof(source))))
+	    facts_has_address(own,
+			      inet_ntop(AF_INET, packet + IPV4_SOURCE, source, sizeof(source))))
 		return;
 	const unsigned char *advert = packet + header;
 	struct adverts_entry now = { .at_ms = advert[VRRP_PRIORITY] == 0 ? -1 : clock_mono_ms() };
-	memcpy(&now.source, packet + IP_SOURCE, sizeof(now.source));
+	memcpy(&now.source, packet + IPV4_SOURCE, sizeof(now.source));
 	for (size_t i = 0; i < advert[VRRP_COUNT]; i++) {
 		size_t at = VRRP_ADDRESSES + i * sizeof(now.address);
 		if (header + at + sizeof(now.address) > len)
