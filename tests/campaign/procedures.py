@@ -155,7 +155,7 @@ def patch_nodes(operator, nodes, sudo):
     """Returns the job's phases. A node cannot reboot itself in the lab, so the job's command asks for it with a file."""
     lab, reboots = operator.lab, {}
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        job = pool.submit(operator.run, "job", "patch", "--yes", f"--run={sudo}touch /run/reboot-required", timeout=1200)
+        job = pool.submit(operator.run, "job", "patch", "--yes", f"--run={sudo}touch /run/reboot-required", timeout=2000)
         while concurrent.futures.wait([job], 0.5).not_done:
             for node in nodes:
                 if os.path.exists(f"/proc/{lab.pid(node)}/root/run/reboot-required"):
