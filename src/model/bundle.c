@@ -45,7 +45,8 @@ bool bundle_replica(const struct pacemaker *pacemaker, size_t resource, struct r
 				 .container = CLUSTER_NONE,
 				 .connection = CLUSTER_NONE,
 				 .inner = CLUSTER_NONE,
-				 .name = all[bundle].id };
+				 .name = all[bundle].id,
+				 .number = all[resource].instance };
 	const size_t end = pcmk_subtree_end(pacemaker, resource);
 	for (size_t i = resource + 1; i < end; i++) {
 		if (pcmk_is_leaf(&all[i]) && all[i].id != NULL)

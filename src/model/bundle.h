@@ -22,6 +22,7 @@ struct replica {
 
 	const char *host; /* the node of its container; NULL: it is stopped */
 	const char *name; /* the inner resource, or else the bundle */
+	int32_t number; /* as in the names of its parts */
 };
 
 /* The leaf that does a replica's work; CLUSTER_NONE if the status omits it. */

@@ -525,7 +525,7 @@ class Hosts(Verdicts):
         guests = f'<node_state id="box-0" uname="box-0"><lrm id="box-0"><lrm_resources>{ran("app", 1)}</lrm_resources></lrm></node_state>'
         status = state(1, CUT + ran("web", 1) + ran("box-podman-0", 1) + ran("box-0", 1, kind=self.REMOTE)) + state(2) + guests
         self.assertEqual(self.tell(cib(status, WEB + bundle, tie)),
-                         "CLUSTER WARNING: guest box-1 is offline: no node is left for another replica (node-offline)")
+                         "CLUSTER WARNING: app replica 1 is offline: no node is left for another replica (node-offline)")
 
     def test_what_has_failed_and_is_left_alone_needs_both_steps(self):
         failed = refused("web", 1, "no licence")

@@ -639,6 +639,7 @@ static void a_replica_without_a_node_of_its_own_is_reported(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *lost = judged_find(&judged, "node-offline", "box-2");
 		assert_int_equal(lost->severity, SEVERITY_WARNING);
+		assert_string_equal(lost->text, "box is offline on node3");
 		if (standby)
 			assert_cause(&judged, lost, "node-standby", "node3");
 		judged_done(&judged);
@@ -653,7 +654,7 @@ static void a_replica_too_many_is_no_emergency(void **state)
 	const struct problem *lost = judged_find(&judged, "node-offline", "box-3");
 	assert_int_equal(lost->severity, SEVERITY_WARNING);
 	assert_string_equal(lost->text,
-			    "guest box-3 is offline: no node is left for another replica");
+			    "box replica 3 is offline: no node is left for another replica");
 	judged_done(&judged);
 }
 

@@ -115,9 +115,9 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	bool old = ctx->resources.failure_old[i] != 0;
 	bool well = old && name != NULL && actions_is_running(ctx, f->resource);
 	p->said = (struct statement){
-		.name = text_or(bundle_label(ctx->cluster, name, ctx->arena), "an operation"),
+		.name = text_or(name, "an operation"),
 		.verb = VERB_FAILED,
-		.place = text_or(bundle_host(ctx->cluster, f->node), "?"),
+		.place = text_or(f->node, "?"),
 		.reason =
 			well ? actions_past_reason(ctx, f) : resource_facts_failure_reason(ctx, f),
 		.then = name == NULL ? "this version of Pacemaker does not report the resource"

@@ -293,6 +293,20 @@ static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, 
 	p->advice.then = rules_if(ctx, "once the file is fixed", nodes_start_step(ctx, node));
 }
 
+/* Names a bundle's guest by its workload and host. False for any other node. */
+static bool nodes_name_replica(struct rule_context *ctx, struct problem *p)
+{
+	struct replica replica;
+	if (!bundle_replica_of_node(ctx->cluster, p->subject, &replica))
+		return false;
+	p->said.kind = NULL;
+	p->said.name = resource_facts_base(ctx, replica.name);
+	p->said.place = text_or(p->said.place, replica.host);
+	if (p->said.place == NULL)
+		p->said.name = rules_text(ctx, "%s replica %d", p->said.name, replica.number);
+	return true;
+}
+
 static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
@@ -309,6 +323,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 			.why = "waiting for Pacemaker to recover its container",
 			.whys = "waiting for Pacemaker to recover their containers"
 		};
+		nodes_name_replica(ctx, p);
 		p->advice.first = nodes_why_step(ctx, ctx->resources.node_container[i]);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
@@ -669,17 +684,16 @@ static void nodes_explain_connection(struct rule_context *ctx, struct problem *p
 
 /* The bundle's own problem tells whether anything is down. Without a failure, Pacemaker is starting
  * or stopping the replica. */
-static void nodes_describe_replica(struct rule_context *ctx, struct problem *p, const char *guest,
-				   const struct replica *replica)
+static void nodes_describe_guest(struct rule_context *ctx, struct problem *p, size_t container)
 {
-	const struct pcmk_resource *container = &ctx->pacemaker->resources[replica->container];
-	if (resource_facts_failure(ctx, guest, NULL) == NULL &&
-	    resource_facts_failure(ctx, container->id, NULL) == NULL)
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
+	if (!nodes_name_replica(ctx, p))
+		p->said.why = rules_words(ctx, "its container is ", id);
+	else if (resource_facts_failure(ctx, p->subject, NULL) == NULL &&
+		 resource_facts_failure(ctx, id, NULL) == NULL)
 		grade_note(p, GRADE_IN_TRANSITION);
-	if (replica->host != NULL)
-		p->said.why =
-			rules_words(ctx, "it is the replica of ",
-				    resource_facts_base(ctx, replica->name), " on ", replica->host);
+	else if (resource_facts_other_replica_serves(ctx, container))
+		grade_note(p, GRADE_SERVED);
 }
 
 /* A remote or guest node is offline while its connection or container is down. */
@@ -714,15 +728,11 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	if (on_purpose)
 		p->said.why = "its connection is disabled";
 	else if (resource != CLUSTER_NONE && nodes_is_guest_node(node->pcmk))
-		p->said.why = rules_words(ctx, "its container is ",
-					  resource_facts_id(&ctx->pacemaker->resources[resource]));
+		nodes_describe_guest(ctx, p, resource);
 	p->evidence = nodes_evidence(ctx, node);
 	if (resource != CLUSTER_NONE)
 		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
 	p->advice.first = nodes_why_step(ctx, resource);
-	struct replica replica;
-	if (bundle_replica(ctx->pacemaker, resource, &replica) && replica.container == resource)
-		nodes_describe_replica(ctx, p, node->name, &replica);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(ctx, p, node->name, resource);
 }
@@ -775,15 +785,20 @@ void rule_node_offline(struct rule_context *ctx)
 	}
 }
 
-/* The gravest problem of the nodes that could host a bundle's stopped container but are lost or in standby; all others have
- * a replica already. PROBLEM_NO_CAUSE: a node is left, or this is not known, or there are more replicas than nodes
- * (`too_many`). */
-static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t container, bool *too_many)
+/* The nodes that could host a bundle's stopped container. */
+struct replica_hosts {
+	size_t taken; /* by other replicas */
+	size_t vacant;
+	const char *last_vacant;
+	bool is_any_open; /* a vacant one is neither lost nor in standby */
+	size_t gravest; /* of the problems that have emptied the vacant ones */
+};
+
+static struct replica_hosts nodes_find_hosts(const struct rule_context *ctx, size_t container)
 {
-	size_t unit = pcmk_unit(ctx->pacemaker, container);
-	size_t gravest = PROBLEM_NO_CAUSE;
+	const size_t unit = pcmk_unit(ctx->pacemaker, container);
+	struct replica_hosts hosts = { .gravest = PROBLEM_NO_CAUSE };
 	size_t needed;
-	*too_many = false;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[n];
 		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
@@ -792,36 +807,42 @@ static size_t nodes_no_host_cause(const struct rule_context *ctx, size_t contain
 				    .reason == PLACE_NOT_LET)
 			continue;
 		if (placement_role(ctx->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
-			*too_many = gravest == PROBLEM_NO_CAUSE;
+			hosts.taken++;
 			continue;
 		}
-		size_t cause = hops_on_node(ctx, n, ANY_NODE_EMPTIED);
-		*too_many = false;
+		const size_t cause = hops_on_node(ctx, n, ANY_NODE_EMPTIED);
+		hosts.vacant++;
+		hosts.last_vacant = node->name;
 		if (cause == PROBLEM_NO_CAUSE)
-			return PROBLEM_NO_CAUSE;
-		if (gravest == PROBLEM_NO_CAUSE ||
-		    ctx->items[cause].severity > ctx->items[gravest].severity)
-			gravest = cause;
+			hosts.is_any_open = true;
+		else if (hosts.gravest == PROBLEM_NO_CAUSE ||
+			 ctx->items[cause].severity > ctx->items[hosts.gravest].severity)
+			hosts.gravest = cause;
 	}
-	return gravest;
+	return hosts;
 }
 
 /* A guest without a host is no graver than the problem that took the host away. */
 static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, size_t container)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[container];
-	if (causality_predict(ctx, p) != PROBLEM_NO_CAUSE || r->node_count > 0 ||
+	if (r->node_count > 0)
+		return;
+	const struct replica_hosts hosts = nodes_find_hosts(ctx, container);
+	if (hosts.vacant == 1) {
+		p->said.place = hosts.last_vacant;
+		nodes_name_replica(ctx, p);
+	}
+	if (hosts.is_any_open || causality_predict(ctx, p) != PROBLEM_NO_CAUSE ||
 	    resource_facts_failure(ctx, r->id, NULL) != NULL)
 		return;
-	bool too_many;
-	size_t cause = nodes_no_host_cause(ctx, container, &too_many);
-	if (too_many) {
+	if (hosts.vacant > 0) {
+		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[hosts.gravest].hop);
+	} else if (hosts.taken > 0) {
 		grade_note(p, GRADE_SERVED);
 		p->said.why = "no node is left for another replica";
 		p->said.whys = "no node is left for more replicas";
 	}
-	if (cause != PROBLEM_NO_CAUSE)
-		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[cause].hop);
 }
 
 /* A remote node is unreachable while its connection is down: takes the reason from there. */

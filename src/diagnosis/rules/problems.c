@@ -25,6 +25,7 @@
 #include "diagnosis/rules/user_impact.h"
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
@@ -302,6 +303,18 @@ static void remember(struct rule_context *ctx)
 	}
 }
 
+/* Rules use Pacemaker's names, but an operator knows a replica as "galera on controller-1". */
+static void problems_name_replicas(struct rule_context *ctx)
+{
+	for (size_t i = 0; ctx->cluster->counts.support.nodes > 0 && i < ctx->count; i++) {
+		struct problem *p = &ctx->items[i];
+		if (p->about.kind != THING_RESOURCE)
+			continue;
+		p->said.name = bundle_label(ctx->cluster, p->said.name, ctx->arena);
+		p->said.place = bundle_host(ctx->cluster, p->said.place);
+	}
+}
+
 /* A problem concerns the nodes in its statement, so no rule has to list them again. */
 static void problems_concern_places(struct rule_context *ctx)
 {
@@ -352,19 +365,11 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	dependencies_relate,
-	nodes_relate_guests,
-	transitions_relate_moves,
-	causality_follow_relations,
-	service_path_conclude,
-	sbd_explain_slots,
-	booth_explain_tickets,
-	down_resources_name_missed,
-	nodes_protect_clients,
-	problems_concern_places,
-	remember,
-	problems_add_causes,
-	problems_find_steps,
+	dependencies_relate,        nodes_relate_guests,        transitions_relate_moves,
+	causality_follow_relations, service_path_conclude,      sbd_explain_slots,
+	booth_explain_tickets,      down_resources_name_missed, nodes_protect_clients,
+	problems_name_replicas,     problems_concern_places,    remember,
+	problems_add_causes,        problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -113,3 +113,6 @@ struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i);
 
 /* Whether a clone has an instance that is promoted and has not failed. */
 bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit);
+
+/* Whether a leaf is in a bundle that has another healthy replica, promoted if it is promotable. */
+bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t leaf);

@@ -64,18 +64,21 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	bool ignored = r->failure_ignored == TRI_TRUE;
 	if (ignored)
 		grade_note(p, GRADE_IGNORED);
+	/* A replica that did not start had no clients. */
+	if (failure != NULL && same_text(failure->task, "start") &&
+	    resource_facts_other_replica_serves(ctx, i))
+		grade_note(p, GRADE_SERVED);
 	resource_facts_grade_fence_device(p, r);
 	p->node = resource_facts_node_of(r);
-	p->said = (struct statement){
-		.name = bundle_label(ctx->cluster, resource_facts_id(r), ctx->arena),
-		.verb = VERB_HAS,
-		.state = "failed",
-		.place = bundle_host(ctx->cluster, p->node),
-		.reason = resource_facts_failure_reason(ctx, failure),
-		.then = ignored                           ? "its failures are ignored"
-			: r->blocked == TRI_TRUE && !down ? resources_blocked_until(ctx, i, failure)
-							  : NULL
-	};
+	p->said = (struct statement){ .name = resource_facts_id(r),
+				      .verb = VERB_HAS,
+				      .state = "failed",
+				      .place = p->node,
+				      .reason = resource_facts_failure_reason(ctx, failure),
+				      .then = ignored ? "its failures are ignored"
+					      : r->blocked == TRI_TRUE && !down
+						      ? resources_blocked_until(ctx, i, failure)
+						      : NULL };
 	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
 	p->advice.first = resource_facts_next_step(ctx, r->id, true);

@@ -363,6 +363,8 @@ static void stopped_describe_replica(struct rule_context *ctx, struct problem *p
 	}
 	if (!has_failed)
 		grade_note(p, partial->has_incomplete_part ? GRADE_IN_TRANSITION : GRADE_SERVED);
+	else if (resource_facts_other_replica_serves(ctx, partial->leaf))
+		grade_note(p, GRADE_SERVED);
 }
 
 /* Describes a unit that runs elsewhere, and lacks an instance on node `n` or a part of one. `reason`: the failure there, or
@@ -530,7 +532,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	if (unit != i && resource_facts_has_primary(ctx, unit)) {
 		grade_note(p, GRADE_SERVED);
 		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
-		p->said.place = bundle_host(ctx->cluster, p->node);
+		p->said.place = p->node;
 		p->still_runs = true;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s role=Starting",
