@@ -19,6 +19,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
+#include "model/bundle.h"
 #include "model/tri.h"
 #include "parsers/simulate.h"
 
@@ -304,7 +305,7 @@ static bool verify_is_late(struct verification *verification, const struct clust
 		o->waits == NULL || cluster == NULL ? NULL : verify_find_under_way(cluster, &node);
 	if (r != NULL && !verification->wait_reported) {
 		snprintf(text, sizeof(text), "still waiting: %s has an operation in progress on %s",
-			 r->id, node);
+			 r->id, bundle_host(cluster, node));
 		verification->wait_reported = true;
 		o->waits(o->user, text);
 	}

@@ -121,6 +121,23 @@ static void do_json_write_traffic(struct emitter *e, const struct preview *previ
 	}
 }
 
+static void do_json_write_lags(struct emitter *e, const struct preview *preview)
+{
+	static const char *const causes[] = {
+		[LAG_SERVER_STOPS] = "server-stops",
+		[LAG_ROLE_CHANGES] = "role-changes",
+		[LAG_NEW_HAPROXY] = "new-haproxy",
+	};
+	for (size_t i = json_list(e, "check_lags"); json_next(e, &i, preview->lags.count);) {
+		const struct check_lag *lag = &preview->lags.items[i];
+		emit_text(e, "backend", lag->backend);
+		emit_text(e, "cause", causes[lag->cause]);
+		emit_number(e, "fall", lag->fall);
+		emit_number(e, "estimate_ms", check_lag_estimate_ms(lag));
+		emit_text(e, "text", check_lag_text(lag, preview->arena));
+	}
+}
+
 void do_write_json(const struct task *task, FILE *out)
 {
 	struct emitter e = json_begin(out, "holter-preview/1");
@@ -155,6 +172,7 @@ void do_write_json(const struct task *task, FILE *out)
 		do_json_write_steps(&e, "undo", task, undo, count);
 	do_json_write_changes(&e, preview);
 	do_json_write_traffic(&e, preview);
+	do_json_write_lags(&e, preview);
 	emit_close(&e);
 	fputc('\n', out);
 }

@@ -106,6 +106,18 @@ class Bundles(Case):
         self.assertEqual(first["severity"], "warning")
         self.assertRegex(first["text"], "lb is down on n2.*lb-role=true")
 
+    def test_a_replica_that_cannot_start_is_critical_only_if_no_other_serves(self):
+        for bundle in "lb", "galera-bundle":
+            for nodes, severity in ((2,), "warning"), ((1, 2, 3), "critical"):
+                failures = (f"--op-inject={bundle}-podman-{replica}_start_0@n{n}=1" for n in nodes for replica in range(3))
+                # Without bans, the simulation would start them again.
+                bans = "".join(f'<rsc_location id="ban{n}" rsc="{bundle}" node="n{n}" score="-INFINITY"/>' for n in nodes)
+                cib = simulate(started().replace("</constraints>", bans + "</constraints>"), *failures)
+                problems = self.problems(cib.replace(bans, ""))
+                self.assertIn(("resource-stopped", bundle), [(problem["code"], problem["subject"]) for problem in problems])
+                self.assertEqual(problems[0]["severity"], severity, problems[0]["text"])
+                self.assertNotRegex("\n".join(problem["text"] for problem in problems), "galera-bundle-")
+
     def test_a_failed_container_is_one_failed_resource(self):
         for monitor in "podman-0_monitor_60000", "0_monitor_30000":
             cib = re.sub(f'(operation_key="galera-bundle-{monitor}"[^>]*rc-code=)"0"', r'\1"7"', started())
@@ -163,6 +175,15 @@ class Bundles(Case):
 
     def test_a_former_primary_gets_writes_until_its_checks_have_failed(self):
         self.assertIn("can get writes until 5 checks have failed (10s per check)", self.with_haproxy("do promote redis n1"))
+
+    def test_the_json_has_the_lagging_checks(self):
+        lag, = json.loads(self.with_haproxy("do promote redis n1 --format=json"))["check_lags"]
+        self.assertEqual([lag[key] for key in ("backend", "cause", "fall", "estimate_ms")], ["redis", "role-changes", 5, 5 * (10001 + 2000)])
+
+    def test_a_patch_warns_that_the_primary_can_move_to_a_later_node(self):
+        shown = self.holter("job patch --preview").stdout
+        self.assertIn("3. n1 (DC", shown)
+        self.assertEqual(re.findall(r"(n\d): .*redis-bundle will fail over again", shown), ["n1"])
 
     def test_a_restarted_bundle_gets_a_primary_again(self):
         self.assertIn("\nShort outage: 3 resources restart and requests to redis can fail", self.with_haproxy("do restart redis-bundle"))

@@ -23,6 +23,7 @@
 #include "base/vec.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/placement/place.h"
 #include "model/saying.h"
 
 /* Most services that job_forecast_total() names. */
@@ -56,6 +57,7 @@ struct job_forecast {
 	struct preview_job *job;
 	struct vec warnings; /* of const char * */
 	struct vec sums; /* of struct sum */
+	struct vec failed_over; /* of const char *: services whose primary leaves an earlier node */
 };
 
 static void job_forecast_next_node(struct job_forecast *f);
@@ -72,6 +74,7 @@ void job_forecast_free(struct job_forecast *f)
 	map_done(&f->turns);
 	vec_done(&f->warnings);
 	vec_done(&f->sums);
+	vec_done(&f->failed_over);
 	arena_free(f->arena);
 	free(f);
 }
@@ -201,6 +204,31 @@ static const char *job_forecast_on_return(const struct job_forecast *f)
 	return severity == SEVERITY_OK ? NULL : job_forecast_name_all(f, verdict, &then.forecast);
 }
 
+/* Agents set promotion scores at run time, so no simulation knows where a primary will go. */
+static const char *job_forecast_add_failovers(struct job_forecast *f, const char *text,
+					      const struct forecast *own)
+{
+	const struct cluster *cluster = engine_cluster(f->options.engine);
+	struct vec again = { 0 };
+	VEC_FOREACH (const char *const, service, &f->failed_over) {
+		const size_t unit = cluster_resource_first(cluster, *service);
+		if (unit != CLUSTER_NONE &&
+		    placement_role(cluster, unit, f->node) == PCMK_ROLE_UNPROMOTED)
+			VEC_PUSH(&again, const char *, *service);
+	}
+	if (again.count > 0)
+		text = arena_printf(
+			f->arena, "%s. If promoted here by then, %s will fail over again", text,
+			saying_list(&(struct names){ again.items, again.count }, NAMED, f->arena));
+	vec_done(&again);
+	for (size_t i = 0; i < own->count; i++) {
+		if (own->items[i].leader)
+			VEC_PUSH(&f->failed_over, const char *,
+				 arena_strdup(f->arena, own->items[i].service));
+	}
+	return text;
+}
+
 static void job_forecast_report_preview(struct job_forecast *f, const struct preview *preview)
 {
 	struct vec lines = { 0 };
@@ -217,11 +245,12 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 	const struct action_line *first = lines.items;
 	const char *verdict = lines.count == 0 ? "no resources stop" : first->text;
 	const char *const *all = f->warnings.items;
+	const char *text = text_or(job_forecast_in_turn(f, preview),
+				   job_forecast_name_all(f, verdict, &preview->forecast));
 	const struct job_foreseen foreseen = {
 		.node = f->node,
 		.known = true,
-		.text = text_or(job_forecast_in_turn(f, preview),
-				job_forecast_name_all(f, verdict, &preview->forecast)),
+		.text = job_forecast_add_failovers(f, text, &preview->forecast),
 		.on_return = job_forecast_on_return(f),
 		.stops = job_forecast_stop(preview, f->arena),
 		.warnings = all == NULL ? NULL : all + reported,
