@@ -13,35 +13,21 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
-#include "diagnosis/causes/causes.h"
-#include "diagnosis/changes/events.h"
-#include "diagnosis/changes/history.h"
 #include "engine/cib_poller.h"
 #include "engine/day_summary.h"
-#include "engine/earlier_events.h"
 #include "engine/follow_up.h"
 #include "engine/following/follower.h"
 #include "engine/joiner.h"
 #include "engine/list.h"
-#include "engine/logged_reasons.h"
 #include "engine/network_hosts.h"
 #include "engine/node_hosts.h"
 #include "engine/poller.h"
 #include "engine/probes.h"
+#include "engine/recall.h"
 #include "engine/survey.h"
 #include "model/cib.h"
 #include "model/day.h"
 #include "model/problem.h"
-
-/* Time limits for earlier events: in general, for three days, and for a single reading, because a person waits for
- * it. */
-#define RECALL_MS      ((int64_t)60000)
-#define RECALL_DAYS_MS ((int64_t)180000)
-#define RECALL_ONCE_MS ((int64_t)15000)
-
-/* The same if they are needed only for the last changes, or for the cause of a fencing. */
-#define RECALL_CHANGES_MS ((int64_t)4000)
-#define RECALL_FENCING_MS ((int64_t)6000)
 
 struct follow_up {
 	const struct follow_up_kind *kind;
@@ -82,13 +68,8 @@ struct engine {
 	struct timer publish_timer;
 
 	struct joiner *joiner;
-	struct earlier_events *earlier; /* NULL: not read */
-	bool asked_early; /* `earlier` was started before Pacemaker was read */
-	struct logged_reasons *reasons; /* NULL: not read */
-	struct saved_cibs *saved_cibs; /* NULL: not needed so far */
-	struct events *past; /* earlier events of a single reading, or NULL */
+	struct recall *recall;
 	bool is_open;
-	bool has_given_up; /* the time for a single reading is over */
 	struct day_summary *day;
 	struct day_summary *month;
 };
@@ -143,7 +124,10 @@ static void engine_notify(struct engine *engine, bool news)
 		options->renewed(options->user);
 }
 
-static void engine_ask_changes(struct engine *engine);
+static const struct source *engine_pacemaker(const struct engine *engine)
+{
+	return engine_source(engine, SECTION_PACEMAKER, NULL);
+}
 
 /* Called for each newly joined cluster. If it differs, more changes are likely, so the sources are read more often. */
 static void engine_joined(void *user, const struct cluster *cluster, bool differs)
@@ -154,7 +138,7 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 		poller_expect_changes(engine_poller(engine, i));
 	services_suspect(engine->services, cluster, joiner_problems(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
-	engine_ask_changes(engine);
+	recall_causes(engine->recall, engine_pacemaker(engine));
 	engine_notify(engine, differs || engine->has_news);
 	if (joiner_seq(engine->joiner) == engine->snapshot->data_seq)
 		engine->has_news = false;
@@ -534,6 +518,18 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 		.done = engine_joined,
 		.user = engine,
 	});
+	engine->recall = recall_new(&(struct recall_options){
+		.io = io,
+		.settings = cluster,
+		.once = options->once,
+		.brief = options->brief,
+		.recalls = options->recalls,
+		.patient = options->patient,
+		.explains_fencing = options->explains_fencing,
+		.joiner = engine->joiner,
+		.changed = engine_shown_changed,
+		.user = engine,
+	});
 	if (cluster->follow == NULL)
 		engine_add_sources(engine, discovery);
 	else
@@ -559,12 +555,9 @@ void engine_free(struct engine *engine)
 	survey_free(engine->survey);
 	node_hosts_free(engine->poller_options.gate);
 	timer_stop(&engine->publish_timer);
-	earlier_events_free(engine->earlier);
-	logged_reasons_free(engine->reasons);
-	saved_cibs_free(engine->saved_cibs);
+	recall_free(engine->recall);
 	day_summary_free(engine->day);
 	day_summary_free(engine->month);
-	events_free(engine->past);
 	joiner_free(engine->joiner);
 	snapshot_unref(engine->snapshot);
 	follower_free(engine->follower);
@@ -573,114 +566,10 @@ void engine_free(struct engine *engine)
 	free(engine);
 }
 
-/* Lets the reasons that agents have only logged choose the next steps. */
-static void engine_on_logged_reasons(void *user, const struct event_list *past)
-{
-	struct engine *engine = user;
-	if (joiner_history(engine->joiner) != NULL)
-		recalled_reasons(joiner_history(engine->joiner), past);
-	joiner_judge_again(engine->joiner);
-	engine_notify(engine, true);
-}
-
-/* Takes the events from before the first reading. */
-static void engine_on_earlier_events(void *user, const struct event_list *past,
-				     const struct vec *settings, const struct event_cover *cover)
-{
-	struct engine *engine = user;
-	struct events *events = joiner_events(engine->joiner);
-	if (events == NULL)
-		events = engine->past = events_new();
-	if (joiner_history(engine->joiner) != NULL)
-		recalled_old_values(&joiner_history(engine->joiner)->old_values, past, settings);
-	events_add_past(events, past, cover);
-	engine_on_logged_reasons(engine, past);
-}
-
-static int64_t engine_recall_ms(const struct engine *engine)
-{
-	if (engine->options.patient)
-		return RECALL_DAYS_MS;
-	return engine->options.once ? RECALL_ONCE_MS : RECALL_MS;
-}
-
-/* Reads earlier events from `recording`, or from the nodes if that is NULL. */
-static void engine_read_earlier_events(struct engine *engine, const char *recording)
-{
-	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	if (!engine->options.recalls || engine->earlier != NULL || pacemaker == NULL)
-		return;
-	engine->earlier =
-		earlier_events_new(engine->poller_options.io, pacemaker, engine->settings,
-				   recording, engine->options.patient ? "72h" : "24h",
-				   engine_recall_ms(engine), engine_on_earlier_events, engine);
-}
-
-/* Only root can read the saved versions of the CIB. Members of haclient have the scheduler inputs, among the earlier events. */
-static void engine_on_saved_cibs(void *user, bool is_denied)
-{
-	struct engine *engine = user;
-	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	if (is_denied && engine->earlier == NULL && engine->options.once)
-		engine->earlier = earlier_events_new(
-			engine->poller_options.io, pacemaker, engine->settings, NULL, "24h",
-			RECALL_CHANGES_MS, engine_on_earlier_events, engine);
-	joiner_judge_again(engine->joiner);
-	engine_notify(engine, true);
-}
-
-static bool engine_has_recent_fencing(const struct pacemaker *status)
-{
-	for (size_t i = 0; status != NULL && status->fencing_count > 0 && i < status->node_count;
-	     i++) {
-		const int64_t fenced_ms = pcmk_fenced_ms(status, status->nodes[i].name, INT64_MAX);
-		if (clock_wall_ms() - fenced_ms < CLOCK_HOUR_MS)
-			return true;
-	}
-	return false;
-}
-
-/* Fencing erases the failure that caused it, so a single reading has to find that in the logs. */
-static void engine_ask_fencing_reason(struct engine *engine)
-{
-	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	const struct cluster *cluster = joiner_cluster(engine->joiner);
-	if (!engine->options.explains_fencing || engine->has_given_up || engine->earlier != NULL ||
-	    pacemaker == NULL || cluster == NULL || joiner_history(engine->joiner) == NULL ||
-	    !engine_has_recent_fencing(cluster->pacemaker))
-		return;
-	engine->earlier =
-		earlier_events_new(engine->poller_options.io, pacemaker, engine->settings, NULL,
-				   "2h", RECALL_FENCING_MS, engine_on_earlier_events, engine);
-}
-
-/* Reads the changes from before the first reading, as soon as a problem may be due to one. */
-static void engine_ask_changes(struct engine *engine)
-{
-	const struct problems *problems = joiner_problems(engine->joiner);
-	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	struct history *history = joiner_history(engine->joiner);
-	engine_ask_fencing_reason(engine);
-	if (engine->saved_cibs != NULL || engine->options.brief || engine->has_given_up ||
-	    history == NULL || problems == NULL || pacemaker == NULL ||
-	    !saved_cibs_may_help(pacemaker, joiner_cluster(engine->joiner)->cib))
-		return;
-	const struct saved_cibs_options options = {
-		.io = engine->poller_options.io,
-		.old_values = &history->old_values,
-		.done = engine_on_saved_cibs,
-		.user = engine,
-	};
-	for (size_t i = 0; i < problems->count && engine->saved_cibs == NULL; i++) {
-		if (causes_may_be_in_cib(&problems->items[i]))
-			engine->saved_cibs = saved_cibs_new(pacemaker, &options);
-	}
-}
-
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
 {
 	return day_summary_new(engine->poller_options.io, engine->options.recording, length_ms,
-			       engine_recall_ms(engine), engine_shown_changed, engine);
+			       recall_timeout_ms(engine->recall), engine_shown_changed, engine);
 }
 
 static void engine_start_summaries(struct engine *engine)
@@ -697,14 +586,14 @@ static void engine_start_summaries(struct engine *engine)
 void engine_take_recording(struct engine *engine, const char *path)
 {
 	engine->options.recording = path;
-	engine_read_earlier_events(engine, path);
+	recall_events(engine->recall, engine_pacemaker(engine), path);
 	engine_start_summaries(engine);
 }
 
 void engine_start(struct engine *engine)
 {
 	if (engine->options.once)
-		engine_read_earlier_events(engine, NULL);
+		recall_events(engine->recall, engine_pacemaker(engine), NULL);
 	engine_start_summaries(engine);
 	engine_poller_changed(engine);
 	engine_refresh(engine);
@@ -832,40 +721,18 @@ void engine_clock_set(struct engine *engine)
 	engine_publish(engine);
 }
 
-/* Logs that are read before the state would lack the last change that it shows. If nobody could be asked yet, as before the network
- * is up, they are read again once Pacemaker answers. */
-static void engine_read_past(struct engine *engine)
+static void engine_recall(struct engine *engine)
 {
 	const struct snapshot *snapshot = engine->snapshot;
+	const struct source *pacemaker = engine_pacemaker(engine);
 	for (size_t i = 0; i < engine->pollers.count && i < snapshot->source_count; i++) {
-		bool known = snapshot->sources[i].section != NULL;
-		if (snapshot->sources[i].section_kind != SECTION_PACEMAKER ||
-		    !poller_is_answered(engine_poller(engine, i)))
-			continue;
-		if (known && engine->asked_early && earlier_events_is_done(engine->earlier) &&
-		    joiner_events(engine->joiner)->cover.since_ms == CLOCK_UNKNOWN) {
-			earlier_events_free(engine->earlier);
-			engine->earlier = NULL;
-		}
-		if (engine->earlier != NULL)
-			continue;
-		engine_read_earlier_events(engine, NULL);
-		engine->asked_early = !known && engine->earlier != NULL;
+		if (snapshot->sources[i].section_kind == SECTION_PACEMAKER &&
+		    poller_is_answered(engine_poller(engine, i)))
+			recall_after_poll(engine->recall, pacemaker,
+					  snapshot->sources[i].section != NULL);
 	}
-}
-
-static void engine_ask_reasons(struct engine *engine)
-{
-	struct world_cluster world = { 0 };
-	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	joiner_show(engine->joiner, &world);
-	if (engine->earlier == NULL || pacemaker == NULL || world.problems == NULL ||
-	    world.history == NULL)
-		return;
-	if (engine->reasons == NULL)
-		engine->reasons = logged_reasons_new(engine->poller_options.io, engine->settings,
-						     engine_on_logged_reasons, engine);
-	logged_reasons_tick(engine->reasons, pacemaker, world.problems, world.history);
+	recall_reasons(engine->recall, pacemaker);
+	recall_causes(engine->recall, pacemaker);
 }
 
 void engine_tick(struct engine *engine)
@@ -887,9 +754,7 @@ void engine_tick(struct engine *engine)
 	}
 	if (joiner_judge_again(engine->joiner))
 		engine_notify(engine, true);
-	engine_read_past(engine);
-	engine_ask_reasons(engine);
-	engine_ask_changes(engine);
+	engine_recall(engine);
 }
 
 struct history *engine_history(struct engine *engine)
@@ -916,8 +781,7 @@ bool engine_is_settled(const struct engine *engine)
 {
 	return engine_is_answered(engine) && !timer_runs(&engine->publish_timer) &&
 	       (!engine->options.once ||
-		(earlier_events_is_done(engine->earlier) &&
-		 saved_cibs_are_read(engine->saved_cibs) && day_summary_is_done(engine->day) &&
+		(recall_is_done(engine->recall) && day_summary_is_done(engine->day) &&
 		 day_summary_is_done(engine->month))) &&
 	       !addresses_are_asked(engine->addresses) && !services_are_asked(engine->services) &&
 	       (engine_is_tapped(engine) ||
@@ -971,9 +835,7 @@ void engine_give_up(struct engine *engine, const char *reason)
 	FOLLOW_UPS_CALL(engine, give_up, f->asked, reason);
 	if (engine->follower != NULL)
 		follower_give_up(engine->follower, reason);
-	engine->has_given_up = true;
-	saved_cibs_give_up(engine->saved_cibs);
-	earlier_events_give_up(engine->earlier, reason);
+	recall_give_up(engine->recall, reason);
 	day_summary_give_up(engine->day);
 	day_summary_give_up(engine->month);
 }
@@ -1016,9 +878,7 @@ struct world_cluster engine_world(const struct engine *engine)
 				       .day = day_summary_get(engine->day),
 				       .month = day_summary_get(engine->month) };
 	joiner_show(engine->joiner, &world);
-	if (engine->past != NULL)
-		world.events = engine->past;
-	world.logged = logged_reasons_events(engine->reasons);
+	recall_show(engine->recall, &world);
 	if (engine->follower != NULL)
 		world.no_action = follower_no_action(engine->follower);
 	if (engine->questions != NULL)

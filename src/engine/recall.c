@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/recall.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "diagnosis/causes/causes.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "engine/earlier_events.h"
+#include "engine/list.h"
+#include "engine/logged_reasons.h"
+#include "model/problem.h"
+
+/* Timeouts for earlier events: in general, for three days, and while a person waits. */
+#define RECALL_MS      ((int64_t)60000)
+#define RECALL_DAYS_MS ((int64_t)180000)
+#define RECALL_ONCE_MS ((int64_t)15000)
+
+/* The same if they are needed only for the last changes, or for the cause of a fencing. */
+#define RECALL_CHANGES_MS ((int64_t)4000)
+#define RECALL_FENCING_MS ((int64_t)6000)
+
+struct recall {
+	struct recall_options options;
+	struct earlier_events *earlier; /* NULL: not read */
+	bool asked_early; /* `earlier` was started before Pacemaker was read */
+	struct logged_reasons *reasons; /* NULL: not read */
+	struct saved_cibs *saved_cibs; /* NULL: not needed so far */
+	const struct source *cibs_source; /* the latest one that recall_causes() was given */
+	struct events *past; /* earlier events of a single reading, or NULL */
+	bool has_given_up;
+};
+
+struct recall *recall_new(const struct recall_options *options)
+{
+	struct recall *recall = xcalloc(1, sizeof(*recall));
+	recall->options = *options;
+	return recall;
+}
+
+void recall_free(struct recall *recall)
+{
+	earlier_events_free(recall->earlier);
+	logged_reasons_free(recall->reasons);
+	saved_cibs_free(recall->saved_cibs);
+	events_free(recall->past);
+	free(recall);
+}
+
+int64_t recall_timeout_ms(const struct recall *recall)
+{
+	if (recall->options.patient)
+		return RECALL_DAYS_MS;
+	return recall->options.once ? RECALL_ONCE_MS : RECALL_MS;
+}
+
+static void recall_judge_again(struct recall *recall)
+{
+	joiner_judge_again(recall->options.joiner);
+	recall->options.changed(recall->options.user);
+}
+
+static void recall_on_reasons(void *user, const struct event_list *past)
+{
+	struct recall *recall = user;
+	struct history *history = joiner_history(recall->options.joiner);
+	if (history != NULL)
+		recalled_reasons(history, past);
+	recall_judge_again(recall);
+}
+
+static void recall_on_events(void *user, const struct event_list *past, const struct vec *settings,
+			     const struct event_cover *cover)
+{
+	struct recall *recall = user;
+	struct history *history = joiner_history(recall->options.joiner);
+	struct events *events = joiner_events(recall->options.joiner);
+	if (events == NULL)
+		events = recall->past = events_new();
+	if (history != NULL)
+		recalled_old_values(&history->old_values, past, settings);
+	events_add_past(events, past, cover);
+	recall_on_reasons(recall, past);
+}
+
+static void recall_start(struct recall *recall, const struct source *pacemaker,
+			 const char *recording, const char *span, int64_t timeout_ms)
+{
+	if (recall->earlier != NULL || pacemaker == NULL)
+		return;
+	recall->earlier =
+		earlier_events_new(recall->options.io, pacemaker, recall->options.settings,
+				   recording, span, timeout_ms, recall_on_events, recall);
+}
+
+void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording)
+{
+	if (recall->options.recalls)
+		recall_start(recall, pacemaker, recording, recall->options.patient ? "72h" : "24h",
+			     recall_timeout_ms(recall));
+}
+
+void recall_after_poll(struct recall *recall, const struct source *pacemaker, bool has_status)
+{
+	if (has_status && recall->asked_early && earlier_events_is_done(recall->earlier) &&
+	    joiner_events(recall->options.joiner)->cover.since_ms == CLOCK_UNKNOWN) {
+		earlier_events_free(recall->earlier);
+		recall->earlier = NULL;
+	}
+	if (recall->earlier != NULL)
+		return;
+	recall_events(recall, pacemaker, NULL);
+	recall->asked_early = !has_status && recall->earlier != NULL;
+}
+
+/* Only root can read the saved versions of the CIB. Members of haclient have the scheduler inputs,
+ * among the earlier events. */
+static void recall_on_saved_cibs(void *user, bool is_denied)
+{
+	struct recall *recall = user;
+	if (is_denied && recall->options.once)
+		recall_start(recall, recall->cibs_source, NULL, "24h", RECALL_CHANGES_MS);
+	recall_judge_again(recall);
+}
+
+static bool recall_has_recent_fencing(const struct pacemaker *status)
+{
+	if (status == NULL || status->fencing_count == 0)
+		return false;
+	for (size_t i = 0; i < status->node_count; i++) {
+		const int64_t fenced_ms = pcmk_fenced_ms(status, status->nodes[i].name, INT64_MAX);
+		if (clock_wall_ms() - fenced_ms < CLOCK_HOUR_MS)
+			return true;
+	}
+	return false;
+}
+
+void recall_causes(struct recall *recall, const struct source *pacemaker)
+{
+	const struct cluster *cluster = joiner_cluster(recall->options.joiner);
+	const struct problems *problems = joiner_problems(recall->options.joiner);
+	struct history *history = joiner_history(recall->options.joiner);
+	recall->cibs_source = pacemaker;
+	if (recall->has_given_up || pacemaker == NULL || cluster == NULL || history == NULL)
+		return;
+
+	/* Fencing erases the failure that caused it, so a single reading needs the logs. */
+	if (recall->options.explains_fencing && recall->earlier == NULL &&
+	    recall_has_recent_fencing(cluster->pacemaker))
+		recall_start(recall, pacemaker, NULL, "2h", RECALL_FENCING_MS);
+
+	if (recall->saved_cibs != NULL || recall->options.brief || problems == NULL ||
+	    !saved_cibs_may_help(pacemaker, cluster->cib))
+		return;
+	const struct saved_cibs_options options = {
+		.io = recall->options.io,
+		.old_values = &history->old_values,
+		.done = recall_on_saved_cibs,
+		.user = recall,
+	};
+	for (size_t i = 0; i < problems->count && recall->saved_cibs == NULL; i++) {
+		if (causes_may_be_in_cib(&problems->items[i]))
+			recall->saved_cibs = saved_cibs_new(pacemaker, &options);
+	}
+}
+
+void recall_reasons(struct recall *recall, const struct source *pacemaker)
+{
+	struct world_cluster world = { 0 };
+	joiner_show(recall->options.joiner, &world);
+	if (recall->earlier == NULL || pacemaker == NULL || world.problems == NULL ||
+	    world.history == NULL)
+		return;
+	if (recall->reasons == NULL)
+		recall->reasons = logged_reasons_new(recall->options.io, recall->options.settings,
+						     recall_on_reasons, recall);
+	logged_reasons_tick(recall->reasons, pacemaker, world.problems, world.history);
+}
+
+bool recall_is_done(const struct recall *recall)
+{
+	return earlier_events_is_done(recall->earlier) && saved_cibs_are_read(recall->saved_cibs);
+}
+
+void recall_give_up(struct recall *recall, const char *reason)
+{
+	recall->has_given_up = true;
+	saved_cibs_give_up(recall->saved_cibs);
+	earlier_events_give_up(recall->earlier, reason);
+}
+
+void recall_show(const struct recall *recall, struct world_cluster *world)
+{
+	if (recall->past != NULL)
+		world->events = recall->past;
+	world->logged = logged_reasons_events(recall->reasons);
+}
