@@ -30,7 +30,7 @@ void map_give(struct map *map, struct arena *arena)
 		arena_adopt(arena, map->slots, (map->mask + 1) * sizeof(*map->slots));
 }
 
-static struct map_slot *slot_find(const struct map *map, const char *key, uint32_t hash)
+static inline struct map_slot *slot_find(const struct map *map, const char *key, uint32_t hash)
 {
 	size_t at = hash & map->mask;
 	while (map->slots[at].key != NULL && map->slots[at].key != key &&
@@ -58,10 +58,15 @@ static void resize(struct map *map, size_t mask)
 	*map = bigger;
 }
 
+static bool map_has_room(size_t mask, size_t count)
+{
+	return count * 4 <= (mask + 1) * 3;
+}
+
 void map_reserve(struct map *map, size_t count)
 {
 	size_t mask = map->slots == NULL ? 15 : map->mask;
-	while ((map->used + count) * 4 > (mask + 1) * 3)
+	while (!map_has_room(mask, map->used + count))
 		mask = mask * 2 + 1;
 	if (map->slots == NULL || mask > map->mask)
 		resize(map, mask);
@@ -70,7 +75,8 @@ void map_reserve(struct map *map, size_t count)
 /* The slot of a key, made where it is new: then `*is_new` is true. */
 static struct map_slot *slot_add(struct map *map, const char *key, bool *is_new)
 {
-	map_reserve(map, 1);
+	if (!map_has_room(map->mask, map->used + 1))
+		map_reserve(map, 1);
 	uint32_t hash = hash_bytes(key, strlen(key));
 	struct map_slot *slot = slot_find(map, key, hash);
 	*is_new = slot->key == NULL;

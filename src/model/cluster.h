@@ -56,7 +56,7 @@ struct cluster_resource {
 	const char *key;
 	const struct pcmk_history *const
 		*fail_counts; /* of leaves; those with a fail count above 0 */
-	size_t fail_count_count;
+	uint32_t fail_count_count;
 	int32_t migration_threshold; /* -1 not known */
 	bool is_keyed_by_node; /* its key or that of a parent names a node */
 	bool on_unclean; /* a leaf on a node that is to be fenced: nobody knows what runs there */
@@ -65,6 +65,9 @@ struct cluster_resource {
 	bool last_known;
 	/* Runs on a node with Pacemaker, and is in maintenance: its monitors have stopped, and nobody sees it fail. */
 	bool unwatched;
+	/* A leaf that ran last on a node that is gone. An unclean node that is online keeps its
+	 * resources, and so does one on which Pacemaker was stopped while they were unmanaged. */
+	bool is_lost;
 	bool is_support; /* a leaf that summaries leave out: see cluster_counts.support */
 	/* Of leaves, by the history of where they run, or where they ran last: when they were started, stopped,
 	 * promoted, demoted or moved last. Wall clock, -1 not known. */
@@ -99,6 +102,7 @@ struct cluster_proxy {
 	bool has_address : 1; /* a server that was looked up by a non-local address, not by name */
 	bool is_detached : 1; /* a standby whose host reports no connection to the primary */
 	bool is_timed : 1; /* a backend whose responses all take equally long, as long polls do */
+	bool has_errors : 1; /* it has counted 5xx responses or unanswered requests */
 	uint8_t mark : 4; /* hap_mark(), except for a standby */
 	uint8_t standby : 4; /* enum standby */
 };

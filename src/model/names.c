@@ -202,10 +202,9 @@ size_t name_index_find(const struct name_index *index, const char *name)
 	char folded[NAMES_MAX];
 	/* Most names are short and in lower case already. */
 	size_t brief = map_get(&index->brief, name);
-	if (brief == MAP_NONE && name != NULL && name_fold(name, folded) > 0) {
-		cut_domain(folded);
+	if (brief == MAP_NONE && name != NULL && name_fold(name, folded) > 0 &&
+	    (cut_domain(folded) || strcmp(folded, name) != 0))
 		brief = map_get(&index->brief, folded);
-	}
 	/* Who alone has the name without a domain is also the one who has the whole. */
 	return brief == NAME_AMBIGUOUS ? name_index_find_full(index, name) : known(brief);
 }

@@ -144,7 +144,7 @@ bool pcmk_is_starting(const struct pacemaker *pacemaker)
 
 int pcmk_is_disabled(const struct pcmk_resource *r)
 {
-	return value_role(r->target_role) == PCMK_ROLE_STOPPED;
+	return r->target_role != NULL && value_role(r->target_role) == PCMK_ROLE_STOPPED;
 }
 
 bool pcmk_is_kept_stopped(const struct pacemaker *pacemaker, size_t i)

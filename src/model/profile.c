@@ -347,8 +347,9 @@ static bool profile_is_word_start(const char *name, const char *at)
 
 static bool profile_begins_with_word(const char *text, const char *words)
 {
-	/* This runs for each backend and row, so it skips ahead to the first letter. */
-	for (const char *word = words; (word = strchr(word, text[0])) != NULL; word++) {
+	/* This runs for each backend and row, so it skips ahead to the first two letters. */
+	const char start[] = { text[0], text[1], '\0' };
+	for (const char *word = words; (word = strstr(word, start)) != NULL; word++) {
 		if (word != words && word[-1] != '|')
 			continue;
 		const size_t len = strcspn(word, "|");

@@ -15,7 +15,7 @@
 #define AFFIXES_MAX 10
 
 static const struct {
-	const char *prefixes[AFFIXES_MAX];
+	const char *prefixes[AFFIXES_MAX]; /* one word each, with its underscore */
 	const char *suffixes[AFFIXES_MAX];
 } affixes[] = {
 	[NAME_OF_BACKEND] = { { "be_", "bk_", "backend_" },
@@ -52,9 +52,11 @@ static const char *const synonyms[][2] = {
 /* The length of the prefix that a name has before something else, or 0. */
 static size_t profile_names_find_prefix(const char *name, const char *const *prefixes)
 {
+	const char *end = strchr(name, '_');
+	if (end == NULL || end[1] == '\0')
+		return 0;
 	for (; *prefixes != NULL; prefixes++) {
-		if (**prefixes == *name && text_has_prefix(name, *prefixes) &&
-		    name[strlen(*prefixes)] != '\0')
+		if (**prefixes == *name && text_has_prefix(name, *prefixes))
 			return strlen(*prefixes);
 	}
 	return 0;

@@ -252,7 +252,7 @@ static bool path_impact_is_off(const struct path *path, uint32_t service)
 		return false;
 	const struct pcmk_resource *r = &pacemaker->resources[whole];
 	/* The status has the target-role of a group on its members. */
-	for (size_t i = whole; i < pcmk_subtree_end(pacemaker, whole); i++) {
+	for (size_t i = whole, end = pcmk_subtree_end(pacemaker, whole); i < end; i++) {
 		if (pcmk_is_leaf(&pacemaker->resources[i]) && !pcmk_is_kept_stopped(pacemaker, i))
 			return false;
 	}

@@ -78,19 +78,6 @@ static size_t resources_leaf_node(const struct path_builder *b, const struct pcm
 		       : map_get(&b->cluster->names, bundle_host(b->cluster, leaf->nodes[0]));
 }
 
-/* Whether a leaf ran last on a node that is gone. An unclean node that is online keeps its resources, and so does one on which
- * Pacemaker was stopped while they were unmanaged. */
-static bool resources_is_on_lost_node(const struct path_builder *b,
-				      const struct pcmk_resource *leaf)
-{
-	const struct cluster_node *on =
-		leaf->node_count == 1 ? cluster_node_find(b->cluster, leaf->nodes[0]) : NULL;
-	if (on == NULL || on->pcmk == NULL)
-		return false;
-	const enum hop_fault fault = resources_node_fault(on->pcmk);
-	return fault == FAULT_LOST || (fault == FAULT_OFFLINE && leaf->managed == TRI_TRUE);
-}
-
 /* The leaves of a primitive, clone or bundle. */
 struct instances {
 	size_t running; /* without those that have failed, are lost, or are starting or stopping */
@@ -110,7 +97,7 @@ static struct instances resources_count_instances(const struct path_builder *b, 
 		if (!pcmk_is_running(r) || placement_carries(b->cluster, i))
 			continue;
 		const bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
-		bool works = !failed && !resources_is_on_lost_node(b, r);
+		bool works = !failed && !b->cluster->resources[i].is_lost;
 		if (works && (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING)) {
 			all.transition =
 				r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
@@ -153,11 +140,12 @@ static enum hop_fault resources_resource_fault(const struct path_builder *b, siz
 
 static bool resources_works_on(const struct path_builder *b, size_t resource, const char *node)
 {
-	for (size_t i = resource; i < pcmk_subtree_end(b->pacemaker, resource); i++) {
+	const size_t end = pcmk_subtree_end(b->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &b->pacemaker->resources[i];
 		if (pcmk_is_leaf(r) && !placement_carries(b->cluster, i) &&
 		    bundle_is_on(b->cluster, r, node) && r->role != PCMK_ROLE_STOPPING &&
-		    r->failed != TRI_TRUE && !resources_is_on_lost_node(b, r))
+		    r->failed != TRI_TRUE && !b->cluster->resources[i].is_lost)
 			return true;
 	}
 	return false;

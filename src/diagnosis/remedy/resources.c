@@ -302,7 +302,7 @@ bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource)
 
 static bool resources_runs_only_on(const struct cluster *c, size_t top, const char *node)
 {
-	for (size_t i = top; i < pcmk_subtree_end(c->pacemaker, top); i++) {
+	for (size_t i = top, end = pcmk_subtree_end(c->pacemaker, top); i < end; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		if (pcmk_is_leaf(r) && r->node_count > 0 && !pcmk_is_on(r, node))
 			return false;

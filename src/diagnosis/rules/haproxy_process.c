@@ -327,17 +327,11 @@ static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 	return tried->all > 0 && tried->failed >= tried->all - tried->all / 10;
 }
 
-/* A cheap test that rules out most servers. */
-static bool haproxy_process_has_errors(const struct hap_row *server)
-{
-	return server->numbers[HAP_HRSP_5XX] > 0 || hap_unanswered(server) > 0;
-}
-
 /* Whether HAProxy keeps sending requests to a server that fails them. */
 static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
-	if (!haproxy_process_has_errors(row) || row->type != HAP_SERVER)
+	if (!ctx->cluster->proxies[at].has_errors || row->type != HAP_SERVER)
 		return false;
 	if (!hap_gets_clients(row) || requests_queue_was_full(row))
 		return false;
@@ -403,7 +397,7 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 		return;
 	const size_t first = ctx->cluster->services[service - 1].first_server;
 	size_t with_errors = first;
-	while (with_errors < backend && !haproxy_process_has_errors(all[with_errors].row))
+	while (with_errors < backend && !all[with_errors].has_errors)
 		with_errors++;
 	if (with_errors == backend)
 		return;
@@ -423,11 +417,6 @@ void rule_server_fails(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {
-		const struct hap_row *next =
-			c->proxies[MIN(i + PREFETCH_AHEAD, c->proxy_count - 1)].row;
-		PREFETCH(&next->numbers[HAP_HRSP_5XX]);
-		PREFETCH(&next->numbers[HAP_ERESP]);
-		PREFETCH(&next->numbers[HAP_SRV_ABRT]);
 		if (c->proxies[i].service == 0 && c->proxies[i].row->type == HAP_BACKEND)
 			haproxy_process_check_backend(ctx, i);
 		else if (haproxy_process_is_failing_server(ctx, i))

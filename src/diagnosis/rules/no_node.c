@@ -447,7 +447,7 @@ static bool no_node_is_coming(const struct rule_context *ctx, size_t needed, siz
  * none. */
 static size_t no_node_find_coming(const struct rule_context *ctx, size_t needed, size_t follower)
 {
-	for (size_t i = needed; i < pcmk_subtree_end(ctx->pacemaker, needed); i++) {
+	for (size_t i = needed, end = pcmk_subtree_end(ctx->pacemaker, needed); i < end; i++) {
 		if (pcmk_is_leaf(&ctx->pacemaker->resources[i]) &&
 		    no_node_is_coming(ctx, i, follower))
 			return i;

@@ -499,7 +499,7 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = unit; i < pcmk_subtree_end(ctx->pacemaker, unit); i++) {
+	for (size_t i = unit, end = pcmk_subtree_end(ctx->pacemaker, unit); i < end; i++) {
 		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
 			return true;
 	}

@@ -354,7 +354,7 @@ static void resources_describe_role(struct rule_context *ctx, struct problem *p,
 
 static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole)
 {
-	for (size_t i = whole; i < pcmk_subtree_end(pacemaker, whole); i++) {
+	for (size_t i = whole, end = pcmk_subtree_end(pacemaker, whole); i < end; i++) {
 		if (pacemaker->resources[i].blocked == TRI_TRUE)
 			return true;
 	}

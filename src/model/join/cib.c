@@ -145,9 +145,9 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 }
 
 /* Whether its agent, unit or container image is named after HAProxy: "systemd:tripleo_haproxy", "registry/haproxy:2.8". */
-static bool join_cib_mentions_haproxy(const struct cluster_resource *r)
+static bool join_cib_mentions_haproxy(struct cluster_join *join, const struct cluster_resource *r)
 {
-	return profile_names_has_haproxy(r->pcmk->agent) ||
+	return join_agent(join, r->pcmk->agent).mentions_haproxy ||
 	       profile_names_has_haproxy(r->pcmk->image) ||
 	       (r->cib != NULL &&
 		profile_names_has_haproxy(cib_value(&r->cib->parameters, "image")));
@@ -212,7 +212,7 @@ bool join_leaves(struct cluster_join *join)
 		if (i + PREFETCH_AHEAD < cluster->resource_count && r[PREFETCH_AHEAD].cib != NULL)
 			PREFETCH(r[PREFETCH_AHEAD].cib->parameters.items);
 		if (!cluster->mentions_haproxy && (r->cib == NULL || r->cib != leaf->cib))
-			cluster->mentions_haproxy = join_cib_mentions_haproxy(r);
+			cluster->mentions_haproxy = join_cib_mentions_haproxy(join, r);
 		if (!pcmk_is_leaf(r->pcmk))
 			continue;
 		if (r->cib == NULL || r->cib != leaf->cib)

@@ -59,6 +59,9 @@ static void place(struct cluster_join *join, uint32_t resource)
 		somewhere = true;
 		bool is_unclean = pcmk != NULL && pcmk->unclean == TRI_TRUE;
 		bool is_left = pcmk != NULL && pcmk->online == TRI_FALSE && r->managed == TRI_FALSE;
+		if (r->node_count == 1 && pcmk != NULL && pcmk->online != TRI_TRUE)
+			join->resources[resource].is_lost =
+				is_unclean || (pcmk->online == TRI_FALSE && r->managed == TRI_TRUE);
 		unclean |= is_unclean;
 		seen |= !is_unclean && !is_left;
 		maintained |= pcmk != NULL && pcmk->maintenance == TRI_TRUE;

@@ -52,15 +52,22 @@ static const struct cluster_alias *find_alias(const struct cluster_join *join,
 }
 
 /* Places a server by the host in its address or name. `is_name`: the host may be the name of a node, too. */
-static size_t proxies_find_host(const struct cluster_join *join, struct cluster_proxy *server,
+static size_t proxies_find_host(struct cluster_join *join, struct cluster_proxy *server,
 				const char *host, bool is_name)
 {
+	const size_t known = map_get(&join->server_hosts, host);
+	if (known != MAP_NONE) {
+		server->has_address = true;
+		return known;
+	}
 	char key[ADDRESS_KEY_SIZE];
 	if (!address_key(host, key))
 		return is_name ? name_index_find(&join->node_names, host) : CLUSTER_NONE;
 	server->has_address = !address_key_is_local(key);
 	const size_t node =
 		server->has_address ? join_node_of_address(join, key) : join->instance_node;
+	if (node != CLUSTER_NONE && server->has_address)
+		map_add(&join->server_hosts, arena_strdup(join->scratch, host), node);
 	if (node != CLUSTER_NONE || !is_name)
 		return node;
 	/* An address has no domain to cut off. */
@@ -238,14 +245,16 @@ static void add_odd(struct cluster_join *join, size_t at)
 static void add_row(struct cluster_join *join, const struct hap_row *row, const char *instance)
 {
 	enum mark mark = hap_mark(row);
+	const bool has_failed = row->numbers[HAP_ECON] > 0 || row->numbers[HAP_ERESP] > 0;
 	size_t at = join->proxy_count++;
 	join->proxies[at] = (struct cluster_proxy){
 		.instance = instance,
 		.row = row,
 		.node = CLUSTER_NONE,
 		/* Nothing else is wrong with one that is up. */
-		.failing = row->type == HAP_SERVER && row->state == HAP_STATE_UP &&
-			   hap_is_turning(row),
+		.failing = row->type == HAP_SERVER && row->state == HAP_STATE_UP && mark != MARK_OK,
+		.has_errors =
+			row->numbers[HAP_HRSP_5XX] > 0 || (has_failed && hap_unanswered(row) > 0),
 		.mark = (uint8_t)mark,
 	};
 	join->cluster->servers_failing += join->proxies[at].failing;
@@ -289,9 +298,11 @@ bool join_proxies(struct cluster_join *join)
 			PREFETCH(next);
 			PREFETCH(&next->state);
 			PREFETCH(next[-PREFETCH_AHEAD / 2].name);
+			PREFETCH(&next->texts[HAP_ADDR]);
 			PREFETCH(&next->numbers[HAP_SLIM]);
 			PREFETCH(&next->numbers[HAP_WEIGHT]);
 			PREFETCH(&next->numbers[HAP_BCK]);
+			PREFETCH(&next->numbers[HAP_HRSP_5XX]);
 		}
 		add_row(join, &haproxy->rows[join->cursor++], instance);
 	}

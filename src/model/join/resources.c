@@ -305,6 +305,8 @@ bool join_history(struct cluster_join *join)
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < pacemaker->history_count; n++) {
 		size_t i = join->cursor++;
 		const struct pcmk_history *h = &pacemaker->history[i];
+		if (i + PREFETCH_AHEAD < pacemaker->history_count)
+			PREFETCH(h[PREFETCH_AHEAD].resource);
 		note_done(join, h);
 		size_t head = cluster_resource_first(join->cluster, h->resource);
 		if (head == CLUSTER_NONE)

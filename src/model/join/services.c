@@ -107,6 +107,7 @@ static struct join_agent describe(const struct cluster_join *join, const char *n
 								 : join_group_named(join, type),
 		.port = profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0],
 		.is_haproxy = profile_has(profile_of_unit(type), PROFILE_BALANCER),
+		.mentions_haproxy = profile_names_has_haproxy(name),
 	};
 }
 
@@ -302,7 +303,7 @@ static int services_guess_port(const struct cluster_join *join,
 			       const struct cluster_service *service)
 {
 	const struct hap_row *first = join->proxies[service->first_server].row;
-	if (names_address_port(first->texts[HAP_ADDR]) >= 0 || first->numbers[HAP_HRSP_5XX] >= 0)
+	if (first->numbers[HAP_HRSP_5XX] >= 0)
 		return -1;
 	const struct profile *profile = profile_of_name(service->backend);
 	return profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0];
@@ -314,9 +315,9 @@ static size_t find_listener(const struct cluster_join *join, const struct cluste
 {
 	const struct pacemaker *pacemaker = join->cluster->pacemaker;
 	size_t found = CLUSTER_NONE;
-	int port = service_port(join, service);
-	if (port < 0)
-		port = services_guess_port(join, service);
+	const struct hap_row *first = join->proxies[service->first_server].row;
+	const int stated = names_address_port(first->texts[HAP_ADDR]);
+	const int port = stated >= 0 ? stated : services_guess_port(join, service);
 	uint32_t next = port < 0 ? 0 : join->listener_heads[port];
 	while (next != 0) {
 		const struct listener *l = &join->listeners[next - 1];
@@ -329,7 +330,8 @@ static size_t find_listener(const struct cluster_join *join, const struct cluste
 			return CLUSTER_NONE;
 		found = unit;
 	}
-	if (found != CLUSTER_NONE && join_is_contradicted(join, service, found))
+	if (found == CLUSTER_NONE || service_port(join, service) != stated ||
+	    join_is_contradicted(join, service, found))
 		return CLUSTER_NONE;
 	return found;
 }

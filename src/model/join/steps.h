@@ -91,6 +91,7 @@ struct cluster_join {
 	const struct server_states *states; /* of this HAProxy's servers, or NULL */
 	size_t state_next; /* the row of these that is likely to be the next server's */
 	struct memo servers_seen; /* names of servers to nodes */
+	struct map server_hosts; /* addresses of servers, other than local ones, to nodes */
 	struct map alias_servers; /* server names to their first alias */
 	size_t *alias_next;
 
@@ -114,6 +115,7 @@ struct cluster_join {
 		size_t group; /* the first of its plain name, or MAP_NONE */
 		int port; /* where its service listens if nothing is said, or -1 */
 		bool is_haproxy;
+		bool mentions_haproxy;
 	} * agents;
 	size_t agent_count;
 	size_t agent_cap;
