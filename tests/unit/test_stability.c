@@ -237,7 +237,7 @@ static void only_late_connections_point_to_the_link(void **state)
 	} rows[] = {
 		{ "L4TOUT", 0, REASON_BAD_LINK }, { "L7TOUT", 9, REASON_BAD_LINK },
 		{ "L7TOUT", 0, REASON_STALLED },  { "L4CON", 9, REASON_UNKNOWN },
-		{ "L7STS", 0, REASON_UNKNOWN },
+		{ "L7STS", 0, REASON_UNKNOWN },   { "L7TOUT", 2, REASON_STALLED },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct site s;

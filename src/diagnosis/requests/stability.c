@@ -9,6 +9,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/requests/counts.h"
+#include "diagnosis/requests/peers.h"
 
 /* A series of lapses ends after this time without one. */
 #define SERIES_GAP_MS 10000
@@ -20,9 +21,9 @@
 #define SLOW_CHECK_MS  1000
 #define QUICK_CHECK_MS 250
 
-/* The kernel accepts a connection however busy its programs are, so if the mean connect time
- * rises by this much between two readings, the network is slow. */
-#define CONNECT_RISE_MS 2
+/* The kernel accepts a connection however busy its programs are, so this much delay beyond the
+ * usual is the network's. */
+#define CONNECT_DELAY_MS 100
 
 /* Failed connections count if they are this share of a reading's requests, */
 #define FAILED_PERCENT 5
@@ -59,6 +60,7 @@ static struct stability_counts stability_count(const struct hap_row *row)
 		.failed = stability_number(hap_unanswered(row)),
 		.retried = stability_number(row->numbers[HAP_WRETR]),
 	};
+	counts.ended = counts.begun - stability_number(row->numbers[HAP_SCUR]);
 	/* HAProxy has no duration while a check is running. */
 	if (row->numbers[HAP_CHECK_DURATION] < 0)
 		counts.check_ms = -1;
@@ -92,8 +94,10 @@ static void stability_note_symptoms(struct stability *s, const struct hap_row *r
 	const char *check = row->texts[HAP_CHECK_STATUS];
 	if (now->retried > s->last.retried || same_text(check, "L4CON"))
 		s->symptoms |= SYMPTOM_FAILED_CONNECT;
-	/* The connect time includes the pause before a retry. */
-	const bool is_slow = now->connect_ms >= s->last.connect_ms + CONNECT_RISE_MS &&
+	/* HAProxy's mean is rounded to a millisecond, and includes the pause before a retry. */
+	const int64_t recent_ms = peers_recent_mean(s->last.connect_ms + 1, s->last.ended,
+						    now->connect_ms, now->ended);
+	const bool is_slow = recent_ms >= s->last.connect_ms + CONNECT_DELAY_MS &&
 			     (s->symptoms & SYMPTOM_FAILED_CONNECT) == 0;
 	if (is_slow || same_text(check, "L4TOUT"))
 		s->symptoms |= SYMPTOM_LATE_CONNECT;

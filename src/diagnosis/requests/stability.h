@@ -15,8 +15,9 @@ struct stability_counts {
 	int64_t failed_checks;
 	int64_t downs;
 	int64_t check_ms;
-	int64_t connect_ms; /* HAProxy's mean of the last 1024 */
+	int64_t connect_ms; /* HAProxy's mean of the last 512 */
 	int64_t begun;
+	int64_t ended;
 	int64_t answered;
 	int64_t failed; /* requests without a response */
 	int64_t retried;
