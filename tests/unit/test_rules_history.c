@@ -52,6 +52,7 @@ static void a_flapping_link_is_a_problem_while_it_is_up(void **state)
 		expect_link(h, rows[i].down, 1, "is down");
 		expect_link(h, 0, 4, NULL);
 		expect_link(h, rows[i].down, 7, "is down");
+		expect_link(h, rows[i].down, 8, "it is flapping");
 		expect_link(h, 0, 10, rows[i].flaps);
 		expect_link(h, 0, 30, NULL);
 		history_free(h);

@@ -666,6 +666,9 @@ static void quorum_add_flapping_link(struct rule_context *ctx, int32_t id, const
 	const char *subject = subject_of_link(node, id, ctx->arena);
 	struct problem *p = rules_add_about(
 		ctx, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = node });
+	struct problem *down = p == NULL ? rules_added(ctx, subject) : NULL;
+	if (down != NULL)
+		down->said.then = "it is flapping";
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
