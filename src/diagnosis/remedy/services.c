@@ -646,12 +646,16 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	    (found != NULL && found->kind != REASON_ERROR && services_put_fix(f, found)))
 		return;
 	remedy_put_inspections(f);
-	if (r != NULL && !pcmk_is_leaf(r))
-		services_put_database_repair(f, r->id, NULL);
-	else if (r != NULL && !remedy_put_maintenance_end(f, resource))
+	/* The kernel of its host would have accepted or refused a connection that arrived. */
+	const struct network_probe *probe = services_find_failed_probe(f);
+	if (probe != NULL && probe->is_unreached)
+		services_put_entry_checks(f, name);
+	if (r != NULL && pcmk_is_leaf(r) && !remedy_put_maintenance_end(f, resource))
 		remedy_do(f, DO_RESTART, r->id);
 	if (!services_is_probe_accepted(f))
 		services_put_entry_checks(f, name);
+	else if (r != NULL && !pcmk_is_leaf(r))
+		services_put_database_repair(f, r->id, NULL);
 }
 
 /* Whether the requests of a problem were lost in a HAProxy that cannot reach the backend's servers. Clients may have left it since. */
