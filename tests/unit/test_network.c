@@ -29,6 +29,7 @@
 #include "support/judge.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 static const char *text_of(const char *name, struct arena *arena)
@@ -494,18 +495,29 @@ static void a_dead_haproxy_bundle_is_critical_on_the_node_of_a_vip(void **state)
 	}
 }
 
+/* lb1 is read over ssh, and sent its last heartbeat at `heard_ms`. */
+static struct snapshot *with_late_haproxy(struct fetch_status status, const char *report,
+					  int64_t heard_ms)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_SERVER, "shop", "a", "UP");
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct snapshot_source *source = &snapshot->sources[snapshot->source_count - 1];
+	source->kind = "ssh";
+	source->status = status;
+	add_document(snapshot, "network:lb1", report);
+	source->host = snapshot->network[0].host = "lb1";
+	snapshot->network[0].status.confirmed_ms = heard_ms;
+	return snapshot;
+}
+
 static void a_late_poll_through_sudo_is_no_outage(void **state)
 {
 	for (int by_sudo = 0; by_sudo < 2; by_sudo++) {
-		struct builder *b = builder_new();
-		builder_haproxy(b, "lb1");
-		builder_row(b, HAP_SERVER, "shop", "a", "UP");
-		builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
-		struct snapshot *snapshot = builder_snapshot(b);
-		struct snapshot_source *source = &snapshot->sources[snapshot->source_count - 1];
-		source->kind = "ssh";
-		source->status = (struct fetch_status){ .state = FETCH_STALE, .by_sudo = by_sudo };
-		add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER"));
+		const struct fetch_status late = { .state = FETCH_STALE, .by_sudo = by_sudo };
+		struct snapshot *snapshot = with_late_haproxy(late, LB1 HOLDS VRRP("MASTER"), 0);
 		struct judged judged = judge_snapshot(snapshot);
 		assert_shop(&judged, by_sudo ? HOP_UNKNOWN : HOP_DOWN,
 			    by_sudo ? FAULT_UNREADABLE : FAULT_NOT_RESPONDING);
@@ -1035,6 +1047,37 @@ static void the_steps_for_a_probe_follow_from_how_it_fails(void **state)
 	}
 }
 
+static void only_a_second_heartbeat_shows_that_haproxy_hangs(void **state)
+{
+	const struct fetch_status late = { .state = FETCH_STALE,
+					   .confirmed_ms = BUILDER_NOW_MS - 3000,
+					   .interval_ms = 1000 };
+	for (int64_t beats = 1; beats <= 2; beats++) {
+		struct judged judged = judge_snapshot(with_late_haproxy(
+			late, LB1 HOLDS VRRP("MASTER"), late.confirmed_ms + 500 + beats * 1000));
+		assert_int_equal(judged_count_top(&judged, SEVERITY_CRITICAL), beats == 2);
+		judged_done(&judged);
+	}
+}
+
+static void a_report_from_before_a_host_fell_silent_does_not_make_it_reachable(void **state)
+{
+	const struct fetch_status failed = { .state = FETCH_FAILED, .failure = FAILURE_LATE };
+	const int64_t heard_ms = BUILDER_NOW_MS - 10000;
+	for (int64_t after_ms = -5000; after_ms <= 5000; after_ms += 10000) {
+		struct snapshot *snapshot = with_late_haproxy(failed, "silent\n", heard_ms);
+		remedies_add_units(snapshot, "lb1", "");
+		snapshot->services[0].host = "lb1";
+		snapshot->services[0].status =
+			(struct fetch_status){ .state = FETCH_OK,
+					       .confirmed_ms = heard_ms + after_ms };
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *p = judged_find(&judged, "source-failed", "haproxy:lb1");
+		assert_int_equal(strstr(p->text, "not responding to ssh") != NULL, after_ms < 0);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1078,6 +1121,9 @@ int main(void)
 		cmocka_unit_test(a_vip_that_cannot_start_serves_while_a_node_has_its_address),
 		cmocka_unit_test(an_outage_does_not_reach_back_to_when_a_stray_vip_served),
 		cmocka_unit_test(the_steps_for_a_probe_follow_from_how_it_fails),
+		cmocka_unit_test(only_a_second_heartbeat_shows_that_haproxy_hangs),
+		cmocka_unit_test(
+			a_report_from_before_a_host_fell_silent_does_not_make_it_reachable),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/host.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
@@ -13,6 +14,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "model/cib_option.h"
 #include "model/daemon.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 
 static bool sources_has_failed(const struct snapshot_source *source)
@@ -264,6 +266,10 @@ void rule_source_failed(struct rule_context *ctx)
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
+		} else if (source->host != NULL && snapshot_is_silent(source) &&
+			   liveness_of(ctx->cluster, host_name(source->host)).has_fallen_silent) {
+			p->said.why = rules_words(ctx, host_name(source->host),
+						  " is not responding to ssh");
 		}
 		if (source->section_kind == SECTION_HAPROXY) {
 			sources_relate_haproxy(ctx, p->hop, source);

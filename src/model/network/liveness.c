@@ -24,6 +24,7 @@ struct liveness_search {
 	const struct cluster_node *node; /* or NULL */
 	enum liveness_witness witness;
 	bool has_failed; /* a query over ssh */
+	int64_t silent_since_ms; /* its last heartbeat, if they have stopped; else 0 */
 };
 
 static bool liveness_is_node(const struct cluster_node *node, const char *host)
@@ -74,6 +75,17 @@ static const char *liveness_source_host(const struct snapshot_source *source)
 	return source->host;
 }
 
+static void liveness_check_heartbeat(struct liveness_search *s)
+{
+	const struct snapshot *snapshot = s->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct snapshot_source *report = &snapshot->network[i];
+		if (report->section != NULL && report->section->data.network->is_silent &&
+		    liveness_matches(s, report->host))
+			s->silent_since_ms = report->status.confirmed_ms;
+	}
+}
+
 static void liveness_check_ssh(struct liveness_search *s, const struct snapshot_source *sources,
 			       size_t count, enum liveness_witness success)
 {
@@ -82,7 +94,10 @@ static void liveness_check_ssh(struct liveness_search *s, const struct snapshot_
 		const struct fetch_status *status = &source->status;
 		if (!liveness_matches(s, liveness_source_host(source)))
 			continue;
-		if (status->state == FETCH_OK)
+		const bool is_outdated = success == WITNESS_REPORT && s->has_failed &&
+					 s->silent_since_ms > 0 &&
+					 status->confirmed_ms <= s->silent_since_ms;
+		if (status->state == FETCH_OK && !is_outdated)
 			liveness_add(s, success);
 		if (status->state != FETCH_FAILED)
 			continue;
@@ -177,6 +192,7 @@ struct liveness liveness_of(const struct cluster *cluster, const char *host)
 	struct liveness_search s = { .cluster = cluster,
 				     .name = host,
 				     .node = liveness_find_node(cluster, host) };
+	liveness_check_heartbeat(&s);
 	liveness_check_ssh(&s, snapshot->sources, snapshot->source_count, WITNESS_SSH);
 	liveness_check_ssh(&s, snapshot->opinions, snapshot->opinion_count, WITNESS_SSH);
 	liveness_check_ssh(&s, snapshot->services, snapshot->service_count, WITNESS_REPORT);
@@ -187,7 +203,9 @@ struct liveness liveness_of(const struct cluster *cluster, const char *host)
 		liveness_check_servers(&s);
 	if (s.witness == WITNESS_NONE)
 		liveness_check_vrrp(&s);
-	return (struct liveness){ .witness = s.witness, .is_unreachable = is_unreachable };
+	return (struct liveness){ .witness = s.witness,
+				  .is_unreachable = is_unreachable,
+				  .has_fallen_silent = is_unreachable && s.silent_since_ms > 0 };
 }
 
 bool liveness_is_heard(const struct cluster *cluster, const char *host)

@@ -25,6 +25,7 @@ enum liveness_witness {
 struct liveness {
 	enum liveness_witness witness; /* the strongest */
 	bool is_unreachable; /* holter queries it over ssh, and every query fails */
+	bool has_fallen_silent; /* it is unreachable, and its heartbeats have stopped as well */
 };
 
 /* `host` is the name of a node, or an ssh destination without its user. */

@@ -16,6 +16,10 @@
 #include "model/names.h"
 #include "model/tri.h"
 
+/* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
+#define VRRP_HEARTBEAT_MS 1000
+#define HEARTBEAT_MS      4000
+
 struct network_join {
 	const struct cluster *cluster;
 	struct arena *arena;
@@ -654,6 +658,14 @@ const struct network_proxy *network_find_proxy(const struct cluster *cluster, co
 	return FIND_BY(host->facts->proxies, host->facts->proxy_count, name, name);
 }
 
+/* One more heartbeat arrives after packets to a host have stopped getting through, and then TCP
+ * waits for the acknowledgment. So a heartbeat proves only that the previous one got there and back. */
+static int64_t network_reached_ms(const struct network_host *host)
+{
+	return host->heard_ms -
+	       (host->facts->instance_count > 0 ? VRRP_HEARTBEAT_MS : HEARTBEAT_MS);
+}
+
 bool network_is_haproxy_down(const struct network_host *host)
 {
 	if (host->facts->haproxy == PROCESS_SUSPENDED)
@@ -664,7 +676,7 @@ bool network_is_haproxy_down(const struct network_host *host)
 		return host->haproxy->status.state == FETCH_FAILED;
 	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
 	return snapshot_is_silent(host->haproxy) &&
-	       snapshot_is_outlasted(host->haproxy, host->heard_ms);
+	       snapshot_is_outlasted(host->haproxy, network_reached_ms(host));
 }
 
 const char *network_haproxy_reason(const struct network_host *host)
