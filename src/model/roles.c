@@ -12,6 +12,7 @@
 #include "model/profile.h"
 
 #define SQL_BOOLEANS "f|t" /* the results of pg_is_in_recovery() */
+#define SWITCHOVER_S 30 /* how long one may take */
 
 /* "TCPCHK did not match content 'role:master' at step 6", or after a timeout
  * " at step 6 of tcp-check (expect string 'role:master')" */
@@ -86,31 +87,23 @@ bool roles_expect_down(const struct cluster_service *s)
 	return s->purpose == PURPOSE_UNUSED || roles_are_known(s);
 }
 
-bool roles_have_moved(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
-{
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		const int64_t age_s = server->row->numbers[HAP_LASTCHG];
-		if (s->servers_up > 0 && age_s >= 0 && age_s <= within_s)
-			return true;
-	}
-	return false;
-}
-
 bool roles_have_switched(const struct cluster *c, const struct cluster_service *s, int64_t within_s)
 {
-	bool has_promoted = false;
+	bool has_entered = false;
 	bool has_demoted = false;
-	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
-		return false;
+	if (s->purpose == PURPOSE_PRIMARY)
+		within_s += SWITCHOVER_S;
 	SERVICE_FOREACH_SERVER (server, c, s) {
-		const int64_t age_s = server->row->numbers[HAP_LASTCHG];
-		if (age_s < 0 || age_s > within_s)
+		const struct hap_row *row = server->row;
+		if (row->numbers[HAP_LASTCHG] < 0 || row->numbers[HAP_LASTCHG] > within_s)
 			continue;
-		has_promoted |= server->row->state == HAP_STATE_UP;
-		has_demoted |=
-			server->standby > STANDBY_RESOURCE && haproxy_has_fallen(server->row);
+		has_entered |= row->state == HAP_STATE_UP;
+		has_demoted |= server->standby > STANDBY_RESOURCE && haproxy_has_fallen(row);
 	}
-	return has_promoted && has_demoted;
+	if (s->purpose == PURPOSE_REPLICAS)
+		return (has_entered || has_demoted) &&
+		       s->servers_up + s->standbys == s->servers_total;
+	return s->purpose == PURPOSE_PRIMARY && s->servers_up == 1 && has_entered && has_demoted;
 }
 
 const struct profile_manager *roles_manager(const struct cluster_service *s)

@@ -35,11 +35,7 @@ bool roles_are_known(const struct cluster_service *s);
 /* Whether DOWN need not be a fault in this backend. */
 bool roles_expect_down(const struct cluster_service *s);
 
-/* Whether a backend is up, and a server entered or left its rotation within this time. */
-bool roles_have_moved(const struct cluster *cluster, const struct cluster_service *s,
-		      int64_t within_s);
-
-/* Whether one server became the primary, and another a standby, within this time. */
+/* Whether a switchover, or a replica's restart, has completed within this time. */
 bool roles_have_switched(const struct cluster *cluster, const struct cluster_service *s,
 			 int64_t within_s);
 

@@ -590,6 +590,46 @@ static void refusals_by_a_replica_are_a_notice_once_it_is_back(void **state)
 	arena_free(arena);
 }
 
+/* n2 refuses until it is demoted at poll 3. n1 is promoted at poll 5, and refuses at `refuses_at`. */
+static void assert_after_failover(int refuses_at, bool is_over)
+{
+	struct history *history = history_new();
+	struct judged judged = { 0 };
+	for (int poll = 0; poll < 20; poll++) {
+		struct builder *b = builder_new();
+		/* The last one times out late. */
+		const int64_t by_old = 20 * (poll < 3 ? poll : 3) + (poll >= 15);
+		const int64_t by_new = poll >= refuses_at ? 20 : 0;
+		builder_haproxy(b, "lb");
+		struct hap_row *row =
+			builder_row(b, HAP_SERVER, "x", "n1", poll < 5 ? "DOWN" : "UP");
+		row->numbers[HAP_LASTCHG] = poll < 5 ? 600 + poll : poll - 5;
+		row->numbers[HAP_ECON] = by_new;
+		row = builder_row(b, HAP_SERVER, "x", "n2", poll < 3 ? "UP" : "DOWN");
+		row->texts[HAP_CHECK_STATUS] = results['m'].status;
+		row->texts[HAP_LAST_CHK] = results['m'].text;
+		row->numbers[HAP_LASTCHG] = poll < 3 ? 600 + poll : poll - 3;
+		row->numbers[HAP_CHKDOWN] = 1;
+		row->numbers[HAP_CHKFAIL] = 3;
+		row->numbers[HAP_ECON] = by_old;
+		row = builder_row(b, HAP_BACKEND, "x", "BACKEND", "UP");
+		row->numbers[HAP_STOT] = row->numbers[HAP_ECON] = by_old + by_new;
+		judge_poll(&judged, history, builder_snapshot(b), poll);
+		if (poll >= 6)
+			assert_judged(&judged, PROBLEM_SERVERS_REFUSE,
+				      is_over ? SEVERITY_INFO : SEVERITY_CRITICAL, NULL);
+	}
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void a_failover_ends_refusals_unless_the_new_primary_refuses(void **state)
+{
+	assert_after_failover(6, false);
+	/* In an earlier term as the primary */
+	assert_after_failover(0, true);
+}
+
 static struct hap_row aged_row(const char *name, char letter, int64_t age_s)
 {
 	struct hap_row row = { .name = name, .type = HAP_SERVER };
@@ -924,6 +964,7 @@ int main(void)
 		cmocka_unit_test(reloads_do_not_make_a_standby_flap),
 		cmocka_unit_test(a_completed_switchover_is_no_warning),
 		cmocka_unit_test(refusals_by_a_replica_are_a_notice_once_it_is_back),
+		cmocka_unit_test(a_failover_ends_refusals_unless_the_new_primary_refuses),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),

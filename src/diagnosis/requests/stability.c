@@ -138,6 +138,7 @@ static void stability_count_lapses(struct stability *s, const struct hap_row *ro
 
 	s->series_ms = stability_later(s->series_ms, elapsed_ms);
 	s->calm_ms = stability_later(s->calm_ms, elapsed_ms);
+	s->clean_ms = failed > 0 ? 0 : stability_later(s->clean_ms, elapsed_ms);
 	if (s->calm_ms > SERIES_GAP_MS)
 		s->lapses = s->downs = s->symptoms = 0;
 	if (is_bad)

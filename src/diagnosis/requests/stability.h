@@ -41,6 +41,7 @@ struct stability {
 	uint8_t symptoms;
 	int32_t series_ms; /* since its first lapse */
 	int32_t calm_ms; /* since the last bad reading */
+	int32_t clean_ms; /* since a connection to it last failed or was retried, at least */
 	bool was_ever_bad;
 
 	/* The requests since it last kept up. */

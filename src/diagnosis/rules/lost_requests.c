@@ -164,44 +164,35 @@ static const struct cluster_service *lost_requests_find_roles(const struct clust
 		       : NULL;
 }
 
-/* Connections to a dead server go on timing out after HAProxy has taken it out of rotation. */
-static bool lost_requests_do_all_accept(const struct cluster *c, const struct cluster_service *s)
+/* Whether the failed connections all went to servers that have since left the rotation, if only for
+ * a restart. Pooled clients then open too few new ones to prove that they succeed. */
+static bool lost_requests_has_failed_over(const struct rule_context *ctx,
+					  const struct served_way *way,
+					  const struct served_side *side, int64_t span_ms)
 {
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_service *s = lost_requests_find_roles(c, side);
+	const struct served_quiet *quiet = side->readings->quiet;
+	const bool is_back = way->code == PROBLEM_BACKEND_WAS_DOWN && quiet[way->lost[0]].ms > 0;
+	if (s == NULL || !(is_back || way->code == PROBLEM_SERVERS_REFUSE ||
+			   way->code == PROBLEM_CONNECTIONS_RETRIED))
+		return false;
+	/* Unlike a server's own time, this one is known with a state file, too. */
+	const int64_t quiet_ms =
+		MIN(quiet[SERVED_SERVERS_UNCONNECTED].ms, quiet[SERVED_RETRIED].ms);
 	SERVICE_FOREACH_SERVER (server, c, s) {
-		if (server->row->state != HAP_STATE_DOWN && server->row->numbers[HAP_ECON] != 0)
+		const int64_t *numbers = server->row->numbers;
+		if (!hap_gets_clients(server->row) ||
+		    (numbers[HAP_ECON] == 0 && numbers[HAP_WRETR] <= 0))
+			continue;
+		const struct history_row *kept =
+			history_proxy(ctx->acks, c, (size_t)(server - c->proxies));
+		const int64_t clean_ms = MAX(quiet_ms, kept == NULL ? 0 : kept->stability.clean_ms);
+		const int64_t up_s = numbers[HAP_LASTCHG];
+		if (clean_ms < span_ms && (up_s < 0 || clean_ms / 1000 <= up_s))
 			return false;
 	}
 	return s->servers_up > 0;
-}
-
-/* Whether a role has moved since connections last failed. Pooled clients then open too few new
- * ones to prove that they succeed. */
-static bool lost_requests_has_failed_over(const struct cluster *c, const struct served_way *way,
-					  const struct served_side *side)
-{
-	const struct cluster_service *s = lost_requests_find_roles(c, side);
-	const int64_t quiet_ms = side->readings->quiet[way->lost[0]].ms;
-	if (s != NULL && way->code == PROBLEM_SERVERS_REFUSE && lost_requests_do_all_accept(c, s))
-		return true;
-	return (way->code == PROBLEM_BACKEND_WAS_DOWN || way->code == PROBLEM_SERVERS_REFUSE ||
-		way->code == PROBLEM_CONNECTIONS_RETRIED) &&
-	       s != NULL && quiet_ms > 0 &&
-	       roles_have_moved(c, s, (quiet_ms + SERVED_PAUSE_MS) / 1000);
-}
-
-/* The old primary may have left this long before the counted time began. */
-#define SWITCHOVER_S 30
-
-/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
-static bool lost_requests_is_of_switchover(const struct cluster *c, const struct served_side *side,
-					   const struct served_loss *loss)
-{
-	const struct cluster_service *s = lost_requests_find_roles(c, side);
-	/* So does the restart of a replica. */
-	if (s != NULL && s->purpose == PURPOSE_REPLICAS)
-		return s->servers_up + s->standbys == s->servers_total &&
-		       roles_have_moved(c, s, loss->span_ms / 1000);
-	return s != NULL && roles_have_switched(c, s, loss->span_ms / 1000 + SWITCHOVER_S);
 }
 
 /* A default backend without servers is the usual error page for unknown hosts. All of its requests
@@ -288,7 +279,9 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 	} else if (end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		grade_note(p, GRADE_RECOVERED);
-		if (lost_requests_is_of_switchover(ctx->cluster, side, loss))
+		/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
+		const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, side);
+		if (s != NULL && roles_have_switched(ctx->cluster, s, loss->span_ms / 1000))
 			grade_note(p, GRADE_HARMLESS);
 		p->since_ms = end.ms;
 		p->said.then =
@@ -429,8 +422,8 @@ void rule_requests_lost(struct rule_context *ctx)
 		    proxy_views_is_outdated(ctx, side->proxy))
 			continue;
 		struct served_loss loss = requests_count_loss(way, side);
-		const bool has_failed_over =
-			loss.lost > 0 && lost_requests_has_failed_over(ctx->cluster, way, side);
+		const bool has_failed_over = loss.lost > 0 && lost_requests_has_failed_over(
+								      ctx, way, side, loss.span_ms);
 		loss.is_total = loss.is_total && !has_failed_over;
 		size_t first = loss.all == 0 ? i
 					     : map_add_or_get(&ctx->run.servers,
