@@ -884,6 +884,26 @@ static void a_detour_serves_only_with_a_server_of_the_backend(void **state)
 	}
 }
 
+static void a_detour_excuses_an_unknown_check_only_in_a_declared_pool(void **state)
+{
+	static const struct purpose_declaration pool = { .backend = "x", .purpose = PURPOSE_POOL };
+	for (size_t is_declared = 0; is_declared < 2; is_declared++) {
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ "option httpchk GET /rw", .results = "c33" },
+			    "x", 7000);
+		bytes_append_string(&to.document, "detour\tany\n");
+		add_backend(&to, &(struct backend){ HEALTH, .results = "cUU" }, "any", 7000);
+		struct snapshot *snapshot = end_site(&to);
+		snapshot->purposes = &pool;
+		snapshot->purpose_count = is_declared;
+		struct judged judged = judge_snapshot(snapshot);
+		assert_judged(&judged, PROBLEM_BACKEND_DOWN,
+			      is_declared ? SEVERITY_WARNING : SEVERITY_CRITICAL, NULL);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 static void a_detour_is_a_rule_that_depends_only_on_nbsrv(void **state)
 {
 	static const char *const rows[][2] = {
@@ -965,6 +985,7 @@ int main(void)
 		cmocka_unit_test(a_completed_switchover_is_no_warning),
 		cmocka_unit_test(refusals_by_a_replica_are_a_notice_once_it_is_back),
 		cmocka_unit_test(a_failover_ends_refusals_unless_the_new_primary_refuses),
+		cmocka_unit_test(a_detour_excuses_an_unknown_check_only_in_a_declared_pool),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),

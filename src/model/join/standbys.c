@@ -28,7 +28,7 @@ struct twins {
 
 struct standbys {
 	struct cluster_join *join;
-	struct map addresses; /* of the backends in which a server declines, to `twins` */
+	struct map addresses; /* of the backends with a declining server or a detour, to `twins` */
 	struct vec twins;
 };
 
@@ -67,7 +67,8 @@ static void standbys_index(struct standbys *all, const struct cluster_service *f
 			   const struct cluster_service *end)
 {
 	for (const struct cluster_service *s = first; s < end; s++) {
-		if (s->servers_up == s->servers_total || !standbys_any_declines(all->join, s))
+		if (s->servers_up == s->servers_total ||
+		    (s->detour == NULL && !standbys_any_declines(all->join, s)))
 			continue;
 		SERVER_FOREACH (server, all->join, s) {
 			const char *address = server->row->texts[HAP_ADDR];
@@ -366,11 +367,12 @@ static void standbys_mark_detached(struct cluster_join *join, const struct clust
 }
 
 /* Only a server that both backends have shows that the detour is no sorry page. Nothing can stand in
- * for a primary. */
+ * for a primary, and any unknown check may select one. */
 static void standbys_find_detour(const struct standbys *all, struct cluster_service *s)
 {
 	const struct cluster_proxy *twin;
-	if (s->detour == NULL || s->purpose == PURPOSE_PRIMARY)
+	if (s->detour == NULL ||
+	    !(s->purpose == PURPOSE_REPLICAS || standbys_selects(s, PURPOSE_POOL)))
 		return;
 	SERVER_FOREACH (server, all->join, s) {
 		for (size_t n = 0; (twin = standbys_twin(all, server, n)) != NULL; n++) {
