@@ -21,8 +21,11 @@ static const struct profile_manager patroni = {
 	.kind = "patroni",
 	.child = "PostgreSQL",
 	.status = { patroni_status, ARRAY_SIZE(patroni_status) },
-	.promote = "patronictl resume if the cluster is paused, otherwise patronictl failover",
-	.demote = "patronictl reinit",
+	.promote = "patronictl -c /etc/patroni resume if the cluster is paused, otherwise "
+		   "patronictl -c /etc/patroni failover",
+	.demote = "patronictl -c /etc/patroni reinit CLUSTER MEMBER, which erases that member's "
+		  "data and needs another one to be the leader",
+	.check_port = 8008,
 };
 
 static const struct profile_manager sentinel = {

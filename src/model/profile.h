@@ -47,6 +47,7 @@ struct profile_manager {
 		status; /* a command, to run on a member, that shows the members and their roles */
 	const char *promote; /* how an operator gets a primary if there is none */
 	const char *demote; /* how an operator turns a second primary into a replica */
+	int check_port; /* where it responds to health checks by default; 0: the server does that */
 };
 
 /* Lists have the form "a|b", and may be NULL. */

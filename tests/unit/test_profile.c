@@ -409,10 +409,31 @@ static void roles_and_sessions_on_a_standby_are_shown(void **state)
 		      "to n2: sessions stayed open");
 	assert_judged(&judged, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, "lost 1 of 2 standbys");
 	assert_int_equal(judged.cluster->application_count, 1);
-	assert_string_equal(judged.cluster->applications[0].title, "Patroni x");
+	assert_string_equal(judged.cluster->applications[0].title, "Backend x");
 	assert_string_equal(judged.cluster->applications[0].text, "primary n0, 1 standby, n1 down");
 	judged_done(&judged);
 	arena_free(to.arena);
+}
+
+static void a_uri_alone_does_not_show_patroni(void **state)
+{
+	static const struct {
+		int port;
+		const char *title;
+	} rows[] = { { 3306, "Backend x" }, { 5432, "Backend x" }, { 8008, "Patroni x" } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct building to = begin_site();
+		add_backend(&to,
+			    &(struct backend){ "option httpchk GET /master", .results = "U33" },
+			    "x", rows[i].port);
+		struct judged judged = judge_snapshot(end_site(&to));
+		const struct application *application = judged.cluster->applications;
+		assert_string_equal(application->title, rows[i].title);
+		assert_string_equal(application->text, "primary n0, 2 standbys");
+		assert_int_equal(application->advice.first != NULL, rows[i].port == 8008);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
 }
 
 /* The hosts have other names than their servers. */
@@ -986,6 +1007,7 @@ int main(void)
 		cmocka_unit_test(refusals_by_a_replica_are_a_notice_once_it_is_back),
 		cmocka_unit_test(a_failover_ends_refusals_unless_the_new_primary_refuses),
 		cmocka_unit_test(a_detour_excuses_an_unknown_check_only_in_a_declared_pool),
+		cmocka_unit_test(a_uri_alone_does_not_show_patroni),
 		cmocka_unit_test(a_switchover_is_one_event),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),

@@ -150,6 +150,25 @@ static const struct profile *profiles_infer(const struct cluster *c,
 	return NULL;
 }
 
+/* Any program may respond to /master. It takes the manager's port or unit to show which one does. */
+static bool profiles_is_checked_by(const struct cluster *c, const struct cluster_service *s,
+				   const struct profile *profile)
+{
+	if (profile->manager == NULL || profile->manager->check_port == 0)
+		return true;
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		const char *address = text_or(service_check_address(server, c->arena),
+					      server->row->texts[HAP_ADDR]);
+		const struct node_service *unit = NULL;
+		if (server->node != CLUSTER_NONE && address != NULL)
+			unit = service_reported(c, c->nodes[server->node].name, address);
+		if (names_address_port(address) == profile->manager->check_port ||
+		    (unit != NULL && service_profile(unit) == profile))
+			return true;
+	}
+	return false;
+}
+
 static void profiles_offer(struct cluster_service *s, const struct profile *profile,
 			   enum basis basis)
 {
@@ -233,6 +252,8 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	profiles_offer(s, profiles_of_resource(join, s->resource), BASIS_OBSERVED);
 	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
 	const struct profile *checked = profiles_read_check(join, s, conf);
+	if (checked != NULL && !profiles_is_checked_by(c, s, checked))
+		checked = NULL;
 	/* Patroni decides the roles, also if PgBouncer has the port. */
 	if (checked != NULL && checked->manager != NULL && s->resource == CLUSTER_NONE &&
 	    profile_has(s->profile, PROFILE_SINGLE_WRITER))

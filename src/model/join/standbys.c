@@ -132,7 +132,8 @@ static bool standbys_is_plausible(const struct cluster_service *s, const struct 
 	const int64_t code = row->numbers[HAP_CHECK_CODE];
 	if (s->purpose != PURPOSE_PRIMARY || s->servers_up != 1)
 		return false;
-	if (s->check_names_role || s->is_checked_by_string)
+	if (s->check_names_role || s->is_checked_by_string || s->profile == NULL ||
+	    s->profile->standby_status == 0)
 		return true;
 	return code < 0 || code == s->profile->standby_status;
 }
