@@ -715,8 +715,8 @@ static void service_print_firewall(const char *address, enum firewall_direction 
 	const bool is_ipv6 = strchr(address, ':') != strrchr(address, ':');
 	const char *const argv[] = { is_ipv6 ? "ip6tables-save" : "iptables-save", "--counters",
 				     NULL };
-	const char *rule = firewall_find_rule(output_run_text(arena, argv), direction,
-					      names_address_port(address), arena);
+	const char *rule =
+		firewall_find_rule(output_run_text(arena, argv), direction, address, arena);
 	if (rule != NULL)
 		printf("firewall %s\n", rule);
 }

@@ -20,6 +20,11 @@ static const char saved[] =
 	"[1:40] -A INPUT -p udp -m udp --dport 24 -j DROP\n"
 	"[1:40] -A INPUT -p tcp --dport 25 -m comment --comment \"\\\" -j DROP x\" -j ACCEPT\n"
 	"[1:40] -A FORWARD -p tcp -m tcp --dport 26 -j DROP\n"
+	"[1:40] -A INPUT -d 10.0.0.20/32 -p tcp -m tcp --dport 27 -j DROP\n"
+	"[9:90] -A INPUT -s 10.0.0.0/24 -p tcp -m tcp --dport 28 -j ACCEPT\n"
+	"[1:40] -A INPUT -p tcp -m tcp --dport 28 -j DROP\n"
+	"[1:40] -A INPUT -d 10.0.0.0/24 -p tcp -m tcp --dport 81 -j DROP\n"
+	"[1:40] -A INPUT -d fd00::2/128 -p tcp -m tcp --dport 82 -j DROP\n"
 	"[1:60] -A " CHECK "\n"
 	"[10:600] -A " RANGE "\n"
 	"COMMIT\n";
@@ -27,11 +32,16 @@ static const char saved[] =
 static void only_a_rule_that_has_blocked_the_port_is_named(void **state)
 {
 	struct arena *arena = arena_new();
-	assert_string_equal(firewall_find_rule(saved, FIREWALL_IN, 8008, arena), CHECK);
-	assert_string_equal(firewall_find_rule(saved, FIREWALL_OUT, 6379, arena), RANGE);
-	assert_null(firewall_find_rule(saved, FIREWALL_OUT, 8008, arena));
+	assert_string_equal(firewall_find_rule(saved, FIREWALL_IN, "10.0.0.2:8008", arena), CHECK);
+	assert_string_equal(firewall_find_rule(saved, FIREWALL_OUT, "10.0.0.2:6379", arena), RANGE);
+	assert_null(firewall_find_rule(saved, FIREWALL_OUT, "10.0.0.2:8008", arena));
+	assert_non_null(firewall_find_rule(saved, FIREWALL_IN, "10.0.0.20:27", arena));
+	assert_non_null(firewall_find_rule(saved, FIREWALL_IN, "10.0.0.2:81", arena));
+	assert_non_null(firewall_find_rule(saved, FIREWALL_IN, "[fd00:0::2]:82", arena));
+	assert_null(firewall_find_rule(saved, FIREWALL_IN, "[fd00::3]:82", arena));
 	for (int port = 22; port <= 80; port++)
-		assert_null(firewall_find_rule(saved, FIREWALL_IN, port, arena));
+		assert_null(firewall_find_rule(saved, FIREWALL_IN,
+					       arena_printf(arena, "10.0.0.2:%d", port), arena));
 	arena_free(arena);
 }
 
@@ -47,7 +57,7 @@ static void damaged_output_yields_one_of_its_own_lines_or_none(void **state)
 			const size_t at = (size_t)rand_r(&seed) % strlen(saved);
 			text[at] = signs[(size_t)rand_r(&seed) % sizeof(signs)];
 		}
-		const char *rule = firewall_find_rule(text, FIREWALL_IN, 8008, arena);
+		const char *rule = firewall_find_rule(text, FIREWALL_IN, "10.0.0.2:8008", arena);
 		if (rule == NULL)
 			continue;
 		found++;

@@ -546,7 +546,7 @@ static void the_reason_survives_the_other_facts_and_decides_the_steps(void **sta
 		{ "L4CON", RUNS "filtered yes\n", REASON_FILTERED, "probably blocked",
 		  "unblock-traffic; !service-restart; !repair-link" },
 		{ "L4CON", RUNS "filtered yes\nfirewall INPUT -j DROP\n", REASON_FILTERED,
-		  "iptables rule INPUT -j DROP",
+		  "iptables rule INPUT -j DROP has matched packets",
 		  "unblock-traffic web/oak on oak; !service-restart" },
 		{ "L7TOUT", RUNS "fault connections\n", REASON_PACKET_LOSS, "large packets",
 		  "repair-link oak; !service-restart" },

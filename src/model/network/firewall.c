@@ -10,9 +10,10 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/names.h"
 
 /* Cuts the next word off a rule; "" at its end. A comment is one word, in quotes. */
-static const char *firewall_next_word(char **rest)
+static char *firewall_next_word(char **rest)
 {
 	char *word = *rest;
 	char *end = word;
@@ -47,12 +48,25 @@ static bool firewall_is_chain_for(const char *chain, enum firewall_direction dir
 	       (strcasestr(chain, "output") != NULL) == (direction == FIREWALL_OUT);
 }
 
-static bool firewall_blocks(char *rule, enum firewall_direction direction, int port)
+/* Whether "-d 192.0.2.1/32" is for a single host, and not that of `address`. */
+static bool firewall_is_other_host(char *destination, const char *address)
+{
+	char host[NAMES_MAX];
+	char keys[2][ADDRESS_KEY_SIZE];
+	const char *base = strsep(&destination, "/");
+	return same_text(destination, strchr(base, ':') == NULL ? "32" : "128") &&
+	       address_host(address, host, sizeof(host)) && address_key(host, keys[0]) &&
+	       address_key(base, keys[1]) && !same_text(keys[0], keys[1]);
+}
+
+/* The target of a rule that names the port of `address`, and may apply to it; else "". */
+static const char *firewall_read_target(char *rule, enum firewall_direction direction,
+					const char *address)
 {
 	bool is_tcp = false;
 	bool has_port = false;
 	if (!firewall_is_chain_for(firewall_next_word(&rule), direction))
-		return false;
+		return "";
 	while (*rule != '\0') {
 		const char *word = firewall_next_word(&rule);
 		if (same_text(word, "!"))
@@ -60,16 +74,20 @@ static bool firewall_blocks(char *rule, enum firewall_direction direction, int p
 		else if (same_text(word, "-p"))
 			is_tcp = same_text(firewall_next_word(&rule), "tcp");
 		else if (text_is_choice("--dport|--dports", word))
-			has_port = firewall_has_port(firewall_next_word(&rule), port);
+			has_port = firewall_has_port(firewall_next_word(&rule),
+						     names_address_port(address));
+		else if (same_text(word, "-d") && direction == FIREWALL_IN &&
+			 firewall_is_other_host(firewall_next_word(&rule), address))
+			return "";
 		else if (same_text(word, "-j"))
 			break;
 	}
-	return is_tcp && has_port && text_is_choice("DROP|REJECT", firewall_next_word(&rule));
+	return is_tcp && has_port ? firewall_next_word(&rule) : "";
 }
 
 /* A rule reads "[PACKETS:BYTES] -A CHAIN …". */
-const char *firewall_find_rule(const char *saved, enum firewall_direction direction, int port,
-			       struct arena *arena)
+const char *firewall_find_rule(const char *saved, enum firewall_direction direction,
+			       const char *address, struct arena *arena)
 {
 	static const char mark[] = "] -A ";
 	char *rest = arena_strdup(arena, saved);
@@ -78,7 +96,11 @@ const char *firewall_find_rule(const char *saved, enum firewall_direction direct
 		if (line[0] != '[' || line[1] == '0' || rule == NULL)
 			continue;
 		rule += strlen(mark);
-		if (firewall_blocks(arena_strdup(arena, rule), direction, port))
+		const char *target =
+			firewall_read_target(arena_strdup(arena, rule), direction, address);
+		if (text_is_choice("ACCEPT|RETURN", target))
+			return NULL;
+		if (text_is_choice("DROP|REJECT", target))
 			return rule;
 	}
 	return NULL;

@@ -9,7 +9,8 @@ struct arena;
 
 enum firewall_direction { FIREWALL_IN, FIREWALL_OUT };
 
-/* The first rule that names this TCP port and has dropped or rejected packets, as `iptables -D`
- * takes it; or NULL. Its other conditions are not evaluated, so it is only a suspect. */
-const char *firewall_find_rule(const char *saved, enum firewall_direction direction, int port,
-			       struct arena *arena);
+/* The first rule that has dropped or rejected packets for the TCP port of a local address, as
+ * `iptables -D` takes it. NULL if there is none, or an earlier one has let such packets pass. The
+ * other end's address is unknown, so the blocked packets may be anybody's. */
+const char *firewall_find_rule(const char *saved, enum firewall_direction direction,
+			       const char *address, struct arena *arena);

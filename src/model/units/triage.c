@@ -189,13 +189,15 @@ const struct node_service *triage_find_checker(const struct cluster *cluster,
 				service_check_address(server, arena));
 }
 
-/* Makes the firewall rule that the node has reported the reason's subject. NULL: there is none. */
-static const char *triage_blame_firewall(struct reason *reason, struct arena *arena)
+/* Adds the firewall rule that the node has reported, as evidence: whom it blocks is unknown. */
+static const char *triage_cite_firewall(struct reason *reason, const char *text,
+					struct arena *arena)
 {
 	reason->subject = reason->unit == NULL ? NULL : reason->unit->firewall_rule;
 	if (reason->subject == NULL)
-		return NULL;
-	return arena_printf(arena, "probably blocked by the iptables rule %s", reason->subject);
+		return text;
+	return arena_printf(arena, "%s (the iptables rule %s has matched packets)", text,
+			    reason->subject);
 }
 
 /* By the node's report on the server's unit, or on the one that responds to its health check. */
@@ -217,7 +219,7 @@ static struct reason triage_report(const struct cluster *cluster,
 		const char *fate = "probably blocked by a firewall";
 		if (triage_check(server->row) == REASON_UNREACHABLE)
 			fate = "its packets are filtered or lost";
-		fate = text_or(triage_blame_firewall(&reason, arena), fate);
+		fate = triage_cite_firewall(&reason, fate, arena);
 		reason.log_line = NULL;
 		triage_conclude(&reason, REASON_FILTERED,
 				arena_printf(arena, "%s is open, but %s", unit->address, fate));
@@ -234,10 +236,9 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 	if (reason.name == NULL)
 		reason.name = server->row->proxy;
 	if (server->is_detached) {
-		const char *why = text_or(triage_blame_firewall(&reason, arena),
-					  "no connection to the primary");
+		const char *text = "not replicating: no connection to the primary";
 		triage_conclude(&reason, REASON_DETACHED,
-				arena_printf(arena, "not replicating: %s", why));
+				triage_cite_firewall(&reason, text, arena));
 	}
 	const enum reason_kind checked = triage_check(server->row);
 	/* A check that does not arrive says nothing about the unit, whose report may be old. */
