@@ -101,8 +101,8 @@ bool dependencies_read_purpose(const char *text, struct arena *arena,
 			return true;
 	}
 	return error_set(err,
-			 "expected pool, primary, replicas, role, fallback, unused or a positive "
-			 "number for %s, not '%s'",
+			 "expected pool, primary, replicas, role, fallback, error-page, unused or "
+			 "a positive number for %s, not '%s'",
 			 out->backend, value);
 }
 

@@ -356,8 +356,8 @@ enum cluster_option_type {
 	X(CLUSTER_NEEDS, "needs", CLUSTER_LIST, NULL, \
 	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \
 	X(CLUSTER_BACKEND, "backend", CLUSTER_LIST, NULL, \
-	  "declare a backend's purpose (BACKEND=pool, primary, replicas, role, fallback or " \
-	  "unused) " \
+	  "declare a backend's purpose (BACKEND=pool, primary, replicas, role, fallback, " \
+	  "error-page or unused) " \
 	  "or how many of its servers should be up (BACKEND=NUMBER)") \
 	X(CLUSTER_LABELS, "labels", CLUSTER_LIST, NULL, \
 	  "labels for filtering and grouping, such as site:berlin") \

@@ -3,8 +3,7 @@
 
 /* Finds the idle backends. A reload resets HAProxy's counters, so the names of those that have had
  * a server are kept in the state file "backends-CLUSTER", one per line. Recordings have no
- * counters, and get the result as a document. An error page, which has clients but has never had a
- * server line, counts as idle, too. */
+ * counters, and get the result as a document. */
 
 #include "engine/list.h"
 
@@ -30,7 +29,7 @@ struct usage {
 	const char *path; /* NULL: nothing is saved */
 	struct map served; /* the backends that have had a server */
 	struct bytes lines; /* the same, as in the file */
-	struct map failed; /* the backends in which a server has been DOWN */
+	struct map failed; /* the backends in which a check or a connection has failed */
 	char *text; /* of `section` */
 	struct section *section; /* NULL: no backend has been idle */
 };
@@ -101,12 +100,11 @@ static void usage_read_haproxy(struct usage *usage, const struct haproxy *haprox
 		}
 		if (row->type != HAP_BACKEND)
 			continue;
-		const bool is_empty = i == 0 || row[-1].type != HAP_SERVER;
-		if (is_empty && is_live && row->numbers[HAP_ECON] > 0)
-			VEC_PUSH(&pass->candidates, const char *, row->proxy);
-		else if (has_served && is_live)
+		const bool has_servers = i > 0 && row[-1].type == HAP_SERVER;
+		has_failed |= is_live && row->numbers[HAP_ECON] > 0;
+		if (has_served && is_live)
 			usage_add_served(usage, row->proxy);
-		else if (has_served || row->numbers[HAP_STOT] != 0)
+		else if (has_served || (has_servers && row->numbers[HAP_STOT] != 0))
 			map_add(&pass->busy, row->proxy, 0);
 		else if (has_failed && map_get(&usage->failed, row->proxy) == MAP_NONE)
 			map_add(&usage->failed, arena_strdup(usage->arena, row->proxy), 0);

@@ -16,6 +16,8 @@
 	X(PURPOSE_REPLICAS, "replicas", "the replicas should be up, but not the primary") \
 	X(PURPOSE_ROLE, "role", "only the servers with a certain role should be up") \
 	X(PURPOSE_FALLBACK, "fallback", "clients on a backup server are not being served") \
+	X(PURPOSE_ERROR_PAGE, "error-page", \
+	  "it needs no servers, and should get only stray requests") \
 	X(PURPOSE_UNUSED, "unused", "it may be down, and has no availability")
 
 /* X(enumerator, text) */
@@ -26,7 +28,8 @@
 	X(BECAUSE_NAME, "its name or port suggests it") \
 	X(BECAUSE_COMPLEMENT, "the servers that fail its check are up in another backend") \
 	X(BECAUSE_ODD_BACKUP, "its backup servers are configured unlike the others") \
-	X(BECAUSE_ERROR_PAGE, "its backup servers return only errors") \
+	X(BECAUSE_BACKUPS_FAIL, "its backup servers return only errors") \
+	X(BECAUSE_EMPTY_DEFAULT, "it is a default backend, and has never had a server") \
 	X(BECAUSE_NO_ROUTE, "no rule in haproxy.cfg leads to it") \
 	X(BECAUSE_IDLE, "it has had neither a server nor a client")
 

@@ -84,6 +84,8 @@ bool roles_are_known(const struct cluster_service *s)
 
 bool roles_expect_down(const struct cluster_service *s)
 {
+	if (s->purpose == PURPOSE_ERROR_PAGE)
+		return s->servers_total == 0;
 	return s->purpose == PURPOSE_UNUSED || roles_are_known(s);
 }
 

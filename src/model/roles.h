@@ -32,7 +32,7 @@ bool roles_is_on_fallback(const struct cluster_service *s);
 /* Whether a backend selects a role by more than its name. */
 bool roles_are_known(const struct cluster_service *s);
 
-/* Whether DOWN need not be a fault in this backend. */
+/* Whether DOWN, or a lack of servers, need not be a fault in this backend. */
 bool roles_expect_down(const struct cluster_service *s);
 
 /* Whether a switchover, or a replica's restart, has completed within this time. */

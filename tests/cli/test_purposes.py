@@ -126,6 +126,32 @@ class Live(cli_case.Case):
         self.assertRegex(check(), "^CLUSTER OK")
         self.request("/typo", 300)
         self.assertRegex(check(), "^CLUSTER CRITICAL.*unknown")
+        self.snapshot()
+        self.assertEqual(self.purposes["unknown"], "error-page")
+
+    def test_a_declaration_says_what_is_an_error_page(self):
+        self.write("paths.map", "/orders orders\n/old closed\n")
+        self.write("passing", f"{self.ports[0]}/primary\n{self.ports[0]}/orders\n")
+        self.restart_haproxy(CONFIGURATION + "backend closed\n")
+        config = self.write("holter.conf", f'cluster "site" {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"lb=unix:{self.directory}/socket"}}\n'
+                                           'backend = {"closed=error-page", "unknown=pool"}\n}\n')
+        run("check", f"--config={config}", env=self.env)
+        self.request("/orders", 150)
+        for path, status in ("/old", "OK"), ("/typo", "CRITICAL.*unknown"):
+            self.request(path, 20)
+            self.assertRegex(run("check", f"--config={config}", env=self.env).stdout, f"^CLUSTER {status}")
+
+    def test_a_report_counts_an_error_page_among_all_requests(self):
+        def report():
+            return run("report", f"{self.directory}/recordings/local", env=self.env).stdout
+        self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
+        self.spawn(HOLTER, "record", f"--recordings={self.directory}/recordings", *self.sources)
+        until("the recording", DEADLINE, lambda: "orders" in report())
+        for _ in range(30):
+            self.request("/orders", 1)
+            self.request("/typo", 2)
+        until("the failed requests", DEADLINE, lambda: "clients of web: 60 of" in report(), 0.5)
+        self.assertNotIn("clients of unknown", report())
 
     def test_a_review_does_not_miss_pacemaker(self):
         without_tools = ["unshare", "-rm", "sh", "-ec", 'mount -t tmpfs none /usr/sbin; exec "$@"', "sh"]

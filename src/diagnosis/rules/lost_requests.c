@@ -195,8 +195,7 @@ static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 	return s->servers_up > 0;
 }
 
-/* A default backend without servers is the usual error page for unknown hosts. All of its requests
- * fail by design, so what matters is their share of the requests of its frontends. */
+/* All requests to an error page fail, so what matters is their share of its frontends' requests. */
 static struct served_loss lost_requests_count_strays(const struct rule_context *ctx,
 						     const struct served_side *backend)
 {
@@ -223,23 +222,19 @@ static struct served_loss lost_requests_count_strays(const struct rule_context *
 	return strays;
 }
 
-static bool lost_requests_never_had_server(const struct snapshot *snapshot, const char *backend)
-{
-	const struct snapshot_source *usage =
-		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_USAGE);
-	if (usage == NULL || usage->section == NULL)
-		return false;
-	const struct names *idle = &usage->section->data.network->idle_backends;
-	return text_is_among(idle->items, idle->count, backend);
-}
-
-/* Restates the problem of such a backend, unless it gets most requests. Returns whether it did. */
+/* Restates the problem of an error page, unless it gets most requests. Returns whether it did. */
 static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
 					struct problem *p)
 {
-	if (!lost_requests_never_had_server(ctx->cluster->snapshot, backend->proxy->row->proxy))
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_service *s =
+		FIND_BY(c->services, c->service_count, backend, backend->proxy->row->proxy);
+	if (s == NULL || s->purpose != PURPOSE_ERROR_PAGE)
 		return false;
 	const struct served_loss strays = lost_requests_count_strays(ctx, backend);
+	/* It is no frontend's default, or haproxy.cfg was not read. */
+	if (strays.all == 0 && s->purpose_basis == BASIS_DECLARED)
+		grade_note(p, GRADE_HARMLESS);
 	if (strays.lost * 2 >= strays.all)
 		return false;
 	grade_note(p, strays.lost * 5 < strays.all ? GRADE_HARMLESS : GRADE_PARTIAL);

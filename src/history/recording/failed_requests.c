@@ -73,6 +73,7 @@ struct silence {
 struct proxy_row {
 	uint32_t key;
 	bool is_frontend;
+	bool has_servers;
 	bool succeeded; /* some requests did since the poll before */
 	bool had_succeeded; /* the same at that poll, or at the one before if that was idle */
 	bool has_just_paused; /* none has succeeded or been denied since a poll with successes, as right after a reload */
@@ -132,6 +133,7 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 	struct statistics answer;
 	struct vec rows = { 0 };
 	int64_t server_errors = 0;
+	bool has_servers = false;
 	haproxy_state_begin(&answer, text, len);
 	const bool found = haproxy_state_find_columns(&answer, columns, COLUMN_COUNT, at, NULL);
 	while (found && haproxy_state_next_row(&answer)) {
@@ -141,6 +143,7 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 		if (!is_frontend && !haproxy_state_cell_is(name, "BACKEND")) {
 			server_errors += failed_requests_cell(&answer, at[ERRORS]);
 			server_errors = MIN(server_errors, COUNT_MOST);
+			has_servers = true;
 			continue;
 		}
 		struct proxy_row *row = vec_add(&rows, sizeof(*row));
@@ -152,7 +155,9 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 		for (size_t i = 0; i < SERVER_ERRORS; i++)
 			row->total[i] = failed_requests_cell(&answer, at[i]);
 		row->total[SERVER_ERRORS] = server_errors;
+		row->has_servers = has_servers;
 		server_errors = 0;
+		has_servers = false;
 	}
 	haproxy_state_done(&answer);
 	vec_sort(&rows, sizeof(struct proxy_row), failed_requests_compare);
@@ -177,7 +182,7 @@ static void failed_requests_subtract(struct proxy_row *row, const struct vec *be
 	}
 }
 
-/* The errors of all frontends that no backend accounts for, and that no rule has asked for. */
+/* The errors of all frontends that no backend with servers accounts for, and that no rule has asked for. */
 static int64_t failed_requests_astray(const struct vec *rows)
 {
 	int64_t astray = 0;
@@ -185,6 +190,8 @@ static int64_t failed_requests_astray(const struct vec *rows)
 		const int64_t *more = row->more;
 		astray += row->is_frontend ? MAX(more[ERRORS] - more[DENIED] - more[OWN_PAGES], 0)
 					   : -more[ERRORS];
+		if (!row->has_servers)
+			astray += MIN(more[UNCONNECTED], more[ERRORS]);
 	}
 	return MAX(astray, 0);
 }

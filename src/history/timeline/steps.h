@@ -14,6 +14,7 @@
 
 struct past;
 struct reported;
+struct state_watcher;
 struct time_zones;
 struct timeline_event;
 struct vec;
@@ -31,8 +32,8 @@ bool fencing_read(struct reported *said, const char *text, size_t len, uint32_t 
 void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source);
 
 /* Adds an event for each time in which many requests to a service of HAProxy failed, if the past has counters of it. */
-void client_failures_add(struct reported *said, const struct past *past, int64_t from_ms,
-			 int64_t to_ms);
+void client_failures_add(struct reported *said, const struct past *past,
+			 const struct state_watcher *watcher, int64_t from_ms, int64_t to_ms);
 
 /* Drops the clues about machines that the cluster had reset, after their loss or for another reason: that explains their
  * boot. Adds the loss of machines that no other source reports. */

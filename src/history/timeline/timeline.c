@@ -668,7 +668,7 @@ struct timeline *timeline_make(const struct past *past, const struct timeline_sp
 	timeline_find_log_zone(&maker);
 	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
 	/* An hour earlier, so that what began before the span is known as a whole. */
-	client_failures_add(&maker.said, past,
+	client_failures_add(&maker.said, past, watcher,
 			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN
 							    : span->since_ms - CLOCK_HOUR_MS,
 			    span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);

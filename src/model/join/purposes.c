@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The purposes that no health check shows: a declared one, an unused backend, and a fallback. */
+/* The purposes that no health check shows: declared, unused, error page and fallback. */
 
 #include "base/find_text.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
 #include "model/roles.h"
+
+/* The values of cluster_join.idle_backends. */
+enum { IDLE, IDLE_DEFAULT };
 
 static void purposes_index(struct cluster_join *join)
 {
@@ -19,7 +22,16 @@ static void purposes_index(struct cluster_join *join)
 		return;
 	const struct names *idle = &usage->section->data.network->idle_backends;
 	for (size_t i = 0; i < idle->count; i++)
-		map_add(&join->idle_backends, idle->items[i], i);
+		map_add(&join->idle_backends, idle->items[i], IDLE);
+	const struct network *network = network_of(join->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->proxy_count; k++) {
+			if (map_get(&join->idle_backends, facts->proxies[k].backend) == IDLE)
+				map_set(&join->idle_backends, facts->proxies[k].backend,
+					IDLE_DEFAULT);
+		}
+	}
 }
 
 bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster_service *s)
@@ -116,13 +128,16 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 		const struct purpose_declaration *line = &c->snapshot->purposes[declared];
 		purposes_set(s, line->purpose, BASIS_DECLARED, BECAUSE_DECLARED);
 		s->servers_wanted = (uint32_t)line->servers_wanted;
+	} else if (s->servers_total == 0 &&
+		   map_get(&join->idle_backends, s->backend) == IDLE_DEFAULT) {
+		purposes_set(s, PURPOSE_ERROR_PAGE, BASIS_INFERRED, BECAUSE_EMPTY_DEFAULT);
 	} else if (purposes_is_retired(c, s)) {
 		purposes_set(s, PURPOSE_UNUSED, BASIS_OBSERVED, BECAUSE_NO_ROUTE);
 	} else if (purposes_is_optional(s) && join_purposes_is_idle(join, s)) {
 		purposes_set(s, PURPOSE_UNUSED, BASIS_INFERRED, BECAUSE_IDLE);
 	} else if (s->purpose == PURPOSE_POOL && purposes_has_fallback(c, s)) {
 		if (purposes_do_backups_fail(c, s))
-			purposes_set(s, PURPOSE_FALLBACK, BASIS_OBSERVED, BECAUSE_ERROR_PAGE);
+			purposes_set(s, PURPOSE_FALLBACK, BASIS_OBSERVED, BECAUSE_BACKUPS_FAIL);
 		else
 			purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
 	}

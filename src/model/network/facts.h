@@ -232,7 +232,8 @@ struct network_facts {
 	size_t probe_count;
 	const struct network_need *needs; /* declared ones */
 	size_t need_count;
-	struct names idle_backends; /* that have had neither a server nor a client */
+	/* Failing backends in which no server has ever worked, and that lack clients or server lines. */
+	struct names idle_backends;
 };
 
 /* The unit that starts HAProxy, or else the usual one. */
