@@ -707,6 +707,45 @@ static void a_switchover_is_one_event(void **state)
 	arena_free(arena);
 }
 
+static void maintenance_on_a_standby_is_no_switchover(void **state)
+{
+	/* a comes up after 60s. b's state is 20s old. */
+	static const struct {
+		enum hap_state state;
+		int64_t failed_checks, outage_s;
+		bool is_switchover;
+	} rows[] = {
+		{ HAP_STATE_DOWN, 3, 20, true },   { HAP_STATE_MAINT, 0, 20, true },
+		{ HAP_STATE_MAINT, 3, 60, false }, { HAP_STATE_DOWN, 3, 60, false }, /* drained */
+		{ HAP_STATE_DOWN, 1, 20, false }, /* made ready, and so UP for one check */
+	};
+	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
+					   .purpose_basis = BASIS_OBSERVED };
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct hap_row b = aged_row("b", '3', 20);
+		struct hap_row down = { .type = HAP_BACKEND, .state = HAP_STATE_DOWN };
+		b.state = rows[i].state;
+		b.numbers[HAP_CHECK_FALL] = 3;
+		b.numbers[HAP_CHKFAIL] = rows[i].failed_checks;
+		down.numbers[HAP_LASTCHG] = rows[i].outage_s;
+		const struct hap_row before[] = { aged_row("a", '3', 60), b, down };
+		const struct hap_row now[] = { aged_row("a", 'U', 0),
+					       b,
+					       { .type = HAP_BACKEND, .state = HAP_STATE_UP } };
+		const struct haproxy table = { .rows = now, .row_count = ARRAY_SIZE(now) };
+		struct role_tally tally = { 0 };
+		for (size_t k = 0; k < ARRAY_SIZE(now); k++)
+			role_change_tally(&tally, &s, &before[k], &now[k], 0);
+		const struct role_change change = role_change_conclude(&tally, &table, arena);
+		assert_int_equal(change.row != NULL, rows[i].is_switchover);
+		if (rows[i].is_switchover)
+			assert_mentions(change.text,
+					"for 20s according to health checks; clients may");
+	}
+	arena_free(arena);
+}
+
 static void an_inferred_purpose_proves_no_second_primary(void **state)
 {
 	const struct cluster_service s = { .purpose = PURPOSE_PRIMARY,
@@ -1009,6 +1048,7 @@ int main(void)
 		cmocka_unit_test(a_detour_excuses_an_unknown_check_only_in_a_declared_pool),
 		cmocka_unit_test(a_uri_alone_does_not_show_patroni),
 		cmocka_unit_test(a_switchover_is_one_event),
+		cmocka_unit_test(maintenance_on_a_standby_is_no_switchover),
 		cmocka_unit_test(an_inferred_purpose_proves_no_second_primary),
 		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),

@@ -168,12 +168,10 @@ static bool diff_proxies_compare_role(struct diff *d, struct diff_instance *in, 
 	if (service == 0)
 		return false;
 	const struct cluster_service *s = &d->now->services[service - 1];
+	const int64_t elapsed_ms = d->now->snapshot->wall_ms - d->before->snapshot->wall_ms;
+	role_change_tally(&in->tally, s, in->pairs[i], row, elapsed_ms / 1000);
 	if (is_backend)
 		change = role_change_conclude(&in->tally, in->now, d->arena);
-	else
-		role_change_tally(&in->tally, s, in->pairs[i], row,
-				  (d->now->snapshot->wall_ms - d->before->snapshot->wall_ms) /
-					  1000);
 	if (change.row == NULL && !role_change_find(s, in->pairs[i], row, d->arena, &change))
 		return false;
 	diff_proxies_add_role(d, in, change);

@@ -3,6 +3,8 @@
 
 #include "diagnosis/wording/role_change.h"
 
+#include <stdlib.h>
+
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/same.h"
@@ -10,13 +12,16 @@
 
 /* After a reload, all standbys go down within this time. */
 #define FIRST_CHECKS_S 5
+/* Ages are in whole seconds, and so is the time between two polls. */
+#define ROUNDING_S 3
 
 /* A backend's rows at one poll. */
 struct role_census {
 	const struct hap_row *backend;
 	const struct hap_row *primaries[2];
 	int count; /* of primaries */
-	const struct hap_row *former; /* of the other servers, the last to leave the rotation */
+	const struct hap_row
+		*former; /* of the other servers, the last that may have had the role */
 };
 
 static bool role_change_is_checked(const struct hap_row *row)
@@ -73,11 +78,14 @@ static int64_t role_change_out_s(const struct hap_row *row)
 void role_change_tally(struct role_tally *tally, const struct cluster_service *s,
 		       const struct hap_row *before, const struct hap_row *now, int64_t elapsed_s)
 {
-	if (s == NULL || before == NULL || s->purpose != PURPOSE_PRIMARY || !roles_are_known(s) ||
-	    role_change_is_primary(before) == role_change_is_primary(now))
+	if (s == NULL || before == NULL || s->purpose != PURPOSE_PRIMARY || !roles_are_known(s))
 		return;
 	const int64_t age_s = before->numbers[HAP_LASTCHG];
 	struct role_turn turn = { now, age_s < 0 ? -1 : age_s + elapsed_s };
+	if (now->type == HAP_BACKEND && before->state == HAP_STATE_DOWN)
+		tally->outage_s = turn.former_s;
+	if (role_change_is_primary(before) == role_change_is_primary(now))
+		return;
 	tally->service = s;
 	if (role_change_is_primary(before)) {
 		tally->demoted = turn;
@@ -92,7 +100,18 @@ void role_change_tally(struct role_tally *tally, const struct cluster_service *s
 	tally->gain++;
 }
 
-static struct role_census role_change_count(const struct haproxy *table, const struct hap_row *row)
+/* A standby's age also restarts when it is drained or leaves maintenance. Only the primary takes
+ * the backend down with it, and fails more than one check on its way. */
+static bool role_change_may_be_former(const struct hap_row *row, int64_t outage_s)
+{
+	if (row->state == HAP_STATE_DOWN && row->numbers[HAP_CHECK_FALL] > 1 &&
+	    row->numbers[HAP_CHKFAIL] > 0 && !haproxy_has_fallen(row))
+		return false;
+	return outage_s <= 0 || llabs(role_change_out_s(row) - outage_s) <= ROUNDING_S;
+}
+
+static struct role_census role_change_count(const struct haproxy *table, const struct hap_row *row,
+					    int64_t outage_s)
 {
 	const struct hap_row *end = table->rows + table->row_count;
 	struct role_census census = { 0 };
@@ -101,8 +120,9 @@ static struct role_census role_change_count(const struct haproxy *table, const s
 	for (; row < end && row->type == HAP_SERVER; row++) {
 		if (role_change_is_primary(row))
 			census.primaries[census.count++ > 0] = row;
-		else if (census.former == NULL ||
-			 role_change_out_s(row) < role_change_out_s(census.former))
+		else if (role_change_may_be_former(row, outage_s) &&
+			 (census.former == NULL ||
+			  role_change_out_s(row) < role_change_out_s(census.former)))
 			census.former = row;
 	}
 	if (row < end && row->type == HAP_BACKEND)
@@ -115,9 +135,11 @@ static struct role_change role_change_switchover(const struct hap_row *from,
 						 int64_t seconds, struct arena *arena)
 {
 	const char *span = seconds <= 0 ? "less than 1s" : CLOCK_DURATION(clock_span_ms(seconds));
-	return (struct role_change){ to, TIMELINE_SWITCHOVER,
-				     arena_printf(arena, "switchover from %s, %s for %s",
-						  from->name, meanwhile, span) };
+	return (struct role_change){
+		to, TIMELINE_SWITCHOVER,
+		arena_printf(arena, "switchover from %s, %s for %s according to health checks",
+			     from->name, meanwhile, span)
+	};
 }
 
 /* The backend had several primaries. If the newer one remains, that was a switchover. */
@@ -154,7 +176,10 @@ static struct role_change role_change_end_gap(const struct hap_row *former,
 	if (gap_s < 0)
 		return role_change_switchover(former, promoted.server, "both in rotation", -gap_s,
 					      arena);
-	return role_change_switchover(former, promoted.server, "no primary", gap_s, arena);
+	struct role_change change =
+		role_change_switchover(former, promoted.server, "no primary", gap_s, arena);
+	change.text = arena_printf(arena, "%s; clients may have seen a longer outage", change.text);
+	return change;
 }
 
 struct role_change role_change_conclude(struct role_tally *tally, const struct haproxy *table,
@@ -166,8 +191,8 @@ struct role_change role_change_conclude(struct role_tally *tally, const struct h
 	*tally = (struct role_tally){ 0 };
 	if (turns.service == NULL)
 		return none;
-	const struct role_census now =
-		role_change_count(table, demoted != NULL ? demoted : turns.promoted.server);
+	const struct role_census now = role_change_count(
+		table, demoted != NULL ? demoted : turns.promoted.server, turns.outage_s);
 	const bool had_several = now.count - turns.gain > 1;
 	if (now.backend == NULL || (now.count > 1 && had_several))
 		return none;

@@ -29,13 +29,15 @@ bool role_change_find(const struct cluster_service *s, const struct hap_row *bef
 struct role_tally {
 	const struct cluster_service *service; /* NULL: there are none */
 	int gain; /* in the number of primaries */
+	int64_t outage_s; /* how long ago the backend went down, if it was down before; else 0 */
 	struct role_turn {
 		const struct hap_row *server; /* or NULL */
 		int64_t former_s; /* how long ago its former state began; -1: unknown */
 	} promoted, demoted;
 };
 
-/* Notes a row's change. `elapsed_s` is the age of `before`. `s` and `before` may be NULL. */
+/* Notes the change of a server's row, or after those of their backend's. `elapsed_s` is the age of
+ * `before`. `s` and `before` may be NULL. */
 void role_change_tally(struct role_tally *tally, const struct cluster_service *s,
 		       const struct hap_row *before, const struct hap_row *now, int64_t elapsed_s);
 
