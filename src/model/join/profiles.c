@@ -252,6 +252,7 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	profiles_offer(s, profiles_of_resource(join, s->resource), BASIS_OBSERVED);
 	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
 	const struct profile *checked = profiles_read_check(join, s, conf);
+	const bool has_database_check = profile_has(checked, PROFILE_DATABASE);
 	if (checked != NULL && !profiles_is_checked_by(c, s, checked))
 		checked = NULL;
 	/* Patroni decides the roles, also if PgBouncer has the port. */
@@ -266,8 +267,8 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	const bool is_replicated =
 		s->resource != CLUSTER_NONE && c->resources[s->resource].application != 0;
 	s->is_http = row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
-	s->is_database =
-		!s->is_http && (is_replicated || profile_has(s->profile, PROFILE_DATABASE));
+	s->is_database = !s->is_http && (is_replicated || has_database_check ||
+					 profile_has(s->profile, PROFILE_DATABASE));
 
 	/* Any web application may have a page /leader. Only a server that declines proves a role. */
 	if (s->is_http && s->purpose == PURPOSE_PRIMARY &&
