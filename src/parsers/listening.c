@@ -104,6 +104,19 @@ static bool listening_checks_with_proxy(const char *server)
 		!text_has_word(server, "addr"));
 }
 
+static bool listening_names_manager_port(const char *line)
+{
+	static const char mark[] = " port ";
+	const char *at = strstr(line, mark);
+	const long port = at == NULL ? 0 : strtol(at + strlen(mark), NULL, 10);
+	const struct profile *profile;
+	for (size_t i = 0; port > 0 && (profile = profile_at(i)) != NULL; i++) {
+		if (profile->manager != NULL && profile->manager->check_port == port)
+			return true;
+	}
+	return false;
+}
+
 static void listening_read_line(struct listening_settings *s, const char *line, struct arena *arena)
 {
 	const char *blank = strrchr(line, ' ');
@@ -127,6 +140,9 @@ static void listening_read_line(struct listening_settings *s, const char *line, 
 	else if (text_has_prefix_of("server |default-server ", line) &&
 		 listening_checks_with_proxy(line))
 		s->proxy.check |= CHECK_SENDS_PROXY;
+	if (text_has_prefix_of("server |default-server |http-check connect ", line) &&
+	    listening_names_manager_port(line))
+		s->proxy.check |= CHECK_AT_MANAGER;
 }
 
 static int64_t listening_idle_ms(const struct listening_settings *s)

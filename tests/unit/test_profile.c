@@ -418,14 +418,15 @@ static void roles_and_sessions_on_a_standby_are_shown(void **state)
 static void a_uri_alone_does_not_show_patroni(void **state)
 {
 	static const struct {
-		int port;
+		int port; /* of the check */
 		const char *title;
-	} rows[] = { { 3306, "Backend x" }, { 5432, "Backend x" }, { 8008, "Patroni x" } };
+	} rows[] = { { 9200, "Backend x" }, { 800, "Backend x" }, { 8008, "Patroni x" } };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct building to = begin_site();
-		add_backend(&to,
-			    &(struct backend){ "option httpchk GET /master", .results = "U33" },
-			    "x", rows[i].port);
+		const char *check =
+			arena_printf(to.arena, "default-server port %d\noption httpchk GET /master",
+				     rows[i].port);
+		add_backend(&to, &(struct backend){ check, .results = "U33" }, "x", 5432);
 		struct judged judged = judge_snapshot(end_site(&to));
 		const struct application *application = judged.cluster->applications;
 		assert_string_equal(application->title, rows[i].title);

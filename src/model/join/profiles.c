@@ -15,6 +15,7 @@
 #include "model/profile.h"
 #include "model/profile_names.h"
 #include "model/roles.h"
+#include "model/server_state.h"
 #include "model/units/services.h"
 
 /* Any host with a haproxy.cfg, or NULL. The HAProxys of a cluster mostly have the same one. */
@@ -152,19 +153,21 @@ static const struct profile *profiles_infer(const struct cluster *c,
 
 /* Any program may respond to /master. It takes the manager's port or unit to show which one does. */
 static bool profiles_is_checked_by(const struct cluster *c, const struct cluster_service *s,
-				   const struct profile *profile)
+				   const struct network_proxy *conf, const struct profile *profile)
 {
-	if (profile->manager == NULL || profile->manager->check_port == 0)
+	if (profile->manager == NULL || profile->manager->check_port == 0 ||
+	    (conf != NULL && (conf->check & CHECK_AT_MANAGER) != 0))
 		return true;
 	SERVICE_FOREACH_SERVER (server, c, s) {
-		const char *address = text_or(service_check_address(server, c->arena),
-					      server->row->texts[HAP_ADDR]);
-		const struct node_service *unit = NULL;
-		if (server->node != CLUSTER_NONE && address != NULL)
-			unit = service_reported(c, c->nodes[server->node].name, address);
-		if (names_address_port(address) == profile->manager->check_port ||
-		    (unit != NULL && service_profile(unit) == profile))
+		/* Without the node package, a host does not report its server lines. */
+		if (server->state != NULL &&
+		    server->state->check_port == profile->manager->check_port)
 			return true;
+		const struct network_host *host = network_host_of_node(c, server->node);
+		for (size_t i = 0; host != NULL && i < host->facts->listener_count; i++) {
+			if (profile_of_unit(host->facts->listeners[i].name) == profile)
+				return true;
+		}
 	}
 	return false;
 }
@@ -253,7 +256,7 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 	profiles_offer(s, unit == NULL ? NULL : profile_of_unit(unit->unit), BASIS_OBSERVED);
 	const struct profile *checked = profiles_read_check(join, s, conf);
 	const bool has_database_check = profile_has(checked, PROFILE_DATABASE);
-	if (checked != NULL && !profiles_is_checked_by(c, s, checked))
+	if (checked != NULL && !profiles_is_checked_by(c, s, conf, checked))
 		checked = NULL;
 	/* Patroni decides the roles, also if PgBouncer has the port. */
 	if (checked != NULL && checked->manager != NULL && s->resource == CLUSTER_NONE &&

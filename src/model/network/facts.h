@@ -71,6 +71,7 @@ enum network_check {
 	CHECK_BY_HTTP = 4,
 	CHECK_WANTS_REPLICA = 8,
 	CHECK_SUGGESTS_PRIMARY = 16, /* its URI or expected text has a word such as "leader" */
+	CHECK_AT_MANAGER = 32, /* it goes to a profile_manager.check_port */
 };
 
 /* How requests get to a backend. */
