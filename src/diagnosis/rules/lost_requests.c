@@ -233,8 +233,11 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 		return false;
 	const struct served_loss strays = lost_requests_count_strays(ctx, backend);
 	/* It is no frontend's default, or haproxy.cfg was not read. */
-	if (strays.all == 0 && s->purpose_basis == BASIS_DECLARED)
+	if (strays.all == 0 && s->purpose_basis == BASIS_DECLARED) {
 		grade_note(p, GRADE_HARMLESS);
+		p->said.why = "holter.conf declares it an error page";
+		return true;
+	}
 	if (strays.lost * 2 >= strays.all)
 		return false;
 	grade_note(p, strays.lost * 5 < strays.all ? GRADE_HARMLESS : GRADE_PARTIAL);
