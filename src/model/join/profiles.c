@@ -15,7 +15,6 @@
 #include "model/profile.h"
 #include "model/profile_names.h"
 #include "model/roles.h"
-#include "model/server_state.h"
 #include "model/units/services.h"
 
 /* Any host with a haproxy.cfg, or NULL. The HAProxys of a cluster mostly have the same one. */
@@ -159,10 +158,6 @@ static bool profiles_is_checked_by(const struct cluster *c, const struct cluster
 	    (conf != NULL && (conf->check & CHECK_AT_MANAGER) != 0))
 		return true;
 	SERVICE_FOREACH_SERVER (server, c, s) {
-		/* Without the node package, a host does not report its server lines. */
-		if (server->state != NULL &&
-		    server->state->check_port == profile->manager->check_port)
-			return true;
 		const struct network_host *host = network_host_of_node(c, server->node);
 		for (size_t i = 0; host != NULL && i < host->facts->listener_count; i++) {
 			if (profile_of_unit(host->facts->listeners[i].name) == profile)
