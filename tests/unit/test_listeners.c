@@ -141,7 +141,7 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	struct judged judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed"));
 	const struct problem *p = assert_first(&judged, "unit-down", "cache@n2", SEVERITY_WARNING);
 	assert_string_equal(p->text, "unit cache has failed on n2: it is used by api");
-	assert_steps(p, "do unit-start n2 cache.service (stops); fix-file");
+	assert_steps(p, "do unit-start n2 cache.service (stops)");
 	assert_int_equal(state_of(&judged, "api"), HOP_OK);
 	assert_planned(&judged, "unit-start", "n2", "cache", "systemctl start -- cache.service");
 	assert_planned(&judged, "unit-start", "n2", "sshd", "n2 has not reported sshd as down");
@@ -702,6 +702,29 @@ static void the_node_of_a_probed_vip_is_examined(void **state)
 	arena_free(arena);
 }
 
+static void the_steps_for_a_failed_cache_follow_from_its_reason(void **state)
+{
+#define CACHE_FAILED \
+	"service unit:cache.service\nfound noted\nunit cache.service\nstate failed failed\n"
+	static const struct {
+		const char *report, *steps;
+	} rows[] = {
+		{ CACHE_FAILED "fault space /var\n",
+		  "free-space; do unit-start n2 cache.service (stops)" },
+		{ CACHE_FAILED "result oom-kill 9\n",
+		  "do unit-start n2 cache.service (stops); fix-file" },
+		{ CACHE_FAILED "result signal 9\n",
+		  "do unit-start n2 cache.service (stops); inspect" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct snapshot *snapshot = builder_snapshot(api_new("UP"));
+		remedies_add_units(snapshot, "n2", rows[i].report);
+		struct judged judged = judge(snapshot, N1 CALLS_CACHE, N2 CACHE("failed"), "");
+		assert_steps(judged_find(&judged, "unit-down", "cache@n2"), rows[i].steps);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -731,6 +754,7 @@ int main(void)
 		cmocka_unit_test(a_read_only_database_is_no_proof_of_downtime_of_its_callers),
 		cmocka_unit_test(a_read_only_database_is_not_shown_as_ok),
 		cmocka_unit_test(the_node_of_a_probed_vip_is_examined),
+		cmocka_unit_test(the_steps_for_a_failed_cache_follow_from_its_reason),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

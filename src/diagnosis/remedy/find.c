@@ -67,6 +67,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_ANSWERS_WITHHELD] = remedy_for_haproxy_setting,
 	[PROBLEM_QUEUE_FULL] = remedy_for_haproxy_setting,
 
+	[PROBLEM_UNIT_DOWN] = remedy_for_down_unit,
 	[PROBLEM_SERVER_MAINT] = remedy_for_idle_server,
 	[PROBLEM_SERVER_DRAIN] = remedy_for_idle_server,
 	[PROBLEM_SERVER_UNREACHABLE] = remedy_for_unreachable_server,

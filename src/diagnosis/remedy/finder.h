@@ -92,6 +92,8 @@ bool remedy_put_reason_fix(struct remedy_finder *f, const struct reason *reason)
 /* Shows the log of what fails, if its node has named one. */
 void remedy_put_log(struct remedy_finder *f, const struct reason *reason);
 
+void remedy_for_down_unit(struct remedy_finder *f);
+
 /* nodes.c */
 void remedy_for_unclean_node(struct remedy_finder *f);
 void remedy_for_offline_node(struct remedy_finder *f);

@@ -77,3 +77,18 @@ void remedy_put_log(struct remedy_finder *f, const struct reason *reason)
 		remedy_put(f, REMEDY_LOOK(f->arena, node, text, "journalctl", "--lines=50",
 					  remedy_text(f, "--unit=%s", unit->unit)));
 }
+
+/* The rule has added the starts. They fail again while a disk is full or the port is taken. */
+void remedy_for_down_unit(struct remedy_finder *f)
+{
+	const struct reason *reason = f->problem->reason;
+	const struct remedy starts = f->problem->steps;
+	if (reason == NULL || reason->kind == REASON_STOPPED)
+		return;
+	f->problem->steps = (struct remedy){ 0 };
+	const bool persists = reason->subject != NULL && remedy_put_reason_fix(f, reason);
+	for (size_t i = 0; i < starts.count; i++)
+		remedy_put(f, starts.items[i]);
+	if (!persists && !remedy_put_reason_fix(f, reason))
+		remedy_put_log(f, reason);
+}

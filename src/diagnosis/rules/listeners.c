@@ -178,12 +178,6 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		hops_attach(ctx, p, hops_get(ctx, HOP_APPLICATION, p->about.name));
 		hops_attach(ctx, p, hops_get_instance(ctx, p->about.name, broken->host->name));
 	}
-	if (state == LISTENER_FAILED)
-		remedy_add(
-			&p->steps, ctx->arena,
-			remedy_manual(MANUAL_FIX_FILE, p->said.name,
-				      hosts.count == 1 ? hosts.items[0] : NULL,
-				      rules_words(ctx, "fix what makes ", p->said.name, " fail")));
 }
 
 void rule_listener_broken(struct rule_context *ctx)
