@@ -387,6 +387,28 @@ static void a_silent_haproxy_hangs_only_if_its_host_was_heard_since(void **state
 	}
 }
 
+static void one_heartbeat_does_not_show_that_a_host_is_reached(void **state)
+{
+	for (int is_pushed = 0; is_pushed < 2; is_pushed++) {
+		struct builder *b = builder_members("oak", "elm", NULL);
+		add_pair(b, 0);
+		builder_failed_source(b, "haproxy:lb", "ssh", SECTION_HAPROXY, "");
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct snapshot_source *haproxy = &snapshot->sources[snapshot->source_count - 1];
+		haproxy->instance = "lb";
+		haproxy->host = snapshot->sources[0].host = "oak";
+		haproxy->status = (struct fetch_status){ .state = FETCH_STALE,
+							 .confirmed_ms = BUILDER_NOW_MS - 3000,
+							 .interval_ms = 1000 };
+		snapshot->sources[0].status = (struct fetch_status){ .state = FETCH_OK,
+								     .confirmed_ms = BUILDER_NOW_MS,
+								     .interval_ms = 5000,
+								     .pushed = is_pushed };
+		const enum hop_fault fault = is_pushed ? FAULT_UNREADABLE : FAULT_NOT_RESPONDING;
+		assert_root(snapshot, "web", (struct root){ HOP_HAPROXY, fault, false });
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -409,6 +431,7 @@ int main(void)
 		cmocka_unit_test(
 			a_database_is_known_by_its_port_and_http_services_are_supposed_to_need_it),
 		cmocka_unit_test(a_silent_haproxy_hangs_only_if_its_host_was_heard_since),
+		cmocka_unit_test(one_heartbeat_does_not_show_that_a_host_is_reached),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -83,8 +83,11 @@ static bool path_haproxy_has_response(const struct snapshot_source *sources, siz
 				      const struct snapshot_source *haproxy, const char *node)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (sources[i].status.state == FETCH_OK &&
-		    snapshot_is_outlasted(haproxy, sources[i].status.confirmed_ms) &&
+		const struct fetch_status *status = &sources[i].status;
+		/* One more heartbeat arrives after packets to a host have stopped getting through. */
+		const int64_t unproven_ms = status->pushed ? status->interval_ms : 0;
+		if (status->state == FETCH_OK &&
+		    snapshot_is_outlasted(haproxy, status->confirmed_ms - unproven_ms) &&
 		    (same_text(sources[i].host, haproxy->host) || same_text(sources[i].name, node)))
 			return true;
 	}
