@@ -9,6 +9,7 @@
 #include "collectors/collector.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
+#include "model/opinion.h"
 #include "support/judge.h"
 #include "support/test.h"
 
@@ -187,6 +188,41 @@ static void a_single_reading_takes_the_failed_stop_from_the_logs(void **state)
 	}
 }
 
+static void only_an_isolated_node_explains_why_the_views_differ(void **state)
+{
+	static const struct opinion opinions[] = { { .dc = "1" }, { .dc = "3" } };
+	static const char *const reports[] = { REPORT(JOINED(3), "a"), REPORT("", "a") };
+	for (size_t row = 0; row < ARRAY_SIZE(reports); row++) {
+		struct history *h = history_new();
+		struct judged judged = { 0 };
+		for (int64_t now_s = 0; now_s <= 20; now_s += 5) {
+			struct snapshot *snapshot = builder_snapshot(without_node3().b);
+			snapshot_add_tools(snapshot, 2);
+			snapshot->tools[0] =
+				read_report(REPORT(AES JOINED(1) JOINED(2) LEFT(3), "a"));
+			snapshot->tools[1] = read_report(reports[row]);
+			snapshot_add_opinions(snapshot, 2);
+			for (size_t i = 0; i < 2; i++) {
+				struct section *section = section_new(SECTION_OPINION, arena_new());
+				section->data.opinion = &opinions[i];
+				snapshot->opinions[i] =
+					(struct snapshot_source){ .name = plane_names[i],
+								  .section = section,
+								  .status.state = FETCH_OK };
+			}
+			judge_poll(&judged, h, snapshot, now_s);
+		}
+		const struct problem *views = judged_find(&judged, "views-differ", "DC");
+		assert_int_equal(views->severity, SEVERITY_CRITICAL);
+		if (row == 0)
+			assert_cause(&judged, views, "node-offline", "node3");
+		else
+			assert_no_cause(views);
+		judged_done(&judged);
+		history_free(h);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -195,6 +231,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
 		cmocka_unit_test(a_single_reading_takes_the_failed_stop_from_the_logs),
+		cmocka_unit_test(only_an_isolated_node_explains_why_the_views_differ),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

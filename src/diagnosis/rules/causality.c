@@ -60,6 +60,7 @@ static const struct causation {
 	  { ANY_NODE_LOSS },
 	  0 },
 	{ { PROBLEM_VIEWS_DIFFER }, SELF, { PROBLEM_VIEWS_DIFFER }, 0 },
+	{ { PROBLEM_VIEWS_DIFFER }, NAMED, { ANY_NODE_LOSS }, RAISES },
 
 	/* Resources that have failed, are stopped, or have no primary. */
 	{ { ANY_WAITING, PROBLEM_RESOURCE_BLOCKED }, NAMED, { ANY_HOLD }, 0 },

@@ -623,7 +623,10 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 				   (long long)node->coro->id);
 	} else {
 		bool meant = node->pcmk->expected_up != TRI_TRUE && !nodes_stays_away(ctx, node);
-		if (meant)
+		/* Its stop was planned, but not that it cannot rejoin. */
+		if (meant && isolation_of(ctx->cluster, node).kind > ISOLATION_UNEXPLAINED)
+			grade_note(p, GRADE_SERVED);
+		else if (meant)
 			grade_note(p, GRADE_PLANNED);
 		if (node->pcmk->expected_up == TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 			p->said = nodes_not_seen(ctx, p, node);

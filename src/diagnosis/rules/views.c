@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
+#include "model/isolation.h"
 #include "model/opinion.h"
 
 #define WORDS_SIZE 512
@@ -119,6 +120,16 @@ static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, co
 	return true;
 }
 
+/* A node whose corosync cannot join the others has a problem that says why. */
+static void views_concern_isolated(struct rule_context *ctx, struct problem *p)
+{
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		const struct cluster_node *node = &ctx->cluster->nodes[i];
+		if (isolation_of(ctx->cluster, node).kind > ISOLATION_UNEXPLAINED)
+			rules_concern(ctx, p, THING_NODE, node->name);
+	}
+}
+
 void rule_views_differ(struct rule_context *ctx)
 {
 	size_t most = ctx->cluster->snapshot->opinion_count;
@@ -137,6 +148,7 @@ void rule_views_differ(struct rule_context *ctx)
 			p->said.state = aspect->text;
 			p->evidence = said;
 			p->advice.first = rules_look(ctx, aspect->command[0], aspect->command[1]);
+			views_concern_isolated(ctx, p);
 		}
 		for (size_t c = 0; c < count; c++)
 			bytes_done(&camps[c].nodes);
