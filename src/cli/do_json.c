@@ -45,7 +45,8 @@ static void do_json_write_interruptions(struct emitter *e, const char *key,
 		emit_number(e, "least_ms", timed ? item->span.least_ms : -1);
 		emit_number(e, "likely_ms", timed ? item->span.likely_ms : -1);
 		emit_number(e, "most_ms", timed ? item->span.most_ms : -1);
-		emit_number(e, "limit_ms", item->lasts ? -1 : item->span.most_ms);
+		emit_number(e, "limit_ms",
+			    item->lasts || item->is_unbounded ? -1 : item->span.most_ms);
 		emit_number(e, "after_ms", item->begin_ms);
 		emit_number(e, "times", item->count);
 	}

@@ -186,7 +186,18 @@ class Bundles(Case):
         self.assertEqual(re.findall(r"(n\d): .*redis-bundle will fail over again", shown), ["n1"])
 
     def test_a_restarted_bundle_gets_a_primary_again(self):
-        self.assertIn("\nShort outage: 3 resources restart and requests to redis can fail", self.with_haproxy("do restart redis-bundle"))
+        for name in "redis", "galera":
+            preview = json.loads(self.with_haproxy(f"do restart {name} --format=json"))
+            self.assertRegex(preview["verdict"], f"^Short outage: {name}-bundle accepts no writes for an unknown time")
+            self.assertEqual([(each["lasts"], each["limit_ms"]) for each in preview["interruptions"]], [(False, None)])
+            self.assertEqual(preview["backends"], [])
+
+    def test_a_failure_inside_a_replica_is_cleaned_up_by_its_host(self):
+        cib = simulate(started(), "--op-inject=redis_monitor_20000@redis-bundle-0=7")
+        host = re.search(r"redis failed on (n\d)", str(self.problems(cib)))[1]
+        for command in "cleanup redis", "node-cleanup":
+            self.assertRegex(self.preview(f"{command} {host}", cib)["steps"][0]["command"], "--cleanup .*--node=redis-bundle-0")
+        self.assertNotIn("redis-bundle-0", str(self.preview(f"cleanup redis {'n2' if host == 'n1' else 'n1'}", cib)["steps"]))
 
     def test_a_new_haproxy_matters_only_where_a_vip_is(self):
         self.assertIn("redis: a new HAProxy process can use a server that is down", self.with_haproxy("do restart lb"))

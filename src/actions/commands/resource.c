@@ -303,6 +303,13 @@ static bool resource_plan_maintenance(const struct command_input *input, struct 
 /* More are counted, and not named. */
 #define PROBES_NAMED 8
 
+/* Pacemaker records a failure inside a bundle on the guest, but operators name its host. */
+static bool resource_is_at(const struct cluster *cluster, const char *recorded, const char *node)
+{
+	return node == NULL || same_text(recorded, node) ||
+	       same_text(bundle_host(cluster, recorded), node);
+}
+
 /* The next operation, at `at` or after it, that failed on a node, of the whole group, clone or bundle (NULL: of everything,
  * everywhere); NULL: no more. */
 static const struct pcmk_failure *next_failure(const struct cluster *cluster, const char *whole,
@@ -310,7 +317,7 @@ static const struct pcmk_failure *next_failure(const struct cluster *cluster, co
 {
 	while (*at < cluster->pacemaker->failure_count) {
 		const struct pcmk_failure *f = &cluster->pacemaker->failures[(*at)++];
-		if (f->node != NULL && (node == NULL || strcmp(f->node, node) == 0) &&
+		if (f->node != NULL && resource_is_at(cluster, f->node, node) &&
 		    (whole == NULL ||
 		     (f->resource != NULL && lookup_is_within(cluster, f->resource, whole))))
 			return f;
@@ -328,7 +335,8 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 		const char *name = pcmk_failed_name(f);
 		if (count++ < PROBES_NAMED)
 			plan_note_add(plan, "%s will be re-probed on %s, where its %s failed",
-				      name == NULL ? "a resource" : name, f->node,
+				      name == NULL ? "a resource" : name,
+				      bundle_host(cluster, f->node),
 				      f->task == NULL ? "operation" : f->task);
 	}
 	if (count > PROBES_NAMED)
@@ -513,6 +521,20 @@ static void forget(const struct command_input *input, struct plan *plan, enum st
 					   .call = { kind, id, node } });
 }
 
+/* crm_resource takes a node literally, so each failed replica on a host needs its own cleanup. */
+static void resource_clean_guests(const struct command_input *input, struct plan *plan,
+				  const char *id, const char *whole, const char *host)
+{
+	struct map guests = { 0 };
+	size_t at = 0;
+	for (const struct pcmk_failure *f;
+	     (f = next_failure(input->cluster, whole, host, &at)) != NULL;) {
+		if (!same_text(f->node, host) && map_add(&guests, f->node, 0))
+			forget(input, plan, STEP_CALL_CLEANUP, id, f->node);
+	}
+	map_done(&guests);
+}
+
 /* The tool forgets, for a member, what is known of its whole group, clone or bundle. */
 static void note_whole(const struct cluster *cluster, struct plan *plan, size_t index)
 {
@@ -552,6 +574,8 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 				     node == NULL ? "" : node);
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
+	if (kind == STEP_CALL_CLEANUP && node != NULL)
+		resource_clean_guests(input, plan, id, whole, node);
 	forget(input, plan, kind, id, node);
 	return true;
 }
@@ -578,6 +602,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
 	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
+	resource_clean_guests(input, plan, NULL, NULL, node);
 	forget(input, plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
 }

@@ -96,6 +96,29 @@ static struct interruption forecast_conclude(const struct used_service *service,
 	};
 }
 
+/* The scheduler promotes a bundle's replica only in the transition after its start, which is not
+ * simulated. */
+static void forecast_await_promotion(const struct forecast_input *input, struct interruption *item)
+{
+	const struct cluster *c = input->cluster;
+	if (!item->leader || !item->lasts || input->transition_count == 0)
+		return;
+	const size_t bundle = cluster_resource_first(c, item->service);
+	if (bundle == CLUSTER_NONE || c->resources[bundle].pcmk->kind != PCMK_BUNDLE)
+		return;
+	const struct transition *last = input->transitions[input->transition_count - 1];
+	for (size_t i = 0; i < last->count; i++) {
+		const struct transition_action *a = &last->actions[i];
+		const size_t leaf = cluster_resource_first(c, a->resource);
+		if (a->work != WORK_START || a->joins || leaf == CLUSTER_NONE ||
+		    pcmk_unit(c->pacemaker, leaf) != bundle)
+			continue;
+		item->lasts = item->known = false;
+		item->is_unbounded = true;
+		return;
+	}
+}
+
 /* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
  * Sets `is_entry` and `is_vague`. */
 static const char *forecast_title(const struct cluster *c, const struct used_services *services,
@@ -149,6 +172,8 @@ static int forecast_longest_first(const void *a, const void *b)
 	const struct interruption *y = b;
 	if (x->lasts != y->lasts)
 		return x->lasts ? -1 : 1;
+	if (x->is_unbounded != y->is_unbounded)
+		return x->is_unbounded ? -1 : 1;
 	/* An unknown duration may be as long as its timeout. */
 	int64_t x_ms = x->known ? x->span.likely_ms : x->span.most_ms;
 	int64_t y_ms = y->known ? y->span.likely_ms : y->span.most_ms;
@@ -184,6 +209,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		struct interruption *item = vec_push(&items, sizeof(*item));
 		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
 					  &gaps[MOST][i]);
+		forecast_await_promotion(input, item);
 		item->title = forecast_title(input->cluster, &services, item, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
@@ -221,6 +247,8 @@ static char *forecast_likely_text(const struct interruption *interruption, char 
 	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
 	if (interruption->lasts)
 		snprintf(out, size, "indefinitely");
+	else if (interruption->is_unbounded)
+		snprintf(out, size, "an unknown time");
 	else if (!interruption->known)
 		snprintf(out, size, "up to %lld%s", (long long)most.number, most.unit);
 	else if (interruption->span.most_ms <= 1000)
@@ -237,7 +265,8 @@ char *interruption_duration(const struct interruption *interruption, char *out, 
 	struct rounded_time least = forecast_round(interruption->span.least_ms, 0);
 	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
 	forecast_likely_text(interruption, likely, sizeof(likely));
-	if (interruption->lasts || (interruption->known && interruption->span.most_ms <= 1000))
+	if (interruption->lasts || interruption->is_unbounded ||
+	    (interruption->known && interruption->span.most_ms <= 1000))
 		snprintf(out, size, "%s", likely);
 	else if (!interruption->known)
 		snprintf(out, size, "%s (no timings yet)", likely);

@@ -30,6 +30,7 @@ struct interruption {
 	int64_t begin_ms; /* of the first interruption */
 	uint32_t count; /* number of interruptions */
 	bool lasts; /* the service does not come back */
+	bool is_unbounded; /* it ends, but after all that was simulated */
 	bool known; /* false: there is no history, and `span.most_ms` is the timeout */
 };
 

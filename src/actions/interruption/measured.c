@@ -379,6 +379,8 @@ static const char *measured_compare(const struct measured *w, const struct clust
 	if (expected->forecast == NULL)
 		return "";
 	const struct interruption *item = forecast_find(expected->forecast, seen->name);
+	if (item != NULL && item->is_unbounded)
+		return "";
 	int64_t most_ms = item == NULL ? 0 : item->span.most_ms;
 	bool longer = (item == NULL || !item->lasts) && seen->total.least_ms > most_ms + FAR_MS;
 	const char *reason =

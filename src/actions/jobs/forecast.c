@@ -131,7 +131,7 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 	for (size_t i = 0; preview->foreseen && i < preview->forecast.count; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
 		/* The tour lacks the later transitions that promote a node after its return. */
-		if (preview == f->tour && item->leader && item->lasts)
+		if (preview == f->tour && item->leader && (item->lasts || item->is_unbounded))
 			continue;
 		struct sum *sums = f->sums.items;
 		struct sum *sum = FIND_BY(sums, f->sums.count, service, item->service);

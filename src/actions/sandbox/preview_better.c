@@ -297,10 +297,11 @@ static bool preview_better_promotes_stale(const struct cluster *cluster,
 /* A permanent interruption counts as the longest. */
 static int64_t preview_better_length_ms(const struct interruption *item)
 {
-	return item == NULL  ? 0
-	       : item->lasts ? INT32_MAX
-	       : item->known ? item->span.likely_ms
-			     : item->span.most_ms;
+	if (item == NULL)
+		return 0;
+	if (item->lasts || item->is_unbounded)
+		return INT32_MAX;
+	return item->known ? item->span.likely_ms : item->span.most_ms;
 }
 
 /* Returns the service that gains most from the other way; NULL: a service loses by it, or none gains enough. */

@@ -36,22 +36,25 @@ static int change_on_node(const struct preview *preview, const struct cluster *c
 			  size_t resource, const char *node)
 {
 	uint16_t depth = cluster->resources[resource].pcmk->depth;
+	/* Replicas that restart can swap their hosts. */
+	const bool is_bundle = cluster->resources[resource].pcmk->kind == PCMK_BUNDLE;
 	bool was = false;
 	bool will = false;
 	for (size_t i = resource; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (i != resource && r->depth <= depth)
 			break;
-		const struct condition *c =
-			pcmk_is_leaf(r) ? preview_find_expected(preview, r->id) : NULL;
+		if (!pcmk_is_leaf(r) || (is_bundle && bundle_is_support(cluster->pacemaker, i)))
+			continue;
+		const struct condition *c = preview_find_expected(preview, r->id);
 		bool here = bundle_is_on(cluster, r, node);
-		bool then = c != NULL && place_set_has(&c->nodes, node);
-		if (c != NULL && here && !then)
+		bool then = c == NULL ? here : place_set_has(&c->nodes, node);
+		if (here && !then && !is_bundle)
 			return -1;
 		was = was || here;
 		will = will || then;
 	}
-	return will && !was ? 1 : 0;
+	return will - was;
 }
 
 static bool preview_judge_is_promoted(const struct preview *preview, const struct cluster *cluster,
