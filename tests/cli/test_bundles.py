@@ -137,6 +137,14 @@ class Bundles(Case):
             first = self.problems(started(), f"{node}=unix:{self.folder.name}/gone")[0]
             self.assertEqual((first["severity"], "VIP 192.0.2.10" in first["evidence"]), ("warning", node == "n1"))
 
+    def test_a_haproxy_that_rejects_a_replica_is_not_cut_off_from_it(self):
+        right = re.sub(r"(?m)^\w+,n(\d).*", r"\g<0>192.0.2.\1:6379,60,", STATS.replace("mode,", "mode,addr,lastchg,"))
+        right = re.sub("BACKEND.*", r"\g<0>,60,", right)
+        lagging = right.replace("n1,DOWN,1,1,0,2,L7TOUT", "n1,UP,1,1,0,2,L7OK")
+        shown = self.holter(f"status --haproxy=n2=file:{self.write('n2.csv', lagging)}", haproxy=f"n1=file:{self.write('n1.csv', right)}").stdout
+        self.assertIn("haproxy:n2", shown)
+        self.assertNotIn("server-unreachable", shown)
+
     def test_diff_and_events_show_a_replica_on_its_host(self):
         before = self.write("before.xml", started())
         after = simulate(started().replace('<nvpair id="n2-master_redis"', '<nvpair id="standby" name="standby" value="on"/><nvpair id="n2-master_redis"'))

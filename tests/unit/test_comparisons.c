@@ -119,7 +119,7 @@ static void uneven_healthy_traffic_is_no_alarm(void **state)
 	}
 }
 
-static struct judged judge_views(const char *address, int64_t down_s)
+static struct judged judge_views(const char *address, int64_t down_s, const char *other_check)
 {
 	struct builder *b = builder_new();
 	for (int i = 0; i < 2; i++) {
@@ -127,7 +127,7 @@ static struct judged judge_views(const char *address, int64_t down_s)
 		struct hap_row *row =
 			builder_row(b, HAP_SERVER, "web", "a", i == 0 ? "DOWN" : "UP");
 		row->texts[HAP_ADDR] = address;
-		row->texts[HAP_CHECK_STATUS] = i == 0 ? "L4TOUT" : "L4OK";
+		row->texts[HAP_CHECK_STATUS] = i == 0 ? "L4TOUT" : other_check;
 		row->numbers[HAP_LASTCHG] = down_s;
 		builder_row(b, HAP_SERVER, "web", "b", "UP");
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
@@ -137,18 +137,23 @@ static struct judged judge_views(const char *address, int64_t down_s)
 
 static void a_server_is_down_from_one_haproxy_only(void **state)
 {
-	struct judged judged = judge_views("192.0.2.1:80", 30);
+	struct judged judged = judge_views("192.0.2.1:80", 30, "L4OK");
 	assert_int_equal(judged_find(&judged, "server-unreachable", "haproxy:lb1")->severity,
 			 SEVERITY_WARNING);
 	judged_done(&judged);
 
 	/* The other one has not checked it yet. */
-	judged = judge_views("192.0.2.1:80", 1);
+	judged = judge_views("192.0.2.1:80", 1, "L4OK");
+	assert_no_problem(&judged, "server-unreachable");
+	judged_done(&judged);
+
+	/* The other one is new, and its first check is still running. */
+	judged = judge_views("192.0.2.1:80", 30, "INI");
 	assert_no_problem(&judged, "server-unreachable");
 	judged_done(&judged);
 
 	/* Each has its own. */
-	judged = judge_views("127.0.0.1:80", 30);
+	judged = judge_views("127.0.0.1:80", 30, "L4OK");
 	assert_no_problem(&judged, "server-unreachable");
 	judged_done(&judged);
 }

@@ -692,6 +692,47 @@ static void an_old_operation_does_not_show_the_clock(void **state)
 	history_free(h);
 }
 
+static void an_operation_that_reappears_does_not_show_the_clock(void **state)
+{
+	struct history *h = history_new();
+	for (int i = 0; i < 3; i++) {
+		struct plane p = plane_new();
+		builder_pacemaker(p.b)->last_update.ms = NOW + 2000 * i;
+		add_done(&p, "galera", "node2", 9, NOW - 700000);
+		if (i != 1)
+			add_done(&p, "vip", "node2", 20, NOW - 600000);
+		assert_false(is_clock_told(look(&p, h, NOW + 2000 * i), "node2"));
+	}
+	history_free(h);
+}
+
+static void a_replica_that_returns_stays_a_warning(void **state)
+{
+	static const char *const containers[] = { "lb-podman-0", "lb-podman-1", "lb-podman-2" };
+	struct history *h = history_new();
+	for (int poll = 0; poll < 3; poll++) {
+		struct plane p = plane_new();
+		struct pcmk_resource *bundle = builder_resource(p.b, NULL, PCMK_BUNDLE, "lb", NULL);
+		for (int i = 0; i < 3; i++) {
+			struct pcmk_resource *replica =
+				builder_resource(p.b, bundle, PCMK_REPLICA, "0", NULL);
+			struct pcmk_resource *container =
+				builder_resource(p.b, replica, PCMK_PRIMITIVE, containers[i],
+						 "ocf:heartbeat:podman");
+			if (i > 0 || poll == 2)
+				builder_run(p.b, container,
+					    i > 0 ? PCMK_ROLE_STARTED : PCMK_ROLE_STARTING,
+					    plane_names[i]);
+		}
+		struct judged judged = look(&p, h, NOW + 20000 * poll);
+		if (poll > 0)
+			assert_int_equal(judged_find(&judged, "resource-stopped", "lb")->severity,
+					 SEVERITY_WARNING);
+		judged_done(&judged);
+	}
+	history_free(h);
+}
+
 /* An operation from the time when the clock was ahead keeps its time. */
 static void a_clock_that_was_put_right_is_none(void **state)
 {
@@ -767,6 +808,8 @@ int main(void)
 		cmocka_unit_test(a_clock_that_is_set_hides_nothing_and_hurries_nothing),
 		cmocka_unit_test(a_node_whose_clock_differs_is_reported),
 		cmocka_unit_test(an_old_operation_does_not_show_the_clock),
+		cmocka_unit_test(an_operation_that_reappears_does_not_show_the_clock),
+		cmocka_unit_test(a_replica_that_returns_stays_a_warning),
 		cmocka_unit_test(a_clock_that_was_put_right_is_none),
 		cmocka_unit_test(a_clock_is_not_blamed_for_a_late_reading),
 		cmocka_unit_test(a_wrong_clock_of_the_asked_host_is_not_a_nodes),

@@ -351,9 +351,10 @@ static void nodes_read_clock(struct history_node *node, const struct pcmk_operat
 	if (done_ms == node->done_ms && done->call == node->done_call)
 		return;
 	/* Pacemaker forgets the newest operation after a cleanup, and while its resource starts or stops: then an old one is
-	 * the newest again. */
-	bool is_old = done->call < node->done_call && done_ms <= node->done_ms;
-	if (node->done_ms >= 0 && compares && !is_old) {
+	 * the newest again. A slower poll can then bring the forgotten one back. */
+	if (done->call < node->done_call && done_ms <= node->done_ms)
+		return;
+	if (node->done_ms >= 0 && compares) {
 		node->clock_off_ms = nodes_outside_ms(done_ms, before->read_ms, here_ms);
 		node->clock_ms = now_ms;
 	}

@@ -264,7 +264,9 @@ static struct other_view *comparisons_find_views(struct rule_context *ctx)
 		     row++) {
 			const struct cluster_proxy *server = &c->proxies[row];
 			const int64_t up_s = server->row->numbers[HAP_LASTCHG];
+			/* A new HAProxy shows a server as UP until its first check has ended. */
 			if (server->row->state != HAP_STATE_UP || server->failing ||
+			    same_text(server->row->texts[HAP_CHECK_STATUS], "INI") ||
 			    (up_s >= 0 && up_s < CHECKS_APART_S))
 				continue;
 			size_t down = map_get(&ctx->haproxy.down.subjects,
@@ -329,7 +331,8 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 	const char *status = text_or(server->row->texts[HAP_CHECK_STATUS], "");
 	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
-	return address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
+	return server->standby != STANDBY_RESOURCE &&
+	       address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
 	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
 	       strstr(status, "OK") == NULL &&
 	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||

@@ -80,7 +80,8 @@
 	  "NODE OFFLINE", \
 	  "A node that should be up is offline, or a lost node has not rejoined. This is a " \
 	  "warning after a clean shutdown, if only Pacemaker has stopped and corosync is still " \
-	  "running, or if a bundle's replica has stopped without a failure. A guest node whose " \
+	  "running, or if a bundle's replica has not failed or another one serves. A guest node " \
+	  "whose " \
 	  "container was disabled is not a problem. Without Pacemaker, this is a warning for a " \
 	  "host that responds neither to ssh nor to health checks.", \
 	  .brief_state = "OFFLINE", .brief_plural = "NODES OFFLINE") \
@@ -157,7 +158,8 @@
 	  "briefly, a running console reports this after ten seconds, or immediately after a " \
 	  "failure. If a service is down while its resources stop and start, it does so after " \
 	  "two seconds. The problem clears when the resource is running. This is a warning for a " \
-	  "fence device, and for a resource that is only waiting for a ticket or for a disabled " \
+	  "fence device, for a bundle's replica while another one serves, and for a resource " \
+	  "that is only waiting for a ticket or for a disabled " \
 	  "resource.", \
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_application_class, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
