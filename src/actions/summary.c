@@ -257,7 +257,7 @@ static bool summary_has_pauses(const struct plan *plan, const struct preview *pr
 	const struct tally tally = summary_count_changes(preview);
 	/* A fenced guest takes its clients' sessions along, even if other replicas keep running. */
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (step->trial_guests != NULL && tally.restarted > 0)
+		if (step->trial_erased != NULL && tally.restarted > 0)
 			return true;
 	}
 	return summary_count_cut(plan) > 0 ||

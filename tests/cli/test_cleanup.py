@@ -10,7 +10,7 @@ import unittest
 
 from cli_case import SOURCE, Case, have_scheduler, main, run
 from do_case import MOVE, TOOL, Do
-from test_verdicts import cib
+from test_verdicts import CUT, cib, dummy, meta, ran, state
 
 # After the cleanup, the scheduler has work for three queries, and then the probe has its result.
 REPROBE = TOOL + f"""
@@ -43,6 +43,27 @@ class Verification(Do):
         done = self.clean_up(FAILURE)
         self.assertEqual(done.returncode, 3, done.stdout)
         self.assertIn("no such interface", done.stderr)
+
+
+@unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+class Groups(Case):
+    def preview(self, command, first="addresses", web=""):
+        """The group's member v6 has failed and recovered, and web is ordered after `first`."""
+        path = self.write("cib.xml", cib(state(1, CUT + ran("v4", 1) + ran("v6", 1) + ran("web", 1)) + state(2),
+                                         f'<group id="addresses">{dummy("v4")}{dummy("v6")}</group>{dummy("web", web)}',
+                                         f'<rsc_order id="order" first="{first}" then="web"/><rsc_location id="home" rsc="addresses" node="n1" score="1"/>'))
+        for options in (), ("--op-inject=v6_monitor_10000@n1=7",):
+            subprocess.run(["crm_simulate", f"--xml-file={path}", "--simulate", "--in-place", *options], capture_output=True, check=True)
+        return run("do", *command.split(), "--preview", f"--pacemaker=cib:{path}", "--corosync=off", "--haproxy=off").stdout
+
+    def test_what_is_ordered_after_a_reprobed_group_restarts(self):
+        for command in "cleanup v6", "refresh v4":
+            self.assertRegex(self.preview(command), r"\nShort outage: web is down(?s:.*)unmanage web first")
+
+    def test_nothing_else_does(self):
+        for shown in self.preview("cleanup v6 n2"), self.preview("cleanup v6", "v6"), self.preview("cleanup v6", web=meta("web", is_managed="false")):
+            self.assertIn("\nNo outage", shown)
+            self.assertNotIn("restarts web", shown)
 
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")

@@ -69,8 +69,8 @@ struct step {
 	const char *trial_resource;
 	const char *
 		trial_node; /* FENCE, REBOOT, RETURN, LEAVE, CONFIRM; FORGET: or NULL for every one */
-	/* FORGET: the guest nodes whose connection loses its history; NULL-terminated, or NULL. */
-	const char *const *trial_guests;
+	/* FORGET: resources taken for stopped until they are probed; NULL-terminated, or NULL. */
+	const char *const *trial_erased;
 	bool turns_quorum; /* FENCE, REBOOT: quorum ends with the node; RETURN: it is back with it */
 
 	const struct other_way

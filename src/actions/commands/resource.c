@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
+#include "model/placement/bond.h"
 #include "model/tri.h"
 
 #define STOP_LIMIT_MS ((int64_t)120000)
@@ -343,19 +344,19 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 		plan_note_add(plan, "%zu more resources will be re-probed", count - PROBES_NAMED);
 }
 
-/* Whether a cleanup or refresh erases the history of a running connection, but may leave that of
- * the resources behind it. */
-static bool resource_erases_connection(const struct cluster *cluster, const struct step *step,
-				       size_t connection, const struct map *failed)
+/* Whether a cleanup or refresh erases the history of a running resource, but may leave that of
+ * those that need it. */
+static bool resource_erases_history(const struct cluster *cluster, const struct step *step,
+				    size_t leaf, const struct map *failed)
 {
-	const struct pcmk_resource *r = cluster->resources[connection].pcmk;
+	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
 	if (!pcmk_is_running(r) || (step->trial_node != NULL && !pcmk_is_on(r, step->trial_node)))
 		return false;
 	if (step->call.kind == STEP_CALL_CLEANUP && map_get(failed, r->id) == MAP_NONE)
 		return false;
 	if (step->trial_resource == NULL)
 		return step->call.kind == STEP_CALL_CLEANUP || step->trial_node != NULL;
-	const size_t whole = lookup_outermost(cluster, connection);
+	const size_t whole = lookup_outermost(cluster, leaf);
 	return lookup_is_within(cluster, step->trial_resource, cluster->resources[whole].pcmk->id);
 }
 
@@ -397,7 +398,7 @@ static void resource_find_guests(const struct cluster *cluster, const struct ste
 			continue;
 		const size_t connection = lookup_resource_id(cluster, guest->name);
 		if (connection != CLUSTER_NONE &&
-		    resource_erases_connection(cluster, step, connection, &failed))
+		    resource_erases_history(cluster, step, connection, &failed))
 			VEC_PUSH(guests, const struct pcmk_node *, guest);
 	}
 	map_done(&failed);
@@ -416,18 +417,17 @@ static const char *resource_find_shield(const struct cluster *cluster, const str
 	return bundle->managed == TRI_FALSE ? NULL : bundle->id;
 }
 
-/* Unmanages the bundles of the guests, and marks the other guests as fenced by `step`. Returns the
+/* Unmanages the bundles of the guests, and adds the other guests' names to `erased`. Returns the
  * last of those bundles, or NULL. */
 static const char *resource_shield_guests(const struct command_input *input, struct plan *plan,
-					  struct step *step, const struct vec *guests)
+					  const struct step *step, const struct vec *guests,
+					  struct vec *erased)
 {
-	const char **fenced = arena_array(plan->arena, guests->count + 1, sizeof(*fenced));
 	const char *last = NULL;
-	size_t count = 0;
 	VEC_FOREACH (const struct pcmk_node *const, guest, guests) {
 		const char *bundle = resource_find_shield(input->cluster, step, *guest);
 		if (bundle == NULL) {
-			fenced[count++] = arena_strdup(plan->arena, (*guest)->name);
+			VEC_PUSH(erased, const char *, arena_strdup(plan->arena, (*guest)->name));
 			resource_warn_of_guest(input->cluster, plan, *guest);
 		} else if (!same_text(bundle, last)) {
 			last = arena_strdup(plan->arena, bundle);
@@ -438,8 +438,60 @@ static const char *resource_shield_guests(const struct command_input *input, str
 				      last);
 		}
 	}
-	step->trial_guests = count == 0 ? NULL : fenced;
 	return last;
+}
+
+/* The last healthy member of a group whose history the step erases; NULL if none, or no group. */
+static const char *resource_find_erased_member(const struct cluster *cluster,
+					       const struct step *step, const char *id,
+					       const struct map *failed)
+{
+	const size_t group = lookup_resource_id(cluster, id);
+	const char *last = NULL;
+	if (group == CLUSTER_NONE || cluster->resources[group].pcmk->kind != PCMK_GROUP)
+		return NULL;
+	for (size_t i = lookup_first_leaf(cluster, group); i != CLUSTER_NONE;
+	     i = lookup_next_leaf(cluster, group, i)) {
+		const struct pcmk_resource *member = cluster->resources[i].pcmk;
+		if (member->failed != TRI_TRUE && resource_erases_history(cluster, step, i, failed))
+			last = member->id;
+	}
+	return last;
+}
+
+/* The scheduler takes a resource without history for stopped. What is ordered after that resource
+ * waits for its probe, but what is ordered after its group is restarted at once. */
+static void resource_find_restarts(const struct cluster *cluster, struct plan *plan,
+				   const struct step *step, struct vec *erased)
+{
+	if (cluster->cib == NULL)
+		return;
+	struct arena *scratch = arena_new();
+	const struct bonds orders = bond_expand(cluster->cib, CIB_ORDER, scratch);
+	struct map failed = { 0 };
+	resource_list_failed(cluster, &failed);
+	for (size_t i = 0; i < orders.count; i++) {
+		const struct bond *order = &orders.items[i];
+		const char *group = cluster->cib->resources[order->first].id;
+		const char *then = cluster->cib->resources[order->then].id;
+		const struct condition managed = { .kind = CONDITION_MANAGED,
+						   .name = then,
+						   .wanted = true };
+		if (order->score == 0 || order->constraint->symmetrical == TRI_FALSE ||
+		    !same_text(text_or(order->first_role, "start"), "start"))
+			continue;
+		const char *member = resource_find_erased_member(cluster, step, group, &failed);
+		if (member == NULL || !runs(cluster, then) ||
+		    condition_judge(cluster, &managed) == TRI_FALSE)
+			continue;
+		VEC_PUSH(erased, const char *, arena_strdup(plan->arena, member));
+		plan_warn(plan,
+			  "Pacemaker restarts %s when a member of %s is re-probed; to avoid that, "
+			  "unmanage %s first and manage it afterward",
+			  then, group, then);
+	}
+	map_done(&failed);
+	arena_free(scratch);
 }
 
 static void resource_await_probe(struct plan *plan, const struct condition *until)
@@ -470,8 +522,14 @@ static void resource_add_forget(const struct command_input *input, struct plan *
 					.place = step.trial_node };
 	const size_t first = plan->steps.count;
 	struct vec guests = { 0 };
+	struct vec erased = { 0 };
 	resource_find_guests(input->cluster, &step, &guests);
-	const char *bundle = resource_shield_guests(input, plan, &step, &guests);
+	const char *bundle = resource_shield_guests(input, plan, &step, &guests, &erased);
+	resource_find_restarts(input->cluster, plan, &step, &erased);
+	if (erased.count > 0) {
+		VEC_PUSH(&erased, const char *, NULL);
+		step.trial_erased = vec_give(&erased, sizeof(const char *), plan->arena);
+	}
 	const size_t settings = plan->steps.count - first;
 	step.go_on = bundle != NULL;
 	VEC_PUSH(&plan->steps, struct step, step);

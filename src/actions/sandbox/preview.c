@@ -453,7 +453,7 @@ static bool try_step(struct preview_job *job, const struct step *step, struct er
 	job->check = NULL;
 	if (step->trial == TRIAL_FORGET || step->trial == TRIAL_PARAMETER) {
 		trial_forget(sandbox_cib(job->sandbox), step->trial_resource, step->trial_node);
-		trial_erase_connections(sandbox_cib(job->sandbox), step->trial_guests);
+		trial_erase_history(sandbox_cib(job->sandbox), step->trial_erased);
 		if (!sandbox_save(job->sandbox, err) || step->trial == TRIAL_FORGET)
 			return false;
 	}
@@ -810,7 +810,7 @@ bool preview_asks(const struct plan *plan)
 /* The cluster connects others than members again by itself. */
 static bool comes_back(const struct step *step)
 {
-	return step->trial == TRIAL_REBOOT || step->trial_guests != NULL ||
+	return step->trial == TRIAL_REBOOT || step->trial_erased != NULL ||
 	       (step->trial == TRIAL_FENCE && step->trial_resource != NULL);
 }
 

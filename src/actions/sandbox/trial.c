@@ -146,14 +146,14 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 	}
 }
 
-void trial_erase_connections(struct xml_edit *cib, const char *const *guests)
+void trial_erase_history(struct xml_edit *cib, const char *const *ids)
 {
 	struct map names = { 0 };
 	struct xml_element *at = NULL;
-	if (guests == NULL)
+	if (ids == NULL)
 		return;
-	for (size_t i = 0; guests[i] != NULL; i++)
-		map_add(&names, guests[i], i);
+	for (size_t i = 0; ids[i] != NULL; i++)
+		map_add(&names, ids[i], i);
 	while ((at = xml_edit_walk(xml_edit_root(cib), at, "lrm_resource")) != NULL) {
 		if (map_get(&names, xml_edit_get(at, "id")) == MAP_NONE)
 			continue;

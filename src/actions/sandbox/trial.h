@@ -16,9 +16,9 @@ struct xml_edit;
  * are probed again are found as they are now, without their failures. `node` is NULL for all nodes. */
 void trial_forget(struct xml_edit *cib, const char *resource, const char *node);
 
-/* Removes the whole history of these guest nodes' connections (NULL-terminated, or NULL), since the
+/* Removes the whole history of these resources (NULL-terminated, or NULL), since the
  * scheduler reacts to that before they are probed again. */
-void trial_erase_connections(struct xml_edit *cib, const char *const *guests);
+void trial_erase_history(struct xml_edit *cib, const char *const *ids);
 
 /* Marks in a CIB that Pacemaker stops on a node, as its own shutdown does. */
 void trial_leave(struct xml_edit *cib, const char *node);
