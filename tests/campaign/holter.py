@@ -129,7 +129,7 @@ class Holter:
     def json(self, *words):
         """None: holter printed none."""
         with contextlib.suppress(ValueError):
-            return json.loads(self.run("holter", *words, "--format=json").stdout)
+            return json.loads(self.run("holter", *words, "--format=json", timeout=60).stdout)
 
     def served(self):
         """The running holter's snapshot, or None."""
