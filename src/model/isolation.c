@@ -75,3 +75,23 @@ struct isolation isolation_of(const struct cluster *cluster, const struct cluste
 		return (struct isolation){ ISOLATION_UNEXPLAINED, own->totem, NULL };
 	return (struct isolation){ isolation_compare(own, others), own->totem, others->totem };
 }
+
+const struct cluster_node *isolation_find_minority(const struct cluster *cluster)
+{
+	if (cluster->corosync == NULL || cluster->corosync->quorate != TRI_FALSE)
+		return NULL;
+	const struct coro_node *local = corosync_local_node(cluster->corosync);
+	const struct cluster_node *here = NULL;
+	size_t ours = 0;
+	size_t theirs = 0;
+	for (size_t i = 0; local != NULL && i < cluster->node_count; i++) {
+		const struct cluster_node *node = &cluster->nodes[i];
+		const struct isolation found = isolation_of(cluster, node);
+		if (node->coro == local)
+			here = node;
+		ours += node->coro != NULL && node->coro->member == TRI_TRUE;
+		if (found.kind == ISOLATION_UNEXPLAINED && found.own->member_count > theirs)
+			theirs = found.own->member_count;
+	}
+	return theirs > ours ? here : NULL;
+}

@@ -23,3 +23,7 @@ struct isolation {
 };
 
 struct isolation isolation_of(const struct cluster *cluster, const struct cluster_node *node);
+
+/* The node that holter queries, if it lacks quorum and an unseen node reports a larger partition
+ * with the same settings; else NULL. The fault is then on this side. */
+const struct cluster_node *isolation_find_minority(const struct cluster *cluster);

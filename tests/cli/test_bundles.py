@@ -118,6 +118,13 @@ class Bundles(Case):
                 self.assertEqual(problems[0]["severity"], severity, problems[0]["text"])
                 self.assertNotRegex("\n".join(problem["text"] for problem in problems), "galera-bundle-")
 
+    def test_a_partition_without_quorum_claims_nothing_of_unseen_replicas(self):
+        cib = re.sub('<node_state [^>]*uname="n([23])"[^>]*>', r'<node_state id="\1" uname="n\1" in_ccm="false" crmd="offline" join="down" expected="member">',
+                     started().replace('have-quorum="1"', 'have-quorum="0"'))
+        texts = "\n".join(problem["text"] for problem in self.problems(cib))
+        self.assertIn("n2 is not visible", texts)
+        self.assertNotRegex(texts, "(failed|offline|UNCLEAN) on n[23]")
+
     def test_a_failed_container_is_one_failed_resource(self):
         for monitor in "podman-0_monitor_60000", "0_monitor_30000":
             cib = re.sub(f'(operation_key="galera-bundle-{monitor}"[^>]*rc-code=)"0"', r'\1"7"', started())

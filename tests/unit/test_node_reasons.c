@@ -103,6 +103,30 @@ static void a_lost_node_that_still_runs_is_in_another_partition(void **state)
 	judged_done(&judged);
 }
 
+static void the_smaller_partition_is_the_one_to_repair(void **state)
+{
+	for (int together = 0; together <= 1; together++) {
+		struct plane p = plane_new();
+		plane_lose(&p, 1);
+		plane_lose(&p, 2);
+		builder_corosync(p.b)->quorate = builder_pacemaker(p.b)->quorate = TRI_FALSE;
+		struct snapshot *snapshot = builder_snapshot(p.b);
+		snapshot_add_tools(snapshot, 1);
+		snapshot->tools[0] = read_report(together ? REPORT(AES JOINED(2) JOINED(3), "a")
+							  : REPORT(AES JOINED(2), "a"));
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *lost = judge_first(&judged, PROBLEM_NO_QUORUM);
+		assert_int_equal(strstr(lost->text, "larger corosync partition") != NULL, together);
+		assert_true(asks_for(lost, MANUAL_UNBLOCK));
+		for (size_t i = 0; i < lost->steps.count; i++) {
+			if (lost->steps.items[i].task == MANUAL_UNBLOCK)
+				assert_string_equal(lost->steps.items[i].node,
+						    together ? "node1" : "node2");
+		}
+		judged_done(&judged);
+	}
+}
+
 static void a_node_that_runs_corosync_alone_is_compared_with_a_member(void **state)
 {
 	static const struct {
@@ -227,6 +251,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_failed_stop_outlives_its_fencing_but_not_the_next_one),
+		cmocka_unit_test(the_smaller_partition_is_the_one_to_repair),
 		cmocka_unit_test(a_lost_node_that_still_runs_is_in_another_partition),
 		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),

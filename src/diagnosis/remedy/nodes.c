@@ -269,6 +269,12 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	const struct cluster *c = f->cluster;
 	const char *unseen[UNSEEN_LISTED];
 	size_t count = 0;
+	const struct cluster_node *minority = isolation_find_minority(c);
+	if (minority != NULL) {
+		remedy_put_inspections(f);
+		nodes_put_link_checks(f, minority->name, minority->name);
+		return;
+	}
 	for (size_t i = 0; i < c->node_count && count < UNSEEN_LISTED; i++) {
 		if (nodes_is_unseen(&c->nodes[i]) && !nodes_put_isolation_repair(f, &c->nodes[i]))
 			unseen[count++] = c->nodes[i].name;

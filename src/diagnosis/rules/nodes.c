@@ -262,6 +262,8 @@ static void nodes_explain_isolation(struct rule_context *ctx, struct problem *p,
 	const char *why = "has not joined the other nodes";
 	if (found.kind == ISOLATION_NONE)
 		return;
+	if (found.own->member_count > 1)
+		why = "in another partition";
 	if (found.kind == ISOLATION_KEY)
 		why = "probably with another key (/etc/corosync/authkey differs)";
 	if (found.kind == ISOLATION_CRYPTO)
@@ -711,6 +713,8 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 	bool on_purpose =
 		resource != CLUSTER_NONE && pcmk_is_kept_stopped(ctx->pacemaker, resource);
 	if (on_purpose && nodes_is_guest_node(node->pcmk))
+		return;
+	if (resource_facts_is_unseen_replica(ctx, resource))
 		return;
 	/* Pacemaker may be moving or re-probing its connection. */
 	if (!on_purpose && resource != CLUSTER_NONE && node->pcmk->type == PCMK_NODE_REMOTE &&

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
+#include "model/isolation.h"
 #include "model/loss.h"
 #include "model/network/liveness.h"
 
@@ -284,6 +285,8 @@ static struct statement quorum_describe_loss(struct rule_context *ctx, const cha
 					    quorum_without_device(ctx->corosync)
 						    ? " and has no quorum device vote"
 						    : "");
+		if (isolation_find_minority(ctx->cluster) != NULL)
+			statement.reason = "cut off from a larger corosync partition";
 		/* This node's own network is broken, and it may be fenced while somebody is logged in. */
 		if (quorum_may_be_fenced(ctx, policy, unseen))
 			statement.then =

@@ -523,3 +523,12 @@ bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t 
 	}
 	return false;
 }
+
+bool resource_facts_is_unseen_replica(const struct rule_context *ctx, size_t leaf)
+{
+	struct replica replica;
+	return cluster_lacks_quorum(ctx->cluster) &&
+	       bundle_replica(ctx->pacemaker, leaf, &replica) &&
+	       replica.container != CLUSTER_NONE &&
+	       resource_facts_is_lost(ctx, &ctx->pacemaker->resources[replica.container]);
+}

@@ -116,3 +116,7 @@ bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit);
 
 /* Whether a leaf is in a bundle that has another healthy replica, promoted if it is promotable. */
 bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t leaf);
+
+/* Whether a leaf (or CLUSTER_NONE) is in a replica on a host that this partition, which has no
+ * quorum, cannot see. Pacemaker lists it as failed, but it may be healthy. */
+bool resource_facts_is_unseen_replica(const struct rule_context *ctx, size_t leaf);

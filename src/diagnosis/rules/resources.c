@@ -125,6 +125,7 @@ void rule_resource_failed(struct rule_context *ctx)
 		bool down = r->failed == TRI_TRUE &&
 			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
 		if (r->failed == TRI_TRUE &&
+		    !resource_facts_is_unseen_replica(ctx, ctx->resources.abnormal[k]) &&
 		    !resources_failed_with_container(ctx, ctx->resources.abnormal[k]) &&
 		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
 			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
