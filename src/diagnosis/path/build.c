@@ -202,13 +202,13 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 		.pacemaker = build_current_status(cluster),
 		.node_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
 		.resource_hops = arena_array(scratch, cluster->resource_count, sizeof(uint32_t)),
-		.backend_hops = arena_array(scratch, cluster->service_count, sizeof(uint32_t)),
 		.vip_hops = arena_array(scratch, cluster->vip_count, sizeof(uint32_t)),
 		.holder_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
 		.instance_hops = arena_array(scratch, cluster->instance_count, sizeof(uint32_t)),
 	};
 	b->path->knows_resources = b->pacemaker != NULL && cluster->resource_count > 0;
 	b->path->server_hops = xcalloc(cluster->proxy_count + 1, sizeof(uint32_t));
+	b->path->backend_hops = xcalloc(cluster->service_count + 1, sizeof(uint32_t));
 	b->copies = arena_array(scratch, cluster->service_count, sizeof(*b->copies));
 	b->is_entry = arena_array(scratch, cluster->vip_count, sizeof(*b->is_entry));
 	path_find_balancers(b);
@@ -417,6 +417,7 @@ struct path *path_build_end(struct path_builder *b)
 	path_follow_constraints(b);
 	path_correct_resources(b);
 	path_add_watched(b);
+	path_add_idle(b);
 	vec_done(&b->watched);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);

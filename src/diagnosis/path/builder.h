@@ -38,7 +38,6 @@ struct path_builder {
 	/* Hops that exist already, plus 1. */
 	uint32_t *node_hops;
 	uint32_t *resource_hops;
-	uint32_t *backend_hops; /* per cluster.services */
 	uint32_t *vip_hops;
 	uint32_t *holder_hops; /* per node: its HAProxy, as the holder of a VIP */
 	uint32_t *instance_hops;
@@ -114,3 +113,6 @@ bool path_is_readable(const struct path_builder *b, size_t instance);
 /* `row`: index into cluster.proxies. */
 uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node);
 uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node);
+
+/* Adds the backends and sorry servers that are on no route, unless they are healthy. */
+void path_add_idle(struct path_builder *b);

@@ -35,6 +35,8 @@ void path_free(struct path *path)
 		free(*page);
 	vec_done(&path->hops.pages);
 	free(path->server_hops);
+	free(path->backend_hops);
+	vec_done(&path->losing);
 	vec_done(&path->links);
 	vec_done(&path->items);
 	vec_done(&path->services);

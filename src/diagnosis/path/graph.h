@@ -154,11 +154,10 @@ struct hop {
 	enum hop_kind kind : 8;
 	enum hop_fault fault : 8;
 
-	/* Of a service, for the screens. Set by service_path_conclude(). */
+	/* Of a service, and of its backend in each HAProxy. Set by service_path_conclude(). */
 	uint8_t losing; /* the enum severity of its failed requests */
 	uint8_t reach; /* enum reach */
 	uint8_t mark; /* enum mark */
-	bool is_served : 1; /* see service_path_is_served() */
 
 	bool suspected : 1; /* the fault is inferred, not observed */
 
@@ -201,10 +200,11 @@ struct path {
 	struct {
 		struct vec pages; /* struct hop *: PATH_PAGE hops each, so that a hop never moves */
 		size_t count;
-		size_t aside; /* so many of the last ones are from path_add_aside() */
+		size_t aside; /* so many of the last ones are on no service's route */
 	} hops;
 	struct vec items; /* struct path_item */
 	uint32_t *server_hops; /* per cluster.proxies: the hop of a server, plus 1; or NULL */
+	uint32_t *backend_hops; /* the same per cluster.services */
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
 	struct vec vips; /* uint32_t: their hops */
@@ -214,6 +214,7 @@ struct path {
 	struct vec down_resources;
 	struct vec moving_resources; /* uint32_t: those that it is starting or stopping */
 	bool knows_resources; /* without Pacemaker's status, these two are empty */
+	struct vec losing; /* uint32_t: the services and other proxies that lose some requests */
 	struct map service_names; /* to their hops */
 };
 
@@ -278,7 +279,13 @@ static inline const struct path_item *path_next_item(const struct path *path, ui
 /* The hop of a service, or PATH_NONE. `path` and `name` may be NULL. */
 uint32_t path_service(const struct path *path, const char *name);
 
-/* The hop of a row of cluster.proxies; PATH_NONE unless it is a server on a route. */
+/* The hop of an item of cluster.services; PATH_NONE if it is healthy or unused, and on no route. */
+static inline uint32_t path_backend(const struct path *path, size_t at)
+{
+	return path == NULL || path->backend_hops == NULL ? PATH_NONE : path->backend_hops[at] - 1;
+}
+
+/* The same for a server in cluster.proxies. */
 static inline uint32_t path_server(const struct path *path, size_t row)
 {
 	return path == NULL || path->server_hops == NULL ? PATH_NONE : path->server_hops[row] - 1;

@@ -285,12 +285,14 @@ static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct 
 
 uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 {
-	if (b->backend_hops[service] != 0)
-		return b->backend_hops[service] - 1;
+	if (path_backend(b->path, service) != PATH_NONE)
+		return path_backend(b->path, service);
 	const struct cluster *c = b->cluster;
 	const struct cluster_service *s = &c->services[service];
 	const uint32_t hop = path_add(b->path, HOP_BACKEND, s->backend, service, node);
-	b->backend_hops[service] = hop + 1;
+	b->path->backend_hops[service] = hop + 1;
+	if (path_haproxy_judge_limit(b, b->copies[service].instance) == FAULT_FULL)
+		path_hop(b->path, hop)->reach = REACH_FULL;
 	if (s->detour_server != 0)
 		path_need(b->path, hop, LINK_ANY,
 			  path_haproxy_add_server(b, s->detour_server - 1, s->resource));
@@ -312,4 +314,25 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	if (path_hop(b->path, hop)->fault == FAULT_DOWN)
 		path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_read_only(b, s));
 	return hop;
+}
+
+void path_add_idle(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	const size_t on_routes = b->path->hops.count;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		const size_t instance = b->copies[i].instance;
+		const bool is_healthy = s->servers_up + s->standbys == s->servers_total &&
+					s->servers_serving > 0 &&
+					path_haproxy_judge_limit(b, instance) == FAULT_NONE;
+		if (is_healthy || s->purpose == PURPOSE_UNUSED)
+			continue;
+		path_add_backend(b, i, c->instances[instance].node);
+		for (size_t k = s->first_server; k < s->first_server + s->servers_total; k++) {
+			if (path_server(b->path, k) == PATH_NONE && cluster_is_down(&c->proxies[k]))
+				path_haproxy_add_server(b, k, s->resource);
+		}
+	}
+	b->path->hops.aside = b->path->hops.count - on_routes;
 }

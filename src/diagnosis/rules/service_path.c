@@ -150,11 +150,16 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;
 	const uint32_t service = path_service(ctx->path, p->about.proxy);
-	if (service == PATH_NONE)
-		return false;
-	struct hop *hop = path_hop(ctx->path, service);
+	const uint32_t loser = service != PATH_NONE ? service
+						    : hops_get(ctx, HOP_BACKEND,
+							       text_or(p->about.proxy, p->subject));
+	struct hop *hop = path_hop(ctx->path, loser);
+	if (!is_outlier && hop->losing == SEVERITY_OK)
+		VEC_PUSH(&ctx->path->losing, uint32_t, loser);
 	if (!is_outlier)
 		hop->losing = (uint8_t)severity_worse(hop->losing, p->severity);
+	if (service == PATH_NONE)
+		return false;
 	if (p->about.kind == THING_SERVER)
 		return service_path_mark_server(ctx->path, service, p->about.name,
 						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
@@ -362,7 +367,6 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 {
 	struct hop *hop = path_hop(ctx->path, service);
 	hop->reach = (uint8_t)service_path_reach(ctx, service);
-	hop->is_served = service_path_is_served(ctx, hop->name);
 	/* It also loses its requests if it is down behind health checks that pass. */
 	if (hop->state == HOP_DOWN && hop->via != PATH_NONE &&
 	    (path_hop(ctx->path, hop->via)->kind != HOP_ROUTE ||
@@ -376,6 +380,40 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 		severity_worse(is_unsure ? SEVERITY_UNKNOWN : grade_hop(hop), hop->losing));
 }
 
+/* A lost server counts even if its node is in standby, which leaves the backend's state OK. */
+static bool service_path_lacks_server(const struct path *path, const struct cluster_service *s)
+{
+	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
+		const uint32_t server = path_server(path, s->first_server + i);
+		if (server != PATH_NONE && path_hop(path, server)->fault == FAULT_DOWN)
+			return true;
+	}
+	return false;
+}
+
+/* A backend in one HAProxy is as bad as its service, or worse if clients use another HAProxy. */
+static void service_path_rate_backend(struct rule_context *ctx, struct hop *hop)
+{
+	enum severity own = grade_hop(hop);
+	if (hop->reach == REACH_FULL || hop->fault == FAULT_DOWN)
+		own = SEVERITY_CRITICAL;
+	if (own == SEVERITY_CRITICAL && service_path_is_served(ctx, hop->name))
+		own = SEVERITY_WARNING;
+	if (service_path_lacks_server(ctx->path, &ctx->cluster->services[hop->at]))
+		own = severity_worse(own, SEVERITY_WARNING);
+	hop->mark = (uint8_t)(hop->state == HOP_UNKNOWN ? MARK_UNKNOWN : mark_of_severity(own));
+	const uint32_t index = path_service(ctx->path, hop->name);
+	if (index == PATH_NONE)
+		return;
+	const struct hop *service = path_hop(ctx->path, index);
+	hop->losing = service->losing;
+	if (service->mark == MARK_CRITICAL ||
+	    (service->mark != MARK_OK && hop->state != HOP_DOWN && hop->reach != REACH_FULL))
+		hop->mark = service->mark;
+	if (hop->reach != REACH_FULL)
+		hop->reach = service->reach;
+}
+
 void service_path_conclude(struct rule_context *ctx)
 {
 	bool changed = service_path_mark_other_site(ctx);
@@ -387,6 +425,11 @@ void service_path_conclude(struct rule_context *ctx)
 		path_solve(ctx->path);
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
 		service_path_rate(ctx, *service);
+	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
+		const uint32_t backend = path_backend(ctx->path, i);
+		if (backend != PATH_NONE)
+			service_path_rate_backend(ctx, path_hop(ctx->path, backend));
+	}
 	causality_follow_path(ctx);
 	service_path_name_services(ctx);
 }

@@ -3,8 +3,6 @@
 
 #include "diagnosis/rules/user_impact.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
@@ -301,7 +299,8 @@ static struct impact user_impact_of_limit(struct rule_context *ctx, const char *
 	const struct cluster *c = ctx->cluster;
 	struct impact_list hit = { 0 };
 	for (size_t i = 0; i < c->service_count; i++) {
-		if (same_text(c->services[i].instance, instance))
+		if (path_backend(ctx->path, i) != PATH_NONE &&
+		    same_text(c->services[i].instance, instance))
 			path_impact_add_name(ctx->arena, &hit, c->services[i].name);
 	}
 	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
@@ -330,12 +329,6 @@ static struct impact user_impact_of_instance(struct rule_context *ctx, struct im
 	return impact;
 }
 
-/* The service of a problem about requests: "web" for the server "web/node1". */
-static const char *user_impact_service_of(const struct problem *problem)
-{
-	return text_or(problem->about.proxy, problem->subject);
-}
-
 /* Whether clients lose requests or wait, although their services are up. */
 static bool user_impact_do_clients_suffer(const struct rule_context *ctx)
 {
@@ -352,20 +345,13 @@ static bool user_impact_do_clients_suffer(const struct rule_context *ctx)
 static struct names user_impact_find_failing(struct rule_context *ctx,
 					     const struct loss_list *losses)
 {
-	const char **items = arena_array(ctx->arena, ctx->count + 1, sizeof(*items));
-	struct names names = { items, 0 };
-	struct map seen = { 0 };
-	for (size_t i = 0; i < ctx->count; i++) {
-		const struct problem *p = &ctx->items[i];
-		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
-			continue;
-		const char *service = user_impact_service_of(p);
-		if (!text_is_among(losses->names.items, losses->names.count, service) &&
-		    map_add(&seen, service, 0))
-			items[names.count++] = service;
+	struct impact_list failing = { 0 };
+	VEC_FOREACH (const uint32_t, hop, &ctx->path->losing) {
+		const char *name = path_hop(ctx->path, *hop)->name;
+		if (!text_is_among(losses->names.items, losses->names.count, name))
+			path_impact_add_name(ctx->arena, &failing, name);
 	}
-	map_done(&seen);
-	return names;
+	return path_impact_names(&failing);
 }
 
 /* Whether a service has a server on the node that is still in use, and whose checks fail. */
@@ -374,7 +360,7 @@ static bool user_impact_is_failing_on(const struct cluster *c, const struct clus
 {
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
-		if (server->failing && strcmp(server->row->proxy, service) == 0)
+		if (server->failing && same_text(server->row->proxy, service))
 			return true;
 	}
 	return false;
@@ -390,7 +376,7 @@ static bool user_impact_is_being_dropped(struct rule_context *ctx, const struct 
 		const struct problem *p = &ctx->items[i];
 		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
 		    (rules_root(ctx, i) != lost ||
-		     !user_impact_is_failing_on(ctx->cluster, node, user_impact_service_of(p))))
+		     !user_impact_is_failing_on(ctx->cluster, node, p->about.proxy)))
 			return false;
 	}
 	return true;
@@ -431,7 +417,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 		return user_impact_of_instance(ctx, impact, worst->node);
 	if (!path_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
-	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);
+	impact.is_named = same_text(worst->about.name, impact.hit.items[0]);
 	return impact;
 }
 

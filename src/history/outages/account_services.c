@@ -77,18 +77,15 @@ static bool account_services_blame_servers(const struct path *path, uint32_t bac
 					   struct entry *entry)
 {
 	const struct hap_row *down = NULL;
-	bool is_known = true;
 	PATH_FOREACH_LINK (link, path, backend) {
 		const struct hop *server = path_hop(path, link->to);
 		if (server->kind != HOP_SERVER)
 			continue;
-		const struct hap_row *row = path->cluster->proxies[server->at].row;
-		is_known = is_known && !hap_gets_clients(row);
+		if (server->state != HOP_DOWN || path_is_failing(path, server->at))
+			return false;
 		if (server->fault == FAULT_DOWN)
-			down = row;
+			down = path->cluster->proxies[server->at].row;
 	}
-	if (!is_known)
-		return false;
 	if (down == NULL) {
 		entry->state = ACCOUNT_PLANNED;
 		snprintf(entry->cause, sizeof(entry->cause),
@@ -255,26 +252,28 @@ static struct entry account_services_degraded(const struct account *account,
 	return entry;
 }
 
-/* Whether a service counts as down only because a database that it probably needs is read-only. Many work on then, and a recording has the
- * failed requests of the others. */
-static bool account_services_may_only_read(const struct path *path, uint32_t service)
+/* Many services work on while a database that they probably need is read-only, and a recording has
+ * the failed requests of the others. */
+static struct path *account_services_build_path(const struct account *account,
+						const struct cluster *cluster)
 {
-	const struct hop *hop = path_hop(path, service);
-	if (!hop->probable || path_hop(path, hop->root)->fault != FAULT_READ_ONLY)
-		return false;
-	PATH_FOREACH_LINK (link, path, service) {
-		const struct hop *needed = path_hop(path, link->to);
-		if (needed->state == HOP_DOWN && (needed->kind != HOP_SERVICE || !link->inferred))
-			return false;
+	struct path *path = path_build(cluster);
+	bool changed = false;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t root = path_root_cause(path, *service);
+		if (!account->recorded || path_hop(path, root)->fault != FAULT_READ_ONLY)
+			continue;
+		path_weaken_inferred_needs(path, *service);
+		changed = true;
 	}
-	return true;
+	if (changed)
+		path_solve(path);
+	return path;
 }
 
 static struct entry account_services_judge(const struct account *account, const struct path *path,
 					   uint32_t service)
 {
-	if (account->recorded && account_services_may_only_read(path, service))
-		return (struct entry){ .state = ACCOUNT_UP };
 	switch (path_hop(path, service)->state) {
 	case HOP_UNKNOWN: return account_services_unknown(path, service);
 	case HOP_DEGRADED: return account_services_degraded(account, path, service);
@@ -413,7 +412,7 @@ void account_services_read(struct account *account, const struct cluster *cluste
 	if (cluster->service_count == 0 && !account->recorded)
 		return;
 	if (account->path == NULL)
-		account->path = path_build(cluster);
+		account->path = account_services_build_path(account, cluster);
 	const struct path *path = account->path;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);

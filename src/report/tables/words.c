@@ -357,35 +357,22 @@ bool node_is_away(const struct cluster_node *node)
 	return p != NULL && (p->unclean == TRI_TRUE || p->online == TRI_FALSE);
 }
 
-static bool is_full(const struct snapshot *snapshot, const char *instance)
-{
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->instance == NULL || source->section == NULL ||
-		    source->section->kind != SECTION_HAPROXY ||
-		    strcmp(source->instance, instance) != 0)
-			continue;
-		const struct hap_info *info = source->section->data.haproxy->info;
-		return info != NULL && hap_is_full(info);
-	}
-	return false;
-}
-
-/* NULL before the cluster is judged, and for a backend that is unused or has no servers. */
+/* The hop of a backend, or else of its service. NULL before the cluster is judged, or if unused. */
 static const struct hop *words_service_hop(const struct world_cluster *wc,
 					   const struct cluster_service *service)
 {
 	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
-	const uint32_t hop = path_service(path, service->backend);
-	return path == NULL || hop == PATH_NONE ? NULL : path_hop(path, hop);
+	if (path == NULL)
+		return NULL;
+	uint32_t hop = path_backend(path, (size_t)(service - wc->cluster->services));
+	if (hop == PATH_NONE)
+		hop = path_service(path, service->backend);
+	return hop == PATH_NONE ? NULL : path_hop(path, hop);
 }
 
 enum reach service_reach(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hop *hop = words_service_hop(wc, service);
-	/* This also holds for the backends and HAProxys that are on no route. */
-	if (is_full(wc->cluster->snapshot, service->instance))
-		return REACH_FULL;
 	return hop == NULL ? REACH_WELL : (enum reach)hop->reach;
 }
 
@@ -439,25 +426,11 @@ enum severity words_service_losing(const struct world_cluster *wc,
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hop *hop = words_service_hop(wc, service);
-	enum mark own = wc->cluster->proxies[service->backend_row].mark;
-	if (hop != NULL && hop->mark == MARK_CRITICAL)
-		return MARK_CRITICAL;
-	if (roles_is_on_fallback(service) ||
-	    (own == MARK_OK && service_reach(wc, service) == REACH_FULL))
-		own = MARK_CRITICAL;
-	if (own != MARK_OK)
-		return own == MARK_CRITICAL && hop != NULL && hop->is_served ? MARK_WARNING : own;
-	if (hop != NULL && hop->mark != MARK_OK)
-		return (enum mark)hop->mark;
-	/* The path has neither the servers of an idle HAProxy nor checks that have just begun to fail. */
-	SERVICE_FOREACH_SERVER (server, wc->cluster, service) {
-		if (server->mark >= MARK_UNKNOWN || (server->row->state == HAP_STATE_NO_CHECK &&
-						     !server_is_in_use(wc->cluster, server)))
-			return MARK_WARNING;
-		if (server->mark == MARK_INFO)
-			own = MARK_INFO;
-	}
-	return own;
+	if (hop == NULL)
+		return wc->cluster->proxies[service->backend_row].mark;
+	if (hop->mark == MARK_OK && words_service_count_failing(wc->cluster, service) > 0)
+		return MARK_INFO;
+	return (enum mark)hop->mark;
 }
 
 size_t words_service_count_failing(const struct cluster *cluster,

@@ -204,7 +204,7 @@ size_t service_up(const struct cluster *cluster, const struct cluster_service *s
 enum severity words_service_losing(const struct world_cluster *wc,
 				   const struct cluster_service *service);
 
-/* The mark of a service on the path, unless the rows of this HAProxy show more. */
+/* The mark of a backend on the path. A notice if that is OK and health checks have begun to fail. */
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service);
 
 /* The servers of a service that fail their checks, and are not down yet. */
