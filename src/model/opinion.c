@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/same.h"
 #include "model/cluster.h"
 
 /* The name that this cluster knows a corosync node by. */
@@ -42,9 +43,16 @@ const char *opinion_members(const struct cluster *cluster, const struct opinion 
 	return out;
 }
 
+static int8_t opinion_quorate(const struct opinion *opinion)
+{
+	if (opinion->corosync != NULL)
+		return opinion->corosync->quorate;
+	return opinion->quorate;
+}
+
 const char *opinion_quorum(const struct opinion *opinion)
 {
-	int8_t quorate = opinion->corosync != NULL ? opinion->corosync->quorate : opinion->quorate;
+	int8_t quorate = opinion_quorate(opinion);
 	if (quorate == TRI_UNKNOWN)
 		return NULL;
 	return quorate == TRI_TRUE ? "quorum" : "no quorum";
@@ -71,4 +79,41 @@ const char *opinion_version(const struct opinion *opinion, char *out, size_t siz
 		return NULL;
 	snprintf(out, size, "%" PRId64 ".%" PRId64, opinion->admin_epoch, opinion->epoch);
 	return out;
+}
+
+static const struct coro_node *opinion_next_member(const struct corosync *corosync, size_t *at)
+{
+	while (*at < corosync->node_count) {
+		const struct coro_node *node = &corosync->nodes[(*at)++];
+		if (node->member == TRI_TRUE)
+			return node;
+	}
+	return NULL;
+}
+
+bool opinion_same_members(const struct opinion *a, const struct opinion *b)
+{
+	for (size_t i = 0, k = 0;;) {
+		const struct coro_node *x = opinion_next_member(a->corosync, &i);
+		const struct coro_node *y = opinion_next_member(b->corosync, &k);
+		if (x == NULL || y == NULL)
+			return x == y;
+		if (x->id != y->id)
+			return false;
+	}
+}
+
+bool opinion_same_quorum(const struct opinion *a, const struct opinion *b)
+{
+	return opinion_quorate(a) == opinion_quorate(b);
+}
+
+bool opinion_same_dc(const struct opinion *a, const struct opinion *b)
+{
+	return same_or_none(a->dc, b->dc);
+}
+
+bool opinion_same_version(const struct opinion *a, const struct opinion *b)
+{
+	return a->admin_epoch == b->admin_epoch && a->epoch == b->epoch;
 }

@@ -37,3 +37,9 @@ const char *opinion_quorum(const struct opinion *opinion); /* "quorum", "no quor
 const char *opinion_dc(const struct cluster *cluster, const struct opinion *opinion); /* "node1" */
 /* "1.4": admin_epoch and epoch. What changes with each operation is no part of it. */
 const char *opinion_version(const struct opinion *opinion, char *out, size_t size);
+
+/* Whether two nodes agree. Each must have an opinion on the matter. */
+bool opinion_same_members(const struct opinion *a, const struct opinion *b);
+bool opinion_same_quorum(const struct opinion *a, const struct opinion *b);
+bool opinion_same_dc(const struct opinion *a, const struct opinion *b);
+bool opinion_same_version(const struct opinion *a, const struct opinion *b);

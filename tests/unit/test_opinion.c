@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "collectors/collector.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
@@ -279,6 +280,40 @@ static void who_says_nothing_disagrees_with_nobody(void **state)
 	history_free(h);
 }
 
+static void members_differ_beyond_what_a_line_can_name(void **state)
+{
+	struct bytes quorum = { 0 };
+	struct error err;
+	struct builder *b = builder_new();
+	builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot_add_opinions(snapshot, 2);
+	bytes_append_string(&quorum, HEAD("64", "Yes"));
+	for (int id = 0; id < 64; id++) {
+		bytes_printf(&quorum, "%d          1 n%d\n", 1084751000 + id, id);
+		if (id < 62)
+			continue;
+		const struct reported said = { .cib = agreed.cib, .quorum = quorum.data };
+		struct snapshot_source *source = &snapshot->opinions[id - 62];
+		source->name = id == 62 ? "node1" : "node2";
+		source->section_kind = SECTION_OPINION;
+		source->status.state = FETCH_OK;
+		source->section = read_opinion(&said, &err);
+	}
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct history *h = history_new();
+	for (int minute = 0; minute < 2; minute++) {
+		const int64_t now_ms = NOW + minute * INT64_C(60000);
+		struct problems *problems = problems_judge(cluster, h, now_ms, NULL);
+		history_note(h, problems, now_ms);
+		assert_int_equal(find(problems, "membership") != NULL, minute);
+		problems_free(problems);
+	}
+	history_free(h);
+	cluster_free(cluster);
+	bytes_done(&quorum);
+}
+
 static const char *cell(const struct world_cluster *wc, size_t row, const char *column,
 			enum severity *severity)
 {
@@ -324,6 +359,7 @@ int main(void)
 		cmocka_unit_test(nodes_that_keep_disagreeing_are_a_problem),
 		cmocka_unit_test(what_changes_from_reading_to_reading_is_no_difference),
 		cmocka_unit_test(who_says_nothing_disagrees_with_nobody),
+		cmocka_unit_test(members_differ_beyond_what_a_line_can_name),
 		cmocka_unit_test(the_table_shows_who_says_what),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

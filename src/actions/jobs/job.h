@@ -44,7 +44,7 @@ struct job_stage {
 	/* DO: if the command is refused, but these conditions hold, it counts as done. ASK: the stage ends when they hold, not by an
 	 * answer. */
 	const char *until;
-	const char *on; /* RUN: the node */
+	const char *on; /* RUN: the node. ASK: where to log in and type `shows`, or NULL */
 	/* RUN: the values that its last output sets by "NAME=VALUE": "follows diverged". "": the output is shown to a person. NULL: it is
 	 * ignored. DO: the value that gets the duration of the interruption. */
 	const char *tells;

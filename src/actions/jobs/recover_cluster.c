@@ -90,7 +90,8 @@ static const struct job_stage node_stages[] = {
 	  .words = "find out why {node} was fenced (holter events), power it on if it is off, and "
 		   "start its cluster services. They may be disabled at boot or blocked by "
 		   "SBD_STARTMODE=clean",
-	  .shows = "ssh {node} systemctl start pacemaker",
+	  .on = "{node}",
+	  .shows = "systemctl start pacemaker",
 	  .until = "online {node}" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is healthy",
@@ -105,7 +106,7 @@ static const struct job_stage stop_stages[] = {
 	  .words = "{why}. On {node}, fix the cause (such as a busy mount or a hung process), stop "
 		   "the service manually and verify that it is down. If it is still running, it "
 		   "could be started a second time on another node",
-	  .shows = "ssh {node}",
+	  .on = "{node}",
 	  .sentence = "{resource} is down on {node}" },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "runs {resource}" },
 	{ .kind = JOB_WAIT, .words = "runs {resource}", .limit_ms = 10 * CLOCK_MINUTE_MS },

@@ -16,7 +16,8 @@ static const struct job_stage stages[] = {
 	  .text = "confirm discarding the changes on {node}",
 	  .words = "{why}. Everything written on {node} since then will be lost permanently: back "
 		   "it up first. {node} will then resync from {other}",
-	  .shows = "ssh {node} drbdadm status {drbd_resource}",
+	  .on = "{node}",
+	  .shows = "drbdadm status {drbd_resource}",
 	  .sentence = "discard the data of {node}" },
 	{ .kind = JOB_RUN,
 	  .text = "reconnect {node}, discarding its changes",

@@ -20,7 +20,8 @@ static const struct job_stage stages[] = {
 	{ .kind = JOB_ASK,
 	  .words = "start {node} and its cluster services. If {node} is permanently lost, stop "
 		   "this job and run: holter job recover {resource} gone",
-	  .shows = "ssh {node} systemctl start pacemaker",
+	  .on = "{node}",
+	  .shows = "systemctl start pacemaker",
 	  .until = "online {node}",
 	  .given = "!chosen !standby" },
 	{ .kind = JOB_ASK,

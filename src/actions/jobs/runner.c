@@ -139,14 +139,14 @@ static void runner_work_wait(struct job_run *run)
 		runner_apply_verdict(run, &verdict);
 }
 
-/* Gives "ssh NODE [COMMAND]" the login that holter uses, and sudo if that needs it. */
-static const char *runner_with_login(struct job_run *run, const char *line)
+/* The command line of a manual step, with the login that holter uses, and sudo if that needs it. */
+static const char *runner_with_login(struct job_run *run, const struct job_stage *stage)
 {
 	const struct logins *logins = &engine_cluster(run->options.engine)->snapshot->logins;
-	if (line == NULL || !text_has_prefix(line, "ssh "))
-		return line;
-	char *command = arena_strdup(run->arena, line + strlen("ssh "));
-	const char *node = strsep(&command, " ");
+	const char *command = stage_text(run, stage->shows);
+	const char *node = stage_text(run, stage->on);
+	if (node == NULL)
+		return command;
 	const char *host = logins_host(logins, node);
 	if (command == NULL)
 		return arena_printf(run->arena, "ssh %s", host);
@@ -159,7 +159,7 @@ static void runner_work_ask(struct job_run *run)
 	const struct job_stage *stage = stage_now(run);
 	const struct job_question question = {
 		.text = stage_text(run, stage->words),
-		.shows = runner_with_login(run, stage_text(run, stage->shows)),
+		.shows = runner_with_login(run, stage),
 		.sentence = stage_text(run, stage->sentence),
 	};
 	if (stage->until == NULL) {

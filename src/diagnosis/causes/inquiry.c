@@ -96,16 +96,10 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 /* The unit of a problem if it is down on this host, else NULL. */
 static const char *inquiry_find_unit(const struct problem *p, const struct network_host *host)
 {
-	const struct network_facts *facts = host->facts;
-	if (p->id != PROBLEM_UNIT_DOWN) {
-		const bool is_down =
-			facts->keepalived == PROCESS_STOPPED && facts->expects_keepalived;
-		return is_down ? "keepalived.service" : NULL;
-	}
-	for (size_t i = 0; same_text(host->name, p->about.name) && i < facts->listener_count; i++) {
-		if (unit_name_means(p->said.name, facts->listeners[i].name))
-			return facts->listeners[i].name;
-	}
+	if (p->id == PROBLEM_UNIT_DOWN)
+		return same_text(host->name, p->about.name) ? p->unit : NULL;
+	if (host->facts->keepalived == PROCESS_STOPPED && host->facts->expects_keepalived)
+		return "keepalived.service";
 	return NULL;
 }
 

@@ -24,27 +24,30 @@
 #include "model/units/services.h"
 #include "model/units/triage.h"
 
-/* Why a server takes no requests, or NULL if it does. */
+/* While a check runs, the text of the last one is missing. */
+static bool backends_is_checking(const struct hap_row *row)
+{
+	return row->check_running == TRI_TRUE && row->texts[HAP_LAST_CHK] == NULL;
+}
+
+/* Why a server is DOWN or NOLB. */
 static const char *backends_down_words(struct rule_context *ctx, const struct hap_row *row)
 {
 	const char *code = row->texts[HAP_CHECK_STATUS];
-	/* While a check runs, the text of the last one is missing. */
-	if (row->state == HAP_STATE_DOWN && row->check_running == TRI_TRUE && code != NULL &&
-	    row->texts[HAP_LAST_CHK] == NULL)
+	if (row->state == HAP_STATE_DOWN && code != NULL && backends_is_checking(row))
 		return code;
 	if (row->state == HAP_STATE_DOWN)
 		return proxy_views_check_words(ctx, row);
-	if (row->state == HAP_STATE_NOLB && row->numbers[HAP_CHECK_CODE] > 0)
+	if (row->numbers[HAP_CHECK_CODE] > 0)
 		return rules_text(ctx, "health check returned %" PRId64 ": no new sessions",
 				  row->numbers[HAP_CHECK_CODE]);
-	if (row->state == HAP_STATE_NOLB)
-		return "health check allows no new sessions";
-	return NULL;
+	return "health check allows no new sessions";
 }
 
 /* The common reason of some servers of a backend that is down: of the regular ones, or of the backups. */
 struct checks {
-	const char *words; /* the text of all checks; "": they differ; NULL: they have none */
+	const struct hap_row *failed; /* the one whose check stands for all, or NULL */
+	bool differ; /* in their checks */
 	size_t row; /* of the first; CLUSTER_NONE: none is down */
 	size_t idle; /* in maintenance or drained */
 	size_t maint;
@@ -58,12 +61,18 @@ struct checks {
 	size_t count;
 };
 
-/* The text that two checks share, or "". HAProxy reports only the code of a check that is running. */
-static const char *backends_common_words(const char *a, const char *b)
+static bool backends_fail_alike(const struct hap_row *a, const struct hap_row *b)
 {
-	if (a == NULL || (a[0] != '\0' && text_has_prefix(b, a)))
-		return b;
-	return text_has_prefix(a, b) ? a : "";
+	if (a->state != b->state ||
+	    server_facts_is_set_by_agent(a) != server_facts_is_set_by_agent(b))
+		return false;
+	if (server_facts_is_set_by_agent(a))
+		return same_or_none(a->texts[HAP_LAST_AGT], b->texts[HAP_LAST_AGT]);
+	if (!same_or_none(a->texts[HAP_CHECK_STATUS], b->texts[HAP_CHECK_STATUS]))
+		return false;
+	return backends_is_checking(a) || backends_is_checking(b) ||
+	       (a->numbers[HAP_CHECK_CODE] == b->numbers[HAP_CHECK_CODE] &&
+		same_or_none(a->texts[HAP_LAST_CHK], b->texts[HAP_LAST_CHK]));
 }
 
 static bool backends_is_rejected(const struct hap_row *row)
@@ -75,7 +84,6 @@ static bool backends_is_rejected(const struct hap_row *row)
 static void backends_add_reason(struct rule_context *ctx, struct checks *reason, size_t at)
 {
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
-	const char *words = backends_down_words(ctx, row);
 	bool weightless = (row->state == HAP_STATE_UP || row->state == HAP_STATE_NO_CHECK) &&
 			  !hap_gets_clients(row);
 	reason->count++;
@@ -88,9 +96,12 @@ static void backends_add_reason(struct rule_context *ctx, struct checks *reason,
 		reason->first = row;
 	if (weightless)
 		reason->weighted = row;
-	if (words == NULL)
+	if (row->state != HAP_STATE_DOWN && row->state != HAP_STATE_NOLB)
 		return;
-	reason->words = backends_common_words(reason->words, words);
+	if (reason->failed != NULL && !backends_fail_alike(reason->failed, row))
+		reason->differ = true;
+	if (reason->failed == NULL || !backends_is_checking(row))
+		reason->failed = row;
 	reason->refused = reason->refused || server_facts_is_refused(row);
 	reason->rejected = reason->rejected || backends_is_rejected(row);
 	reason->row = at;
@@ -98,7 +109,10 @@ static void backends_add_reason(struct rule_context *ctx, struct checks *reason,
 
 static bool backends_checks_agree(const struct checks *reason)
 {
-	return reason->words != NULL && reason->words[0] != '\0';
+	const struct hap_row *row = reason->failed;
+	return row != NULL && !reason->differ &&
+	       (row->state == HAP_STATE_NOLB || row->texts[HAP_CHECK_STATUS] != NULL ||
+		row->texts[HAP_LAST_CHK] != NULL || row->texts[HAP_LAST_AGT] != NULL);
 }
 
 static bool backends_all_refuse(const struct checks *reason)
@@ -152,10 +166,11 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	const struct remedy_step *check =
 		reason->row == CLUSTER_NONE ? NULL : server_facts_check_step(ctx, reason->row);
 	p->advice.first = check;
-	p->said.reason = reason->words;
 	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
-	if (!backends_checks_agree(reason))
+	if (backends_checks_agree(reason))
+		p->said.reason = backends_down_words(ctx, reason->failed);
+	else
 		p->said.why = "no server is available";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
 		server_facts_add_unit(ctx, p, reason->row);
@@ -175,7 +190,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 				 proxy_views_server_subject(ctx, reason->weighted), "100%");
 		return;
 	}
-	if (reason->words != NULL || reason->idle == 0 || reason->idle < reason->count)
+	if (reason->failed != NULL || reason->idle == 0 || reason->idle < reason->count)
 		return;
 	if (reason->nameless == reason->count) {
 		p->said.why = reason->count == 1 ? "its server's name does not resolve"

@@ -147,6 +147,8 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	if (p == NULL)
 		return;
 	const struct names callers = listeners_find_callers(ctx, first->hop);
+	if (p->about.kind == THING_NODE)
+		p->unit = first->listener->name;
 	p->said = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
 		.name = listeners_name(ctx, first),

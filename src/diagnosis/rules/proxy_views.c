@@ -61,6 +61,14 @@ bool proxy_views_is_outdated(const struct rule_context *ctx, const struct cluste
 	       map_get(&ctx->haproxy.current, proxy->row->proxy) != MAP_NONE;
 }
 
+static bool proxy_views_have_same_reason(const struct cluster_proxy *a,
+					 const struct cluster_proxy *b)
+{
+	return a->state != NULL && b->state != NULL && a->state->admin == b->state->admin &&
+	       a->row->state == b->row->state &&
+	       (a->row->numbers[HAP_UWEIGHT] == 0) == (b->row->numbers[HAP_UWEIGHT] == 0);
+}
+
 void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, const char *subject,
 		       size_t row)
 {
@@ -81,7 +89,8 @@ void proxy_views_sight(struct rule_context *ctx, struct sightings *sightings, co
 		s->instances = arena_printf(ctx->scratch, "%s, %s", s->instances, instance);
 	else if (s->count == INSTANCES_NAMED)
 		s->instances = arena_printf(ctx->scratch, "%s …", s->instances);
-	if (strcmp(s->reason, proxy_views_reason(ctx, row)) != 0)
+	if (!proxy_views_have_same_reason(&ctx->cluster->proxies[s->row],
+					  &ctx->cluster->proxies[row]))
 		s->reason = "";
 	s->count++;
 }

@@ -4,8 +4,6 @@
 /* The rule on what nodes say of the cluster themselves. Two readings at different moments are no difference: what
  * changes in between is the same on all nodes in the next round, so only what lasts counts. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -51,22 +49,34 @@ static const struct aspect {
 	const char *subject;
 	const char *text;
 	saying say;
+	bool (*agree)(const struct opinion *a, const struct opinion *b);
 	const char *command[2];
 } aspects[] = {
 	{ "membership",
 	  "nodes disagree on membership",
 	  say_members,
+	  opinion_same_members,
 	  { "corosync-quorumtool", "-l" } },
-	{ "quorum", "nodes disagree on quorum", say_quorum, { "corosync-quorumtool", "-s" } },
-	{ "DC", "nodes disagree on which node is the DC", say_dc, { "crmadmin", "-D" } },
+	{ "quorum",
+	  "nodes disagree on quorum",
+	  say_quorum,
+	  opinion_same_quorum,
+	  { "corosync-quorumtool", "-s" } },
+	{ "DC",
+	  "nodes disagree on which node is the DC",
+	  say_dc,
+	  opinion_same_dc,
+	  { "crmadmin", "-D" } },
 	{ "configuration",
 	  "nodes have different configuration versions",
 	  say_version,
+	  opinion_same_version,
 	  { "cibadmin", "--query" } },
 };
 
 /* Nodes that say the same. */
 struct camp {
+	const struct opinion *opinion;
 	const char *words;
 	struct bytes nodes;
 	size_t count;
@@ -83,16 +93,17 @@ static size_t find_camps(const struct rule_context *ctx, const struct aspect *as
 		char scratch[WORDS_SIZE];
 		if (source->section == NULL || source->status.state != FETCH_OK)
 			continue;
-		const char *words =
-			aspect->say(ctx->cluster, source->section->data.opinion, scratch);
+		const struct opinion *opinion = source->section->data.opinion;
+		const char *words = aspect->say(ctx->cluster, opinion, scratch);
 		size_t c = 0;
 		if (words == NULL)
 			continue;
-		while (c < count && strcmp(camps[c].words, words) != 0)
+		while (c < count && !aspect->agree(camps[c].opinion, opinion))
 			c++;
 		if (c == count)
 			camps[count++] =
-				(struct camp){ .words = arena_strdup(ctx->scratch, words) };
+				(struct camp){ .opinion = opinion,
+					       .words = arena_strdup(ctx->scratch, words) };
 		bytes_printf(&camps[c].nodes, "%s%s", camps[c].count++ > 0 ? ", " : "",
 			     source->name);
 	}
