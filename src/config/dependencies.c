@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "model/profile.h"
 
 #define BLANKS " \t"
 
@@ -73,10 +74,11 @@ struct probe_login dependencies_split_login(const char *url, struct arena *arena
 	const char *host = user + strcspn(user, "@") + 1;
 	const char *end = host + strcspn(host, "/");
 	const bool has_port = end[-1] != ']' && memchr(host, ':', (size_t)(end - host)) != NULL;
+	const char *port = arena_printf(arena, ":%d", profile_of_unit("postgresql")->ports[0]);
 	return (struct probe_login){
 		.user = arena_strndup(arena, user, (size_t)(host - 1 - user)),
 		.address = arena_printf(arena, "%.*s%s", (int)(end - host), host,
-					has_port ? "" : ":5432"),
+					has_port ? "" : port),
 		.database = end[0] == '\0' || end[1] == '\0' ? "postgres" : end + 1,
 	};
 }

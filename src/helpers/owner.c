@@ -474,21 +474,11 @@ bool owner_is_clustered(struct arena *arena)
 	       *owner_processes(arena, "/system.slice/pacemaker_remote.service") != '\0';
 }
 
-/* Whether a container is named like a replica of a bundle: "redis-bundle-podman-0". */
-static bool owner_is_replica(const char *container)
-{
-	size_t len = strlen(container);
-	while (len > 0 && isdigit((unsigned char)container[len - 1]))
-		len--;
-	return container[len] != '\0' && len > 8 &&
-	       text_has_prefix_of("-podman-|-docker-", container + len - 8);
-}
-
 bool owner_is_pacemaker(const struct owner *owner)
 {
 	if (service_is_pacemaker_unit(owner->unit) || owner->resource != NULL)
 		return true;
-	return owner->container != NULL && owner_is_replica(owner->container);
+	return owner->container != NULL && profile_names_bundle_len(owner->container) > 0;
 }
 
 /* Guesses among all containers, also stopped ones: a container may have no unit. */

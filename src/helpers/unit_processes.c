@@ -16,6 +16,7 @@
 #include "base/vec.h"
 #include "helpers/output_read.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
 
 /* A program that starts later than this after the unit's first process was not started by the unit's own start. */
 #define UNIT_START_S 120
@@ -54,7 +55,7 @@ static bool unit_processes_read_one(int64_t pid, struct arena *arena, struct uni
 		else if (field == 22)
 			num_i64(value, 0, INT64_MAX, &out->started);
 	}
-	if (text_has_prefix_of("python|perl|ruby|node|java", out->name))
+	if (profile_names_is_interpreter(out->name))
 		out->program = unit_processes_read_file(pid, "cmdline", arena);
 	return true;
 }

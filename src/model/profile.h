@@ -33,6 +33,8 @@ enum profile_trait {
 		1 << 15, /* the listening process of a replica is connected to its primary */
 	PROFILE_WATCHES = 1 << 16, /* it only measures or notifies */
 	PROFILE_REPLICA_QUERY = 1 << 17, /* only SHOW SLAVE STATUS shows whether it replicates */
+	PROFILE_HOLDS_ADDRESS =
+		1 << 18, /* on the node itself; other agents make a cloud route it */
 };
 
 #define PROFILE_PORTS 8
@@ -56,6 +58,7 @@ struct profile {
 	unsigned traits;
 	const char *agents; /* OCF types, of any provider */
 	const char *units; /* as packaged, without version, instance and ".service" */
+	const char *filesystems; /* types that depend on it */
 	const char *helpers; /* prefixes of further units whose programs its agents run */
 	const char *programs; /* as they name themselves in logs */
 	const char *wrappers; /* programs that have no purpose without it */

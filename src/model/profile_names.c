@@ -4,6 +4,7 @@
 #include "model/profile_names.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -214,4 +215,38 @@ bool profile_names_is_monitoring(const char *name)
 			return true;
 	}
 	return false;
+}
+
+bool profile_names_is_interpreter(const char *program)
+{
+	return text_has_prefix_of("java|node|perl|python|ruby", program);
+}
+
+size_t profile_names_bundle_len(const char *container)
+{
+	char engine[NAMES_MAX];
+	const char *number = strrchr(container, '-');
+	if (number == NULL || number[1] == '\0' || number[strspn(number, "-0123456789")] != '\0')
+		return 0;
+	const char *dash = memrchr(container, '-', (size_t)(number - container));
+	if (dash == NULL)
+		return 0;
+	snprintf(engine, sizeof(engine), "%.*s", (int)(number - dash - 1), dash + 1);
+	return profile_type_has(engine, PROFILE_CONTAINER) ? (size_t)(dash - container) : 0;
+}
+
+bool profile_names_is_sap_unit(const char *unit)
+{
+	return unit != NULL && text_has_prefix(unit, "SAP") && strlen(unit) > 9 && unit[6] == '_' &&
+	       strcmp(unit + 9, ".service") == 0;
+}
+
+bool profile_names_is_sap_central(const char *instance)
+{
+	return strstr(instance, "_ASCS") != NULL || strstr(instance, "_SCS") != NULL;
+}
+
+bool profile_names_is_sap_replication(const char *instance)
+{
+	return strstr(instance, "_ERS") != NULL;
 }

@@ -53,3 +53,16 @@ bool profile_names_has_haproxy(const char *name);
 
 /* Whether a resource or its agent is named for a monitoring tool. NULL is fine. */
 bool profile_names_is_monitoring(const char *name);
+
+/* Whether a process has its interpreter's name, so that only its arguments identify it. */
+bool profile_names_is_interpreter(const char *program);
+
+/* The length of the bundle's name in that of a replica's container, "db-podman-0"; else 0. */
+size_t profile_names_bundle_len(const char *container);
+
+/* Whether a unit is that of an SAP instance: "SAPHN1_03.service". NULL is fine. */
+bool profile_names_is_sap_unit(const char *unit);
+
+/* Whether an SAP instance, "NWP_ERS10_sapers", has the lock table or its replica. */
+bool profile_names_is_sap_central(const char *instance);
+bool profile_names_is_sap_replication(const char *instance);

@@ -8,7 +8,9 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "model/profile_names.h"
 
 /* A word and what it means. */
 struct word {
@@ -166,17 +168,9 @@ void pcmk_exit_reason_append(struct bytes *out, const char *s, size_t len)
 
 bool pcmk_is_bundle_guest(const char *node, const char *container)
 {
-	static const char *const types[] = { "-docker", "-podman", "-rkt" };
-	const char *number = node == NULL ? NULL : strrchr(node, '-');
-	if (number == NULL || number == node || container == NULL)
+	if (node == NULL || container == NULL)
 		return false;
-	size_t bundle = (size_t)(number - node);
-	if (strncmp(node, container, bundle) != 0)
-		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(types); i++) {
-		if (text_has_prefix(container + bundle, types[i]) &&
-		    strcmp(container + bundle + strlen(types[i]), number) == 0)
-			return true;
-	}
-	return false;
+	const size_t len = profile_names_bundle_len(container);
+	return len > 0 && strncmp(node, container, len) == 0 &&
+	       same_text(node + len, strrchr(container, '-'));
 }

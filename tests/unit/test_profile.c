@@ -1028,9 +1028,22 @@ static void a_host_that_was_never_up_may_be_retired(void **state)
 	}
 }
 
+static void a_replica_is_named_after_its_bundle_and_engine(void **state)
+{
+	assert_int_equal(profile_names_bundle_len("redis-bundle-podman-10"),
+			 strlen("redis-bundle"));
+	assert_int_equal(profile_names_bundle_len("db-rkt-0"), strlen("db"));
+	static const char *const others[] = {
+		"", "-0", "podman-0", "-docker-0", "db-docker-", "db-docker-1a", "db-dockerd-1"
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
+		assert_int_equal(profile_names_bundle_len(others[i]), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_replica_is_named_after_its_bundle_and_engine),
 		cmocka_unit_test(names_ports_and_order_change_no_observed_result),
 		cmocka_unit_test(a_file_that_is_not_loaded_makes_nothing_critical),
 		cmocka_unit_test(a_port_or_name_is_only_an_inference),

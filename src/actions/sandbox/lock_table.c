@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
+#include "model/profile_names.h"
 
 /* "NWP_ERS10_sapers" is system, instance and host. NULL: no instance of SAP. */
 static const char *lock_table_instance_name(const struct cib_resource *r)
@@ -23,12 +24,8 @@ static const char *lock_table_instance_name(const struct cib_resource *r)
 
 static bool lock_table_is_replication(const struct cib_resource *r, const char *instance)
 {
-	return value_true(cib_value(&r->parameters, "IS_ERS")) || strstr(instance, "_ERS") != NULL;
-}
-
-static bool lock_table_is_central(const char *instance)
-{
-	return strstr(instance, "_ASCS") != NULL || strstr(instance, "_SCS") != NULL;
+	return value_true(cib_value(&r->parameters, "IS_ERS")) ||
+	       profile_names_is_sap_replication(instance);
 }
 
 static bool lock_table_is_same_system(const char *a, const char *b)
@@ -83,7 +80,7 @@ static void lock_table_judge_system(struct preview *preview, const struct cib *c
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const struct cib_resource *central = &cib->resources[i];
 		const char *other = lock_table_instance_name(central);
-		if (other == NULL || !lock_table_is_central(other) ||
+		if (other == NULL || !profile_names_is_sap_central(other) ||
 		    !lock_table_is_same_system(instance, other) ||
 		    !lock_table_is_changed(preview, central->id, true) ||
 		    lock_table_is_ordered(cib, replication, central))

@@ -3,8 +3,6 @@
 
 /* Virtual addresses: on a node without HAProxy, or on two nodes at once. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
@@ -14,6 +12,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
 #include "model/names.h"
+#include "model/profile.h"
 
 /* Notes the id of a configured resource and of what is around it. */
 static void add_chain(const struct cib *cib, const struct cib_resource *r, struct map *map)
@@ -124,15 +123,6 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 	map_done(&balancers);
 }
 
-/* Whether an agent puts the address on the node itself. Others make a cloud route it there, next to one that does. */
-static bool vip_puts_address(const struct cluster *cluster, const struct cluster_vip *vip)
-{
-	const struct cib_resource *r = cib_resource_find(cluster->cib, vip->id);
-	return r != NULL && r->type != NULL &&
-	       (strcmp(r->type, "IPaddr2") == 0 || strcmp(r->type, "IPaddr") == 0 ||
-		strcmp(r->type, "IPv6addr") == 0);
-}
-
 static void vip_add_duplicate(struct rule_context *ctx, const struct cluster_vip *first,
 			      const struct cluster_vip *vip)
 {
@@ -161,8 +151,10 @@ void rule_address_twice(struct rule_context *ctx)
 	struct map owners = { 0 };
 	for (size_t i = 0; rules_cib(ctx) != NULL && i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
+		const struct cib_resource *r = cib_resource_find(c->cib, vip->id);
 		char key[ADDRESS_KEY_SIZE];
-		if (vip->node == CLUSTER_NONE || !vip_puts_address(c, vip) ||
+		if (vip->node == CLUSTER_NONE || r == NULL ||
+		    !profile_type_has(r->type, PROFILE_HOLDS_ADDRESS) ||
 		    !address_key(vip->address, key))
 			continue;
 		size_t first = map_add_or_get(&owners, arena_strdup(ctx->scratch, key), i);

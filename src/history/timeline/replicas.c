@@ -12,6 +12,7 @@
 #include "history/timeline/reported.h"
 #include "history/timeline/steps.h"
 #include "model/bundle.h"
+#include "model/profile_names.h"
 
 struct past_replica {
 	const char *guest;
@@ -22,16 +23,8 @@ struct past_replica {
 /* "db-0" for "db-podman-0"; NULL for any other resource. */
 static const char *replicas_guest_name(const char *id, struct arena *arena)
 {
-	static const char *const runtimes[] = { "-podman", "-docker", "-rkt" };
-	const char *number = strrchr(id, '-');
-	if (number == NULL || number[1] < '0' || number[1] > '9')
-		return NULL;
-	for (size_t i = 0; i < ARRAY_SIZE(runtimes); i++) {
-		const size_t len = strlen(runtimes[i]);
-		if ((size_t)(number - id) > len && text_has_prefix(number - len, runtimes[i]))
-			return arena_printf(arena, "%.*s%s", (int)(number - len - id), id, number);
-	}
-	return NULL;
+	const size_t len = profile_names_bundle_len(id);
+	return len == 0 ? NULL : arena_printf(arena, "%.*s%s", (int)len, id, strrchr(id, '-'));
 }
 
 static struct past_replica *replicas_get(const struct replicas *replicas, const char *part)

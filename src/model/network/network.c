@@ -14,6 +14,7 @@
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/profile.h"
 #include "model/tri.h"
 
 /* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
@@ -304,7 +305,7 @@ static void network_add_vip(struct network_join *join, struct network_vip vip)
 static bool network_is_verifiable(const struct cluster *cluster, const struct cluster_vip *vip)
 {
 	const struct cib_resource *r = cib_resource_find(cluster->cib, vip->id);
-	if (r == NULL || !text_is_choice("IPaddr2|IPaddr|IPv6addr", r->type) ||
+	if (r == NULL || !profile_type_has(r->type, PROFILE_HOLDS_ADDRESS) ||
 	    same_text(cib_value(&r->parameters, "nic"), "lo") ||
 	    cib_value(&r->parameters, "network_namespace") != NULL)
 		return false;
@@ -417,7 +418,7 @@ static const char *network_find_backend(const struct network *network, const cha
 static int network_default_port(const char *url)
 {
 	if (text_has_prefix(url, "postgresql:"))
-		return 5432;
+		return profile_of_unit("postgresql")->ports[0];
 	return text_has_prefix(url, "https:") ? 443 : 80;
 }
 

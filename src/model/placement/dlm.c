@@ -51,7 +51,7 @@ static bool dlm_is_shared_filesystem(const struct cluster_resource *r)
 {
 	const char *type = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "fstype");
 	return type != NULL && same_text(r->cib->type, "Filesystem") &&
-	       text_is_choice("gfs2|gfs|ocfs2", type);
+	       text_is_choice(profile_with(PROFILE_LOCK_MANAGER)->filesystems, type);
 }
 
 bool dlm_is_needed(const struct cluster *cluster, size_t resource)

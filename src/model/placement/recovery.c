@@ -118,15 +118,6 @@ static bool recovery_has_failed(const struct search *s, const struct application
 	       recovery_failure(s, a->resource, node->node, NULL) != NULL;
 }
 
-/* The agent has refused to start PostgreSQL because of its lock. */
-static bool recovery_is_locked(const struct search *s, const struct application *a,
-			       const struct application_node *node)
-{
-	const struct pcmk_failure *f = recovery_failure(s, a->resource, node->node, "start");
-	return node->role != APPLICATION_OFFLINE && f != NULL && f->exit_reason != NULL &&
-	       strstr(f->exit_reason, "PGSQL.lock") != NULL;
-}
-
 static void recovery_find_paf(struct search *s, const struct application *a)
 {
 	recovery_find_copy(s, a, RECOVERY_PAF, recovery_has_failed);
@@ -223,7 +214,7 @@ static void recovery_find_applications(struct search *s)
 		if (a->agent == AGENT_HANA)
 			recovery_find_copy(s, a, RECOVERY_HANA, recovery_is_refused);
 		else if (a->agent == AGENT_PGSQL)
-			recovery_find_copy(s, a, RECOVERY_PGSQL, recovery_is_locked);
+			recovery_find_copy(s, a, RECOVERY_PGSQL, recovery_is_refused);
 		else if (a->agent == AGENT_PAF)
 			recovery_find_paf(s, a);
 		else if (a->agent == AGENT_MYSQL)

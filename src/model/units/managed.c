@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/profile.h"
+#include "model/profile_names.h"
 #include "model/units/services.h"
 #include "model/units/unit_name.h"
 
@@ -102,13 +103,6 @@ static bool managed_agent_starts(const struct cluster_resource *r, const char *t
 	return managed_is_of_project(container, path + start, end - start);
 }
 
-/* Whether a unit is that of an SAP instance: "SAPHN1_03.service". */
-static bool managed_is_sap_unit(const char *unit)
-{
-	return unit != NULL && text_has_prefix(unit, "SAP") && strlen(unit) > 9 && unit[6] == '_' &&
-	       strcmp(unit + 9, ".service") == 0;
-}
-
 /* HANA's agents have SID=HN1 and InstanceNumber=03, the others InstanceName=HN1_ASCS03_host. */
 static bool managed_is_sap_instance(const struct cluster_resource *r, const char *unit)
 {
@@ -154,7 +148,7 @@ static bool managed_by_agent(const struct cluster_resource *r, const char *type,
 {
 	if (service->container != NULL && managed_agent_starts(r, type, service->container))
 		return true;
-	if (managed_is_sap_unit(service->unit) && managed_is_sap_instance(r, service->unit))
+	if (profile_names_is_sap_unit(service->unit) && managed_is_sap_instance(r, service->unit))
 		return true;
 	if (managed_has_unit_parameter(r, service))
 		return true;
@@ -218,7 +212,7 @@ bool managed_needs_cib(const struct cluster *cluster, const struct node_service 
 		    text_is_choice("docker|podman|docker-compose", type) &&
 		    cluster->resources[pcmk_unit(cluster->pacemaker, i)].pcmk->kind != PCMK_BUNDLE)
 			return true;
-		if (managed_is_sap_unit(service->unit) && text_has_prefix(type, "SAP"))
+		if (profile_names_is_sap_unit(service->unit) && text_has_prefix(type, "SAP"))
 			return true;
 	}
 	return false;
