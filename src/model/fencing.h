@@ -146,3 +146,7 @@ const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, c
 
 /* What its resource did: "failed to stop", "failed". */
 const char *fencing_failure_words(const struct pcmk_failure *failure);
+
+/* Whether the operation that failed (NULL: any) has this on-fail itself, not from op_defaults. */
+bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure,
+			const char *on_fail);

@@ -270,11 +270,16 @@ void fencing_facts_around(struct fencing_facts *facts, const struct cluster *clu
 	fencing_facts_add_tickets(facts, cluster);
 }
 
-static bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure)
+bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure,
+			const char *on_fail)
 {
 	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
 		const struct cib_operation *op = &r->operations[i];
-		if (same_text(op->name, failure->task) && same_text(op->on_fail, "fence") &&
+		if (!same_text(op->on_fail, on_fail))
+			continue;
+		if (failure == NULL || failure->task == NULL)
+			return true;
+		if (same_text(op->name, failure->task) &&
 		    (op->interval_ms <= 0 || failure->interval_ms < 0 ||
 		     op->interval_ms == failure->interval_ms))
 			return true;
@@ -288,11 +293,11 @@ const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, c
 	const struct pcmk_failure *stop = pcmk_failed_stop(pacemaker, node);
 	for (size_t i = 0; stop == NULL && i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		if (!same_text(f->node, node))
+		if (!same_text(f->node, node) || f->task == NULL)
 			continue;
 		const size_t resource = cluster_resource_first(cluster, f->resource);
 		if (resource != CLUSTER_NONE &&
-		    fencing_is_on_fail(cluster->resources[resource].cib, f))
+		    fencing_is_on_fail(cluster->resources[resource].cib, f, "fence"))
 			return f;
 	}
 	return stop;

@@ -19,7 +19,6 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/units/services.h"
-#include "model/units/unit_name.h"
 
 /* Logs and Pacemaker's history have whole seconds. */
 #define ROUNDING_MS 2000

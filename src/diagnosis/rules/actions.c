@@ -74,7 +74,7 @@ static void actions_explain_standby(struct rule_context *ctx, const struct probl
 	if (node == MAP_NONE || resource == CLUSTER_NONE ||
 	    !hops_node_has(ctx, node, PROBLEM_NODE_STANDBY) || rules_cib(ctx) == NULL ||
 	    ctx->cluster->nodes[node].pcmk->standby_onfail != TRI_TRUE ||
-	    !resource_facts_calls_for(ctx->cluster->resources[resource].cib, f, "standby"))
+	    !fencing_is_on_fail(ctx->cluster->resources[resource].cib, f, "standby"))
 		return;
 	struct problem *standby = &ctx->items[hops_on_node(ctx, node, PROBLEM_NODE_STANDBY)];
 	standby->said.state = rules_words(ctx, "in standby after a failure of ", f->resource);

@@ -10,7 +10,6 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/cib.h"
 #include "model/placement/place.h"
 
@@ -104,17 +103,6 @@ struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 			down_resources_add_name(ctx, &naming, i, resource_facts_id(r));
 	}
 	return path_impact_names(&naming.list);
-}
-
-const char *down_resources_unwritable(struct rule_context *ctx, const struct names *names)
-{
-	if (names->count == 0)
-		return NULL;
-	const struct statement unwritable = { .name = names->items[0],
-					      .also = { names->items + 1, names->count - 1 },
-					      .verb = VERB_IS_NOT,
-					      .state = "accepting writes" };
-	return sentence_head(&unwritable, ctx->arena);
 }
 
 /* Whether leaf `i` is moving between nodes: it should run, runs nowhere, and no problem reports that yet. */

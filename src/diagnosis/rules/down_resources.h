@@ -21,9 +21,6 @@ struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 						const struct cluster_node *node,
 						struct things *things);
 
-/* "galera takes no writes" for such names; NULL if there are none. */
-const char *down_resources_unwritable(struct rule_context *ctx, const struct names *names);
-
 /* The resources that are moving now: "web-ip 10.77.0.100". */
 struct names down_resources_moving(struct rule_context *ctx, struct things *things);
 

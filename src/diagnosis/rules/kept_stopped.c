@@ -14,6 +14,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
+#include "model/fencing.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 
@@ -226,8 +227,7 @@ static void kept_stopped_add_no_place(struct rule_context *ctx, struct problem *
 static bool kept_stopped_needs_cleanup(const struct rule_context *ctx, size_t leaf)
 {
 	const struct cib_resource *r = resource_facts_cib(ctx, leaf);
-	if (!resource_facts_calls_for(r, NULL, "stop") &&
-	    !resource_facts_calls_for(r, NULL, "block"))
+	if (!fencing_is_on_fail(r, NULL, "stop") && !fencing_is_on_fail(r, NULL, "block"))
 		return false;
 	for (size_t h = cluster_history_first(ctx->cluster, leaf); h != CLUSTER_NONE;
 	     h = cluster_history_next(ctx->cluster, h)) {

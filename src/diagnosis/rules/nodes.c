@@ -15,6 +15,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/wording/impact.h"
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/fencing.h"
@@ -234,7 +235,7 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 		struct names without_primary =
 			down_resources_primaries_lost_with(ctx, node, &p->also);
 		p->said.missed = down_resources_of_node(ctx, node, &p->down);
-		p->said.then = down_resources_unwritable(ctx, &without_primary);
+		p->said.then = impact_unwritable(&without_primary, ctx->arena);
 		nodes_offer_way_out(ctx, p, node->name, stage);
 	}
 	nodes_explain_condemned(ctx, p, node, stage);

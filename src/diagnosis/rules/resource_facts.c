@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
+#include "model/fencing.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -150,28 +151,13 @@ size_t resource_facts_lost_container(const struct rule_context *ctx, const struc
 		       : CLUSTER_NONE;
 }
 
-bool resource_facts_calls_for(const struct cib_resource *r, const struct pcmk_failure *failure,
-			      const char *on_fail)
-{
-	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
-		const struct cib_operation *op = &r->operations[i];
-		bool failed = failure == NULL || failure->task == NULL ||
-			      (op->name != NULL && strcmp(op->name, failure->task) == 0 &&
-			       (op->interval_ms == failure->interval_ms || op->interval_ms <= 0 ||
-				failure->interval_ms < 0));
-		if (failed && op->on_fail != NULL && strcmp(op->on_fail, on_fail) == 0)
-			return true;
-	}
-	return false;
-}
-
 const char *resource_facts_expiry_words(struct rule_context *ctx, const struct cib_resource *r,
 					const struct pcmk_failure *failure, int64_t failed_ms)
 {
 	int64_t timeout_ms = cib_failure_timeout_ms(r);
 	if (timeout_ms < 0 || failed_ms == CLOCK_UNKNOWN ||
 	    /* With on-fail=block no failure expires. */
-	    resource_facts_calls_for(r, failure, "block"))
+	    fencing_is_on_fail(r, failure, "block"))
 		return NULL;
 	int64_t left_ms = failed_ms + timeout_ms - ctx->now_ms;
 	if (left_ms <= 0)

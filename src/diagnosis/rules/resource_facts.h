@@ -52,11 +52,6 @@ bool resource_facts_is_lost(const struct rule_context *ctx, const struct pcmk_re
 /* The container of the lost guest that a resource is listed on: its history stays for a while. CLUSTER_NONE: it is on none. */
 size_t resource_facts_lost_container(const struct rule_context *ctx, const struct pcmk_resource *r);
 
-/* Whether the operation that failed (NULL: any) has this on-fail: "block", "fence". It must be set on the operation, not in
- * op_defaults. */
-bool resource_facts_calls_for(const struct cib_resource *r, const struct pcmk_failure *failure,
-			      const char *on_fail);
-
 /* The next command for a resource: a cleanup, once the reason of its failure is gone; without a failure the scheduler's
  * scores, which show why it does not run. */
 const struct remedy_step *resource_facts_next_step(struct rule_context *ctx, const char *resource,

@@ -73,17 +73,15 @@ static const char *impact_vips_down(const struct impact *impact, struct arena *a
 			    vips->count == 0 ? "several VIPs" : impact_names(vips, arena));
 }
 
-static const char *impact_add_unwritable(const struct impact *impact, const char *words,
-					 struct arena *arena)
+const char *impact_unwritable(const struct names *names, struct arena *arena)
 {
-	const struct names *names = &impact->unwritable;
 	if (names->count == 0)
-		return words;
+		return NULL;
 	const struct statement unwritable = { .name = names->items[0],
 					      .also = { names->items + 1, names->count - 1 },
 					      .verb = VERB_IS_NOT,
 					      .state = "accepting writes" };
-	return arena_printf(arena, "%s; %s", words, sentence_head(&unwritable, arena));
+	return sentence_head(&unwritable, arena);
 }
 
 const char *impact_without_cause(const struct impact *impact, struct arena *arena)
@@ -200,7 +198,10 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena)
 	case IMPACT_PARTITION_STOPPED: return impact_partition(impact, arena);
 	case IMPACT_FULL: return arena_printf(arena, "new connections to %s wait or fail", who);
 	case IMPACT_VIP_DOWN:
-		return impact_add_unwritable(impact, impact_vips_down(impact, arena), arena);
+		if (impact->unwritable.count == 0)
+			return impact_vips_down(impact, arena);
+		return arena_printf(arena, "%s; %s", impact_vips_down(impact, arena),
+				    impact_unwritable(&impact->unwritable, arena));
 	case IMPACT_UNREACHABLE:
 	case IMPACT_DEPENDENTS: return impact_with_cause(impact, arena);
 	case IMPACT_BACKEND_DOWN: return impact_backend_down(impact, who, arena);

@@ -26,3 +26,6 @@ const char *impact_names(const struct names *names, struct arena *arena);
 
 /* "all 4 services", "2 services" */
 const char *impact_count_services(const struct impact *impact, struct arena *arena);
+
+/* "galera is not accepting writes"; NULL without names. */
+const char *impact_unwritable(const struct names *names, struct arena *arena);
