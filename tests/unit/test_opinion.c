@@ -282,36 +282,36 @@ static void who_says_nothing_disagrees_with_nobody(void **state)
 
 static void members_differ_beyond_what_a_line_can_name(void **state)
 {
-	struct bytes quorum = { 0 };
 	struct error err;
 	struct builder *b = builder_new();
 	builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
 	struct snapshot *snapshot = builder_snapshot(b);
 	snapshot_add_opinions(snapshot, 2);
-	bytes_append_string(&quorum, HEAD("64", "Yes"));
-	for (int id = 0; id < 64; id++) {
-		bytes_printf(&quorum, "%d          1 n%d\n", 1084751000 + id, id);
-		if (id < 62)
-			continue;
+	for (int i = 0; i < 2; i++) {
+		struct bytes quorum = { 0 };
+		bytes_printf(&quorum, HEAD("%d", "Yes"), 63 + i);
+		for (int id = 0; id < 63 + i; id++)
+			bytes_printf(&quorum, "%d          1 n%d\n", 1084751000 + id, id);
 		const struct reported said = { .cib = agreed.cib, .quorum = quorum.data };
-		struct snapshot_source *source = &snapshot->opinions[id - 62];
-		source->name = id == 62 ? "node1" : "node2";
+		struct snapshot_source *source = &snapshot->opinions[i];
+		source->name = i == 0 ? "node1" : "node2";
 		source->section_kind = SECTION_OPINION;
 		source->status.state = FETCH_OK;
 		source->section = read_opinion(&said, &err);
+		assert_non_null(source->section->data.opinion->corosync);
+		bytes_done(&quorum);
 	}
 	struct cluster *cluster = recorded_cluster(snapshot);
 	struct history *h = history_new();
-	for (int minute = 0; minute < 2; minute++) {
-		const int64_t now_ms = NOW + minute * INT64_C(60000);
+	for (int64_t now_ms = NOW; now_ms <= NOW + 10000; now_ms += 5000) {
+		history_observe(h, cluster, now_ms);
 		struct problems *problems = problems_judge(cluster, h, now_ms, NULL);
 		history_note(h, problems, now_ms);
-		assert_int_equal(find(problems, "membership") != NULL, minute);
+		assert_int_equal(find(problems, "membership") != NULL, now_ms == NOW + 10000);
 		problems_free(problems);
 	}
 	history_free(h);
 	cluster_free(cluster);
-	bytes_done(&quorum);
 }
 
 static const char *cell(const struct world_cluster *wc, size_t row, const char *column,

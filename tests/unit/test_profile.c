@@ -932,17 +932,28 @@ static void a_detour_serves_only_with_a_server_of_the_backend(void **state)
 		assert_judged(&judged, PROBLEM_BACKEND_DOWN, expected,
 			      is_same ? "any is serving" : "readers");
 
-		/* A detour hides no outage elsewhere on the path. */
 		const struct world_cluster wc = { .cluster = judged.cluster,
 						  .problems = judged.problems };
-		const struct path *path = judged.problems->path;
 		assert_int_equal(service_mark(&wc, judged.cluster->services),
 				 mark_of_severity(expected));
-		path_hop(path, path_service(path, "readers"))->mark = MARK_CRITICAL;
-		assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_CRITICAL);
 		judged_done(&judged);
 		arena_free(to.arena);
 	}
+}
+
+static void a_detour_hides_no_outage_elsewhere_on_the_path(void **state)
+{
+	struct building to = begin_site();
+	builder_row(to.b, HAP_FRONTEND, "readers", "FRONTEND", "STOP")->state = HAP_STATE_STOPPED;
+	add_backend(&to, &(struct backend){ REPLICA, .results = "3cc" }, "readers", 7000);
+	bytes_append_string(&to.document, "detour\tany\n");
+	add_backend(&to, &(struct backend){ HEALTH, .results = "Ucc" }, "any", 7000);
+	struct judged judged = judge_snapshot(end_site(&to));
+	const struct world_cluster wc = { .cluster = judged.cluster, .problems = judged.problems };
+	assert_int_not_equal(judged.cluster->services->detour_server, 0);
+	assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_CRITICAL);
+	judged_done(&judged);
+	arena_free(to.arena);
 }
 
 static void a_detour_excuses_an_unknown_check_only_in_a_declared_pool(void **state)
@@ -1073,6 +1084,7 @@ int main(void)
 		cmocka_unit_test(two_servers_that_were_always_active_are_a_pool),
 		cmocka_unit_test(equally_long_responses_well_within_the_timeout_are_long_polls),
 		cmocka_unit_test(a_check_comes_from_the_defaults_that_a_backend_names),
+		cmocka_unit_test(a_detour_hides_no_outage_elsewhere_on_the_path),
 		cmocka_unit_test(a_detour_serves_only_with_a_server_of_the_backend),
 		cmocka_unit_test(a_detour_is_a_rule_that_depends_only_on_nbsrv),
 		cmocka_unit_test(a_host_with_a_working_instance_is_not_blamed),

@@ -468,13 +468,15 @@ static void changes_of_services_may_follow_from_a_node(void **state)
 /* No check shows the state of these servers. */
 static void an_unchecked_server_on_a_lost_node_is_not_in_use(void **state)
 {
-	struct builder *b = builder_new();
-	struct pcmk_node *n2 = build_service(b, "no check", "no check");
-	struct built built = built_new(b);
-	struct world world = { .clusters = &built.wc, .count = 1 };
-	built.wc.world = &world;
 	for (int lost = 0; lost <= 1; lost++) {
-		n2->unclean = lost ? TRI_TRUE : TRI_FALSE;
+		struct builder *b = builder_new();
+		struct pcmk_node *n2 = build_service(b, "no check", "no check");
+		n2->unclean = tri_of(lost);
+		n2->online = tri_of(!lost);
+		struct built built = built_new(b);
+		built_judge(&built);
+		struct world world = { .clusters = &built.wc, .count = 1 };
+		built.wc.world = &world;
 		assert_string_equal(built_cell(&built, &nodes_table, 1, "servers"),
 				    lost ? "0/1" : "1/1");
 		assert_string_equal(built_cell(&built, &services_table, 0, "servers"),
@@ -484,8 +486,8 @@ static void an_unchecked_server_on_a_lost_node_is_not_in_use(void **state)
 		assert_int_equal(services_table.mark(&built.wc, 0), lost ? MARK_WARNING : MARK_OK);
 		assert_string_equal(built_cell(&built, &clusters_table, 0, "servers"),
 				    lost ? "1/2" : "2/2");
+		built_done(&built);
 	}
-	built_done(&built);
 }
 
 static void a_service_is_in_use_without_checks_and_off_is_no_warning(void **state)
