@@ -758,16 +758,27 @@ static void poller_return_to_earlier(struct poller *poller)
 	}
 }
 
+/* Whether the stream began after the last data came, as it does on the next host after a failure. */
+static bool poller_is_stream_new(const struct poller *poller, int64_t now_wall_ms)
+{
+	return fetch_is_stream(poller->fetch) && clock_mono_ms() - fetch_begun_ms(poller->fetch) <
+							 fetch_age_ms(&poller->status, now_wall_ms);
+}
+
 void poller_tick(struct poller *poller, int64_t now_wall_ms)
 {
 	bool stream = fetch_is_stream(poller->fetch);
+	const bool is_new =
+		poller->source.host_count > 1 && poller_is_stream_new(poller, now_wall_ms);
 	if (poller->status.state == FETCH_OK && poller_is_late(poller, now_wall_ms)) {
 		poller->status.state = FETCH_STALE;
 		poller->options.changed(poller->options.user);
-		if (stream && poller->source.host_count > 1)
+		if (stream && poller->source.host_count > 1 && !is_new)
 			poller_try_next_host(poller, "its helper has stopped sending");
 	}
-	if (poller->status.state == FETCH_NEVER && stream &&
+	const bool is_awaited = poller->status.state == FETCH_NEVER ||
+				(poller->status.state == FETCH_STALE && is_new);
+	if (is_awaited && stream &&
 	    clock_mono_ms() - fetch_begun_ms(poller->fetch) > poller_timeout_ms(poller)) {
 		if (poller->source.host_count > 1)
 			poller_try_next_host(poller, "its helper has not sent anything");

@@ -26,6 +26,7 @@ struct configuration {
 	const char *properties;
 	const char *inside; /* the resource "app" */
 	const char *constraints;
+	const char *status_of; /* the last change that the status shows: "epoch 2" */
 };
 
 enum app_state { APP_RUNS, APP_STOPPED, APP_TIMED_OUT };
@@ -53,15 +54,17 @@ static struct cluster *cluster_with(struct configuration c, enum app_state state
 		builder_resource(b, NULL, PCMK_PRIMITIVE, "app", "ocf:heartbeat:Dummy");
 	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
 	builder_cib(b, arena_printf(arena,
-				    "<cib epoch='%d' update-user='ada' update-client='pcs' "
+				    "<cib epoch='%d' cib-last-written='epoch %d' update-user='ada' "
+				    "update-client='pcs' "
 				    "update-origin='node2'><configuration><crm_config>"
 				    "<cluster_property_set id='p'>%s</cluster_property_set>"
 				    "</crm_config><resources><primitive id='app' class='ocf' "
 				    "provider='heartbeat' type='Dummy'>%s</primitive></resources>"
 				    "<constraints>%s</constraints></configuration></cib>",
-				    epoch, or_empty(c.properties), or_empty(c.inside),
+				    epoch, epoch, or_empty(c.properties), or_empty(c.inside),
 				    or_empty(c.constraints)));
 	arena_free(arena);
+	builder_pacemaker(b)->last_change.text = c.status_of;
 	if (state == APP_RUNS)
 		builder_run(b, app, PCMK_ROLE_STARTED, "node1");
 	else
@@ -110,6 +113,23 @@ static void a_shorter_timeout_is_blamed_whenever_it_strikes(void **state)
 	expect_blame(ample, none, APP_TIMED_OUT, 0, "start timeout was deleted (it was 20s)",
 		     "holter do set-operation app start timeout=20s");
 	expect_blame(brief, ample, APP_TIMED_OUT, 0, NULL, NULL);
+}
+
+static void a_failure_that_is_read_before_its_change_does_not_excuse_it(void **state)
+{
+	for (int is_ahead = 0; is_ahead <= 1; is_ahead++) {
+		const struct configuration before = { .status_of =
+							      is_ahead ? "epoch 2" : "epoch 1" };
+		const struct configuration after = { .inside = START("2s") };
+		struct history *history = history_new();
+		struct cluster *was = cluster_with(before, APP_TIMED_OUT, 1);
+		struct cluster *is = cluster_with(after, APP_TIMED_OUT, 2);
+		old_values_compare(&history->old_values, was, is, NOW);
+		assert_int_equal(old_values_count(&history->old_values) > 0, is_ahead);
+		cluster_free(was);
+		cluster_free(is);
+		history_free(history);
+	}
 }
 
 static void a_constraint_is_blamed_for_what_it_can_cause(void **state)
@@ -429,6 +449,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_shorter_timeout_is_blamed_whenever_it_strikes),
+		cmocka_unit_test(a_failure_that_is_read_before_its_change_does_not_excuse_it),
 		cmocka_unit_test(a_constraint_is_blamed_for_what_it_can_cause),
 		cmocka_unit_test(only_options_that_place_resources_are_blamed),
 		cmocka_unit_test(no_constraint_is_blamed_for_a_fault_of_replication),

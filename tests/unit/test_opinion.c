@@ -247,6 +247,23 @@ static void nodes_that_keep_disagreeing_are_a_problem(void **state)
 	history_free(h);
 }
 
+static void an_answer_that_is_not_repeated_is_no_difference(void **state)
+{
+	struct history *h = history_new();
+	for (int64_t at = 0; at <= 20000; at += 5000) {
+		struct cluster *cluster = with_third(&alone);
+		cluster->snapshot->opinions[2].status.confirmed_ms =
+			at < 20000 ? NOW - 3000 : NOW + at;
+		history_observe(h, cluster, NOW + at);
+		struct problems *problems = problems_judge(cluster, h, NOW + at, NULL);
+		history_note(h, problems, NOW + at);
+		assert_int_equal(find(problems, "configuration") != NULL, at == 20000);
+		problems_free(problems);
+		cluster_free(cluster);
+	}
+	history_free(h);
+}
+
 /* A configuration that somebody changes again and again is read at different moments, too. */
 static void what_changes_from_reading_to_reading_is_no_difference(void **state)
 {
@@ -356,6 +373,7 @@ int main(void)
 		cmocka_unit_test(a_mistake_in_corosync_conf_is_reported),
 		cmocka_unit_test(a_hanging_corosync_differs_from_an_unreachable_host),
 		cmocka_unit_test(a_node_that_cannot_be_asked_has_none),
+		cmocka_unit_test(an_answer_that_is_not_repeated_is_no_difference),
 		cmocka_unit_test(nodes_that_keep_disagreeing_are_a_problem),
 		cmocka_unit_test(what_changes_from_reading_to_reading_is_no_difference),
 		cmocka_unit_test(who_says_nothing_disagrees_with_nobody),

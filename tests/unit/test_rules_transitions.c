@@ -149,6 +149,20 @@ static void a_recovery_is_not_waited_out_as_a_move_is(void **state)
 	judged_done(&judged);
 }
 
+static void a_slow_start_does_not_hide_a_fencing(void **state)
+{
+	struct plane p = plane_new();
+	builder_fencing(p.b, "node3", "success")->completed.ms = BUILDER_NOW_MS - 20000;
+	builder_run(p.b, builder_resource(p.b, NULL, PCMK_PRIMITIVE, "mail", "systemd:mail"),
+		    PCMK_ROLE_STARTING, "node1");
+	builder_operation(p.b, builder_history(p.b, "mail", "node1", 0, 3), "start", -1, 193)
+		->last_change.ms = BUILDER_NOW_MS - 3000;
+	struct judged judged = judge_running(p.b, "mail", BUILDER_NOW_MS - 25000);
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "mail"), "node-recovering",
+		     "node3");
+	judged_done(&judged);
+}
+
 static void the_stop_of_an_earlier_move_does_not_hide_a_fencing(void **state)
 {
 	for (int has_moved = 0; has_moved < 2; has_moved++) {
@@ -176,6 +190,7 @@ int main(void)
 		cmocka_unit_test(a_fenced_node_is_the_cause_until_all_has_started_again),
 		cmocka_unit_test(a_group_is_moving_between_the_starts_of_its_members),
 		cmocka_unit_test(a_recovery_is_not_waited_out_as_a_move_is),
+		cmocka_unit_test(a_slow_start_does_not_hide_a_fencing),
 		cmocka_unit_test(the_stop_of_an_earlier_move_does_not_hide_a_fencing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -155,6 +155,14 @@ static bool old_values_is_failing(const struct cluster *cluster, const char *id)
 	return false;
 }
 
+/* The CIB is fetched once the status shows a change, so that status can already have its effect. */
+static bool old_values_is_status_ahead(const struct comparison *c)
+{
+	const char *changed = c->before->pacemaker->summary.last_change.text;
+	return same_text(changed, c->newer->last_written.text) &&
+	       !same_text(changed, c->older->last_written.text);
+}
+
 /* Agents keep their state in properties and node attributes, and sites their notes in meta attributes. */
 static bool old_values_is_setting(const struct cib *cib, const struct old_value *f)
 {
@@ -180,7 +188,7 @@ static void old_values_add(const struct comparison *c, struct old_value change)
 	change.is_recalled = c->common.is_recalled;
 	change.was_failing =
 		(change.kind == OLD_VALUE_PARAMETER || change.kind == OLD_VALUE_OPERATION) &&
-		old_values_is_failing(c->before, change.owner);
+		old_values_is_failing(c->before, change.owner) && !old_values_is_status_ahead(c);
 	old_values_note(c->old_values, &change);
 }
 

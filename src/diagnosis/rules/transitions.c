@@ -154,10 +154,15 @@ static bool transitions_lacks_copy(const struct rule_context *ctx, const struct 
 /* Whether an orderly stop took a resource down, and not the loss of its node. A fencing erases the operations on that node, so the last
  * stop may be that of an earlier move. */
 static bool transitions_was_stopped(const struct rule_context *ctx, const struct problem *p,
-				    size_t resource)
+				    size_t resource, const char *fenced)
 {
 	const int64_t stopped_ms = ctx->cluster->resources[resource].since_ms;
-	return stopped_ms >= 0 && stopped_ms + PAUSE_MS >= rules_since_ms(ctx, p->id, p->subject);
+	const int64_t down_ms = rules_since_ms(ctx, p->id, p->subject);
+	/* A pending start has replaced the record of any stop. */
+	if (ctx->pacemaker->resources[resource].role == PCMK_ROLE_STARTING && down_ms >= 0 &&
+	    down_ms <= pcmk_fenced_ms(ctx->pacemaker, fenced, INT64_MAX) + PAUSE_MS)
+		return false;
+	return stopped_ms >= 0 && stopped_ms + PAUSE_MS >= down_ms;
 }
 
 /* Whether a problem is one that the loss of a node leaves behind until all has started again. */
@@ -187,7 +192,8 @@ static bool transitions_fits_loss(const struct rule_context *ctx, const struct p
 	}
 	if (p->still_runs)
 		return same_text(p->node, node);
-	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED || !transitions_was_stopped(ctx, p, resource);
+	return p->id == PROBLEM_RESOURCE_NOT_PROMOTED ||
+	       !transitions_was_stopped(ctx, p, resource, node);
 }
 
 static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,

@@ -121,6 +121,18 @@ static const char *evidence(struct rule_context *ctx, const struct camp *camps, 
 	return kept;
 }
 
+/* A node that has stopped responding keeps its last answer until the query times out. */
+static bool views_are_confirmed_since(const struct snapshot *snapshot, int64_t since_ms)
+{
+	for (size_t i = 0; i < snapshot->opinion_count; i++) {
+		const struct fetch_status *status = &snapshot->opinions[i].status;
+		if (status->state == FETCH_OK && status->confirmed_ms > 0 &&
+		    status->confirmed_ms < since_ms)
+			return false;
+	}
+	return true;
+}
+
 /* Whether these very camps have stood for a while: every node was asked again in that time, and said the same. */
 static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, const char *camps)
 {
@@ -128,7 +140,8 @@ static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, co
 	if (!rules_lasts(ctx, key, ctx->limits->differ_ms))
 		return false;
 	rules_hold_problem(ctx, key);
-	return true;
+	return ctx->history == NULL ||
+	       views_are_confirmed_since(ctx->cluster->snapshot, rules_seen_ms(ctx, key));
 }
 
 /* A node whose corosync cannot join the others has a problem that says why. */
