@@ -290,6 +290,13 @@ class Roots(Verdicts):
                                                               "n2 gets no reply from any ping target (192.0.2.1); web is down (connectivity-lost)")
         self.assertIn("check that 192.0.2.1 is up and responds to ping", self.advise(cib(status, ping + WEB, rule)))
 
+        # web is starting on n1, and n2 has no ping instance yet.
+        starting = ran("web", 1, 193).replace('op-status="0"', 'op-status="-1"').replace('call-id="9"', 'call-id="-1"')
+        first = status.partition("</node_state>")[0].replace('value="0"', 'value="1"').replace(CUT, CUT + starting) + "</node_state>"
+        text = cib(first + state(2, ran("ping", 2, 0, "stop", kind)), ping + WEB, rule).replace("<cib ", '<cib execution-date="1797753600" ')
+        problems = {problem["subject"]: problem for problem in json.loads(self.advise(text))["clusters"][0]["problems"]}
+        self.assertEqual((problems["ping"]["severity"], problems["web"]["cause"]), ("warning", None))
+
     def advise(self, text):
         return run("snapshot", "--format=json", "--corosync=off", "--haproxy=off", f"--pacemaker=cib:{self.write('advised.xml', text)}").stdout
 

@@ -180,12 +180,17 @@ static const char *applications_ping_attribute(const struct rule_context *ctx,
 }
 
 static bool applications_is_kept_off_by(const struct rule_context *ctx, size_t resource,
-					const char *attribute)
+					const struct application *ping, const char *attribute)
 {
+	const bool starts = ctx->pacemaker->resources[resource].role == PCMK_ROLE_STARTING;
 	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		const struct pcmk_ban *ban =
-			placement_ban(ctx->cluster, resource, ctx->cluster->nodes[n].name, false);
-		if (ban != NULL && no_node_is_ban_by(ctx, ban, attribute))
+		const char *node = ctx->cluster->nodes[n].name;
+		const struct pcmk_ban *ban = placement_ban(ctx->cluster, resource, node, false);
+		if (ban == NULL || !no_node_is_ban_by(ctx, ban, attribute))
+			continue;
+		/* A node that has just rejoined has not pinged yet, and drove nothing away. */
+		const struct application_node *part = application_on(ping, node);
+		if (!starts || (part != NULL && part->role == APPLICATION_MEMBER))
 			return true;
 	}
 	return false;
@@ -206,7 +211,8 @@ void rule_connectivity_lost(struct rule_context *ctx)
 			grade_note(p, GRADE_PARTIAL);
 		const char *attribute = applications_ping_attribute(ctx, a);
 		for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
-			if (applications_is_kept_off_by(ctx, ctx->resources.abnormal[k], attribute))
+			if (applications_is_kept_off_by(ctx, ctx->resources.abnormal[k], a,
+							attribute))
 				hops_attach_resource(ctx, p, ctx->resources.abnormal[k]);
 		}
 	}
