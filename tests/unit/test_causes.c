@@ -445,6 +445,28 @@ static void a_ban_is_kept_while_haproxy_is_broken_there(void **state)
 	history_free(history);
 }
 
+static void a_failure_that_only_the_helper_has_reported_does_not_excuse_a_change(void **state)
+{
+	const struct configuration before = { .status_of = "epoch 1" };
+	const struct configuration after = { .inside = START("2s") };
+	for (int was_polled = 0; was_polled <= 1; was_polled++) {
+		struct history *history = history_new();
+		struct cluster *polled =
+			cluster_with(before, was_polled ? APP_TIMED_OUT : APP_RUNS, 1);
+		struct cluster *was = cluster_with(before, APP_TIMED_OUT, 1);
+		struct cluster *is = cluster_with(after, APP_TIMED_OUT, 2);
+		struct section *status = was->snapshot->sources[0].section;
+		status->whole = section_ref(polled->snapshot->sources[0].section);
+		status->beside = section_ref(is->snapshot->sources[0].section);
+		old_values_compare(&history->old_values, was, is, NOW);
+		assert_int_equal(old_values_count(&history->old_values) == 0, was_polled);
+		cluster_free(polled);
+		cluster_free(was);
+		cluster_free(is);
+		history_free(history);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -459,6 +481,8 @@ int main(void)
 		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),
 		cmocka_unit_test(only_holters_own_ban_is_cleared_unattended),
 		cmocka_unit_test(a_ban_is_kept_while_haproxy_is_broken_there),
+		cmocka_unit_test(
+			a_failure_that_only_the_helper_has_reported_does_not_excuse_a_change),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

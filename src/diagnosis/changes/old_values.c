@@ -141,6 +141,16 @@ struct comparison {
 	struct arena *scratch;
 };
 
+/* crm_mon's last status. A helper's is newer, but does not show which change it comes after. */
+static const struct pacemaker *old_values_polled_status(const struct cluster *cluster)
+{
+	const struct snapshot_source *source =
+		snapshot_source_find(cluster->snapshot, "pacemaker", 0);
+	if (source == NULL || source->section == NULL || source->section->beside == NULL)
+		return cluster->pacemaker;
+	return source->section->whole->data.pacemaker;
+}
+
 /* Whether a resource is down after a failure. */
 static bool old_values_is_failing(const struct cluster *cluster, const char *id)
 {
@@ -148,8 +158,9 @@ static bool old_values_is_failing(const struct cluster *cluster, const char *id)
 	size_t i = pacemaker == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, id);
 	if (i == CLUSTER_NONE || pcmk_is_running(&pacemaker->resources[i]))
 		return false;
-	for (size_t f = 0; f < pacemaker->failure_count; f++) {
-		if (cluster_resource_first(cluster, pacemaker->failures[f].resource) == i)
+	const struct pacemaker *polled = old_values_polled_status(cluster);
+	for (size_t f = 0; f < polled->failure_count; f++) {
+		if (cluster_resource_first(cluster, polled->failures[f].resource) == i)
 			return true;
 	}
 	return false;
