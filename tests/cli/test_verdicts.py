@@ -132,10 +132,10 @@ class Frontends(Verdicts):
     def test_a_frontend_that_is_closed_is_told(self):
         well = CSV.replace("DOWN", "UP")
         self.assertIn("CLUSTER OK", self.judge("haproxy", "open.csv", well))
-        for word in ("PAUSED", "STOP"):
+        for word, state in (("PAUSED", "paused"), ("STOP", "stopped")):
             with self.subTest(word):
                 self.assertEqual(self.judge("haproxy", "closed.csv", well.replace("OPEN", word)),
-                                 "CLUSTER CRITICAL: frontend web is not accepting connections (frontend-closed)")
+                                 f"CLUSTER CRITICAL: frontend web is not accepting connections: it is {state} (frontend-closed)")
 
 
 class Levels(Verdicts):

@@ -59,11 +59,14 @@ void rule_frontend_closed(struct rule_context *ctx)
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "frontend",
-					      .name = s->subject,
-					      .verb = VERB_IS_NOT,
-					      .state = "accepting connections",
-					      .then = proxy_views_seen_in(ctx, s) };
+		p->said =
+			(struct statement){ .kind = "frontend",
+					    .name = s->subject,
+					    .verb = VERB_IS_NOT,
+					    .state = "accepting connections",
+					    .why = row->state == HAP_STATE_PAUSED ? "it is paused"
+										  : "it is stopped",
+					    .then = proxy_views_seen_in(ctx, s) };
 		if (row->state == HAP_STATE_PAUSED)
 			p->advice.first = rules_do(ctx, DO_FRONTEND_ENABLE, row->proxy);
 		else
