@@ -62,6 +62,8 @@ class Holter:
         for helper in glob.glob(f"{os.path.dirname(program)}/holter-*"):
             if os.path.isfile(helper) and os.access(helper, os.X_OK):
                 shutil.copy(helper, f"{self.home}/bin")
+        if os.path.isdir(catalog := f"{os.path.dirname(program)}/messages"):  # an installed holter finds its own
+            shutil.copytree(catalog, f"{self.home}/bin/messages")
         os.mkdir(f"{self.home}/holter")
         described = re.search(r".*\n.*\n\s*# probe =", self.run("holter", "--print-config").stdout)
         self.probe_schemes = re.findall(r"(\w+)://", described[0]) if described else []
