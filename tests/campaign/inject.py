@@ -9,6 +9,7 @@ import functools
 import os
 import shlex
 import subprocess
+import tempfile
 import threading
 from typing import Callable
 
@@ -319,9 +320,19 @@ def flap(injector, fault, down_s, up_s, manual=""):
 @step
 def during(injector, command, begun, killed=False):
     """Starts a command of holter's, and returns once the script `begun` succeeds on some node. With `killed`, holter dies then."""
+    def has_begun():
+        has_exited = process.poll() is not None
+        if any(injector.lab.attempt(node, injector.fill(begun)).returncode == 0 for node in injector.lab.nodes):
+            return True
+        if has_exited:
+            output.seek(0)
+            raise LabError(f"holter {command} exited before it was seen to begin: {output.read()[-500:]}")
+        return False
+
     injector.note("", f"holter {command}")
-    process = injector.holter.spawn(*injector.fill(command).split(), "--yes")
-    if not wait_for(lambda: any(injector.lab.attempt(node, injector.fill(begun)).returncode == 0 for node in injector.lab.nodes), 30, 0.1):
-        raise LabError(f"holter {command} did not begin")
+    with tempfile.TemporaryFile("w+") as output:
+        process = injector.holter.spawn(*injector.fill(command).split(), "--yes", output=output)
+        if not wait_for(has_begun, 90, 0.1):
+            raise LabError(f"holter {command} did not begin")
     if killed:
         process.kill()
