@@ -11,7 +11,7 @@ import dataclasses
 
 from inject import (cluster, cluster_property, constraint, during, edit, edit_haproxy, edit_keepalived, fence_device, firewall, flap, freeze, kill, meta,
                     parameter, power_off, run, runtime, spoil, suspend, systemctl, unplug)
-from reasons import CRASHED, DISABLED, FILTERED, FULL, GONE, HOST_DEAD, LINK_DOWN, POOL, READ_ONLY, REPEATEDLY, SLOW, STOPPED, SUSPENDED
+from reasons import CRASHED, DISABLED, FILTERED, FULL, GONE, HOST_DEAD, LINK_DOWN, NOT_RUNNING, POOL, READ_ONLY, REPEATEDLY, SLOW, STOPPED, SUSPENDED
 
 ROWS = ("vip", "haproxy", "frontend", "backend", "network", "unit", "container", "database", "resource", "constraint", "node", "link", "quorum",
         "fencing", "storage")
@@ -126,10 +126,10 @@ RESTARTING = "journalctl --quiet --since=-5s --unit=web | grep -q Stopp"
 
 FAULTS = [
     Fault("vip.dead", [UNITS, POSTGRESQL], VIP, [run("{front}", "ip address del 10.77.0.100/24 dev eth0")],
-          "not running|no (node|host) has|missing", reacts_s=4),
+          NOT_RUNNING + "|no (node|host) has|missing", reacts_s=4),
     Fault("vip.dead.unmanaged", [UNITS], VIP,
           [meta("{vip}", "maintenance", "true"), run("{front}", "crm_resource --wait; ip address del 10.77.0.100/24 dev eth0")],
-          "not running|no (node|host) has|missing"),
+          NOT_RUNNING + "|no (node|host) has|missing"),
     Fault("vip.dead.no-master", [KEEPALIVED], VRRP, [systemctl("node2 node1", "stop keepalived")], STOPPED),
     Fault("vip.dead.keepalived-killed", [KEEPALIVED], VRRP, [kill("node1", "keepalived")], CRASHED, reacts_s=3, grave=True),
     Fault("vip.hung", [KEEPALIVED], VRRP, [suspend("node1", "keepalived")], SUSPENDED, reacts_s=3, grave=True),
@@ -329,7 +329,7 @@ FAULTS = [
     Fault("fencing.different", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1,node2")], "host.list", grave=True, latent=True,
           cured=("{front}", ALL_FENCEABLE)),
 
-    Fault("storage.dead", [UNITS], BILLING_FS, [run("{host}", "umount --lazy /srv/billing")], "not mounted|unmounted|not running", reacts_s=5),
+    Fault("storage.dead", [UNITS], BILLING_FS, [run("{host}", "umount --lazy /srv/billing")], NOT_RUNNING + "|not mounted|unmounted", reacts_s=5),
     Fault("storage.wrong.read-only", [UNITS], BILLING_FS,
           [run("{host}", "until mount -o remount,ro /srv/billing; do :; done", "mount -o remount,rw /srv/billing", f"repair-storage {BILLING_FS}")], READ_ONLY),
     Fault("storage.wrong.full", [UNITS], BILLING_FS,

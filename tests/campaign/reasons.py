@@ -5,7 +5,8 @@
 # "web is down", "web is failing its health check" or "requests have failed".
 
 CRASHED = r"killed|crashed|signal|status=9|\b137\b"
-GONE = CRASHED + "|not running"  # where no service manager saw it die
+NOT_RUNNING = "not running|found stopped"  # a monitor's result, in Pacemaker's words and in holter's
+GONE = f"{CRASHED}|{NOT_RUNNING}"  # where no service manager saw it die
 STOPPED = r"\b(was|were|is|are|has|have|been) stopped|inactive"
 SUSPENDED = "suspended|SIGSTOP|paused|frozen"
 REPEATEDLY = r"repeatedly|keeps|flapping|unstable|\d+ times"
