@@ -93,6 +93,7 @@ static void a_permanent_health_attribute_is_deleted_only_by_an_operator(void **s
 	builder_cib(b, "<nodes><node id='1' uname='oak'><instance_attributes id='a'><nvpair id='b' "
 		       "name='#health-disk' value='red'/></instance_attributes></node></nodes>");
 	struct judged judged = judged_build(b);
+	assert_non_null(strstr(judged_find(&judged, "node-health", "oak")->evidence, "#health"));
 	assert_steps(judged_find(&judged, "node-health", "oak"),
 		     "do delete-attribute oak #health-disk (stops)");
 	judged_done(&judged);

@@ -163,6 +163,12 @@ void rule_node_health(struct rule_context *ctx)
 								   " health") };
 		p->evidence =
 			rules_text(ctx, "pacemaker: %s health=%s", node->name, node->pcmk->health);
+		for (size_t k = 0; node->cib != NULL && k < node->cib->attributes.count; k++) {
+			const struct cib_pair *pair = &node->cib->attributes.items[k];
+			if (text_has_prefix(pair->name, "#health"))
+				p->evidence = rules_words(ctx, p->evidence, " ", pair->name, "=",
+							  text_or(pair->value, ""));
+		}
 		p->advice.first = rules_look(ctx, "crm_mon", "-1", "-A");
 		p->has_no_effect = !placement_is_unhealthy(ctx->cluster, node->pcmk, CLUSTER_NONE);
 	}
