@@ -262,7 +262,9 @@ static void only_late_connections_point_to_the_link(void **state)
 
 static void retries_to_a_port_that_stayed_open_point_to_the_network(void **state)
 {
-	static const char *const reports[] = { LISTENS "since 1\nhealthy listener\n",
+	static const char *const reports[] = { LISTENS
+					       "since 1\nhealthy listener\nfault connections \n",
+					       LISTENS "since 1\nhealthy listener\n",
 					       LISTENS "healthy listener\n", LISTENS "since 1\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(reports); i++) {
 		struct site s;
@@ -273,7 +275,8 @@ static void retries_to_a_port_that_stayed_open_point_to_the_network(void **state
 			site_poll(&s, 3);
 		}
 		const struct problem *p = judged_find(&s.judged, "server-outlier", "web/node3");
-		assert_int_equal(asks_for(p, MANUAL_UNBLOCK), i == 0);
+		assert_int_equal(asks_for(p, MANUAL_UNBLOCK), i <= 1);
+		assert_false(asks_for(p, MANUAL_REPAIR_LINK));
 		site_done(&s);
 	}
 }

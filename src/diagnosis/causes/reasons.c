@@ -68,7 +68,9 @@ static struct reason reasons_triage_server(const struct causes *causes, size_t r
 	const struct cluster *c = causes->cluster;
 	const struct stability *series = unstable_find(causes->history, c, row);
 	struct reason reason = triage_server(c, &c->proxies[row], causes->now_ms, causes->arena);
-	if (reason.kind == REASON_UNKNOWN && (series->symptoms & SYMPTOM_FAILED_CONNECT) != 0 &&
+	/* A handshake has only small packets, so the MTU cannot make it fail. */
+	const bool is_open = reason.kind == REASON_UNKNOWN || reason.kind == REASON_PACKET_LOSS;
+	if (is_open && (series->symptoms & SYMPTOM_FAILED_CONNECT) != 0 &&
 	    (reason.healthy & (1U << SUSPECT_LISTENER)) != 0 && reason.unit->since_ms > 0 &&
 	    causes->now_ms - reason.unit->since_ms > series->series_ms + STARTUP_MS) {
 		reason.kind = REASON_FILTERED;
@@ -117,7 +119,9 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	if (unit != NULL)
 		*out = triage_unit(unit, inquiry.node, causes->now_ms, causes->arena);
 	out->name = inquiry.name;
-	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0')
+	/* The exit reason of a systemd resource is only the state of its unit. */
+	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0' &&
+	    !text_is_choice("failed|inactive", inquiry.exit_reason))
 		out->kind = REASON_ERROR;
 	/* The rule has quoted the exit reason, which the agent has also logged. */
 	if (same_text(out->text, inquiry.exit_reason))

@@ -95,7 +95,7 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 		return;
 	const char *task = resources_find_task(f->problem);
 	/* Nothing points to a file unless the resource has reported an error. */
-	const bool has_error = task != NULL || (reason != NULL && reason->kind == REASON_ERROR);
+	const bool has_error = reason == NULL ? task != NULL : reason->kind == REASON_ERROR;
 	remedy_ask(f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
 		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource));
 }

@@ -69,7 +69,8 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 	struct reason reason = triage_server(f->cluster, proxy, f->now_ms, f->arena);
 	/* The problem's reason also rests on earlier polls. */
 	const struct reason *known = f->problem->reason;
-	if (reason.kind == REASON_UNKNOWN && known != NULL && unit != NULL && known->unit == unit)
+	if ((reason.kind == REASON_UNKNOWN || reason.kind == REASON_PACKET_LOSS) && known != NULL &&
+	    unit != NULL && known->unit == unit)
 		reason = *known;
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
