@@ -623,6 +623,15 @@ static void an_outage_keeps_its_reason_while_a_server_is_still_down(void **state
 	arena_free(arena);
 }
 
+static void a_listening_unit_is_restarted_only_if_its_response_is_at_fault(void **state)
+{
+	static const char *const checks[] = { "L7TOUT", "L4CON", "SOCKERR", "L7OK" };
+	for (size_t i = 0; i < ARRAY_SIZE(checks); i++)
+		assert_site(site_new("DOWN", checks[i], "UP").b, RUNS "healthy listener\n",
+			    about_oak(PROBLEM_SERVER_DOWN),
+			    i == 0 ? "service-restart" : "!service-restart; inspect on oak");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -658,6 +667,7 @@ int main(void)
 		cmocka_unit_test(
 			a_server_that_haproxy_cfg_disables_is_not_put_back_with_the_others),
 		cmocka_unit_test(a_stopped_unit_is_started_and_its_server_must_come_up),
+		cmocka_unit_test(a_listening_unit_is_restarted_only_if_its_response_is_at_fault),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -261,6 +261,18 @@ static bool services_is_mismatched(const struct faulty_server *server)
 	return reason->kind == REASON_BAD_CHECK;
 }
 
+/* Whether a unit is accepting connections, and its check either misses it or is passing again. */
+static bool services_is_unit_cleared(const struct faulty_server *server)
+{
+	const struct hap_row *row = server->proxy->row;
+	if (row->state != HAP_STATE_DOWN ||
+	    (server->reason.healthy & (1U << SUSPECT_LISTENER)) == 0 ||
+	    service_is_down(server->restartable.service))
+		return false;
+	return triage_fails_to_connect(row) ||
+	       text_is_choice("L4OK|L6OK|L7OK", row->texts[HAP_CHECK_STATUS]);
+}
+
 /* Whether a restart can work before an operator has done anything. */
 static bool services_may_restart_help(const struct cluster *c, const struct faulty_server *server)
 {
@@ -275,8 +287,8 @@ static bool services_may_restart_help(const struct cluster *c, const struct faul
 	case REASON_KILLED:
 	case REASON_NO_MEMORY:
 	case REASON_STARTING:
-	case REASON_STOPPED:
-	case REASON_UNKNOWN: return true;
+	case REASON_STOPPED: return true;
+	case REASON_UNKNOWN: return !services_is_unit_cleared(server);
 	case REASON_CONFIG: return false;
 	case REASON_NO_LISTENER: return !services_is_mismatched(server);
 	/* What only the log of a dead unit shows may have passed since. */
