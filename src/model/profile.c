@@ -356,7 +356,8 @@ static bool profile_is_word_start(const char *name, const char *at)
 
 static bool profile_begins_with_word(const char *text, const char *words)
 {
-	/* This runs for each backend and row, so it skips ahead to the first two letters. */
+	/* This runs for each backend and row, so it skips ahead to the first two letters. No word
+	 * may be shorter. */
 	const char start[] = { text[0], text[1], '\0' };
 	for (const char *word = words; (word = strstr(word, start)) != NULL; word++) {
 		if (word != words && word[-1] != '|')
