@@ -110,6 +110,31 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 			    about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
 }
 
+static void add_redis_failover(struct builder *b, const char *haproxy, const char *successor)
+{
+	builder_haproxy(b, haproxy);
+	struct hap_row *former = add_server(b, "oak", "192.0.2.1:80", "DOWN", "L4CON");
+	former->numbers[HAP_CHKFAIL] = 3;
+	former->numbers[HAP_CHKDOWN] = 1;
+	add_server(b, "elm", "192.0.2.2:80", successor, "L7OK");
+	add_server(b, "ash", "192.0.2.3:80", "DOWN", "L7TOUT")->texts[HAP_LAST_CHK] =
+		" at step 4 of tcp-check (expect string 'role:master')";
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", successor);
+}
+
+static void a_former_redis_primary_is_never_just_started(void **state)
+{
+	for (int seen_by = 0; seen_by < 4; seen_by++) {
+		struct builder *b = builder_new();
+		builder_node(b, "oak", "1", PCMK_NODE_MEMBER);
+		add_redis_failover(b, "lb", (seen_by & 1) != 0 ? "UP" : "DOWN");
+		add_redis_failover(b, "lb2", (seen_by & 2) != 0 ? "UP" : "DOWN");
+		assert_site(b, UNIT("80", "noted", "redis-server", "inactive dead"),
+			    about_oak(PROBLEM_SERVER_DOWN),
+			    "repair-database web on oak; service-restart web/oak");
+	}
+}
+
 static void a_unit_on_a_node_in_maintenance_is_not_restarted_unattended(void **state)
 {
 	for (int is_standby = 0; is_standby <= 1; is_standby++) {
@@ -642,6 +667,7 @@ int main(void)
 			the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server),
 		cmocka_unit_test(the_reason_survives_the_other_facts_and_decides_the_steps),
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
+		cmocka_unit_test(a_former_redis_primary_is_never_just_started),
 		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
 		cmocka_unit_test(a_check_without_any_response_points_to_the_network_or_the_host),
 		cmocka_unit_test(a_server_that_another_haproxy_reaches_is_not_restarted),

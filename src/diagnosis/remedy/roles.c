@@ -12,6 +12,7 @@
 #include "model/profile.h"
 #include "model/tri.h"
 #include "model/units/services.h"
+#include "model/units/stateful.h"
 
 static void roles_put_manager_starts(struct remedy_finder *f, const struct cluster_service *s)
 {
@@ -50,6 +51,9 @@ static void roles_put_demotions(struct remedy_finder *f, const struct cluster_se
 		if (!haproxy_has_fallen(server->row) ||
 		    service_listens(f->cluster, server) != TRI_FALSE)
 			continue;
+		/* Another HAProxy may be the first to see the new primary. */
+		if (s->servers_up == 0 && stateful_judge_server(f->cluster, server) != STATEFUL_YES)
+			continue;
 		const char *node = f->cluster->nodes[server->node].name;
 		remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, node,
 			   remedy_text(f,
@@ -73,8 +77,7 @@ bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_servi
 		roles_put_promotion(f, s);
 		return true;
 	}
-	if (s->purpose == PURPOSE_PRIMARY && s->servers_up > 0 &&
-	    profile_has(s->profile, PROFILE_IN_MEMORY))
+	if (s->purpose == PURPOSE_PRIMARY && profile_has(s->profile, PROFILE_IN_MEMORY))
 		roles_put_demotions(f, s);
 	return false;
 }
