@@ -116,6 +116,13 @@ static const struct subcommand table[] = {
 		.run = cli_configuration_run,
 	},
 	{
+		.name = "doctor",
+		.bit = FOR_DOCTOR,
+		.help = "Show what holter can read and do on each host",
+		.usage_status = 1,
+		.run = doctor_run,
+	},
+	{
 		.name = "review",
 		.bit = FOR_REVIEW,
 		.help = "Check the configuration for risks and mistakes",

@@ -68,6 +68,9 @@ int incident_run(const struct settings *settings);
 /* Prints the configuration, or the part with a name. 0 done; 1 also: nothing has the name; 2 it could not be read. */
 int cli_configuration_run(const struct settings *settings);
 
+/* Shows what holter can read and do on each host. 0, or 2: something cannot be read. */
+int doctor_run(const struct settings *settings);
+
 /* Finds settings and states that work today but will cause trouble later. */
 int review_run(const struct settings *settings);
 

@@ -11,23 +11,12 @@
 #include "collectors/node_script.h"
 #include "model/profile.h"
 
-/* Where an installation puts helpers. */
-#define HELPER_FOLDERS \
-	HOLTER_LIBEXECDIR, "/usr/local/libexec/holter", "/usr/libexec/holter", "/usr/lib/holter"
-
-/* Whether the login may run anything without a password. sudo mails a refused command to root,
- * but not a refused listing. */
-#define IS_SUDOER "{ sudo -n -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
-
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
-
-/* Sets $p. RHEL 8 may have no other Python than the system's own. */
-#define FIND_PYTHON "p=$(command -v python3 || command -v /usr/libexec/platform-python)"
 
 /* Does the job of holter-haproxy-ask. One line, for csh. */
 /* clang-format off */
 #define SOCKET_BY_PYTHON \
-	FIND_PYTHON " || { echo 'reading the socket with sudo needs python3 or holter-node' >&2; exit 127; }; " \
+	ASK_FIND_PYTHON " || { echo 'reading the socket with sudo needs python3 or holter-node' >&2; exit 127; }; " \
 	"exec sudo -n \"$p\" -ISc 'import _socket, sys; " \
 		"sys.excepthook = lambda t, e, b: print(sys.argv[1], e.args[-1], sep=\": \", file=sys.stderr); " \
 		"s = _socket.socket(_socket.AF_UNIX); s.settimeout(60); s.connect(sys.argv[1]); " \
@@ -36,8 +25,8 @@
 
 /* sudo logs its arguments, so the script is its input. */
 #define SERVICES_BY_PYTHON \
-	"s=; { " FIND_PYTHON " && systemctl --quiet is-active pacemaker corosync pacemaker_remote && " \
-		"{ [ \"$(id -u)\" = 0 ] || { s='sudo -n'; " IS_SUDOER "; }; }; } 2>/dev/null || { " HELPER_MISSING "; }; " \
+	"s=; { " ASK_RUNS_NODE_SCRIPT " && " \
+		"{ [ \"$(id -u)\" = 0 ] || { s='sudo -n'; " ASK_IS_SUDOER "; }; }; } 2>/dev/null || { " HELPER_MISSING "; }; " \
 	"printf %s \"$HOLTER_SCRIPT\" | $s \"$p\" -IS - \"$@\""
 /* clang-format on */
 
@@ -125,7 +114,7 @@ static const char *const *ask_script(const char *script, const char *const *argv
 
 const char *const *ask_as_root(const char *const *argv, struct arena *arena)
 {
-	return ask_script("id -nG | grep -qwE 'root|haclient' || { " IS_SUDOER
+	return ask_script("id -nG | grep -qwE 'root|haclient' || { " ASK_IS_SUDOER
 			  " && exec sudo -n \"$@\"; }; exec \"$@\"",
 			  argv, arena);
 }
@@ -166,7 +155,8 @@ static const char *const *ask_helper_or(const char *helper, bool by_sudo, const 
 		"n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; for f in \"$a\" \"$b\" \"$c\" \"$d\"; do "
 		"if [ -x \"$f/$n\" ]; then exec %s\"$f/$n\" \"$@\"; fi; done; %s",
 		by_sudo ? "sudo -n " : "", otherwise);
-	const char *const by_search[] = { "sh", "-c", search, "holter", helper, HELPER_FOLDERS };
+	const char *const by_search[] = { "sh",     "-c",   search,
+					  "holter", helper, ASK_HELPER_DIRECTORIES };
 	bool bare = strchr(helper, '/') == NULL;
 	size_t first = bare ? ARRAY_SIZE(by_search) : 1;
 	const char **argv = arena_array(arena, first + count + 1, sizeof(*argv));
@@ -229,8 +219,8 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 		const char *const words[] = { source->target,
 					      arena_strndup(arena, line, strcspn(line, "\n")) };
 		const char *otherwise = source->is_sudoer ? SOCKET_BY_PYTHON
-							  : IS_SUDOER " || { " HELPER_MISSING
-								      "; }; " SOCKET_BY_PYTHON;
+							  : ASK_IS_SUDOER " || { " HELPER_MISSING
+									  "; }; " SOCKET_BY_PYTHON;
 		request->argv = ask_helper_or(source->helper, source->is_sudoer, otherwise, words,
 					      ARRAY_SIZE(words), arena);
 		return;

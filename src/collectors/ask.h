@@ -28,6 +28,21 @@ const char *const *ask_with_rights(const struct source *source, const char *cons
  * not in the group haclient, but has unrestricted sudo. */
 const char *const *ask_as_root(const char *const *argv, struct arena *arena);
 
+/* Where an installation puts helpers. */
+#define ASK_HELPER_DIRECTORIES \
+	HOLTER_LIBEXECDIR, "/usr/local/libexec/holter", "/usr/libexec/holter", "/usr/lib/holter"
+
+/* Whether the login may run anything without a password. sudo mails a refused command to root,
+ * but not a refused listing. */
+#define ASK_IS_SUDOER "{ sudo -n -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
+
+/* Sets $p. RHEL 8 may have no other Python than the system's own. */
+#define ASK_FIND_PYTHON "p=$(command -v python3 || command -v /usr/libexec/platform-python)"
+
+/* Whether node_script.py can stand in for the node package on this host. */
+#define ASK_RUNS_NODE_SCRIPT \
+	ASK_FIND_PYTHON " && systemctl --quiet is-active pacemaker corosync pacemaker_remote"
+
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
  * hold fencing passwords. The script is one line, since csh takes no others in quotes. */

@@ -34,13 +34,14 @@ enum {
 	FOR_DIFF = 1 << 15,
 	FOR_EXPLAIN = 1 << 20,
 	FOR_FIX = 1 << 21,
+	FOR_DOCTOR = 1 << 22,
 	FOR_CONFIG = 1 << 24,
 	FOR_SCREEN = FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_WALL | FOR_REPLAY,
 	FOR_ACTION = FOR_DO | FOR_UNDO,
 	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_ACTION | FOR_FIX | FOR_JOB |
 		   FOR_WALL | FOR_EVENTS | FOR_SERVE,
 	FOR_READING = FOR_LIVE | FOR_ACK | FOR_RECORD | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT |
-		      FOR_REVIEW | FOR_CONFIG,
+		      FOR_REVIEW | FOR_CONFIG | FOR_DOCTOR,
 	FOR_FOLLOWING = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_WALL | FOR_EVENTS | FOR_SERVE |
 			FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT | FOR_REPLAY,
 	FOR_ALL = FOR_READING | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY | FOR_DIFF | FOR_EXPLAIN,
@@ -151,7 +152,8 @@ enum option_type {
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
 	  FOR_SNAPSHOT, false, "text", "output format") \
 	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", \
-	  FOR_CONFIG | FOR_CHECK | FOR_ACTION | FOR_JOB, false, "text", "output format") \
+	  FOR_CONFIG | FOR_CHECK | FOR_ACTION | FOR_JOB | FOR_DOCTOR, false, "text", \
+	  "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
 	  "table to print in single-table formats: nodes, resources, problems, servers and " \
 	  "others for snapshot; availability or interruptions for report") \

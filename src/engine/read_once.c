@@ -4,6 +4,7 @@
 #include "engine/read_once.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -40,6 +41,7 @@ struct read_once {
 	enum state_found state;
 	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
+	unsigned pending; /* requests of read_once_ask() */
 	unsigned recounts; /* how many more readings of the counters may follow */
 	struct error state_error; /* if `state` is not STATE_GOOD */
 };
@@ -327,4 +329,49 @@ int read_once_signal(const struct read_once *reading)
 struct world read_once_world(const struct read_once *reading)
 {
 	return fleet_world(reading->fleet);
+}
+
+const struct source *read_once_source(const struct read_once *reading, size_t cluster,
+				      const struct snapshot_source *source)
+{
+	return engine_source(fleet_engine(reading->fleet, cluster), source->section_kind,
+			     source->instance);
+}
+
+struct further_request {
+	struct read_once *reading;
+	void (*done)(void *user, const struct outcome *outcome);
+	void *user;
+};
+
+static void read_once_on_answer(void *user, const struct outcome *outcome)
+{
+	const struct further_request *further = user;
+	further->done(further->user, outcome);
+	further->reading->pending--;
+	qb_loop_stop(further->reading->loop.qb);
+}
+
+void read_once_ask(struct read_once *reading, const struct request *request,
+		   void (*done)(void *user, const struct outcome *outcome), void *user)
+{
+	static const struct io_callbacks callbacks = { .done = read_once_on_answer };
+	struct error err;
+	struct further_request *further = arena_alloc(reading->arena, sizeof(*further));
+	*further = (struct further_request){ reading, done, user };
+	if (io_start(reading->loop.io, request, &callbacks, further, &err) != NULL) {
+		reading->pending++;
+		return;
+	}
+	struct outcome failure = { .transport = TRANSPORT_FAILED };
+	snprintf(failure.reason, sizeof(failure.reason), "%.*s", (int)sizeof(failure.reason) - 1,
+		 err.text);
+	done(user, &failure);
+}
+
+void read_once_wait(struct read_once *reading)
+{
+	timer_stop(&reading->deadline);
+	while (reading->pending > 0 && reading->loop.signal == 0)
+		qb_loop_run(reading->loop.qb);
 }

@@ -12,8 +12,11 @@
 #include "model/world.h"
 
 struct simulation;
+struct outcome;
 struct read_once;
+struct request;
 struct settings;
+struct source;
 
 struct read_once_options {
 	const struct simulation *simulation; /* or NULL */
@@ -48,3 +51,13 @@ int read_once_signal(const struct read_once *reading);
 
 /* The clusters that were read; valid until read_once_free(). */
 struct world read_once_world(const struct read_once *reading);
+
+/* How a source of that cluster was read, such as with sudo. NULL if it is off. */
+const struct source *read_once_source(const struct read_once *reading, size_t cluster,
+				      const struct snapshot_source *source);
+
+/* Starts one more request over the connections that are open. `done` has been called when
+ * read_once_wait() returns, unless a signal came. That also invalidates read_once_world(). */
+void read_once_ask(struct read_once *reading, const struct request *request,
+		   void (*done)(void *user, const struct outcome *outcome), void *user);
+void read_once_wait(struct read_once *reading);

@@ -492,8 +492,8 @@ static void add_failures(struct page *page, const struct world_cluster *wc)
 		page_add(page, ROLE_TEXT, 0, "Waiting for the first responses.");
 	else if (!wc->demo)
 		page_add(page, ROLE_TEXT, 0,
-			 "Retrying. To monitor a remote cluster, use --pacemaker=ssh:HOST, "
-			 "--corosync=ssh:HOST and --haproxy=ssh:HOST:SOCKET. \"holter demo\" needs "
+			 "Retrying. To monitor a remote cluster, use --host=NODE,NODE. "
+			 "\"holter doctor\" checks access, and \"holter demo\" needs "
 			 "no cluster.");
 }
 

@@ -102,6 +102,7 @@ class Balancer:
     def __init__(self, path):
         self.received = []  # all that was sent
         self.lines = []  # what of it is no question
+        self.level = "admin"
         self.state = "UP"
         self.initial = self.weight = 40
         self.answer = ""  # to what is no question
@@ -135,6 +136,9 @@ class Balancer:
                 self.received.append(asked)
                 self.asked.notify_all()
             line, _, question = asked.partition(";")
+            if line == "show cli level":
+                stream.write(f"{self.level}\n\n")
+                return
             if line == "show servers state":
                 self.tell_state(stream)
                 return

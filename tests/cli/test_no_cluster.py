@@ -22,7 +22,7 @@ class Nothing(Case):
 
     def test_a_snapshot_says_what_to_name(self):
         words = " ".join(self.run_here("snapshot").stdout.split())
-        self.assertIn("No data source was found on this host. Specify a source with --pacemaker=ssh:HOST", words)
+        self.assertIn("No data source was found on this host. Name the nodes with --host=NODE,NODE, or a source with --pacemaker=ssh:HOST", words)
         self.assertIn('"holter demo" needs no cluster.', words)
 
     def test_a_handover_of_what_was_not_read_does_not_say_that_nothing_is_wrong(self):

@@ -189,6 +189,27 @@ def who_is_not_in_haclient_reads_by_sudo_and_acts_as_far_as_the_rules_go(lab):
                 assert done.returncode == 0, (program, words, done.stdout + done.stderr)
 
 
+def doctor_failures(user):
+    checks = json.loads(user.run("doctor", "--format=json").stdout)["hosts"][0]["checks"]
+    return [check for check in checks if not check["works"]]
+
+
+@test
+def the_doctors_fixes_make_everything_work(lab):
+    user = Sudo(lab, "/usr/bin/sudo", "news", "nogroup", "Defaults requiretty, noexec\nnews ALL = (root) NOPASSWD: HOLTER_STATUS")
+    for reason in "requiretty", "noexec", "HOLTER_READ", "HOLTER_ACT", "HOLTER_JOB":
+        first = doctor_failures(user)[0]
+        assert reason in first["reason"] and first["fix_place"] == "root", (reason, first)
+        for line in first["fix"]:
+            lab.out("node1", *user.mounted, "sh", "-c", line)
+    assert doctor_failures(user) == []
+    assert not os.path.exists(f"{user.folder}/holter")
+    lab.out("node1", *user.mounted, "visudo", "-c")
+    for command in "server-drain", "server-ready":
+        done = user.run("do", command, "web/node3", "--yes")
+        assert done.returncode == 0, done.stdout + done.stderr
+
+
 SECRET = "Tr0ub4dor"
 STATUS = ("crm_mon", "--one-shot", "--inactive", "--output-as=xml")
 LOG = ("tail", "-c", "4194304", "--", "/var/log/pacemaker/pacemaker.log")

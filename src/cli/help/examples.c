@@ -89,6 +89,13 @@ static const struct help_topic topics[] = {
 		  { "Summarize a 12-hour shift", "holter handover --since=12h" },
 		  { "Write it as a page", "holter handover --format=html" },
 	  } },
+	{ "doctor",
+	  "holter",
+	  {
+		  { "Check a new setup from a jump host",
+		    "holter doctor --host=node1,node2,node3" },
+		  { "Check this node, for a script", "holter doctor --format=json" },
+	  } },
 	{ "incident",
 	  "holter-past",
 	  {

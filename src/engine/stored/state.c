@@ -43,12 +43,21 @@ const char *state_file_name(const char *cluster, struct arena *arena)
 	return arena_take(arena, &name);
 }
 
+static bool is_off;
+
+void state_turn_off(void)
+{
+	is_off = true;
+}
+
 const char *state_path(const char *name, const char *cluster, struct arena *arena,
 		       struct error *err)
 {
 	const char *xdg = getenv("XDG_STATE_HOME");
 	const char *home = getenv("HOME");
 	struct bytes path = { 0 };
+	if (is_off)
+		return error_null(err, "this command keeps no state");
 	if (xdg != NULL && xdg[0] == '/') {
 		bytes_printf(&path, "%s/holter/%s", xdg, name);
 	} else if (home != NULL && home[0] == '/' && access(home, F_OK) != 0) {

@@ -23,6 +23,9 @@ struct history;
 const char *state_path(const char *name, const char *cluster, struct arena *arena,
 		       struct error *err);
 
+/* From now on there is no such place, so this process leaves no files. */
+void state_turn_off(void);
+
 /* The name of a cluster as a file or folder may have it. */
 const char *state_file_name(const char *cluster, struct arena *arena);
 

@@ -17,7 +17,8 @@
 
 /* What to do where there is no source to read. */
 #define VERDICT_NO_SOURCE \
-	"Specify a source with --pacemaker=ssh:HOST, --corosync=ssh:HOST or " \
+	"Name the nodes with --host=NODE,NODE, or a source with --pacemaker=ssh:HOST, " \
+	"--corosync=ssh:HOST or " \
 	"--haproxy=unix:/run/haproxy/admin.sock, or name a cluster from the configuration file. " \
 	"See holter(1) for all forms. \"holter demo\" needs no cluster."
 

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* `holter doctor`: polls each host by itself, as any other command would, and then asks what its
+ * login may do. */
+
+#include "cli/list.h"
+
+#include <libgen.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/program.h"
+#include "base/text.h"
+#include "cli/doctor/by_host.h"
+#include "cli/doctor/results.h"
+#include "collectors/ask.h"
+#include "collectors/collector.h"
+#include "config/settings.h"
+#include "engine/read_once.h"
+#include "engine/stored/state.h"
+#include "model/tri.h"
+
+#define TIMEOUT_MS 20000
+#define ANSWER_MAX 65536
+
+struct doctor {
+	struct read_once *reading;
+	struct arena *arena;
+	int64_t timeout_ms;
+};
+
+struct doctor_query {
+	struct request request;
+	struct bytes answer;
+	struct arena *arena;
+	struct doctor_host *host;
+	struct socket_level *socket; /* whose level is asked for; NULL: the login's access is */
+};
+
+static void doctor_on_answer(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	struct error err = { "the shell did not finish holter's script" };
+	const bool ok = collector_outcome_check(outcome, 0, &err);
+	const char *text = text_or(query->answer.data, "");
+	if (query->socket != NULL) {
+		const char *level = arena_strndup(query->arena, text, strcspn(text, "\n"));
+		if (ok && text_is_choice("user|operator|admin", level))
+			query->socket->level = level;
+	} else {
+		struct access *access = arena_alloc(query->arena, sizeof(*access));
+		if (ok && access_parse(text, query->arena, access))
+			query->host->access = access;
+		else
+			query->host->error = arena_strdup(query->arena, err.text);
+	}
+	bytes_done(&query->answer);
+}
+
+static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
+		       struct socket_level *socket, struct request request)
+{
+	struct doctor_query *query = arena_alloc(doctor->arena, sizeof(*query));
+	request.host = host->login;
+	request.timeout_ms = doctor->timeout_ms;
+	request.max_bytes = ANSWER_MAX;
+	request.answer = &query->answer;
+	*query = (struct doctor_query){
+		.request = request, .arena = doctor->arena, .host = host, .socket = socket
+	};
+	read_once_ask(doctor->reading, &query->request, doctor_on_answer, query);
+}
+
+/* Helpers beside a holter that is not installed count, but only on this machine. */
+static const char *doctor_helper_directory(const struct doctor_host *host, struct arena *arena)
+{
+	if (host->login != NULL || program_self() == NULL)
+		return NULL;
+	return dirname(arena_strdup(arena, program_self()));
+}
+
+static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *host, size_t index)
+{
+	const struct snapshot *snapshot = host->snapshot;
+	bool is_node = host->login != NULL;
+	host->levels = arena_array(doctor->arena, snapshot->source_count, sizeof(*host->levels));
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *polled = &snapshot->sources[i];
+		const struct source *source = read_once_source(doctor->reading, index, polled);
+		if (source == NULL)
+			continue;
+		is_node |= source->kind == SOURCE_LOCAL || source->kind == SOURCE_UNIX;
+		if (source->section == SECTION_PACEMAKER)
+			host->has_live_pacemaker = source_is_live(source);
+		host->levels[i].is_socket =
+			source->section == SECTION_HAPROXY && ask_is_socket(source);
+		if (!host->levels[i].is_socket || polled->section == NULL)
+			continue;
+		struct request request = { 0 };
+		ask_socket(source, "show cli level\n", doctor->arena, &request);
+		doctor_ask(doctor, host, &host->levels[i], request);
+	}
+	if (is_node)
+		doctor_ask(doctor, host, NULL,
+			   access_request(doctor_helper_directory(host, doctor->arena),
+					  doctor->arena));
+}
+
+static bool doctor_finds_haproxy(const struct cluster_settings *cluster)
+{
+	for (size_t i = 0; i < cluster->haproxy_count; i++) {
+		if (cluster->haproxy[i].kind == SOURCE_AUTO)
+			return true;
+	}
+	return false;
+}
+
+static bool doctor_reads_all(const struct doctor_host *host)
+{
+	VEC_FOREACH (const struct doctor_check, check, &host->checks) {
+		if (check->works != TRI_TRUE && !checks_abilities[check->ability].acts)
+			return false;
+	}
+	return host->checks.count > 0;
+}
+
+/* `split` has one cluster for each of the hosts. Returns the exit status. */
+static int doctor_examine(const struct doctor *doctor, const struct settings *split,
+			  struct doctor_host *hosts)
+{
+	const size_t count = split->cluster_count;
+	for (size_t i = 0; i < count && read_once_signal(doctor->reading) == 0; i++) {
+		hosts[i].snapshot = snapshot_ref(
+			read_once_world(doctor->reading).clusters[i].cluster->snapshot);
+		doctor_ask_host(doctor, &hosts[i], i);
+	}
+	read_once_wait(doctor->reading);
+	if (read_once_signal(doctor->reading) != 0)
+		return 128 + read_once_signal(doctor->reading);
+
+	int status = EXIT_SUCCESS;
+	for (size_t i = 0; i < count; i++) {
+		checks_run(&hosts[i], doctor->arena);
+		if (!doctor_reads_all(&hosts[i]))
+			status = EXIT_NOT_READ;
+	}
+	if (strcmp(settings_text(split, OPT_CHECK_FORMAT), "json") == 0)
+		results_write_json(hosts, count, stdout);
+	else
+		results_print(hosts, count, stdout);
+	return status;
+}
+
+int doctor_run(const struct settings *settings)
+{
+	struct error err;
+	if (!settings_check_one_cluster(settings, &err))
+		return error_tell(&err, EXIT_USAGE);
+	const struct cluster_settings *cluster = &settings->clusters[0];
+	struct arena *arena = settings->arena;
+	struct vec logins = by_host_logins(cluster);
+	struct doctor_host *hosts = arena_array(arena, logins.count, sizeof(*hosts));
+	struct settings split = *settings;
+	split.cluster_count = logins.count;
+	split.clusters = arena_array(arena, logins.count, sizeof(*split.clusters));
+	for (size_t i = 0; i < logins.count; i++) {
+		hosts[i].login = ((const char **)logins.items)[i];
+		split.clusters[i] = by_host_settings(cluster, &hosts[i].login, arena);
+		hosts[i].finds_haproxy = doctor_finds_haproxy(&split.clusters[i]);
+		hosts[i].is_read_only = settings_is_read_only(settings);
+	}
+	vec_done(&logins);
+
+	state_turn_off();
+	const struct read_once_options options = { .timeout_ms = settings_ms(settings, OPT_TIMEOUT,
+									     TIMEOUT_MS) };
+	const struct doctor doctor = { read_once_run(&split, &options, &err), arena,
+				       options.timeout_ms };
+	const int status = doctor_examine(&doctor, &split, hosts);
+	for (size_t i = 0; i < split.cluster_count; i++) {
+		vec_done(&hosts[i].checks);
+		snapshot_unref(hosts[i].snapshot);
+	}
+	read_once_free(doctor.reading);
+	return status;
+}

@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/doctor/checks.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "model/cib.h"
+#include "model/pacemaker.h"
+#include "model/tri.h"
+
+/* sudo reads its files in name order, and the last matching rule counts. */
+#define SUDOERS_FILE "/etc/sudoers.d/zz-holter"
+
+const struct ability_info checks_abilities[] = {
+#define X(ability, ...) { __VA_ARGS__ },
+	ABILITIES(X)
+#undef X
+};
+
+static const char *const role_names[ACCESS_FACT_COUNT] = {
+	[ACCESS_ROLE_STATUS] = "HOLTER_STATUS",
+	[ACCESS_ROLE_READ] = "HOLTER_READ",
+	[ACCESS_ROLE_ACT] = "HOLTER_ACT",
+	[ACCESS_ROLE_JOB] = "HOLTER_JOB",
+};
+
+struct checker {
+	struct doctor_host *host;
+	const struct access *access;
+	struct arena *arena;
+	struct doctor_check *check; /* the newest */
+};
+
+/* Adds a check that passes, unless something is found afterward. */
+static void checks_begin(struct checker *c, enum ability ability, const char *instance)
+{
+	c->check = vec_add(&c->host->checks, sizeof(*c->check));
+	*c->check = (struct doctor_check){ .ability = ability,
+					   .instance = instance,
+					   .works = TRI_TRUE };
+}
+
+static void checks_fail(struct checker *c, const char *reason)
+{
+	c->check->works = TRI_FALSE;
+	c->check->reason = reason;
+}
+
+static void checks_doubt(struct checker *c, const char *reason)
+{
+	c->check->works = TRI_UNKNOWN;
+	c->check->reason = reason;
+}
+
+static void checks_add_fix(struct checker *c, enum fix_place place, const char *line)
+{
+	assert(c->check->fix_count < CHECK_FIXES_MAX);
+	c->check->place = place;
+	c->check->fixes[c->check->fix_count++] = line;
+}
+
+static void checks_add_install(struct checker *c, const char *deb, const char *rpm)
+{
+	if (c->access->has[ACCESS_HAS_APT])
+		checks_add_fix(c, FIX_AS_ROOT, arena_printf(c->arena, "apt install %s", deb));
+	else if (c->access->has[ACCESS_HAS_DNF])
+		checks_add_fix(c, FIX_AS_ROOT, arena_printf(c->arena, "dnf install %s", rpm));
+	else if (c->access->has[ACCESS_HAS_ZYPPER])
+		checks_add_fix(c, FIX_AS_ROOT, arena_printf(c->arena, "zypper install %s", rpm));
+}
+
+static void checks_add_sudoers(struct checker *c, const char *rule)
+{
+	checks_add_fix(c, FIX_AS_ROOT,
+		       arena_printf(c->arena, "(umask 337; echo '%s' >>" SUDOERS_FILE ")", rule));
+}
+
+static void checks_need_package(struct checker *c)
+{
+	if (c->access->has[ACCESS_PACKAGE])
+		return;
+	checks_fail(c, "the node package is not installed");
+	checks_add_install(c, "./holter*.deb", "./holter*.rpm");
+}
+
+/* Whether the login lacks a sudo role. If so, the check fails with what would grant it. */
+static bool checks_lacks_role(struct checker *c, enum access_fact role)
+{
+	const struct access *access = c->access;
+	if (access == NULL || access_allows(access, role))
+		return false;
+	/* With requiretty, sudo does not even list the rules, so no role is known to be missing. */
+	if (access->has[ACCESS_REQUIRETTY] || access->has[ACCESS_NOEXEC]) {
+		const char *option = access->has[ACCESS_REQUIRETTY] ? "requiretty" : "noexec";
+		checks_fail(c,
+			    arena_printf(c->arena, "sudoers sets %s for %s", option, access->user));
+		checks_add_sudoers(c,
+				   arena_printf(c->arena, "Defaults:%s !%s", access->user, option));
+		return true;
+	}
+	if (!access->has[ACCESS_HAS_SUDO])
+		checks_add_install(c, "sudo", "sudo");
+	checks_need_package(c);
+	checks_fail(c, arena_printf(c->arena, "%s does not have the sudo role %s", access->user,
+				    role_names[role]));
+	checks_add_sudoers(c, arena_printf(c->arena, "%s ALL = (root) NOPASSWD: %s", access->user,
+					   role_names[role]));
+	return true;
+}
+
+/* Whether a source was read. A stopped daemon gets no fix here: `holter status` knows whether it is
+ * safe to start it. */
+static bool checks_judge_poll(struct checker *c, const struct fetch_status *status,
+			      enum access_fact role)
+{
+	if (status->state == FETCH_OK || status->state == FETCH_STALE)
+		return true;
+	const bool may_be_denied =
+		snapshot_was_denied(status) || status->failure == FAILURE_MAYBE_DENIED;
+	if (!may_be_denied || !checks_lacks_role(c, role))
+		checks_fail(c, status->reason[0] == '\0' ? "no response" : status->reason);
+	return false;
+}
+
+/* Adds the check of an action. False if it has already failed. */
+static bool checks_begin_action(struct checker *c, enum ability ability, const char *instance)
+{
+	checks_begin(c, ability, instance);
+	if (c->host->is_read_only)
+		checks_fail(c, "holter.conf makes this cluster read-only");
+	return !c->host->is_read_only;
+}
+
+/* holter acts the way it reads: through sudo, or else as the login. */
+static void checks_pacemaker_action(struct checker *c, const struct snapshot_source *source,
+				    enum ability ability, enum access_fact role)
+{
+	const struct section *cib = c->host->snapshot->cib;
+	if (!checks_begin_action(c, ability, NULL) || c->access->uid == 0)
+		return;
+	if (source->status.by_sudo)
+		checks_lacks_role(c, role);
+	else if (cib == NULL || value_true(cib_value(&cib->data.cib->properties, "enable-acl")))
+		checks_doubt(c, "it depends on this user's ACL roles in Pacemaker");
+}
+
+static void checks_pacemaker(struct checker *c, const struct snapshot_source *source)
+{
+	checks_begin(c, ABILITY_PACEMAKER, NULL);
+	if (!checks_judge_poll(c, &source->status, ACCESS_ROLE_READ))
+		return;
+	checks_begin(c, ABILITY_CIB, NULL);
+	checks_judge_poll(c, &c->host->snapshot->cib_status, ACCESS_ROLE_READ);
+	if (c->access == NULL || !c->host->has_live_pacemaker)
+		return;
+	checks_pacemaker_action(c, source, ABILITY_ACT_PACEMAKER, ACCESS_ROLE_ACT);
+	checks_pacemaker_action(c, source, ABILITY_JOBS, ACCESS_ROLE_JOB);
+}
+
+/* A second socket, for root: raising the level of the present one would give all its users more. */
+static void checks_add_admin_socket(struct checker *c)
+{
+	checks_add_fix(c, FIX_HAPROXY_CFG,
+		       "stats socket /var/lib/haproxy/admin.sock mode 600 level admin");
+}
+
+static void checks_haproxy(struct checker *c, const struct snapshot_source *source,
+			   const struct socket_level *socket)
+{
+	checks_begin(c, ABILITY_HAPROXY, source->instance);
+	/* No role helps to find a socket. */
+	if (!socket->is_socket && source->status.state == FETCH_FAILED) {
+		checks_fail(c, source->status.reason);
+		return;
+	}
+	if (!checks_judge_poll(c, &source->status, ACCESS_ROLE_STATUS) ||
+	    !checks_begin_action(c, ABILITY_ACT_HAPROXY, source->instance))
+		return;
+	if (!socket->is_socket) {
+		checks_fail(c, "this source is not a stats socket");
+	} else if (socket->level != NULL && strcmp(socket->level, "admin") != 0) {
+		checks_fail(c, arena_printf(c->arena, "the socket is at level %s", socket->level));
+		checks_add_admin_socket(c);
+	} else if (socket->level == NULL) {
+		checks_doubt(c, "HAProxy did not report the socket's level");
+	} else if (source->status.by_sudo && c->access == NULL) {
+		checks_doubt(c, "it depends on this login's sudo rights");
+	} else if (source->status.by_sudo) {
+		checks_lacks_role(c, ACCESS_ROLE_ACT);
+	}
+}
+
+static void checks_sources(struct checker *c)
+{
+	const struct snapshot *snapshot = c->host->snapshot;
+	bool has_haproxy = false;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->status.state == FETCH_OFF)
+			continue;
+		if (source->section_kind == SECTION_PACEMAKER) {
+			checks_pacemaker(c, source);
+		} else if (source->section_kind == SECTION_COROSYNC) {
+			checks_begin(c, ABILITY_COROSYNC, NULL);
+			checks_judge_poll(c, &source->status, ACCESS_ROLE_STATUS);
+		} else {
+			checks_haproxy(c, source, &c->host->levels[i]);
+			has_haproxy = true;
+		}
+	}
+	if (has_haproxy || !c->host->finds_haproxy || c->access == NULL ||
+	    !c->access->has[ACCESS_RUNS_HAPROXY])
+		return;
+	checks_begin(c, ABILITY_HAPROXY, NULL);
+	checks_fail(c, "HAProxy is running, but no stats socket was found");
+	checks_add_admin_socket(c);
+}
+
+static void checks_services(struct checker *c)
+{
+	const bool *has = c->access->has;
+	const bool has_script = c->host->login != NULL && has[ACCESS_NODE_SCRIPT];
+	checks_begin(c, ABILITY_UNITS, NULL);
+	if (!checks_lacks_role(c, ACCESS_ROLE_READ) && !has_script)
+		checks_need_package(c);
+	if (has[ACCESS_RUNS_HAPROXY] || has[ACCESS_RUNS_KEEPALIVED]) {
+		checks_begin(c, ABILITY_BALANCER, NULL);
+		if (!checks_lacks_role(c, ACCESS_ROLE_READ))
+			checks_need_package(c);
+	}
+	if (checks_begin_action(c, ABILITY_RESTART, NULL))
+		checks_lacks_role(c, ACCESS_ROLE_ACT);
+}
+
+static void checks_failed_login(struct checker *c)
+{
+	const struct doctor_host *host = c->host;
+	checks_begin(c, ABILITY_LOGIN, NULL);
+	checks_fail(c, host->error);
+	if (strstr(host->error, "Permission denied") != NULL)
+		checks_add_fix(c, FIX_HERE, arena_printf(c->arena, "ssh-copy-id %s", host->login));
+	else if (strstr(host->error, "Host key verification failed") != NULL)
+		checks_add_fix(c, FIX_HERE, arena_printf(c->arena, "ssh %s true", host->login));
+}
+
+bool checks_has_data(const struct doctor_host *host)
+{
+	for (size_t i = 0; i < host->snapshot->source_count; i++) {
+		if (host->snapshot->sources[i].section != NULL)
+			return true;
+	}
+	return false;
+}
+
+void checks_run(struct doctor_host *host, struct arena *arena)
+{
+	struct checker c = { .host = host, .access = host->access, .arena = arena };
+	if (host->error != NULL && host->login != NULL && !checks_has_data(host)) {
+		checks_failed_login(&c);
+		return;
+	}
+	checks_sources(&c);
+	if (host->access != NULL) {
+		checks_services(&c);
+	} else if (host->error != NULL) {
+		checks_begin(&c, ABILITY_UNITS, NULL);
+		checks_doubt(&c, arena_printf(arena, "cannot check this login's rights: %s",
+					      host->error));
+	}
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "collectors/access.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "collectors/ask.h"
+
+/* It is the shell's input, because csh would reject its newlines in a command. Each sudo command is
+ * listed before it is run: sudo mails a refused command to root. The first paragraph of `sudo -l`
+ * has the user's defaults, of which the last one counts. */
+/* clang-format off */
+static const char script[] =
+	"{\n"
+	"echo \"uid $(id -u)\"; echo \"user $(id -un)\"\n"
+	"sudo -V >/dev/null && echo has sudo\n"
+	"for t in apt dnf zypper; do command -v $t >/dev/null && echo \"has $t\"; done\n"
+	"for t in haproxy keepalived; do grep -qx $t /proc/[0-9]*/comm && echo \"runs $t\"; done\n"
+	ASK_RUNS_NODE_SCRIPT " && echo node script\n"
+	"h=; for d; do [ -x \"$d/holter-service-ask\" ] && { h=$d; echo package; break; }; done\n"
+	"if [ \"$(id -u)\" -gt 0 ]; then\n"
+		"l=$(sudo -n -l 2>&1)\n"
+		"case $l in *'must have a tty'*) echo requiretty;; esac\n"
+		"printf '%s\\n' \"$l\" | sed '/^$/q' | tr ', ' '\\n\\n' | grep -xE '!?noexec' | tail -n 1\n"
+		ASK_IS_SUDOER " && echo sudoer\n"
+		"for r in ${h:+status read act job}; do p=$h/holter-root-$r\n"
+			"sudo -n -l \"$p\" --probe >/dev/null && sudo -n \"$p\" --probe && echo \"role $r\"\n"
+		"done\n"
+	"fi\n"
+	"echo end\n"
+	"} </dev/null 2>/dev/null\n";
+/* clang-format on */
+
+struct request access_request(const char *helper_directory, struct arena *arena)
+{
+	const char *const words[] = {
+		"sh", "-s", text_or(helper_directory, HOLTER_LIBEXECDIR), ASK_HELPER_DIRECTORIES,
+		NULL,
+	};
+	return (struct request){
+		.argv = memcpy(arena_alloc(arena, sizeof(words)), words, sizeof(words)),
+		.payload = script,
+		.payload_len = strlen(script),
+	};
+}
+
+/* A name in capitals would be an alias in sudoers. */
+static bool access_is_plain_user(const char *name)
+{
+	return name[0] != '\0' && name[0] != '-' &&
+	       name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_-")] == '\0';
+}
+
+bool access_parse(const char *text, struct arena *arena, struct access *out)
+{
+	static const char *const lines[] = {
+#define X(fact, line) line,
+		ACCESS_FACTS(X)
+#undef X
+	};
+	bool has_uid = false;
+	*out = (struct access){ .user = "" };
+	char *rest = arena_strdup(arena, text);
+	const char *line;
+	while ((line = strsep(&rest, "\r\n")) != NULL && strcmp(line, "end") != 0) {
+		if (text_has_prefix(line, "uid "))
+			has_uid = num_i64(line + strlen("uid "), 0, UINT32_MAX, &out->uid);
+		if (text_has_prefix(line, "user "))
+			out->user = line + strlen("user ");
+		for (size_t i = 0; i < ARRAY_SIZE(lines); i++)
+			out->has[i] |= strcmp(line, lines[i]) == 0;
+	}
+	if (!access_is_plain_user(out->user))
+		out->user = arena_printf(arena, "#%" PRId64, out->uid);
+	return has_uid && line != NULL;
+}
+
+bool access_allows(const struct access *access, enum access_fact role)
+{
+	if (access->uid == 0)
+		return true;
+	return !access->has[ACCESS_NOEXEC] && (access->has[ACCESS_SUDOER] || access->has[role]);
+}
