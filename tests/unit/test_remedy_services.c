@@ -3,6 +3,8 @@
 
 /* The steps for the backend "web", whose servers are on oak and elm. */
 
+#include <stdio.h>
+
 #include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/causes/causes.h"
@@ -110,7 +112,8 @@ static void a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit(voi
 			    about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
 }
 
-static void add_redis_failover(struct builder *b, const char *haproxy, const char *successor)
+static struct hap_row *add_redis_failover(struct builder *b, const char *haproxy,
+					  const char *successor)
 {
 	builder_haproxy(b, haproxy);
 	struct hap_row *former = add_server(b, "oak", "192.0.2.1:80", "DOWN", "L4CON");
@@ -120,6 +123,7 @@ static void add_redis_failover(struct builder *b, const char *haproxy, const cha
 	add_server(b, "ash", "192.0.2.3:80", "DOWN", "L7TOUT")->texts[HAP_LAST_CHK] =
 		" at step 4 of tcp-check (expect string 'role:master')";
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", successor);
+	return former;
 }
 
 static void a_former_redis_primary_is_never_just_started(void **state)
@@ -132,6 +136,25 @@ static void a_former_redis_primary_is_never_just_started(void **state)
 		assert_site(b, UNIT("80", "noted", "redis-server", "inactive dead"),
 			    about_oak(PROBLEM_SERVER_DOWN),
 			    "repair-database web on oak; service-restart web/oak");
+	}
+}
+
+static void redis_is_just_started_only_if_haproxy_saw_it_as_a_replica(void **state)
+{
+	char units[200];
+	snprintf(units, sizeof(units),
+		 UNIT("80", "noted", "redis-server", "inactive dead") "since %lld\n",
+		 (long long)BUILDER_NOW_MS - 60000);
+	for (int was_reloaded = 0; was_reloaded <= 1; was_reloaded++) {
+		struct builder *b = builder_new();
+		builder_node(b, "oak", "1", PCMK_NODE_MEMBER);
+		struct hap_row *oak = add_redis_failover(b, "lb", "UP");
+		oak->numbers[HAP_CHKFAIL] = 1;
+		oak->numbers[HAP_LASTCHG] = was_reloaded ? 30 : 600;
+		assert_site(b, units, about_oak(PROBLEM_SERVER_DOWN),
+			    was_reloaded
+				    ? "repair-database web on oak; service-restart web/oak (data)"
+				    : "service-restart web/oak (stops); !repair-database");
 	}
 }
 
@@ -668,6 +691,7 @@ int main(void)
 		cmocka_unit_test(the_reason_survives_the_other_facts_and_decides_the_steps),
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
 		cmocka_unit_test(a_former_redis_primary_is_never_just_started),
+		cmocka_unit_test(redis_is_just_started_only_if_haproxy_saw_it_as_a_replica),
 		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
 		cmocka_unit_test(a_check_without_any_response_points_to_the_network_or_the_host),
 		cmocka_unit_test(a_server_that_another_haproxy_reaches_is_not_restarted),

@@ -368,6 +368,22 @@ static void service_add_notes(struct plan *plan, const struct service_target *ta
 			      target->sessions);
 }
 
+static void service_warn_of_data_loss(const struct cluster *cluster, struct plan *plan,
+				      const struct service_target *target)
+{
+	const enum stateful stateful = stateful_judge_server(cluster, target->server);
+	if (stateful == STATEFUL_OVERWRITES)
+		plan_warn(plan,
+			  "if %s returns as the primary, its replicas lose whatever it has not "
+			  "saved; promote a replica first",
+			  target->node->name);
+	else if (stateful == STATEFUL_SECOND_PRIMARY)
+		plan_warn(plan,
+			  "if %s returns as a second primary, the writes that it gets are lost; "
+			  "make sure that it is configured to start as a replica",
+			  target->node->name);
+}
+
 static bool service_plan_restart(const struct command_input *input, struct plan *plan,
 				 struct error *err)
 {
@@ -382,12 +398,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 				     target.node->name);
 	plan->risk = RISK_LOW;
 	plan->slack_ms = SERVICE_START_MS;
-	if (stateful_judge_server(c, target.server) == STATEFUL_OVERWRITES)
-		plan_warn(plan,
-			  "if %s returns as the primary, its replicas lose whatever it has not "
-			  "saved; "
-			  "promote a replica first",
-			  target.node->name);
+	service_warn_of_data_loss(c, plan, &target);
 	const struct cluster_proxy **servers =
 		arena_array(plan->arena, target.node->server_count, sizeof(*servers));
 	size_t count = 0;

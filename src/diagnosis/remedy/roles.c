@@ -10,9 +10,7 @@
 #include "diagnosis/remedy/finder.h"
 #include "model/network/network.h"
 #include "model/profile.h"
-#include "model/tri.h"
 #include "model/units/services.h"
-#include "model/units/stateful.h"
 
 static void roles_put_manager_starts(struct remedy_finder *f, const struct cluster_service *s)
 {
@@ -44,25 +42,6 @@ static void roles_put_promotion(struct remedy_finder *f, const struct cluster_se
 	remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, NULL, text)->goal = GOAL_PROBLEM_GONE;
 }
 
-/* Redis restarts in the role that it last had, and HAProxy then sends it writes that are lost. */
-static void roles_put_demotions(struct remedy_finder *f, const struct cluster_service *s)
-{
-	SERVICE_FOREACH_SERVER (server, f->cluster, s) {
-		if (!haproxy_has_fallen(server->row) ||
-		    service_listens(f->cluster, server) != TRI_FALSE)
-			continue;
-		/* Another HAProxy may be the first to see the new primary. */
-		if (s->servers_up == 0 && stateful_judge_server(f->cluster, server) != STATEFUL_YES)
-			continue;
-		const char *node = f->cluster->nodes[server->node].name;
-		remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, node,
-			   remedy_text(f,
-				       "make sure that %s, a former primary, is configured to "
-				       "start as a replica",
-				       node));
-	}
-}
-
 bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s)
 {
 	const struct profile_manager *manager = roles_manager(s);
@@ -73,11 +52,8 @@ bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_servi
 		remedy_put(f,
 			   remedy_inspect(f->arena, member, "check the roles and the replication",
 					  manager->status.items, manager->status.count));
-	if (service_lacks_primary(f->cluster, s)) {
-		roles_put_promotion(f, s);
-		return true;
-	}
-	if (s->purpose == PURPOSE_PRIMARY && profile_has(s->profile, PROFILE_IN_MEMORY))
-		roles_put_demotions(f, s);
-	return false;
+	if (!service_lacks_primary(f->cluster, s))
+		return false;
+	roles_put_promotion(f, s);
+	return true;
 }

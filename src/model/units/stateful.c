@@ -5,11 +5,15 @@
 
 #include <string.h>
 
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/profile.h"
 #include "model/units/services.h"
+
+/* Allows for the age of a poll, and for clocks that differ. */
+#define STOP_SLACK_MS 10000
 
 bool stateful_is_declared_safe(const struct cluster *cluster, const char *name)
 {
@@ -45,6 +49,16 @@ static const struct cluster_service *stateful_served_by(const struct cluster *c,
 	return &c->services[server->service - 1];
 }
 
+/* Whether HAProxy saw a server fail the primary's check while its unit still ran. After a reload,
+ * HAProxy no longer knows. */
+static bool stateful_stopped_as_standby(const struct cluster *c, const struct hap_row *row,
+					const struct node_service *unit)
+{
+	const int64_t down_ms = clock_span_ms(row->numbers[HAP_LASTCHG]);
+	return row->state == HAP_STATE_DOWN && unit->since_ms >= 0 && down_ms >= 0 &&
+	       c->snapshot->wall_ms - down_ms + STOP_SLACK_MS < unit->since_ms;
+}
+
 static enum stateful stateful_find_data(const struct cluster *c, const struct cluster_node *node,
 					const struct node_service *unit)
 {
@@ -52,6 +66,8 @@ static enum stateful stateful_find_data(const struct cluster *c, const struct cl
 	bool has_data = profile_has(own, PROFILE_DATA);
 	bool is_in_memory = profile_has(own, PROFILE_IN_MEMORY);
 	bool has_other_primary = false;
+	bool has_fallen = false;
+	bool was_standby = false;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
 		const struct cluster_service *s = stateful_served_by(c, server, unit);
@@ -61,11 +77,17 @@ static enum stateful stateful_find_data(const struct cluster *c, const struct cl
 			    profile_has(s->profile, PROFILE_DATA);
 		is_in_memory |=
 			s->is_checked_by_string || profile_has(s->profile, PROFILE_IN_MEMORY);
-		has_other_primary |= s->purpose == PURPOSE_PRIMARY && s->servers_up > 0 &&
-				     server->row->state != HAP_STATE_UP;
+		if (s->purpose != PURPOSE_PRIMARY)
+			continue;
+		has_other_primary |= s->servers_up > 0 && server->row->state != HAP_STATE_UP;
+		has_fallen |= haproxy_has_fallen(server->row);
+		was_standby |= stateful_stopped_as_standby(c, server->row, unit);
 	}
 	if (is_in_memory && !has_other_primary)
 		return STATEFUL_OVERWRITES;
+	/* Redis restarts in the role that it last had. */
+	if (is_in_memory && unit->found != SERVICE_LISTENS && (has_fallen || !was_standby))
+		return STATEFUL_SECOND_PRIMARY;
 	return has_data ? STATEFUL_YES : STATEFUL_UNKNOWN;
 }
 

@@ -16,6 +16,7 @@ enum stateful {
 	STATEFUL_NO = 0, /* declared so, a profile without data, or a member of an HTTP pool */
 	STATEFUL_UNKNOWN,
 	STATEFUL_YES,
+	STATEFUL_SECOND_PRIMARY, /* it may return as a primary beside its successor */
 	STATEFUL_OVERWRITES, /* it may return as the primary with old data, which replicas then copy */
 };
 
