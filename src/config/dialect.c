@@ -6,9 +6,8 @@
 #include "base/same.h"
 
 static const char *const names[] = {
-	[DIALECT_PACEMAKER] = "pacemaker",
-	[DIALECT_PCS] = "pcs",
-	[DIALECT_CRM] = "crm",
+	[DIALECT_PACEMAKER] = "pacemaker", [DIALECT_PCS] = "pcs",
+	[DIALECT_PCS_0_10] = "pcs",        [DIALECT_CRM] = "crm",
 	[DIALECT_AUTO] = "auto",
 };
 

@@ -8,6 +8,7 @@
 enum dialect {
 	DIALECT_PACEMAKER = 0,
 	DIALECT_PCS,
+	DIALECT_PCS_0_10, /* as in RHEL 8; it is also named "pcs" */
 	DIALECT_CRM,
 	DIALECT_AUTO, /* only in options: that of the nodes */
 };

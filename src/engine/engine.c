@@ -446,7 +446,8 @@ static void engine_add_survey(struct engine *engine)
 {
 	const struct survey_options options = {
 		.cluster = engine->settings,
-		.finds_dialect = engine->options.acts && engine->options.dialect == DIALECT_AUTO,
+		.finds_dialect = engine->options.acts && (engine->options.dialect == DIALECT_AUTO ||
+							  engine->options.dialect == DIALECT_PCS),
 		.found = engine_on_survey_found,
 		.absent = engine_on_survey_absent,
 		.present = engine_on_survey_present,
@@ -818,9 +819,7 @@ bool engine_has_survey(const struct engine *engine)
 
 enum dialect engine_dialect(const struct engine *engine)
 {
-	if (engine->options.dialect != DIALECT_AUTO)
-		return engine->options.dialect;
-	return engine->survey == NULL ? DIALECT_PACEMAKER : survey_dialect(engine->survey);
+	return survey_dialect(engine->survey, engine->options.dialect);
 }
 
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)

@@ -51,6 +51,7 @@ struct survey_host {
 	bool reported;
 	bool has_pacemaker;
 	bool has_corosync;
+	bool has_pcs_0_10;
 	enum dialect dialect;
 
 	struct vec sockets; /* const char *: the paths and addresses that are read */
@@ -269,6 +270,7 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 	host->reported = true;
 	host->has_pacemaker = report->has_pacemaker;
 	host->has_corosync = report->has_corosync;
+	host->has_pcs_0_10 = report->has_pcs_0_10;
 	host->dialect = report->dialect;
 	if (host->is_listed && host->survey->finds_haproxy)
 		survey_take_haproxy(host, report);
@@ -417,10 +419,14 @@ const struct discovered *survey_placeholders(const struct survey *survey, size_t
 	return survey->placeholders;
 }
 
-enum dialect survey_dialect(const struct survey *survey)
+enum dialect survey_dialect(const struct survey *survey, enum dialect chosen)
 {
-	const struct survey_host *node = survey->node;
-	return node != NULL && node->reported ? node->dialect : DIALECT_PACEMAKER;
+	const struct survey_host *node = survey == NULL ? NULL : survey->node;
+	if (node == NULL || !node->reported)
+		return chosen == DIALECT_AUTO ? DIALECT_PACEMAKER : chosen;
+	if (chosen == DIALECT_AUTO)
+		chosen = node->dialect;
+	return chosen == DIALECT_PCS && node->has_pcs_0_10 ? DIALECT_PCS_0_10 : chosen;
 }
 
 static void survey_start(void *asked)

@@ -39,5 +39,6 @@ void survey_free(struct survey *survey);
 /* A pending source for each host whose HAProxy is looked for. */
 const struct discovered *survey_placeholders(const struct survey *survey, size_t *count);
 
-/* The dialect of the host that Pacemaker is read from; Pacemaker's own while it is unknown. */
-enum dialect survey_dialect(const struct survey *survey);
+/* Resolves DIALECT_AUTO and the version of pcs by the host that Pacemaker is read from. Until that
+ * has reported, or if `survey` is NULL, DIALECT_AUTO means Pacemaker's own. */
+enum dialect survey_dialect(const struct survey *survey, enum dialect chosen);

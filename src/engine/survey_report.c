@@ -43,6 +43,8 @@ const char survey_report_script[] =
 		"{ [ -e $k ] || command -v corosync-quorumtool >/dev/null; } && echo has corosync; fi; "
 	"case $m in /usr/sbin/*|/usr/bin/*|/sbin/*|/bin/*) m=;; *) m=${m%/*}/;; esac; "
 	"for t in pcs crm; do [ -z \"$CIB_file\" ] && [ -x \"$(command -v \"$m$t\")\" ] && echo has $t; done; "
+	"t=$(command -v \"${m}pcs\") && for e in \"${t%/*}\"/../lib*/python3*/*-packages/pcs-0.10.*; do "
+		"[ -e \"$e\" ] && echo has pcs-0.10; done; "
 	"[ -n \"$1\" ] || { echo end yes; exit 0; }; "
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
 		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
@@ -112,6 +114,7 @@ static void survey_report_read_tool(struct survey_parser *p, const char *name)
 	p->report->has_pacemaker |= strcmp(name, "pacemaker") == 0;
 	p->report->has_corosync |= strcmp(name, "corosync") == 0;
 	p->has_pcs |= strcmp(name, "pcs") == 0;
+	p->report->has_pcs_0_10 |= strcmp(name, "pcs-0.10") == 0;
 	p->has_crm |= strcmp(name, "crm") == 0;
 }
 

@@ -23,6 +23,7 @@ extern const char survey_report_filter[];
 struct survey_report {
 	bool has_pacemaker;
 	bool has_corosync;
+	bool has_pcs_0_10;
 	enum dialect dialect; /* Pacemaker's unless exactly one of pcs and crmsh is installed */
 	const struct haproxy_here *haproxy; /* the same socket may occur twice */
 	size_t haproxy_count;

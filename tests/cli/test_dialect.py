@@ -301,6 +301,13 @@ class Chosen(Do):
         self.environment["HOLTER_DIALECT"] = "pcsd"
         self.refused("HOLTER_DIALECT: expected one of", "standby", "n1")
 
+    def test_pcs_0_10_gets_its_own_commands(self):
+        self.put("bin/pcs", "", 0o755)
+        self.assertIn("pcs resource move-with-constraint ", self.do("move", "vip", "n2", "--preview").stdout)
+        os.makedirs(f"{self.lab}/lib/python3.6/site-packages/pcs-0.10.18-py3.6.egg-info")
+        for dialect in "auto", "pcs":
+            self.assertIn("pcs resource move vip n2", self.do("move", "vip", "n2", "--preview", f"--dialect={dialect}").stdout)
+
     def test_holter_still_runs_and_audits_pacemaker_s_tools(self):
         result = self.do("standby", "n1", "--yes", "--dialect=pcs")
         self.assertEqual(result.returncode, 0, result.stderr)

@@ -38,22 +38,37 @@ static bool equivalent_is_expressible(const struct step *step)
 	return change->value[0] != '\0' && !secret_is_name(change->name, strlen(change->name));
 }
 
+/* A saved CIB has no node to ask for its pcs, but each pcs works only with certain Pacemakers. */
+static enum dialect equivalent_dialect(const struct equivalents *in)
+{
+	if (in->dialect != DIALECT_PCS || in->cluster == NULL || in->cluster->cib == NULL)
+		return in->dialect;
+	const char *version = text_or(cib_value(&in->cluster->cib->properties, "dc-version"), "");
+	if (text_has_prefix(version, "1."))
+		return DIALECT_PACEMAKER;
+	if (text_has_prefix(version, "2.0.") || strstr(version, ".el8") != NULL)
+		return DIALECT_PCS_0_10;
+	return DIALECT_PCS;
+}
+
 const char *const *equivalent_argv(const struct equivalents *in, const struct step *step,
 				   struct arena *arena)
 {
-	if (in->dialect == DIALECT_PACEMAKER || step->kind != STEP_TOOL ||
+	const enum dialect dialect = equivalent_dialect(in);
+	if (dialect == DIALECT_PACEMAKER || step->kind != STEP_TOOL ||
 	    !equivalent_is_expressible(step))
 		return NULL;
 	const char *id = text_or(step->call.resource, step->change.thing);
 	const struct cib *cib = in->cluster == NULL ? NULL : in->cluster->cib;
 	const struct shell_step asked = {
 		.arena = arena,
+		.dialect = dialect,
 		.change = &step->change,
 		.call = &step->call,
 		.cib = cib,
 		.resource = cib == NULL || id == NULL ? NULL : cib_resource_find(cib, id),
 	};
-	return in->dialect == DIALECT_PCS ? pcs_equivalent(&asked) : crm_equivalent(&asked);
+	return dialect == DIALECT_CRM ? crm_equivalent(&asked) : pcs_equivalent(&asked);
 }
 
 struct step equivalent_step(const struct equivalents *in, const struct step *step,

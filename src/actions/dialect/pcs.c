@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Steps as commands of pcs 0.11 and later. */
+/* Steps as commands of pcs 0.10 and later. */
 
 #include <string.h>
 
@@ -75,15 +75,18 @@ static const char *const *pcs_meta(const struct shell_step *step)
 	return PCS("resource", "meta", id, shells_pair(step));
 }
 
-/* `resource move` would also remove the constraint again, which is a step of its own here. */
+/* Since 0.11, `resource move` also removes the constraint, which is a step of its own here. */
 static const char *const *pcs_place(const struct shell_step *step)
 {
 	const struct step_change *change = step->change;
 	const char *lifetime = NULL;
 	if (change->lifetime != NULL)
 		lifetime = arena_printf(step->arena, "lifetime=%s", change->lifetime);
-	return PCS("resource", change->kind == CHANGE_BAN ? "ban" : "move-with-constraint",
-		   change->thing, change->value, change->promoted ? "--promoted" : NULL, lifetime);
+	const bool is_old = step->dialect == DIALECT_PCS_0_10;
+	const char *move = is_old ? "move" : "move-with-constraint";
+	const char *promoted = is_old ? "--master" : "--promoted";
+	return PCS("resource", change->kind == CHANGE_BAN ? "ban" : move, change->thing,
+		   change->value, change->promoted ? promoted : NULL, lifetime);
 }
 
 /* pcs replaces an operation as a whole, so the command repeats the attributes that stay. */

@@ -9,11 +9,13 @@
 
 #include "actions/commands/plan.h"
 #include "base/attr.h"
+#include "config/dialect.h"
 #include "model/cib.h"
 
 /* A step whose names and value are safe to pass to either shell. */
 struct shell_step {
 	struct arena *arena;
+	enum dialect dialect;
 	const struct step_change *change;
 	const struct step_call *call;
 	const struct cib *cib; /* or NULL */
