@@ -14,6 +14,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/profile_agents.h"
 
 const char *cib_kind_name(enum cib_kind kind)
 {
@@ -238,73 +239,23 @@ bool cib_condemns(const char *value)
 	       (value != NULL && num_i64(value, INT64_MIN, INT64_MAX, &asked_s) && asked_s > 0);
 }
 
-/* Agents that lead people to the node that they run on. Source: the metadata of ClusterLabs/resource-agents, heartbeat/;
- * SUSE had some of them with a provider of its own. */
-static const struct {
-	const char *type;
-	const char *parameter; /* that says by which address; NULL: a number of the cloud does */
-	const char *old_parameter; /* that it had before */
-	bool shares; /* the address is that of another member of its group */
-} address_agents[] = {
-	{ "IPaddr2", .parameter = "ip" },
-	{ "IPaddr", .parameter = "ip" },
-	{ "IPv6addr", .parameter = "ipv6addr" },
-	{ "VIPArip", .parameter = "ip" },
-	{ "aliyun-vpc-move-ip", .parameter = "address" },
-	{ "aws-vpc-move-ip", .parameter = "ip", .old_parameter = "address" },
-	{ "aws-vpc-route53", .parameter = "fullname" },
-	{ "awseip", .parameter = "elastic_ip" },
-	{ "awsvip", .parameter = "secondary_private_ip" },
-	{ "azure-lb", .shares = true },
-	{ "dnsupdate", .parameter = "hostname" },
-	{ "gcp-ilb", .shares = true },
-	{ "gcp-vpc-move-ip", .parameter = "ip" },
-	{ "gcp-vpc-move-route", .parameter = "ip" },
-	{ "gcp-vpc-move-vip", .parameter = "alias_ip" },
-	{ "ibm-cloud-vpc-cr-vip", .shares = true },
-	{ .type = "ibm-cloud-vpc-move-fip" },
-	{ .type = "ibm-cloud-vpc-move-par" },
-	{ "ocivip", .parameter = "secondary_private_ip" },
-	{ .type = "openstack-floating-ip" },
-	{ "openstack-virtual-ip", .parameter = "ip" },
-	{ "osceip", .parameter = "elastic_ip" },
-	{ "powervs-move-ip", .parameter = "ip" },
-	{ "powervs-subnet", .parameter = "ip" },
-};
-
-/* The agent's place in the table, or ARRAY_SIZE(address_agents). */
-static size_t find_address_agent(const char *agent)
-{
-	const char *type = agent == NULL ? NULL : strrchr(agent, ':');
-	size_t i = 0;
-	if (type == NULL || strncmp(agent, "ocf:", 4) != 0)
-		return ARRAY_SIZE(address_agents);
-	while (i < ARRAY_SIZE(address_agents) && strcmp(address_agents[i].type, type + 1) != 0)
-		i++;
-	return i;
-}
-
 bool cib_is_address_agent(const char *agent)
 {
-	return find_address_agent(agent) < ARRAY_SIZE(address_agents);
+	return (profile_agents_find_ocf(agent)->traits & AGENT_ADDRESS) != 0;
 }
 
 bool cib_shares_address(const struct cib_resource *r)
 {
-	size_t i = find_address_agent(r->agent);
-	return i < ARRAY_SIZE(address_agents) && address_agents[i].shares;
+	return (profile_agents_find_ocf(r->agent)->traits & AGENT_SHARES_ADDRESS) != 0;
 }
 
 const char *cib_address_parameter(const struct cib_resource *r)
 {
-	size_t i = find_address_agent(r->agent);
-	if (r->kind != CIB_PRIMITIVE || i == ARRAY_SIZE(address_agents) ||
-	    address_agents[i].parameter == NULL)
+	const char *const *names = profile_agents_find_ocf(r->agent)->address;
+	if (r->kind != CIB_PRIMITIVE || names[0] == NULL)
 		return NULL;
-	const char *value = cib_value(&r->parameters, address_agents[i].parameter);
-	return value != NULL || address_agents[i].old_parameter == NULL
-		       ? value
-		       : cib_value(&r->parameters, address_agents[i].old_parameter);
+	const char *value = cib_value(&r->parameters, names[0]);
+	return value != NULL || names[1] == NULL ? value : cib_value(&r->parameters, names[1]);
 }
 
 const char *cib_connected_node(const struct cib_resource *r)

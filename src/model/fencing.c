@@ -17,7 +17,7 @@
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 
 struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib,
 			    struct arena *arena)
@@ -71,7 +71,7 @@ static bool fencing_lacks_sbd(const struct cib *cib)
 
 static bool fencing_is_sbd(const struct cib_resource *device)
 {
-	return device != NULL && profile_type_has(device->type, PROFILE_SBD);
+	return device != NULL && profile_agents_has(device->type, AGENT_SBD);
 }
 
 /* In an opt-in cluster a node can use only the devices that a constraint allows there. Constraints with a rule or a
@@ -105,7 +105,7 @@ static const char *fencing_useless(const struct cluster *cluster, size_t device)
 		return "is disabled";
 	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
 		return "needs SBD, which is not running";
-	if (cib != NULL && same_text(cib->type, "fence_kdump"))
+	if (cib != NULL && profile_agents_has(cib->type, AGENT_AWAITS_DUMP))
 		return "only waits for a kernel crash dump";
 	return NULL;
 }

@@ -5,13 +5,13 @@
 
 #include <arpa/inet.h>
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/num.h"
-#include "base/text.h"
+#include "model/profile_agents.h"
 
 /* In a map: more than one host has this name. */
 #define NAME_AMBIGUOUS ((size_t)-2)
@@ -94,14 +94,17 @@ size_t name_base_len(const char *id)
 
 bool name_is_of_bundle(const char *id, size_t len, const char *bundle)
 {
-	static const char *const kinds[] = { "ip-", "docker-", "podman-", "rkt-" };
+	char kind[16];
 	size_t skip = strlen(bundle) + 1;
 	if (len <= skip || strncmp(id, bundle, skip - 1) != 0 || id[skip - 1] != '-')
 		return false;
-	bool of = isdigit((unsigned char)id[skip]) != 0;
-	for (size_t i = 0; i < ARRAY_SIZE(kinds) && !of; i++)
-		of = text_has_prefix(id + skip, kinds[i]);
-	return of;
+	if (isdigit((unsigned char)id[skip]))
+		return true;
+	const char *dash = memchr(id + skip, '-', len - skip);
+	if (dash == NULL)
+		return false;
+	snprintf(kind, sizeof(kind), "%.*s", (int)(dash - (id + skip)), id + skip);
+	return strcmp(kind, "ip") == 0 || profile_agents_has(kind, AGENT_CONTAINER);
 }
 
 bool name_is_of(const char *id, const char *resource)

@@ -13,14 +13,14 @@
 #include "model/corosync.h"
 #include "model/daemon.h"
 #include "model/pacemaker.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 #include "model/snapshot.h"
 
 /* Only an OCF agent has a provider: the systemd unit of this name replicates nothing that Pacemaker knows of. */
 static bool node_tools_is_mariadb(const struct cib_resource *resource)
 {
 	return resource->provider != NULL &&
-	       profile_type_has(resource->type, PROFILE_REPLICA_QUERY);
+	       profile_agents_has(resource->type, AGENT_REPLICA_QUERY);
 }
 
 static bool node_tools_are_configured(const struct cib *cib)
@@ -30,7 +30,7 @@ static bool node_tools_are_configured(const struct cib *cib)
 		return true;
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const char *type = cib->resources[i].type;
-		if (profile_type_has(type, PROFILE_OWN_TOOLS))
+		if (profile_agents_has(type, AGENT_OWN_TOOLS))
 			return true;
 		if (node_tools_is_mariadb(&cib->resources[i]))
 			return true;

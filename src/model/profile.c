@@ -144,10 +144,7 @@ static const struct profile profiles[] = {
 	  .agents = "nfsserver",
 	  .units = "nfs-kernel-server|nfs-server",
 	  .helpers = "nfs-|rpc-statd.|rpcbind." },
-	{ .name = "DRBD",
-	  .traits = PROFILE_DATA | PROFILE_OWN_TOOLS,
-	  .agents = "drbd",
-	  .units = "drbd" },
+	{ .name = "DRBD", .traits = PROFILE_DATA, .agents = "drbd", .units = "drbd" },
 	{ .name = "a data store",
 	  .traits = PROFILE_DATA,
 	  .words = "activemq|arangodb|couchbase|kafka|loki|meilisearch|nats|nomad|"
@@ -155,18 +152,13 @@ static const struct profile profiles[] = {
 		   "victoriametrics|weaviate" },
 	{ .name = "a database", .traits = DATABASE, .words = "database|db" },
 
-	{ .name = "a VIP",
-	  .traits = PROFILE_STATELESS | PROFILE_HOLDS_ADDRESS,
-	  .agents = "IPaddr|IPaddr2|IPv6addr" },
+	{ .name = "a VIP", .traits = PROFILE_STATELESS, .agents = "IPaddr|IPaddr2|IPv6addr" },
 	{ .name = "a route",
 	  .traits = PROFILE_STATELESS,
 	  .agents = "IPsrcaddr|Route|SendArp|azure-lb" },
 	{ .name = "a monitor",
-	  .traits = PROFILE_STATELESS | PROFILE_WATCHES,
+	  .traits = PROFILE_STATELESS,
 	  .agents = "ClusterMon|HealthCPU|MailTo|SysInfo|ethmonitor|ping|pingd" },
-	{ .name = "a disk monitor",
-	  .traits = PROFILE_WATCHES,
-	  .agents = "HealthIOWait|HealthSMART|diskd" },
 	{ .name = "a placeholder", .traits = PROFILE_STATELESS, .agents = "Delay|Dummy" },
 	{ .name = "HAProxy",
 	  .traits = PROFILE_STATELESS | PROFILE_BALANCER,
@@ -182,6 +174,7 @@ static const struct profile profiles[] = {
 	  .agents = "apache",
 	  .units = "apache2|httpd",
 	  .programs = "apache2|apachectl|httpd",
+	  .selector = "httpd",
 	  .words = "apache" },
 	{ .name = "memcached",
 	  .traits = PROFILE_STATELESS | PROFILE_RESPONDS,
@@ -190,25 +183,9 @@ static const struct profile profiles[] = {
 	  .programs = "memcached",
 	  .ports = { 11211 } },
 
-	{ .name = "a container",
-	  .traits = PROFILE_CARRIER | PROFILE_CONTAINER,
-	  .agents = "docker|podman|rkt" },
 	{ .name = "a program",
-	  .traits = PROFILE_CARRIER,
-	  .agents = "Dummy|Stateful|anything|remote",
 	  .wrappers = "sh|bash|dash|ksh|su|runuser|sudo|(sd-pam)|tini|dumb-init|logger|tee|cat|"
 		      "sleep|rotatelogs|cronolog|systemd-cat" },
-	{ .name = "MariaDB replication", .traits = PROFILE_REPLICA_QUERY, .agents = "mariadb" },
-	{ .name = "DLM",
-	  .traits = PROFILE_LOCK_MANAGER,
-	  .agents = "controld|dlm",
-	  .filesystems = "gfs|gfs2|ocfs2" },
-	{ .name = "a DLM client",
-	  .traits = PROFILE_NEEDS_LOCKS,
-	  .agents = "clvm|clvmd|lvmlockd|o2cb" },
-	{ .name = "SBD",
-	  .traits = PROFILE_SBD | PROFILE_OWN_TOOLS,
-	  .agents = "external/sbd|fence_sbd" },
 	{ .name = "BIND", .agents = "named", .units = "bind9|named|named-chroot" },
 	{ .name = "Tomcat", .agents = "tomcat", .units = "tomcat", .helpers = "tomcat" },
 	{ .name = "Keystone",
@@ -319,15 +296,6 @@ bool profile_is_wrapper(const char *program)
 {
 	PROFILE_FOREACH (p) {
 		if (text_is_choice(p->wrappers, program))
-			return true;
-	}
-	return false;
-}
-
-bool profile_type_has(const char *type, unsigned traits)
-{
-	PROFILE_FOREACH (p) {
-		if ((p->traits & traits) != 0 && text_is_choice(p->agents, type))
 			return true;
 	}
 	return false;

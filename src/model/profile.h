@@ -23,18 +23,7 @@ enum profile_trait {
 	PROFILE_FERNET_KEYS = 1 << 6,
 	PROFILE_MYSQL_PROTOCOL = 1 << 7,
 	PROFILE_BALANCER = 1 << 8,
-	PROFILE_CARRIER = 1 << 9, /* an agent that can run anything */
-	PROFILE_CONTAINER = 1 << 10,
-	PROFILE_LOCK_MANAGER = 1 << 11,
-	PROFILE_NEEDS_LOCKS = 1 << 12,
-	PROFILE_SBD = 1 << 13,
-	PROFILE_OWN_TOOLS = 1 << 14, /* only a tool on each node shows its state */
-	PROFILE_STREAMS =
-		1 << 15, /* the listening process of a replica is connected to its primary */
-	PROFILE_WATCHES = 1 << 16, /* it only measures or notifies */
-	PROFILE_REPLICA_QUERY = 1 << 17, /* only SHOW SLAVE STATUS shows whether it replicates */
-	PROFILE_HOLDS_ADDRESS =
-		1 << 18, /* on the node itself; other agents make a cloud route it */
+	PROFILE_STREAMS = 1 << 9, /* a replica's listening process is connected to its primary */
 };
 
 #define PROFILE_PORTS 8
@@ -58,9 +47,9 @@ struct profile {
 	unsigned traits;
 	const char *agents; /* OCF types, of any provider */
 	const char *units; /* as packaged, without version, instance and ".service" */
-	const char *filesystems; /* types that depend on it */
 	const char *helpers; /* prefixes of further units whose programs its agents run */
 	const char *programs; /* as they name themselves in logs */
+	const char *selector; /* its agents' parameter for another executable; NULL: "binary" */
 	const char *wrappers; /* programs that have no purpose without it */
 	const char *words; /* that suggest it in a name chosen by an operator */
 	const char *checks; /* URIs of its health checks */
@@ -93,10 +82,6 @@ const char *profile_child_of_unit(const char *unit);
 
 /* The first one with a trait. */
 const struct profile *profile_with(enum profile_trait trait);
-
-/* Whether the type of an agent, of any class, has one of these traits. Fast enough for each
- * resource. */
-bool profile_type_has(const char *type, unsigned traits);
 
 /* Whether a program only wraps a server, or carries its log. */
 bool profile_is_wrapper(const char *program);

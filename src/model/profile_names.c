@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/profile.h"
+#include "model/profile_agents.h"
 
 #define AFFIXES_MAX 10
 
@@ -152,6 +153,21 @@ bool profile_names_is_openstack_unit(const char *unit)
 	return profile_names_find_form(unit)->is_openstack;
 }
 
+const char *profile_names_started_container(const char *unit)
+{
+	const char *instance = strchr(unit, '@');
+	if (instance != NULL)
+		return instance + 1;
+	if (text_has_prefix_of("docker-|docker.|podman-", unit))
+		return unit + strlen("docker-");
+	return unit;
+}
+
+bool profile_names_is_copied_volume(const char *target)
+{
+	return strcmp(target, "/var/lib/kolla/config_files/src") == 0;
+}
+
 bool profile_names_is_clone_of(const char *name, const char *resource)
 {
 	return text_has_prefix(name, resource) &&
@@ -181,14 +197,19 @@ bool profile_names_is_for_readers(const char *backend)
 	       !profile_name_has_word(backend, "write|writer|writes");
 }
 
-bool profile_names_is_fence_device(const char *resource)
+bool profile_names_is_fence_device(const char *resource, const char *agent)
 {
 	static const char *const hints[] = { "fenc", "stonith", "ipmi", "drac", "sbd" };
 	for (size_t i = 0; i < ARRAY_SIZE(hints); i++) {
 		if (strcasestr(resource, hints[i]) != NULL)
 			return true;
 	}
-	return false;
+	/* "rsc_st_azure" of fence_azure_arm */
+	char vendor[64];
+	if (sscanf(agent, "fence_%63[a-z]", vendor) == 1 &&
+	    text_has_prefix_of("st|rsc_st", resource))
+		return strcasestr(resource, vendor) != NULL;
+	return strcmp(agent, resource) == 0;
 }
 
 bool profile_names_is_own_address(const char *attribute)
@@ -232,7 +253,7 @@ size_t profile_names_bundle_len(const char *container)
 	if (dash == NULL)
 		return 0;
 	snprintf(engine, sizeof(engine), "%.*s", (int)(number - dash - 1), dash + 1);
-	return profile_type_has(engine, PROFILE_CONTAINER) ? (size_t)(dash - container) : 0;
+	return profile_agents_has(engine, AGENT_CONTAINER) ? (size_t)(dash - container) : 0;
 }
 
 bool profile_names_is_sap_unit(const char *unit)
@@ -241,9 +262,24 @@ bool profile_names_is_sap_unit(const char *unit)
 	       strcmp(unit + 9, ".service") == 0;
 }
 
+bool profile_names_is_sap_agent(const char *type)
+{
+	return text_has_prefix(type, "SAP");
+}
+
+bool profile_names_is_health_agent(const char *type)
+{
+	return text_has_prefix(type, "Health");
+}
+
+bool profile_names_is_sap_abap_central(const char *instance)
+{
+	return strstr(instance, "_ASCS") != NULL;
+}
+
 bool profile_names_is_sap_central(const char *instance)
 {
-	return strstr(instance, "_ASCS") != NULL || strstr(instance, "_SCS") != NULL;
+	return profile_names_is_sap_abap_central(instance) || strstr(instance, "_SCS") != NULL;
 }
 
 bool profile_names_is_sap_replication(const char *instance)

@@ -31,6 +31,13 @@ const char *profile_names_container_unit(const char *container, size_t n, struct
 bool profile_names_is_container_unit(const char *unit);
 bool profile_names_is_openstack_unit(const char *unit);
 
+/* The container or Compose project that a unit is named for: "shop.service" of
+ * "docker-shop.service" or "compose@shop.service". Points into `unit`. */
+const char *profile_names_started_container(const char *unit);
+
+/* Whether a container copies its configuration from this mount point when it starts. */
+bool profile_names_is_copied_volume(const char *target);
+
 /* Whether `name` is what pcs calls a clone of this resource. */
 bool profile_names_is_clone_of(const char *name, const char *resource);
 
@@ -43,7 +50,8 @@ bool profile_names_is_stats(const char *frontend);
 /* Whether a backend is named for clients that only read. */
 bool profile_names_is_for_readers(const char *backend);
 
-bool profile_names_is_fence_device(const char *resource);
+/* Whether a resource is named for fencing, or for this fence agent. */
+bool profile_names_is_fence_device(const char *resource, const char *agent);
 
 /* Whether a node attribute is named for the node's own address: "node-ip", but not "gateway-ip". */
 bool profile_names_is_own_address(const char *attribute);
@@ -63,6 +71,11 @@ size_t profile_names_bundle_len(const char *container);
 /* Whether a unit is that of an SAP instance: "SAPHN1_03.service". NULL is fine. */
 bool profile_names_is_sap_unit(const char *unit);
 
+/* Whether the type of an agent is named for SAP, or for reporting node health. */
+bool profile_names_is_sap_agent(const char *type);
+bool profile_names_is_health_agent(const char *type);
+
 /* Whether an SAP instance, "NWP_ERS10_sapers", has the lock table or its replica. */
 bool profile_names_is_sap_central(const char *instance);
+bool profile_names_is_sap_abap_central(const char *instance); /* not that of a Java stack */
 bool profile_names_is_sap_replication(const char *instance);

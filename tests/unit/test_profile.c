@@ -16,6 +16,7 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/role_change.h"
 #include "model/profile.h"
+#include "model/profile_agents.h"
 #include "model/profile_names.h"
 #include "model/remedy.h"
 #include "model/units/services.h"
@@ -807,6 +808,29 @@ static void names_match_without_their_affixes(void **state)
 	assert_false(profile_names_has_node("web/node12", "node1"));
 }
 
+/* A row that is out of order would hide itself or others from the binary search. */
+static void every_agent_is_found_by_its_type(void **state)
+{
+	const struct profile_agent *row;
+	size_t count = 0;
+	for (; (row = profile_agents_at(count)) != NULL; count++)
+		assert_ptr_equal(profile_agents_find(row->type), row);
+	assert_true(count > 0);
+	assert_false(profile_agents_has("IPaddr3", ~0U));
+	assert_false(profile_agents_has(NULL, ~0U));
+}
+
+static void a_stock_agent_is_known_by_its_provider(void **state)
+{
+	assert_string_equal(profile_agents_find_stock("ocf:suse:SAPHana")->type, "SAPHana");
+	assert_string_equal(profile_agents_find_stock("ocf:heartbeat:redis")->type, "redis");
+	assert_string_equal(profile_agents_find_ocf("ocf:site:redis")->type, "redis");
+	assert_int_equal(profile_agents_find_stock("ocf:site:redis")->traits, 0);
+	assert_int_equal(profile_agents_find_stock("ocf:heartbeat:drbd")->traits, 0);
+	assert_int_equal(profile_agents_find_stock("ocf:")->traits, 0);
+	assert_int_equal(profile_agents_find_ocf("systemd:redis")->traits, 0);
+}
+
 static void agents_and_units_are_recognized_by_their_whole_name(void **state)
 {
 	assert_string_equal(profile_of_agent("ocf::heartbeat:pgsqlms")->name, "PostgreSQL");
@@ -1078,6 +1102,8 @@ int main(void)
 		cmocka_unit_test(an_overlap_between_two_polls_is_no_gap),
 		cmocka_unit_test(patronis_log_is_no_reason_for_a_dead_postgresql),
 		cmocka_unit_test(names_match_without_their_affixes),
+		cmocka_unit_test(every_agent_is_found_by_its_type),
+		cmocka_unit_test(a_stock_agent_is_known_by_its_provider),
 		cmocka_unit_test(agents_and_units_are_recognized_by_their_whole_name),
 		cmocka_unit_test(an_ok_says_whether_the_standbys_were_checked),
 		cmocka_unit_test(two_primaries_are_found_by_an_http_check),

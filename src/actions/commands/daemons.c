@@ -21,6 +21,8 @@
 #include "model/haproxy.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
+#include "model/profile_agents.h"
+#include "model/profile_names.h"
 #include "model/server_state.h"
 #include "model/tri.h"
 #include "model/units/managed.h"
@@ -77,7 +79,7 @@ static const struct cluster_resource *daemons_find_bundle(const struct command_i
 	    replica.inner != CLUSTER_NONE)
 		return NULL;
 	const struct cluster_resource *bundle = &input->cluster->resources[replica.bundle];
-	return text_is_choice("podman|docker", bundle->pcmk->bundle_type) ? bundle : NULL;
+	return profile_agents_has(bundle->pcmk->bundle_type, AGENT_DOCKER_CLI) ? bundle : NULL;
 }
 
 static bool daemons_check_config(const struct network_host *host, struct error *err)
@@ -312,7 +314,7 @@ static void daemons_reload_container(const struct command_input *input, struct p
 	daemons_signal_container(input, plan, bundle, "USR2");
 	for (size_t i = 0; storage != NULL && i < storage->volume_count; i++) {
 		const struct cib_volume *volume = &storage->volumes[i];
-		if (strcmp(volume->target, "/var/lib/kolla/config_files/src") == 0)
+		if (profile_names_is_copied_volume(volume->target))
 			plan_warn(plan,
 				  "the container copies %s only when it starts; to load changes "
 				  "from there, use haproxy-restart",

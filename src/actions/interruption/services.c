@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/names.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 
 /* Whether an agent serves the cluster, not people. */
 static bool service_is_for_cluster(const char *agent)
@@ -17,8 +17,8 @@ static bool service_is_for_cluster(const char *agent)
 	if (text_has_prefix_of("stonith:|ocf:pacemaker:remote", agent))
 		return true;
 	return text_has_prefix(agent, "ocf:") &&
-	       profile_type_has(strrchr(agent, ':') + 1,
-				PROFILE_WATCHES | PROFILE_LOCK_MANAGER | PROFILE_NEEDS_LOCKS);
+	       profile_agents_has(strrchr(agent, ':') + 1,
+				  AGENT_WATCHES | AGENT_LOCK_MANAGER | AGENT_NEEDS_LOCKS);
 }
 
 static void service_add_use(struct used_services *s, const struct pcmk_resource *leaf,
@@ -59,7 +59,7 @@ static bool service_has_leader(const struct pacemaker *p, size_t unit)
 
 static bool service_is_container(const struct pcmk_resource *r)
 {
-	return profile_has(profile_of_agent(r->agent), PROFILE_CONTAINER);
+	return (profile_agents_find_ocf(r->agent)->traits & AGENT_CONTAINER) != 0;
 }
 
 /* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the

@@ -12,12 +12,13 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
+#include "model/profile_agents.h"
 #include "model/profile_names.h"
 
 /* "NWP_ERS10_sapers" is system, instance and host. NULL: no instance of SAP. */
 static const char *lock_table_instance_name(const struct cib_resource *r)
 {
-	return r->kind == CIB_PRIMITIVE && same_text(r->type, "SAPInstance")
+	return r->kind == CIB_PRIMITIVE && profile_agents_has(r->type, AGENT_SAP_INSTANCE)
 		       ? cib_value(&r->parameters, "InstanceName")
 		       : NULL;
 }

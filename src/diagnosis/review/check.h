@@ -17,6 +17,7 @@
 #include "model/cluster.h"
 #include "model/placement/bond.h"
 #include "model/problem.h"
+#include "model/profile_agents.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
 
@@ -126,9 +127,12 @@ const char *review_nearest_name(const char *name, const char *const *known);
  * class ("stonith:fence_sbd"). */
 bool review_is_agent(const struct cib_resource *resource, const char *agents);
 
-/* The first one with such an agent within a resource, or NULL. */
+/* Whether a resource has a stock agent with one of these traits (enum agent_trait). */
+bool review_has_trait(const struct cib_resource *resource, unsigned traits);
+
+/* The first such one within a resource, or NULL. */
 const struct cib_resource *review_find_inside(const struct review *review, uint32_t resource,
-					      const char *agents);
+					      unsigned traits);
 
 /* The clone or bundle around a resource, or NULL. */
 const struct cib_resource *review_find_clone(const struct review *review,

@@ -12,6 +12,7 @@
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
 #include "model/pacemaker.h"
+#include "model/profile_names.h"
 
 /* Whether a clone has only one instance. */
 static bool clones_is_single(const struct cib_resource *clone)
@@ -46,11 +47,9 @@ void check_not_interleaved(struct review *review)
 
 void check_notify_missing(struct review *review)
 {
-	static const char agents[] = "linbit:drbd|heartbeat:pgsql|heartbeat:pgsqlms|mssql:ag|"
-				     "heartbeat:redis|heartbeat:mysql|heartbeat:mariadb";
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *around = review_find_clone(review, r);
-		if (!review_is_agent(r, agents) || !review_is_promotable(review, r) ||
+		if (!review_has_trait(r, AGENT_NEEDS_NOTIFY) || !review_is_promotable(review, r) ||
 		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
 					 "notify")) ||
 		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
@@ -64,24 +63,12 @@ void check_notify_missing(struct review *review)
 	}
 }
 
-/* Whether an agent, with its parameters, never serves unless Pacemaker promotes it. */
-static bool clones_needs_promotion(const struct cib_resource *r)
-{
-	static const char agents[] =
-		"linbit:drbd|heartbeat:pgsqlms|heartbeat:galera|heartbeat:redis|heartbeat:SAPHana|"
-		"heartbeat:SAPHanaController|suse:SAPHana|suse:SAPHanaController|mssql:ag|"
-		"ovn:ovndb-servers";
-	if (review_is_agent(r, "heartbeat:pgsql"))
-		return text_is_choice("sync|async", cib_value(&r->parameters, "rep_mode"));
-	return review_is_agent(r, agents);
-}
-
 void clones_check_promotable(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *clone = review_find_clone(review, r);
-		if (clone == NULL || clone->kind != CIB_CLONE || !clones_needs_promotion(r) ||
-		    review_is_promotable(review, r))
+		if (clone == NULL || clone->kind != CIB_CLONE ||
+		    !review_has_trait(r, AGENT_NEEDS_PROMOTION) || review_is_promotable(review, r))
 			continue;
 		struct finding *finding = review_add(review, clone->id,
 						     "%s is not promotable, but %s needs promotion",
@@ -102,7 +89,7 @@ void check_galera_one_promoted(struct review *review)
 	for (uint32_t i = 0; review->member_count > 1 && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		const struct cib_resource *clone = review_find_clone(review, r);
-		if (!review_is_agent(r, "heartbeat:galera") || !review_is_promotable(review, r) ||
+		if (!review_has_trait(r, AGENT_ALL_PRIMARY) || !review_is_promotable(review, r) ||
 		    clone->kind != CIB_CLONE)
 			continue;
 		const char *most = cib_value(&clone->meta, "promoted-max");
@@ -121,16 +108,14 @@ void check_galera_one_promoted(struct review *review)
 /* The promotable DRBD in a resource, or NULL. */
 static const struct cib_resource *clones_find_drbd(const struct review *review, uint32_t resource)
 {
-	const struct cib_resource *r = review_find_inside(review, resource, "linbit:drbd");
+	const struct cib_resource *r = review_find_inside(review, resource, AGENT_MIRROR);
 	return r != NULL && review_is_promotable(review, r) ? r : NULL;
 }
 
 /* The file system, volume group or pool in a resource, or NULL. */
 static const struct cib_resource *clones_find_mount(const struct review *review, uint32_t resource)
 {
-	static const char agents[] =
-		"heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|heartbeat:ZFS";
-	return review_find_inside(review, resource, agents);
+	return review_find_inside(review, resource, AGENT_FILESYSTEM | AGENT_VOLUMES);
 }
 
 void check_order_before_promotion(struct review *review)
@@ -183,11 +168,7 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 
 const struct cib_resource *clones_find_primary(const struct review *review, uint32_t resource)
 {
-	static const char agents[] =
-		"heartbeat:pgsqlms|heartbeat:pgsql|heartbeat:mysql|heartbeat:mariadb|"
-		"heartbeat:redis|heartbeat:db2|heartbeat:SAPHana|heartbeat:SAPHanaController|"
-		"suse:SAPHana|suse:SAPHanaController|mssql:ag";
-	const struct cib_resource *r = review_find_inside(review, resource, agents);
+	const struct cib_resource *r = review_find_inside(review, resource, AGENT_ONE_PRIMARY);
 	if (r == NULL || !review_is_promotable(review, r))
 		return NULL;
 	return review_is_promoted_once(review, r) ? r : NULL;
@@ -257,8 +238,7 @@ void check_with_unpromoted(struct review *review)
 static const char *clones_sap_instance(const struct cib_resource *resource)
 {
 	const char *name = cib_value(&resource->parameters, "InstanceName");
-	return review_is_agent(resource, "heartbeat:SAPInstance") && name != NULL &&
-			       strlen(name) > 4
+	return review_has_trait(resource, AGENT_SAP_INSTANCE) && name != NULL && strlen(name) > 4
 		       ? name
 		       : NULL;
 }
@@ -308,7 +288,7 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 		const struct cib_resource *r = review_resource(review, i);
 		const char *name = clones_sap_instance(r);
 		if (name == NULL || own == NULL || strncmp(name, own, 3) != 0 ||
-		    strstr(name, "_ASCS") == NULL)
+		    !profile_names_is_sap_abap_central(name))
 			continue;
 		if (clones_are_apart(review, ers, i)) {
 			clones_check_ers_node(review, copy, r);
@@ -339,7 +319,7 @@ void check_ascs_with_ers(struct review *review)
 		const struct cib_resource *r = review_resource(review, i);
 		const char *name = clones_sap_instance(r);
 		if (name == NULL || (!value_true(cib_value(&r->parameters, "IS_ERS")) &&
-				     strstr(name, "_ERS") == NULL))
+				     !profile_names_is_sap_replication(name)))
 			continue;
 		clones_check_ers(review, i);
 		looked++;

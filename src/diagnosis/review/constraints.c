@@ -10,7 +10,6 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/check.h"
@@ -176,16 +175,16 @@ void check_order_circle(struct review *review)
 /* The layer of a resource: 0 devices, 1 volume groups, 2 file systems, 3 all others. */
 static int constraints_layer(const struct cib_resource *resource)
 {
-	if (same_text(resource->type, "drbd"))
+	if (profile_agents_has(resource->type, AGENT_MIRROR))
 		return 0;
-	if (text_is_choice("mdraid|Raid1|LVM|LVM-activate|ZFS", resource->type))
+	if (profile_agents_has(resource->type, AGENT_RAID | AGENT_VOLUMES))
 		return 1;
-	return same_text(resource->type, "Filesystem") ? 2 : 3;
+	return profile_agents_has(resource->type, AGENT_FILESYSTEM) ? 2 : 3;
 }
 
 static bool constraints_needs_no_storage(const struct cib_resource *resource)
 {
-	return text_is_choice("ping|pingd|MailTo|portblock|remote", resource->type) ||
+	return profile_agents_has(resource->type, AGENT_DISKLESS) ||
 	       cib_is_address_agent(resource->agent) || cib_is_fencing(resource);
 }
 
@@ -288,20 +287,6 @@ void check_together_without_order(struct review *review)
 	map_done(&seen);
 }
 
-/* The PostgreSQL in a clone whose standbys follow the primary through an address, or NULL. */
-static const struct cib_resource *constraints_find_replicated(const struct review *review,
-							      uint32_t clone)
-{
-	for (uint32_t i = clone; i < review->ends[clone]; i++) {
-		const struct cib_resource *r = review_resource(review, i);
-		if (review_is_agent(r, "heartbeat:pgsqlms") ||
-		    (review_is_agent(r, "heartbeat:pgsql") &&
-		     cib_value(&r->parameters, "master_ip") != NULL))
-			return r;
-	}
-	return NULL;
-}
-
 /* The address in a resource that the standbys follow, or NULL. PAF does not name it, so any address counts. */
 static const struct cib_resource *constraints_find_address(const struct review *review,
 							   uint32_t resource,
@@ -340,7 +325,7 @@ void check_address_stops_first(struct review *review)
 	for (size_t i = 0; i < review->colocations.count; i++) {
 		const struct bond *with = &review->colocations.items[i];
 		const struct cib_resource *database =
-			constraints_find_replicated(review, with->then);
+			review_find_inside(review, with->then, AGENT_FOLLOWS_VIP);
 		const struct cib_resource *address =
 			database == NULL || with->score != PCMK_INFINITY
 				? NULL
@@ -378,8 +363,8 @@ void check_address_stops_first(struct review *review)
 static bool constraints_is_local(const struct review *review, const struct cib_resource *storage)
 {
 	return storage != NULL &&
-	       !text_is_choice("nfs|nfs4|cifs|glusterfs|ceph|lustre",
-			       cib_value(&storage->parameters, "fstype")) &&
+	       profile_agents_sharing(cib_value(&storage->parameters, "fstype")) !=
+		       SHARING_NETWORK &&
 	       constraints_layer(storage) > 0 && review_find_clone(review, storage) == NULL;
 }
 

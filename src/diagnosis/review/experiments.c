@@ -212,10 +212,7 @@ static bool experiments_is_minor(const struct cib_resource *r)
 /* Whether a primary is of no use without a resource, and so is right to follow it. */
 static bool experiments_is_essential(const struct cib_resource *r)
 {
-	return cib_is_address_agent(r->agent) || cib_shares_address(r) ||
-	       review_is_agent(r, "heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|"
-				  "heartbeat:IPsrcaddr|heartbeat:Route|heartbeat:ethmonitor|"
-				  "pacemaker:ping|suse:SAPHanaTopology|heartbeat:SAPHanaTopology");
+	return cib_is_address_agent(r->agent) || review_has_trait(r, AGENT_ESSENTIAL);
 }
 
 /* Fails each resource that is beside a primary. */
@@ -427,8 +424,8 @@ void experiments_check_return(struct review *review)
 					      "below %d, or make the score more negative",
 					      first, (int)-bond->score);
 		if (bond->score > APART_SCORE &&
-		    review_find_inside(review, review->tops[bond->first],
-				       "heartbeat:SAPInstance") == NULL)
+		    review_find_inside(review, review->tops[bond->first], AGENT_SAP_INSTANCE) ==
+			    NULL)
 			finding->severity = SEVERITY_INFO;
 	}
 }

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/list.h"
@@ -99,13 +100,11 @@ static bool fencing_has_priority(const struct cib *cib)
 static bool fencing_can_race(struct review *review, const struct cib_resource **device,
 			     int64_t *delay_ms)
 {
-	static const char harmless[] = "fence_scsi|fence_mpath|fence_heuristics_ping|fence_kdump|"
-				       "fence_watchdog";
 	const struct cib_resource *r;
 	*device = NULL;
 	for (size_t at = 0; (r = fencing_next_device(review, &at)) != NULL;) {
 		*device = r;
-		if (text_is_choice(harmless, r->type) ||
+		if (profile_agents_has(r->type, AGENT_RACE_FREE) ||
 		    fencing_delay_ms(review, r, "pcmk_delay_max", NULL) > 0)
 			return false;
 	}
@@ -164,7 +163,6 @@ void check_priority_delay_no_effect(struct review *review)
 }
 
 #define FENCING_MIN_MS ((int64_t)30000)
-#define AZURE_MS       ((int64_t)900000)
 
 /* The time that a device may need, by its parameters or its provider. Sets `*why` to the reason. */
 static int64_t fencing_needed_ms(struct review *review, const struct cib_resource *device,
@@ -180,9 +178,11 @@ static int64_t fencing_needed_ms(struct review *review, const struct cib_resourc
 		*why = review_text(review, "%s=%s", names[i],
 				   cib_value(&device->parameters, names[i]));
 	}
-	if (same_text(device->type, "fence_azure_arm") && most < AZURE_MS) {
-		most = AZURE_MS;
-		*why = "Azure can take 15 minutes";
+	const struct profile_agent *agent = profile_agents_find(device->type);
+	if (most < agent->fencing_ms) {
+		most = agent->fencing_ms;
+		*why = review_text(review, "%s can take %d minutes", agent->cloud,
+				   (int)(most / CLOCK_MINUTE_MS));
 	}
 	return most;
 }
@@ -239,11 +239,9 @@ void check_fence_action_set(struct review *review)
 
 void check_fence_device_for_tests(struct review *review)
 {
-	static const char types[] = "external/ssh|ssh|null|external/null|fence_dummy|fence_null|"
-				    "suicide";
 	const struct cib_resource *r;
 	for (size_t at = 0; (r = fencing_next_device(review, &at)) != NULL;) {
-		if (!text_is_choice(types, r->type))
+		if (!profile_agents_has(r->type, AGENT_FOR_TESTS))
 			continue;
 		struct finding *finding =
 			review_add(review, r->id, "%s cannot power off a dead node", r->id);

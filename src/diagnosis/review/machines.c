@@ -194,7 +194,7 @@ void check_enabled_at_boot(struct review *review)
 static int64_t machines_fencing_ms(const struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (!profile_type_has(r->type, PROFILE_SBD))
+		if (!profile_agents_has(r->type, AGENT_SBD))
 			continue;
 		int64_t ms = value_ms(cib_value(&r->parameters, "pcmk_reboot_timeout"), -1);
 		if (ms > 0)

@@ -9,7 +9,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/list.h"
 #include "model/cib_option.h"
@@ -54,7 +53,7 @@ static bool not_fenceable_is_device(const struct cib_resource *r)
 /* Whether a device only waits for a kernel dump, and switches nothing off. */
 static bool not_fenceable_only_waits(const struct cib_resource *r)
 {
-	return same_text(r->type, "fence_kdump");
+	return profile_agents_has(r->type, AGENT_AWAITS_DUMP);
 }
 
 static bool not_fenceable_is_useful(const struct cib_resource *r)
@@ -229,8 +228,7 @@ void check_watchdog_two_nodes(struct review *review)
 void check_unfencing_missing(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (!not_fenceable_is_useful(r) ||
-		    !text_is_choice("fence_scsi|fence_mpath", r->type) ||
+		if (!not_fenceable_is_useful(r) || !profile_agents_has(r->type, AGENT_UNFENCES) ||
 		    value_same(cib_value(&r->meta, "provides"), "unfencing"))
 			continue;
 		struct finding *finding =

@@ -15,7 +15,6 @@
 #include "diagnosis/review/list.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
-#include "model/profile.h"
 
 #define MONITOR_EVERY_MS   10000
 #define MONITOR_TIMEOUT_MS 20000
@@ -64,9 +63,8 @@ void check_no_monitor(struct review *review)
 		if (!operations_is_service(r))
 			continue;
 		struct monitors monitors = operations_find_monitors(r);
-		/* SAPInstance, which runs with SAPStartSrv, also monitors the processes that SAPStartSrv starts. */
 		if (monitors.first != NULL || monitors.off != NULL ||
-		    same_text(r->type, "SAPStartSrv"))
+		    profile_agents_find(r->type)->needs_no_monitor)
 			continue;
 		struct finding *finding =
 			review_add(review, r->id, "%s has no recurring monitor", r->id);
@@ -164,7 +162,7 @@ void check_monitor_ignored(struct review *review)
 static bool operations_is_essential(const struct cib_resource *resource)
 {
 	return operations_is_service(resource) &&
-	       !profile_type_has(resource->type, PROFILE_WATCHES);
+	       !profile_agents_has(resource->type, AGENT_WATCHES);
 }
 
 static void operations_find_ignored(struct review *review, bool stops)

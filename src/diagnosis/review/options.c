@@ -15,6 +15,7 @@
 #include "diagnosis/review/list.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
+#include "model/profile_names.h"
 
 void check_quorum_ignored(struct review *review)
 {
@@ -43,8 +44,7 @@ void check_quorum_ignored(struct review *review)
 static const struct cib_resource *options_find_dlm(const struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (r->kind == CIB_PRIMITIVE &&
-		    review_is_agent(r, "pacemaker:controld|heartbeat:lvmlockd"))
+		if (r->kind == CIB_PRIMITIVE && review_has_trait(r, AGENT_GRANTS_LOCKS))
 			return r;
 	}
 	return NULL;
@@ -223,7 +223,7 @@ void check_health_no_effect(struct review *review)
 		return;
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (r->kind != CIB_PRIMITIVE || r->type == NULL ||
-		    !text_has_prefix(r->type, "Health"))
+		    !profile_names_is_health_agent(r->type))
 			continue;
 		struct finding *finding = review_add(
 			review, r->id, "the node health that %s reports is not used", r->id);
@@ -255,8 +255,7 @@ void check_ping_no_effect(struct review *review)
 	size_t looked = 0;
 	for (uint32_t i = 0; looked < PINGS_MOST && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		if (r->kind != CIB_PRIMITIVE ||
-		    !review_is_agent(r, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd"))
+		if (r->kind != CIB_PRIMITIVE || !review_has_trait(r, AGENT_PINGS))
 			continue;
 		const char *name = text_or(cib_value(&r->parameters, "name"), "pingd");
 		looked++;

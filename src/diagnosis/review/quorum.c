@@ -8,7 +8,6 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/find_text.h"
 #include "base/same.h"
 #include "base/shell.h"
 #include "base/text.h"
@@ -72,19 +71,10 @@ void check_wait_for_all_off(struct review *review)
 
 void check_token_short_for_cloud(struct review *review)
 {
-	static const struct cloud {
-		const char *type;
-		int64_t token_ms;
-	} clouds[] = {
-		{ "fence_azure_arm", 30000 },
-		{ "fence_aws", 29000 },
-		{ "external/ec2", 30000 },
-		{ "fence_gce", 20000 },
-	};
 	int64_t token_ms = corosync_conf_number(review->conf, "totem.token", 3000);
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		const struct cloud *cloud = FIND_BY(clouds, ARRAY_SIZE(clouds), type, r->type);
-		if (cloud == NULL || !cib_is_fencing(r) || token_ms >= cloud->token_ms)
+		const struct profile_agent *cloud = profile_agents_find(r->type);
+		if (cloud->token_ms == 0 || !cib_is_fencing(r) || token_ms >= cloud->token_ms)
 			continue;
 		struct finding *finding = review_add(review, "totem.token",
 						     "token timeout of %s is too short for a cloud",

@@ -6,40 +6,10 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
-
-/* The parameters that must differ from resource to resource. Source: "unique" in the metadata of resource-agents; devices are not marked
- * there, since some file systems may be mounted several times. */
-static const struct {
-	const char *agent;
-	const char *parameter;
-	const char *what;
-} unique[] = {
-	{ "heartbeat:IPaddr2", "ip", "address" },
-	{ "heartbeat:IPaddr", "ip", "address" },
-	{ "heartbeat:IPv6addr", "ipv6addr", "address" },
-	{ "heartbeat:aws-vpc-move-ip", "ip", "address" },
-	{ "heartbeat:awsvip", "secondary_private_ip", "address" },
-	{ "heartbeat:gcp-vpc-move-vip", "alias_ip", "address" },
-	{ "heartbeat:Filesystem", "directory", "mount point" },
-	{ "heartbeat:Filesystem", "device", "device" },
-	{ "heartbeat:azure-lb", "port", "port" },
-	{ "heartbeat:exportfs", "fsid", "fsid" },
-	{ "heartbeat:LVM", "volgrpname", "volume group" },
-	{ "heartbeat:ZFS", "pool", "pool" },
-	{ "linbit:drbd", "drbd_resource", "DRBD resource" },
-	{ "heartbeat:apache", "configfile", "configuration file" },
-	{ "heartbeat:nginx", "configfile", "configuration file" },
-	{ "heartbeat:VirtualDomain", "config", "configuration file" },
-	{ "heartbeat:mysql", "datadir", "data directory" },
-	{ "heartbeat:pgsql", "pgdata", "data directory" },
-	{ "heartbeat:SAPInstance", "InstanceName", "SAP instance" },
-	{ "heartbeat:SAPDatabase", "SID", "database" },
-};
 
 /* A thing that a resource manages. */
 struct managed {
@@ -51,10 +21,8 @@ struct managed {
 /* Whether several resources may mount a file system. */
 static bool unique_can_share_mount(const struct cib_resource *resource)
 {
-	static const char types[] = "nfs|nfs4|cifs|glusterfs|ceph|gfs2|ocfs2|lustre|none|tmpfs|"
-				    "btrfs|bind|overlay";
 	const char *options = cib_value(&resource->parameters, "options");
-	return text_is_choice(types, cib_value(&resource->parameters, "fstype")) ||
+	return profile_agents_sharing(cib_value(&resource->parameters, "fstype")) != SHARING_NONE ||
 	       (options != NULL && strstr(options, "bind") != NULL);
 }
 
@@ -65,13 +33,12 @@ static bool unique_next_managed(const struct cib_resource *resource, size_t *at,
 	if (*at == 0 && text_is_choice("systemd|lsb|service|upstart", resource->class_name) &&
 	    resource->type != NULL) {
 		*out = (struct managed){ resource->type, NULL, "service" };
-		*at = ARRAY_SIZE(unique);
+		*at = PROFILE_PARAMETERS;
 		return true;
 	}
-	while (*at < ARRAY_SIZE(unique)) {
+	const struct profile_unique *unique = profile_agents_find_stock(resource->agent)->unique;
+	while (*at < PROFILE_PARAMETERS && unique[*at].parameter != NULL) {
 		size_t i = (*at)++;
-		if (!review_is_agent(resource, unique[i].agent))
-			continue;
 		const char *value = cib_value(&resource->parameters, unique[i].parameter);
 		bool may_share = strcmp(unique[i].parameter, "device") == 0 &&
 				 unique_can_share_mount(resource);

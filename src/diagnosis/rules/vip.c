@@ -12,7 +12,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
 #include "model/names.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 
 /* Notes the id of a configured resource and of what is around it. */
 static void add_chain(const struct cib *cib, const struct cib_resource *r, struct map *map)
@@ -154,7 +154,7 @@ void rule_address_twice(struct rule_context *ctx)
 		const struct cib_resource *r = cib_resource_find(c->cib, vip->id);
 		char key[ADDRESS_KEY_SIZE];
 		if (vip->node == CLUSTER_NONE || r == NULL ||
-		    !profile_type_has(r->type, PROFILE_HOLDS_ADDRESS) ||
+		    !profile_agents_has(r->type, AGENT_HOLDS_ADDRESS) ||
 		    !address_key(vip->address, key))
 			continue;
 		size_t first = map_add_or_get(&owners, arena_strdup(ctx->scratch, key), i);

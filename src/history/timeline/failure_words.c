@@ -214,16 +214,9 @@ bool failure_words_is_service(struct log_piece service, const char *resource, co
 static bool failure_words_is_device(const char *fence_agent,
 				    const struct failure_question *question)
 {
-	char vendor[64] = "";
 	if (question->agent != NULL)
 		return text_has_prefix(question->agent, "stonith:");
-	if (profile_names_is_fence_device(question->resource))
-		return true;
-	/* "rsc_st_azure" of fence_azure_arm */
-	if (sscanf(fence_agent, "fence_%63[a-z]", vendor) == 1 &&
-	    text_has_prefix_of("st|rsc_st", question->resource))
-		return strcasestr(question->resource, vendor) != NULL;
-	return strcmp(fence_agent, question->resource) == 0;
+	return profile_names_is_fence_device(question->resource, fence_agent);
 }
 
 static void failure_words_copy(char *out, size_t size, struct log_piece piece)

@@ -12,6 +12,7 @@
 #include "model/bundle.h"
 #include "model/join/steps.h"
 #include "model/profile.h"
+#include "model/profile_agents.h"
 #include "model/profile_names.h"
 
 /* A new group for the backends of a name, in both tables. */
@@ -103,7 +104,7 @@ static struct join_agent describe(const struct cluster_join *join, const char *n
 	const struct profile *profile = profile_of_agent(name);
 	return (struct join_agent){
 		.profile = profile,
-		.group = profile_type_has(type, PROFILE_CARRIER) ? MAP_NONE
+		.group = profile_agents_has(type, AGENT_CARRIER) ? MAP_NONE
 								 : join_group_named(join, type),
 		.port = profile == NULL || profile->ports[0] == 0 ? -1 : profile->ports[0],
 		.is_haproxy = profile_has(profile_of_unit(type), PROFILE_BALANCER),

@@ -8,11 +8,11 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
+#include "model/profile_agents.h"
 
 #define READ_ONLY_TYPES "iso9660|udf|squashfs|erofs|cramfs|romfs"
 
@@ -39,8 +39,8 @@ static bool mounts_may_be_read_only(const struct cib_resource *r, struct arena *
 static bool mounts_is_started_filesystem(const struct pacemaker *pacemaker,
 					 const struct pcmk_resource *r)
 {
-	const char *type = r->agent == NULL ? NULL : strrchr(r->agent, ':');
-	if (r->role != PCMK_ROLE_STARTED || r->id == NULL || !same_text(type, ":Filesystem"))
+	if (r->role != PCMK_ROLE_STARTED || r->id == NULL ||
+	    (profile_agents_find_ocf(r->agent)->traits & AGENT_FILESYSTEM) == 0)
 		return false;
 	while (r->parent >= 0)
 		r = &pacemaker->resources[r->parent];

@@ -43,9 +43,7 @@ static const char *dead_find_program(const struct cluster_resource *r,
 	const struct profile *profile = profile_of_agent(r->pcmk->agent);
 	if (profile == NULL)
 		return NULL;
-	/* These parameters select another executable. */
-	const char *path = text_or(cib_value(&r->cib->parameters, "httpd"),
-				   cib_value(&r->cib->parameters, "binary"));
+	const char *path = cib_value(&r->cib->parameters, text_or(profile->selector, "binary"));
 	if (path != NULL && profile_of_program(basename(path)) != profile)
 		return NULL;
 	const struct network_absence *absence =

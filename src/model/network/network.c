@@ -15,6 +15,7 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/profile.h"
+#include "model/profile_agents.h"
 #include "model/tri.h"
 
 /* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
@@ -305,7 +306,7 @@ static void network_add_vip(struct network_join *join, struct network_vip vip)
 static bool network_is_verifiable(const struct cluster *cluster, const struct cluster_vip *vip)
 {
 	const struct cib_resource *r = cib_resource_find(cluster->cib, vip->id);
-	if (r == NULL || !profile_type_has(r->type, PROFILE_HOLDS_ADDRESS) ||
+	if (r == NULL || !profile_agents_has(r->type, AGENT_HOLDS_ADDRESS) ||
 	    same_text(cib_value(&r->parameters, "nic"), "lo") ||
 	    cib_value(&r->parameters, "network_namespace") != NULL)
 		return false;

@@ -5,15 +5,13 @@
 
 #include <string.h>
 
-#include "base/same.h"
-#include "base/text.h"
 #include "model/cluster.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 
-static bool dlm_has_type(const struct pcmk_resource *r, enum profile_trait trait)
+static bool dlm_has_type(const struct pcmk_resource *r, unsigned traits)
 {
 	const char *type = r->agent == NULL ? NULL : strrchr(r->agent, ':');
-	return type != NULL && profile_type_has(type + 1, trait);
+	return type != NULL && profile_agents_has(type + 1, traits);
 }
 
 /* Whether DLM was on a node; CLUSTER_NONE: on any. */
@@ -23,7 +21,7 @@ static bool dlm_has_manager(const struct cluster *cluster, size_t node)
 	size_t count =
 		node == CLUSTER_NONE ? cluster->first_unplaced : cluster->nodes[node].instances;
 	for (size_t i = first; i < first + count; i++) {
-		if (dlm_has_type(cluster->resources[cluster->placed[i]].pcmk, PROFILE_LOCK_MANAGER))
+		if (dlm_has_type(cluster->resources[cluster->placed[i]].pcmk, AGENT_LOCK_MANAGER))
 			return true;
 	}
 	return false;
@@ -50,8 +48,8 @@ enum locks dlm_state(const struct cluster *cluster, size_t *node)
 static bool dlm_is_shared_filesystem(const struct cluster_resource *r)
 {
 	const char *type = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "fstype");
-	return type != NULL && same_text(r->cib->type, "Filesystem") &&
-	       text_is_choice(profile_with(PROFILE_LOCK_MANAGER)->filesystems, type);
+	return type != NULL && profile_agents_has(r->cib->type, AGENT_FILESYSTEM) &&
+	       profile_agents_sharing(type) == SHARING_LOCKS;
 }
 
 bool dlm_is_needed(const struct cluster *cluster, size_t resource)
@@ -60,7 +58,7 @@ bool dlm_is_needed(const struct cluster *cluster, size_t resource)
 	for (size_t i = resource; i < end; i++) {
 		const struct cluster_resource *r = &cluster->resources[i];
 		if (pcmk_is_leaf(r->pcmk) &&
-		    (dlm_has_type(r->pcmk, PROFILE_LOCK_MANAGER | PROFILE_NEEDS_LOCKS) ||
+		    (dlm_has_type(r->pcmk, AGENT_LOCK_MANAGER | AGENT_NEEDS_LOCKS) ||
 		     dlm_is_shared_filesystem(r)))
 			return true;
 	}

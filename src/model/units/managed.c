@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/profile.h"
+#include "model/profile_agents.h"
 #include "model/profile_names.h"
 #include "model/units/services.h"
 #include "model/units/unit_name.h"
@@ -57,14 +58,10 @@ static bool managed_is_of_project(const char *container, const char *project, si
 	       isdigit((unsigned char)container[strlen(container) - 1]);
 }
 
-/* Docker runs containers outside the unit that started them, so only the names link the two: shop, docker-shop or
- * compose@shop starts the container or project "shop". */
+/* Docker runs containers outside the unit that started them, so only the names link the two. */
 static bool managed_unit_starts(const char *type, const char *container)
 {
-	if (strchr(type, '@') != NULL)
-		type = strchr(type, '@') + 1;
-	else if (text_has_prefix_of("docker-|docker.|podman-", type))
-		type += strlen("docker-");
+	type = profile_names_started_container(type);
 	size_t len = strcspn(type, ".");
 	return (strlen(container) == len && strncmp(type, container, len) == 0) ||
 	       managed_is_of_project(container, type, len);
@@ -88,10 +85,10 @@ static bool managed_is_container_name(const struct cluster_resource *r, const ch
 static bool managed_agent_starts(const struct cluster_resource *r, const char *type,
 				 const char *container)
 {
-	if (text_is_choice("docker|podman", type))
+	if (profile_agents_has(type, AGENT_DOCKER_CLI))
 		return managed_is_container_name(r, container);
 	const char *path = managed_parameter(r, "dirpath");
-	if (strcmp(type, "docker-compose") != 0 || path == NULL)
+	if (!profile_agents_has(type, AGENT_COMPOSE) || path == NULL)
 		return false;
 	/* The project is named after its directory. */
 	size_t end = strlen(path);
@@ -209,10 +206,10 @@ bool managed_needs_cib(const struct cluster *cluster, const struct node_service 
 		if (type == NULL)
 			continue;
 		if (service->container != NULL &&
-		    text_is_choice("docker|podman|docker-compose", type) &&
+		    profile_agents_has(type, AGENT_DOCKER_CLI | AGENT_COMPOSE) &&
 		    cluster->resources[pcmk_unit(cluster->pacemaker, i)].pcmk->kind != PCMK_BUNDLE)
 			return true;
-		if (profile_names_is_sap_unit(service->unit) && text_has_prefix(type, "SAP"))
+		if (profile_names_is_sap_unit(service->unit) && profile_names_is_sap_agent(type))
 			return true;
 	}
 	return false;

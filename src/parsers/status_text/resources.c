@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/profile_agents.h"
 #include "parsers/pacemaker_value.h"
 #include "parsers/status_text/reader.h"
 
@@ -347,8 +348,7 @@ static void status_text_resources_complete(struct status_reader *reader, struct 
 static enum status_read status_text_resources_add_replica(struct status_reader *reader,
 							  struct pcmk_resource r, bool has_address)
 {
-	bool is_container = text_is_choice(
-		"ocf:heartbeat:podman|ocf:heartbeat:docker|ocf:heartbeat:rkt", r.agent);
+	bool is_container = (profile_agents_find_stock(r.agent)->traits & AGENT_CONTAINER) != 0;
 	reader->instances += (is_container ? 0 : 2) + has_address;
 	reader->is_abridged = true;
 	status_text_resources_open(reader, status_text_resources_new(PCMK_REPLICA), 0, NULL);

@@ -9,7 +9,7 @@
 
 #include "base/attr.h"
 #include "model/node_tools.h"
-#include "model/profile.h"
+#include "model/profile_agents.h"
 #include "report/metrics/metric_family.h"
 
 #define DISK_SIZE 32
@@ -67,7 +67,7 @@ static void metrics_tools_put_devices(struct metrics *m, const struct world_clus
 	const char *devices = cib_value(&r->parameters, "devices");
 	if (devices == NULL)
 		devices = cib_value(&r->parameters, "sbd_device");
-	if (!cib_is_fencing(r) || devices == NULL || !profile_type_has(r->type, PROFILE_SBD))
+	if (!cib_is_fencing(r) || devices == NULL || !profile_agents_has(r->type, AGENT_SBD))
 		return;
 	while (*(devices += strspn(devices, ",; ")) != '\0') {
 		char device[256];
