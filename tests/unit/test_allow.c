@@ -119,6 +119,7 @@ static void only_what_has_crashed_or_hangs_is_restarted(void **state)
 		{ DENY_STARTING, STATE("active running"), .age_s = 25 },
 		{ DENY_STARTING, LISTENING, .check = "L7TOUT", .age_s = 25 },
 		{ ALLOW_YES, LISTENING, .check = "L7TOUT", .age_s = 120 },
+		{ DENY_NOT_FAILED, LISTENING, .check = "L7TOUT", .peer_result = "", .age_s = 120 },
 		{ DENY_NOT_FAILED, LISTENING, .check = "L7STS", .age_s = 3600 },
 		{ DENY_NOT_FAILED, STATE("active running"), .age_s = 3600 },
 		{ DENY_PLANNED, .unit = STATE("deactivating stop") },

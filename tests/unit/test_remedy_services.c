@@ -268,9 +268,9 @@ static void working_servers_are_restarted_last_and_never_unattended(void **state
 		{ PROBLEM_APPLICATION_ERRORS,
 		  "wait; service-restart web/oak (stops); !unblock-traffic; !fix-file" },
 		{ PROBLEM_ANSWERS_MISSING, "fix-file /etc; service-restart web/oak (stops)" },
-		{ PROBLEM_CONNECTIONS_RETRIED, "unblock-traffic web; service-restart" },
-		{ PROBLEM_CONNECTIONS_SLOW, "unblock-traffic web; service-restart" },
-		{ PROBLEM_SERVERS_REFUSE, "unblock-traffic web; service-restart" },
+		{ PROBLEM_CONNECTIONS_RETRIED, "unblock-traffic web; !service-restart" },
+		{ PROBLEM_CONNECTIONS_SLOW, "unblock-traffic web; !service-restart" },
+		{ PROBLEM_SERVERS_REFUSE, "unblock-traffic web; !service-restart" },
 		{ PROBLEM_ANSWERS_CUT, "!unblock-traffic web; service-restart" },
 		{ PROBLEM_BACKEND_WAS_DOWN, "wait; !service-restart" },
 	};
@@ -431,7 +431,7 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 		const char *reason, *expected;
 		bool is_unreached;
 	} rows[] = {
-		{ TRI_TRUE, "timed out", "unblock-traffic; restart app", true },
+		{ TRI_TRUE, "timed out", "unblock-traffic; !restart app", true },
 		{ TRI_TRUE, "timed out",
 		  "restart app (stops); !unblock-traffic; !manage; !fix-file", false },
 		{ TRI_FALSE, NULL, "manage app; !restart", false },
@@ -486,7 +486,7 @@ errors_of_all_servers_point_to_their_database_and_are_awaited_unless_a_probe_fai
 	static const struct {
 		const char *probes, *expected;
 	} rows[] = {
-		{ "need\tweb\tmysql\n", "repair-database mysql; wait; service-restart" },
+		{ "need\tweb\tmysql\n", "repair-database mysql; wait; !service-restart" },
 		{ "probe\thttp://web/\tweb\t1\t\n", "!repair-database; wait; service-restart" },
 		{ "probe\thttp://web/\tweb\t0\tHTTP 500\n", "!wait; service-restart" },
 	};

@@ -18,18 +18,21 @@
 #define NOTICED_MS (30 * CLOCK_SECOND_MS)
 
 /* A running unit that responds with an error may be warming up, draining or missing its database.
- * Only one that accepts connections and stays silent hangs. */
-static enum remedy_allow allow_judge_running(const struct node_service *unit,
-					     const struct hap_row *row, int64_t now_ms)
+ * One that stays silent hangs, unless its peers are down too: all may be waiting for something. */
+static enum remedy_allow allow_judge_running(const struct remedy_finder *f,
+					     const struct node_service *unit,
+					     const struct cluster_proxy *server)
 {
-	if (row->state != HAP_STATE_DOWN)
+	const struct hap_row *row = server->row;
+	if (row->state != HAP_STATE_DOWN || server->service == 0)
 		return DENY_NOT_FAILED;
-	const int64_t age_ms = now_ms - unit->since_ms;
+	const int64_t age_ms = f->now_ms - unit->since_ms;
 	const int64_t down_ms = clock_span_ms(row->numbers[HAP_LASTCHG]);
 	const bool has_served = down_ms >= 0 && down_ms < age_ms - NOTICED_MS;
 	if (unit->since_ms < 0 || (age_ms < STARTUP_MS && !has_served))
 		return DENY_STARTING;
-	if (unit->found == SERVICE_LISTENS &&
+	const struct cluster_service *pool = &f->cluster->services[server->service - 1];
+	if (unit->found == SERVICE_LISTENS && (pool->servers_up > 0 || pool->servers_total == 1) &&
 	    text_is_choice("L6TOUT|L7TOUT", row->texts[HAP_CHECK_STATUS]))
 		return ALLOW_YES;
 	return DENY_NOT_FAILED;
@@ -48,7 +51,7 @@ static enum remedy_allow allow_judge_server(const struct remedy_finder *f,
 	case PHASE_CRASHED: return ALLOW_YES;
 	case PHASE_STOPPED: return DENY_PLANNED;
 	case PHASE_STARTING: return DENY_STARTING;
-	case PHASE_RUNNING: return allow_judge_running(unit, step->server->row, f->now_ms);
+	case PHASE_RUNNING: return allow_judge_running(f, unit, step->server);
 	case PHASE_UNKNOWN: break;
 	}
 	return DENY_NOT_FAILED;

@@ -548,31 +548,43 @@ static bool services_is_probe_accepted(const struct remedy_finder *f)
 	return probe != NULL && !probe->is_unreached && !probe->is_refused;
 }
 
-/* Where to look if no server has shown a reason, by the way in which requests are lost. Returns
- * false if they do not get as far as the servers. */
-static bool services_put_search(struct remedy_finder *f, const char *database)
+/* Where to look if no server has shown a reason, by the way in which requests are lost. */
+static void services_put_search(struct remedy_finder *f, const char *database,
+				const struct faulty_servers *working)
 {
-	const char *name = f->problem->about.proxy;
-	const enum reason_kind reason =
-		f->problem->reason == NULL ? REASON_UNKNOWN : f->problem->reason->kind;
+	const struct problem *p = f->problem;
+	const char *name = p->about.proxy;
+	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
 	const char *config = remedy_text(
 		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
-	const enum problem_code code = f->problem->id;
-	if (code == PROBLEM_PROBE_FAILED && !services_is_probe_accepted(f)) {
+	if (p->id == PROBLEM_PROBE_FAILED && !services_is_probe_accepted(f)) {
 		if (reason != REASON_NO_LISTENER)
 			services_put_entry_checks(f, name);
 		if (reason != REASON_FILTERED)
 			remedy_put_config_fix(f, NULL, config);
-		return false;
+		return;
 	}
-	if (code == PROBLEM_CONNECTIONS_RETRIED || code == PROBLEM_CONNECTIONS_SLOW ||
-	    code == PROBLEM_SERVERS_REFUSE)
+	const bool is_of_network = p->id == PROBLEM_CONNECTIONS_RETRIED ||
+				   p->id == PROBLEM_CONNECTIONS_SLOW ||
+				   p->id == PROBLEM_SERVERS_REFUSE;
+	if (is_of_network)
 		services_put_network_checks(f, name);
 	else if (database != NULL)
 		services_put_database_repair(f, database, NULL);
-	if (code == PROBLEM_ANSWERS_MISSING)
+	if (p->id == PROBLEM_ANSWERS_MISSING)
 		remedy_put_config_fix(f, NULL, config);
-	return true;
+	remedy_put_log(f, &working->items[0].reason);
+	/* The counted requests may have failed in an outage that is over. */
+	if (services_find_failed_probe(f) == NULL)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
+	/* Servers that pass their checks are restarted only if nothing else can be at fault. */
+	const bool are_suspect = !is_of_network && database == NULL && p->change == NULL &&
+				 p->id != PROBLEM_BACKEND_WAS_DOWN;
+	for (size_t i = 0; are_suspect && i < working->count; i++) {
+		if (services_can_restart(&working->items[i]))
+			services_put_restart(f, &working->items[i]);
+	}
+	remedy_put_rest(f);
 }
 
 /* Requests fail or are slow, and no server stands out. */
@@ -601,18 +613,7 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	const char *database = working.items[0].is_database
 				       ? p->about.proxy
 				       : services_find_database(f->path, service);
-	if (!services_put_search(f, database))
-		return;
-	remedy_put_log(f, &working.items[0].reason);
-	/* The counted requests may have failed in an outage that is over. */
-	if (services_find_failed_probe(f) == NULL)
-		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
-	/* Servers that have come back are not at fault for the time without them. */
-	for (size_t i = 0; p->id != PROBLEM_BACKEND_WAS_DOWN && i < working.count; i++) {
-		if (services_can_restart(&working.items[i]))
-			services_put_restart(f, &working.items[i]);
-	}
-	remedy_put_rest(f);
+	services_put_search(f, database, &working);
 }
 
 /* The resource that a probe is named after, else the first one of its service; or CLUSTER_NONE. */
@@ -667,9 +668,8 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	remedy_put_inspections(f);
 	/* The kernel of its host would have accepted or refused a connection that arrived. */
 	const struct network_probe *probe = services_find_failed_probe(f);
-	if (probe != NULL && probe->is_unreached)
-		services_put_entry_checks(f, name);
-	if (r != NULL && pcmk_is_leaf(r) && !remedy_put_maintenance_end(f, resource))
+	const bool is_reached = probe == NULL || !probe->is_unreached;
+	if (is_reached && r != NULL && pcmk_is_leaf(r) && !remedy_put_maintenance_end(f, resource))
 		remedy_do(f, DO_RESTART, r->id);
 	if (!services_is_probe_accepted(f))
 		services_put_entry_checks(f, name);
