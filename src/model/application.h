@@ -117,6 +117,7 @@ struct application {
 	const char *title; /* with the application's name, if that adds something: "SAP HANA QAS" */
 	const char *name; /* "QAS" */
 	const char *resource; /* the primitive's id, or the backend's name */
+	const char *primary_address; /* the VIP from which its replicas replicate, or NULL */
 	const struct application_node *nodes; /* in the order of the cluster's */
 	size_t node_count;
 	const uint32_t *parts; /* those of `nodes` that have a part */

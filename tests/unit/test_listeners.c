@@ -353,6 +353,7 @@ struct replication {
 	const char *data;
 	const char *vip_role; /* NULL: Promoted */
 	int64_t vip_age_ms; /* 0: unknown */
+	const char *vip_address; /* NULL: master_ip */
 	bool has_failed; /* the standby */
 	bool is_banned; /* from n3, where a third instance has stopped */
 	const char *target_role; /* of the standby */
@@ -404,10 +405,11 @@ static struct snapshot *replication_new(struct replication r)
 			"<primitive id='vip' class='ocf' provider='heartbeat' "
 			"type='IPaddr2'><instance_attributes id='a'>"
 			"<nvpair id='b' name='ip' "
-			"value='192.0.2.5'/></instance_attributes></primitive></resources>"
+			"value='%s'/></instance_attributes></primitive></resources>"
 			"<constraints><rsc_colocation id='c' rsc='vip' with-rsc='db-clone' "
 			"with-rsc-role='%s' score='INFINITY'/></constraints>",
 			r.data == NULL ? "STREAMING|SYNC" : r.data,
+			r.vip_address == NULL ? "192.0.2.5" : r.vip_address,
 			r.vip_role == NULL ? "Promoted" : r.vip_role));
 	struct snapshot *snapshot = builder_snapshot(b);
 	arena_free(arena);
@@ -504,6 +506,28 @@ static void a_login_that_pg_hba_rejects_asks_for_that_file(void **state)
 	assert_string_equal(step->subject, "pg_hba.conf");
 	assert_string_equal(step->node, "n1");
 	judged_done(&judged);
+}
+
+static void standbys_that_lost_their_vip_are_an_effect_of_it(void **state)
+{
+	static const struct {
+		const char *address, *role, *n1, *n2, *probes, *cause;
+	} rows[] = {
+		{ "192.0.2.50", NULL, N1 "address\t192.0.2.50\n", N2,
+		  PROBE("192.0.2.5", "timed out") "unreached\n", "vip-unreachable" },
+		{ NULL, NULL, N1, N2, "", "vip-unheld" },
+		{ NULL, "Unpromoted", N1, N2 HOLDS, "", "vip-on-replica" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const struct replication r = { "HS:alone", "DISCONNECT",
+					       .vip_address = rows[i].address,
+					       .vip_role = rows[i].role };
+		struct judged judged =
+			judge(replication_new(r), rows[i].n1, rows[i].n2, rows[i].probes);
+		assert_string_equal(judged.problems->items[0].code, rows[i].cause);
+		assert_int_equal(judged_find(&judged, "data-unprotected", "db")->cause, 0);
+		judged_done(&judged);
+	}
 }
 
 static void standbys_get_time_to_reconnect_to_a_restarted_vip(void **state)
@@ -743,6 +767,7 @@ int main(void)
 		cmocka_unit_test(a_role_that_prevents_promotion_is_replaced),
 		cmocka_unit_test(a_probe_without_a_connection_blames_the_vip),
 		cmocka_unit_test(a_login_that_pg_hba_rejects_asks_for_that_file),
+		cmocka_unit_test(standbys_that_lost_their_vip_are_an_effect_of_it),
 		cmocka_unit_test(standbys_get_time_to_reconnect_to_a_restarted_vip),
 		cmocka_unit_test(a_lone_standby_is_polled_until_time_has_shown_what_it_is),
 		cmocka_unit_test(a_ban_is_the_cause_of_a_missing_replica),

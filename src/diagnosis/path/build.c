@@ -182,10 +182,8 @@ static void build_find_copies(struct path_builder *b)
 static void build_find_replicated(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
-	for (size_t i = 0; c->cib != NULL && i < c->application_count; i++) {
-		const struct cib_resource *r =
-			cib_resource_find(c->cib, c->applications[i].resource);
-		const char *address = r == NULL ? NULL : cib_value(&r->parameters, "master_ip");
+	for (size_t i = 0; i < c->application_count; i++) {
+		const char *address = c->applications[i].primary_address;
 		if (address != NULL)
 			map_add(&b->replicated, address, i);
 	}

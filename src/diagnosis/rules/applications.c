@@ -65,6 +65,8 @@ static void applications_relate(struct rule_context *ctx, const struct problem *
 		if (node->copy == COPY_BAD)
 			path_relate(ctx->path, p->hop, SERVED_BY,
 				    hops_get_instance(ctx, unit, node->node));
+		if (node->out_of_sync)
+			hops_relate(ctx, p->hop, FOLLOWS_PRIMARY, HOP_VIP, a->primary_address);
 	}
 	hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, a->resource);
 }

@@ -243,11 +243,13 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, failed->service));
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
-		p->said.name = arena_strdup(ctx->arena, probed);
+		probed = p->said.name = arena_strdup(ctx->arena, probed);
+		hops_attach(ctx, p, hops_get(ctx, HOP_VIP, probed));
 		p->said.place = p->node = NULL;
 		p->said.why = rules_words(ctx, own->id, " has the address ", own->address);
 		broken_hops_ask(ctx, p, MANUAL_OTHER,
 				rules_words(ctx, "check the ip parameter of ", own->id));
+		return;
 	}
 	broken_hops_ask_unblock(ctx, p, node);
 }

@@ -79,6 +79,7 @@ struct app {
 	/* For a kind to set. */
 	const char *name; /* NULL: the id */
 	const char *label; /* NULL: the kind's title */
+	const char *primary_address; /* see struct application */
 	bool alone; /* no second copy is expected */
 	const char *design; /* a configured limit, which is no fault: "asynchronous"; or NULL */
 	const char *trouble; /* a fault outside of the nodes: a third site, a host; or NULL */

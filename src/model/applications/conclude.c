@@ -410,6 +410,7 @@ void conclude_app(const struct app *a, struct application *out)
 		.title = strcasecmp(label, name) == 0 ? label : app_text(a, "%s %s", label, name),
 		.name = name,
 		.resource = a->id,
+		.primary_address = a->primary_address,
 		.nodes = conclude_nodes(a),
 		.node_count = a->count,
 		.since_ms = CLOCK_UNKNOWN,

@@ -52,10 +52,9 @@ static void pgsql_offer_log(const struct app *a, struct app_node *n)
 static int64_t pgsql_reconnecting_since_ms(const struct app *a)
 {
 	const struct cluster *c = a->cluster;
-	const char *address = app_parameter(a, "master_ip");
 	for (size_t i = 0; a->now_ms >= 0 && i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
-		if (vip->node == CLUSTER_NONE || !same_text(vip->address, address))
+		if (vip->node == CLUSTER_NONE || !same_text(vip->address, a->primary_address))
 			continue;
 		const int64_t since_ms = c->resources[vip->resource].since_ms;
 		return since_ms >= 0 && a->now_ms - since_ms < RECONNECT_MS ? since_ms : -1;
@@ -202,9 +201,9 @@ static void pgsql_judge_down(const struct app *a, struct app_node *n)
 		"former primary %s must be rebuilt from a new base backup", n->node->name);
 	/* The old data is kept, since it may have changes that the new primary lacks. */
 	const char *data = text_or(app_parameter(a, "pgdata"), "/var/lib/pgsql/data");
-	const char *copy = app_command(a, "pg_basebackup", "-h", app_parameter(a, "master_ip"),
-				       "-U", text_or(app_parameter(a, "repuser"), "postgres"), "-D",
-				       data, "-X", "stream");
+	const char *copy = app_command(a, "pg_basebackup", "-h", a->primary_address, "-U",
+				       text_or(app_parameter(a, "repuser"), "postgres"), "-D", data,
+				       "-X", "stream");
 	n->step = app_run_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"), copy);
 	n->by_hand =
 		app_text(a,
@@ -243,6 +242,7 @@ static void pgsql_judge_node(const struct pgsql *p, struct app_node *n)
 static void pgsql_judge(struct app *a)
 {
 	const char *mode = app_parameter(a, "rep_mode");
+	a->primary_address = app_parameter(a, "master_ip");
 	struct pgsql p = { .a = a,
 			   .async = same_text(mode, "async"),
 			   .sync = same_text(mode, "sync"),
