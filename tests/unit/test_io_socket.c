@@ -269,6 +269,7 @@ static void what_cannot_be_connected_says_why(void **state)
 		snprintf(expected, sizeof(expected), "cannot connect to %s: %s", cases[i].target,
 			 cases[i].says);
 		assert_string_equal(answer.outcome.reason, expected);
+		assert_int_equal(answer.outcome.unreached, cases[i].target == missing_target);
 	}
 }
 

@@ -167,7 +167,7 @@ static void try_failed(struct io_job *job, int error)
 	}
 	job->outcome.refused = error == EACCES;
 	job->outcome.no_listener = error == ECONNREFUSED;
-	job->outcome.unreached = error == ETIMEDOUT || error == EHOSTUNREACH;
+	job->outcome.unreached = error != ECONNREFUSED;
 	job->outcome.error = error;
 	io_job_fail_soon(job, "cannot connect to %s: %s", job->request->target, strerror(error));
 }
