@@ -247,15 +247,17 @@ static void only_an_isolated_node_explains_why_the_views_differ(void **state)
 	}
 }
 
-static void the_state_of_a_unit_does_not_point_to_a_file(void **state)
+static void only_an_agents_own_exit_reason_points_to_a_file(void **state)
 {
-	static const char *const exit_reasons[] = { "cannot parse app.conf", "failed", "inactive" };
+	static const char *const exit_reasons[] = { "cannot parse app.conf", "failed", "inactive",
+						    "Resource agent did not complete within 20s" };
 	for (size_t i = 0; i < ARRAY_SIZE(exit_reasons); i++) {
 		struct plane p = plane_new();
 		p.vip->failed = TRI_TRUE;
 		struct pcmk_failure *failure =
 			builder_failure(p.b, "vip", "monitor", p.vip->nodes[0], 9, 7);
 		failure->exit_reason = exit_reasons[i];
+		failure->status = i == 3 ? "Timed Out" : "complete";
 		failure->last_change.ms = BUILDER_NOW_MS;
 		struct judged judged = judge_snapshot(builder_snapshot(p.b));
 		assert_int_equal(
@@ -275,7 +277,7 @@ int main(void)
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
 		cmocka_unit_test(a_single_reading_takes_the_failed_stop_from_the_logs),
 		cmocka_unit_test(only_an_isolated_node_explains_why_the_views_differ),
-		cmocka_unit_test(the_state_of_a_unit_does_not_point_to_a_file),
+		cmocka_unit_test(only_an_agents_own_exit_reason_points_to_a_file),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

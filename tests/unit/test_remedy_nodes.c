@@ -195,6 +195,7 @@ static void a_link_is_checked_only_if_nothing_else_explains_it(void **state)
 	const struct problem link = { .id = PROBLEM_LINK_DOWN,
 				      .about = { THING_LINK, "node3/link1", .node = "node3" } };
 	assert_remedy(cluster, link, "repair-link node3/link1 on node3; unblock-traffic");
+	assert_remedy(cluster, about_node3(PROBLEM_LINK_ALL_DOWN), "wait; repair-link");
 	assert_remedy_below(cluster, about_node3(PROBLEM_NODE_OFFLINE), link, "!");
 	cluster_free(cluster);
 }

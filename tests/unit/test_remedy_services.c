@@ -616,6 +616,17 @@ static void the_reason_survives_the_other_facts_and_decides_the_steps(void **sta
 	}
 }
 
+static void a_server_that_is_coming_back_is_not_failing_its_check(void **state)
+{
+	struct snapshot *snapshot = builder_snapshot(site_new("DOWN 1/2", "L7OK", "UP").b);
+	remedies_add_units(snapshot, "oak", RUNS);
+	struct judged judged = judge_snapshot(snapshot);
+	assert_string_equal(judged_find(&judged, "server-down", "web/oak")->said.why,
+			    "unit web on oak is running");
+	assert_remedy(judged.cluster, about_oak(PROBLEM_SERVER_DOWN), "!service-restart");
+	judged_done(&judged);
+}
+
 static void an_unknown_cause_says_what_was_ruled_out_and_where_to_look(void **state)
 {
 	struct arena *arena = arena_new();
@@ -685,6 +696,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_keeps_its_reason_while_a_server_is_still_down),
 		cmocka_unit_test(curl_is_not_advised_for_the_port_of_a_database),
+		cmocka_unit_test(a_server_that_is_coming_back_is_not_failing_its_check),
 		cmocka_unit_test(an_unknown_cause_says_what_was_ruled_out_and_where_to_look),
 		cmocka_unit_test(
 			the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server),

@@ -87,8 +87,11 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 		     MAX(at_ms - took_ms - unnoticed_ms, 0) / 1000, (at_ms + took_ms) / 1000);
 	service_ask_word(&question, "resource", id);
 	inquiry_add_logs(c, cluster_resource_first(c, f->resource), arena, &question);
+	/* Pacemaker itself writes the exit reason of a timeout, and that of a systemd unit. */
+	const bool is_generic =
+		pacemaker_has_timed_out(f) || text_is_choice("failed|inactive", f->exit_reason);
 	*out = (struct inquiry){ bundle_host(c, f->node), id, key, arena_take(arena, &question),
-				 f->exit_reason };
+				 is_generic ? NULL : f->exit_reason };
 	return true;
 }
 

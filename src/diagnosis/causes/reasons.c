@@ -119,9 +119,7 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	if (unit != NULL)
 		*out = triage_unit(unit, inquiry.node, causes->now_ms, causes->arena);
 	out->name = inquiry.name;
-	/* The exit reason of a systemd resource is only the state of its unit. */
-	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0' &&
-	    !text_is_choice("failed|inactive", inquiry.exit_reason))
+	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0')
 		out->kind = REASON_ERROR;
 	/* The rule has quoted the exit reason, which the agent has also logged. */
 	if (same_text(out->text, inquiry.exit_reason))

@@ -327,6 +327,9 @@ void remedy_for_link(struct remedy_finder *f)
 	if (p->cause != PROBLEM_NO_CAUSE)
 		return;
 	remedy_put_inspections(f);
+	/* A node that has died looks the same until the token times out. */
+	if (p->id == PROBLEM_LINK_ALL_DOWN)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for corosync's token timeout");
 	nodes_put_link_checks(f, p->subject, node);
 }
 

@@ -169,11 +169,18 @@ static bool services_is_up_elsewhere(const struct cluster *c, const struct fault
 	return false;
 }
 
-static void services_put_firewall_check(struct remedy_finder *f, const char *server,
-					const struct cluster_instance *instance)
+/* The node of a HAProxy, or else its own name. */
+static const char *services_haproxy_host(const struct cluster *c, const char *haproxy)
 {
-	const char *host = instance->node == CLUSTER_NONE ? instance->name
-							  : f->cluster->nodes[instance->node].name;
+	const struct cluster_instance *own =
+		FIND_BY(c->instances, c->instance_count, name, haproxy);
+	return own == NULL || own->node == CLUSTER_NONE ? haproxy : c->nodes[own->node].name;
+}
+
+static void services_put_firewall_check(struct remedy_finder *f, const char *server,
+					const char *haproxy)
+{
+	const char *host = services_haproxy_host(f->cluster, haproxy);
 	remedy_repair(f, MANUAL_UNBLOCK, server, host, "check the firewall and routes of %s", host);
 }
 
@@ -233,11 +240,8 @@ static bool services_is_cut_off(const struct cluster *c, const struct faulty_ser
 static void services_put_network_repair(struct remedy_finder *f, const struct faulty_server *server)
 {
 	const struct cluster *c = f->cluster;
-	const struct cluster_instance *instance =
-		FIND_BY(c->instances, c->instance_count, name, server->proxy->instance);
 	if (server->reason.kind == REASON_FORBIDDEN) {
 		remedy_repair(f, MANUAL_UNBLOCK, server->name, NULL,
-
 			      "check the routes, firewall and SELinux policy "
 			      "(haproxy_connect_any) of HAProxy's host, which cannot "
 			      "connect to %s",
@@ -249,8 +253,8 @@ static void services_put_network_repair(struct remedy_finder *f, const struct fa
 		remedy_put_silent_host(f, server->node);
 		return;
 	}
-	if (instance != NULL && services_is_up_elsewhere(c, server))
-		services_put_firewall_check(f, server->name, instance);
+	if (services_is_up_elsewhere(c, server))
+		services_put_firewall_check(f, server->name, server->proxy->instance);
 	services_put_network_checks(f, server->name);
 	/* A refusal has crossed the link. */
 	if (server->reason.kind == REASON_UNREACHABLE || services_is_late(c, server->proxy))
@@ -267,18 +271,6 @@ static bool services_is_mismatched(const struct faulty_server *server)
 	return reason->kind == REASON_BAD_CHECK;
 }
 
-/* Whether a unit is accepting connections, and its check either misses it or is passing again. */
-static bool services_is_unit_cleared(const struct faulty_server *server)
-{
-	const struct hap_row *row = server->proxy->row;
-	if (row->state != HAP_STATE_DOWN ||
-	    (server->reason.healthy & (1U << SUSPECT_LISTENER)) == 0 ||
-	    service_is_down(server->restartable.service))
-		return false;
-	return triage_fails_to_connect(row) ||
-	       text_is_choice("L4OK|L6OK|L7OK", row->texts[HAP_CHECK_STATUS]);
-}
-
 /* Whether a restart can work before an operator has done anything. */
 static bool services_may_restart_help(const struct cluster *c, const struct faulty_server *server)
 {
@@ -286,6 +278,12 @@ static bool services_may_restart_help(const struct cluster *c, const struct faul
 	if (!services_can_restart(server) || services_is_cut_off(c, server))
 		return false;
 	const struct node_service *unit = server->restartable.service;
+	const struct hap_row *row = server->proxy->row;
+	const bool accepts = (reason->healthy & (1U << SUSPECT_LISTENER)) != 0;
+	/* Its checks are passing again, so whatever its host has reported is over. */
+	if (row->state == HAP_STATE_DOWN &&
+	    text_is_choice("L4OK|L6OK|L7OK", row->texts[HAP_CHECK_STATUS]))
+		return false;
 	switch (reason->kind) {
 	case REASON_BACKLOG:
 	case REASON_ERROR:
@@ -294,7 +292,8 @@ static bool services_may_restart_help(const struct cluster *c, const struct faul
 	case REASON_NO_MEMORY:
 	case REASON_STARTING:
 	case REASON_STOPPED: return true;
-	case REASON_UNKNOWN: return !services_is_unit_cleared(server);
+	case REASON_UNKNOWN:
+		return service_is_down(unit) || !accepts || !triage_fails_to_connect(row);
 	case REASON_CONFIG: return false;
 	case REASON_NO_LISTENER: return !services_is_mismatched(server);
 	/* What only the log of a dead unit shows may have passed since. */
@@ -680,19 +679,14 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 /* Whether the requests of a problem were lost in a HAProxy that cannot reach the backend's servers. Clients may have left it since. */
 static bool services_put_cut_off_repair(struct remedy_finder *f)
 {
-	const struct cluster *c = f->cluster;
 	const struct problem *p = f->problem;
 	for (size_t i = 0; i < f->cut_off_count; i++) {
 		const struct thing *server = problem_thing(f->cut_off[i], 1);
 		if (server == NULL || !same_text(server->proxy, p->about.proxy) ||
 		    !same_text(f->cut_off[i]->haproxy, p->haproxy))
 			continue;
-		const struct cluster_instance *instance =
-			FIND_BY(c->instances, c->instance_count, name, p->haproxy);
-		if (instance == NULL)
-			continue;
-		services_put_firewall_check(f, server->name, instance);
-		remedy_put_config_fix(f, instance->name, NULL);
+		services_put_firewall_check(f, server->name, p->haproxy);
+		remedy_put_config_fix(f, p->haproxy, NULL);
 		return true;
 	}
 	return false;
@@ -787,22 +781,18 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 		return;
 	const struct cluster_proxy *down = services_find_row(f, server, HAP_STATE_DOWN);
 	const struct cluster_proxy *up = services_find_row(f, server, HAP_STATE_UP);
-	const struct cluster_instance *instance =
-		down == NULL ? NULL
-			     : FIND_BY(c->instances, c->instance_count, name, down->instance);
-	if (instance == NULL)
+	if (down == NULL)
 		return;
-	const char *host =
-		instance->node == CLUSTER_NONE ? instance->name : c->nodes[instance->node].name;
+	const char *host = services_haproxy_host(c, down->instance);
 	if (p->severity == SEVERITY_CRITICAL)
-		remedy_put_vip_moves(f, instance->node, REMEDY_RISK_STOPS);
+		remedy_put_vip_moves(f, map_get(&c->names, host), REMEDY_RISK_STOPS);
 	remedy_put_inspections(f);
 	/* A check that gets a response has passed every firewall. */
 	if (!text_is_choice("L6RSP|L7STS", down->row->texts[HAP_CHECK_STATUS]) &&
 	    (up == NULL || same_or_none(up->row->texts[HAP_ADDR], down->row->texts[HAP_ADDR])))
-		services_put_firewall_check(f, server->name, instance);
+		services_put_firewall_check(f, server->name, down->instance);
 	remedy_put_config_fix(
-		f, instance->name,
+		f, down->instance,
 		remedy_text(f, "make %s in haproxy.cfg on %s match the others, and reload it",
 			    server->name, host));
 }

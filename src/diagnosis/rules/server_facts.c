@@ -170,7 +170,8 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 	if (service->pacemaker || service_name(service, ctx->scratch) == NULL)
 		return;
 	const bool is_rejected = server->row->state == HAP_STATE_DOWN &&
-				 reason.kind != REASON_FILTERED && reason.kind != REASON_DETACHED;
+				 !hap_is_turning(server->row) && reason.kind != REASON_FILTERED &&
+				 reason.kind != REASON_DETACHED;
 	server_facts_add_cause(ctx, problem,
 			       server_facts_unit_words(ctx, service, reason.node, is_rejected));
 	if (reason.kind == REASON_KEPT_STOPPED)
