@@ -8,6 +8,7 @@ import os
 import subprocess
 import tempfile
 
+from inject import until
 from nodes import CACHE, ENVIRONMENT, LabError, execute
 
 # For a quick first start. All nodes see this host's load, for which Pacemaker would run one action at a time.
@@ -61,3 +62,9 @@ def has_failed(prefix, operation="", times=1):
 def has_settled(node):
     """A script that succeeds once this node has joined and the DC is idle. The DC is also idle before the node has joined."""
     return f"""cibadmin --query --xpath "//node_state[@uname='{node}'][@join='member']" --no-children && {IS_IDLE}"""
+
+
+def unstandby(place, name):
+    """The steps after a reboot. A change made before the node has joined is lost when it gets the DC's CIB."""
+    settled = until(place, has_settled(name), 240)
+    return [settled, until(place, f"pcs node unstandby {name}"), settled]

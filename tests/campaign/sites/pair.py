@@ -11,7 +11,7 @@ import clients
 import pcs
 from clients import Service
 from inject import cluster, cluster_property, edit, fence_device, meta, parameter, power_off, reboot, run, step, until, until_healthy, with_holter
-from pcs import has_failed, has_settled
+from pcs import has_failed, unstandby
 from scenes import CLUSTER, VIP, unit
 from sites import Site, after_change, fault, planned, routine, while_cut_off
 
@@ -91,8 +91,7 @@ DENY_STATUS = "s/Require local/Require all denied/"
 OWNERS = "WebSite apache apache2"
 TOO_SLOW = "why it is slow|raise .*timeout"
 CASES = [
-    routine([cluster("pcs node standby {front_name} --wait"), reboot("{front}"), until("{front}", "pcs node unstandby {front_name}"),
-             until("{front}", has_settled("{front_name}"))],
+    routine([cluster("pcs node standby {front_name} --wait"), reboot("{front}"), *unstandby("{front}", "{front_name}")],
             [run("{all}", f"date >>/srv/www/index.html; {RELOAD}")],
             [with_holter("do move addresses {other_name} --yes")],
             [cluster("pcs property set maintenance-mode=true"), cluster(RELOAD), cluster("pcs property set maintenance-mode=false")],

@@ -17,7 +17,7 @@ from clients import Ledger, Service
 from inject import cluster, edit, firewall, parameter, reboot, run, systemctl, until, until_healthy, with_holter
 from nodes import LabError
 from overcloud import CONTROLLERS, INTERNAL_VIP, PUBLIC_VIP, REDIS_VIP
-from pcs import IS_IDLE, has_failed, has_settled
+from pcs import IS_IDLE, has_failed, unstandby
 from sites import Site, after_change, fault, planned, routine, while_cut_off
 
 CINDER = "openstack-cinder-volume"
@@ -139,7 +139,7 @@ STOPPED = r"\S*( on [\w, ]+)? (is|was|has|are|were) (stopped|inactive|not runnin
 PARTITION = "for chain in INPUT OUTPUT; do iptables {} $chain -p udp --dport 5405 -j DROP; done"
 CASES = [
     routine([cluster("pcs node standby {primary_name}"), until("{primary}", "! pgrep -x 'haproxy|pacemaker-remot'", 180), reboot("{primary}"),
-             until("{primary}", "pcs node unstandby {primary_name}"), until("{primary}", has_settled("{primary_name}"), 240)],
+             *unstandby("{primary}", "{primary_name}")],
             [run("{balancers}", "systemctl restart tripleo_keystone; until ss -Hltn src $(hostname):5000 | grep -q .; do sleep 0.3; done"),
              run("{balancers}", RELOAD_HAPROXY)],
             [cluster(f"pcs resource ban ip-{PUBLIC_VIP} {{front_name}} --wait; pcs resource clear ip-{PUBLIC_VIP}")]),
