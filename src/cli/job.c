@@ -748,6 +748,7 @@ static void job_run_loop(struct leading *l)
 		.interval_ms = INTERVAL_MS,
 		.timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, -1),
 		.acts = true,
+		.for_job = true,
 		.changed = job_changed,
 		.user = l,
 	};

@@ -250,7 +250,7 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 	struct poller_options options = engine->poller_options;
 	options.changed = engine_shown_changed;
 	const struct source *asked = engine_tools_source(engine, poller_get_source(pacemaker));
-	if (!engine->asks_loss && !engine->options.brief &&
+	if (!engine->asks_loss && !engine->options.brief && !engine->options.for_job &&
 	    (!options.once || engine->options.still)) {
 		struct node_loss *node_loss = node_loss_new(asked, &engine->poller_options);
 		engine->asks_loss = node_loss != NULL;

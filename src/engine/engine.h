@@ -36,6 +36,7 @@ struct engine_options {
 	bool exports; /* metrics are written of it: what only these tell is asked besides */
 	bool acts; /* commands are planned by it: what they need is asked besides */
 	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */
+	bool for_job; /* node losses are not simulated: a job has its own previews */
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
 	bool notes; /* a tap takes what is read, and what listens on the nodes is noted nevertheless */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join

@@ -129,6 +129,22 @@ static struct xml_element *node_state(const struct bench *bench, const char *nod
 	return xml_edit_child_with(xml_edit_child(root, "status"), "node_state", "uname", node);
 }
 
+static void a_blocked_action_is_not_waited_for(void **state)
+{
+	struct bench *bench = *state;
+	load(bench,
+	     "<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.0' "
+	     "have-quorum='0'><configuration><crm_config><cluster_property_set id='options'>"
+	     "<nvpair id='fencing' name='stonith-enabled' value='false'/></cluster_property_set>"
+	     "</crm_config><nodes><node id='1' uname='a'/></nodes><resources>"
+	     "<primitive id='web' class='ocf' provider='pacemaker' type='Dummy'/></resources>"
+	     "<constraints/></configuration><status><node_state id='1' uname='a' in_ccm='true' "
+	     "crmd='online' join='member' expected='member'/></status></cib>");
+	settle(bench);
+	assert_settled(bench);
+	assert_int_equal(bench->result.runs, 1);
+}
+
 static void the_scheduler_starts_everything_and_then_has_nothing_to_do(void **state)
 {
 	struct bench *bench = *state;
@@ -381,6 +397,7 @@ int main(void)
 	}
 	const struct CMUnitTest tests[] = {
 		TEST(the_scheduler_starts_everything_and_then_has_nothing_to_do),
+		TEST(a_blocked_action_is_not_waited_for),
 		TEST(what_is_on_disk_is_what_is_in_memory),
 		TEST(a_lost_node_is_unclean_until_the_scheduler_fences_it),
 		TEST(without_quorum_everything_stops),

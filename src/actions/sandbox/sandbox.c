@@ -16,6 +16,7 @@
 #include "base/files/whole_file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/simulated.h"
@@ -260,7 +261,7 @@ static void note_fencing(struct fenced *fenced, const struct xml_element *action
 		 strstr(task, "(off)") != NULL ? "off" : "reboot");
 }
 
-/* Counts the actions that the scheduler took: the children of <actions>. */
+/* Counts the actions that the scheduler took. Blocked ones are listed again in every run. */
 static bool take_actions(struct sandbox *sandbox, unsigned *actions, struct error *err)
 {
 	const struct bytes *answer = &sandbox->tool.output;
@@ -272,7 +273,7 @@ static bool take_actions(struct sandbox *sandbox, unsigned *actions, struct erro
 	const struct xml_element *list = xml_edit_child(xml_edit_root(document), "actions");
 	for (const struct xml_element *at = xml_edit_child(list, NULL); at != NULL;
 	     at = xml_edit_next(at, NULL)) {
-		(*actions)++;
+		*actions += !same_text(xml_edit_get(at, "blocked"), "true");
 		if (sandbox->settling)
 			note_fencing(&sandbox->fenced, at);
 	}
