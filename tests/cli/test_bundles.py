@@ -124,6 +124,9 @@ class Bundles(Case):
         texts = "\n".join(problem["text"] for problem in self.problems(cib))
         self.assertIn("n2 is not visible", texts)
         self.assertNotRegex(texts, "(failed|offline|UNCLEAN) on n[23]")
+        texts = "\n".join(problem["text"] for problem in self.problems(simulate(cib)))
+        self.assertRegex(texts, "Redis.* not available in this partition")
+        self.assertNotIn("on any node", texts)
 
     def test_a_failed_container_is_one_failed_resource(self):
         for monitor in "podman-0_monitor_60000", "0_monitor_30000":

@@ -277,6 +277,23 @@ static void conclude_from_copies(const struct app *a, const struct tally *t,
 	conclude_weigh_majority(a, out);
 }
 
+/* A partition without quorum cannot tell whether the nodes beyond it are serving. */
+static void conclude_weigh_partition(const struct app *a, struct application *out)
+{
+	if (out->class != APPLICATION_NOT_SERVED || out->agent == AGENT_PING ||
+	    !cluster_lacks_quorum(a->cluster))
+		return;
+	for (size_t i = 0; i < a->count; i++) {
+		const struct app_node *n = &a->nodes[i];
+		if (n->out.role != APPLICATION_OFFLINE || n->node->pcmk->unclean != TRI_TRUE)
+			continue;
+		out->takeover = TAKEOVER_UNKNOWN;
+		conclude_set(out, APPLICATION_UNKNOWN, "not available in this partition",
+			     "it may be running on the other nodes");
+		return;
+	}
+}
+
 /* The reason why no node serves, if that is intended; NULL: a node serves, or should. */
 static const char *conclude_intended_stop(const struct app *a)
 {
@@ -437,6 +454,7 @@ void conclude_app(const struct app *a, struct application *out)
 	} else {
 		conclude_from_copies(a, &t, out);
 	}
+	conclude_weigh_partition(a, out);
 	out->text = out->why == NULL ? out->state : app_text(a, "%s: %s", out->state, out->why);
 	conclude_set_details(a, out);
 }
