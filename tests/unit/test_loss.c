@@ -113,6 +113,29 @@ static bool is_told(const struct judged *judged, const struct history *history)
 	return told;
 }
 
+static void a_node_that_has_not_pinged_yet_raises_no_alarm(void **state)
+{
+	for (int has_pinged = 0; has_pinged <= 1; has_pinged++) {
+		struct plane p = plane_new();
+		struct pcmk_resource *clone =
+			builder_resource(p.b, NULL, PCMK_CLONE, "pings", NULL);
+		for (int i = 0; i < 3; i++) {
+			builder_run(p.b,
+				    builder_resource(p.b, clone, PCMK_PRIMITIVE, "ping",
+						     "ocf:pacemaker:ping"),
+				    i == 0 || has_pinged ? PCMK_ROLE_STARTED : PCMK_ROLE_STARTING,
+				    plane_names[i]);
+			if (i == 0 || has_pinged)
+				builder_reach(p.b, p.nodes[i], "pingd", "1", "1");
+		}
+		struct judged judged = judged_loss(
+			&p, ANSWER("<rsc_action action='stop' resource='vip' node='node1'/>"),
+			false);
+		assert_int_equal(is_told(&judged, NULL), has_pinged);
+		judged_done(&judged);
+	}
+}
+
 /* Until the next answer arrives. */
 static void an_answer_of_an_earlier_state_begins_and_ends_no_alarm(void **state)
 {
@@ -402,6 +425,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_goes_on_elsewhere_is_survived),
 		cmocka_unit_test(what_stops_is_named),
+		cmocka_unit_test(a_node_that_has_not_pinged_yet_raises_no_alarm),
 		cmocka_unit_test(an_answer_of_an_earlier_state_begins_and_ends_no_alarm),
 		cmocka_unit_test(what_is_not_managed_stops_with_its_node),
 		cmocka_unit_test(a_loss_that_ends_quorum_says_so_while_it_does),

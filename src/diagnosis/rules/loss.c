@@ -28,14 +28,15 @@ static bool loss_is_kept(const struct rule_context *ctx, const struct loss *loss
 	       rules_was_reported(ctx, ctx->rule->id, loss->node);
 }
 
-/* Whether the node has a primary whose replicas are still catching up. That has a problem of its own if it lasts. */
-static bool loss_awaits_replica(const struct cluster *cluster, const char *node)
+/* Whether the node's successor is still getting ready: a replica is catching up, or a node has not
+ * pinged yet. That has a problem of its own if it lasts. */
+static bool loss_awaits_successor(const struct cluster *cluster, const char *node)
 {
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
 		const struct application_node *part =
 			a->class == APPLICATION_TRANSITIONAL ? application_part(a, node) : NULL;
-		if (part != NULL && part->role == APPLICATION_PRIMARY)
+		if (part != NULL && (part->role == APPLICATION_PRIMARY || a->agent == AGENT_PING))
 			return true;
 	}
 	return false;
@@ -53,7 +54,7 @@ void rule_node_loss(struct rule_context *ctx)
 		struct problem *p = NULL;
 		if (loss->stops > 0 && loss_is_valid(ctx, loss) &&
 		    (current || loss_is_kept(ctx, loss)) &&
-		    (loss->ends_quorum || !loss_awaits_replica(ctx->cluster, loss->node)))
+		    (loss->ends_quorum || !loss_awaits_successor(ctx->cluster, loss->node)))
 			p = rules_add(ctx, THING_NODE, loss->node);
 		if (p == NULL)
 			continue;
