@@ -5,19 +5,21 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "collectors/ask.h"
 #include "engine/engine.h"
+#include "engine/poller.h"
 #include "model/cib.h"
+#include "support/io_run.h"
 #include "support/test.h"
-
-#define WATCHDOG_MS 60000
 
 static char folder[] = "/tmp/holter-remote-XXXXXX";
 
@@ -206,6 +208,47 @@ static void corosync_is_asked_by_the_helper_where_there_is_one(void **state)
 	run_end(&run);
 }
 
+static void ignore_change(void *user)
+{
+}
+
+static bool has_left_first_host(void *poller)
+{
+	return strcmp(poller_get_source(poller)->host, "first") != 0;
+}
+
+static void a_stream_on_the_next_host_gets_time_to_start(void **state)
+{
+	struct io_run *run = *state;
+	struct arena *arena = arena_new();
+	struct discovered item = { .reason = NULL };
+	struct error err;
+	write_script("one-record",
+		     "[ $STAND_IN_HOST = first ] || exec cat\n"
+		     "record=$HOLTER_SRCDIR/tests/fixtures/corosync/link-down.record\n"
+		     "wc -c <\"$record\"; cat \"$record\"; exit 1");
+	io_set_folder(run->io, folder);
+	assert_true(source_parse("ssh:first,second,third", SECTION_COROSYNC, arena, &item.source,
+				 &err));
+	item.source.helper = arena_printf(arena, "%s/one-record", folder);
+	const struct poller_options options = { .loop = run->loop,
+						.io = run->io,
+						.interval_ms = -1,
+						.timeout_ms = WATCHDOG_MS,
+						.changed = ignore_change };
+	struct poller *poller = poller_new(&item, &options);
+	poller_read(poller);
+	run_until(run, has_left_first_host, poller);
+	assert_int_equal(poller_status(poller)->state, FETCH_OK);
+
+	/* The first host's record is now too old, which is not the second host's fault. */
+	poller_tick(poller, clock_wall_ms() + 10 * WATCHDOG_MS);
+	assert_int_equal(poller_status(poller)->state, FETCH_STALE);
+	assert_string_equal(poller_get_source(poller)->host, "second");
+	poller_free(poller);
+	arena_free(arena);
+}
+
 /* Many clusters, each on a host of its own, in one process. */
 #define CROWD 10
 
@@ -320,6 +363,8 @@ int main(void)
 		cmocka_unit_test(corosync_is_asked_by_its_tools_where_no_helper_is),
 		cmocka_unit_test(a_helper_without_a_path_is_looked_for),
 		cmocka_unit_test(corosync_is_asked_by_the_helper_where_there_is_one),
+		cmocka_unit_test_setup_teardown(a_stream_on_the_next_host_gets_time_to_start,
+						io_run_setup_read_only, io_run_teardown),
 		cmocka_unit_test(a_dead_cluster_keeps_no_other_waiting),
 	};
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
