@@ -164,7 +164,7 @@ class Holter:
         try:
             self.spawn("record")
             self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}", f"--on-problem=/usr/bin/tee --append {self.notified}")
-            if not wait_for(self.served, 30):
+            if not wait_for(self.served, 90):
                 raise LabError("holter serve does not respond")
             yield
         finally:

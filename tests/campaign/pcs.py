@@ -8,7 +8,7 @@ import os
 import subprocess
 import tempfile
 
-from inject import until
+from inject import run, until
 from nodes import CACHE, ENVIRONMENT, LabError, execute
 
 # For a quick first start. All nodes see this host's load, for which Pacemaker would run one action at a time.
@@ -67,4 +67,4 @@ def has_settled(node):
 def unstandby(place, name):
     """The steps after a reboot. A change made before the node has joined is lost when it gets the DC's CIB."""
     settled = until(place, has_settled(name), 240)
-    return [settled, until(place, f"pcs node unstandby {name}"), settled]
+    return [settled, run(place, f"pcs node unstandby {name}"), settled]
