@@ -116,10 +116,11 @@ static uint64_t add_given_up(uint64_t key, const struct cluster_resource *r)
 	return key;
 }
 
-/* An agent changes the promotion score of a replica with its state. */
+/* An agent changes the promotion score of a replica with its state, and ping its attribute. */
 static uint64_t loss_add_replicas(uint64_t key, const struct application *application)
 {
-	for (size_t i = 0; !application->equals && i < application->part_count; i++) {
+	const bool affects_placement = !application->equals || application->agent == AGENT_PING;
+	for (size_t i = 0; affects_placement && i < application->part_count; i++) {
 		const struct application_node *node = &application->nodes[application->parts[i]];
 		key = hash_mix(key, node->copy);
 		if (application->writes)

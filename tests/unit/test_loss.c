@@ -115,6 +115,7 @@ static bool is_told(const struct judged *judged, const struct history *history)
 
 static void a_node_that_has_not_pinged_yet_raises_no_alarm(void **state)
 {
+	uint64_t keys[2];
 	for (int has_pinged = 0; has_pinged <= 1; has_pinged++) {
 		struct plane p = plane_new();
 		struct pcmk_resource *clone =
@@ -123,8 +124,10 @@ static void a_node_that_has_not_pinged_yet_raises_no_alarm(void **state)
 			builder_run(p.b,
 				    builder_resource(p.b, clone, PCMK_PRIMITIVE, "ping",
 						     "ocf:pacemaker:ping"),
-				    i == 0 || has_pinged ? PCMK_ROLE_STARTED : PCMK_ROLE_STARTING,
-				    plane_names[i]);
+				    PCMK_ROLE_STARTED, plane_names[i]);
+			builder_operation(p.b, builder_history(p.b, "ping", plane_names[i], 0, 0),
+					  "start", 1, 0)
+				->last_change.ms = BUILDER_NOW_MS;
 			if (i == 0 || has_pinged)
 				builder_reach(p.b, p.nodes[i], "pingd", "1", "1");
 		}
@@ -132,8 +135,10 @@ static void a_node_that_has_not_pinged_yet_raises_no_alarm(void **state)
 			&p, ANSWER("<rsc_action action='stop' resource='vip' node='node1'/>"),
 			false);
 		assert_int_equal(is_told(&judged, NULL), has_pinged);
+		keys[has_pinged] = loss_key(judged.cluster);
 		judged_done(&judged);
 	}
+	assert_int_not_equal(keys[0], keys[1]);
 }
 
 /* Until the next answer arrives. */
