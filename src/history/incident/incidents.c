@@ -644,13 +644,6 @@ static void incident_assign_outages(struct finder *f)
 
 static void incident_add_reason(struct incident *incident, struct incident_reason reason)
 {
-	for (size_t i = 0; i < incident->why_count; i++) {
-		if (strcmp(incident->why[i].text, reason.text) != 0)
-			continue;
-		if (incident->why[i].clue == NULL)
-			incident->why[i].clue = reason.clue;
-		return;
-	}
 	if (incident->why_count < INCIDENT_REASONS)
 		incident->why[incident->why_count++] = reason;
 }
@@ -725,6 +718,24 @@ static int64_t incident_back_ms(const struct timeline *t, size_t at)
 	return 0;
 }
 
+static bool incident_states_detail(const struct timeline_event *main)
+{
+	return main->kind != TIMELINE_NODE_LOST && main->detail != NULL;
+}
+
+/* If the main event's detail, which is the first reason, is just this clue, it gets the log line. */
+static void incident_add_clue(struct incident *incident, const struct timeline_event *main,
+			      const struct timeline_clue *clue)
+{
+	const bool is_quoted = timeline_event_quotes(main, clue);
+	if (is_quoted && main->has_only_reasons && main->reasons.items[1] == NULL &&
+	    incident_states_detail(main))
+		incident->why[0].clue = clue;
+	else
+		incident_add_reason(incident,
+				    (struct incident_reason){ clue->text, clue, is_quoted });
+}
+
 /* Adds one clue of each kind: the one that the event quotes, else the first. The order is that of the kinds, in which a person's command
  * comes last. */
 static void incident_find_clues(const struct finder *f, struct incident *incident)
@@ -754,10 +765,7 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 	clues_drop_effects(first);
 	for (size_t i = 0; i < CLUE_KIND_COUNT; i++) {
 		if (first[i] != NULL)
-			incident_add_reason(
-				incident,
-				(struct incident_reason){ first[i]->text, first[i],
-							  timeline_event_quotes(main, first[i]) });
+			incident_add_clue(incident, main, first[i]);
 	}
 }
 
@@ -783,7 +791,7 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 	if (main->kind == TIMELINE_CONFIGURATION)
 		incident_add_reason(incident, (struct incident_reason){ .text = main->text,
 									.is_stated = true });
-	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
+	else if (incident_states_detail(main))
 		incident_add_reason(incident, (struct incident_reason){ .text = main->detail,
 									.is_stated = true });
 	const struct timeline_event *change = incident_changed_find(f->incidents, incident);

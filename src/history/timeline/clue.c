@@ -26,6 +26,11 @@ static const struct {
 #undef X
 };
 
+uint64_t clue_fact(const struct timeline_clue *clue)
+{
+	return clue->values << 8 | (clue->kind + 1U);
+}
+
 const char *clue_kind_name(enum clue_kind kind)
 {
 	return rows[kind].name;
@@ -68,8 +73,7 @@ static bool clue_is_known(const struct timeline_clue *clues, size_t count,
 		if (sorted_compare_names(known->node, clue->node) != 0 ||
 		    clue->from_ms - known->from_ms > SLACK_MS)
 			return false;
-		if (known->kind == clue->kind && known->source != clue->source &&
-		    strcmp(known->text, clue->text) == 0)
+		if (known->source != clue->source && clue_fact(known) == clue_fact(clue))
 			return true;
 	}
 	return false;
@@ -210,11 +214,7 @@ size_t clues_find(const struct timeline_clue *clues, size_t count,
 
 bool clue_reasons_equal(const struct clue_reasons *a, const struct clue_reasons *b)
 {
-	for (size_t i = 0; i < CLUES_TOLD; i++) {
-		if (!same_or_none(a->items[i], b->items[i]))
-			return false;
-	}
-	return true;
+	return memcmp(a->facts, b->facts, sizeof(a->facts)) == 0;
 }
 
 const char *clue_reasons_format(const struct clue_reasons *reasons, struct arena *arena)

@@ -83,6 +83,8 @@ struct timeline_clue {
 	int64_t to_ms;
 	const char *node; /* the node that the clue is about; NULL: all */
 	const char *text; /* a phrase: "out of memory: the kernel ended postgres" */
+	uint64_t
+		values; /* a hash of what it states beyond its kind: a device, a signal, a command */
 	const char
 		*process; /* CRASH, PANIC, KILLED: the program or unit that has exited, or NULL */
 	const char *user; /* COMMAND: who ran it, or NULL */
@@ -104,6 +106,9 @@ enum clue_known {
 	CLUE_WAS_TOLD = 1 << 1, /* its agent gave a reason of its own */
 	CLUE_WAS_TRIED = 1 << 2, /* an earlier fencing failed, and its event names the device */
 };
+
+/* Equal for clues that state the same, wherever and whenever they were logged. Never 0. */
+uint64_t clue_fact(const struct timeline_clue *clue);
 
 const char *clue_kind_name(enum clue_kind kind);
 
@@ -132,9 +137,10 @@ bool clues_have_message(const struct timeline_clue *clues, size_t count, const c
 /* An event has at most this many reasons: if two are possible, both are given. */
 #define CLUES_TOLD 2
 
-/* The clues that an event gives as its reasons, each by its text; the unused ones are NULL. */
+/* The clues that an event gives as its reasons; the unused ones are NULL. */
 struct clue_reasons {
 	const char *items[CLUES_TOLD];
+	uint64_t facts[CLUES_TOLD]; /* clue_fact() of each, or 0 */
 };
 
 bool clue_reasons_equal(const struct clue_reasons *a, const struct clue_reasons *b);

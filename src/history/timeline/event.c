@@ -13,14 +13,16 @@ bool timeline_event_repeats(const struct timeline_event *a, const struct timelin
 		return false;
 	if (!same_or_none(a->node, b->node) || !same_or_none(a->subject, b->subject))
 		return false;
-	return same_or_none(a->attribute, b->attribute) && same_or_none(a->detail, b->detail) &&
+	if (!(a->has_only_reasons && b->has_only_reasons) && !same_or_none(a->detail, b->detail))
+		return false;
+	return same_or_none(a->attribute, b->attribute) &&
 	       clue_reasons_equal(&a->reasons, &b->reasons);
 }
 
 bool timeline_event_quotes(const struct timeline_event *event, const struct timeline_clue *clue)
 {
 	for (size_t i = 0; i < CLUES_TOLD; i++) {
-		if (same_text(event->reasons.items[i], clue->text))
+		if (event->reasons.facts[i] == clue_fact(clue))
 			return true;
 	}
 	/* An agent's exit reason can repeat a line that its program has logged. */

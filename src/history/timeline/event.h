@@ -69,6 +69,7 @@ struct timeline_event {
 	/* CONFIGURATION: the author and CONFIGURED_END, then as in struct configured_change; or NULL */
 	const char *settings;
 	const char *detail; /* the part of the text that only this event has, or NULL */
+	bool has_only_reasons; /* `detail` is made of `reasons` alone */
 	const char *decision; /* the same for all events by one decision of the cluster; or NULL */
 	uint32_t source; /* the document with the most exact report */
 	uint32_t source_count; /* the number of reports */

@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
+#include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -21,7 +23,7 @@ static bool file_edits_is_known(const struct reported *said, const struct timeli
 {
 	VEC_FOREACH (const struct timeline_clue, known, &said->clues) {
 		if (known->kind == CLUE_EDITED && known->at_ms == clue->at_ms &&
-		    same_text(known->text, clue->text))
+		    known->values == clue->values)
 			return true;
 	}
 	return false;
@@ -46,6 +48,9 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 		.source = source,
 		.count = 1,
 	};
+	const char *const values[] = { host, edit->file, edit->section, edit->was, edit->is };
+	for (size_t i = 0; i < ARRAY_SIZE(values); i++)
+		clue.values = hash_text(clue.values, values[i]);
 	if (edit->section != NULL && text_has_prefix_of("backend |listen ", edit->section))
 		clue.resource = reported_text(said, strchr(edit->section, ' ') + 1);
 	if (!file_edits_is_known(said, &clue))

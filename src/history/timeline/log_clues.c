@@ -11,8 +11,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/num.h"
-#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "history/timeline/log_meaning.h"
@@ -45,6 +45,12 @@ static const char *log_clues_name(const struct finder *f, struct log_piece piece
 	return reported_name(f->said, piece.s, piece.len);
 }
 
+/* Makes a part of the line a value of the clue, which tells it from others of its kind. */
+static void log_clues_note(struct finder *f, struct log_piece value)
+{
+	f->clue.values = hash_mix(f->clue.values, hash_bytes(value.s, value.len));
+}
+
 /* Checks for rows whose lines are not always clues. Each corrects the fields of the clue, and returns false if the line is
  * none. */
 
@@ -55,8 +61,9 @@ static bool log_clues_check_pause(struct finder *f, const struct log_piece *p)
 	if (!num_i64_bytes(p->s, log_digits(*p), 1, INT32_MAX, &ms))
 		return false;
 	f->clue.from_ms -= ms;
-	f->clue.text = arena_printf(f->said->arena, "it was paused for %s",
-				    CLOCK_DURATION(ms < 1000 ? ms : ms / 1000 * 1000));
+	ms = ms < 1000 ? ms : ms / 1000 * 1000;
+	f->clue.values = (uint64_t)ms;
+	f->clue.text = arena_printf(f->said->arena, "it was paused for %s", CLOCK_DURATION(ms));
 	return true;
 }
 
@@ -64,6 +71,7 @@ static bool log_clues_check_pause(struct finder *f, const struct log_piece *p)
 static bool log_clues_check_told(struct finder *f, const struct log_piece *p)
 {
 	bool known = p->len > 0 && *p->s != '<';
+	log_clues_note(f, *p);
 	f->clue.text = arena_printf(f->said->arena, "it was notified that %.*s had fenced it",
 				    known ? (int)p->len : 12, known ? p->s : "another node");
 	return true;
@@ -77,6 +85,7 @@ static bool log_clues_check_fencing(struct finder *f, const struct log_piece *p)
 	if (log_begins(why, "because "))
 		why = log_after(why, "because ");
 	f->clue.node = log_clues_name(f, p[0]);
+	log_clues_note(f, why);
 	f->clue.text = log_clues_name(f, why);
 	if (log_ends(why, " was requested"))
 		f->clue.fences = f->clue.node;
@@ -114,6 +123,7 @@ static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p
 	const char *blank = memrchr(p->s, ' ', (size_t)(end - p->s));
 	const char *begin = blank == NULL ? p->s : blank + 1;
 	f->clue.process = reported_name(f->said, begin, (size_t)(end - begin));
+	log_clues_note(f, log_span(begin, end));
 	f->clue.text = arena_printf(f->said->arena, "%s crashed", f->clue.process);
 	return true;
 }
@@ -136,9 +146,10 @@ static bool log_clues_check_signal(struct finder *f, const struct log_piece *p)
 }
 
 /* XFS logs successes, too. */
-static bool log_clues_is_trouble(UNUSED struct finder *f, const struct log_piece *p)
+static bool log_clues_is_trouble(struct finder *f, const struct log_piece *p)
 {
 	static const char *const words[] = { "rror", "orrupt", "hut down", "hutting down", NULL };
+	log_clues_note(f, log_piece_of("XFS")); /* not an error of the disk itself */
 	return log_has_one_of(p[1], words);
 }
 
@@ -192,11 +203,12 @@ static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piec
 		return false;
 	f->clue.node = NULL;
 	f->clue.text = log_plain(word.text.s, word.text.len, f->said->intern);
+	f->clue.values = hash_text(0, f->clue.text);
 	if (f->said->clues.count == 0)
 		return true;
 	const struct timeline_clue *last = vec_last(&f->said->clues, sizeof(*last));
 	return last->kind != CLUE_AGENT || last->by != f->place->host ||
-	       last->text == f->clue.text || f->place->at_ms - last->at_ms > DEATH_MS;
+	       last->values == f->clue.values || f->place->at_ms - last->at_ms > DEATH_MS;
 }
 
 /* Most warnings of HAProxy are harmless. */
@@ -209,6 +221,7 @@ static bool log_clues_is_alert(struct finder *f, UNUSED const struct log_piece *
 static bool log_clues_check_barred(struct finder *f, const struct log_piece *p)
 {
 	f->clue.resource = log_clues_name(f, p[0]);
+	log_clues_note(f, p[0]);
 	f->clue.node = log_clues_name(f, p[1]);
 	f->clue.text =
 		arena_printf(f->said->arena, "%s is banned there until its failures are cleaned up",
@@ -228,6 +241,7 @@ static bool log_clues_check_service(struct finder *f, const struct log_piece *p)
 static bool log_clues_set_device(struct finder *f, struct log_piece action, struct log_piece target,
 				 struct log_piece device)
 {
+	log_clues_note(f, device);
 	f->clue.node = log_clues_name(f, target);
 	f->clue.text =
 		arena_printf(f->said->arena, "fence device %.*s failed", (int)device.len, device.s);
@@ -282,6 +296,7 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 	secret_mask_line(command.s, command.len, text, sizeof(text));
 	size_t before = (size_t)(command.s - f->place->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
+	log_clues_note(f, log_piece_of(text));
 	f->clue.text = reported_text(f->said, text);
 	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
 					  f->place->whole.s, text);
@@ -321,6 +336,8 @@ static bool log_clues_check_ansible(struct finder *f, const struct log_piece *p)
 static bool log_clues_check_ansible_service(struct finder *f, const struct log_piece *p)
 {
 	const struct log_piece name = log_before(p[1], " ");
+	log_clues_note(f, name);
+	log_clues_note(f, p[2]);
 	f->clue.text = arena_printf(f->said->arena, "ansible: %.*s %.*s", (int)name.len, name.s,
 				    (int)p[2].len, p[2].s);
 	return !log_is(p[2], "None");
@@ -352,6 +369,9 @@ static bool log_clues_check_invoked(struct finder *f, const struct log_piece *p)
 static bool log_clues_check_fence_request(struct finder *f, const struct log_piece *p)
 {
 	const struct log_piece client = log_before(p[0], ".");
+	log_clues_note(f, client);
+	log_clues_note(f, p[1]);
+	log_clues_note(f, p[2]);
 	f->clue.text = arena_printf(f->said->arena, "%.*s: %.*s %.*s", (int)client.len, client.s,
 				    (int)p[1].len, p[1].s, (int)p[2].len, p[2].s);
 	if (!log_is(p[1], "on") && reported_fencing_tool(p[0].s, p[0].len) != NULL)
@@ -451,7 +471,7 @@ static const struct row {
 };
 
 /* Puts the parts of the line into the words of a row, and masks secrets. */
-static const char *log_clues_fill(const struct finder *f, const char *words,
+static const char *log_clues_fill(struct finder *f, const char *words,
 				  const struct log_piece *parts)
 {
 	char out[256];
@@ -461,6 +481,7 @@ static const char *log_clues_fill(const struct finder *f, const char *words,
 		struct log_piece part = { words, 1 };
 		if (words[0] == '{') {
 			part = parts[words[1] - '1'];
+			log_clues_note(f, part);
 			words += 2;
 		}
 		if (part.len > sizeof(out) - 1 - len)
@@ -479,8 +500,8 @@ static bool log_clues_is_repeated(struct reported *said, const struct timeline_c
 	size_t end = said->clues.count;
 	for (size_t i = end; i > 0 && end - i < REPEATED_MAX; i--) {
 		struct timeline_clue *last = &items[i - 1];
-		if (last->kind != clue->kind || last->node != clue->node ||
-		    !same_text(last->text, clue->text) || clue->from_ms < last->from_ms ||
+		if (clue_fact(last) != clue_fact(clue) || last->node != clue->node ||
+		    clue->from_ms < last->from_ms ||
 		    clue->from_ms > last->to_ms + CLOCK_MINUTE_MS ||
 		    (clue->kind == CLUE_KILLED && clue->at_ms > last->at_ms + DEATH_MS))
 			continue;
@@ -560,16 +581,17 @@ static uint64_t log_clues_parse_events(const char *words)
 /* Makes a clue of a row that has one. */
 static bool log_clues_read_row(struct finder *f, const struct log_meaning *meaning)
 {
-	const char *reason;
+	struct log_meaning found;
 	if (!meaning->found.has_clue)
 		return false;
 	const struct catalogue_row *row =
-		log_meaning_find_clue(catalogue_shared(), f->line, f->said->arena, &reason);
+		log_meaning_find_clue(catalogue_shared(), f->line, f->said->arena, &found);
 	const enum clue_kind kind = row == NULL ? CLUE_KIND_COUNT : clue_kind_find(row->clue);
 	if (kind == CLUE_KIND_COUNT)
 		return false;
 	f->clue = log_clues_make(f->place, kind, lasts[kind]);
-	f->clue.text = reported_text(f->said, reason);
+	f->clue.text = reported_text(f->said, found.means);
+	f->clue.values = log_meaning_digest(&found, row->reason, f->said->arena);
 	return true;
 }
 
@@ -582,6 +604,7 @@ static bool log_clues_read_message(struct finder *f, const struct log_meaning *m
 	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning->row->lasts_ms);
 	f->clue.node = text_or(reported_text(f->said, meaning->node), f->place->host);
 	f->clue.text = meaning->means;
+	f->clue.values = log_meaning_digest(meaning, meaning->row->means, f->said->arena);
 	f->clue.resource = meaning->resource;
 	f->clue.service = meaning->unit;
 	f->clue.explains = log_clues_parse_events(meaning->row->explains);

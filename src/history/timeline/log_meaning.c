@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/hash.h"
 #include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
@@ -53,6 +54,17 @@ static const char *log_meaning_fill(const struct log_meaning *meaning, const cha
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
 	return words == NULL ? NULL : catalogue_fill(words, &names, arena);
+}
+
+uint64_t log_meaning_digest(const struct log_meaning *meaning, const char *words,
+			    struct arena *arena)
+{
+	uint64_t digest = hash_mix(0, (uintptr_t)meaning->row);
+	for (const char *gap = strchr(words, '{'); gap != NULL; gap = strchr(gap + 1, '{')) {
+		const char *name = arena_printf(arena, "%.*s}", (int)strcspn(gap, "}"), gap);
+		digest = hash_text(digest, log_meaning_fill(meaning, name, arena));
+	}
+	return digest;
 }
 
 /* The part of the message with this name, or NULL. */
@@ -243,7 +255,7 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 
 const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
 						  const struct log_line *line, struct arena *arena,
-						  const char **reason)
+						  struct log_meaning *out)
 {
 	struct catalogue_said said = log_meaning_said(line, arena);
 	struct log_meaning meaning = { .sender = line->program, .host = line->host };
@@ -253,6 +265,7 @@ const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalo
 	    !log_meaning_fits(meaning.found.row, line) ||
 	    !log_meaning_complete(&meaning, &said, arena))
 		return NULL;
-	*reason = log_meaning_fill(&meaning, meaning.row->reason, arena);
-	return *reason == NULL ? NULL : meaning.row;
+	*out = meaning;
+	out->means = log_meaning_fill(&meaning, meaning.row->reason, arena);
+	return out->means == NULL ? NULL : meaning.row;
 }

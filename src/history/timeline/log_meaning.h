@@ -39,10 +39,14 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 				  const struct log_meaning *failure, const char *agent,
 				  struct arena *arena, struct log_meaning *out);
 
-/* Returns the best row with a clue for a line, and its reason; NULL: there is none. */
+/* Returns the best row with a clue for a line, or NULL. `out->means` is its reason. */
 const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
 						  const struct log_line *line, struct arena *arena,
-						  const char **reason);
+						  struct log_meaning *out);
+
+/* Identifies, within this process, the row and the values that one of its texts refers to. */
+uint64_t log_meaning_digest(const struct log_meaning *meaning, const char *words,
+			    struct arena *arena);
 
 /* Returns the steps that help, the best first, with names from the line, which must still exist. Commands are quoted for a shell. */
 const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,

@@ -295,7 +295,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 			    struct vec *events)
 {
 	struct reported_event e = group->best;
-	struct clue_reasons reasons = { { NULL } };
+	struct clue_reasons reasons = { 0 };
 	e.kind = kind;
 	if (e.asked != NULL)
 		e.text = arena_printf(said->arena, "%s, requested by %s", e.text, e.asked);
@@ -340,6 +340,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.changed = e.changed,
 		.settings = e.settings,
 		.detail = e.text,
+		.has_only_reasons = group->best.text == NULL && e.asked == NULL,
 		.source = e.source,
 		.source_count = group->heard.count,
 		.raw = e.raw,

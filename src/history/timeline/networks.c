@@ -10,6 +10,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -145,7 +146,9 @@ static void networks_add_fault(struct reported *said, struct vec *faults,
 	if (known == NULL) {
 		known = vec_push(faults, sizeof(*known));
 		*known = fault;
+		known->clue.values = hash_text(hash_text(0, fault.ends[0]), fault.ends[1]);
 	}
+	known->clue.values = hash_text(known->clue.values, link->network);
 	VEC_PUSH(&known->networks, const char *, link->network);
 }
 

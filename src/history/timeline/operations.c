@@ -222,6 +222,7 @@ static void operations_add_end(struct place *place, const struct reported_operat
 	event->within_ms = half + o->within_ms;
 	event->severity = SEVERITY_WARNING;
 	event->reasons = *reasons;
+	event->has_only_reasons = true;
 	event->detail = clue_reasons_format(reasons, place->said->arena);
 	event->text = arena_printf(place->said->arena, "%s was found stopped on %s%s",
 				   timeline_event_name(event), timeline_event_place(event),
@@ -305,7 +306,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	struct clue_reasons reasons = reported_reasons(place->said, &question, o->first_error);
 	if (not_running) {
 		operations_add_end(place, o, &reasons);
-		reasons = (struct clue_reasons){ { NULL } };
+		reasons = (struct clue_reasons){ 0 };
 	}
 	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
 	event->traits |= tasks[o->task].traits | (late ? TIMELINE_TIMED_OUT : 0);

@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/hash.h"
 #include "base/intern.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -305,7 +306,7 @@ struct clue_reasons reported_reasons(const struct reported *said,
 				     const struct clue_question *question, const char *first_error)
 {
 	const struct timeline_clue *clues[CLUES_TOLD];
-	struct clue_reasons reasons = { { NULL } };
+	struct clue_reasons reasons = { 0 };
 	const size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
 	size_t given = 0;
 	for (size_t i = 0; i < count; i++) {
@@ -314,11 +315,15 @@ struct clue_reasons reported_reasons(const struct reported *said,
 		if (first_error != NULL && line != NULL && strstr(line, first_error) != NULL)
 			first_error = NULL;
 		/* systemd only sums up what the service has logged. */
-		if (first_error == NULL || clues[i]->service == NULL)
-			reasons.items[given++] = clues[i]->text;
+		if (first_error != NULL && clues[i]->service != NULL)
+			continue;
+		reasons.facts[given] = clue_fact(clues[i]);
+		reasons.items[given++] = clues[i]->text;
 	}
-	if (given < CLUES_TOLD)
+	if (given < CLUES_TOLD && first_error != NULL) {
 		reasons.items[given] = first_error;
+		reasons.facts[given] = hash_text(0, first_error);
+	}
 	return reasons;
 }
 

@@ -93,7 +93,8 @@ static void respawn_merge(struct reported *said, struct vec *events,
 	restart.at_ms = restart.began_ms = ended->at_ms;
 	restart.within_ms = 0;
 	restart.detail = ended->text;
-	restart.reasons = (struct clue_reasons){ { ended->text } };
+	restart.reasons = (struct clue_reasons){ { ended->text }, { clue_fact(ended) } };
+	restart.has_only_reasons = true;
 	restart.text = arena_printf(said->arena, "Pacemaker restarted on %s (%s)", ended->node,
 				    ended->text);
 	VEC_PUSH(events, struct timeline_event, restart);
