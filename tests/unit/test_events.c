@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "support/test.h"
@@ -150,6 +151,7 @@ static void see(struct events *events, const char *instance, const char *state, 
 	struct event *event = event_add_statement(
 		&list, EVENT_PROXY, SEVERITY_WARNING, "a/s",
 		&(struct statement){ .name = "a/s", .state = state, .why = why });
+	event->digest = hash_text(hash_text(1, state), why);
 	event_set_instance(event, instance, true);
 	events_add(events, &list, NULL, now_ms);
 	event_list_done(&list);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/hash.h"
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 #include "diagnosis/changes/process.h"
@@ -132,13 +133,25 @@ static const char *diff_proxies_row_subject(struct diff *d, const struct hap_row
 	return diff_name(row->proxy);
 }
 
+/* Seeds of event.digest, above every enumerator that is mixed in. */
+enum { DIGEST_ADDED = 0x100, DIGEST_REMOVED = 0x200, DIGEST_STATE = 0x300, DIGEST_ROLE = 0x400 };
+
+/* What tells one change of a row from another: its new state, and the check that failed. */
+static uint64_t diff_proxies_digest_state(struct diff *d, const struct hap_row *row)
+{
+	const bool has_failed = row->type == HAP_SERVER && row->state == HAP_STATE_DOWN;
+	return hash_text(hash_mix(DIGEST_STATE, row->state),
+			 has_failed ? change_check_words(row, d->arena) : NULL);
+}
+
 static struct event *diff_proxies_add(struct diff *d, const struct diff_instance *in,
 				      const struct hap_row *row, enum severity severity,
-				      struct statement said)
+				      uint64_t digest, struct statement said)
 {
 	said.kind = hap_type_name(row->type);
 	said.name = diff_proxies_row_subject(d, row);
 	struct event *event = event_add_statement(d->out, EVENT_PROXY, severity, said.name, &said);
+	event->digest = hash_mix(hash_mix(digest, row->type), severity);
 	event_set_owner(event, strlen(diff_name(row->proxy)));
 	event_set_instance(event, in->name, in->several);
 	return event;
@@ -151,8 +164,13 @@ static void diff_proxies_add_role(struct diff *d, const struct diff_instance *in
 		return;
 	struct statement said = change_statement(change.kind, NULL);
 	said.why = change.text;
-	struct event *event =
-		diff_proxies_add(d, in, change.row, change_kind_severity(change.kind), said);
+	uint64_t digest = hash_mix(DIGEST_ROLE, change.kind);
+	if (change.kind == TIMELINE_SERVER_DOWN)
+		digest = diff_proxies_digest_state(d, change.row);
+	for (size_t i = 0; i < ARRAY_SIZE(change.primaries) && change.primaries[i] != NULL; i++)
+		digest = hash_text(digest, change.primaries[i]->name);
+	struct event *event = diff_proxies_add(d, in, change.row, change_kind_severity(change.kind),
+					       digest, said);
 	event->change = true;
 	event->is_switchover = change.kind == TIMELINE_SWITCHOVER;
 }
@@ -185,12 +203,13 @@ static void diff_proxies_compare_row(struct diff *d, const struct diff_instance 
 	const enum row_edit edit = compare_row(old, row).edit;
 	enum severity severity;
 	if (edit == ROW_ADDED && row->type != HAP_LISTENER && diff_room(d)) {
-		diff_proxies_add(d, in, row, SEVERITY_INFO,
+		diff_proxies_add(d, in, row, SEVERITY_INFO, DIGEST_ADDED,
 				 (struct statement){ .verb = VERB_IS, .state = "new" });
 	} else if (edit == ROW_NEW_STATE && diff_room(d)) {
 		const struct statement said =
 			diff_proxies_describe_state(d, in, row, old->state, &severity);
-		diff_proxies_add(d, in, row, severity, said)->change = true;
+		diff_proxies_add(d, in, row, severity, diff_proxies_digest_state(d, row), said)
+			->change = true;
 	}
 }
 
@@ -200,7 +219,7 @@ static void diff_proxies_add_rest(struct diff *d, const struct diff_instance *in
 	for (size_t i = 0; i < in->before->row_count; i++) {
 		const struct hap_row *row = &in->before->rows[i];
 		if (!in->found[i] && row->type != HAP_LISTENER && diff_room(d))
-			diff_proxies_add(d, in, row, SEVERITY_INFO,
+			diff_proxies_add(d, in, row, SEVERITY_INFO, DIGEST_REMOVED,
 					 (struct statement){ .verb = VERB_IS_NO_LONGER,
 							     .state = "configured" });
 	}

@@ -11,7 +11,6 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -146,9 +145,6 @@ void event_set_statement(struct event *event, const struct statement *said)
 	};
 	size_t used = 0;
 	event->verb = said->verb;
-	event->digest = hash_mix(hash_mix(said->verb, (uint64_t)said->some), (uint64_t)said->all);
-	for (size_t i = 0; i < PART_COUNT; i++)
-		event->digest = hash_text(event->digest, parts[i]);
 	memset(event->parts, 0, sizeof(event->parts));
 	for (size_t i = 0; i < PART_COUNT && said->all == 0; i++) {
 		size_t len = parts[i] == NULL ? 0 : strlen(parts[i]);
@@ -406,11 +402,8 @@ static bool event_is_repeated(struct events *events, const struct event *event)
 	if (index == MAP_NONE)
 		return false;
 	const struct event *other = events_newest(events, index);
-	/* Each HAProxy measures a slightly different downtime. */
-	const bool is_same = event->is_switchover
-				     ? other->is_switchover
-				     : event->digest != 0 && other->digest == event->digest;
-	if (!is_same || strcmp(other->place, event->place) == 0)
+	if (event->digest == 0 || other->digest != event->digest ||
+	    strcmp(other->place, event->place) == 0)
 		return false;
 	struct event both = *other;
 	if (both.instance_count > 0 && event_add_instance(&both, event->place))

@@ -79,8 +79,7 @@ struct event {
 	/* The parts of the text, for event_statement(). */
 	enum verb verb;
 	char parts[EVENT_PARTS_SIZE];
-	uint64_t
-		digest; /* equal for equal statements, even if they do not fit into `parts`; 0: it has none */
+	uint64_t digest; /* equal if HAProxys observe the same change of its subject; 0: none */
 	/* Strings, one after the other. Of an incident: see event_incident(). Else the sentence and the instances that report it. */
 	char pieces[EVENT_PIECES_SIZE];
 };

@@ -49,11 +49,13 @@ bool role_change_find(const struct cluster_service *s, const struct hap_row *bef
 	if (before->state != now->state)
 		return true;
 	if (is_standby)
-		*out = (struct role_change){ now, TIMELINE_SERVER_UP,
-					     "responding to its role check again" };
+		*out = (struct role_change){ .row = now,
+					     .kind = TIMELINE_SERVER_UP,
+					     .text = "responding to its role check again" };
 	else
-		*out = (struct role_change){ now, TIMELINE_SERVER_DOWN,
-					     change_check_words(now, arena) };
+		*out = (struct role_change){ .row = now,
+					     .kind = TIMELINE_SERVER_DOWN,
+					     .text = change_check_words(now, arena) };
 	return true;
 }
 
@@ -136,9 +138,11 @@ static struct role_change role_change_switchover(const struct hap_row *from,
 {
 	const char *span = seconds <= 0 ? "less than 1s" : CLOCK_DURATION(clock_span_ms(seconds));
 	return (struct role_change){
-		to, TIMELINE_SWITCHOVER,
-		arena_printf(arena, "switchover from %s, %s for %s according to health checks",
-			     from->name, meanwhile, span)
+		.row = to,
+		.kind = TIMELINE_SWITCHOVER,
+		.text = arena_printf(arena,
+				     "switchover from %s, %s for %s according to health checks",
+				     from->name, meanwhile, span)
 	};
 }
 
@@ -153,15 +157,18 @@ static struct role_change role_change_end_overlap(const struct role_census *cens
 	if (census->backend->state == HAP_STATE_DOWN)
 		return (struct role_change){ 0 };
 	if (primary == NULL || role_change_is_untested(demoted.server))
-		return (struct role_change){ census->backend, TIMELINE_BACKEND_UP, NULL };
+		return (struct role_change){ .row = census->backend, .kind = TIMELINE_BACKEND_UP };
 	const int64_t up_s = primary->numbers[HAP_LASTCHG];
 	if (up_s + FIRST_CHECKS_S <= demoted.former_s)
 		return role_change_switchover(demoted.server, primary,
 					      is_certain ? "two primaries" : "both in rotation",
 					      up_s - role_change_out_s(demoted.server), arena);
-	return (struct role_change){ census->backend, TIMELINE_BACKEND_UP,
-				     arena_printf(arena, "%s is the only %s again", primary->name,
-						  is_certain ? "primary" : "active server") };
+	return (struct role_change){ .row = census->backend,
+				     .kind = TIMELINE_BACKEND_UP,
+				     .text = arena_printf(arena, "%s is the only %s again",
+							  primary->name,
+							  is_certain ? "primary" : "active server"),
+				     .primaries = { primary } };
 }
 
 /* The backend has a primary again. If no other had the role in between, it has only returned. */
@@ -197,10 +204,12 @@ struct role_change role_change_conclude(struct role_tally *tally, const struct h
 	if (now.backend == NULL || (now.count > 1 && had_several))
 		return none;
 	if (now.count > 1 && turns.service->purpose_basis >= BASIS_OBSERVED)
-		return (struct role_change){ now.backend, TIMELINE_TWO_PRIMARIES,
-					     arena_printf(arena, "%s and %s",
-							  now.primaries[0]->name,
-							  now.primaries[1]->name) };
+		return (struct role_change){ .row = now.backend,
+					     .kind = TIMELINE_TWO_PRIMARIES,
+					     .text = arena_printf(arena, "%s and %s",
+								  now.primaries[0]->name,
+								  now.primaries[1]->name),
+					     .primaries = { now.primaries[0], now.primaries[1] } };
 	if (had_several && demoted != NULL)
 		return role_change_end_overlap(&now, &turns, arena);
 	if (now.count == 1 && turns.promoted.server != NULL)

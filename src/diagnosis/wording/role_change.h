@@ -19,6 +19,7 @@ struct role_change {
 	const struct hap_row *row; /* of a server or a backend; NULL: there is no event */
 	enum timeline_kind kind;
 	const char *text; /* or NULL */
+	const struct hap_row *primaries[2]; /* those that an event of a backend names, or NULL */
 };
 
 /* Compares one row. False if it compares like that of any pool. `s` and `before` may be NULL. */
