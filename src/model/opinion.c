@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/same.h"
+#include "base/hash.h"
 #include "model/cluster.h"
 
 /* The name that this cluster knows a corosync node by. */
@@ -81,39 +81,33 @@ const char *opinion_version(const struct opinion *opinion, char *out, size_t siz
 	return out;
 }
 
-static const struct coro_node *opinion_next_member(const struct corosync *corosync, size_t *at)
+const char *opinion_describe(const struct cluster *cluster, const struct opinion *opinion,
+			     enum opinion_topic topic, char *out, size_t size)
 {
-	while (*at < corosync->node_count) {
-		const struct coro_node *node = &corosync->nodes[(*at)++];
+	switch (topic) {
+	case OPINION_MEMBERS: return opinion_members(cluster, opinion, out, size);
+	case OPINION_QUORUM: return opinion_quorum(opinion);
+	case OPINION_DC: return opinion_dc(cluster, opinion);
+	case OPINION_VERSION: break;
+	}
+	return opinion_version(opinion, out, size);
+}
+
+uint64_t opinion_digest(const struct opinion *opinion, enum opinion_topic topic)
+{
+	uint64_t digest = UINT64_MAX; /* no node ID or epoch cancels it */
+	switch (topic) {
+	case OPINION_QUORUM: return opinion_quorate(opinion) == TRI_TRUE;
+	case OPINION_DC: return hash_text(digest, opinion->dc);
+	case OPINION_VERSION:
+		return hash_mix(hash_mix(digest, (uint64_t)opinion->admin_epoch),
+				(uint64_t)opinion->epoch);
+	case OPINION_MEMBERS: break;
+	}
+	for (size_t i = 0; i < opinion->corosync->node_count; i++) {
+		const struct coro_node *node = &opinion->corosync->nodes[i];
 		if (node->member == TRI_TRUE)
-			return node;
+			digest = hash_mix(digest, (uint64_t)node->id);
 	}
-	return NULL;
-}
-
-bool opinion_same_members(const struct opinion *a, const struct opinion *b)
-{
-	for (size_t i = 0, k = 0;;) {
-		const struct coro_node *x = opinion_next_member(a->corosync, &i);
-		const struct coro_node *y = opinion_next_member(b->corosync, &k);
-		if (x == NULL || y == NULL)
-			return x == y;
-		if (x->id != y->id)
-			return false;
-	}
-}
-
-bool opinion_same_quorum(const struct opinion *a, const struct opinion *b)
-{
-	return opinion_quorate(a) == opinion_quorate(b);
-}
-
-bool opinion_same_dc(const struct opinion *a, const struct opinion *b)
-{
-	return same_or_none(a->dc, b->dc);
-}
-
-bool opinion_same_version(const struct opinion *a, const struct opinion *b)
-{
-	return a->admin_epoch == b->admin_epoch && a->epoch == b->epoch;
+	return digest;
 }

@@ -38,8 +38,11 @@ const char *opinion_dc(const struct cluster *cluster, const struct opinion *opin
 /* "1.4": admin_epoch and epoch. What changes with each operation is no part of it. */
 const char *opinion_version(const struct opinion *opinion, char *out, size_t size);
 
-/* Whether two nodes agree. Each must have an opinion on the matter. */
-bool opinion_same_members(const struct opinion *a, const struct opinion *b);
-bool opinion_same_quorum(const struct opinion *a, const struct opinion *b);
-bool opinion_same_dc(const struct opinion *a, const struct opinion *b);
-bool opinion_same_version(const struct opinion *a, const struct opinion *b);
+enum opinion_topic { OPINION_MEMBERS, OPINION_QUORUM, OPINION_DC, OPINION_VERSION };
+
+/* One of the above. */
+const char *opinion_describe(const struct cluster *cluster, const struct opinion *opinion,
+			     enum opinion_topic topic, char *out, size_t size);
+
+/* Equal for nodes that agree. The node must have an opinion on the topic. */
+uint64_t opinion_digest(const struct opinion *opinion, enum opinion_topic topic);

@@ -4,9 +4,12 @@
 /* The rule on what nodes say of the cluster themselves. Two readings at different moments are no difference: what
  * changes in between is the same on all nodes in the next round, so only what lasts counts. */
 
+#include <inttypes.h>
+
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/hash.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/isolation.h"
@@ -14,77 +17,36 @@
 
 #define WORDS_SIZE 512
 
-/* What a node says, NULL where it says nothing of this; `scratch` has WORDS_SIZE bytes. */
-typedef const char *(*saying)(const struct cluster *cluster, const struct opinion *opinion,
-			      char *scratch);
-
-static const char *say_members(const struct cluster *cluster, const struct opinion *opinion,
-			       char *scratch)
-{
-	return opinion_members(cluster, opinion, scratch, WORDS_SIZE);
-}
-
-static const char *say_quorum(const struct cluster *cluster, const struct opinion *opinion,
-			      char *scratch)
-{
-	(void)cluster, (void)scratch;
-	return opinion_quorum(opinion);
-}
-
-static const char *say_dc(const struct cluster *cluster, const struct opinion *opinion,
-			  char *scratch)
-{
-	(void)scratch;
-	return opinion_dc(cluster, opinion);
-}
-
-static const char *say_version(const struct cluster *cluster, const struct opinion *opinion,
-			       char *scratch)
-{
-	(void)cluster;
-	return opinion_version(opinion, scratch, WORDS_SIZE);
-}
-
 static const struct aspect {
 	const char *subject;
 	const char *text;
-	saying say;
-	bool (*agree)(const struct opinion *a, const struct opinion *b);
+	enum opinion_topic topic;
 	const char *command[2];
 } aspects[] = {
 	{ "membership",
 	  "nodes disagree on membership",
-	  say_members,
-	  opinion_same_members,
+	  OPINION_MEMBERS,
 	  { "corosync-quorumtool", "-l" } },
-	{ "quorum",
-	  "nodes disagree on quorum",
-	  say_quorum,
-	  opinion_same_quorum,
-	  { "corosync-quorumtool", "-s" } },
-	{ "DC",
-	  "nodes disagree on which node is the DC",
-	  say_dc,
-	  opinion_same_dc,
-	  { "crmadmin", "-D" } },
+	{ "quorum", "nodes disagree on quorum", OPINION_QUORUM, { "corosync-quorumtool", "-s" } },
+	{ "DC", "nodes disagree on which node is the DC", OPINION_DC, { "crmadmin", "-D" } },
 	{ "configuration",
 	  "nodes have different configuration versions",
-	  say_version,
-	  opinion_same_version,
+	  OPINION_VERSION,
 	  { "cibadmin", "--query" } },
 };
 
 /* Nodes that say the same. */
 struct camp {
-	const struct opinion *opinion;
+	uint64_t digest;
 	const char *words;
 	struct bytes nodes;
 	size_t count;
 };
 
-/* Puts each node that answers now to those that say the same. Returns the number of camps. */
+/* Puts each node that answers now to those that say the same. Returns the number of camps, and
+ * mixes who says what into `split`. */
 static size_t find_camps(const struct rule_context *ctx, const struct aspect *aspect,
-			 struct camp *camps)
+			 struct camp *camps, uint64_t *split)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	size_t count = 0;
@@ -94,15 +56,18 @@ static size_t find_camps(const struct rule_context *ctx, const struct aspect *as
 		if (source->section == NULL || source->status.state != FETCH_OK)
 			continue;
 		const struct opinion *opinion = source->section->data.opinion;
-		const char *words = aspect->say(ctx->cluster, opinion, scratch);
+		const char *words = opinion_describe(ctx->cluster, opinion, aspect->topic, scratch,
+						     sizeof(scratch));
 		size_t c = 0;
 		if (words == NULL)
 			continue;
-		while (c < count && !aspect->agree(camps[c].opinion, opinion))
+		const uint64_t digest = opinion_digest(opinion, aspect->topic);
+		*split = hash_mix(hash_text(*split, source->name), digest);
+		while (c < count && camps[c].digest != digest)
 			c++;
 		if (c == count)
 			camps[count++] =
-				(struct camp){ .opinion = opinion,
+				(struct camp){ .digest = digest,
 					       .words = arena_strdup(ctx->scratch, words) };
 		bytes_printf(&camps[c].nodes, "%s%s", camps[c].count++ > 0 ? ", " : "",
 			     source->name);
@@ -116,9 +81,7 @@ static const char *evidence(struct rule_context *ctx, const struct camp *camps, 
 	for (size_t i = 0; i < count; i++)
 		bytes_printf(&text, "%s%s: %s", i > 0 ? "; " : "", camps[i].nodes.data,
 			     camps[i].words[0] == '\0' ? "none" : camps[i].words);
-	const char *kept = rules_text(ctx, "%s", text.data);
-	bytes_done(&text);
-	return kept;
+	return arena_take(ctx->arena, &text);
 }
 
 /* A node that has stopped responding keeps its last answer until the query times out. */
@@ -134,9 +97,9 @@ static bool views_are_confirmed_since(const struct snapshot *snapshot, int64_t s
 }
 
 /* Whether these very camps have stood for a while: every node was asked again in that time, and said the same. */
-static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, const char *camps)
+static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, uint64_t split)
 {
-	const char *key = arena_printf(ctx->arena, "%s: %s", aspect->subject, camps);
+	const char *key = arena_printf(ctx->arena, "%s %" PRIx64, aspect->subject, split);
 	if (!rules_lasts(ctx, key, ctx->limits->differ_ms))
 		return false;
 	rules_hold_problem(ctx, key);
@@ -162,15 +125,15 @@ void rule_views_differ(struct rule_context *ctx)
 	struct camp *camps = arena_array(ctx->scratch, most, sizeof(*camps));
 	for (size_t a = 0; a < ARRAY_SIZE(aspects); a++) {
 		const struct aspect *aspect = &aspects[a];
-		size_t count = find_camps(ctx, aspect, camps);
+		uint64_t split = 0;
+		size_t count = find_camps(ctx, aspect, camps, &split);
 		struct problem *p = NULL;
-		const char *said = count > 1 ? evidence(ctx, camps, count) : NULL;
-		if (said != NULL && has_lasted(ctx, aspect, said))
+		if (count > 1 && has_lasted(ctx, aspect, split))
 			p = rules_add_about(ctx, aspect->subject,
 					    (struct thing){ .kind = THING_CLUSTER });
 		if (p != NULL) {
 			p->said.state = aspect->text;
-			p->evidence = said;
+			p->evidence = evidence(ctx, camps, count);
 			p->advice.first = rules_look(ctx, aspect->command[0], aspect->command[1]);
 			views_concern_isolated(ctx, p);
 		}
