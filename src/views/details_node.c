@@ -269,15 +269,10 @@ static void add_corosync(struct details *d, const struct cluster_node *node)
 	details_row(d, "membership", ROLE_TEXT, word);
 	if (node->coro->votes >= 0)
 		details_rowf(d, "votes", ROLE_TEXT, "%d", (int)node->coro->votes);
-	for (size_t row = 0; row < links_table.count(d->wc); row++) {
-		struct subject subject;
-		char scratch[SCRATCH_SIZE];
-		char prefix[32];
-		snprintf(prefix, sizeof(prefix), "%" PRId64 " ", node->coro->id);
-		table_subject(&links_table, d->wc, row, &subject);
-		const char *key = links_table.key(d->wc, row, scratch);
-		if (strncmp(key, prefix, strlen(prefix)) != 0)
-			continue;
+	size_t first = 0;
+	for (const struct coro_node *n = d->cluster->corosync->nodes; n < node->coro; n++)
+		first += n->link_count;
+	for (size_t row = first; row < first + node->coro->link_count; row++) {
 		text[0] = '\0';
 		for (size_t c = 0; c < links_table.column_count; c++) {
 			char cell[SCRATCH_SIZE];

@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/host.h"
 #include "base/map.h"
 #include "base/same.h"
@@ -21,6 +22,7 @@
 #include "diagnosis/changes/events.h"
 #include "history/timeline/nearby.h"
 #include "model/cluster_log.h"
+#include "model/names.h"
 #include "model/operation_key.h"
 #include "model/problem.h"
 #include "parsers/catalogue/catalogue.h"
@@ -91,18 +93,28 @@ static void logs_set_failure(struct logs *s, const struct pcmk_failure *f)
 	snprintf(s->operation, sizeof(s->operation), "%s", text_or(f->key, ""));
 }
 
+/* The name of a node, or the ID of a resource; "" for anything else. */
+static const char *logs_name(const struct cluster *c, const struct subject *thing)
+{
+	if (thing->kind != SUBJECT_RESOURCE)
+		return thing->kind == SUBJECT_NODE ? thing->key : "";
+	const struct cluster_resource *r =
+		FIND_BY(c->resources, c->resource_count, key, thing->key);
+	return r == NULL ? "" : text_or(r->pcmk->id, "");
+}
+
 /* The last failure of this thing, or on this node, or NULL. */
-static const struct pcmk_failure *logs_last_failure(const struct pacemaker *pacemaker,
+static const struct pcmk_failure *logs_last_failure(const struct cluster *c,
 						    const struct subject *thing)
 {
+	const struct pacemaker *pacemaker = c->pacemaker;
+	const struct thing resource = { .kind = THING_RESOURCE, .name = logs_name(c, thing) };
 	const struct pcmk_failure *last = NULL;
 	for (size_t i = 0; pacemaker != NULL && i < pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &pacemaker->failures[i];
-		bool same =
-			thing->kind == SUBJECT_NODE
-				? same_text(f->node, thing->key)
-				: f->resource != NULL &&
-					  log_names(thing->key, strlen(thing->key), f->resource);
+		bool same = thing->kind == SUBJECT_NODE
+				    ? same_text(f->node, thing->key)
+				    : subject_is_of_resource(&resource, f->resource);
 		if (same && f->last_change.ms >= 0 &&
 		    (last == NULL || f->last_change.ms > last->last_change.ms))
 			last = f;
@@ -124,7 +136,7 @@ static bool logs_find_failure(struct logs *s, const struct world_cluster *wc)
 	subjects_about(wc, &s->subject, &things);
 	const struct subject *items = things.items;
 	for (size_t i = 0; i < things.count && s->moment_ms < 0; i++) {
-		const struct pcmk_failure *failure = logs_last_failure(pacemaker, &items[i]);
+		const struct pcmk_failure *failure = logs_last_failure(wc->cluster, &items[i]);
 		if (failure != NULL)
 			logs_set_failure(s, failure);
 		else if (items[i].kind == SUBJECT_NODE)
@@ -397,10 +409,8 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	}
 	logs_choose_window(s, wc, world->now_ms);
 	logs_merge(s, wc);
-	/* Log lines have the name without the path before it and the node after it. */
-	const char *slash = strrchr(s->subject.key, '/');
-	snprintf(name, sizeof(name), "%s", slash == NULL ? s->subject.key : slash + 1);
-	name[strcspn(name, "@:#")] = '\0';
+	const char *id = logs_name(wc->cluster, &s->subject);
+	snprintf(name, sizeof(name), "%.*s", (int)name_base_len(id), id);
 	page_begin(&s->page, rect.width);
 	logs_add_title(s, world->now_ms);
 	page_gap(&s->page);
