@@ -218,7 +218,10 @@ static bool reasons_triage(const struct causes *causes, const struct problem *p,
 	if (p->id != PROBLEM_PROBE_FAILED)
 		return reasons_triage_servers(causes, p, out);
 	/* A probe has the server's own response. */
-	*out = (struct reason){ .kind = error_text_kind(p->said.reason), .name = p->about.proxy };
+	const struct network_probe *probe =
+		network_find_failed_probe(network_of(causes->cluster), p->about.proxy);
+	*out = (struct reason){ .kind = error_text_kind(probe == NULL ? NULL : probe->reason),
+				.name = p->about.proxy };
 	if (out->kind == REASON_UNKNOWN && !reasons_triage_refusal(causes, p, out) &&
 	    !reasons_triage_servers(causes, p, out))
 		reasons_triage_inquiry(causes, p, out);

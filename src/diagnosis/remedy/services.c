@@ -656,17 +656,18 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	const struct pcmk_resource *r =
 		resource == CLUSTER_NONE ? NULL : c->resources[resource].pcmk;
 	const uint32_t vip = path_needed(f->path, service, HOP_VIP);
-	const struct reason reason = { .kind = error_text_kind(f->problem->said.reason),
-				       .name = r == NULL ? name : r->id,
-				       .node = vip == PATH_NONE ? NULL
-								: path_node_name(f->path, vip) };
+	const struct network_probe *probe = services_find_failed_probe(f);
+	const struct reason reason = {
+		.kind = error_text_kind(probe == NULL ? NULL : probe->reason),
+		.name = r == NULL ? name : r->id,
+		.node = vip == PATH_NONE ? NULL : path_node_name(f->path, vip)
+	};
 	const struct reason *found = f->problem->reason;
 	if (services_put_fix(f, &reason) ||
 	    (found != NULL && found->kind != REASON_ERROR && services_put_fix(f, found)))
 		return;
 	remedy_put_inspections(f);
 	/* The kernel of its host would have accepted or refused a connection that arrived. */
-	const struct network_probe *probe = services_find_failed_probe(f);
 	const bool is_reached = probe == NULL || !probe->is_unreached;
 	if (is_reached && r != NULL && pcmk_is_leaf(r) && !remedy_put_maintenance_end(f, resource))
 		remedy_do(f, DO_RESTART, r->id);
