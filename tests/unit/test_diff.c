@@ -433,6 +433,31 @@ static void servers_are_told_with_their_check(void **state)
 		&p, "info nova_api/ctl2: server nova_api/ctl2 is draining: no new connections\n");
 }
 
+static uint64_t digest_of_change(enum hap_state to, const char *check)
+{
+	struct plane before = plane_well();
+	struct plane p = plane_well();
+	p.server->state = to;
+	p.server->texts[HAP_CHECK_STATUS] = check;
+	struct event_list list =
+		compare(builder_join(before.b, NULL, 0), builder_join(p.b, NULL, 0));
+	assert_int_equal(list.count, 1);
+	const uint64_t digest = list.items[0].digest;
+	event_list_done(&list);
+	return digest;
+}
+
+static void a_server_event_is_identified_by_its_state_and_failed_check(void **state)
+{
+	const uint64_t refused = digest_of_change(HAP_STATE_DOWN, "L4CON");
+	const uint64_t drained = digest_of_change(HAP_STATE_DRAIN, "L4OK");
+	assert_int_not_equal(refused, 0);
+	assert_int_equal(refused, digest_of_change(HAP_STATE_DOWN, "L4CON"));
+	assert_int_not_equal(refused, digest_of_change(HAP_STATE_DOWN, "L4TOUT"));
+	assert_int_equal(drained, digest_of_change(HAP_STATE_DRAIN, "L7OK"));
+	assert_int_not_equal(drained, digest_of_change(HAP_STATE_NOLB, "L4OK"));
+}
+
 static void a_reload_is_told_and_what_it_undid(void **state)
 {
 	struct plane p = plane_well();
@@ -539,6 +564,7 @@ int main(void)
 		cmocka_unit_test(resources_that_come_and_go),
 		cmocka_unit_test(links_name_both_ends),
 		cmocka_unit_test(servers_are_told_with_their_check),
+		cmocka_unit_test(a_server_event_is_identified_by_its_state_and_failed_check),
 		cmocka_unit_test(a_reload_is_told_and_what_it_undid),
 		cmocka_unit_test(counters_that_went_back_are_no_reload_by_themselves),
 		cmocka_unit_test(a_first_reading_tells_nothing),
