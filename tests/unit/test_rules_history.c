@@ -698,7 +698,7 @@ static void an_operation_that_reappears_does_not_show_the_clock(void **state)
 	for (int i = 0; i < 3; i++) {
 		struct plane p = plane_new();
 		builder_pacemaker(p.b)->last_update.ms = NOW + 2000 * i;
-		add_done(&p, "galera", "node2", 9, NOW - 700000);
+		add_done(&p, "galera", "node2", 9, NOW - 599500); /* it took longer */
 		if (i != 1)
 			add_done(&p, "vip", "node2", 20, NOW - 600000);
 		assert_false(is_clock_told(look(&p, h, NOW + 2000 * i), "node2"));

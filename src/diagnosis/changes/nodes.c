@@ -350,9 +350,10 @@ static void nodes_read_clock(struct history_node *node, const struct pcmk_operat
 	int64_t done_ms = pcmk_done_ms(done);
 	if (done_ms == node->done_ms && done->call == node->done_call)
 		return;
-	/* Pacemaker forgets the newest operation after a cleanup, and while its resource starts or stops: then an old one is
-	 * the newest again. A slower poll can then bring the forgotten one back. */
-	if (done->call < node->done_call && done_ms <= node->done_ms)
+	/* Pacemaker forgets the newest operation in a cleanup, a restart or maintenance. An earlier
+	 * call, which may have ended later, then takes its place until a slower poll restores it. */
+	const bool is_old = done_ms <= node->done_ms || done_ms < before->read_ms;
+	if (done->call < node->done_call && node->done_ms >= 0 && is_old)
 		return;
 	if (node->done_ms >= 0 && compares) {
 		node->clock_off_ms = nodes_outside_ms(done_ms, before->read_ms, here_ms);
