@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "cli/commit.h"
 #include "cli/do.h"
 #include "cli/do_words.h"
 #include "cli/help/examples.h"
@@ -94,7 +95,7 @@ static int refuse(const struct subcommand *command, const struct error *err)
 
 static void print_version(void)
 {
-	puts("holter " PACKAGE_VERSION);
+	printf("holter " PACKAGE_VERSION " (commit %s)\n", commit_id);
 	if (program_bundle() != NULL)
 		printf("\nThis build bundles its own libraries in %s.\nIt cannot:\n- query "
 		       "corosync or HAProxy through the sudoers rules, which name the installed "

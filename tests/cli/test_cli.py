@@ -42,7 +42,7 @@ class Words(Case):
             self.assertIn(f"Usage: holter {command}" if command != "console" else "Usage: holter [console]", run(command, "--help").stdout)
 
     def test_version(self):
-        self.assertRegex(run("--version").stdout, r"^holter \d+\.\d+")
+        self.assertRegex(run("--version").stdout, r"^holter [\d.]+ \(commit ([0-9a-f]{12,}(-dirty)?|unknown)\)\n")
 
     def test_a_mistyped_command_names_the_nearest(self):
         result = run("snapshto")

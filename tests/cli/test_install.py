@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""scripts/ensure-packages on machines that are made of a few programs: Debian of either version, and something else."""
+"""scripts/ensure-packages on machines that are made of a few programs: Debian of either version, and something else. Also scripts/source-commit."""
 
 import os
 import shutil
@@ -9,10 +9,10 @@ import subprocess
 import tempfile
 import unittest
 
-from cli_case import SOURCE, main
+from cli_case import SOURCE, Case, main
 
 SCRIPT = os.path.join(SOURCE, "scripts", "ensure-packages")
-ALWAYS = ("sh", "sed", "tr", "grep", "dirname")
+ALWAYS = ("sh", "sed", "tr", "grep", "dirname", "env")
 COMPILE = ("cc", "make", "autoconf", "automake", "pkg-config")
 
 
@@ -72,7 +72,15 @@ class Install(unittest.TestCase):
         self.assertIn(" gone|lost;", why)
         self.assertNotIn("install ", machine.asked())
 
-    def test_who_is_not_root_is_told_what_is_missing(self):
+    def test_sudo_is_used_only_for_missing_packages(self):
+        machine = self.machine("here gone")
+        machine.program("sudo", f'printf "sudo " >>{machine.folder}/asked; exec "$@"')
+        for installed in (["here"], ["here", "gone"]):
+            machine.debian(installed, ["gone"], user=1000)
+            self.assertEqual(machine.ensure()[0], 0)
+            self.assertRegex(machine.asked(), r"^sudo update.*\nsudo install .* gone\n$")
+
+    def test_a_user_without_sudo_is_told_what_is_missing(self):
         machine = self.machine("here gone")
         machine.debian(["here"], ["gone"], user=1000)
         status, _, why = machine.ensure()
@@ -90,6 +98,29 @@ class Install(unittest.TestCase):
         for program in COMPILE[2:]:
             machine.program(program)
         self.assertEqual(machine.ensure(), (0, "", ""))
+
+
+@unittest.skipUnless(shutil.which("git"), "git is not installed")
+class Commit(Case):
+    def shell(self, script):
+        env = {"PATH": f"{os.environ['PATH']}:{SOURCE}/scripts", "HOME": self.folder.name}
+        return subprocess.check_output(["sh", "-ec", script], cwd=self.folder.name, env=env, text=True).strip()
+
+    def setUp(self):
+        super().setUp()
+        self.write(".commit", "$Format:%H$\n")
+        self.write(".gitattributes", ".commit export-subst\n")
+        self.commit = self.shell("git init -qb main; git add .; git -c user.name=a -c user.email=a@b commit -qm a; git rev-parse HEAD")[:12]
+
+    def test_only_tracked_files_make_a_checkout_dirty(self):
+        self.assertEqual(self.shell("touch new; source-commit ."), self.commit)
+        self.assertEqual(self.shell("git add new; source-commit ."), f"{self.commit}-dirty")
+
+    def test_an_archive_keeps_its_commit(self):
+        self.assertEqual(self.shell("git archive --prefix=a/ HEAD | tar x; source-commit a"), self.commit)
+
+    def test_a_copy_ignores_the_repository_around_it(self):
+        self.assertEqual(self.shell("mkdir a; cp .commit a; source-commit a"), "unknown")
 
 
 if __name__ == "__main__":

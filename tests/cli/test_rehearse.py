@@ -6,6 +6,7 @@
 import bz2
 import os
 import subprocess
+import unittest
 
 import test_console
 from cli_case import HOLTER, main
@@ -68,6 +69,7 @@ class Rehearsal(Rehearsing):
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
+    @unittest.skipUnless(os.path.exists("/usr/lib/ocf/resource.d/heartbeat/Dummy"), "the resource agents are not installed")
     def test_a_parameter_that_the_agent_does_not_list_needs_force(self):
         for option, answer in (b"", b"has no parameter stat;"), (b" --force", b"Type the name"):
             terminal = self.open(self.CIB)

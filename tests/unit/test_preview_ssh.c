@@ -33,11 +33,10 @@ static void stand_in(struct preview_bench *bench, const char *tool, const char *
 {
 	char path[256];
 	struct bytes text = { 0 };
-	bytes_printf(
-		&text,
-		"#!/bin/sh\necho \"${STAND_IN_HOST:-here} %s\" >>%s/ran\n%s\nexec /usr/sbin/%s "
-		"\"$@\"\n",
-		tool, bench->run->folder, first, tool);
+	bytes_printf(&text,
+		     "#!/bin/sh\necho \"${STAND_IN_HOST:-here} %s\" >>%s/ran\n%s\n"
+		     "PATH=$TOOLS_PATH exec %s \"$@\"\n",
+		     tool, bench->run->folder, first, tool);
 	/* A tool from the preview before may still start now, and then its file cannot be written. */
 	unlink(in_folder(bench->run, tool, path, sizeof(path)));
 	write_file(path, text.data, text.len, 0700);
@@ -165,6 +164,7 @@ int main(void)
 		PREVIEW_TEST(over_ssh_a_preview_can_be_given_up),
 	};
 	program_search_sbin();
+	setenv("TOOLS_PATH", getenv("PATH"), 1);
 	if (!program_is_installed("crm_simulate"))
 		return 77;
 	return cmocka_run_group_tests(tests, NULL, NULL);
