@@ -12,6 +12,7 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "base/attr.h"
@@ -115,7 +116,8 @@ static void empty_in_handler(int fd)
 	_Alignas(struct dirent64) char buffer[4096];
 	ssize_t len;
 	lseek(fd, 0, SEEK_SET);
-	while ((len = getdents64(fd, buffer, sizeof(buffer))) > 0) {
+	/* glibc has no wrapper before 2.30. */
+	while ((len = syscall(SYS_getdents64, fd, buffer, sizeof(buffer))) > 0) {
 		for (ssize_t at = 0; at < len;) {
 			const struct dirent64 *entry = (const struct dirent64 *)(buffer + at);
 			if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
