@@ -25,6 +25,7 @@
 #include "config.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
+#include "engine/source_log.h"
 #include "engine/stored/recordings.h"
 #include "history/recording/cib.h"
 #include "history/recording/keeper.h"
@@ -60,6 +61,7 @@ struct recorder {
 	const struct settings *settings;
 	struct main_loop loop;
 	struct fleet *fleet;
+	struct source_log source_log;
 	struct recorded_cluster *clusters;
 	size_t count;
 	struct clock_watch clock;
@@ -206,6 +208,7 @@ static void record_tick(void *user)
 	const int64_t paused_ms = time.mono_ms - recorder->ticked_ms;
 	recorder->ticked_ms = time.mono_ms;
 	fleet_tick(recorder->fleet);
+	source_log_update(&recorder->source_log, recorder->fleet);
 	for (size_t i = 0; i < recorder->count; i++) {
 		if (step_ms != 0)
 			keeper_clock_set(recorder->clusters[i].keeper, time, step_ms);
@@ -336,6 +339,7 @@ int record_run(const struct settings *settings)
 	} else {
 		error_tell(&err, EXIT_USAGE);
 	}
+	source_log_done(&recorder.source_log);
 	fleet_free(recorder.fleet);
 	for (size_t i = 0; i < recorder.count; i++)
 		keeper_close(recorder.clusters[i].keeper, record_now(),

@@ -15,6 +15,7 @@ import signal
 import subprocess
 import sys
 import tarfile
+import threading
 import time
 import unittest
 
@@ -59,6 +60,18 @@ class Recorder(Case):
         """The status changes, whole: a new file takes the name of the old one."""
         new = self.write("new.xml", STATUS.replace('id="vip"', f'id="vip{number}"'))
         os.replace(new, os.path.join(self.folder.name, "status.xml"))
+
+    def test_a_source_is_logged_when_it_fails_and_when_it_recovers(self):
+        child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
+        deadline = threading.Timer(60, child.kill)
+        deadline.start()
+        self.addCleanup(deadline.cancel)
+        self.assertIn("recording to ", child.stderr.readline())
+        for _ in range(2):
+            self.assertRegex(child.stderr.readline(), "^holter: local: pacemaker cannot be read: .*status.xml")
+            self.change(1)
+            self.assertEqual(child.stderr.readline(), "holter: local: pacemaker can be read again\n")
+            os.unlink(f"{self.folder.name}/status.xml")
 
     def test_records_until_it_is_ended(self):
         self.change(1)

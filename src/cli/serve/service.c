@@ -18,6 +18,7 @@
 #include "cli/serve/streams.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
+#include "engine/source_log.h"
 #include "model/world.h"
 
 #define TICK_MS      1000
@@ -30,6 +31,7 @@
 struct service {
 	struct main_loop loop;
 	struct fleet *fleet;
+	struct source_log source_log;
 	struct pages *pages;
 	struct streams *streams; /* NULL: a simulation has no recording */
 	struct server *server;
@@ -149,6 +151,7 @@ static void service_tick(void *data)
 			  service_tick, &timer);
 	service_check_clock(service);
 	fleet_tick(service->fleet);
+	source_log_update(&service->source_log, service->fleet);
 	if (fleet_look_at_lists(service->fleet) == LISTS_TAKEN) {
 		if (service->messages.argv != NULL)
 			service_make_messengers(service);
@@ -227,6 +230,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	server_free(service.server);
 	streams_free(service.streams);
 	pages_free(service.pages);
+	source_log_done(&service.source_log);
 	fleet_free(service.fleet);
 	if (simulation != NULL && service.server != NULL)
 		simulation->stop(simulation->user);
