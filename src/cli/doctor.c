@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter doctor`: polls each host by itself, as any other command would, and then asks what its
+/* `holter doctor`: polls each host separately, as any other command would, and then asks what its
  * login may do. */
 
 #include "cli/list.h"
