@@ -81,6 +81,7 @@ CALLS = [
 # crmsh writes these where holter deletes the setting.
 DEFAULTS = {("target-role", "Started"), ("is-managed", "true"), ("standby", "false"), ("maintenance", "false"),
             ("maintenance-mode", "false")}
+AS_PACEMAKER_2_0 = {"pacemaker-3.9": "pacemaker-3.5", "3.16.1": "3.6.1", "2.1.5-": "2.0.5-", "Promoted": "Master", "Unpromoted": "Slave"}
 SHORT = {"-r": "--resource", "-N": "--node", "-B": "--reboot", "-F": "--fence", "-C": "--confirm"}
 
 
@@ -242,6 +243,19 @@ class Pcs(Shell, Case):
 
     def load(self):
         importlib.import_module("pcs.app")
+        self.is_0_10 = sys.modules["pcs.settings"].pcs_version.startswith("0.10.")
+
+    def copy(self, source, name):
+        with open(source, encoding="utf-8") as file:
+            text = file.read()
+        for new, old in AS_PACEMAKER_2_0.items() if self.is_0_10 else ():
+            text = text.replace(new, old)
+        return self.write(name, text)
+
+    def check_beginnings(self, steps, beginnings):
+        if self.is_0_10:
+            beginnings = [each.replace("move-with-constraint", "move") for each in beginnings]
+        super().check_beginnings(steps, beginnings)
 
     def prepare(self, words, cib, is_call):
         if not is_call:
@@ -260,7 +274,7 @@ class Pcs(Shell, Case):
         status = os.path.join(LAB, "fencing-failed", "crm_mon.xml")
         for node in ([], ["node3"]):
             result = run("do", "fencing-cleanup", *node, "--preview", "--format=json", "--dialect=pcs", f"--pacemaker=file:{status}")
-            self.check_call(json.loads(result.stdout)["steps"][0], os.path.join(LAB, "healthy", "cib.xml"))
+            self.check_call(json.loads(result.stdout)["steps"][0], self.copy(os.path.join(LAB, "healthy", "cib.xml"), "theirs.xml"))
 
 
 class Crm(Shell, Case):

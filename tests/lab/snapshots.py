@@ -169,7 +169,7 @@ def snapshot_of_trouble(lab):
     lab.out(batch, "rm", "/run/Dummy-batch.state")
     lab.wait("failed batch_monitor")
     lab.out("node1", "crm_resource", "--ban", "--resource", "mail", "--node", "node3")
-    lab.out("node1", "crm_resource", "--ban", "--resource", "database-clone", "--node", "node1", "--promoted")
+    lab.out("node1", "crm_resource", "--ban", "--resource", "database-clone", "--node", "node1", "--master" if lab.debian == "11" else "--promoted")
     lab.out("node1", "crm_standby", "--node", "node3", "--update", "on")
     lab.out("node1", "crm_ticket", "--ticket", "near", "--grant", "--force")
     lab.out("node1", "crm_resource", "--resource", "web-cache", "--meta", "--set-parameter", "is-managed", "--parameter-value", "false")
