@@ -43,6 +43,7 @@ struct verification {
 
 	struct arena *arena;
 	const char *const *argv; /* of crm_simulate; NULL: it cannot be asked */
+	const char *const *text_argv; /* for one before Pacemaker 2.1, which has no XML */
 	struct io_job *job; /* crm_simulate runs */
 	struct request request;
 	struct bytes answer;
@@ -193,8 +194,12 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 	struct verification *verification = user;
 	struct error err = { "" };
 	struct simulated simulated = { 0 };
-	struct arena *arena = arena_new();
 	verification->job = NULL;
+	if (collector_option_refused(outcome) && verification->argv != verification->text_argv) {
+		verification->argv = verification->text_argv;
+		return;
+	}
+	struct arena *arena = arena_new();
 	bool ok = collector_outcome_check(outcome, 0, &err) &&
 		  simulate_parse(verification->answer.data == NULL ? "" : verification->answer.data,
 				 verification->answer.len, arena, &simulated, &err);
@@ -359,6 +364,7 @@ struct verification *verify_new(const struct verify_options *options)
 {
 	static const char *const argv[] = { "crm_simulate", "--live-check", "--run",
 					    "--output-as=xml", NULL };
+	static const char *const text_argv[] = { "crm_simulate", "--live-check", "--run", NULL };
 	struct verification *verification = xcalloc(1, sizeof(*verification));
 	const struct source *source = engine_source(options->engine, SECTION_PACEMAKER, NULL);
 	verification->options = *options;
@@ -373,10 +379,13 @@ struct verification *verify_new(const struct verify_options *options)
 		verification->of_pacemaker && source != NULL && source_is_live(source);
 	verification->host = source == NULL ? NULL : source->host;
 	verification->gate = source == NULL ? NULL : source->gate;
-	if (verification->can_ask)
+	if (verification->can_ask) {
+		struct arena *arena = verification->arena;
 		verification->argv =
-			ask_with_rights(source, ask_scheduler(source, argv, verification->arena),
-					verification->arena);
+			ask_with_rights(source, ask_scheduler(source, argv, arena), arena);
+		verification->text_argv =
+			ask_with_rights(source, ask_scheduler(source, text_argv, arena), arena);
+	}
 	engine_refresh(options->engine);
 	verify_set_timer(verification, 0);
 	return verification;

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/vec.h"
 #include "base/xml/reader.h"
+#include "parsers/simulate_text.h"
 
 enum word {
 	W_RESULT = 0,
@@ -66,12 +67,6 @@ static bool is_word(const char *s, const char *word)
 	return s != NULL && strcmp(s, word) == 0;
 }
 
-size_t simulate_node_length(const char *node)
-{
-	const char *container = strstr(node, " (resource: ");
-	return container == NULL ? strlen(node) : (size_t)(container - node);
-}
-
 static void take_fencing(struct parser *p)
 {
 	const char *task = text(p, W_TASK);
@@ -80,7 +75,7 @@ static void take_fencing(struct parser *p)
 		return;
 	struct simulated_fencing *f = vec_add(&p->fencing, sizeof(*f));
 	f->task = task;
-	f->node = arena_strndup(p->arena, node, simulate_node_length(node));
+	f->node = arena_strndup(p->arena, node, simulate_text_node_length(node));
 	f->reason = text(p, W_REASON);
 }
 
@@ -130,6 +125,8 @@ bool simulate_parse(const char *data, size_t len, struct arena *arena, struct si
 		    struct error *err)
 {
 	static const struct xml_handler handler = { .start = start };
+	if (memmem(data, len, "<pacemaker-result", strlen("<pacemaker-result")) == NULL)
+		return simulate_text_parse(data, len, arena, out, err);
 	struct parser p = { .arena = arena };
 	p.reader = xml_reader_new(words, W_COUNT, &handler, &p);
 	p.attributes = xml_reader_attributes(p.reader);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads what crm_simulate --output-as=xml says will be done. Pure. */
+/* Reads what crm_simulate says will be done, in XML or text. Pure. */
 
 #pragma once
 
@@ -17,6 +17,3 @@ struct arena;
  * a document without <actions> says nothing about what will be done. */
 bool simulate_parse(const char *data, size_t len, struct arena *arena, struct simulated *out,
 		    struct error *err);
-
-/* Length of the name in what the tool calls a node to be fenced: of a guest that is "NAME (resource: CONTAINER)". */
-size_t simulate_node_length(const char *node);

@@ -142,9 +142,16 @@ class Pacemaker(Do):
         self.refused("without a preview, this command requires --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
 
-    def test_a_scheduler_without_xml_is_named_and_more_is_asked(self):
-        self.put("bin/crm_simulate", TOOL + "echo \"crm_simulate: unrecognized option '--output-as=xml'\" >&2; exit 64\n", 0o755)
-        why = "no preview: this crm_simulate is too old: it does not support --output-as=xml"
+    def test_a_scheduler_without_xml_previews_by_its_text_or_more_is_asked(self):
+        self.put("bin/crm_simulate", TOOL + """case $* in *--output-as*) echo 'Unknown option --output-as=xml' >&2; exit 64; esac
+            for word; do case $word in --xml-file=*) from=${word#*=} ;; --save-*) cp "$from" "${word#*=}"; esac; done
+            echo 'Transition Summary:'; cat "$LAB/summary"\n""", 0o755)
+        self.put("summary", " * Move       vip   ( n1 -> n2 )  \n")
+        self.use_ssh()
+        for source in [], ["--pacemaker=ssh:n2"]:
+            self.assertIn("vip moves from n1 to n2", self.do("standby", "n1", "--preview", *source).stdout)
+        self.put("summary", " * Move    vip\t(Started n1 -> n2)\n")
+        why = "no preview: crm_simulate: cannot parse line 1 of the transition summary"
         self.refused(why, "standby", "n1", "--preview")
         self.refused(why + "; without a preview, this command requires --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)

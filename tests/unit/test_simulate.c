@@ -7,6 +7,8 @@
 #include "actions/sandbox/preview.h"
 #include "actions/sandbox/tool.h"
 #include "base/arena.h"
+#include "base/hash.h"
+#include "base/same.h"
 #include "parsers/simulate.h"
 #include "support/built.h"
 #include "support/test.h"
@@ -70,6 +72,68 @@ static void every_action_has_its_nodes(void **state)
 	assert_string_equal(s.actions[1].reason, "r&d");
 	assert_true(s.actions[7].blocked);
 	arena_free(arena);
+}
+
+/* The same actions, as Pacemaker 2.0 prints them. */
+static const char summary[] = "Online: [ n2 n3 ]\n\nTransition Summary:\n"
+			      " * Fence (reboot) n1 'peer is gone'\n"
+			      " * Fence (reboot) b-0 (resource: b-docker-0)\n"
+			      " * Move       ip      ( n1 -> n2 )  \n"
+			      " * Stop       db:1    ( Slave n1 )   due to r&d\n"
+			      " * Promote    db:0    ( Slave -> Master n2 )  \n"
+			      " * Start      web     (                 n3 )  \n"
+			      " * Promote    q:0     ( Stopped -> Master n3 )  \n"
+			      " * Demote     old     (   Master -> Slave n2 )  \n"
+			      " * Recover    mail    (                   n2 )  \n"
+			      " * Stop       stuck   (                   n2 )   blocked\n"
+			      "\nExecuting cluster transition:\n * Pseudo action:   ip_stop_0\n";
+
+static void text_gives_the_same_actions_as_xml(void **state)
+{
+	struct arena *arena = arena_new();
+	struct simulated xml;
+	struct simulated text;
+	assert_true(simulate_parse(answer, strlen(answer), arena, &xml, NULL));
+	assert_true(simulate_parse(summary, strlen(summary), arena, &text, NULL));
+	assert_int_equal(text.fencing_count, xml.fencing_count);
+	for (size_t i = 0; i < xml.fencing_count; i++) {
+		assert_string_equal(text.fencing[i].task, xml.fencing[i].task);
+		assert_string_equal(text.fencing[i].node, xml.fencing[i].node);
+		assert_true(same_or_none(text.fencing[i].reason, xml.fencing[i].reason));
+	}
+	assert_int_equal(text.action_count, xml.action_count);
+	for (size_t i = 0; i < xml.action_count; i++) {
+		const struct simulated_action *a = &text.actions[i];
+		const struct simulated_action *b = &xml.actions[i];
+		assert_string_equal(a->action, b->action);
+		assert_string_equal(a->resource, b->resource);
+		assert_true(same_or_none(a->from, b->from) && same_or_none(a->to, b->to));
+		assert_true(same_or_none(a->reason, b->reason));
+		assert_int_equal(value_is_promoted(a->role), value_is_promoted(b->role));
+		assert_int_equal(value_is_promoted(a->next_role), value_is_promoted(b->next_role));
+		assert_int_equal(a->blocked, b->blocked);
+	}
+	arena_free(arena);
+}
+
+static void damaged_text_is_refused_or_has_whole_actions(void **state)
+{
+	uint64_t seed = 20;
+	for (size_t round = 0; round < 5000; round++) {
+		struct arena *arena = arena_new();
+		struct simulated s = { 0 };
+		struct error err = { "" };
+		char *text = arena_strdup(arena, summary);
+		seed = hash_mix(seed, round);
+		text[(seed >> 8) % strlen(summary)] = " \n()'*\xff"[(seed >> 40) % 8];
+		if (!simulate_parse(text, round % sizeof(summary), arena, &s, &err))
+			assert_string_not_equal(err.text, "");
+		for (size_t i = 0; i < s.action_count; i++) {
+			assert_non_null(s.actions[i].resource);
+			assert_true(s.actions[i].from != NULL || s.actions[i].to != NULL);
+		}
+		arena_free(arena);
+	}
 }
 
 static void no_action_is_an_answer_too(void **state)
@@ -174,6 +238,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_action_has_its_nodes),
+		cmocka_unit_test(text_gives_the_same_actions_as_xml),
+		cmocka_unit_test(damaged_text_is_refused_or_has_whole_actions),
 		cmocka_unit_test(no_action_is_an_answer_too),
 		cmocka_unit_test(what_is_no_answer_is_refused),
 		cmocka_unit_test(actions_give_places),

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "actions/sandbox/tool.h"
+#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
@@ -16,7 +17,6 @@
 #include "base/files/whole_file.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/simulated.h"
@@ -244,11 +244,9 @@ static bool check_outcome(const struct outcome *outcome, struct error *err)
 }
 
 /* Notes an action if it is a fencing: its task is "Fence (reboot)". */
-static void note_fencing(struct fenced *fenced, const struct xml_element *action)
+static void note_fencing(struct fenced *fenced, const struct simulated_fencing *action)
 {
-	const char *task = xml_edit_get(action, "task");
-	const char *node = xml_edit_get(action, "node");
-	if (task == NULL || node == NULL || strncmp(task, "Fence", strlen("Fence")) != 0)
+	if (!text_has_prefix(action->task, "Fence"))
 		return;
 	if (fenced->count < FENCED_MAX)
 		fenced->count++;
@@ -256,29 +254,27 @@ static void note_fencing(struct fenced *fenced, const struct xml_element *action
 		(fenced->count - 1) * sizeof(fenced->nodes[0]));
 	struct fenced_node *now = &fenced->nodes[0];
 	*now = (struct fenced_node){ .ms = clock_wall_ms() };
-	snprintf(now->node, sizeof(now->node), "%.*s", (int)simulate_node_length(node), node);
+	snprintf(now->node, sizeof(now->node), "%s", action->node);
 	snprintf(now->action, sizeof(now->action), "%s",
-		 strstr(task, "(off)") != NULL ? "off" : "reboot");
+		 strstr(action->task, "(off)") != NULL ? "off" : "reboot");
 }
 
 /* Counts the actions that the scheduler took. Blocked ones are listed again in every run. */
 static bool take_actions(struct sandbox *sandbox, unsigned *actions, struct error *err)
 {
-	const struct bytes *answer = &sandbox->tool.output;
-	struct xml_edit *document =
-		xml_edit_parse(answer->data == NULL ? "" : answer->data, answer->len, err);
-	if (document == NULL)
-		return error_prefix(err, "cannot parse " SIMULATE " output");
-	*actions = 0;
-	const struct xml_element *list = xml_edit_child(xml_edit_root(document), "actions");
-	for (const struct xml_element *at = xml_edit_child(list, NULL); at != NULL;
-	     at = xml_edit_next(at, NULL)) {
-		*actions += !same_text(xml_edit_get(at, "blocked"), "true");
-		if (sandbox->settling)
-			note_fencing(&sandbox->fenced, at);
-	}
-	xml_edit_free(document);
-	return true;
+	if (!sandbox->settling)
+		return true;
+	const struct tool *tool = &sandbox->tool;
+	struct arena *arena = arena_new();
+	struct simulated taken = { 0 };
+	const bool ok = simulate_parse(tool_output(tool), tool->output.len, arena, &taken, err);
+	*actions = (unsigned)taken.fencing_count;
+	for (size_t i = 0; i < taken.action_count; i++)
+		*actions += !taken.actions[i].blocked;
+	for (size_t i = 0; i < taken.fencing_count; i++)
+		note_fencing(&sandbox->fenced, &taken.fencing[i]);
+	arena_free(arena);
+	return ok || error_prefix(err, "cannot parse " SIMULATE " output");
 }
 
 static bool take_next(struct sandbox *sandbox, struct error *err)

@@ -16,6 +16,7 @@
 #include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 
@@ -94,6 +95,21 @@ static bool take_answer(struct tool *tool, bool good, struct error *err)
 	       folder_write(tool->folder, tool->written, file, size, err);
 }
 
+/* Before Pacemaker 2.1, crm_simulate prints only text. False if XML was not asked for. */
+static bool tool_rerun_for_text(struct tool *tool)
+{
+	struct vec words = { 0 };
+	size_t count = 0;
+	for (; tool->argv[count] != NULL; count++) {
+		if (strcmp(tool->argv[count], "--output-as=xml") != 0)
+			VEC_PUSH(&words, const char *, tool->argv[count]);
+	}
+	const bool had_xml = words.count < count;
+	VEC_PUSH(&words, const char *, NULL);
+	const char *const *argv = vec_give(&words, sizeof(*argv), arena_of(tool));
+	return had_xml && tool_run(tool, argv, tool->written, tool->done, tool->user, NULL);
+}
+
 static void on_done(void *user, const struct outcome *outcome)
 {
 	struct tool *tool = user;
@@ -108,6 +124,9 @@ static void on_done(void *user, const struct outcome *outcome)
 		own.transport = TRANSPORT_FAILED;
 		snprintf(own.reason, sizeof(own.reason), "%.255s", err.text);
 	}
+	own.bytes = tool->output.len;
+	if (collector_option_refused(&own) && tool_rerun_for_text(tool))
+		return;
 	arena_free(tool->arena);
 	tool->arena = NULL;
 	tool->done(tool->user, &own);
@@ -165,6 +184,7 @@ bool tool_run(struct tool *tool, const char *const *argv, const char *written, t
 	bytes_reset(&tool->output);
 	bytes_reset(&tool->answer);
 	bytes_reset(&tool->copy);
+	tool->argv = argv;
 	tool->written = written;
 	tool->done = done;
 	tool->user = user;
@@ -196,12 +216,7 @@ bool tool_check(const struct tool *tool, const struct outcome *outcome, struct e
 
 bool tool_check_scheduler(const struct tool *tool, const struct outcome *outcome, struct error *err)
 {
-	if (tool_check(tool, outcome, err))
-		return true;
-	if (collector_option_refused(outcome))
-		return error_set(
-			err, "this crm_simulate is too old: it does not support --output-as=xml");
-	return error_prefix(err, "crm_simulate");
+	return tool_check(tool, outcome, err) || error_prefix(err, "crm_simulate");
 }
 
 const char *tool_output(const struct tool *tool)

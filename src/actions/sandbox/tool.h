@@ -36,6 +36,7 @@ struct tool {
 
 	struct io_job *job; /* NULL: none is at work */
 	struct request request;
+	const char *const *argv;
 	const char *written;
 	struct bytes output;
 	struct bytes copy; /* what goes with the command */

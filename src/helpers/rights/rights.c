@@ -39,7 +39,7 @@ static const struct {
 	{ RIGHTS_READ, "cibadmin", "--query" },
 	{ RIGHTS_READ, "cibadmin", "--query --local --xpath /cib --no-children" },
 	{ RIGHTS_READ, "crm_simulate", "--show-scores --live-check --output-as=xml" },
-	{ RIGHTS_READ, "crm_simulate", "--live-check --run --output-as=xml" },
+	{ RIGHTS_READ, "crm_simulate", "--live-check --run( --output-as=xml)?" },
 	{ RIGHTS_READ, "crm_simulate",
 	  "--run --output-as=xml --live-check --node-fail=[^ ]+( --quorum=false)?" },
 	{ RIGHTS_READ, "crm_resource", "--(why|constraints) --resource=[^ ]+ --output-as=xml" },
