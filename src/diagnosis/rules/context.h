@@ -294,9 +294,6 @@ const char *quorum_name_here(const struct rule_context *ctx);
 /* Notes that a problem concerns that node. */
 void quorum_concern_here(struct rule_context *ctx, struct problem *p);
 
-/* Relates guest and remote nodes to what they run in. Runs after all rules. */
-void nodes_relate_guests(struct rule_context *ctx);
-
 /* Adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
 void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const char *why,
@@ -321,9 +318,6 @@ void transitions_relate_moves(struct rule_context *ctx);
 
 /* Finds frontends and backends, with their counters; before the rules. */
 void lost_requests_prepare(struct rule_context *ctx);
-
-/* The container or connection of a guest or remote node, or CLUSTER_NONE. */
-size_t nodes_carrier(const struct rule_context *ctx, size_t i);
 
 /* Adds the effect of a node that takes no resources: it is lost, stopped or in standby. */
 void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct cluster_node *node);

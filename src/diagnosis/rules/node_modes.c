@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/guests.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -52,7 +53,7 @@ void rule_node_standby(struct rule_context *ctx)
 static void node_modes_end_maintenance(struct rule_context *ctx, struct problem *p, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
-	size_t resource = nodes_carrier(ctx, i);
+	size_t resource = guests_carrier(ctx, i);
 	if (resource != CLUSTER_NONE && ctx->pacemaker->resources[resource].managed == TRI_FALSE) {
 		p->advice.first =
 			resource_facts_manage_step(ctx, pcmk_unit(ctx->pacemaker, resource));
@@ -76,7 +77,7 @@ static void node_modes_end_maintenance(struct rule_context *ctx, struct problem 
 /* The problem that puts a remote or guest node into maintenance, too: maintenance mode, or the maintenance of its host. */
 static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t i)
 {
-	size_t resource = nodes_carrier(ctx, i);
+	size_t resource = guests_carrier(ctx, i);
 	if (resource == CLUSTER_NONE)
 		return PROBLEM_NO_CAUSE;
 	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
@@ -88,7 +89,7 @@ static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t 
 /* Whether the connection or container of a remote or guest node is also unmanaged by itself. */
 static bool node_modes_is_left_alone(const struct rule_context *ctx, size_t i)
 {
-	size_t resource = nodes_carrier(ctx, i);
+	size_t resource = guests_carrier(ctx, i);
 	int32_t up = resource == CLUSTER_NONE ? -1 : (int32_t)resource;
 	for (; up >= 0; up = ctx->pacemaker->resources[up].parent) {
 		const struct cib_resource *r = ctx->cluster->resources[up].cib;

@@ -9,14 +9,14 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/impact.h"
-#include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/guests.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/wording/impact.h"
-#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/fencing.h"
 #include "model/isolation.h"
@@ -24,7 +24,6 @@
 #include "model/network/liveness.h"
 #include "model/node_tools.h"
 #include "model/opinion.h"
-#include "model/placement/place.h"
 #include "model/placement/recovery.h"
 #include "model/saying.h"
 
@@ -38,25 +37,6 @@ static const char *nodes_evidence(struct rule_context *ctx, const struct cluster
 	return rules_text(ctx, "pacemaker: %s online=%s unclean=%s expected_up=%s", node->name,
 			  nodes_tri_word(node->pcmk->online), nodes_tri_word(node->pcmk->unclean),
 			  nodes_tri_word(node->pcmk->expected_up));
-}
-
-static bool nodes_is_guest_node(const struct pcmk_node *node)
-{
-	return node != NULL && (node->type == PCMK_NODE_GUEST || node->type == PCMK_NODE_BUNDLE);
-}
-
-size_t nodes_carrier(const struct rule_context *ctx, size_t i)
-{
-	return nodes_is_guest_node(ctx->cluster->nodes[i].pcmk) ? ctx->resources.node_container[i]
-								: ctx->resources.node_connection[i];
-}
-
-static const struct remedy_step *nodes_why_step(struct rule_context *ctx, size_t resource)
-{
-	if (resource == CLUSTER_NONE)
-		return NULL;
-	const char *id = ctx->pacemaker->resources[resource].id;
-	return resource_facts_next_step(ctx, id, resource_facts_failure(ctx, id, NULL) != NULL);
 }
 
 enum fencing_stage {
@@ -296,20 +276,6 @@ static void nodes_explain_corosync(struct rule_context *ctx, struct problem *p, 
 	p->advice.then = rules_if(ctx, "once the file is fixed", nodes_start_step(ctx, node));
 }
 
-/* Names a bundle's guest by its workload and host. False for any other node. */
-static bool nodes_name_replica(struct rule_context *ctx, struct problem *p)
-{
-	struct replica replica;
-	if (!bundle_replica_of_node(ctx->cluster, p->subject, &replica))
-		return false;
-	p->said.kind = NULL;
-	p->said.name = resource_facts_base(ctx, replica.name);
-	p->said.place = text_or(p->said.place, replica.host);
-	if (p->said.place == NULL)
-		p->said.name = rules_text(ctx, "%s replica %d", p->said.name, replica.number);
-	return true;
-}
-
 static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
@@ -317,17 +283,8 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 	if (p == NULL)
 		return;
 	p->evidence = nodes_evidence(ctx, node);
-	if (nodes_is_guest_node(node->pcmk)) {
-		p->said = (struct statement){
-			.kind = "guest",
-			.name = node->name,
-			.verb = VERB_IS,
-			.state = "UNCLEAN",
-			.why = "waiting for Pacemaker to recover its container",
-			.whys = "waiting for Pacemaker to recover their containers"
-		};
-		nodes_name_replica(ctx, p);
-		p->advice.first = nodes_why_step(ctx, ctx->resources.node_container[i]);
+	if (guests_is_guest(node->pcmk)) {
+		guests_describe_unclean(ctx, p, i);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(ctx->cluster)) {
 		p->said = nodes_not_seen(ctx, p, node);
 		p->advice.first = rules_look_on(ctx, node->name, "crm_mon", "-1");
@@ -354,8 +311,8 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	size_t lost = hops_on_node(ctx, n, ANY_NODE_LOSS);
 	if (!rules_has_code(ctx, lost, PROBLEM_NODE_UNCLEAN) ||
 	    ctx->cluster->nodes[n].pcmk->online == TRI_TRUE ||
-	    nodes_is_guest_node(ctx->cluster->nodes[n].pcmk) ||
-	    cluster_lacks_quorum(ctx->cluster) || nodes_fencing_stage(ctx, node) != FENCING_DUE)
+	    guests_is_guest(ctx->cluster->nodes[n].pcmk) || cluster_lacks_quorum(ctx->cluster) ||
+	    nodes_fencing_stage(ctx, node) != FENCING_DUE)
 		return;
 	struct problem *p = &ctx->items[lost];
 	p->said.why = rules_words(ctx, "fencing is required, but ", why);
@@ -656,93 +613,15 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	nodes_explain_corosync(ctx, p, i);
 }
 
-/* Reports a remote node that Pacemaker still lists after its resource was removed. */
-static void nodes_add_trace(struct rule_context *ctx, const struct cluster_node *node)
-{
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
-	if (p == NULL)
-		return;
-	grade_note(p, GRADE_PLANNED);
-	p->has_no_effect = true;
-	p->said = (struct statement){ .kind = "remote node",
-				      .name = node->name,
-				      .verb = VERB_IS,
-				      .state = "orphaned",
-				      .why = "its connection resource no longer exists",
-				      .whys = "their connection resources no longer exist" };
-	p->evidence = nodes_evidence(ctx, node);
-	p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, NULL, "crm_node", "--force", "--remove",
-				    node->name);
-}
-
-/* Explains why the cluster cannot reach a remote node. The user fixes the node first, then cleans up the failure. */
-static void nodes_explain_connection(struct rule_context *ctx, struct problem *p, const char *node,
-				     size_t connection)
-{
-	const struct pcmk_failure *failure =
-		resource_facts_failure(ctx, ctx->pacemaker->resources[connection].id, NULL);
-	const struct remedy_step *look =
-		rules_look_on(ctx, node, "systemctl", "status", "pacemaker_remote");
-	p->said.reason = resource_facts_failure_reason(ctx, failure);
-	if (failure != NULL && look != NULL)
-		rules_put_first(ctx, p, look, "once the cause is fixed");
-}
-
-/* The bundle's own problem tells whether anything is down. Without a failure, Pacemaker is starting
- * or stopping the replica. */
-static void nodes_describe_guest(struct rule_context *ctx, struct problem *p, size_t container)
-{
-	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
-	if (!nodes_name_replica(ctx, p))
-		p->said.why = rules_words(ctx, "its container is ", id);
-	else if (resource_facts_failure(ctx, p->subject, NULL) == NULL &&
-		 resource_facts_failure(ctx, id, NULL) == NULL)
-		grade_note(p, GRADE_IN_TRANSITION);
-	else if (resource_facts_other_replica_serves(ctx, container))
-		grade_note(p, GRADE_SERVED);
-}
-
-/* A remote or guest node is offline while its connection or container is down. */
 static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
-	size_t resource = nodes_carrier(ctx, i);
-	if (rules_is_trace(ctx, i)) {
-		nodes_add_trace(ctx, node);
-		return;
-	}
-	bool on_purpose =
-		resource != CLUSTER_NONE && pcmk_is_kept_stopped(ctx->pacemaker, resource);
-	if (on_purpose && nodes_is_guest_node(node->pcmk))
-		return;
-	if (resource_facts_is_unseen_replica(ctx, resource))
-		return;
-	/* Pacemaker may be moving or re-probing its connection. */
-	if (!on_purpose && resource != CLUSTER_NONE && node->pcmk->type == PCMK_NODE_REMOTE &&
-	    resource_facts_may_be_moving(ctx, node->name,
-					 resource_facts_failure(ctx, node->name, NULL)))
-		return;
-	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	struct problem *p =
+		guests_is_missed(ctx, i) ? rules_add(ctx, THING_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
-	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
-	if (on_purpose || clean || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
-		grade_note(p, GRADE_PLANNED);
-	p->said = (struct statement){ .kind = nodes_is_guest_node(node->pcmk) ? "guest"
-									      : "remote node",
-				      .name = node->name,
-				      .verb = VERB_IS,
-				      .state = "offline" };
-	if (on_purpose)
-		p->said.why = "its connection is disabled";
-	else if (resource != CLUSTER_NONE && nodes_is_guest_node(node->pcmk))
-		nodes_describe_guest(ctx, p, resource);
 	p->evidence = nodes_evidence(ctx, node);
-	if (resource != CLUSTER_NONE)
-		rules_concern(ctx, p, THING_RESOURCE, ctx->pacemaker->resources[resource].id);
-	p->advice.first = nodes_why_step(ctx, resource);
-	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
-		nodes_explain_connection(ctx, p, node->name, resource);
+	guests_describe_offline(ctx, p, i);
 }
 
 /* Only the path knows of a dead host that is in no cluster. */
@@ -785,150 +664,11 @@ void rule_node_offline(struct rule_context *ctx)
 				nodes_add_without_pacemaker(ctx, i);
 		} else if (node->pcmk->online == TRI_FALSE && node->pcmk->unclean != TRI_TRUE &&
 			   node->pcmk->pending != TRI_TRUE && node->pcmk->type != PCMK_NODE_PING) {
-			if (nodes_is_guest_node(node->pcmk) || node->pcmk->type == PCMK_NODE_REMOTE)
+			if (guests_is_guest(node->pcmk) || node->pcmk->type == PCMK_NODE_REMOTE)
 				nodes_add_offline_remote(ctx, i);
 			else
 				nodes_add_offline_member(ctx, i);
 		}
-	}
-}
-
-/* The nodes that could host a bundle's stopped container. */
-struct replica_hosts {
-	size_t taken; /* by other replicas */
-	size_t vacant;
-	const char *last_vacant;
-	bool is_any_open; /* a vacant one is neither lost nor in standby */
-	size_t gravest; /* of the problems that have emptied the vacant ones */
-};
-
-static struct replica_hosts nodes_find_hosts(const struct rule_context *ctx, size_t container)
-{
-	const size_t unit = pcmk_unit(ctx->pacemaker, container);
-	struct replica_hosts hosts = { .gravest = PROBLEM_NO_CAUSE };
-	size_t needed;
-	for (size_t n = 0; n < ctx->cluster->node_count; n++) {
-		const struct cluster_node *node = &ctx->cluster->nodes[n];
-		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
-		    placement_is_barred(ctx->cluster, container, node->name, &needed) ||
-		    place_judge_after(ctx->cluster, container, n, PLACE_RUNNING, PLACE_NOT_LEADING)
-				    .reason == PLACE_NOT_LET)
-			continue;
-		if (placement_role(ctx->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
-			hosts.taken++;
-			continue;
-		}
-		const size_t cause = hops_on_node(ctx, n, ANY_NODE_EMPTIED);
-		hosts.vacant++;
-		hosts.last_vacant = node->name;
-		if (cause == PROBLEM_NO_CAUSE)
-			hosts.is_any_open = true;
-		else if (hosts.gravest == PROBLEM_NO_CAUSE ||
-			 ctx->items[cause].severity > ctx->items[hosts.gravest].severity)
-			hosts.gravest = cause;
-	}
-	return hosts;
-}
-
-/* A guest without a host is no graver than the problem that took the host away. */
-static void nodes_explain_by_host(struct rule_context *ctx, struct problem *p, size_t container)
-{
-	const struct pcmk_resource *r = &ctx->pacemaker->resources[container];
-	if (r->node_count > 0)
-		return;
-	const struct replica_hosts hosts = nodes_find_hosts(ctx, container);
-	if (hosts.vacant == 1) {
-		p->said.place = hosts.last_vacant;
-		nodes_name_replica(ctx, p);
-	}
-	if (hosts.is_any_open || causality_predict(ctx, p) != PROBLEM_NO_CAUSE ||
-	    resource_facts_failure(ctx, r->id, NULL) != NULL)
-		return;
-	if (hosts.vacant > 0) {
-		path_relate(ctx->path, p->hop, PLACED_ON, ctx->items[hosts.gravest].hop);
-	} else if (hosts.taken > 0) {
-		grade_note(p, GRADE_SERVED);
-		p->said.why = "no node is left for another replica";
-		p->said.whys = "no node is left for more replicas";
-	}
-}
-
-/* A remote node is unreachable while its connection is down: takes the reason from there. */
-static void nodes_explain_by_connection(struct rule_context *ctx, struct problem *p,
-					const char *connection)
-{
-	size_t stopped = hops_on(ctx, HOP_RESOURCE, connection, ANY_RESOURCE_DOWN);
-	if (!rules_has_code(ctx, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
-	    p->said.reason != NULL)
-		return;
-	const struct problem *why = &ctx->items[stopped];
-	p->said.why = why->said.why;
-	p->said.whys = why->said.whys;
-	p->advice.first = why->advice.first;
-}
-
-/* Whether the container of a guest was started, but Pacemaker found no pacemaker_remote in it. */
-static bool nodes_does_not_answer(const struct rule_context *ctx, size_t guest, size_t container)
-{
-	const struct pcmk_failure *f =
-		resource_facts_failure(ctx, ctx->cluster->nodes[guest].name, NULL);
-	return ctx->cluster->nodes[guest].pcmk->type == PCMK_NODE_GUEST && f != NULL &&
-	       ctx->resources.failure_old[f - ctx->pacemaker->failures] == 0 &&
-	       same_text(f->task, "start") &&
-	       resource_facts_failure(ctx, ctx->pacemaker->resources[container].id, NULL) == NULL;
-}
-
-/* Pacemaker stops a container whose guest does not answer: the guest is the cause. */
-static void nodes_describe_no_answer(struct rule_context *ctx, struct problem *p, size_t guest,
-				     size_t container)
-{
-	const char *name = ctx->cluster->nodes[guest].name;
-	const struct pcmk_failure *f = resource_facts_failure(ctx, name, NULL);
-	const char *id = resource_facts_id(&ctx->pacemaker->resources[container]);
-	p->said.verb = VERB_IS_NOT;
-	p->said.state = "responding";
-	p->said.why = rules_words(ctx, id, " starts, but its pacemaker_remote is unreachable");
-	p->advice.first = rules_log_step(ctx, f->node, NULL, rules_words(ctx, name, "_start_0"));
-	p->advice.then =
-		rules_after(ctx,
-			    rules_words(ctx, "start pacemaker_remote in ", id,
-					", open port 3121, compare /etc/pacemaker/authkey"),
-			    rules_cleanup(ctx, name, NULL));
-	p->since_ms = f->last_change.ms;
-	path_relate(ctx->path, hops_get(ctx, HOP_RESOURCE, id), CONNECTS, p->hop);
-}
-
-static void nodes_relate_guest(struct rule_context *ctx, size_t i, size_t carrier)
-{
-	const struct pcmk_resource *r = &ctx->pacemaker->resources[carrier];
-	const uint32_t hop = hops_node(ctx, i);
-	for (uint32_t n = 0; n < r->node_count; n++)
-		hops_relate(ctx, hop, ON_NODE, HOP_NODE, r->nodes[n]);
-	hops_relate(ctx, hop, RUNS_IN, HOP_RESOURCE, r->id);
-	hops_relate(ctx, hop, RUNS_IN, HOP_RESOURCE, resource_facts_unit_id(ctx, carrier));
-	if (r->node_count > 0)
-		return;
-	hops_relate(ctx, hop, NEEDS, HOP_QUORUM, "");
-	hops_relate(ctx, hop, NEEDS, HOP_FENCING, "");
-}
-
-void nodes_relate_guests(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
-		const size_t carrier = nodes_carrier(ctx, i);
-		const size_t lost = hops_on_node(ctx, i, ANY_NODE_LOSS);
-		if (carrier == CLUSTER_NONE)
-			continue;
-		if (lost != PROBLEM_NO_CAUSE && nodes_does_not_answer(ctx, i, carrier)) {
-			nodes_describe_no_answer(ctx, &ctx->items[lost], i, carrier);
-			continue;
-		}
-		nodes_relate_guest(ctx, i, carrier);
-		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
-		if (lost != PROBLEM_NO_CAUSE && node->type == PCMK_NODE_REMOTE)
-			nodes_explain_by_connection(ctx, &ctx->items[lost], node->name);
-		else if (lost != PROBLEM_NO_CAUSE && node->type == PCMK_NODE_BUNDLE)
-			nodes_explain_by_host(ctx, &ctx->items[lost], carrier);
 	}
 }
 

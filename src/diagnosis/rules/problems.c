@@ -18,6 +18,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/down_resources.h"
+#include "diagnosis/rules/guests.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
@@ -365,11 +366,13 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	dependencies_relate,        nodes_relate_guests,        transitions_relate_moves,
-	causality_follow_relations, service_path_conclude,      sbd_explain_slots,
-	booth_explain_tickets,      down_resources_name_missed, nodes_protect_clients,
-	problems_name_replicas,     problems_concern_places,    remember,
-	problems_add_causes,        problems_find_steps,
+	dependencies_relate,      guests_relate,
+	transitions_relate_moves, causality_follow_relations,
+	service_path_conclude,    sbd_explain_slots,
+	booth_explain_tickets,    down_resources_name_missed,
+	nodes_protect_clients,    problems_name_replicas,
+	problems_concern_places,  remember,
+	problems_add_causes,      problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))
