@@ -101,6 +101,12 @@ static void spoil_maintenance(struct plane *p)
 	builder_pacemaker(p->b)->maintenance_mode = TRI_TRUE;
 }
 
+static void spoil_weights(struct plane *p)
+{
+	p->servers[0]->numbers[HAP_WEIGHT] = 0;
+	p->servers[2]->numbers[HAP_WEIGHT] = 0;
+}
+
 static void spoil_servers(struct plane *p)
 {
 	plane_server(p->servers[0], HAP_STATE_DOWN, "DOWN");
@@ -122,6 +128,7 @@ static void each_reason_against_leaving_is_named(void **state)
 		{ spoil_rest, "idle", "is still in progress" },
 		{ spoil_maintenance, "idle", "maintenance mode" },
 		{ spoil_responses, "servers-elsewhere node2", "has no active server except on" },
+		{ spoil_weights, "servers-elsewhere node2", "has no active server except on" },
 		{ spoil_servers, "servers-elsewhere node2", "has no active server except on" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -165,6 +172,9 @@ static void a_service_that_no_other_node_can_take_is_not_waited_for(void **state
 {
 	struct plane p = plane_new();
 	plane_stop(p.vip);
+	expect(&p, "served node2", TRI_FALSE, "vip is not running yet");
+	p = plane_new();
+	p.vip->role = PCMK_ROLE_STARTING;
 	expect(&p, "served node2", TRI_FALSE, "vip is not running yet");
 	p = plane_new();
 	plane_stop(p.vip);

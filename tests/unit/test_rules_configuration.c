@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "diagnosis/path/graph.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -394,13 +395,52 @@ static void what_the_status_does_not_list_is_found_in_the_cib(void **state)
 /* The virtual address on node2, HAProxy on node1 (NULL: nowhere). */
 static struct judged judged_vip(const char *configuration, bool haproxy_runs)
 {
-	struct plane p = plane_new();
-	plane_stop(p.vip);
-	builder_run(p.b, p.vip, PCMK_ROLE_STARTED, "node2");
-	if (!haproxy_runs)
-		plane_stop(p.proxy);
-	builder_cib(p.b, configuration);
-	return judged_build(p.b);
+	struct builder *b = builder_new();
+	builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
+	builder_node(b, "node2", "2", PCMK_NODE_MEMBER);
+	struct pcmk_resource *group =
+		strstr(configuration, "<group") == NULL
+			? NULL
+			: builder_resource(b, NULL, PCMK_GROUP, "front", NULL);
+	struct pcmk_resource *vip =
+		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	builder_run(b, vip, PCMK_ROLE_STARTED, "node2");
+	struct pcmk_resource *proxy =
+		builder_resource(b, group, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy");
+	if (haproxy_runs)
+		builder_run(b, proxy, PCMK_ROLE_STARTED, "node1");
+	builder_cib(b, configuration);
+	return judged_build(b);
+}
+
+static void an_order_alone_proves_no_outage(void **state)
+{
+	struct judged judged =
+		judged_vip("<resources>" FRONT(
+				   "", "") "</resources><constraints><rsc_order id='o' first='vip' "
+					   "then='haproxy' kind='Optional'/></constraints>",
+			   true);
+	const struct problem *p = judged_find(&judged, "vip-without-proxy", "vip");
+	assert_int_equal(p->severity, SEVERITY_WARNING);
+	assert_non_null(strstr(p->text, "probably"));
+	assert_non_null(strstr(p->evidence, "order o"));
+	judged_done(&judged);
+}
+
+static void an_optional_colocation_breaks_the_path_at_haproxy(void **state)
+{
+	struct judged judged = judged_vip(
+		"<resources>" FRONT("",
+				    "") "</resources><constraints><rsc_colocation id='c' rsc='vip' "
+					"with-rsc='haproxy' score='100'/></constraints>",
+		true);
+	const struct path *path = judged.problems->path;
+	const struct hop *service = path_hop(path, path_service(path, "vip"));
+	assert_int_equal(service->state, HOP_DOWN);
+	assert_int_equal(path_hop(path, service->root)->kind, HOP_HAPROXY);
+	assert_int_equal(judged_find(&judged, "vip-without-proxy", "vip")->severity,
+			 SEVERITY_CRITICAL);
+	judged_done(&judged);
 }
 
 static void an_address_without_its_haproxy_takes_no_requests(void **state)
@@ -415,10 +455,6 @@ static void an_address_without_its_haproxy_takes_no_requests(void **state)
 					      "rsc='vip' with-rsc='haproxy' score='INFINITY'/>"
 					      "</constraints>",
 		  "colocation c" },
-		{ "<resources>" FRONT("", "") "</resources><constraints><rsc_order id='o' "
-					      "first='vip' then='haproxy' kind='Optional'/>"
-					      "</constraints>",
-		  "order o" },
 		{ "<resources>" FRONT("", "") "</resources><constraints><rsc_colocation id='s'>"
 					      "<resource_set><resource_ref id='haproxy'/>"
 					      "<resource_ref id='vip'/></resource_set>"
@@ -499,6 +535,8 @@ int main(void)
 		cmocka_unit_test(what_the_status_does_not_list_is_found_in_the_cib),
 		cmocka_unit_test(an_address_without_its_haproxy_takes_no_requests),
 		cmocka_unit_test(addresses_that_are_not_haproxys_are_no_matter),
+		cmocka_unit_test(an_order_alone_proves_no_outage),
+		cmocka_unit_test(an_optional_colocation_breaks_the_path_at_haproxy),
 		cmocka_unit_test(a_stopped_haproxy_explains_its_address),
 		cmocka_unit_test(a_haproxy_that_answers_there_is_enough),
 	};

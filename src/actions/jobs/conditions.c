@@ -16,7 +16,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/graph.h"
+#include "diagnosis/path/census.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/loss.h"
@@ -152,11 +152,6 @@ JUDGE(conditions_judge_copies_elsewhere)
 	}
 }
 
-static bool conditions_is_in_use(const struct cluster_proxy *proxy)
-{
-	return proxy->row->state == HAP_STATE_UP || proxy->row->state == HAP_STATE_NO_CHECK;
-}
-
 /* Whether the backend's resource runs on one node at a time: its server on the new node comes up after the move. */
 static bool conditions_moves(const struct cluster *c, const struct cluster_service *service)
 {
@@ -174,14 +169,14 @@ JUDGE(conditions_judge_servers_elsewhere)
 		size_t elsewhere = 0;
 		for (size_t s = 0; s < service->servers_total; s++) {
 			const struct cluster_proxy *proxy = &c->proxies[service->first_server + s];
-			here += conditions_is_in_use(proxy) && proxy->node == at;
+			here += hap_gets_clients(proxy->row) && proxy->node == at;
 			/* Pacemaker promotes a replica; copies-elsewhere checks that it can. */
 			const bool takes_over =
 				proxy->standby == STANDBY_RESOURCE &&
 				service->resource != CLUSTER_NONE && proxy->node != CLUSTER_NONE &&
 				placement_role(c, service->resource, c->nodes[proxy->node].name) ==
 					PCMK_ROLE_UNPROMOTED;
-			elsewhere += (conditions_is_in_use(proxy) || takes_over) &&
+			elsewhere += (hap_gets_clients(proxy->row) || takes_over) &&
 				     proxy->node != at && !roles_is_fallback(service, proxy->row) &&
 				     !path_is_failing(view->path, service->first_server + s);
 		}
@@ -223,9 +218,9 @@ JUDGE(conditions_judge_served)
 	for (size_t i = 0; i < c->resource_count; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		bool cloned = c->resources[lookup_outermost(c, i)].pcmk->kind > PCMK_GROUP;
-		bool down = cloned ? r->parent < 0 && !placement_serves(c, i)
-				   : pcmk_is_leaf(r) && !pcmk_is_running(r);
-		if (down && conditions_is_taken_elsewhere(c, i, node)) {
+		bool is_whole = cloned ? r->parent < 0 : pcmk_is_leaf(r);
+		if (is_whole && census_take(c, i).running == 0 &&
+		    conditions_is_taken_elsewhere(c, i, node)) {
 			deny(out, "%s is not running yet", r->id);
 			return;
 		}

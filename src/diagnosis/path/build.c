@@ -410,10 +410,12 @@ struct path *path_build_end(struct path_builder *b)
 {
 	struct path *path = b->path;
 	path_link_followers(b);
+	path_find_misplaced(b);
 	path_link_network(b);
 	path_link_listeners(b);
 	path_follow_constraints(b);
 	path_correct_resources(b);
+	path_add_applications(b);
 	path_add_watched(b);
 	path_add_idle(b);
 	vec_done(&b->watched);

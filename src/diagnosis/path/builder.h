@@ -75,6 +75,9 @@ void path_link_network(struct path_builder *b);
 /* listeners.c. Call it when the services have all their other links. */
 void path_link_listeners(struct path_builder *b);
 
+/* misplaced.c. Call it when the VIPs have their services. */
+void path_find_misplaced(struct path_builder *b);
+
 /* resources.c */
 uint32_t path_add_node(struct path_builder *b, size_t node);
 uint32_t path_add_resource(struct path_builder *b, size_t resource);
@@ -91,6 +94,9 @@ void path_link_followers(struct path_builder *b);
 
 /* Sets the faults of resources that Pacemaker reports as running, while their nodes know better. Call it when all have their hops. */
 void path_correct_resources(struct path_builder *b);
+
+/* Adds the applications that are in a takeover, or could not survive one. */
+void path_add_applications(struct path_builder *b);
 
 /* Links resources that are down to those that they cannot run without. */
 void path_follow_constraints(struct path_builder *b);

@@ -42,6 +42,7 @@ void path_free(struct path *path)
 	vec_done(&path->services);
 	vec_done(&path->vips);
 	vec_done(&path->entries);
+	vec_done(&path->misplaced);
 	vec_done(&path->listeners);
 	vec_done(&path->down_resources);
 	vec_done(&path->moving_resources);

@@ -23,6 +23,7 @@
 #include "base/vec.h"
 #include "model/saying.h"
 
+struct cib_constraint;
 struct cluster;
 struct network_host;
 struct network_listener;
@@ -43,6 +44,7 @@ struct network_listener;
 	X(HOP_PROBE, "probe") /* network.probes */ \
 	X(HOP_RESOURCE, "resource") /* cluster.resources */ \
 	X(HOP_NODE, "node") /* cluster.nodes */ \
+	X(HOP_APPLICATION, "application") /* cluster.applications */ \
 	/* The others come only from path_add_aside(). */ \
 	X(HOP_CLUSTER, "cluster") /* its modes and its membership */ \
 	X(HOP_QUORUM, "quorum") \
@@ -52,7 +54,6 @@ struct network_listener;
 	X(HOP_INSTANCE, "instance") /* a resource on one node */ \
 	X(HOP_START, "start") /* of a resource, or of one in its promoted role */ \
 	X(HOP_PROMOTION, "promotion") /* of a resource */ \
-	X(HOP_APPLICATION, "application") \
 	X(HOP_OTHER, "other")
 
 /* X(enumerator, word in JSON), from good to bad. */
@@ -71,6 +72,7 @@ struct network_listener;
 	X(FAULT_SOME_ERRORS, "some-errors", HOP_DEGRADED, false, VERB_IS, "losing requests") \
 	X(FAULT_UNCHECKED, "unchecked", HOP_DEGRADED, false, VERB_IS, \
 	  "in rotation on an offline node") \
+	X(FAULT_UNPROTECTED, "unprotected", HOP_DEGRADED, false, VERB_IS, "unable to fail over") \
 	X(FAULT_ERRORS, "errors", HOP_DOWN, false, VERB_IS, "failing") \
 	X(FAULT_NOT_RESPONDING, "not-responding", HOP_DOWN, false, VERB_IS_NOT, "responding") \
 	X(FAULT_SUSPENDED, "suspended", HOP_DOWN, false, VERB_IS, "suspended") \
@@ -86,6 +88,7 @@ struct network_listener;
 	X(FAULT_FAILED, "failed", HOP_DOWN, false, VERB_HAS, "failed") \
 	X(FAULT_DISABLED, "disabled", HOP_DOWN, true, VERB_IS, "disabled") \
 	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
+	X(FAULT_TAKEOVER, "takeover", HOP_DOWN, false, VERB_IS, "in a takeover") \
 	X(FAULT_READ_ONLY, "read-only", HOP_DOWN, false, VERB_IS, "read-only or not synced") \
 	X(FAULT_UNWRITABLE, "unwritable", HOP_DOWN, false, VERB_IS, "full or read-only") \
 	X(FAULT_AWAITS_REPLICA, "awaits-replica", HOP_DOWN, false, VERB_IS, \
@@ -192,6 +195,15 @@ struct path_listener {
 	uint32_t hop; /* PATH_NONE: no service needs it, as with a replica */
 };
 
+/* A VIP of Pacemaker that is up, but on a node without its HAProxy, or on two nodes. */
+struct path_misplaced {
+	size_t vip; /* index into cluster.vips */
+	size_t twin; /* the one that has its address on another node, or CLUSTER_NONE */
+	uint32_t hop; /* that has the fault: the twin, or else the HAProxy */
+	const struct cib_constraint *tie; /* to HAProxy; NULL: a group or a frontend ties them */
+	bool inferred; /* that its clients need HAProxy */
+};
+
 #define PATH_PAGE 64
 
 /* Borrows the cluster and its strings. */
@@ -209,6 +221,7 @@ struct path {
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
 	struct vec vips; /* uint32_t: their hops */
 	struct vec entries; /* struct path_entry */
+	struct vec misplaced; /* struct path_misplaced */
 	struct vec listeners; /* struct path_listener */
 	/* uint32_t: the primitives, clones and bundles that Pacemaker reports as down, and is not starting or stopping */
 	struct vec down_resources;
@@ -248,6 +261,12 @@ void path_solve(struct path *path);
 static inline struct hop *path_hop(const struct path *path, uint32_t hop)
 {
 	return ((struct hop **)path->hops.pages.items)[hop / PATH_PAGE] + hop % PATH_PAGE;
+}
+
+/* False for PATH_NONE. */
+static inline bool path_has_fault(const struct path *path, uint32_t hop, enum hop_fault fault)
+{
+	return hop != PATH_NONE && path_hop(path, hop)->fault == fault;
 }
 
 /* NULL for PATH_NONE. */
@@ -307,11 +326,11 @@ static inline uint32_t path_root_cause(const struct path *path, uint32_t hop)
 	return path_hop(path, hop)->root;
 }
 
-/* Whether a hop is down only because Pacemaker is starting or stopping a resource. */
+/* Whether a hop is down only because Pacemaker is starting, stopping or promoting a resource. */
 static inline bool path_is_in_transition(const struct path *path, uint32_t hop)
 {
 	const enum hop_fault fault = path_hop(path, path_root_cause(path, hop))->fault;
-	return fault == FAULT_STARTING || fault == FAULT_STOPPING;
+	return fault == FAULT_STARTING || fault == FAULT_STOPPING || fault == FAULT_TAKEOVER;
 }
 
 /* Whether an operator has caused the state of a hop, or it is so by design. */

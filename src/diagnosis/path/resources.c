@@ -7,6 +7,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
+#include "diagnosis/path/census.h"
 #include "model/application.h"
 #include "model/bundle.h"
 #include "model/mounts/mounts.h"
@@ -70,59 +71,12 @@ uint32_t path_add_node(struct path_builder *b, size_t node)
 	return b->node_hops[node] - 1;
 }
 
-/* The node of a leaf, or CLUSTER_NONE. */
-static size_t resources_leaf_node(const struct path_builder *b, const struct pcmk_resource *leaf)
-{
-	return leaf->node_count == 0
-		       ? CLUSTER_NONE
-		       : map_get(&b->cluster->names, bundle_host(b->cluster, leaf->nodes[0]));
-}
-
-/* The leaves of a primitive, clone or bundle. */
-struct instances {
-	size_t running; /* without those that have failed, are lost, or are starting or stopping */
-	size_t promoted;
-	bool failed;
-	enum hop_fault transition; /* FAULT_STARTING or FAULT_STOPPING if an instance is */
-	size_t node; /* of the one that serves, or else of one that does not */
-	size_t former_primary; /* the node of a promoted one that is lost or has failed, or CLUSTER_NONE */
-};
-
-static struct instances resources_count_instances(const struct path_builder *b, size_t resource)
-{
-	struct instances all = { .former_primary = CLUSTER_NONE, .node = CLUSTER_NONE };
-	const size_t end = pcmk_subtree_end(b->pacemaker, resource);
-	for (size_t i = resource; i < end; i++) {
-		const struct pcmk_resource *r = &b->pacemaker->resources[i];
-		if (!pcmk_is_running(r) || placement_carries(b->cluster, i))
-			continue;
-		const bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
-		bool works = !failed && !b->cluster->resources[i].is_lost;
-		if (works && (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING)) {
-			all.transition =
-				r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
-			works = false;
-		}
-		const bool promoted = works && r->role == PCMK_ROLE_PROMOTED;
-		if (all.running == 0 || (promoted && all.promoted == 0))
-			all.node = resources_leaf_node(b, r);
-		if (!works && r->role == PCMK_ROLE_PROMOTED)
-			all.former_primary = resources_leaf_node(b, r);
-		all.failed = all.failed || failed;
-		all.running += works;
-		all.promoted += promoted;
-	}
-	return all;
-}
-
 static enum hop_fault resources_resource_fault(const struct path_builder *b, size_t resource,
-					       const struct instances *all)
+					       const struct census *all)
 {
 	const struct pcmk_resource *r = &b->pacemaker->resources[resource];
 	if (all->running > 0)
-		return cluster_is_promotable(b->cluster, resource) && all->promoted == 0
-			       ? FAULT_NOT_PROMOTED
-			       : FAULT_NONE;
+		return all->serves ? FAULT_NONE : FAULT_NOT_PROMOTED;
 	if (all->failed)
 		return FAULT_FAILED;
 	if (all->transition != FAULT_NONE)
@@ -171,11 +125,12 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 {
 	if (b->resource_hops[resource] != 0)
 		return b->resource_hops[resource] - 1;
-	const struct instances all = resources_count_instances(b, resource);
+	const struct census all = census_take(b->cluster, resource);
 	const enum hop_fault fault = resources_resource_fault(b, resource, &all);
 	const bool has_one_node = all.running <= 1 || all.promoted == 1;
-	const uint32_t hop = path_add(b->path, HOP_RESOURCE, b->pacemaker->resources[resource].id,
-				      resource, has_one_node ? all.node : CLUSTER_NONE);
+	const uint32_t hop =
+		path_add(b->path, HOP_RESOURCE, b->pacemaker->resources[resource].id, resource,
+			 has_one_node ? map_get(&b->cluster->names, all.node) : CLUSTER_NONE);
 	b->resource_hops[resource] = hop + 1;
 	path_hop(b->path, hop)->fault = fault;
 	if (fault == FAULT_STARTING || fault == FAULT_STOPPING)
@@ -192,7 +147,7 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 	}
 	if (fault == FAULT_STOPPED || fault == FAULT_NOT_PROMOTED) {
 		const size_t node =
-			all.former_primary == CLUSTER_NONE ? all.node : all.former_primary;
+			map_get(&b->cluster->names, text_or(all.former_primary, all.node));
 		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, node));
 		VEC_PUSH(&b->unexplained, uint32_t, hop);
 	}
@@ -235,9 +190,39 @@ void path_add_watched(struct path_builder *b)
 		if (seen[*unit] || b->resource_hops[*unit] != 0)
 			continue;
 		seen[*unit] = true;
-		const struct instances all = resources_count_instances(b, *unit);
-		if (resources_resource_fault(b, *unit, &all) != FAULT_NONE)
+		if (!census_take(b->cluster, *unit).serves)
 			resources_add_instances(b, *unit);
+	}
+}
+
+static enum hop_fault resources_application_fault(const struct application *a)
+{
+	if (a->class == APPLICATION_UNPROTECTED)
+		return FAULT_UNPROTECTED;
+	for (size_t i = 0; a->class == APPLICATION_TRANSITIONAL && i < a->part_count; i++) {
+		if (a->nodes[a->parts[i]].role == APPLICATION_PROMOTING)
+			return census_is_serving(a) ? FAULT_NONE : FAULT_TAKEOVER;
+	}
+	return FAULT_NONE;
+}
+
+void path_add_applications(struct path_builder *b)
+{
+	for (size_t i = 0; i < b->cluster->application_count; i++) {
+		const struct application *a = &b->cluster->applications[i];
+		const enum hop_fault fault = resources_application_fault(a);
+		if (fault == FAULT_NONE)
+			continue;
+		const uint32_t hop =
+			path_add(b->path, HOP_APPLICATION, a->resource, i, CLUSTER_NONE);
+		path_hop(b->path, hop)->fault = fault;
+		if (fault != FAULT_TAKEOVER || a->unit == CLUSTER_NONE ||
+		    b->resource_hops[a->unit] == 0)
+			continue;
+		/* Pacemaker may call it promoted already, but the agent's attributes can lag. */
+		const uint32_t resource = b->resource_hops[a->unit] - 1;
+		if (path_hop(b->path, resource)->fault == FAULT_NONE)
+			path_need_probably(b->path, resource, LINK_ALL, hop);
 	}
 }
 

@@ -627,8 +627,7 @@ static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)
 /* Only the path knows of a dead host that is in no cluster. */
 static void nodes_check_host(struct rule_context *ctx, size_t i)
 {
-	const uint32_t hop = hops_node(ctx, i);
-	if (hop == PATH_NONE || path_hop(ctx->path, hop)->fault != FAULT_OFFLINE)
+	if (!path_has_fault(ctx->path, hops_node(ctx, i), FAULT_OFFLINE))
 		return;
 	struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[i].name);
 	if (p == NULL)

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/census.h"
 #include "model/bundle.h"
 #include "model/fencing.h"
 #include "model/names.h"
@@ -482,32 +483,11 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 	return true;
 }
 
-bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	for (size_t i = unit, end = pcmk_subtree_end(ctx->pacemaker, unit); i < end; i++) {
-		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
-			return true;
-	}
-	return false;
-}
-
 bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t leaf)
 {
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	struct replica own;
-	if (!bundle_replica(ctx->pacemaker, leaf, &own))
-		return false;
-	const size_t end = pcmk_subtree_end(ctx->pacemaker, own.bundle);
-	for (size_t i = own.bundle + 1; i < end; i++) {
-		const bool serves =
-			all[i].role == PCMK_ROLE_STARTED || all[i].role == PCMK_ROLE_PROMOTED;
-		if (serves && pcmk_is_leaf(&all[i]) && all[i].failed != TRI_TRUE &&
-		    all[i].parent != all[leaf].parent && !bundle_is_support(ctx->pacemaker, i) &&
-		    !resource_facts_is_lost(ctx, &all[i]))
-			return true;
-	}
-	return false;
+	return bundle_replica(ctx->pacemaker, leaf, &own) &&
+	       census_take(ctx->cluster, own.bundle).serves;
 }
 
 bool resource_facts_is_unseen_replica(const struct rule_context *ctx, size_t leaf)

@@ -106,10 +106,7 @@ void resource_facts_prepare_failures(struct rule_context *ctx);
 /* rules_add() about a leaf, with the subject of resource_facts_instance(). */
 struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i);
 
-/* Whether a clone has an instance that is promoted and has not failed. */
-bool resource_facts_has_primary(const struct rule_context *ctx, size_t unit);
-
-/* Whether a leaf is in a bundle that has another healthy replica, promoted if it is promotable. */
+/* Whether a leaf that is down is in a bundle that still serves. */
 bool resource_facts_other_replica_serves(const struct rule_context *ctx, size_t leaf);
 
 /* Whether a leaf (or CLUSTER_NONE) is in a replica on a host that this partition, which has no

@@ -384,8 +384,7 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 static bool service_path_lacks_server(const struct path *path, const struct cluster_service *s)
 {
 	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
-		const uint32_t server = path_server(path, s->first_server + i);
-		if (server != PATH_NONE && path_hop(path, server)->fault == FAULT_DOWN)
+		if (path_has_fault(path, path_server(path, s->first_server + i), FAULT_DOWN))
 			return true;
 	}
 	return false;

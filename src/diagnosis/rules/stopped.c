@@ -11,6 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/census.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/dependencies.h"
 #include "diagnosis/rules/hops.h"
@@ -529,8 +530,8 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
-	if (unit != i && (resource_facts_has_primary(ctx, unit) ||
-			  resource_facts_other_replica_serves(ctx, i))) {
+	if (census_take(ctx->cluster, unit).promoted > 0 ||
+	    resource_facts_other_replica_serves(ctx, i)) {
 		grade_note(p, GRADE_SERVED);
 		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->said.place = p->node;

@@ -4,9 +4,9 @@
 #include "diagnosis/rules/user_impact.h"
 
 #include "base/arena.h"
-#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
@@ -15,7 +15,6 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/unchecked.h"
-#include "model/placement/place.h"
 #include "model/snapshot.h"
 
 #define NAMED_MAX 8
@@ -213,38 +212,25 @@ static struct impact user_impact_of_moves(struct rule_context *ctx)
 				.hits_more = moving.count == NAMED_MAX };
 }
 
-/* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
-static const struct application *user_impact_find_takeover(const struct cluster *cluster)
-{
-	for (size_t i = 0; i < cluster->application_count; i++) {
-		const struct application *a = &cluster->applications[i];
-		bool promotes = false;
-		bool serves = false;
-		for (size_t k = 0; a->class == APPLICATION_TRANSITIONAL && k < a->part_count; k++) {
-			promotes = promotes || a->nodes[a->parts[k]].role == APPLICATION_PROMOTING;
-			serves = serves || a->nodes[a->parts[k]].copy == COPY_SERVES;
-		}
-		if (promotes && !serves)
-			return a;
-	}
-	return NULL;
-}
-
 /* The impact if nothing is lost. */
 static struct impact user_impact_without_losses(struct rule_context *ctx,
 						const struct problem *worst)
 {
 	const struct cluster *c = ctx->cluster;
-	const struct application *a = user_impact_find_takeover(c);
-	if (a != NULL)
-		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
+	for (size_t i = 0; i < c->application_count; i++) {
+		const uint32_t hop = hops_lookup(ctx, HOP_APPLICATION, c->applications[i].resource);
+		if (path_has_fault(ctx->path, hop, FAULT_TAKEOVER))
+			return (struct impact){ .kind = IMPACT_TAKEOVER,
+						.application = &c->applications[i] };
+	}
 	if (!path_impact_do_all_run(ctx->path))
 		return user_impact_of_moves(ctx);
 	const bool is_unwatched = user_impact_is_unwatched(ctx);
-	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
-		a = FIND_BY(c->applications, c->application_count, resource, worst->about.name);
-	if (a != NULL && a->class == APPLICATION_UNPROTECTED)
-		return (struct impact){ .kind = IMPACT_UNPROTECTED, .application = a };
+	if (!is_unwatched && path_has_fault(ctx->path, worst->hop, FAULT_UNPROTECTED))
+		return (struct impact){
+			.kind = IMPACT_UNPROTECTED,
+			.application = &c->applications[path_hop(ctx->path, worst->hop)->at]
+		};
 	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
@@ -307,25 +293,20 @@ static struct impact user_impact_of_limit(struct rule_context *ctx, const char *
 				.hit = path_impact_names(&hit) };
 }
 
-/* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
-static struct impact user_impact_of_instance(struct rule_context *ctx, struct impact impact,
-					     const char *down)
+/* A clone has lost an instance. Whether that was the primary is the first question. */
+static struct impact user_impact_of_instance(struct rule_context *ctx, struct impact impact)
 {
 	const char *id = impact.hit.items[0];
 	const size_t unit = cluster_resource_first(ctx->cluster, id);
+	const struct census left =
+		unit == CLUSTER_NONE ? (struct census){ 0 } : census_take(ctx->cluster, unit);
 	impact.kind = IMPACT_CLONE_UP;
-	for (size_t n = 0; unit != CLUSTER_NONE && n < ctx->cluster->node_count; n++) {
-		const char *node = ctx->cluster->nodes[n].name;
-		if (same_text(node, down) ||
-		    placement_role(ctx->cluster, unit, node) != PCMK_ROLE_PROMOTED)
-			continue;
-		impact.kind = IMPACT_PRIMARY_UP;
-		impact.node = node;
-		if (rules_has_code(ctx, hops_on(ctx, HOP_APPLICATION, id, ANY_APPLICATION),
-				   PROBLEM_DATA_UNPROTECTED))
-			impact.risk = RISK_OF_NO_FAILOVER;
-		break;
-	}
+	if (left.promoted == 0 || left.node == NULL)
+		return impact;
+	impact.kind = IMPACT_PRIMARY_UP;
+	impact.node = left.node;
+	if (hops_has(ctx, HOP_APPLICATION, id, PROBLEM_DATA_UNPROTECTED))
+		impact.risk = RISK_OF_NO_FAILOVER;
 	return impact;
 }
 
@@ -414,7 +395,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 	/* This problem has a node only if its clone runs elsewhere. */
 	if (impact.hit.count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED && worst->node != NULL &&
 	    path_impact_do_all_run(ctx->path))
-		return user_impact_of_instance(ctx, impact, worst->node);
+		return user_impact_of_instance(ctx, impact);
 	if (!path_impact_is_database_down(ctx->path))
 		impact.kind = IMPACT_ONLY;
 	impact.is_named = same_text(worst->about.name, impact.hit.items[0]);

@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/graph.h"
+#include "diagnosis/path/census.h"
 #include "history/outages/account.h"
 #include "history/outages/account_services.h"
 #include "model/bundle.h"
@@ -187,50 +187,20 @@ struct instances {
 	const char *name; /* in the account */
 	const struct pcmk_resource *first;
 	size_t index; /* of `first` */
-	size_t count;
-	size_t running; /* without those that failed */
-	size_t promoted;
-	const char *node; /* of the last instance that serves */
-	const char *failed_on;
-	const char *lost_on; /* a node that is to be fenced */
+	struct census census;
 };
 
 static struct instances account_find_instances(const struct cluster *cluster, size_t head)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
-	const struct pcmk_resource *unit = &pacemaker->resources[pcmk_unit(pacemaker, head)];
 	struct instances all = { .name = pacemaker->resources[head].id,
 				 .first = &pacemaker->resources[head],
-				 .index = head };
+				 .index = head,
+				 .census = census_take_peers(cluster, head) };
 	struct replica replica;
 	/* Without an inner resource, the containers of a bundle are its instances. */
-	const bool are_containers =
-		bundle_replica(pacemaker, head, &replica) && replica.container == head;
-	if (are_containers)
+	if (bundle_replica(pacemaker, head, &replica) && replica.container == head)
 		all.name = replica.name;
-	for (size_t i = head; i < cluster->resource_count; i++) {
-		/* Other instances of the resource are in the same clone or bundle. */
-		if (i > head && pacemaker->resources[i].depth <= unit->depth)
-			break;
-		const struct pcmk_resource *r = &pacemaker->resources[i];
-		if (!pcmk_is_leaf(r) || (are_containers ? bundle_is_support(pacemaker, i)
-							: cluster->resources[i].head != head))
-			continue;
-		bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
-		all.count++;
-		if (failed && r->node_count > 0)
-			all.failed_on = r->nodes[0];
-		bool lost = !failed && cluster->resources[i].on_unclean;
-		if (lost)
-			all.lost_on = bundle_host(cluster, r->nodes[0]);
-		if (failed || lost || !pcmk_is_running(r))
-			continue;
-		all.running++;
-		bool promoted = r->role == PCMK_ROLE_PROMOTED;
-		all.promoted += promoted;
-		if (r->node_count > 0 && (promoted || all.promoted == 0))
-			all.node = bundle_host(cluster, r->nodes[0]);
-	}
 	return all;
 }
 
@@ -326,7 +296,7 @@ static enum account_state account_why_not(struct look *look, const struct instan
 {
 	const struct account_thing *known =
 		account_find(look->account, ACCOUNT_RESOURCE, all->name);
-	const char *place = text_or(all->lost_on, known == NULL ? NULL : known->place);
+	const char *place = text_or(all->census.lost_on, known == NULL ? NULL : known->place);
 	const struct account_thing *node =
 		place == NULL ? NULL : account_find(look->account, ACCOUNT_NODE, place);
 	if (node != NULL && node->state != ACCOUNT_DOWN && node->state != ACCOUNT_PLANNED)
@@ -334,7 +304,7 @@ static enum account_state account_why_not(struct look *look, const struct instan
 	char *cause = look->cause;
 	const size_t size = sizeof(look->cause);
 	const struct pcmk_failure *failure = account_find_failure(
-		look, all->first->id, all->failed_on, account_failing_since(known));
+		look, all->first->id, all->census.failed_on, account_failing_since(known));
 	if (pcmk_is_kept_stopped(look->cluster->pacemaker, all->index)) {
 		snprintf(cause, size, "it was disabled");
 		return ACCOUNT_PLANNED;
@@ -351,8 +321,8 @@ static enum account_state account_why_not(struct look *look, const struct instan
 			 text_or(failure->exit_reason, pcmk_failure_result(failure)));
 		return ACCOUNT_DOWN;
 	}
-	if (all->failed_on != NULL) {
-		snprintf(cause, size, "it failed on %s", all->failed_on);
+	if (all->census.failed_on != NULL) {
+		snprintf(cause, size, "it failed on %s", all->census.failed_on);
 		return ACCOUNT_DOWN;
 	}
 	if (node != NULL) {
@@ -382,9 +352,11 @@ static bool account_read_resource(struct look *look, size_t head)
 		return false;
 	struct instances all = account_find_instances(look->cluster, head);
 	bool promotes = cluster_is_promotable(look->cluster, pcmk_unit(pacemaker, head));
-	if (promotes ? all.promoted > 0 : all.running > 0) {
+	/* account_align() adds the time that a start or stop takes, from the operations. */
+	if (all.census.serves || (!promotes && all.census.transition != FAULT_NONE)) {
 		account_set(look->account, ACCOUNT_RESOURCE, all.name, ACCOUNT_UP, NULL,
-			    promotes || all.count == 1 ? all.node : NULL);
+			    all.census.promoted == 1 || all.census.count == 1 ? all.census.node
+									      : NULL);
 		return false;
 	}
 	enum account_state state = account_why_not(look, &all);
@@ -413,16 +385,14 @@ static void account_read_application(struct look *look, const struct application
 {
 	const char *name = text_or(application->title, application->resource);
 	const char *primary = NULL;
-	size_t serving = 0;
 	for (size_t i = 0; i < application->node_count; i++) {
-		serving += application->nodes[i].copy == COPY_SERVES;
 		if (application->nodes[i].role == APPLICATION_PRIMARY)
 			primary = application->nodes[i].node;
 	}
 	enum account_state state = ACCOUNT_DOWN;
 	if (application->class == APPLICATION_UNKNOWN)
 		state = ACCOUNT_UNKNOWN;
-	else if (serving > 0 && application->class != APPLICATION_TWO_PRIMARIES)
+	else if (census_is_serving(application) && application->class != APPLICATION_TWO_PRIMARIES)
 		state = ACCOUNT_UP;
 	else if (application->class == APPLICATION_PLANNED ||
 		 application->class == APPLICATION_BY_DESIGN)

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
 #include "diagnosis/wording/counted.h"
 #include "model/fencing.h"
 #include "model/loss.h"
@@ -340,14 +341,14 @@ static bool add_full(struct facts *facts, const struct snapshot *snapshot)
 }
 
 /* "web is DOWN", "web and others are DOWN": what no server answers for. Returns whether there is any. */
-static bool add_down_services(struct facts *facts, const struct cluster *cluster)
+static bool add_down_services(struct facts *facts, const struct cluster *cluster,
+			      const struct path *path)
 {
 	const char *first = NULL;
 	bool others = false;
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *s = &cluster->services[i];
-		if (cluster->proxies[s->backend_row].row->state != HAP_STATE_DOWN ||
-		    s->purpose == PURPOSE_UNUSED || s->detour_server != 0)
+		if (!path_has_fault(path, path_backend(path, i), FAULT_DOWN))
 			continue;
 		first = first == NULL ? s->name : first;
 		others = others || strcmp(first, s->name) != 0;
@@ -444,13 +445,13 @@ static bool facts_add_lost(struct facts *facts, const struct cluster *cluster,
 }
 
 static void add_haproxy(struct facts *facts, const struct cluster *cluster,
-			const struct history *history)
+			const struct history *history, const struct path *path)
 {
 	const struct cluster_counts *counts = &cluster->counts;
 	size_t instances = count_instances(cluster);
 	if (counts->haproxy.servers < 0)
 		return;
-	bool is_down = add_down_services(facts, cluster);
+	bool is_down = add_down_services(facts, cluster, path);
 	is_down = add_full(facts, cluster->snapshot) || is_down;
 	enum mark mark = add_servers(facts, cluster, history);
 	const int64_t standbys = (int64_t)cluster->servers_standby;
@@ -823,7 +824,7 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
-	add_haproxy(&facts, cluster, wc->history);
+	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path);
 	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);
 	if (cluster->corosync != NULL)

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/path/census.h"
+
+#include "model/application.h"
+#include "model/bundle.h"
+#include "model/cluster.h"
+
+static void census_add(struct census *all, const struct cluster *c, size_t leaf)
+{
+	const struct pcmk_resource *r = &c->pacemaker->resources[leaf];
+	all->count++;
+	if (!pcmk_is_running(r))
+		return;
+	const char *node = r->node_count == 0 ? NULL : r->nodes[0];
+	const char *host = bundle_host(c, node);
+	bool works = false;
+	if (r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE) {
+		all->failed = true;
+		all->failed_on = node;
+	} else if (c->resources[leaf].is_lost) {
+		all->lost_on = host;
+	} else if (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING) {
+		all->transition = r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
+	} else {
+		works = true;
+	}
+	const bool promoted = works && r->role == PCMK_ROLE_PROMOTED;
+	if (all->running == 0 || (promoted && all->promoted == 0))
+		all->node = host;
+	if (!works && r->role == PCMK_ROLE_PROMOTED)
+		all->former_primary = host;
+	all->running += works;
+	all->promoted += promoted;
+}
+
+/* `head`: counts only the leaves that have its id; CLUSTER_NONE: all. */
+static struct census census_count(const struct cluster *c, size_t resource, size_t head)
+{
+	struct census all = { 0 };
+	const size_t end = pcmk_subtree_end(c->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		if (pcmk_is_leaf(&c->pacemaker->resources[i]) &&
+		    (head == CLUSTER_NONE || c->resources[i].head == head) &&
+		    !bundle_is_support(c->pacemaker, i))
+			census_add(&all, c, i);
+	}
+	all.serves = all.promoted > 0 || (all.running > 0 && !cluster_is_promotable(c, resource));
+	return all;
+}
+
+struct census census_take(const struct cluster *cluster, size_t resource)
+{
+	return census_count(cluster, resource, CLUSTER_NONE);
+}
+
+struct census census_take_peers(const struct cluster *cluster, size_t leaf)
+{
+	const size_t unit = pcmk_unit(cluster->pacemaker, leaf);
+	/* Each container has an id of its own. */
+	if (cluster->pacemaker->resources[unit].kind == PCMK_BUNDLE)
+		return census_take(cluster, unit);
+	return census_count(cluster, unit, cluster->resources[leaf].head);
+}
+
+bool census_is_serving(const struct application *application)
+{
+	for (size_t i = 0; i < application->node_count; i++) {
+		if (application->nodes[i].copy == COPY_SERVES)
+			return true;
+	}
+	return false;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Whether a resource or an application serves. The path takes the faults of its hops from here.
+ * Since most resources have no hop, the rules, availability and jobs ask here, too. Pure. */
+
+#pragma once
+
+#include "diagnosis/path/graph.h"
+
+struct application;
+
+/* The instances of a resource, without the parts of a bundle that only carry them. The nodes are
+ * hosts, or NULL. */
+struct census {
+	size_t count;
+	size_t running; /* without those that have failed, are lost, or are starting or stopping */
+	size_t promoted;
+	bool failed;
+	bool serves; /* one is running, and promoted if the resource is promotable */
+	enum hop_fault transition; /* FAULT_STARTING or FAULT_STOPPING if an instance is */
+	const char *node; /* of the one that serves, or else of one that does not */
+	const char *former_primary; /* of a promoted one that is lost or has failed */
+	const char *lost_on;
+	const char *failed_on; /* as in the failed action: in a bundle, its guest node */
+};
+
+/* Counts the leaves of a primitive, clone or bundle (index into cluster.resources). */
+struct census census_take(const struct cluster *cluster, size_t resource);
+
+/* Counts a leaf and its peers in its clone or bundle, but not the other members of a group. */
+struct census census_take_peers(const struct cluster *cluster, size_t leaf);
+
+/* Whether any copy of an application serves. */
+bool census_is_serving(const struct application *application);
