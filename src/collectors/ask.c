@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/channel_wire.h"
 #include "collectors/node_script.h"
 #include "model/profile.h"
 
@@ -203,6 +204,16 @@ const char *const *ask_helper(const struct source *source, struct arena *arena)
 	return ask_helper_words(source->helper, NULL, 0, arena);
 }
 
+void ask_by_channel(struct request *request, const char *const *query)
+{
+	static const char search[] = "for f; do [ -x \"$f/$0\" ] && exec \"$f/$0\"; done; exit 127";
+	static const char *const channel[] = {
+		"sh", "-c", search, CHANNEL_HELPER, ASK_HELPER_DIRECTORIES, NULL
+	};
+	request->query = query;
+	request->channel = channel;
+}
+
 bool ask_is_socket(const struct source *source)
 {
 	return source->kind == SOURCE_UNIX || source->kind == SOURCE_TCP ||
@@ -230,6 +241,17 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 	request->target = source_socket_address(source, arena);
 	request->payload = line;
 	request->payload_len = strlen(line);
+}
+
+void ask_poll_socket(const struct source *source, const char *line, struct arena *arena,
+		     struct request *request)
+{
+	ask_socket(source, line, arena, request);
+	if (request->kind != REQUEST_COMMAND)
+		return;
+	const char *const query[] = { HAPROXY_HELPER, source->target,
+				      arena_strndup(arena, line, strcspn(line, "\n")), NULL };
+	ask_by_channel(request, arena_copy(arena, query, ARRAY_SIZE(query), sizeof(*query)));
 }
 
 size_t ask_service_helper(const struct source *source, enum request_kind kind, struct arena *arena,

@@ -15,6 +15,8 @@
 
 struct arena;
 
+#define HAPROXY_HELPER "holter-haproxy-ask"
+
 /* Fills in how to run `argv` (NULL-terminated, each an argument and no word of a shell's), which reads and
  * changes nothing. False with `err` where the source has no machine and no CIB to run it on. */
 bool ask_tool(const struct source *source, const char *const *argv, struct arena *arena,
@@ -82,6 +84,10 @@ size_t ask_service_helper(const struct source *source, enum request_kind kind, s
 int ask_service_next_dialect(const struct source *source, const struct outcome *outcomes,
 			     size_t count);
 
+/* Lets the host's channel answer a command that is polled (base/channel_wire.h). `query` has the
+ * worker's name and arguments, and is borrowed. */
+void ask_by_channel(struct request *request, const char *const *query);
+
 /* Whether the source is a HAProxy's socket: UNIX, TCP, or UNIX on a host over ssh. */
 bool ask_is_socket(const struct source *source);
 
@@ -89,3 +95,7 @@ bool ask_is_socket(const struct source *source);
  * source is asked by sudo. */
 void ask_socket(const struct source *source, const char *line, struct arena *arena,
 		struct request *request);
+
+/* The same for a line that is sent again and again. */
+void ask_poll_socket(const struct source *source, const char *line, struct arena *arena,
+		     struct request *request);

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/sudo_wire.h"
 
 /* CRM_EX_USAGE, and what versions before 2.0 end with. */
 #define EXIT_USAGE     64
@@ -56,6 +57,10 @@ static enum fetch_failure collector_classify_exit(int status, const char *words)
 					       "CS_ERR_LIBRARY", NULL };
 	if (status <= 0 || status == EXIT_SSH_FAILED)
 		return FAILURE_OTHER;
+	if (strstr(words, SUDO_WIRE_TTY) != NULL)
+		return FAILURE_SUDO_TTY;
+	if (strstr(words, SUDO_WIRE_NOEXEC) != NULL)
+		return FAILURE_SUDO_NOEXEC;
 	if (status == EXIT_INSUFFICIENT_PRIV || says(words, denied))
 		return FAILURE_DENIED;
 	if (status == EXIT_FAILURE && says(words, sudo))
@@ -74,6 +79,8 @@ enum fetch_failure collector_classify(const struct source *source, const struct 
 		return FAILURE_LATE;
 	if (o->transport == TRANSPORT_TOO_LARGE)
 		return FAILURE_TOO_LARGE;
+	if (o->lacks_session)
+		return FAILURE_NO_SESSION;
 	if (o->no_listener)
 		return FAILURE_NO_LISTENER;
 	/* ssh does not report why it could not open a remote socket. */
@@ -99,6 +106,8 @@ const char *collector_rights_hint(const struct outcome *o, const char *words)
 	if (o->transport != TRANSPORT_OK)
 		return "";
 	enum fetch_failure failure = collector_classify_exit(o->exit_status, words);
+	if (snapshot_is_sudo_default(failure))
+		return " (see requiretty and noexec in contrib/sudoers)";
 	if (failure == FAILURE_SUDO_DENIED)
 		return " (see the rules in contrib/sudoers: HOLTER_READ for monitoring, HOLTER_ACT "
 		       "for actions)";

@@ -16,6 +16,7 @@
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/corosync_wire.h"
+#include "model/sudo_wire.h"
 #include "parsers/corosync_build.h"
 #include "parsers/corosync_text.h"
 #include "parsers/corosync_word.h"
@@ -64,15 +65,16 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 	}
 }
 
-/* The other host may have no helper. */
+/* The other host may have no helper, or no session to spare for it. */
 static int corosync_next_dialect(const struct source *source, const struct outcome *outcomes,
 				 size_t count)
 {
 	bool missing = count == 1 && outcomes[0].transport == TRANSPORT_OK &&
 		       (outcomes[0].exit_status == EXIT_NOT_FOUND ||
 			outcomes[0].exit_status == EXIT_NOT_EXECUTABLE);
+	bool is_crowded = count == 1 && outcomes[0].lacks_session;
 	bool helper = source->helper != NULL && source->dialect == BY_HELPER;
-	return source->kind == SOURCE_SSH && helper && missing ? BY_TOOLS : -1;
+	return source->kind == SOURCE_SSH && helper && (missing || is_crowded) ? BY_TOOLS : -1;
 }
 
 /* Takes the words of a tool that failed: on its standard error, of versions before 3.1 among its output,
@@ -220,6 +222,8 @@ static enum fetch_failure corosync_classify_frame(const char *data, size_t len)
 {
 	static const char denied[] = "\n" COROSYNC_WIRE_DENIED "\n";
 	static const char stopped[] = "\nerror " COROSYNC_WIRE_STOPPED "\n";
+	if (memmem(data, len, SUDO_WIRE_TTY, strlen(SUDO_WIRE_TTY)) != NULL)
+		return FAILURE_SUDO_TTY;
 	if (memmem(data, len, denied, strlen(denied)) != NULL)
 		return FAILURE_DENIED;
 	return memmem(data, len, stopped, strlen(stopped)) != NULL ? FAILURE_NOT_RUNNING

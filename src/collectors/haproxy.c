@@ -85,7 +85,7 @@ static size_t haproxy_request(const struct source *source, struct arena *arena,
 	switch (source->kind) {
 	case SOURCE_UNIX:
 	case SOURCE_SSH:
-	case SOURCE_TCP: ask_socket(source, "show info; show stat\n", arena, r); return 1;
+	case SOURCE_TCP: ask_poll_socket(source, "show info; show stat\n", arena, r); return 1;
 	case SOURCE_HTTP:
 		r->kind = REQUEST_HTTP;
 		r->target = source->target;

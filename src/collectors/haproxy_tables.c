@@ -44,7 +44,7 @@ static size_t haproxy_tables_request(const struct source *source, struct arena *
 	if (!ask_is_socket(source))
 		return error_set(err, "'%s' is not an HAProxy socket",
 				 source_kind_name(source->kind));
-	ask_socket(source, "show table; show resolvers\n", arena, &requests[0]);
+	ask_poll_socket(source, "show table; show resolvers\n", arena, &requests[0]);
 	return 1;
 }
 

@@ -6,8 +6,13 @@
 
 #include "model/mounts/mounts.h"
 
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/channel_wire.h"
+#include "base/vec.h"
+#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/mounts/probe.h"
@@ -15,6 +20,17 @@
 #define INTERVAL_MS ((int64_t)30000)
 #define TIMEOUT_MS  ((int64_t)20000)
 #define MAX_BYTES   ((size_t)8 * 1024 * 1024)
+
+static const char *const *mounts_query(const char *directories, struct arena *arena)
+{
+	struct vec words = { 0 };
+	VEC_PUSH(&words, const char *, CHANNEL_HELPER);
+	VEC_PUSH(&words, const char *, CHANNEL_MOUNTS);
+	for (char *rest = arena_strdup(arena, directories); rest != NULL;)
+		VEC_PUSH(&words, const char *, strsep(&rest, "\n"));
+	VEC_PUSH(&words, const char *, NULL);
+	return vec_give(&words, sizeof(const char *), arena);
+}
 
 static size_t mounts_request(const struct source *source, struct arena *arena,
 			     struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
@@ -30,6 +46,7 @@ static size_t mounts_request(const struct source *source, struct arena *arena,
 	requests[0].kind = REQUEST_COMMAND;
 	requests[0].argv = probe_command(source->subject, source->sudo, arena);
 	requests[0].configured_only = true;
+	ask_by_channel(&requests[0], mounts_query(source->subject, arena));
 	return 1;
 }
 

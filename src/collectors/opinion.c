@@ -15,6 +15,8 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
+#include "model/cib_wire.h"
+#include "model/corosync_wire.h"
 #include "model/opinion.h"
 #include "model/tri.h"
 #include "parsers/corosync_build.h"
@@ -32,6 +34,9 @@ static const char *const cibadmin[] = {
 	"cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children", NULL,
 };
 static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
+
+static const char *const cib_query[] = { CIB_HELPER, NULL };
+static const char *const corosync_query[] = { COROSYNC_HELPER, NULL };
 
 static const char *const corosync_test[] = { "corosync", "-t", NULL };
 
@@ -65,8 +70,10 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 				 source_kind_name(source->kind));
 	requests[OF_PACEMAKER].kind = REQUEST_COMMAND;
 	requests[OF_PACEMAKER].argv = ask_with_rights(source, cibadmin, arena);
+	ask_by_channel(&requests[OF_PACEMAKER], cib_query);
 	requests[OF_COROSYNC].kind = REQUEST_COMMAND;
 	requests[OF_COROSYNC].argv = ask_with_rights(source, quorumtool, arena);
+	ask_by_channel(&requests[OF_COROSYNC], corosync_query);
 	requests[OF_CONF].kind = REQUEST_COMMAND;
 	requests[OF_CONF].argv = corosync_test;
 	return source->dialect == DAEMONS_AND_CONF ? 3 : 2;
@@ -137,7 +144,10 @@ static void take_corosync(char *text, const struct outcome *outcome, struct aren
 	struct corosync_build build;
 	struct corosync_found found = { .quorum = false };
 	corosync_build_init(&build, arena);
-	if (collector_outcome_check(outcome, QUORUMTOOL_MAX_STATUS, &err)) {
+	if (outcome->exit_status == 0 && corosync_is_record(text)) {
+		found.quorum =
+			corosync_read_record(text, &build, &err) && build.data.provider != NULL;
+	} else if (collector_outcome_check(outcome, QUORUMTOOL_MAX_STATUS, &err)) {
 		corosync_read_text(text, &build, &found);
 		if (!found.quorum && outcome->exit_status != 0)
 			collector_outcome_check(outcome, 0, &err);

@@ -89,7 +89,7 @@ static size_t states_request(const struct source *source, struct arena *arena,
 	if (!ask_is_socket(source))
 		return error_set(err, "'%s' is not an HAProxy socket",
 				 source_kind_name(source->kind));
-	ask_socket(source, "show servers state\n", arena, &requests[0]);
+	ask_poll_socket(source, "show servers state\n", arena, &requests[0]);
 	return 1;
 }
 

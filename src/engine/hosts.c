@@ -39,7 +39,8 @@ bool hosts_failed(struct hosts *hosts, struct source *source, enum fetch_failure
 {
 	if (source->host_count < 2)
 		return false;
-	add_reason(hosts, source->host, *reason, failure == FAILURE_SSH);
+	add_reason(hosts, source->host, *reason,
+		   failure == FAILURE_SSH || failure == FAILURE_NO_SESSION);
 	*reason = hosts->reasons;
 	bool more = ++hosts->failed < source->host_count;
 	if (more)

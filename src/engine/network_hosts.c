@@ -119,13 +119,20 @@ static void network_hosts_show(const struct network_hosts *all, struct watched_h
 	bytes_done(&text);
 }
 
+static bool network_hosts_lacks_session(const struct watched_host *host)
+{
+	return host->poller != NULL && poller_status(host->poller)->state == FETCH_FAILED &&
+	       poller_status(host->poller)->failure == FAILURE_NO_SESSION;
+}
+
 /* True if there is something new to publish. Heartbeats are not. */
 static bool network_hosts_update(struct network_hosts *all)
 {
 	bool news = false;
 	VEC_FOREACH (struct watched_host, host, &all->hosts) {
 		struct section *section = network_hosts_current(host);
-		if (section == NULL && (host->shown != NULL || host->is_overdue))
+		if (section == NULL &&
+		    (host->shown != NULL || host->is_overdue || network_hosts_lacks_session(host)))
 			section = all->silence;
 		bool answered = host->poller != NULL && poller_is_answered(host->poller);
 		news = news || section != host->shown || (host->awaited && answered);
@@ -470,9 +477,13 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 	const struct network_hosts *all = user;
 	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
-		if (host->poller != NULL && poller_status(host->poller)->pushed)
-			snapshot->network[snapshot->network_count - 1].status.confirmed_ms =
-				poller_status(host->poller)->confirmed_ms;
+		if (host->poller == NULL || !poller_status(host->poller)->pushed)
+			continue;
+		struct fetch_status *status =
+			&snapshot->network[snapshot->network_count - 1].status;
+		status->confirmed_ms = poller_status(host->poller)->confirmed_ms;
+		if (network_hosts_lacks_session(host))
+			status->failure = FAILURE_NO_SESSION;
 	}
 	VEC_FOREACH (const char *const, name, &all->unwatched)
 		snapshot_add_network(snapshot, *name, NULL, NULL);

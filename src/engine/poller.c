@@ -35,6 +35,7 @@ struct poller {
 	int64_t sudo_ms; /* when it was last tried; monotonic; 0: never */
 	char refusal[sizeof(((struct fetch_status *)NULL)->reason)];
 	enum fetch_failure refusal_kind;
+	enum fetch_failure sudo_failure; /* of the last attempt with sudo */
 	enum fetch_failure round_failure; /* of the hosts that have failed in this round */
 
 	struct hosts hosts;
@@ -279,6 +280,14 @@ static void poller_host_changed(struct poller *poller)
 	poller->timing.elsewhere = true;
 }
 
+/* Whether sshd may have forwarding disabled. The helper reaches the socket without it. */
+static bool poller_lacks_forwarding(const struct poller *poller, enum fetch_failure failure)
+{
+	return failure == FAILURE_SSH && poller->section == NULL &&
+	       source_has_socket_file(&poller->source) &&
+	       io_host_is_up(poller->options.io, poller->source.host);
+}
+
 /* Tries sudo, whose rules may allow more than the rights of this user. Only now and then, because sudo logs each
  * attempt. */
 static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
@@ -289,7 +298,8 @@ static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 		       section == SECTION_HAPROXY_TABLES;
 	bool possible = haproxy ? poller->source.helper != NULL : source_is_live(&poller->source);
 	bool root = poller->source.host == NULL && geteuid() == 0;
-	bool refused = end->failure == FAILURE_DENIED || end->failure == FAILURE_MAYBE_DENIED;
+	bool refused = end->failure == FAILURE_DENIED || end->failure == FAILURE_MAYBE_DENIED ||
+		       (haproxy && poller_lacks_forwarding(poller, end->failure));
 	if (!refused || poller->source.sudo || root || !possible ||
 	    (poller->sudo_ms != 0 && now_ms - poller->sudo_ms < SUDO_AGAIN_MS))
 		return false;
@@ -301,18 +311,32 @@ static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 	return true;
 }
 
+/* Until sudo is tried again, a default in sudoers stays the reason for each refusal. */
+static enum fetch_failure poller_blame_sudo(const struct poller *poller, enum fetch_failure failure)
+{
+	const bool is_refused =
+		failure == FAILURE_DENIED ||
+		(failure == FAILURE_MAYBE_DENIED && poller->source.section == SECTION_HAPROXY);
+	return is_refused && snapshot_is_sudo_default(poller->sudo_failure) ? poller->sudo_failure
+									    : failure;
+}
+
 /* Handles a failed attempt. The next host is asked at once, and the reading has failed when all were asked. */
 static void poller_attempt_failed(struct poller *poller, const char *reason,
 				  enum fetch_failure failure)
 {
-	/* sudo has worked if the socket behind it is dead or hangs. */
-	if (poller->source.section == SECTION_HAPROXY &&
-	    (failure == FAILURE_NO_LISTENER || failure == FAILURE_LATE))
+	/* A dead socket says nothing about forwarding, but it does show that sudo has worked. */
+	if (poller->by_sudo && poller->refusal_kind == FAILURE_SSH &&
+	    failure == FAILURE_NO_LISTENER)
+		poller->sudo_ms = 0;
+	else if (poller->source.section == SECTION_HAPROXY &&
+		 (failure == FAILURE_NO_LISTENER || failure == FAILURE_LATE))
 		poller->by_sudo = false;
 	/* The daemon is stopped on this host, and the next one needs sudo too. */
 	if (poller->by_sudo && !snapshot_is_denial(failure) && poller->source.host_count > 1)
 		poller->sudo_ms = 0;
 	if (poller->by_sudo) {
+		poller->sudo_failure = failure;
 		/* The error without sudo is more helpful. */
 		reason = poller->refusal;
 		if (failure != FAILURE_DENIED)
@@ -320,6 +344,7 @@ static void poller_attempt_failed(struct poller *poller, const char *reason,
 		poller->source.sudo = false;
 		poller->by_sudo = false;
 	}
+	failure = poller_blame_sudo(poller, failure);
 	/* A host that denies access or has a stopped daemon is up, whatever the others do. */
 	const bool is_settled =
 		snapshot_is_denial(poller->round_failure) ||

@@ -9,12 +9,14 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/channel_wire.h"
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/haproxy_here.h"
 #include "engine/survey_report.h"
@@ -44,6 +46,7 @@ struct survey_host {
 	struct bytes answer;
 	int64_t due_ms; /* monotonic: the next query */
 	bool answered; /* the first query has ended, in whatever way */
+	bool is_current; /* the last query succeeded, so the next one matters only after a change */
 	enum survey_sudo sudo;
 	size_t volume_count; /* in the last query */
 
@@ -282,6 +285,7 @@ static void survey_end_query(struct survey_host *host, const char *failure)
 	const struct survey *survey = host->survey;
 	host->job = NULL;
 	host->answered = true;
+	host->is_current = failure == NULL;
 	host->due_ms = clock_mono_ms() + (host->sockets.count > 0 ? AGAIN_MS : AGAIN_SOON_MS);
 	/* A host that is known to have no HAProxy does not get one by failing. */
 	if (failure != NULL && host->is_listed && survey->finds_haproxy && !host->reported)
@@ -329,6 +333,10 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 	struct survey_host *host = user;
 	struct survey_report report;
 	struct error err;
+	if (same_text(host->answer.data, CHANNEL_UNCHANGED)) {
+		survey_end_query(host, NULL);
+		return;
+	}
 	struct arena *arena = arena_new();
 	bool ok = collector_outcome_check(outcome, 0, &err) &&
 		  (survey_report_parse(text_or(host->answer.data, ""), host->answer.len, arena,
@@ -349,6 +357,7 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 /* sudo logs its arguments, so it gets the script as input. */
 static void survey_prepare(struct survey_host *host)
 {
+	static const char *const query[] = { CHANNEL_HELPER, CHANNEL_SURVEY, NULL };
 	static const char by_sudo[] =
 		"[ \"$(id -u)\" -gt 0 ] && sudo -n -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
 	const struct survey *survey = host->survey;
@@ -364,6 +373,9 @@ static void survey_prepare(struct survey_host *host)
 			VEC_PUSH(&host->argv, const char *, *volume);
 	}
 	VEC_PUSH(&host->argv, const char *, NULL);
+	const bool is_routine = host->is_current && host->volume_count == survey->volumes.count;
+	ask_by_channel(&host->request, is_routine ? query : NULL);
+	host->is_current = false;
 	host->volume_count = survey->volumes.count;
 	host->request.argv = host->argv.items;
 	host->request.payload = as_root ? survey_report_script : NULL;

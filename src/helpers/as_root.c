@@ -5,8 +5,10 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -16,6 +18,9 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "helpers/rights/rights.h"
+#include "model/sudo_wire.h"
+
+static bool needs_tty;
 
 /* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
 static char *const *as_root_sudo_words(const char *option, const char *program,
@@ -37,14 +42,15 @@ static char *const *as_root_sudo_words(const char *option, const char *program,
 	return words;
 }
 
-/* Runs a command and returns its exit status, 1 if it cannot be started. `quiet`: it gets none of our standard streams. */
-static int as_root_wait_for(char *const *words, bool quiet)
+/* Runs a command and returns its exit status, 1 if it cannot be started. Unless `errors` is -1,
+ * that is its standard error, and it gets none of our streams. */
+static int as_root_wait_for(char *const *words, int errors)
 {
 	pid_t child = fork();
 	if (child == 0) {
 		int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-		for (int fd = STDIN_FILENO; quiet && fd <= STDERR_FILENO; fd++)
-			dup2(null, fd);
+		for (int fd = STDIN_FILENO; errors != -1 && fd <= STDERR_FILENO; fd++)
+			dup2(fd == STDERR_FILENO ? errors : null, fd);
 		signal(SIGPIPE, SIG_DFL);
 		execvp(words[0], words);
 		_exit(EXIT_FAILURE);
@@ -55,18 +61,45 @@ static int as_root_wait_for(char *const *words, bool quiet)
 	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
+/* Runs sudo quietly, and returns whether it succeeded. */
+static bool as_root_try(char *const *words)
+{
+	char text[1024] = "";
+	const int errors = memfd_create("stderr", MFD_CLOEXEC);
+	if (errors == -1)
+		return false;
+	const int status = as_root_wait_for(words, errors);
+	needs_tty =
+		pread(errors, text, sizeof(text) - 1, 0) > 0 && strstr(text, SUDO_WIRE_TTY) != NULL;
+	close(errors);
+	return status == 0;
+}
+
+bool as_root_needs_tty(void)
+{
+	return needs_tty;
+}
+
+void as_root_exit_if_noexec(void)
+{
+	if (strstr(text_or(getenv("LD_PRELOAD"), ""), "sudo_noexec") == NULL)
+		return;
+	fputs(SUDO_WIRE_NOEXEC "\n", stderr);
+	exit(EXIT_FAILURE);
+}
+
 /* Whether a sudo rule matches the command. This includes rules that need a password. */
 static bool as_root_is_listed(const char *program, const char *const *arguments,
 			      struct arena *arena)
 {
-	return as_root_wait_for(as_root_sudo_words("-l", program, arguments, arena), true) == 0;
+	return as_root_try(as_root_sudo_words("-l", program, arguments, arena));
 }
 
 /* Whether sudo runs a program without a password. With AS_ROOT_PROBE, the program must do nothing and succeed. */
 static bool as_root_probe(const char *program, struct arena *arena)
 {
 	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
-	return as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), true) == 0;
+	return as_root_try(as_root_sudo_words(NULL, program, arguments, arena));
 }
 
 /* Returns the path of one of holter's helpers, and any other name unchanged. */
@@ -122,8 +155,7 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 	struct arena *arena = arena_new();
 	int status = EXIT_FAILURE;
 	if (as_root_is_listed(program, arguments, arena))
-		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena),
-					  false);
+		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), -1);
 	arena_free(arena);
 	/* sudo exits with 1 if the rule needs a password. */
 	if (status != EXIT_FAILURE)

@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 /* Where root finds programs that a user has started by sudo: the user's PATH could lead elsewhere. */
 #define AS_ROOT_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 
@@ -22,6 +24,12 @@ void as_root_run(const char *const *words);
 /* Runs a program as root if a sudo rule names it, and exits with its status. Returns if there is no such rule, or on status 1,
  * which is also sudo's refusal: the caller must be able to continue even if the program has run. */
 void as_root_by_own_rule(const char *program, const char *const *arguments);
+
+/* Whether the last attempt failed because sudoers has requiretty. */
+bool as_root_needs_tty(void);
+
+/* For a helper that runs programs: under sudo's noexec, they would all seem to deny access. */
+void as_root_exit_if_noexec(void);
 
 /* Removes the folders that have this program under the name "sudo" from the PATH, which then leads to sudo itself. */
 void as_root_leave_path(void);

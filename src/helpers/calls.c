@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/owner_cache.h"
 #include "helpers/socket_list.h"
 
 #define CALLS_MAX 256
@@ -144,7 +145,7 @@ void calls_sample(const struct network_facts *facts, enum calls_scope scope, str
 	struct vec listeners = { 0 };
 	struct vec connections = calls_list_connections(facts, scope, scratch);
 	if (connections.count > 0)
-		owner_list(scratch, &listeners);
+		owner_cache_list(&listeners);
 	VEC_FOREACH (const struct listener, listener, &listeners) {
 		struct network_call call = { .day = clock_wall_ms() / CLOCK_DAY_MS };
 		if (!owner_is_service(&listener->owner) ||

@@ -27,6 +27,9 @@
 /* UID_MIN of login.defs(5). */
 #define FIRST_ORDINARY_UID 1000
 
+/* Routine searches examine a new process this many times, and then once in this many. */
+#define RECHECK_SEARCHES 12
+
 #define FILE_MAX          ((size_t)4 << 20)
 #define INCLUDE_DEPTH_MAX 4
 
@@ -271,24 +274,52 @@ static bool daemons_is_renamed_keepalived(pid_t pid)
 	return text_is_choice("keepalived|keepalived (deleted)", slash == NULL ? path : slash + 1);
 }
 
-bool daemons_find(struct arena *arena, struct daemons *out)
+/* False if the process is another program. */
+static bool daemons_examine(pid_t pid, struct arena *arena, struct daemons *out)
 {
+	char name[32];
+	if (!daemons_read_proc(pid, "comm", name, sizeof(name)))
+		return false;
+	if (strcmp(name, "haproxy\n") == 0)
+		daemons_add(pid, "haproxy", arena, &out->haproxy);
+	else if (strcmp(name, "keepalived\n") == 0 || daemons_is_renamed_keepalived(pid))
+		daemons_add(pid, "keepalived", arena, &out->keepalived);
+	else
+		return false;
+	return true;
+}
+
+struct daemons_other {
+	int64_t pid;
+	unsigned searches; /* that have seen it */
+};
+
+bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out)
+{
+	static struct vec last_others; /* in ascending order, like /proc */
+	const struct daemons_other *known = last_others.items;
+	struct vec others = { 0 };
+	size_t at = 0;
 	char name[32];
 	int64_t pid;
 	DIR *proc = opendir("/proc");
 	if (proc == NULL)
 		return false;
 	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid) ||
-		    !daemons_read_proc((pid_t)pid, "comm", name, sizeof(name)))
+		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid))
 			continue;
-		if (strcmp(name, "haproxy\n") == 0)
-			daemons_add((pid_t)pid, "haproxy", arena, &out->haproxy);
-		else if (strcmp(name, "keepalived\n") == 0 ||
-			 daemons_is_renamed_keepalived((pid_t)pid))
-			daemons_add((pid_t)pid, "keepalived", arena, &out->keepalived);
+		while (at < last_others.count && known[at].pid < pid)
+			at++;
+		const unsigned searches =
+			at < last_others.count && known[at].pid == pid ? known[at].searches : 0;
+		const bool is_skipped = is_routine && searches > RECHECK_SEARCHES &&
+					searches % RECHECK_SEARCHES != 0;
+		if (is_skipped || !daemons_examine((pid_t)pid, arena, out))
+			VEC_ADD(&others, struct daemons_other, pid, searches + 1);
 	}
 	closedir(proc);
+	vec_done(&last_others);
+	last_others = others;
 	vec_sort(&out->haproxy, sizeof(struct daemon_process), daemons_by_start);
 	vec_sort(&out->keepalived, sizeof(struct daemon_process), daemons_by_start);
 	return daemons_read_proc(1, "comm", name, sizeof(name));

@@ -33,8 +33,9 @@ struct daemons {
 	struct vec keepalived;
 };
 
-/* False if /proc hides the processes of other users. Root skips those of ordinary users. */
-bool daemons_find(struct arena *arena, struct daemons *out);
+/* False if /proc hides the processes of other users. Root skips those of ordinary users. A routine
+ * search also skips processes that have been other programs for a while, since few of them exec. */
+bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out);
 void daemons_done(struct daemons *daemons);
 
 /* The oldest process that is trusted, or NULL. */

@@ -4,9 +4,10 @@
 #include "helpers/frame.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
+
+#include "base/bytes.h"
 
 void frame_write(const char *data, size_t len)
 {
@@ -21,12 +22,15 @@ void frame_write(const char *data, size_t len)
 	}
 }
 
+/* In one write, since each one wakes sshd and becomes a packet. */
 void frame_print(const char *data, size_t len)
 {
-	char head[32];
-	int head_len = snprintf(head, sizeof(head), "%zu\n", len);
-	frame_write(head, (size_t)head_len);
-	frame_write(data, len);
+	struct bytes frame = { 0 };
+	bytes_printf(&frame, "%zu\n", len);
+	if (len > 0)
+		bytes_append(&frame, data, len);
+	frame_write(frame.data, frame.len);
+	bytes_done(&frame);
 }
 
 void frame_take_input(void)

@@ -30,8 +30,11 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/program.h"
 #include "base/xml/node.h"
+#include "helpers/as_root.h"
 #include "helpers/frame.h"
+#include "helpers/worker.h"
 #include "model/cib_wire.h"
 #include "model/pacemaker.h"
 #include "parsers/cib_document/histories.h"
@@ -225,7 +228,8 @@ static int holter_cib_print_once(void)
 	_exit(EXIT_SUCCESS);
 }
 
-#define RETRY_MS 1000
+#define RETRY_MS      1000
+#define QUERY_LIMIT_S 15
 
 /* No copy is kept of a larger CIB, to save memory of the node. 64,000 histories take 14 MB. */
 #define COPY_MAX ((size_t)32 * 1024 * 1024)
@@ -456,6 +460,23 @@ static void holter_cib_report_lost(struct watch *w, const char *why)
 	holter_cib_report(line);
 }
 
+/* Continues as root if Pacemaker refuses this user: HOLTER_READ learns when the CIB changes, but not
+ * how. libcib reports a refusal like a stopped daemon, so this asks pacemakerd. `option` can be NULL. */
+static void holter_cib_try_root(const cib_t *cib, const char *option)
+{
+	static bool is_refused;
+	pcmk_ipc_api_t *api = NULL;
+	if (is_refused || geteuid() == 0 || cib->variant != cib_native ||
+	    pcmk_new_ipc_api(&api, pcmk_ipc_pacemakerd) != pcmk_rc_ok)
+		return;
+	is_refused = pcmk_connect_ipc(api, pcmk_ipc_dispatch_sync) == EACCES;
+	pcmk_free_ipc_api(api);
+	if (!is_refused)
+		return;
+	alarm(0); /* sudo would inherit a worker's */
+	as_root_run((const char *const[]){ CIB_HELPER, option, NULL });
+}
+
 static gboolean holter_cib_connect(gpointer user);
 
 /* Without a connection, tries again each RETRY_MS. With one, only changes and heartbeats wake the program. */
@@ -489,6 +510,7 @@ static gboolean holter_cib_connect(gpointer user)
 	if (rc != pcmk_ok) {
 		w->cib->cmds->signoff(w->cib);
 		holter_cib_report_lost(w, pcmk_strerror(rc));
+		holter_cib_try_root(w->cib, NULL);
 		return G_SOURCE_CONTINUE;
 	}
 	w->connected = true;
@@ -525,10 +547,34 @@ static gboolean holter_cib_on_output_end(UNUSED gint fd, UNUSED GIOCondition con
 	exit(EXIT_SUCCESS);
 }
 
+/* Prints the root element of this node's CIB. cibadmin explains any failure. */
+static enum channel_reply holter_cib_answer(void *user, struct bytes *out)
+{
+	cib_t *cib = user;
+	xmlNode *root = NULL;
+	if (cib == NULL)
+		return CHANNEL_DECLINED;
+	int rc = cib->state == cib_disconnected ? cib->cmds->signon(cib, CLIENT, cib_query)
+						: pcmk_ok;
+	if (rc == pcmk_ok)
+		rc = cib->cmds->query(cib, NULL, &root,
+				      cib_sync_call | cib_scope_local | cib_no_children);
+	else
+		holter_cib_try_root(cib, CHANNEL_REPEAT);
+	const bool is_read = rc == pcmk_ok && root != NULL && root->children == NULL;
+	if (is_read)
+		xml_node_print(root, false, out);
+	else
+		cib->cmds->signoff(cib);
+	(free_xml != NULL ? free_xml : xml_node_free)(root);
+	return is_read ? CHANNEL_DONE : CHANNEL_DECLINED;
+}
+
 int main(int argc, char **argv)
 {
 	bool once = argc == 2 && strcmp(argv[1], CIB_WIRE_ONCE) == 0;
-	if (argc > 1 && !once) {
+	const bool repeats = argc == 2 && worker_is_wanted(argc, argv);
+	if (argc > 1 && !once && !repeats) {
 		fprintf(stderr,
 			"usage: %s [" CIB_WIRE_ONCE
 			"]\nholter starts this program to watch the CIB.\n",
@@ -542,6 +588,11 @@ int main(int argc, char **argv)
 		crm_xml_init();
 	if (once)
 		return holter_cib_print_once();
+	program_begin();
+	if (repeats) {
+		worker_run(holter_cib_answer, cib_new(), QUERY_LIMIT_S);
+		_exit(EXIT_SUCCESS);
+	}
 	struct watch w = { .cib = cib_new(), .sends_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
 	holter_cib_report(w.sends_status ? CIB_WIRE_HELLO_STATUS : CIB_WIRE_HELLO);
 

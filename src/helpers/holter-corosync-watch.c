@@ -22,9 +22,12 @@
 #include "helpers/connection.h"
 #include "helpers/frame.h"
 #include "helpers/reading.h"
+#include "helpers/worker.h"
 #include "model/corosync_wire.h"
+#include "model/sudo_wire.h"
 
 #define READ_EVERY_MS    2500 /* links give no notice of a change; two of them make a heartbeat */
+#define QUERY_LIMIT_S    15
 #define AGAIN_MS         200
 #define RETRY_MS         1000
 #define BUSY_MS          10000 /* busy for longer is an error to say */
@@ -129,6 +132,8 @@ static void open_connection(struct watch *w)
 	enum answer answer = connection_open(&w->connection, why, sizeof(why));
 	if (answer == ANSWER_REFUSED)
 		as_root(1, no_arguments);
+	if (answer == ANSWER_REFUSED && as_root_needs_tty())
+		strcpy(why, SUDO_WIRE_TTY);
 	switch (answer) {
 	case ANSWER_OK: take(w); break;
 	case ANSWER_AGAIN: wait_busy(w, why); break;
@@ -186,9 +191,35 @@ static void wait_for_more(struct watch *w)
 	}
 }
 
+/* Prints one record. `user` is the argv of "--repeat". corosync's tools explain any failure. */
+static enum channel_reply holter_corosync_answer(void *user, struct bytes *out)
+{
+	static struct connection *connection;
+	char why[256];
+	struct reading reading;
+	enum answer answer =
+		connection == NULL ? connection_open(&connection, why, sizeof(why)) : ANSWER_OK;
+	if (answer == ANSWER_REFUSED)
+		worker_as_root(2, user);
+	reading_init(&reading);
+	if (answer == ANSWER_OK)
+		answer = connection_dispatch(connection);
+	if (answer == ANSWER_OK)
+		answer = connection_read(connection, &reading);
+	if (answer == ANSWER_OK) {
+		reading_write(&reading, false, out);
+	} else {
+		connection_close(connection);
+		connection = NULL;
+	}
+	reading_done(&reading);
+	return answer == ANSWER_OK ? CHANNEL_DONE : CHANNEL_DECLINED;
+}
+
 int main(int argc, char **argv)
 {
-	if (argc > 1) {
+	const bool repeats = argc == 2 && worker_is_wanted(argc, argv);
+	if (argc > 1 && !repeats) {
 		fprintf(stderr, "usage: %s\nholter starts this program to watch corosync.\n",
 			argv[0]);
 		return EXIT_FAILURE;
@@ -197,6 +228,10 @@ int main(int argc, char **argv)
 	signal(SIGPIPE, SIG_IGN);
 	/* A blocked call of the libraries sees no end of standard input. */
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (repeats) {
+		worker_run(holter_corosync_answer, argv, QUERY_LIMIT_S);
+		return EXIT_SUCCESS;
+	}
 
 	struct watch w = { .busy_since_ms = -1, .frame_ms = clock_mono_ms() };
 	w.next_ms = w.frame_ms;

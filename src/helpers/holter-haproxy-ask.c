@@ -18,9 +18,15 @@
 #include "base/bytes.h"
 #include "base/program.h"
 #include "helpers/as_root.h"
+#include "helpers/frame.h"
+#include "helpers/worker.h"
+#include "model/sudo_wire.h"
 
 /* The program that started this one may have no right to end it when it runs as root. */
 #define DEADLINE_S 60
+
+/* Just above what holter accepts. */
+#define RESPONSE_MAX ((size_t)65 << 20)
 
 static int holter_haproxy_connect(const char *path)
 {
@@ -50,20 +56,71 @@ static bool holter_haproxy_send(int fd, const char *line)
 	return sent;
 }
 
-static bool holter_haproxy_copy_answer(int fd)
+/* Sends the line, appends the response and closes `fd`, which may be -1. False with errno. */
+static bool holter_haproxy_converse(int fd, const char *line, struct bytes *out)
 {
 	char piece[65536];
-	ssize_t n;
-	while ((n = read(fd, piece, sizeof(piece))) > 0 || (n == -1 && errno == EINTR)) {
-		if (n > 0 && fwrite(piece, 1, (size_t)n, stdout) != (size_t)n)
-			return false;
+	if (fd == -1)
+		return false;
+	ssize_t n = holter_haproxy_send(fd, line) ? 1 : -1;
+	while (n > 0 && (n = TEMP_FAILURE_RETRY(read(fd, piece, sizeof(piece)))) > 0) {
+		bytes_append(out, piece, (size_t)n);
+		if (out->len > RESPONSE_MAX) {
+			errno = EMSGSIZE;
+			n = -1;
+		}
 	}
-	return n == 0 && fflush(stdout) == 0;
+	const int error = errno;
+	close(fd);
+	errno = error;
+	return n == 0;
+}
+
+/* `user` is the argv of "--repeat SOCKET LINE". A site's own sudo rule may allow only single queries. */
+static enum channel_reply holter_haproxy_answer(void *user, struct bytes *out)
+{
+	char **argv = user;
+	if (holter_haproxy_converse(holter_haproxy_connect(argv[2]), argv[3], out))
+		return CHANNEL_DONE;
+	const int error = errno;
+	if (error == EACCES) {
+		worker_as_root(4, argv);
+		return CHANNEL_DECLINED;
+	}
+	bytes_reset(out);
+	bytes_printf(out, "%s: %s\n", argv[2], strerror(error));
+	return CHANNEL_FAILED;
+}
+
+static int holter_haproxy_ask_once(int argc, char **argv)
+{
+	struct bytes response = { 0 };
+	alarm(DEADLINE_S);
+	int fd = holter_haproxy_connect(argv[1]);
+	if (fd == -1 && errno == EACCES) {
+		as_root(argc, argv);
+		if (as_root_needs_tty())
+			fputs(SUDO_WIRE_TTY "\n", stderr);
+		errno = EACCES;
+	}
+	const bool is_answered = holter_haproxy_converse(fd, argv[2], &response);
+	if (is_answered)
+		frame_write(response.data, response.len);
+	else
+		fprintf(stderr, "%s: %s%s\n", argv[1], strerror(errno),
+			errno == EACCES
+				? " (check the socket's mode and group in haproxy.cfg, or use a "
+				  "rule from contrib/sudoers)"
+				: "");
+	bytes_done(&response);
+	return is_answered ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 int main(int argc, char **argv)
 {
-	if (argc != 3 || argv[1][0] != '/' || strpbrk(argv[2], "\r\n") != NULL) {
+	const bool repeats = worker_is_wanted(argc, argv);
+	if (argc != (repeats ? 4 : 3) || argv[argc - 2][0] != '/' ||
+	    strpbrk(argv[argc - 1], "\r\n") != NULL) {
 		fprintf(stderr,
 			"usage: %s SOCKET LINE\nholter starts this program to query HAProxy.\n",
 			argv[0]);
@@ -71,17 +128,8 @@ int main(int argc, char **argv)
 	}
 	program_begin();
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	alarm(DEADLINE_S);
-	int fd = holter_haproxy_connect(argv[1]);
-	if (fd == -1 && errno == EACCES) {
-		as_root(argc, argv);
-		errno = EACCES;
-	}
-	if (fd != -1 && holter_haproxy_send(fd, argv[2]) && holter_haproxy_copy_answer(fd))
-		return EXIT_SUCCESS;
-	fprintf(stderr, "%s: %s%s\n", argv[1], strerror(errno),
-		errno == EACCES ? " (check the socket's mode and group in haproxy.cfg, or use a "
-				  "rule from contrib/sudoers)"
-				: "");
-	return EXIT_FAILURE;
+	if (!repeats)
+		return holter_haproxy_ask_once(argc, argv);
+	worker_run(holter_haproxy_answer, argv, DEADLINE_S);
+	return EXIT_SUCCESS;
 }

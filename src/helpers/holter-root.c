@@ -20,6 +20,7 @@
 #include "helpers/masked.h"
 #include "helpers/output_read.h"
 #include "helpers/rights/rights.h"
+#include "model/cib_wire.h"
 
 #define SBD_CONFIG_MAX ((size_t)1 << 20)
 
@@ -113,6 +114,7 @@ static int holter_root_run(const char *self, char **words, struct arena *arena)
 int main(int argc, char **argv)
 {
 	const char *self = program_self();
+	as_root_exit_if_noexec();
 	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
 		return EXIT_SUCCESS;
 	if (argc < 2 || self == NULL) {
@@ -120,6 +122,8 @@ int main(int argc, char **argv)
 		return EXIT_FAILURE;
 	}
 	setenv("PATH", AS_ROOT_PATH, 1);
+	/* holter-cib-watch would not mask its status. */
+	unsetenv(CIB_WIRE_STATUS_ASK);
 	const char *refusal = holter_root_refusal(holter_root_role(self),
 						  (const char *const *)argv + 1, argc - 1);
 	if (refusal != NULL) {

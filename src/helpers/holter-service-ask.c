@@ -20,6 +20,7 @@
 int main(int argc, char **argv)
 {
 	program_begin();
+	as_root_exit_if_noexec();
 	if (getenv("SUDO_UID") != NULL)
 		setenv("PATH", AS_ROOT_PATH, 1);
 	program_search_sbin();

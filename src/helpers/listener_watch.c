@@ -12,6 +12,7 @@
 #include "helpers/daemons.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/owner_cache.h"
 #include "helpers/upstream.h"
 #include "model/profile.h"
 
@@ -114,7 +115,7 @@ void listener_watch_search(struct listener_watch *watch)
 	struct listener_watch found = { .arena = NULL };
 	struct arena *scratch = arena_new();
 	struct vec listeners = { 0 };
-	owner_list(scratch, &listeners);
+	const unsigned serial = owner_cache_list(&listeners);
 	VEC_FOREACH (struct listener, listener, &listeners) {
 		struct watched_listener item = { .pid = 0 };
 		if (!facts_read_endpoint(listener->address, scratch, &item.report.at) ||
@@ -123,7 +124,8 @@ void listener_watch_search(struct listener_watch *watch)
 		const struct watched_listener *known = listener_watch_find(watch, &item.report.at);
 		if (known != NULL && known->pid != 0 && daemons_state(known->pid) != 0)
 			listener_watch_add(&found, *known);
-		else if (listener_watch_identify(listener, scratch, &item))
+		else if ((known != NULL || serial != watch->examined) &&
+			 listener_watch_identify(listener, scratch, &item))
 			listener_watch_add(&found, item);
 	}
 	/* A unit may also be starting, and listen again soon, and a search may have run out of time. */
@@ -136,6 +138,7 @@ void listener_watch_search(struct listener_watch *watch)
 	arena_free(scratch);
 	vec_done(&watch->items);
 	arena_free(watch->arena);
+	found.examined = output_programs_are_late() ? 0 : serial;
 	*watch = found;
 }
 

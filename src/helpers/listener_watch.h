@@ -16,6 +16,7 @@ struct arena;
 struct listener_watch {
 	struct arena *arena;
 	struct vec items;
+	unsigned examined; /* the serial number of the last list that was searched to its end */
 };
 
 /* Adds a unit that an earlier run has found, from "NAME,ADDRESS:PORT". False if the text is invalid. */

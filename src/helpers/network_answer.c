@@ -39,6 +39,7 @@
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/owner_cache.h"
 #include "helpers/program_watch.h"
 #include "helpers/stop_requests.h"
 #include "helpers/token_keys.h"
@@ -485,17 +486,6 @@ static void network_answer_read_log(struct network_watch *w, struct vrrp_instanc
 			MAX(first->started_ms + START_TICK_MS, keepalived_find_reload_ms(text));
 }
 
-static void network_answer_search(struct network_watch *w, const char *host, struct arena *arena)
-{
-	daemons_done(&w->daemons);
-	arena_free(w->search_arena);
-	w->search_arena = arena_new();
-	w->sees_processes = daemons_find(w->search_arena, &w->daemons);
-	w->searched_ms = clock_mono_ms();
-	network_answer_search_keepalived(w, host);
-	network_answer_search_haproxy(w, arena);
-}
-
 static bool network_answer_has_exited(const struct vec *processes)
 {
 	VEC_FOREACH (const struct daemon_process, process, processes) {
@@ -506,14 +496,27 @@ static bool network_answer_has_exited(const struct vec *processes)
 }
 
 /* Searches again at once if a process has exited, and at each tick while one is missing. */
-static bool network_answer_is_search_due(const struct network_watch *w)
+static void network_answer_search_if_due(struct network_watch *w, const char *host,
+					 struct arena *arena)
 {
-	int64_t age_ms = clock_mono_ms() - w->searched_ms;
-	bool missing = (w->socket != NULL && w->haproxy.file != NULL && w->haproxy.worker == 0) ||
-		       (w->instance_count > 0 && w->daemons.keepalived.count == 0);
-	return w->search_arena == NULL || age_ms >= (missing ? TICK_MS : SEARCH_MS) ||
-	       network_answer_has_exited(&w->daemons.haproxy) ||
-	       network_answer_has_exited(&w->daemons.keepalived);
+	const bool lacks_haproxy =
+		w->socket != NULL &&
+		(w->haproxy.file != NULL ? w->haproxy.worker == 0 : w->daemons.haproxy.count == 0);
+	const bool is_missing = (lacks_haproxy && w->haproxy.file != NULL) ||
+				(w->instance_count > 0 && w->daemons.keepalived.count == 0);
+	const bool is_outdated = w->search_arena == NULL ||
+				 network_answer_has_exited(&w->daemons.haproxy) ||
+				 network_answer_has_exited(&w->daemons.keepalived);
+	if (!is_outdated && clock_mono_ms() - w->searched_ms < (is_missing ? TICK_MS : SEARCH_MS))
+		return;
+	const bool is_routine = !is_outdated && !is_missing && !lacks_haproxy;
+	daemons_done(&w->daemons);
+	arena_free(w->search_arena);
+	w->search_arena = arena_new();
+	w->sees_processes = daemons_find(is_routine, w->search_arena, &w->daemons);
+	w->searched_ms = clock_mono_ms();
+	network_answer_search_keepalived(w, host);
+	network_answer_search_haproxy(w, arena);
 }
 
 static enum network_process network_answer_process(const struct network_watch *w, pid_t pid,
@@ -716,7 +719,7 @@ static void network_answer_find_key_ports(struct network_watch *w, const struct 
 	if (keys->count == 0 || keys->owner == 0)
 		return;
 	struct vec listeners = { 0 };
-	owner_list(arena, &listeners);
+	owner_cache_list(&listeners);
 	/* Without any, the search has run out of time. */
 	if (listeners.count > 0)
 		w->key_ports.count = 0;
@@ -760,6 +763,8 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 		w->sample_pause_ms =
 			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
 	}
+	if (owner_cache_lacks_groups())
+		as_root(w->argc, w->argv);
 	if (listener_watch_report(&w->listeners, arena, facts))
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
@@ -781,8 +786,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	facts.loopback = network_answer_list_addresses(interfaces, true, arena);
 	facts.macs = network_answer_list_macs(interfaces, arena);
 	network_answer_note_addresses(w, &facts.addresses);
-	if (network_answer_is_search_due(w))
-		network_answer_search(w, facts.host, arena);
+	network_answer_search_if_due(w, facts.host, arena);
 	network_answer_add_vrrp(w, interfaces, arena, &facts);
 	network_answer_add_haproxy(w, arena, &facts);
 	network_answer_add_edits(w, arena, &facts);

@@ -8,21 +8,23 @@
 #include "base/vec.h"
 #include "helpers/output_read.h"
 
-/* Changes with the command and with the sockets; 0: unknown. */
-static uint64_t socket_list_stamp(enum tcp_table_state state, const char *const *argv)
+uint64_t socket_list_stamp(enum tcp_table_state state)
 {
 	struct vec sockets = { 0 };
-	uint64_t stamp = 0;
-	if (!tcp_table_read(state, &sockets)) {
-		vec_done(&sockets);
-		return 0;
-	}
-	for (size_t i = 0; argv[i] != NULL; i++)
-		stamp = hash_text(stamp, argv[i]);
+	const bool is_read = tcp_table_read(state, &sockets);
+	uint64_t stamp = 1;
 	/* A sum, since the kernel's order can change. */
 	VEC_FOREACH (const struct tcp_table_socket, one, &sockets)
 		stamp += hash_mix(hash_mix(one->port, one->cookie), one->inode);
 	vec_done(&sockets);
+	return is_read ? stamp : 0;
+}
+
+static uint64_t socket_list_stamp_command(enum tcp_table_state state, const char *const *argv)
+{
+	uint64_t stamp = socket_list_stamp(state);
+	for (size_t i = 0; stamp != 0 && argv[i] != NULL; i++)
+		stamp = hash_text(stamp, argv[i]);
 	return stamp;
 }
 
@@ -36,7 +38,7 @@ bool socket_list_run(enum tcp_table_state state, const char *const *argv, struct
 	} outputs[TCP_TABLE_STATE_COUNT];
 	struct socket_output *last = &outputs[state];
 	/* A single check waits for the first run, and has no second one. */
-	const uint64_t stamp = last->has_run ? socket_list_stamp(state, argv) : 0;
+	const uint64_t stamp = last->has_run ? socket_list_stamp_command(state, argv) : 0;
 	if (stamp != 0 && stamp == last->stamp) {
 		bytes_append(out, last->text.data, last->text.len);
 		return true;
@@ -46,7 +48,7 @@ bool socket_list_run(enum tcp_table_state state, const char *const *argv, struct
 	if (!output_run(argv, out))
 		return false;
 	/* ss may have listed a socket that was opened after the first query. */
-	if (stamp != 0 && stamp == socket_list_stamp(state, argv)) {
+	if (stamp != 0 && stamp == socket_list_stamp_command(state, argv)) {
 		last->stamp = stamp;
 		bytes_append(&last->text, out->data, out->len);
 	}

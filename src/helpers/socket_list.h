@@ -11,6 +11,9 @@
 
 struct bytes;
 
+/* Changes with the sockets in this state; 0: unknown. */
+uint64_t socket_list_stamp(enum tcp_table_state state);
+
 /* As output_run(), for an ss command that lists only sockets in this state. `out` must be empty. Read from it only what a socket keeps for its
  * lifetime: addresses, inode and control group, but not queues or processes. */
 bool socket_list_run(enum tcp_table_state state, const char *const *argv, struct bytes *out);

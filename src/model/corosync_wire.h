@@ -28,6 +28,8 @@
 
 #pragma once
 
+#define COROSYNC_HELPER "holter-corosync-watch"
+
 #define COROSYNC_WIRE_DENIED "denied"
 
 /* This error is part of the format: the helpers of every release send it. */

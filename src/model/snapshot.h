@@ -137,11 +137,21 @@ enum fetch_failure {
 	FAILURE_DENIED, /* the source refused this user */
 	FAILURE_SUDO_DENIED, /* sudo refused this user */
 	FAILURE_MAYBE_DENIED, /* the error is the same for a refusal and for a stopped daemon */
+	FAILURE_SUDO_TTY, /* sudoers has requiretty */
+	FAILURE_SUDO_NOEXEC, /* sudoers has noexec, so a role's program cannot run its command */
+	FAILURE_NO_SESSION, /* sshd's MaxSessions leaves no room; the reason names the host */
 };
+
+/* Whether a default in sudoers is in the way, whatever the user's rules are. */
+static inline bool snapshot_is_sudo_default(enum fetch_failure failure)
+{
+	return failure == FAILURE_SUDO_TTY || failure == FAILURE_SUDO_NOEXEC;
+}
 
 static inline bool snapshot_is_denial(enum fetch_failure failure)
 {
-	return failure == FAILURE_DENIED || failure == FAILURE_SUDO_DENIED;
+	return failure == FAILURE_DENIED || failure == FAILURE_SUDO_DENIED ||
+	       snapshot_is_sudo_default(failure);
 }
 
 static inline bool snapshot_may_be_stopped(enum fetch_failure failure)

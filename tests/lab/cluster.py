@@ -162,7 +162,7 @@ class Lab:
     def ours(self, node):
         """What runs in a node of the program and of the tools that it starts: pids and names."""
         space = os.readlink(f"/proc/{self.pid(node)}/ns/pid")
-        programs = {"crm_mon", "crm_simulate", "corosync-quorumtool", "corosync-cfgtool", "holter-corosync-watch", "holter-cib-watch"}
+        programs = {"crm_mon", "crm_simulate", "corosync-quorumtool", "corosync-cfgtool", "holter-corosync-watch", "holter-cib-watch", "holter-channel"}
         programs.add(os.path.basename(self.holter))
         found = []
         for entry in os.listdir("/proc"):

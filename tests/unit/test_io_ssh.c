@@ -528,6 +528,8 @@ static void a_stream_makes_room_for_another_request(void **state)
 	assert_string_equal(answer.outcome.reason, "");
 	assert_string_equal(answer.outcome.stderr_text, "");
 	assert_string_equal(answer.data.data, "here\n");
+	ask_anew(run, &stream, &watch);
+	assert_true(stream.outcome.lacks_session);
 	typed_answer_done(&answer);
 	typed_answer_done(&stream);
 }

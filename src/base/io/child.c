@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -283,6 +284,11 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	close_fd(&error_text);
 	free(child);
 	return NULL;
+}
+
+bool child_send(struct child *child, const char *data, size_t len)
+{
+	return len <= PIPE_BUF && write(child->in, data, len) == (ssize_t)len;
 }
 
 bool child_exited(const struct child *child)

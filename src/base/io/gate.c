@@ -62,6 +62,8 @@ void io_gate_pass(struct io_job *job, const char *host)
 		io_job_fail_soon(job, "the host name is too long");
 		return;
 	}
+	if (job->passed.query != NULL)
+		job->kind = &channel_kind;
 	job->kind->start(job);
 }
 

@@ -65,6 +65,7 @@ void io_free(struct io *io)
 	io->ending = true;
 	while (io->jobs != NULL)
 		io_job_cancel(io->jobs);
+	channel_free_all(io);
 	ssh_free(io);
 	children_finish(io);
 	http_free(io->http);
@@ -102,6 +103,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
 		return error_null(err, "unknown request kind %d", (int)request->kind);
 	if (request->node != NULL || (request->gate != NULL && request->host != NULL))
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
+	if (request->query != NULL)
+		return io_job_begin(io, &channel_kind, request, callbacks, user, err);
 	return io_job_begin(io, request->host != NULL ? &remote_kind : kinds[request->kind],
 			    request, callbacks, user, err);
 }

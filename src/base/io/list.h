@@ -12,6 +12,7 @@
 
 struct http;
 struct io;
+struct io_job;
 struct job_kind;
 
 /* A child whose standard output is the answer. */
@@ -19,6 +20,9 @@ extern const struct job_kind command_kind;
 
 /* A child that keeps running and prints frames: a decimal length, a newline, that many bytes. */
 extern const struct job_kind stream_kind;
+
+/* Writes to a running stream's input, all or nothing. False if that would block. */
+bool stream_send(struct io_job *job, const char *data, size_t len);
 
 /* Checks a request of one of these two kinds. */
 bool command_check(const struct request *request, struct error *err);
@@ -39,6 +43,12 @@ void http_free(struct http *http);
  * has one connection, held by a child of ours (an ssh master) whose standard input is a pipe: it ends with this
  * process, however that ends, and the commands on the host end with it. */
 extern const struct job_kind remote_kind;
+
+/* A command with a query. The host's channel answers it if it can; otherwise the command runs. */
+extern const struct job_kind channel_kind;
+
+/* No job may be left. */
+void channel_free_all(struct io *io);
 
 /* Requests that wait for their gate, and then go on as one of the other kinds. */
 extern const struct job_kind gate_kind;

@@ -44,6 +44,11 @@ struct request {
 	bool ends_with_output; /* COMMAND: who has answered and closes its output has ended well: its exit takes
 				* time that somebody waits for */
 
+	/* COMMAND: a query that gives the same result from the host's channel (base/channel_wire.h),
+	 * and the static command that opens the channel. Both NULL-terminated, or NULL. */
+	const char *const *query;
+	const char *const *channel;
+
 	const char *host; /* COMMAND, STREAM, SOCKET: "[USER@]HOST" on which all this is, asked
 			   * over ssh; NULL: this one */
 
@@ -111,6 +116,8 @@ struct outcome {
 	bool refused; /* a socket: this user may not ask it; over ssh it may also be missing */
 	bool no_listener; /* a socket or a probe: the connection was refused */
 	bool unreached; /* likewise: the connection was neither accepted nor refused */
+	bool lacks_ca; /* HTTP: this host's CA certificates are missing or unreadable */
+	bool lacks_session; /* sshd's MaxSessions leaves no room for it */
 	bool unproven; /* the gate refused the hosts that responded; nothing has run */
 	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
 };

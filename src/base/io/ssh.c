@@ -479,6 +479,20 @@ static void carry_out(struct remote *remote)
 	job->kind->start(job);
 }
 
+static void ssh_deny_session(struct remote *remote, const char *allowed)
+{
+	remote->job->outcome.lacks_session = true;
+	io_job_fail_soon(remote->job, "ssh %s: the remote sshd allows %s (MaxSessions)",
+			 remote->link->host, allowed);
+}
+
+/* Whether a stream would wait forever, because sshd's limit is taken up by other streams. */
+static bool ssh_is_crowded_out(const struct remote *remote)
+{
+	const struct link *link = remote->link;
+	return remote->stream && link->room < SESSIONS_MAX && link->streams + 1 >= link->room;
+}
+
 static void pump(struct link *link)
 {
 	struct remote *next;
@@ -489,6 +503,9 @@ static void pump(struct link *link)
 		if (is_ready(remote)) {
 			unqueue(remote);
 			carry_out(remote);
+		} else if (ssh_is_crowded_out(remote)) {
+			unqueue(remote);
+			ssh_deny_session(remote, "too few sessions");
 		}
 	}
 }
@@ -585,9 +602,7 @@ static void end_stream(struct link *link)
 		struct remote *remote = job->remote;
 		if (remote == NULL || remote->link != link || !remote->session || !remote->stream)
 			continue;
-		io_job_fail_soon(job,
-				 "ssh %s: the remote sshd allows too few sessions (MaxSessions)",
-				 link->host);
+		ssh_deny_session(remote, "too few sessions");
 		return;
 	}
 }
@@ -598,15 +613,13 @@ static void wait_for_room(struct remote *remote)
 	struct link *link = remote->link;
 	link->room = link->sessions > 0 ? link->sessions : 1;
 	if (++remote->refused > REFUSED_MAX) {
-		io_job_fail_soon(remote->job,
-				 "ssh %s: the remote sshd allows only one session (MaxSessions)",
-				 link->host);
+		ssh_deny_session(remote, "only one session");
 		return;
 	}
 	enqueue(remote);
 	if (!remote->stream && link->sessions > 0 && link->streams == link->sessions)
 		end_stream(link);
-	if (link->sessions == 0)
+	if (link->sessions == 0 || remote->stream)
 		timer_start(link->io, &link->again, REFUSED_WAIT_MS, try_again, link);
 }
 
@@ -619,7 +632,7 @@ static void probe_done(void *user, const struct outcome *outcome)
 	if (forward->remote[0] != '/') {
 		snprintf(reason, sizeof(reason),
 			 "cannot connect to %.80s: no process is listening, or sshd forbids "
-			 "forwarding (AllowTcpForwarding)",
+			 "forwarding (AllowTcpForwarding, DisableForwarding)",
 			 forward->remote);
 		fail_waiting(forward->link, forward, reason, false);
 		return;
@@ -628,7 +641,8 @@ static void probe_done(void *user, const struct outcome *outcome)
 	if (exists)
 		snprintf(reason, sizeof(reason),
 			 "%.80s exists, but sshd cannot forward to it: forwarding may be disabled "
-			 "(AllowStreamLocalForwarding), or no process is listening",
+			 "(AllowStreamLocalForwarding, DisableForwarding), or no process is "
+			 "listening",
 			 forward->remote);
 	else
 		snprintf(reason, sizeof(reason),

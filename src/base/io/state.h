@@ -14,6 +14,7 @@
 
 #include "base/vec.h"
 
+struct channel;
 struct child;
 struct http;
 struct io_job;
@@ -52,6 +53,7 @@ struct io {
 	struct watch
 		work_watch; /* of a descriptor that is always ready; unused while there is no work */
 	struct link *links; /* connections with other hosts */
+	struct channel *channels;
 	int64_t login_wait_ms; /* see io_set_login_wait(); 0: not set */
 	int64_t slowest_login_ms; /* 0: none has succeeded */
 	bool ending;

@@ -136,6 +136,13 @@ static void stream_start(struct io_job *job)
 		io_job_fail_soon(job, "%s", err.text);
 }
 
+bool stream_send(struct io_job *job, const char *data, size_t len)
+{
+	const struct stream *stream = job->state;
+	return job->kind == &stream_kind && stream->child != NULL &&
+	       child_send(stream->child, data, len);
+}
+
 static void stream_stop(struct io_job *job)
 {
 	struct stream *stream = job->state;

@@ -89,8 +89,11 @@ void rule_source_silent(struct rule_context *ctx)
 		const struct snapshot_source *source = &s->network[i];
 		if (source->section != NULL && source->section->data.network->is_silent &&
 		    text_has_prefix(source->name, NETWORK_PREFIX))
-			silence_add(ctx, source->name + strlen(NETWORK_PREFIX),
-				    "its VIPs and daemons", "holter-service-ask has not responded");
+			silence_add(
+				ctx, source->name + strlen(NETWORK_PREFIX), "its VIPs and daemons",
+				source->status.failure == FAILURE_NO_SESSION
+					? "sshd allows too few sessions; raise MaxSessions to 10"
+					: "holter-service-ask has not responded");
 	}
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < network->host_count; i++)

@@ -74,6 +74,10 @@ static bool sources_is_denied(const struct snapshot *snapshot, const struct snap
 /* What a user needs to read a source that denied access. */
 static const char *sources_permission_advice(const struct snapshot_source *source)
 {
+	if (source->status.failure == FAILURE_SUDO_TTY)
+		return "sudoers has requiretty; add 'Defaults:USER !requiretty' for this user";
+	if (source->status.failure == FAILURE_SUDO_NOEXEC)
+		return "sudoers has noexec; uncomment the '!noexec' line in /etc/sudoers.d/holter";
 	if (source->status.failure == FAILURE_SUDO_DENIED)
 		return "sudo denied access; add this user to the group haclient or the sudo role "
 		       "HOLTER_READ";
@@ -97,7 +101,8 @@ void rule_permission_denied(struct rule_context *ctx)
 		return;
 	p->said = (struct statement){ .state = "permission denied",
 				      .why = sources_permission_advice(first) };
-	if (first->section_kind == SECTION_PACEMAKER)
+	if (first->section_kind == SECTION_PACEMAKER &&
+	    !snapshot_is_sudo_default(first->status.failure))
 		p->said.then = "with ACLs enabled, the user also needs an ACL role";
 	p->evidence = sources_state_evidence(ctx, first);
 }

@@ -24,15 +24,17 @@ static const struct {
 	const char *arguments;
 } rules[] = {
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
-	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show (info; show stat|servers "
-	  "state|table; show resolvers|cli level)" },
+	  "(--repeat )?/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show (info; show "
+	  "stat|servers state|table; show resolvers|cli level)" },
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
+	{ RIGHTS_STATUS, "holter-corosync-watch", "--repeat" },
 	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cfgtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cmapctl",
 	  "totem\\.crypto_ totem\\.secauth runtime\\.members\\." },
+	{ RIGHTS_READ, "holter-cib-watch", "(--repeat)?" },
 	{ RIGHTS_READ, "crm_mon", "--one-shot --inactive --output-as=xml" },
 	{ RIGHTS_READ, "crm_mon",
 	  "--one-shot --inactive --output-as=xml --exclude=operations,failcounts" },

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/owner_cache.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "helpers/output_read.h"
+#include "helpers/owner.h"
+#include "helpers/socket_list.h"
+
+/* A container can bind its port before its engine lists it, so a list with new sockets is
+ * short-lived. Docker can also publish a port without any socket. */
+#define SETTLE_MS     15000
+#define LIFE_LEAST_MS 1000
+#define LIFE_MOST_MS  600000
+
+/* Lives until the process exits. */
+static struct {
+	struct arena *arena;
+	struct vec listeners;
+	unsigned serial;
+	uint64_t stamp; /* 0: unknown */
+	int64_t stamped_ms; /* monotonic: when that was new */
+	int64_t expires_ms;
+} cache;
+
+static void owner_cache_refresh(void)
+{
+	/* A single check waits for the first list, and has no second one. */
+	const uint64_t stamp = cache.arena == NULL ? 0 : socket_list_stamp(TCP_TABLE_LISTENING);
+	const int64_t now_ms = clock_mono_ms();
+	if (stamp == 0 || stamp != cache.stamp)
+		cache.stamped_ms = now_ms;
+	else if (now_ms < cache.expires_ms)
+		return;
+	arena_free(cache.arena);
+	cache.arena = arena_new();
+	cache.serial++;
+	cache.listeners.count = 0;
+	owner_list(cache.arena, &cache.listeners);
+	cache.stamp = output_programs_are_late() ? 0 : stamp;
+	const bool is_settled = now_ms - cache.stamped_ms >= SETTLE_MS;
+	cache.expires_ms = clock_mono_ms() + (is_settled ? LIFE_MOST_MS : LIFE_LEAST_MS);
+}
+
+unsigned owner_cache_list(struct vec *out)
+{
+	owner_cache_refresh();
+	VEC_FOREACH (const struct listener, listener, &cache.listeners)
+		VEC_PUSH(out, struct listener, *listener);
+	return cache.serial;
+}
+
+bool owner_cache_lacks_groups(void)
+{
+	VEC_FOREACH (const struct listener, listener, &cache.listeners) {
+		if (listener->owner.group[0] == '\0')
+			return true;
+	}
+	return false;
+}

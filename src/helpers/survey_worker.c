@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/survey_worker.h"
+
+#include <glob.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "helpers/output_read.h"
+
+/* The flags of a listening socket in /proc/net/unix. */
+#define LISTENING " 00010000 "
+
+/* Changes with a file's content, owner or mode. */
+static uint64_t survey_worker_stamp_file(const char *path)
+{
+	struct stat info;
+	const uint64_t stamp = hash_text(0, path);
+	if (stat(path, &info) == -1)
+		return stamp;
+	return hash_mix(hash_mix(stamp, (uint64_t)info.st_ctim.tv_sec),
+			(uint64_t)info.st_ctim.tv_nsec);
+}
+
+static uint64_t survey_worker_stamp_processes(struct arena *arena)
+{
+	uint64_t stamp = 0;
+	glob_t found;
+	if (glob("/proc/[0-9]*/comm", GLOB_NOSORT, NULL, &found) != 0)
+		return 0;
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		if (strcmp(output_read_text(arena, found.gl_pathv[i]), "haproxy\n") == 0)
+			stamp += hash_text(0, found.gl_pathv[i]);
+	}
+	globfree(&found);
+	return stamp;
+}
+
+/* HAProxy binds "PATH.PID.tmp" and renames it. Other programs' sockets come and go with logins. */
+static uint64_t survey_worker_stamp_sockets(struct arena *arena)
+{
+	uint64_t stamp = 0;
+	char *rest = output_read_text(arena, "/proc/net/unix");
+	for (char *line; (line = output_next_line(&rest)) != NULL;) {
+		char *path = strchr(line, '/');
+		char *dot = path == NULL ? NULL : strrchr(path, '.');
+		if (dot == NULL || strcmp(dot, ".tmp") != 0 || strstr(line, LISTENING) == NULL)
+			continue;
+		stamp += hash_text(0, path);
+		*dot = '\0';
+		dot = strrchr(path, '.');
+		if (dot != NULL)
+			*dot = '\0';
+		stamp += survey_worker_stamp_file(path);
+	}
+	return stamp;
+}
+
+enum channel_reply survey_worker_answer(void *user, struct bytes *out)
+{
+	struct survey_worker *last = user;
+	struct arena *arena = arena_new();
+	const uint64_t stamp = survey_worker_stamp_file("/etc/haproxy/haproxy.cfg") +
+			       survey_worker_stamp_processes(arena) +
+			       survey_worker_stamp_sockets(arena);
+	arena_free(arena);
+	if (stamp == last->stamp && clock_mono_ms() < last->expires_ms) {
+		bytes_append_string(out, CHANNEL_UNCHANGED);
+		return CHANNEL_DONE;
+	}
+	*last = (struct survey_worker){ stamp, clock_mono_ms() + CLOCK_HOUR_MS };
+	return CHANNEL_DECLINED;
+}
