@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Reads the log of the running keepalived. A search of the journal can take many seconds, so it
- * runs in the background. */
+ * runs in the background. A second journalctl follows the log, and shows when to search again. */
 
 #pragma once
 
@@ -20,6 +20,8 @@ struct keepalived_log {
 	struct bytes text; /* the last complete one */
 	pid_t pid; /* of the keepalived that wrote it */
 	struct output_job search;
+	struct output_job follower;
+	pid_t newest_pid; /* of the processes that it follows */
 	int64_t due_ms; /* of the next search, monotonic; 0: at once */
 	int64_t begun_ms; /* of the last one */
 	bool is_read;
