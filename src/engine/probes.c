@@ -228,6 +228,13 @@ static void probes_done(void *user, const struct outcome *outcome)
 {
 	struct running_probe *probe = user;
 	char status[32];
+	if (outcome->lacks_ca) {
+		if (!probe->probes->options.once)
+			timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS,
+				    probes_begin, probe);
+		probes_end_unknown(probe, outcome->reason);
+		return;
+	}
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
 	probe->is_unreached = outcome->unreached;
 	probe->is_refused = outcome->no_listener;

@@ -32,10 +32,10 @@ class Probe(cli_case.Case):
         self.addCleanup(server.shutdown)
         return self.problems_of(server.server_port)
 
-    def problems_of(self, port, *options):
+    def problems_of(self, port, *options, scheme="http", settings=""):
         stat = self.write("stat", "# pxname,svname,status,type\nweb,a,UP,2\nweb,BACKEND,UP,1\n")
         conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"file:{stat}"}}\n'
-                                         f'probe = {{"web=http://127.0.0.1:{port}/"}}\n}}\n')
+                                         f'probe = {{"web={scheme}://127.0.0.1:{port}/"}}\n{settings}}}\n')
         self.snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}", *options).stdout)
         return [(p["code"], p["severity"]) for p in self.snapshot["clusters"][0]["problems"]]
 
@@ -49,6 +49,11 @@ class Probe(cli_case.Case):
             with socket.create_server(("127.0.0.1", 0), backlog=backlog) as mute, socket.create_connection(mute.getsockname()):
                 self.assertEqual(self.problems_of(mute.getsockname()[1]), [("probe-failed", "critical")])
                 self.assertEqual("check the bind lines" in json.dumps(self.snapshot), backlog == 0)
+
+    def test_missing_ca_certificates_are_no_outage(self):
+        with socket.create_server(("127.0.0.1", 0)) as server:
+            problems = self.problems_of(server.getsockname()[1], scheme="https", settings=f'ca-file = "{self.folder.name}/absent"\n')
+        self.assertEqual(problems, [("probe-failed", "unknown")])
 
     def test_one_failure_is_no_problem(self):
         self.assertEqual(self.problems([503, 200, 200, 200, 200, 200]), [])

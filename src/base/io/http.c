@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <curl/curl.h>
 
@@ -22,6 +23,7 @@
 #include "base/io/wait.h"
 #include "base/library.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/size.h"
 
 /* libcurl is loaded when the first URL is read: it brings thirty libraries, which are two thirds of the time in which
@@ -137,6 +139,7 @@ static void finish(const struct transfer *transfer)
 	job->outcome.no_listener = job->request->is_probe && result == CURLE_COULDNT_CONNECT &&
 				   os_error == ECONNREFUSED;
 	job->outcome.unreached &= result == CURLE_COULDNT_CONNECT && os_error != ECONNREFUSED;
+	job->outcome.lacks_ca = result == CURLE_SSL_CACERT_BADFILE;
 	/* libcurl takes a connection that closes within the head for an answer without a body. */
 	if (result == CURLE_OK && transfer->head_ended)
 		io_job_end(job);
@@ -353,6 +356,19 @@ void http_free(struct http *http)
 	curl->global_cleanup();
 }
 
+/* The static tarball has Debian's libcurl, which knows only the first of these. */
+static const char *http_find_ca_bundle(void)
+{
+	static const char *const paths[] = { "/etc/ssl/certs/ca-certificates.crt",
+					     "/etc/pki/tls/certs/ca-bundle.crt",
+					     "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+					     "/etc/ssl/ca-bundle.pem", NULL };
+	const char *const *path = paths;
+	while (*path != NULL && access(*path, R_OK) == -1)
+		path++;
+	return *path != NULL ? *path : paths[0];
+}
+
 static bool set_security(CURL *easy, const struct request *request)
 {
 	bool good = true;
@@ -362,6 +378,8 @@ static bool set_security(CURL *easy, const struct request *request)
 	if (request->ca_file != NULL) { /* this one and not the system's too */
 		good &= curl->easy_setopt(easy, CURLOPT_CAINFO, request->ca_file) == CURLE_OK;
 		good &= curl->easy_setopt(easy, CURLOPT_CAPATH, NULL) == CURLE_OK;
+	} else if (program_bundle() != NULL) {
+		good &= curl->easy_setopt(easy, CURLOPT_CAINFO, http_find_ca_bundle()) == CURLE_OK;
 	}
 	if (request->cert != NULL)
 		good &= curl->easy_setopt(easy, CURLOPT_SSLCERT, request->cert) == CURLE_OK;
