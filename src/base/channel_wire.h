@@ -20,6 +20,7 @@
 
 /* The first arguments of holter-channel's own workers. */
 #define CHANNEL_MOUNTS "mounts"
+#define CHANNEL_PING   "ping"
 #define CHANNEL_SURVEY "survey"
 
 /* The output of CHANNEL_SURVEY if the last survey is still valid. */

@@ -10,7 +10,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/channel_wire.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/xml/reader.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -37,6 +39,9 @@ static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
 
 static const char *const cib_query[] = { CIB_HELPER, NULL };
 static const char *const corosync_query[] = { COROSYNC_HELPER, NULL };
+
+static const char *const ping[] = { "true", NULL };
+static const char *const ping_query[] = { CHANNEL_HELPER, CHANNEL_PING, NULL };
 
 static const char *const corosync_test[] = { "corosync", "-t", NULL };
 
@@ -68,6 +73,12 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 	if (!source_is_live(source))
 		return error_set(err, "cannot query '%s' for its own view of the cluster",
 				 source_kind_name(source->kind));
+	/* Neither daemon responds, and neither is expected: it only matters that the host is alive. */
+	if (source->dialect == DAEMONS_AND_CONF && same_text(source->subject, CHANNEL_PING)) {
+		requests[0].argv = ping;
+		ask_by_channel(&requests[0], ping_query);
+		return 1;
+	}
 	requests[OF_PACEMAKER].kind = REQUEST_COMMAND;
 	requests[OF_PACEMAKER].argv = ask_with_rights(source, cibadmin, arena);
 	ask_by_channel(&requests[OF_PACEMAKER], cib_query);
@@ -195,6 +206,18 @@ static int opinion_next_dialect(const struct source *source, const struct outcom
 	return source->dialect == wanted ? -1 : wanted;
 }
 
+static void opinion_take_all(struct whole_answer *answer, const struct outcome *outcomes,
+			     size_t count, struct arena *arena, struct opinion *opinion)
+{
+	bytes_append(&answer->text, "", 0);
+	size_t first = outcomes[0].bytes < answer->text.len ? outcomes[0].bytes : answer->text.len;
+	take_pacemaker(answer->text.data, first, &outcomes[OF_PACEMAKER], arena, opinion);
+	take_corosync(answer->text.data + first, &outcomes[OF_COROSYNC], arena, opinion);
+	opinion->corosync_hangs = outcomes[OF_COROSYNC].transport == TRANSPORT_TIMEOUT;
+	if (count > OF_CONF)
+		opinion_take_conf(&outcomes[OF_CONF], arena, opinion);
+}
+
 static struct section *opinion_end(void *user, const struct outcome *outcomes, size_t count,
 				   struct error *err)
 {
@@ -202,20 +225,16 @@ static struct section *opinion_end(void *user, const struct outcome *outcomes, s
 	struct section *section = NULL;
 	if (outcomes != NULL && opinion_next_dialect(answer->source, outcomes, count) >= 0) {
 		error_set(err, "the set of responding daemons has changed");
-	} else if (outcomes != NULL && count >= 2 && check_ways(outcomes, count, err)) {
+	} else if (outcomes != NULL && count > 0 && check_ways(outcomes, count, err)) {
 		struct arena *arena = arena_new();
 		struct opinion *opinion = arena_alloc(arena, sizeof(*opinion));
 		*opinion = (struct opinion){
 			.quorate = TRI_UNKNOWN, .admin_epoch = -1, .epoch = -1, .num_updates = -1
 		};
-		bytes_append(&answer->text, "", 0);
-		size_t first =
-			outcomes[0].bytes < answer->text.len ? outcomes[0].bytes : answer->text.len;
-		take_pacemaker(answer->text.data, first, &outcomes[OF_PACEMAKER], arena, opinion);
-		take_corosync(answer->text.data + first, &outcomes[OF_COROSYNC], arena, opinion);
-		opinion->corosync_hangs = outcomes[OF_COROSYNC].transport == TRANSPORT_TIMEOUT;
-		if (count > OF_CONF)
-			opinion_take_conf(&outcomes[OF_CONF], arena, opinion);
+		if (count > OF_COROSYNC)
+			opinion_take_all(answer, outcomes, count, arena, opinion);
+		else
+			opinion->pacemaker_error = opinion->corosync_error = "not in use";
 		section = section_new(SECTION_OPINION, arena);
 		section->taken_wall_ms = -1;
 		section->data.opinion = opinion;

@@ -3,12 +3,14 @@
 
 #include "engine/list.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/channel_wire.h"
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/io/io.h"
@@ -24,14 +26,14 @@
 #define ACTION_WAIT_MS  3000
 #define ONCE_TIMEOUT_MS 5000
 
-#define SOCKETS_SIZE 2048
+#define SUBJECT_SIZE 2048
 
 struct opinions {
 	enum section_kind section;
 	struct arena *arena;
 	struct poller_options polling;
 	bool sudo;
-	char sockets[SOCKETS_SIZE]; /* the subject of all pollers: see node_tools_list_sockets() */
+	char subject[SUBJECT_SIZE]; /* of all pollers: node_tools_list_sockets(), or CHANNEL_PING */
 	struct poller **pollers;
 	size_t count;
 	const char **hosts; /* each host once */
@@ -64,8 +66,7 @@ static void opinions_add_hosts(struct opinions *opinions, const char *const *hos
 static void opinions_add_poller(struct opinions *opinions, const struct source *source)
 {
 	struct discovered item = { .source = *source };
-	if (opinions->section == SECTION_TOOLS)
-		item.source.subject = opinions->sockets;
+	item.source.subject = opinions->subject;
 	opinions->pollers =
 		xreallocarray(opinions->pollers, opinions->count + 1, sizeof(struct poller *));
 	opinions->pollers[opinions->count++] = poller_new(&item, &opinions->polling);
@@ -241,13 +242,26 @@ static void opinions_follow_sudo(struct opinions *opinions, const struct snapsho
 		poller_use_sudo(opinions->pollers[i]);
 }
 
+static bool opinions_expects_daemons(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY && source->status.state != FETCH_OFF)
+			return true;
+	}
+	return false;
+}
+
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct opinions *opinions = asked;
-	if (opinions->section != SECTION_TOOLS)
+	if (opinions->section != SECTION_TOOLS) {
+		snprintf(opinions->subject, sizeof(opinions->subject), "%s",
+			 opinions_expects_daemons(snapshot) ? "" : CHANNEL_PING);
 		return;
+	}
 	opinions_follow_sudo(opinions, snapshot);
-	node_tools_list_sockets(snapshot, opinions->sockets, sizeof(opinions->sockets));
+	node_tools_list_sockets(snapshot, opinions->subject, sizeof(opinions->subject));
 	opinions->misses_live_node = opinions_misses_live_node(opinions, snapshot);
 	if (opinions->wanted || opinions->given_up ||
 	    !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))

@@ -245,6 +245,11 @@ static bool holter_channel_turn(void)
 	return fds[WORKERS_MAX].revents == 0 || holter_channel_read_queries();
 }
 
+static enum channel_reply holter_channel_answer_ping(UNUSED void *user, UNUSED struct bytes *out)
+{
+	return CHANNEL_DONE;
+}
+
 int main(int argc, char **argv)
 {
 	const char *subject = worker_is_wanted(argc, argv) ? argv[2] : NULL;
@@ -253,6 +258,8 @@ int main(int argc, char **argv)
 		worker_run(mounts_worker_answer, argv + 3, OWN_LIMIT_S);
 	} else if (same_text(subject, CHANNEL_SURVEY)) {
 		worker_run(survey_worker_answer, &(struct survey_worker){ 0 }, OWN_LIMIT_S);
+	} else if (same_text(subject, CHANNEL_PING)) {
+		worker_run(holter_channel_answer_ping, NULL, OWN_LIMIT_S);
 	} else if (argc == 1) {
 		signal(SIGPIPE, SIG_IGN);
 		signal(SIGCHLD, SIG_IGN);

@@ -5,6 +5,7 @@
 
 #include <sys/param.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -49,10 +50,11 @@ static bool keepalived_log_has_news(struct keepalived_log *log, const struct vec
 		keepalived_log_run(follower, "--follow", processes, arena);
 		return true;
 	}
-	if (follower->pid == 0 || output_continue(follower, clock_mono_ms() + PEEK_MS)) {
+	if (follower->pid != 0 && output_continue(follower, clock_mono_ms() + PEEK_MS))
 		output_end(follower, NULL);
+	/* Without a follower, only a search shows news, and only to a user who may read the journal. */
+	if (follower->pid == 0 && (log->text.len > 0 || geteuid() == 0))
 		return true;
-	}
 	const bool has_lines = follower->text.len > 0;
 	bytes_reset(&follower->text);
 	return has_lines || log->due_ms == 0 || clock_mono_ms() - log->begun_ms >= QUIET_MS;

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""What `holter serve` on a jump host costs an idle node of the campaign's scenes, beside `watch crm_mon -1`. Needs root.
+"""What `holter serve` on a jump host costs an idle node of the campaign's scene `units`, beside `watch crm_mon -1`. Needs root.
 
 All logins watch the same nodes at once. Each has its own sshd, whose control group counts the CPU time, and whose descendants the kernel reports.
 The programs that they ran are listed on standard error.
 
-HOLTER_BUILDDIR names the build directory. usage: bench_footprint.py [SCENE]"""
+HOLTER_BUILDDIR names the build directory."""
 
 import collections
 import contextlib
@@ -104,14 +104,13 @@ def unread_sources(login):
         return [source for source in json.load(page)["clusters"][0]["sources"] if source["state"] not in ("ok", "off")]
 
 
-def watch(scene, lab, holter, tasks):
+def watch(lab, holter, tasks):
     """Returns each login's tasks and sudo calls a minute and percent of a core, each on the node where it is highest."""
     for login in LOGINS:
         holter.environment["XDG_STATE_HOME"] = f"{holter.state}/{login.user}"
         holter.spawn("serve", f"--listen=127.0.0.1:{login.port}", "--host=" + ",".join(f"{login.user}@{node}" for node in lab.nodes))
-    if scene.pacemaker:
-        holter.processes.append(subprocess.Popen(lab.on_jump("ssh", "-tt", f"{WATCH.user}@node1", "TERM=xterm watch /usr/sbin/crm_mon -1"),
-                                                 stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+    holter.processes.append(subprocess.Popen(lab.on_jump("ssh", "-tt", f"{WATCH.user}@node1", "TERM=xterm watch /usr/sbin/crm_mon -1"),
+                                             stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
     time.sleep(WARM_UP_S)
     before = {(node, login): (time.monotonic(), *totals(lab, tasks, node, login)) for login in (WATCH, *LOGINS) for node in lab.nodes}
     tasks.programs.clear()
@@ -145,19 +144,19 @@ def bench(scene):
         if not wait_for(lambda: not stage.defects(), scene.start_s, 2):
             raise LabError(f"the scene did not start: {stage.complaint()}")
         try:
-            costs = watch(scene, lab, holter, tasks)
+            costs = watch(lab, holter, tasks)
         finally:
             holter.stop()
     for login in LOGINS:
         started, _, percent = costs[login]
-        measure.row(f"an idle node of {scene.name}, {login.title}", f"{WATCH.title}: {describe(costs[WATCH])}" if scene.pacemaker else "",
+        measure.row(f"an idle node, {login.title}", f"{WATCH.title}: {describe(costs[WATCH])}",
                     describe(costs[login]), f"at most {MOST_TASKS} and {MOST_PERCENT}%" if login.has_package else "",
                     not login.has_package or (started <= MOST_TASKS and percent <= MOST_PERCENT))
 
 
 if __name__ == "__main__":
     try:
-        bench(SCENES[sys.argv[1] if sys.argv[1:] else "units"])
+        bench(SCENES["units"])
     except Unavailable as reason:
         measure.skip("an idle node", reason)
     sys.exit(bool(measure.missed))

@@ -124,6 +124,14 @@ class Host(Case):
         holter.kill()
         self.wait_for(lambda: not self.helpers(""))
 
+    def test_a_host_without_pacemaker_is_only_pinged(self):
+        self.boot()
+        conf = self.write("conf", 'cluster edge { hosts = {"member@localhost"} pacemaker = off corosync = off haproxy = {"ssh:member@localhost:%s"} }' % SOCKET)
+        self.start(HOLTER, "serve", f"--config={conf}", f"--log-file={self.folder.name}/holter.log", stdout=subprocess.DEVNULL,
+                   env={"PATH": os.environ["PATH"], "HOME": self.folder.name})
+        self.wait_for(lambda: self.log("holter").count("channel true on member@localhost: exit status 0") > 1)
+        self.assertNotIn("cibadmin", self.log("holter").partition("channel true")[2])
+
     def test_polls_outlive_the_channel(self):
         self.boot()
         self.record()
