@@ -383,6 +383,7 @@ class Demo(Case):
         self.assertIn("all 39 servers up", result.stdout)
         self.assertEqual(os.listdir(self.folder.name), [])
 
+    @unittest.skipUnless(os.path.exists("/usr/sbin/crm_simulate"), "crm_simulate is not in /usr/sbin")
     def test_an_ordinary_users_path_is_enough(self):
         result = self.run_demo(PATH="/usr/bin:/bin")
         self.assertEqual(result.returncode, 0, result.stderr)

@@ -85,6 +85,7 @@ class Settings(Case):
         self.assertIn("DATA LOSS", done.stdout)
         self.assertIn("can destroy data", done.stderr)
 
+    @unittest.skipUnless(os.path.exists("/usr/lib/ocf/resource.d/pacemaker/Dummy"), "the resource agents are not installed")
     def test_the_agent_is_asked_for_its_actions_and_timeouts(self):
         self.assertIn("advises at least 20s for stop", self.do("set-operation", "web", "stop", "timeout=5s", "--yes").stderr)
         self.assertIn("has no action promote", self.do("set-operation", "web", "promote", "timeout=5s", "--yes").stderr)

@@ -169,8 +169,8 @@ bool tool_is_installed(const char *program, struct error *err)
 {
 	return program_is_installed(program) ||
 	       error_set(err,
-			 "%s is not installed; install pacemaker-cli-utils (Debian, Ubuntu) or "
-			 "pacemaker-cli (Fedora, RHEL, SUSE)",
+			 "%s is not installed; it is in pacemaker-cli or pacemaker-cli-utils "
+			 "(without the daemons: see unpack-tools in setup.md)",
 			 program);
 }
 
