@@ -363,7 +363,8 @@ static struct judged judge_probe(const char *probe, int64_t open, struct history
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		snapshot->sources[i].status.confirmed_ms = now_ms;
 	add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER") "mac\t02:00:00:00:00:01\n");
-	add_document(snapshot, "network:lb2", LB2 VRRP("BACKUP"));
+	/* Only the host without the VIP binds port 81. */
+	add_document(snapshot, "network:lb2", LB2 VRRP("BACKUP") "bind\t*\t81\n");
 	add_document(snapshot, NETWORK_PROBES, probe);
 	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
 	if (history != NULL)
@@ -394,6 +395,7 @@ static void a_refusal_that_haproxy_does_not_see_breaks_the_path_at_the_vip(void 
 		judged_done(&judged);
 	}
 	struct judged judged = judge_probe(REFUSED("81", "02:00:00:00:00:01"), 0, NULL, 100, 1);
+	assert_int_equal(judged.problems->items[0].steps.items[1].task, MANUAL_FIX_FILE);
 	assert_no_problem(&judged, "vip-unreachable");
 	judged_done(&judged);
 }

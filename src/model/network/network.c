@@ -451,11 +451,23 @@ const char *network_probe_address(const struct network_probe *probe, struct aren
 	return network_url_endpoint(probe->url, arena).address;
 }
 
+/* Leaves only the host that holds an address, if that is known: another one's haproxy.cfg may
+ * differ, or be a leftover. */
+static struct network network_narrow_to_holder(const struct network *network, const char *address)
+{
+	for (size_t i = 0; address != NULL && i < network->host_count; i++) {
+		if (facts_has_address(&network->hosts[i].facts->addresses, address))
+			return (struct network){ .hosts = &network->hosts[i], .host_count = 1 };
+	}
+	return *network;
+}
+
 bool network_is_probe_bound(const struct network *network, const struct network_probe *probe,
 			    struct arena *arena)
 {
 	const struct network_endpoint to = network_url_endpoint(probe->url, arena);
-	return network_find_backend(network, to.address, to.port) != NULL;
+	const struct network holder = network_narrow_to_holder(network, to.address);
+	return network_find_backend(&holder, to.address, to.port) != NULL;
 }
 
 const struct network_probe *network_find_failed_probe(const struct network *network,
