@@ -232,6 +232,19 @@ static void free_slots_of_a_template_are_one_line(void **state)
 	judged_done(&judged);
 }
 
+static void a_backend_whose_servers_all_drain_says_so(void **state)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	for (int i = 0; i < 3; i++)
+		builder_row(b, HAP_SERVER, "web", plane_names[i], "DRAIN");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+	struct judged judged = judged_build(b);
+	assert_string_equal(judged_find(&judged, "backend-down", "web")->text,
+			    "backend web is down: all 3 servers are draining");
+	judged_done(&judged);
+}
+
 /* HAProxy reports these servers as in maintenance, but no command can end it. */
 static void a_backend_with_unresolved_names_is_reported(void **state)
 {
@@ -906,6 +919,7 @@ int main(void)
 		cmocka_unit_test(an_unchecked_server_is_only_doubted_where_no_other_answers),
 		cmocka_unit_test(backend_down_has_the_reason_of_those_that_should_serve),
 		cmocka_unit_test(free_slots_of_a_template_are_one_line),
+		cmocka_unit_test(a_backend_whose_servers_all_drain_says_so),
 		cmocka_unit_test(a_backend_with_unresolved_names_is_reported),
 		cmocka_unit_test(a_backend_that_is_down_names_the_haproxy_that_was_read),
 		cmocka_unit_test(server_down_by_design_is_an_information),

@@ -215,11 +215,13 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 			ctx, others == 1
 				     ? "repeat for the other server"
 				     : rules_text(ctx, "repeat for the other %zu servers", others));
-	p->said.why = reason->maint < reason->count || reason->nameless > 0
-			      ? "all servers are out of rotation"
-		      : reason->count == 1 ? "its server is in maintenance"
-					   : rules_text(ctx, "all %zu servers are in maintenance",
-							reason->count);
+	const char *state = reason->maint == 0 ? "draining" : "in maintenance";
+	if ((reason->maint > 0 && reason->maint < reason->count) || reason->nameless > 0)
+		p->said.why = "all servers are out of rotation";
+	else if (reason->count == 1)
+		p->said.why = rules_words(ctx, "its server is ", state);
+	else
+		p->said.why = rules_text(ctx, "all %zu servers are %s", reason->count, state);
 }
 
 /* The hop of the resource behind a backend's servers if it is down, else NULL. */

@@ -176,7 +176,7 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 			       server_facts_unit_words(ctx, service, reason.node, is_rejected));
 	if (reason.kind == REASON_KEPT_STOPPED)
 		server_facts_add_cause(ctx, problem,
-				       rules_words(ctx, "something stops it ",
+				       rules_words(ctx, "something keeps stopping it, ",
 						   stops_pace_text(&service->stopped, ctx->arena)));
 	if (service->found != SERVICE_LISTENS && service->shares.count > 0 &&
 	    profile_child_of_unit(service->unit) == NULL)
