@@ -434,7 +434,7 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 		{ TRI_TRUE, "timed out", "unblock-traffic; !restart app", true },
 		{ TRI_TRUE, "timed out",
 		  "restart app (stops); !unblock-traffic; !manage; !fix-file", false },
-		{ TRI_FALSE, NULL, "manage app; !restart", false },
+		{ TRI_FALSE, "failed", "manage app; !restart", false },
 		{ TRI_TRUE, "no pg_hba.conf entry", "fix-file pg_hba.conf", false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -455,14 +455,13 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 			"id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
 			"<primitive id='app' class='systemd' type='app'/></group></resources>");
 		struct snapshot *snapshot = builder_snapshot(b);
-		remedies_add_network(snapshot, NETWORK_PROBES,
-				     arena_printf(remedies_arena(),
-						  "probe\ttcp://192.0.2.5:80\tapp\t0\tfailed\n%s",
-						  rows[i].is_unreached ? "unreached\n" : ""));
+		remedies_add_network(
+			snapshot, NETWORK_PROBES,
+			arena_printf(remedies_arena(), "probe\ttcp://192.0.2.5:80\tapp\t0\t%s\n%s",
+				     rows[i].reason, rows[i].is_unreached ? "unreached\n" : ""));
 		struct cluster *cluster = recorded_cluster(snapshot);
 		struct problem failed = about_web(PROBLEM_PROBE_FAILED);
 		failed.about = (struct thing){ THING_BACKEND, "app", .proxy = "app" };
-		failed.said.reason = rows[i].reason;
 		assert_remedy(cluster, failed, rows[i].expected);
 		cluster_free(cluster);
 	}
