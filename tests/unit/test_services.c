@@ -492,9 +492,19 @@ static void a_server_goes_back_into_use_after_an_interrupted_restart(UNUSED void
 	arena_free(arena);
 }
 
+static void a_container_of_unknown_state_is_not_said_to_run(void **state)
+{
+	struct node_service service = { .container = "galera", .found = SERVICE_NOTED };
+	assert_string_equal(service_state_words(&service), "is not listening on its port");
+	service.active = "running";
+	assert_string_equal(service_state_words(&service),
+			    "is running but not listening on its port");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_container_of_unknown_state_is_not_said_to_run),
 		cmocka_unit_test(a_node_is_evacuated_without_a_drain_at_level_user),
 		cmocka_unit_test(an_answer_is_read),
 		cmocka_unit_test(raw_log_lines_are_masked),

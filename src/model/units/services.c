@@ -241,5 +241,7 @@ const char *service_state_words(const struct node_service *service)
 		return service->restarts > 0 ? "keeps failing" : "is starting";
 	if (service->found == SERVICE_LISTENS)
 		return "is running";
+	if (service->active == NULL)
+		return "is not listening on its port";
 	return service->restarts > 0 ? "keeps failing" : "is running but not listening on its port";
 }
