@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/path/graph.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -504,6 +505,70 @@ static void a_stopped_haproxy_explains_its_address(void **state)
 	judged_done(&judged);
 }
 
+/* A VIP follows a HAProxy bundle, which runs on node2 and has just failed to start on node1. */
+static struct judged judged_failed_replica(enum pcmk_role next_try, bool vip_has_left)
+{
+	struct builder *b = builder_members("node1", "node2", NULL);
+	struct pcmk_resource *vip =
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "lb", NULL);
+	struct pcmk_resource *containers[2];
+	bundle->image = "haproxy";
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
+	for (int i = 0; i < 2; i++)
+		containers[i] = builder_resource(
+			b, builder_resource(b, bundle, PCMK_REPLICA, i == 0 ? "0" : "1", NULL),
+			PCMK_PRIMITIVE, i == 0 ? "lb-podman-0" : "lb-podman-1",
+			"ocf:heartbeat:podman");
+	builder_run(b, containers[1], PCMK_ROLE_STARTED, "node2");
+	if (next_try != PCMK_ROLE_STOPPED)
+		builder_run(b, containers[0], next_try, "node1");
+	builder_failure(b, "lb-podman-0", "start", "node1", 1, 1)->last_change.ms = BUILDER_NOW_MS;
+	if (vip_has_left)
+		builder_operation(b, builder_history(b, "vip", "node1", 0, 0), "stop", 2, 0)
+			->last_change.ms = BUILDER_NOW_MS;
+	else
+		builder_run(b, vip, PCMK_ROLE_STARTED, "node1");
+	builder_haproxy(b, "node1")->node = "node1";
+	builder_cib(
+		b,
+		"<resources><primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		"<instance_attributes><nvpair name='ip' value='192.0.2.100'/></instance_attributes>"
+		"</primitive><bundle id='lb'><podman image='haproxy' replicas='2'/></bundle>"
+		"</resources><constraints><rsc_colocation id='c' rsc='vip' with-rsc='lb' "
+		"score='INFINITY'/></constraints>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct section *section = snapshot->sources[i].section;
+		if (section != NULL && section->kind == SECTION_HAPROXY)
+			snapshot->sources[i].status.state = FETCH_FAILED;
+	}
+	return judge_snapshot(snapshot);
+}
+
+static void a_replica_that_cannot_start_explains_the_outage_of_its_vip(void **state)
+{
+	static const struct {
+		enum pcmk_role next_try;
+		bool vip_has_left;
+		const char *effect;
+	} cases[] = {
+		{ PCMK_ROLE_STARTING, false, "vip-without-proxy" },
+		{ PCMK_ROLE_STOPPED, false, "vip-without-proxy" },
+		{ PCMK_ROLE_STOPPED, true, "resource-stopped" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct judged judged =
+			judged_failed_replica(cases[i].next_try, cases[i].vip_has_left);
+		const struct problem *first = &judged.problems->items[0];
+		assert_int_not_equal(judged_find(&judged, cases[i].effect, "vip")->cause,
+				     PROBLEM_NO_CAUSE);
+		assert_int_equal(judged_count_top(&judged, SEVERITY_CRITICAL), 1);
+		assert_non_null(strstr(first->subject, "lb"));
+		judged_done(&judged);
+	}
+}
+
 static void a_haproxy_that_answers_there_is_enough(void **state)
 {
 	struct plane p = plane_new();
@@ -538,6 +603,7 @@ int main(void)
 		cmocka_unit_test(an_order_alone_proves_no_outage),
 		cmocka_unit_test(an_optional_colocation_breaks_the_path_at_haproxy),
 		cmocka_unit_test(a_stopped_haproxy_explains_its_address),
+		cmocka_unit_test(a_replica_that_cannot_start_explains_the_outage_of_its_vip),
 		cmocka_unit_test(a_haproxy_that_answers_there_is_enough),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -66,7 +66,7 @@ static struct map misplaced_find_ties(const struct cluster *c)
 	return ties;
 }
 
-/* Whether a VIP is up on a node where Pacemaker runs no HAProxy, and none responds. */
+/* Whether a VIP is up on a node where Pacemaker has no working HAProxy, and none responds. */
 static bool misplaced_is_alone(const struct path_builder *b, size_t vip)
 {
 	const uint32_t node =
@@ -74,8 +74,16 @@ static bool misplaced_is_alone(const struct path_builder *b, size_t vip)
 	if (node == PATH_NONE || b->cluster->vips[vip].again)
 		return false;
 	const struct path_balancer *here = &b->balancers[node];
-	return here->leaf == CLUSTER_NONE &&
-	       (here->instance == CLUSTER_NONE || !path_is_readable(b, here->instance));
+	if (here->instance == CLUSTER_NONE)
+		return here->leaf == CLUSTER_NONE;
+	if (path_is_readable(b, here->instance))
+		return false;
+	if (here->leaf == CLUSTER_NONE)
+		return true;
+	/* A bundle tries one replica after another on the node before the VIP may leave. */
+	const struct pcmk_resource *leaf = &b->pacemaker->resources[here->leaf];
+	return leaf->role == PCMK_ROLE_STARTING || leaf->role == PCMK_ROLE_STOPPING ||
+	       leaf->failed == TRI_TRUE;
 }
 
 static bool misplaced_is_bound(const struct network *network, size_t vip)

@@ -91,6 +91,8 @@ static void transitions_relate_members(struct rule_context *ctx, uint32_t hop, s
 			resource_facts_failure(ctx, all[i].id, left->node);
 		if (failure == NULL || failure->last_change.ms < left->ms - RECOVERY_MS)
 			continue;
+		if (all[group].kind != PCMK_GROUP)
+			hops_relate(ctx, hop, RECOVERS_WITH, HOP_RESOURCE, all[group].id);
 		hops_relate(ctx, hop, RECOVERS_WITH, HOP_RESOURCE, all[i].id);
 		path_relate(ctx->path, hop, RECOVERS_WITH,
 			    hops_get_instance(ctx, all[i].id, left->node));
@@ -98,10 +100,28 @@ static void transitions_relate_members(struct rule_context *ctx, uint32_t hop, s
 	}
 }
 
+/* What follows a clone or bundle leaves the node where that has failed, though it runs elsewhere. */
+static void transitions_relate_followed(struct rule_context *ctx, const struct problem *p,
+					const struct departure *left)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i = map_get(&c->ties_of, p->about.name) + 1; i != 0; i = c->ties[i - 1].next) {
+		const struct cluster_tie *tie = &c->ties[i - 1];
+		if (tie->apart || tie->with_count != 1 || tie->role == PCMK_ROLE_PROMOTED)
+			continue;
+		const size_t followed = cluster_resource_first(c, tie->with[0]);
+		if (followed != CLUSTER_NONE && c->resources[followed].pcmk->kind != PCMK_GROUP)
+			transitions_relate_members(ctx, p->hop, followed, left);
+	}
+}
+
 void transitions_relate_moves(struct rule_context *ctx)
 {
 	for (size_t i = 0; ctx->pacemaker_now && ctx->status_ms >= 0 && i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
+		if (p->id == PROBLEM_VIP_WITHOUT_PROXY)
+			transitions_relate_followed(ctx, p,
+						    &(struct departure){ p->node, ctx->status_ms });
 		const size_t resource = transitions_find_waiting(ctx, p);
 		if (resource == CLUSTER_NONE)
 			continue;
@@ -110,8 +130,11 @@ void transitions_relate_moves(struct rule_context *ctx)
 			continue;
 		const int32_t group = ctx->pacemaker->resources[resource].parent;
 		hops_relate(ctx, p->hop, HAS_LEFT, HOP_NODE, left.node);
-		if (group >= 0 && ctx->pacemaker->failure_count > 0)
+		if (ctx->pacemaker->failure_count == 0)
+			continue;
+		if (group >= 0)
 			transitions_relate_members(ctx, p->hop, (size_t)group, &left);
+		transitions_relate_followed(ctx, p, &left);
 	}
 }
 

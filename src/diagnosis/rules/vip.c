@@ -46,6 +46,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 				      .verb = VERB_IS,
 				      .place = node,
 				      .why = "HAProxy is not running there" };
+	p->node = node;
 	if (found->inferred) {
 		grade_set_basis(p, BASIS_INFERRED);
 		p->said.then = "its clients probably need HAProxy";
