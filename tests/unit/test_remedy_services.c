@@ -13,6 +13,7 @@
 #include "model/remedy.h"
 #include "model/server_state.h"
 #include "model/tri.h"
+#include "model/units/services.h"
 #include "report/problems/problem_card.h"
 #include "support/builder.h"
 #include "support/judge.h"
@@ -496,6 +497,22 @@ errors_of_all_servers_point_to_their_database_and_are_awaited_unless_a_probe_fai
 	}
 }
 
+static void a_logged_error_restarts_no_working_client_of_a_database(void **state)
+{
+	struct cluster *cluster = with_database("UP", "need\tweb\tmysql\n");
+	struct reason reason = { .kind = REASON_ERROR,
+				 .node = "oak",
+				 .name = "web",
+				 .text = "Lost connection to MySQL server" };
+	for (size_t i = 0; i < cluster->proxy_count && reason.unit == NULL; i++)
+		reason.unit = service_behind(cluster, &cluster->proxies[i]);
+	assert_non_null(reason.unit);
+	struct problem errors = about_web(PROBLEM_APPLICATION_ERRORS);
+	errors.reason = &reason;
+	assert_remedy(cluster, errors, "repair-database mysql; wait; !service-restart");
+	cluster_free(cluster);
+}
+
 static void a_service_whose_database_is_down_gets_only_the_steps_for_that(void **state)
 {
 	struct cluster *cluster = with_database("DOWN", "need\tweb\tmysql\n");
@@ -693,6 +710,7 @@ static void a_listening_unit_is_restarted_only_if_its_response_is_at_fault(void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_logged_error_restarts_no_working_client_of_a_database),
 		cmocka_unit_test(an_outage_keeps_its_reason_while_a_server_is_still_down),
 		cmocka_unit_test(curl_is_not_advised_for_the_port_of_a_database),
 		cmocka_unit_test(a_server_that_is_coming_back_is_not_failing_its_check),

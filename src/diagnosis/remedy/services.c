@@ -600,8 +600,11 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 		return;
 	if (p->reason != NULL && p->reason->unit == NULL && services_put_fix(f, p->reason))
 		return;
+	/* A server that passes its checks also logs the errors of its database. */
+	const bool needs_database = services_find_database(f->path, service) != NULL;
 	for (size_t i = 0; p->reason != NULL && i < working.count; i++) {
-		if (working.items[i].reason.kind != REASON_UNKNOWN)
+		const enum reason_kind kind = working.items[i].reason.kind;
+		if (kind != REASON_UNKNOWN && (kind != REASON_ERROR || !needs_database))
 			explained.items[explained.count++] = working.items[i];
 	}
 	if (explained.count > 0) {
