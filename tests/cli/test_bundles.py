@@ -134,6 +134,13 @@ class Bundles(Case):
             failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
             self.assertRegex("\n".join(failed), r"^galera container has failed on n\d \(monitor: .*$")
 
+    def test_the_log_of_a_replica_is_read_on_its_host(self):
+        cib = re.sub('(<node_state [^>]*uname="galera-bundle-0".*?rc-code=)"0"', r'\1"1"', started(), count=1, flags=re.S)
+        cib = cib.replace('image="tag/galera"', 'image="tag/galera" options="--log-opt path=/var/log/galera.log"')
+        commands = "\n".join(step["command"] or "" for problem in self.problems(cib) for step in problem["steps"])
+        self.assertRegex(commands, r"ssh n\d .*grep .*/var/log/galera.log")
+        self.assertNotIn("ssh galera-bundle", commands)
+
     def test_a_restarting_replica_is_awaited_before_a_cleanup(self):
         cib = re.sub('(operation_key="redis-bundle-0_monitor_30000"[^>]*rc-code=)"0"', r'\1"7"', started())
         cib = re.sub('(<node_state [^>]*uname="redis-bundle-0".*?)<lrm_resource .*?</lrm_resource>', r"\1", cib, count=1, flags=re.S)

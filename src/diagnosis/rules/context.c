@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "model/bundle.h"
 
 void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
 		   const char *name)
@@ -147,6 +148,16 @@ const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *n
 	const char *log = NULL;
 	if (node == NULL)
 		return NULL;
+	/* Nobody can log in to a replica. Its executor logs to the container's output. */
+	struct replica replica;
+	if (bundle_replica_of_node(ctx->cluster, node, &replica)) {
+		const struct cib_resource *bundle = ctx->cluster->resources[replica.bundle].cib;
+		if (replica.host == NULL)
+			return NULL;
+		node = replica.host;
+		if (bundle != NULL && bundle->storage != NULL)
+			log = bundle->storage->log;
+	}
 	for (size_t i = 0; i < snapshot->source_count && log == NULL; i++)
 		log = snapshot->sources[i].log;
 	if (log != NULL && strcmp(log, "none") == 0)
