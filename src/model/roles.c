@@ -168,3 +168,17 @@ const char *roles_summary(const struct cluster *c, const struct cluster_service 
 	bytes_done(&text);
 	return out;
 }
+
+bool roles_is_confirmed_replica(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	if (server->standby != STANDBY_RESOURCE)
+		return false;
+	const struct cluster_service *s = &cluster->services[server->service - 1];
+	return s->purpose == PURPOSE_PRIMARY && s->purpose_reason == BECAUSE_CHECK &&
+	       s->purpose_basis >= BASIS_OBSERVED && roles_declines(s, server->row);
+}
+
+bool roles_is_standby(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	return server->standby > STANDBY_RESOURCE || roles_is_confirmed_replica(cluster, server);
+}

@@ -48,3 +48,9 @@ const char *roles_find_member(const struct cluster *cluster, const struct cluste
 /* "primary pg1, 2 standbys", "2 replicas, 1 down". NULL if the backend selects no role. */
 const char *roles_summary(const struct cluster *cluster, const struct cluster_service *s, char *out,
 			  size_t size);
+
+/* Whether Pacemaker and a check that selects a role agree that a DOWN server is a replica. */
+bool roles_is_confirmed_replica(const struct cluster *cluster, const struct cluster_proxy *server);
+
+/* Whether screens call a DOWN server a standby. */
+bool roles_is_standby(const struct cluster *cluster, const struct cluster_proxy *server);

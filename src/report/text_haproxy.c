@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -190,7 +191,7 @@ static void put_servers(struct traffic *t, const struct cluster_service *service
 		const struct cluster_proxy *proxy =
 			&t->wc->cluster->proxies[service->first_server + i];
 		enum mark mark = proxy->mark;
-		if (mark == MARK_OK || proxy->standby > STANDBY_RESOURCE)
+		if (mark == MARK_OK || roles_is_standby(t->wc->cluster, proxy))
 			continue;
 		if (printed++ < SERVERS_WRONG)
 			put_server(t, proxy);

@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "model/roles.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "ui/page.h"
@@ -78,7 +79,7 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 		const struct hap_row *r = cluster->proxies[node->servers[i]].row;
 		if (r->state == HAP_STATE_UP)
 			append_word(&up, r->proxy);
-		else if (cluster->proxies[node->servers[i]].standby > STANDBY_RESOURCE)
+		else if (roles_is_standby(cluster, &cluster->proxies[node->servers[i]]))
 			append_word(&standby, r->proxy);
 		else
 			bytes_printf(&other, "%s%s/%s %s", other.len > 0 ? ", " : "", r->proxy,

@@ -15,6 +15,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/server_facts.h"
 #include "model/placement/place.h"
+#include "model/roles.h"
 #include "model/saying.h"
 
 /* Servers of a node that are down and should serve, as one HAProxy sees them. */
@@ -255,6 +256,8 @@ void rule_server_down(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, ctx->haproxy.down.count, &i);) {
 		const struct sighting *s = &ctx->haproxy.down.items[i];
 		const struct hap_row *row = proxy_views_row(ctx, s);
+		if (roles_is_confirmed_replica(ctx->cluster, &ctx->cluster->proxies[s->row]))
+			continue;
 		struct problem *p = proxy_views_add_row(ctx, s->row);
 		if (p == NULL)
 			continue;

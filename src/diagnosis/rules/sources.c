@@ -215,7 +215,9 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 		node = quorum_node_here(ctx);
 	if (node == CLUSTER_NONE)
 		return;
-	if (c->pacemaker == NULL && c->corosync == NULL)
+	const struct pcmk_node *pcmk = c->nodes[node].pcmk;
+	if ((c->pacemaker == NULL && c->corosync == NULL) ||
+	    (pcmk != NULL && pcmk->unclean == TRI_TRUE))
 		hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
 	if (c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
 		return;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -147,7 +148,7 @@ CELL(get_servers)
 	for (size_t i = 0; i < total; i++) {
 		const struct cluster_proxy *server = &wc->cluster->proxies[node->servers[i]];
 		counts[server->row->state]++;
-		standbys += server->standby > STANDBY_RESOURCE;
+		standbys += roles_is_standby(wc->cluster, server);
 		away += server->row->state == HAP_STATE_NO_CHECK &&
 			!server_is_in_use(wc->cluster, server);
 	}

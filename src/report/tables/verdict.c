@@ -396,7 +396,7 @@ static bool is_lost_with_worst(const struct problems *problems,
 }
 
 /* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
- * cluster that cannot be reached. */
+ * cluster or the node that cannot be reached. */
 static struct statement say_lost_with_worst(const struct problem *worst,
 					    const struct snapshot_source *source, int64_t now_ms,
 					    struct arena *arena)
@@ -405,7 +405,8 @@ static struct statement say_lost_with_worst(const struct problem *worst,
 	int64_t age_ms = fetch_age_ms(&source->status, now_ms);
 	struct statement said = { .name = source->name,
 				  .verb = VERB_DOES_NOT,
-				  .state = worst->id == PROBLEM_CLUSTER_UNREACHABLE
+				  .state = worst->id == PROBLEM_CLUSTER_UNREACHABLE ||
+							   worst->id == PROBLEM_NODE_UNCLEAN
 						   ? "respond because of the first problem"
 						   : "respond because HAProxy is stopped" };
 	if (age_ms >= 0)
