@@ -104,15 +104,19 @@ static void summary_add_weaker(const struct plan *plan, const struct preview *pr
 			       struct parts *parts)
 {
 	const struct preview_backend *items = preview->backends.items;
-	size_t count = preview->backends.count;
+	const char **names = arena_array(plan->arena, preview->backends.count, sizeof(*names));
+	struct map counted = { 0 }; /* several HAProxys have the same backend */
+	size_t count = 0;
 	bool same = true;
-	for (size_t i = 1; i < count; i++)
+	for (size_t i = 0; i < preview->backends.count; i++) {
 		same = same && items[i].left == items[0].left && items[i].lost == items[0].lost;
-	const char *whose =
-		count == 1 ? items[0].backend
-		: count == 2 && strcmp(items[0].backend, items[1].backend) != 0
-			? arena_printf(plan->arena, "%s and %s", items[0].backend, items[1].backend)
-			: arena_printf(plan->arena, "%zu services", count);
+		if (map_add(&counted, items[i].backend, 0))
+			names[count++] = items[i].backend;
+	}
+	map_done(&counted);
+	const char *whose = count > 2
+				    ? arena_printf(plan->arena, "%zu services", count)
+				    : saying_list(&(struct names){ names, count }, 2, plan->arena);
 	if (count > 0 && same)
 		parts->items[parts->count++] =
 			arena_printf(plan->arena, "HAProxy keeps %zu of %zu servers for %s",
@@ -169,10 +173,10 @@ static const char *summary_entry_first(const struct plan *plan, const struct for
 	char entry_time[96];
 	char longest_time[96];
 	/* The count stands for all addresses. */
-	const char *who =
-		entry->is_vague && f->service_count > 1
-			? arena_printf(plan->arena, "up to %zu services are", f->service_count)
-			: arena_printf(plan->arena, "%s is", entry->title);
+	const char *who = (entry->is_vague || entry->bound.count > 0) && f->service_count > 1
+				  ? arena_printf(plan->arena, "%s%zu services are",
+						 f->is_vague ? "up to " : "", f->service_count)
+				  : arena_printf(plan->arena, "%s is", entry->title);
 	return arena_printf(plan->arena, "%s unreachable %s; %s %s %s", who,
 			    interruption_likely_time(entry, entry_time, sizeof(entry_time)),
 			    longest->title, interruption_verb(longest),

@@ -16,7 +16,9 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/network/network.h"
 #include "model/placement/place.h"
+#include "model/profile_names.h"
 #include "model/saying.h"
 
 enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
@@ -119,8 +121,44 @@ static void forecast_await_promotion(const struct forecast_input *input, struct 
 	}
 }
 
+#define TITLE_NAMES 2
+
+/* Finds the services on a VIP, if haproxy.cfg has only listen sections. With a separate frontend,
+ * its rules decide which backends are used. */
+static bool forecast_find_bound(const struct cluster *c, const char *address, struct arena *arena,
+				struct names *out)
+{
+	const struct network_vip *vip = network_find_vip(c, address);
+	if (vip == NULL || vip->holder == NULL || vip->holder->facts->proxy_count == 0)
+		return false;
+	const struct network_facts *facts = vip->holder->facts;
+	for (size_t i = 0; i < facts->proxy_count; i++) {
+		if (facts->proxies[i].bind_count == 0 || facts->proxies[i].backend != NULL ||
+		    facts->proxies[i].route != ROUTE_DEFAULT)
+			return false;
+	}
+	const char **items = arena_array(arena, vip->frontends.count, sizeof(*items));
+	*out = (struct names){ items, 0 };
+	for (size_t i = 0; i < vip->frontends.count; i++) {
+		if (!profile_names_is_stats(vip->frontends.items[i]))
+			items[out->count++] = arena_strdup(arena, vip->frontends.items[i]);
+	}
+	return true;
+}
+
+static const char *forecast_bound_title(const struct interruption *item, struct arena *arena)
+{
+	if (item->bound.count == 0)
+		return arena_printf(arena, "%s (VIP)", item->service);
+	if (item->bound.count > TITLE_NAMES)
+		return arena_printf(arena, "%s (to %zu services)", item->service,
+				    item->bound.count);
+	return arena_printf(arena, "%s (to %s)", item->service,
+			    saying_list(&item->bound, TITLE_NAMES, arena));
+}
+
 /* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
- * Sets `is_entry` and `is_vague`. */
+ * Sets `is_entry`, `is_vague` and `bound`. */
 static const char *forecast_title(const struct cluster *c, const struct used_services *services,
 				  struct interruption *item, struct arena *arena)
 {
@@ -129,6 +167,10 @@ static const char *forecast_title(const struct cluster *c, const struct used_ser
 	if (at == MAP_NONE)
 		return id;
 	const struct cluster_vip *vip = &c->vips[at];
+	if (vip->proxy_count == 0 && forecast_find_bound(c, vip->address, arena, &item->bound)) {
+		item->is_entry = item->bound.count > 0;
+		return forecast_bound_title(item, arena);
+	}
 	item->is_entry = vip->proxy_count > 0 || placement_leads_to_haproxy(c, vip);
 	item->is_vague = item->is_entry && vip->proxy_count == 0;
 	if (vip->proxy_count == 0)
@@ -139,29 +181,34 @@ static const char *forecast_title(const struct cluster *c, const struct used_ser
 		items[names.count] = c->proxies[vip->proxies[i]].row->proxy;
 		names.count += !text_is_among(items, names.count, items[names.count]);
 	}
-	return arena_printf(arena, "%s (to %s)", id, saying_list(&names, 2, arena));
+	return arena_printf(arena, "%s (to %s)", id, saying_list(&names, TITLE_NAMES, arena));
 }
 
-/* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. Names them, if such an
- * address is interrupted. */
+/* Names the services behind the interrupted addresses. Without `option socket-stats` or haproxy.cfg,
+ * any service may be. */
 static void forecast_name_services(const struct cluster *c, struct forecast *forecast,
 				   struct arena *arena)
 {
-	bool is_vague = false;
-	forecast->services = NULL;
-	forecast->service_count = 0;
-	for (size_t i = 0; i < forecast->count; i++)
-		is_vague = is_vague || forecast->items[i].is_vague;
-	if (!is_vague || c->service_count == 0)
-		return;
+	struct map bound = { 0 };
+	forecast->is_vague = false;
+	for (size_t i = 0; i < forecast->count; i++) {
+		const struct interruption *item = &forecast->items[i];
+		forecast->is_vague |= item->is_vague;
+		for (size_t k = 0; k < item->bound.count; k++)
+			map_add(&bound, item->bound.items[k], 0);
+	}
 	const char **items = arena_array(arena, c->service_count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0;
 	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++) {
 		/* HAProxy's own page of statistics has no servers. */
-		if (c->services[i].servers_total > 0)
+		if (c->services[i].servers_total > 0 &&
+		    (forecast->is_vague || map_get(&bound, c->services[i].backend) != MAP_NONE))
 			items[names.count++] = c->services[i].name;
 	}
+	map_done(&bound);
+	if (!forecast->is_vague && names.count <= TITLE_NAMES)
+		names.count = 0;
 	forecast->services = names.count == 0 ? NULL : saying_list(&names, 3, arena);
 	forecast->service_count = names.count;
 }

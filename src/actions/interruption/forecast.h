@@ -12,6 +12,7 @@
 
 #include "actions/interruption/durations.h"
 #include "actions/interruption/order_words.h"
+#include "model/saying.h"
 
 struct arena;
 struct cluster;
@@ -25,6 +26,7 @@ struct interruption {
 	const char *title; /* for people; an address has what it leads to: "vip (to web and api)" */
 	bool is_entry; /* it is an address by which clients reach HAProxy */
 	bool is_vague; /* … and HAProxy does not tell which services are behind it */
+	struct names bound; /* the services that haproxy.cfg binds to this address */
 	bool leader; /* only its leader is missing; other instances may serve readers */
 	struct span span; /* in total */
 	int64_t begin_ms; /* of the first interruption */
@@ -37,9 +39,10 @@ struct interruption {
 struct forecast {
 	const struct interruption *items; /* permanent ones first, then the longest first */
 	size_t count;
-	/* The services that may be behind the addresses "to HAProxy": "web and api"; or NULL. */
+	/* The services behind the addresses, if a title does not name them: "web and api"; or NULL. */
 	const char *services;
 	size_t service_count; /* of these */
+	bool is_vague; /* some of them may be behind other addresses */
 	const struct order_line *order;
 	size_t order_count;
 };
