@@ -204,9 +204,10 @@ static const char *cause_suspect_key(const struct timeline_event *event)
 static bool cause_takes_server(const struct timeline_event *event,
 			       const struct timeline_event *server)
 {
-	if (event->node == NULL || !profile_names_has_node(server->server, event->node))
+	if (event->node == NULL ||
+	    !profile_names_has_node(server->server, timeline_event_place(event)))
 		return false;
-	return KIND_IN(event->kind, KINDS_LOSS) ||
+	return (KIND_IN(event->kind, KINDS_LOSS) && event->host == NULL) ||
 	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&
 		event->resource != NULL && cause_is_behind(event->resource, server->backend));
 }
