@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/private_folder.h"
 #include "base/io/io.h"
@@ -26,10 +27,12 @@
 /* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 
 #define PAST_MS ((int64_t)5 * 60 * 1000) /* time limit of that process */
-#define TICK_MS 1000
+#define TICK_MS 250 /* each step of an action waits for a tick */
 #define KEEP_MS 30000 /* interval for saving HAProxy's counters */
 
 struct demo_simulation {
+	struct simulation shown;
+	const char *scheduler_error; /* NULL: previews work */
 	const struct settings *settings;
 	qb_loop_t *loop;
 	struct demo *demo;
@@ -46,7 +49,7 @@ struct demo_simulation {
 	struct demo_keeper *keeper; /* continues the recording; NULL: it is not ready */
 	int64_t kept_ms; /* monotonic time of the last save */
 	bool is_new; /* Pacemaker's state has changed since then */
-	bool is_up; /* the scheduler has started all resources */
+	bool is_up; /* demo_start() has ended */
 	bool is_asked; /* the recording was requested */
 	void (*news)(void *user);
 	void *news_user;
@@ -155,7 +158,7 @@ static const char *demo_recording(void *user)
 	return simulation->recording;
 }
 
-/* The scheduler has started all resources: simulated time begins. The first event comes early, so that new users soon see that
+/* Simulated time begins. The first event comes early, so that new users soon see that
  * the cluster is live. */
 static void demo_started(void *user, const struct error *err)
 {
@@ -163,34 +166,30 @@ static void demo_started(void *user, const struct error *err)
 	if (err != NULL)
 		log_error("demo: %s", err->text);
 	simulation->is_up = err == NULL;
+	simulation->scheduler_error =
+		arena_strdup(simulation->arena, demo_scheduler_error(simulation->demo));
+	if (simulation->scheduler_error != NULL)
+		simulation->shown.mark = "DEMO (previews need crm_simulate)";
 	simulation->news(simulation->news_user);
 	demo_tick_due(simulation);
 	if (simulation->event_every_ms > 0)
 		demo_await_event(simulation, simulation->event_every_ms / 3);
 }
 
-/* Parses the demo's sources as if they had been typed. */
-static bool demo_make_cluster(struct demo_simulation *simulation, struct error *err)
+static void demo_make_cluster(struct demo_simulation *simulation)
 {
-	const struct demo_sources sources = demo_sources(simulation->demo);
-	struct source *haproxy = arena_array(simulation->arena, 1, sizeof(*haproxy));
+	const struct demo_sources *sources = demo_sources(simulation->demo);
 	simulation->cluster = (struct cluster_settings){
 		.name = "overcloud",
-		.haproxy = haproxy,
-		.haproxy_count = 1,
-		.services = sources.inputs,
+		.pacemaker = sources->pacemaker,
+		.corosync = sources->corosync,
+		.haproxy = arena_copy(simulation->arena, sources->haproxy, DEMO_NODES,
+				      sizeof(*sources->haproxy)),
+		.haproxy_count = DEMO_NODES,
+		.network = sources->network,
+		.network_count = DEMO_NODES,
+		.services = sources->pacemaker.inputs,
 	};
-	if (!source_parse(sources.pacemaker, SECTION_PACEMAKER, simulation->arena,
-			  &simulation->cluster.pacemaker, err) ||
-	    !source_parse(sources.corosync, SECTION_COROSYNC, simulation->arena,
-			  &simulation->cluster.corosync, err) ||
-	    !source_parse(sources.haproxy, SECTION_HAPROXY, simulation->arena, haproxy, err))
-		return false;
-	simulation->cluster.pacemaker.inputs = sources.inputs;
-	simulation->cluster.pacemaker.fenced = sources.fenced;
-	simulation->cluster.corosync.fresh = true;
-	haproxy->fresh = true;
-	return true;
 }
 
 static void demo_do_manual_step(void *user, const struct remedy_step *step)
@@ -220,8 +219,11 @@ static bool demo_begin(void *user, qb_loop_t *loop, struct io *io, void (*news)(
 		.user = simulation,
 	};
 	simulation->demo = demo_new(io, &options, err);
-	return simulation->demo != NULL && demo_make_cluster(simulation, err) &&
-	       demo_start(simulation->demo, demo_started, simulation, err);
+	if (simulation->demo == NULL)
+		return false;
+	demo_make_cluster(simulation);
+	demo_start(simulation->demo, demo_started, simulation);
+	return true;
 }
 
 static const struct cluster_settings *demo_cluster(void *user)
@@ -248,6 +250,20 @@ static void demo_stop(void *user)
 	demo_free(simulation->demo);
 }
 
+static void demo_print_needs(const char *reason)
+{
+	struct bytes script = { 0 };
+	program_data_folder(&script, "unpack-tools");
+	fprintf(stderr, "holter: previews and the demo's failovers need Pacemaker's tools: %s\n",
+		reason);
+	if (access(script.data, X_OK) == 0)
+		fprintf(stderr,
+			"On Debian, this gets them without root or daemons:\n"
+			"  %s ~/pacemaker-tools && PATH=~/pacemaker-tools/bin:$PATH\n",
+			script.data);
+	bytes_done(&script);
+}
+
 int demo_show(const struct settings *settings, demo_display display)
 {
 	struct demo_simulation demo = {
@@ -255,7 +271,7 @@ int demo_show(const struct settings *settings, demo_display display)
 		.arena = arena_new(),
 		.event_every_ms = settings_ms(settings, OPT_EVENT_EVERY, 0),
 	};
-	const struct simulation simulation = {
+	demo.shown = (struct simulation){
 		.start = demo_begin,
 		.cluster = demo_cluster,
 		.recording = demo_recording,
@@ -267,7 +283,9 @@ int demo_show(const struct settings *settings, demo_display display)
 				     settings_number(settings, OPT_SEED)),
 		.user = &demo,
 	};
-	int status = display(settings, &simulation);
+	int status = display(settings, &demo.shown);
+	if (demo.scheduler_error != NULL)
+		demo_print_needs(demo.scheduler_error);
 	arena_free(demo.arena);
 	return status;
 }

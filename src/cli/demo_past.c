@@ -5,6 +5,7 @@
 
 #include "cli/list.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -141,6 +142,9 @@ static void demo_past_started(void *user, const struct error *err)
 	struct days *days = user;
 	if (err != NULL)
 		days->err = *err;
+	else if (demo_scheduler_error(days->demo) != NULL)
+		fprintf(stderr, "holter: the history will have no Pacemaker incidents: %s\n",
+			demo_scheduler_error(days->demo));
 	demo_past_changed(days);
 }
 
@@ -196,8 +200,9 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 	if (days->demo == NULL)
 		return false;
 	days->keeper = demo_keeper_open(days->demo, folder, demo_past_now(days), &days->err);
-	if (days->keeper == NULL || !demo_start(days->demo, demo_past_started, days, &days->err))
+	if (days->keeper == NULL)
 		return false;
+	demo_start(days->demo, demo_past_started, days);
 	main_loop_call_on_signals(&days->loop, demo_past_interrupted, days);
 	qb_loop_run(days->loop.qb);
 	return days->err.text[0] == '\0';

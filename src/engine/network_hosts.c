@@ -462,6 +462,16 @@ static void network_hosts_clock_set(void *user)
 	}
 }
 
+/* A helper sends its changes, but the demo's files must be read again. */
+static void network_hosts_refresh(void *user)
+{
+	const struct network_hosts *all = user;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (host->poller != NULL && host->source.fresh)
+			poller_read(host->poller);
+	}
+}
+
 static bool network_hosts_is_awaited(const void *user, UNUSED const struct snapshot *snapshot)
 {
 	const struct network_hosts *all = user;
@@ -491,6 +501,7 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 
 const struct follow_up_kind network_hosts_follow_up = {
 	.start = network_hosts_start,
+	.refresh = network_hosts_refresh,
 	.publish = network_hosts_publish,
 	.follow = network_hosts_follow,
 	.joined = network_hosts_joined,

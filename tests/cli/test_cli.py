@@ -380,13 +380,27 @@ class Demo(Case):
         self.assertEqual(result.returncode, 0, result.stderr)
         self.assertIn("DEMO", result.stdout)
         self.assertIn("24 of 24 instances running", result.stdout)
-        self.assertIn("all 39 servers up", result.stdout)
+        self.assertIn("111 of 117 servers up, 6 in another role", result.stdout)
+        self.assertRegex(result.stdout, r"^● OK: .*\n  database writes not checked\n")
+        self.assertIn("Problems: none", result.stdout)
+        self.assertRegex(result.stdout, r"redis +UP +1/3 +\d+ primary controller-0, 2 standbys")
+        self.assertNotIn("DOWN", result.stdout)
+        self.assertEqual(result.stderr, "")
         self.assertEqual(os.listdir(self.folder.name), [])
 
     @unittest.skipUnless(os.path.exists("/usr/sbin/crm_simulate"), "crm_simulate is not in /usr/sbin")
     def test_an_ordinary_users_path_is_enough(self):
         result = self.run_demo(PATH="/usr/bin:/bin")
         self.assertEqual(result.returncode, 0, result.stderr)
+
+    def test_with_broken_tools_it_shows_the_cluster_and_what_previews_need(self):
+        for script, reason in (("echo no libpe_status >&2; exit 127", "no libpe_status"), ("true", "cannot parse crm_simulate output")):
+            self.write("crm_simulate", f"#!/bin/sh\n{script}\n")
+            os.chmod(f"{self.folder.name}/crm_simulate", 0o755)
+            result = self.run_demo(PATH=f"{self.folder.name}:/usr/bin:/bin")
+            self.assertEqual(result.returncode, 0, result.stderr)
+            self.assertRegex(result.stdout, "(?s)^● OK.*previews need crm_simulate.*24 of 24 instances running")
+            self.assertRegex(result.stderr, f"need Pacemaker's tools: .*{reason}")
 
     def test_a_shadow_cib_of_the_user_is_left_alone(self):
         result = self.run_demo(CIB_shadow="test", CIB_file="/nonexistent")

@@ -120,7 +120,10 @@ class Guide(Case):
         self.assertGreater(len(found), 2)
         for _, block in found:
             tmux = self.open_console(self.environment(), "demo", "--event-every=0")
-            self.wait_for(tmux, "...\n● OK ...\n...\n● pacemaker live ● corosync live ● haproxy:vip live\n...\n")
+            # A move is planned differently before the CIB has been read, and a drain before each HAProxy has.
+            tmux("resize-window", "-x", "120", "-y", "50")
+            self.wait_for(tmux, "True", lambda screen: str(all(word in screen for word in ("● OK", "any one node", "haproxy ×3 live"))))
+            tmux("resize-window", "-x", "80", "-y", "24")
             for keys, shown in re.findall(r"(?m)^> (.*)\n((?:(?!> ).*\n)*)", block):
                 if keys == "Enter" or len(keys) == 1:
                     tmux("send-keys", keys)

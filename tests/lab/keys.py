@@ -102,12 +102,12 @@ def tree(clone, other):
         step("/", r"Enter applies"),
         *typed(part, filtered, other),
         step("Enter", rf"/{part} · \d+ of", r"Enter applies"),
-        step("-", rf"▸ {clone}-clone", r"├"),
+        step("-", rf"▸ {clone}-(clone|bundle)", r"├"),
         step("+", rf"├ {clone}", rf"▸ {clone}"),
         step("Esc", other, rf"/{part} ·"),
         step("/", r"Enter applies"),
-        *typed(f"!{part}", filtered, rf"{clone}-clone"),
-        step("Esc", rf"{clone}-clone", r"Enter applies"),
+        *typed(f"!{part}", filtered, rf"{clone}-(clone|bundle)"),
+        step("Esc", rf"{clone}-(clone|bundle)", r"Enter applies"),
         step("!", r"problems only · \d+ hidden|No problems here"),
         step("!", other, r"problems only ·|No problems here"),
     ]
@@ -321,7 +321,7 @@ def overview(nodes):
 
 def walk(nodes, clone, other, pointer=True, function="F2", applications=True):
     """The steps on a cluster where nothing is wrong, one after the other. `nodes`: the names of its three; `clone`: a
-    primitive whose clone is called after it, and whose first letters no other resource has; `other`: a resource beside
+    primitive whose clone or bundle is called after it, and whose first letters no other resource has; `other`: a resource beside
     it; `pointer`: whether the terminal has a mouse; `function`: a key that tmux and the terminal send alike;
     `applications`: whether there is a database or a storage that holter knows."""
     return [

@@ -7,7 +7,6 @@
 
 #include <dirent.h>
 
-#include "base/arena.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
 #include "base/program.h"
@@ -15,6 +14,7 @@
 #include "cli/demo/demo.h"
 #include "cli/demo/demo_state.h"
 #include "collectors/list.h"
+#include "model/bundle.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
 #include "support/io_run.h"
@@ -65,16 +65,24 @@ void stage_open(struct stage *stage, uint64_t seed)
 
 void stage_begin(struct stage *stage)
 {
-	struct error err = { "" };
-	if (!demo_start(stage->demo, on_started, stage, &err))
-		fail_msg("%s", err.text);
+	demo_start(stage->demo, on_started, stage);
 	assert_false(stage->started);
+}
+
+static bool is_step_over(void *demo)
+{
+	return !demo_is_acting(demo);
+}
+
+void stage_wait(struct stage *stage)
+{
+	run_until(stage->run, is_step_over, stage->demo);
 }
 
 void stage_start(struct stage *stage)
 {
 	stage_begin(stage);
-	run_until_idle(stage->run);
+	stage_wait(stage);
 	assert_true(stage->started);
 }
 
@@ -128,26 +136,25 @@ void stage_pass(struct stage *stage, int seconds)
 {
 	for (int i = 0; i < seconds; i++) {
 		demo_tick(stage->demo, stage->now_ms += 1000);
-		run_until_idle(stage->run);
+		stage_wait(stage);
 	}
 }
 
 void stage_event(struct stage *stage)
 {
 	demo_event(stage->demo, stage->now_ms += 1000);
-	run_until_idle(stage->run);
+	stage_wait(stage);
 	for (int i = 0; demo_is_busy(stage->demo); i++) {
 		assert_true(i < 60);
 		stage_pass(stage, 1);
 	}
 }
 
-void stage_read_path(const char *spec, struct bytes *out)
+void stage_read_path(const struct source *source, struct bytes *out)
 {
 	struct error err = { "" };
-	const char *path = strchr(spec, ':') + 1;
 	bytes_reset(out);
-	if (!whole_file_read(path, FILE_MAX, out, &err))
+	if (!whole_file_read(source->target, FILE_MAX, out, &err))
 		fail_msg("%s", err.text);
 }
 
@@ -158,31 +165,30 @@ const struct pacemaker *stage_status(const struct stage *stage)
 }
 
 /* What a collector makes of the file that a source is. */
-static struct section *parsed(const struct collector *collector, const char *spec)
+static struct section *parsed(const struct collector *collector, const struct source *source)
 {
-	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	struct error err = { "" };
-	struct source source;
-	assert_true(source_parse(spec, collector->section, arena, &source, &err));
-	stage_read_path(spec, &text);
+	stage_read_path(source, &text);
 	struct section *section =
-		collector_parse(collector, &source, text.data, text.len, NULL, &err);
+		collector_parse(collector, source, text.data, text.len, NULL, &err);
 	if (section == NULL)
 		fail_msg("%s", err.text);
 	bytes_done(&text);
-	arena_free(arena);
 	return section;
 }
 
 struct section *stage_haproxy(const struct stage *stage)
 {
-	return parsed(&haproxy_collector, strchr(demo_sources(stage->demo).haproxy, '=') + 1);
+	const struct source *source = demo_sources(stage->demo)->haproxy;
+	while (source->absent[0] != '\0')
+		source++;
+	return parsed(&haproxy_collector, source);
 }
 
 void stage_assert_membership(const struct stage *stage, size_t members, size_t links)
 {
-	struct section *section = parsed(&corosync_collector, demo_sources(stage->demo).corosync);
+	struct section *section = parsed(&corosync_collector, &demo_sources(stage->demo)->corosync);
 	const struct corosync *corosync = section->data.corosync;
 	size_t found = 0, connected = 0;
 	for (size_t i = 0; i < corosync->node_count; i++) {
@@ -201,13 +207,19 @@ void stage_assert_membership(const struct stage *stage, size_t members, size_t l
 	section_unref(section);
 }
 
+bool stage_is_failing(const struct hap_row *row)
+{
+	return row->type == HAP_SERVER && row->state == HAP_STATE_DOWN &&
+	       strstr(text_or(row->texts[HAP_LAST_CHK], ""), "role:master") == NULL;
+}
+
 size_t stage_servers_down(const struct stage *stage)
 {
 	size_t down = 0;
 	struct section *section = stage_haproxy(stage);
 	for (size_t i = 0; i < section->data.haproxy->row_count; i++) {
 		const struct hap_row *row = &section->data.haproxy->rows[i];
-		down += row->type == HAP_SERVER && row->state == HAP_STATE_DOWN;
+		down += stage_is_failing(row);
 		if (row->type == HAP_BACKEND)
 			assert_int_equal(row->state, HAP_STATE_UP);
 	}
@@ -218,7 +230,7 @@ size_t stage_servers_down(const struct stage *stage)
 bool stage_corosync_says(const struct stage *stage, const char *words)
 {
 	struct bytes text = { 0 };
-	stage_read_path(demo_sources(stage->demo).corosync, &text);
+	stage_read_path(&demo_sources(stage->demo)->corosync, &text);
 	bool says = strstr(text.data, words) != NULL;
 	bytes_done(&text);
 	return says;
@@ -229,7 +241,7 @@ struct tally stage_count(const struct pacemaker *status)
 	struct tally tally = { 0 };
 	for (size_t i = 0; i < status->resource_count; i++) {
 		const struct pcmk_resource *r = &status->resources[i];
-		if (!pcmk_is_leaf(r) || !pcmk_is_running(r))
+		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || bundle_is_support(status, i))
 			continue;
 		tally.running++;
 		tally.addresses += text_has_prefix(r->id, "ip-");
@@ -253,12 +265,24 @@ void stage_assert_well(const struct stage *stage)
 	assert_int_equal(tally.addresses, STAGE_ADDRESSES);
 	assert_int_equal(tally.left_over, 0);
 	assert_int_equal(status->failure_count, 0);
-	assert_int_equal(status->node_count, DEMO_NODES);
+	assert_int_equal(status->node_count, STAGE_NODES);
 	for (size_t i = 0; i < status->node_count; i++) {
 		assert_int_equal(status->nodes[i].online, TRI_TRUE);
 		assert_int_equal(status->nodes[i].unclean, TRI_FALSE);
 		assert_int_equal(status->nodes[i].standby, TRI_FALSE);
 	}
 	assert_int_equal(stage_servers_down(stage), 0);
+	for (size_t i = 0; i < DEMO_NODES; i++) {
+		struct section *section =
+			parsed(&haproxy_collector, &demo_sources(stage->demo)->haproxy[i]);
+		size_t primaries = 0;
+		for (size_t k = 0; k < section->data.haproxy->row_count; k++) {
+			const struct hap_row *row = &section->data.haproxy->rows[k];
+			primaries += row->type == HAP_SERVER && row->state == HAP_STATE_UP &&
+				     strcmp(row->proxy, "redis") == 0;
+		}
+		assert_int_equal(primaries, 1);
+		section_unref(section);
+	}
 	stage_assert_membership(stage, DEMO_NODES, 4);
 }

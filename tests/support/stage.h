@@ -18,9 +18,12 @@
 #define STAGE_START_MS  INT64_C(1795563809000) /* when the clock of each demo begins */
 #define STAGE_INSTANCES 24 /* of resources in the demo's CIB */
 #define STAGE_ADDRESSES 6
+#define STAGE_NODES     12 /* with the guest nodes of three bundles */
 
 struct demo;
+struct hap_row;
 struct io_run;
+struct source;
 
 struct stage {
 	struct io_run *run;
@@ -51,12 +54,14 @@ void stage_open(struct stage *stage, uint64_t seed);
 void stage_begin(struct stage *stage); /* starts it */
 void stage_start(struct stage *stage); /* starts it and waits until it has started */
 
+void stage_wait(struct stage *stage); /* until no step is under way */
 void stage_pass(struct stage *stage, int seconds); /* lets time go by */
 void stage_event(struct stage *stage); /* the next event, up to its end */
 
 const struct pacemaker *stage_status(const struct stage *stage);
-struct section *stage_haproxy(const struct stage *stage); /* the caller's */
+struct section *stage_haproxy(const struct stage *stage); /* a running one; the caller's */
 struct tally stage_count(const struct pacemaker *status);
+bool stage_is_failing(const struct hap_row *row); /* a DOWN server, but no Redis replica */
 size_t stage_servers_down(const struct stage *stage); /* each backend is asserted to be up */
 bool stage_corosync_says(const struct stage *stage, const char *words);
 
@@ -64,5 +69,5 @@ bool stage_corosync_says(const struct stage *stage, const char *words);
 void stage_assert_membership(const struct stage *stage, size_t members, size_t links);
 void stage_assert_well(const struct stage *stage); /* nothing is wrong in any layer */
 
-void stage_read_path(const char *spec, struct bytes *out); /* the file behind "file:" or "cib:" */
+void stage_read_path(const struct source *source, struct bytes *out);
 size_t stage_entries(const char *path); /* in a folder */

@@ -63,7 +63,7 @@ static size_t service_named(const char *name)
 
 static void the_real_parser_reads_all_of_it(void **state UNUSED)
 {
-	struct balancer *balancer = balancer_new(1, names, addresses);
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
 	struct section *section = read_section(balancer);
 	const struct haproxy *haproxy = section->data.haproxy;
 	assert_int_equal(haproxy->malformed_count, 0);
@@ -93,7 +93,7 @@ static void the_same_seed_gives_the_same_bytes(void **state UNUSED)
 {
 	struct bytes out[3] = { { 0 } };
 	for (size_t i = 0; i < 3; i++) {
-		struct balancer *balancer = balancer_new(i == 2 ? 8 : 7, names, addresses);
+		struct balancer *balancer = balancer_new(i == 2 ? 8 : 7, 0, names, addresses);
 		balancer_set_fault(balancer, 0, 1, FAULT_REFUSED);
 		balancer_run(balancer, 100);
 		balancer_set_fault(balancer, 0, 1, FAULT_NONE);
@@ -123,7 +123,7 @@ a_server_goes_down_after_five_failed_checks_and_up_after_two_good_ones(void **st
 	};
 	size_t service = service_named("nova_api");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		struct balancer *balancer = balancer_new(1, names, addresses);
+		struct balancer *balancer = balancer_new(1, 0, names, addresses);
 		balancer_set_fault(balancer, service, 2, cases[i].fault);
 		balancer_run(balancer, 4);
 		struct section *section = read_section(balancer);
@@ -162,7 +162,7 @@ a_server_goes_down_after_five_failed_checks_and_up_after_two_good_ones(void **st
 
 static void a_backend_is_down_when_all_its_servers_are(void **state UNUSED)
 {
-	struct balancer *balancer = balancer_new(1, names, addresses);
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
 	for (size_t node = 0; node < BALANCER_NODES; node++)
 		balancer_set_fault(balancer, service_named("mysql"), node, FAULT_UNAVAILABLE);
 	balancer_run(balancer, 20);
@@ -178,7 +178,7 @@ static void a_backend_is_down_when_all_its_servers_are(void **state UNUSED)
 
 static void the_first_backup_has_all_sessions(void **state UNUSED)
 {
-	struct balancer *balancer = balancer_new(1, names, addresses);
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
 	balancer_set_fault(balancer, service_named("mysql"), 0, FAULT_REFUSED);
 	balancer_run(balancer, 300);
 	struct section *section = read_section(balancer);
@@ -206,7 +206,7 @@ static int64_t sessions_in(struct balancer *balancer, int64_t seconds)
 
 static void a_day_in_one_piece_has_the_sessions_of_a_day(void **state UNUSED)
 {
-	struct balancer *balancer = balancer_new(2, names, addresses);
+	struct balancer *balancer = balancer_new(2, 0, names, addresses);
 	balancer_set_fault(balancer, service_named("cinder"), 1, FAULT_REFUSED);
 	/* 19 in a second. */
 	assert_in_range(sessions_in(balancer, 86400), 19 * 86400 * 9 / 10, 19 * 86400 * 11 / 10);
@@ -220,6 +220,33 @@ static void a_day_in_one_piece_has_the_sessions_of_a_day(void **state UNUSED)
 	balancer_free(balancer);
 }
 
+static void clients_follow_the_vips(void **state UNUSED)
+{
+	const char *vips[] = { "192.0.2.10", "203.0.113.10" };
+	struct balancer *balancer = balancer_new(2, 0, names, addresses);
+	balancer_set_vips(balancer, &(struct names){ vips, 1 });
+	assert_int_equal(sessions_in(balancer, 100), 0);
+	balancer_set_vips(balancer, &(struct names){ vips, 2 });
+	assert_in_range(sessions_in(balancer, 100), 700, 1200); /* half of 19 a second */
+	balancer_free(balancer);
+}
+
+static void a_new_process_forgets_a_drain_and_finds_the_replicas(void **state UNUSED)
+{
+	struct error err;
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
+	assert_true(balancer_tell(balancer, "set server nova_api/ctl1 state drain", &err));
+	balancer_set_fault(balancer, service_named("redis"), 1, FAULT_REPLICA);
+	balancer_restart(balancer);
+	struct section *section = read_section(balancer);
+	assert_int_equal(section->data.haproxy->info->uptime_s, 1);
+	assert_string_equal(row_of(section, "nova_api", "ctl1")->status, "UP");
+	assert_in_range(row_of(section, "nova_api", "BACKEND")->numbers[HAP_STOT], 1, 30);
+	assert_string_equal(row_of(section, "redis", "ctl1")->status, "DOWN");
+	section_unref(section);
+	balancer_free(balancer);
+}
+
 static void counters_only_grow(void **state UNUSED)
 {
 	static const enum hap_number counters[] = {
@@ -227,7 +254,7 @@ static void counters_only_grow(void **state UNUSED)
 		HAP_CHKFAIL, HAP_CHKDOWN,  HAP_DOWNTIME, HAP_LBTOT,   HAP_HRSP_2XX, HAP_HRSP_5XX,
 		HAP_REQ_TOT, HAP_CLI_ABRT, HAP_SMAX,     HAP_RATE_MAX
 	};
-	struct balancer *balancer = balancer_new(3, names, addresses);
+	struct balancer *balancer = balancer_new(3, 0, names, addresses);
 	struct section *before = read_section(balancer);
 	for (int step = 0; step < 60; step++) {
 		balancer_set_fault(balancer, (size_t)step % (balancer_service_count() - 1),
@@ -318,7 +345,7 @@ static void corosyncs_tools_are_printed_as_they_print(void **state UNUSED)
 /* A person's word about a server: it gets no new sessions, and its row says so. */
 static void a_server_does_what_the_socket_says(void **state)
 {
-	struct balancer *balancer = balancer_new(1, names, addresses);
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
 	struct bytes text = { 0 };
 	struct error err;
 	assert_true(balancer_tell(balancer, "set server nova_api/ctl1 state drain", &err));
@@ -350,6 +377,8 @@ int main(void)
 		cmocka_unit_test(a_backend_is_down_when_all_its_servers_are),
 		cmocka_unit_test(the_first_backup_has_all_sessions),
 		cmocka_unit_test(a_day_in_one_piece_has_the_sessions_of_a_day),
+		cmocka_unit_test(clients_follow_the_vips),
+		cmocka_unit_test(a_new_process_forgets_a_drain_and_finds_the_replicas),
 		cmocka_unit_test(counters_only_grow),
 		cmocka_unit_test(corosyncs_tools_are_printed_as_they_print),
 		cmocka_unit_test(a_server_does_what_the_socket_says),

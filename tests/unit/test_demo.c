@@ -21,9 +21,9 @@ static void all_sources_can_be_read_before_the_scheduler_ran(void **state)
 {
 	struct stage *stage = *state;
 	struct bytes text = { 0 };
-	stage_read_path(demo_sources(stage->demo).pacemaker, &text);
+	stage_read_path(&demo_sources(stage->demo)->pacemaker, &text);
 	assert_non_null(strstr(text.data, "<cib "));
-	assert_int_equal(stage_servers_down(stage), 0);
+	stage_assert_well(stage);
 	assert_true(stage_corosync_says(stage, "Quorate:          Yes\n"));
 	assert_int_equal(stage->said.len, 0);
 	bytes_done(&text);
@@ -34,6 +34,7 @@ static void the_scheduler_brings_it_up_whole(void **state)
 	struct stage *stage = *state;
 	stage_start(stage);
 	assert_string_equal(stage->error.text, "");
+	assert_null(demo_scheduler_error(stage->demo));
 	assert_int_equal(stage->changes, 1);
 	assert_false(demo_is_busy(stage->demo));
 	stage_assert_well(stage);
@@ -41,7 +42,7 @@ static void the_scheduler_brings_it_up_whole(void **state)
 	assert_string_equal(status->summary.dc, "controller-0");
 	assert_int_equal(status->summary.quorate, TRI_TRUE);
 	assert_int_equal(status->summary.mixed_version, TRI_FALSE);
-	for (size_t i = 0; i < status->node_count; i++)
+	for (size_t i = 0; i < DEMO_NODES; i++)
 		assert_string_equal(status->nodes[i].feature_set, status->nodes[0].feature_set);
 	/* Its past is some days old: nothing has the time of the test. */
 	assert_true(status->history_count > 0);
@@ -154,7 +155,8 @@ static void assert_outcome(const struct stage *stage, const struct story_event *
 					failure = &status->failures[i];
 			}
 			assert_string_equal(failure->resource, event->resource);
-			assert_string_equal(failure->node, name);
+			assert_string_equal(failure->node,
+					    event->guest[0] == '\0' ? name : event->guest);
 			assert_true(failure->last_change.ms <= stage->now_ms);
 			assert_true(failure->last_change.ms > stage->now_ms - 30000);
 			assert_true(failure->exit_reason == NULL ||
@@ -198,7 +200,7 @@ static void every_event_ends_as_it_should_and_everything_heals(void **state)
 	demo_free(stage->demo);
 	stage_open(stage, 2);
 	stage_start(stage);
-	size_t kept = arena_size(stage->demo->reading.arena);
+	size_t kept = arena_size(stage->demo->arena);
 	for (int64_t i = 0; i < events || (i < 200 && !has_every_kind(ended)); i++) {
 		stage_event(stage);
 		const struct story_event what = stage->demo->event;
@@ -214,23 +216,14 @@ static void every_event_ends_as_it_should_and_everything_heals(void **state)
 		stage_event(stage);
 	stage_pass(stage, 6);
 	stage_assert_well(stage);
-	assert_int_equal(arena_size(stage->demo->reading.arena), kept);
+	assert_int_equal(arena_size(stage->demo->arena), kept);
 }
 
-/* Uses a seed whose first event is of this kind. Remembers the kinds of all tried seeds, because each start lasts a
- * while. */
 static void open_with_first(struct stage *stage, enum story_kind kind)
 {
-	static uint64_t seeds[STORY_KIND_COUNT], tried;
-	do {
-		uint64_t seed = seeds[kind] != 0 ? seeds[kind] : ++tried;
-		demo_free(stage->demo);
-		stage_open(stage, seed);
-		stage_start(stage);
-		demo_event(stage->demo, stage->now_ms += 1000);
-		run_until_idle(stage->run);
-		seeds[stage->demo->event.kind] = seed;
-	} while (stage->demo->event.kind != kind && tried < 200);
+	stage_start(stage);
+	assert_true(demo_incident(stage->demo, kind));
+	stage_pass(stage, 1);
 	assert_int_equal(stage->demo->event.kind, kind);
 }
 
@@ -255,7 +248,7 @@ static void a_lost_node_is_unclean_first_and_its_servers_go_down(void **state)
 	struct section *section = stage_haproxy(stage);
 	for (size_t i = 0; i < section->data.haproxy->row_count; i++) {
 		const struct hap_row *row = &section->data.haproxy->rows[i];
-		if (row->type != HAP_SERVER || row->state != HAP_STATE_DOWN)
+		if (!stage_is_failing(row))
 			continue;
 		assert_string_equal(row->name, stage->demo->nodes[node].name);
 		assert_string_equal(row->texts[HAP_CHECK_STATUS], "L4CON");
@@ -292,6 +285,8 @@ static void a_node_can_be_fenced_by_a_person(void **state)
 	stage_pass(stage, 8);
 	assert_true(stage->settled);
 	assert_non_null(strstr(stage->said.data, "controller-1 was fenced"));
+	assert_int_equal(sandbox_fenced(stage->demo->sandbox)->count, 1); /* and not its guests */
+	assert_string_equal(demo_sources(stage->demo)->haproxy[1].absent, "No route to host");
 	stage_pass(stage, 60);
 	stage_assert_well(stage);
 }
@@ -305,7 +300,7 @@ static void a_failed_promoted_galera_costs_its_server(void **state)
 	struct section *section = stage_haproxy(stage);
 	const struct haproxy *haproxy = section->data.haproxy;
 	for (size_t i = 0; i < haproxy->row_count; i++) {
-		if (haproxy->rows[i].type != HAP_SERVER || haproxy->rows[i].state != HAP_STATE_DOWN)
+		if (!stage_is_failing(&haproxy->rows[i]))
 			continue;
 		assert_string_equal(haproxy->rows[i].proxy, "mysql");
 		assert_string_equal(haproxy->rows[i].texts[HAP_CHECK_STATUS], "L7STS");
@@ -323,7 +318,7 @@ static void an_event_hurries_the_one_before_it(void **state)
 	assert_null(strstr(stage->said.data, "fenced"));
 	demo_event(stage->demo, stage->now_ms);
 	demo_event(stage->demo, stage->now_ms); /* one more at once is one event */
-	run_until_idle(stage->run);
+	stage_wait(stage);
 	assert_non_null(strstr(stage->said.data, "fenced"));
 	const char *next = strchr(strstr(stage->said.data, "fenced"), '\n') + 1;
 	assert_string_not_equal(next, "");
@@ -334,11 +329,11 @@ static void ticks_move_sessions_and_the_date(void **state)
 	struct stage *stage = *state;
 	stage_start(stage);
 	struct bytes before = { 0 }, after = { 0 };
-	const struct demo_sources sources = demo_sources(stage->demo);
-	stage_read_path(sources.haproxy, &before);
+	const struct demo_sources *sources = demo_sources(stage->demo);
+	stage_read_path(&sources->haproxy[0], &before);
 	assert_true(stage_corosync_says(stage, "Date:             Tue Nov 24 23:43:29 2026\n"));
 	stage_pass(stage, 3);
-	stage_read_path(sources.haproxy, &after);
+	stage_read_path(&sources->haproxy[0], &after);
 	assert_string_not_equal(before.data, after.data);
 	assert_true(stage_corosync_says(stage, "Date:             Tue Nov 24 23:43:32 2026\n"));
 	bytes_done(&before);

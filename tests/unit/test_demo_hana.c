@@ -36,9 +36,8 @@ static enum application_class class_now(const struct hana_demo *demo, int64_t no
 {
 	struct bytes text = { 0 };
 	struct error err;
-	char spec[300];
-	snprintf(spec, sizeof(spec), "cib:%s", hana_demo_cib(demo));
-	stage_read_path(spec, &text);
+	const struct source source = { .target = hana_demo_cib(demo) };
+	stage_read_path(&source, &text);
 	static const struct source status = { .kind = SOURCE_CIB, .section = SECTION_PACEMAKER };
 	static const struct source cib = { .kind = SOURCE_CIB, .section = SECTION_CIB };
 	struct section *section =

@@ -14,13 +14,13 @@ static void play_story(struct stage *stage, uint64_t seed, struct bytes *out)
 	stage_start(stage);
 	for (int i = 0; i < 7; i++)
 		stage_event(stage);
-	const struct demo_sources sources = demo_sources(stage->demo);
+	const struct demo_sources *sources = demo_sources(stage->demo);
 	bytes_append(out, stage->said.data, stage->said.len);
-	stage_read_path(sources.pacemaker, &text);
+	stage_read_path(&sources->pacemaker, &text);
 	bytes_append(out, text.data, text.len);
-	stage_read_path(sources.corosync, &text);
+	stage_read_path(&sources->corosync, &text);
 	bytes_append(out, text.data, text.len);
-	stage_read_path(sources.haproxy, &text);
+	stage_read_path(&sources->haproxy[0], &text);
 	bytes_append(out, text.data, text.len);
 	bytes_done(&text);
 }

@@ -14,7 +14,6 @@
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/xml/edit.h"
-#include "cli/demo/demo_cib.h"
 #include "model/simulated.h"
 #include "support/fixture.h"
 #include "support/io_run.h"
@@ -75,6 +74,13 @@ static void load(struct bench *bench, const char *text)
 	struct error err = { "" };
 	if (!sandbox_load(bench->sandbox, text, strlen(text), &err))
 		fail_msg("%s", err.text);
+}
+
+static void load_stopped(struct bench *bench)
+{
+	struct bytes cib = fixture_read("sandbox/stopped.xml");
+	load(bench, cib.data);
+	bytes_done(&cib);
 }
 
 static bool is_done(void *arg)
@@ -148,7 +154,7 @@ static void a_blocked_action_is_not_waited_for(void **state)
 static void the_scheduler_starts_everything_and_then_has_nothing_to_do(void **state)
 {
 	struct bench *bench = *state;
-	load(bench, demo_cib);
+	load_stopped(bench);
 	sandbox_set_adapt(bench->sandbox, count_adaptation, bench);
 	settle(bench);
 	assert_settled(bench);
@@ -167,7 +173,7 @@ static void what_is_on_disk_is_what_is_in_memory(void **state)
 	struct bench *bench = *state;
 	struct bytes disk = { 0 }, memory = { 0 };
 	struct error err = { "" };
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	assert_true(whole_file_read(sandbox_cib_path(bench->sandbox), 1 << 20, &disk, &err));
 	xml_edit_write(sandbox_cib(bench->sandbox), &memory);
@@ -185,7 +191,7 @@ static void what_is_on_disk_is_what_is_in_memory(void **state)
 static void a_lost_node_is_unclean_until_the_scheduler_fences_it(void **state)
 {
 	struct bench *bench = *state;
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	inject(bench, SANDBOX_NODE_FAIL, "controller-1", NULL);
 	assert_false(bench->result.settled);
@@ -225,7 +231,7 @@ static void without_quorum_everything_stops(void **state)
 	const struct sandbox_injection back = { .kind = SANDBOX_NODE_UP,
 						.node = "controller-1",
 						.turns_quorum = true };
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	unsigned started = bench->result.actions;
 	let_happen(bench, &loss);
@@ -259,7 +265,7 @@ static void a_guest_node_stays_what_it_was(void **state)
 static void a_failed_operation_is_recorded_and_recovered(void **state)
 {
 	struct bench *bench = *state;
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	inject(bench, SANDBOX_OPERATION, "controller-2", "haproxy_monitor_60000");
 	const struct xml_element *failure = xml_edit_by_id(node_state(bench, "controller-2"),
@@ -286,7 +292,7 @@ static void what_is_no_cib_is_refused_and_the_old_one_stays(void **state)
 		{ "<cib a=\"\xff\"/>", "no <configuration>" }, /* it is taken for Latin-1 */
 	};
 	struct bench *bench = *state;
-	load(bench, demo_cib);
+	load_stopped(bench);
 	const struct xml_edit *before = sandbox_cib(bench->sandbox);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct error err = { "" };
@@ -313,7 +319,7 @@ static void assert_step_fails(struct bench *bench, const char *text)
 	assert_true(strlen(bench->result.error.text) > strlen("crm_simulate: "));
 
 	/* The CIB is the one that was loaded, and the sandbox works on. */
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	assert_settled(bench);
 }
@@ -332,7 +338,7 @@ static void a_cib_that_the_scheduler_does_not_take_gives_its_words(void **state)
 static void a_node_that_is_not_there_changes_nothing_by_force(void **state)
 {
 	struct bench *bench = *state;
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	char name[1024];
 	memset(name, 'x', sizeof(name) - 1);
@@ -350,7 +356,7 @@ static void a_shadow_cib_of_the_user_is_not_used(void **state)
 {
 	struct bench *bench = *state;
 	setenv("CIB_shadow", "somebody-elses", 1);
-	load(bench, demo_cib);
+	load_stopped(bench);
 	settle(bench);
 	unsetenv("CIB_shadow");
 	assert_settled(bench);
@@ -360,7 +366,7 @@ static void freeing_it_in_a_step_ends_the_step_silently(void **state)
 {
 	struct bench *bench = *state;
 	struct error err = { "" };
-	load(bench, demo_cib);
+	load_stopped(bench);
 	bench->done = false;
 	assert_true(sandbox_settle(bench->sandbox, on_done, bench, &err));
 	sandbox_free(bench->sandbox);

@@ -12,14 +12,14 @@
 #define EVENTS 2000
 
 static const struct story_instance instances[] = {
-	{ "haproxy", "haproxy_monitor_60000", 0, false, false },
-	{ "haproxy", "haproxy_monitor_60000", 1, false, false },
-	{ "haproxy", "haproxy_monitor_60000", 2, false, false },
-	{ "galera", "galera_monitor_10000", 0, true, false },
-	{ "galera", "galera_monitor_10000", 1, true, false },
-	{ "galera", "galera_monitor_10000", 2, true, false },
-	{ "ip-192.0.2.10", "ip-192.0.2.10_monitor_10000", 1, false, true },
-	{ "openstack-manila-share", "openstack-manila-share_monitor_60000", 2, false, true },
+	{ "haproxy", "haproxy_monitor_60000", NULL, 0, false, false },
+	{ "haproxy", "haproxy_monitor_60000", NULL, 1, false, false },
+	{ "haproxy", "haproxy_monitor_60000", NULL, 2, false, false },
+	{ "galera", "galera_monitor_10000", NULL, 0, true, false },
+	{ "galera", "galera_monitor_10000", NULL, 1, true, false },
+	{ "galera", "galera_monitor_10000", NULL, 2, true, false },
+	{ "ip-192.0.2.10", "ip-192.0.2.10_monitor_10000", NULL, 1, false, true },
+	{ "openstack-manila-share", "openstack-manila-share_monitor_60000", NULL, 2, false, true },
 };
 static const bool http_services[] = { true, false, true };
 

@@ -12,30 +12,37 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/network/facts.h"
 
 #define UPTIME_AT_START_S (12 * 86400 + 4 * 3600 + 37 * 60)
 #define RETRIES           3 /* of a connection, before another server is tried */
 #define LONG_S            600 /* what is longer passes in steps of … */
 #define STEP_S            30
 
-#define API(name_, port_, per_100s_, response_, in_, out_) \
+/* The VIPs of demo_cib.xml. */
+#define PUBLIC   "203.0.113.10"
+#define CTLPLANE "192.0.2.10"
+#define INTERNAL "198.51.100.10"
+#define REDIS    "198.51.100.11"
+#define STORAGE  "198.51.100.74"
+
+#define API(name_, port_, per_100s_, response_, in_, out_, ...) \
 	{ \
-		.service = { .name = name_, .http_check = true }, .http = true, .servers = true, \
-		.check = CHECK_HTTP, .check_interval_s = 2, .algorithm = "roundrobin", \
-		.port = port_, .per_100s = per_100s_, .duration_ms = (response_) + 20, \
-		.response_ms = response_, .bytes_in = in_, .bytes_out = out_, \
-		.needs_database = true, \
+		.service = { .name = name_, .vips = { __VA_ARGS__ }, .http_check = true }, \
+		.http = true, .servers = true, .check = CHECK_HTTP, .check_interval_s = 2, \
+		.algorithm = "roundrobin", .port = port_, .per_100s = per_100s_, \
+		.duration_ms = (response_) + 20, .response_ms = response_, .bytes_in = in_, \
+		.bytes_out = out_, .needs_database = true, \
 	}
 
-/* TripleO's listeners. redis is checked by PING alone: the check for its promoted role that TripleO adds
- * shows two servers down in a cluster that is well. */
+/* TripleO's listeners, on the networks of its default ServiceNetMap. */
 static const struct balancer_spec specs[] = {
-	API("keystone_public", 5000, 3100, 35, 520, 2100),
-	API("keystone_admin", 35357, 900, 40, 480, 1700),
-	API("nova_api", 8774, 1250, 120, 610, 5400),
-	API("nova_metadata", 8775, 420, 60, 310, 900),
+	API("keystone_public", 5000, 3100, 35, 520, 2100, PUBLIC, INTERNAL),
+	API("keystone_admin", 35357, 900, 40, 480, 1700, CTLPLANE),
+	API("nova_api", 8774, 1250, 120, 610, 5400, PUBLIC, INTERNAL),
+	API("nova_metadata", 8775, 420, 60, 310, 900, INTERNAL),
 	{
-		.service = { .name = "nova_novncproxy" },
+		.service = { .name = "nova_novncproxy", .vips = { PUBLIC, INTERNAL } },
 		.servers = true,
 		.check = CHECK_TCP,
 		.check_interval_s = 2,
@@ -46,12 +53,12 @@ static const struct balancer_spec specs[] = {
 		.bytes_in = 18000,
 		.bytes_out = 2400000,
 	},
-	API("neutron", 9696, 1900, 90, 540, 3900),
-	API("glance_api", 9292, 230, 70, 450, 240000),
-	API("cinder", 8776, 310, 110, 500, 3100),
-	API("heat_api", 8004, 140, 160, 700, 2800),
+	API("neutron", 9696, 1900, 90, 540, 3900, PUBLIC, INTERNAL),
+	API("glance_api", 9292, 230, 70, 450, 240000, PUBLIC, INTERNAL),
+	API("cinder", 8776, 310, 110, 500, 3100, PUBLIC, INTERNAL),
+	API("heat_api", 8004, 140, 160, 700, 2800, PUBLIC, INTERNAL),
 	{
-		.service = { .name = "horizon", .http_check = true },
+		.service = { .name = "horizon", .vips = { PUBLIC, INTERNAL }, .http_check = true },
 		.http = true,
 		.servers = true,
 		.check = CHECK_HTTP,
@@ -64,12 +71,12 @@ static const struct balancer_spec specs[] = {
 		.bytes_in = 900,
 		.bytes_out = 21000,
 	},
-	API("swift_proxy", 8080, 760, 25, 1400, 64000),
+	API("swift_proxy", 8080, 760, 25, 1400, 64000, PUBLIC, STORAGE),
 	{
 		.service = { .name = "mysql",
+			     .vips = { INTERNAL },
 			     .resource = "galera",
 			     .is_database = true,
-			     .promoted_only = true,
 			     .http_check = true },
 		.backup = true,
 		.servers = true,
@@ -83,7 +90,7 @@ static const struct balancer_spec specs[] = {
 		.bytes_out = 310000,
 	},
 	{
-		.service = { .name = "redis", .resource = "redis" },
+		.service = { .name = "redis", .vips = { REDIS }, .resource = "redis" },
 		.servers = true,
 		.check = CHECK_CONVERSATION,
 		.check_interval_s = 2,
@@ -95,7 +102,7 @@ static const struct balancer_spec specs[] = {
 		.bytes_out = 6100,
 	},
 	{
-		.service = { .name = "haproxy.stats" },
+		.service = { .name = "haproxy.stats", .vips = { CTLPLANE } },
 		.http = true,
 		.algorithm = "roundrobin",
 		.port = 1993,
@@ -115,6 +122,34 @@ const struct balancer_service *balancer_service(size_t service)
 {
 	assert(service < ARRAY_SIZE(specs));
 	return &specs[service].service;
+}
+
+static size_t balancer_bind_count(const struct balancer_service *service)
+{
+	return service->vips[1] == NULL ? 1 : BALANCER_BINDS;
+}
+
+const struct network_proxy *balancer_configuration(struct arena *arena)
+{
+	struct network_proxy *proxies = arena_array(arena, ARRAY_SIZE(specs), sizeof(*proxies));
+	for (size_t i = 0; i < ARRAY_SIZE(specs); i++) {
+		const struct balancer_spec *spec = &specs[i];
+		struct network_endpoint *binds = arena_array(arena, BALANCER_BINDS, sizeof(*binds));
+		for (size_t k = 0; k < BALANCER_BINDS; k++)
+			binds[k] = (struct network_endpoint){ spec->service.vips[k], spec->port };
+		proxies[i] = (struct network_proxy){
+			.name = spec->service.name,
+			.check_uri = spec->needs_database ? "/healthcheck" : NULL,
+			.idle_ms = -1,
+			.binds = binds,
+			.bind_count = balancer_bind_count(&spec->service),
+		};
+		if (spec->check == CHECK_HTTP)
+			proxies[i].check = CHECK_BY_HTTP;
+		else if (spec->check == CHECK_CONVERSATION)
+			proxies[i].check = CHECK_WANTS_PRIMARY;
+	}
+	return proxies;
 }
 
 /* A number within a tenth around `middle`. */
@@ -179,7 +214,8 @@ static int response_class(struct balancer *balancer, const struct balancer_serve
 {
 	if (server != NULL && server->fault == FAULT_UNAVAILABLE)
 		return 4;
-	int64_t dice = random_between(&balancer->random, 0, 999);
+	/* In a long step, one stray error would stand for a burst of them. */
+	int64_t dice = random_between(&balancer->random, 0, balancer->stands_for > 1 ? 998 : 999);
 	return dice < 960 ? 1 : dice < 975 ? 2 : dice < 999 ? 3 : 4;
 }
 
@@ -302,7 +338,7 @@ static void judge_backend(struct balancer *balancer, struct balancer_proxy *prox
 /* New sessions that are due in this second. */
 static int64_t sessions_due(struct balancer *balancer, struct balancer_proxy *proxy)
 {
-	int64_t milli = (int64_t)proxy->spec->per_100s * 10 * balancer->load / 1000;
+	int64_t milli = (int64_t)proxy->spec->per_100s * proxy->share * balancer->load / 10000;
 	proxy->carry_milli += milli * proxy->level / 1000;
 	int64_t due = proxy->carry_milli / 1000;
 	proxy->carry_milli %= 1000;
@@ -352,7 +388,8 @@ static void run_step(struct balancer *balancer, struct balancer_proxy *proxy, si
 	proxy->back.scur_milli = 0;
 	for (size_t i = 0; i < BALANCER_NODES && proxy->spec->servers; i++) {
 		struct balancer_server *server = &proxy->servers[i];
-		move_sessions(balancer, proxy, &server->counts, can_serve(server));
+		move_sessions(balancer, proxy, &server->counts,
+			      can_serve(server) && proxy->share > 0);
 		keep_maxima(&server->counts);
 		proxy->back.scur_milli += sessions(&server->counts) * 1000;
 	}
@@ -407,6 +444,7 @@ static void begin_proxy(struct balancer *balancer, struct balancer_proxy *proxy,
 	proxy->spec = spec;
 	proxy->up = true;
 	proxy->level = 1000;
+	proxy->share = 100;
 	proxy->front.last_session_s = -1;
 	proxy->back.last_session_s = -1;
 	int64_t total = about(&balancer->random, spec->per_100s * balancer->uptime_s / 100);
@@ -433,11 +471,13 @@ static void begin_proxy(struct balancer *balancer, struct balancer_proxy *proxy,
 	proxy->back.rate_max = proxy->front.rate_max;
 }
 
-struct balancer *balancer_new(uint64_t seed, const char *const names[BALANCER_NODES],
+struct balancer *balancer_new(uint64_t seed, size_t node, const char *const names[BALANCER_NODES],
 			      const char *const addresses[BALANCER_NODES])
 {
 	struct balancer *balancer = xcalloc(1, sizeof(*balancer));
-	balancer->random.state = seed;
+	balancer->random.state = seed * BALANCER_NODES + node;
+	balancer->node = node;
+	balancer->pid = 7;
 	balancer->uptime_s = UPTIME_AT_START_S;
 	balancer->usual = balancer->load = 1000;
 	for (size_t i = 0; i < BALANCER_NODES; i++) {
@@ -471,6 +511,51 @@ void balancer_set_fault(struct balancer *balancer, size_t service, size_t node,
 			enum balancer_fault fault)
 {
 	server_at(balancer, service, node)->fault = fault;
+}
+
+void balancer_set_vips(struct balancer *balancer, const struct names *vips)
+{
+	for (size_t i = 0; i < balancer->proxy_count; i++) {
+		const struct balancer_service *service = &specs[i].service;
+		const size_t count = balancer_bind_count(service);
+		size_t held = 0;
+		for (size_t k = 0; k < count; k++)
+			held += facts_has_address(vips, service->vips[k]);
+		balancer->proxies[i].share = (int)(100 * held / count);
+	}
+}
+
+void balancer_settle(struct balancer *balancer)
+{
+	for (size_t i = 0; i < balancer->proxy_count; i++) {
+		for (size_t node = 0; node < BALANCER_NODES && specs[i].servers; node++) {
+			struct balancer_server *server = server_at(balancer, i, node);
+			server->seen = server->fault;
+			server->up = server->fault == FAULT_NONE;
+			server->health = server->up ? BALANCER_FULL : 0;
+			server->downs = server->check_failures = !server->up;
+			server->downtime_s = server->up ? 0 : balancer->uptime_s;
+		}
+	}
+	balancer_run(balancer, 1);
+}
+
+void balancer_restart(struct balancer *balancer)
+{
+	const struct balancer_counts none = { .last_session_s = -1 };
+	balancer->pid++;
+	balancer->uptime_s = 0;
+	for (size_t i = 0; i < balancer->proxy_count; i++) {
+		struct balancer_proxy *proxy = &balancer->proxies[i];
+		proxy->front = proxy->back = none;
+		proxy->changed_s = proxy->downtime_s = proxy->downs = 0;
+		for (size_t node = 0; node < BALANCER_NODES; node++) {
+			const enum balancer_fault fault = proxy->servers[node].fault;
+			proxy->servers[node] =
+				(struct balancer_server){ .counts = none, .fault = fault };
+		}
+	}
+	balancer_settle(balancer);
 }
 
 bool balancer_address(const struct balancer *balancer, size_t service, size_t node, char *out,

@@ -15,6 +15,7 @@
 #include "cli/demo/random.h"
 
 #define BALANCER_NODES 3
+#define BALANCER_BINDS 2
 
 /* Why a server does not answer its checks. */
 enum balancer_fault {
@@ -22,6 +23,7 @@ enum balancer_fault {
 	FAULT_REFUSED, /* nothing listens there: L4CON */
 	FAULT_NO_ROUTE, /* the host is gone: L4CON */
 	FAULT_UNAVAILABLE, /* it answers 503: L7STS; for HTTP checks only */
+	FAULT_REPLICA, /* Redis never sends "role:master": L7TOUT */
 };
 
 /* The state that a person sets for a server, whatever its checks find. */
@@ -34,10 +36,10 @@ enum balancer_order {
 /* How a service is related to the cluster. */
 struct balancer_service {
 	const char *name; /* of frontend and backend: "nova_api" */
-	/* id of the Pacemaker resource behind it; NULL: a unit outside of the cluster */
+	/* the Pacemaker resource whose promoted instances serve; NULL: a systemd unit */
 	const char *resource;
 	bool is_database; /* without it, the APIs return errors while their checks pass */
-	bool promoted_only; /* only the promoted instances serve */
+	const char *vips[BALANCER_BINDS]; /* that it binds; the second may be NULL */
 	bool http_check; /* FAULT_UNAVAILABLE is possible */
 };
 
@@ -110,9 +112,12 @@ struct balancer_proxy {
 	int64_t carry_milli; /* part of a session that is due */
 	int level; /* load of this service, 1000 is usual */
 	unsigned turn; /* round robin */
+	int share; /* percent of the service's clients, by the VIPs on this node */
 };
 
 struct balancer {
+	size_t node; /* that it runs on */
+	int pid;
 	struct random random;
 	const char *names[BALANCER_NODES];
 	const char *addresses[BALANCER_NODES];
@@ -126,11 +131,14 @@ struct balancer {
 	int load; /* of everything, 1000 is usual */
 };
 
+struct arena;
 struct bytes;
+struct names;
+struct network_proxy;
 
-/* A balancer that has run for some days, all servers up. `names` and `addresses` are the controllers',
+/* A balancer that has run for some days, with all servers up and all VIPs. `names` and `addresses` are the controllers',
  * borrowed. */
-struct balancer *balancer_new(uint64_t seed, const char *const names[BALANCER_NODES],
+struct balancer *balancer_new(uint64_t seed, size_t node, const char *const names[BALANCER_NODES],
 			      const char *const addresses[BALANCER_NODES]);
 void balancer_free(struct balancer *balancer); /* NULL is fine */
 
@@ -141,6 +149,18 @@ const struct balancer_service *balancer_service(size_t service);
 /* Sets the fault that a server's checks find from now on; the server goes down or up by them. */
 void balancer_set_fault(struct balancer *balancer, size_t service, size_t node,
 			enum balancer_fault fault);
+
+/* Sets the VIPs on its node. Only their clients come to this HAProxy. */
+void balancer_set_vips(struct balancer *balancer, const struct names *vips);
+
+/* Makes each server up or down by its fault at once, as if it had been so since the start. */
+void balancer_settle(struct balancer *balancer);
+
+/* Replaces the process, which loses its counters and the states that were set on its socket. */
+void balancer_restart(struct balancer *balancer);
+
+/* The sections of its haproxy.cfg: balancer_service_count() of them, in `arena`. */
+const struct network_proxy *balancer_configuration(struct arena *arena);
 
 /* The address of a server as in "show stat"; false if the service has no servers. */
 bool balancer_address(const struct balancer *balancer, size_t service, size_t node, char *out,

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/bytes.h"
 #include "cli/demo/balancer.h"
@@ -191,12 +192,15 @@ static void begin_row(struct row *row, unsigned kind, const struct balancer_prox
 
 static void end_row(const struct row *row, struct bytes *out)
 {
+	char line[COLUMN_COUNT * CELL_SIZE + 1];
+	char *end = line;
 	for (size_t i = 0; i < COLUMN_COUNT; i++) {
 		/* No cell of ours holds what CSV would have to quote. */
-		bytes_append_string(out, row->cells[i]);
-		bytes_append_string(out, ",");
+		end = stpcpy(end, row->cells[i]);
+		*end++ = ',';
 	}
-	bytes_append_string(out, "\n");
+	*end++ = '\n';
+	bytes_append(out, line, (size_t)(end - line));
 }
 
 static void put_counts(struct row *row, const struct balancer *balancer,
@@ -288,6 +292,13 @@ static void put_check(struct row *row, const struct balancer_spec *spec,
 		put(row, COLUMN_CHECK_CODE, 503);
 		put_text(row, COLUMN_CHECK_DESC, "Layer7 wrong status");
 		put_text(row, COLUMN_LAST_CHK, "Service Unavailable");
+		break;
+	case FAULT_REPLICA:
+		put_text(row, COLUMN_CHECK_STATUS, "L7TOUT");
+		put(row, COLUMN_CHECK_DURATION, 10001); /* timeout check 10s */
+		put_text(row, COLUMN_CHECK_DESC, "Layer7 timeout");
+		put_text(row, COLUMN_LAST_CHK,
+			 " at step 5 of tcp-check (expect string 'role:master')");
 		break;
 	case FAULT_NONE:
 		put_text(row, COLUMN_CHECK_STATUS, spec->check == CHECK_TCP ? "L4OK" : "L7OK");
@@ -400,11 +411,11 @@ static void write_info(const struct balancer *balancer, int64_t now_ms, struct b
 	int64_t up = balancer->uptime_s;
 	bytes_printf(out,
 		     "Name: HAProxy\nVersion: 2.6.12-1+deb12u4\nRelease_date: 2023/02/14\n"
-		     "Nbthread: 4\nNbproc: 1\nProcess_num: 1\nPid: 2417\n"
+		     "Nbthread: 4\nNbproc: 1\nProcess_num: 1\nPid: %d\n"
 		     "Uptime: %" PRId64 "d %" PRId64 "h%02" PRId64 "m%02" PRId64 "s\n"
 		     "Uptime_sec: %" PRId64 "\nMaxconn: %d\nHard_maxconn: %d\n",
-		     up / 86400, up / 3600 % 24, up / 60 % 60, up % 60, up, BALANCER_GLOBAL_MAX,
-		     BALANCER_GLOBAL_MAX);
+		     balancer->pid, up / 86400, up / 3600 % 24, up / 60 % 60, up % 60, up,
+		     BALANCER_GLOBAL_MAX, BALANCER_GLOBAL_MAX);
 	bytes_printf(out,
 		     "CurrConns: %" PRId64 "\nCumConns: %" PRId64 "\nCumReq: %" PRId64
 		     "\nConnRate: %" PRId64 "\nConnRateLimit: 0\nMaxConnRate: %" PRId64
@@ -415,9 +426,9 @@ static void write_info(const struct balancer *balancer, int64_t now_ms, struct b
 		     "Stopping: 0\nJobs: %" PRId64 "\nUnstoppable Jobs: 0\nListeners: %zu\n"
 		     "DroppedLogs: 0\nFailedResolutions: 0\nTotalBytesOut: %" PRId64
 		     "\nBytesOutRate: %" PRId64 "\nStart_time_sec: %" PRId64 "\nTainted: 0\n\n",
-		     connections + 61, rate > 900 ? 1 : 99 - rate / 10, balancer->names[0],
-		     connections + 15, balancer->proxy_count, bytes, balancer->bytes_out_rate,
-		     now_ms / 1000 - up);
+		     connections + 61, rate > 900 ? 1 : 99 - rate / 10,
+		     balancer->names[balancer->node], connections + 15, balancer->proxy_count,
+		     bytes, balancer->bytes_out_rate, now_ms / 1000 - up);
 }
 
 void balancer_write(const struct balancer *balancer, int64_t now_ms, struct bytes *out)

@@ -70,9 +70,12 @@ bool days_before_write(const struct folder *folder, const struct xml_edit *cib,
 	bytes_append_string(&out, "<cib><status><node_state><lrm><lrm_resources>");
 	while ((primitive = xml_edit_walk(root, primitive, "primitive")) != NULL)
 		days_before_put_primitive(&out, primitive, &random, at_ms);
-	/* The containers of a bundle are created by the scheduler, and are not in the CIB. */
+	/* The containers and connections of a bundle are created by the scheduler, and are not in the CIB. */
 	days_before_put_resource(&out, "container",
 				 " class=\"ocf\" provider=\"heartbeat\" type=\"podman\"", &random,
+				 at_ms);
+	days_before_put_resource(&out, "connection",
+				 " class=\"ocf\" provider=\"pacemaker\" type=\"remote\"", &random,
 				 at_ms);
 	bytes_append_string(&out, "</lrm_resources></lrm></node_state></status></cib>\n");
 	/* pe-input.last has the number of the next input: this one is 0. */

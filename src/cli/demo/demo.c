@@ -11,7 +11,6 @@
 #include "actions/commands/plan.h"
 #include "actions/sandbox/carry.h"
 #include "actions/sandbox/sandbox.h"
-#include "actions/sandbox/tool.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -21,10 +20,11 @@
 #include "base/same.h"
 #include "cli/demo/demo_cib.h"
 #include "cli/demo/demo_state.h"
+#include "model/network/network.h"
 
-#define HAPROXY_NAME  "haproxy.csv"
 #define COROSYNC_NAME "corosync.txt"
 #define CATCH_UP_S    86400 /* of sessions and counters, after a time without ticks */
+#define REPORTS_EVERY 10 /* between changes, only the times in the logs move */
 #define RING_SEQ      0x2c
 #define BOOT_MS       15000
 
@@ -43,13 +43,14 @@ static bool write_files(struct demo *demo, struct error *err)
 	const struct membership membership = { .nodes = demo->nodes,
 					       .node_count = DEMO_NODES,
 					       .ring_seq = demo->ring_seq };
-	struct bytes haproxy = { 0 }, corosync = { 0 };
-	balancer_write(demo->balancer, demo->now_ms, &haproxy);
+	struct bytes corosync = { 0 };
 	membership_write(&membership, demo->now_ms, &corosync);
-	bool ok = folder_write(folder, HAPROXY_NAME, haproxy.data, haproxy.len, err) &&
-		  folder_write(folder, COROSYNC_NAME, corosync.data, corosync.len, err) &&
-		  demo_services_write(demo, err);
-	bytes_done(&haproxy);
+	bool ok = folder_write(folder, COROSYNC_NAME, corosync.data, corosync.len, err) &&
+		  demo_hosts_write_statistics(demo, err);
+	if (demo->reports_due-- == 0) {
+		demo->reports_due = REPORTS_EVERY;
+		ok = ok && demo_hosts_write_reports(demo, err);
+	}
 	bytes_done(&corosync);
 	return ok;
 }
@@ -76,7 +77,7 @@ static void refresh_files(struct demo *demo)
 	demo->write_failed = !ok;
 }
 
-/* The cluster as it is before anything ran in it, whose past began some days ago. */
+/* The healthy cluster, whose past began some days ago. */
 static bool set_up(struct demo *demo, struct error *err)
 {
 	for (size_t i = 0; i < DEMO_NODES; i++) {
@@ -96,27 +97,67 @@ static bool set_up(struct demo *demo, struct error *err)
 	if (!sandbox_load(demo->sandbox, demo_cib, strlen(demo_cib), err))
 		return false;
 	demo_edit_begin(demo, sandbox_cib(demo->sandbox));
+	demo_edit_adapt(demo, sandbox_cib(demo->sandbox));
 	return days_before_write(sandbox_folder(demo->sandbox), sandbox_cib(demo->sandbox),
 				 demo->random, demo->acted_ms, err) &&
 	       sandbox_save(demo->sandbox, err);
 }
 
-static char *spec_of(const struct demo *demo, const char *kind, const char *name)
+static struct source demo_file_source(const struct demo *demo, enum section_kind section,
+				      const char *name, const char *prefix, const char *node)
 {
-	char *path = folder_file(sandbox_folder(demo->sandbox), name);
-	size_t size = strlen(kind) + strlen(path) + 1;
-	char *spec = xcalloc(1, size);
-	snprintf(spec, size, "%s%s", kind, path);
-	free(path);
-	return spec;
+	const char *path = arena_printf(demo->arena, "%s/%s%s",
+					folder_path(sandbox_folder(demo->sandbox)), prefix, node);
+	return (struct source){
+		.kind = SOURCE_FILE,
+		.section = section,
+		.name = arena_printf(demo->arena, "%s%s", name, node),
+		.spec = arena_printf(demo->arena, "file:%s", path),
+		.target = path,
+		.fresh = true,
+	};
 }
 
-static void status_read(struct demo *demo, const struct error *err);
+static void demo_make_sources(struct demo *demo)
+{
+	struct demo_sources *sources = &demo->sources;
+	const char *cib = arena_printf(demo->arena, "%s/" DEMO_CIB,
+				       folder_path(sandbox_folder(demo->sandbox)));
+	sources->pacemaker = (struct source){
+		.kind = SOURCE_CIB,
+		.section = SECTION_PACEMAKER,
+		.name = "pacemaker",
+		.spec = arena_printf(demo->arena, "cib:%s", cib),
+		.target = cib,
+		.inputs = folder_path(sandbox_folder(demo->sandbox)),
+		.fenced = sandbox_fenced(demo->sandbox),
+	};
+	sources->corosync = demo_file_source(demo, SECTION_COROSYNC, "corosync", COROSYNC_NAME, "");
+	for (size_t i = 0; i < DEMO_NODES; i++) {
+		const char *node = controllers[i].name;
+		sources->network[i] =
+			demo_file_source(demo, SECTION_NETWORK, NETWORK_PREFIX, DEMO_NETWORK, node);
+		sources->haproxy[i] =
+			demo_file_source(demo, SECTION_HAPROXY, "haproxy:", DEMO_HAPROXY, node);
+		sources->haproxy[i].instance = node;
+		sources->haproxy[i].named = true;
+		sources->haproxy[i].absent = demo->hosts[i].silence;
+	}
+}
+
+static bool demo_create_files(struct demo *demo, struct error *err)
+{
+	if (!set_up(demo, err) || !demo_read(demo, err))
+		return false;
+	demo_hosts_update(demo);
+	for (size_t i = 0; i < DEMO_NODES; i++)
+		balancer_settle(demo->hosts[i].balancer);
+	return write_files(demo, err);
+}
 
 struct demo *demo_new(struct io *io, const struct demo_options *options, struct error *err)
 {
-	struct sandbox *sandbox =
-		tool_is_installed("crm_simulate", err) ? sandbox_new(io, NULL, err) : NULL;
+	struct sandbox *sandbox = sandbox_new(io, NULL, err);
 	if (sandbox == NULL)
 		return NULL;
 	struct demo *demo = xcalloc(1, sizeof(*demo));
@@ -134,18 +175,14 @@ struct demo *demo_new(struct io *io, const struct demo_options *options, struct 
 	demo->acted_ms = options->now_ms - 3 * CLOCK_DAY_MS - 5 * CLOCK_DAY_MS / 24;
 	demo->ring_seq = RING_SEQ;
 	demo->random.state = ~options->seed;
-	demo->balancer = balancer_new(options->seed, names, addresses);
-	const char *path = sandbox_cib_path(demo->sandbox);
-	size_t size = strlen("cib:") + strlen(path) + 1;
-	char *spec = xcalloc(1, size);
-	snprintf(spec, size, "cib:%s", path);
-	demo->pacemaker_spec = spec;
-	demo->corosync_spec = spec_of(demo, "file:", COROSYNC_NAME);
-	demo->haproxy_spec = spec_of(demo, "vip=file:", HAPROXY_NAME);
+	demo->has_scheduler = true;
+	demo->arena = arena_new();
+	for (size_t i = 0; i < DEMO_NODES; i++)
+		demo->hosts[i].balancer = balancer_new(options->seed, i, names, addresses);
+	demo_make_sources(demo);
 	story_init(&demo->story, options->seed);
 	sandbox_set_adapt(sandbox, demo_edit_adapt, demo);
-	demo_read_init(demo, status_read);
-	if (!set_up(demo, err) || !write_files(demo, err)) {
+	if (!demo_create_files(demo, err)) {
 		demo_free(demo);
 		return NULL;
 	}
@@ -156,24 +193,24 @@ void demo_free(struct demo *demo)
 {
 	if (demo == NULL)
 		return;
-	demo_read_done(demo);
+	timer_stop(&demo->step_timer);
 	carry_cancel(demo->carry);
 	section_unref(demo->status);
 	sandbox_free(demo->sandbox);
-	balancer_free(demo->balancer);
-	free(demo->pacemaker_spec);
-	free(demo->corosync_spec);
-	free(demo->haproxy_spec);
+	for (size_t i = 0; i < DEMO_NODES; i++)
+		balancer_free(demo->hosts[i].balancer);
+	arena_free(demo->arena);
 	free(demo);
 }
 
-struct demo_sources demo_sources(const struct demo *demo)
+const struct demo_sources *demo_sources(const struct demo *demo)
 {
-	return (struct demo_sources){ .pacemaker = demo->pacemaker_spec,
-				      .corosync = demo->corosync_spec,
-				      .haproxy = demo->haproxy_spec,
-				      .inputs = folder_path(sandbox_folder(demo->sandbox)),
-				      .fenced = sandbox_fenced(demo->sandbox) };
+	return &demo->sources;
+}
+
+const char *demo_scheduler_error(const struct demo *demo)
+{
+	return demo->has_scheduler ? NULL : demo->scheduler_error.text;
 }
 
 const struct pacemaker *demo_status(const struct demo *demo)
@@ -183,7 +220,8 @@ const struct pacemaker *demo_status(const struct demo *demo)
 
 void demo_set_load(struct demo *demo, int load)
 {
-	balancer_set_usual(demo->balancer, load);
+	for (size_t i = 0; i < DEMO_NODES; i++)
+		balancer_set_usual(demo->hosts[i].balancer, load);
 }
 
 bool demo_is_acting(const struct demo *demo)
@@ -227,7 +265,7 @@ static void end_order(struct demo *demo, const char *why)
 	    !same_text(change->value, "on"))
 		demo_repair(demo, STORY_STANDBY, change->thing);
 	snprintf(demo->order_error.text, sizeof(demo->order_error.text), "%s", why);
-	demo_place_faults(demo);
+	demo_hosts_update(demo);
 	refresh_files(demo);
 	announce(demo);
 }
@@ -276,7 +314,7 @@ static void complete(struct demo *demo)
 	demo->step++;
 	if (demo->step < demo->script.count)
 		demo->due_ms = demo->now_ms + (int64_t)step[1].after_s * 1000;
-	demo_place_faults(demo);
+	demo_hosts_update(demo);
 	refresh_files(demo);
 	demo_say_step(demo, step);
 	announce(demo);
@@ -299,19 +337,24 @@ static void complete(struct demo *demo)
 	}
 }
 
-/* What came of a step is known, or could not be read. */
-static void status_read(struct demo *demo, const struct error *err)
+/* Reads what came of a step, and goes on. */
+static void status_read(void *user)
 {
-	if (demo->order_begun && !demo->order_over && !demo->fences) {
-		end_order(demo, err == NULL ? "" : err->text);
-		return;
-	}
-	if (err != NULL) {
-		mend(demo, err);
+	struct demo *demo = user;
+	struct error err;
+	if (!demo_read(demo, &err)) {
+		mend(demo, &err);
 		return;
 	}
 	complete(demo);
 	advance(demo);
+}
+
+static void demo_go_without_scheduler(struct demo *demo, const struct error *why)
+{
+	demo->has_scheduler = false;
+	demo->scheduler_error = *why;
+	timer_start(demo->io, &demo->step_timer, 0, status_read, demo);
 }
 
 /* The sandbox has carried out a step. */
@@ -324,7 +367,11 @@ static void step_ended(void *user, const struct sandbox_result *result)
 		result = NULL;
 		error_set(&err, "the scheduler did not finish");
 	}
-	if (result == NULL || !result->ok || !demo_read(demo, &err))
+	if (result != NULL && result->ok)
+		status_read(demo);
+	else if (demo->done != NULL)
+		demo_go_without_scheduler(demo, &err);
+	else
 		mend(demo, &err);
 }
 
@@ -339,8 +386,10 @@ static bool run_step(struct demo *demo)
 		demo->acted_ms = demo->now_ms;
 	if (demo_act(demo, step, step_ended, &err))
 		return false;
-	if (err.text[0] == '\0' && demo_read(demo, &err))
+	if (err.text[0] == '\0') {
+		timer_start(demo->io, &demo->step_timer, 0, status_read, demo);
 		return false;
+	}
 	mend(demo, &err);
 	return true;
 }
@@ -381,8 +430,8 @@ static void carried(void *user, const struct error *err)
 	demo->carry = NULL;
 	if (err != NULL)
 		end_order(demo, err->text);
-	else if (!demo_read(demo, &why))
-		end_order(demo, why.text);
+	else
+		end_order(demo, demo_read(demo, &why) ? "" : why.text);
 }
 
 bool demo_can(const struct step *step, struct error *err)
@@ -422,13 +471,17 @@ static void begin_order(struct demo *demo)
 	struct error err = { "" };
 	demo->order_begun = true;
 	if (demo->order->kind == STEP_SOCKET) {
-		balancer_tell(demo->balancer, demo->order->line, &err);
+		demo_hosts_send(demo, demo->order, &err);
 		end_order(demo, err.text);
 		return;
 	}
 	if (demo->order->from_here) {
 		bool known = demo_service_order(demo, demo->order);
 		end_order(demo, known ? "" : "the demo has no such service");
+		return;
+	}
+	if (!demo->has_scheduler) {
+		end_order(demo, demo->scheduler_error.text);
 		return;
 	}
 	if (is_fencing(demo->order)) {
@@ -492,20 +545,16 @@ static void advance(struct demo *demo)
 	}
 }
 
-bool demo_start(struct demo *demo, demo_done_fn done, void *user, struct error *err)
+void demo_start(struct demo *demo, demo_done_fn done, void *user)
 {
+	struct error err;
 	assert(!demo_is_busy(demo));
 	run_script(demo, demo_script_start());
 	demo->done = done;
 	demo->done_user = user;
 	demo->working = true;
-	if (demo_act(demo, &demo->script.steps[0], step_ended, err))
-		return true;
-	demo->done = NULL;
-	demo->working = false;
-	demo->script = (struct demo_script){ 0 };
-	demo->broken = true;
-	return false;
+	if (!demo_act(demo, &demo->script.steps[0], step_ended, &err))
+		demo_go_without_scheduler(demo, &err);
 }
 
 void demo_tick(struct demo *demo, int64_t now_ms)
@@ -514,7 +563,8 @@ void demo_tick(struct demo *demo, int64_t now_ms)
 		demo->now_ms = now_ms;
 	int64_t seconds = (demo->now_ms - demo->ticked_ms) / 1000;
 	demo->ticked_ms += seconds * 1000;
-	balancer_run(demo->balancer, seconds > CATCH_UP_S ? CATCH_UP_S : seconds);
+	for (size_t i = 0; i < DEMO_NODES; i++)
+		balancer_run(demo->hosts[i].balancer, seconds > CATCH_UP_S ? CATCH_UP_S : seconds);
 	if (seconds > 0)
 		refresh_files(demo);
 	advance(demo);

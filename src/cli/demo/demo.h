@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter demo`: a cluster to look at without a cluster. Three files in a private folder (a CIB, a HAProxy's
- * statistics, what corosync's tools print) are read by the ordinary collectors; Pacemaker's scheduler works
+/* `holter demo`: a cluster to look at without a cluster. Files in a private folder (a CIB, each controller's
+ * reports, what corosync's tools print) are read by the ordinary collectors; Pacemaker's scheduler works
  * on the CIB, and a story of failures and recoveries, the same for the same seed, happens to it. Everything
  * heals within a few events.
  *
@@ -16,36 +16,29 @@
 
 #include "base/error.h"
 #include "cli/demo/options.h"
+#include "cli/demo/sources.h"
 #include "cli/demo/story.h"
 
 struct demo;
 struct io;
 struct pacemaker;
 
-/* The --pacemaker, --corosync and --haproxy of the demo. */
-struct demo_sources {
-	const char *pacemaker; /* "cib:PATH" */
-	const char *corosync; /* "file:PATH" */
-	const char *haproxy; /* "vip=file:PATH" */
-	const char *inputs; /* the folder with its scheduler inputs */
-	const struct fenced *fenced; /* what the CIB does not hold (collectors/source.h) */
-};
-
-/* Makes the folder and its files, so that all sources can be read at once; the CIB is then still one in
- * which nothing runs. `options` is copied; `io` is borrowed and outlives the demo. NULL with `err` where
- * Pacemaker's command line tools are not installed or no folder can be made. */
+/* Creates the directory and its files, which show a healthy cluster at once. `options` is copied;
+ * `io` is borrowed and outlives the demo. NULL with `err` if the files cannot be written. */
 struct demo *demo_new(struct io *io, const struct demo_options *options, struct error *err);
 
-/* Lets the scheduler start everything (about a tenth of a second). `done` is called once from the loop:
- * `err` is NULL where the cluster is up, else it says why not. Collectors that begin to read in `done`
- * never see the stopped cluster. */
-bool demo_start(struct demo *demo, demo_done_fn done, void *user, struct error *err);
+/* Runs the scheduler once, to find out whether it works. `done` is called once from the loop, with
+ * an error if the demo cannot go on. */
+void demo_start(struct demo *demo, demo_done_fn done, void *user);
+
+/* Why the scheduler is missing or broken, or NULL. Without it, the story leaves Pacemaker alone. */
+const char *demo_scheduler_error(const struct demo *demo);
 
 /* Ends what runs and removes the files. NULL is fine. */
 void demo_free(struct demo *demo);
 
 /* Valid until demo_free(). */
-struct demo_sources demo_sources(const struct demo *demo);
+const struct demo_sources *demo_sources(const struct demo *demo);
 
 /* Time has passed: moves sessions and counters, carries the present event on, and writes the files of
  * HAProxy and corosync again. `now_ms`: wall clock; one that steps back is taken as no time. */
@@ -75,7 +68,7 @@ void demo_incident_end(struct demo *demo);
 bool demo_is_acting(const struct demo *demo);
 /* How much HAProxy has to do (balancer_set_usual()). */
 void demo_set_load(struct demo *demo, int load);
-/* What Pacemaker says, from the end of demo_start() on; valid until the loop runs again. */
+/* What Pacemaker says; valid until the loop runs again. */
 const struct pacemaker *demo_status(const struct demo *demo);
 
 /* Ends an incident of this kind with the next tick, as if the user had repaired it. `node` may be NULL. */

@@ -10,15 +10,16 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "cli/demo/demo_pairs.h"
 
-/* What crm_simulate writes into the operations that it invents, and what a controller writes. */
+/* What crm_simulate writes into the operations that it invents. */
 #define ORIGIN_SIMULATED "crm_simulate"
-#define ORIGIN_REAL      "controld_update_resource_history"
 
-#define FEATURE_SET "#feature-set"
+/* That of the dc-version in demo_cib.xml. */
+#define FEATURE_SET "3.16.1"
 
 /* Transient attributes that the agents of the databases set while they run, and what they set them to. */
 static const struct {
@@ -65,11 +66,16 @@ static struct xml_element *configuration_of(const struct xml_edit *cib, const ch
 	return xml_edit_need(configuration, section);
 }
 
+static struct xml_element *demo_edit_find_state(const struct xml_edit *cib, const char *node)
+{
+	return xml_edit_child_with(xml_edit_need(xml_edit_root(cib), "status"), "node_state",
+				   "uname", node);
+}
+
 static struct xml_element *node_state_of(const struct demo *demo, const struct xml_edit *cib,
 					 size_t node)
 {
-	return xml_edit_child_with(xml_edit_need(xml_edit_root(cib), "status"), "node_state",
-				   "uname", demo->nodes[node].name);
+	return demo_edit_find_state(cib, demo->nodes[node].name);
 }
 
 /* The CIB's own note of its last change; a tool of this name made it now. */
@@ -154,10 +160,9 @@ static bool is_of(const char *name, const char *prefix, const char *resource)
 	return after == '\0' || after == '#';
 }
 
-void demo_edit_clean_up(const struct demo *demo, struct xml_edit *cib, size_t node,
-			const char *resource)
+void demo_edit_clean_up(struct xml_edit *cib, const char *node, const char *resource)
 {
-	struct xml_element *state = node_state_of(demo, cib, node);
+	struct xml_element *state = demo_edit_find_state(cib, node);
 	if (state == NULL)
 		return;
 	struct xml_element *pair = xml_edit_child(demo_pairs_transient(state), "nvpair");
@@ -182,16 +187,30 @@ static void set_number(struct xml_element *element, const char *attribute, int64
 	xml_edit_set(element, attribute, text);
 }
 
+/* Adds the keys that demo_cib.xml and probes omit. Each result is the expected one. */
+static void demo_edit_add_keys(struct xml_element *operation, const char *resource)
+{
+	char key[2 * STORY_NAME_SIZE];
+	snprintf(key, sizeof(key), "%s_%s_%s", resource,
+		 text_or(xml_edit_get(operation, "operation"), ""),
+		 text_or(xml_edit_get(operation, "interval"), "0"));
+	xml_edit_set(operation, "operation_key", key);
+	snprintf(key, sizeof(key), "1:1:%s:00000000-0000-0000-0000-000000000000",
+		 text_or(xml_edit_get(operation, "rc-code"), "0"));
+	xml_edit_set(operation, "transition-key", key);
+}
+
 /* The scheduler's simulation gives each operation the real time, no duration and its own words for a
  * failure. Ours get the demo's time, so that the same seed and clock give the same bytes. */
 static void adapt_operation(struct demo *demo, const struct xml_element *state,
 			    struct xml_element *operation, const char *resource)
 {
-	const char *origin = xml_edit_get(operation, "crm-debug-origin");
-	if (origin == NULL || strcmp(origin, ORIGIN_SIMULATED) != 0)
+	if (xml_edit_get(operation, "transition-key") == NULL)
+		demo_edit_add_keys(operation, resource);
+	else if (!same_text(xml_edit_get(operation, "crm-debug-origin"), ORIGIN_SIMULATED))
 		return;
 	const char *name = xml_edit_get(operation, "operation");
-	xml_edit_set(operation, "crm-debug-origin", ORIGIN_REAL);
+	xml_edit_set(operation, "crm-debug-origin", NULL);
 	set_number(operation, "last-rc-change", demo->acted_ms / 1000);
 	set_number(operation, "exec-time",
 		   days_before_duration(&demo->random, name == NULL ? "" : name));
@@ -209,11 +228,62 @@ static void adapt_operation(struct demo *demo, const struct xml_element *state,
 	}
 }
 
-/* The feature set that the tools here write, which each member announces as its own. */
-static const char *feature_set_of(const struct xml_edit *cib)
+/* The resources in a node's history, which is added if it has none. */
+static struct xml_element *demo_edit_history(struct xml_element *state)
 {
-	const struct xml_element *operation = xml_edit_walk(xml_edit_root(cib), NULL, "lrm_rsc_op");
-	return operation == NULL ? NULL : xml_edit_get(operation, "crm_feature_set");
+	struct xml_element *lrm = xml_edit_need(state, "lrm");
+	xml_edit_set(lrm, "id", xml_edit_get(state, "id"));
+	return xml_edit_need(lrm, "lrm_resources");
+}
+
+static void demo_edit_add_probe(struct xml_element *history, const struct xml_element *like)
+{
+	static const char *const copied[] = { "id", "class", "provider", "type" };
+	struct xml_element *resource = xml_edit_add(history, "lrm_resource");
+	for (size_t i = 0; i < ARRAY_SIZE(copied); i++)
+		xml_edit_set(resource, copied[i], xml_edit_get(like, copied[i]));
+
+	char id[2 * STORY_NAME_SIZE];
+	struct xml_element *probe = xml_edit_add(resource, "lrm_rsc_op");
+	snprintf(id, sizeof(id), "%s_last_0", xml_edit_get(like, "id"));
+	xml_edit_set(probe, "id", id);
+	xml_edit_set(probe, "operation", "monitor");
+	xml_edit_set(probe, "interval", "0");
+	xml_edit_set(probe, "call-id", "1");
+	xml_edit_set(probe, "rc-code", "7");
+	xml_edit_set(probe, "op-status", "0");
+}
+
+/* Records "not running" for each resource that only other controllers have probed. crm_simulate
+ * would do the same, but copies the whole CIB for each probe. */
+static void demo_edit_probe(const struct demo *demo, struct xml_edit *cib,
+			    struct xml_element *state)
+{
+	struct xml_element *history = demo_edit_history(state);
+	for (size_t node = 0; node < DEMO_NODES; node++) {
+		const struct xml_element *other = node_state_of(demo, cib, node);
+		const struct xml_element *at = NULL;
+		while (other != NULL && (at = xml_edit_walk(other, at, "lrm_resource")) != NULL) {
+			const char *id = xml_edit_get(at, "id");
+			if (id != NULL &&
+			    xml_edit_child_with(history, "lrm_resource", "id", id) == NULL)
+				demo_edit_add_probe(history, at);
+		}
+	}
+}
+
+/* A guest's history ends with its connection. crm_simulate keeps it, so Galera would be promoted as
+ * soon as its container starts again. */
+static void demo_edit_update_guest(const struct xml_element *status, struct xml_element *guest)
+{
+	const struct xml_element *at = NULL;
+	bool is_connected = false;
+	while (!is_connected && (at = xml_edit_walk(status, at, "lrm_resource")) != NULL)
+		is_connected = same_text(xml_edit_get(at, "id"), xml_edit_get(guest, "id")) &&
+			       xml_edit_child_with(at, "lrm_rsc_op", "operation", "start") != NULL;
+	xml_edit_set(guest, "in_ccm", is_connected ? "true" : "false");
+	while (!is_connected && xml_edit_child(guest, NULL) != NULL)
+		xml_edit_remove(xml_edit_child(guest, NULL));
 }
 
 /* A lost coordinator is followed by the first member that is left. */
@@ -240,11 +310,18 @@ static void elect(const struct demo *demo, struct xml_edit *cib)
 void demo_edit_adapt(void *user, struct xml_edit *cib)
 {
 	struct demo *demo = user;
-	const char *feature_set = feature_set_of(cib);
+	const struct xml_element *status = xml_edit_need(xml_edit_root(cib), "status");
 	for (size_t node = 0; node < DEMO_NODES; node++) {
 		struct xml_element *state = node_state_of(demo, cib, node);
-		if (state == NULL)
+		if (state == NULL || !demo->nodes[node].member)
 			continue;
+		demo_pairs_set(demo_pairs_transient(state), "#feature-set", FEATURE_SET);
+		demo_edit_probe(demo, cib, state);
+	}
+	for (struct xml_element *state = xml_edit_child(status, "node_state"); state != NULL;
+	     state = xml_edit_next(state, "node_state")) {
+		if (xml_edit_get(state, "remote_node") != NULL)
+			demo_edit_update_guest(status, state);
 		struct xml_element *resource = NULL;
 		while ((resource = xml_edit_walk(state, resource, "lrm_resource")) != NULL) {
 			const char *id = xml_edit_get(resource, "id");
@@ -252,8 +329,6 @@ void demo_edit_adapt(void *user, struct xml_edit *cib)
 			     operation != NULL; operation = xml_edit_next(operation, "lrm_rsc_op"))
 				adapt_operation(demo, state, operation, id == NULL ? "" : id);
 		}
-		if (feature_set != NULL && demo->nodes[node].member)
-			demo_pairs_set(demo_pairs_transient(state), FEATURE_SET, feature_set);
 	}
 	elect(demo, cib);
 }

@@ -4,7 +4,6 @@
 #include "cli/demo/demo_keeper.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/bytes.h"
 #include "base/files/whole_file.h"
@@ -49,12 +48,15 @@ void demo_keeper_close(struct demo_keeper *keeper, struct record_time now)
 	free(keeper);
 }
 
-/* `spec`: "file:PATH" */
 static bool demo_keep_file(struct demo_keeper *keeper, enum recording_form form, const char *name,
-			   const char *spec, struct record_time now, struct error *err)
+			   const struct source *source, struct record_time now, struct error *err)
 {
+	if (source->absent != NULL && source->absent[0] != '\0') {
+		keeper_lost(keeper->keeper, now, form, name, source->absent);
+		return true;
+	}
 	struct bytes text = { 0 };
-	bool ok = whole_file_read(strchr(spec, ':') + 1, MAX_BYTES, &text, err);
+	bool ok = whole_file_read(source->target, MAX_BYTES, &text, err);
 	if (ok)
 		keeper_document(keeper->keeper, now, form, name, text.data, text.len);
 	bytes_done(&text);
@@ -64,19 +66,25 @@ static bool demo_keep_file(struct demo_keeper *keeper, enum recording_form form,
 bool demo_keeper_record(struct demo_keeper *keeper, bool is_new, struct record_time now,
 			struct error *err)
 {
-	const struct demo_sources sources = demo_sources(keeper->demo);
+	const struct demo_sources *sources = demo_sources(keeper->demo);
 	if (is_new || !keeper->has_status) {
 		struct bytes status = { 0 };
 		cib_status_print(demo_status(keeper->demo), &status);
 		keeper_document(keeper->keeper, now, RECORDING_STATUS, "pacemaker", status.data,
 				status.len);
 		bytes_done(&status);
-		if (!demo_keep_file(keeper, RECORDING_CIB, "cib", sources.pacemaker, now, err))
+		if (!demo_keep_file(keeper, RECORDING_CIB, "cib", &sources->pacemaker, now, err))
 			return false;
 		keeper->has_status = true;
 	}
-	return demo_keep_file(keeper, RECORDING_COROSYNC, "corosync", sources.corosync, now, err) &&
-	       demo_keep_file(keeper, RECORDING_HAPROXY, "haproxy:vip", sources.haproxy, now, err);
+	for (size_t i = 0; i < DEMO_NODES; i++) {
+		const struct source *haproxy = &sources->haproxy[i],
+				    *network = &sources->network[i];
+		if (!demo_keep_file(keeper, RECORDING_NETWORK, network->name, network, now, err) ||
+		    !demo_keep_file(keeper, RECORDING_HAPROXY, haproxy->name, haproxy, now, err))
+			return false;
+	}
+	return demo_keep_file(keeper, RECORDING_COROSYNC, "corosync", &sources->corosync, now, err);
 }
 
 void demo_keeper_tick(struct demo_keeper *keeper, struct record_time now)

@@ -8,14 +8,14 @@
 #include <string.h>
 
 #include "actions/commands/plan.h"
-#include "actions/sandbox/sandbox.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/private_folder.h"
-#include "base/io/io.h"
+#include "base/files/whole_file.h"
 #include "base/text.h"
 #include "collectors/list.h"
+#include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/units/service_wire.h"
 
@@ -46,7 +46,7 @@ static void demo_service_append(const struct demo *demo, size_t service, size_t 
 {
 	const struct balancer_service *what = balancer_service(service);
 	char address[64];
-	if (!balancer_address(demo->balancer, service, node, address, sizeof(address)))
+	if (!balancer_address(demo->hosts[node].balancer, service, node, address, sizeof(address)))
 		return;
 	bytes_printf(out, "service %s\nfound listens\n", address);
 	if (what->resource != NULL) {
@@ -63,21 +63,12 @@ static void demo_service_append(const struct demo *demo, size_t service, size_t 
 	demo_service_append_log(demo, what->name, demo->server_failed[service][node], out);
 }
 
-bool demo_services_write(const struct demo *demo, struct error *err)
+void demo_services_write(const struct demo *demo, size_t node, struct bytes *out)
 {
-	bool ok = true;
-	for (size_t n = 0; n < DEMO_NODES && ok; n++) {
-		struct bytes text = { 0 };
-		char name[64];
-		snprintf(name, sizeof(name), DEMO_SERVICES "%s", demo->nodes[n].name);
-		bytes_printf(&text, "%s %d\nroot yes\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION);
-		for (size_t s = 0; s < balancer_service_count(); s++)
-			demo_service_append(demo, s, n, &text);
-		bytes_append_string(&text, "end\n");
-		ok = folder_write(sandbox_folder(demo->sandbox), name, text.data, text.len, err);
-		bytes_done(&text);
-	}
-	return ok;
+	bytes_printf(out, "%s %d\nroot yes\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION);
+	for (size_t s = 0; s < balancer_service_count(); s++)
+		demo_service_append(demo, s, node, out);
+	bytes_append_string(out, "end\n");
 }
 
 bool demo_service_order(struct demo *demo, const struct step *step)
@@ -99,88 +90,28 @@ bool demo_service_order(struct demo *demo, const struct step *step)
 	return false;
 }
 
-void demo_read_init(struct demo *demo, demo_read_fn done)
+bool demo_read(struct demo *demo, struct error *err)
 {
-	struct demo_reading *reading = &demo->reading;
-	struct error err;
-	reading->done = done;
-	reading->arena = arena_new();
-	/* The path is our own: it cannot be refused. */
-	if (!source_parse(demo->pacemaker_spec, SECTION_PACEMAKER, reading->arena, &reading->source,
-			  &err))
-		reading->source.kind = SOURCE_OFF;
-	reading->source.fenced = sandbox_fenced(demo->sandbox);
-}
-
-void demo_read_done(struct demo *demo)
-{
-	struct demo_reading *reading = &demo->reading;
-	struct error err;
-	io_cancel(reading->job);
-	reading->job = NULL;
-	if (reading->parser != NULL)
-		pacemaker_collector.parse_end(reading->parser, NULL, 0, &err);
-	reading->parser = NULL;
-	arena_free(reading->asked);
-	arena_free(reading->arena);
-	reading->asked = reading->arena = NULL;
-}
-
-/* The whole answer is taken, also where the parser has had enough: the end tells the loop. */
-static bool on_data(void *user, const char *data, size_t len)
-{
-	struct demo_reading *reading = &((struct demo *)user)->reading;
-	if (!reading->refused)
-		reading->refused = !pacemaker_collector.parse_feed(reading->parser, data, len,
-								   &reading->error);
-	return true;
-}
-
-static void on_done(void *user, const struct outcome *outcome)
-{
-	struct demo *demo = user;
-	struct demo_reading *reading = &demo->reading;
-	struct error err = { "" };
-	struct section *section = pacemaker_collector.parse_end(
-		reading->parser, reading->refused ? NULL : outcome, reading->refused ? 0 : 1, &err);
-	reading->parser = NULL;
-	reading->job = NULL;
+	const struct source *source = &demo->sources.pacemaker;
+	struct bytes text = { 0 };
+	struct section *section = NULL;
+	if (whole_file_read(sandbox_cib_path(demo->sandbox), pacemaker_collector.max_bytes, &text,
+			    err) &&
+	    folder_write(sandbox_folder(demo->sandbox), DEMO_CIB, text_or(text.data, ""), text.len,
+			 err))
+		section = collector_parse(&pacemaker_collector, source, text_or(text.data, ""),
+					  text.len, NULL, err);
+	bytes_done(&text);
+	if (section == NULL)
+		return false;
 	/* A CIB that is damaged may tell of nothing. */
-	if (section != NULL && section->data.pacemaker->node_count == 0) {
+	if (section->data.pacemaker->node_count == 0) {
 		section_unref(section);
-		section = NULL;
-		error_set(&err, "the CIB has no nodes");
-	}
-	if (section == NULL) {
-		reading->done(demo, reading->refused ? &reading->error : &err);
-		return;
+		return error_set(err, "the CIB has no nodes");
 	}
 	section_unref(demo->status);
 	demo->status = section;
-	reading->done(demo, NULL);
-}
-
-bool demo_read(struct demo *demo, struct error *err)
-{
-	static const struct io_callbacks callbacks = { .data = on_data, .done = on_done };
-	struct demo_reading *reading = &demo->reading;
-	struct request requests[COLLECTOR_REQUESTS_MAX] = { { 0 } };
-	arena_free(reading->asked);
-	reading->asked = arena_new();
-	if (pacemaker_collector.request(&reading->source, reading->asked, requests, err) == 0)
-		return false;
-	reading->request = requests[0];
-	reading->request.timeout_ms = pacemaker_collector.timeout_ms;
-	reading->request.max_bytes = pacemaker_collector.max_bytes;
-	reading->refused = false;
-	reading->parser = pacemaker_collector.parse_begin(&reading->source);
-	reading->job = io_start(demo->io, &reading->request, &callbacks, demo, err);
-	if (reading->job != NULL)
-		return true;
-	struct error ignored;
-	pacemaker_collector.parse_end(reading->parser, NULL, 0, &ignored);
-	reading->parser = NULL;
-	return false;
+	return true;
 }
 
 static size_t node_index(const struct demo *demo, const char *name)
@@ -192,46 +123,17 @@ static size_t node_index(const struct demo *demo, const char *name)
 	return DEMO_NODES;
 }
 
-/* The leaf of this resource on a node, or NULL. */
-static const struct pcmk_resource *leaf_on(const struct pacemaker *pacemaker, const char *id,
-					   const char *node)
+size_t demo_read_host(const struct demo *demo, size_t resource)
 {
-	for (size_t i = 0; i < pacemaker->resource_count; i++) {
-		const struct pcmk_resource *resource = &pacemaker->resources[i];
-		if (pcmk_is_leaf(resource) && pcmk_is_running(resource) && resource->id != NULL &&
-		    strcmp(resource->id, id) == 0 && pcmk_is_on(resource, node))
-			return resource;
-	}
-	return NULL;
-}
-
-static enum balancer_fault fault_of(const struct demo *demo, size_t service, size_t node)
-{
-	const struct balancer_service *what = balancer_service(service);
-	if (!demo->nodes[node].member)
-		return FAULT_NO_ROUTE;
-	if (demo->server_failed[service][node] || (demo->read_only && what->is_database))
-		return FAULT_UNAVAILABLE;
-	if (what->resource == NULL || demo->status == NULL)
-		return FAULT_NONE;
-	const struct pcmk_resource *leaf =
-		leaf_on(demo->status->data.pacemaker, what->resource, demo->nodes[node].name);
-	if (leaf == NULL)
-		return FAULT_REFUSED;
-	bool serves = leaf->failed != TRI_TRUE &&
-		      (!what->promoted_only || leaf->role == PCMK_ROLE_PROMOTED);
-	if (serves)
-		return FAULT_NONE;
-	return what->http_check ? FAULT_UNAVAILABLE : FAULT_REFUSED;
-}
-
-void demo_place_faults(struct demo *demo)
-{
-	for (size_t service = 0; service < balancer_service_count(); service++) {
-		for (size_t node = 0; node < DEMO_NODES; node++)
-			balancer_set_fault(demo->balancer, service, node,
-					   fault_of(demo, service, node));
-	}
+	const struct pacemaker *pacemaker = demo->status->data.pacemaker;
+	const struct pcmk_resource *leaf = &pacemaker->resources[resource];
+	struct replica replica;
+	if (!pcmk_is_leaf(leaf) || !pcmk_is_running(leaf) || leaf->node_count != 1 ||
+	    leaf->id == NULL)
+		return DEMO_NODES;
+	if (bundle_replica(pacemaker, resource, &replica) && replica.host != NULL)
+		return node_index(demo, replica.host);
+	return node_index(demo, leaf->nodes[0]);
 }
 
 /* The recurring monitor of a resource on a node, as the key of its operation; NULL: none. */
@@ -254,20 +156,22 @@ static const char *monitor_of(const struct pacemaker *pacemaker, const char *res
 	return NULL;
 }
 
-static bool add_instance(const struct demo *demo, const struct pcmk_resource *resource,
-			 struct arena *arena, struct story_instance *instance)
+static bool add_instance(const struct demo *demo, size_t index, struct arena *arena,
+			 struct story_instance *instance)
 {
 	const struct pacemaker *pacemaker = demo->status->data.pacemaker;
-	if (!pcmk_is_leaf(resource) || !pcmk_is_running(resource) || resource->node_count != 1 ||
-	    resource->failed == TRI_TRUE || resource->id == NULL)
+	const struct pcmk_resource *resource = &pacemaker->resources[index];
+	const size_t node = demo_read_host(demo, index);
+	if (node == DEMO_NODES || resource->failed == TRI_TRUE ||
+	    bundle_is_support(pacemaker, index))
 		return false;
-	size_t node = node_index(demo, resource->nodes[0]);
 	const char *operation = monitor_of(pacemaker, resource->id, resource->nodes[0], arena);
-	if (node == DEMO_NODES || operation == NULL)
+	if (operation == NULL)
 		return false;
 	*instance = (struct story_instance){
 		.resource = resource->id,
 		.operation = operation,
+		.guest = node_index(demo, resource->nodes[0]) == node ? NULL : resource->nodes[0],
 		.node = node,
 		.promoted_galera =
 			strcmp(resource->id, "galera") == 0 && resource->role == PCMK_ROLE_PROMOTED,
@@ -291,13 +195,13 @@ struct story_world demo_world(const struct demo *demo, struct arena *arena)
 		const struct pacemaker *pacemaker = demo->status->data.pacemaker;
 		instances = arena_array(arena, pacemaker->resource_count, sizeof(*instances));
 		for (size_t i = 0; i < pacemaker->resource_count; i++)
-			count += add_instance(demo, &pacemaker->resources[i], arena,
-					      &instances[count]);
+			count += add_instance(demo, i, arena, &instances[count]);
 	}
 	return (struct story_world){ .available = available,
 				     .node_count = DEMO_NODES,
 				     .instances = instances,
 				     .instance_count = count,
+				     .lacks_scheduler = !demo->has_scheduler,
 				     .http_services = http,
 				     .service_count = balancer_service_count() };
 }

@@ -145,12 +145,18 @@ void demo_say_step(const struct demo *demo, const struct demo_step *step)
 	bytes_done(&text);
 }
 
+/* The node whose history has the operations of the event's resource. */
+static const char *demo_script_executor(const struct demo *demo)
+{
+	return demo->event.guest[0] == '\0' ? node_name(demo) : demo->event.guest;
+}
+
 static bool inject(struct demo *demo, enum sandbox_injection_kind kind, sandbox_done_fn ended,
 		   struct error *err)
 {
 	const struct sandbox_injection injection = {
 		.kind = kind,
-		.node = node_name(demo),
+		.node = demo_script_executor(demo),
 		.operation = kind == SANDBOX_OPERATION ? demo->event.operation : NULL,
 		.rc = demo_failure_rc(demo->event.resource),
 	};
@@ -180,7 +186,8 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 	const struct story_event *event = &demo->event;
 	struct xml_edit *cib = sandbox_cib(demo->sandbox);
 	switch (step->act) {
-	case ACT_SETTLE: return sandbox_settle(demo->sandbox, ended, demo, err);
+	case ACT_SETTLE:
+		return demo->has_scheduler && sandbox_settle(demo->sandbox, ended, demo, err);
 	case ACT_FAIL: return inject(demo, SANDBOX_OPERATION, ended, err);
 	case ACT_LOSE_NODE:
 		set_member(demo, false);
@@ -188,7 +195,9 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 	case ACT_RAISE_NODE:
 		set_member(demo, true);
 		return inject(demo, SANDBOX_NODE_UP, ended, err);
-	case ACT_CLEAN_UP: demo_edit_clean_up(demo, cib, event->node, event->resource); break;
+	case ACT_CLEAN_UP:
+		demo_edit_clean_up(cib, demo_script_executor(demo), event->resource);
+		break;
 	case ACT_READY_NODE: demo_edit_ready(demo, cib, event->node, true); break;
 	case ACT_STANDBY: set_standby(demo, true); break;
 	case ACT_UNSTANDBY: set_standby(demo, false); break;

@@ -10,23 +10,22 @@
 #include <stdint.h>
 
 #include "actions/sandbox/sandbox.h"
-#include "base/io/request.h"
+#include "base/io/timer.h"
 #include "cli/demo/balancer.h"
 #include "cli/demo/membership.h"
 #include "cli/demo/options.h"
+#include "cli/demo/sources.h"
 #include "cli/demo/story.h"
 #include "collectors/collector.h"
 
 struct folder;
 
-#define DEMO_NODES        BALANCER_NODES
 #define DEMO_SERVICES_MAX 32
 
 struct arena;
 struct carry;
 struct demo;
 struct step;
-struct io_job;
 struct section;
 struct xml_edit;
 
@@ -63,27 +62,19 @@ struct demo_script {
 	size_t count;
 };
 
-/* `err` NULL: demo->status is new. */
-typedef void (*demo_read_fn)(struct demo *demo, const struct error *err);
-
-/* A reading of the sandbox's status by the ordinary collector. */
-struct demo_reading {
-	demo_read_fn done;
-	struct arena *arena; /* of the source */
-	struct arena *asked; /* of the last request; NULL: none yet */
-	struct source source;
-	struct request request;
-	struct io_job *job; /* NULL: none */
-	void *parser; /* NULL: none */
-	bool refused; /* the parser wants no more */
-	struct error error; /* why */
+/* What runs on a controller beside Pacemaker and corosync. */
+struct demo_host {
+	struct balancer *balancer;
+	char silence[32]; /* why its HAProxy cannot be read; "": it is running */
 };
 
 struct demo {
 	struct io *io;
 	struct demo_options options;
 	struct sandbox *sandbox;
-	struct balancer *balancer;
+	bool has_scheduler;
+	struct error scheduler_error; /* why not */
+	struct demo_host hosts[DEMO_NODES];
 	struct story story;
 	struct random random; /* of durations, apart from the story */
 	struct membership_node nodes[DEMO_NODES];
@@ -93,14 +84,15 @@ struct demo {
 	int64_t service_since_ms[DEMO_SERVICES_MAX]
 				[DEMO_NODES]; /* its container was started then */
 	uint64_t ring_seq;
-	char *pacemaker_spec, *corosync_spec, *haproxy_spec;
+	struct arena *arena; /* of the sources */
+	struct demo_sources sources;
 
 	int64_t now_ms; /* as the caller said last */
 	int64_t ticked_ms; /* up to here the balancer has run */
 	int64_t acted_ms; /* the time that new operations of the CIB get */
 
-	struct demo_reading reading;
-	struct section *status; /* what crm_mon said last; NULL at first */
+	struct timer step_timer; /* ends a step that needs no tool */
+	struct section *status; /* of the sandbox's CIB */
 
 	/* The event under way. */
 	struct demo_script script;
@@ -124,18 +116,14 @@ struct demo {
 	void *done_user;
 	bool broken; /* it could not be mended: nothing happens any more */
 	bool mending; /* it was set up anew and has not settled yet */
+	unsigned reports_due; /* in this many writes of the other files */
 	bool write_failed; /* which was said */
 };
 
-/* demo_read.c: what is running, where the ordinary collector tells: it is what the screen shows. `done` is called after each reading. */
-void demo_read_init(struct demo *demo, demo_read_fn done);
-void demo_read_done(struct demo *demo);
-
-/* Begins a reading. False with `err`: it could not begin, and is not told of. */
+/* demo_read.c: updates demo->status, and the copy of the CIB that the collectors read. The
+ * sandbox's own changes with each run of the scheduler, ahead of the controllers' reports. */
+#define DEMO_CIB "published.xml"
 bool demo_read(struct demo *demo, struct error *err);
-
-/* Makes the servers agree with members, resources and what the story does to them. */
-void demo_place_faults(struct demo *demo);
 
 /* What the story may choose from; the arrays are in `arena`. */
 struct story_world demo_world(const struct demo *demo, struct arena *arena);
@@ -147,12 +135,27 @@ void demo_edit_ready(const struct demo *demo, struct xml_edit *cib, size_t node,
 void demo_edit_standby(const struct demo *demo, struct xml_edit *cib, size_t node, bool standby);
 void demo_edit_ban(const struct demo *demo, struct xml_edit *cib, size_t node, const char *resource,
 		   bool ban);
-void demo_edit_clean_up(const struct demo *demo, struct xml_edit *cib, size_t node,
-			const char *resource);
+void demo_edit_clean_up(struct xml_edit *cib, const char *node, const char *resource);
 
-/* demo_read.c: writes the answers of the controllers about their services, into files with this prefix. */
+/* demo_hosts.c: makes each HAProxy agree with the members, the resources and the story. */
+void demo_hosts_update(struct demo *demo);
+
+/* Writes what each controller reports: HAProxy's statistics, its network document and its services.
+ * A file is named by one of these prefixes and the node. */
+#define DEMO_HAPROXY  "haproxy-"
+#define DEMO_NETWORK  "network-"
 #define DEMO_SERVICES "services-"
-bool demo_services_write(const struct demo *demo, struct error *err);
+bool demo_hosts_write_statistics(const struct demo *demo, struct error *err);
+bool demo_hosts_write_reports(const struct demo *demo, struct error *err);
+
+/* Sends the line of a step to its HAProxy. */
+bool demo_hosts_send(struct demo *demo, const struct step *step, struct error *err);
+
+/* demo_read.c: appends what holter-service-ask would report on a controller. */
+void demo_services_write(const struct demo *demo, size_t node, struct bytes *out);
+
+/* The controller of a leaf of the status, also inside a bundle; DEMO_NODES if it is not running. */
+size_t demo_read_host(const struct demo *demo, size_t resource);
 
 /* Restarts the service of which a person's step is, and so ends its failure. False where it is none of the demo's. */
 bool demo_service_order(struct demo *demo, const struct step *step);

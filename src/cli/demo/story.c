@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 
 /* How often a kind is chosen, and after how many events an incident of it ends. */
 static const struct {
@@ -45,7 +46,8 @@ static bool is_busy(const struct story *story, size_t node)
 	for (size_t i = 0; i < story->open_count; i++) {
 		enum story_kind kind = story->open[i].event.kind;
 		if (story->open[i].event.node == node &&
-		    (kind == STORY_SERVER || kind == STORY_LINK || kind == STORY_BAN))
+		    (kind == STORY_SERVER || kind == STORY_LINK || kind == STORY_BAN ||
+		     story->open[i].event.guest[0] != '\0'))
 			return true;
 	}
 	return false;
@@ -103,6 +105,7 @@ static bool choose_instance(struct story *story, const struct story_world *world
 	event->node = chosen->node;
 	snprintf(event->resource, sizeof(event->resource), "%s", chosen->resource);
 	snprintf(event->operation, sizeof(event->operation), "%s", chosen->operation);
+	snprintf(event->guest, sizeof(event->guest), "%s", text_or(chosen->guest, ""));
 	return true;
 }
 
@@ -181,6 +184,9 @@ bool story_begin(struct story *story, const struct story_world *world, enum stor
 		 struct story_event *event)
 {
 	*event = (struct story_event){ .kind = kind, .node = STORY_NONE, .service = STORY_NONE };
+	if (world->lacks_scheduler && kind != STORY_SERVER && kind != STORY_LINK &&
+	    kind != STORY_DATABASE)
+		return false;
 	return choose_target(story, world, event);
 }
 

@@ -30,10 +30,11 @@ enum story_kind {
 /* An instance of a resource that runs and is well, with what may fail in it. */
 struct story_instance {
 	const char *resource; /* id */
-	const char *operation; /* its recurring monitor: "haproxy_monitor_60000" */
+	const char *operation; /* its recurring monitor: "galera_monitor_10000" */
+	const char *guest; /* its guest node in a bundle, or NULL */
 	size_t node;
 	bool promoted_galera;
-	bool single; /* a resource of its own, neither of a clone nor a fencing device */
+	bool single; /* a resource of its own, neither in a bundle nor a fencing device */
 };
 
 struct story_world {
@@ -43,6 +44,7 @@ struct story_world {
 	size_t instance_count;
 	const bool *http_services; /* service_count: can answer 503 */
 	size_t service_count;
+	bool lacks_scheduler; /* so nothing happens that Pacemaker would react to */
 };
 
 #define STORY_NAME_SIZE 80
@@ -54,6 +56,7 @@ struct story_event {
 	size_t service; /* SERVER; otherwise STORY_NONE */
 	char resource[STORY_NAME_SIZE]; /* MONITOR, PROMOTED, BAN; otherwise "" */
 	char operation[STORY_NAME_SIZE]; /* MONITOR, PROMOTED */
+	char guest[STORY_NAME_SIZE]; /* the guest node of `resource`, or "" */
 };
 
 struct story {
