@@ -243,6 +243,22 @@ static bool check_outcome(const struct outcome *outcome, struct error *err)
 	return true;
 }
 
+/* Whether a node is one whose loss and return crm_simulate takes for nothing. */
+static bool is_remote(const struct sandbox *sandbox, const char *node)
+{
+	const struct xml_element *status = xml_edit_child(xml_edit_root(sandbox->cib), "status");
+	const struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
+	const char *remote = state == NULL ? NULL : xml_edit_get(state, "remote_node");
+	return remote != NULL && strcmp(remote, "true") == 0;
+}
+
+/* A guest has no configured connection. It is fenced by a stop, which the fencer does not record. */
+static bool sandbox_is_guest(const struct sandbox *sandbox, const char *node)
+{
+	return is_remote(sandbox, node) &&
+	       xml_edit_by_id(xml_edit_root(sandbox->cib), "primitive", node) == NULL;
+}
+
 /* Notes an action if it is a fencing: its task is "Fence (reboot)". */
 static void note_fencing(struct fenced *fenced, const struct simulated_fencing *action)
 {
@@ -271,8 +287,10 @@ static bool take_actions(struct sandbox *sandbox, unsigned *actions, struct erro
 	*actions = (unsigned)taken.fencing_count;
 	for (size_t i = 0; i < taken.action_count; i++)
 		*actions += !taken.actions[i].blocked;
-	for (size_t i = 0; i < taken.fencing_count; i++)
-		note_fencing(&sandbox->fenced, &taken.fencing[i]);
+	for (size_t i = 0; i < taken.fencing_count; i++) {
+		if (!sandbox_is_guest(sandbox, taken.fencing[i].node))
+			note_fencing(&sandbox->fenced, &taken.fencing[i]);
+	}
 	arena_free(arena);
 	return ok || error_prefix(err, "cannot parse " SIMULATE " output");
 }
@@ -354,15 +372,6 @@ static bool begin(struct sandbox *sandbox, bool settling, sandbox_done_fn done, 
 	sandbox->done = done;
 	sandbox->done_user = user;
 	return start_run(sandbox, err);
-}
-
-/* Whether a node is one whose loss and return crm_simulate takes for nothing. */
-static bool is_remote(const struct sandbox *sandbox, const char *node)
-{
-	const struct xml_element *status = xml_edit_child(xml_edit_root(sandbox->cib), "status");
-	const struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
-	const char *remote = state == NULL ? NULL : xml_edit_get(state, "remote_node");
-	return remote != NULL && strcmp(remote, "true") == 0;
 }
 
 bool sandbox_inject(struct sandbox *sandbox, const struct sandbox_injection *injection,
