@@ -19,7 +19,7 @@ from test_serve import Service
 class DemoPast(Service):
     def test_it_is_a_recording_of_three_days(self):
         past = f"{self.folder.name}/past"
-        made = run("demo", "--seed=3", f"--past={past}")
+        made = run("demo", "--seed=3", f"--past={past}", timeout=300)
         self.assertEqual((made.returncode, made.stdout, made.stderr), (0, "", ""))
         again = run("demo", f"--past={past}")
         self.assertEqual((again.returncode, again.stderr), (1, f"holter: {past} already contains a recording\n"))
@@ -44,7 +44,7 @@ class DemoPast(Service):
 
     def test_the_reports_agree(self):
         past = f"{self.folder.name}/local"
-        run("demo", f"--past={past}")
+        run("demo", f"--past={past}", timeout=300)
         things = json.loads(run("report", past, "--format=json").stdout)["things"]
         outages = {(thing["kind"], thing["name"]): thing["interruptions"] for thing in things}
         self.assertEqual(len(outages["resource", "redis"]), 2)

@@ -23,7 +23,7 @@ sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
 import keys  # noqa: E402
 from console import Console  # noqa: E402
 
-NODES = ("controller-0", "controller-1", "controller-2")
+NODES = [f"{name}-{i}" for name in ("controller", "galera-bundle", "rabbitmq-bundle", "redis-bundle") for i in range(3)]
 
 
 @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")

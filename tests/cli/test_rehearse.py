@@ -137,7 +137,7 @@ class Rehearsal(Rehearsing):
     def test_a_small_preview_gives_up_its_empty_lines_for_the_advice(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"any one node")
+        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         terminal.resize(80, 24)
         self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
@@ -150,7 +150,7 @@ class Rehearsal(Rehearsing):
     def test_a_preview_offers_what_interrupts_less(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"any one node")
+        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to 9 services)", b"(to redis)",
                    b": 10 services are unreachable", b"Behind HAProxy: keystone_public")
         self.press(terminal, b"\x1b[Z\r", b"show all steps", b"Type the name")
@@ -159,14 +159,14 @@ class Rehearsal(Rehearsing):
     def test_what_the_demo_cannot_do_is_not_asked_about(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"any one node")
+        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         self.press(terminal, b":fence --off controller-0\r", b"the demo cannot power the node back on", b"Close")
         self.assertNotIn(b"Type the name", terminal.seen)
 
     def test_what_was_stopped_is_taken_back_as_far_as_it_was_done(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"any one node")
+        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         self.press(terminal, b":evacuate controller-0\r", b"Type the name")
         self.press(terminal, b"controller-0\r", b"Stop before the next")
         self.press(terminal, b"\t\r", b"stopped before step")

@@ -58,7 +58,7 @@ def selected(node):
 
 def tables(nodes):
     """What rows of a table can be asked for, in the nodes."""
-    first, second, last = map(selected, nodes)
+    first, second, *_, last = map(selected, nodes)
     return [
         step("2", r"NODE +PACEMAKER"),
         step("j", second, first),
@@ -69,8 +69,8 @@ def tables(nodes):
         step("Home", first, last),
         step("Down", second, first),
         step("Up", first, second),
-        step("PgDn", last, first),
-        step("PgUp", first, last),
+        step("PgDn", "|".join(map(selected, nodes[2:])), first),
+        step("PgUp", first, "|".join(map(selected, nodes[2:]))),
         step("s", r"NODE↑"),
         step("S", r"NODE↓", r"NODE↑"),
         step("S", r"NODE↑", r"NODE↓"),
@@ -287,7 +287,7 @@ def acts(nodes, other):
 
 
 def mouse(nodes):
-    first, second, last = map(selected, nodes)
+    first, second, *_, last = map(selected, nodes[:4])  # the wheel moves three rows
     upper, middle = (rf"(?<=^[ >]. ){node} " for node in nodes[:2])
     return [
         step("Click", r"Failed actions", at=r"6 ?Fail"),
@@ -320,7 +320,7 @@ def overview(nodes):
 
 
 def walk(nodes, clone, other, pointer=True, function="F2", applications=True):
-    """The steps on a cluster where nothing is wrong, one after the other. `nodes`: the names of its three; `clone`: a
+    """The steps on a cluster where nothing is wrong, one after the other. `nodes`: all their names, sorted; `clone`: a
     primitive whose clone or bundle is called after it, and whose first letters no other resource has; `other`: a resource beside
     it; `pointer`: whether the terminal has a mouse; `function`: a key that tmux and the terminal send alike;
     `applications`: whether there is a database or a storage that holter knows."""
