@@ -127,10 +127,10 @@ def places(applications):
     """The other views, and the ways between them."""
     behind = APPLICATIONS if applications else HELP
     return [
-        step("4", r"BACKEND +STATUS"),
-        step("+", r"├ \S+ +UP"),
-        step("-", r"BACKEND +STATUS", r"├ \S+ +UP"),
-        step("b", r"PROXY", r"BACKEND +STATUS"),
+        step("4", r"BACKEND +(INSTANCE +)?STATUS"),
+        step("+", r"├ \S+ +(\S+ +)?UP"),
+        step("-", r"BACKEND +(INSTANCE +)?STATUS", r"├ \S+ +(\S+ +)?UP"),
+        step("b", r"PROXY", r"BACKEND +(INSTANCE +)?STATUS"),
         step("PgDn", r"PROXY"),
         step("PgUp", r"PROXY"),
         step("/", r"Enter applies"),
