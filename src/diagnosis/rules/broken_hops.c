@@ -67,6 +67,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	struct problem *p = rules_add_balancer(ctx, text_or(source->instance, source->name));
 	if (p == NULL)
 		return;
+	p->node = node;
 	p->said = path_statement(ctx->path, route->hop);
 	p->said.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
 	p->about.node = node;

@@ -37,8 +37,8 @@ static bool guests_name_replica(struct rule_context *ctx, struct problem *p)
 		return false;
 	p->said.kind = NULL;
 	p->said.name = resource_facts_base(ctx, replica.name);
-	p->said.place = text_or(p->said.place, replica.host);
-	if (p->said.place == NULL)
+	p->said.place = p->node = text_or(p->node, replica.host);
+	if (p->node == NULL)
 		p->said.name = rules_text(ctx, "%s replica %d", p->said.name, replica.number);
 	return true;
 }
@@ -186,7 +186,7 @@ static void guests_explain_by_host(struct rule_context *ctx, struct problem *p, 
 		return;
 	const struct replica_hosts hosts = guests_find_hosts(ctx, container);
 	if (hosts.vacant == 1) {
-		p->said.place = hosts.last_vacant;
+		p->node = hosts.last_vacant;
 		guests_name_replica(ctx, p);
 	}
 	if (hosts.is_any_open || causality_predict(ctx, p) != PROBLEM_NO_CAUSE ||

@@ -100,7 +100,8 @@ void rule_operation_pending_long(struct rule_context *ctx)
 					   ? r->pending
 					   : pcmk_role_name(r->role);
 		const char *age = CLOCK_DURATION(ctx->now_ms - seen);
-		p->said = (struct statement){ .name = subject,
+		p->said = (struct statement){ .name = p->about.name,
+					      .place = p->about.node,
 					      .verb = VERB_HAS,
 					      .state = rules_words(ctx, "been ", what, " for ",
 								   age) };

@@ -147,6 +147,8 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	if (p == NULL)
 		return;
 	const struct names callers = listeners_find_callers(ctx, first->hop);
+	for (size_t i = 0; i < hosts.count; i++)
+		rules_concern(ctx, p, THING_NODE, hosts.items[i]);
 	if (p->about.kind == THING_NODE)
 		p->unit = first->listener->name;
 	p->said = (struct statement){

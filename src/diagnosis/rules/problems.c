@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
@@ -305,26 +306,28 @@ static void remember(struct rule_context *ctx)
 }
 
 /* Rules use Pacemaker's names, but an operator knows a replica as "galera on controller-1". */
-static void problems_name_replicas(struct rule_context *ctx)
+static void problems_name_replica(struct rule_context *ctx, struct problem *p)
 {
-	for (size_t i = 0; ctx->cluster->counts.support.nodes > 0 && i < ctx->count; i++) {
-		struct problem *p = &ctx->items[i];
-		if (p->about.kind != THING_RESOURCE)
-			continue;
-		p->said.name = bundle_label(ctx->cluster, p->said.name, ctx->arena);
-		p->said.place = bundle_host(ctx->cluster, p->said.place);
+	const char *node = text_or(p->node, p->about.node);
+	const char *host = bundle_host(ctx->cluster, node);
+	const char *label = bundle_label(ctx->cluster, p->about.name, ctx->arena);
+	if (label != p->about.name)
+		p->said.name = label;
+	if (host != node) {
+		p->said.place = host;
+		rules_concern(ctx, p, THING_NODE, host);
 	}
 }
 
-/* A problem concerns the nodes in its statement, so no rule has to list them again. */
-static void problems_concern_places(struct rule_context *ctx)
+/* This follows the search for causes, which would take these nodes for suspects. */
+static void problems_locate(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->count; i++) {
 		struct problem *p = &ctx->items[i];
-		if (cluster_node_find(ctx->cluster, p->said.place) != NULL)
-			rules_concern(ctx, p, THING_NODE, p->said.place);
-		for (size_t k = 0; k < p->said.also_on.count; k++)
-			rules_concern(ctx, p, THING_NODE, p->said.also_on.items[k]);
+		if (cluster_node_find(ctx->cluster, p->node) != NULL)
+			rules_concern(ctx, p, THING_NODE, p->node);
+		if (p->about.kind == THING_RESOURCE && ctx->cluster->counts.support.nodes > 0)
+			problems_name_replica(ctx, p);
 	}
 }
 
@@ -366,13 +369,19 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	dependencies_relate,      guests_relate,
-	transitions_relate_moves, causality_follow_relations,
-	service_path_conclude,    sbd_explain_slots,
-	booth_explain_tickets,    down_resources_name_missed,
-	nodes_protect_clients,    problems_name_replicas,
-	problems_concern_places,  remember,
-	problems_add_causes,      problems_find_steps,
+	dependencies_relate,
+	guests_relate,
+	transitions_relate_moves,
+	causality_follow_relations,
+	service_path_conclude,
+	sbd_explain_slots,
+	booth_explain_tickets,
+	down_resources_name_missed,
+	nodes_protect_clients,
+	problems_locate,
+	remember,
+	problems_add_causes,
+	problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

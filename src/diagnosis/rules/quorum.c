@@ -426,6 +426,7 @@ void rule_qdevice_lost(struct rule_context *ctx)
 	if (without != NULL) {
 		const char *name = quorum_name(ctx, without);
 		bool missing = strcmp(without->qdevice, "NR") == 0;
+		p->node = name;
 		p->said = (struct statement){ .name = "the quorum device",
 					      .verb = VERB_IS_NOT,
 					      .state = missing ? "registered" : "alive",

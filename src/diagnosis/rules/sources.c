@@ -164,6 +164,7 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 					      .verb = VERB_IS_NOT,
 					      .state = "running",
 					      .place = sources_host_words(source) };
+		p->node = source->host;
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = rules_look(ctx, "systemctl", "status", unit);
 	}

@@ -169,7 +169,12 @@ static const char *stopped_start_failed_on(struct rule_context *ctx, struct prob
 	}
 	if (count > ARRAY_SIZE(nodes))
 		return everywhere ? "any node" : rules_text(ctx, "%zu nodes", count);
-	return count == 2 ? rules_text(ctx, "%s and %s", nodes[0], nodes[1]) : nodes[0];
+	if (count == 2)
+		return rules_text(ctx, "%s and %s", nodes[0], nodes[1]);
+	const char *host = bundle_host(ctx->cluster, nodes[0]);
+	if (host != nodes[0])
+		p->node = host;
+	return host;
 }
 
 /* Describes a resource that is down everywhere. After a failed start it cannot start, for the reason that the agent gave. */

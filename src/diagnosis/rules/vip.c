@@ -85,6 +85,8 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 				      .place = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
 				      .why = "clients reach either node at random" };
+	rules_concern(ctx, p, THING_NODE, c->nodes[first->node].name);
+	rules_concern(ctx, p, THING_NODE, *also);
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",
 				 first->id, c->nodes[first->node].name, vip->id, *also);
 	p->advice.first = rules_look(ctx, "crm_resource", "--query-xml", "--resource", vip->id);

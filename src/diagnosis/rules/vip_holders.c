@@ -141,7 +141,7 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 		return;
 	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
 	p->said.state = "missing";
-	p->said.place = ctx->cluster->nodes[own->node].name;
+	p->said.place = p->node = ctx->cluster->nodes[own->node].name;
 	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
 				  resource->unwatched ? " but is not monitoring it" : "");
 	p->advice.first = rules_refresh(ctx, own->id, NULL);
@@ -277,6 +277,8 @@ static void vip_holders_add_shared(struct rule_context *ctx, const struct networ
 	p->said.state = "active";
 	p->said.place = names[0];
 	p->said.also_on = (struct names){ names + 1, count - 1 };
+	for (size_t i = 0; i < count; i++)
+		rules_concern(ctx, p, THING_NODE, names[i]);
 	vip_holders_explain_shared(ctx, vip, holders, p);
 }
 
@@ -313,6 +315,7 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	struct problem *p = rules_add_balancer(ctx, instance);
 	if (p == NULL)
 		return;
+	p->node = host->name;
 	p->said = (struct statement){ .name = "HAProxy",
 				      .verb = VERB_IS_NOT,
 				      .state = is_stopped ? "running" : "responding",
@@ -419,6 +422,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 		struct problem *p = rules_add_balancer(ctx, host->haproxy->instance);
 		if (p == NULL)
 			continue;
+		p->node = host->name;
 		p->said = (struct statement){
 			.name = "haproxy.cfg",
 			.verb = VERB_IS,
@@ -462,6 +466,7 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	struct problem *p = resource_facts_add_leaf(ctx, dead->leaf);
 	if (p == NULL)
 		return;
+	p->node = host->name;
 	p->said = (struct statement){
 		.name = id,
 		.verb = VERB_IS,
