@@ -77,6 +77,13 @@ PKG_CHECK_MODULES([PCMK_CIB], [pacemaker-cib pacemaker-fencing pacemaker glib-2.
 # clang warns of code in the headers of Pacemaker 3.
 PCMK_CIB_CFLAGS=$(AS_ECHO(["$PCMK_CIB_CFLAGS"]) | sed 's/-I/-isystem /g')
 AM_CONDITIONAL([CIB_WATCH], [test "$have_pcmk_cib" = yes])
+# Pacemaker 2.0 lacks these details of a fencing action.
+saved_CPPFLAGS=$CPPFLAGS
+CPPFLAGS="$CPPFLAGS $PCMK_CIB_CFLAGS"
+AC_CHECK_MEMBERS([stonith_history_t.completed_nsec, stonith_history_t.exit_reason], [], [],
+                 [[#include <glib.h>
+                   #include <crm/stonith-ng.h>]])
+CPPFLAGS=$saved_CPPFLAGS
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([UNIT_TESTS], [test "$have_cmocka" = yes])

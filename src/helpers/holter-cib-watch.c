@@ -6,6 +6,8 @@
  * and prints a heartbeat: if the manager hangs, the heartbeats stop. Ends when its standard input or output is closed. With
  * --once it prints the CIB and the status, and ends. */
 
+#include "config.h"
+
 #include <malloc.h>
 #include <poll.h>
 #include <signal.h>
@@ -123,8 +125,11 @@ static int holter_cib_compare_fencing(const void *a, const void *b)
 		return x_ended ? 1 : -1;
 	if ((*x)->completed != (*y)->completed)
 		return (*x)->completed > (*y)->completed ? -1 : 1;
-	return ((*x)->completed_nsec < (*y)->completed_nsec) -
-	       ((*x)->completed_nsec > (*y)->completed_nsec);
+#ifdef HAVE_STONITH_HISTORY_T_COMPLETED_NSEC
+	if ((*x)->completed_nsec != (*y)->completed_nsec)
+		return (*x)->completed_nsec > (*y)->completed_nsec ? -1 : 1;
+#endif
+	return 0;
 }
 
 static struct pcmk_fencing holter_cib_make_fencing(const stonith_history_t *event,
@@ -139,7 +144,9 @@ static struct pcmk_fencing holter_cib_make_fencing(const stonith_history_t *even
 		.delegate = event->delegate,
 		.client = event->client,
 		.origin = event->origin,
+#ifdef HAVE_STONITH_HISTORY_T_EXIT_REASON
 		.exit_reason = event->exit_reason,
+#endif
 	};
 	char text[sizeof("2026-12-22 16:00:00Z")];
 	struct tm utc;
