@@ -101,6 +101,8 @@ bool simulate_text_parse(const char *data, size_t len, struct arena *arena, stru
 	const char *start = memmem(data, len, HEADING, strlen(HEADING));
 	if (start == NULL)
 		return error_set(err, "the crm_simulate output has no actions");
+	if (memchr(data, '\0', len) != NULL)
+		return error_set(err, "the crm_simulate output contains a NUL byte");
 	start += strlen(HEADING);
 	char *rest = arena_strndup(arena, start, len - (size_t)(start - data));
 	struct vec actions = { 0 };

@@ -136,6 +136,17 @@ static void damaged_text_is_refused_or_has_whole_actions(void **state)
 	}
 }
 
+static void a_nul_does_not_hide_the_actions_after_it(void **state)
+{
+	static const char text[] = "Transition Summary:\n * Start a ( n1 )\0\n * Stop b ( n1 )\n";
+	struct arena *arena = arena_new();
+	struct simulated s;
+	struct error err;
+	assert_false(simulate_parse(text, sizeof(text) - 1, arena, &s, &err));
+	assert_non_null(strstr(err.text, "NUL"));
+	arena_free(arena);
+}
+
 static void no_action_is_an_answer_too(void **state)
 {
 	static const char rest[] = "<pacemaker-result><actions/></pacemaker-result>";
@@ -240,6 +251,7 @@ int main(void)
 		cmocka_unit_test(every_action_has_its_nodes),
 		cmocka_unit_test(text_gives_the_same_actions_as_xml),
 		cmocka_unit_test(damaged_text_is_refused_or_has_whole_actions),
+		cmocka_unit_test(a_nul_does_not_hide_the_actions_after_it),
 		cmocka_unit_test(no_action_is_an_answer_too),
 		cmocka_unit_test(what_is_no_answer_is_refused),
 		cmocka_unit_test(actions_give_places),
