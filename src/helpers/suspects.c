@@ -98,12 +98,31 @@ static void suspects_read_process(const char *pid, struct open_files *files, str
 static bool suspects_is_exhausted(const char *mount, enum reason_suspect suspect)
 {
 	struct statvfs fs;
-	if (statvfs(mount, &fs) == -1 || (fs.f_flag & ST_RDONLY) != 0)
+	if (statvfs(mount, &fs) == -1)
 		return false;
 	if (suspect == SUSPECT_INODES)
 		return fs.f_files > 0 && fs.f_favail == 0;
 	return fs.f_bavail * 100 < fs.f_blocks &&
 	       (uint64_t)fs.f_bavail * fs.f_frsize < FULL_BELOW_BYTES;
+}
+
+/* A systemd unit may see everything as read-only, so the mounts of process 1 count too. */
+static bool suspects_is_writable(const struct mntent *mount)
+{
+	if (hasmntopt(mount, MNTOPT_RW) != NULL)
+		return true;
+	FILE *mounts = setmntent("/proc/1/mounts", "re");
+	if (mounts == NULL)
+		return false;
+	struct mntent other;
+	char line[PATH_MAX];
+	bool is_writable = false;
+	while (!is_writable && getmntent_r(mounts, &other, line, sizeof(line)) != NULL)
+		is_writable = same_text(other.mnt_dir, mount->mnt_dir) &&
+			      same_text(other.mnt_fsname, mount->mnt_fsname) &&
+			      hasmntopt(&other, MNTOPT_RW) != NULL;
+	endmntent(mounts);
+	return is_writable;
 }
 
 /* A full file system is at fault if the service writes to it, or if the service has run out of
@@ -127,7 +146,8 @@ static void suspects_examine_mounts(const struct suspects_case *failing,
 		    !same_text(mount->mnt_dir, "/"))
 			continue;
 		if (!suspects_is_exhausted(mount->mnt_dir, suspect) ||
-		    stat(mount->mnt_dir, &info) == -1 || info.st_dev == device)
+		    stat(mount->mnt_dir, &info) == -1 || info.st_dev == device ||
+		    !suspects_is_writable(mount))
 			continue;
 		full = arena_strdup(arena, mount->mnt_dir);
 		device = info.st_dev;

@@ -75,6 +75,14 @@ esac""")
             self.stand_in("journalctl", f"echo '{log}'")
             self.assertLessEqual(set(expected), set(self.ask_after(script, "10.0.0.2:80 down=yes ago=30")), script)
 
+    def test_a_full_file_system_is_ignored_only_if_it_is_read_only_for_the_host(self):
+        protect = "mount -o remount,bind,ro /mnt"
+        # timeout is process 1, outside the helper's sandbox.
+        sandbox = f"""set -- unshare -pf --mount-proc timeout 60 unshare -m sh -ec '{protect}; "$@"' - "$@" """
+        for on_host, is_full in ("true", True), (protect, False):
+            facts = self.ask_after(f"head -c 64k /dev/zero >/mnt/a; {on_host}; {sandbox}", "10.0.0.2:80 down=yes ago=30")
+            self.assertEqual("full /mnt" in facts, is_full, facts)
+
     def test_an_agents_error_counts_only_during_the_failed_operation(self):
         log = self.write("log", "Dec 23 04:26:10  apache(site)[7]:    ERROR: Syntax error on line 3\n"
                                 "Dec 23 04:26:40  apache(site)[8]:    ERROR: (98)Address already in use: could not bind to address [::]:80\n"
