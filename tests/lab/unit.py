@@ -237,8 +237,8 @@ def the_services_unit_reads_all_layers_without_sudo(lab):
     """As a user of its own in the groups of Pacemaker and HAProxy. What it may not read is unknown, until it may. Beside it the timer
     writes the metrics for node_exporter, as root with hardly a right."""
     units, files = lab.empty_folder(), lab.empty_folder()
-    write_unit(units, "holter-serve.service", "holter-serve.service", 'Environment="HOLTER_SERVE_OPTIONS=--haproxy=unix:/run/haproxy/admin.sock"',
-               "NoNewPrivileges=yes")
+    write_unit(units, "holter-serve.service", "holter-serve.service", 'Environment="HOLTER_SERVE_OPTIONS=--haproxy=unix:/run/haproxy/admin.sock"')
+    shutil.copy(f"{CONTRIB}/no-sudo.conf", f"{units}/holter-serve.service.d")
     write_unit(units, "holter-metrics.service", "holter-metrics.service", f"Environment=HOLTER_METRICS_FOLDER={PLACE}", f"ReadWritePaths={PLACE}")
     shutil.copy(f"{CONTRIB}/holter-metrics.timer", units)
     root = lab.seen("node1", "")
@@ -253,7 +253,7 @@ def the_services_unit_reads_all_layers_without_sudo(lab):
             told = until("the service to answer", SYSTEMD_DEADLINE, lambda: states_told(lab))
             assert told == {"pacemaker": "ok", "corosync": "failed", "haproxy": "ok"}, told
             (_, status), *_ = processes_of(user)
-            assert (status["CapEff"].strip("0"), status["NoNewPrivs"]) == ("", "1"), status
+            assert (status["CapEff"].strip("0"), status["NoNewPrivs"], status["Seccomp"]) == ("", "1", "2"), status
             with allowed_by_corosync(lab, files):
                 until("corosync to answer", SYSTEMD_DEADLINE, lambda: states_told(lab)["corosync"] == "ok")
             written = until("the metrics in a file", SYSTEMD_DEADLINE, lambda: sources_read(f"{files}/holter.prom"))

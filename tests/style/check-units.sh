@@ -5,6 +5,8 @@ set -eu
 command -v systemd-analyze >/dev/null || { echo 'SKIP: no systemd-analyze here'; exit 77; }
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
+mkdir "$folder/holter-serve.service.d"
+cp "$HOLTER_SRCDIR/contrib/no-sudo.conf" "$folder/holter-serve.service.d"
 failed=0
 for unit in "$HOLTER_SRCDIR"/contrib/*.service "$HOLTER_SRCDIR"/contrib/*.timer; do
     name=$(basename "$unit" | sed 's/@\./@tty8./')
