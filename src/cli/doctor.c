@@ -52,6 +52,7 @@ static void doctor_on_answer(void *user, const struct outcome *outcome)
 			query->socket->level = level;
 	} else {
 		struct access *access = arena_alloc(query->arena, sizeof(*access));
+		query->host->lacks_session = outcome->lacks_session;
 		if (ok && access_parse(text, query->arena, access))
 			query->host->access = access;
 		else

@@ -11,10 +11,12 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "collectors/ask.h"
+#include "model/sudo_wire.h"
 
 /* It is the shell's input, because csh would reject its newlines in a command. Each sudo command is
  * listed before it is run: sudo mails a refused command to root. The first paragraph of `sudo -l`
- * has the user's defaults, of which the last one counts. */
+ * has the user's defaults, of which the last one counts. The roles may be exempt from noexec, so
+ * where they are installed, their probe decides. */
 /* clang-format off */
 static const char script[] =
 	"{\n"
@@ -27,10 +29,12 @@ static const char script[] =
 	"if [ \"$(id -u)\" -gt 0 ]; then\n"
 		"l=$(sudo -n -l 2>&1)\n"
 		"case $l in *'must have a tty'*) echo requiretty;; esac\n"
-		"printf '%s\\n' \"$l\" | sed '/^$/q' | tr ', ' '\\n\\n' | grep -xE '!?noexec' | tail -n 1\n"
+		"[ -n \"$h\" ] || printf '%s\\n' \"$l\" | sed '/^$/q' | tr ', ' '\\n\\n' | grep -xE '!?noexec' | tail -n 1\n"
 		ASK_IS_SUDOER " && echo sudoer\n"
 		"for r in ${h:+status read act job}; do p=$h/holter-root-$r\n"
-			"sudo -n -l \"$p\" --probe >/dev/null && sudo -n \"$p\" --probe && echo \"role $r\"\n"
+			"sudo -n -l \"$p\" --probe >/dev/null || continue\n"
+			"e=$(sudo -n \"$p\" --probe 2>&1) && echo \"role $r\"\n"
+			"case $e in *'" SUDO_WIRE_NOEXEC "'*) echo noexec;; esac\n"
 		"done\n"
 	"fi\n"
 	"echo end\n"
@@ -85,5 +89,5 @@ bool access_allows(const struct access *access, enum access_fact role)
 {
 	if (access->uid == 0)
 		return true;
-	return !access->has[ACCESS_NOEXEC] && (access->has[ACCESS_SUDOER] || access->has[role]);
+	return access->has[role] || (access->has[ACCESS_SUDOER] && !access->has[ACCESS_NOEXEC]);
 }

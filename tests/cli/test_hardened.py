@@ -94,6 +94,15 @@ class Host(Case):
         cluster = json.loads(cli_case.run("snapshot", "--format=json", *self.options(user), timeout=120).stdout)["clusters"][0]
         return next(source["state"] for source in cluster["sources"] if source["name"] == "haproxy:localhost"), json.dumps(cluster["problems"])
 
+    def doctor(self):
+        document = json.loads(cli_case.run("doctor", "--format=json", *self.options("member"), timeout=120).stdout)
+        return {check["check"]: check for check in document["hosts"][0]["checks"]}
+
+    def assert_doctor_raises_the_limit(self):
+        checks = self.doctor()
+        self.assertEqual([checks["ssh-sessions"][key] for key in ("works", "fix_place", "fix")], [False, "sshd_config", ["MaxSessions 10"]])
+        self.assertNotIn("login", checks)
+
     def record(self):
         return self.start(HOLTER, "record", *self.options("member"), "--interval=200ms", f"--recordings={self.folder.name}/recordings",
                           f"--log-file={self.folder.name}/holter.log", stdout=subprocess.DEVNULL,
@@ -178,6 +187,20 @@ class Host(Case):
                 self.set_sudoers(f"Defaults {default}\n" + SUDOERS.replace("# Defaults", "Defaults"))
                 self.assertEqual(self.snapshot("member")[0], "ok")
 
+    def test_the_doctor_lifts_each_default_and_noexec_only_for_the_roles(self):
+        self.boot()
+        fixes = pathlib.Path("/etc/sudoers.d/zz-holter")
+        fixes.touch(0o440)
+        self.set_sudoers(f"Defaults requiretty, noexec\n{SUDOERS}member ALL = NOPASSWD: HOLTER_READ, /usr/bin/env true\n#include {fixes}\n")
+        for default in "requiretty", "noexec":
+            checks = self.doctor()
+            for name in "read-haproxy", "read-units":
+                self.assertEqual(checks[name]["reason"], f"sudoers sets {default} for member")
+            subprocess.run(["sh", "-c", *checks["read-haproxy"]["fix"]], check=True)
+        self.assertEqual({name: check["reason"] for name, check in self.doctor().items() if not check["works"]},
+                         dict.fromkeys(("act-haproxy", "act-restart"), "member does not have the sudo role HOLTER_ACT"))
+        self.assertEqual(subprocess.run(["sudo", "-n", "/usr/bin/env", "true"], user="member", capture_output=True, check=False).returncode, 126)
+
     def test_haproxy_is_read_without_forwarding(self):
         self.boot("DisableForwarding yes\n")
         self.assertEqual([self.snapshot(user)[0] for user in ("root", "member")], ["ok", "ok"])
@@ -187,10 +210,12 @@ class Host(Case):
         state, problems = self.snapshot("member")
         self.assertEqual(state, "ok")
         self.assertIn("MaxSessions", problems)
+        self.assert_doctor_raises_the_limit()
 
     def test_a_single_session_is_named(self):
         self.boot("MaxSessions 1\n")
         self.assertIn("MaxSessions", self.snapshot("member")[1])
+        self.assert_doctor_raises_the_limit()
 
 
 if __name__ == "__main__":

@@ -25,7 +25,9 @@ static void root_sudo_or_the_role_allow_a_command(UNUSED void **state)
 	assert_true(allows_reading("uid 5\nsudoer\n!noexec\nend\n"));
 	assert_true(allows_reading("uid 5\nrole read\nend\n"));
 	assert_false(allows_reading("uid 5\nrole status\nend\n"));
-	assert_false(allows_reading("uid 5\nrole read\nnoexec\nend\n"));
+	assert_false(allows_reading("uid 5\nsudoer\nnoexec\nend\n"));
+	/* Only another role is subject to noexec. */
+	assert_true(allows_reading("uid 5\nrole read\nnoexec\nend\n"));
 }
 
 static void a_damaged_report_is_refused_or_has_a_safe_user(UNUSED void **state)

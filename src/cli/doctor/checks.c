@@ -87,6 +87,22 @@ static void checks_need_package(struct checker *c)
 	checks_add_install(c, "./holter*.deb", "./holter*.rpm");
 }
 
+/* Fails the check because of a default in sudoers. */
+static void checks_fail_by_default(struct checker *c, enum fetch_failure failure)
+{
+	const char *user = c->access->user;
+	if (failure == FAILURE_SUDO_TTY) {
+		checks_fail(c, arena_printf(c->arena, "sudoers sets requiretty for %s", user));
+		checks_add_sudoers(c, arena_printf(c->arena, "Defaults:%s !requiretty", user));
+		return;
+	}
+	checks_need_package(c);
+	checks_fail(c, arena_printf(c->arena, "sudoers sets noexec for %s", user));
+	/* Exempting the user would give it a root shell from any pager that it may run. */
+	checks_add_sudoers(c,
+			   "Defaults!HOLTER_STATUS, HOLTER_READ, HOLTER_ACT, HOLTER_JOB !noexec");
+}
+
 /* Whether the login lacks a sudo role. If so, the check fails with what would grant it. */
 static bool checks_lacks_role(struct checker *c, enum access_fact role)
 {
@@ -95,11 +111,8 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 		return false;
 	/* With requiretty, sudo does not even list the rules, so no role is known to be missing. */
 	if (access->has[ACCESS_REQUIRETTY] || access->has[ACCESS_NOEXEC]) {
-		const char *option = access->has[ACCESS_REQUIRETTY] ? "requiretty" : "noexec";
-		checks_fail(c,
-			    arena_printf(c->arena, "sudoers sets %s for %s", option, access->user));
-		checks_add_sudoers(c,
-				   arena_printf(c->arena, "Defaults:%s !%s", access->user, option));
+		checks_fail_by_default(c, access->has[ACCESS_REQUIRETTY] ? FAILURE_SUDO_TTY
+									 : FAILURE_SUDO_NOEXEC);
 		return true;
 	}
 	if (!access->has[ACCESS_HAS_SUDO])
@@ -121,7 +134,9 @@ static bool checks_judge_poll(struct checker *c, const struct fetch_status *stat
 		return true;
 	const bool may_be_denied =
 		snapshot_was_denied(status) || status->failure == FAILURE_MAYBE_DENIED;
-	if (!may_be_denied || !checks_lacks_role(c, role))
+	if (c->access != NULL && snapshot_is_sudo_default(status->failure))
+		checks_fail_by_default(c, status->failure);
+	else if (!may_be_denied || !checks_lacks_role(c, role))
 		checks_fail(c, status->reason[0] == '\0' ? "no response" : status->reason);
 	return false;
 }
@@ -247,6 +262,27 @@ static void checks_failed_login(struct checker *c)
 		checks_add_fix(c, FIX_HERE, arena_printf(c->arena, "ssh %s true", host->login));
 }
 
+static bool checks_any_lacks_session(const struct snapshot_source *sources, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (sources[i].status.failure == FAILURE_NO_SESSION)
+			return true;
+	}
+	return false;
+}
+
+static void checks_sessions(struct checker *c)
+{
+	const struct snapshot *snapshot = c->host->snapshot;
+	if (!c->host->lacks_session &&
+	    !checks_any_lacks_session(snapshot->sources, snapshot->source_count) &&
+	    !checks_any_lacks_session(snapshot->network, snapshot->network_count))
+		return;
+	checks_begin(c, ABILITY_SESSIONS, NULL);
+	checks_fail(c, "sshd's MaxSessions is too low");
+	checks_add_fix(c, FIX_SSHD_CONFIG, "MaxSessions 10");
+}
+
 bool checks_has_data(const struct doctor_host *host)
 {
 	for (size_t i = 0; i < host->snapshot->source_count; i++) {
@@ -259,8 +295,10 @@ bool checks_has_data(const struct doctor_host *host)
 void checks_run(struct doctor_host *host, struct arena *arena)
 {
 	struct checker c = { .host = host, .access = host->access, .arena = arena };
+	checks_sessions(&c);
 	if (host->error != NULL && host->login != NULL && !checks_has_data(host)) {
-		checks_failed_login(&c);
+		if (!host->lacks_session)
+			checks_failed_login(&c);
 		return;
 	}
 	checks_sources(&c);

@@ -12,6 +12,8 @@
 /* X(ability, its code in JSON, whether it changes anything, title, what is lost without it) */
 #define ABILITIES(X) \
 	X(ABILITY_LOGIN, "login", false, "log in", "every fault that only this host shows") \
+	X(ABILITY_SESSIONS, "ssh-sessions", false, "open enough ssh sessions", \
+	  "faults of this host's VIPs and daemons") \
 	X(ABILITY_PACEMAKER, "read-pacemaker", false, "read Pacemaker's status", \
 	  "failed resources, lost nodes and fencing, unless another host reports them") \
 	X(ABILITY_CIB, "read-cib", false, "read the CIB", \
@@ -46,6 +48,7 @@ enum fix_place {
 	FIX_AS_ROOT = 0, /* commands for root on the host */
 	FIX_HERE, /* commands for this user, on this machine */
 	FIX_HAPROXY_CFG, /* lines for its global section */
+	FIX_SSHD_CONFIG, /* lines that replace its settings */
 };
 
 #define CHECK_FIXES_MAX 4
@@ -72,6 +75,7 @@ struct doctor_host {
 	struct socket_level *levels; /* one for each of its sources */
 	const struct access *access; /* NULL: the query failed, or this machine is no node */
 	const char *error; /* of that query, or NULL */
+	bool lacks_session; /* sshd refused a session for that query */
 	bool is_read_only; /* by holter.conf */
 	bool has_live_pacemaker; /* its source is no file or custom command */
 	bool finds_haproxy; /* its HAProxy source is `auto` */

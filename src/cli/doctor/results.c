@@ -19,6 +19,8 @@ static const struct {
 	[FIX_HERE] = { "here", "Fix, from this machine:" },
 	[FIX_HAPROXY_CFG] = { "haproxy.cfg",
 			      "Fix, in the global section of haproxy.cfg, then reload:" },
+	[FIX_SSHD_CONFIG] = { "sshd_config",
+			      "Fix, by changing this setting in sshd_config, then reload:" },
 };
 
 static const char *results_answer(int8_t works)
