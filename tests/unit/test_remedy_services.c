@@ -4,7 +4,9 @@
 /* The steps for the backend "web", whose servers are on oak and elm. */
 
 #include <stdio.h>
+#include <string.h>
 
+#include "actions/commands/command.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/causes/causes.h"
@@ -156,6 +158,39 @@ static void redis_is_just_started_only_if_haproxy_saw_it_as_a_replica(void **sta
 			    was_reloaded
 				    ? "repair-database web on oak; service-restart web/oak (data)"
 				    : "service-restart web/oak (stops); !repair-database");
+	}
+}
+
+static void the_preview_of_a_redis_restart_warns_of_lost_writes(void **state)
+{
+	static const char *const server = "web/oak";
+	static const struct {
+		const char *successor, *unit, *warning;
+	} rows[] = {
+		{ "UP", UNIT("80", "noted", "redis-server", "inactive dead"),
+		  "if oak returns as a second primary" },
+		{ "DOWN", UNIT("80", "noted", "redis-server", "inactive dead"),
+		  "if oak returns as the primary" },
+		{ "UP", UNIT("80", "listens", "redis-server", "active running"), NULL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct error err;
+		struct builder *b = builder_new();
+		builder_node(b, "oak", "1", PCMK_NODE_MEMBER);
+		add_redis_failover(b, "lb", rows[i].successor);
+		struct snapshot *snapshot = builder_snapshot(b);
+		remedies_add_units(snapshot, "oak", rows[i].unit);
+		struct cluster *cluster = recorded_cluster(snapshot);
+		struct command_input input = { .cluster = cluster, .now_ms = BUILDER_NOW_MS };
+		assert_true(command_read(command_find("service-restart", &err), &server, 1, &input,
+					 &err));
+		struct plan *plan = command_plan(&input, &err);
+		assert_non_null(plan);
+		assert_int_equal(plan->warnings.count, rows[i].warning != NULL);
+		if (rows[i].warning != NULL)
+			assert_non_null(strstr(plan_warning(plan, 0), rows[i].warning));
+		plan_free(plan);
+		cluster_free(cluster);
 	}
 }
 
@@ -721,6 +756,7 @@ int main(void)
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
 		cmocka_unit_test(a_former_redis_primary_is_never_just_started),
 		cmocka_unit_test(redis_is_just_started_only_if_haproxy_saw_it_as_a_replica),
+		cmocka_unit_test(the_preview_of_a_redis_restart_warns_of_lost_writes),
 		cmocka_unit_test(a_unit_on_a_node_in_maintenance_is_not_restarted_unattended),
 		cmocka_unit_test(a_check_without_any_response_points_to_the_network_or_the_host),
 		cmocka_unit_test(a_server_that_another_haproxy_reaches_is_not_restarted),
