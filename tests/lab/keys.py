@@ -56,9 +56,10 @@ def selected(node):
     return rf"^ (. Nodes . {node}  online|(Nodes . )?{node} ─)"
 
 
-def tables(nodes):
+def tables(nodes, page):
     """What rows of a table can be asked for, in the nodes."""
     first, second, *_, last = map(selected, nodes)
+    paged = last if page is None else selected(nodes[page])
     return [
         step("2", r"NODE +PACEMAKER"),
         step("j", second, first),
@@ -69,8 +70,8 @@ def tables(nodes):
         step("Home", first, last),
         step("Down", second, first),
         step("Up", first, second),
-        step("PgDn", "|".join(map(selected, nodes[2:])), first),
-        step("PgUp", first, "|".join(map(selected, nodes[2:]))),
+        step("PgDn", paged, first),
+        step("PgUp", first, paged),
         step("s", r"NODE↑"),
         step("S", r"NODE↓", r"NODE↑"),
         step("S", r"NODE↑", r"NODE↓"),
@@ -319,13 +320,14 @@ def overview(nodes):
     ]
 
 
-def walk(nodes, clone, other, pointer=True, function="F2", applications=True):
+def walk(nodes, clone, other, pointer=True, function="F2", applications=True, page=None):
     """The steps on a cluster where nothing is wrong, one after the other. `nodes`: all their names, sorted; `clone`: a
     primitive whose clone or bundle is called after it, and whose first letters no other resource has; `other`: a resource beside
     it; `pointer`: whether the terminal has a mouse; `function`: a key that tmux and the terminal send alike;
-    `applications`: whether there is a database or a storage that holter knows."""
+    `applications`: whether there is a database or a storage that holter knows; `page`: how many nodes PgDn
+    moves down, unless it reaches the last."""
     return [
-        *tables(nodes),
+        *tables(nodes, page),
         *tree(clone, other),
         *places(applications),
         *texts(),
