@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "cli/do.h"
+#include "cli/file_state.h"
 #include "cli/fix.h"
 #include "cli/list.h"
 #include "cli/wall.h"
@@ -16,13 +17,24 @@ static int main_run_wall(const struct settings *settings)
 						 : wall_show(settings, NULL);
 }
 
+static int main_show_files(const struct settings *settings, struct inputs *inputs)
+{
+	struct error err;
+	const cluster_display display =
+		settings->command == FOR_CONSOLE ? console_show : snapshot_batch_show;
+	const int status = file_state_show(settings, inputs, display, &err);
+	return status < 0 ? error_tell(&err, EXIT_USAGE) : status;
+}
+
 static const struct subcommand table[] = {
 	{
 		.name = "console",
 		.bit = FOR_CONSOLE,
 		.help = "Open the live console for a cluster",
+		.words = "[FILE]...",
 		.usage_status = 1,
 		.run = console_run,
+		.run_files = main_show_files,
 	},
 	{
 		.name = "wall",
@@ -35,15 +47,19 @@ static const struct subcommand table[] = {
 		.name = "snapshot",
 		.bit = FOR_SNAPSHOT,
 		.help = "Print cluster status as text, JSON, HTML, CSV or metrics",
+		.words = "[FILE]...",
 		.usage_status = 1,
 		.run = snapshot_batch,
+		.run_files = main_show_files,
 	},
 	{
 		.name = "status",
 		.bit = FOR_SNAPSHOT,
 		.help = "Print cluster status; the same as snapshot",
+		.words = "[FILE]...",
 		.usage_status = 1,
 		.run = snapshot_batch,
+		.run_files = main_show_files,
 	},
 	{
 		.name = "serve",
@@ -56,9 +72,11 @@ static const struct subcommand table[] = {
 		.name = "check",
 		.bit = FOR_CHECK,
 		.help = "Run a check for Nagios, Icinga and similar monitoring systems",
+		.words = "[FILE]...",
 		.usage_status = CHECK_UNKNOWN,
 		.usage_words = "CLUSTER UNKNOWN: ",
 		.run = check_run,
+		.run_files = check_files,
 	},
 	{
 		.name = "events",
@@ -126,9 +144,10 @@ static const struct subcommand table[] = {
 		.name = "review",
 		.bit = FOR_REVIEW,
 		.help = "Check the configuration for risks and mistakes",
-		.words = "[FILE]",
+		.words = "[FILE]...",
 		.usage_status = 1,
 		.run = review_run,
+		.run_files = review_files,
 	},
 	{
 		.name = "ack",

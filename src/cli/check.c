@@ -11,9 +11,11 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/text.h"
 #include "cli/check_groups.h"
 #include "cli/check_rules.h"
+#include "cli/file_state.h"
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
 #include "diagnosis/wording/counted.h"
@@ -458,6 +460,8 @@ static enum check_status check_print_world(const struct world *world,
 		check_append_many(&line, &check);
 	else
 		check_append_few(&line, &check);
+	if (world->past != NULL)
+		bytes_printf(&line, "; as of %s", CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
 	if (later != NULL) {
 		bytes_append_string(&line, "; ");
 		check_append_text(&line, later);
@@ -536,18 +540,30 @@ static int check_finish(const struct settings *settings, const struct read_once 
 	return fflush(stdout) == EOF ? CHECK_UNKNOWN : status;
 }
 
-int check_run(const struct settings *settings)
+static bool check_wants_json(const struct settings *settings)
+{
+	return strcmp(settings_text(settings, OPT_CHECK_FORMAT), "json") == 0;
+}
+
+static int check_show(const struct settings *settings, const struct simulation *simulation)
 {
 	struct error err;
 	struct check_rules rules;
-	const bool json = strcmp(settings_text(settings, OPT_CHECK_FORMAT), "json") == 0;
+	const bool json = check_wants_json(settings);
+	/* Both would add facts of today's cluster. */
+	if (simulation != NULL &&
+	    (settings_bool(settings, OPT_REVIEW) || settings_text(settings, OPT_STATE) != NULL)) {
+		error_set(&err, "--review and --state do not apply to an archive or a recording");
+		return check_print_error(&err, json);
+	}
 	if (!check_rules_init(&rules, settings, &err))
 		return check_print_error(&err, json);
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 		.state = settings_text(settings, OPT_STATE),
-		.counts = true,
-		.acks = settings_bool(settings, OPT_HONOR_ACKS),
+		.simulation = simulation,
+		.counts = simulation == NULL,
+		.acks = simulation == NULL && settings_bool(settings, OPT_HONOR_ACKS),
 	};
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	int status = reading == NULL ? check_print_error(&err, json)
@@ -555,4 +571,16 @@ int check_run(const struct settings *settings)
 	read_once_free(reading);
 	check_rules_done(&rules);
 	return status;
+}
+
+int check_run(const struct settings *settings)
+{
+	return check_show(settings, NULL);
+}
+
+int check_files(const struct settings *settings, struct inputs *inputs)
+{
+	struct error err;
+	const int status = file_state_show(settings, inputs, check_show, &err);
+	return status < 0 ? check_print_error(&err, check_wants_json(settings)) : status;
 }

@@ -29,6 +29,25 @@ int64_t chosen_end_ms(const struct past *past)
 	return past->documents[cib != SIZE_MAX ? cib : past->document_count - 1].at_ms;
 }
 
+bool chosen_has_log(const struct past *past)
+{
+	for (size_t i = 0; i < past->document_count; i++) {
+		const enum past_form form = past->documents[i].form;
+		if (form == PAST_LOG || form == PAST_JOURNAL || form == PAST_COROSYNC_LOG)
+			return true;
+	}
+	return false;
+}
+
+void chosen_print_notes(const struct past *past)
+{
+	for (size_t i = 0; i < past->note_count; i++) {
+		struct error note;
+		error_set(&note, "%s", past->notes[i]);
+		error_tell(&note, 0);
+	}
+}
+
 bool chosen_cluster(const struct settings *settings, size_t number,
 		    struct cluster_settings *cluster, struct error *err)
 {

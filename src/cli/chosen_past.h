@@ -30,6 +30,11 @@ size_t chosen_last_cib(const struct past *past);
 /* The end of the saved data: durations count back from there. */
 int64_t chosen_end_ms(const struct past *past);
 
+bool chosen_has_log(const struct past *past);
+
+/* Prints what was cut or skipped on standard error, for output that has no place for it. */
+void chosen_print_notes(const struct past *past);
+
 /* Reads a time option; durations count from `now_ms`. Without the option, `out_ms` is not changed. */
 bool chosen_moment(const struct settings *settings, enum option_id id, int64_t now_ms,
 		   int64_t *out_ms, struct error *err);

@@ -11,10 +11,12 @@
 
 #include "actions/commands/lookup.h"
 #include "base/clock.h"
+#include "cli/chosen_past.h"
 #include "cli/list.h"
 #include "cli/saved_cluster.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
+#include "history/archives/past.h"
 
 #define TIMEOUT_MS 10000
 
@@ -45,8 +47,10 @@ static int cli_configuration_saved(const struct settings *settings, const char *
 {
 	struct error err;
 	struct saved_cluster saved;
-	if (!saved_cluster_open(&saved, settings, path, &err))
+	struct past *past = past_open(path, &err);
+	if (past == NULL || !saved_cluster_open(&saved, settings, past, path, &err))
 		return error_tell(&err, EXIT_NOT_READ);
+	chosen_print_notes(past);
 	int status = cli_configuration_print(settings, saved.cluster->cib, name, path, saved.at_ms);
 	saved_cluster_close(&saved);
 	return status;

@@ -264,7 +264,7 @@ static void demo_print_needs(const char *reason)
 	bytes_done(&script);
 }
 
-int demo_show(const struct settings *settings, demo_display display)
+int demo_show(const struct settings *settings, cluster_display display)
 {
 	struct demo_simulation demo = {
 		.settings = settings,

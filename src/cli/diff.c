@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/vec.h"
+#include "cli/chosen_past.h"
 #include "cli/json.h"
 #include "cli/trials.h"
 #include "config/settings.h"
@@ -193,6 +194,7 @@ static bool diff_open_side(struct side *side, const char *word, const struct set
 		timed ? arena_strndup(settings->arena, word, (size_t)(at - word)) : word, err);
 	if (side->past == NULL || !diff_find_time(side, timed ? at + 1 : NULL, settings, err))
 		return false;
+	chosen_print_notes(side->past);
 	side->scene = scene_new(side->past, settings_zone(settings));
 	scene_go_to(side->scene, side->at_ms);
 	scene_read(side->scene);

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
@@ -22,9 +22,8 @@
 #include "cli/catalogue_mistakes.h"
 #include "cli/pasted_status.h"
 #include "config/settings.h"
-#include "history/archives/intake.h"
-#include "history/archives/list.h"
 #include "history/archives/past.h"
+#include "history/archives/past_detect.h"
 #include "history/explain/digest.h"
 #include "history/explain/paste.h"
 #include "parsers/catalogue/catalogue.h"
@@ -41,9 +40,6 @@
 /* Where the text after a label begins. */
 #define TEXT_COLUMN 11
 
-/* Where a tar file has its signature. */
-#define TAR_MAGIC_AT 257
-
 #define NOT_A_LOG "not a log file; pass an archive by its file name"
 
 struct explain {
@@ -51,6 +47,7 @@ struct explain {
 	struct paste paste;
 	struct pasted_status status;
 	struct bytes line; /* an incomplete line */
+	size_t cut_lines;
 	bool has_begun; /* the current input has had text */
 	bool has_saved_status; /* that of an archive was printed */
 	struct sheet sheet;
@@ -65,6 +62,7 @@ static void explain_take(void *user, const struct paste_line *line)
 static void explain_end_line(struct explain *explain)
 {
 	const struct log_piece line = { text_or(explain->line.data, ""), explain->line.len };
+	explain->cut_lines += line.len >= LINE_MAX_BYTES;
 	bool is_status = pasted_status_line(&explain->status, line.s, line.len);
 	/* The first line of a status can also be a message, but not the rest of one. */
 	if (explain->status.entries.is_inside)
@@ -78,9 +76,8 @@ static void explain_end_line(struct explain *explain)
 static bool explain_text(void *user, const char *data, size_t len, struct error *err)
 {
 	struct explain *explain = user;
-	const struct log_piece text = { data, len };
-	if (!explain->has_begun && len > TAR_MAGIC_AT &&
-	    log_begins(log_skip(text, TAR_MAGIC_AT), "ustar"))
+	if (!explain->has_begun &&
+	    detect_text(data, MIN(len, DETECT_TEXT_HEAD)).kinds == FILE_ARCHIVE)
 		return error_set(err, NOT_A_LOG);
 	if (!explain->has_begun)
 		explain->paste.wrap = log_wrap_find(data, len);
@@ -227,7 +224,7 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 	char buffer[64 << 10];
 	ssize_t len = explain_read(explain, fd, buffer, sizeof(buffer));
 	/* A person may begin with an empty line. */
-	bool ok = len <= 0 || buffer[0] == '\n' || intake_is_text(buffer, (size_t)len) ||
+	bool ok = len <= 0 || buffer[0] == '\n' || detect_is_text(buffer, (size_t)len) ||
 		  error_set(err, NOT_A_LOG);
 	while (ok && len > 0) {
 		ok = decode_feed(decode, buffer, (size_t)len, err);
@@ -241,23 +238,14 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 	return ok || error_prefix(err, "%s", name);
 }
 
-/* Leaves a pipe unread. */
-static bool explain_is_archive(int fd, const char *path)
-{
-	struct stat st;
-	char head[PAST_HEAD];
-	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode))
-		return false;
-	ssize_t len = pread(fd, head, sizeof(head), 0);
-	return len > 0 && past_store_archive.knows(path, &st, head, (size_t)len);
-}
-
 /* Reads the logs of a support archive, and its last status. */
 static bool explain_archive(struct explain *explain, const char *path, struct error *err)
 {
 	struct past *past = past_open(path, err);
 	if (past == NULL)
 		return false;
+	for (size_t i = 0; i < past->note_count; i++)
+		sheet_line(&explain->sheet, 0, "Missing data: %s", past->notes[i]);
 	for (size_t i = 0; i < past->document_count; i++) {
 		const enum past_form form = past->documents[i].form;
 		struct bytes text = { 0 };
@@ -286,11 +274,20 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 		explain_end_input(explain);
 		return true;
 	}
+	/* This leaves a pipe unread. */
+	struct detected detected = { .kinds = FILE_UNKNOWN };
+	if (past_detect(word, &detected, NULL) && (detected.kinds & FILES_PAST) != 0)
+		return explain_archive(explain, word, err);
+	if (detected.kinds != FILE_UNKNOWN &&
+	    (detected.kinds & (FILE_LOG | FILE_STATUS_TEXT)) == 0) {
+		/* Messages without times may be pasted with it, so it is read all the same. */
+		detect_refuse(&detected, word, err);
+		error_tell(err, 0);
+	}
 	int fd = open(word, O_RDONLY | O_CLOEXEC);
 	if (fd == -1)
 		return error_set(err, "%s: %s", word, strerror(errno));
-	bool ok = explain_is_archive(fd, word) ? explain_archive(explain, word, err)
-					       : explain_file(explain, fd, word, err);
+	bool ok = explain_file(explain, fd, word, err);
 	close(fd);
 	return ok;
 }
@@ -362,6 +359,10 @@ int explain_run(const struct settings *settings)
 	/* A file that cannot be read has no lines, and only an error. */
 	if (!is_only_status && (ok || counts->lines > 0))
 		explain_print_sum(&explain);
+	if (explain.cut_lines > 0)
+		sheet_line(&explain.sheet, 0, "%zu %s cut at %d KiB.", explain.cut_lines,
+			   explain.cut_lines == 1 ? "line was" : "lines were",
+			   LINE_MAX_BYTES >> 10);
 	/* Authors of rows test them with this command. */
 	catalogue_mistakes_print(catalogue_shared(), stderr);
 	int status =

@@ -13,6 +13,8 @@
 struct accepted;
 struct cluster;
 struct findings;
+struct inputs;
+struct past;
 struct settings;
 struct simulation;
 
@@ -20,6 +22,10 @@ enum {
 	EXIT_USAGE = 1, /* wrong usage or configuration */
 	EXIT_NOT_READ = 2,
 };
+
+/* Shows a simulation, or without one the clusters of the settings. Returns an exit status. */
+typedef int (*cluster_display)(const struct settings *settings,
+			       const struct simulation *simulation);
 
 /* Reads every source once and writes a report. 0 all sources were read, 2 some failed, 3 none could be read. */
 int snapshot_batch(const struct settings *settings);
@@ -41,6 +47,7 @@ enum check_status {
  * 'label'=value;warn;crit;min;max". Reads every cluster once. The worst one determines the exit status; with several, each text
  * names its cluster. */
 int check_run(const struct settings *settings);
+int check_files(const struct settings *settings, struct inputs *inputs);
 
 /* Lists the events that the cluster has kept, or those in a folder or an archive. 0 done, 2 nothing could be read. */
 int events_run(const struct settings *settings);
@@ -73,6 +80,7 @@ int doctor_run(const struct settings *settings);
 
 /* Finds settings and states that work today but will cause trouble later. */
 int review_run(const struct settings *settings);
+int review_files(const struct settings *settings, struct inputs *inputs);
 
 /* The findings for a live cluster, which has this number in the settings. Leaves out the scheduler's trials, which take longer.
  * The caller frees the findings. */
@@ -95,6 +103,10 @@ int accept_write(const struct settings *settings, const char *cluster);
 /* Opens the console at a moment of the past, or prints a report of it if there is no terminal. */
 int replay_run(const struct settings *settings);
 
+/* Shows a past at --at, or at its end. The console reads events from `path`, which may be NULL. */
+int replay_show(const struct settings *settings, struct past *past, const char *path,
+		cluster_display display);
+
 /* Compares two states of a cluster. Exit status as of diff(1). */
 enum { DIFF_SAME = 0, DIFF_OTHER, DIFF_TROUBLE };
 int diff_run(const struct settings *settings);
@@ -105,8 +117,7 @@ int demo_run(const struct settings *settings);
 int demo_hana_run(const struct settings *settings);
 
 /* Shows the demo cluster with `display`, and returns its exit status. */
-typedef int (*demo_display)(const struct settings *settings, const struct simulation *simulation);
-int demo_show(const struct settings *settings, demo_display display);
+int demo_show(const struct settings *settings, cluster_display display);
 
 /* holter demo --past=FOLDER: records the last days of the demo cluster. They are simulated in a few seconds, with the same
  * scheduler and HAProxy as in the demo, but with another clock. */
@@ -133,6 +144,8 @@ struct subcommand {
 	const char *usage_words;
 	/* Runs it; returns the exit status. NULL for `help`, which has no options. */
 	int (*run)(const struct settings *settings);
+	/* Runs instead if there are words, which are files. It must call inputs_complete(). */
+	int (*run_files)(const struct settings *settings, struct inputs *inputs);
 };
 
 /* Finds the subcommand of argv[1] (the first row where there is none), reads its options, answers --help,

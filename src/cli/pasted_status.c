@@ -92,6 +92,9 @@ bool pasted_status_print(const struct pasted_status *status, struct sheet *sheet
 	struct error err;
 	if (!pasted_find(text->data, text->len, 0).has_status)
 		return false;
+	if (text->len >= TEXT_MAX)
+		sheet_line(sheet, 0, "Only the first %zu MiB of the status were read.",
+			   TEXT_MAX >> 20);
 	struct section *section =
 		collector_parse(&pacemaker_collector, &source, text->data, text->len, NULL, &err);
 	if (section == NULL)

@@ -89,16 +89,10 @@ static const char *replay_find_path(const struct settings *settings)
 		       SCHEDULER_INPUTS);
 }
 
-int replay_run(const struct settings *settings)
+int replay_show(const struct settings *settings, struct past *past, const char *path,
+		cluster_display display)
 {
-	const bool fetched = settings->word_count == 0 && settings->clusters[0].follow != NULL;
 	struct error err;
-	int status = EXIT_FAILURE;
-	clock_show_zone(settings_zone(settings));
-	struct past *past = fetched ? replay_fetch_past(settings, &err)
-				    : past_open(replay_find_path(settings), &err);
-	if (past == NULL)
-		return error_tell(&err, EXIT_FAILURE);
 	past_settle(past, SETTLE_US);
 	/* The settings of a cluster also apply to its own past. */
 	struct cluster_settings like = { .zone = settings_zone(settings) };
@@ -107,16 +101,27 @@ int replay_run(const struct settings *settings)
 	struct replay *replay = replay_new(past, &like, settings_bool(settings, OPT_ESC_ENDS));
 	if (replay_zone_note(replay) != NULL)
 		fprintf(stderr, "holter: %s\n", replay_zone_note(replay));
-	if (!replay_find_moment(replay, past, settings, &err)) {
-		error_tell(&err, EXIT_FAILURE);
-	} else if (isatty(STDOUT_FILENO)) {
-		if (!fetched)
-			replay_set_events_path(replay, replay_find_path(settings));
-		status = console_show(settings, replay_simulation(replay));
-	} else {
-		status = snapshot_batch_show(settings, replay_simulation(replay));
-	}
+	if (display == console_show)
+		replay_set_events_path(replay, path);
+	const int status = replay_find_moment(replay, past, settings, &err)
+				   ? display(settings, replay_simulation(replay))
+				   : error_tell(&err, EXIT_FAILURE);
 	replay_free(replay);
+	return status;
+}
+
+int replay_run(const struct settings *settings)
+{
+	const bool fetched = settings->word_count == 0 && settings->clusters[0].follow != NULL;
+	const char *path = fetched ? NULL : replay_find_path(settings);
+	struct error err;
+	clock_show_zone(settings_zone(settings));
+	struct past *past = fetched ? replay_fetch_past(settings, &err) : past_open(path, &err);
+	if (past == NULL)
+		return error_tell(&err, EXIT_FAILURE);
+	chosen_print_notes(past);
+	const int status = replay_show(settings, past, path,
+				       isatty(STDOUT_FILENO) ? console_show : snapshot_batch_show);
 	past_free(past);
 	return status;
 }

@@ -19,7 +19,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
-#include "base/files/private_folder.h"
 #include "base/files/whole_file.h"
 #include "base/same.h"
 #include "base/shell.h"
@@ -27,6 +26,7 @@
 #include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/findings.h"
+#include "cli/inputs.h"
 #include "cli/review_file.h"
 #include "cli/saved_cluster.h"
 #include "cli/serve/certificate.h"
@@ -289,8 +289,8 @@ static void review_add_certificates(struct review *review, const struct settings
 }
 
 #define TIMEOUT_MS 10000
-/* corosync's own limit is far lower. */
-#define CONF_MAX ((size_t)1024 * 1024)
+/* A haproxy.cfg with 100,000 servers is smaller. */
+#define CONF_MAX ((size_t)16 * 1024 * 1024)
 
 /* Clears what a person has copied with the file, above its first section and below its last one. Braces are at the end of a line, or alone
  * in it. */
@@ -529,26 +529,78 @@ static int review_finish(struct review *review, const struct settings *settings,
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }
 
-/* `past` may contain corosync's configuration; NULL: unknown. */
+/* Adds a daemon's configuration file. `label` is NULL if it is the only one of its kind. Returns
+ * the exit status with which the review must end, or 0. */
+static int review_add_file(struct review *review, const struct settings *settings,
+			   const struct input *input, const char *label)
+{
+	struct error err;
+	struct bytes text = { 0 };
+	int status = 0;
+	if (!review_read_text(input->path, &text, &err)) {
+		status = error_tell(&err, EXIT_NOT_READ);
+	} else if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0) {
+		review_add_machine(review, label, MACHINE_HAPROXY, text.data, text.len);
+		const int signal = review_file_check_haproxy(
+			review, &text, settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
+		status = signal == 0 ? 0 : 128 + signal;
+	} else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0) {
+		review_clear_around(&text);
+		if (!review_add_conf(review, label, text.data, text.len, &err))
+			review_add_refusal(review, &(struct review_refusal){
+							   REVIEW_COROSYNC, "syntax", err.text,
+							   "corosync.conf: its syntax" });
+		review_note(review, "the key file and the addresses can be checked only on a node: "
+				    "run corosync -t there");
+	} else {
+		error_set(&err, "%s is %s: run holter review on its host", input->name,
+			  input->detected.what);
+		status = error_tell(&err, EXIT_NOT_READ);
+	}
+	bytes_done(&text);
+	return status;
+}
+
+/* Returns as review_add_file(). */
+static int review_add_files(struct review *review, const struct settings *settings,
+			    const struct inputs *inputs)
+{
+	int status = 0;
+	for (size_t i = 0; status == 0 && i < inputs->count; i++) {
+		const struct input *input = &inputs->items[i];
+		const unsigned kind = input->detected.kinds & FILES_DAEMON_CONF;
+		const char *label =
+			inputs_count(inputs, kind | FILES_PAST) > 1 ? input->name : NULL;
+		if (kind != 0)
+			status = review_add_file(review, settings, input, label);
+	}
+	if (inputs_count(inputs, FILE_CIB) > 1)
+		review_note(review, "of several CIBs, only the newest was reviewed");
+	return status;
+}
+
+/* `past` has the nodes' files, or is NULL. `inputs` is NULL for a live cluster. */
 static int review_cluster(const struct settings *settings, const struct cluster *cluster,
-			  const struct past *past, struct review_report *report)
+			  const struct past *past, const struct inputs *inputs,
+			  struct review_report *report)
 {
 	struct error err;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
 	struct review *review = review_new(cluster, report->at_ms);
-	if (named && !review_add_named_confs(review, settings, &err)) {
+	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs);
+	if (status == 0 && named && !review_add_named_confs(review, settings, &err))
+		status = error_tell(&err, EXIT_USAGE);
+	if (status != 0) {
 		review_cancel(review);
-		return error_tell(&err, EXIT_USAGE);
+		return status;
 	}
 	review_add_machines(review, past, !named);
-	if (settings->word_count == 0) {
+	if (inputs == NULL)
 		review_add_certificates(review, settings, cluster);
-		/* Adds the notes on data that could not be read from the nodes. */
-		for (size_t i = 0; past != NULL && i < past->note_count; i++)
-			review_note(review, past->notes[i]);
-	}
+	for (size_t i = 0; past != NULL && i < past->note_count; i++)
+		review_note(review, past->notes[i]);
 	review_add_accepted(review, report->name);
-	if (settings->word_count > 0 && past->document_count > 1)
+	if (inputs != NULL && past != NULL && past->document_count > 1)
 		review_add_durations(review, settings, past);
 	int signal = review_simulate(review, settings, cluster, past);
 	if (signal != 0) {
@@ -558,109 +610,68 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	return review_finish(review, settings, cluster, past, report);
 }
 
-/* Reviews a corosync.conf or a haproxy.cfg alone. */
-static int review_alone(const struct settings *settings, enum review_file kind, struct bytes *text,
+/* Reviews configuration files without a cluster. */
+static int review_alone(const struct settings *settings, const struct inputs *inputs,
 			struct review_report *report)
 {
-	struct error err;
 	struct snapshot *snapshot = snapshot_new(0);
 	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-	struct review *review = review_new(cluster, CLOCK_UNKNOWN);
-	int signal = 0;
-	if (kind == REVIEW_FILE_HAPROXY) {
-		review_add_machine(review, NULL, MACHINE_HAPROXY, text->data, text->len);
-		signal = review_file_check_haproxy(review, text,
-						   settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
-	} else {
-		review_clear_around(text);
-		if (!review_add_conf(review, NULL, text->data, text->len, &err))
-			review_add_refusal(review, &(struct review_refusal){
-							   REVIEW_COROSYNC, "syntax", err.text,
-							   "corosync.conf: its syntax" });
-		review_note(review, "the key file and the addresses can be checked only on a node: "
-				    "run corosync -t there");
-	}
-	int status = 128 + signal;
-	if (signal == 0)
-		status = review_finish(review, settings, cluster, NULL, report);
-	else
-		review_cancel(review);
+	const int status = review_cluster(settings, cluster, NULL, inputs, report);
 	cluster_free(cluster);
 	snapshot_unref(snapshot);
 	return status;
 }
 
-/* Reviews the cluster in `path`. -1 with `err` if it has none. */
-static int review_saved(const struct settings *settings, const char *path,
-			struct review_report *report, struct error *err)
+/* Replaces the output of `crm configure show` with the CIB that it describes. */
+static bool review_convert_crm(const struct settings *settings, struct inputs *inputs, size_t index,
+			       struct error *err)
 {
-	struct saved_cluster saved;
-	if (!saved_cluster_open(&saved, settings, path, err))
-		return -1;
-	report->at_ms = saved.at_ms;
-	int status = review_cluster(settings, saved.cluster, saved.past, report);
-	saved_cluster_close(&saved);
-	return status;
-}
-
-/* Reviews the output of `crm configure show`. -1 with `err`. */
-static int review_crm(const struct settings *settings, const struct bytes *text,
-		      struct review_report *report, struct error *err)
-{
-	struct bytes cib = { 0 };
-	struct folder *folder = NULL;
-	int status = -1;
-	if (review_file_convert_crm(text, settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS), &cib,
-				    err))
-		folder = folder_new(err);
-	if (folder != NULL && folder_write(folder, "cib.xml", cib.data, cib.len, err)) {
-		char *path = folder_file(folder, "cib.xml");
-		status = review_saved(settings, path, report, err);
-		free(path);
-	}
-	folder_free(folder);
-	bytes_done(&cib);
-	if (status >= 0)
-		return status;
-	const struct error why = *err;
-	error_set(err,
-		  "%s is the output of crm configure show, and %s; use the output of "
-		  "\"cibadmin --query\"",
-		  report->cluster, why.text);
-	return -1;
-}
-
-/* Reviews a file that has no CIB. -1 if that is not possible; `err` stays as it is if the file is of no known kind. */
-static int review_text_file(const struct settings *settings, const char *path,
-			    struct review_report *report, struct error *err)
-{
-	struct error unread;
+	const struct input *input = &inputs->items[index];
+	const int64_t limit_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
 	struct bytes text = { 0 };
-	int status = -1;
-	enum review_file kind = review_read_text(path, &text, &unread) ? review_file_detect(&text)
-								       : REVIEW_FILE_OTHER;
-	if (kind == REVIEW_FILE_PCS)
-		error_set(err,
-			  "%s is the output of pcs config: use the output of \"pcs cluster cib\"",
-			  path);
-	else if (kind == REVIEW_FILE_CRM)
-		status = review_crm(settings, &text, report, err);
-	else if (kind != REVIEW_FILE_OTHER)
-		status = review_alone(settings, kind, &text, report);
+	struct bytes cib = { 0 };
+	struct error why;
+	bool ok = review_read_text(input->path, &text, err);
+	if (ok && !review_file_convert_crm(&text, limit_ms, &cib, &why))
+		ok = error_set(err,
+			       "%s is the output of crm configure show, and %s; use the output of "
+			       "\"cibadmin --query\"",
+			       input->name, why.text);
+	ok = ok && inputs_replace(inputs, index, &cib, err);
 	bytes_done(&text);
-	return status;
+	bytes_done(&cib);
+	return ok;
 }
 
-static int review_path(const struct settings *settings, const char *path)
+int review_files(const struct settings *settings, struct inputs *inputs)
 {
 	struct error err;
-	struct review_report report = { .cluster = path,
-					.name = settings->clusters[0].name,
-					.at_ms = CLOCK_UNKNOWN };
-	int status = review_saved(settings, path, &report, &err);
-	if (status < 0)
-		status = review_text_file(settings, path, &report, &err);
-	return status < 0 ? error_tell(&err, EXIT_NOT_READ) : status;
+	clock_show_zone(settings_zone(settings));
+	bool ok = inputs_complete(inputs, settings, &err);
+	for (size_t i = 0; ok && i < inputs->count; i++) {
+		if ((inputs->items[i].detected.kinds & FILE_CRM_CONF) != 0)
+			ok = review_convert_crm(settings, inputs, i, &err);
+	}
+	/* Other states add to a CIB, but are not enough for a review. */
+	const bool has_cluster = (inputs->kinds & (FILE_CIB | FILES_PAST)) != 0;
+	const unsigned states = has_cluster ? FILES_PAST | (FILES_STATE & ~FILE_STATUS_TEXT) : 0;
+	if (!ok || !inputs_accept(inputs, states | FILES_DAEMON_CONF, &err))
+		return error_tell(&err, EXIT_NOT_READ);
+	struct review_report report = {
+		.cluster = inputs_names(inputs, states | FILES_DAEMON_CONF, settings->arena),
+		.name = settings->clusters[0].name,
+		.at_ms = CLOCK_UNKNOWN,
+	};
+	if (!has_cluster)
+		return review_alone(settings, inputs, &report);
+	struct saved_cluster saved;
+	struct past *past = inputs_open_past(inputs, states, &err);
+	if (past == NULL || !saved_cluster_open(&saved, settings, past, report.cluster, &err))
+		return error_tell(&err, EXIT_NOT_READ);
+	report.at_ms = saved.at_ms;
+	const int status = review_cluster(settings, saved.cluster, past, inputs, &report);
+	saved_cluster_close(&saved);
+	return status;
 }
 
 struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
@@ -679,9 +690,10 @@ struct findings *review_quickly(const struct settings *settings, size_t number, 
 	return review_end(review, &wish);
 }
 
-static int review_live(const struct settings *settings)
+int review_run(const struct settings *settings)
 {
 	struct error err;
+	clock_show_zone(settings_zone(settings));
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};
@@ -709,17 +721,9 @@ static int review_live(const struct settings *settings)
 						.name = wc->name,
 						.at_ms = world.now_ms };
 		if (signal == 0)
-			status = review_cluster(settings, wc->cluster, past, &report);
+			status = review_cluster(settings, wc->cluster, past, NULL, &report);
 		past_free(past);
 	}
 	read_once_free(reading);
 	return signal != 0 ? 128 + signal : status;
-}
-
-int review_run(const struct settings *settings)
-{
-	clock_show_zone(settings_zone(settings));
-	if (settings->word_count > 0)
-		return review_path(settings, settings->words[0]);
-	return review_live(settings);
 }

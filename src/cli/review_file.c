@@ -19,30 +19,6 @@
 /* Line numbers in a note. */
 #define LINES_NAMED 12
 
-enum review_file review_file_detect(const struct bytes *text)
-{
-	static const struct {
-		const char *starts;
-		enum review_file kind;
-	} kinds[] = {
-		{ "Corosync Nodes:|Resources Defaults:|Resource: |Colocation Constraints:",
-		  REVIEW_FILE_PCS },
-		{ "primitive |rsc_template |property cib-|property $id", REVIEW_FILE_CRM },
-		{ "totem {|totem{|nodelist {|quorum {", REVIEW_FILE_COROSYNC },
-		{ "frontend |backend |listen |default_backend |timeout connect ",
-		  REVIEW_FILE_HAPROXY },
-	};
-	for (const char *line = text_or(text->data, ""); *line != '\0';
-	     line += strcspn(line, "\n")) {
-		line += strspn(line, " \t\r\n");
-		for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
-			if (text_has_prefix_of(kinds[i].starts, line))
-				return kinds[i].kind;
-		}
-	}
-	return REVIEW_FILE_OTHER;
-}
-
 static void review_file_note_skipped(struct review *review, const struct vec *lines)
 {
 	const size_t *numbers = lines->items;

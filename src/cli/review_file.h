@@ -13,17 +13,6 @@
 struct bytes;
 struct review;
 
-enum review_file {
-	REVIEW_FILE_OTHER = 0,
-	REVIEW_FILE_COROSYNC,
-	REVIEW_FILE_HAPROXY,
-	REVIEW_FILE_CRM, /* crm configure show */
-	REVIEW_FILE_PCS, /* pcs config */
-};
-
-/* By the lines of a decoded text. */
-enum review_file review_file_detect(const struct bytes *text);
-
 /* Adds what `haproxy -c` refuses, and notes what it could not check. Returns the signal that ended it, or 0. */
 int review_file_check_haproxy(struct review *review, const struct bytes *text, int64_t limit_ms);
 

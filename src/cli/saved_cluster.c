@@ -4,6 +4,7 @@
 #include "cli/saved_cluster.h"
 
 #include "base/clock.h"
+#include "cli/chosen_past.h"
 #include "config/settings.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
@@ -21,11 +22,9 @@ int64_t saved_cluster_last_ms(const struct past *past)
 }
 
 bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
-			const char *path, struct error *err)
+			struct past *past, const char *name, struct error *err)
 {
-	saved->past = past_open(path, err);
-	if (saved->past == NULL)
-		return false;
+	saved->past = past;
 	saved->scene = scene_new(saved->past, settings_zone(settings));
 	saved->at_ms = saved_cluster_last_ms(saved->past);
 	scene_go_to(saved->scene, saved->at_ms);
@@ -38,7 +37,8 @@ bool saved_cluster_open(struct saved_cluster *saved, const struct settings *sett
 	if (saved->scene->cib_error.text[0] != '\0')
 		*err = saved->scene->cib_error;
 	else
-		error_set(err, "%s contains no Pacemaker configuration", path);
+		error_set(err, "%s contains no Pacemaker configuration", name);
+	chosen_print_notes(past);
 	saved_cluster_close(saved);
 	return false;
 }

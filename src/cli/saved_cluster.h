@@ -19,9 +19,10 @@ struct saved_cluster {
 	int64_t at_ms; /* or CLOCK_UNKNOWN */
 };
 
-/* False with `err` if the path cannot be read or has no configuration; there is nothing to close then. */
+/* Takes over `past`, which `name` stands for. False with `err` if it has no configuration; there
+ * is nothing to close then. */
 bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
-			const char *path, struct error *err);
+			struct past *past, const char *name, struct error *err);
 void saved_cluster_close(struct saved_cluster *saved);
 
 /* The time of the last state. */

@@ -3,10 +3,12 @@
 
 #include "cli/list.h"
 
+#include <assert.h>
 #include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "actions/jobs/user_jobs.h"
 #include "base/arena.h"
@@ -20,6 +22,7 @@
 #include "cli/do_words.h"
 #include "cli/help/examples.h"
 #include "cli/help/options.h"
+#include "cli/inputs.h"
 #include "config.h"
 #include "config/option.h"
 #include "config/settings.h"
@@ -122,7 +125,7 @@ static bool answer(const struct subcommand *table, const struct subcommand *comm
 }
 
 static int run(const struct subcommand *table, const struct subcommand *command,
-	       const struct settings *settings)
+	       struct settings *settings, struct inputs *inputs)
 {
 	struct error err;
 	if (answer(table, command, settings)) {
@@ -136,6 +139,11 @@ static int run(const struct subcommand *table, const struct subcommand *command,
 	/* The demo's cluster is none of the configuration, and a rehearsal knows whose copy it shows. */
 	if ((command->bit & FOR_LIVE) != 0)
 		clock_show_zone(settings_zone(settings));
+	if (command->run_files != NULL && settings->word_count > 0)
+		return command->run_files(settings, inputs);
+	/* `holter FILE` has drained the pipes among them. */
+	for (size_t i = 0; i < inputs->count; i++)
+		settings->words[i] = inputs->items[i].path;
 	return command->run(settings);
 }
 
@@ -162,6 +170,62 @@ static int subcommand_help(const struct subcommand *table, const struct subcomma
 	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
 }
 
+static int subcommand_start(const struct subcommand *table, const struct subcommand *command,
+			    int argc, char **argv, struct inputs *inputs)
+{
+	struct settings settings;
+	struct error err;
+	struct arena *arena = arena_new();
+	catalogue_share(catalogue_folders(arena));
+	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
+				     job_own_check(&settings, &err)
+			     ? run(table, command, &settings, inputs)
+			     : refuse(command, &err);
+	config_settings_done(&settings);
+	arena_free(arena);
+	return status;
+}
+
+static bool subcommand_is_option(const char *word)
+{
+	return word[0] == '-' && word[1] != '\0';
+}
+
+/* Whether a word that is no subcommand means a file, rather than a mistyped subcommand. */
+static bool subcommand_is_file(const char *word)
+{
+	return strcmp(word, "-") == 0 || strpbrk(word, "./") != NULL || access(word, F_OK) == 0;
+}
+
+/* `holter FILE... [OPTION]...`: the files choose the subcommand, and with it the valid options. */
+static int subcommand_start_for_files(const struct subcommand *table, int argc, char **argv,
+				      struct inputs *inputs)
+{
+	struct error err;
+	for (int i = 1; i < argc && !subcommand_is_option(argv[i]); i++) {
+		if (!inputs_add(inputs, argv[i], &err))
+			return error_tell(&err, EXIT_USAGE);
+	}
+	const struct subcommand *command = subcommand_find(table, inputs_command(inputs));
+	assert(command != NULL);
+	return subcommand_start(table, command, argc, argv, inputs);
+}
+
+static int subcommand_dispatch(const struct subcommand *table, int argc, char **argv,
+			       struct inputs *inputs)
+{
+	if (argc < 2 || subcommand_is_option(argv[1]))
+		return subcommand_start(table, table, argc, argv, inputs);
+	const struct subcommand *command = subcommand_find(table, argv[1]);
+	if (command == NULL && subcommand_is_file(argv[1]))
+		return subcommand_start_for_files(table, argc, argv, inputs);
+	if (command == NULL)
+		return refuse_word(table, argv[1]);
+	if (command->run == NULL)
+		return subcommand_help(table, command, argv + 2);
+	return subcommand_start(table, command, argc - 1, argv + 1, inputs);
+}
+
 int subcommand_main(const struct subcommand *table, int argc, char **argv)
 {
 	setlocale(LC_CTYPE, "");
@@ -169,27 +233,9 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	program_begin();
 	program_search_sbin();
 
-	const struct subcommand *command = table;
-	if (argc > 1 && argv[1][0] != '-') {
-		command = subcommand_find(table, argv[1]);
-		if (command == NULL)
-			return refuse_word(table, argv[1]);
-		if (command->run == NULL)
-			return subcommand_help(table, command, argv + 2);
-		argc--;
-		argv++;
-	}
-
-	struct settings settings;
-	struct error err;
-	struct arena *arena = arena_new();
-	catalogue_share(catalogue_folders(arena));
-	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
-				     job_own_check(&settings, &err)
-			     ? run(table, command, &settings)
-			     : refuse(command, &err);
-	config_settings_done(&settings);
-	arena_free(arena);
+	struct inputs inputs = { .count = 0 };
+	const int status = subcommand_dispatch(table, argc, argv, &inputs);
+	inputs_done(&inputs);
 	log_done();
 	return status;
 }

@@ -11,7 +11,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
-#include "base/files/guess.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -21,13 +20,17 @@
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
+#include "parsers/detect/detect.h"
+
+/* Enough to tell what a refused document is. */
+#define HEAD_BYTES 1024
 
 struct document {
 	const struct collector *collector;
 	const struct source *source;
 	void *parser; /* NULL: it has ended */
 	struct decode *decode; /* NULL: the text is not decoded */
-	struct bytes head; /* the first GUESS_HEAD bytes of the decoded text */
+	struct bytes head; /* the first HEAD_BYTES bytes of the decoded text */
 	struct bytes text; /* all of it, while it may be one for parse_text of the collector */
 	struct bytes *kept; /* of document_keep(), or NULL */
 
@@ -77,8 +80,7 @@ static const char *document_node_name(const struct section *section, size_t i)
 	return text_or(name, "");
 }
 
-/* Whether the sections are of two clusters: they have no node in common. */
-static bool document_has_other_nodes(const struct section *before, const struct section *section)
+bool document_has_other_nodes(const struct section *before, const struct section *section)
 {
 	struct map names = { 0 };
 	size_t old_count = document_count_nodes(before);
@@ -138,47 +140,60 @@ static bool document_same_cluster(const struct section *before, const struct sec
 	return true;
 }
 
-static enum readable document_wanted(enum section_kind section, enum source_kind kind)
+/* What reads each kind of file, and where such a file comes from. */
+static const struct reader {
+	unsigned kinds;
+	const char *option;
+	const char *origin;
+} readers[] = {
+	{ FILES_STATUS, "--pacemaker=file:PATH", "\"crm_mon --output-as=xml\"" },
+	{ FILE_CIB, "--pacemaker=cib:PATH", "\"cibadmin --query\"" },
+	{ FILE_STATISTICS, "--haproxy=file:PATH",
+	  "\"show stat\" on the HAProxy socket, or the stats page with ;csv appended to its URL" },
+	{ FILE_QUORUM, "--corosync=file:PATH", "\"corosync-quorumtool -s\"" },
+	{ FILE_LOG, "\"holter events PATH\"", "journalctl" },
+};
+
+static const struct reader *document_reader(unsigned kinds)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(readers); i++) {
+		if ((readers[i].kinds & kinds) != 0)
+			return &readers[i];
+	}
+	return NULL;
+}
+
+static unsigned document_wanted(enum section_kind section, enum source_kind kind)
 {
 	switch (section) {
-	case SECTION_PACEMAKER: return kind == SOURCE_CIB ? READ_CIB : READ_STATUS;
-	case SECTION_CIB: return READ_CIB;
-	case SECTION_HAPROXY: return READ_HAPROXY;
-	case SECTION_COROSYNC: return READ_COROSYNC;
-	default: return READ_NOWHERE;
+	case SECTION_PACEMAKER: return kind == SOURCE_CIB ? FILE_CIB : FILES_STATUS;
+	case SECTION_CIB: return FILE_CIB;
+	case SECTION_HAPROXY: return FILE_STATISTICS;
+	case SECTION_COROSYNC: return FILE_QUORUM;
+	default: return FILE_UNKNOWN;
 	}
 }
 
 /* Replaces `err`, with which a document was refused, if its first bytes show that it is something else: "this is an HTML page: use …". */
 static void document_explain(const struct document *document, struct error *err)
 {
-	static const char *const right[] = {
-		[READ_STATUS] = "use the output of \"crm_mon --output-as=xml\"",
-		[READ_CIB] = "use the output of \"cibadmin --query\"",
-		[READ_HAPROXY] = "use the output of \"show stat\" on the HAProxy socket, or the "
-				 "stats page with ;csv appended to its URL",
-		[READ_COROSYNC] = "use the output of \"corosync-quorumtool -s\"",
-	};
-	static const char *const option[] = {
-		[READ_STATUS] = "--pacemaker=file:PATH", [READ_CIB] = "--pacemaker=cib:PATH",
-		[READ_HAPROXY] = "--haproxy=file:PATH",  [READ_COROSYNC] = "--corosync=file:PATH",
-		[READ_LOG] = "\"holter events PATH\"",
-	};
 	const char *head = document->head.data;
 	size_t len = document->head.len;
-	enum readable wanted =
-		document_wanted(document->collector->section, document->source->kind);
+	const struct reader *own = document_reader(
+		document_wanted(document->collector->section, document->source->kind));
 	/* With two samples that do not fit together, the text is of the right kind. */
-	if (wanted == READ_NOWHERE || len == 0 || (document->text.len > 0 && document->count > 0))
+	if (own == NULL || len == 0 || head[strspn(head, " \t\r\n")] == '\0' ||
+	    (document->text.len > 0 && document->count > 0))
 		return;
-	const struct guess *guess = guess_text(head, len);
+	const struct detected found = detect_text(head, len);
 	/* The right document can have an error in it. */
-	if (guess != NULL && guess->readable != wanted) {
-		if (guess->readable == READ_NOWHERE)
-			error_set(err, "this is %s: %s", guess->what, right[wanted]);
+	if (found.what != NULL && ((found.kinds | found.resembles) & own->kinds) == 0) {
+		const struct reader *other = document_reader(found.resembles);
+		if (other == NULL)
+			error_set(err, "this is %s: use the output of %s", found.what, own->origin);
 		else
-			error_set(err, "this is %s, which %s reads: %s", guess->what,
-				  option[guess->readable], right[wanted]);
+			error_set(err, "this is %s, which %s reads: use the output of %s",
+				  found.what, other->option, own->origin);
 		return;
 	}
 	/* Mail programs and word processors replace the quotes by “ ” „. */
@@ -287,7 +302,7 @@ static bool document_begin_xml(void *user, struct error *err)
 static bool document_feed_text(void *user, const char *data, size_t len, struct error *err)
 {
 	struct document *document = user;
-	size_t room = GUESS_HEAD - document->head.len;
+	size_t room = HEAD_BYTES - document->head.len;
 	if (room > 0)
 		bytes_append(&document->head, data, MIN(len, room));
 	if (document->count == 0 && document->collector->parse_text != NULL &&

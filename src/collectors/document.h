@@ -37,3 +37,6 @@ struct section *document_end(struct document *document, const struct outcome *ou
 
 /* Frees a document that has not ended. NULL is fine. */
 void document_drop(struct document *document);
+
+/* Whether two statuses or CIBs are of different clusters: they have no node in common. */
+bool document_has_other_nodes(const struct section *before, const struct section *section);

@@ -393,11 +393,14 @@ static size_t settings_max_words(unsigned command)
 	case FOR_EVENTS:
 	case FOR_REPORT:
 	case FOR_HANDOVER:
-	case FOR_REVIEW:
 	case FOR_REPLAY: return 1;
 	case FOR_CONFIG:
 	case FOR_DIFF: return 2;
 	case FOR_INCIDENT: return 3;
+	case FOR_CONSOLE:
+	case FOR_SNAPSHOT:
+	case FOR_CHECK:
+	case FOR_REVIEW:
 	case FOR_JOB:
 	case FOR_EXPLAIN:
 	case FOR_DO: return SETTINGS_WORDS_MAX;

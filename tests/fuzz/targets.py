@@ -56,7 +56,7 @@ TARGETS = [
     Target("theme", "theme", ["../../themes/*.theme"], ["config/theme_file.c", "config/conf_text.c", "ui/theme.c"], 40),
     Target("spec", "spec", ["spec/*"], ["collectors/source.c", "base/host.c"], 76),
     Target("events", "events", ["events/*", "lab/why/journal*", "lab/why/pacemaker.log", "lab/why/cib.xml", "lab/fence-history/crm_mon*.xml"],
-           ["history/timeline/[!n]*.c", "history/timeline/nodelist.c", "history/archives/intake.c", "history/archives/exported.c", "history/archives/parts_found.c"], 60),
+           ["history/timeline/[!n]*.c", "history/timeline/nodelist.c", "history/archives/intake.c", "parsers/exported.c", "history/archives/parts_found.c"], 60),
     Target("history", "history", ["history/*"], ["diagnosis/changes/file.c", "base/fields.c"], 80),
     Target("audit", "audit", ["audit/*"], ["history/timeline/audit_read.c"], 75),
     Target("jobs", "jobs", ["jobs/*"], ["actions/jobs/state.c"], 60),

@@ -156,7 +156,7 @@ static void wrong_words_are_named(void **state)
 	expect_error(FOR_CONSOLE, WORDS("--format=json"), "not an option of this command");
 	expect_error(FOR_SNAPSHOT, WORDS("--format"), "needs a value");
 	expect_error(FOR_SNAPSHOT, WORDS("--ascii=yes"), "takes no value");
-	expect_error(FOR_SNAPSHOT, WORDS("extra"), "unexpected argument 'extra'");
+	expect_error(FOR_SERVE, WORDS("extra"), "unexpected argument 'extra'");
 	expect_error(FOR_SNAPSHOT, WORDS("--pacemaker=fiel:x"), "fiel");
 	expect_error(FOR_SNAPSHOT, WORDS("--haproxy=http://u:p@host/"), "password");
 	expect_error(FOR_SNAPSHOT, WORDS("--cluster=x", "--pacemaker=local"), "cannot be combined");

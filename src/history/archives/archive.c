@@ -18,7 +18,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/files/unpack.h"
 #include "base/hash.h"
 #include "base/library.h"
 #include "base/map.h"
@@ -270,7 +269,7 @@ static bool archive_keep_member(const struct reading *r, struct archive_entry *e
 		store_note(r->list, "%s is too large: only its end was read", path);
 	if (member != MEMBER_UNNAMED) {
 		archive_keep(r->state, path, modified_ms, &data);
-	} else if (data.len > 0 && intake_is_text(data.data, data.len)) {
+	} else if (data.len > 0 && detect_is_text(data.data, data.len)) {
 		r->state->unnamed_bytes += data.len;
 		VEC_ADD(&r->state->unnamed, struct kept_file, path, modified_ms, data);
 	} else {
@@ -480,36 +479,8 @@ bool archive_read_packed(void *state, size_t number, struct bytes *out, struct e
 	return archive_read_piece(state, number, true, out, err);
 }
 
-/* Offset of the format's name in the first block of a tar. */
-#define MAGIC_AT 257
-
-static bool archive_is_tar(const char *block, size_t len)
-{
-	return len >= MAGIC_AT + 5 && memcmp(block + MAGIC_AT, "ustar", 5) == 0;
-}
-
-/* Accepts a zip and a tar, packed or not. A packed CIB or log is no archive. */
-static bool archive_knows(const char *path, const struct stat *st, const char *head, size_t len)
-{
-	struct archive_entry *entry;
-	if (!S_ISREG(st->st_mode))
-		return false;
-	if (unpack_detect(head, len) == NULL)
-		return archive_is_tar(head, len) ||
-		       (len >= 4 && memcmp(head, "PK\x03\x04", 4) == 0);
-	/* A damaged one is opened, too, which reports the damage. */
-	const struct libarchive *lib = archive_load_library(NULL);
-	if (archive_is_named(path) || lib == NULL)
-		return archive_is_named(path);
-	struct archive *archive = archive_new_reader(lib);
-	bool is = lib->read_open_filename(archive, path, PIECE) == ARCHIVE_OK &&
-		  lib->read_next_header(archive, &entry) >= ARCHIVE_WARN;
-	lib->read_free(archive);
-	return is;
-}
-
 const struct past_store past_store_archive = {
-	.knows = archive_knows,
+	.kind = FILE_ARCHIVE,
 	.open = archive_open,
 	.read = archive_read_document,
 	.read_packed = archive_read_packed,

@@ -16,8 +16,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/files/decode.h"
-#include "base/files/guess.h"
 #include "base/files/unpack.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
@@ -25,6 +23,7 @@
 #include "history/archives/intake.h"
 #include "history/archives/list.h"
 #include "history/archives/parts_found.h"
+#include "history/archives/past_detect.h"
 
 /* An unpacked sosreport has some ten thousand files. */
 #define FILES_MAX 200000
@@ -47,7 +46,7 @@ struct folder_file {
 
 struct folder_state {
 	struct arena *arena; /* the list's */
-	char *top; /* real path of the folder; NULL: a single document */
+	char *top; /* real path of the directory that is being listed */
 	struct intake intake;
 	struct vec files; /* struct folder_file, indexed by file number */
 	size_t unpacked_room; /* what is left of UNPACKED_MAX */
@@ -117,13 +116,19 @@ static bool folder_is_inside(const struct folder_state *state, const char *path)
 	       (real[len] == '/' || strcmp(state->top, "/") == 0);
 }
 
+static const char *folder_file_name(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+	return slash == NULL ? path : slash + 1;
+}
+
 /* Adds an archive as if it were unpacked into a folder of its name: each host may have sent its own. */
 static void folder_add_archive(struct folder_state *state, struct past_list *list, const char *path)
 {
 	struct error err;
 	if (state->archives == NULL)
 		state->archives = archive_state_new();
-	const char *name = strrchr(path, '/') + 1;
+	const char *name = folder_file_name(path);
 	if (!archive_keep_file(state->archives, list, arena_printf(state->arena, "%s/", name), path,
 			       &err))
 		store_note(list, "%s", err.text);
@@ -210,12 +215,12 @@ static void folder_walk(struct folder_state *state, struct past_list *list, cons
 
 static bool folder_begins_as_text(const char *path)
 {
-	char head[UNNAMED_HEAD];
+	char head[DETECT_TEXT_HEAD];
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	ssize_t len = fd == -1 ? -1 : read(fd, head, sizeof(head));
 	if (fd != -1)
 		close(fd);
-	return len > 0 && intake_is_text(head, (size_t)len);
+	return len > 0 && detect_is_text(head, (size_t)len);
 }
 
 /* Adds the useful files among those with unknown names. */
@@ -239,50 +244,53 @@ static void folder_list_others(struct folder_state *state, struct past_list *lis
 	}
 }
 
-/* Sets the error for a file that is no document of the past: it names the kind of the file. */
-static void folder_refuse(const char *path, const struct bytes *bytes, struct error *err)
+/* Adds a file that the user has named, if it has a known name or one of the `wanted` kinds. */
+static bool folder_add_document(struct folder_state *state, const char *path,
+				const struct detected *detected, unsigned wanted, struct error *err)
 {
-	struct bytes text = { 0 };
-	decode_whole(bytes->data, bytes->len, PAST_DOCUMENT_MAX, &text, NULL);
-	const struct guess *guess =
-		text.len == 0 ? NULL : guess_text(text.data, MIN(text.len, GUESS_HEAD));
-	if (guess != NULL && guess->readable == READ_LOG)
-		error_set(err,
-			  "%s is a log without dates: export it with \"journalctl -o short-iso\"",
-			  path);
-	/* The file has a format that holter reads, so it is damaged. */
-	else if (guess == NULL || guess->readable == READ_STATUS || guess->readable == READ_CIB)
-		error_set(err, "%s is damaged, or is not a CIB, crm_mon XML, a log or an archive",
-			  path);
-	else
-		error_set(err, "%s is %s: use a CIB, crm_mon XML, a log, or an archive of these",
-			  path, guess->what);
-	bytes_done(&text);
+	struct stat st;
+	struct part part;
+	const char *name = folder_file_name(path);
+	if (stat(path, &st) == -1)
+		return error_set(err, "cannot open %s: %s", path, strerror(errno));
+	const bool is_named = part_recognise(name, &part) && !part.is_date &&
+			      part.form != PAST_CIB && part.form != PAST_STATUS &&
+			      (detected->kinds & (FILE_CIB | FILE_STATUS_XML)) == 0;
+	if (!is_named) {
+		part = (struct part){ .name = name };
+		if (!intake_choose_form(detected->kinds & wanted, &part.form))
+			return detect_refuse(detected, path, err);
+	}
+	/* Each file of statistics is an instance of its own. */
+	if (part.form == PAST_HAPROXY && (wanted & FILE_STATISTICS) != 0) {
+		part.node = path;
+		part.node_len = strlen(path);
+	}
+	folder_add_file(state, path, &part, &st);
+	return true;
 }
 
-static bool folder_add_document(struct folder_state *state, const char *path, const struct stat *st,
-				struct error *err)
+static bool folder_add_path(struct folder_state *state, const char *path, unsigned wanted,
+			    struct error *err)
 {
-	struct bytes bytes = { 0 };
-	struct part part;
-	const char *slash = strrchr(path, '/');
-	const char *name = slash == NULL ? path : slash + 1;
-	if (part_recognise(name, &part) && !part.is_date && part.form != PAST_CIB &&
-	    part.form != PAST_STATUS) {
-		folder_add_file(state, path, &part, st);
+	struct detected detected;
+	if (!past_detect(path, &detected, err))
+		return false;
+	if ((detected.kinds & (FILE_RECORDING | FILE_SNAPSHOT)) != 0)
+		return error_set(err, "%s is %s, which cannot be combined with other files", path,
+				 detected.what);
+	if (detected.kinds == FILE_ARCHIVE) {
+		folder_add_archive(state, state->intake.list, path);
 		return true;
 	}
-	part = (struct part){ .name = name };
-	if (st->st_size == 0)
-		return error_set(err, "%s is empty", path);
-	bool read = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err);
-	bool known = read && intake_detect_form(bytes.data, bytes.len, &part.form);
-	if (known)
-		folder_add_file(state, path, &part, st);
-	else if (read)
-		folder_refuse(path, &bytes, err);
-	bytes_done(&bytes);
-	return known;
+	if (detected.kinds != FILE_DIRECTORY)
+		return folder_add_document(state, path, &detected, wanted, err);
+	free(state->top);
+	state->top = realpath(path, NULL);
+	if (state->top == NULL)
+		return error_set(err, "cannot open %s: %s", path, strerror(errno));
+	folder_walk(state, state->intake.list, state->top, 0);
+	return true;
 }
 
 static void folder_state_free(void *user)
@@ -297,31 +305,28 @@ static void folder_state_free(void *user)
 	free(state);
 }
 
-static void *folder_open(const char *path, struct past_list *list, struct error *err)
+void *folder_open_all(const char *const *paths, size_t count, struct past_list *list,
+		      struct error *err)
 {
-	struct stat st;
-	if (stat(path, &st) == -1)
-		return error_null(err, "cannot open %s: %s", path, strerror(errno));
+	const unsigned wanted = count == 1 ? INTAKE_DATED : INTAKE_DATED | FILES_STATE;
 	struct folder_state *state = xcalloc(1, sizeof(*state));
 	state->arena = list->arena;
 	state->intake.list = list;
 	state->unpacked_room = UNPACKED_MAX;
-	if (!S_ISDIR(st.st_mode)) {
-		if (folder_add_document(state, path, &st, err))
-			return state;
-		folder_state_free(state);
-		return NULL;
+	for (size_t i = 0; i < count; i++) {
+		if (!folder_add_path(state, paths[i], wanted, err)) {
+			folder_state_free(state);
+			return NULL;
+		}
 	}
-	state->top = realpath(path, NULL);
-	if (state->top == NULL) {
-		error_set(err, "cannot open %s: %s", path, strerror(errno));
-		folder_state_free(state);
-		return NULL;
-	}
-	folder_walk(state, list, state->top, 0);
 	folder_list_archives(state, list);
 	folder_list_others(state, list);
 	return state;
+}
+
+static void *folder_open(const char *path, struct past_list *list, struct error *err)
+{
+	return folder_open_all(&path, 1, list, err);
 }
 
 static bool folder_read_piece(const struct folder_state *state, size_t number, bool packed,
@@ -358,14 +363,7 @@ static bool folder_read_packed(void *state, size_t number, struct bytes *out, st
 	return folder_read_piece(state, number, true, out, err);
 }
 
-static bool folder_knows(UNUSED const char *path, UNUSED const struct stat *st,
-			 UNUSED const char *head, UNUSED size_t len)
-{
-	return true;
-}
-
 const struct past_store past_store_folder = {
-	.knows = folder_knows,
 	.open = folder_open,
 	.read = folder_read_document,
 	.read_packed = folder_read_packed,

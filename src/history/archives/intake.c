@@ -13,88 +13,30 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
-#include "base/files/unpack.h"
 #include "base/text.h"
 #include "base/xml/found.h"
-#include "history/archives/exported.h"
 #include "history/archives/pasted.h"
+#include "parsers/exported.h"
 
-bool intake_is_text(const char *head, size_t len)
+bool intake_choose_form(unsigned kinds, enum past_form *form)
 {
-	size_t others = 0; /* control characters that a text does not have */
-	size_t letters = 0;
-	if (unpack_detect(head, len) != NULL)
-		return true;
-	/* Zero bytes are no sign of a binary file: logs may contain some, and the journal's export has binary lengths. */
-	for (size_t i = 0; i < len && i < UNNAMED_HEAD; i++) {
-		unsigned char c = (unsigned char)head[i];
-		letters += c >= ' ';
-		others += c != '\0' && c < ' ' && strchr("\t\n\f\r\b\033", c) == NULL;
-	}
-	return letters > 16 * others;
-}
-
-/* A time must be in one of the first lines of a log, and within the first LOG_FRONT bytes of that line. People write some lines above a
- * log, but other documents also have times further down. */
-#define LOG_LINES      100
-#define DOCUMENT_LINES 10
-#define LOG_FRONT      60
-
-/* Whether a line has a time ("08:40:23", of HAProxy "353/084023"), or begins with seconds since 1970. */
-static bool intake_unnamed_has_time(const char *line, size_t len)
-{
-	for (size_t i = 0; i + 8 <= len && i < LOG_FRONT; i++) {
-		/* fnmatch() on the line itself would scan to the end of the log. */
-		char time[9] = "";
-		memcpy(time, line + i, 8);
-		if (fnmatch("[0-2][0-9]:[0-5][0-9]:[0-6][0-9]", time, 0) == 0 ||
-		    fnmatch("[0-3][0-9][0-9]/[0-2][0-9][0-5][0-9]", time, 0) == 0)
+	static const struct {
+		unsigned kinds;
+		enum past_form form;
+	} forms[] = {
+		{ FILE_CIB, PAST_CIB },
+		{ FILES_STATUS, PAST_STATUS },
+		{ FILE_STATISTICS, PAST_HAPROXY },
+		{ FILE_QUORUM, PAST_COROSYNC },
+		{ FILE_LOG, PAST_JOURNAL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+		if ((kinds & forms[i].kinds) != 0) {
+			*form = forms[i].form;
 			return true;
+		}
 	}
-	return len > 12 && strspn(line, "0123456789") == 10 && line[10] == '.';
-}
-
-/* Whether a text is a log: one of its first lines has a time. */
-static bool intake_unnamed_begins_as_log(const struct bytes *text)
-{
-	const char *line = text->data;
-	const char *end = text->data + text->len;
-	bool found = exported_detect(text->data, text->len);
-	size_t most = strchr("<{[", *line) != NULL ? DOCUMENT_LINES : LOG_LINES;
-	for (size_t i = 0; !found && i < most && line < end; i++) {
-		const char *newline = memchr(line, '\n', (size_t)(end - line));
-		size_t line_len = (size_t)((newline == NULL ? end : newline) - line);
-		found = intake_unnamed_has_time(line, line_len);
-		line += line_len + (newline != NULL);
-	}
-	return found;
-}
-
-/* A status must begin within this many bytes of a file with an unknown name. */
-#define STATUS_FRONT ((size_t)256 * 1024)
-
-/* `wants_status`: a log with a status in it counts as a status. It is listed as both. */
-static bool intake_detect(const char *data, size_t len, bool wants_status, enum past_form *form)
-{
-	struct part_head head;
-	struct bytes text = { 0 };
-	if (len == 0)
-		return false;
-	if (part_read_head(data, len, &head, NULL)) {
-		*form = head.is_cib ? PAST_CIB : PAST_STATUS;
-		return head.is_cib || head.is_status;
-	}
-	decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
-	const struct pasted pasted = pasted_find(text.data, MIN(text.len, STATUS_FRONT), 0);
-	*form = pasted.has_status && (wants_status || !pasted.has_log) ? PAST_STATUS : PAST_JOURNAL;
-	bool known = pasted.has_status || (text.len > 0 && intake_unnamed_begins_as_log(&text));
-	bytes_done(&text);
-	return known;
-}
-
-bool intake_detect_form(const char *data, size_t len, enum past_form *form)
-{
-	return intake_detect(data, len, true, form);
+	return false;
 }
 
 static bool intake_unnamed_is_log(enum past_form form)
@@ -132,10 +74,11 @@ struct unnamed_known intake_find_known(const struct past_list *list)
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
 		      size_t len, enum past_form *form)
 {
-	return intake_detect(data, len, !known->has_state, form) &&
-	       (intake_unnamed_is_log(*form)
-			? !known->has_log || intake_unnamed_is_daemon_log(path, data, len)
-			: !known->has_state);
+	const unsigned wanted = known->has_state ? FILE_LOG : INTAKE_DATED;
+	if (!intake_choose_form(detect_data(data, len).kinds & wanted, form))
+		return false;
+	return *form != PAST_JOURNAL || !known->has_log ||
+	       intake_unnamed_is_daemon_log(path, data, len);
 }
 
 /* Beginning of a section of supportconfig: "#==[ Command ]====", then a line "# WHAT". */

@@ -15,6 +15,7 @@
 #include "history/archives/document.h"
 #include "history/archives/parts_found.h"
 #include "history/archives/store.h"
+#include "parsers/detect/detect.h"
 
 struct bytes;
 
@@ -57,14 +58,12 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 /* Maximum of such files that are checked in a folder or an archive. */
 #define UNNAMED_MAX 64
 
-/* Number of first bytes that show whether a file is text. */
-#define UNNAMED_HEAD 4096
+/* The kinds of files that make a past on their own. */
+#define INTAKE_DATED (FILE_CIB | FILES_STATUS | FILE_LOG)
 
-/* Whether a file may be text, packed or not, by its first bytes: this avoids reading a whole disk image. */
-bool intake_is_text(const char *head, size_t len);
-
-/* Determines the type of a single file: a CIB, a status as XML or text, or a log. False if it is none of these. */
-bool intake_detect_form(const char *data, size_t len, enum past_form *form);
+/* The form in which a file of these kinds is listed. False if there is none. A status is listed
+ * with the log that surrounds it. */
+bool intake_choose_form(unsigned kinds, enum past_form *form);
 
 /* The kinds of files with known names that exist. */
 struct unnamed_known {

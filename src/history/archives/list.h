@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The kinds of stores, in the order in which past_open() tries them. */
+/* The kinds of stores. */
 
 #pragma once
 
@@ -16,3 +16,7 @@
 #define X(name) extern const struct past_store name;
 PAST_STORES(X)
 #undef X
+
+/* `open` of past_store_folder for several directories, archives and documents. */
+void *folder_open_all(const char *const *paths, size_t count, struct past_list *list,
+		      struct error *err);

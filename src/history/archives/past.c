@@ -3,13 +3,9 @@
 
 #include "history/archives/past.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -21,6 +17,7 @@
 #include "base/vec.h"
 #include "history/archives/archive.h"
 #include "history/archives/list.h"
+#include "history/archives/past_detect.h"
 #include "history/archives/store.h"
 #include "history/recording/numbers.h"
 
@@ -44,28 +41,6 @@ static int past_compare_times(const void *a, const void *b)
 	if (x->version != y->version)
 		return x->version < y->version ? -1 : 1;
 	return (x->number > y->number) - (x->number < y->number);
-}
-
-/* Reads the first bytes of a file. Refuses devices and pipes: opening one could block forever. */
-static bool past_read_head(const char *path, struct stat *st, char *head, size_t *len,
-			   struct error *err)
-{
-	*len = 0;
-	if (stat(path, st) == -1)
-		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	if (S_ISDIR(st->st_mode))
-		return true;
-	if (!S_ISREG(st->st_mode))
-		return error_set(err, "cannot open %s: not a file or directory", path);
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
-	ssize_t got = fd == -1 ? -1 : read(fd, head, PAST_HEAD);
-	int number = errno;
-	if (fd != -1)
-		close(fd);
-	if (got == -1)
-		return error_set(err, "cannot read %s: %s", path, strerror(number));
-	*len = (size_t)got;
-	return true;
 }
 
 /* A status as text says less than XML or a CIB, so it counts only if there is no other state. */
@@ -99,16 +74,14 @@ static void past_sort_documents(struct past_document *documents, size_t count)
 
 static const struct past_store *past_find_store(const char *path, struct error *err)
 {
-	struct stat st;
-	char head[PAST_HEAD];
-	size_t len;
-	if (!past_read_head(path, &st, head, &len, err))
+	struct detected detected;
+	if (!past_detect(path, &detected, err))
 		return NULL;
 	for (size_t i = 0; i < ARRAY_SIZE(stores); i++) {
-		if (stores[i]->knows(path, &st, head, len))
+		if ((stores[i]->kind & detected.kinds) != 0)
 			return stores[i];
 	}
-	return error_null(err, "%s contains no cluster data that holter recognizes", path);
+	return &past_store_folder;
 }
 
 /* If the next state comes later than PAST_HOLDS_MS, a state is taken to hold only this long. */
@@ -216,11 +189,19 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 
 struct past *past_open(const char *path, struct error *err)
 {
-	const struct past_store *store = past_find_store(path, err);
+	return past_open_all(&path, 1, err);
+}
+
+struct past *past_open_all(const char *const *paths, size_t count, struct error *err)
+{
+	const char *path = paths[0];
+	const struct past_store *store =
+		count > 1 ? &past_store_folder : past_find_store(path, err);
 	if (store == NULL)
 		return NULL;
 	struct past_list list = { .arena = arena_new() };
-	void *state = store->open(path, &list, err);
+	void *state = count > 1 ? folder_open_all(paths, count, &list, err)
+				: store->open(path, &list, err);
 	if (state != NULL && list.documents.count == 0) {
 		const char **notes = list.notes.items;
 		error_set(err, "%s contains no cluster data that holter can read%s%s", path,

@@ -46,6 +46,9 @@ struct past {
 /* Opens a folder, an archive or a single document. NULL with `err` if it contains nothing readable. */
 struct past *past_open(const char *path, struct error *err);
 
+/* Opens one or more paths as one past. A recording or a JSON snapshot must be the only one. */
+struct past *past_open_all(const char *const *paths, size_t count, struct error *err);
+
 /* Adds the states that followed each scheduler input, as far as the next input shows them: for callers that display or add up
  * states. This reads each input; after `budget_us` (-1: no limit) the times for the older ones are approximate. */
 void past_settle(struct past *past, int64_t budget_us);

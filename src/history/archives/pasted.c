@@ -3,25 +3,10 @@
 
 #include "history/archives/pasted.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "history/archives/parts_found.h"
 #include "model/pacemaker.h"
-#include "parsers/status_text/entries.h"
 #include "parsers/status_text/status_text.h"
-
-static bool pasted_has_log(const char *text, size_t len)
-{
-	for (size_t at = 0; at < len;) {
-		const char *newline = memchr(text + at, '\n', len - at);
-		size_t line = newline == NULL ? len - at : (size_t)(newline - text) - at;
-		if (status_text_entries_is_log(text + at, line))
-			return true;
-		at += line + 1;
-	}
-	return false;
-}
 
 struct pasted pasted_find(const char *text, size_t len, int64_t modified_ms)
 {
@@ -36,6 +21,6 @@ struct pasted pasted_find(const char *text, size_t len, int64_t modified_ms)
 	}
 	arena_free(arena);
 	status_text_free(statuses);
-	pasted.has_log = pasted.has_status && pasted_has_log(text, len);
+	pasted.has_log = pasted.has_status && status_text_has_log(text, len);
 	return pasted;
 }

@@ -604,16 +604,8 @@ static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 	}
 }
 
-static bool recording_knows(const char *path, const struct stat *st, const char *head, size_t len)
-{
-	char folder[PATH_MAX];
-	if (S_ISDIR(st->st_mode))
-		return segments_find(path, folder);
-	return len >= RECORDING_NAME_LEN && record_check_segment(head, RECORDING_NAME_LEN, NULL);
-}
-
 const struct past_store past_store_recording = {
-	.knows = recording_knows,
+	.kind = FILE_RECORDING,
 	.open = recording_open,
 	.read = recording_read,
 	.read_later = recording_read_later,

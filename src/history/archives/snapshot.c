@@ -310,24 +310,6 @@ static void snapshot_add_cluster(struct vec *texts, struct past_list *list, int6
 	bytes_done(&text);
 }
 
-/* The keys can be in any order: tools that sort them put "clusters" first. */
-static bool snapshot_knows(UNUSED const char *path, const struct stat *st, const char *head,
-			   size_t len)
-{
-	static const char first[] = "\"clusters\"";
-	struct bytes text = { 0 };
-	bool known = S_ISREG(st->st_mode) && len > 0 &&
-		     decode_whole(head, len, PAST_HEAD, &text, NULL) && text.len > 0;
-	if (known && memmem(text.data, text.len, "\"" SCHEMA "\"", sizeof(SCHEMA) + 1) == NULL) {
-		size_t at = strspn(text.data, " \t\r\n");
-		known = text.data[at] == '{';
-		at += known ? 1 + strspn(text.data + at + 1, " \t\r\n") : 0;
-		known = known && text_has_prefix(text.data + at, first);
-	}
-	bytes_done(&text);
-	return known;
-}
-
 static void *snapshot_open(const char *path, struct past_list *list, struct error *err)
 {
 	struct bytes raw = { 0 };
@@ -377,7 +359,7 @@ static void snapshot_free(void *user)
 }
 
 const struct past_store past_store_snapshot = {
-	.knows = snapshot_knows,
+	.kind = FILE_SNAPSHOT,
 	.open = snapshot_open,
 	.read = snapshot_read,
 	.free = snapshot_free,

@@ -13,13 +13,11 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "history/archives/document.h"
+#include "parsers/detect/detect.h"
 
 struct arena;
 struct bytes;
 struct numbers_taker;
-
-/* Number of bytes that `knows` gets of a file. */
-#define PAST_HEAD 512
 
 /* The contents of a store. */
 struct past_list {
@@ -34,8 +32,7 @@ struct past_list {
 };
 
 struct past_store {
-	/* Whether the store reads this path. `head` is empty for a folder. */
-	bool (*knows)(const char *path, const struct stat *st, const char *head, size_t len);
+	enum file_kind kind; /* that it reads; the directory store takes all others */
 	/* Lists the contents with store_add_document() and store_note(). Returns the store's state, or NULL with `err`. */
 	void *(*open)(const char *path, struct past_list *list, struct error *err);
 	/* Appends the text of the document with this number. */

@@ -237,3 +237,15 @@ bool status_text_next(struct status_text *text, struct arena *arena,
 	}
 	return false;
 }
+
+bool status_text_has_log(const char *text, size_t len)
+{
+	for (size_t at = 0; at < len;) {
+		const char *newline = memchr(text + at, '\n', len - at);
+		size_t line = newline == NULL ? len - at : (size_t)(newline - text) - at;
+		if (status_text_entries_is_log(text + at, line))
+			return true;
+		at += line + 1;
+	}
+	return false;
+}

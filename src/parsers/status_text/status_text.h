@@ -27,3 +27,6 @@ void status_text_free(struct status_text *text);
 /* Reads the next status into `arena`. False if there is no more. */
 bool status_text_next(struct status_text *text, struct arena *arena,
 		      struct status_text_sample *sample);
+
+/* Whether a text has log lines. The times in a status do not count. */
+bool status_text_has_log(const char *text, size_t len);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "history/archives/exported.h"
+#include "parsers/exported.h"
 
 #include <ctype.h>
 #include <endian.h>

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The FILE arguments of `holter`, `status`, `check` and `review`. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "config/settings.h"
+#include "parsers/detect/detect.h"
+
+struct bytes;
+
+struct input {
+	const char *word; /* as typed */
+	const char *name; /* for messages */
+	char *path; /* can be read again: for "-" or a pipe, it is a private copy */
+	struct detected detected;
+};
+
+/* Zero-initialize. */
+struct inputs {
+	struct input items[SETTINGS_WORDS_MAX];
+	size_t count;
+	unsigned kinds; /* of all */
+	struct folder *folder; /* of the copies, or NULL */
+};
+
+/* `word` is borrowed. False with `err` if no command can read the file. */
+bool inputs_add(struct inputs *inputs, const char *word, struct error *err);
+
+/* Adds the words of the command line that have not been added yet. */
+bool inputs_complete(struct inputs *inputs, const struct settings *settings, struct error *err);
+void inputs_done(struct inputs *inputs);
+
+/* Puts a converted copy in the place of a file. */
+bool inputs_replace(struct inputs *inputs, size_t index, const struct bytes *data,
+		    struct error *err);
+
+/* The number of files that have one of these kinds. */
+size_t inputs_count(const struct inputs *inputs, unsigned kinds);
+
+/* The first of them, or NULL. */
+const struct input *inputs_find(const struct inputs *inputs, unsigned kinds);
+
+/* Their names with commas between them, or NULL. */
+const char *inputs_names(const struct inputs *inputs, unsigned kinds, struct arena *arena);
+
+/* Opens them as one past; there must be at least one. NULL with `err`. */
+struct past *inputs_open_past(const struct inputs *inputs, unsigned kinds, struct error *err);
+
+/* For a command that reads these kinds: prints the command line for each other file on standard
+ * error. False with `err` instead if no file is left. */
+bool inputs_accept(const struct inputs *inputs, unsigned kinds, struct error *err);
+
+/* The subcommand for `holter FILE...`. */
+const char *inputs_command(const struct inputs *inputs);

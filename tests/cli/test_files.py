@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The FILE arguments of holter, status, check and review."""
+
+import io
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+import tarfile
+
+sys.dont_write_bytecode = True
+from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
+
+SAVED = pathlib.Path(SOURCE, "tests", "fixtures", "saved")
+CIB = (SAVED / "cib.xml").read_text()
+LOG = "Mar  2 10:00:01 mars pacemaker-controld[7]: notice: Node venus state is now lost\n"
+HAPROXY = "defaults\n mode tcp\n timeout connect 5s\n timeout client 5s\n timeout server 5s\nlisten web\n bind :80\n server a 192.0.2.1:80 check\n"
+
+
+class Files(Case):
+    def archive(self, name, members):
+        path = os.path.join(self.folder.name, name)
+        with tarfile.open(path, "w:gz") as out:
+            for member, text in members.items():
+                info = tarfile.TarInfo(member)
+                info.size, info.mtime = len(text.encode()), 1772445600
+                out.addfile(info, io.BytesIO(text.encode()))
+        return path
+
+    def clusters(self, *words, stdin=""):
+        done = run("check", "--format=json", *words, stdin=stdin)
+        return json.loads(done.stdout)["clusters"]
+
+
+class States(Files):
+    def test_a_file_is_read_as_its_source_option_reads_it(self):
+        options = {"--pacemaker=file": ("status.xml", "status-powershell.xml", "status-terminal.xml", "status-text.txt"),
+                   "--pacemaker=cib": ("cib.xml.xz", "cib-quoted.xml", "pe-input-3", "cib-cut-short.xml"),
+                   "--haproxy=file": ("stats.csv", "stats-excel.csv", "stats-unicode.txt", "stats-log.txt", "stats-mail.txt"),
+                   "--corosync=file": ("quorum-lost.txt", "quorum-colours.txt", "quorum-web-page.txt")}
+        for option, names in options.items():
+            for name in names:
+                with self.subTest(name):
+                    done, expected = (run("check", word, "--ignore=source-stale") for word in (SAVED / name, f"{option}:{SAVED / name}"))
+                    self.assertEqual((done.returncode, done.stdout), (expected.returncode, expected.stdout))
+
+    def test_several_files_make_one_cluster(self):
+        cluster, = self.clusters(self.write("stats", CSV), "-", stdin=STATUS)
+        self.assertEqual((cluster["figures"]["nodes_online"], cluster["figures"]["servers_down"]), (1, 1))
+
+    def test_clusters_are_not_mixed(self):
+        for text in STATUS, CIB:
+            paths = [self.write("one", STATUS), self.write("two", text)]
+            self.assertEqual([cluster["name"] for cluster in self.clusters(*paths)], paths)
+        self.assertEqual(len(self.clusters(SAVED / "status.xml", "-", stdin=CIB.replace(".example.net", ""))), 1)
+        done = run("status", paths[0], "--haproxy=auto")
+        self.assertEqual((done.returncode, done.stderr), (1, "holter: --haproxy cannot be combined with files\n"))
+
+    def test_an_archive_is_judged_at_its_time(self):
+        path = self.archive("report", {"r/mars/cib.xml": CIB})
+        self.assertRegex(run("check", path, env={"TZ": "UTC"}).stdout, r"^CLUSTER OK: 2 of 2 nodes online.*; as of 2026-03-02 10:00:00")
+        cluster, = self.clusters(path, self.write("stats", CSV))
+        self.assertEqual((cluster["figures"]["nodes_online"], cluster["figures"]["servers_down"]), (2, 1))
+
+    def test_pipes_leave_no_copy(self):
+        path = self.archive("report", {"r/mars/cib.xml": CIB})
+        runtime = os.path.join(self.folder.name, "run")
+        os.mkdir(runtime, 0o700)
+        for line in '"$0" check <(cat "$1")', 'cat "$1" | "$0" check -':
+            done = subprocess.run(["bash", "-c", line, HOLTER, path], env={"PATH": os.environ["PATH"], "XDG_RUNTIME_DIR": runtime},
+                                  capture_output=True, text=True, timeout=60, check=False)
+            self.assertIn("2 of 2 nodes online", done.stdout)
+            self.assertEqual(os.listdir(runtime), [])
+
+
+class Commands(Files):
+    def test_the_file_chooses_the_command(self):
+        for text, schema in (STATUS, "holter-snapshot/1"), (HAPROXY, "holter-review/1"):
+            for word in self.write("file", text), "-":
+                self.assertEqual(json.loads(run(word, "--format=json", stdin=text).stdout)["schema"], schema)
+        self.assertEqual(run("-", stdin=LOG).stdout, run("explain", stdin=LOG).stdout)
+        self.assertIn("did you mean status?", run("statsu").stderr)
+
+    def test_the_suggested_command_line_works(self):
+        for command, status, text in ("status", 1, HAPROXY), ("check", 3, LOG), ("review", 2, STATUS), ("events", 2, CSV):
+            with self.subTest(command):
+                done = run(command, self.write("ana's file", text))
+                self.assertEqual(done.returncode, status)
+                self.assertEqual(run(*shlex.split((done.stdout + done.stderr).split("; run: holter ")[1])).returncode, 0)
+
+    def test_a_skipped_file_is_named(self):
+        done = run("status", self.write("status", STATUS), self.write("lb", HAPROXY))
+        self.assertEqual(done.returncode, 0)
+        self.assertRegex(done.stderr, "skipped: .*/lb is an HAProxy configuration; run: holter review ")
+
+    def test_empty_and_oversized_files(self):
+        path = self.write("haproxy.cfg", "")
+        for command in [], ["status"], ["review"]:
+            self.assertIn("haproxy.cfg is empty", run(*command, path).stderr)
+        self.assertEqual(json.loads(run("check", "-", "--format=json").stdout)["status"], "unknown")
+        os.truncate(self.write("haproxy.cfg", HAPROXY), 17 << 20)
+        self.assertIn("is larger than the limit of 16 MiB", run("review", path).stderr)
+
+    def test_review_compares_files(self):
+        paths = self.write("lb1", HAPROXY), self.write("lb2", HAPROXY + " server b 192.0.2.2:80 check\n")
+        for more in [], [SAVED / "cib.xml"]:
+            findings = json.loads(run("review", *paths, *more, "--format=json").stdout)["findings"]
+            self.assertIn("haproxy-conf-differs", [finding["code"] for finding in findings])
+
+
+class Omissions(Files):
+    def test_every_command_reports_what_an_archive_lacks(self):
+        path = self.archive("r.tgz", {"r/mars/cib.xml": CIB, "r/mars/pe-input-1": "<status/>", "r/mars/messages": LOG})
+        for command in "status", "check", "review", "explain", "config", "replay", "events", f"diff {path}":
+            with self.subTest(command):
+                done = run(*command.split(), path)
+                self.assertIn("pe-input-1 is not a CIB", done.stdout + done.stderr)
+
+    def test_a_cut_line(self):
+        self.assertIn("1 line was cut at 64 KiB", run("explain", stdin=LOG + LOG[:40] + "x " * 40000 + "\n").stdout)
+
+
+if __name__ == "__main__":
+    main()
