@@ -8,11 +8,13 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "base/secret_clients.h"
 #include "base/vec.h"
 
 /* Limits that keep the cost linear: the bytes by which a value or a login is judged, and values inside of values. */
@@ -43,20 +45,9 @@ struct scan {
 	struct span
 		word; /* the last value without quotes, which "a=b=c=…" would else read again and again */
 	/* What the current line has said so far. */
-	const struct program *program;
+	struct secret_options options;
 	struct couple setting;
 	struct couple account;
-};
-
-/* The option with which a program takes a password. "" if "-p" is something else there, also beside "-u". */
-static const struct program {
-	const char *prefix;
-	const char *option;
-} programs[] = {
-	{ "mysql", "-p" },     { "maria", "-p" },     { "sshpass", "-p" },  { "fence_", "-p" },
-	{ "ipmitool", "-P" },  { "redis-cli", "-a" }, { "ldap", "-w" },     { "curl", "-u" },
-	{ "smbclient", "-U" }, { "crm_", "" },        { "journalctl", "" }, { "mkdir", "" },
-	{ "iscsiadm", "" },
 };
 
 /* Secrets of a known form begin like this. */
@@ -486,13 +477,12 @@ static void secret_couple_join(struct scan *scan, struct couple *couple)
 /* "name=passwd value=X", as in JSON, in the options of Pacemaker's tools, and in its log of changes to the CIB. */
 static void secret_setting(struct scan *scan, struct span name, const char *at)
 {
-	const bool is_tool = scan->program != NULL && secret_is(name, "-n|-p");
+	const bool is_tool = scan->options.are_open && secret_is(name, "-n|-p");
 	struct couple *setting = &scan->setting;
 	if (secret_is(name, "value|--value|--update|--parameter-value|--attr-value|-v")) {
 		setting->value = secret_value(scan, at);
 	} else if (secret_is(name, "name|id|--name|--attr-name|--set-parameter") ||
-		   (is_tool && islower((unsigned char)name.from[1]) &&
-		    *scan->program->option == '\0')) {
+		   (is_tool && islower((unsigned char)name.from[1]))) {
 		struct span value = secret_value(scan, at);
 		setting->has_sign = true;
 		setting->is_secret = secret_is_private(scan, value) ||
@@ -507,16 +497,22 @@ static const char *secret_short_option(struct scan *scan, struct span word)
 	const bool is_user = secret_is(word, "--user|--username");
 	const char *option = is_user ? "-u" : word.from;
 	const char *at = is_user ? word.to : word.from + 2;
-	const char *own = scan->program == NULL ? "-p" : scan->program->option;
-	if (*own == '\0' || !secret_is_one_of(option[1], "uUlpPaw"))
+	const bool is_own = secret_clients_has_option(&scan->options, option[1]);
+	/* Some programs write long options with one dash. */
+	if (scan->options.are_open || (!is_own && !secret_is_one_of(option[1], "uUlp")) ||
+	    secret_is(word, "-password|-passwd|-token"))
 		return word.to;
 	const char *start = secret_skip(at, scan->text.to, is_user ? " =" : " ");
 	struct span value = secret_value(scan, start);
-	const bool is_port = secret_is_made_of(value, "0123456789.:/tcpud") && start > at;
+	const bool is_pin =
+		is_own && secret_is_made_of(value, "0123456789") &&
+		secret_len(value) > (option[1] == 'p' ? strlen("65535") : strlen("999"));
+	const bool is_port =
+		!is_pin && secret_is_made_of(value, "0123456789.:/tcpud") && start > at;
 	if (value.from == value.to || is_port || secret_is_one_of(*value.from, "-/") ||
 	    secret_is_variable(value))
 		return word.to;
-	if (scan->program != NULL && memcmp(option, own, 2) == 0) {
+	if (is_own) {
 		secret_note(scan, value);
 		return value.to;
 	}
@@ -585,7 +581,7 @@ static const char *secret_phrase(struct scan *scan, struct span name, const char
 		secret_note(scan, password);
 		return password.to;
 	}
-	if (secret_is(name, "sqlplus|rman|dgmgrl")) {
+	if (secret_is(name, "sqlplus|rman|dgmgrl|sqlldr|expdp|impdp")) {
 		while (at < end && *at == '-')
 			at = secret_skip(secret_until(at, end, BLANKS), end, " ");
 		at = secret_name_end(at, end);
@@ -618,15 +614,49 @@ static const char *secret_phrase(struct scan *scan, struct span name, const char
 	return value.to;
 }
 
-static void secret_program(struct scan *scan, struct span word)
+/* Whether a word follows a short option, as the database in "sqlcmd -d crm_prod" does. */
+static bool secret_is_argument(const struct scan *scan, struct span word)
 {
-	/* "journalctl -u mysql" */
-	if (scan->program != NULL && *scan->program->option == '\0')
-		return;
-	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
-		if (*word.from == *programs[i].prefix &&
-		    secret_begins(word.from, word.to, programs[i].prefix))
-			scan->program = &programs[i];
+	return word.from - scan->text.from > 3 && word.from[-1] == ' ' && word.from[-3] == '-' &&
+	       word.from[-4] == ' ';
+}
+
+/* Where the secret begins if the text at `at` continues as `pattern`, in which "*" is any word and
+ * options may come in between. Otherwise NULL. */
+static const char *secret_follow(const char *at, const char *end, const char *pattern)
+{
+	while (at < end && *at == ' ') {
+		at = secret_skip(at, end, " ");
+		const struct span word = { at, secret_until(at, end, BLANKS) };
+		const size_t len = strcspn(pattern, " ");
+		const bool is_option = at < end && *at == '-';
+		if (len == 0 && !is_option)
+			return at;
+		if (*pattern == '*' ? !is_option
+				    : secret_len(word) == len && strncasecmp(at, pattern, len) == 0)
+			pattern += len + (pattern[len] == ' ');
+		else if (!is_option || len == 0)
+			return NULL;
+		at = word.to;
+	}
+	return NULL;
+}
+
+/* Applies what is known about the program or subcommand of this name. */
+static void secret_client(struct scan *scan, struct span word)
+{
+	const char *end = scan->text.to - word.to > LOOK_MAX ? word.to + LOOK_MAX : scan->text.to;
+	const struct secret_client *client = NULL;
+	while ((client = secret_clients_next(client, word.from, secret_len(word))) != NULL) {
+		secret_clients_add_options(&scan->options, client, secret_is_argument(scan, word));
+		if (client->before == NULL || scan->is_output)
+			continue;
+		const char *at = secret_follow(word.to, end, client->before);
+		if (at == NULL)
+			continue;
+		const struct span value = secret_value(scan, at);
+		if (!secret_is(value, PROSE) && !secret_is_variable(value))
+			secret_note(scan, value);
 	}
 }
 
@@ -667,13 +697,13 @@ bool secret_is_password_reader(const char *command, size_t len)
 	return secret_fits(program, "passwd|chpasswd", true);
 }
 
-/* A password that only its position shows: "echo WORD | chpasswd", "rabbitmqctl add_user USER WORD", SQL's "PASSWORD('WORD')", and
+/* A password that only its position shows: "echo WORD | chpasswd", SQL's "PASSWORD('WORD')", and
  * "AUTH\ WORD\r\n" in a health check of Redis. Empty if `word` begins none of these. */
 static struct span secret_positional(struct scan *scan, struct span word)
 {
 	const struct span none = { word.to, word.to };
 	const char *end = scan->text.to - word.to > LOOK_MAX ? word.to + LOOK_MAX : scan->text.to;
-	if (word.to == end || !secret_is_one_of(*word.from, "acepAP"))
+	if (word.to == end || !secret_is_one_of(*word.from, "aepAP"))
 		return none;
 	if (*word.to == '(' && secret_is(word, "password") &&
 	    secret_quote_len(word.to + 1, end) > 0)
@@ -681,8 +711,6 @@ static struct span secret_positional(struct scan *scan, struct span word)
 	const char *at = secret_skip(word.to, end, "\\ ");
 	if (at == word.to)
 		return none;
-	if (secret_is(word, "add_user|change_password|authenticate_user"))
-		return secret_value(scan, secret_skip(secret_until(at, end, BLANKS), end, " "));
 	if (secret_is(word, "auth")) {
 		const struct span line = { at, secret_until(at, end, "\n") };
 		if (secret_has(line, "\\r\\n"))
@@ -709,7 +737,7 @@ static const char *secret_word(struct scan *scan, struct span word)
 	/* The position is a guess, so the words up to it are still scanned: "add_user app --password WORD". */
 	if (!scan->is_output)
 		secret_note(scan, secret_positional(scan, word));
-	secret_program(scan, word);
+	secret_client(scan, word);
 	const bool is_option = *word.from == '-' && secret_len(word) > 1;
 	const bool is_short = is_option && word.from[1] != '-';
 	if (!scan->is_output && (is_short || secret_is(word, "--user|--username"))) {
@@ -885,10 +913,10 @@ static void secret_scan(struct scan *scan)
 		const bool ends_line =
 			*at == '\n' && (at == scan->text.from || !secret_is_one_of(at[-1], ",\\"));
 		if (ends_line || *at == '{') {
-			scan->program = NULL;
+			scan->options = (struct secret_options){ 0 };
 			scan->setting = scan->account = (struct couple){ 0 };
 		} else if (secret_is_one_of(*at, ";|&")) {
-			scan->program = NULL;
+			scan->options = (struct secret_options){ 0 };
 		} else if (*at == '@') {
 			secret_login(scan, at);
 		}
