@@ -144,16 +144,18 @@ static bool has_no_cells(const struct parser *p, const struct csv_record *record
 	       memchr(record->text, p->reader.separator, record->len) == NULL;
 }
 
-/* Whether a line with "#" names columns: the first one is a single word. A person's remark may have a comma, too. */
+/* Whether a line with "#" names columns: each is a single word. A remark may have a comma, too. */
 static bool haproxy_names_columns(const struct csv_record *record)
 {
-	const char *comma = memchr(record->text, ',', record->len);
-	const char *name = record->text + 1;
-	if (!begins_with(record, "#") || comma == NULL)
+	size_t commas = 0;
+	if (!begins_with(record, "#"))
 		return false;
-	while (name < comma && *name == ' ')
-		name++;
-	return memchr(name, ' ', (size_t)(comma - name)) == NULL;
+	for (size_t i = strlen("# "); i < record->len; i++) {
+		if (record->text[i] == ' ')
+			return false;
+		commas += record->text[i] == ',' && record->text[i - 1] != ',';
+	}
+	return commas > 1;
 }
 
 /* What separates the cells of the header that this is, or 0. Another table of HAProxy's is a header, too, which is then

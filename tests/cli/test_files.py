@@ -112,6 +112,32 @@ class Commands(Files):
             self.assertIn("haproxy-conf-differs", [finding["code"] for finding in findings])
 
 
+class Forms(Files):
+    TEXT = "Stack: {}\nCurrent DC: {}\n\n{} configured\n1 resource configured\n\n{}\nFull list of resources:\n\n mail\t(systemd:exim):\t{}\n"
+
+    def test_counts_in_the_singular(self):
+        text = self.TEXT.format("corosync", "oak - partition with quorum", "1 node", "Online: [ oak ]\n", "Started oak")
+        self.assertEqual(self.clusters("-", stdin=text)[0]["status"], "ok")
+
+    def test_a_cluster_that_no_node_joined(self):
+        cluster, = self.clusters("-", stdin=self.TEXT.format("unknown", "NONE", "0 nodes", "", "Stopped"))
+        self.assertEqual((cluster["problems"][0]["code"], cluster["problems"][0]["command"]), ("no-dc", "corosync-quorumtool -s"))
+
+    def test_a_cib_in_the_result_of_a_tool(self):
+        for tool in "crm_shadow --display", "/usr/sbin/cibadmin -Q":
+            text = f'<pacemaker-result request="{tool}">\n<output><![CDATA[{CIB}]]></output>\n</pacemaker-result>\n'
+            self.assertEqual(self.clusters("-", stdin=text)[0]["figures"]["nodes_online"], 2)
+
+    def test_a_remark_above_statistics(self):
+        for remark in "#lb1, after the reload", "# lb1,monday":
+            self.assertEqual(self.clusters("-", stdin=f"{remark}\n{CSV}")[0]["figures"]["servers_down"], 1)
+
+    def test_a_level_before_the_host(self):
+        for front, host in ("notice mars", "mars"), ("daemon.warn mars", "mars"), ("alert", "alert"), ("mars.example.info", "mars"):
+            done = run("events", self.write("log", LOG.replace("mars", front)))
+            self.assertRegex(done.stdout, rf"(?s)venus was lost.*Coverage:\s+{host}: ")
+
+
 class Omissions(Files):
     def test_every_command_reports_what_an_archive_lacks(self):
         path = self.archive("r.tgz", {"r/mars/cib.xml": CIB, "r/mars/pe-input-1": "<status/>", "r/mars/messages": LOG})

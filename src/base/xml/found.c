@@ -202,9 +202,20 @@ void xml_found_free(struct xml_found *found)
 	free(found);
 }
 
+/* Whether an element is the result of a tool that prints a CIB, which may be called by its path. */
+static bool found_frames_cib(const char *element)
+{
+	static const char attribute[] = "request=\"";
+	const char *request = strstr(element, attribute);
+	if (request == NULL)
+		return false;
+	request += strlen(attribute);
+	const char *slash = memrchr(request, '/', strcspn(request, " \""));
+	return text_has_prefix_of("cibadmin|crm_shadow", slash == NULL ? request : slash + 1);
+}
+
 static enum start found_classify_start(const struct bytes *start)
 {
-	static const char of_cibadmin[] = "request=\"cibadmin";
 	for (size_t i = 0; i < ARRAY_SIZE(starts); i++) {
 		size_t len = strlen(starts[i].text);
 		if (memcmp(start->data, starts[i].text, MIN(start->len, len)) != 0)
@@ -212,7 +223,7 @@ static enum start found_classify_start(const struct bytes *start)
 		if (start->len < len || (starts[i].until != NULL && start->len < START_MAX &&
 					 start->data[start->len - 1] != *starts[i].until))
 			return START_OPEN;
-		return strstr(start->data, of_cibadmin) != NULL ? START_FRAME : starts[i].start;
+		return found_frames_cib(start->data) ? START_FRAME : starts[i].start;
 	}
 	return START_NONE;
 }

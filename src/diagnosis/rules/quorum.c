@@ -25,8 +25,10 @@ void rule_no_dc(struct rule_context *ctx)
 		return;
 	/* crm_mon prints no DC for a CIB on disk either; only a live cluster has a stack. */
 	const struct pcmk_summary *s = &ctx->pacemaker->summary;
-	bool live =
-		s->daemon_state != NULL || (s->stack != NULL && strcmp(s->stack, "unknown") != 0);
+	/* The first DC sets the stack, so a cluster that no node ever joined has none either. */
+	const bool is_deserted = ctx->pacemaker->is_text && s->nodes_configured == 0;
+	bool live = is_deserted || s->daemon_state != NULL ||
+		    (s->stack != NULL && strcmp(s->stack, "unknown") != 0);
 	for (size_t i = 0; i < ctx->cluster->snapshot->source_count; i++) {
 		if (ctx->cluster->snapshot->sources[i].section_kind == SECTION_PACEMAKER &&
 		    strcmp(ctx->cluster->snapshot->sources[i].kind, "cib") == 0)
@@ -43,6 +45,10 @@ void rule_no_dc(struct rule_context *ctx)
 				      .why = "nothing is scheduled or recovered" };
 	p->evidence = "pacemaker: current_dc present=false";
 	p->advice.first = rules_look(ctx, "crmadmin", "-D");
+	if (is_deserted) {
+		p->said.why = "Pacemaker has no nodes from corosync, so nothing can run";
+		p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
+	}
 }
 
 static bool quorum_is_cluster_node(const struct cluster_node *node)

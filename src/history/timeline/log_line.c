@@ -587,11 +587,31 @@ static bool log_line_read_day(struct rest *r, struct log_line *out)
 	return true;
 }
 
+/* "notice " or "daemon.notice " in front of the host, as some rsyslog templates have it. A host
+ * with such a name is followed by the program alone. */
+static void log_line_read_priority(struct rest *r, struct log_line *out)
+{
+	const char *dot = memrchr(out->host.s, '.', out->host.len);
+	const enum log_level level =
+		log_level_named(dot == NULL ? out->host : log_span(dot + 1, r->s));
+	if (level == LOG_UNMARKED)
+		return;
+	struct rest at = *r;
+	const struct log_piece host = log_line_read_word(&at, "[:");
+	const struct rest program = at;
+	if (log_line_read_word(&at, "[:").len == 0 || at.s == at.end || *at.s == ' ')
+		return;
+	out->level = level;
+	out->host = host;
+	*r = program;
+}
+
 /* Reads the host and the program. */
 static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5424)
 {
 	log_line_skip_bracket(r, '[', ']');
 	out->host = log_line_read_word(r, "");
+	log_line_read_priority(r, out);
 	/* keepalived in a container has only the year there: "Wed Dec 23 02:14:07 2026: " */
 	if (log_digits(out->host) == 4 && log_is(log_skip(out->host, 4), ":")) {
 		out->host = out->program = (struct log_piece){ r->s, 0 };

@@ -110,7 +110,7 @@ static const struct opening *entries_find_opening(const char *s, bool is_inside)
 static bool entries_is_count(const char *s)
 {
 	return scan_number(&s) >= 0 && (scan_take(&s, "node") || scan_take(&s, "resource")) &&
-	       strstr(s, " configured") != NULL;
+	       strstr(s, "configured") != NULL;
 }
 
 /* "Node ash (1): standby", or "Node: ash:" and "Node ash:" without a state. */
