@@ -232,9 +232,11 @@ static void exported_append_object(json_t *object, struct bytes *out)
 		bytes_done(&rooms[i]);
 }
 
-/* Objects follow one another, with newlines, commas or marks between them. */
-static void exported_append_json(const char *text, const char *end, struct bytes *out)
+/* Objects follow one another, with newlines, commas or marks between them. Returns the number of
+ * damaged ones. */
+static size_t exported_append_json(const char *text, const char *end, struct bytes *out)
 {
+	size_t damaged = 0;
 	while (text < end && (text = memchr(text, '{', (size_t)(end - text))) != NULL) {
 		json_error_t at;
 		json_t *object = json_loadb(text, (size_t)(end - text),
@@ -245,10 +247,12 @@ static void exported_append_json(const char *text, const char *end, struct bytes
 			text += at.position;
 			continue;
 		}
+		damaged++;
 		text = memchr(text, '\n', (size_t)(end - text));
 		if (text == NULL)
-			return;
+			break;
 	}
+	return damaged;
 }
 
 static void exported_set_field(struct entry *entry, struct piece name, struct piece value)
@@ -306,10 +310,11 @@ static void exported_append_fields(const char *text, const char *end, struct byt
 	exported_append_line(&entry, out);
 }
 
-void exported_convert(struct bytes *text, size_t from)
+bool exported_convert(struct bytes *text, size_t from, struct error *err)
 {
 	if (text->len == from || !exported_detect(text->data + from, text->len - from))
-		return;
+		return true;
+	size_t damaged = 0;
 	struct bytes lines = { 0 };
 	const char *begin = text->data + from;
 	const char *end = text->data + text->len;
@@ -318,10 +323,12 @@ void exported_convert(struct bytes *text, size_t from)
 		begin++;
 	if (begin < end &&
 	    (*begin == '{' || ((size_t)(end - begin) > 6 && memcmp(begin, "data: ", 6) == 0)))
-		exported_append_json(begin, end, &lines);
+		damaged = exported_append_json(begin, end, &lines);
 	else
 		exported_append_fields(text->data + from, end, &lines);
 	bytes_truncate(text, from);
 	bytes_append(text, lines.data, lines.len);
 	bytes_done(&lines);
+	return damaged == 0 || error_set(err, "%zu JSON %s damaged", damaged,
+					 damaged == 1 ? "entry is" : "entries are");
 }

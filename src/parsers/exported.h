@@ -9,10 +9,13 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/error.h"
+
 struct bytes;
 
 /* Whether a text has one of these formats, by its beginning. */
 bool exported_detect(const char *text, size_t len);
 
-/* Replaces the text from this offset on with log lines, if it has one of these formats. Skips damaged entries. */
-void exported_convert(struct bytes *text, size_t from);
+/* Replaces the text from this offset on with log lines, if it has one of these formats.
+ * False with `err` if it had to skip damaged entries. */
+bool exported_convert(struct bytes *text, size_t from, struct error *err);

@@ -554,7 +554,7 @@ class Archives(Told):
             self.assertEqual({event["resource"] for event in document["events"]}, {f"web{number}" for number in range(len(document["events"]))})
             self.assertGreater(len(document["events"]), 100)
             note, = document["missing"]
-            self.assertRegex(note, f"{name}: the .* data is truncated; only the data before that was read")
+            self.assertRegex(note, f"{name}: the .* data is truncated; only the intact data was read")
 
     def test_names_that_lead_out_are_left_out(self):
         text = self.RESULT.format("start", "desk")

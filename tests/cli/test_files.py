@@ -146,6 +146,20 @@ class Omissions(Files):
                 done = run(*command.split(), path)
                 self.assertIn("pe-input-1 is not a CIB", done.stdout + done.stderr)
 
+    def test_what_is_skipped_is_listed(self):
+        entry = json.dumps({"__REALTIME_TIMESTAMP": "1772445601000000", "_HOSTNAME": "mars", "_COMM": "crmd", "MESSAGE": "hello"})
+        for members, note in (({"r/mars/crm_mon.xml": STATUS[:200]}, "skipped crm_mon.xml"),
+                              ({"r/mars/journal.json": f"{entry[:50]}\n{entry}\n"}, "1 JSON entry is damaged"),
+                              ({f"r/mars/a/{n}": "text" for n in range(40)}, "only 32 of the other files")):
+            done = run("events", self.archive("r.tgz", {"r/mars/cib.xml": CIB, **members}), "--format=json")
+            self.assertIn(note, " ".join(json.loads(done.stdout)["missing"]))
+
+    def test_an_archive_in_a_subdirectory(self):
+        os.mkdir(os.path.join(self.folder.name, "venus"))
+        self.archive("venus/logs.tgz", {"messages": LOG})
+        self.write("cib.xml", CIB)
+        self.assertIn("logs.tgz: archives in subdirectories are not read", run("status", self.folder.name).stderr)
+
     def test_a_cut_line(self):
         self.assertIn("1 line was cut at 64 KiB", run("explain", stdin=LOG + LOG[:40] + "x " * 40000 + "\n").stdout)
 

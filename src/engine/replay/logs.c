@@ -16,9 +16,6 @@
 #include "history/timeline/log_line.h"
 #include "history/timeline/sorted.h"
 
-/* Only the last part of a longer log is read. */
-#define LOG_MAX ((size_t)64 << 20)
-
 struct logs_line {
 	int64_t at_ms;
 	size_t begin; /* offset in `text` */
@@ -64,8 +61,7 @@ static void replay_logs_add(struct replay_logs *logs, const struct past *past, s
 	/* A damaged log is read up to the damage. */
 	(void)past_read(past, index, &text, &err);
 	if (text.len > 0) {
-		size_t from = text.len > LOG_MAX ? text.len - LOG_MAX : 0;
-		bytes_append(&logs->text, text.data + from, text.len - from);
+		bytes_append(&logs->text, text.data, text.len);
 		if (text.data[text.len - 1] != '\n')
 			bytes_append(&logs->text, "\n", 1);
 		/* The time of the file, with a day's margin because its zone is unknown. */

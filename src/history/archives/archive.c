@@ -86,6 +86,7 @@ struct archive_state {
 	struct map known; /* index of a file by its hash and length */
 	struct vec unnamed; /* struct kept_file: files with unknown names */
 	size_t unnamed_bytes;
+	bool more_unnamed; /* some were beyond the limits */
 	struct intake intake;
 	size_t bytes;
 	int64_t unpacked; /* bytes of the members that were read: filter_bytes() counts those of a zip packed */
@@ -165,15 +166,22 @@ static enum member archive_classify_name(const struct reading *r, const char *na
 	const char *slash = strchr(name, '/');
 	if (part_recognise(name, &part))
 		return MEMBER_PART;
-	if (archive_is_named(name))
-		return r->depth < NESTED_MAX ? MEMBER_ARCHIVE : MEMBER_NONE;
+	if (archive_is_named(name) && r->depth < NESTED_MAX)
+		return MEMBER_ARCHIVE;
+	if (archive_is_named(name)) {
+		store_note(r->list, "skipped %s%s: archives are nested too deeply", r->prefix,
+			   name);
+		return MEMBER_NONE;
+	}
 	/* Files at the top and one level below are preferred, as in a folder; "home/ana/night.txt" may be all that there is. */
 	bool is_deep = slash != NULL && strchr(slash + 1, '/') != NULL;
 	size_t most = is_deep ? UNNAMED_MAX / 2 : UNNAMED_MAX;
-	return r->depth == 0 && r->state->unnamed.count < most &&
-			       r->state->unnamed_bytes < KEPT_MAX / 2
-		       ? MEMBER_UNNAMED
-		       : MEMBER_NONE;
+	if (r->depth == 0 && r->state->unnamed.count < most &&
+	    r->state->unnamed_bytes < KEPT_MAX / 2)
+		return MEMBER_UNNAMED;
+	/* The name of a directory ends with a slash. */
+	r->state->more_unnamed |= fnmatch("*/", name, 0) != 0;
+	return MEMBER_NONE;
 }
 
 /* Classifies a member; adds a note if one is skipped. Links are not read: the archive contains their targets, too. */
@@ -321,8 +329,7 @@ size_t archive_top_length(const struct archive_state *state)
 static void archive_list_unnamed(struct archive_state *state, struct past_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
-	if (!known.has_log &&
-	    (state->unnamed.count == UNNAMED_MAX || state->unnamed_bytes >= KEPT_MAX / 2))
+	if (!known.has_log && state->more_unnamed)
 		store_note(list,
 			   "no file is named like a log; only %zu of the other files were read",
 			   state->unnamed.count);

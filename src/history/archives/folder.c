@@ -52,7 +52,7 @@ struct folder_state {
 	size_t unpacked_room; /* what is left of UNPACKED_MAX */
 	struct archive_state *archives; /* those in the folder itself; NULL: none */
 	struct vec others; /* const char *: files with unknown names */
-	bool more_others; /* there are more than UNNAMED_MAX */
+	bool more_others; /* some were beyond the limit */
 	size_t seen;
 };
 
@@ -145,6 +145,21 @@ static void folder_list_archives(struct folder_state *state, struct past_list *l
 		documents[i].number += ARCHIVED;
 }
 
+/* Takes a file whose name is not that of a document. */
+static void folder_add_other(struct folder_state *state, struct past_list *list, const char *path,
+			     int depth)
+{
+	const bool is_archive = archive_is_named(path);
+	if (is_archive && depth == 0)
+		folder_add_archive(state, list, path);
+	else if (is_archive)
+		store_note(list, "skipped %s: archives in subdirectories are not read", path);
+	else if (state->others.count < (depth <= OTHERS_DEPTH ? UNNAMED_MAX : UNNAMED_MAX / 2))
+		VEC_PUSH(&state->others, const char *, arena_strdup(state->arena, path));
+	else
+		state->more_others = true;
+}
+
 static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
 			int depth);
 
@@ -160,15 +175,8 @@ static void folder_add_entry(struct folder_state *state, struct past_list *list,
 		return;
 	}
 	if (!part_recognise(path + strlen(state->top) + (strcmp(state->top, "/") != 0), &part)) {
-		if (depth == 0 && S_ISREG(st.st_mode) && archive_is_named(path)) {
-			folder_add_archive(state, list, path);
-		} else if (S_ISREG(st.st_mode) && st.st_size > 0 &&
-			   (depth <= OTHERS_DEPTH || state->others.count < UNNAMED_MAX / 2)) {
-			state->more_others = state->others.count == UNNAMED_MAX;
-			if (!state->more_others)
-				VEC_PUSH(&state->others, const char *,
-					 arena_strdup(state->arena, path));
-		}
+		if (S_ISREG(st.st_mode) && st.st_size > 0)
+			folder_add_other(state, list, path, depth);
 		return;
 	}
 	if (S_ISLNK(st.st_mode)) {
@@ -229,15 +237,20 @@ static void folder_list_others(struct folder_state *state, struct past_list *lis
 	const struct unnamed_known known = intake_find_known(list);
 	if (state->more_others && !known.has_log)
 		store_note(list,
-			   "no file is named like a log; only %d of the other files were read",
-			   UNNAMED_MAX);
+			   "no file is named like a log; only %zu of the other files were read",
+			   state->others.count);
 	VEC_FOREACH (const char *const, path, &state->others) {
 		struct stat st;
 		struct bytes bytes = { 0 };
 		struct part part = { .name = strrchr(*path, '/') + 1 };
-		bool wanted = stat(*path, &st) == 0 && folder_begins_as_text(*path) &&
-			      whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, NULL) &&
-			      intake_is_useful(&known, *path, bytes.data, bytes.len, &part.form);
+		struct error err;
+		if (stat(*path, &st) == -1 || !folder_begins_as_text(*path))
+			continue;
+		const bool is_read = whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, &err);
+		if (!is_read)
+			store_note(list, "%s", err.text);
+		const bool wanted = is_read && intake_is_useful(&known, *path, bytes.data,
+								bytes.len, &part.form);
 		bytes_done(&bytes);
 		if (wanted)
 			folder_add_file(state, *path, &part, &st);

@@ -191,7 +191,10 @@ static void intake_add_status(struct intake *intake, const struct intake_file *f
 			return;
 		}
 	}
-	if (intake_add_status_text(intake, file, text, 0, SIZE_MAX).has_log)
+	const struct pasted pasted = intake_add_status_text(intake, file, text, 0, SIZE_MAX);
+	if (!pasted.has_status)
+		store_note(intake->list, "skipped %s: it has no complete status", file->part.name);
+	if (pasted.has_log)
 		intake_add(intake, file, PAST_JOURNAL, file->modified_ms, 0, SIZE_MAX);
 }
 
@@ -271,12 +274,11 @@ void intake_add_file(struct intake *intake, const struct intake_file *given)
 bool intake_adopt_piece(const struct intake_piece *piece, struct bytes *file, struct bytes *out)
 {
 	if (piece->len != SIZE_MAX || piece->is_xml || out->len > 0 || file->len == 0 ||
-	    !decode_is_text(file->data, file->len))
+	    exported_detect(file->data, file->len) || !decode_is_text(file->data, file->len))
 		return false;
 	bytes_done(out);
 	*out = *file;
 	*file = (struct bytes){ 0 };
-	exported_convert(out, 0);
 	return true;
 }
 
@@ -299,8 +301,8 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 	if (piece->len == SIZE_MAX) {
 		if (piece->is_xml)
 			xml_found_keep_last(out, before);
-		else
-			exported_convert(out, before);
+		else if (!exported_convert(out, before, whole ? err : NULL))
+			return false;
 		return whole;
 	}
 	if (out->len - before < piece->begin + piece->len)

@@ -311,8 +311,7 @@ static bool timeline_read_document(struct maker *m, uint32_t at, struct error *e
 	bool ok = past_read(m->past, at, &text, err);
 	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
 		timeline_add_note(m, arena_printf(m->said.arena,
-						  "%s; only the data before that was read",
-						  err->text));
+						  "%s; only the intact data was read", err->text));
 		ok = true;
 	}
 	if (ok && text.len > 0) {
