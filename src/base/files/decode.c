@@ -164,7 +164,7 @@ struct decode {
 	struct latin latin;
 
 	enum line_ends line_ends;
-	bool cr_last; /* the last byte was a CR; the next byte decides */
+	size_t held_crs; /* at the end of the first line; the next other byte decides */
 	struct bytes lines;
 
 	enum quoting quoting;
@@ -420,31 +420,43 @@ static bool decode_unquote(struct decode *decode, const char *data, size_t len, 
 
 /* The step before that: lines that end with CR alone. */
 
-static void decode_learn_line_ends(struct decode *decode, const char *data, size_t len)
+static bool decode_release_crs(struct decode *decode, enum line_ends line_ends, struct error *err)
 {
-	const char *lf = memchr(data, '\n', len);
-	const char *cr = memchr(data, '\r', lf == NULL ? len : (size_t)(lf - data));
-	if (decode->cr_last && len > 0)
-		decode->line_ends =
-			data[0] == '\n' || data[0] == '\r' ? LINE_ENDS_LF : LINE_ENDS_CR;
-	else if (cr != NULL && cr + 1 < data + len)
-		decode->line_ends = cr[1] == '\n' || cr[1] == '\r' ? LINE_ENDS_LF : LINE_ENDS_CR;
-	else if (lf != NULL)
-		decode->line_ends = LINE_ENDS_LF;
+	decode->line_ends = line_ends;
+	for (; decode->held_crs > 0; decode->held_crs--) {
+		decode->changed = decode->changed || line_ends == LINE_ENDS_CR;
+		if (!decode_unquote(decode, line_ends == LINE_ENDS_CR ? "\n" : "\r", 1, err))
+			return false;
+	}
+	return true;
+}
+
+/* The first line decides. Its CRs are held, and cut from `*len`, until it is clear whether an LF
+ * follows them: two may be a terminal's CR CR LF, or an empty line. */
+static bool decode_learn_line_ends(struct decode *decode, const char *data, size_t *len,
+				   struct error *err)
+{
+	size_t text = 0;
+	while (decode->held_crs == 0 && text < *len && data[text] != '\r' && data[text] != '\n')
+		text++;
+	size_t next = text;
+	while (next < *len && data[next] == '\r')
+		next++;
+	if (next < *len)
+		return decode_release_crs(decode, data[next] == '\n' ? LINE_ENDS_LF : LINE_ENDS_CR,
+					  err);
+	decode->held_crs += next - text;
+	*len = text;
+	return true;
 }
 
 static bool decode_end_lines(struct decode *decode, const char *data, size_t len, struct error *err)
 {
 	if (len == 0)
 		return true;
-	if (decode->line_ends == LINE_ENDS_UNKNOWN)
-		decode_learn_line_ends(decode, data, len);
-	bool held = decode->cr_last;
-	decode->cr_last = decode->line_ends == LINE_ENDS_UNKNOWN && data[len - 1] == '\r';
-	if (held &&
-	    !decode_unquote(decode, decode->line_ends == LINE_ENDS_CR ? "\n" : "\r", 1, err))
+	if (decode->line_ends == LINE_ENDS_UNKNOWN &&
+	    !decode_learn_line_ends(decode, data, &len, err))
 		return false;
-	len -= decode->cr_last;
 	if (decode->line_ends != LINE_ENDS_CR || memchr(data, '\r', len) == NULL)
 		return len == 0 || decode_unquote(decode, data, len, err);
 
@@ -617,12 +629,8 @@ bool decode_end(struct decode *decode, struct error *err)
 		return false;
 	if (decode->begun && !decode_recode(decode, "", 0, true, err))
 		return false;
-	if (decode->cr_last) {
-		decode->changed = true;
-		decode->cr_last = false;
-		if (!decode_unquote(decode, "\n", 1, err))
-			return false;
-	}
+	if (!decode_release_crs(decode, LINE_ENDS_CR, err))
+		return false;
 	const struct bytes *partial = &decode->partial;
 	return decode->is_own || decode_pass_on(decode, partial->len == 0 ? "" : partial->data,
 						partial->len, true, err);
