@@ -27,7 +27,7 @@ APPLICATIONS = r"APPLICATION, NODE"
 HELP = r"^ +Common +Views"  # the first line of the help
 
 # How a terminal without more than ASCII shows what the patterns have of signs.
-ASCII = str.maketrans({"↑": r"\^", "↓": "v", "▸": ">", "├": r"\|", "│": r"\|", "─": "-", "·": "-"})
+ASCII = str.maketrans({"↑": r"\^", "↓": "v", "▸": ">", "├": r"\|", "│": r"\|", "─": "-", "·": "-", "…": "~"})
 
 
 def step(key, seen, lost=None, at=None):
@@ -276,7 +276,7 @@ def acts(nodes, other):
         step("Left", said),
         step("Tab", said),
         step("Enter", done),
-        step("Enter", rf"{other}.* is unmanaged", done),
+        step("Enter", rf"({other}.*|{other[:6]}…undle) is unmanaged", done),  # 80 columns shorten a bundle's name
         step("u", back),
         step("Esc", selected(node), back),
         step("u", said),
