@@ -146,23 +146,37 @@ static void the_loss_of_the_last_server_is_told(void **state)
 	built_done(&built);
 }
 
+/* The preview of a command. */
+static struct preview *preview_of(const struct built *built, const char *line)
+{
+	struct error err;
+	struct plan *plan = plan_words(built, line, &err);
+	assert_non_null(plan);
+	struct preview *preview = xcalloc(1, sizeof(*preview));
+	preview->arena = arena_new();
+	preview_judge(preview, plan, built->cluster, NULL);
+	plan_free(plan);
+	return preview;
+}
+
+/* Takes the builder. */
+static struct preview *preview_once(struct builder *b, const char *line)
+{
+	struct built built = built_new(b);
+	struct preview *preview = preview_of(&built, line);
+	built_done(&built);
+	return preview;
+}
+
 /* A preview of draining web/node1, while its only neighbour is in this state. */
 static struct preview *preview_beside(const char *status)
 {
-	struct error err;
 	struct builder *b = builder_new();
 	builder_haproxy(b, "lb");
 	add_server(b, "web", "node1", "UP", 10);
 	add_server(b, "web", "node2", status, 10);
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
-	struct built built = built_new(b);
-	struct plan *plan = plan_words(&built, "server-drain web/node1", &err);
-	struct preview *preview = xcalloc(1, sizeof(*preview));
-	preview->arena = arena_new();
-	preview_judge(preview, plan, built.cluster, NULL);
-	plan_free(plan);
-	built_done(&built);
-	return preview;
+	return preview_once(b, "server-drain web/node1");
 }
 
 /* Who confirms one drain does not confirm that somebody else has drained the other server meanwhile. */
@@ -491,19 +505,6 @@ static void commands_handle_tracking_and_unchecked_servers(void **state)
 	plan_check_refused(a_chain("DRAIN", SERVER_FORCED_DRAIN), drained, ARRAY_SIZE(drained));
 }
 
-/* The preview of a command. */
-static struct preview *preview_of(const struct built *built, const char *line)
-{
-	struct error err;
-	struct plan *plan = plan_words(built, line, &err);
-	assert_non_null(plan);
-	struct preview *preview = xcalloc(1, sizeof(*preview));
-	preview->arena = arena_new();
-	preview_judge(preview, plan, built->cluster, NULL);
-	plan_free(plan);
-	return preview;
-}
-
 static void a_preview_names_the_apis_of_a_database(void **state)
 {
 	static const char *const balancers[] = { "lb1", "lb2", "lb3" };
@@ -758,6 +759,46 @@ static void a_haproxy_that_hangs_is_not_waited_for(UNUSED void **state)
 	arena_free(arena);
 }
 
+static void a_sorry_page_does_not_replace_the_last_server(void **state)
+{
+	for (int is_checked = 0; is_checked <= 1; is_checked++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "web", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
+		struct hap_row *backup =
+			builder_row(b, HAP_SERVER, "web", "b", is_checked ? "UP" : "no check");
+		backup->texts[HAP_ADDR] = "127.0.0.1:81";
+		backup->numbers[HAP_BCK] = 1;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] = "http";
+		struct preview *preview = preview_once(b, "server-drain web/a");
+		const struct preview_backend *web = preview->backends.items;
+		assert_int_equal(preview->backends.count, 1);
+		assert_int_equal(web->left, is_checked);
+		assert_int_equal(web->on_backup, is_checked);
+		preview_free(preview);
+	}
+}
+
+static void dependents_fail_only_if_no_haproxy_has_the_database(void **state)
+{
+	for (int has_spare = 0; has_spare <= 1; has_spare++) {
+		struct builder *b = builder_new();
+		for (int i = 0; i < 2; i++) {
+			builder_haproxy(b, i == 0 ? "lb1" : "lb2");
+			add_server(b, "mysql", "a", "UP", 10);
+			add_server(b, "mysql", "b", i == 1 && has_spare ? "UP" : "MAINT", 10);
+			builder_row(b, HAP_BACKEND, "mysql", "BACKEND", "UP")->texts[HAP_MODE] =
+				"tcp";
+			add_server(b, "web", "a", "UP", 10);
+			builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->texts[HAP_MODE] =
+				"http";
+		}
+		struct preview *preview = preview_once(b, "server-drain mysql/a");
+		assert_int_equal(preview->dependents.count, !has_spare);
+		preview_free(preview);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -787,6 +828,8 @@ int main(void)
 		cmocka_unit_test(a_plan_names_the_node_that_gets_the_requests),
 		cmocka_unit_test(each_process_of_haproxy_needs_the_command),
 		cmocka_unit_test(a_haproxy_that_hangs_is_not_waited_for),
+		cmocka_unit_test(a_sorry_page_does_not_replace_the_last_server),
+		cmocka_unit_test(dependents_fail_only_if_no_haproxy_has_the_database),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -556,6 +556,24 @@ static void a_node_answers_how_its_program_is(void **state)
 	}
 }
 
+static void a_server_is_back_only_when_it_serves(void **state)
+{
+	static const char *const conditions[] = { "servers-up node1", "serves galera/node1" };
+	for (size_t i = 0; i < ARRAY_SIZE(conditions); i++) {
+		struct plane p = plane_new();
+		expect(&p, conditions[i], TRI_TRUE, "");
+		p = plane_new();
+		spoil_responses(&p);
+		expect(&p, conditions[i], TRI_FALSE, "galera/node1 is failing its requests");
+		p = plane_new();
+		plane_server(p.servers[0], HAP_STATE_UP, "UP 1/3");
+		expect(&p, conditions[i], TRI_FALSE, "galera/node1 is not up");
+		p = plane_new();
+		plane_server(p.servers[0], HAP_STATE_MAINT, "MAINT");
+		expect(&p, conditions[i], i == 0 ? TRI_TRUE : TRI_FALSE, "");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -577,6 +595,7 @@ int main(void)
 		cmocka_unit_test(a_value_stays_one_word),
 		cmocka_unit_test(a_job_of_an_earlier_release_can_continue),
 		cmocka_unit_test(a_node_answers_how_its_program_is),
+		cmocka_unit_test(a_server_is_back_only_when_it_serves),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

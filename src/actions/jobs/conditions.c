@@ -9,6 +9,7 @@
 #include "actions/commands/balancers.h"
 #include "actions/commands/condition.h"
 #include "actions/commands/lookup.h"
+#include "actions/commands/server_given.h"
 #include "actions/jobs/values.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -17,12 +18,12 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/census.h"
+#include "diagnosis/path/haproxy.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/loss.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
-#include "model/roles.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */
@@ -176,9 +177,10 @@ JUDGE(conditions_judge_servers_elsewhere)
 				service->resource != CLUSTER_NONE && proxy->node != CLUSTER_NONE &&
 				placement_role(c, service->resource, c->nodes[proxy->node].name) ==
 					PCMK_ROLE_UNPROMOTED;
-			elsewhere += (hap_gets_clients(proxy->row) || takes_over) &&
-				     proxy->node != at && !roles_is_fallback(service, proxy->row) &&
-				     !path_is_failing(view->path, service->first_server + s);
+			elsewhere += proxy->node != at &&
+				     (takes_over ||
+				      path_does_serve(view->path, service->first_server + s) ==
+					      TRI_TRUE);
 		}
 		if (here > 0 && elsewhere == 0 && service->purpose != PURPOSE_UNUSED &&
 		    !conditions_moves(c, service)) {
@@ -322,15 +324,18 @@ JUDGE(conditions_judge_instances_run)
 	}
 }
 
-static bool conditions_is_not_up(const struct cluster *c, const struct cluster_proxy *server)
+/* Returns what is wrong with a server, "is not up"; NULL: nothing. One that has left maintenance
+ * is "UP 1/3" until it passes a check. */
+static const char *conditions_server_trouble(const struct path *path, size_t row)
 {
-	const struct condition up = { .kind = CONDITION_SERVER,
-				      .name = server->row->name,
-				      .place = server->row->proxy,
-				      .instance = server->instance,
-				      .state = HAP_STATE_UP,
-				      .wanted = true };
-	return server->standby == STANDBY_NONE && condition_judge(c, &up) == TRI_FALSE;
+	const struct cluster_proxy *server = &path->cluster->proxies[row];
+	const enum hop_fault fault = path_server_fault(path, row);
+	const bool is_disabled = fault == FAULT_OUT_OF_ROTATION &&
+				 server_given_state(path->cluster, server) != HAP_STATE_UP;
+	if (fault == FAULT_DOWN || is_disabled ||
+	    (server->failing && server->standby == STANDBY_NONE))
+		return "is not up";
+	return path_is_failing(path, row) ? "is failing its requests" : NULL;
 }
 
 JUDGE(conditions_judge_servers_up)
@@ -342,9 +347,10 @@ JUDGE(conditions_judge_servers_up)
 		if (proxy->row->state == HAP_STATE_MAINT || proxy->row->state == HAP_STATE_DRAIN ||
 		    (proxy->service > 0 && conditions_moves(c, &c->services[proxy->service - 1])))
 			continue;
-		if (conditions_is_not_up(c, proxy)) {
-			deny(out, "server %s/%s is not up (HAProxy %s)", proxy->row->proxy,
-			     proxy->row->name, proxy->instance);
+		const char *trouble = conditions_server_trouble(view->path, node->servers[i]);
+		if (trouble != NULL) {
+			deny(out, "server %s/%s %s (HAProxy %s)", proxy->row->proxy,
+			     proxy->row->name, trouble, proxy->instance);
 			return;
 		}
 	}
@@ -448,24 +454,25 @@ JUDGE(conditions_judge_serves)
 	if (!lookup_rows(c, HAP_SERVER, subject, &rows, &err))
 		doubt(out, "%s", err.text);
 	VEC_FOREACH (const size_t, index, &rows) {
-		const struct cluster_proxy *proxy = &c->proxies[*index];
-		if (conditions_is_not_up(c, proxy))
-			deny(out, "%s is not up (HAProxy %s)", subject, proxy->instance);
+		const char *trouble = conditions_server_trouble(view->path, *index);
+		if (trouble != NULL)
+			deny(out, "%s %s (HAProxy %s)", subject, trouble,
+			     c->proxies[*index].instance);
 	}
 	vec_done(&rows);
 }
 
 /* Whether a server is a standby whose backend stays up without this node. */
-static bool conditions_is_spare_standby(const struct cluster *c, const struct cluster_proxy *server,
-					const char *node)
+static bool conditions_is_spare_standby(const struct path *path, size_t row, const char *node)
 {
-	if (server->standby == STANDBY_NONE)
+	const struct cluster *c = path->cluster;
+	if (path_server_fault(path, row) != FAULT_OTHER_ROLE)
 		return false;
-	const struct cluster_service *s = &c->services[server->service - 1];
+	const struct cluster_service *s = &c->services[c->proxies[row].service - 1];
 	if (s->purpose == PURPOSE_UNUSED)
 		return true;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
-		if (hap_gets_clients(c->proxies[i].row) &&
+		if (path_does_serve(path, i) == TRI_TRUE &&
 		    c->proxies[i].node != map_get(&c->names, node))
 			return true;
 	}
@@ -491,7 +498,7 @@ JUDGE(conditions_judge_others_serve)
 			return;
 		}
 		if (is_other && row->state == HAP_STATE_DOWN &&
-		    !conditions_is_spare_standby(c, proxy, slash + 1)) {
+		    !conditions_is_spare_standby(view->path, i, slash + 1)) {
 			deny(out, "%s/%s is down (HAProxy %s)", row->proxy, row->name,
 			     proxy->instance);
 			return;

@@ -20,7 +20,7 @@ struct path;
 /* The input of the conditions. */
 struct job_view {
 	const struct cluster *cluster;
-	const struct path *path; /* of that cluster; NULL: only health checks count */
+	const struct path *path; /* of that cluster */
 	const struct job_values *values;
 	int64_t since_ms; /* wall clock: only later failures and fencings count; -1: none */
 	const char *boot; /* the present boot_id of the round's node; NULL: unknown */

@@ -14,6 +14,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "diagnosis/path/build.h"
+#include "diagnosis/path/haproxy.h"
 #include "diagnosis/path/needs.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
@@ -224,8 +225,8 @@ static bool preview_judge_may_be_sole(const struct cluster_service *service,
 	return service->servers_serving == 1 || service->is_database;
 }
 
-/* Backup servers get requests once no other server does. */
-static void judge_service(struct preview *preview, const struct cluster *cluster,
+/* Backup servers get requests once no other server does. Returns whether it loses its last one. */
+static bool judge_service(struct preview *preview, const struct cluster *cluster,
 			  const struct cluster_service *service, const struct fate *fates,
 			  const struct path *judged)
 {
@@ -237,9 +238,8 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
 		const struct fate *fate = &fates[service->first_server + i];
-		if (!fate->lost && path_is_failing(judged, service->first_server + i))
-			continue;
-		if (hap_gets_clients(row)) {
+		const bool serves = path_does_serve(judged, service->first_server + i) != TRI_FALSE;
+		if (fate->lost ? hap_gets_clients(row) : serves) {
 			*(fate->lost ? &found.lost : &found.left) += 1;
 			found.fails_over |=
 				fate->undrained && preview_judge_may_be_sole(service, row);
@@ -255,7 +255,7 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 	found.lost -= won;
 	found.left += won;
 	if (found.lost == 0)
-		return;
+		return false;
 	found.on_backup = active_lost > won && active_left == 0 && found.left > won;
 	struct preview_backend *backend = vec_push(&preview->backends, sizeof(*backend));
 	*backend = found;
@@ -265,6 +265,47 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 		FIND_BY(cluster->instances, cluster->instance_count, name, found.instance);
 	if (haproxy != NULL && haproxy->node != CLUSTER_NONE)
 		backend->node = arena_strdup(preview->arena, cluster->nodes[haproxy->node].name);
+	return found.left == 0;
+}
+
+/* The path after the backends in `emptied` (size_t: cluster.services) have lost their last server.
+ * Each service that goes down with one has FAULT_DOWN. If the plan `reroutes` clients, they may end
+ * up in any HAProxy. */
+static struct path *preview_judge_break_path(const struct path *judged, const struct vec *emptied,
+					     bool reroutes)
+{
+	struct path *path = path_copy(judged);
+	VEC_FOREACH (const size_t, at, emptied) {
+		/* A copy lacks the hops that are on no route. */
+		if (path_backend(judged, *at) < path->hops.count)
+			path_hop(path, path_backend(judged, *at))->fault = FAULT_DOWN;
+	}
+	path_solve(path);
+	VEC_FOREACH (const size_t, at, emptied) {
+		const uint32_t service = path_service(path, path->cluster->services[*at].backend);
+		if (service == PATH_NONE || path_hop(path, service)->fault == FAULT_DOWN ||
+		    (!reroutes && path_hop(path, service)->state != HOP_DOWN))
+			continue;
+		path_hop(path, service)->fault = FAULT_DOWN;
+		if (path_is_database(path, service))
+			path_suppose_needs(path, service);
+	}
+	path_solve(path);
+	return path;
+}
+
+static void preview_judge_dependents(struct preview *preview, const struct path *path)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const uint32_t need = path_failed_need(path, *service);
+		if (need != PATH_NONE && hop->fault != FAULT_DOWN &&
+		    path_hop(path, need)->fault == FAULT_DOWN)
+			VEC_ADD(&preview->dependents, struct preview_dependent,
+				arena_strdup(preview->arena, hop->name),
+				arena_strdup(preview->arena, path_hop(path, need)->name),
+				hop->probable);
+	}
 }
 
 static void judge_services(struct preview *preview, const struct plan *plan,
@@ -283,50 +324,22 @@ static void judge_services(struct preview *preview, const struct plan *plan,
 	/* Of several that Pacemaker runs, one that alone was read tells what the others have, too: its address moves to them. */
 	bool succeeded = cluster->instance_count == 1 && preview->balancers.count > 0 &&
 			 !preview->no_balancer;
+	bool reroutes = preview->addresses.count > 0;
+	struct vec emptied = { 0 };
 	for (size_t i = 0; i < cluster->service_count; i++) {
-		if (succeeded ||
-		    !is_instance_lost(preview, plan, cluster, cluster->services[i].instance))
-			judge_service(preview, cluster, &cluster->services[i], fates, judged);
+		if (!succeeded &&
+		    is_instance_lost(preview, plan, cluster, cluster->services[i].instance))
+			reroutes = true;
+		else if (judge_service(preview, cluster, &cluster->services[i], fates, judged))
+			VEC_PUSH(&emptied, size_t, i);
 	}
+	if (emptied.count > 0) {
+		struct path *after = preview_judge_break_path(judged, &emptied, reroutes);
+		preview_judge_dependents(preview, after);
+		path_free(after);
+	}
+	vec_done(&emptied);
 	arena_free(arena);
-}
-
-/* Takes the backends without a server down on the path. Returns whether there is one. */
-static bool preview_judge_break_path(const struct preview *preview, struct path *path)
-{
-	bool is_broken = false;
-	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
-		const uint32_t service = path_service(path, backend->backend);
-		if (backend->left > 0 || service == PATH_NONE ||
-		    path_hop(path, service)->fault == FAULT_DOWN)
-			continue;
-		path_hop(path, service)->fault = FAULT_DOWN;
-		if (path_is_database(path, service))
-			path_suppose_needs(path, service);
-		is_broken = true;
-	}
-	return is_broken;
-}
-
-static void preview_judge_dependents(struct preview *preview, const struct cluster *cluster,
-				     const struct path *judged)
-{
-	if (preview->backends.count == 0)
-		return;
-	struct path *path = judged == NULL ? path_build(cluster) : path_copy(judged);
-	if (preview_judge_break_path(preview, path))
-		path_solve(path);
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const struct hop *hop = path_hop(path, *service);
-		const uint32_t need = path_failed_need(path, *service);
-		if (need != PATH_NONE && hop->fault != FAULT_DOWN &&
-		    path_hop(path, need)->fault == FAULT_DOWN)
-			VEC_ADD(&preview->dependents, struct preview_dependent,
-				arena_strdup(preview->arena, hop->name),
-				arena_strdup(preview->arena, path_hop(path, need)->name),
-				hop->probable);
-	}
-	path_free(path);
 }
 
 /* A HAProxy that stops takes all its frontends along. */
@@ -698,9 +711,11 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	preview_judge_support(preview, cluster);
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
-	judge_services(preview, plan, cluster, judged);
-	preview_judge_dependents(preview, cluster, judged);
 	judge_addresses(preview, cluster);
+	struct path *built =
+		judged == NULL && cluster->service_count > 0 ? path_build(cluster) : NULL;
+	judge_services(preview, plan, cluster, built != NULL ? built : judged);
+	path_free(built);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);
 	/* Warns if the scheduler does not move what the plan is to move. */

@@ -3,6 +3,8 @@
 
 /* The hops that HAProxy reports, from the process to the units behind its servers. */
 
+#include "diagnosis/path/haproxy.h"
+
 #include <string.h>
 #include <sys/param.h>
 
@@ -214,6 +216,27 @@ static enum hop_fault path_haproxy_server_fault(const struct cluster_proxy *serv
 	    (row->status != NULL && strstr(row->status, "(agent)") != NULL))
 		return FAULT_DOWN;
 	return FAULT_OUT_OF_ROTATION;
+}
+
+enum hop_fault path_server_fault(const struct path *path, size_t row)
+{
+	const uint32_t hop = path_server(path, row);
+	if (hop == PATH_NONE)
+		return path_haproxy_server_fault(&path->cluster->proxies[row]);
+	return path_hop(path, hop)->fault;
+}
+
+int8_t path_does_serve(const struct path *path, size_t row)
+{
+	const struct cluster_proxy *server = &path->cluster->proxies[row];
+	if (!hap_gets_clients(server->row) || path_is_failing(path, row) || server->service == 0)
+		return TRI_FALSE;
+	const struct cluster_service *s = &path->cluster->services[server->service - 1];
+	if (!roles_is_fallback(s, server->row))
+		return TRI_TRUE;
+	/* As in roles_is_on_fallback(), a health check that passes outweighs a guess. */
+	return s->purpose_basis < BASIS_OBSERVED && server->row->state == HAP_STATE_UP ? TRI_UNKNOWN
+										       : TRI_FALSE;
 }
 
 /* The unit or container behind a server, or PATH_NONE if its node has reported none. */
