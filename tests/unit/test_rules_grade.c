@@ -52,7 +52,7 @@ static void test_the_order_of_facts_does_not_matter(UNUSED void **state)
 static void test_planned_work_is_critical_only_with_a_loss(UNUSED void **state)
 {
 	const struct problem risk = new_problem(PROBLEM_DATA_UNPROTECTED);
-	const struct problem loss = new_problem(PROBLEM_BACKEND_DOWN);
+	const struct problem loss = new_problem(PROBLEM_RESOURCE_STOPPED);
 	struct problem stopped = new_problem(PROBLEM_NODE_OFFLINE);
 	grade_note(&stopped, GRADE_PLANNED);
 	grade_raise_for_effect(&stopped, 0, &risk);
@@ -72,6 +72,32 @@ static void test_an_outage_raises_its_whole_chain(UNUSED void **state)
 	assert_int_equal(all[1].severity, SEVERITY_CRITICAL);
 }
 
+static void test_an_outage_takes_an_observed_fault(UNUSED void **state)
+{
+	static const struct {
+		enum hop_fault fault;
+		bool suspected;
+		enum severity severity;
+	} rows[] = {
+		{ FAULT_DOWN, false, SEVERITY_CRITICAL },
+		{ FAULT_DOWN, true, SEVERITY_WARNING },
+		{ FAULT_SOME_ERRORS, false, SEVERITY_WARNING },
+	};
+	struct path *path = path_new(NULL);
+	const uint32_t hop = path_add(path, HOP_BACKEND, "web", 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		path_hop(path, hop)->fault = rows[i].fault;
+		path_hop(path, hop)->suspected = rows[i].suspected;
+		struct problem p = new_problem(PROBLEM_BACKEND_DOWN);
+		grade_by_hop(&p, path, hop);
+		assert_int_equal(p.severity, rows[i].severity);
+		grade_note(&p, GRADE_SERVED);
+		grade_by_hop(&p, path, hop);
+		assert_int_equal(p.severity, SEVERITY_WARNING);
+	}
+	path_free(path);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -79,6 +105,7 @@ int main(void)
 		cmocka_unit_test(test_the_order_of_facts_does_not_matter),
 		cmocka_unit_test(test_planned_work_is_critical_only_with_a_loss),
 		cmocka_unit_test(test_an_outage_raises_its_whole_chain),
+		cmocka_unit_test(test_an_outage_takes_an_observed_fault),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -332,6 +332,12 @@ uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind
 	return hop;
 }
 
+bool path_is_observed_down(const struct path *path, uint32_t hop)
+{
+	return hop != PATH_NONE && faults[path_hop(path, hop)->fault].state == HOP_DOWN &&
+	       !path_hop(path, hop)->suspected;
+}
+
 bool path_is_intended(const struct path *path, uint32_t hop)
 {
 	return faults[path_hop(path, path_root_cause(path, hop))->fault].intended;

@@ -333,6 +333,9 @@ static inline bool path_is_in_transition(const struct path *path, uint32_t hop)
 	return fault == FAULT_STARTING || fault == FAULT_STOPPING || fault == FAULT_TAKEOVER;
 }
 
+/* Whether a hop's own fault takes it down, and is not only inferred. False for PATH_NONE. */
+bool path_is_observed_down(const struct path *path, uint32_t hop);
+
 /* Whether an operator has caused the state of a hop, or it is so by design. */
 bool path_is_intended(const struct path *path, uint32_t hop);
 

@@ -121,6 +121,11 @@ void path_add_network_entries(struct path_builder *b)
 					 vip->holder == NULL ? CLUSTER_NONE : vip->holder->node);
 			path_hop(b->path, hop)->fault = fault;
 			path_add_entry(b, hop, vip->frontends.count == 0);
+		} else if (fault == FAULT_UNHELD) {
+			/* It may have clients that holter does not know of. */
+			const uint32_t hop = path_add(b->path, HOP_VIP, vip->address, CLUSTER_NONE,
+						      CLUSTER_NONE);
+			path_hop(b->path, hop)->fault = fault;
 		}
 	}
 }

@@ -285,6 +285,16 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
 }
 
+/* A backend has one problem, and a hop in each HAProxy. */
+static void backends_grade_down(struct rule_context *ctx)
+{
+	for (size_t i = 0; ctx->run.added > 0 && i < ctx->cluster->service_count; i++) {
+		struct problem *p = rules_added(ctx, ctx->cluster->services[i].backend);
+		if (p != NULL)
+			grade_by_hop(p, ctx->path, path_backend(ctx->path, i));
+	}
+}
+
 void rule_backend_down(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
@@ -321,6 +331,7 @@ void rule_backend_down(struct rule_context *ctx)
 			p->said.state = "down in an idle HAProxy";
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
 	}
+	backends_grade_down(ctx);
 }
 
 /* Servers of a service that are down and should not be. */

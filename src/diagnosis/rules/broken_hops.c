@@ -76,6 +76,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
 	if (source->status.state == FETCH_OK)
 		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
+	grade_by_hop(p, ctx->path, route->hop);
 	if (hop->suspected) {
 		grade_set_basis(p, BASIS_INFERRED);
 		/* It may be only holter's connection, and a move would interrupt working services. */
@@ -192,6 +193,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 				   clone, text_or(node, "other nodes"), id);
 		rules_concern(ctx, p, THING_RESOURCE, clone);
 		hops_attach(ctx, p, vip);
+		grade_by_hop(p, ctx->path, vip);
 		const struct cib_constraint *wrong = broken_hops_find_misplacement(ctx, id, clone);
 		if (wrong != NULL) {
 			broken_hops_blame_colocation(ctx, p, wrong);
@@ -242,6 +244,7 @@ static void broken_hops_report_unreached(struct rule_context *ctx, uint32_t vip,
 	p->evidence = rules_words(ctx, "pacemaker: ", own->id, " is started on ", node,
 				  "; probe: ", failed->url, ": no TCP connection");
 	hops_attach(ctx, p, hops_get(ctx, HOP_BACKEND, failed->service));
+	grade_by_hop(p, ctx->path, probe);
 	if (probed != NULL && own->address != NULL &&
 	    !facts_is_same_address(probed, own->address)) {
 		probed = p->said.name = arena_strdup(ctx->arena, probed);
@@ -354,6 +357,7 @@ static void broken_hops_report_blocked(struct rule_context *ctx, uint32_t route,
 	const uint32_t broken = is_used ? path_needed(ctx->path, route, HOP_FRONTEND) : vip;
 	path_hop(ctx->path, broken)->fault = FAULT_UNREACHABLE;
 	hops_attach(ctx, p, broken);
+	grade_by_hop(p, ctx->path, broken);
 	rules_concern(ctx, p, THING_BACKEND, probe->service);
 }
 

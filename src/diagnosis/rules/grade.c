@@ -45,6 +45,12 @@ void grade_set_basis(struct problem *p, enum basis basis)
 	grade_set(p, p->severity);
 }
 
+void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop)
+{
+	if (p->facts == 0 && path_is_observed_down(path, hop))
+		grade_set(p, SEVERITY_CRITICAL);
+}
+
 enum severity grade_hop(const struct hop *hop)
 {
 	if (hop->state == HOP_DOWN && !hop->probable)

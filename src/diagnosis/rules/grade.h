@@ -34,6 +34,7 @@ void grade_begin(struct problem *p, const struct problem_rule *rule);
 /* These grade a problem again. Their order does not matter. */
 void grade_note(struct problem *p, enum grade_fact fact);
 void grade_set_basis(struct problem *p, enum basis basis);
+void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop);
 
 static inline bool grade_has(const struct problem *p, unsigned any_of_facts)
 {

@@ -263,7 +263,8 @@
 	  PROBLEM_LOSS, "HAPROXY HUNG", \
 	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
 	  "not serving clients either. This is a warning if holter reads nothing else from that " \
-	  "host, and only source-failed if the whole host has stopped responding.") \
+	  "host, and only source-failed if the whole host has stopped responding.", \
+	  .needs_outage = true) \
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
@@ -272,7 +273,8 @@
 	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "VIP ON REPLICA", \
 	  "A VIP that starts after a database is promoted is on a replica, because no " \
-	  "colocation keeps it with the primary.") \
+	  "colocation keeps it with the primary.", \
+	  .needs_outage = true) \
 	X(rule_address_twice, PROBLEM_ADDRESS_TWICE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DUPLICATE IP", \
 	  "Two resources have brought up the same IP address on two nodes. Clients reach either " \
@@ -287,7 +289,8 @@
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
 	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
-	  "has. This is a warning if keepalived may not have loaded the address yet.") \
+	  "has. This is a warning if keepalived may not have loaded the address yet.", \
+	  .needs_outage = true) \
 	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
 	  "Two hosts have the same VIP, as when keepalived is master on both. Clients reach " \
 	  "either one at random.") \
@@ -311,7 +314,7 @@
 	  "sessions have only stayed on a server that is no longer the active one.") \
 	X(rule_backend_down, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SERVICE DOWN", "A backend has no available server.", .brief_state = "DOWN", \
-	  .brief_plural = "SERVICES DOWN") \
+	  .brief_plural = "SERVICES DOWN", .needs_outage = true) \
 	X(rule_process_full, PROBLEM_HAPROXY_FULL, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "HAPROXY FULL", \
 	  "An HAProxy process has reached its global maxconn. New clients wait or are refused.") \
@@ -482,11 +485,13 @@
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
 	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row. " \
-	  "This is a warning if it fails intermittently.") \
+	  "This is a warning if it fails intermittently.", \
+	  .needs_outage = true) \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
 	  "A host has the VIP of a service, but a probe's connections do not reach it, or do not " \
-	  "reach its HAProxy.") \
+	  "reach its HAProxy.", \
+	  .needs_outage = true) \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.", \

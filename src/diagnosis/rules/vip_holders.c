@@ -140,6 +140,7 @@ static void vip_holders_add_vanished(struct rule_context *ctx, const struct netw
 	if (p == NULL)
 		return;
 	const struct cluster_vip *own = &ctx->cluster->vips[vip->vip];
+	grade_by_hop(p, ctx->path, hops_lookup(ctx, HOP_VIP, vip->address));
 	p->said.state = "missing";
 	p->said.place = p->node = ctx->cluster->nodes[own->node].name;
 	p->said.why = rules_words(ctx, "Pacemaker reports ", own->id, " as started",
@@ -155,6 +156,7 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 	struct problem *p = vip_holders_add(ctx, vip, vip->address);
 	if (p == NULL)
 		return;
+	grade_by_hop(p, ctx->path, p->hop);
 	p->said.state = "not on any host";
 	if (!vip->keepalived) {
 		p->said.why = rules_words(ctx, "HAProxy listens on it for ",
@@ -555,7 +557,9 @@ void rule_probe_failed(struct rule_context *ctx)
 			p->kind = PROBLEM_LESS;
 			p->said.state = "failing intermittently";
 		}
-		hops_attach(ctx, p, hops_lookup(ctx, HOP_PROBE, probe->url));
+		const uint32_t hop = hops_lookup(ctx, HOP_PROBE, probe->url);
+		hops_attach(ctx, p, hop);
+		grade_by_hop(p, ctx->path, hop);
 		p->evidence = rules_words(ctx, "probe: ", probe->url, ": ", probe->reason);
 		p->advice.first = vip_holders_probe_step(ctx, probe->url);
 	}
