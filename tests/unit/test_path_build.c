@@ -10,6 +10,7 @@
 #include "diagnosis/path/needs.h"
 #include "history/recording/haproxy_state.h"
 #include "support/judge.h"
+#include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
 #include "support/test.h"
@@ -409,6 +410,24 @@ static void one_heartbeat_does_not_show_that_a_host_is_reached(void **state)
 	}
 }
 
+static void a_minority_does_not_know_whether_a_service_is_down(void **state)
+{
+	for (int has_quorum = 0; has_quorum <= 1; has_quorum++) {
+		struct builder *b = builder_members("oak", NULL);
+		builder_node(b, "elm", "2", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+		builder_pacemaker(b)->quorate = has_quorum ? TRI_TRUE : TRI_FALSE;
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", VIP_AGENT);
+		builder_cib(b, "<resources>" VIP "</resources>");
+		struct judged judged = judged_build(b);
+		const struct path *path = judged.problems->path;
+		assert_int_equal(path_hop(path, path_service(path, "vip"))->state,
+				 has_quorum ? HOP_DOWN : HOP_UNKNOWN);
+		assert_int_equal(judged.problems->impact.kind == IMPACT_PARTITIONED, !has_quorum);
+		assert_int_equal(judged.problems->verdict, SEVERITY_CRITICAL);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -432,6 +451,7 @@ int main(void)
 			a_database_is_known_by_its_port_and_http_services_are_supposed_to_need_it),
 		cmocka_unit_test(a_silent_haproxy_hangs_only_if_its_host_was_heard_since),
 		cmocka_unit_test(one_heartbeat_does_not_show_that_a_host_is_reached),
+		cmocka_unit_test(a_minority_does_not_know_whether_a_service_is_down),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

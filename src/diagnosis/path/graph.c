@@ -302,6 +302,18 @@ void path_solve(struct path *path)
 	free(progress);
 }
 
+void path_doubt_unseen(struct path *path)
+{
+	for (uint32_t i = 0; path->partition.unseen.count > 0 && i < path->hops.count; i++) {
+		struct hop *hop = path_hop(path, i);
+		const enum hop_kind root = path_hop(path, hop->root)->kind;
+		if (hop->state == HOP_DOWN && hop->probable &&
+		    (root == HOP_RESOURCE || root == HOP_NODE) &&
+		    !path_is_observed_down(path, path_needed(path, i, HOP_PROBE)))
+			hop->state = HOP_UNKNOWN;
+	}
+}
+
 uint32_t path_service(const struct path *path, const char *name)
 {
 	return path == NULL ? PATH_NONE : (uint32_t)map_get(&path->service_names, name);

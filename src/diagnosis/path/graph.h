@@ -204,6 +204,13 @@ struct path_misplaced {
 	bool inferred; /* that its clients need HAProxy */
 };
 
+/* The side of a cluster that holter reads, if it has lost quorum. */
+struct path_partition {
+	const char *here; /* the node that was queried, or "this partition" */
+	struct names unseen; /* the nodes on the other side; none: there is no such partition */
+	bool yields; /* it stops all of its services, and the others have enough votes to run them */
+};
+
 #define PATH_PAGE 64
 
 /* Borrows the cluster and its strings. */
@@ -228,6 +235,7 @@ struct path {
 	struct vec moving_resources; /* uint32_t: those that it is starting or stopping */
 	bool knows_resources; /* without Pacemaker's status, these two are empty */
 	struct vec losing; /* uint32_t: the services and other proxies that lose some requests */
+	struct path_partition partition;
 	struct map service_names; /* to their hops */
 };
 
@@ -257,6 +265,10 @@ void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, u
 
 /* Derives states and causes from faults and links, in linear time. */
 void path_solve(struct path *path);
+
+/* Makes unknown what is down only in a partition's own status: the other side may run it. Each hop
+ * keeps its cause. path_solve() reverts this. */
+void path_doubt_unseen(struct path *path);
 
 static inline struct hop *path_hop(const struct path *path, uint32_t hop)
 {

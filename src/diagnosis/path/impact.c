@@ -137,6 +137,18 @@ struct impact path_impact_find_unreachable(const struct path *path, const struct
 				.certainty = sure.count > 0 ? IMPACT_CERTAIN : IMPACT_POSSIBLE };
 }
 
+struct impact path_impact_of_partition(const struct path *path)
+{
+	struct impact impact = { .node = path->partition.here, .others = path->partition.unseen };
+	if (path->partition.yields)
+		impact.kind = path->cluster->counts.resources.running > 0
+				      ? IMPACT_PARTITION_STOPPING
+				      : IMPACT_PARTITION_STOPPED;
+	else if (impact.others.count > 0)
+		impact.kind = IMPACT_PARTITIONED;
+	return impact;
+}
+
 struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 {
 	struct impact impact = { .certainty = IMPACT_CERTAIN };

@@ -37,6 +37,9 @@ enum reach path_impact_reach(const struct path *path, uint32_t service,
 struct impact path_impact_find_unreachable(const struct path *path, const struct names *down_vips,
 					   struct arena *arena, uint32_t *broken);
 
+/* What a partition without quorum knows, or IMPACT_UNKNOWN if there is none. */
+struct impact path_impact_of_partition(const struct path *path);
+
 /* The services that fail because one that they need is down, or IMPACT_UNKNOWN. */
 struct impact path_impact_of_needs(const struct path *path, struct arena *arena);
 

@@ -51,7 +51,6 @@ struct rule_hops {
 
 /* What rules have found out about the impact on users. */
 struct rule_impact {
-	struct impact partition; /* if only other nodes know the impact; else IMPACT_UNKNOWN */
 	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
 	struct map named_down; /* ids of resources that a node's problem names as down */
 	bool moving_named; /* a node's problem names the resources that are moving */

@@ -458,6 +458,8 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->items = items;
 	problems->count = ctx->count;
 	problems->verdict = verdict(ctx);
+	/* Causes and steps go by what is down in this partition. */
+	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
 	if (ctx->count > 0)
 		problems->impact = user_impact_find(ctx, &problems->items[0]);

@@ -204,21 +204,6 @@ static bool quorum_stops_all(const struct rule_context *ctx, const char *policy)
 	return true;
 }
 
-/* Only the unseen nodes know whether they serve the users. The reader may be on the node that cannot reach them. */
-static struct impact quorum_find_impact(struct rule_context *ctx, const char *policy,
-					const struct unseen *unseen)
-{
-	struct impact impact = { .kind = IMPACT_PARTITIONED,
-				 .node = quorum_name_here(ctx),
-				 .others = unseen->all };
-	/* The others may have enough votes, but may also be down. */
-	if (unseen->second != NULL && quorum_stops_all(ctx, policy) &&
-	    quorum_may_others_continue(ctx->corosync))
-		impact.kind = ctx->cluster->counts.resources.running > 0 ? IMPACT_PARTITION_STOPPING
-									 : IMPACT_PARTITION_STOPPED;
-	return impact;
-}
-
 /* A lone node that the others do not see either is fenced if they have quorum. */
 static bool quorum_may_be_fenced(const struct rule_context *ctx, const char *policy,
 				 const struct unseen *unseen)
@@ -385,7 +370,12 @@ void rule_no_quorum(struct rule_context *ctx)
 	hops_attach(ctx, p, hops_get(ctx, HOP_QUORUM, ""));
 	bool is_so_now = (corosync && ctx->corosync_now) || (pacemaker && ctx->pacemaker_now);
 	if (is_so_now && unseen.first != NULL && !corosync_waits_for_all(ctx->corosync))
-		ctx->impact.partition = quorum_find_impact(ctx, policy, &unseen);
+		ctx->path->partition = (struct path_partition){
+			.here = quorum_name_here(ctx),
+			.unseen = unseen.all,
+			.yields = unseen.second != NULL && quorum_stops_all(ctx, policy) &&
+				  quorum_may_others_continue(ctx->corosync),
+		};
 }
 
 /* Whether the quorum device is alive and votes on a node: "A,V,NMW"; "NR": it is not registered. */

@@ -405,7 +405,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst)
 {
 	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
-	struct impact impact = ctx->impact.partition;
+	struct impact impact = path_impact_of_partition(ctx->path);
 	if (impact.kind == IMPACT_UNKNOWN && worst->id == PROBLEM_HAPROXY_FULL)
 		impact = user_impact_of_limit(ctx, worst->haproxy);
 	if (impact.kind != IMPACT_UNKNOWN)
