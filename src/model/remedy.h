@@ -156,6 +156,8 @@ struct remedy_step {
 	const struct cluster_proxy *server; /* of service-restart; NULL: unknown */
 	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */
 	enum remedy_allow allow; /* ACT */
+	const struct remedy_step
+		*safer; /* an alternative to offer first, with a lead-in; or NULL */
 
 	/* The rest is for output only. */
 	const char *text; /* an imperative: "restart web on node2" */
@@ -227,6 +229,9 @@ bool remedy_needs_node(const struct remedy_step *step);
 /* The command line to paste into a shell ; NULL without a step or a command. */
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
 			struct arena *arena);
+
+/* The same for an action that an error message suggests: never NULL. */
+const char *remedy_line_or_help(struct remedy_step action, struct arena *arena);
 
 /* Appends a step if it is valid. */
 void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step step);

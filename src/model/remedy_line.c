@@ -43,3 +43,10 @@ const char *remedy_line(const struct cluster *cluster, const struct remedy_step 
 			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES, *words,
 			      arena);
 }
+
+const char *remedy_line_or_help(struct remedy_step action, struct arena *arena)
+{
+	if (!remedy_is_valid(&action))
+		return "holter do --help";
+	return remedy_line_of_holter(&action.words, arena);
+}

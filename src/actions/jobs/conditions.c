@@ -24,6 +24,7 @@
 #include "model/loss.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
+#include "model/remedy.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */
@@ -65,10 +66,14 @@ JUDGE(conditions_judge_no_failures)
 {
 	const struct pacemaker *p = view->cluster->pacemaker;
 	const struct pcmk_failure *f = p->failures;
-	if (p->failure_count > 0)
-		deny(out, "%s of %s failed on %s; fix the cause, then run: holter do cleanup %s",
-		     text_or(f->task, "an operation"), text_or(f->resource, "a resource"),
-		     text_or(f->node, "a node"), text_or(f->resource, ""));
+	if (p->failure_count == 0)
+		return;
+	struct arena *arena = arena_new();
+	deny(out, "%s of %s failed on %s; fix the cause, then run: %s",
+	     text_or(f->task, "an operation"), text_or(f->resource, "a resource"),
+	     text_or(f->node, "a node"),
+	     remedy_line_or_help(REMEDY_DO(arena, DO_CLEANUP, f->resource), arena));
+	arena_free(arena);
 }
 
 JUDGE(conditions_judge_quorum)

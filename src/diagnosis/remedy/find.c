@@ -232,6 +232,11 @@ static struct remedy find_list_advice(const struct advice *advice, struct arena 
 	struct remedy_step then = *advice->then;
 	const bool follows_change =
 		first != NULL && first->kind == REMEDY_ACT && first->risk != REMEDY_RISK_DATA;
+	if (then.safer != NULL) {
+		remedy_add(&steps, arena,
+			   remedy_manual(MANUAL_OTHER, NULL, NULL, then.safer->lead_in));
+		remedy_add(&steps, arena, *then.safer);
+	}
 	if (then.kind != REMEDY_ACT)
 		then.text = text_or(then.lead_in, then.text);
 	else if (then.lead_in != NULL && !follows_change)
@@ -256,6 +261,10 @@ static void find_render(struct remedy_finder *f, struct problem *p)
 		return;
 	struct remedy_step *then = arena_copy(f->arena, p->advice.then, 1, sizeof(*then));
 	find_render_step(f, then);
+	const char *safer = remedy_line(f->cluster, then->safer, f->arena);
+	if (safer != NULL)
+		then->lead_in = arena_printf(f->arena, "%s: %s; or %s", then->safer->lead_in, safer,
+					     then->lead_in);
 	p->advice.then = then;
 }
 

@@ -89,19 +89,20 @@ static const struct remedy_step *nodes_start_step(struct rule_context *ctx, cons
 			       "start", "pacemaker");
 }
 
-/* Pacemaker has given up, and does not retry when the device works again. */
-static const char *nodes_retry_words(struct rule_context *ctx, const char *node)
-{
-	const char *fence = remedy_line(ctx->cluster, rules_do(ctx, DO_FENCE, node), ctx->scratch);
-	return fence == NULL ? ""
-			     : rules_words(ctx, "once the device works again: ", fence, "; or ");
-}
-
 static void nodes_offer_confirmation(struct rule_context *ctx, struct problem *p, const char *node,
 				     const char *preface)
 {
 	const char *task = rules_words(ctx, preface, "power off ", node, ", VERIFY that it is off");
 	p->advice.then = rules_after(ctx, task, rules_do(ctx, DO_CONFIRM_FENCED, node));
+}
+
+/* Pacemaker has given up, and does not retry when the device works again. */
+static void nodes_offer_retry(struct rule_context *ctx, struct problem *p, const char *node)
+{
+	nodes_offer_confirmation(ctx, p, node, "");
+	struct remedy_step confirm = *p->advice.then;
+	confirm.safer = rules_if(ctx, "once the device works again", rules_do(ctx, DO_FENCE, node));
+	p->advice.then = advice_keep(ctx->arena, confirm);
 }
 
 /* If no device can fence the node, a person who has seen that it is off can confirm that. Otherwise there is only waiting. */
@@ -118,10 +119,10 @@ static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, con
 			rules_do(ctx, DO_FENCE, node));
 		return;
 	}
-	if (stage >= FENCING_FAILED)
-		nodes_offer_confirmation(ctx, p, node,
-					 stage == FENCING_FAILED ? nodes_retry_words(ctx, node)
-								 : "if fencing keeps failing, ");
+	if (stage == FENCING_FAILED)
+		nodes_offer_retry(ctx, p, node);
+	else if (stage > FENCING_FAILED)
+		nodes_offer_confirmation(ctx, p, node, "if fencing keeps failing, ");
 	else if (stage == FENCING_PENDING)
 		p->advice.then = rules_ask(
 			ctx,

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/remedy.h"
 #include "model/snapshot.h"
 #include "model/units/managed.h"
 #include "model/units/services.h"
@@ -92,6 +93,7 @@ struct restartable_names {
 	const char *node;
 	const char *owner; /* the unit, container or holder */
 	const char *intruder; /* or "" */
+	const char *instead; /* the command line that helps, or NULL */
 };
 
 static bool restartable_refuse_unreported(const struct cluster *cluster,
@@ -108,11 +110,27 @@ static bool restartable_refuse_unreported(const struct cluster *cluster,
 			 why == NULL ? "" : ": ", text_or(why, ""));
 }
 
-static const char *restartable_resource_command(const struct cluster *cluster, size_t resource)
+static bool restartable_is_absent(const struct cluster *cluster, size_t resource, const char *node)
 {
-	if (pcmk_is_running(cluster->resources[resource].pcmk))
-		return "restart";
-	return pcmk_is_kept_stopped(cluster->pacemaker, resource) ? "start" : "cleanup";
+	const struct pcmk_resource *r = cluster->resources[resource].pcmk;
+	return pcmk_is_leaf(r) && !pcmk_is_on(r, node);
+}
+
+/* What an operator can do if Pacemaker manages a service, or something requires it. */
+static struct remedy_step restartable_advise(const struct cluster *cluster,
+					     const struct restartable *r, const char *node,
+					     struct arena *arena)
+{
+	if (r->answer == RESTARTABLE_HAS_DEPENDENT)
+		return REMEDY_DO(arena, DO_OTHER, "standby", node);
+	if (r->resource == CLUSTER_NONE)
+		return REMEDY_DO(arena, DO_RESTART, "RESOURCE");
+	const struct pacemaker *p = cluster->pacemaker;
+	enum remedy_action action = DO_RESTART;
+	if (restartable_is_absent(cluster, r->resource, node) &&
+	    !pcmk_is_running(&p->resources[r->resource]))
+		action = pcmk_is_kept_stopped(p, r->resource) ? DO_START : DO_CLEANUP;
+	return REMEDY_DO(arena, action, p->resources[pcmk_unit(p, r->resource)].id);
 }
 
 static bool restartable_refuse_managed(const struct cluster *cluster, size_t resource,
@@ -121,18 +139,15 @@ static bool restartable_refuse_managed(const struct cluster *cluster, size_t res
 	if (resource == CLUSTER_NONE)
 		return error_set(err,
 				 "Pacemaker manages the service behind %s: find its resource on %s "
-				 "and use holter do restart RESOURCE",
-				 names->server, names->node);
-	const struct pcmk_resource *r = cluster->resources[resource].pcmk;
-	const char *id = cluster->resources[pcmk_unit(cluster->pacemaker, resource)].pcmk->id;
-	if (pcmk_is_leaf(r) && !pcmk_is_on(r, names->node))
-		return error_set(err,
-				 "Pacemaker manages the service behind %s and is not running it on "
-				 "%s: holter do %s %s",
-				 names->server, names->node,
-				 restartable_resource_command(cluster, resource), id);
-	return error_set(err, "Pacemaker manages the service behind %s: holter do restart %s",
-			 names->server, id);
+				 "and use %s",
+				 names->server, names->node, names->instead);
+	if (restartable_is_absent(cluster, resource, names->node))
+		return error_set(
+			err,
+			"Pacemaker manages the service behind %s and is not running it on %s: %s",
+			names->server, names->node, names->instead);
+	return error_set(err, "Pacemaker manages the service behind %s: %s", names->server,
+			 names->instead);
 }
 
 static bool restartable_refuse_held(enum holder holder, const struct restartable_names *names,
@@ -170,13 +185,11 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 	case RESTARTABLE_HELD: return restartable_refuse_held(r->holder, names, err);
 	case RESTARTABLE_HAS_DEPENDENT:
 		return error_set(
-			err,
-			"restarting %s would also restart %s, which requires it: run holter do "
-			"standby %s first",
+			err, "restarting %s would also restart %s, which requires it: run %s first",
 			names->owner,
 			r->resource == CLUSTER_NONE ? "Pacemaker"
 						    : cluster->resources[r->resource].pcmk->id,
-			names->node);
+			names->instead);
 	case RESTARTABLE_NO_STATUS:
 		return error_set(err,
 				 "Pacemaker may manage %s on %s, but its status is unavailable: "
@@ -200,12 +213,16 @@ bool restartable_check(const struct cluster *cluster, const struct cluster_proxy
 				 row->name);
 	const struct node_service *service = restartable->service;
 	struct arena *arena = arena_new();
-	const struct restartable_names names = {
+	struct restartable_names names = {
 		.server = arena_printf(arena, "%s/%s", row->proxy, row->name),
 		.node = cluster->nodes[server->node].name,
 		.owner = service == NULL ? "" : service_owner_name(service),
 		.intruder = service == NULL ? "" : text_or(service->intruder, ""),
 	};
+	if (restartable->answer == RESTARTABLE_MANAGED ||
+	    restartable->answer == RESTARTABLE_HAS_DEPENDENT)
+		names.instead = remedy_line_or_help(
+			restartable_advise(cluster, restartable, names.node, arena), arena);
 	bool ok = restartable_refuse(cluster, restartable, &names, err);
 	arena_free(arena);
 	return ok;
