@@ -19,6 +19,7 @@
 #include "console/user_commands.h"
 #include "model/loss.h"
 #include "model/tri.h"
+#include "report/tables/list.h"
 #include "views/view.h"
 
 /* One entry: a command with its words, one of the configuration, or a page. */
@@ -135,21 +136,31 @@ static void offer(struct act_choices *choices, const struct cluster *cluster,
 	*items = choice;
 }
 
-/* Whether a command's target can be this thing. */
-static bool fits(const struct command *command, const struct subject *subject)
+/* The kind of target that a subject is for commands, or -1. */
+static int action_menu_target_kind(const struct world_cluster *wc, const struct subject *subject)
 {
-	int target = command_target(command);
-	enum argument_kind kind = target < 0 ? ARGUMENT_NONE : command->arguments[target].kind;
 	switch (subject->kind) {
-	case SUBJECT_NODE: return kind == ARGUMENT_NODE;
-	case SUBJECT_RESOURCE: return kind == ARGUMENT_RESOURCE;
-	case SUBJECT_TICKET: return kind == ARGUMENT_TICKET;
-	case SUBJECT_CLUSTER: return kind == ARGUMENT_NONE;
-	case SUBJECT_PROXY:
-		return (kind == ARGUMENT_SERVER && strncmp(subject->key, "server ", 7) == 0) ||
-		       (kind == ARGUMENT_FRONTEND && strncmp(subject->key, "frontend ", 9) == 0);
-	default: return false;
+	case SUBJECT_NODE: return ARGUMENT_NODE;
+	case SUBJECT_RESOURCE: return ARGUMENT_RESOURCE;
+	case SUBJECT_TICKET: return ARGUMENT_TICKET;
+	case SUBJECT_CLUSTER: return ARGUMENT_NONE;
+	case SUBJECT_PROXY: break;
+	default: return -1;
 	}
+	const size_t row = table_find_subject(&proxies_table, wc, subject);
+	if (row >= wc->cluster->proxy_count)
+		return -1;
+	switch (wc->cluster->proxies[proxies_row_index(wc, row)].row->type) {
+	case HAP_SERVER: return ARGUMENT_SERVER;
+	case HAP_FRONTEND: return ARGUMENT_FRONTEND;
+	default: return -1;
+	}
+}
+
+static bool fits(const struct command *command, int target_kind)
+{
+	const int target = command_target(command);
+	return target_kind == (target < 0 ? ARGUMENT_NONE : (int)command->arguments[target].kind);
 }
 
 /* Every way of a command for this thing: with each word of a choice before or behind it. */
@@ -265,9 +276,11 @@ static bool is_remedy(const struct command *command, const struct cluster *clust
 }
 
 /* The commands that fit, of those that mend something or of the others. */
-static void offer_commands(struct act_choices *choices, const struct cluster *cluster,
+static void offer_commands(struct act_choices *choices, const struct world_cluster *wc,
 			   const struct subject *subject, bool mends)
 {
+	const struct cluster *cluster = wc->cluster;
+	const int target_kind = action_menu_target_kind(wc, subject);
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command *command = command_at(i);
 		if (is_remedy(command, cluster, subject) != mends)
@@ -275,7 +288,7 @@ static void offer_commands(struct act_choices *choices, const struct cluster *cl
 		/* Without its target it is about the whole cluster. */
 		if (subject->kind == SUBJECT_CLUSTER && command->arguments[0].optional)
 			offer(choices, cluster, command, NULL, 0, way_of(choices, command, 0));
-		else if (fits(command, subject))
+		else if (fits(command, target_kind))
 			offer_ways(choices, cluster, command, subject->key);
 	}
 }
@@ -353,10 +366,10 @@ void act_menu(struct console_actions *act, const struct world *world,
 	/* Who comes from a problem wants its end, and Enter is for the first entry. */
 	if (subject->kind == SUBJECT_RESOURCE)
 		offer_cleanups(choices, wc->cluster, subject->key);
-	offer_commands(choices, wc->cluster, subject, true);
+	offer_commands(choices, wc, subject, true);
 	if (subject->kind == SUBJECT_RESOURCE)
 		offer_moves(choices, wc->cluster, subject->key);
-	offer_commands(choices, wc->cluster, subject, false);
+	offer_commands(choices, wc, subject, false);
 	offer_own(choices, world);
 	if (subject->kind == SUBJECT_CLUSTER)
 		offer_pages(choices);
