@@ -5,43 +5,98 @@
 
 #include <stdio.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "base/clock.h"
 #include "base/text.h"
 #include "config/settings.h"
+#include "engine/replay/indexer.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
+#include "history/index/index_counters.h"
+#include "history/index/index_events.h"
+#include "history/index/index_transitions.h"
+
+/* So few periods are indexed in a moment. */
+#define QUIET_PERIODS 4
+
+static void past_outages_show_progress(size_t done, size_t all)
+{
+	static const char bar[] = "##############################";
+	const int width = (int)sizeof(bar) - 1;
+	if (all <= QUIET_PERIODS)
+		return;
+	if (done == all)
+		fprintf(stderr, "\r%70s\r", "");
+	else
+		fprintf(stderr, "\rholter: indexing the recording [%-*.*s] %2zu%%", width,
+			(int)(done * (size_t)width / all), bar, done * 100 / all);
+}
+
+/* Extends `to_ms`, since logs may end after the last saved state. Returns the end of the data. */
+static int64_t past_outages_find_end(struct past_outages *outages, const struct past *past,
+				     const struct timeline_span *span)
+{
+	const bool is_open = span->until_ms == CLOCK_UNKNOWN;
+	int64_t end_ms = timeline_end_ms(outages->timeline, is_open ? INT64_MAX : outages->to_ms);
+	if (end_ms == INT64_MAX)
+		end_ms = outages->to_ms == CLOCK_UNKNOWN ? clock_wall_ms() : outages->to_ms;
+	outages->to_ms = MAX(outages->to_ms, end_ms);
+	/* After its last state a recorder goes on to note that nothing has changed. */
+	return past->until_ms > end_ms ? MIN(past->until_ms, outages->to_ms) : end_ms;
+}
+
+/* Makes the timeline and the account from a recording's index. Returns the end of the data. */
+static int64_t past_outages_read_index(struct past_outages *outages, const struct past *past,
+				       const struct cluster_settings *cluster,
+				       const struct timeline_span *span)
+{
+	outages->index =
+		indexer_open(past, cluster, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,
+			     isatty(STDERR_FILENO) ? past_outages_show_progress : NULL);
+	const struct numbers_source counters = index_counters_source(&outages->index);
+	const struct timeline_index events = { index_events_read, &outages->index, &counters };
+	outages->timeline = timeline_make_indexed(past, span, cluster->zone, &events);
+	const int64_t end_ms = past_outages_find_end(outages, past, span);
+	if (outages->from_ms < past->from_ms)
+		outages->from_ms = MIN(past->from_ms, outages->to_ms);
+	index_transitions_read(&outages->index, outages->from_ms, outages->to_ms,
+			       &outages->account);
+	account_end(&outages->account, outages->to_ms);
+	uptime_scan_note_silences(past, outages->from_ms, outages->to_ms, &outages->account);
+	return end_ms;
+}
+
+/* The same from logs and saved states. */
+static int64_t past_outages_scan(struct past_outages *outages, const struct past *past,
+				 const struct cluster_settings *cluster,
+				 const struct timeline_span *span)
+{
+	if (past->from_ms == CLOCK_UNKNOWN) {
+		outages->timeline = timeline_make(past, span, clock_shown_zone(), NULL);
+		return past_outages_find_end(outages, past, span);
+	}
+	struct uptime_scan *scan =
+		uptime_scan_begin(past, cluster, span->since_ms, outages->to_ms, &outages->account);
+	const struct state_watcher watcher = uptime_scan_watcher(scan);
+	outages->timeline = timeline_make(past, span, clock_shown_zone(), &watcher);
+	const int64_t end_ms = past_outages_find_end(outages, past, span);
+	outages->from_ms = uptime_scan_end(scan, outages->to_ms);
+	return end_ms;
+}
 
 /* `recorded`: the outages of services, if a recording has them; else NULL. */
 static struct past_outages past_outages_make(struct past *past, const struct account *recorded,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms)
 {
-	struct past_outages outages = { .from_ms = span->since_ms };
-	const bool is_open = span->until_ms == CLOCK_UNKNOWN;
-	struct uptime_scan *scan = NULL;
-	struct state_watcher watcher;
+	struct past_outages outages = { .from_ms = span->since_ms, .to_ms = span->until_ms };
 	past_settle(past, -1);
-	outages.to_ms = !is_open                  ? span->until_ms
-			: now_ms != CLOCK_UNKNOWN ? now_ms
-						  : past->until_ms;
-	if (past->from_ms != CLOCK_UNKNOWN) {
-		scan = uptime_scan_begin(past, cluster, span->since_ms, outages.to_ms,
-					 &outages.account);
-		watcher = uptime_scan_watcher(scan);
-	}
-	outages.timeline =
-		timeline_make(past, span, clock_shown_zone(), scan == NULL ? NULL : &watcher);
-	/* Logs may begin before the first saved state, and end after the last. */
-	int64_t end_ms = timeline_end_ms(outages.timeline, is_open ? INT64_MAX : outages.to_ms);
-	if (end_ms == INT64_MAX)
-		end_ms = outages.to_ms == CLOCK_UNKNOWN ? clock_wall_ms() : outages.to_ms;
-	outages.to_ms = MAX(outages.to_ms, end_ms);
-	/* After its last state a recorder goes on to note that nothing has changed. */
-	if (past->until_ms > end_ms)
-		end_ms = MIN(past->until_ms, outages.to_ms);
-	if (scan != NULL)
-		outages.from_ms = uptime_scan_end(scan, outages.to_ms);
+	if (outages.to_ms == CLOCK_UNKNOWN)
+		outages.to_ms = now_ms != CLOCK_UNKNOWN ? now_ms : past->until_ms;
+	const int64_t end_ms = past->watched && past->from_ms != CLOCK_UNKNOWN
+				       ? past_outages_read_index(&outages, past, cluster, span)
+				       : past_outages_scan(&outages, past, cluster, span);
 	const struct account *services = recorded == NULL ? &outages.account : recorded;
 	incidents_add_service_events(outages.timeline, services);
 	outages.incidents =
@@ -74,6 +129,7 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 	struct past_outages recorded = past_outages_read(recording, cluster, span, CLOCK_UNKNOWN);
 	incidents_done(&recorded.incidents);
 	timeline_free(recorded.timeline);
+	index_done(&recorded.index);
 	struct past_outages outages =
 		past_outages_make(past, &recorded.account, cluster, span, now_ms);
 	outages.recorded = recorded.account;
@@ -109,6 +165,7 @@ void past_outages_done(struct past_outages *outages)
 	timeline_free(outages->timeline);
 	account_done(&outages->account);
 	account_done(&outages->recorded);
+	index_done(&outages->index);
 }
 
 struct focus past_outages_focus(const struct past_outages *outages, const struct settings *settings)

@@ -9,6 +9,7 @@
 
 #include "history/incident/focus.h"
 #include "history/incident/incidents.h"
+#include "history/index/index.h"
 #include "history/outages/account.h"
 #include "history/timeline/timeline.h"
 
@@ -17,6 +18,7 @@ struct past;
 struct settings;
 
 struct past_outages {
+	struct recording_index index; /* empty unless the past is a recording */
 	struct timeline *timeline;
 	struct incidents incidents;
 	struct account

@@ -18,8 +18,10 @@
 #include "base/files/decode.h"
 #include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
+#include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "collectors/cluster_name.h"
 #include "collectors/source.h"
 #include "config.h"
@@ -29,12 +31,15 @@
 #include "engine/stored/recordings.h"
 #include "history/recording/cib.h"
 #include "history/recording/keeper.h"
+#include "history/recording/segments.h"
 
 #define TICK_MS      1000
 #define DISCOVERY_MS 30000
 /* Sources are polled at least this often: a longer pause of the process is a gap. */
 #define PAUSE_MS   5000
 #define EARLIER_MS ((int64_t)3600 * 1000)
+/* A period is indexed this long after its end, when its last CIB has been recorded. */
+#define INDEX_DELAY_MS CLOCK_MINUTE_MS
 
 /* Name of the CIB's source in the recording. */
 #define CIB_NAME "cib"
@@ -55,6 +60,8 @@ struct recorded_cluster {
 	bool has_cib; /* false: too large to be recorded, and not read for each status */
 	/* Its process adds the time before the recording: it may read thousands of documents. */
 	struct request earlier;
+	struct request indexer; /* without `argv`, there is none */
+	int64_t indexed; /* the number of the period in which it last ran */
 };
 
 struct recorder {
@@ -67,6 +74,7 @@ struct recorder {
 	struct clock_watch clock;
 	int64_t ticked_ms; /* monotonic */
 	int64_t discovered_ms;
+	bool is_indexing;
 	struct arena *arena;
 };
 
@@ -195,6 +203,34 @@ static void record_report_trouble(struct recorder *recorder, size_t index)
 		trouble != NULL ? trouble : "recording continues");
 }
 
+static int64_t record_current_period(void)
+{
+	return (clock_wall_ms() - INDEX_DELAY_MS) / SEGMENTS_PERIOD_MS;
+}
+
+static void record_index_done(void *user, const struct outcome *outcome)
+{
+	struct recorder *recorder = user;
+	recorder->is_indexing = false;
+	if (outcome->stderr_text[0] != '\0')
+		log_warning("indexing: %s", outcome->stderr_text);
+}
+
+/* Indexes one cluster at a time. */
+static void record_index_if_due(struct recorder *recorder, struct recorded_cluster *cluster)
+{
+	static const struct io_callbacks callbacks = { .done = record_index_done };
+	const int64_t period = record_current_period();
+	struct error err;
+	if (recorder->is_indexing || cluster->indexed == period || cluster->indexer.argv == NULL)
+		return;
+	cluster->indexed = period;
+	recorder->is_indexing =
+		io_start(recorder->loop.io, &cluster->indexer, &callbacks, recorder, &err) != NULL;
+	if (!recorder->is_indexing)
+		log_warning("indexing: %s", err.text);
+}
+
 static void record_tick(void *user)
 {
 	struct recorder *recorder = user;
@@ -216,6 +252,7 @@ static void record_tick(void *user)
 			keeper_paused(recorder->clusters[i].keeper, time, paused_ms);
 		keeper_tick(recorder->clusters[i].keeper, time);
 		record_report_trouble(recorder, i);
+		record_index_if_due(recorder, &recorder->clusters[i]);
 	}
 	if (time.mono_ms - recorder->discovered_ms >= DISCOVERY_MS) {
 		recorder->discovered_ms = time.mono_ms;
@@ -296,6 +333,31 @@ static void record_start_earlier(struct recorder *recorder, const struct setting
 	}
 }
 
+/* A report brings the last month's index up to date. In a process of its own, it can neither delay
+ * nor crash the recorder. An older recording is due at once, since an upgrade voids its index. */
+static void record_plan_indexing(struct recorder *recorder, size_t index)
+{
+	const struct settings *settings = recorder->settings;
+	struct recorded_cluster *cluster = &recorder->clusters[index];
+	const char *const first[] = { program_self(), "report", "--format=csv" };
+	const char *folder = recordings_path(settings, fleet_name(recorder->fleet, index),
+					     recorder->arena, NULL);
+	struct vec files = { 0 };
+	if (first[0] == NULL || folder == NULL)
+		return;
+	const char *const *argv =
+		settings_pass_on(settings, FOR_REPORT, settings->clusters[index].config, first,
+				 ARRAY_SIZE(first), recorder->arena);
+	cluster->indexer = request_in_background(argv, CLOCK_HOUR_MS, DOCUMENT_MAX);
+	cluster->indexed = record_current_period();
+	if (segments_list(folder, &files, NULL) && files.count > 0) {
+		const struct segment_file *oldest = files.items;
+		if (clock_wall_ms() - oldest->begun_ms > SEGMENTS_PERIOD_MS)
+			cluster->indexed--;
+	}
+	vec_done(&files);
+}
+
 int record_run(const struct settings *settings)
 {
 	struct error err;
@@ -328,6 +390,7 @@ int record_run(const struct settings *settings)
 			.is_named = settings->clusters[i].name != NULL,
 			.has_cib = true,
 		};
+		record_plan_indexing(&recorder, i);
 	}
 	if (ok) {
 		record_start_earlier(&recorder, settings);

@@ -9,13 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/mem.h"
 #include "base/moment.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -24,18 +22,15 @@
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "engine/replay/scene.h"
-#include "engine/stored/report_key.h"
 #include "engine/stored/state.h"
 #include "history/archives/past.h"
-#include "history/cache/cache.h"
+#include "history/index/index_counters.h"
 #include "history/recording/numbers.h"
 #include "history/timeline/audit_read.h"
 #include "report/availability/uptime_report.h"
 #include "report/report.h"
 
 #define MONTH_MS ((int64_t)30 * 24 * 3600 * 1000)
-/* A recording with fewer documents is read in a moment. */
-#define CACHED_DOCUMENTS 1000
 
 /* --month and --target; 0 where they are not given. */
 struct request {
@@ -149,16 +144,14 @@ static void report_add_actions(const struct settings *settings, const char *clus
 
 /* Adds the name of the cluster, its sessions and the actions of people. */
 static void report_add_details(const struct settings *settings, const struct past *past,
-			       struct uptime_report *report)
+			       const struct recording_index *index, struct uptime_report *report)
 {
 	const bool is_json = strcmp(settings_text(settings, OPT_FORMAT), "json") == 0;
-	struct error none;
+	const struct numbers_source counters = index_counters_source(index);
 	/* The sessions of each service are for a graph, if HAProxy's counters were recorded. */
-	const char *path =
-		is_json ? chosen_recording_path(settings, settings->words[0], &none) : NULL;
-	if (path != NULL)
-		report->sessions = numbers_read_sessions(path, report->from_ms, report->to_ms,
-							 past->stash, settings->arena);
+	if (is_json)
+		report->sessions = numbers_read_sessions(&counters, report->from_ms, report->to_ms,
+							 settings->arena);
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
 	const char *own = scene_cluster_name(past, settings->arena);
 	const char *recorded = is_json ? report->account->cluster : own;
@@ -171,8 +164,8 @@ static void report_add_details(const struct settings *settings, const struct pas
 			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
 }
 
-static bool report_make(const struct settings *settings, const struct request *request,
-			struct past *past, FILE *out, struct error *err)
+static bool report_print(const struct settings *settings, const struct request *request,
+			 struct past *past, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct bytes path = { 0 };
@@ -197,74 +190,13 @@ static bool report_make(const struct settings *settings, const struct request *r
 		.notes = past->notes,
 		.note_count = past->note_count,
 	};
-	report_add_details(settings, past, &report);
+	report_add_details(settings, past, &outages.index, &report);
 	bool ok = uptime_report_write(&report, settings_text(settings, OPT_FORMAT),
-				      settings_text(settings, OPT_TABLE), out, err);
+				      settings_text(settings, OPT_TABLE), stdout, err);
 	past_outages_done(&outages);
 	vec_done(&report.sessions);
 	vec_done(&report.actions);
 	bytes_done(&path);
-	return ok;
-}
-
-/* Makes the report in memory. */
-static bool report_make_text(const struct settings *settings, const struct request *request,
-			     struct past *past, struct bytes *text, struct error *err)
-{
-	char *data = NULL;
-	size_t len = 0;
-	FILE *out = open_memstream(&data, &len);
-	if (out == NULL)
-		die("out of memory");
-	const bool ok = report_make(settings, request, past, out, err);
-	if (fclose(out) != 0)
-		die("out of memory");
-	bytes_append(text, data, len);
-	free(data);
-	return ok;
-}
-
-static bool report_print_cached(const struct settings *settings, const struct request *request,
-				struct past *past, struct error *err)
-{
-	struct bytes key = { 0 };
-	struct bytes text = { 0 };
-	report_key_write(settings, past, request->from_ms, request->to_ms, &key);
-	bool ok = cache_get(&key, &text);
-	if (!ok) {
-		ok = report_make_text(settings, request, past, &text, err);
-		if (ok)
-			cache_put(&key, &text);
-	}
-	if (ok)
-		fwrite(text.data, 1, text.len, stdout);
-	bytes_done(&key);
-	bytes_done(&text);
-	return ok && report_flush(stdout, err);
-}
-
-static bool report_print(const struct settings *settings, struct request *request,
-			 struct past *past, struct error *err)
-{
-	const int64_t now_ms = clock_wall_ms();
-	if (!report_find_span(settings, request, past, &request->from_ms, &request->to_ms, err))
-		return false;
-	past_cut(past, request->to_ms);
-	/* A report that ends now is never asked for again, but its parts are. */
-	const bool ends_now = settings->word_count == 0 && request->to_ms >= now_ms;
-	/* The writer of workbooks refuses a terminal, so it must see it. */
-	const bool is_refused = strcmp(settings_text(settings, OPT_FORMAT), "xlsx") == 0 &&
-				isatty(STDOUT_FILENO) == 1;
-	if (past->stamp == 0 || past->document_count < CACHED_DOCUMENTS)
-		return report_make(settings, request, past, stdout, err);
-	struct cache_parts parts;
-	cache_parts_begin(&parts);
-	report_key_write_context(settings, &parts.context);
-	past->stash = &parts.stash;
-	const bool ok = ends_now || is_refused ? report_make(settings, request, past, stdout, err)
-					       : report_print_cached(settings, request, past, err);
-	past->stash = NULL;
-	cache_parts_end(&parts);
 	return ok;
 }
 
@@ -280,7 +212,9 @@ int report_run(const struct settings *settings)
 	struct past *past = report_open_past(settings, &request, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	const bool ok = report_print(settings, &request, past, &err);
+	const bool ok = report_find_span(settings, &request, past, &request.from_ms, &request.to_ms,
+					 &err) &&
+			report_print(settings, &request, past, &err);
 	past_free(past);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }

@@ -5,17 +5,20 @@
  * report of a day and of a month, and the cost of recording besides the reading. One day is recorded with each change,
  * reading and mark, and copied for the others. Exits 1 if a limit is missed.
  *
- * usage: bench_recording [DIRECTORY]    only writes the large recording there, for a profiler */
+ * HOLTER_BENCH_UNINDEXED names the holter of dea33d5d, the last release without an index. Without it,
+ * the first report is compared with this build's on a recording that has no index yet.
+ *
+ * usage: bench_recording [DIRECTORY [moves]]    only writes a large recording there, for a profiler */
 
 #include <dirent.h>
 #include <ftw.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -29,13 +32,12 @@
 #include "bench/documents.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
-#include "engine/replay/uptime_scan.h"
+#include "engine/replay/indexer.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
 #include "history/recording/keeper.h"
 #include "history/recording/record.h"
 #include "history/recording/segments.h"
-#include "history/timeline/timeline.h"
 
 #define DAYS     1
 #define ALL_DAYS 90
@@ -327,35 +329,28 @@ static double open_moments(const char *folder)
 	return bench_share(took, OPENED, 95);
 }
 
-/* Milliseconds of CPU time that `holter report` needs for the last days of a recording. */
-static double report_ms(const char *folder, int days)
+/* Milliseconds of CPU time for indexing the last days of a recording. */
+static double index_ms(const char *folder, int days)
 {
 	static const struct cluster_settings cluster = { .name = "it" };
-	struct account account = { 0 };
 	struct error err;
 	double began = bench_cpu_ms();
 	struct past *past = past_open(folder, &err);
 	if (past == NULL)
 		die("bench_recording: %s", err.text);
-	const struct timeline_span span = { past->until_ms - (int64_t)days * DAY_S * 1000,
-					    past->until_ms };
-	struct uptime_scan *scan =
-		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, &account);
-	const struct state_watcher watcher = uptime_scan_watcher(scan);
-	timeline_free(timeline_make(past, &span, NULL, &watcher));
-	uptime_scan_end(scan, span.until_ms);
-	account_done(&account);
+	past->folder = NULL;
+	struct recording_index index = indexer_open(
+		past, &cluster, past->until_ms + 1000 - days * CLOCK_DAY_MS, past->until_ms, NULL);
+	index_done(&index);
 	past_free(past);
 	return bench_cpu_ms() - began;
 }
 
 /* Milliseconds of CPU time that the program needs for a report. */
-static double program_ms(const char *folder, const char *since)
+static double program_ms(const char *holter, const char *folder, const char *since)
 {
-	char holter[PATH_MAX];
 	struct rusage usage;
 	int status;
-	snprintf(holter, sizeof(holter), "%s/holter", text_or(getenv("HOLTER_BUILDDIR"), "."));
 	const pid_t child = fork();
 	if (child == 0) {
 		setenv("XDG_CACHE_HOME", folder, 1);
@@ -369,37 +364,55 @@ static double program_ms(const char *folder, const char *since)
 	       (double)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e3;
 }
 
-/* These limits do not scale with the host. */
-static bool measure_report(const char *what, const char *folder, const char *since, double limit_ms)
+/* Removes the index of the last period, as just before the recorder writes it. Returns the megabytes
+ * that 90 days of the index take. */
+static double drop_last_period(const char *folder)
 {
-	const double took_ms = program_ms(folder, since);
-	return bench_ratio(what, "limit", limit_ms, took_ms, took_ms / limit_ms, 1);
+	char pattern[PATH_MAX];
+	glob_t found;
+	struct stat st;
+	double sum = 0;
+	snprintf(pattern, sizeof(pattern), "%s/index-*", folder);
+	if (glob(pattern, 0, NULL, &found) != 0)
+		die("bench_recording: %s has no index", folder);
+	for (size_t i = 0; i < found.gl_pathc && stat(found.gl_pathv[i], &st) == 0; i++)
+		sum += (double)st.st_size;
+	const double days = (double)found.gl_pathc * SEGMENTS_PERIOD_MS / CLOCK_DAY_MS;
+	unlink(found.gl_pathv[found.gl_pathc - 1]);
+	globfree(&found);
+	return sum / 1e6 * ALL_DAYS / days;
 }
 
-/* To the cache, that is the same as a recorder that goes on writing. */
-static void touch_last_day(const char *folder)
+/* The month begins in the middle of a period, as it does on average. The limits in milliseconds do
+ * not scale with the host. */
+static bool measure_month(const char *folder, const struct cluster_kind *kind, double recording_mb)
 {
-	struct vec files = { 0 };
-	char path[PATH_MAX];
-	if (!segments_list(folder, &files, NULL) || files.count == 0)
-		die("bench_recording: cannot read %s", folder);
-	const struct segment_file *last = vec_last(&files, sizeof(*last));
-	snprintf(path, sizeof(path), "%s/%s", folder, last->name);
-	if (utimes(path, NULL) == -1)
-		die("bench_recording: cannot touch %s", path);
-	vec_done(&files);
-}
+	static const char month[] = "--since=43380m";
+	const char *release = getenv("HOLTER_BENCH_UNINDEXED");
+	char holter[PATH_MAX];
+	char share[32];
+	snprintf(holter, sizeof(holter), "%s/holter", text_or(getenv("HOLTER_BUILDDIR"), "."));
+	const double unindexed = program_ms(holter, folder, month);
+	bench_cost("indexing a month of it, as the recorder does in parts, CPU", unindexed);
+	const double percent = drop_last_period(folder) * 100 / recording_mb;
+	snprintf(share, sizeof(share), "%.1f %%", percent);
+	bool ok = bench_row("the index, of the recording's size", "limit 10 %", share, "",
+			    percent <= 10);
 
-/* The month begins in the middle of a cached period, as it does on average. */
-static bool measure_month(const char *folder)
-{
-	bool ok = measure_report("`holter report` of a month of it, CPU", folder, "--since=43380m",
-				 3000);
-	ok = measure_report("the same report again", folder, "--since=43380m", 500) && ok;
-	touch_last_day(folder);
-	return measure_report(
-		       "again a minute later, with a changed last segment, as when it ends now",
-		       folder, "--since=43379m", 500) &&
+	const double first = program_ms(holter, folder, month);
+	const double again = program_ms(holter, folder, month);
+	ok = bench_ratio("`holter report` of a month, with 6 hours to index, CPU", "limit", 3000,
+			 first, first / 3000, 1) &&
+	     ok;
+	ok = bench_ratio("the same report again", "limit", 500, again, again / 500, 1) && ok;
+	if (kind->changes < 1000)
+		return ok;
+	const double before = release == NULL ? unindexed : program_ms(release, folder, month);
+	const double third = program_ms(holter, folder, "--since=10d");
+	ok = bench_ratio("that first report", release == NULL ? "without an index" : "dea33d5d",
+			 before, first, first / before, 0.05) &&
+	     ok;
+	return bench_ratio("a report of 30 days", "of 10 days", third, again, again / third, 3) &&
 	       ok;
 }
 
@@ -413,7 +426,7 @@ static bool measure_reports(const char *folder, const struct cluster_kind *kind,
 		section_unref(collector_parse(collector_for(source.section), &source, status->data,
 					      status->len, NULL, &err));
 	double parsed = bench_cpu_ms() - began;
-	double took = report_ms(folder, 1);
+	double took = index_ms(folder, 1);
 	return bench_ratio("events and availability of a day of this recording",
 			   "each status parsed once", parsed, took, took / parsed, 0.4);
 }
@@ -461,7 +474,7 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 	ok = bench_limit(what, open_moments(folder), 200) && ok;
 	if (kind->changes >= 1000)
 		ok = measure_reports(folder, kind, &status) && ok;
-	ok = measure_month(folder) && ok;
+	ok = measure_month(folder, kind, size) && ok;
 
 	struct keeper *keeper = begin(folder);
 	/* Pacemaker is read each 2 s, HAProxy each 1.8 s, the CIB with each change. */
@@ -485,8 +498,8 @@ int main(int argc, char **argv)
 {
 	bool ok = true;
 	mem_keep();
-	if (argc == 2)
-		measure(&kinds[ARRAY_SIZE(kinds) - 1], argv[1]);
+	if (argc >= 2)
+		measure(&kinds[argc == 2 ? 2 : 1], argv[1]);
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++)
 		ok = measure(&kinds[i], NULL) && ok;
 	return ok ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -4,9 +4,11 @@
 """holter report and holter handover, from a recording that holter record has made."""
 
 import csv
+import glob
 import io
 import json
 import os
+import pty
 import re
 import signal
 import subprocess
@@ -17,7 +19,7 @@ sys.dont_write_bytecode = True
 from cli_case import HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
 from test_event_causes import raw  # noqa: E402
 from test_events import Told, cib, operation  # noqa: E402
-from test_replay import segment  # noqa: E402
+from test_replay import BEGIN, segment  # noqa: E402
 
 CIB = os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "cib.xml")
 STOPPED = STATUS.replace('role="Started" active="true"', 'role="Stopped" active="false" target_role="Stopped"').replace(
@@ -386,116 +388,109 @@ class Report(Case):
                                         ("ada", "put n2 into standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
 
 
-class Cached(Case):
-    """The report of a long recording is kept for the next run."""
+class Indexed(Case):
+    """A long recording gets an index, which changes no result."""
 
     def setUp(self):
         super().setUp()
-        self.recording, self.cache = (os.path.join(self.folder.name, name) for name in ("recording", "cache"))
+        self.recording = os.path.join(self.folder.name, "local")
         os.mkdir(self.recording)
-        os.mkdir(self.cache)
         self.record(down=500)
 
-    def record(self, down):
-        """The file has the same size and time whenever the server is down."""
+    def record(self, down, start_s=0, minutes=1000):
+        """The file has the same size whenever the server is down."""
         def servers(i):
             rows = "".join(f"web,{name},1779000000,{'DOWN' if i == down else 'UP'},1,{kind},\n"
                            for name, kind in (("a", 2), ("BACKEND", 1)))
             return f"# pxname,svname,since,status,weight,type,\n{rows}".encode()
         path = os.path.join(self.recording, "00000001-20260528T202640Z.rec")
         with open(path, "wb") as file:
-            file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"haproxy haproxy:lb"),
-                               *((3, 60 * i, 1, servers(i)) for i in range(1000)), (9, 60000, 0, b"terminated")))
-        os.utime(path, (1780060000, 1780060000))
+            file.write(segment((1, start_s, 0, b"host a\n"), (2, start_s, 1, b"haproxy haproxy:lb"),
+                               *((3, start_s + 60 * i, 1, servers(i)) for i in range(minutes)), (9, start_s + 60 * minutes, 0, b"terminated")))
 
     def report(self, *words, **env):
-        done = run("report", self.recording, *words, env={"XDG_CACHE_HOME": self.cache, "TZ": "UTC", **env})
+        done = run("report", self.recording, "--format=json", *words, env={"TZ": "UTC", **env})
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         return done.stdout
 
-    def entries(self, below=""):
-        return {entry.path: entry.inode() for entry in os.scandir(os.path.join(self.cache, "holter", below)) if entry.is_file()}
+    def files(self):
+        return {path: os.lstat(path).st_ctime_ns for path in sorted(glob.glob(f"{self.recording}/index-*-????????"))}
 
-    def test_another_span_uses_the_same_parts_and_old_ones_are_deleted(self):
-        self.report("--since=16h")
-        parts = self.entries("parts")
-        self.assertEqual([os.stat(path).st_mode & 0o777 for path in parts], [0o600] * 2)
-        self.assertEqual(self.report("--since=15h", "--format=json"), self.report("--since=15h", "--format=json", XDG_CACHE_HOME=""))
-        self.assertEqual(self.entries("parts"), parts)
-        old, recent = parts
-        os.utime(old, (0, 0))
-        self.report(TZ="JST-9")
-        self.assertEqual((os.path.exists(old), os.path.exists(recent)), (False, True))
-
-    def test_the_oldest_parts_are_deleted_beyond_the_size_limit(self):
-        self.report()
-        older, newer = self.entries("parts")
-        for path, age_s in (older, 7200), (newer, 3600):
-            os.truncate(path, 200 << 20)
-            os.utime(path, (time.time() - age_s,) * 2)
-        self.report(TZ="JST-9")
-        self.assertEqual((os.path.exists(older), os.path.exists(newer), len(self.entries("parts"))), (False, True, 3))
-
-    def test_the_second_run_writes_nothing_and_prints_the_same(self):
+    def test_it_is_built_once_for_all_spans_and_commands(self):
         first = self.report()
-        entries = self.entries()
-        self.assertEqual([os.stat(path).st_mode & 0o777 for path in entries], [0o600])
-        self.assertEqual((self.report(), self.entries()), (first, entries))
-        self.assertEqual(self.report(XDG_CACHE_HOME=""), first)
+        files = self.files()
+        self.assertEqual([os.stat(path).st_mode & 0o777 for path in files], [0o600] * 4)
+        self.assertEqual(json.loads(first)["things"][0]["unplanned_ms"], 60000)
+        self.assertEqual(self.report(), first)
+        self.report("--since=9h", TZ="JST-9")
+        self.assertIn("web down for", run("incident", self.recording).stdout)
+        self.assertEqual(self.files(), files)
 
-    def test_any_change_makes_a_new_report(self):
-        config = self.write("holter.conf", "cluster shop { }\n")
-        for words, env in ((["--format=json"], {}), (["--target=99.9"], {}), (["--since=9h"], {}), ([], {"TZ": "JST-9"}),
-                           ([f"--config={config}"], {})):
-            with self.subTest(words=words, env=env):
-                plain = self.report()
-                changed = self.report(*words, **env)
-                self.assertNotEqual(changed, plain)
-                self.assertEqual(changed, self.report(*words, **env, XDG_CACHE_HOME=""))
-        before = self.report()
-        self.record(down=600)
+    def test_a_changed_period_is_rebuilt(self):
+        before, files = self.report(), self.files()
+        self.record(down=510)
         self.assertNotEqual(self.report(), before)
-        self.assertEqual(self.report(), self.report(XDG_CACHE_HOME=""))
+        self.assertEqual(len(self.files().items() - files.items()), 1)
 
-    def test_a_recorder_that_goes_on_leaves_the_report_of_an_earlier_time(self):
-        def add_segment(number, *records):
-            with open(os.path.join(self.recording, f"{number:08}-20260528T202640Z.rec"), "wb") as file:
-                file.write(segment((1, records[0][1], 0, b"host a\n"), *records))
-        marks = [(4, second, 0, b"") for second in range(60000, 200000, 60)]
-        span = "--since=2026-05-28T21:00:00Z", "--until=2026-05-29T10:00:00Z"
-        add_segment(2, *marks)
-        add_segment(3, (4, 200000, 0, b""))
-        first = self.report(*span)
-        entries = self.entries()
-        add_segment(3, (4, 200000, 0, b""), (4, 200060, 0, b""))
-        self.assertEqual((self.report(*span), self.entries()), (first, entries))
-        self.assertEqual(self.report(*span, XDG_CACHE_HOME=""), first)
-        self.record(down=600)
-        self.assertNotEqual(self.report(*span), first)
+    def test_settings_that_change_the_diagnosis_have_their_own(self):
+        plain, files = self.report(), self.files()
+        config = self.write("holter.conf", 'cluster shop { backend = {"web=unused"} }\n')
+        self.report(f"--config={config}")
+        self.assertEqual((self.report(), len(self.files().items() - files.items()), len(self.files())), (plain, 4, 8))
 
-    def test_a_damaged_entry_is_not_used(self):
+    def test_a_damaged_file_is_rebuilt(self):
         first = self.report()
-        path, = self.entries()
+        path = list(self.files())[1]
         with open(path, "rb") as file:
             whole = file.read()
-        for damaged in b"", whole[:20], whole[:-1], whole[:-9] + b"x" + whole[-8:]:
+        for damaged in b"", whole[:20], whole[:-1], whole[:-40] + b"xx" + whole[-38:], whole.replace(b"index 1", b"index 2"):
             with open(path, "wb") as file:
                 file.write(damaged)
             self.assertEqual(self.report(), first)
+            with open(path, "rb") as file:
+                self.assertEqual(file.read(), whole)
 
-    def test_a_cache_that_cannot_be_written_is_no_error(self):
-        first = self.report(XDG_CACHE_HOME="")
-        self.assertEqual(self.report(XDG_CACHE_HOME=self.write("a-file", "")), first)
-        os.chmod(self.cache, 0o500)
-        self.addCleanup(os.chmod, self.cache, 0o700)
-        self.assertEqual(self.report(), first)
+    def test_it_is_never_written_through_a_link_and_need_not_be_written(self):
+        first = self.report()
+        link, blocked, *_ = self.files()
+        other = self.write("other", "")
+        os.remove(link)
+        os.symlink(other, link)
+        os.remove(blocked)
+        os.mkdir(blocked)
+        self.assertEqual((self.report(), os.path.getsize(other)), (first, 0))
 
-    def test_the_cache_of_another_user_is_left_alone(self):
+    def test_it_belongs_to_the_owner_of_the_recording(self):
         if os.geteuid() != 0:
             self.skipTest("only root can give a directory away")
-        os.chown(self.cache, 65534, 65534)
+        os.chown(self.recording, 65534, 65534)
         self.report()
-        self.assertEqual(os.listdir(self.cache), [])
+        self.assertEqual({os.stat(path).st_uid for path in self.files()}, {65534})
+
+    def test_a_terminal_shows_the_progress(self):
+        self.record(down=500, minutes=2000)
+        ours, theirs = pty.openpty()
+        self.addCleanup(os.close, ours)
+        self.addCleanup(os.close, theirs)
+        subprocess.run([HOLTER, "report", self.recording], stdout=subprocess.DEVNULL, stderr=theirs, timeout=60, check=True)
+        os.write(theirs, b"$")
+        shown = b""
+        while not shown.endswith(b"$"):
+            shown += os.read(ours, 4096)
+        self.assertRegex(shown, rb"indexing the recording \[#{15} {15}\] 50%.*\r +\r\$")
+
+    def test_the_recorder_builds_it_and_may_be_killed(self):
+        self.record(down=500, start_s=int(time.time()) - BEGIN - 2 * 86400)
+        source = "--pacemaker=file:" + self.write("status.xml", STATUS)
+        with subprocess.Popen([HOLTER, "record", source, f"--recordings={self.folder.name}"], stderr=subprocess.DEVNULL) as recorder:
+            deadline = time.monotonic() + 60
+            while not any(int(path.split("-")[-2]) > time.time() - 86400 for path in self.files()) and time.monotonic() < deadline:
+                time.sleep(0.05)
+            recorder.kill()
+        files = list(self.files().items())
+        self.assertGreaterEqual(len(files), 4)
+        web, = (thing for thing in json.loads(self.report())["things"] if thing["name"] == "web")
+        self.assertEqual((web["unplanned_ms"], list(self.files().items())[:3]), (60000, files[:3]))
 
 
 if __name__ == "__main__":

@@ -225,7 +225,7 @@ static void a_restart_between_two_statuses_is_an_outage_of_its_service(void **st
 	struct account events =
 		account_of(ACCOUNT_RESOURCE, (struct span){ 200, 208, ACCOUNT_DOWN }, "restarted");
 	set(&states, ACCOUNT_SERVICE, BEGIN_S, ACCOUNT_UP, NULL);
-	account_set_direct(&states, "web");
+	account_find_or_add(&states, ACCOUNT_SERVICE, "web")->is_direct = true;
 	account_end(&states, END_S * INT64_C(1000));
 	struct account_thing *service = account_thing_at(&states, 1);
 	VEC_ADD(&service->needs, struct account_need, .seen_ms = END_S * INT64_C(1000));

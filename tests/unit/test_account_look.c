@@ -118,7 +118,7 @@ static struct account account_of(const unsigned *states, size_t count)
 	for (size_t i = 0; i < count; i++, at_ms += STEP_MS) {
 		struct cluster *cluster = cluster_with(states[i], at_ms);
 		account_update(&account, cluster, at_ms);
-		account_repeat(&account, cluster, at_ms + 100);
+		account_look(&account, at_ms + 100);
 		cluster_free(cluster);
 	}
 	account_end(&account, at_ms);

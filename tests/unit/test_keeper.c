@@ -517,6 +517,12 @@ static void test_numbers(void **state)
 	past_free(past);
 }
 
+static void read_counters(const void *folder, int64_t from_ms, int64_t to_ms,
+			  const struct numbers_taker *taker)
+{
+	assert_true(numbers_read(folder, from_ms, to_ms, taker, NULL));
+}
+
 /* Two HAProxys serve one backend, the second only for the first half. Before and after that, the number of sessions is
  * unknown. */
 static void test_sessions_for_a_graph(void **state)
@@ -535,8 +541,9 @@ static void test_sessions_for_a_graph(void **state)
 	}
 	keeper_close(keeper, after(961 * 60000), "done");
 	/* The 32 hours are divided into pieces of 20 minutes. */
-	struct vec found = numbers_read_sessions(*state, BEGIN_MS - DAY_MS / 3, BEGIN_MS + DAY_MS,
-						 NULL, arena);
+	const struct numbers_source counters = { read_counters, *state };
+	struct vec found =
+		numbers_read_sessions(&counters, BEGIN_MS - DAY_MS / 3, BEGIN_MS + DAY_MS, arena);
 	assert_int_equal(found.count, 1);
 	const struct day_sessions *web = found.items;
 	assert_string_equal(web->service, "web");

@@ -58,6 +58,12 @@ static void past_fetched_read_numbers(void *user, int64_t from_ms, int64_t to_ms
 	past_store_recording.read_numbers(fetched->recording, from_ms, to_ms, taker);
 }
 
+static void past_fetched_list_checksums(void *user, past_checksum_fn *take, void *taker)
+{
+	const struct fetched *fetched = user;
+	past_store_recording.list_checksums(fetched->recording, take, taker);
+}
+
 static void past_fetched_free(void *user)
 {
 	struct fetched *fetched = user;
@@ -72,6 +78,7 @@ static const struct past_store store = {
 	.peek = past_fetched_peek,
 	.read_changes = past_fetched_read_changes,
 	.read_numbers = past_fetched_read_numbers,
+	.list_checksums = past_fetched_list_checksums,
 	.free = past_fetched_free,
 	.watched = true,
 };
@@ -84,6 +91,7 @@ static struct past *past_open_folder(struct folder *folder, struct error *err)
 	if (recording != NULL && list.documents.count > 0) {
 		struct fetched *fetched = xcalloc(1, sizeof(*fetched));
 		*fetched = (struct fetched){ recording, folder };
+		list.folder = NULL;
 		return past_make(&store, fetched, &list);
 	}
 	if (recording != NULL) {

@@ -7,8 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/bytes.h"
-#include "base/hash.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -18,9 +17,8 @@
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
-#include "history/outages/account_delta.h"
-#include "history/timeline/periods.h"
-#include "model/cib.h"
+#include "history/index/index_transitions.h"
+#include "history/outages/sample_take.h"
 #include "model/join/join.h"
 #include "model/roles.h"
 
@@ -30,7 +28,8 @@ struct uptime_scan {
 	const struct cluster_settings *cluster;
 	struct scene *scene;
 	struct silences *silences;
-	struct account *account;
+	struct account *account; /* gets the samples; or NULL */
+	struct transitions_writer *writer; /* gets them otherwise */
 	int64_t from_ms;
 	int64_t to_ms;
 	bool begun; /* the first moment was read */
@@ -41,9 +40,6 @@ struct uptime_scan {
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	uint64_t seq;
-	struct account_delta *delta; /* of the current period, or NULL */
-	size_t hashed_cib; /* the document of `cib_hash`, or SCENE_NONE */
-	uint64_t cib_hash;
 };
 
 /* Whether two snapshots have the same data of the same sources. */
@@ -107,6 +103,19 @@ static void uptime_scan_read_configuration(struct uptime_scan *scan)
 	scene_read(scene);
 }
 
+static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
+{
+	const bool is_new = uptime_scan_join(scan);
+	if (scan->account != NULL) {
+		account_update(scan->account, scan->joined, at_ms);
+		return;
+	}
+	struct sample sample =
+		is_new ? sample_take(scan->joined, true) : sample_take_nodes(scan->joined);
+	index_transitions_write(scan->writer, &sample, at_ms);
+	sample_done(&sample);
+}
+
 /* A state from the very moment at which a gap begins still counts. */
 static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 {
@@ -116,13 +125,14 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 		scene_go_to(scan->scene, at_ms);
 		scene_read(scan->scene);
 		uptime_scan_read_configuration(scan);
-		if (uptime_scan_join(scan))
-			account_update(scan->account, scan->joined, at_ms);
-		else
-			account_repeat(scan->account, scan->joined, at_ms);
+		uptime_scan_take_sample(scan, at_ms);
 	}
-	if (gap != NULL && at_ms < scan->to_ms)
+	if (gap == NULL || at_ms >= scan->to_ms)
+		return;
+	if (scan->account != NULL)
 		account_blind(scan->account, at_ms);
+	else
+		index_transitions_write(scan->writer, NULL, at_ms);
 }
 
 /* Reads the first moment, and those before `until_ms`. */
@@ -213,8 +223,8 @@ static const struct cluster_service *uptime_scan_find_roles(void *user, const ch
 	return at == MAP_NONE ? NULL : &scan->joined->services[at];
 }
 
-static void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
-				      struct account *account)
+void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
+			       struct account *account)
 {
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];
@@ -238,9 +248,9 @@ static void uptime_scan_set_end(struct uptime_scan *scan, int64_t to_ms)
 	scan->moments = scan_moments_find(scan->past, scan->from_ms + 1, to_ms + 1);
 }
 
-struct uptime_scan *uptime_scan_begin(const struct past *past,
-				      const struct cluster_settings *cluster, int64_t from_ms,
-				      int64_t to_ms, struct account *account)
+static struct uptime_scan *uptime_scan_new(const struct past *past,
+					   const struct cluster_settings *cluster, int64_t from_ms,
+					   int64_t to_ms)
 {
 	struct uptime_scan *scan = xcalloc(1, sizeof(*scan));
 	scan->past = past;
@@ -248,105 +258,52 @@ struct uptime_scan *uptime_scan_begin(const struct past *past,
 	scan->scene = scene_new(past, cluster->zone);
 	scan->scene->states_only = true;
 	scan->silences = past_silences_new(past);
-	scan->account = account;
-	scan->hashed_cib = SCENE_NONE;
-	account->recorded = past->watched;
 	scan->from_ms = from_ms;
 	uptime_scan_set_end(scan, to_ms);
 	return scan;
 }
 
-static uint64_t uptime_scan_hash_contents(const struct cib *cib)
+struct uptime_scan *uptime_scan_begin(const struct past *past,
+				      const struct cluster_settings *cluster, int64_t from_ms,
+				      int64_t to_ms, struct account *account)
 {
-	uint64_t hash = hash_mix(cib->digest, (uint64_t)cib->epoch);
-	for (size_t i = 0; i < cib->resource_count; i++) {
-		for (size_t k = 0; k < cib->node_count; k++)
-			hash = hash_text(hash, cib_refusal_reason(cib, cib->resources[i].id,
-								  cib->nodes[k].name));
-	}
-	return hash;
+	struct uptime_scan *scan = uptime_scan_new(past, cluster, from_ms, to_ms);
+	scan->account = account;
+	account->recorded = past->watched;
+	return scan;
 }
 
-/* Hashes the CIB in use by its contents, because its document depends on the start of the scan. */
-static uint64_t uptime_scan_hash_cib(struct uptime_scan *scan)
+struct uptime_scan *uptime_scan_begin_index(const struct past *past,
+					    const struct cluster_settings *cluster, int64_t from_ms,
+					    struct transitions_writer *writer)
 {
-	const struct scene *scene = scan->scene;
-	if (scene->sources[0].cib != scan->hashed_cib) {
-		scan->hashed_cib = scene->sources[0].cib;
-		scan->cib_hash =
-			scene->cib == NULL ? 0 : uptime_scan_hash_contents(scene->cib->data.cib);
-	}
-	return scan->cib_hash;
+	struct uptime_scan *scan = uptime_scan_new(past, cluster, from_ms, CLOCK_END_MS);
+	scan->writer = writer;
+	return scan;
 }
 
-static uint64_t uptime_scan_begin_period(void *user, const struct period *period)
+void uptime_scan_begin_period(struct uptime_scan *scan, int64_t from_ms)
 {
-	struct uptime_scan *scan = user;
-	uint64_t hash = hash_text(uptime_scan_hash_cib(scan), scan->configured);
-	/* The scene has the sources of the whole past. */
-	for (size_t i = 0; i < scan->scene->source_count; i++) {
-		const struct scene_source *from = &scan->scene->sources[i];
-		hash = hash_text(hash_text(hash, from->source.name), from->recorded_name);
-	}
-	scan->delta = account_delta_begin(scan->account, period->from_ms);
-	return hash;
-}
-
-static void uptime_scan_write_period(void *user, const struct period *period, struct bytes *out)
-{
-	struct uptime_scan *scan = user;
-	const size_t cib = scan->scene->sources[0].cib;
-	account_delta_write(scan->delta, out);
-	stash_write_text(out, scan->configured);
-	stash_write_number(out, cib != scan->hashed_cib);
-	if (cib == scan->hashed_cib)
-		return;
-	stash_write_number(out, (int64_t)cib - (int64_t)period->first_document);
-	stash_write_number(out, (int64_t)uptime_scan_hash_cib(scan));
-}
-
-static bool uptime_scan_apply_period(void *user, const struct period *period,
-				     struct stash_reader *in)
-{
-	struct uptime_scan *scan = user;
 	const int64_t *moments = scan->moments.items;
-	if (!account_delta_apply(scan->delta, in))
-		return false;
-	const char *configured = stash_read_text(in);
-	free(scan->configured);
-	scan->configured = configured == NULL ? NULL : xstrdup(configured);
-	if (stash_read_number(in) != 0) {
-		scan->hashed_cib =
-			(size_t)((int64_t)period->first_document + stash_read_number(in));
-		scan->cib_hash = (uint64_t)stash_read_number(in);
-		scan->scene->sources[0].cib = scan->hashed_cib;
-	}
-	while (scan->next < scan->moments.count && moments[scan->next] < period->to_ms)
-		scan->next++;
-	scene_drop_sections(scan->scene);
+	scan->from_ms = MAX(from_ms, scan->past->from_ms);
+	scan->begun = false;
 	scan->stale = true;
-	return true;
+	while (scan->next < scan->moments.count && moments[scan->next] <= scan->from_ms)
+		scan->next++;
 }
 
-static void uptime_scan_end_period(void *user)
+const struct cluster *uptime_scan_cluster(const struct uptime_scan *scan)
 {
-	struct uptime_scan *scan = user;
-	account_delta_end(scan->delta);
-	scan->delta = NULL;
+	return scan->joined;
 }
 
 struct state_watcher uptime_scan_watcher(struct uptime_scan *scan)
 {
-	static const struct period_hooks hooks = { .begin = uptime_scan_begin_period,
-						   .apply = uptime_scan_apply_period,
-						   .write = uptime_scan_write_period,
-						   .end = uptime_scan_end_period };
 	return (struct state_watcher){ .zone = scan->cluster->zone,
 				       .go = uptime_scan_go,
 				       .take = uptime_scan_add_state,
 				       .take_rows = uptime_scan_add_rows,
 				       .find_roles = uptime_scan_find_roles,
-				       .periods = &hooks,
 				       .user = scan };
 }
 
@@ -356,7 +313,15 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 	uptime_scan_read_until(scan, INT64_MAX);
 	account_end(scan->account, to_ms);
 	uptime_scan_note_silences(scan->past, scan->from_ms, to_ms, scan->account);
-	int64_t from_ms = scan->from_ms;
+	const int64_t from_ms = scan->from_ms;
+	uptime_scan_free(scan);
+	return from_ms;
+}
+
+void uptime_scan_free(struct uptime_scan *scan)
+{
+	if (scan == NULL)
+		return;
 	vec_done(&scan->moments);
 	free(scan->configured);
 	cluster_free(scan->joined);
@@ -364,5 +329,4 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 	past_silences_free(scan->silences);
 	scene_free(scan->scene);
 	free(scan);
-	return from_ms;
 }

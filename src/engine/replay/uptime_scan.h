@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Scans a past and adds up for how long each thing was up, while a time line is made of the same past. */
+/* Diagnoses each moment of a past, for an account or an index, while a timeline is made of it. */
 
 #pragma once
 
@@ -12,6 +12,7 @@
 
 struct cluster_settings;
 struct past;
+struct transitions_writer;
 struct uptime_scan;
 
 /* Both times are included. All arguments are borrowed until the end. */
@@ -24,3 +25,19 @@ struct state_watcher uptime_scan_watcher(struct uptime_scan *scan);
 
 /* Ends the scan at `to_ms`, which is not before the one that it began with. Returns when the report begins: not before the past does. */
 int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms);
+
+/* A scan for the index. It has no end, and needs a timeline to drive it. */
+struct uptime_scan *uptime_scan_begin_index(const struct past *past,
+					    const struct cluster_settings *cluster, int64_t from_ms,
+					    struct transitions_writer *writer);
+void uptime_scan_free(struct uptime_scan *scan); /* NULL is fine */
+
+/* Makes this the next moment, with a whole sample. All earlier ones must have been read. */
+void uptime_scan_begin_period(struct uptime_scan *scan, int64_t from_ms);
+
+/* The cluster at the last moment, or NULL. */
+const struct cluster *uptime_scan_cluster(const struct uptime_scan *scan);
+
+/* Adds the times in which a source was not responding, as uptime_scan_end() does. */
+void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t to_ms,
+			       struct account *account);

@@ -65,3 +65,5 @@ struct past_silence {
 	bool is_late; /* it did not respond in time, and did not refuse */
 	int64_t late_ms; /* then: for how long before `from_ms`, if that is known; else 0 */
 };
+
+typedef void past_checksum_fn(void *user, int64_t at_ms, uint64_t checksum);

@@ -11,7 +11,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
@@ -19,7 +18,6 @@
 #include "history/archives/list.h"
 #include "history/archives/past_detect.h"
 #include "history/archives/store.h"
-#include "history/recording/numbers.h"
 
 #define X(name) &name,
 static const struct past_store *const stores[] = { PAST_STORES(X) };
@@ -177,7 +175,7 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 		vec_give(&list->documents, sizeof(struct past_document), list->arena);
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
-	opened->past.stamp = store->stamp_document == NULL ? 0 : list->stamp;
+	opened->past.folder = list->folder;
 	past_find_span(&opened->past, list->until_ms);
 	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;
@@ -364,46 +362,10 @@ bool past_read_changes(const struct past *past, size_t before, size_t index, str
 					   past->documents[index].number, out);
 }
 
-/* A source reports what happened within a day at the latest, counted from the end of its silence. */
-static int64_t past_find_horizon(const struct past *past, int64_t until_ms)
-{
-	int64_t heard_ms = until_ms;
-	for (size_t i = 0; i < past->silence_count; i++) {
-		const struct past_silence *silence = &past->silences[i];
-		if (silence->from_ms <= until_ms + CLOCK_DAY_MS && silence->to_ms != INT64_MAX)
-			heard_ms = MAX(heard_ms, silence->to_ms);
-	}
-	return heard_ms + CLOCK_DAY_MS;
-}
-
-void past_cut(struct past *past, int64_t until_ms)
+void past_list_checksums(const struct past *past, past_checksum_fn *take, void *user)
 {
 	const struct opened *opened = (const struct opened *)past;
-	if (opened->store->stamp_until == NULL || until_ms < past->from_ms ||
-	    until_ms >= past->until_ms)
-		return;
-	const int64_t horizon_ms = past_find_horizon(past, until_ms);
-	if (horizon_ms >= past->until_ms)
-		return;
-	/* A later segment can move earlier times, if the recorder's clock was set. */
-	uint64_t stamp = opened->store->stamp_until(opened->state, horizon_ms);
-	size_t count = 0;
-	for (; count < past->document_count && past->documents[count].at_ms <= horizon_ms; count++)
-		stamp = hash_mix(stamp, (uint64_t)past->documents[count].at_ms);
-	for (size_t i = 0; i < past->silence_count && past->silences[i].from_ms <= horizon_ms; i++)
-		stamp = hash_mix(hash_mix(stamp, (uint64_t)past->silences[i].from_ms),
-				 (uint64_t)past->silences[i].to_ms);
-	past->stamp = stamp;
-	past->document_count = count;
-	past->until_ms = horizon_ms;
-}
-
-uint64_t past_stamp_document(const struct past *past, size_t index)
-{
-	const struct opened *opened = (const struct opened *)past;
-	const struct past_document *document = &past->documents[index];
-	return hash_mix(opened->store->stamp_document(opened->state, document->number),
-			(uint64_t)document->at_ms);
+	opened->store->list_checksums(opened->state, take, user);
 }
 
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
@@ -424,21 +386,12 @@ bool past_read_packed(const struct past *past, size_t index, struct bytes *out, 
 	return opened->store->read_packed(opened->state, past->documents[index].number, out, err);
 }
 
-void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
-		       void (*take)(void *user, const char *haproxy, const struct traffic *items,
-				    size_t count),
-		       void (*take_failed)(void *user, const char *haproxy,
-					   const struct failed_requests *failed),
-		       void *user)
+void past_read_numbers(const struct past *past, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker)
 {
 	const struct opened *opened = (const struct opened *)past;
-	const struct numbers_taker taker = { .traffic = take,
-					     .failed = take_failed,
-					     .backends_only = true,
-					     .stash = past->stash,
-					     .user = user };
 	if (opened->store->read_numbers != NULL)
-		opened->store->read_numbers(opened->state, from_ms, to_ms, &taker);
+		opened->store->read_numbers(opened->state, from_ms, to_ms, taker);
 }
 
 void past_free(struct past *past)

@@ -15,9 +15,7 @@
 
 struct bytes;
 struct gathered;
-struct failed_requests;
-struct stash;
-struct traffic;
+struct numbers_taker;
 struct silences;
 
 /* Without a recorder, a state holds only this long: a cluster writes nothing while nothing changes, but also nothing while it
@@ -35,8 +33,7 @@ struct past {
 	 * until the next one, but no longer than a day. */
 	bool watched;
 	const char *cluster; /* recorded name of the cluster; NULL: unknown */
-	uint64_t stamp; /* changes with the files of a recording; 0: the store has none */
-	const struct stash *stash; /* for its readers; the owner may set it if there is a stamp */
+	const char *folder; /* of a recording's segments and index; NULL: it has none to keep */
 	const struct past_silence *silences; /* by start */
 	size_t silence_count;
 	const char *const *notes; /* sentences about missing or unreadable data */
@@ -53,12 +50,8 @@ struct past *past_open_all(const char *const *paths, size_t count, struct error 
  * states. This reads each input; after `budget_us` (-1: no limit) the times for the older ones are approximate. */
 void past_settle(struct past *past, int64_t budget_us);
 
-/* Drops the documents of a recording that are too late to say anything about the time up to `until_ms`. Its stamp then stays the same
- * while a recorder adds segments. */
-void past_cut(struct past *past, int64_t until_ms);
-
-/* A number that changes with the text or time of a document. The past must have a stamp. */
-uint64_t past_stamp_document(const struct past *past, size_t index);
+/* Calls `take` for each document and each record of numbers. The past must be `watched`. */
+void past_list_checksums(const struct past *past, past_checksum_fn *take, void *user);
 
 /* Index of the CIB before (`step` -1) or after (1) documents[index], which past_settle() added. */
 size_t past_neighbour(const struct past *past, size_t index, int step);
@@ -90,14 +83,9 @@ bool past_read_packed(const struct past *past, size_t index, struct bytes *out, 
 /* Whether a document is a state of the cluster, not a log or only a configuration. */
 bool past_is_state(const struct past_document *document);
 
-/* Calls `take` with HAProxy's errors and its backends' counters from `from_ms` to `to_ms`, and `take_failed` with its bursts of failures, in the order of time; nothing if the past has no counters. `haproxy` is the
- * name of its source. */
-void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
-		       void (*take)(void *user, const char *haproxy, const struct traffic *items,
-				    size_t count),
-		       void (*take_failed)(void *user, const char *haproxy,
-					   const struct failed_requests *failed),
-		       void *user);
+/* Passes on the numbers of a span, if the past has any. Both times are included. */
+void past_read_numbers(const struct past *past, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker);
 
 void past_free(struct past *past); /* NULL is fine */
 

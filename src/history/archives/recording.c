@@ -21,7 +21,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -45,11 +44,8 @@ struct segment {
 	struct reader *reader;
 	int fd; /* -1: closed */
 	uint64_t read; /* value of recording.reads when it was last read */
-	int64_t begun_ms; /* time of its first record */
-	uint64_t stamp; /* of the recording up to its end */
-	uint64_t own_stamp;
-	bool is_checked; /* for `is_intact` */
-	bool is_intact;
+	int64_t numbers_from_ms; /* the times of its records of numbers */
+	int64_t numbers_to_ms;
 };
 
 /* The position of a document. */
@@ -57,9 +53,9 @@ struct place {
 	uint32_t segment;
 	uint32_t record;
 	enum recording_form form;
+	uint32_t checksum; /* of its payload */
 	int64_t at_ms; /* in the record */
 	int64_t moved_ms; /* how much later the document counts */
-	uint64_t sums; /* recording.sums at its record */
 };
 
 /* Whether a source answers. Its name is the same in all segments. */
@@ -73,7 +69,6 @@ struct voice {
 struct recording {
 	struct vec segments; /* struct segment * */
 	uint64_t reads;
-	uint64_t sums; /* hash of the times and checksums in the current segment so far */
 	struct vec places; /* struct place */
 	struct vec last; /* int64_t: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
@@ -425,7 +420,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	store_add_kept(list, &document);
 	VEC_ADD(&recording->places, struct place,
 		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
-		.form = source.form, .at_ms = record->wall_ms, .sums = recording->sums);
+		.form = source.form, .at_ms = record->wall_ms, .checksum = record->payload_sum);
 }
 
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
@@ -436,7 +431,6 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
-	const uint64_t file_stamp = segments_stamp_file(segment->fd);
 	const struct scanner_input input = { segments_read_file, &segment->fd };
 	struct reader *reader = segment->reader = reader_open(&input, err);
 	if (reader == NULL) {
@@ -445,17 +439,15 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	}
 	VEC_PUSH(&recording->segments, struct segment *, segment);
 	const struct reader_record *records = reader_records(reader, &count);
-	recording->sums = 0;
+	segment->numbers_from_ms = INT64_MAX;
 	for (size_t i = 0; i < count; i++) {
 		const struct record *record = &records[i].record;
-		recording->sums = hash_mix(hash_mix(recording->sums, record->payload_sum),
-					   (uint64_t)record->wall_ms);
 		recording_add_record(recording, list, reader, i, record);
+		if (record->kind != RECORD_NUMBERS)
+			continue;
+		segment->numbers_from_ms = MIN(segment->numbers_from_ms, record->wall_ms);
+		segment->numbers_to_ms = MAX(segment->numbers_to_ms, record->wall_ms);
 	}
-	segment->own_stamp = reader_stamp(reader, file_stamp);
-	list->stamp = hash_mix(hash_text(list->stamp, path), segment->own_stamp);
-	segment->begun_ms = count == 0 ? INT64_MAX : records[0].record.wall_ms;
-	segment->stamp = list->stamp;
 	if (reader_lost_bytes(reader) > 0)
 		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
 			   reader_lost_bytes(reader));
@@ -471,6 +463,7 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 	bool ok = segments_list(folder, &files, err);
 	const struct segment_file *file = files.items;
 	uint32_t number = 0;
+	list->folder = arena_strdup(list->arena, folder);
 	for (size_t i = 0; ok && i < files.count; i++) {
 		char path[PATH_MAX];
 		struct error own;
@@ -568,29 +561,20 @@ static bool recording_read_changes(void *user, size_t before, size_t number, str
 	return ok;
 }
 
-static uint64_t recording_stamp_until(const void *user, int64_t until_ms)
+static void recording_list_checksums(void *user, past_checksum_fn *take, void *taker)
 {
 	const struct recording *recording = user;
-	uint64_t stamp = 0;
+	VEC_FOREACH (const struct place, place, &recording->places)
+		take(taker, place->at_ms + place->moved_ms, place->checksum);
 	VEC_FOREACH (struct segment *, segment, &recording->segments) {
-		if ((*segment)->begun_ms <= until_ms)
-			stamp = (*segment)->stamp;
+		size_t count;
+		const struct reader_record *records = reader_records((*segment)->reader, &count);
+		for (size_t i = 0; i < count; i++) {
+			const struct record *record = &records[i].record;
+			if (record->kind == RECORD_NUMBERS)
+				take(taker, record->wall_ms, record->payload_sum);
+		}
 	}
-	return stamp;
-}
-
-/* The last segment changes all the time. If it is intact, the checksums up to a document identify it. */
-static uint64_t recording_stamp_document(void *user, size_t number)
-{
-	struct recording *recording = user;
-	const struct place *place = recording_place(recording, number);
-	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
-	if (place->segment == recording->segments.count - 1 && !segment->is_checked) {
-		segment->is_checked = true;
-		segment->is_intact = recording_open_segment(recording, segment, NULL) &&
-				     reader_is_intact(segment->reader);
-	}
-	return segment->is_intact ? place->sums : hash_mix(segment->own_stamp, place->sums);
 }
 
 static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
@@ -598,9 +582,9 @@ static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 {
 	struct recording *recording = user;
 	VEC_FOREACH (struct segment *, segment, &recording->segments) {
-		if (recording_open_segment(recording, *segment, NULL))
-			numbers_read_open((*segment)->reader, (*segment)->own_stamp, from_ms, to_ms,
-					  taker);
+		if ((*segment)->numbers_from_ms <= to_ms && (*segment)->numbers_to_ms >= from_ms &&
+		    recording_open_segment(recording, *segment, NULL))
+			numbers_read_open((*segment)->reader, from_ms, to_ms, taker);
 	}
 }
 
@@ -611,8 +595,7 @@ const struct past_store past_store_recording = {
 	.read_later = recording_read_later,
 	.peek = recording_peek,
 	.read_changes = recording_read_changes,
-	.stamp_until = recording_stamp_until,
-	.stamp_document = recording_stamp_document,
+	.list_checksums = recording_list_checksums,
 	.read_numbers = recording_read_numbers,
 	.free = recording_free,
 	.watched = true,

@@ -26,7 +26,7 @@ struct past_list {
 	struct vec notes; /* const char * */
 	struct vec silences; /* struct past_silence */
 	const char *cluster; /* see struct past */
-	uint64_t stamp; /* see struct past */
+	const char *folder; /* see struct past */
 	int64_t collected_ms; /* of the newest sosreport, within a time zone; 0: there is none */
 	int64_t until_ms; /* end of a recording; 0: the last document is the end */
 };
@@ -42,12 +42,11 @@ struct past_store {
 			   struct error *err);
 	/* The same, but packed if the store has it so; NULL: nothing is packed. */
 	bool (*read_packed)(void *state, size_t number, struct bytes *out, struct error *err);
-	/* As past_peek(), past_read_changes(), past_cut() and past_stamp_document() need them; NULL: the store is no recording. */
+	/* As past_peek(), past_read_changes() and past_list_checksums() need them; NULL: the store is no recording. */
 	const struct bytes *(*peek)(void *state, size_t number, struct bytes *room,
 				    struct error *err);
 	bool (*read_changes)(void *state, size_t before, size_t number, struct bytes *out);
-	uint64_t (*stamp_until)(const void *state, int64_t until_ms);
-	uint64_t (*stamp_document)(void *state, size_t number);
+	void (*list_checksums)(void *state, past_checksum_fn *take, void *user);
 	/* Passes the counters of this time to `taker`; NULL: the store has no numbers. */
 	void (*read_numbers)(void *state, int64_t from_ms, int64_t to_ms,
 			     const struct numbers_taker *taker);

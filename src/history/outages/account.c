@@ -9,11 +9,10 @@
 #include <sys/param.h>
 
 #include "base/bytes.h"
-#include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/path/graph.h"
+#include "history/outages/sample_table.h"
 
 const char *account_kind_word(enum account_kind kind)
 {
@@ -36,34 +35,24 @@ void account_done(struct account *account)
 	vec_done(&account->things);
 	vec_done(&account->blind);
 	vec_done(&account->silent);
-	vec_done(&account->stopped);
-	path_free(account->path);
-	free(account->cluster);
-	free(account->changed);
+	sample_table_free(account->samples);
 	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++)
 		map_done(&account->names[i]);
 }
 
-/* A damaged status can have an element without a name. */
-#define NO_NAME "(null)"
-
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,
 					 const char *name)
 {
-	size_t index = map_get(&account->names[kind], text_or(name, NO_NAME));
+	size_t index = map_get(&account->names[kind], text_or(name, ACCOUNT_NO_NAME));
 	return index == MAP_NONE ? NULL : (struct account_thing *)account->things.items + index;
 }
 
 struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
 					  const char *name)
 {
-	name = text_or(name, NO_NAME);
+	name = text_or(name, ACCOUNT_NO_NAME);
 	struct account_thing *things = account->things.items;
-	size_t index = account->next;
-	if (index >= account->things.count || things[index].kind != kind ||
-	    strcmp(things[index].name, name) != 0)
-		index = map_get(&account->names[kind], name);
-	account->next = index + 1;
+	const size_t index = map_get(&account->names[kind], name);
 	if (index != MAP_NONE)
 		return &things[index];
 	struct bytes key = { 0 };
@@ -221,21 +210,11 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 	account->within_ms = within_ms;
 }
 
-void account_look_back(struct account *account, int64_t at_ms)
-{
-	struct account_lookback *lookback = &account->lookback;
-	if (at_ms < account->begun_ms - CLOCK_SECOND_MS)
-		lookback->outside_ms = MAX(lookback->outside_ms, at_ms);
-	else
-		lookback->earliest_ms = MIN(lookback->earliest_ms, at_ms);
-}
-
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place)
 {
 	struct account_thing *thing = account_find_or_add(account, kind, name);
 	bool interrupted = account_is_interrupted(thing->state);
-	thing->turn = account->turn;
 	account_note_unknown(thing, state == ACCOUNT_UNKNOWN && cause != NULL, cause,
 			     account->looked_ms);
 	if (state != thing->state || account_is_interrupted(state))
@@ -246,21 +225,26 @@ void account_set(struct account *account, enum account_kind kind, const char *na
 
 void account_set_resource(struct account *account, const char *application, const char *resource)
 {
-	size_t index = map_get(&account->names[ACCOUNT_APPLICATION], text_or(application, NO_NAME));
+	size_t index = map_get(&account->names[ACCOUNT_APPLICATION],
+			       text_or(application, ACCOUNT_NO_NAME));
 	struct account_thing *things = account->things.items;
 	if (index != MAP_NONE && things[index].resource == NULL)
 		things[index].resource = xstrdup(resource);
 }
 
-void account_set_direct(struct account *account, const char *service)
+void account_end_needs(const struct account *account, struct account_thing *service)
 {
-	account_find_or_add(account, ACCOUNT_SERVICE, service)->is_direct = true;
+	VEC_FOREACH (struct account_need, need, &service->needs) {
+		if (need->seen_ms == INT64_MAX)
+			need->seen_ms = account->sampled_ms;
+	}
 }
 
 void account_end(struct account *account, int64_t at_ms)
 {
 	account_set_time(account, at_ms, 0);
 	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		account_end_needs(account, thing);
 		account_note_unknown(thing, false, NULL, at_ms);
 		account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
 	}

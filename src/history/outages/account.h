@@ -13,31 +13,11 @@
 
 #include "base/map.h"
 #include "base/vec.h"
+#include "history/outages/kinds.h"
 
 struct cluster;
-struct path;
-
-/* X(enumerator, word), in the order of a report. */
-#define ACCOUNT_KINDS(X) \
-	X(ACCOUNT_SERVICE, "service") /* of the service path */ \
-	X(ACCOUNT_APPLICATION, "application") \
-	X(ACCOUNT_NODE, "node") \
-	X(ACCOUNT_RESOURCE, "resource") \
-	X(ACCOUNT_PROMOTED, "promoted") /* the promoted instance of a resource; only of events */
-
-#define X(id, word) id,
-enum account_kind { ACCOUNT_KINDS(X) ACCOUNT_KIND_COUNT };
-#undef X
-
-enum account_state {
-	ACCOUNT_UNKNOWN = 0, /* nobody looked, or the thing is not there */
-	ACCOUNT_UP,
-	ACCOUNT_PLANNED, /* a person took it down */
-	ACCOUNT_MOVED, /* by the cluster, for a reason that is not known yet */
-	ACCOUNT_DOWN,
-};
-
-#define ACCOUNT_CAUSE_SIZE 200
+struct sample;
+struct sample_table;
 
 /* A time in which the state of something is unknown. */
 struct account_unknown {
@@ -62,7 +42,7 @@ struct account_outage {
 	bool of_start; /* … at first because a resource was starting, for a reason that only events show */
 	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
 	bool follows_stray; /* until it began, a VIP served although its resource was down */
-	uint32_t haproxy; /* the source of the HAProxy that it began with, plus 1; else 0 */
+	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
 	int64_t other_fault_ms; /* when it was last seen with a cause that no resource's start ends; else 0 */
@@ -73,7 +53,7 @@ struct account_outage {
 /* A resource that a service needed when it was down, or at any time if it has no HAProxy. */
 struct account_need {
 	size_t resource; /* index of account.things */
-	int64_t seen_ms; /* for the last time: the configuration may change */
+	int64_t seen_ms; /* for the last time; INT64_MAX: it still does */
 	bool is_systemd;
 };
 
@@ -85,7 +65,6 @@ struct account_thing {
 	char *resource; /* the one that runs an application; else NULL */
 	enum account_state state;
 	int64_t since_ms; /* of the state */
-	uint64_t turn;
 	int64_t known_ms; /* for how long its state was known … */
 	int64_t up_ms; /* … and up */
 	int64_t seen_from_ms; /* the first and the last time at which it was known; 0: never */
@@ -110,28 +89,19 @@ struct account_trigger {
 	char words[ACCOUNT_CAUSE_SIZE]; /* "" before the first */
 };
 
-/* The times that were passed to account_look_back(). */
-struct account_lookback {
-	int64_t earliest_ms; /* of those since the first look */
-	int64_t outside_ms; /* the latest one before it; 0: none */
-};
-
 /* Zero-initialise. */
 struct account {
 	struct vec things; /* struct account_thing, in the order of their appearance */
 	struct map names[ACCOUNT_KIND_COUNT]; /* from names to indexes of `things` */
-	size_t next; /* index of the likely next thing: each state lists them in the same order */
 	struct vec blind; /* struct account_unknown, without causes: nobody looked */
 	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;
 	struct account_trigger trigger;
-	struct account_lookback lookback;
 	int64_t failed_ms; /* when something failed last; 0: before the first look */
-	char *cluster; /* its own name, as in the log of actions; NULL before the first look */
-	char *changed; /* last change of the configuration, as the cluster writes it; or NULL */
-	struct path *path; /* of the last update, for account_repeat(); or NULL */
-	struct vec stopped; /* size_t: the resources of its cluster that were not up */
-	uint64_t turn;
+	struct sample_table *samples; /* owns the next two; NULL before the first sample */
+	const char *cluster; /* its own name, as in the log of actions; or NULL */
+	const char *changed; /* as in struct sample_summary */
+	int64_t sampled_ms; /* of the last complete look */
 	int64_t begun_ms; /* the time of the first look; 0: there was none */
 	int64_t events_since_ms; /* events contain each start of a resource since then; 0: never */
 	int64_t looked_ms;
@@ -150,8 +120,10 @@ void account_done(struct account *account);
 /* Notes the state of a cluster from a moment on. If a source does not answer then (FETCH_FAILED), the state of its things is unknown. */
 void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms);
 
-/* The same, but faster, for the cluster of the last update if only the histories of its operations have changed since. */
-void account_repeat(struct account *account, const struct cluster *cluster, int64_t at_ms);
+/* The same in two steps, from samples (sample.h). A look notes all that was loaded before it, which
+ * must be at least one sample. */
+void account_load(struct account *account, const struct sample *sample);
+void account_look(struct account *account, int64_t at_ms);
 
 /* The cluster is not observed from this moment on, until the next update. */
 void account_blind(struct account *account, int64_t at_ms);
@@ -166,10 +138,6 @@ char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *so
 /* Sets the time of the states that are noted next. They had changed at most `within_ms` earlier; -1: unknown. A time before
  * the last change of a thing counts as the time of that change. */
 void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms);
-
-/* Call it with any time from a source that is compared with `begun_ms`, or with the last change of a thing: account_delta.h must know how
- * much of the past a result depends on. CLOCK_UNKNOWN is ignored. */
-void account_look_back(struct account *account, int64_t at_ms);
 
 /* Sets the state of a thing. `cause` is for people; NULL if the thing is up, or unknown because it is not there. `place` may be NULL. */
 void account_set(struct account *account, enum account_kind kind, const char *name,
@@ -212,8 +180,8 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
 
-/* Notes that a service has no HAProxy in front of it. */
-void account_set_direct(struct account *account, const char *service);
+/* Notes that the current needs of a service have lasted until the last complete look. */
+void account_end_needs(const struct account *account, struct account_thing *service);
 
 /* Takes back that a thing is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);

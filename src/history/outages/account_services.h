@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The availability of a service is the state of its path (diagnosis/path/graph.h) over time. */
+/* Turns the samples of a service into its outages. */
 
 #pragma once
 
 #include "history/outages/account.h"
+#include "history/outages/sample.h"
 
-/* Notes the state of each service at a moment. Nodes and resources must be noted first: they lend their causes. Sets
- * account->path if it is NULL. */
-void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms);
+/* Notes a service at account->looked_ms. Its resources must be noted first: they lend their causes. */
+void account_services_read(struct account *account, const struct sample_thing *service);
+
+/* What shows a new backend to be unused is recorded a moment after its statistics. */
+void account_services_forget_unused(struct account *account, const char *name);

@@ -15,8 +15,6 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/vec.h"
-#include "history/cache/stash.h"
-#include "history/recording/counted.h"
 #include "history/recording/failed_requests.h"
 #include "history/recording/normalize.h"
 #include "history/recording/operations.h"
@@ -40,7 +38,14 @@ struct walk {
 	const struct numbers_taker *taker;
 	struct vec sources; /* struct counted, by their numbers */
 	struct bytes text;
-	struct bytes *entry; /* gets the counters in place of the taker; or NULL */
+};
+
+/* The counters of one record. */
+struct counted_record {
+	int64_t at_ms;
+	const char *haproxy; /* the name of its source */
+	struct vec items; /* struct traffic */
+	struct vec bursts; /* struct failed_requests */
 };
 
 static struct counted *numbers_source_at(struct walk *walk, uint16_t number)
@@ -120,13 +125,10 @@ static void numbers_read_traffic(struct walk *walk, size_t index, struct counted
 				 const char *haproxy, int64_t to_ms)
 {
 	struct counted_record record = { .at_ms = to_ms, .haproxy = haproxy };
-	if (numbers_read_text(walk, index) && numbers_decode(walk, source, &record)) {
-		if (walk->entry != NULL)
-			counted_write(&record, walk->entry);
-		else
-			numbers_pass_on(walk->taker, &record);
-	}
-	counted_done(&record);
+	if (numbers_read_text(walk, index) && numbers_decode(walk, source, &record))
+		numbers_pass_on(walk->taker, &record);
+	vec_done(&record.items);
+	vec_done(&record.bursts);
 }
 
 static void numbers_read_operations(struct walk *walk, size_t index)
@@ -155,10 +157,10 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 		numbers_read_operations(walk, index);
 }
 
-static void numbers_walk(struct reader *reader, int64_t from_ms, int64_t to_ms,
-			 const struct numbers_taker *taker, struct bytes *entry)
+void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker)
 {
-	struct walk walk = { .reader = reader, .taker = taker, .entry = entry };
+	struct walk walk = { .reader = reader, .taker = taker };
 	size_t count;
 	const struct reader_record *records = reader_records(reader, &count);
 	for (size_t i = 0; i < count; i++) {
@@ -174,66 +176,17 @@ static void numbers_walk(struct reader *reader, int64_t from_ms, int64_t to_ms,
 	bytes_done(&walk.text);
 }
 
-static bool numbers_has_any(const struct reader *reader, int64_t from_ms, int64_t to_ms)
-{
-	size_t count;
-	const struct reader_record *records = reader_records(reader, &count);
-	for (size_t i = 0; i < count; i++) {
-		const struct record *record = &records[i].record;
-		if (record->kind == RECORD_NUMBERS && record->wall_ms >= from_ms &&
-		    record->wall_ms <= to_ms)
-			return true;
-	}
-	return false;
-}
-
-/* Appends the stash's entry for a whole segment, and makes it if there is none. */
-static void numbers_recall(struct reader *reader, uint64_t stamp, const struct numbers_taker *taker,
-			   struct bytes *entry)
-{
-	const struct stash *stash = taker->stash;
-	size_t count;
-	const struct stash_key key = { "counters", reader_records(reader, &count)[0].record.wall_ms,
-				       stamp };
-	if (stash->get(stash->user, &key, entry))
-		return;
-	numbers_walk(reader, INT64_MIN, INT64_MAX, taker, entry);
-	stash->put(stash->user, &key, entry);
-}
-
-void numbers_read_open(struct reader *reader, uint64_t stamp, int64_t from_ms, int64_t to_ms,
-		       const struct numbers_taker *taker)
-{
-	struct bytes entry = { 0 };
-	struct counted_record record = { 0 };
-	if (!numbers_has_any(reader, from_ms, to_ms))
-		return;
-	if (taker->stash == NULL) {
-		numbers_walk(reader, from_ms, to_ms, taker, NULL);
-		return;
-	}
-	numbers_recall(reader, stamp, taker, &entry);
-	for (struct stash_reader in = { entry.data, entry.len }; in.left > 0;) {
-		counted_read(&in, &record);
-		if (record.at_ms >= from_ms && record.at_ms <= to_ms)
-			numbers_pass_on(taker, &record);
-	}
-	counted_done(&record);
-	bytes_done(&entry);
-}
-
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker, struct error *err)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	if (fd == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	const uint64_t stamp = segments_stamp_file(fd);
 	const struct scanner_input input = { segments_read_file, &fd };
 	struct reader *reader = reader_open(&input, err);
 	const bool ok = reader != NULL;
 	if (ok)
-		numbers_read_open(reader, reader_stamp(reader, stamp), from_ms, to_ms, taker);
+		numbers_read_open(reader, from_ms, to_ms, taker);
 	reader_free(reader);
 	close(fd);
 	return ok || error_prefix(err, "%s", path);
@@ -344,22 +297,18 @@ static int numbers_compare_sessions(const void *a, const void *b)
 		      ((const struct day_sessions *)b)->service);
 }
 
-struct vec numbers_read_sessions(const char *path, int64_t from_ms, int64_t to_ms,
-				 const struct stash *stash, struct arena *arena)
+struct vec numbers_read_sessions(const struct numbers_source *source, int64_t from_ms,
+				 int64_t to_ms, struct arena *arena)
 {
 	struct adding adding = { .from_ms = from_ms,
 				 .piece_ms = (to_ms - from_ms) / DAY_POINTS,
 				 .arena = arena };
-	const struct numbers_taker taker = { .traffic = numbers_add_sessions,
-					     .backends_only = true,
-					     .stash = stash,
-					     .user = &adding };
+	const struct numbers_taker taker = { .traffic = numbers_add_sessions, .user = &adding };
 	struct map places = { 0 };
 	struct vec found = { 0 };
-	struct error unread;
 	/* Counts up to the end of the span are recorded a little later. */
 	if (adding.piece_ms > 0)
-		numbers_read(path, from_ms, to_ms + adding.piece_ms, &taker, &unread);
+		source->read(source->user, from_ms, to_ms + adding.piece_ms, &taker);
 	VEC_FOREACH (const struct series, series, &adding.all) {
 		size_t at = map_add_or_get(&places, series->service, found.count);
 		bool is_new = at >= found.count;

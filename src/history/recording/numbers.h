@@ -14,7 +14,6 @@
 
 struct arena;
 struct failed_requests;
-struct stash;
 struct reader;
 struct recorded_operation;
 struct traffic;
@@ -28,12 +27,18 @@ struct numbers_taker {
 	/* May be NULL. */
 	void (*operation)(void *user, const struct recorded_operation *operation);
 	bool backends_only; /* `traffic` gets only the errors of other rows */
-	const struct stash *stash; /* only with `backends_only`, and without `operation`; or NULL */
 	void *user;
 };
 
-/* Reads the numbers from `from_ms` to `to_ms` in an open segment, and skips damaged records. `stamp` identifies its contents. */
-void numbers_read_open(struct reader *reader, uint64_t stamp, int64_t from_ms, int64_t to_ms,
+/* Passes the counters of a span to a taker. Both times are included. */
+struct numbers_source {
+	void (*read)(const void *user, int64_t from_ms, int64_t to_ms,
+		     const struct numbers_taker *taker);
+	const void *user;
+};
+
+/* Reads the numbers from `from_ms` to `to_ms` in an open segment, and skips damaged records. */
+void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
 		       const struct numbers_taker *taker);
 
 /* The same for the file of a segment. False with `err` if it cannot be read. */
@@ -45,6 +50,6 @@ bool numbers_read(const char *path, int64_t from_ms, int64_t to_ms,
 		  const struct numbers_taker *taker, struct error *err);
 
 /* Cuts the span into DAY_POINTS pieces, and adds up the sessions of each backend in all HAProxys. Returns struct day_sessions sorted
- * by name, with names in the arena; empty if nothing was recorded. `path` is as for numbers_read(). `stash` may be NULL. The caller calls vec_done(). */
-struct vec numbers_read_sessions(const char *path, int64_t from_ms, int64_t to_ms,
-				 const struct stash *stash, struct arena *arena);
+ * by name, with names in the arena; empty if nothing was recorded. The caller calls vec_done(). */
+struct vec numbers_read_sessions(const struct numbers_source *source, int64_t from_ms,
+				 int64_t to_ms, struct arena *arena);

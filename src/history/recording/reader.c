@@ -9,7 +9,6 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/vec.h"
 #include "history/recording/pack.h"
@@ -104,27 +103,6 @@ const struct reader_record *reader_records(const struct reader *reader, size_t *
 {
 	*count = reader->records.count;
 	return reader->records.items;
-}
-
-bool reader_is_intact(const struct reader *reader)
-{
-	VEC_FOREACH (const struct reader_record, one, &reader->records) {
-		char *payload = xcalloc(one->record.stored + 1, 1);
-		reader->input.read(reader->input.user, one->at, payload, one->record.stored);
-		const uint32_t sum = record_sum(payload, one->record.stored);
-		free(payload);
-		if (sum != one->record.payload_sum)
-			return false;
-	}
-	return true;
-}
-
-uint64_t reader_stamp(const struct reader *reader, uint64_t stamp)
-{
-	VEC_FOREACH (const struct reader_record, one, &reader->records)
-		stamp = hash_mix(hash_mix(stamp, one->record.payload_sum),
-				 (uint64_t)one->record.wall_ms);
-	return stamp;
 }
 
 uint64_t reader_lost_bytes(const struct reader *reader)

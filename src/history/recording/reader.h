@@ -41,12 +41,6 @@ const struct reader_record *reader_records(const struct reader *reader, size_t *
 
 struct reader_source reader_source(const struct reader *reader, uint16_t number);
 
-/* Whether all payloads match their checksums. It reads the whole segment. */
-bool reader_is_intact(const struct reader *reader);
-
-/* Adds the times and checksums of all records to a hash. */
-uint64_t reader_stamp(const struct reader *reader, uint64_t stamp);
-
 /* Number of bytes outside of records: damaged ones, and an incomplete record of a killed writer. */
 uint64_t reader_lost_bytes(const struct reader *reader);
 

@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,6 @@
 
 #include "base/clock.h"
 #include "base/files/owned.h"
-#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/vec.h"
@@ -220,6 +220,46 @@ static bool segments_remove_file(const struct segments *segments, const struct s
 	return false;
 }
 
+struct bytes segments_index_path(const char *folder, int64_t from_ms, uint32_t settings)
+{
+	struct bytes path = { 0 };
+	bytes_printf(&path, "%s/index-%" PRId64 "-%08" PRIx32, folder, from_ms / 1000, settings);
+	return path;
+}
+
+/* Removes the index up to a time. Returns the size of the rest. */
+static uint64_t segments_trim_index(const struct segments *segments, int64_t until_ms)
+{
+	uint64_t sum = 0;
+	DIR *dir = opendir(segments->folder);
+	if (dir == NULL)
+		return 0;
+	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
+		int64_t from_s;
+		uint32_t settings;
+		struct stat st;
+		if (sscanf(entry->d_name, "index-%12" SCNd64 "-%8" SCNx32, &from_s, &settings) != 2)
+			continue;
+		if (from_s * 1000 + SEGMENTS_PERIOD_MS <= until_ms)
+			(void)unlinkat(segments->folder_fd, entry->d_name, 0);
+		else if (fstatat(segments->folder_fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0)
+			sum += (uint64_t)st.st_size;
+	}
+	closedir(dir);
+	return sum;
+}
+
+/* The same for the time before the oldest segment. */
+static uint64_t segments_sweep_index(const struct segments *segments)
+{
+	struct vec files = { 0 };
+	int64_t oldest_ms = segments_list(segments->folder, &files, NULL) ? INT64_MAX : 0;
+	VEC_FOREACH (const struct segment_file, file, &files)
+		oldest_ms = MIN(oldest_ms, file->begun_ms);
+	vec_done(&files);
+	return segments_trim_index(segments, oldest_ms);
+}
+
 /* Removes the oldest segments until `room` more bytes fit, segments that are too old, and empty ones, whose writing
  * failed. On a full disk removes at least `least`, but none of the last day: whatever has filled the disk may take the
  * space again, and the day of the incident is the one that matters. Returns the number of removed segments. */
@@ -229,7 +269,9 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 	struct vec files = { 0 };
 	struct error err;
 	size_t removed = 0;
-	uint64_t sum = room;
+	/* The index counts, but can be rebuilt: it never displaces much of the recording. */
+	uint64_t sum =
+		room + MIN(segments_sweep_index(segments), segments->max_bytes / SEGMENTS_KEPT);
 	if (!segments_list(segments->folder, &files, &err))
 		log_warning("%s", err.text);
 	VEC_FOREACH (const struct segment_file, file, &files)
@@ -245,6 +287,8 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 		sum -= file->size;
 	}
 	vec_done(&files);
+	if (removed > 0)
+		segments_sweep_index(segments);
 	return removed;
 }
 
@@ -325,12 +369,4 @@ bool segments_sync(struct segments *segments)
 	if (failure != 0)
 		log_warning("%s: %s", segments->folder, strerror(failure));
 	return segments->fd == -1 || syncer_flush(segments->syncer, segments->fd);
-}
-
-uint64_t segments_stamp_file(int fd)
-{
-	struct stat st = { 0 };
-	(void)fstat(fd, &st);
-	const uint64_t stamp = hash_mix(hash_mix(0, (uint64_t)st.st_ino), (uint64_t)st.st_size);
-	return hash_mix(hash_mix(stamp, (uint64_t)st.st_ctim.tv_sec), (uint64_t)st.st_ctim.tv_nsec);
 }

@@ -10,7 +10,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/bytes.h"
+#include "base/clock.h"
 #include "base/error.h"
+
+/* The index has a file for each period of this length, which begins at a multiple of it. */
+#define SEGMENTS_PERIOD_MS (6 * CLOCK_HOUR_MS)
 
 struct segments;
 struct vec;
@@ -55,5 +60,5 @@ bool segments_is_idle(const char *folder);
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);
 
-/* A number that shows any change of an open file, also if its size and modification time are restored. */
-uint64_t segments_stamp_file(int fd);
+/* The index's file for a period. The writer removes it with the segments of that time. */
+struct bytes segments_index_path(const char *folder, int64_t from_ms, uint32_t settings);

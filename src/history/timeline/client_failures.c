@@ -12,10 +12,9 @@
 #include "base/clock.h"
 #include "base/map.h"
 #include "history/archives/past.h"
+#include "history/recording/numbers.h"
 #include "history/timeline/reported.h"
-#include "history/timeline/state_read.h"
 #include "history/timeline/steps.h"
-#include "model/cluster.h"
 #include "model/day.h"
 
 /* Fewer failures, or a smaller share of all requests, are ordinary. */
@@ -51,7 +50,6 @@ struct counted_service {
 
 struct counting {
 	const struct past *past;
-	const struct state_watcher *watcher; /* or NULL */
 	struct reported *said;
 	struct map places; /* by "HAPROXY\nSERVICE" */
 	struct bytes key;
@@ -62,12 +60,6 @@ static void client_failures_add_event(const struct counting *counting,
 				      const struct counted_service *service,
 				      const struct failures *period, bool is_exact)
 {
-	const struct state_watcher *watcher = counting->watcher;
-	const struct cluster_service *s =
-		watcher == NULL ? NULL : watcher->find_roles(watcher->user, service->name);
-	/* Its errors are also recorded for the frontend, among all requests. */
-	if (s != NULL && s->purpose == PURPOSE_ERROR_PAGE && s->is_http)
-		return;
 	const char *colon = strchr(service->haproxy, ':');
 	const char *node = colon == NULL ? service->haproxy : colon + 1;
 	struct arena *arena = counting->said->arena;
@@ -248,14 +240,13 @@ static bool client_failures_is_ordinary(const struct counted_service *service)
 }
 
 void client_failures_add(struct reported *said, const struct past *past,
-			 const struct state_watcher *watcher, int64_t from_ms, int64_t to_ms)
+			 const struct numbers_source *counters, int64_t from_ms, int64_t to_ms)
 {
-	struct counting counting = { .past = past, .watcher = watcher, .said = said };
-	/* What shows a purpose may be recorded after the last state. */
-	if (watcher != NULL && past->watched)
-		watcher->go(watcher->user, past->until_ms);
-	past_read_traffic(past, from_ms, to_ms, client_failures_take, client_failures_take_burst,
-			  &counting);
+	struct counting counting = { .past = past, .said = said };
+	const struct numbers_taker taker = { .traffic = client_failures_take,
+					     .failed = client_failures_take_burst,
+					     .user = &counting };
+	counters->read(counters->user, from_ms, to_ms, &taker);
 	VEC_FOREACH (struct counted_service, service, &counting.services) {
 		if (service->last.failed > 0 && service->period.failed == 0 &&
 		    !client_failures_is_ordinary(service))

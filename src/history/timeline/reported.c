@@ -342,27 +342,20 @@ void reported_learn_resource(struct reported *said, const char *resource, const 
 	thing->traits = traits;
 	thing->unit = text_or(reported_text(said, unit), thing->unit);
 	thing->agent = text_or(reported_text(said, agent), thing->agent);
-	thing->uses |= REPORTED_SET_TRAITS;
-	if (unit != NULL)
-		thing->uses |= REPORTED_SET_UNIT;
-	if (agent != NULL)
-		thing->uses |= REPORTED_SET_AGENT;
+	thing->is_learned = true;
 }
 
 void reported_learn_companion(struct reported *said, const char *resource, const char *companion)
 {
 	struct reported_thing *thing = reported_thing(said, resource);
 	thing->companion = companion;
-	thing->uses |= REPORTED_SET_COMPANION;
 }
 
-bool reported_is_systemd(struct reported *said, const char *resource)
+bool reported_is_systemd(const struct reported *said, const char *resource)
 {
-	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
-	const bool is_systemd = thing->agent != NULL && text_has_prefix(thing->agent, "systemd:");
-	if ((thing->uses & REPORTED_SET_AGENT) == 0)
-		thing->uses |= is_systemd ? REPORTED_WAS_SYSTEMD : REPORTED_WAS_OTHER;
-	return is_systemd;
+	const struct reported_thing *things = said->things.items;
+	const size_t at = map_get(&said->thing_places, resource);
+	return at != MAP_NONE && text_has_prefix(text_or(things[at].agent, ""), "systemd:");
 }
 
 static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)

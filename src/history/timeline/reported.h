@@ -227,22 +227,11 @@ void reported_cover(struct reported *said, const char *node, int64_t from_ms, in
 struct clue_reasons reported_reasons(const struct reported *said,
 				     const struct clue_question *question, const char *first_error);
 
-/* How a thing was used. */
-enum reported_use {
-	REPORTED_SET_TRAITS = 1 << 0,
-	REPORTED_SET_UNIT = 1 << 1,
-	REPORTED_SET_AGENT = 1 << 2,
-	REPORTED_SET_COMPANION = 1 << 3,
-	/* The result of reported_is_systemd(), before the agent was set. */
-	REPORTED_WAS_SYSTEMD = 1 << 4,
-	REPORTED_WAS_OTHER = 1 << 5,
-};
-
 /* A resource, group or clone in configurations and states. */
 struct reported_thing {
 	const char *name;
 	unsigned traits; /* enum timeline_trait */
-	unsigned uses; /* enum reported_use, since reported_delta_begin() */
+	bool is_learned; /* set by reported_learn_resource(); the index clears it */
 	const char *unit; /* the outermost group or clone around it, or NULL */
 	const char *agent; /* "systemd:nginx", or NULL */
 	const char *companion; /* with which it must run on a node, or NULL */
@@ -259,7 +248,7 @@ void reported_learn_resource(struct reported *said, const char *resource, const 
 void reported_learn_companion(struct reported *said, const char *resource, const char *companion);
 
 /* Whether a resource is known to be a systemd unit. */
-bool reported_is_systemd(struct reported *said, const char *resource);
+bool reported_is_systemd(const struct reported *said, const char *resource);
 
 /* Times of events of nodes, in an order in which those of one node are found at once: there can be thousands of boots, and each looks for
  * events around it. */

@@ -13,7 +13,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -49,15 +48,14 @@ struct last {
 	struct section *section;
 	uint32_t source; /* the document of `section` */
 	int64_t at_ms;
-	bool is_skipped; /* that document is not parsed yet */
 };
 
 struct state_reader {
 	struct reported *said;
 	const struct state_watcher *watcher; /* or NULL */
+	const struct zone *zone; /* or NULL */
 	struct vec lasts; /* struct last */
 	struct map operations; /* those that were added */
-	struct vec known; /* struct known_operation: the same */
 	/* The document that is being read. */
 	int64_t at_ms;
 	int64_t gap_ms; /* since the state before; 0: there is none */
@@ -103,7 +101,9 @@ static bool state_read_note_operation(struct state_reader *r,
 	int len = snprintf(key, sizeof(key), "%s %s %d %" PRId64 " %" PRId32 " %" PRId64,
 			   operation->node, operation->resource, (int)operation->task,
 			   operation->call, operation->result, changed_ms);
-	return len > 0 && (size_t)len < sizeof(key) && state_reader_add_known(r, key, changed_ms);
+	if (len <= 0 || (size_t)len >= sizeof(key) || map_get(&r->operations, key) != MAP_NONE)
+		return false;
+	return map_add(&r->operations, arena_strdup(r->said->arena, key), 0);
 }
 
 /* Adds an operation if it ended since the document before. `reason`: why it failed, or NULL. */
@@ -710,10 +710,12 @@ static struct last *state_read_find_last(struct state_reader *r,
 	return vec_last(&r->lasts, sizeof(struct last));
 }
 
-struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher)
+struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher,
+				      const struct zone *zone)
 {
 	struct state_reader *reader = xcalloc(1, sizeof(*reader));
 	reader->watcher = watcher;
+	reader->zone = zone;
 	reader->said = said;
 	return reader;
 }
@@ -728,7 +730,6 @@ void state_reader_free(struct state_reader *reader)
 	}
 	vec_done(&reader->lasts);
 	map_done(&reader->operations);
-	vec_done(&reader->known);
 	free(reader);
 }
 
@@ -740,7 +741,7 @@ static struct source state_read_source(const struct state_reader *r,
 		.section = SECTION_PACEMAKER,
 		.name = document->source,
 		.spec = "",
-		.zone = r->watcher == NULL ? NULL : r->watcher->zone,
+		.zone = r->zone,
 	};
 	if (document->form == PAST_COROSYNC)
 		from.section = SECTION_COROSYNC;
@@ -848,71 +849,4 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	section_unref(last->section);
 	last->section = section;
 	return true;
-}
-
-void state_reader_list_lasts(const struct state_reader *r, struct vec *out)
-{
-	VEC_FOREACH (const struct last, last, &r->lasts) {
-		if (last->section != NULL || last->is_skipped)
-			VEC_PUSH(out, uint32_t, last->source);
-	}
-}
-
-void state_reader_skip_to(struct state_reader *r, const struct past *past, uint32_t source)
-{
-	struct last *last = state_read_find_last(r, &past->documents[source]);
-	next_status_free(last->status);
-	section_unref(last->section);
-	last->status = NULL;
-	last->section = NULL;
-	last->table = (struct next_haproxy){ 0 };
-	last->source = source;
-	last->at_ms = past->documents[source].at_ms;
-	last->is_skipped = true;
-	r->changed = 0;
-}
-
-void state_reader_catch_up(struct state_reader *r, const struct past *past)
-{
-	VEC_FOREACH (struct last, last, &r->lasts) {
-		if (!last->is_skipped)
-			continue;
-		const struct source from = state_read_source(r, &past->documents[last->source]);
-		struct bytes text = { 0 };
-		struct error ignored;
-		if (past_read(past, last->source, &text, &ignored))
-			last->section =
-				state_read_parse(last, &from, text.data, text.len, &ignored);
-		last->is_skipped = false;
-		bytes_done(&text);
-	}
-}
-
-const struct vec *state_reader_known(const struct state_reader *r)
-{
-	return &r->known;
-}
-
-bool state_reader_add_known(struct state_reader *r, const char *key, int64_t changed_ms)
-{
-	if (map_get(&r->operations, key) != MAP_NONE)
-		return false;
-	key = arena_strdup(r->said->arena, key);
-	VEC_ADD(&r->known, struct known_operation, key, changed_ms);
-	return map_add(&r->operations, key, 0);
-}
-
-uint64_t state_reader_hash_known(const struct state_reader *r)
-{
-	int64_t since_ms = INT64_MAX;
-	uint64_t sum = 0;
-	VEC_FOREACH (const struct last, last, &r->lasts) {
-		if (last->form == PAST_STATUS)
-			since_ms = MIN(since_ms, last->at_ms - KNOWN_MS);
-	}
-	VEC_FOREACH (const struct known_operation, known, &r->known) {
-		if (known->changed_ms >= since_ms)
-			sum += hash_text(0, known->key);
-	}
-	return sum;
 }

@@ -15,7 +15,6 @@
 
 struct configured_change;
 struct past;
-struct period_hooks;
 struct reported;
 struct reported_event;
 struct state_reader;
@@ -38,12 +37,12 @@ struct state_watcher {
 			  const struct vec *replaced);
 	/* The backend of this name in the last state if roles_expect_down() for it, else NULL. */
 	const struct cluster_service *(*find_roles)(void *user, const char *backend);
-	const struct period_hooks *periods; /* NULL: it must see every state */
 	void *user;
 };
 
-struct state_reader *state_reader_new(struct reported *said,
-				      const struct state_watcher *watcher); /* or NULL */
+/* `zone`: of times without one. It and the watcher may be NULL. */
+struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher,
+				      const struct zone *zone);
 void state_reader_free(struct state_reader *reader); /* or NULL */
 
 /* Reads the next document (PAST_STATUS, PAST_COROSYNC or PAST_HAPROXY) of the source with this number. `seen_ms`: until then the source was
@@ -66,26 +65,3 @@ struct reported_event *state_reader_changed(const struct state_reader *reader);
 /* Adds the changed items to that event. If there are none, the event is not listed: an agent only wrote that it is alive. */
 void state_reader_describe_change(struct state_reader *reader,
 				  const struct configured_change *change);
-
-/* What a reader remembers, for periods.h. */
-
-/* Adds the index of each source's last document, as uint32_t. */
-void state_reader_list_lasts(const struct state_reader *reader, struct vec *out);
-
-/* Makes a document the last of its source, without events. Call state_reader_catch_up() before reading on. */
-void state_reader_skip_to(struct state_reader *reader, const struct past *past, uint32_t source);
-void state_reader_catch_up(struct state_reader *reader, const struct past *past);
-
-struct known_operation {
-	const char *key;
-	int64_t changed_ms;
-};
-
-/* The operations that are not added again, in the order in which they became known. */
-const struct vec *state_reader_known(const struct state_reader *reader);
-
-/* False if it is known already. The key is copied. */
-bool state_reader_add_known(struct state_reader *reader, const char *key, int64_t changed_ms);
-
-/* A hash of those that are recent enough to matter to a later status. */
-uint64_t state_reader_hash_known(const struct state_reader *reader);

@@ -22,7 +22,6 @@
 #include "history/timeline/cib_read.h"
 #include "history/timeline/log_clock.h"
 #include "history/timeline/log_line.h"
-#include "history/timeline/periods.h"
 #include "history/timeline/reported.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/state_read.h"
@@ -49,10 +48,11 @@ struct zone_of_node {
 	struct time_zones offsets;
 };
 
-struct maker {
+struct timeline_maker {
 	const struct past *past;
 	struct timeline_span span;
 	const struct state_watcher *watcher; /* or NULL */
+	const struct zone *zone; /* in which states are parsed, or NULL */
 	struct reported said;
 	struct cib_reader *cibs;
 	struct state_reader *states;
@@ -96,11 +96,11 @@ static enum turn timeline_turn(enum past_form form)
 
 /* Whether a document is read. Logs that end before the span are not needed; of the states before it only the last one is, to
  * compare the next one with it. */
-static bool timeline_is_wanted(const struct maker *m, size_t at)
+static bool timeline_is_wanted(const struct timeline_maker *m, size_t at)
 {
 	const struct past_document *documents = m->past->documents;
 	enum turn turn = timeline_turn(documents[at].form);
-	if (turn == TURN_NONE || documents[at].settled_ms != 0)
+	if (documents[at].settled_ms != 0)
 		return false;
 	if (m->span.since_ms == CLOCK_UNKNOWN || documents[at].at_ms >= m->span.since_ms ||
 	    turn == TURN_NODELIST || turn == TURN_FENCING)
@@ -115,33 +115,44 @@ static bool timeline_is_wanted(const struct maker *m, size_t at)
 	return true;
 }
 
-static void timeline_add_note(struct maker *m, const char *text)
+static void timeline_add_note(struct timeline_maker *m, const char *text)
 {
 	if (!text_is_among(m->notes.items, m->notes.count, text))
 		VEC_PUSH(&m->notes, const char *, text);
 }
 
-static void timeline_begin(struct maker *m, const struct zone *zone)
+static void timeline_order_documents(struct timeline_maker *m)
+{
+	struct vec turns[TURN_NONE] = { { 0 } };
+	for (size_t i = 0; i < m->past->document_count; i++) {
+		const enum turn turn = timeline_turn(m->past->documents[i].form);
+		if (turn != TURN_NONE && timeline_is_wanted(m, i))
+			VEC_PUSH(&turns[turn], uint32_t, (uint32_t)i);
+	}
+	m->order = xcalloc(m->past->document_count, sizeof(*m->order));
+	for (enum turn turn = TURN_NODELIST; turn < TURN_NONE; turn++) {
+		VEC_FOREACH (const uint32_t, at, &turns[turn])
+			m->order[m->count++] = *at;
+		vec_done(&turns[turn]);
+	}
+}
+
+static void timeline_begin(struct timeline_maker *m, const struct zone *zone)
 {
 	const struct past *past = m->past;
 	reported_begin(&m->said);
 	m->said.assumed = time_zones_assume(zone, m->said.arena);
+	if (m->watcher != NULL)
+		m->zone = m->watcher->zone;
 	m->cibs = cib_reader_new(&m->said);
-	m->states = state_reader_new(&m->said, m->watcher);
+	m->states = state_reader_new(&m->said, m->watcher, m->zone);
 	m->silences = past_silences_new(past);
 	for (size_t i = 0; i < past->note_count; i++)
 		timeline_add_note(m, arena_strdup(m->said.arena, past->notes[i]));
-	m->order = xcalloc(past->document_count, sizeof(*m->order));
-	for (enum turn turn = TURN_NODELIST; turn < TURN_NONE; turn++) {
-		for (size_t i = 0; i < past->document_count; i++) {
-			if (timeline_turn(past->documents[i].form) == turn &&
-			    timeline_is_wanted(m, i))
-				m->order[m->count++] = (uint32_t)i;
-		}
-	}
+	timeline_order_documents(m);
 }
 
-static struct time_zones *timeline_node_offsets(struct maker *m, const char *node)
+static struct time_zones *timeline_node_offsets(struct timeline_maker *m, const char *node)
 {
 	VEC_FOREACH (struct zone_of_node, zone, &m->zones) {
 		if (same_or_none(zone->node, node))
@@ -160,7 +171,7 @@ static const char *timeline_source_name(struct arena *arena, const struct past_d
 		       : arena_printf(arena, "%s/%s", document->node, document->source);
 }
 
-static void timeline_read_log(struct maker *m, const struct past_document *document,
+static void timeline_read_log(struct timeline_maker *m, const struct past_document *document,
 			      uint32_t source, const struct bytes *text)
 {
 	struct log_origin origin = {
@@ -187,7 +198,8 @@ static void timeline_read_log(struct maker *m, const struct past_document *docum
 
 /* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
  * silent. */
-static int64_t timeline_seen_until(const struct maker *m, const struct past_document *document)
+static int64_t timeline_seen_until(const struct timeline_maker *m,
+				   const struct past_document *document)
 {
 	if (!m->past->watched)
 		return CLOCK_UNKNOWN;
@@ -198,14 +210,14 @@ static int64_t timeline_seen_until(const struct maker *m, const struct past_docu
 	return silence != NULL ? silence->from_ms : document->at_ms - LOOKS_MS;
 }
 
-static void timeline_cover_state(struct maker *m, const struct past_document *document)
+static void timeline_cover_state(struct timeline_maker *m, const struct past_document *document)
 {
 	if (document->at_ms != CLOCK_UNKNOWN)
 		reported_cover(&m->said, NULL, document->at_ms, document->at_ms);
 }
 
-static bool timeline_read_whole_state(struct maker *m, uint32_t at, const struct bytes *text,
-				      struct error *err)
+static bool timeline_read_whole_state(struct timeline_maker *m, uint32_t at,
+				      const struct bytes *text, struct error *err)
 {
 	const struct past_document *document = &m->past->documents[at];
 	timeline_cover_state(m, document);
@@ -223,7 +235,7 @@ static bool timeline_read_whole_state(struct maker *m, uint32_t at, const struct
 	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
 }
 
-static bool timeline_read_state(struct maker *m, uint32_t at, struct error *err)
+static bool timeline_read_state(struct timeline_maker *m, uint32_t at, struct error *err)
 {
 	const struct past_document *document = &m->past->documents[at];
 	struct bytes room = { 0 };
@@ -241,7 +253,7 @@ static bool timeline_read_state(struct maker *m, uint32_t at, struct error *err)
 	return ok;
 }
 
-static bool timeline_read_configured(struct maker *m, size_t at, struct configured *out,
+static bool timeline_read_configured(struct timeline_maker *m, size_t at, struct configured *out,
 				     struct error *err)
 {
 	struct bytes text = { 0 };
@@ -252,7 +264,7 @@ static bool timeline_read_configured(struct maker *m, size_t at, struct configur
 }
 
 /* A recording has a CIB for each status, and CIBs take long to read: so this reads only the two around a change of the configuration. */
-static bool timeline_read_configuration(struct maker *m, size_t at, struct error *err)
+static bool timeline_read_configuration(struct timeline_maker *m, size_t at, struct error *err)
 {
 	struct configured older = { 0 };
 	struct configured newer = { 0 };
@@ -282,7 +294,7 @@ static bool timeline_read_configuration(struct maker *m, size_t at, struct error
 }
 
 /* Adds the actions that were done with holter. Their outcomes include the time for which services were interrupted. */
-static void timeline_read_actions(struct maker *m, uint32_t at, const struct bytes *text)
+static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const struct bytes *text)
 {
 	struct arena *arena = m->said.arena;
 	struct vec actions = { 0 };
@@ -299,7 +311,7 @@ static void timeline_read_actions(struct maker *m, uint32_t at, const struct byt
 	vec_done(&actions);
 }
 
-static bool timeline_read_document(struct maker *m, uint32_t at, struct error *err)
+static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct error *err)
 {
 	const struct past_document *document = &m->past->documents[at];
 	struct bytes text = { 0 };
@@ -413,7 +425,7 @@ static void timeline_list_clues(struct made *made, const struct timeline_span *s
 	made->timeline.clue_count = kept;
 }
 
-static bool timeline_has_data_of(const struct maker *m, const char *node)
+static bool timeline_has_data_of(const struct timeline_maker *m, const char *node)
 {
 	VEC_FOREACH (const struct timeline_cover, span, &m->said.spans) {
 		if (same_text(span->node, node))
@@ -429,7 +441,7 @@ static bool timeline_has_data_of(const struct maker *m, const char *node)
 }
 
 /* Notes the nodes without logs and inputs of their own: events that only they have seen are missing. */
-static bool timeline_note_absent_nodes(struct maker *m)
+static bool timeline_note_absent_nodes(struct timeline_maker *m)
 {
 	char names[512] = "";
 	size_t len = 0;
@@ -449,7 +461,18 @@ static bool timeline_note_absent_nodes(struct maker *m)
 	return count > 0;
 }
 
-static struct timeline *timeline_finish(struct maker *m)
+static void timeline_free_readers(struct timeline_maker *m)
+{
+	cib_reader_free(m->cibs);
+	state_reader_free(m->states);
+	past_silences_free(m->silences);
+	VEC_FOREACH (struct zone_of_node, zone, &m->zones)
+		time_zones_done(&zone->offsets);
+	vec_done(&m->zones);
+	free(m->order);
+}
+
+static struct timeline *timeline_finish(struct timeline_maker *m)
 {
 	struct made *made = xcalloc(1, sizeof(*made));
 	/* A recorder that watched the cluster all the time has seen what ran on each node. */
@@ -486,13 +509,7 @@ static struct timeline *timeline_finish(struct maker *m)
 	made->timeline.corrections = made->corrections.items;
 	made->timeline.correction_count = made->corrections.count;
 	made->timeline.assumed = made->said.assumed;
-	cib_reader_free(m->cibs);
-	state_reader_free(m->states);
-	past_silences_free(m->silences);
-	VEC_FOREACH (struct zone_of_node, zone, &m->zones)
-		time_zones_done(&zone->offsets);
-	vec_done(&m->zones);
-	free(m->order);
+	timeline_free_readers(m);
 	return &made->timeline;
 }
 
@@ -554,7 +571,7 @@ void timeline_free(struct timeline *timeline)
 }
 
 /* Parameters that are private in the newest configuration were private all the time: reads it first. */
-static void timeline_note_privates(struct maker *m)
+static void timeline_note_privates(struct timeline_maker *m)
 {
 	struct error ignored;
 	struct configured newest = { 0 };
@@ -567,7 +584,7 @@ static void timeline_note_privates(struct maker *m)
 }
 
 /* Whether a log shows its zone, by the scheduler inputs of its node. */
-static bool timeline_match_inputs(struct maker *m, size_t log)
+static bool timeline_match_inputs(struct timeline_maker *m, size_t log)
 {
 	const struct past_document *documents = m->past->documents;
 	struct map saved = { 0 };
@@ -592,7 +609,7 @@ static bool timeline_match_inputs(struct maker *m, size_t log)
 }
 
 /* Scheduler inputs are dated in UTC. Logs that are read in a wrong zone would have each of their events a second time. */
-static void timeline_find_log_zone(struct maker *m)
+static void timeline_find_log_zone(struct timeline_maker *m)
 {
 	if (time_zones_zone(&m->said.offsets) != NULL)
 		return;
@@ -605,7 +622,7 @@ static void timeline_find_log_zone(struct maker *m)
 }
 
 /* Whether the next document is of an earlier turn, or of this one and not after `until_ms`. */
-static bool timeline_is_due(const struct maker *m, enum turn turn, int64_t until_ms)
+static bool timeline_is_due(const struct timeline_maker *m, enum turn turn, int64_t until_ms)
 {
 	if (m->next == m->count)
 		return false;
@@ -614,10 +631,8 @@ static bool timeline_is_due(const struct maker *m, enum turn turn, int64_t until
 	return own < turn || (own == turn && document->at_ms <= until_ms);
 }
 
-/* False if a document is unreadable. */
-static bool timeline_read_until(struct maker *m, enum turn turn, int64_t until_ms)
+static void timeline_read_until(struct timeline_maker *m, enum turn turn, int64_t until_ms)
 {
-	bool ok = true;
 	while (timeline_is_due(m, turn, until_ms)) {
 		const uint32_t at = m->order[m->next++];
 		struct error err;
@@ -625,51 +640,72 @@ static bool timeline_read_until(struct maker *m, enum turn turn, int64_t until_m
 			continue;
 		timeline_add_note(m, arena_printf(m->said.arena, "cannot read %s: %s",
 						  m->past->documents[at].source, err.text));
-		ok = false;
 	}
-	return ok;
-}
-
-/* Reads the states up to the end of the last whole period in the span. */
-static void timeline_read_periods(struct maker *m)
-{
-	struct periods periods = { .past = m->past,
-				   .watcher = m->watcher,
-				   .states = m->states,
-				   .said = &m->said,
-				   .configuration = &m->configuration };
-	const int64_t since_ms = MAX(m->span.since_ms, m->past->from_ms);
-	int64_t until_ms = m->past->until_ms;
-	if (m->span.until_ms != CLOCK_UNKNOWN)
-		until_ms = MIN(until_ms, m->span.until_ms);
-	timeline_read_until(m, TURN_STATE, (since_ms / PERIOD_MS + 1) * PERIOD_MS - 1);
-	while (timeline_is_due(m, TURN_STATE, until_ms / PERIOD_MS * PERIOD_MS - 1)) {
-		const int64_t from_ms =
-			m->past->documents[m->order[m->next]].at_ms / PERIOD_MS * PERIOD_MS;
-		const int64_t last_ms = from_ms + PERIOD_MS - 1;
-		if (!periods_recall(&periods, from_ms))
-			periods_store(&periods, timeline_read_until(m, TURN_STATE, last_ms));
-		while (timeline_is_due(m, TURN_STATE, last_ms))
-			m->next++;
-	}
-	periods_done(&periods);
 }
 
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
 			       const struct zone *zone, const struct state_watcher *watcher)
 {
-	struct maker maker = { .past = past, .span = *span, .watcher = watcher };
+	struct timeline_maker maker = { .past = past, .span = *span, .watcher = watcher };
 	timeline_begin(&maker, zone);
 	timeline_note_privates(&maker);
-	if (past->stash != NULL && watcher != NULL && watcher->periods != NULL)
-		timeline_read_periods(&maker);
 	timeline_read_until(&maker, TURN_STATE, INT64_MAX);
 	timeline_find_log_zone(&maker);
 	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
-	/* An hour earlier, so that what began before the span is known as a whole. */
-	client_failures_add(&maker.said, past, watcher,
-			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN
-							    : span->since_ms - CLOCK_HOUR_MS,
+	return timeline_finish(&maker);
+}
+
+struct timeline *timeline_make_indexed(const struct past *past, const struct timeline_span *span,
+				       const struct zone *zone, const struct timeline_index *index)
+{
+	struct timeline_maker maker = { .past = past, .span = *span, .zone = zone };
+	struct vec notes = { 0 };
+	timeline_begin(&maker, zone);
+	/* The last states before the span show what ran when it began. */
+	timeline_read_until(&maker, TURN_STATE, span->since_ms - 1);
+	while (timeline_is_due(&maker, TURN_STATE, INT64_MAX))
+		maker.next++;
+	index->read(index->user, span->since_ms, &maker.said, &notes);
+	VEC_FOREACH (const char *const, note, &notes)
+		timeline_add_note(&maker, *note);
+	vec_done(&notes);
+	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
+	client_failures_add(&maker.said, past, index->counters,
+			    span->since_ms - TIMELINE_COUNTERS_MS,
 			    span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
 	return timeline_finish(&maker);
+}
+
+struct timeline_maker *timeline_maker_new(const struct past *past, int64_t since_ms,
+					  const struct state_watcher *watcher)
+{
+	struct timeline_maker *maker = xcalloc(1, sizeof(*maker));
+	maker->past = past;
+	maker->span = (struct timeline_span){ since_ms, CLOCK_UNKNOWN };
+	maker->watcher = watcher;
+	timeline_begin(maker, watcher->zone);
+	return maker;
+}
+
+struct reported *timeline_maker_reported(struct timeline_maker *maker)
+{
+	return &maker->said;
+}
+
+const struct vec *timeline_maker_read(struct timeline_maker *maker, int64_t to_ms)
+{
+	maker->notes.count = 0;
+	timeline_read_until(maker, TURN_STATE, to_ms - 1);
+	maker->watcher->go(maker->watcher->user, to_ms);
+	return &maker->notes;
+}
+
+void timeline_maker_free(struct timeline_maker *maker)
+{
+	if (maker == NULL)
+		return;
+	timeline_free_readers(maker);
+	reported_end(&maker->said);
+	vec_done(&maker->notes);
+	free(maker);
 }

@@ -9,11 +9,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/clock.h"
 #include "history/clocks/time_zones.h"
 #include "history/timeline/event.h"
 
+struct numbers_source;
 struct past;
+struct reported;
 struct state_watcher;
+struct timeline_maker;
 
 struct timeline {
 	const struct timeline_event *events; /* by time */
@@ -45,8 +49,33 @@ int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
 			       const struct zone *zone,
 			       const struct state_watcher *watcher); /* or NULL */
+
+/* Counters are read from this long before a span, so that what began earlier is known as a whole. */
+#define TIMELINE_COUNTERS_MS CLOCK_HOUR_MS
+
+/* Takes the place of a recording's states. */
+struct timeline_index {
+	/* Adds what they report from a time on, and sentences about the unreadable ones. */
+	void (*read)(const void *user, int64_t since_ms, struct reported *said, struct vec *notes);
+	const void *user;
+	const struct numbers_source *counters;
+};
+
+struct timeline *timeline_make_indexed(const struct past *past, const struct timeline_span *span,
+				       const struct zone *zone, const struct timeline_index *index);
+
 /* Adds events of a kind that is concluded from the others; their texts are copied. Their causes must be events of the timeline. The
  * indexes of these change. */
 void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count);
 
 void timeline_free(struct timeline *timeline); /* or NULL */
+
+/* Reads a recording's states step by step, for its index. The arguments are borrowed. */
+struct timeline_maker *timeline_maker_new(const struct past *past, int64_t since_ms,
+					  const struct state_watcher *watcher);
+void timeline_maker_free(struct timeline_maker *maker); /* or NULL */
+
+/* Reads the states before `to_ms`. Returns sentences about the unreadable ones. */
+const struct vec *timeline_maker_read(struct timeline_maker *maker, int64_t to_ms);
+
+struct reported *timeline_maker_reported(struct timeline_maker *maker);

@@ -1,25 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A report from memoized periods is the same as one without them, wherever its span begins. */
+/* The index gives the same account and events as the documents do, wherever a span begins and however
+ * its periods were built. */
 
 #include <ftw.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/mem.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/past_outages.h"
 #include "config/cluster.h"
+#include "engine/replay/indexer.h"
+#include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
-#include "history/cache/cache.h"
+#include "history/index/index_counters.h"
+#include "history/index/index_events.h"
+#include "history/index/index_transitions.h"
 #include "history/recording/keeper.h"
-#include "history/timeline/periods.h"
+#include "history/recording/segments.h"
+#include "history/timeline/reported.h"
 #include "support/test.h"
 
 #define BEGIN_MS  ((int64_t)1797724800000)
@@ -29,46 +36,9 @@
 #define SEEDS 4
 #endif
 
-struct entry {
-	struct stash_key key;
-	struct bytes data;
-};
+#define PERIOD_MS SEGMENTS_PERIOD_MS
 
-struct store {
-	struct vec entries;
-	size_t puts;
-};
-
-static struct entry *find(struct store *store, const struct stash_key *key)
-{
-	VEC_FOREACH (struct entry, entry, &store->entries) {
-		if (strcmp(entry->key.kind, key->kind) == 0 && entry->key.at_ms == key->at_ms)
-			return entry;
-	}
-	VEC_ADD(&store->entries, struct entry, .key = *key);
-	return vec_last(&store->entries, sizeof(struct entry));
-}
-
-static bool get(void *user, const struct stash_key *key, struct bytes *out)
-{
-	const struct entry *entry = find(user, key);
-	if (entry->data.len == 0 || entry->key.inputs != key->inputs)
-		return false;
-	bytes_append(out, entry->data.data, entry->data.len);
-	return true;
-}
-
-static void put(void *user, const struct stash_key *key, const struct bytes *data)
-{
-	struct store *store = user;
-	struct entry *entry = find(store, key);
-	entry->key = *key;
-	bytes_reset(&entry->data);
-	if (data->len == 0)
-		return;
-	bytes_append(&entry->data, data->data, data->len);
-	store->puts++;
-}
+static const struct cluster_settings cluster = { .name = "lab" };
 
 struct resource {
 	int node; /* 0: stopped */
@@ -80,7 +50,6 @@ struct resource {
 struct lab {
 	char folder[64];
 	struct keeper *keeper;
-	struct store store;
 	unsigned seed;
 	int64_t now_ms;
 	struct resource resources[RESOURCES];
@@ -259,7 +228,7 @@ static void record(struct lab *lab, int64_t until_ms)
 
 static void begin(struct lab *lab, unsigned seed)
 {
-	*lab = (struct lab){ .folder = "/tmp/holter-test-periods-XXXXXX",
+	*lab = (struct lab){ .folder = "/tmp/holter-test-indexer-XXXXXX",
 			     .seed = seed,
 			     .now_ms = BEGIN_MS,
 			     .configured_ms = BEGIN_MS,
@@ -278,9 +247,6 @@ static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
 
 static void end(struct lab *lab)
 {
-	VEC_FOREACH (struct entry, entry, &lab->store.entries)
-		bytes_done(&entry->data);
-	vec_done(&lab->store.entries);
 	assert_int_equal(nftw(lab->folder, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 }
 
@@ -304,7 +270,7 @@ static void describe(const struct past_outages *outages, struct bytes *out)
 		VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
 			describe_span(span->from_ms, span->to_ms, span->cause, out);
 		VEC_FOREACH (const struct account_need, need, &thing->needs)
-			describe_span(0, need->seen_ms,
+			describe_span(0, 0,
 				      account_thing_at(&outages->account, need->resource)->key,
 				      out);
 	}
@@ -318,26 +284,54 @@ static void describe(const struct past_outages *outages, struct bytes *out)
 	}
 }
 
-/* Returns how many entries had to be computed. */
-static size_t assert_same(struct lab *lab, int since_minute)
+static size_t built;
+
+static void count_built(UNUSED size_t done, size_t all)
 {
-	static const struct cluster_settings cluster = { .name = "lab" };
-	const struct stash stash = { get, put, &lab->store };
-	const struct timeline_span span = { BEGIN_MS + since_minute * CLOCK_MINUTE_MS,
-					    lab->now_ms };
-	struct bytes texts[2] = { { 0 } };
+	built = all;
+}
+
+static void read_documents(const struct past *past, const struct timeline_span *span,
+			   struct past_outages *out)
+{
+	struct uptime_scan *scan =
+		uptime_scan_begin(past, &cluster, span->since_ms, span->until_ms, &out->account);
+	const struct state_watcher watcher = uptime_scan_watcher(scan);
+	out->timeline = timeline_make(past, span, NULL, &watcher);
+	uptime_scan_end(scan, span->until_ms);
+}
+
+static void read_index(const struct past *past, const struct timeline_span *span,
+		       struct past_outages *out)
+{
+	/* timeline_make() reads no counters. */
+	const struct recording_index empty = { .past = past };
+	const struct numbers_source counters = index_counters_source(&empty);
+	const struct timeline_index events = { index_events_read, &out->index, &counters };
+	out->index = indexer_open(past, &cluster, span->since_ms, span->until_ms, count_built);
+	out->timeline = timeline_make_indexed(past, span, NULL, &events);
+	index_transitions_read(&out->index, span->since_ms, span->until_ms, &out->account);
+	account_end(&out->account, span->until_ms);
+}
+
+static struct past *open_past(const struct lab *lab)
+{
 	struct error err;
 	struct past *past = past_open(lab->folder, &err);
 	assert_non_null(past);
-	lab->store.puts = 0;
+	return past;
+}
+
+/* Returns how many periods had to be built. */
+static size_t assert_same(struct lab *lab, int since_minute)
+{
+	const struct timeline_span span = { BEGIN_MS + since_minute * CLOCK_MINUTE_MS,
+					    lab->now_ms };
+	struct bytes texts[2] = { { 0 } };
+	struct past *past = open_past(lab);
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
-		past->stash = i == 0 ? NULL : &stash;
-		struct past_outages outages =
-			past_outages_read(past, &cluster, &span, CLOCK_UNKNOWN);
-		for (size_t k = past->note_count; k < outages.timeline->note_count; k++) {
-			if (text_has_prefix(outages.timeline->notes[k], "cannot read"))
-				fail_msg("%s", outages.timeline->notes[k]);
-		}
+		struct past_outages outages = { 0 };
+		(i == 0 ? read_documents : read_index)(past, &span, &outages);
 		describe(&outages, &texts[i]);
 		past_outages_done(&outages);
 	}
@@ -345,7 +339,21 @@ static size_t assert_same(struct lab *lab, int since_minute)
 	assert_string_equal(texts[0].data, texts[1].data);
 	bytes_done(&texts[0]);
 	bytes_done(&texts[1]);
-	return lab->store.puts;
+	return built;
+}
+
+/* Removes every `step`th file that matches, and returns their number. */
+static size_t remove_files(const struct lab *lab, const char *pattern, size_t step)
+{
+	char path[128];
+	glob_t found = { 0 };
+	size_t count = 0;
+	snprintf(path, sizeof(path), "%s/%s", lab->folder, pattern);
+	(void)glob(path, 0, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i += step)
+		count += remove(found.gl_pathv[i]) == 0;
+	globfree(&found);
+	return count;
 }
 
 static void test_a_span_that_moves(UNUSED void **state)
@@ -353,10 +361,11 @@ static void test_a_span_that_moves(UNUSED void **state)
 	for (unsigned seed = 1; seed <= SEEDS; seed++) {
 		struct lab lab;
 		begin(&lab, seed);
-		assert_true(assert_same(&lab, 10) >= PERIODS / 2);
-		assert_int_equal(assert_same(&lab, 50), 0);
-		for (int i = 0; i < 6; i++)
-			assert_same(&lab, roll(&lab, 1500));
+		assert_true(assert_same(&lab, 10) >= PERIODS);
+		for (int i = 0; i < 4; i++)
+			assert_int_equal(assert_same(&lab, roll(&lab, 1500)), 0);
+		const size_t removed = remove_files(&lab, "index-*", 2);
+		assert_int_equal(assert_same(&lab, 10), removed);
 		end(&lab);
 	}
 }
@@ -365,31 +374,70 @@ static void test_a_recording_that_grows(UNUSED void **state)
 {
 	struct lab lab;
 	begin(&lab, 1);
-	const size_t all = assert_same(&lab, 10);
+	assert_same(&lab, 10);
 	lab.now_ms += CLOCK_MINUTE_MS;
 	record(&lab, lab.now_ms + PERIOD_MS);
-	assert_in_range(assert_same(&lab, 20), 1, all / 2);
+	assert_int_equal(assert_same(&lab, 20), 2);
 	end(&lab);
 }
 
-static void test_an_upgrade_leaves_the_stamp_of_a_running_program(UNUSED void **state)
+static void test_the_index_expires_with_its_segments(UNUSED void **state)
 {
-	char folder[] = "/tmp/holter-test-periods-XXXXXX";
-	struct bytes program = { 0 };
-	struct bytes result = { 0 };
-	assert_non_null(mkdtemp(folder));
-	bytes_printf(&program, "%s/program", folder);
-	setenv("XDG_CACHE_HOME", folder, 1);
-	setenv("HOLTER_STARTED_BY", program.data, 1);
-	program_begin();
-	cache_put(&program, &program);
-	FILE *upgrade = fopen(program.data, "w");
-	assert_non_null(upgrade);
-	fclose(upgrade);
-	assert_true(cache_get(&program, &result));
-	bytes_done(&result);
-	bytes_done(&program);
-	assert_int_equal(nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+	struct lab lab;
+	begin(&lab, 1);
+	const size_t all = assert_same(&lab, 10);
+	assert_true(remove_files(&lab, "*-20261220T*.rec", 1) > 0);
+	assert_int_equal(assert_same(&lab, 36 * 60), 0);
+	record(&lab, lab.now_ms + CLOCK_MINUTE_MS);
+	assert_int_equal(remove_files(&lab, "index-*", 1), all - 4);
+	end(&lab);
+}
+
+static void assert_in_bounds(const struct recording_index *index, int64_t to_ms)
+{
+	const struct numbers_source counters = index_counters_source(index);
+	struct account account = { 0 };
+	struct reported said;
+	struct vec notes = { 0 };
+	reported_begin(&said);
+	index_events_read(index, BEGIN_MS, &said, &notes);
+	VEC_FOREACH (const struct reported_event, event, &said.events) {
+		assert_true(event->source < index->past->document_count);
+		assert_true(event->kind < TIMELINE_KIND_COUNT);
+	}
+	index_transitions_read(index, BEGIN_MS, to_ms, &account);
+	account_end(&account, to_ms);
+	VEC_FOREACH (const struct account_thing, thing, &account.things)
+		assert_in_range(thing->up_ms, 0, thing->known_ms);
+	struct vec sessions = numbers_read_sessions(&counters, BEGIN_MS, to_ms, said.arena);
+	vec_done(&sessions);
+	vec_done(&notes);
+	account_done(&account);
+	reported_end(&said);
+}
+
+/* As if the checksum had missed it. */
+static void test_random_damage_stays_in_bounds(UNUSED void **state)
+{
+	struct lab lab;
+	begin(&lab, 2);
+	struct past *past = open_past(&lab);
+	struct recording_index index = indexer_open(past, &cluster, BEGIN_MS, lab.now_ms, NULL);
+	struct index_period *periods = index.periods.items;
+	for (int i = 0; i < 100 * SEEDS; i++) {
+		struct index_period *period = &periods[roll(&lab, (int)index.periods.count)];
+		const struct bytes *part = &period->parts[roll(&lab, INDEX_PART_COUNT)];
+		if (part->len == 0)
+			continue;
+		char *byte = &part->data[roll(&lab, (int)part->len)];
+		const char intact = *byte;
+		*byte = (char)roll(&lab, i % 2 == 0 ? 256 : 8);
+		assert_in_bounds(&index, lab.now_ms);
+		*byte = intact;
+	}
+	index_done(&index);
+	past_free(past);
+	end(&lab);
 }
 
 int main(void)
@@ -397,7 +445,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_span_that_moves),
 		cmocka_unit_test(test_a_recording_that_grows),
-		cmocka_unit_test(test_an_upgrade_leaves_the_stamp_of_a_running_program),
+		cmocka_unit_test(test_the_index_expires_with_its_segments),
+		cmocka_unit_test(test_random_damage_stays_in_bounds),
 	};
+	program_begin();
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/index/index.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "history/archives/past.h"
+#include "history/recording/segments.h"
+
+/* Adds something that was recorded. A period may be listed repeatedly, until index_merge(). */
+static void index_add_input(void *user, int64_t at_ms, uint64_t hash)
+{
+	struct vec *periods = user;
+	if (at_ms < 0 || at_ms >= CLOCK_END_MS)
+		return;
+	const int64_t from_ms = at_ms - at_ms % SEGMENTS_PERIOD_MS;
+	struct index_period *last = periods->count == 0 ? NULL : vec_last(periods, sizeof(*last));
+	if (last == NULL || last->from_ms != from_ms) {
+		last = vec_add(periods, sizeof(*last));
+		last->from_ms = from_ms;
+		last->to_ms = from_ms + SEGMENTS_PERIOD_MS;
+	}
+	last->inputs += hash_mix(hash_mix(0, hash), (uint64_t)at_ms);
+}
+
+static int index_compare_periods(const void *a, const void *b)
+{
+	return num_cmp(&((const struct index_period *)a)->from_ms,
+		       &((const struct index_period *)b)->from_ms);
+}
+
+static void index_merge(struct vec *periods)
+{
+	struct index_period *items = periods->items;
+	size_t kept = 0;
+	vec_sort(periods, sizeof(*items), index_compare_periods);
+	for (size_t i = 0; i < periods->count; i++) {
+		if (kept > 0 && items[kept - 1].from_ms == items[i].from_ms)
+			items[kept - 1].inputs += items[i].inputs;
+		else
+			items[kept++] = items[i];
+	}
+	periods->count = kept;
+}
+
+/* Keeps the periods of a span, from the last one that has the state at its start. */
+static void index_cut(struct vec *periods, int64_t from_ms, int64_t to_ms)
+{
+	struct index_period *items = periods->items;
+	size_t kept = 0;
+	for (size_t i = 0; i < periods->count && items[i].from_ms <= to_ms; i++) {
+		if (items[i].from_ms <= from_ms)
+			kept = 0;
+		items[kept++] = items[i];
+	}
+	periods->count = kept;
+}
+
+static uint64_t index_hash_silence(const struct past_silence *silence)
+{
+	if (silence == NULL)
+		return 0;
+	return hash_text(hash_text(0, silence->source), silence->reason);
+}
+
+/* `lasts`: each source's last document. */
+static void index_note_last(struct vec *lasts, const struct past_document *document)
+{
+	VEC_FOREACH (const struct past_document *, last, lasts) {
+		if ((*last)->form == document->form &&
+		    strcmp((*last)->source, document->source) == 0) {
+			*last = document;
+			return;
+		}
+	}
+	VEC_PUSH(lasts, const struct past_document *, document);
+}
+
+/* A document counts by its time: when its segment is deleted, the next one has it in another encoding. */
+static uint64_t index_hash_start(const struct vec *lasts, const struct silences *silences)
+{
+	uint64_t sum = index_hash_silence(past_silences_find(silences, NULL));
+	VEC_FOREACH (const struct past_document *const, last, lasts) {
+		sum += hash_mix(hash_text(0, (*last)->source), (uint64_t)(*last)->at_ms);
+		sum += index_hash_silence(past_silences_find(silences, (*last)->source));
+	}
+	return sum;
+}
+
+/* Gives each period its documents, and adds the state at its start to its inputs. */
+static void index_assign_documents(const struct recording_index *index)
+{
+	const struct past *past = index->past;
+	struct silences *silences = past_silences_new(past);
+	struct vec lasts = { 0 };
+	size_t next = 0;
+	VEC_FOREACH (struct index_period, period, &index->periods) {
+		while (next < past->document_count && past->documents[next].at_ms < period->from_ms)
+			index_note_last(&lasts, &past->documents[next++]);
+		past_silences_move(silences, period->from_ms);
+		period->inputs += index_hash_start(&lasts, silences);
+		period->first_document = next;
+		while (next < past->document_count && past->documents[next].at_ms < period->to_ms)
+			index_note_last(&lasts, &past->documents[next++]);
+		period->document_count = next - period->first_document;
+	}
+	vec_done(&lasts);
+	past_silences_free(silences);
+}
+
+/* A source reports what happened within a day at the latest, counted from the end of its silence. */
+static int64_t index_find_horizon(const struct past *past, int64_t to_ms)
+{
+	int64_t heard_ms = to_ms;
+	for (size_t i = 0; i < past->silence_count; i++) {
+		const struct past_silence *silence = &past->silences[i];
+		if (silence->from_ms <= to_ms + CLOCK_DAY_MS && silence->to_ms != INT64_MAX)
+			heard_ms = MAX(heard_ms, silence->to_ms);
+	}
+	return heard_ms + CLOCK_DAY_MS;
+}
+
+struct recording_index index_plan(const struct past *past, int64_t from_ms, int64_t to_ms)
+{
+	struct recording_index index = { .past = past };
+	past_list_checksums(past, index_add_input, &index.periods);
+	for (size_t i = 0; i < past->silence_count; i++) {
+		const struct past_silence *silence = &past->silences[i];
+		index_add_input(&index.periods, silence->from_ms, index_hash_silence(silence));
+		index_add_input(&index.periods, silence->to_ms, ~index_hash_silence(silence));
+	}
+	index_merge(&index.periods);
+	index_cut(&index.periods, from_ms, index_find_horizon(past, to_ms));
+	index_assign_documents(&index);
+	return index;
+}
+
+void index_clear_period(struct index_period *period)
+{
+	for (size_t i = 0; i < INDEX_PART_COUNT; i++)
+		bytes_done(&period->parts[i]);
+}
+
+void index_done(struct recording_index *index)
+{
+	VEC_FOREACH (struct index_period, period, &index->periods)
+		index_clear_period(period);
+	vec_done(&index->periods);
+}

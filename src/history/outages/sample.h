@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The diagnosis of one moment: the state of each service, application, node and resource, with its
+ * cause. A sample depends on nothing earlier, so the index can store its changes. Whatever takes
+ * history is left to the account (account_look.c). Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/vec.h"
+#include "history/outages/kinds.h"
+
+struct arena;
+
+enum sample_trait {
+	SAMPLE_GONE = 1 << 0, /* it is no longer there */
+	SAMPLE_OFFLINE = 1 << 1, /* a node that looks stopped, as it also does once it is fenced */
+	/* Services. The first five are those of struct account_outage. */
+	SAMPLE_AT_MOST = 1 << 2,
+	SAMPLE_OF_RESOURCE = 1 << 3,
+	SAMPLE_UNLOGGED = 1 << 4,
+	SAMPLE_OF_VIP = 1 << 5,
+	SAMPLE_OF_START = 1 << 6,
+	SAMPLE_IN_TRANSITION = 1 << 7, /* an operation prolongs its outage, if it is in one */
+	SAMPLE_HAS_VIP = 1 << 8, /* its state is unknown, but a VIP is up */
+	SAMPLE_STRAY_VIP = 1 << 9, /* see path_is_stray() */
+	SAMPLE_DIRECT = 1 << 10, /* it has no HAProxy */
+	SAMPLE_UNUSED = 1 << 11, /* a backend that is no service */
+};
+
+enum sample_fact_kind {
+	/* Of a service; the text is a resource that it cannot work without. */
+	SAMPLE_NEEDS,
+	SAMPLE_NEEDS_UNIT, /* of systemd */
+	/* Of a resource that is down. */
+	SAMPLE_FAILURE, /* the text is a cause; the last listed failure comes first */
+	SAMPLE_BAN, /* the text is a node */
+};
+
+struct sample_fact {
+	enum sample_fact_kind kind;
+	const char *text;
+	int64_t at_ms; /* of a failure, or CLOCK_UNKNOWN */
+};
+
+struct sample_thing {
+	enum account_kind kind;
+	const char *name;
+	enum account_state state; /* ACCOUNT_MOVED: a resource is down for no visible reason */
+	unsigned traits; /* enum sample_trait */
+	const char *cause; /* or NULL */
+	const char *place; /* its only node, or the one with which it was lost; or NULL */
+	/* Runs an application. Of a service: is down, and has the rest of the cause. Or NULL. */
+	const char *resource;
+	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */
+	int64_t lasted_ms; /* how long a service's probe has been failing; else 0 */
+	uint32_t haproxy; /* as in struct account_outage */
+	const struct sample_fact *facts;
+	size_t fact_count;
+};
+
+/* Any text may be NULL. */
+struct sample_summary {
+	const char *cluster;
+	bool is_named; /* the name is from a source, and no default */
+	bool has_status; /* Pacemaker's, so the sample has all nodes and resources */
+	const char *unheard; /* why it has not, if it should */
+	bool lacks_quorum;
+	const char *dc;
+	bool stops_all; /* stop-all-resources */
+	const char *changed; /* when the configuration last was, as Pacemaker writes it */
+	const char *change; /* the same as a cause, if an operator made it */
+	int64_t failed_ms; /* the newest failed operation; 0: none */
+	const char *failure; /* the same as a cause */
+	int64_t hung_ms; /* the latest time since which an HAProxy has been silent; 0: none is */
+};
+
+/* It borrows texts from its cluster. */
+struct sample {
+	struct sample_summary summary;
+	struct vec things; /* struct sample_thing */
+	bool is_whole; /* else the things that it lacks are as in the sample before */
+	struct arena *arena;
+};

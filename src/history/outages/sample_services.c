@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/sample_services.h"
+
+#include "base/arena.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/path/needs.h"
+#include "diagnosis/wording/sentence.h"
+#include "history/outages/account.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+
+struct sampler {
+	struct path *path;
+	struct arena *arena;
+	struct map down; /* the sample's resources that are not up */
+	struct sample_thing *service; /* the current one */
+	struct vec needs; /* struct sample_fact, of that service */
+};
+
+static const struct snapshot_source *sample_services_source(const struct path *path, uint32_t hop)
+{
+	return &path->cluster->snapshot->sources[path_hop(path, hop)->at];
+}
+
+static void sample_services_mark(const struct sampler *s, enum sample_trait trait, bool applies)
+{
+	if (applies)
+		s->service->traits |= trait;
+}
+
+/* An HAProxy that is not monitored counts as up if the rest of its route is. */
+static void sample_services_unknown(const struct sampler *s, uint32_t service)
+{
+	const struct path *path = s->path;
+	const char *cause = NULL;
+	bool has_vip = false;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		const uint32_t haproxy = path_needed(path, link->to, HOP_HAPROXY);
+		has_vip = haproxy != PATH_NONE && path_needed(path, link->to, HOP_VIP) != PATH_NONE;
+		if (path_has_fault(path, haproxy, FAULT_UNREADABLE)) {
+			const struct snapshot_source *source =
+				sample_services_source(path, haproxy);
+			cause = account_format_silence(arena_alloc(s->arena, ACCOUNT_CAUSE_SIZE),
+						       source->name, source->status.reason);
+		} else if (path_needed(path, link->to, HOP_BACKEND) != PATH_NONE) {
+			return;
+		} else if (cause == NULL) {
+			cause = "no HAProxy responded";
+		}
+	}
+	if (cause == NULL)
+		return;
+	s->service->state = ACCOUNT_UNKNOWN;
+	s->service->cause = cause;
+	sample_services_mark(s, SAMPLE_HAS_VIP, has_vip);
+}
+
+/* Why a server is down, in the words of HAProxy. */
+static const char *sample_services_check_result(const struct hap_row *row)
+{
+	const char *check = text_or(row->texts[HAP_LAST_CHK], row->texts[HAP_CHECK_STATUS]);
+	return row->state == HAP_STATE_DOWN && check != NULL ? check : text_or(row->status, "down");
+}
+
+/* False if a server is out of use for a reason that HAProxy does not know. */
+static bool sample_services_blame_servers(const struct sampler *s, uint32_t backend)
+{
+	const struct hap_row *down = NULL;
+	PATH_FOREACH_LINK (link, s->path, backend) {
+		const struct hop *server = path_hop(s->path, link->to);
+		if (server->kind != HOP_SERVER)
+			continue;
+		if (server->state != HOP_DOWN || path_is_failing(s->path, server->at))
+			return false;
+		if (server->fault == FAULT_DOWN)
+			down = s->path->cluster->proxies[server->at].row;
+	}
+	if (down == NULL) {
+		s->service->state = ACCOUNT_PLANNED;
+		s->service->cause = "all servers were in maintenance or draining";
+	} else {
+		s->service->cause = arena_printf(s->arena, "no server was left; %s: %s", down->name,
+						 sample_services_check_result(down));
+	}
+	return true;
+}
+
+/* The primitive that stands for the resource of a hop, which may be a clone. */
+static const struct pcmk_resource *sample_services_leaf(const struct path *path, uint32_t hop)
+{
+	const struct pacemaker *pacemaker = path->cluster->pacemaker;
+	return &pacemaker->resources[pcmk_subtree_end(pacemaker, path_hop(path, hop)->at) - 1];
+}
+
+/* The name of a hop's resource if that is down; else NULL. */
+static const char *sample_services_down_resource(const struct sampler *s, uint32_t hop)
+{
+	if (hop == PATH_NONE || path_hop(s->path, hop)->kind != HOP_RESOURCE)
+		return NULL;
+	const char *id = sample_services_leaf(s->path, hop)->id;
+	return map_get(&s->down, id) == MAP_NONE ? NULL : id;
+}
+
+/* `name`: of the resource, or of its VIP. */
+static void sample_services_blame_resource(const struct sampler *s, const char *resource,
+					   const char *prefix, const char *name)
+{
+	s->service->resource = resource;
+	s->service->traits |= SAMPLE_OF_RESOURCE;
+	s->service->cause = arena_printf(s->arena, "%s%.50s was down", prefix, name);
+}
+
+/* Neither Pacemaker nor HAProxy reports these faults as an event. */
+static bool sample_services_is_unlogged(const struct sampler *s, uint32_t index)
+{
+	const struct hop *root = path_hop(s->path, index);
+	switch (root->kind) {
+	case HOP_NODE: return false;
+	case HOP_RESOURCE: return sample_services_down_resource(s, index) == NULL;
+	case HOP_HAPROXY:
+		return root->fault == FAULT_NOT_RESPONDING || root->fault == FAULT_FULL ||
+		       s->path->cluster->balancer_count == 0;
+	default: return true;
+	}
+}
+
+static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
+{
+	const struct hop *root = path_hop(s->path, index);
+	const struct statement said = path_statement(s->path, index);
+	char cause[ACCOUNT_CAUSE_SIZE];
+	sentence_print(&said, cause, sizeof(cause));
+	s->service->cause = arena_strdup(s->arena, cause);
+	sample_services_mark(s, SAMPLE_UNLOGGED, sample_services_is_unlogged(s, index));
+	sample_services_mark(s, SAMPLE_OF_VIP,
+			     root->fault == FAULT_UNHELD && root->at != PATH_NONE);
+	/* A full HAProxy still serves the connections that it has. */
+	sample_services_mark(s, SAMPLE_AT_MOST, root->suspected || root->fault == FAULT_FULL);
+	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE && root->fault != FAULT_FULL) {
+		const struct snapshot_source *source = sample_services_source(s->path, index);
+		s->service->haproxy = (uint32_t)hash_text(0, source->name) | 1;
+		if (root->fault == FAULT_NOT_RESPONDING)
+			s->service->since_ms = source->status.confirmed_ms;
+	}
+	if (root->kind != HOP_PROBE)
+		return;
+	const struct network_probe *probe = &network_of(s->path->cluster)->probes[root->at];
+	s->service->cause = arena_printf(s->arena, "the probe of %.90s failed: %.80s", probe->url,
+					 text_or(probe->reason, "no reason given"));
+	s->service->lasted_ms = probe->failing_ms;
+}
+
+/* A stop begins no outage, since the status does not show its reason yet: account_align() dates the
+ * outage back to it. A start does, because it can follow the stop at once. Behind HAProxy, the
+ * health checks show that. */
+static void sample_services_in_transition(const struct sampler *s, const struct hop *root,
+					  bool is_direct)
+{
+	s->service->traits |= SAMPLE_IN_TRANSITION;
+	s->service->state = ACCOUNT_UP;
+	if (root->fault != FAULT_STARTING || !is_direct)
+		return;
+	s->service->state = ACCOUNT_DOWN;
+	s->service->traits |= SAMPLE_OF_RESOURCE | SAMPLE_OF_START;
+	s->service->cause = arena_printf(s->arena, "%.100s was starting", root->name);
+}
+
+/* Lists the resources that a hop cannot work without. They are few, and close to it. */
+static void sample_services_list_needs(struct sampler *s, uint32_t hop)
+{
+	const struct hop *from = path_hop(s->path, hop);
+	const bool is_cause_needed =
+		from->kind == HOP_SERVICE || from->kind == HOP_ROUTE || from->kind == HOP_BACKEND;
+	PATH_FOREACH_LINK (link, s->path, hop) {
+		const enum hop_kind kind = path_hop(s->path, link->to)->kind;
+		const bool is_part = kind == HOP_ROUTE || kind == HOP_VIP || kind == HOP_RESOURCE;
+		if ((is_part && link->kind == LINK_ALL) ||
+		    (is_cause_needed && link->to == from->via))
+			sample_services_list_needs(s, link->to);
+	}
+	if (from->kind != HOP_RESOURCE)
+		return;
+	const struct pcmk_resource *leaf = sample_services_leaf(s->path, hop);
+	const bool is_unit = text_has_prefix(text_or(leaf->agent, ""), "systemd:");
+	if (leaf->id != NULL)
+		VEC_ADD(&s->needs, struct sample_fact,
+			.kind = is_unit ? SAMPLE_NEEDS_UNIT : SAMPLE_NEEDS, .text = leaf->id);
+}
+
+/* `broken`: a service or one of its routes. */
+static void sample_services_down(struct sampler *s, uint32_t broken)
+{
+	const struct path *path = s->path;
+	const uint32_t need = path_failed_need(path, broken);
+	const uint32_t vip = path_find_on_chain(path, broken, HOP_VIP);
+	const uint32_t backend = path_find_on_chain(path, broken, HOP_BACKEND);
+	const uint32_t root = path_root_cause(path, broken);
+	const bool is_direct = path_hop(path, broken)->kind == HOP_SERVICE &&
+			       path_hop(path, broken)->at == PATH_NONE;
+	const char *address =
+		sample_services_down_resource(s, path_needed(path, vip, HOP_RESOURCE));
+	const char *resource = sample_services_down_resource(s, root);
+	s->service->state = path_is_intended(path, broken) ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	sample_services_list_needs(s, broken);
+	if (need != PATH_NONE) {
+		s->service->cause = arena_printf(s->arena, "%.100s, which it needs, was down",
+						 path_hop(path, need)->name);
+		sample_services_mark(s, SAMPLE_AT_MOST, path_hop(path, broken)->probable);
+	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
+		if (!sample_services_blame_servers(s, backend))
+			sample_services_blame_hop(s, root);
+	} else if (address == NULL && path_is_in_transition(path, broken)) {
+		sample_services_in_transition(s, path_hop(path, root), is_direct);
+	} else if (is_direct && resource != NULL) {
+		sample_services_blame_resource(s, resource, "", resource);
+	} else if (address != NULL) {
+		sample_services_blame_resource(s, address, "VIP ", path_hop(path, vip)->name);
+	} else {
+		sample_services_blame_hop(s, root);
+		sample_services_mark(s, SAMPLE_OF_RESOURCE,
+				     is_direct && !sample_services_is_unlogged(s, root));
+	}
+}
+
+/* A service with a route that is down has lost the clients of this VIP, who cannot use another one.
+ * Without VIPs, any HAProxy that works will do. */
+static void sample_services_degraded(struct sampler *s, uint32_t service)
+{
+	const struct path *path = s->path;
+	const uint32_t route = path_hop(path, service)->via;
+	bool works = false;
+	if (route == PATH_NONE || path_hop(path, route)->state != HOP_DOWN)
+		return;
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *other = path_hop(path, link->to);
+		if (other->kind == HOP_ROUTE &&
+		    (other->state == HOP_OK || other->state == HOP_DEGRADED))
+			works = true;
+	}
+	const bool has_vip = path_needed(path, route, HOP_VIP) != PATH_NONE;
+	if (works && !has_vip)
+		return;
+	sample_services_down(s, route);
+	sample_services_mark(s, SAMPLE_AT_MOST, has_vip);
+}
+
+static void sample_services_judge(struct sampler *s, uint32_t service)
+{
+	const struct hop *hop = path_hop(s->path, service);
+	*s->service = (struct sample_thing){ .kind = ACCOUNT_SERVICE,
+					     .name = text_or(hop->name, ACCOUNT_NO_NAME),
+					     .state = ACCOUNT_UP };
+	switch (hop->state) {
+	case HOP_UNKNOWN: sample_services_unknown(s, service); break;
+	case HOP_DEGRADED: sample_services_degraded(s, service); break;
+	case HOP_DOWN: sample_services_down(s, service); break;
+	default: break;
+	}
+	sample_services_mark(s, SAMPLE_DIRECT, hop->at == PATH_NONE);
+	if (hop->at == PATH_NONE && s->needs.count == 0)
+		sample_services_list_needs(s, service);
+	s->service->fact_count = s->needs.count;
+	s->service->facts = vec_move(&s->needs, sizeof(struct sample_fact), s->arena);
+	PATH_FOREACH_LINK (link, s->path, service) {
+		if (path_is_stray(s->path, link->to) ||
+		    path_is_stray(s->path, path_needed(s->path, link->to, HOP_VIP)))
+			s->service->traits |= SAMPLE_STRAY_VIP;
+	}
+}
+
+/* Many services work on while a database that they probably need is read-only, and a recording has
+ * the failed requests of the others. */
+static struct path *sample_services_build_path(const struct cluster *cluster, bool is_recorded)
+{
+	struct path *path = path_build(cluster);
+	bool changed = false;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t root = path_root_cause(path, *service);
+		if (!is_recorded || path_hop(path, root)->fault != FAULT_READ_ONLY)
+			continue;
+		path_weaken_inferred_needs(path, *service);
+		changed = true;
+	}
+	if (changed)
+		path_solve(path);
+	return path;
+}
+
+void sample_services_add(struct sample *sample, const struct cluster *cluster, bool is_recorded)
+{
+	if (cluster->service_count == 0 && !is_recorded)
+		return;
+	struct sampler s = { .path = sample_services_build_path(cluster, is_recorded),
+			     .arena = sample->arena };
+	VEC_FOREACH (const struct sample_thing, thing, &sample->things) {
+		if (thing->kind == ACCOUNT_RESOURCE && thing->state != ACCOUNT_UP)
+			map_add(&s.down, thing->name, 0);
+	}
+	VEC_FOREACH (const uint32_t, service, &s.path->services) {
+		/* Saved states are too far apart. Their outages come from the resources' events. */
+		if (path_hop(s.path, *service)->at == PATH_NONE && !is_recorded)
+			continue;
+		s.service = vec_push(&sample->things, sizeof(*s.service));
+		sample_services_judge(&s, *service);
+	}
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *service = &cluster->services[i];
+		if (service->purpose == PURPOSE_UNUSED &&
+		    path_service(s.path, service->backend) == PATH_NONE)
+			VEC_ADD(&sample->things, struct sample_thing, .kind = ACCOUNT_SERVICE,
+				.name = text_or(service->backend, ACCOUNT_NO_NAME),
+				.traits = SAMPLE_UNUSED);
+	}
+	vec_done(&s.needs);
+	map_done(&s.down);
+	path_free(s.path);
+}

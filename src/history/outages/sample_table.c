@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/sample_table.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/intern.h"
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/num.h"
+#include "base/same.h"
+
+struct slot {
+	struct sample_thing thing;
+	uint64_t turn; /* of the last sample that had it */
+	bool is_pending;
+};
+
+/* The things of one kind. */
+struct shelf {
+	struct vec slots;
+	struct map names; /* to slots */
+	size_t next; /* the likely next slot: samples list things in the same order */
+	struct vec pending; /* int64_t: slots */
+	bool is_sorted;
+};
+
+struct sample_table {
+	struct sample_summary summary;
+	struct shelf shelves[ACCOUNT_KIND_COUNT];
+	uint64_t turn;
+	struct arena *arena;
+	struct intern *texts;
+};
+
+struct sample_table *sample_table_new(void)
+{
+	struct sample_table *table = xcalloc(1, sizeof(*table));
+	table->arena = arena_new();
+	table->texts = intern_new(table->arena);
+	return table;
+}
+
+void sample_table_free(struct sample_table *table)
+{
+	if (table == NULL)
+		return;
+	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++) {
+		vec_done(&table->shelves[i].slots);
+		vec_done(&table->shelves[i].pending);
+		map_done(&table->shelves[i].names);
+	}
+	intern_free(table->texts);
+	arena_free(table->arena);
+	free(table);
+}
+
+static void sample_table_make_pending(struct shelf *shelf, struct slot *slot)
+{
+	if (slot->is_pending)
+		return;
+	slot->is_pending = true;
+	shelf->is_sorted = false;
+	VEC_PUSH(&shelf->pending, int64_t, slot - (struct slot *)shelf->slots.items);
+}
+
+static struct slot *sample_table_get_slot(struct sample_table *table,
+					  const struct sample_thing *thing)
+{
+	struct shelf *shelf = &table->shelves[thing->kind];
+	const struct slot *slots = shelf->slots.items;
+	size_t at = shelf->next;
+	if (at >= shelf->slots.count || strcmp(slots[at].thing.name, thing->name) != 0)
+		at = map_get(&shelf->names, thing->name);
+	if (at == MAP_NONE) {
+		const char *name = intern_string(table->texts, thing->name);
+		at = shelf->slots.count;
+		map_add(&shelf->names, name, at);
+		VEC_ADD(&shelf->slots, struct slot,
+			.thing = { .kind = thing->kind, .name = name, .traits = SAMPLE_GONE });
+	}
+	shelf->next = at + 1;
+	return (struct slot *)shelf->slots.items + at;
+}
+
+static bool sample_table_is_same(const struct sample_thing *a, const struct sample_thing *b)
+{
+	if (a->state != b->state || a->traits != b->traits || a->fact_count != b->fact_count)
+		return false;
+	if (a->since_ms != b->since_ms || a->lasted_ms != b->lasted_ms || a->haproxy != b->haproxy)
+		return false;
+	for (size_t i = 0; i < a->fact_count; i++) {
+		const struct sample_fact *x = &a->facts[i], *y = &b->facts[i];
+		if (x->kind != y->kind || x->at_ms != y->at_ms || strcmp(x->text, y->text) != 0)
+			return false;
+	}
+	return same_or_none(a->cause, b->cause) && same_or_none(a->place, b->place) &&
+	       same_or_none(a->resource, b->resource);
+}
+
+static void sample_table_put(struct sample_table *table, struct sample_thing thing)
+{
+	struct slot *slot = sample_table_get_slot(table, &thing);
+	slot->turn = table->turn;
+	if (sample_table_is_same(&slot->thing, &thing))
+		return;
+	struct sample_fact *facts =
+		arena_copy(table->arena, thing.facts, thing.fact_count, sizeof(*facts));
+	for (size_t i = 0; i < thing.fact_count; i++)
+		facts[i].text = intern_string(table->texts, facts[i].text);
+	thing.facts = facts;
+	thing.name = slot->thing.name;
+	thing.cause = intern_string(table->texts, thing.cause);
+	thing.place = intern_string(table->texts, thing.place);
+	thing.resource = intern_string(table->texts, thing.resource);
+	slot->thing = thing;
+	sample_table_make_pending(&table->shelves[thing.kind], slot);
+}
+
+static void sample_table_mark_gone(struct shelf *shelf, uint64_t turn)
+{
+	VEC_FOREACH (struct slot, slot, &shelf->slots) {
+		if (slot->turn == turn || slot->thing.traits == SAMPLE_GONE)
+			continue;
+		const struct sample_thing gone = { .kind = slot->thing.kind,
+						   .name = slot->thing.name,
+						   .traits = SAMPLE_GONE };
+		slot->thing = gone;
+		sample_table_make_pending(shelf, slot);
+	}
+}
+
+void sample_table_update(struct sample_table *table, const struct sample *sample)
+{
+	struct sample_summary *summary = &table->summary;
+	const char **const texts[] = { &summary->cluster, &summary->unheard, &summary->dc,
+				       &summary->changed, &summary->change,  &summary->failure };
+	*summary = sample->summary;
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		*texts[i] = intern_string(table->texts, *texts[i]);
+	table->turn++;
+	VEC_FOREACH (const struct sample_thing, thing, &sample->things)
+		sample_table_put(table, *thing);
+	for (size_t i = 0; sample->is_whole && i < ACCOUNT_KIND_COUNT; i++)
+		sample_table_mark_gone(&table->shelves[i], table->turn);
+}
+
+const struct sample_summary *sample_table_summary(const struct sample_table *table)
+{
+	return &table->summary;
+}
+
+void sample_table_touch(struct sample_table *table)
+{
+	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++) {
+		VEC_FOREACH (struct slot, slot, &table->shelves[i].slots)
+			sample_table_make_pending(&table->shelves[i], slot);
+	}
+}
+
+void sample_table_drain(struct sample_table *table, enum account_kind kind,
+			bool (*visit)(void *user, const struct sample_thing *thing), void *user)
+{
+	struct shelf *shelf = &table->shelves[kind];
+	int64_t *pending = shelf->pending.items;
+	size_t kept = 0;
+	if (!shelf->is_sorted)
+		vec_sort(&shelf->pending, sizeof(*pending), num_cmp);
+	shelf->is_sorted = true;
+	for (size_t i = 0; i < shelf->pending.count; i++) {
+		struct slot *slot = (struct slot *)shelf->slots.items + pending[i];
+		slot->is_pending = visit(user, &slot->thing);
+		if (slot->is_pending)
+			pending[kept++] = pending[i];
+	}
+	shelf->pending.count = kept;
+}

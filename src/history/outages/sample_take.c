@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/sample_take.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/census.h"
+#include "history/outages/account.h"
+#include "history/outages/sample_services.h"
+#include "model/bundle.h"
+#include "model/cluster.h"
+
+static struct sample_thing *sample_add(struct sample *sample, enum account_kind kind,
+				       const char *name)
+{
+	VEC_ADD(&sample->things, struct sample_thing, .kind = kind,
+		.name = text_or(name, ACCOUNT_NO_NAME), .state = ACCOUNT_UP);
+	return vec_last(&sample->things, sizeof(struct sample_thing));
+}
+
+static void sample_read_sources(struct sample *sample, const struct snapshot *snapshot)
+{
+	struct sample_summary *summary = &sample->summary;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && snapshot_is_silent(source))
+			summary->hung_ms = MAX(summary->hung_ms, source->status.confirmed_ms);
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    source->status.state == FETCH_FAILED)
+			summary->unheard = account_format_silence(
+				arena_alloc(sample->arena, ACCOUNT_CAUSE_SIZE), source->name,
+				source->status.reason);
+	}
+}
+
+/* Agents use crm_attribute, and what an operator does with it shows as standby or maintenance. */
+static void sample_read_change(struct sample *sample, const struct cluster *cluster)
+{
+	const struct pcmk_summary *summary = &cluster->pacemaker->summary;
+	const char *user = summary->change_user, *client = summary->change_client;
+	sample->summary.changed = summary->last_change.text;
+	if (pcmk_is_own_change(user, client) || same_text(client, "crm_attribute") ||
+	    cluster_is_agent(cluster, user, client))
+		return;
+	sample->summary.change = arena_printf(sample->arena, "%s changed the configuration%s%s",
+					      text_or(user, "an unknown user"),
+					      client == NULL ? "" : " with ", text_or(client, ""));
+}
+
+static void sample_read_newest_failure(struct sample *sample, const struct pacemaker *pacemaker)
+{
+	const struct pcmk_failure *newest = NULL;
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *failure = &pacemaker->failures[i];
+		if (pcmk_failed_name(failure) == NULL ||
+		    failure->last_change.ms <= sample->summary.failed_ms)
+			continue;
+		newest = failure;
+		sample->summary.failed_ms = failure->last_change.ms;
+	}
+	if (newest != NULL)
+		sample->summary.failure =
+			arena_printf(sample->arena, "%s of %s failed on %s",
+				     text_or(newest->task, "an operation"),
+				     pcmk_failed_name(newest), text_or(newest->node, "a node"));
+}
+
+/* Finds the resource that carries a node: the connection to a remote node, or the container of a guest. SIZE_MAX: none. */
+static size_t sample_find_carrier(const struct pacemaker *pacemaker, const struct pcmk_node *node)
+{
+	const char *id = text_or(node->container, node->name);
+	for (size_t i = 0; node->type > PCMK_NODE_MEMBER && i < pacemaker->resource_count; i++) {
+		if (same_text(pacemaker->resources[i].id, id))
+			return i;
+	}
+	return SIZE_MAX;
+}
+
+/* Whether a node that is not there is seen to have left without being asked to. */
+static bool sample_is_lost(const struct pacemaker *pacemaker, const struct pcmk_node *node)
+{
+	const size_t carrier = sample_find_carrier(pacemaker, node);
+	if (carrier != SIZE_MAX)
+		return !pcmk_is_kept_stopped(pacemaker, carrier);
+	return pcmk_is_lost(pacemaker, node, INT64_MAX);
+}
+
+/* Unless the node is up, sets what follows its name in the cause. */
+static enum account_state sample_node_state(const struct pacemaker *pacemaker,
+					    const struct pcmk_node *node, const char **predicate)
+{
+	if (node->unclean == TRI_TRUE || node->online == TRI_FALSE) {
+		bool lost = sample_is_lost(pacemaker, node);
+		*predicate = lost ? "was lost" : "was stopped";
+		return lost ? ACCOUNT_DOWN : ACCOUNT_PLANNED;
+	}
+	if (node->online == TRI_UNKNOWN) {
+		*predicate = "had no known state";
+		return ACCOUNT_UNKNOWN;
+	}
+	/* When a node is stopped, its resources leave first, then Pacemaker ends: after that it looks like a node in standby. */
+	if (node->shutdown == TRI_TRUE || pcmk_is_without_pacemaker(node)) {
+		*predicate = "was stopped";
+		return ACCOUNT_PLANNED;
+	}
+	if (node->standby_onfail == TRI_TRUE) {
+		*predicate = "was put in standby after a failure";
+		return ACCOUNT_DOWN;
+	}
+	if (node->standby == TRI_TRUE || node->pending == TRI_TRUE) {
+		*predicate = node->standby == TRI_TRUE ? "was put in standby" : "was joining";
+		return ACCOUNT_PLANNED;
+	}
+	return ACCOUNT_UP;
+}
+
+static void sample_add_node(struct sample *sample, const struct pacemaker *pacemaker,
+			    const struct pcmk_node *node)
+{
+	if (node->type == PCMK_NODE_BUNDLE) /* it comes and goes with its replica */
+		return;
+	const char *predicate = "";
+	struct sample_thing *thing = sample_add(sample, ACCOUNT_NODE, node->name);
+	thing->state = sample_node_state(pacemaker, node, &predicate);
+	if (thing->state == ACCOUNT_UP)
+		return;
+	/* It names the node, because the outages of its resources have the same cause. */
+	thing->cause = arena_printf(sample->arena, "%.100s %s", thing->name, predicate);
+	if (thing->state == ACCOUNT_PLANNED && node->online == TRI_FALSE &&
+	    sample_find_carrier(pacemaker, node) == SIZE_MAX) {
+		thing->traits = SAMPLE_OFFLINE;
+		thing->since_ms = pcmk_fenced_ms(pacemaker, node->name, INT64_MAX);
+	}
+}
+
+/* `node`: NULL for any. */
+static void sample_list_failures(const struct pacemaker *pacemaker, const char *id,
+				 const char *node, struct arena *arena, struct vec *facts)
+{
+	for (size_t i = pacemaker->failure_count; i-- > 0;) {
+		const struct pcmk_failure *failure = &pacemaker->failures[i];
+		if (!same_text(pcmk_failed_name(failure), id) ||
+		    (node != NULL && failure->node != NULL && strcmp(failure->node, node) != 0))
+			continue;
+		const char *cause = arena_printf(
+			arena, "%s failed on %s: %s", text_or(failure->task, "an operation"),
+			text_or(failure->node, "a node"),
+			text_or(failure->exit_reason, pcmk_failure_result(failure)));
+		VEC_ADD(facts, struct sample_fact, SAMPLE_FAILURE, cause, failure->last_change.ms);
+	}
+}
+
+/* Includes the bans of the groups and clones around the resource. */
+static void sample_list_bans(const struct pacemaker *pacemaker, size_t index, struct vec *facts)
+{
+	for (int32_t i = (int32_t)index; i >= 0; i = pacemaker->resources[i].parent) {
+		for (size_t k = 0; k < pacemaker->ban_count; k++) {
+			const struct pcmk_ban *ban = &pacemaker->bans[k];
+			if (same_text(ban->resource, pacemaker->resources[i].id) &&
+			    ban->score <= -PCMK_INFINITY)
+				VEC_ADD(facts, struct sample_fact, .kind = SAMPLE_BAN,
+					.text = text_or(ban->node, "a node"));
+		}
+	}
+}
+
+static void sample_explain_resource(struct sample_thing *thing, const struct pacemaker *pacemaker,
+				    size_t head, const struct census *census, struct arena *arena)
+{
+	struct vec facts = { 0 };
+	if (pcmk_is_kept_stopped(pacemaker, head)) {
+		thing->state = ACCOUNT_PLANNED;
+		thing->cause = "it was disabled";
+		return;
+	}
+	thing->state = ACCOUNT_MOVED;
+	thing->place = census->lost_on;
+	if (census->failed_on != NULL) {
+		thing->state = ACCOUNT_DOWN;
+		thing->cause = arena_printf(arena, "it failed on %s", census->failed_on);
+	}
+	sample_list_failures(pacemaker, pacemaker->resources[head].id, census->failed_on, arena,
+			     &facts);
+	sample_list_bans(pacemaker, head, &facts);
+	thing->fact_count = facts.count;
+	thing->facts = vec_give(&facts, sizeof(struct sample_fact), arena);
+}
+
+/* Whether a leaf is a part of a bundle that another leaf stands for. */
+static bool sample_is_part(const struct pacemaker *pacemaker, size_t leaf)
+{
+	struct replica replica;
+	if (!bundle_replica(pacemaker, leaf, &replica))
+		return false;
+	const bool is_first = (size_t)pacemaker->resources[leaf].parent == replica.bundle + 1;
+	return bundle_is_support(pacemaker, leaf) || (leaf == replica.container && !is_first);
+}
+
+static void sample_add_resource(struct sample *sample, const struct cluster *cluster, size_t head)
+{
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	const struct pcmk_resource *r = &pacemaker->resources[head];
+	if (!pcmk_is_leaf(r) || cluster->resources[head].head != head || r->orphaned == TRI_TRUE ||
+	    sample_is_part(pacemaker, head))
+		return;
+	/* Without an inner resource, the containers of a bundle are its instances. */
+	struct replica replica;
+	const bool is_container =
+		bundle_replica(pacemaker, head, &replica) && replica.container == head;
+	struct sample_thing *thing =
+		sample_add(sample, ACCOUNT_RESOURCE, is_container ? replica.name : r->id);
+	const struct census census = census_take_peers(cluster, head);
+	/* account_align() adds the time that a start or stop takes, from the operations. */
+	const bool is_moving = census.transition != FAULT_NONE &&
+			       !cluster_is_promotable(cluster, pcmk_unit(pacemaker, head));
+	if (!census.serves && !is_moving)
+		sample_explain_resource(thing, pacemaker, head, &census, sample->arena);
+	else if (census.promoted == 1 || census.count == 1)
+		thing->place = census.node;
+}
+
+static enum account_state sample_application_state(const struct application *application)
+{
+	if (application->class == APPLICATION_UNKNOWN)
+		return ACCOUNT_UNKNOWN;
+	if (census_is_serving(application) && application->class != APPLICATION_TWO_PRIMARIES)
+		return ACCOUNT_UP;
+	if (application->class == APPLICATION_PLANNED ||
+	    application->class == APPLICATION_BY_DESIGN)
+		return ACCOUNT_PLANNED;
+	return ACCOUNT_DOWN;
+}
+
+static void sample_add_application(struct sample *sample, const struct application *application)
+{
+	if (application->service != NULL)
+		return;
+	struct sample_thing *thing = sample_add(sample, ACCOUNT_APPLICATION,
+						text_or(application->title, application->resource));
+	thing->state = sample_application_state(application);
+	thing->resource = application->resource;
+	if (thing->state != ACCOUNT_UP)
+		thing->cause = application->text;
+	for (size_t i = 0; i < application->node_count; i++) {
+		if (application->nodes[i].role == APPLICATION_PRIMARY)
+			thing->place = application->nodes[i].node;
+	}
+}
+
+struct sample sample_take_nodes(const struct cluster *cluster)
+{
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	struct sample sample = { .arena = arena_new() };
+	struct sample_summary *summary = &sample.summary;
+	summary->cluster = cluster->name;
+	summary->is_named = cluster->corosync != NULL || cluster->cib != NULL;
+	sample_read_sources(&sample, cluster->snapshot);
+	if (pacemaker == NULL)
+		return sample;
+	summary->lacks_quorum = pacemaker->summary.quorate == TRI_FALSE;
+	summary->dc = pacemaker->summary.dc;
+	if (summary->unheard == NULL && pcmk_is_starting(pacemaker))
+		summary->unheard = "the queried node had only just started";
+	if (summary->unheard != NULL)
+		return sample;
+	summary->has_status = true;
+	summary->stops_all = pacemaker->summary.stop_all_resources == TRI_TRUE;
+	sample_read_change(&sample, cluster);
+	sample_read_newest_failure(&sample, pacemaker);
+	for (size_t i = 0; i < pacemaker->node_count; i++)
+		sample_add_node(&sample, pacemaker, &pacemaker->nodes[i]);
+	return sample;
+}
+
+struct sample sample_take(const struct cluster *cluster, bool is_recorded)
+{
+	struct sample sample = sample_take_nodes(cluster);
+	sample.is_whole = true;
+	if (sample.summary.has_status) {
+		for (size_t i = 0; i < cluster->resource_count; i++)
+			sample_add_resource(&sample, cluster, i);
+		for (size_t i = 0; i < cluster->application_count; i++)
+			sample_add_application(&sample, &cluster->applications[i]);
+	}
+	sample_services_add(&sample, cluster, is_recorded);
+	return sample;
+}
+
+void sample_done(struct sample *sample)
+{
+	vec_done(&sample->things);
+	arena_free(sample->arena);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Takes the sample of a cluster. Pure. */
+
+#pragma once
+
+#include "history/outages/sample.h"
+
+struct cluster;
+
+/* `is_recorded`: as struct account has it. */
+struct sample sample_take(const struct cluster *cluster, bool is_recorded);
+
+/* Only the summary and the nodes, for a cluster that has not been joined again. */
+struct sample sample_take_nodes(const struct cluster *cluster);
+
+void sample_done(struct sample *sample);
