@@ -230,6 +230,10 @@ static bool request_is_source_read(const struct snapshot_source *source, int64_t
 	/* A source that failed before it was located, as on a dead host, is never polled. */
 	if (source->status.state == FETCH_FAILED && source->status.tried_mono_ms == CLOCK_UNKNOWN)
 		return true;
+	/* The action may be what gets clients away from a hung HAProxy. */
+	if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_FAILED &&
+	    source->status.failure == FAILURE_LATE)
+		return true;
 	if (source->status.tried_mono_ms < since_mono_ms)
 		return false;
 	/* Reading a document again does not make it newer. */

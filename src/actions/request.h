@@ -46,7 +46,8 @@ bool action_answer(const struct step *step, const struct outcome *outcome, const
 		   size_t len, int64_t *number, struct error *err);
 
 /* Whether each source was read, or failed, in a reading that began after `since_mono_ms`, and the cluster was built
- * from that. This includes the CIB and the server states, which undo steps need. Check it before planning an action. */
+ * from that. This includes the CIB and the server states, which undo steps need. Check it before planning an action.
+ * A HAProxy whose last reading timed out is not waited for again. */
 bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms);
 
 /* How to show steps for this engine's cluster; valid until the loop runs again. */

@@ -188,11 +188,13 @@ static void engine_publish(struct engine *engine)
 	FOLLOW_UPS_CALL(engine, follow, f->asked, snapshot);
 }
 
-/* A single reading does not wait for a HAProxy that cannot respond. */
+/* A single or first reading does not wait for a HAProxy that cannot respond. */
 static void engine_give_up_suspended(struct engine *engine)
 {
-	for (size_t i = 0; engine->options.once && i < engine->pollers.count; i++) {
+	for (size_t i = 0; i < engine->pollers.count; i++) {
 		struct poller *poller = engine_poller(engine, i);
+		if (!engine->options.once && poller_status(poller)->state != FETCH_NEVER)
+			continue;
 		if (network_hosts_is_suspended(engine->network, poller_get_source(poller)))
 			poller_give_up(poller, "no response: the process is suspended");
 	}
