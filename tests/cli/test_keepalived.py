@@ -322,7 +322,7 @@ class Pair(cli_case.Case):
     def test_a_first_reading_does_not_wait_for_a_suspended_haproxy(self):
         self.start()
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
-        self.until(lambda: self.holter("do", "drain", "shop/web", "--yes", "--log-file=/dev/stderr"), "no response: the process is suspended")
+        self.until(lambda: self.holter("do", "server-drain", "shop/web", "--yes", "--log-file=/dev/stderr"), "no response: the process is suspended")
 
     def test_an_edit_names_the_file_of_a_directory(self):
         self.on("lb1", "cd /etc/haproxy; mkdir more; echo 'backend a' >more/a.cfg;"
