@@ -182,7 +182,8 @@ static struct units count_units(const struct pacemaker *p)
 	struct units units = { .items = xcalloc(p->resource_count + 1, sizeof(struct unit)) };
 	for (size_t i = 0; i < p->resource_count; i++) {
 		const struct pcmk_resource *r = &p->resources[i];
-		if (!pcmk_is_leaf(r) || r->id == NULL)
+		/* A fence device serves no clients, and usually stops if only its target is left. */
+		if (!pcmk_is_leaf(r) || r->id == NULL || pacemaker_is_fence_device(r))
 			continue;
 		size_t unit = pcmk_unit(p, i);
 		map_add(&units.ids, r->id, unit);

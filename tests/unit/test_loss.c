@@ -72,6 +72,7 @@ static void what_goes_on_elsewhere_is_survived(void **state)
 		       "node='node1'/>"
 		       "<rsc_action action='promote' resource='galera:1' role='Unpromoted' "
 		       "next-role='Promoted' source='node2' dest='node2'/>"),
+		ANSWER("<rsc_action action='stop' resource='ipmi' node='node2'/>"),
 		/* Something that nobody knows of. */
 		ANSWER("<rsc_action action='stop' resource='other' node='node1'/>"),
 	};
