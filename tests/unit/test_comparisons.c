@@ -201,6 +201,29 @@ static void two_primaries_take_writes(void **state)
 	judged_done(&judged);
 }
 
+static void a_replica_takes_writes_until_it_is_marked_down(void **state)
+{
+	for (int64_t sessions = 0; sessions <= 1; sessions++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "redis", "a", "UP")->numbers[HAP_LASTCHG] = 30;
+		struct hap_row *replica = builder_row(b, HAP_SERVER, "redis", "b", "UP 3/5");
+		replica->numbers[HAP_LASTCHG] = 30;
+		replica->numbers[HAP_SCUR] = sessions;
+		replica->texts[HAP_CHECK_STATUS] = "L7TOUT";
+		replica->texts[HAP_LAST_CHK] =
+			"at step 5 of tcp-check (expect string 'role:master')";
+		builder_row(b, HAP_BACKEND, "redis", "BACKEND", "UP")->numbers[HAP_HRSP_5XX] = -1;
+		struct judged judged = judged_build(b);
+		if (sessions == 0)
+			assert_no_problem(&judged, "two-writers");
+		else
+			assert_int_equal(judged_find(&judged, "two-writers", "redis")->severity,
+					 SEVERITY_WARNING);
+		judged_done(&judged);
+	}
+}
+
 static void add_idle_backend(struct builder *b, const char *name, int64_t idle_s)
 {
 	builder_row(b, HAP_SERVER, name, "a", "UP");
@@ -363,6 +386,7 @@ int main(void)
 		cmocka_unit_test(uneven_healthy_traffic_is_no_alarm),
 		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
 		cmocka_unit_test(two_primaries_take_writes),
+		cmocka_unit_test(a_replica_takes_writes_until_it_is_marked_down),
 		cmocka_unit_test(traffic_stops_with_a_vip_unless_it_has_followed),
 		cmocka_unit_test(a_haproxy_that_has_lost_all_servers_is_blamed_sooner),
 		cmocka_unit_test(sessions_on_a_database_and_its_backup_are_two_writers),

@@ -53,6 +53,11 @@ static bool purposes_is_used_standby(const struct cluster_proxy *server)
 	return server->standby != STANDBY_NONE && purposes_has_sessions(server);
 }
 
+static bool purposes_is_used_while_failing(const struct cluster_proxy *server)
+{
+	return server->failing && purposes_has_sessions(server);
+}
+
 static struct names purposes_select(struct rule_context *ctx, const struct cluster_service *s,
 				    bool (*is_wanted)(const struct cluster_proxy *server))
 {
@@ -82,10 +87,28 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 	return p;
 }
 
+/* A replica stays UP for "fall" checks, which takes a minute if each has to time out. */
+static void purposes_check_failing(struct rule_context *ctx, const struct cluster_service *s,
+				   const char *primary)
+{
+	const struct names used = purposes_select(ctx, s, purposes_is_used_while_failing);
+	struct problem *p =
+		used.count == 0 ? NULL : purposes_add_writers(ctx, s, used, " have scur>0");
+	if (p == NULL)
+		return;
+	grade_note(p, GRADE_UNCONFIRMED);
+	p->said.why =
+		rules_words(ctx, "only ", primary, " passes the health check for the primary");
+	p->advice.then = rules_ask(ctx, "wait until HAProxy has marked the other servers down; a "
+					"lower fall or timeout check shortens this");
+}
+
 static void purposes_check_primaries(struct rule_context *ctx, const struct cluster_service *s)
 {
 	const struct profile_manager *manager = roles_manager(s);
 	const struct names up = purposes_select(ctx, s, purposes_is_primary);
+	if (up.count == 1 && s->purpose_basis >= BASIS_OBSERVED)
+		purposes_check_failing(ctx, s, up.items[0]);
 	struct problem *p = up.count < 2 ? NULL : purposes_add_writers(ctx, s, up, " are UP");
 	if (p == NULL)
 		return;

@@ -82,7 +82,9 @@ static const struct profile *profiles_read_check(const struct cluster_join *join
 						 const struct network_proxy *conf)
 {
 	char expected[NAMES_MAX];
-	for (size_t i = 0; s->servers_up < s->servers_total && i < s->servers_total; i++) {
+	const bool may_fail =
+		s->servers_up < s->servers_total || join->cluster->servers_failing > 0;
+	for (size_t i = 0; may_fail && i < s->servers_total; i++) {
 		const struct cluster_proxy *server = &join->proxies[s->first_server + i];
 		if (server->mark != MARK_OK && roles_expected_string(server->row, expected) &&
 		    profile_of_check(expected) != NULL) {
