@@ -59,7 +59,11 @@ const char *field_text(const struct field *field, char *buffer)
 	case FIELD_RATE: rate_text(field->number, buffer); break;
 	case FIELD_DURATION: clock_duration(field->number, buffer, FIELD_TEXT_SIZE); break;
 	case FIELD_PERCENT:
-		snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%%", field->number);
+		if (field->tenths == 0)
+			snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%%", field->number);
+		else
+			snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 ".%d%%", field->number,
+				 field->tenths);
 		break;
 	case FIELD_SCORE: score_text(field->number, buffer); break;
 	case FIELD_NONE:

@@ -164,7 +164,7 @@ static void html_details_put(FILE *out, const struct html_links *links,
 		html_details_put_servers(out, links, wc->cluster, thing->row);
 	if (thing->kind == HTML_SERVICE && mark_is_wrong(mark)) {
 		struct arena *arena = arena_new();
-		html_path(out, wc->problems, thing->name, arena);
+		html_path(out, wc, thing->name, arena);
 		arena_free(arena);
 	}
 	fputs("</dl>", out);

@@ -131,7 +131,7 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	html_now_put_sentence(out, named, head, sentence_whole(&statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
 	html_now_put_row(out, named, "Impact", first_problem_impact(wc->problems, arena));
-	html_path_of_outages(out, wc->problems, arena);
+	html_path_of_outages(out, wc, arena);
 	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, named, "Why", card.why);
 	html_now_put_row(out, NULL, "Acknowledged", card.known);

@@ -58,8 +58,7 @@ void html_past(FILE *out, const struct world_cluster *wc, const struct html_link
 	       int64_t now_ms, struct arena *arena);
 
 /* html_path.c: a term and its definition with the path of a service; nothing if that is NULL or has none. */
-void html_path(FILE *out, const struct problems *problems, const char *service,
-	       struct arena *arena);
+void html_path(FILE *out, const struct world_cluster *wc, const char *service, struct arena *arena);
 
 /* The same with the path of each service that is down, beginning with that of the first problem. */
-void html_path_of_outages(FILE *out, const struct problems *problems, struct arena *arena);
+void html_path_of_outages(FILE *out, const struct world_cluster *wc, struct arena *arena);

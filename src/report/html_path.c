@@ -14,10 +14,10 @@
 /* Further paths are folded, so that the next step stays on the first screen. */
 #define UNFOLDED_MOST 3
 
-static void html_path_put(FILE *out, const struct problems *problems, const char *service,
+static void html_path_put(FILE *out, const struct world_cluster *wc, const char *service,
 			  struct arena *arena)
 {
-	const struct path_line line = path_line_find(problems, service, arena);
+	const struct path_line line = path_line_find(wc, service, arena);
 	fputs("<div>", out);
 	for (size_t i = 0; i < line.count; i++) {
 		const struct path_stop *stop = &line.stops[i];
@@ -32,7 +32,7 @@ static void html_path_put(FILE *out, const struct problems *problems, const char
 	fputs("</div>", out);
 }
 
-static void html_path_put_all(FILE *out, const struct problems *problems, struct names services,
+static void html_path_put_all(FILE *out, const struct world_cluster *wc, struct names services,
 			      struct arena *arena)
 {
 	const bool folds = services.count > UNFOLDED_MOST + 1;
@@ -43,38 +43,39 @@ static void html_path_put_all(FILE *out, const struct problems *problems, struct
 		if (folds && i == UNFOLDED_MOST)
 			fprintf(out, "<details><summary>%zu more services are down</summary>",
 				services.count - i);
-		html_path_put(out, problems, services.items[i], arena);
+		html_path_put(out, wc, services.items[i], arena);
 	}
 	fputs(folds ? "</details></dd>\n" : "</dd>\n", out);
 }
 
-static bool html_path_exists(const struct problems *problems, const char *service,
+static bool html_path_exists(const struct world_cluster *wc, const char *service,
 			     struct arena *arena)
 {
-	return path_line_find(problems, service, arena).count > 0;
+	return path_line_find(wc, service, arena).count > 0;
 }
 
-void html_path(FILE *out, const struct problems *problems, const char *service, struct arena *arena)
+void html_path(FILE *out, const struct world_cluster *wc, const char *service, struct arena *arena)
 {
-	if (html_path_exists(problems, service, arena))
-		html_path_put_all(out, problems, (struct names){ &service, 1 }, arena);
+	if (html_path_exists(wc, service, arena))
+		html_path_put_all(out, wc, (struct names){ &service, 1 }, arena);
 }
 
-void html_path_of_outages(FILE *out, const struct problems *problems, struct arena *arena)
+void html_path_of_outages(FILE *out, const struct world_cluster *wc, struct arena *arena)
 {
+	const struct problems *problems = wc->problems;
 	const struct path *path = problems->path;
 	if (path == NULL)
 		return;
 	const char *first = problems->items[0].service;
 	const char **names = arena_array(arena, path->services.count + 1, sizeof(*names));
 	size_t count = 0;
-	if (html_path_exists(problems, first, arena))
+	if (html_path_exists(wc, first, arena))
 		names[count++] = first;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		if (hop->state == HOP_DOWN && !same_text(hop->name, first) &&
-		    html_path_exists(problems, hop->name, arena))
+		    html_path_exists(wc, hop->name, arena))
 			names[count++] = hop->name;
 	}
-	html_path_put_all(out, problems, (struct names){ names, count }, arena);
+	html_path_put_all(out, wc, (struct names){ names, count }, arena);
 }

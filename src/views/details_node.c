@@ -21,6 +21,7 @@
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "views/details_page.h"
+#include "views/parts.h"
 
 /* Of a large cluster a page is long enough. */
 #define ROWS_MAX 60
@@ -292,10 +293,19 @@ static void add_corosync(struct details *d, const struct cluster_node *node)
 static void add_servers(struct details *d, const struct cluster_node *node)
 {
 	details_section_of(d, "HAProxy servers", SECTION_HAPROXY);
-	for (size_t i = 0; i < node->server_count && i < ROWS_MAX; i++)
-		details_proxy_row(d, "", node->servers[i]);
-	if (node->server_count > ROWS_MAX)
-		details_say(d, ROLE_DIM, "… and %zu more.", node->server_count - ROWS_MAX);
+	struct vec servers = parts_node_servers(d->cluster, node);
+	for (size_t i = 0; i < servers.count && i < ROWS_MAX; i++) {
+		const struct parts_server *server = (const struct parts_server *)servers.items + i;
+		if (server->copies == 1)
+			details_proxy_row(d, "", server->proxy);
+		else
+			details_proxy_row_in(
+				d, "", server->proxy,
+				arena_printf(d->arena, "%zu instances", server->copies));
+	}
+	if (servers.count > ROWS_MAX)
+		details_say(d, ROLE_DIM, "… and %zu more.", servers.count - ROWS_MAX);
+	vec_done(&servers);
 	for (size_t i = 0; i < d->cluster->instance_count; i++) {
 		const struct cluster_instance *instance = &d->cluster->instances[i];
 		if (instance->node != CLUSTER_NONE && &d->cluster->nodes[instance->node] == node)

@@ -115,7 +115,7 @@ static void add_pair(struct details *d, const char *label, enum role role, const
 
 void details_path(struct details *d, const char *service)
 {
-	path_row_add(d->page, d->wc->problems,
+	path_row_add(d->page, d->wc,
 		     &(struct path_row){ .service = service,
 					 .label_indent = d->in_card ? CARD_LABEL : LABEL_INDENT,
 					 .indent = CARD_TEXT,

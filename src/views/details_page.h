@@ -130,6 +130,10 @@ void details_gone(struct details *d, const struct subject *subject);
 /* A row of HAProxy that leads to its page; `index` is into cluster.proxies. */
 void details_proxy_row(struct details *d, const char *label, size_t index);
 
+/* The same for a row that stands for its copies in these HAProxys. */
+void details_proxy_row_in(struct details *d, const char *label, size_t index,
+			  const char *instances);
+
 /* What a backend is taken to be for, why, and how to override that. */
 void details_proxy_add_purpose(struct details *d, const struct cluster_service *s);
 

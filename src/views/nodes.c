@@ -75,11 +75,12 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 	struct bytes up = { 0 };
 	struct bytes other = { 0 };
 	struct bytes standby = { 0 };
-	for (size_t i = 0; i < node->server_count; i++) {
-		const struct hap_row *r = cluster->proxies[node->servers[i]].row;
+	struct vec servers = parts_node_servers(cluster, node);
+	VEC_FOREACH (const struct parts_server, server, &servers) {
+		const struct hap_row *r = cluster->proxies[server->proxy].row;
 		if (r->state == HAP_STATE_UP)
 			append_word(&up, r->proxy);
-		else if (roles_is_standby(cluster, &cluster->proxies[node->servers[i]]))
+		else if (roles_is_standby(cluster, &cluster->proxies[server->proxy]))
 			append_word(&standby, r->proxy);
 		else
 			bytes_printf(&other, "%s%s/%s %s", other.len > 0 ? ", " : "", r->proxy,
@@ -90,6 +91,7 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 			  other.data);
 	add_list(page, "servers up", &up);
 	add_list(page, "standby in", &standby);
+	vec_done(&servers);
 	bytes_done(&standby);
 	bytes_done(&up);
 	bytes_done(&other);

@@ -315,15 +315,16 @@ static void add_users(struct page *page, const char *users)
 }
 
 /* Adds the impact of the first problem, and the path of a service that it takes down. */
-static void overview_problems_add_impact(struct page *page, const struct problems *problems,
+static void overview_problems_add_impact(struct page *page, const struct world_cluster *wc,
 					 bool ascii)
 {
+	const struct problems *problems = wc->problems;
 	struct arena *arena = arena_new();
 	const char *impact = first_problem_impact(problems, arena);
 	if (impact != NULL)
 		add_users(page, impact);
 	arena_free(arena);
-	path_row_add(page, problems,
+	path_row_add(page, wc,
 		     &(struct path_row){ .service = first_problem_service(problems),
 					 .label_indent = LABEL_INDENT,
 					 .indent = WORDS_INDENT,
@@ -344,7 +345,7 @@ static void overview_problems_add_group(struct overview_problems *state, size_t 
 	if (!open)
 		return;
 	if (cause == 0)
-		overview_problems_add_impact(page, state->wc->problems, ascii);
+		overview_problems_add_impact(page, state->wc, ascii);
 	add_next(state, cause, now_ms);
 	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
 		  "lists them individually");
@@ -371,7 +372,7 @@ static void add_problem(struct overview_problems *state, const struct problems *
 	if (words != NULL || (!open && !each))
 		return;
 	if (open && cause == 0)
-		overview_problems_add_impact(page, problems, ascii);
+		overview_problems_add_impact(page, state->wc, ascii);
 	if (open)
 		add_next(state, cause, now_ms);
 	if (!each)

@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/map.h"
 #include "base/text.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
@@ -209,4 +210,25 @@ void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena 
 	}
 	chrome->sources = sources;
 	chrome->source_count = count;
+}
+
+struct vec parts_node_servers(const struct cluster *cluster, const struct cluster_node *node)
+{
+	struct arena *arena = arena_new();
+	struct vec servers = { 0 };
+	struct map known = { 0 };
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = cluster->proxies[node->servers[i]].row;
+		const char *key = arena_printf(arena, "%s/%s %s", row->proxy, row->name,
+					       text_or(row->status, ""));
+		const size_t at = map_add_or_get(&known, key, servers.count);
+		if (at < servers.count)
+			((struct parts_server *)servers.items)[at].copies++;
+		else
+			VEC_ADD(&servers, struct parts_server, .proxy = node->servers[i],
+				.copies = 1);
+	}
+	map_done(&known);
+	arena_free(arena);
+	return servers;
 }

@@ -70,6 +70,15 @@ struct rect parts_section(struct surface *surface, struct rect rect, const char 
 void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
 		   struct chrome *chrome);
 
+/* A server, and its copies in the other HAProxys that report the same status. */
+struct parts_server {
+	size_t proxy; /* of the first one: index into cluster.proxies */
+	size_t copies; /* including that one */
+};
+
+/* The servers on a node, as struct parts_server. The caller frees the vec. */
+struct vec parts_node_servers(const struct cluster *cluster, const struct cluster_node *node);
+
 /* Shows the load of a cluster in space that would be empty: sessions that are near their limit, and a graph of
  * HAProxy's sessions. */
 

@@ -51,10 +51,10 @@ static void path_row_add_line(struct page *page, const struct path_row *row,
 	}
 }
 
-void path_row_add(struct page *page, const struct problems *problems, const struct path_row *row)
+void path_row_add(struct page *page, const struct world_cluster *wc, const struct path_row *row)
 {
 	struct arena *arena = arena_new();
-	struct drawing d = { .line = path_line_find(problems, row->service, arena),
+	struct drawing d = { .line = path_line_find(wc, row->service, arena),
 			     .joint = path_line_joint(row->ascii),
 			     .room = page->width - row->indent };
 	for (size_t i = 0; i < d.line.count; i++)

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 struct page;
-struct problems;
+struct world_cluster;
 
 struct path_row {
 	const char *service; /* may be NULL */
@@ -19,4 +19,4 @@ struct path_row {
 };
 
 /* Adds nothing if there is no such service. */
-void path_row_add(struct page *page, const struct problems *problems, const struct path_row *row);
+void path_row_add(struct page *page, const struct world_cluster *wc, const struct path_row *row);

@@ -311,7 +311,7 @@ static enum role table_pane_cell_role(const struct field *field, enum mark own, 
 		return ROLE_STRONG;
 	bool is_number = field->type == FIELD_COUNT || field->type == FIELD_BYTES ||
 			 field->type == FIELD_RATE || field->type == FIELD_PERCENT;
-	return is_number && field->number == 0 ? ROLE_DIM : ROLE_TEXT;
+	return is_number && field->number == 0 && field->tenths == 0 ? ROLE_DIM : ROLE_TEXT;
 }
 
 static void table_pane_draw_cell(struct surface *surface, struct rect line, int x, int width,

@@ -39,7 +39,8 @@ static struct cell cell_of(struct sorting *s, struct field field, const char *sc
 		return cell;
 	cell.known = true;
 	if (field.type != FIELD_TEXT) {
-		cell.key.high = (uint64_t)field.number ^ UINT64_C(1) << 63;
+		cell.key = (struct sort_key){ .high = (uint64_t)field.number ^ UINT64_C(1) << 63,
+					      .low = field.tenths };
 		return cell;
 	}
 	bool passing = field.text >= scratch && field.text < scratch + SCRATCH_SIZE;

@@ -17,6 +17,7 @@
 #include "diagnosis/wording/counted.h"
 #include "history/outages/account.h"
 #include "model/network/network.h"
+#include "model/world.h"
 #include "report/problems/path_line.h"
 #include "support/built.h"
 #include "support/remedies.h"
@@ -460,7 +461,8 @@ static void a_long_cycle_of_needs_is_solved(void **state)
 static void assert_drawn(const struct built *built, const char *service, const char *wanted)
 {
 	struct arena *arena = arena_new();
-	const struct path_line line = path_line_find(built->problems, service, arena);
+	const struct world_cluster wc = { .cluster = built->cluster, .problems = built->problems };
+	const struct path_line line = path_line_find(&wc, service, arena);
 	const char *text = "";
 	for (size_t i = 0; i < line.count; i++)
 		text = arena_printf(arena, "%s%s%s", text, i == 0 ? "" : path_line_joint(false),

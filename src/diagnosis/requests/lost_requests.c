@@ -785,5 +785,8 @@ int64_t requests_account_answered(const struct requests_account *account)
 	int64_t lost = account->refused + account->failed + account->cut;
 	if (account->span_ms < 0 || account->all == 0)
 		return -1;
-	return lost >= account->all ? 0 : (account->all - lost) * 1000 / account->all;
+	if (lost >= account->all)
+		return 0;
+	const int64_t rounded = ((account->all - lost) * 1000 + account->all / 2) / account->all;
+	return rounded == 1000 && lost > 0 ? 999 : rounded;
 }

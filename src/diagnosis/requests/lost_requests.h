@@ -115,7 +115,8 @@ struct requests_account {
 
 struct requests_account requests_account(const struct served_side *side);
 
-/* How many of 1000 requests were answered completely; -1: there were none, or that is not known. */
+/* How many of 1000 requests were answered completely, rounded, and 1000 only if all were; -1: there
+ * were none, or that is unknown. */
 int64_t requests_account_answered(const struct requests_account *account);
 
 /* Requests that no rule gave to a backend, in all frontends of one HAProxy: their errors, less those of their backends and

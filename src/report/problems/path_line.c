@@ -9,6 +9,7 @@
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/roles.h"
+#include "report/tables/words.h"
 
 static enum mark path_line_mark(enum hop_state state)
 {
@@ -30,8 +31,10 @@ static const char *path_line_fault(const struct path *path, uint32_t hop, struct
 	return said.verb == VERB_IS_NOT ? arena_printf(arena, "not %s", said.state) : said.state;
 }
 
-static struct path_stop path_line_stop(const struct path *path, uint32_t index, struct arena *arena)
+static struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index,
+				       struct arena *arena)
 {
+	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, index);
 	const char *node = path_node_name(path, index);
 	struct path_stop stop = { path_line_mark(hop->state), hop->name,
@@ -43,8 +46,9 @@ static struct path_stop path_line_stop(const struct path *path, uint32_t index, 
 			arena_strdup(arena, roles_summary(path->cluster, s, roles, sizeof(roles)));
 		if (stop.detail == NULL)
 			stop.detail =
-				arena_printf(arena, "%zu/%zu", s->servers_up + s->servers_no_check,
-					     s->servers_total);
+				arena_printf(arena, "%zu/%zu", service_up(wc, s), s->servers_total);
+		if (stop.mark == MARK_OK && words_service_is_outdated(wc, s))
+			stop.mark = MARK_UNKNOWN;
 	} else if (hop->kind == HOP_HAPROXY) {
 		stop.name = arena_printf(arena, "HAProxy %s", text_or(node, hop->name));
 	} else if (hop->kind == HOP_FRONTEND) {
@@ -71,13 +75,14 @@ static uint32_t path_line_route(const struct path *path, uint32_t service)
 }
 
 /* Adds the hops of a route. If one in front of the backend is down, what explains it comes before the rest. */
-static void path_line_add_route(struct path_line *line, const struct path *path, uint32_t service,
-				struct arena *arena)
+static void path_line_add_route(struct path_line *line, const struct world_cluster *wc,
+				uint32_t service, struct arena *arena)
 {
+	const struct path *path = wc->problems->path;
 	const uint32_t route = path_line_route(path, service);
 	PATH_FOREACH_LINK (link, path, route) {
 		const struct hop *hop = path_hop(path, link->to);
-		struct path_stop stop = path_line_stop(path, link->to, arena);
+		struct path_stop stop = path_line_stop(wc, link->to, arena);
 		if (hop->kind == HOP_FRONTEND && hop->state == HOP_OK)
 			continue;
 		/* Its checks pass, and requests fail. */
@@ -94,9 +99,10 @@ static void path_line_add_route(struct path_line *line, const struct path *path,
 }
 
 /* Adds what explains the state of a service behind its backend: servers, units, resources, and other services. */
-static void path_line_add_causes(struct path_line *line, const struct path *path, uint32_t service,
-				 struct arena *arena)
+static void path_line_add_causes(struct path_line *line, const struct world_cluster *wc,
+				 uint32_t service, struct arena *arena)
 {
+	const struct path *path = wc->problems->path;
 	const uint32_t route = path_line_route(path, service);
 	bool is_behind = route == PATH_NONE || path_hop(path, service)->via != route;
 	for (uint32_t i = path_hop(path, service)->via; i != PATH_NONE;
@@ -105,39 +111,40 @@ static void path_line_add_causes(struct path_line *line, const struct path *path
 		const bool is_relay = hop->kind == HOP_SERVICE || hop->kind == HOP_ROUTE ||
 				      (hop->kind == HOP_SERVER && hop->via != PATH_NONE);
 		if (is_behind && !is_relay)
-			path_line_add(line, path_line_stop(path, i, arena));
+			path_line_add(line, path_line_stop(wc, i, arena));
 		is_behind = is_behind || hop->kind == HOP_BACKEND;
 	}
 }
 
 /* Adds what a service that works needs behind its backend. */
-static void path_line_add_needs(struct path_line *line, const struct path *path, uint32_t service,
-				struct arena *arena)
+static void path_line_add_needs(struct path_line *line, const struct world_cluster *wc,
+				uint32_t service, struct arena *arena)
 {
+	const struct path *path = wc->problems->path;
 	const uint32_t backend = path_needed(path, path_line_route(path, service), HOP_BACKEND);
 	const uint32_t resource = path_needed(path, backend, HOP_RESOURCE);
 	if (resource != PATH_NONE)
-		path_line_add(line, path_line_stop(path, resource, arena));
+		path_line_add(line, path_line_stop(wc, resource, arena));
 	PATH_FOREACH_LINK (link, path, service) {
 		if (path_hop(path, link->to)->kind != HOP_ROUTE)
-			path_line_add(line, path_line_stop(path, link->to, arena));
+			path_line_add(line, path_line_stop(wc, link->to, arena));
 	}
 }
 
-struct path_line path_line_find(const struct problems *problems, const char *name,
+struct path_line path_line_find(const struct world_cluster *wc, const char *name,
 				struct arena *arena)
 {
 	struct path_line line = { .count = 0 };
-	const struct path *path = problems == NULL ? NULL : problems->path;
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
 	const uint32_t service = path_service(path, name);
 	if (path == NULL || service == PATH_NONE)
 		return line;
 	if (path_line_route(path, service) != PATH_NONE)
-		path_line_add_route(&line, path, service, arena);
+		path_line_add_route(&line, wc, service, arena);
 	if (path_hop(path, service)->state >= HOP_DEGRADED)
-		path_line_add_causes(&line, path, service, arena);
+		path_line_add_causes(&line, wc, service, arena);
 	else
-		path_line_add_needs(&line, path, service, arena);
+		path_line_add_needs(&line, wc, service, arena);
 	return line;
 }
 

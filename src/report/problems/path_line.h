@@ -13,7 +13,7 @@
 #include "model/severity.h"
 
 struct arena;
-struct problems;
+struct world_cluster;
 
 struct path_stop {
 	enum mark mark;
@@ -29,8 +29,8 @@ struct path_line {
 	size_t count; /* 0: there is no such service */
 };
 
-/* `problems` and `service` may be NULL. */
-struct path_line path_line_find(const struct problems *problems, const char *service,
+/* `service` may be NULL. */
+struct path_line path_line_find(const struct world_cluster *wc, const char *service,
 				struct arena *arena);
 
 /* What stands between two stops. */

@@ -44,6 +44,15 @@ static inline struct field cell_count(int64_t number)
 	return cell_number(FIELD_COUNT, number);
 }
 
+static inline struct field cell_per_mille(int64_t per_mille)
+{
+	if (per_mille < 0)
+		return cell_none();
+	return (struct field){ .type = FIELD_PERCENT,
+			       .number = per_mille / 10,
+			       .tenths = (uint8_t)(per_mille % 10) };
+}
+
 /* A score may be negative: its caller knows whether it was said. */
 static inline struct field cell_score(int64_t score)
 {

@@ -219,7 +219,8 @@ CELL(proxies_answered)
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
 		return cell_none();
 	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
-	return words_answered(&side);
+	const struct requests_account account = requests_account(&side);
+	return words_answered(&account);
 }
 
 CELL(proxies_refused)

@@ -91,21 +91,13 @@ CELL(service_status)
 	return cell_text_as(status, mark_severity(mark(wc, row)));
 }
 
-/* Whether a server serves by all that is known: HAProxy has not looked yet at those of a node that has just gone. */
-static bool serves(const struct world_cluster *wc, const struct cluster_proxy *server)
-{
-	return server_is_in_use(wc->cluster, server) &&
-	       (server->node == CLUSTER_NONE ||
-		!node_has_just_gone(wc->cluster, wc->history, &wc->cluster->nodes[server->node]));
-}
-
 /* The colour of the count of servers. Of several cells only the gravest is coloured. */
 static enum severity services_servers_severity(const struct world_cluster *wc, size_t row,
 					       size_t serving)
 {
 	const struct cluster_service *service = service_at(wc, row);
 	const enum reach reach = service_reach(wc, service);
-	const bool unseen = serving < service_up(wc->cluster, service);
+	const bool unseen = words_service_is_outdated(wc, service);
 	if (reach > REACH_UNSURE || (reach == REACH_UNSURE && unseen))
 		return SEVERITY_OK;
 	if (reach == REACH_UNSURE && serving < service->servers_total)
@@ -120,9 +112,7 @@ CELL(service_servers)
 	/* HAProxy's own page has none, and lacks none. */
 	if (service->servers_total == 0)
 		return cell_none();
-	size_t serving = 0;
-	for (size_t i = 0; i < service->servers_total; i++)
-		serving += serves(wc, &wc->cluster->proxies[service->first_server + i]);
+	const size_t serving = service_up(wc, service);
 	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu", serving, service->servers_total);
 	struct field field = cell_text_as(scratch, services_servers_severity(wc, row, serving));
 	if (serving > 0 && service->servers_up == 0) {
@@ -174,7 +164,7 @@ CELL(services_node_list)
 	snprintf(scratch, SCRATCH_SIZE, "without");
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[service->first_server + i];
-		if (server->node == CLUSTER_NONE || serves(wc, server))
+		if (server->node == CLUSTER_NONE || words_server_is_up(wc, server))
 			continue;
 		cell_append(scratch, SCRATCH_SIZE, idle++ == 0 ? " " : ", ",
 			    cluster->nodes[server->node].name);
@@ -205,7 +195,8 @@ CELL(service_answered)
 {
 	const struct served_side side =
 		history_side(wc->history, wc->cluster, service_at(wc, row)->backend_row);
-	return words_answered(&side);
+	const struct requests_account account = requests_account(&side);
+	return words_answered(&account);
 }
 
 CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))

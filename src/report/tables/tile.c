@@ -117,8 +117,8 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	if (service->servers_total > 0 && summary == NULL && service->purpose != PURPOSE_UNUSED &&
 	    service_reach(wc, service) == REACH_WELL && !words_service_is_unchecked(wc, service) &&
 	    words_service_losing(wc, service) < SEVERITY_WARNING)
-		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
-					  service_up(cluster, service), service->servers_total);
+		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word, service_up(wc, service),
+					  service->servers_total);
 	size_t failing = words_service_count_failing(cluster, service);
 	if (failing > 0 && mark == MARK_INFO)
 		tile->word = arena_printf(arena, "%s, %zu failing", tile->word, failing);

@@ -400,12 +400,34 @@ bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy 
 	return server->node == CLUSTER_NONE || !node_is_away(&cluster->nodes[server->node]);
 }
 
-size_t service_up(const struct cluster *cluster, const struct cluster_service *service)
+bool words_server_is_outdated(const struct world_cluster *wc, const struct cluster_proxy *server)
 {
-	size_t in_use = 0;
-	for (size_t i = 0; i < service->servers_total; i++)
-		in_use += server_is_in_use(cluster, &cluster->proxies[service->first_server + i]);
-	return in_use;
+	return server->row->type == HAP_SERVER && server->row->state == HAP_STATE_UP &&
+	       server->node != CLUSTER_NONE &&
+	       node_has_just_gone(wc->cluster, wc->history, &wc->cluster->nodes[server->node]);
+}
+
+bool words_server_is_up(const struct world_cluster *wc, const struct cluster_proxy *server)
+{
+	return server_is_in_use(wc->cluster, server) && !words_server_is_outdated(wc, server);
+}
+
+size_t service_up(const struct world_cluster *wc, const struct cluster_service *service)
+{
+	size_t up = 0;
+	SERVICE_FOREACH_SERVER (server, wc->cluster, service)
+		up += words_server_is_up(wc, server);
+	return up;
+}
+
+bool words_service_is_outdated(const struct world_cluster *wc,
+			       const struct cluster_service *service)
+{
+	SERVICE_FOREACH_SERVER (server, wc->cluster, service) {
+		if (words_server_is_outdated(wc, server))
+			return true;
+	}
+	return false;
 }
 
 /* What people have of a service that HAProxy calls up. */
@@ -511,16 +533,13 @@ const char *problem_otherwise_words(const struct problem *problem, struct arena 
 				      problem_otherwise_command(problem));
 }
 
-struct field words_answered(const struct served_side *side)
+struct field words_answered(const struct requests_account *account)
 {
-	const struct requests_account account = requests_account(side);
-	int64_t answered = requests_account_answered(&account);
-	if (answered < 0)
-		return cell_none();
-	struct field field = cell_number(FIELD_PERCENT, answered / 10);
-	const struct served_loss loss = { .lost = account.refused + account.failed + account.cut,
-					  .all = account.all };
-	field.severity = requests_loss_severity(&loss);
+	struct field field = cell_per_mille(requests_account_answered(account));
+	const struct served_loss loss = { .lost = account->refused + account->failed + account->cut,
+					  .all = account->all };
+	if (field.type != FIELD_NONE)
+		field.severity = requests_loss_severity(&loss);
 	return field;
 }
 

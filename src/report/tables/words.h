@@ -197,8 +197,17 @@ bool node_has_just_gone(const struct cluster *cluster, const struct history *his
 /* Whether a server gets traffic: it is up, or nobody checks it and its node is there. */
 bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server);
 
-/* Servers of a service that are in use, its backups too. */
-size_t service_up(const struct cluster *cluster, const struct cluster_service *service);
+/* Whether a server is UP only because its checks have not noticed yet that its node is gone, and
+ * whether a service has such a server. */
+bool words_server_is_outdated(const struct world_cluster *wc, const struct cluster_proxy *server);
+bool words_service_is_outdated(const struct world_cluster *wc,
+			       const struct cluster_service *service);
+
+/* Whether a server is in use and not outdated. */
+bool words_server_is_up(const struct world_cluster *wc, const struct cluster_proxy *server);
+
+/* The number of such servers, backups included. Every screen takes its "2/3" from here. */
+size_t service_up(const struct world_cluster *wc, const struct cluster_service *service);
 
 /* The severity of the requests that a service loses; OK: it loses none. */
 enum severity words_service_losing(const struct world_cluster *wc,
@@ -226,7 +235,7 @@ const char *words_service_plain(const struct world_cluster *wc,
 				const struct cluster_service *service);
 
 /* How many of a hundred requests were answered lately; none where that is not known. */
-struct field words_answered(const struct served_side *side);
+struct field words_answered(const struct requests_account *account);
 
 /* Appends when the configuration was changed last, by whom, with what and where, as far as that is told. */
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out);
