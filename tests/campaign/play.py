@@ -10,6 +10,7 @@ import shutil
 import threading
 import time
 
+import agreement
 import score
 from advice import Operator
 from cases import ROUTINE_S
@@ -60,7 +61,7 @@ class Play:
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
         self.record["notifications"] = self.holter.notifications()
         self.record["load"] = os.getloadavg()[0]
-        if self.needed & {"report", "incident"}:
+        if self.needed & {"report", "incident", "agree"}:
             self.read_history()
         return fit
 
@@ -163,10 +164,7 @@ class Play:
         return not self.case.has("last") and self.stage.reset(self.scene.reset_s)
 
     def read_history(self):
-        report, incidents = (self.holter.json(command, self.holter.recordings) or {} for command in ("report", "incident"))
-        self.record["report"] = score.reported_downtime(report, self.record["injected"])
-        self.record["incidents"] = [{key: incident[key] for key in ("from", "to", "planned", "severity", "what")}
-                                    for incident in incidents.get("incidents", [])]
+        self.record.update(agreement.read(lambda *words: self.holter.run("holter", *words, self.holter.recordings, timeout=60).stdout, self.record))
 
     def save(self, directory):
         """The record comes last: a case that has one counts as played."""

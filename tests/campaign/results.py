@@ -7,7 +7,9 @@ import csv
 import json
 import os
 import statistics
+import subprocess
 
+import agreement
 import claims
 import faults
 import harm
@@ -22,7 +24,7 @@ TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
           "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
-          "report": "history: `report`", "incident": "history: `incident`",
+          "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree",
           "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
 
 
@@ -32,6 +34,19 @@ def record_of(directory, case):
         return None
     with open(f"{directory}/{case.name}/record.json") as file:
         return json.load(file)
+
+
+def reread(directory, case, program):
+    """Replaces what a record has from its recording with what this holter reads there."""
+    def run(*words):
+        return subprocess.run([program, *words, f"{home}/recording"], capture_output=True, text=True, timeout=120).stdout
+
+    home = f"{directory}/{case.name}"
+    if record := record_of(directory, case):
+        record.update(agreement.read(run, record))
+        with open(f"{home}/record.new", "w") as file:
+            json.dump(record, file)
+        os.rename(f"{home}/record.new", f"{home}/record.json")
 
 
 def scored(directory, cases):
@@ -121,4 +136,5 @@ def story(case, record):
     lines += [] if record["healed"] else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]
     lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record.get('report', {}).items() if v} }")
     lines += [f"incident: {each['what']}" for each in record.get("incidents", ())]
+    lines += [f"differs in {kind}: {detail}" for kind, detail in agreement.differences(record)] if "replay" in record else []
     return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

@@ -3,20 +3,20 @@
 #
 # The scores of one played case: a pure function of its record. doc/dev/campaign.md defines them.
 
-import datetime
 import ipaddress
 import json
 import re
 
 import claims
 import harm
+from agreement import differences, is_within, seconds_of
 from catalog import SCENES
 from causes import alarms, effects_of, has_reason, is_located, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
 VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
-            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident")
+            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree")
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
@@ -134,17 +134,6 @@ def downtime(record, service):
     return total, max(total, most)
 
 
-def seconds_of(timestamp):
-    return datetime.datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp()
-
-
-def reported_downtime(report, since):
-    """KIND:NAME: seconds. Outages that ended earlier are left out: Pacemaker's operation history also has those of previous cases."""
-    return {f"{'service' if thing['kind'] == 'service' else 'resource'}:{thing['name']}":
-            sum(each["ms"] for each in thing["interruptions"] if not each["over"] or seconds_of(each["to"]) >= since) / 1000
-            for thing in report.get("things", []) if thing["kind"] != "node"}
-
-
 def reported_for(record, service):
     """Without HAProxy, a service is named after one of its resources, and earlier releases have only the resources."""
     for kind, names in ("service", [service.name]), ("service", service.resources), ("resource", service.resources):
@@ -154,11 +143,7 @@ def reported_for(record, service):
 
 
 def report_agrees(case, record):
-    for service in SCENES[case.scene].services:
-        least, most = downtime(record, service.name)
-        if not least - max(3, least / 20) <= reported_for(record, service) <= most + max(3, most / 20):
-            return False
-    return True
+    return all(is_within(reported_for(record, service), *downtime(record, service.name)) for service in SCENES[case.scene].services)
 
 
 def incident_agrees(case, record):
@@ -295,6 +280,8 @@ def of(case, record):
         scores["left_alone"] = is_left_alone(record)
     if "report" in record:
         scores.update(report=report_agrees(case, record), incident=incident_agrees(case, record))
+    if "replay" in record:
+        scores["agree"] = scores["report"] and not differences(record)
     return scores
 
 

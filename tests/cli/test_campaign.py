@@ -13,6 +13,7 @@ from cli_case import SOURCE
 
 sys.path.insert(0, f"{SOURCE}/tests/campaign")
 import advice  # noqa: E402
+import agreement  # noqa: E402
 import cases  # noqa: E402
 import causes  # noqa: E402
 import faults  # noqa: E402
@@ -22,7 +23,7 @@ from agenda import Agenda  # noqa: E402
 from catalog import SCENES, SITES  # noqa: E402
 from clients import Clients, Ledger  # noqa: E402
 from inject import Injector  # noqa: E402
-from nodes import NODES  # noqa: E402
+from nodes import HERE, NODES  # noqa: E402
 
 UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
 
@@ -371,6 +372,34 @@ class DoctoredRecords(unittest.TestCase):
     def test_a_healthy_site_is_ok_at_rest_but_for_a_warning_that_it_deserves(self):
         alarms = ("warning", "down", 2, 50), ("warning", "bootstrap is down", 2, 70), ("warning", "down", 2, 70), ("critical", "bootstrap is down", 2, 70)
         self.assertEqual([self.routine(*alarm)["ok_at_rest"] for alarm in alarms], [True, True, False, False])
+
+
+class OneAccount(unittest.TestCase):
+    OUTAGE = {"from": 1, "s": 10, "cause": "HAProxy is not responding on node1"}
+
+    def record(self, live="down", report=(OUTAGE,), incident=None, **replay):
+        problems = [problem("critical", "haproxy-not-responding", "haproxy:node1", text="it hangs")]
+        return {"before": {"problems": [], "time": -1}, "running": [{"state": "critical", "problems": problems, "services": {"web": live}, "time": 3}],
+                "judged": 8, "replay": {"state": "critical", "code": "haproxy-not-responding", **replay},
+                "outages": {"web": {"report": report, "incident": report if incident is None else incident}}}
+
+    def test_each_kind_of_difference(self):
+        other = [{**self.OUTAGE, "cause": "node2 was lost"}]
+        for changes, kinds in (({}, []), ({"state": "ok"}, ["replay state"]), ({"code": "source-failed"}, ["replay cause"]),
+                               ({"report": []}, ["report state"]), ({"live": "ok"}, ["report state"]), ({"report": other}, ["report cause"]),
+                               ({"incident": [{**self.OUTAGE, "s": 12.5}]}, []), ({"incident": [{**self.OUTAGE, "s": 13.5}]}, ["incident downtime"]),
+                               ({"incident": other}, ["incident cause"])):
+            with self.subTest(changes):
+                self.assertEqual([kind for kind, _ in agreement.differences(self.record(**changes))], kinds)
+
+    def test_all_must_also_agree_with_the_clients(self):
+        self.assertEqual([scores(HUNG, [], failing, report={"service:web": 10}, **self.record(state=state))["agree"]
+                          for failing, state in ((["web"], "critical"), ([], "critical"), (["web"], "ok"))], [True, False, False])
+
+    def test_the_text_of_a_status_is_read(self):
+        with open(f"{HERE}/../golden/report/node-unclean.txt", encoding="utf-8") as file:
+            self.assertEqual(agreement.replayed(file.read()), {"state": "critical", "code": "node-unclean"})
+        self.assertEqual(agreement.replayed(""), {"state": None, "code": None})
 
 
 class Labs(unittest.TestCase):
