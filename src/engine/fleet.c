@@ -243,7 +243,8 @@ static void fleet_check_recording(struct fleet *fleet)
 {
 	const struct simulation *simulation = fleet->simulation;
 	struct engine *engine = fleet->members[0].engine;
-	if (simulation == NULL || simulation->recording == NULL || !fleet->options.recalls ||
+	if (simulation == NULL || simulation->recording == NULL ||
+	    !(fleet->options.recalls || fleet->options.tells_day) ||
 	    engine_recording(engine) != NULL)
 		return;
 	const char *path = simulation->recording(simulation->user);

@@ -59,6 +59,41 @@ struct day {
 	size_t session_count;
 };
 
+static inline int64_t day_span_ms(const struct day_span *span)
+{
+	return span->to_ms - span->from_ms;
+}
+
+/* NULL if it was not recorded. `day` and `kind` may be NULL. */
+const struct day_thing *day_find(const struct day *day, const char *kind, const char *name);
+
+/* "99.985%", "100%"; "" if it is unknown. Returns `out`. */
+const char *day_availability(const struct day_thing *thing, char out[static 32]);
+
+struct day_piece {
+	int64_t ms[DAY_STATE_COUNT];
+	int64_t length_ms; /* less for the first and the last one */
+	const struct day_span *worst; /* interruption, or NULL */
+};
+
+#define DAY_PIECES_MAX 48
+
+/* A period in equal pieces, for a bar on the web page or a strip in the console. */
+struct day_bar {
+	int64_t from_ms;
+	int64_t first_ms; /* the start of the first piece, at or before `from_ms` */
+	int64_t step_ms;
+	int count;
+	struct day_piece pieces[DAY_PIECES_MAX];
+};
+
+/* Fills the zeroed pieces of a bar whose other members are set. */
+void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_thing *thing);
+
+/* The state of the worst interruption, DAY_UNKNOWN if most of the piece is unknown, or
+ * DAY_STATE_COUNT if the thing was available. */
+enum day_state day_piece_state(const struct day_piece *piece);
+
 /* HAProxy's counters and their columns: X(enumerator, column). */
 #define TRAFFIC_COUNTS(X) \
 	X(TRAFFIC_SESSIONS, "stot") \

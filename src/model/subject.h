@@ -20,6 +20,7 @@ struct arena;
 	X(SUBJECT_RESOURCE, "resource", "cluster_resource.key") \
 	X(SUBJECT_PROXY, "proxy", "any row of HAProxy: \"server haproxy1 nova_api/ctl2\"") \
 	X(SUBJECT_SERVICE, "service", "instance and backend: \"haproxy1 nova_api\"") \
+	X(SUBJECT_PATH, "path", "the name of a service, with or without HAProxy") \
 	X(SUBJECT_PROBLEM, "problem", "code and subject: \"node-unclean:ctl2\"") \
 	X(SUBJECT_FAILURE, "failed action", "history key, node and call") \
 	X(SUBJECT_FENCING, "fencing", "target, time and client") \

@@ -24,22 +24,6 @@
 
 #define PIECES_MOST DAY_MONTH
 
-/* A piece of the bar. */
-struct html_month_piece {
-	int64_t ms[DAY_STATE_COUNT];
-	int64_t length_ms; /* less for the first and the last one */
-	const struct day_span *worst; /* interruption, or NULL */
-};
-
-/* The recorded period, in pieces that begin at round times of UTC. */
-struct html_month_bar {
-	int64_t from_ms;
-	int64_t first_ms; /* the round time at or before it */
-	int64_t step_ms;
-	int count;
-	struct html_month_piece pieces[PIECES_MOST];
-};
-
 /* Outages and planned interruptions also differ in height, not only in colour. */
 static const struct {
 	const char *class;
@@ -52,37 +36,12 @@ static const struct {
 };
 _Static_assert(ARRAY_SIZE(shapes) == DAY_STATE_COUNT, "each state has its shape");
 
-static const struct day_thing *html_month_find(const struct day *month, const char *kind,
-					       const char *name)
-{
-	for (size_t i = 0; month != NULL && kind != NULL && i < month->thing_count; i++) {
-		const struct day_thing *thing = &month->things[i];
-		if (strcmp(thing->kind, kind) == 0 && strcmp(thing->name, name) == 0)
-			return thing;
-	}
-	return NULL;
-}
-
-static int64_t html_month_length(const struct day_span *span)
-{
-	return span->to_ms - span->from_ms;
-}
-
-/* An outage is worse than a planned interruption, and a long one worse than a short one. */
-static bool html_month_is_worse(const struct day_span *span, const struct day_span *other)
-{
-	if (other == NULL || span->state != other->state)
-		return other == NULL || span->state == DAY_DOWN;
-	return html_month_length(span) > html_month_length(other);
-}
-
 /* Makes an empty bar with the shortest pieces of which it has room for all. */
-static struct html_month_bar html_month_make_bar(const struct day *month)
+static struct day_bar html_month_make_bar(const struct day *month)
 {
 	static const int minutes[] = { 1, 2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720, 1440 };
 	const int64_t oldest_ms = (month->to_ms / CLOCK_DAY_MS - (DAY_MONTH - 1)) * CLOCK_DAY_MS;
-	struct html_month_bar bar = { .from_ms =
-					      MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
+	struct day_bar bar = { .from_ms = MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
 	for (size_t i = 0; i < ARRAY_SIZE(minutes); i++) {
 		bar.step_ms = minutes[i] * CLOCK_MINUTE_MS;
 		bar.count = (int)(month->to_ms / bar.step_ms - bar.from_ms / bar.step_ms) + 1;
@@ -90,56 +49,11 @@ static struct html_month_bar html_month_make_bar(const struct day *month)
 			break;
 	}
 	bar.first_ms = bar.from_ms / bar.step_ms * bar.step_ms;
-	for (int i = 0; i < bar.count; i++) {
-		const int64_t begin_ms = bar.first_ms + i * bar.step_ms;
-		bar.pieces[i].length_ms =
-			MIN(begin_ms + bar.step_ms, month->to_ms) - MAX(begin_ms, bar.from_ms);
-	}
 	return bar;
 }
 
-/* Adds each span to the pieces that it overlaps. */
-static void html_month_add(struct html_month_bar *bar, const struct day_spans *spans)
-{
-	for (size_t i = 0; i < spans->count; i++) {
-		const struct day_span *span = &spans->items[i];
-		for (int k = 0; k < bar->count; k++) {
-			struct html_month_piece *piece = &bar->pieces[k];
-			const int64_t begin_ms = bar->first_ms + k * bar->step_ms;
-			const int64_t end_ms = begin_ms + bar->step_ms;
-			const int64_t from_ms = MAX(span->from_ms, MAX(begin_ms, bar->from_ms));
-			const int64_t to_ms = MIN(span->to_ms, end_ms);
-			if (to_ms < from_ms || span->from_ms >= end_ms)
-				continue;
-			piece->ms[span->state] += to_ms - from_ms;
-			if (span->state != DAY_UNKNOWN && html_month_is_worse(span, piece->worst))
-				piece->worst = span;
-		}
-	}
-}
-
-/* A thing may be newer than the recording: counts all but its last `known_ms` as unknown. */
-static void html_month_add_before(struct html_month_bar *bar, int64_t known_ms)
-{
-	for (int i = bar->count; i-- > 0;) {
-		struct html_month_piece *piece = &bar->pieces[i];
-		const int64_t seen_ms = MAX(piece->length_ms - piece->ms[DAY_UNKNOWN], 0);
-		const int64_t own_ms = MIN(seen_ms, known_ms);
-		piece->ms[DAY_UNKNOWN] = piece->length_ms - own_ms;
-		known_ms -= own_ms;
-	}
-}
-
-/* Returns the state of the worst interruption, DAY_UNKNOWN if most of the piece is unknown, or DAY_STATE_COUNT for a good one. */
-static enum day_state html_month_state(const struct html_month_piece *piece)
-{
-	if (piece->worst != NULL)
-		return piece->worst->state;
-	return piece->ms[DAY_UNKNOWN] > piece->length_ms / 2 ? DAY_UNKNOWN : DAY_STATE_COUNT;
-}
-
 /* When a piece begins: "Tue 24 Nov", with the time if it is shorter than a day. */
-static const char *html_month_date(const struct html_month_bar *bar, int piece, char out[static 64])
+static const char *html_month_date(const struct day_bar *bar, int piece, char out[static 64])
 {
 	clock_local(bar->first_ms + piece * bar->step_ms, CLOCK_DATE_MINUTES, out, 64);
 	char *time = strrchr(out, ' ');
@@ -150,16 +64,16 @@ static const char *html_month_date(const struct html_month_bar *bar, int piece, 
 
 /* Writes a piece, or several unknown ones in a row as one. Returns the next piece. */
 static int html_month_put_piece(FILE *out, const struct html_links *links,
-				const struct html_month_bar *bar, int first)
+				const struct day_bar *bar, int first)
 {
-	const struct html_month_piece *piece = &bar->pieces[first];
-	const enum day_state state = html_month_state(piece);
+	const struct day_piece *piece = &bar->pieces[first];
+	const enum day_state state = day_piece_state(piece);
 	int end = first + 1;
 	char date[64];
 	if (state == DAY_STATE_COUNT)
 		return end;
 	while (state == DAY_UNKNOWN && end < bar->count &&
-	       html_month_state(&bar->pieces[end]) == DAY_UNKNOWN)
+	       day_piece_state(&bar->pieces[end]) == DAY_UNKNOWN)
 		end++;
 	const bool leads = piece->worst != NULL && html_incident(out, links, piece->worst->from_ms);
 	fprintf(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\">",
@@ -190,25 +104,21 @@ static int64_t html_month_longest(const struct day_thing *thing, enum day_state 
 	int64_t longest_ms = 0;
 	for (size_t i = 0; i < thing->spans.count; i++) {
 		const struct day_span *span = &thing->spans.items[i];
-		if (span->state == state && html_month_length(span) > longest_ms)
-			longest_ms = html_month_length(span);
+		if (span->state == state && day_span_ms(span) > longest_ms)
+			longest_ms = day_span_ms(span);
 	}
 	return longest_ms;
 }
 
 static void html_month_put_numbers(FILE *out, const struct day_thing *thing)
 {
-	const int64_t ppm = thing->available_ppm;
 	const int64_t down_ms = html_month_longest(thing, DAY_DOWN);
 	const int64_t planned_ms = html_month_longest(thing, DAY_PLANNED);
 	char text[32];
-	if (ppm < 0)
+	if (thing->available_ppm < 0)
 		return;
-	if (ppm == 1000000)
-		fputs("<p>100", out);
-	else
-		fprintf(out, "<p>%" PRId64 ".%03" PRId64, ppm / 10000, ppm % 10000 / 10);
-	fprintf(out, "%% over %s", html_month_period(thing->known_ms, text));
+	fprintf(out, "<p>%s", day_availability(thing, text));
+	fprintf(out, " over %s", html_month_period(thing->known_ms, text));
 	if (down_ms > 0)
 		fprintf(out, ", longest outage %s", CLOCK_DURATION(down_ms));
 	else if (planned_ms > 0)
@@ -219,13 +129,11 @@ static void html_month_put_numbers(FILE *out, const struct day_thing *thing)
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
 		const char *kind, const char *name)
 {
-	const struct day_thing *thing = html_month_find(month, kind, name);
+	const struct day_thing *thing = day_find(month, kind, name);
 	if (thing == NULL)
 		return;
-	struct html_month_bar bar = html_month_make_bar(month);
-	html_month_add(&bar, &month->not_recorded);
-	html_month_add(&bar, &thing->spans);
-	html_month_add_before(&bar, thing->known_ms);
+	struct day_bar bar = html_month_make_bar(month);
+	day_fill_bar(&bar, month, thing);
 	/* One dashed line draws all good pieces. */
 	fprintf(out,
 		"<svg class=\"month\" viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" "
@@ -239,7 +147,7 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 
 int64_t html_month_ppm(const struct day *month, const char *kind, const char *name)
 {
-	const struct day_thing *thing = html_month_find(month, kind, name);
+	const struct day_thing *thing = day_find(month, kind, name);
 	return thing == NULL ? -1 : thing->available_ppm;
 }
 
@@ -247,7 +155,7 @@ void html_month_legend(FILE *out, const struct day *month)
 {
 	if (month == NULL)
 		return;
-	const struct html_month_bar bar = html_month_make_bar(month);
+	const struct day_bar bar = html_month_make_bar(month);
 	fprintf(out,
 		"<p class=\"legend dim\">Since %s, in steps of %s. Tall red: outage. "
 		"Medium blue: planned downtime. Empty: no data.</p>\n",
@@ -257,7 +165,7 @@ void html_month_legend(FILE *out, const struct day *month)
 void html_month_list(FILE *out, const struct day *month, const struct html_links *links,
 		     const char *kind, const char *name)
 {
-	const struct day_thing *thing = html_month_find(month, kind, name);
+	const struct day_thing *thing = day_find(month, kind, name);
 	size_t count = 0;
 	for (size_t i = thing == NULL ? 0 : thing->spans.count; i-- > 0 && count < LISTED_MOST;) {
 		const struct day_span *span = &thing->spans.items[i];
@@ -267,7 +175,7 @@ void html_month_list(FILE *out, const struct day *month, const struct html_links
 		const bool leads = html_incident(out, links, span->from_ms);
 		fprintf(out, "%s%s for ", CLOCK_LOCAL(span->from_ms, CLOCK_DATE_MINUTES),
 			leads ? "</a>" : "");
-		fputs(CLOCK_DURATION(html_month_length(span)), out);
+		fputs(CLOCK_DURATION(day_span_ms(span)), out);
 		html_between(out, span->state == DAY_PLANNED ? ", planned: " : ": ", span->cause,
 			     "</li>");
 	}

@@ -93,6 +93,7 @@ struct tabs {
 	int margin; /* before the first */
 	int gap; /* between two */
 	bool brief; /* those that have another title for that */
+	bool brief_page; /* the same for the tab of an opened page */
 	bool fewer; /* without those that may be left out */
 	bool unnamed; /* without the tab of an opened page */
 	size_t bare; /* so many of the last ones have only their key, unless they are shown */
@@ -100,14 +101,18 @@ struct tabs {
 
 /* The first that fits is taken. */
 static const struct tabs tabs_forms[] = {
-	{ 1, 2, false, false, false, 0 }, { 1, 2, false, true, false, 0 },
-	{ 1, 1, false, true, false, 0 },  { 1, 1, true, true, false, 0 },
-	{ 0, 1, true, true, false, 0 },
+	{ .margin = 1, .gap = 2 },
+	{ .margin = 1, .gap = 2, .fewer = true },
+	{ .margin = 1, .gap = 1, .fewer = true },
+	{ .margin = 1, .gap = 1, .fewer = true, .brief = true },
+	{ .margin = 1, .gap = 1, .fewer = true, .brief = true, .brief_page = true },
+	{ .margin = 0, .gap = 1, .fewer = true, .brief = true, .brief_page = true },
 };
 
 static const char *tab_title(const struct chrome_tab *tab, const struct tabs *tabs)
 {
-	return tabs->brief && tab->brief != NULL ? tab->brief : tab->title;
+	const bool is_brief = tab->digit == '\0' ? tabs->brief_page : tabs->brief;
+	return is_brief && tab->brief != NULL ? tab->brief : tab->title;
 }
 
 static bool is_left_out(const struct chrome *chrome, size_t i, const struct tabs *tabs)

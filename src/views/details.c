@@ -48,6 +48,7 @@ static void details_make_subject(struct details *d, const struct subject *subjec
 			break;
 		details_proxy(d, proxies_row_index(d->wc, index));
 		return;
+	case SUBJECT_PATH: details_hops(d, subject); return;
 	default: details_other(d, subject); return;
 	}
 	details_gone(d, subject);
@@ -197,7 +198,8 @@ static size_t needs(const struct world *world, void *state, struct need needs[NE
 		count = need_why(wc->cluster, s->subject.key, needs);
 	if (s->subject.kind == SUBJECT_RESOURCE || s->subject.kind == SUBJECT_NODE)
 		needs[count++] = (struct need){ .kind = SECTION_SCORES, .subject = "" };
-	if (s->subject.kind == SUBJECT_PROXY || s->subject.kind == SUBJECT_SERVICE)
+	if (s->subject.kind == SUBJECT_PROXY || s->subject.kind == SUBJECT_SERVICE ||
+	    s->subject.kind == SUBJECT_PATH)
 		needs[count++] = (struct need){ .kind = SECTION_HAPROXY, .subject = "" };
 	const char *name = log_name(wc, &s->subject);
 	if (name != NULL) {

@@ -12,6 +12,7 @@
 	X(failures_view) \
 	X(events_view) \
 	X(applications_view) \
+	X(services_view) \
 	X(clusters_view) \
 	X(details_view) \
 	X(logs_view) \

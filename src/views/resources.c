@@ -35,6 +35,7 @@ static const struct view_key keys[] = { { .binding = BINDING_BY_NODE,
 const struct view resources_view = {
 	.name = "resources",
 	.title = "Resources",
+	.brief = "Res",
 	.digit = '3',
 	.of_pacemaker = true,
 	.help = "Pacemaker resources: location, state and failures.",

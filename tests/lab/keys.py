@@ -24,6 +24,7 @@ TMUX = {
 MOUSE = {"Click": 0, "Wheel-Up": 64, "Wheel-Down": 65}  # and its buttons
 UNKNOWN = "does nothing here"
 APPLICATIONS = r"APPLICATION, NODE"
+SERVICES = r"SERVICE +STATE|No known services"
 HELP = r"^ +Common +Views"  # the first line of the help
 
 # How a terminal without more than ASCII shows what the patterns have of signs.
@@ -118,15 +119,15 @@ def applied():
     """The view of databases and storages, which is only where there are some; and back to the one before it."""
     return [
         step("8", APPLICATIONS, r"No changes since|newest first"),
-        step("Tab", HELP, APPLICATIONS),
-        step("Shift-Tab", APPLICATIONS, HELP),
+        step("Tab", SERVICES, APPLICATIONS),
+        step("Shift-Tab", APPLICATIONS, SERVICES),
         step("7", r"No changes since|newest first", APPLICATIONS),
     ]
 
 
 def places(applications):
     """The other views, and the ways between them."""
-    behind = APPLICATIONS if applications else HELP
+    behind = APPLICATIONS if applications else SERVICES
     return [
         step("4", r"BACKEND +(INSTANCE +)?STATUS"),
         step("+", r"├ \S+ +(\S+ +)?UP"),
@@ -148,6 +149,9 @@ def places(applications):
         step("7", r"No changes since|newest first", r"Failed actions"),
         step("[", r"Failed actions"),
         step("]", r"No changes since|newest first", r"Failed actions"),
+        step("9", SERVICES, r"No changes since|newest first"),
+        step("Tab", HELP, SERVICES),
+        step("7", r"No changes since|newest first", HELP),
         *(applied() if applications else []),
         step("Tab", behind),
         step("Shift-Tab", r"No changes since|newest first", behind),

@@ -138,9 +138,7 @@ static void texts_of_the_pages(void **state)
 		{ scene_failing, 120, 40, 0, "\n   next   stonith_admin --history ctl3 --verbose" },
 		{ scene_failing, 80, 24, 1, "\n Applications ─" },
 		{ scene_failing, 80, 24, 1, "2 critical, 2 warnings: ctl3 is UNCLEAN" },
-		{ scene_failing, 80, 24, 2,
-		  "? mysql UNREACHABLE?      ? horizon\n"
-		  "   UNREACHABLE?              galera-clone              UNREACHABLE?" },
+		{ scene_failing, 80, 24, 2, "? mysql            DOWN?" },
 		{ scene_failing, 120, 40, 0, "\n ? all 6 UNREACHABLE?\n" },
 		{ scene_failing, 60, 16, 0, "   +2 more\n" },
 		{ scene_failing, 59, 16, 0, "needs 60x16, has 59x16" },

@@ -18,7 +18,9 @@
 #include "history/outages/account.h"
 #include "model/network/network.h"
 #include "model/world.h"
+#include "report/problems/finding.h"
 #include "report/problems/path_line.h"
+#include "report/tables/paths.h"
 #include "support/built.h"
 #include "support/remedies.h"
 #include "support/test.h"
@@ -371,6 +373,24 @@ static void assert_needs_spread_failures(const struct topology *t, const struct 
 	path_free(path);
 }
 
+/* The Services view shows the state of the path, and the root cause has a page. */
+static void assert_listed(const struct built *built, uint32_t service, enum hop_state state)
+{
+	static const char *const words[] = {
+		[HOP_OK] = "UP", [HOP_DEGRADED] = "DEGRADED", [HOP_DOWN] = "DOWN"
+	};
+	const uint32_t root = path_root_cause(built->problems->path, service);
+	assert_int_equal(
+		strncmp(paths_state_word(&built->wc, service), words[state], strlen(words[state])),
+		0);
+	if (paths_hop_subject(&built->wc, root).kind == SUBJECT_NONE)
+		fail_msg("%s has no page", path_hop(built->problems->path, root)->name);
+	struct subject row;
+	subject_set(&row, SUBJECT_PATH, path_hop(built->problems->path, service)->name);
+	if (state != HOP_OK && finding_worst_problem(&built->wc, &row, false) == NULL)
+		fail_msg("the page of %s lacks %s", row.key, built->problems->items[0].text);
+}
+
 static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 {
 	bool has_mattered[DAMAGE_COUNT] = { false };
@@ -389,6 +409,7 @@ static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 					 path_state_word(path_hop(path, service)->state));
 			if (expected_state(&t, s) != HOP_OK)
 				assert_root_cause(&t, path, service);
+			assert_listed(&built, service, expected_state(&t, s));
 		}
 		/* A backend that one of two HAProxys has may be meant for its own node, unless a bind or a probe says otherwise. */
 		const bool may_be_local = t.damage == BACKEND_MISSING && t.node_count == 2 &&
@@ -461,8 +482,7 @@ static void a_long_cycle_of_needs_is_solved(void **state)
 static void assert_drawn(const struct built *built, const char *service, const char *wanted)
 {
 	struct arena *arena = arena_new();
-	const struct world_cluster wc = { .cluster = built->cluster, .problems = built->problems };
-	const struct path_line line = path_line_find(&wc, service, arena);
+	const struct path_line line = path_line_find(&built->wc, service, arena);
 	const char *text = "";
 	for (size_t i = 0; i < line.count; i++)
 		text = arena_printf(arena, "%s%s%s", text, i == 0 ? "" : path_line_joint(false),

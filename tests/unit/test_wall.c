@@ -72,13 +72,14 @@ static void pages_have_their_turns(void **state)
 	struct cycle_scene scene = scene_of(&f, &large);
 	cycle_begin(&cycle, &scene, 0);
 	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "front c0", "applications c0", "front c0",
-					    "applications c0", NULL });
+		     (const char *const[]){ "front c0", "applications c0", "services c0",
+					    "front c0", "applications c0", "services c0", NULL });
 	/* A small screen needs more pages for the same. */
 	scene = scene_of(&f, &small);
 	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "front c0", "applications c0", "resources c0",
-					    "front c0", "applications c0", NULL });
+		     (const char *const[]){ "front c0", "applications c0", "services c0",
+					    "resources c0", "front c0", "applications c0",
+					    "services c0", NULL });
 	/* The page that is shown is not needed any more. */
 	assert_string_equal(where(&cycle, &f), "resources c0");
 	scene = scene_of(&f, &large);
@@ -96,20 +97,24 @@ static void clusters_have_their_turns(void **state)
 	struct cycle_scene scene = scene_of(&f, &large);
 	cycle_begin(&cycle, &scene, 0);
 	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters", "front c0", "applications c0", "front c1",
-					    "applications c1", "front c2", "applications c2",
-					    "clusters", "front c0", "applications c0", NULL });
+		     (const char *const[]){ "clusters", "front c0", "applications c0",
+					    "services c0", "front c1", "applications c1",
+					    "services c1", "front c2", "applications c2",
+					    "services c2", "clusters", "front c0",
+					    "applications c0", "services c0", NULL });
 	wall_clusters_end(&f);
 	/* Of more the page of all comes back between two. */
 	wall_clusters_begin(&f, 4);
 	scene = scene_of(&f, &large);
 	cycle_begin(&cycle, &scene, 0);
 	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters", "front c0", "applications c0", "clusters",
-					    "front c1", "applications c1", "clusters", "front c2",
-					    "applications c2", "clusters", "front c3",
-					    "applications c3", "clusters", "front c0",
-					    "applications c0", NULL });
+		     (const char *const[]){ "clusters",        "front c0",        "applications c0",
+					    "services c0",     "clusters",        "front c1",
+					    "applications c1", "services c1",     "clusters",
+					    "front c2",        "applications c2", "services c2",
+					    "clusters",        "front c3",        "applications c3",
+					    "services c3",     "clusters",        "front c0",
+					    "applications c0", "services c0",     NULL });
 	wall_clusters_end(&f);
 	/* Of many only those that are not well. */
 	wall_clusters_begin(&f, WALL_CLUSTERS);
@@ -118,9 +123,10 @@ static void clusters_have_their_turns(void **state)
 	scene = scene_of(&f, &large);
 	cycle_begin(&cycle, &scene, 0);
 	assert_turns(&cycle, &f, &scene,
-		     (const char *const[]){ "clusters", "front c4", "applications c4", "clusters",
-					    "front c9", "applications c9", "clusters", "front c4",
-					    "applications c4", "clusters", NULL });
+		     (const char *const[]){
+			     "clusters", "front c4", "applications c4", "services c4", "clusters",
+			     "front c9", "applications c9", "services c9", "clusters", "front c4",
+			     "applications c4", "services c4", "clusters", NULL });
 	wall_clusters_mend(&f, 4);
 	wall_clusters_mend(&f, 9);
 	cycle_begin(&cycle, &scene, 0);
@@ -393,9 +399,10 @@ static void the_wall_clock_may_step(void **state)
 	f.world.now_ms += 2 * (int64_t)86400000;
 	assert_true(shows(board, &f, PAGE_MS, "stale 1d"));
 	assert_true(shows(board, &f, 2 * PAGE_MS, "Applications"));
-	assert_true(shows(board, &f, 3 * PAGE_MS, "Resources  page 3/4"));
-	assert_true(shows(board, &f, 4 * PAGE_MS, "page 4/4"));
-	assert_true(shows(board, &f, 5 * PAGE_MS, "c1  no problems"));
+	assert_true(shows(board, &f, 3 * PAGE_MS, "Services  page 3/5"));
+	assert_true(shows(board, &f, 4 * PAGE_MS, "Resources  page 4/5"));
+	assert_true(shows(board, &f, 5 * PAGE_MS, "page 5/5"));
+	assert_true(shows(board, &f, 6 * PAGE_MS, "c1  no problems"));
 	board_free(board);
 	wall_clusters_end(&f);
 }

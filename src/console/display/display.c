@@ -520,7 +520,7 @@ static bool begin(struct display *display, const struct settings *settings)
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
 		.recalls = owner->recalls && has_past,
-		.tells_day = owner->recalls && has_past,
+		.tells_day = has_past,
 		.acts = !owner->read_only && !settings_is_read_only(settings),
 		.changed = changed,
 		.renewed = renewed,

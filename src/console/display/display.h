@@ -38,7 +38,7 @@ struct display_owner {
 	bool read_only; /* nothing can act, whatever the settings say */
 	/* Whether clusters may come and go now, and get other indices. NULL: they never do. */
 	bool (*may_renumber)(void *user);
-	bool recalls; /* the last day is wanted: its events, and how it was */
+	bool recalls; /* the events of the last day are wanted */
 };
 
 /* Runs until the owner quits, a signal ends it or the terminal goes away; the owner frees what it opened

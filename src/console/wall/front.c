@@ -261,16 +261,6 @@ const struct wall_page nodes_page = {
 	.layer = LAYER_PACEMAKER,
 };
 
-const struct wall_page services_page = {
-	.name = "services",
-	.title = "Services",
-	.help = "A cluster's HAProxy service tiles, if they do not fit on its front page.",
-	.is_wanted = is_left_out,
-	.draw = tiles_draw_page,
-	.things = tiles_services,
-	.layer = LAYER_HAPROXY,
-};
-
 const struct wall_page resources_page = {
 	.name = "resources",
 	.title = "Resources",

@@ -12,6 +12,7 @@
 #include "diagnosis/changes/events.h"
 #include "model/problem.h"
 #include "report/tables/list.h"
+#include "report/tables/paths.h"
 #include "report/tables/table.h"
 
 bool constraint_ends(const struct cluster *cluster, const char *id, const char **resource,
@@ -256,6 +257,27 @@ static bool about_add_row(const struct world_cluster *wc, enum subject_kind kind
 	}
 }
 
+/* A service stands for its root cause; a healthy one for its backend, or else its resource. */
+static struct subject about_find_for_path(const struct world_cluster *wc,
+					  const struct subject *subject)
+{
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const uint32_t service = path_service(path, subject->key);
+	if (path == NULL || service == PATH_NONE)
+		return *subject;
+	const struct hop *hop = path_hop(path, service);
+	const struct cluster_service *backend = paths_backend(path, service);
+	struct subject found = { .kind = SUBJECT_NONE };
+	if (hop->state >= HOP_DEGRADED && hop->root != service)
+		found = paths_hop_subject(wc, hop->root);
+	else if (backend != NULL)
+		table_subject(&services_table, wc, (size_t)(backend - wc->cluster->services),
+			      &found);
+	else
+		about_find_resource(wc->cluster, hop->name, NULL, &found);
+	return found.kind == SUBJECT_NONE ? *subject : found;
+}
+
 void subjects_about(const struct world_cluster *wc, const struct subject *subject, struct vec *out)
 {
 	static const struct table *const tables_of[SUBJECT_KIND_COUNT] = {
@@ -263,6 +285,11 @@ void subjects_about(const struct world_cluster *wc, const struct subject *subjec
 		[SUBJECT_FAILURE] = &failures_table, [SUBJECT_FENCING] = &fencing_table,
 		[SUBJECT_BAN] = &bans_table,
 	};
+	if (subject->kind == SUBJECT_PATH) {
+		const struct subject thing = about_find_for_path(wc, subject);
+		add_once(out, &thing);
+		return;
+	}
 	const struct table *table = tables_of[subject->kind];
 	if (table != NULL && wc->cluster != NULL) {
 		size_t row = table_find_subject(table, wc, subject);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "model/problem.h"
 #include "report/tables/list.h"
+#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 /* Lists of codes end with PROBLEM_NONE. These change the state of all that is on a node, and of all nodes and resources. */
@@ -284,6 +285,40 @@ const enum concern *concern_of_service(const struct world_cluster *wc,
 	for (size_t i = 0; mark >= MARK_UNKNOWN && i < service->servers_total; i++)
 		concern_add_server(&c, &c.cluster->proxies[service->first_server + i]);
 	return concern_end(&c, mark, NULL);
+}
+
+/* Whether a problem is about a root cause: its hop, an instance of its resource, or any service
+ * that it takes down. */
+static bool concern_is_at_root(const struct problem *problem, const struct path *path,
+			       uint32_t root)
+{
+	const struct hop *hop = path_hop(path, root);
+	const uint32_t service = path_service(path, problem->service);
+	if (problem->hop == root ||
+	    (service != PATH_NONE && path_root_cause(path, service) == root))
+		return true;
+	return hop->kind == HOP_RESOURCE && problem->kind == PROBLEM_LOSS &&
+	       subject_is_of_resource(&problem->about, hop->name);
+}
+
+const enum concern *concern_of_path(const struct world_cluster *wc, uint32_t service,
+				    struct arena *arena)
+{
+	const struct path *path = wc->problems->path;
+	const struct hop *hop = path_hop(path, service);
+	const struct cluster_service *backend = paths_backend(path, service);
+	const struct concerns c = concern_begin(wc, arena);
+	if (backend != NULL)
+		memcpy(c.of, concern_of_service(wc, backend, arena), c.count * sizeof(*c.of));
+	else
+		concern_add_thing(&c, THING_RESOURCE, hop->name);
+	for (size_t i = 0; hop->state != HOP_OK && i < c.count; i++) {
+		const struct problem *p = &c.problems[i];
+		if (p->hop == service || concern_is_at_root(p, path, hop->root) ||
+		    same_text(p->about.proxy, hop->name))
+			concern_add_root(&c, i);
+	}
+	return concern_end(&c, paths_mark(wc, service), backend == NULL ? cluster_codes : NULL);
 }
 
 const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,

@@ -40,6 +40,10 @@ const enum concern *concern_of_resource(const struct world_cluster *wc, size_t i
 const enum concern *concern_of_service(const struct world_cluster *wc,
 				       const struct cluster_service *service, struct arena *arena);
 
+/* `service` is a hop of wc->problems->path. */
+const enum concern *concern_of_path(const struct world_cluster *wc, uint32_t service,
+				    struct arena *arena);
+
 /* `index` is into cluster.proxies. A backend is asked for as its service. */
 const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,
 				     struct arena *arena);

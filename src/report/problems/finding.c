@@ -9,10 +9,12 @@
 #include "base/find_text.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/problem.h"
 #include "report/problems/about.h"
+#include "report/problems/concern.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -48,6 +50,25 @@ static bool finding_share_thing(const struct vec *things, const struct vec *othe
 	return false;
 }
 
+/* The first problem on the page of a service, where causes come before their effects. */
+static const struct problem *finding_first_of_path(const struct world_cluster *wc, const char *name,
+						   bool command)
+{
+	const uint32_t service = path_service(wc->problems->path, name);
+	if (service == PATH_NONE)
+		return NULL;
+	struct arena *arena = arena_new();
+	const enum concern *concerns = concern_of_path(wc, service, arena);
+	const struct problem *found = NULL;
+	for (size_t i = 0; i < wc->problems->count && found == NULL; i++) {
+		const struct problem *problem = &wc->problems->items[i];
+		if (concerns[i] != CONCERN_NONE && (!command || problem_command(problem) != NULL))
+			found = problem_with_steps(problem);
+	}
+	arena_free(arena);
+	return found;
+}
+
 const struct problem *finding_worst_problem(const struct world_cluster *wc,
 					    const struct subject *subject, bool command)
 {
@@ -56,6 +77,8 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 	struct vec wanted = { 0 };
 	if (problems == NULL || subject->kind == SUBJECT_NONE)
 		return NULL;
+	if (subject->kind == SUBJECT_PATH)
+		return finding_first_of_path(wc, subject->key, command);
 	if (subject->kind == SUBJECT_PROBLEM) {
 		size_t row = table_find_subject(&problems_table, wc, subject);
 		if (row >= problems->count)

@@ -9,6 +9,7 @@
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/roles.h"
+#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 static enum mark path_line_mark(enum hop_state state)
@@ -31,8 +32,7 @@ static const char *path_line_fault(const struct path *path, uint32_t hop, struct
 	return said.verb == VERB_IS_NOT ? arena_printf(arena, "not %s", said.state) : said.state;
 }
 
-static struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index,
-				       struct arena *arena)
+struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, index);
@@ -65,21 +65,12 @@ static void path_line_add(struct path_line *line, struct path_stop stop)
 	line->stops[line->count++] = stop;
 }
 
-/* The route on which a service is broken, or else its first one. */
-static uint32_t path_line_route(const struct path *path, uint32_t service)
-{
-	const uint32_t via = path_hop(path, service)->via;
-	if (via != PATH_NONE && path_hop(path, via)->kind == HOP_ROUTE)
-		return via;
-	return path_needed(path, service, HOP_ROUTE);
-}
-
 /* Adds the hops of a route. If one in front of the backend is down, what explains it comes before the rest. */
 static void path_line_add_route(struct path_line *line, const struct world_cluster *wc,
 				uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t route = path_line_route(path, service);
+	const uint32_t route = paths_route(path, service);
 	PATH_FOREACH_LINK (link, path, route) {
 		const struct hop *hop = path_hop(path, link->to);
 		struct path_stop stop = path_line_stop(wc, link->to, arena);
@@ -103,7 +94,7 @@ static void path_line_add_causes(struct path_line *line, const struct world_clus
 				 uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t route = path_line_route(path, service);
+	const uint32_t route = paths_route(path, service);
 	bool is_behind = route == PATH_NONE || path_hop(path, service)->via != route;
 	for (uint32_t i = path_hop(path, service)->via; i != PATH_NONE;
 	     i = path_hop(path, i)->via) {
@@ -121,7 +112,7 @@ static void path_line_add_needs(struct path_line *line, const struct world_clust
 				uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t backend = path_needed(path, path_line_route(path, service), HOP_BACKEND);
+	const uint32_t backend = path_needed(path, paths_route(path, service), HOP_BACKEND);
 	const uint32_t resource = path_needed(path, backend, HOP_RESOURCE);
 	if (resource != PATH_NONE)
 		path_line_add(line, path_line_stop(wc, resource, arena));
@@ -139,7 +130,7 @@ struct path_line path_line_find(const struct world_cluster *wc, const char *name
 	const uint32_t service = path_service(path, name);
 	if (path == NULL || service == PATH_NONE)
 		return line;
-	if (path_line_route(path, service) != PATH_NONE)
+	if (paths_route(path, service) != PATH_NONE)
 		path_line_add_route(&line, wc, service, arena);
 	if (path_hop(path, service)->state >= HOP_DEGRADED)
 		path_line_add_causes(&line, wc, service, arena);

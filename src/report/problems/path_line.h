@@ -9,6 +9,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "model/severity.h"
 
@@ -20,6 +21,10 @@ struct path_stop {
 	const char *name; /* not cleaned */
 	const char *detail; /* its node, servers or fault; or "" */
 };
+
+/* `index` is that of a hop in wc->problems->path. */
+struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index,
+				struct arena *arena);
 
 /* Longer chains are cut in the middle. */
 #define PATH_LINE_MOST 8

@@ -94,8 +94,9 @@ static bool instance_is_late(const struct world_cluster *wc, const char *instanc
 bool table_row_is_late(const struct table *table, const struct world_cluster *wc, size_t row,
 		       int64_t now_ms)
 {
-	if (table->instance != NULL)
-		return instance_is_late(wc, table->instance(wc, row), now_ms);
+	const char *instance = table->instance == NULL ? NULL : table->instance(wc, row);
+	if (instance != NULL)
+		return instance_is_late(wc, instance, now_ms);
 	return layer_is_late(wc, table->layer, now_ms);
 }
 

@@ -315,6 +315,14 @@ static const char *instance(const struct world_cluster *wc, size_t row)
 	return proxy_at(wc, row)->instance;
 }
 
+void proxies_subject(const struct cluster_proxy *proxy, struct subject *out)
+{
+	char text[SUBJECT_KEY_SIZE];
+	snprintf(text, sizeof(text), "%s %s %s/%s", hap_type_name(proxy->row->type),
+		 proxy->instance, proxy->row->proxy, proxy->row->name);
+	subject_set(out, SUBJECT_PROXY, text);
+}
+
 const struct table proxies_table = {
 	.name = "proxies",
 	.title = "HAProxy",

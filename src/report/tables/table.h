@@ -128,7 +128,7 @@ struct table {
 			       char *scratch);
 	/* Whether a column says the same of every row here, so that a screen does without it. May be NULL. */
 	bool (*column_is_idle)(const struct world_cluster *wc, size_t column);
-	/* The instance of HAProxy that a row is of. May be NULL. */
+	/* The instance of HAProxy that a row is of, or NULL if it is of `layer`. May be NULL. */
 	const char *(*instance)(const struct world_cluster *wc, size_t row);
 };
 
@@ -207,3 +207,6 @@ size_t proxies_row_index(const struct world_cluster *wc, size_t row);
 
 /* The service that a backend's row of the proxies table stands for; NULL for other rows. */
 const struct cluster_service *proxies_row_service(const struct world_cluster *wc, size_t row);
+
+/* The subject of an item of cluster.proxies. */
+void proxies_subject(const struct cluster_proxy *proxy, struct subject *out);

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/day.h"
+
+#include <inttypes.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+const struct day_thing *day_find(const struct day *day, const char *kind, const char *name)
+{
+	for (size_t i = 0; day != NULL && kind != NULL && i < day->thing_count; i++) {
+		const struct day_thing *thing = &day->things[i];
+		if (strcmp(thing->kind, kind) == 0 && strcmp(thing->name, name) == 0)
+			return thing;
+	}
+	return NULL;
+}
+
+const char *day_availability(const struct day_thing *thing, char out[static 32])
+{
+	const int64_t ppm = thing->available_ppm;
+	out[0] = '\0';
+	if (ppm == 1000000)
+		snprintf(out, 32, "100%%");
+	else if (ppm >= 0)
+		snprintf(out, 32, "%" PRId64 ".%03" PRId64 "%%", ppm / 10000, ppm % 10000 / 10);
+	return out;
+}
+
+/* An outage is worse than a planned interruption, and a long one worse than a short one. */
+static bool day_is_worse(const struct day_span *span, const struct day_span *other)
+{
+	if (other == NULL || span->state != other->state)
+		return other == NULL || span->state == DAY_DOWN;
+	return day_span_ms(span) > day_span_ms(other);
+}
+
+/* Adds each span to the pieces that it overlaps. */
+static void day_add_spans(struct day_bar *bar, const struct day_spans *spans)
+{
+	for (size_t i = 0; i < spans->count; i++) {
+		const struct day_span *span = &spans->items[i];
+		for (int k = 0; k < bar->count; k++) {
+			struct day_piece *piece = &bar->pieces[k];
+			const int64_t begin_ms = bar->first_ms + k * bar->step_ms;
+			const int64_t end_ms = begin_ms + bar->step_ms;
+			const int64_t from_ms = MAX(span->from_ms, MAX(begin_ms, bar->from_ms));
+			const int64_t to_ms = MIN(span->to_ms, end_ms);
+			if (to_ms < from_ms || span->from_ms >= end_ms)
+				continue;
+			piece->ms[span->state] += to_ms - from_ms;
+			if (span->state != DAY_UNKNOWN && day_is_worse(span, piece->worst))
+				piece->worst = span;
+		}
+	}
+}
+
+/* A thing may be newer than the recording: counts all but its last `known_ms` as unknown. */
+static void day_add_before(struct day_bar *bar, int64_t known_ms)
+{
+	for (int i = bar->count; i-- > 0;) {
+		struct day_piece *piece = &bar->pieces[i];
+		const int64_t seen_ms = MAX(piece->length_ms - piece->ms[DAY_UNKNOWN], 0);
+		const int64_t own_ms = MIN(seen_ms, known_ms);
+		piece->ms[DAY_UNKNOWN] = piece->length_ms - own_ms;
+		known_ms -= own_ms;
+	}
+}
+
+void day_fill_bar(struct day_bar *bar, const struct day *day, const struct day_thing *thing)
+{
+	for (int i = 0; i < bar->count; i++) {
+		const int64_t begin_ms = bar->first_ms + i * bar->step_ms;
+		const int64_t end_ms = MIN(begin_ms + bar->step_ms, day->to_ms);
+		bar->pieces[i].length_ms = MAX(end_ms - MAX(begin_ms, bar->from_ms), 0);
+	}
+	day_add_spans(bar, &day->not_recorded);
+	day_add_spans(bar, &thing->spans);
+	day_add_before(bar, thing->known_ms);
+}
+
+enum day_state day_piece_state(const struct day_piece *piece)
+{
+	if (piece->worst != NULL)
+		return piece->worst->state;
+	return piece->ms[DAY_UNKNOWN] > piece->length_ms / 2 ? DAY_UNKNOWN : DAY_STATE_COUNT;
+}

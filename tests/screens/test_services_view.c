@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The Services view, a service's page, and the figures that other pages share with them. */
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/arena.h"
+#include "console/screen_state.h"
+#include "console/wall/list.h"
+#include "console/wall/page.h"
+#include "diagnosis/path/graph.h"
+#include "model/day.h"
+#include "report/problems/about.h"
+#include "report/tables/words.h"
+#include "support/built.h"
+#include "support/shown.h"
+#include "support/surface_dump.h"
+#include "support/test.h"
+
+#define ADDRESS(id, ip) \
+	"<primitive id='" id "' class='ocf' provider='heartbeat' type='IPaddr2'>" \
+	"<instance_attributes id='a" id "'><nvpair id='n" id "' name='ip' value='" ip "'/>" \
+	"</instance_attributes></primitive>"
+
+static const char resources[] =
+	"<resources>" ADDRESS("front", "192.0.2.5") "<group id='billing'>" ADDRESS(
+		"billing-ip",
+		"192.0.2.6") "<primitive id='billing-app' class='ocf' provider='heartbeat' "
+			     "type='Dummy'/></group></resources>";
+
+struct site {
+	bool billing_stopped;
+	bool server_down; /* api/n2, only in the HAProxy that clients use */
+	bool holder_unread;
+};
+
+static void add_backend(struct builder *b, const char *name, bool is_n2_up, int64_t rate)
+{
+	builder_row(b, HAP_FRONTEND, name, "FRONTEND", "OPEN")->texts[HAP_ADDR] = "192.0.2.5:80";
+	builder_row(b, HAP_SERVER, name, "n1", "UP");
+	builder_row(b, HAP_SERVER, name, "n2", is_n2_up ? "UP" : "DOWN");
+	builder_row(b, HAP_BACKEND, name, "BACKEND", "UP")->numbers[HAP_RATE] = rate;
+}
+
+/* web and api behind a VIP on n2, with HAProxy on both nodes, and billing without HAProxy. */
+static struct built show_site(struct shown *f, struct site site)
+{
+	static const char agent[] = "ocf:heartbeat:IPaddr2";
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "front", agent), PCMK_ROLE_STARTED,
+		    "n2");
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "billing", NULL);
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "billing-ip", agent),
+		    PCMK_ROLE_STARTED, "n1");
+	struct pcmk_resource *app =
+		builder_resource(b, group, PCMK_PRIMITIVE, "billing-app", "ocf:heartbeat:Dummy");
+	if (!site.billing_stopped)
+		builder_run(b, app, PCMK_ROLE_STARTED, "n1");
+	builder_cib(b, resources);
+	builder_haproxy(b, "n1");
+	add_backend(b, "web", true, 1);
+	add_backend(b, "api", true, 1);
+	if (!site.holder_unread) {
+		builder_haproxy(b, "n2");
+		add_backend(b, "web", true, 40);
+		add_backend(b, "api", !site.server_down, 7);
+	}
+	struct built built = built_new(b);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	screen_resize(f->screen, 80, 24);
+	shown_press(f, "9");
+	return built;
+}
+
+static void assert_shows(struct shown *f, const char *text)
+{
+	struct bytes dump = { 0 };
+	if (shown_has(f, LINE_ANY, text))
+		return;
+	surface_dump(screen_draw(f->screen, &f->w.world), &dump);
+	fail_msg("\"%s\" is not in\n%s", text, dump.data);
+}
+
+static void open_page(struct shown *f, enum subject_kind kind, const char *key)
+{
+	struct subject subject;
+	subject_set(&subject, kind, key);
+	screen_details(f->screen, &subject);
+}
+
+static void each_service_has_one_row_worst_first(void **state)
+{
+	static const char *const cells[][3] = {
+		{ "billing", "STATE", "DOWN" }, { "billing", "VIP", "192.0.2.6" },
+		{ "billing", "NODE", "n1" },    { "billing", "REQ/S", "" },
+		{ "api", "STATE", "DEGRADED" }, { "api", "SERVERS", "1/2" },
+		{ "web", "STATE", "UP" },       { "web", "VIP", "192.0.2.5" },
+		{ "web", "NODE", "n2" },        { "web", "REQ/S", "40" },
+	};
+	struct shown *f = *state;
+	struct built built =
+		show_site(f, (struct site){ .billing_stopped = true, .server_down = true });
+	assert_string_equal(shown_rows(f), "billing|api|web");
+	for (size_t i = 0; i < ARRAY_SIZE(cells); i++)
+		assert_string_equal(shown_cell(f, cells[i][0], cells[i][1]), cells[i][2]);
+	assert_false(shown_has(f, LINE_ANY, "24H"));
+	built_done(&built);
+}
+
+static void an_idle_haproxy_proves_neither_state_nor_traffic(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .holder_unread = true });
+	assert_string_equal(shown_cell(f, "web", "STATE"), "UP?");
+	assert_string_equal(shown_columns(f), "SERVICE|STATE|VIP|NODE|SERVERS");
+	built_done(&built);
+}
+
+static void a_probable_cause_leaves_the_outage_certain(void **state)
+{
+	struct shown *f = *state;
+	scene_done(&f->w);
+	scene_lab(&f->w, "http-all-down");
+	const struct path *path = f->w.problems->path;
+	struct hop *web = path_hop(path, path_service(path, "web"));
+	web->probable = true;
+	web->mark = MARK_WARNING;
+	shown_press(f, "9");
+	assert_string_equal(shown_cell(f, "web", "STATE"), "DOWN");
+	assert_int_equal(shown_role(f, "web", "STATE"), ROLE_CRITICAL_TEXT);
+}
+
+static void each_hop_opens_its_details(void **state)
+{
+	static const char *const titles[] = { "Resources › front",    "Nodes › n2",
+					      "OPEN  frontend on n2", "HAProxy › api",
+					      "HAProxy › api › n1",   "HAProxy › api › n2" };
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	assert_true(shown_is_selected(f, "api"));
+	shown_press(f, "Enter");
+	assert_shows(f, "n2  DOWN  (root cause)");
+	for (size_t i = 0; i < ARRAY_SIZE(titles); i++) {
+		assert_shows(f, "Services › api  DEGRADED");
+		for (size_t k = 0; k <= i; k++)
+			shown_press(f, "Down");
+		shown_press(f, "Enter");
+		assert_shows(f, titles[i]);
+		shown_press(f, "Esc");
+	}
+	built_done(&built);
+}
+
+static void actions_on_a_row_are_for_its_root_cause(void **state)
+{
+	static const char *const cases[][2] = { { "billing", "billing/billing-app" },
+						{ "api", "server n2 api/n2" },
+						{ "web", "n2 web" } };
+	struct built built =
+		show_site(*state, (struct site){ .billing_stopped = true, .server_down = true });
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct subject row;
+		struct vec things = { 0 };
+		subject_set(&row, SUBJECT_PATH, cases[i][0]);
+		subjects_about(&built.wc, &row, &things);
+		assert_int_equal(things.count, 1);
+		assert_string_equal(((const struct subject *)things.items)->key, cases[i][1]);
+		vec_done(&things);
+	}
+	built_done(&built);
+}
+
+static void a_recording_adds_the_last_day(void **state)
+{
+	struct shown *f = *state;
+	const int64_t now_ms = f->w.world.now_ms;
+	const int64_t hour_ms = CLOCK_HOUR_MS;
+	struct day_span gap = { now_ms - 24 * hour_ms, now_ms - 20 * hour_ms, DAY_UNKNOWN, "" };
+	struct day_span spans[] = {
+		{ now_ms - 15 * hour_ms, now_ms - 15 * hour_ms + 2000, DAY_PLANNED, "" },
+		{ now_ms - 7 * hour_ms, now_ms - 7 * hour_ms + 8000, DAY_DOWN, "n2 was lost" },
+	};
+	struct day_thing things[] = {
+		{ "service", "web", { spans, 2 }, 20 * hour_ms, 999861 },
+		{ "service", "billing", { NULL, 0 }, 8 * hour_ms, 1000000 },
+	};
+	const struct day day = {
+		.to_ms = now_ms, .not_recorded = { &gap, 1 }, .things = things, .thing_count = 2
+	};
+	struct built built = show_site(f, (struct site){ .billing_stopped = true });
+	f->w.wc.day = &day;
+	assert_shows(f, " ·▁▄▁█▁");
+	/* billing is newer than the recording, and its outage newer than the summary. */
+	assert_shows(f, " ····▁█");
+	screen_resize(f->screen, 120, 16);
+	assert_shows(f, " ··▁▁▄▁▁▁█▁▁▁ 99.986%");
+	assert_false(shown_has(f, LINE_ANY, "100%"));
+	screen_resize(f->screen, 80, 40);
+	open_page(f, SUBJECT_PATH, "web");
+	assert_shows(f, "99.986% over 20h");
+	assert_shows(f, "09:00 for 8s: n2 was lost");
+	built_done(&built);
+}
+
+static void the_wall_counts_the_rows_that_do_not_fit(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .billing_stopped = true });
+	const struct picture picture = { .world = &f->w.world, .arena = arena_new() };
+	for (int height = 3; height <= 4; height++) {
+		struct surface surface;
+		struct bytes dump = { 0 };
+		surface_init(&surface, 78, height, false);
+		services_page.draw(&services_page, &picture, &surface, surface_rect(&surface));
+		surface_dump(&surface, &dump);
+		assert_non_null(strstr(dump.data, "✗ billing  DOWN"));
+		assert_non_null(
+			strstr(dump.data, height == 3 ? "and 2 more, none worse" : " api "));
+		bytes_done(&dump);
+		surface_done(&surface);
+	}
+	arena_free(picture.arena);
+	built_done(&built);
+}
+
+static void a_node_lists_a_server_once_unless_the_haproxys_disagree(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	screen_resize(f->screen, 100, 100);
+	open_page(f, SUBJECT_NODE, "n2");
+	assert_shows(f, "web/n2 in 2 instances  UP");
+	assert_false(shown_has(f, LINE_ANY, "web/n2 in n"));
+	assert_shows(f, "api/n2 in n1  UP");
+	assert_shows(f, "api/n2 in n2  DOWN");
+	built_done(&built);
+}
+
+static void a_server_on_a_node_that_has_just_gone_counts_nowhere(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", NULL);
+	builder_node(b, "n2", "2", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+	builder_fencing(b, "n2", "success")->completed.ms = BUILDER_NOW_MS - 1000;
+	builder_haproxy(b, "n1");
+	add_backend(b, "web", true, 1);
+	struct built built = built_new(b);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	shown_press(f, "9");
+	assert_string_equal(shown_cell(f, "web", "SERVERS"), "1/2");
+	screen_resize(f->screen, 100, 100);
+	open_page(f, SUBJECT_SERVICE, "n1 web");
+	assert_shows(f, "? web 1/2");
+	assert_shows(f, "servers up      1/2");
+	assert_shows(f, "? web/n2  UP (stale)");
+	built_done(&built);
+}
+
+static void a_share_of_requests_matches_their_count(void **state)
+{
+	static const struct {
+		int64_t all, failed;
+		const char *share;
+	} cases[] = { { 2288, 3, "99.9%" },
+		      { 1000000, 1, "99.9%" },
+		      { 50, 0, "100%" },
+		      { 3, 1, "66.7%" },
+		      { 3, 3, "0%" } };
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		char text[FIELD_TEXT_SIZE];
+		const struct requests_account account = { .all = cases[i].all,
+							  .failed = cases[i].failed };
+		const struct field share = words_answered(&account);
+		assert_string_equal(field_text(&share, text), cases[i].share);
+	}
+}
+
+int main(void)
+{
+	setlocale(LC_CTYPE, "C.UTF-8");
+	setenv("TZ", "UTC", 1);
+	tzset();
+	static const struct CMUnitTest tests[] = {
+#define CASE(name) cmocka_unit_test_setup_teardown(name, shown_set_up, shown_tear_down)
+		CASE(each_service_has_one_row_worst_first),
+		CASE(an_idle_haproxy_proves_neither_state_nor_traffic),
+		CASE(a_probable_cause_leaves_the_outage_certain),
+		CASE(each_hop_opens_its_details),
+		CASE(actions_on_a_row_are_for_its_root_cause),
+		CASE(a_recording_adds_the_last_day),
+		CASE(the_wall_counts_the_rows_that_do_not_fit),
+		CASE(a_node_lists_a_server_once_unless_the_haproxys_disagree),
+		CASE(a_server_on_a_node_that_has_just_gone_counts_nowhere),
+		cmocka_unit_test(a_share_of_requests_matches_their_count),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
