@@ -24,7 +24,7 @@ HAPROXY = "defaults\n mode tcp\n timeout connect 5s\n timeout client 5s\n timeou
 class Files(Case):
     def archive(self, name, members):
         path = os.path.join(self.folder.name, name)
-        with tarfile.open(path, "w:gz") as out:
+        with tarfile.open(path, "w:gz", compresslevel=1) as out:
             for member, text in members.items():
                 info = tarfile.TarInfo(member)
                 info.size, info.mtime = len(text.encode()), 1772445600
@@ -51,6 +51,12 @@ class States(Files):
     def test_several_files_make_one_cluster(self):
         cluster, = self.clusters(self.write("stats", CSV), "-", stdin=STATUS)
         self.assertEqual((cluster["figures"]["nodes_online"], cluster["figures"]["servers_down"]), (1, 1))
+
+    def test_tables_of_one_name_are_told_apart(self):
+        for host in "abc":
+            os.mkdir(os.path.join(self.folder.name, host))
+        done = run("status", *(self.write(f"{host}/stats", CSV) for host in "abc"))
+        self.assertRegex(done.stdout, "(?s)haproxy:stats .*haproxy:stats#2 .*haproxy:stats#3 ")
 
     def test_clusters_are_not_mixed(self):
         for text in STATUS, CIB:
@@ -159,6 +165,10 @@ class Omissions(Files):
         self.archive("venus/logs.tgz", {"messages": LOG})
         self.write("cib.xml", CIB)
         self.assertIn("logs.tgz: archives in subdirectories are not read", run("status", self.folder.name).stderr)
+
+    def test_the_start_of_a_long_log(self):
+        path = self.archive("r.tgz", {"r/mars/cib.xml": CIB, "r/mars/messages": LOG * ((129 << 20) // len(LOG))})
+        self.assertIn("r/mars/messages is too large: only the last 64 MiB were read", run("config", path).stderr)
 
     def test_a_cut_line(self):
         self.assertIn("1 line was cut at 64 KiB", run("explain", stdin=LOG + LOG[:40] + "x " * 40000 + "\n").stdout)

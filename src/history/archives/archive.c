@@ -274,7 +274,8 @@ static bool archive_keep_member(const struct reading *r, struct archive_entry *e
 		return archive_keep_nested(r, path);
 	bool whole = archive_read_member(r, &data, &cut);
 	if (cut)
-		store_note(r->list, "%s is too large: only its end was read", path);
+		store_note(r->list, "%s is too large: only the last %zu MiB were read", path,
+			   data.len >> 20);
 	if (member != MEMBER_UNNAMED) {
 		archive_keep(r->state, path, modified_ms, &data);
 	} else if (data.len > 0 && detect_is_text(data.data, data.len)) {
