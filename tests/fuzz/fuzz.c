@@ -56,6 +56,7 @@
 #include "model/network/keepalived.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
+#include "parsers/detect/detect.h"
 #include "parsers/listening.h"
 #include "parsers/machine.h"
 #include "parsers/simulate.h"
@@ -681,6 +682,18 @@ static void feed_settled(const char *data, size_t len)
 	bytes_done(&out);
 }
 
+static void feed_detect(const char *data, size_t len)
+{
+	struct error err;
+	const struct detected detected = detect_data(data, len);
+	const unsigned confs = detected.kinds & (FILES_DAEMON_CONF | FILE_CRM_CONF | FILE_PCS_CONF);
+	if ((confs & (confs - 1)) != 0)
+		fail("it is two configurations");
+	if (detected.resembles != FILE_UNKNOWN && detected.what == NULL)
+		fail("its kind has no name");
+	detect_refuse(&detected, "file", &err);
+}
+
 /* Shortens a CIB for a recording, and restores it. */
 static void feed_recorded_cib(const char *data, size_t len)
 {
@@ -722,6 +735,7 @@ static const struct {
 } others[] = {
 	{ "audit", feed_audit },
 	{ "jobs", feed_jobs },
+	{ "detect", feed_detect },
 	{ "settled", feed_settled },
 	{ "recording", feed_recording },
 	{ "stream", feed_stream },
