@@ -214,6 +214,7 @@ static int subcommand_start_for_files(const struct subcommand *table, int argc, 
 static int subcommand_dispatch(const struct subcommand *table, int argc, char **argv,
 			       struct inputs *inputs)
 {
+	assert(table != NULL);
 	if (argc < 2 || subcommand_is_option(argv[1]))
 		return subcommand_start(table, table, argc, argv, inputs);
 	const struct subcommand *command = subcommand_find(table, argv[1]);

@@ -155,6 +155,7 @@ class Omissions(Files):
     def test_what_is_skipped_is_listed(self):
         entry = json.dumps({"__REALTIME_TIMESTAMP": "1772445601000000", "_HOSTNAME": "mars", "_COMM": "crmd", "MESSAGE": "hello"})
         for members, note in (({"r/mars/crm_mon.xml": STATUS[:200]}, "skipped crm_mon.xml"),
+                              ({f"r/mars/pe-input-{n}": f"<a{n}/>" for n in range(300)}, "more data is missing than is listed"),
                               ({"r/mars/journal.json": f"{entry[:50]}\n{entry}\n"}, "1 JSON entry is damaged"),
                               ({f"r/mars/a/{n}": "text" for n in range(40)}, "only 32 of the other files")):
             done = run("events", self.archive("r.tgz", {"r/mars/cib.xml": CIB, **members}), "--format=json")

@@ -321,7 +321,7 @@ static void folder_state_free(void *user)
 void *folder_open_all(const char *const *paths, size_t count, struct past_list *list,
 		      struct error *err)
 {
-	const unsigned wanted = count == 1 ? INTAKE_DATED : INTAKE_DATED | FILES_STATE;
+	const unsigned wanted = count == 1 ? INTAKE_DATED : FILES_STATE | FILE_LOG;
 	struct folder_state *state = xcalloc(1, sizeof(*state));
 	state->arena = list->arena;
 	state->intake.list = list;

@@ -35,10 +35,17 @@ void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, c
 	silence->is_late = reason != NULL && record_is_late(reason, &silence->late_ms);
 }
 
+/* Each note is compared with the others, and an archive can have a flaw in each file. */
+#define NOTES_MAX 200
+
 void store_note(struct past_list *list, const char *fmt, ...)
 {
 	char text[512];
 	TEXT_FORMAT(text, fmt);
-	if (!text_is_among(list->notes.items, list->notes.count, text))
-		VEC_PUSH(&list->notes, const char *, arena_strdup(list->arena, text));
+	if (list->notes.count > NOTES_MAX ||
+	    text_is_among(list->notes.items, list->notes.count, text))
+		return;
+	const char *note =
+		list->notes.count < NOTES_MAX ? text : "more data is missing than is listed here";
+	VEC_PUSH(&list->notes, const char *, arena_strdup(list->arena, note));
 }
