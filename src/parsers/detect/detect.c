@@ -58,7 +58,7 @@ static const struct format {
 	{ FILE_CRM_CONF, "crm configure output", "review",
 	  "primitive |rsc_template |property cib-|property $id" },
 	{ FILE_COROSYNC_CONF, "a corosync configuration", "review",
-	  "totem {|totem{|nodelist {|quorum {|ring0_addr:" },
+	  "totem {|totem{|totem: {|nodelist {|quorum {|ring0_addr:" },
 	{ FILE_KEEPALIVED_CONF, "a keepalived configuration", "review",
 	  "global_defs|vrrp_instance |vrrp_script |vrrp_sync_group |virtual_router_id |"
 	  "virtual_server " },
@@ -116,6 +116,7 @@ static const struct hint {
 	{ "<cib ", PLACE_ANY, .resembles = FILE_CIB },
 	{ "<pacemaker-result ", PLACE_ANY, .resembles = FILE_STATUS_XML },
 	{ " pacemaker-", PLACE_ANY, .resembles = FILE_LOG },
+	{ "pacemaker-", PLACE_LINE, .resembles = FILE_LOG },
 	{ " pacemakerd", PLACE_ANY, .resembles = FILE_LOG },
 	{ " crmd", PLACE_ANY, .resembles = FILE_LOG },
 	{ " corosync[", PLACE_ANY, .resembles = FILE_LOG },
@@ -267,7 +268,16 @@ static bool detect_is_statistics(struct slice line)
 	const struct csv_record record = { .text = line.s, .len = line.len };
 	if (detect_has(line, "xname") || detect_has(line, "XNAME"))
 		return haproxy_table_separator(&record) != '\0';
-	return detect_has(line, ",FRONTEND,") || detect_has(line, ",BACKEND,");
+	/* Each row has empty cells, and a name or a state of HAProxy's own. */
+	static const char *const cells[] = { ",FRONTEND,", ",BACKEND,", ",UP",       ",DOWN",
+					     ",MAINT",     ",DRAIN",    ",no check," };
+	if (!detect_has(line, ",,"))
+		return false;
+	for (size_t i = 0; i < ARRAY_SIZE(cells); i++) {
+		if (detect_has(line, cells[i]))
+			return true;
+	}
+	return false;
 }
 
 /* Copies the start of a line with single blanks between its words, and without a comment. */
@@ -306,8 +316,10 @@ static bool detect_is_typical(const struct format *format, const char *words)
  * since a remark above a file can look like a line of another. */
 static unsigned detect_lines(struct slice text)
 {
-	static const char quorum[] = "Quorum information|Quorum provider|Votequorum information|"
-				     "Printing ring status|Local node ID";
+	static const char quorum[] =
+		"Quorum information|Quorum provider|Votequorum information|"
+		"Membership information|Expected votes:|Nodeid Votes|Quorum type:|"
+		"Printing ring status|Local node ID";
 	size_t votes[ARRAY_SIZE(formats)] = { 0 };
 	size_t best = 0;
 	unsigned kinds = 0;
