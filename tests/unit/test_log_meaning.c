@@ -143,8 +143,10 @@ static void test_no_text_of_a_program_is_one_word(UNUSED void **state)
 	size_t mistakes = 0;
 	for (size_t i = 0; i < catalogue->count; i++) {
 		const struct catalogue_row *row = &catalogue->rows[i];
-		for (size_t k = 0; row->program != NULL && k < row->texts.count; k++) {
-			const char *text = row->texts.items[k];
+		for (size_t k = 0; row->program != NULL && k < row->line_count; k++) {
+			const char *text = row->lines[k].value;
+			if (row->lines[k].field != ROW_TEXT && row->lines[k].field != ROW_BEGINS)
+				continue;
 			if (strlen(text) >= CATALOGUE_DISTINCT || strpbrk(text, " _") != NULL)
 				continue;
 			printf("%s: \"%s\" is one word\n", row->origin, text);
@@ -152,6 +154,33 @@ static void test_no_text_of_a_program_is_one_word(UNUSED void **state)
 		}
 	}
 	assert_int_equal(mistakes, 0);
+}
+
+static const struct catalogue_row *session_row(const char *fields)
+{
+	return claim("haproxy", LOG_UNMARKED,
+		     arena_printf(arena, "192.0.2.7:3121 [20/Dec/2026:08:40:24.001] www %s",
+				  fields))
+		.row;
+}
+
+static void test_every_termination_state_has_a_meaning(UNUSED void **state)
+{
+	for (const char *cause = "CSPLRIDUKcs"; *cause != '\0'; cause++) {
+		for (const char *phase = "RQCHDLT-"; *phase != '\0'; phase++) {
+			const struct catalogue_row *tcp = session_row(arena_printf(
+				arena, "db/a 0/0/5 12 %c%c 1/1/0/0/+3 0/0", *cause, *phase));
+			const struct catalogue_row *http = session_row(arena_printf(
+				arena, "web/a 0/0/1/2/5 200 12 - - %c%cVN 1/1/0/0/0 0/0", *cause,
+				*phase));
+			assert_non_null(tcp);
+			assert_ptr_equal(tcp, http);
+			assert_int_equal(tcp->texts.items[0][0] | 0x20, *cause | 0x20);
+		}
+	}
+	assert_ptr_not_equal(session_row("db/a 0/0/5 12 SD 1/1/0/0/0 0/0"),
+			     session_row("db/a 0/0/5 12 sD 1/1/0/0/0 0/0"));
+	assert_null(session_row("SH/a 0/0/1/2/5 200 12 - - ---- 1/1/0/0/0 0/0 {a SH 1/1/0/0/0}"));
 }
 
 /* The name with which a program of the list logs. All that are no daemons are agents. */
@@ -194,6 +223,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_examples),
 		cmocka_unit_test(test_no_text_of_a_program_is_one_word),
+		cmocka_unit_test(test_every_termination_state_has_a_meaning),
 		cmocka_unit_test(test_listed_messages),
 	};
 	arena = arena_new();

@@ -135,6 +135,9 @@ static void paste_correct_program(struct log_piece line, struct log_line *parts)
 	const char *end = line.s + line.len;
 	if (program.len == 0) {
 		const char *tagged = paste_tag_program(parts->text);
+		/* Up to HAProxy 2.3, the time follows the tag: "[ALERT] 083/124408 (9) :". */
+		if (tagged == NULL && log_has(line, ") : "))
+			tagged = paste_tag_program(line);
 		if (tagged != NULL)
 			parts->program = log_piece_of(tagged);
 		return;

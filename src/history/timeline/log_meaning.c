@@ -172,6 +172,8 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 		program = log_piece_of("pacemaker");
 	else if (log_is(program, "stonithd"))
 		program = log_daemon(program);
+	else if (log_is(program, "haproxy-systemd-wrapper"))
+		program = log_piece_of("haproxy");
 	return (struct catalogue_said){
 		.sender = program.len == 0 ? CATALOGUE_ANYONE : CATALOGUE_LOGGED,
 		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */

@@ -24,6 +24,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/catalogue/gap.h"
+#include "parsers/catalogue/termination.h"
 #include "parsers/catalogue/windows.h"
 
 /* Reads the files of the catalogue, and finds messages in it. A file has rows of lines "FIELD: VALUE", with an empty line
@@ -37,7 +38,7 @@ static const char *const field_names[ROW_FIELD_COUNT + 1] = {
 	[ROW_PARAMETER] = "parameter", [ROW_MEANS] = "means",     [ROW_EXPLAINS] = "explains",
 	[ROW_LASTS] = "lasts",         [ROW_LOOK] = "look",       [ROW_CHANGE] = "change",
 	[ROW_ADVICE] = "advice",       [ROW_EXAMPLE] = "example", [ROW_BEGINS] = "begins",
-	[ROW_CLUE] = "clue",           [ROW_REASON] = "reason",
+	[ROW_CLUE] = "clue",           [ROW_REASON] = "reason",   [ROW_STATE] = "state",
 };
 
 struct reader {
@@ -104,6 +105,14 @@ static void catalogue_add_text(struct reader *r, const char *text)
 	VEC_PUSH(&r->texts, const char *, text);
 }
 
+static void catalogue_add_state(struct reader *r, const char *state)
+{
+	if (strcspn(state, " ") != TERMINATION_LEN)
+		catalogue_error(r, r->line, "\"%s\" is not a termination state, such as sH or K*",
+				state);
+	VEC_PUSH(&r->texts, const char *, state);
+}
+
 static void catalogue_add_step(struct reader *r, enum catalogue_step_kind kind, const char *words)
 {
 	if (r->steps.count < CATALOGUE_STEPS_MAX)
@@ -127,6 +136,7 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 	case ROW_REASON: catalogue_set_once(r, field, &row->reason, value); break;
 	case ROW_BEGINS:
 	case ROW_TEXT: catalogue_add_text(r, value); break;
+	case ROW_STATE: catalogue_add_state(r, value); break;
 	case ROW_EXAMPLE: VEC_PUSH(&r->examples, const char *, value); break;
 	case ROW_LOOK: catalogue_add_step(r, CATALOGUE_LOOK, value); break;
 	case ROW_CHANGE: catalogue_add_step(r, CATALOGUE_CHANGE, value); break;
@@ -289,6 +299,8 @@ struct catalogue_text {
 struct catalogue_index {
 	const struct windows *windows;
 	const struct catalogue_text *texts;
+	const struct catalogue_text *states;
+	size_t state_count;
 };
 
 static size_t catalogue_count_words(const char *pattern)
@@ -323,12 +335,18 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 {
 	struct vec texts = { 0 };
 	struct vec words = { 0 };
+	struct vec states = { 0 };
 	for (size_t i = 0; i < count; i++) {
 		for (size_t k = 0; !rows[i].is_left_out && k < rows[i].line_count; k++) {
 			const enum catalogue_field field = rows[i].lines[k].field;
+			const char *whole = rows[i].lines[k].value;
+			/* The fields around a state identify the sender. */
+			if (field == ROW_STATE)
+				VEC_ADD(&states, struct catalogue_text, .pattern = whole,
+					.words = CATALOGUE_UNIQUE + strcspn(whole, "*"),
+					.row = &rows[i]);
 			if (field != ROW_TEXT && field != ROW_BEGINS)
 				continue;
-			const char *whole = rows[i].lines[k].value;
 			const char *pattern = catalogue_skip_level(whole);
 			struct windows_word word = catalogue_longest_part(pattern);
 			word.owner = (uint32_t)texts.count;
@@ -341,6 +359,8 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	struct catalogue_index *index = arena_alloc(arena, sizeof(*index));
 	index->windows = windows_new(words.items, words.count, arena);
 	index->texts = vec_give(&texts, sizeof(struct catalogue_text), arena);
+	index->state_count = states.count;
+	index->states = vec_give(&states, sizeof(struct catalogue_text), arena);
 	vec_done(&words);
 	return index;
 }
@@ -657,6 +677,34 @@ static bool catalogue_choose(struct catalogue_found *found, const struct catalog
 	return true;
 }
 
+/* "SC", "S*", or "SC <NOSRV>" with a text that precedes the state. */
+static bool catalogue_match_state(const char *pattern, const char *message, const char *state)
+{
+	if (pattern[0] != state[0] || (pattern[1] != '*' && pattern[1] != state[1]))
+		return false;
+	const char *text = pattern + TERMINATION_LEN + strspn(pattern + TERMINATION_LEN, " ");
+	return memmem(message, (size_t)(state - message), text, strlen(text)) != NULL;
+}
+
+static void catalogue_search_states(const struct catalogue_index *index,
+				    const struct catalogue_said *said,
+				    struct catalogue_found *found)
+{
+	static const struct catalogue_part no_parts[CATALOGUE_PARTS_MAX];
+	if (said->sender != CATALOGUE_ANYONE &&
+	    !catalogue_has_name("haproxy*", said->program, said->program_len))
+		return;
+	const char *state = said->len == 0 ? NULL : termination_find(said->text, said->len);
+	for (size_t i = 0; state != NULL && i < index->state_count; i++) {
+		const struct catalogue_text *text = &index->states[i];
+		if (catalogue_match_state(text->pattern, said->text, state) &&
+		    catalogue_may_claim(text, said))
+			catalogue_choose(found, text, no_parts);
+	}
+	/* "S*" is meant to yield to "SC". */
+	found->rival = NULL;
+}
+
 /* Returns false if the best text is that of several senders. */
 static bool catalogue_search(const struct catalogue *catalogue, const struct catalogue_said *said,
 			     struct catalogue_found *found)
@@ -666,6 +714,7 @@ static bool catalogue_search(const struct catalogue *catalogue, const struct cat
 					 .text = said->text,
 					 .len = said->len };
 	*found = (struct catalogue_found){ 0 };
+	catalogue_search_states(catalogue->index, said, found);
 	for (uint32_t at; windows_next(&search, &at);) {
 		const struct catalogue_text *text = &catalogue->index->texts[at];
 		const bool is_suspect = text->row->role == CATALOGUE_SUSPECT;
@@ -715,6 +764,12 @@ const char *catalogue_text_of(const struct catalogue *catalogue, const struct ca
 		struct catalogue_part parts[CATALOGUE_PARTS_MAX];
 		if (text->row == row && catalogue_match(text, &said, parts))
 			return text->pattern;
+	}
+	const char *state = termination_find(said.text, said.len);
+	for (size_t i = 0; state != NULL && i < row->line_count; i++) {
+		const struct catalogue_line *line = &row->lines[i];
+		if (line->field == ROW_STATE && catalogue_match_state(line->value, message, state))
+			return line->value;
 	}
 	return NULL;
 }

@@ -404,6 +404,7 @@ static void lint_line(struct lint *lint)
 			lint_warn(lint, "a row is about one parameter");
 		break;
 	case ROW_KIND:
+	case ROW_STATE:
 	case ROW_LASTS:
 	case ROW_FIELD_COUNT: break;
 	}

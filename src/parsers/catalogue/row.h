@@ -44,6 +44,7 @@ enum catalogue_field {
 	ROW_CHANGE,
 	ROW_ADVICE,
 	ROW_EXAMPLE,
+	ROW_STATE,
 	ROW_FIELD_COUNT
 };
 
