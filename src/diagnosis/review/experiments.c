@@ -324,6 +324,32 @@ static void experiments_advise_vip(struct review *review, struct finding *findin
 			review, "check the roles and the score of colocation %s", review_id(id));
 }
 
+/* Whether a rule may read an attribute that an agent sets. Pacemaker's own begin with "#". */
+static bool experiments_reads_attribute(const struct cib_rule *rule)
+{
+	for (size_t i = 0; i < rule->expression_count; i++) {
+		const struct cib_expression *e = &rule->expressions[i];
+		if (e->rule != NULL || (e->attribute != NULL && e->attribute[0] != '#'))
+			return true;
+	}
+	return rule->score_attribute != NULL;
+}
+
+static bool experiments_is_placed_by_attribute(const struct review *review, uint32_t resource)
+{
+	const char *id = review_resource(review, resource)->id;
+	const char *top = review_resource(review, review->tops[resource])->id;
+	for (size_t i = 0; i < review->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &review->cib->constraints[i];
+		for (size_t k = 0; k < c->rule_count; k++) {
+			if ((same_text(c->resource, id) || same_text(c->resource, top)) &&
+			    experiments_reads_attribute(&c->rules[k]))
+				return true;
+		}
+	}
+	return false;
+}
+
 static void experiments_judge_vip(struct review *review, const struct planned *planned,
 				  uint32_t vip)
 {
@@ -336,6 +362,13 @@ static void experiments_judge_vip(struct review *review, const struct planned *p
 		return;
 	const char *id = review_resource(review, vip)->id;
 	const char *primary = review_resource(review, clone)->id;
+	/* No agent runs in a simulation, so the attributes are not those of a real switchover. */
+	if (bond == NULL && experiments_is_placed_by_attribute(review, vip)) {
+		experiments_skip(review,
+				 review_text(review, "node attributes decide where %s runs", id),
+				 primary);
+		return;
+	}
 	struct finding *finding = review_add(
 		review, id, "%s does not follow the promoted instance of %s", id, primary);
 	finding->evidence = review_text(
