@@ -8,8 +8,11 @@
 #include <fcntl.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <sched.h>
 #include <stddef.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 
 #include "base/attr.h"
@@ -32,6 +35,19 @@
 /* The calls from Linux 5.1 on, such as openat2 and io_uring, have the same numbers on all common
  * architectures. A filter cannot inspect them, and programs fall back to the older ones. */
 #define FIRST_NEW_CALL 424
+
+#ifdef __s390__
+#define CLONE_FLAGS ARGUMENT(1)
+#else
+#define CLONE_FLAGS ARGUMENT(0)
+#endif
+
+static bool confine_apply(struct sock_filter *filter, unsigned short count)
+{
+	const struct sock_fprog program = { count, filter };
+	return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 &&
+	       prctl(PR_SET_SECCOMP, (long)SECCOMP_MODE_FILTER, &program) == 0;
+}
 
 bool confine_self(void)
 {
@@ -76,7 +92,42 @@ bool confine_self(void)
 #endif
 		RETURN(SECCOMP_RET_ALLOW),
 	};
-	const struct sock_fprog program = { ARRAY_SIZE(filter), filter };
-	return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 &&
-	       prctl(PR_SET_SECCOMP, (long)SECCOMP_MODE_FILTER, &program) == 0;
+	return confine_apply(filter, ARRAY_SIZE(filter));
+}
+
+bool confine_isolate(void)
+{
+	struct sock_filter filter[] = {
+		LOAD(offsetof(struct seccomp_data, nr)),
+		/* HAProxy gives up unless it can connect a UDP socket to each name server. So an IP
+		 * socket can be opened, and connect() reports success without doing anything. */
+		IF_CALL(SYS_socket, 5),
+		LOAD(ARGUMENT(0)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AF_INET, 2, 0),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AF_INET6, 1, 0),
+		RETURN(SECCOMP_RET_ERRNO | EROFS),
+		RETURN(SECCOMP_RET_ALLOW),
+		IF_CALL(SYS_connect, 1),
+		RETURN(SECCOMP_RET_ERRNO),
+		DENY(SYS_sendto),
+		DENY(SYS_sendmsg),
+		DENY(SYS_sendmmsg),
+		DENY(SYS_setns),
+		DENY(SYS_unshare),
+#ifdef SYS_socketcall
+		DENY(SYS_socketcall),
+#endif
+#ifdef SYS_fork
+		DENY(SYS_fork),
+		DENY(SYS_vfork),
+#endif
+		IF_CALL(SYS_clone, 3),
+		LOAD(CLONE_FLAGS),
+		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, CLONE_THREAD, 1, 0),
+		RETURN(SECCOMP_RET_ERRNO | EROFS),
+		RETURN(SECCOMP_RET_ALLOW),
+	};
+	const struct rlimit no_core = { 0, 0 };
+	return setrlimit(RLIMIT_CORE, &no_core) == 0 && confine_self() &&
+	       confine_apply(filter, ARRAY_SIZE(filter));
 }

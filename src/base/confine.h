@@ -11,3 +11,7 @@
  * a file, bind a socket or signal another process. Open descriptors and name lookups still work.
  * This contains a daemon's side effects, not hostile code. False if the kernel has no seccomp. */
 bool confine_self(void);
+
+/* The same for a file from elsewhere. The process also cannot start another one, change namespaces
+ * or send anything, so it reaches neither DNS nor syslog. */
+bool confine_isolate(void);

@@ -27,6 +27,7 @@
 #include "cli/chosen_past.h"
 #include "cli/findings.h"
 #include "cli/inputs.h"
+#include "cli/review_conf.h"
 #include "cli/review_file.h"
 #include "cli/saved_cluster.h"
 #include "cli/serve/certificate.h"
@@ -292,49 +293,20 @@ static void review_add_certificates(struct review *review, const struct settings
 /* A haproxy.cfg with 100,000 servers is smaller. */
 #define CONF_MAX ((size_t)16 * 1024 * 1024)
 
-/* Clears what a person has copied with the file, above its first section and below its last one. Braces are at the end of a line, or alone
- * in it. */
-static void review_clear_around(struct bytes *text)
+static bool review_read_text(const char *path, struct bytes *raw, struct bytes *text,
+			     struct error *err)
 {
-	static const char blanks[] = " \t\r\n";
-	const char *first = text->data;
-	const char *last = text->data + text->len - 1;
-	while (first < last && (*first != '{' || strchr(blanks, first[1]) == NULL))
-		first++;
-	while (last > first && (*last != '}' || strchr(blanks, last[-1]) == NULL))
-		last--;
-	if (first >= last)
-		return;
-	/* A last section that is not closed is part of the file. */
-	if (strstr(last, "{\n") != NULL || strstr(last, "{\r\n") != NULL)
-		last = text->data + text->len - 1;
-	while (first > text->data && first[-1] != '\n')
-		first--;
-	for (char *s = text->data; s < text->data + text->len; s++) {
-		if ((s < first || s > last) && *s != '\n')
-			*s = ' ';
-	}
-}
-
-static bool review_read_text(const char *path, struct bytes *text, struct error *err)
-{
-	struct bytes raw = { 0 };
-	bool ok = whole_file_read(path, CONF_MAX, &raw, err) &&
-		  (decode_whole(raw.data, raw.len, CONF_MAX, text, err) ||
-		   error_prefix(err, "%s", path));
-	bytes_done(&raw);
-	return ok;
+	return whole_file_read(path, CONF_MAX, raw, err) &&
+	       (decode_whole(raw->data, raw->len, CONF_MAX, text, err) ||
+		error_prefix(err, "%s", path));
 }
 
 static bool review_read_conf(struct review *review, const char *path, struct error *err)
 {
-	struct bytes text = { 0 };
-	bool ok = review_read_text(path, &text, err);
-	if (ok && text.len > 0)
-		review_clear_around(&text);
-	ok = ok && (review_add_conf(review, path, text.data, text.len, err) ||
-		    error_prefix(err, "%s", path));
-	bytes_done(&text);
+	struct review_conf conf = { .daemon = CONF_COROSYNC, .name = path };
+	const bool ok = review_read_text(path, &conf.raw, &conf.text, err) &&
+			(review_conf_add(review, &conf, err) || error_prefix(err, "%s", path));
+	review_conf_done(&conf);
 	return ok;
 }
 
@@ -366,27 +338,35 @@ static enum machine_text review_machine_kind(enum past_form form)
 	}
 }
 
+static bool review_add_document(struct review *review, const struct past *past, size_t index,
+				struct error *err)
+{
+	const struct past_document *document = &past->documents[index];
+	const enum machine_text what = review_machine_kind(document->form);
+	struct review_conf conf = { .daemon =
+					    what == MACHINE_HAPROXY ? CONF_HAPROXY : CONF_COROSYNC,
+				    .name = document->node };
+	bool ok = past_read(past, index, &conf.text, err);
+	if (ok && (document->form == PAST_COROSYNC_CONF ||
+		   (what == MACHINE_HAPROXY && conf.text.len > 0)))
+		ok = past_read_packed(past, index, &conf.raw, err) &&
+		     review_conf_add(review, &conf, err);
+	else if (ok && conf.text.len > 0)
+		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
+	review_conf_done(&conf);
+	return ok || error_prefix(err, "%s", document->source);
+}
+
 /* Adds the data of the nodes' machines, as far as readable. `confs`: also corosync.conf. */
 static void review_add_machines(struct review *review, const struct past *past, bool confs)
 {
 	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		struct error err;
-		struct bytes text = { 0 };
-		const struct past_document *document = &past->documents[i];
-		enum machine_text what = review_machine_kind(document->form);
-		bool is_conf = confs && document->form == PAST_COROSYNC_CONF;
-		if (what == MACHINE_TEXT_COUNT && !is_conf)
-			continue;
-		bool ok = past_read(past, i, &text, &err);
-		if (ok && is_conf)
-			ok = review_add_conf(review, document->node, text.data, text.len, &err);
-		else if (ok && text.len > 0)
-			review_add_machine(review, document->node, what, text.data, text.len);
-		if (!ok) {
-			error_prefix(&err, "%s", document->source);
+		const enum past_form form = past->documents[i].form;
+		const bool is_wanted = review_machine_kind(form) != MACHINE_TEXT_COUNT ||
+				       (confs && form == PAST_COROSYNC_CONF);
+		if (is_wanted && !review_add_document(review, past, i, &err))
 			review_note(review, err.text);
-		}
-		bytes_done(&text);
 	}
 }
 
@@ -535,30 +515,19 @@ static int review_add_file(struct review *review, const struct settings *setting
 			   const struct input *input, const char *label)
 {
 	struct error err;
-	struct bytes text = { 0 };
-	int status = 0;
-	if (!review_read_text(input->path, &text, &err)) {
-		status = error_tell(&err, EXIT_NOT_READ);
-	} else if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0) {
-		review_add_machine(review, label, MACHINE_HAPROXY, text.data, text.len);
-		const int signal = review_file_check_haproxy(
-			review, &text, settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
-		status = signal == 0 ? 0 : 128 + signal;
-	} else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0) {
-		review_clear_around(&text);
-		if (!review_add_conf(review, label, text.data, text.len, &err))
-			review_add_refusal(review, &(struct review_refusal){
-							   REVIEW_COROSYNC, "syntax", err.text,
-							   "corosync.conf: its syntax" });
-		review_note(review, "the key file and the addresses can be checked only on a node: "
-				    "run corosync -t there");
-	} else {
-		error_set(&err, "%s is %s: run holter review on its host", input->name,
-			  input->detected.what);
-		status = error_tell(&err, EXIT_NOT_READ);
-	}
-	bytes_done(&text);
-	return status;
+	struct review_conf conf = { .daemon = CONF_KEEPALIVED, .name = label };
+	if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0)
+		conf.daemon = CONF_HAPROXY;
+	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
+		conf.daemon = CONF_COROSYNC;
+	const bool ok = review_read_text(input->path, &conf.raw, &conf.text, &err);
+	const int signal = ok ? review_conf_judge(review, &conf,
+						  settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS))
+			      : 0;
+	review_conf_done(&conf);
+	if (!ok)
+		return error_tell(&err, EXIT_NOT_READ);
+	return signal == 0 ? 0 : 128 + signal;
 }
 
 /* Returns as review_add_file(). */
@@ -631,7 +600,9 @@ static bool review_convert_crm(const struct settings *settings, struct inputs *i
 	struct bytes text = { 0 };
 	struct bytes cib = { 0 };
 	struct error why;
-	bool ok = review_read_text(input->path, &text, err);
+	struct bytes raw = { 0 };
+	bool ok = review_read_text(input->path, &raw, &text, err);
+	bytes_done(&raw);
 	if (ok && !review_file_convert_crm(&text, limit_ms, &cib, &why))
 		ok = error_set(err,
 			       "%s is the output of crm configure show, and %s; use the output of "

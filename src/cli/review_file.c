@@ -5,101 +5,13 @@
 
 #include <string.h>
 
-#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/files/whole_file.h"
 #include "base/text.h"
 #include "cli/trials.h"
 #include "collectors/collector.h"
-#include "diagnosis/review/review.h"
 #include "parsers/sanitize/crm_show.h"
-#include "parsers/sanitize/haproxy_cfg.h"
-
-/* Line numbers in a note. */
-#define LINES_NAMED 12
-
-static void review_file_note_skipped(struct review *review, const struct vec *lines)
-{
-	const size_t *numbers = lines->items;
-	struct bytes note = { 0 };
-	if (lines->count == 0)
-		return;
-	bytes_printf(
-		&note,
-		"haproxy -c did not check files, TLS, variables, scripts and host settings (%s",
-		lines->count == 1 ? "line" : "lines");
-	for (size_t i = 0; i < lines->count && i < LINES_NAMED; i++)
-		bytes_printf(&note, "%s %zu", i == 0 ? "" : ",", numbers[i]);
-	if (lines->count > LINES_NAMED)
-		bytes_printf(&note, " and %zu more", lines->count - LINES_NAMED);
-	bytes_append_string(&note, ")");
-	review_note(review, note.data);
-	bytes_done(&note);
-}
-
-static void review_file_add_alert(struct review *review, const struct haproxy_alert *alert,
-				  const char *version, struct arena *arena)
-{
-	const char *line =
-		alert->line == 0 ? "haproxy.cfg" : arena_printf(arena, "line %zu", alert->line);
-	const struct review_refusal refusal = {
-		.program = REVIEW_HAPROXY,
-		.subject = line,
-		.text = alert->text,
-		.evidence = arena_printf(arena, "haproxy -c of this host%s: %s", version, line),
-	};
-	review_add_refusal(review, &refusal);
-}
-
-/* Checks one of the two copies. */
-static bool review_file_run_haproxy(struct review *review, struct trials *trials,
-				    const struct bytes *copy, bool of_keywords, struct error *err)
-{
-	static const char notice[] = "haproxy version is ";
-	struct outcome outcome;
-	const char *path = trials_file(trials, "haproxy.cfg", copy->data, copy->len, err);
-	const char *const argv[] = { "haproxy", "-c", "-f", path, NULL };
-	if (path == NULL)
-		return false;
-	if (!trials_command(trials, argv, NULL, &outcome))
-		return error_set(err, "out of time (--timeout)");
-	/* 1: it has errors. 2: it has no listener. */
-	if (!collector_outcome_check(&outcome, 2, err))
-		return false;
-	struct arena *arena = arena_new();
-	struct vec alerts = { 0 };
-	const char *version = strstr(outcome.stderr_text, notice);
-	if (version != NULL) {
-		version += strlen(notice);
-		version = arena_printf(arena, " (%.*s)", (int)strcspn(version, "-\n"), version);
-	}
-	haproxy_cfg_read_alerts(outcome.stderr_text, path, of_keywords, arena, &alerts);
-	VEC_FOREACH (const struct haproxy_alert, alert, &alerts)
-		review_file_add_alert(review, alert, text_or(version, ""), arena);
-	vec_done(&alerts);
-	arena_free(arena);
-	return true;
-}
-
-int review_file_check_haproxy(struct review *review, const struct bytes *text, int64_t limit_ms)
-{
-	struct haproxy_cfg cfg = { .skipped = { 0 } };
-	struct error err;
-	haproxy_cfg_copy(&cfg, text->data, text->len);
-	struct trials *trials = trials_new("", 0, limit_ms, &err);
-	if (trials != NULL && review_file_run_haproxy(review, trials, &cfg.keywords, true, &err) &&
-	    review_file_run_haproxy(review, trials, &cfg.checked, false, &err)) {
-		review_file_note_skipped(review, &cfg.skipped);
-	} else {
-		error_prefix(&err, "haproxy -c was not run");
-		review_note(review, err.text);
-	}
-	int signal = trials == NULL ? 0 : trials_signal(trials);
-	trials_free(trials);
-	haproxy_cfg_done(&cfg);
-	return signal;
-}
 
 /* The first schema with the roles Promoted and Unpromoted, which still has the old ones. */
 static const char empty_cib[] =

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* For `holter review`: configuration files that are no CIB. They are untrusted, and reach other programs only through src/parsers/sanitize. */
+/* For `holter review`: the output of `crm configure show`. It is untrusted, and reaches crmsh only
+ * through src/parsers/sanitize. */
 
 #pragma once
 
@@ -11,10 +12,6 @@
 #include "base/error.h"
 
 struct bytes;
-struct review;
-
-/* Adds what `haproxy -c` refuses, and notes what it could not check. Returns the signal that ended it, or 0. */
-int review_file_check_haproxy(struct review *review, const struct bytes *text, int64_t limit_ms);
 
 /* Converts the output of `crm configure show` with crmsh, and appends the CIB to `cib`. */
 bool review_file_convert_crm(const struct bytes *text, int64_t limit_ms, struct bytes *cib,

@@ -33,6 +33,7 @@ struct trials {
 	struct preview *preview; /* preview of the current plan; NULL: not ready */
 	bool is_done; /* what trials_wait() waits for has ended */
 	struct outcome *outcome; /* of the current command */
+	struct bytes *output; /* likewise; NULL: it is dropped */
 	struct sandbox_result result; /* of the current step of an experiment */
 };
 
@@ -141,24 +142,52 @@ static void trials_on_command(void *user, const struct outcome *outcome)
 	trials_finish(trials);
 }
 
-/* Of a command's standard output, which nobody reads. */
+static bool trials_on_output(void *user, const char *data, size_t len)
+{
+	struct trials *trials = user;
+	if (trials->output != NULL)
+		bytes_append(trials->output, data, len);
+	return true;
+}
+
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
+
+static struct request trials_request(const struct trials *trials, const char *const *argv)
+{
+	return request_in_background(argv, trials->until_ms - clock_mono_ms() + CLOCK_SECOND_MS,
+				     OUTPUT_MAX);
+}
+
+static bool trials_execute(struct trials *trials, const struct request *request,
+			   struct outcome *outcome, struct bytes *output)
+{
+	static const struct io_callbacks callbacks = { .data = trials_on_output,
+						       .done = trials_on_command };
+	struct error err;
+	if (!trials_begin(trials))
+		return false;
+	trials->outcome = outcome;
+	trials->output = output;
+	struct io_job *job = io_start(trials->loop.io, request, &callbacks, trials, &err);
+	if (job != NULL && !trials_wait(trials))
+		io_cancel(job);
+	return trials->is_done;
+}
 
 bool trials_command(struct trials *trials, const char *const *argv, const char *const *env,
 		    struct outcome *outcome)
 {
-	static const struct io_callbacks callbacks = { .done = trials_on_command };
-	struct error err;
-	if (!trials_begin(trials))
-		return false;
-	struct request request = request_in_background(
-		argv, trials->until_ms - clock_mono_ms() + CLOCK_SECOND_MS, OUTPUT_MAX);
+	struct request request = trials_request(trials, argv);
 	request.env = env;
-	trials->outcome = outcome;
-	struct io_job *job = io_start(trials->loop.io, &request, &callbacks, trials, &err);
-	if (job != NULL && !trials_wait(trials))
-		io_cancel(job);
-	return trials->is_done;
+	return trials_execute(trials, &request, outcome, NULL);
+}
+
+bool trials_isolated(struct trials *trials, const char *const *argv, struct outcome *outcome,
+		     struct bytes *output)
+{
+	struct request request = trials_request(trials, argv);
+	request.isolated = true;
+	return trials_execute(trials, &request, outcome, output);
 }
 
 static void trials_on_step(void *user, const struct sandbox_result *result)

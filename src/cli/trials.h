@@ -11,6 +11,7 @@
 
 #include "base/error.h"
 
+struct bytes;
 struct cluster;
 struct outcome;
 struct plan;
@@ -33,6 +34,10 @@ struct preview *trials_run(struct trials *trials, const struct plan *plan,
 /* Runs a command that only reads. False if the time is over, or a signal came. */
 bool trials_command(struct trials *trials, const char *const *argv, const char *const *env,
 		    struct outcome *outcome);
+
+/* The same under confine_isolate(). Appends its standard output and error to `output`. */
+bool trials_isolated(struct trials *trials, const char *const *argv, struct outcome *outcome,
+		     struct bytes *output);
 
 /* The path of the CIB. */
 const char *trials_path(const struct trials *trials);

@@ -381,10 +381,9 @@ static void daemons_expand(const struct daemon_process *process, const char *pat
 	char *rest = text.data;
 	for (char *line; out->text->len < FILE_MAX && (line = output_next_line(&rest)) != NULL;) {
 		const char *word = line + strspn(line, " \t");
-		if (!text_has_prefix(word, "include") || depth == INCLUDE_DEPTH_MAX) {
-			bytes_printf(out->text, "%s\n", line);
+		bytes_printf(out->text, "%s\n", line);
+		if (!text_has_prefix(word, "include") || depth == INCLUDE_DEPTH_MAX)
 			continue;
-		}
 		word += strcspn(word, " \t");
 		word += strspn(word, " \t\"");
 		const char *name = arena_strndup(arena, word, strcspn(word, " \t\r\""));
@@ -415,6 +414,19 @@ void daemons_read_keepalived(const struct daemon_process *process, struct arena 
 	const char *path = process->files.count > 0 ? process->files.items[0]
 						    : "/etc/keepalived/keepalived.conf";
 	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
+}
+
+bool daemons_lacks_program(const struct daemon_process *process, const char *program,
+			   struct arena *arena)
+{
+	struct stat info;
+	/* The daemon has its own PATH, and expands parameters and quotes. */
+	if (program[0] != '/' || strpbrk(program, "$'\\") != NULL ||
+	    daemons_state(process->pid) == 0)
+		return false;
+	if (lstat(daemons_path(process, program, arena), &info) == -1)
+		return errno == ENOENT;
+	return (info.st_mode & (S_IXUSR | S_IXGRP | S_IXOTH)) == 0;
 }
 
 const char *daemons_find_newest_file(const struct daemon_process *process, struct arena *arena)

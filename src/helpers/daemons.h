@@ -78,5 +78,9 @@ void daemons_read_haproxy(const struct daemon_process *process, struct arena *ar
 void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
 			     struct daemons_text *out);
 
+/* Whether a program that a daemon is to run is known to be missing or not executable. */
+bool daemons_lacks_program(const struct daemon_process *process, const char *program,
+			   struct arena *arena);
+
 /* The most recently changed file in HAProxy's files and directories, as it names it; or NULL. */
 const char *daemons_find_newest_file(const struct daemon_process *process, struct arena *arena);

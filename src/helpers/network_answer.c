@@ -472,6 +472,16 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 		adverts_listen(&w->adverts, &w->instances[i]);
 }
 
+/* keepalived drops a script that it cannot run when it loads the file. One that was removed later
+ * fails instead. */
+static void network_answer_drop_scripts(const struct daemon_process *process,
+					struct vrrp_instance *instance, struct arena *arena)
+{
+	for (size_t i = 0; instance->script == NULL && i < instance->programs.count; i++)
+		instance->tracked -=
+			daemons_lacks_program(process, instance->programs.items[i], arena);
+}
+
 static void network_answer_read_log(struct network_watch *w, struct vrrp_instance *instances,
 				    struct arena *arena, struct network_facts *facts)
 {
@@ -480,6 +490,8 @@ static void network_answer_read_log(struct network_watch *w, struct vrrp_instanc
 	facts->is_log_late = keepalived_log_is_late(&w->log);
 	const char *text = facts->is_log_late ? "" : text_or(w->log.text.data, "");
 	keepalived_read_log(text, instances, w->instance_count, arena);
+	for (size_t i = 0; first != NULL && i < w->instance_count; i++)
+		network_answer_drop_scripts(first, &instances[i], arena);
 	if (first != NULL)
 		facts->has_keepalived_draft =
 			w->keepalived_changed_ms >

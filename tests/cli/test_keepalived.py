@@ -124,9 +124,9 @@ class Pair(cli_case.Case):
             time.sleep(0.1)
         return seen
 
-    def start(self, routers=(51, 51), weight=0):
+    def start(self, routers=(51, 51), weight=0, template=KEEPALIVED):
         for name, router, priority in zip(self.pids, routers, (101, 100)):
-            conf = self.write("conf", KEEPALIVED.format(router=router, priority=priority, weight=weight, vip=VIP))
+            conf = self.write("conf", template.format(router=router, priority=priority, weight=weight, vip=VIP))
             self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf; keepalived -n -l -P >/run/log 2>&1 &")
             self.until(lambda host=name: self.on(host, "cat /run/log", check=False),
                        "Entering MASTER" if name == "lb1" else "Entering BACKUP")
@@ -356,6 +356,11 @@ class Pair(cli_case.Case):
 
     def test_a_weight_that_cannot_move_the_vip(self):
         self.start(weight=-1)
+        self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")
+
+    def test_a_script_that_is_not_installed(self):
+        self.start(template=KEEPALIVED.replace("/bin/sh", "/usr/local/bin/check"))
+        self.assertIn("Disabling track script alive", self.on("lb1", "cat /run/log"))
         self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")
 
     def test_a_host_on_its_own_hears_the_master(self):

@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """holter review of files that are no CIB, and what it asks the scheduler."""
 
+import gzip
 import json
 import os
 import shutil
@@ -24,12 +25,26 @@ def needs(program):
 
 class Files(Case):
     def review(self, text, *options):
-        done = run("review", self.write("pasted.txt", text), "--format=json", "--timeout=60s", *options, env={"HOME": self.folder.name})
+        path = os.path.join(self.folder.name, "pasted.txt")
+        with open(path, "wb") as file:
+            file.write(text if isinstance(text, bytes) else text.encode())
+        done = run("review", path, "--format=json", "--timeout=60s", *options, env={"HOME": self.folder.name})
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
     def found(self, text, *options):
         return [(f["code"], f["subject"]) for f in self.review(text, *options)["findings"]]
+
+    def assert_one(self, text, code, severity, words):
+        """The only finding of this code, with --all."""
+        findings = [f for f in self.review(text, "--all")["findings"] if f["code"] == code]
+        self.assertEqual([f["severity"] for f in findings], [severity], findings)
+        self.assertRegex(f"{findings[0]['text']}; {findings[0]['evidence']}", words)
+
+    def assert_only_noted(self, text, words):
+        answer = self.review(text)
+        self.assertEqual(answer["findings"], [])
+        self.assertIn(words, " ".join(answer["not_checked"]))
 
     def trap(self):
         """A script, and the file that shows that it was run."""
@@ -118,10 +133,25 @@ def edited(pairs):
 
 class Corosync(Files):
     def test_a_sound_file(self):
-        self.assertEqual(self.found(f"$ cat corosync.conf\n{COROSYNC}"), [])
+        self.assert_only_noted(f"$ cat corosync.conf\n{COROSYNC}", "was skipped")
+
+    def test_a_file_for_corosync_2(self):
+        text = edited(UDPU + SECOND_LINK + totem("secauth: on"))
+        self.assert_only_noted(text, "corosync 3 refuses it")
+        self.assert_one(text, "corosync-refuses", "info", "is for corosync 2")
+
+    @needs("corosync")
+    def test_corosync_judges_the_file_of_another_host(self):
+        log = os.path.join(self.folder.name, "corosync.log")
+        foreign = (f"name: {socket.gethostname()}", "name: oak", "127.0.0.", "192.0.2.", *logging("to_logfile: yes", f"logfile: {log}"))
+        self.assertEqual(self.found(edited(foreign + totem("secauth: on", "keyfile: /etc/elsewhere/authkey"))), [])
+        self.assert_one(edited(foreign + interface("bindnetaddr: 192.0.2.0")), "daemon-warns", "info", "bindnetaddr")
+        self.assert_one(edited(foreign + totem(f"{'k' * 300}: 1")), "corosync-refuses", "critical", "too long; corosync -t of this host: line 4")
+        self.assert_one(edited(foreign).replace("\n", "\r"), "corosync-refuses", "critical", "carriage return")
+        self.assertFalse(os.path.exists(log))
 
     def refusals(self, pairs):
-        return sum(code == "corosync-refuses" for code, _ in self.found(edited(pairs)))
+        return sum(code == "corosync-refuses" for code, _ in self.found(edited(pairs), "--all"))
 
     def test_what_corosync_refuses(self):
         self.assertEqual([pairs for pairs in REFUSED if not self.refusals(pairs)], [])
@@ -185,6 +215,13 @@ class HAProxy(Files):
         self.assertEqual(answer["findings"], [])
         self.assertIn("(lines 2, 3, 9, 11, 12, 18)", " ".join(answer["not_checked"]))
 
+    def test_what_is_left_out_causes_no_complaint(self):
+        more = ('listen more\n bind quic4@:443 ssl crt /a.pem\n option httpchk GET "${URI}"\n http-check expect status 200\n server s $ADDRESS check\n'
+                "peers pair\n peer oak 192.0.2.1:1024\nresolvers dns\n nameserver own 127.0.0.1:53\n")
+        answer = self.review(HAPROXY + more, "--all")
+        self.assertEqual(answer["findings"], [])
+        self.assertNotRegex(" ".join(answer["not_checked"]), "stopped|not run")
+
     def test_what_haproxy_refuses(self):
         for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
                                          ("80 check\n", "80 chek\n", "line 17", "chek"),
@@ -194,6 +231,34 @@ class HAProxy(Files):
                 findings = self.review(HAPROXY.replace(old, new, 1))["findings"]
                 self.assertEqual([(f["code"], f["subject"], words in f["text"]) for f in findings], [("haproxy-refuses", subject, True)], findings)
 
+    def test_it_judges_the_original_bytes(self):
+        self.assert_one(HAPROXY.replace("    balance", "\u00a0balance"), "haproxy-refuses", "critical", "no-break space.*line 16")
+        self.assert_one(HAPROXY[HAPROXY.index("defaults"):].replace("defaults", "maxconn 9\ndefaults"), "haproxy-refuses", "critical", "out of section")
+        plain = "defaults\n timeout client 1s\nfrontend www\n bind 127.0.0.1:80"
+        refuses = subprocess.run(["haproxy", "-c", "-f", self.write("plain", plain)], env={"PATH": PATH}, capture_output=True, check=False).returncode
+        for text in plain, HAPROXY.rstrip(), HAPROXY + "# the end":
+            self.assert_one(text, *(("haproxy-refuses", "critical") if refuses else ("file-damaged", "warning")), "no newline")
+
+    def test_explain_knows_its_alerts(self):
+        head = "defaults\n timeout client 1s\nfrontend www\n bind 127.0.0.1:80\n"
+        for text, words in ((" mode tcp", "newline"), (" http-request deny\n", "TCP mode"), (" reqadd a\n", "older HAProxy"),
+                            (" tcp-request content reject if office\n", "ACL office"), (" acl a src -f /etc/elsewhere/a\n", "cannot read /etc/elsewhere/a"),
+                            (" bind 127.0.0.1:443 ssl crt /etc/elsewhere/a\n", "cannot load /etc/elsewhere/a"), (head, "defines www twice")):
+            said = subprocess.run(["haproxy", "-c", "-f", self.write("cfg", head + text)], env={"PATH": PATH}, capture_output=True, text=True, check=False)
+            self.assertIn(words, " ".join(run("explain", self.write("log", said.stderr)).stdout.split()))
+        old = "[ALERT] 083/124408 (9) : parsing [/etc/haproxy/haproxy.cfg:103] : 'server' expects a name\n"
+        self.assertIn("error on line 103", run("explain", self.write("log", old)).stdout)
+
+    def test_a_repeated_warning_is_one_finding(self):
+        text = HAPROXY + "".join(f"listen db{n}\n mode tcp\n bind :{n}\n http-request deny\n" for n in range(1, 101))
+        self.assert_one(text, "daemon-warns", "warning", "'http-request' rules ignored.*99 more")
+
+    def test_a_file_for_another_version(self):
+        old = HAPROXY + "    reqadd X-A:\\ b\n    rspdel ^Server\n"
+        self.assert_only_noted(old, "older version")
+        self.assert_one(old, "haproxy-refuses", "info", "reqadd.*line 19, and 1 more")
+        self.assertEqual(self.found(HAPROXY + "    server three 192.0.2.3:80 check init-state down\n"), [])
+
     def test_nothing_is_run(self):
         script, ran = self.trap()
         lua = self.write("trap.lua", f"io.open('{ran}', 'w'):close()\n")
@@ -202,6 +267,84 @@ class HAProxy(Files):
         text += f"    option external-check\n    external-check command {script}\nprogram p\n    command {script}\nring r\n    backing-file {ran}\n"
         self.assertEqual(self.found(text), [])
         self.assertFalse(os.path.exists(ran))
+
+
+SCRIPT = """vrrp_script alive {
+    script "/opt/elsewhere/check"
+    user somebody-else
+}
+"""
+KEEPALIVED = SCRIPT + """vrrp_instance shop {
+    interface elsewhere0
+    virtual_router_id 51
+    priority 100
+    virtual_ipaddress {
+        192.0.2.10/24 dev elsewhere1
+    }
+    track_script {
+        alive
+    }
+}
+"""
+NO_FAILOVER = ("keepalived-no-failover", "192.0.2.10")
+
+
+class Keepalived(Files):
+    def test_what_is_on_another_host_is_no_mistake(self):
+        self.assert_only_noted("global_defs { script_user somebody-else }\nnet_namespace elsewhere\n" + KEEPALIVED, "run keepalived -t there")
+        self.assert_only_noted(KEEPALIVED.replace(SCRIPT, "include scripts.conf\n"), "included files")
+        self.assert_only_noted(KEEPALIVED.replace("interface elsewhere0", "@oak interface a0\n@pine interface b0"), "other than @oak")
+
+    def test_a_check_that_cannot_move_the_vip(self):
+        self.assert_one(KEEPALIVED.replace(SCRIPT, "") + SCRIPT, NO_FAILOVER[0], "warning", "ignores the check alive")
+        self.assertEqual(self.found(KEEPALIVED.replace("user somebody-else", "weight 20").replace("priority 100", "nopreempt")), [NO_FAILOVER])
+
+    def test_the_files_of_a_pair(self):
+        text = KEEPALIVED.replace("user somebody-else", "weight 20")
+        other = self.write("other.conf", text.replace("id 51", "id 52").replace("priority 100", "priority 50"))
+        self.assertEqual(self.found(text, other), [("keepalived-conf-differs", "192.0.2.10"), NO_FAILOVER])
+
+    def test_no_instance_is_dropped(self):
+        many = "".join(f"vrrp_instance i{n} {{\n}}\n" for n in range(2000))
+        self.assertIn(NO_FAILOVER, self.found(many + KEEPALIVED.replace(SCRIPT, "")))
+
+    @needs("keepalived")
+    def test_keepalived_judges(self):
+        self.assert_one(KEEPALIVED.replace("virtual_router_id 51", ""), "keepalived-refuses", "critical", "router id must be set")
+        self.assertEqual(self.found(KEEPALIVED.replace("priority", "prioity")), [("daemon-warns", "line 8")])
+
+    @needs("keepalived")
+    def test_nothing_is_run_written_or_included(self):
+        script, ran = self.trap()
+        other = self.write("other.conf", "sesame\n")
+        text = (f"global_defs {{\nconfig_save_dir {ran}\nstartup_script {script}\n}}\ninclude {other}\n"
+                f"track_file f {{\nfile {ran}\ninit_file 0\n}}\n{KEEPALIVED.replace('/opt/elsewhere/check', script)}")
+        self.assertNotRegex(json.dumps(self.review(text, "--all")), "sesame|was not run")
+        self.assert_only_noted(f"$WORD=clude\nin$WORD {other}\n{KEEPALIVED}", "keepalived -t was not run")
+        self.assertFalse(os.path.exists(ran))
+
+
+class Damage(Files):
+    """These hold with and without the daemons."""
+
+    def test_what_is_repaired_is_named(self):
+        for text in COROSYNC, HAPROXY, KEEPALIVED:
+            for damaged, words in ((text.replace("\n", "\r"), "carriage return"), ("\ufeff" + text, "byte order mark"), (text.encode("utf-16"), "UTF-16"),
+                                   (gzip.compress(text.replace("    ", "\u00a0").encode()), "no-break space"), (text + "\0\n", "NUL")):
+                with self.subTest(words, text=text[:6]):
+                    findings = self.review(damaged)["findings"]
+                    self.assertEqual([words in f["text"] for f in findings], [True], findings)
+
+    def test_a_garbled_password_is_not_quoted(self):
+        answer = json.dumps(self.review(HAPROXY + "    stats\u00a0auth\u00a0ann:sesame\n"))
+        self.assertIn("no-break space", answer)
+        self.assertNotIn("sesame", answer)
+
+    def test_what_the_daemons_accept(self):
+        for text in COROSYNC, HAPROXY, KEEPALIVED:
+            clean = self.review(text + "\n")
+            for same in text.replace("\n", "\r\n"), gzip.compress(text.encode()), text + "# voil\u00e0\u00a0!\n":
+                self.assertEqual(self.review(same), clean)
 
 
 SHOW = """node 1: oak
@@ -295,6 +438,13 @@ class Scheduler(Files):
         for constraints in "", AFTER, with_primary("vip", 500), with_primary("vip", more='rsc-role="Promoted"'):
             with self.subTest(constraints):
                 self.assertEqual(self.asked(resources, constraints), [("vip-does-not-follow", "vip")])
+
+    def test_a_vip_that_follows_an_attribute_is_not_checked(self):
+        rule = ('<rsc_location id="l" rsc="vip"><rule id="r" score="2000"><expression id="e" attribute="master-db" operation="eq" value="150"/>'
+                '</rule></rsc_location>')
+        answer = self.review(configuration(DATABASE + primitive("vip", "ocf:heartbeat:IPaddr2", resource_stickiness=1000), rule))
+        self.assertNotIn("vip-does-not-follow", [f["code"] for f in answer["findings"]])
+        self.assertIn("switchover of db-clone was not simulated: node attributes decide where vip runs", answer["not_checked"])
 
     def test_a_vip_for_readers_does_not(self):
         readers = with_primary("vip").replace("Promoted", "Unpromoted")

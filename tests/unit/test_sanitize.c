@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Seeded properties of the copies that crmsh and HAProxy get of an untrusted file. */
+/* Seeded properties of the copies that crmsh and the daemons get of an untrusted file. */
 
 #include "support/test.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "parsers/sanitize/complaints.h"
 #include "parsers/sanitize/crm_show.h"
+#include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/keepalived_conf.h"
 
 #define ROUNDS 2000
 
@@ -136,11 +140,79 @@ static void a_directive_with_effects_is_found_in_any_spelling(UNUSED void **stat
 		"#lua-load 'a'\n\nno\nfilter compression\nbackend acme\n bind \"$A\""));
 }
 
+static void keepalived_gets_no_include_and_the_same_lines(UNUSED void **state)
+{
+	static const char *const pieces[] = { "\n", " ",  "\"", "#",    "{",
+					      "}",  "@a", "$",  "user", "include" };
+	unsigned seed = 3;
+	for (int round = 0; round < ROUNDS; round++) {
+		struct bytes text = { 0 };
+		struct bytes copy = { 0 };
+		bytes_append_string(&text, "");
+		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
+		assert_true(keepalived_conf_copy(text.data, text.len, &copy));
+		assert_null(strstr(copy.data, "include"));
+		assert_int_equal(count_lines(copy.data),
+				 count_lines(text.data) + KEEPALIVED_CONF_ADDED_LINES);
+		bytes_done(&text);
+		bytes_done(&copy);
+	}
+}
+
+static void damage_is_found_on_its_line(UNUSED void **state)
+{
+	static const char *const pieces[] = { "\n",       "\r\n",        "a ",
+					      "\xC3\xA0", "#\xC2\xA0\n", "\"\xC2\xA0\"" };
+	unsigned seed = 4;
+	for (int round = 0; round < ROUNDS; round++) {
+		struct bytes text = { 0 };
+		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
+		const size_t len = text.len;
+		bytes_append_string(&text, " \xE2\x80\x8B");
+		assert_null(damage_find(text.data, len, "#").what);
+		const struct damage damage = damage_find(text.data, text.len, "#");
+		assert_non_null(damage.what);
+		assert_int_equal(damage.line, count_lines(text.data) + 1);
+		assert_false(damage_is_visible(text.data, len, text.data, text.len));
+		bytes_done(&text);
+	}
+}
+
+static void complaints_lack_the_path_and_are_listed_once(UNUSED void **state)
+{
+	static const char *const pieces[] = {
+		"\n[ALERT] (7) : ", "\nparser error: ", "(", "[",       "/tmp/f", ":",
+		": Line 3",         "proxy '",          "'", "unknown "
+	};
+	unsigned seed = 5;
+	for (int round = 0; round < ROUNDS; round++) {
+		struct bytes text = { 0 };
+		struct complaints all = { .daemon = (enum conf_daemon)(round % CONF_DAEMON_COUNT),
+					  .arena = arena_new() };
+		bytes_append_string(&text,
+				    "haproxy version is 2.6.1\nparse error\n[ALERT] (7) : a");
+		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
+		complaints_read(&all, text.data, "/tmp/f", NULL);
+		const size_t count = all.items.count;
+		assert_true(count > 0);
+		complaints_read(&all, text.data, "/tmp/f", NULL);
+		assert_int_equal(all.items.count, count);
+		VEC_FOREACH (const struct complaint, complaint, &all.items)
+			assert_null(strstr(complaint->text, "/tmp/f"));
+		complaints_done(&all);
+		arena_free(all.arena);
+		bytes_done(&text);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_directive_with_effects_is_found_in_any_spelling),
 		cmocka_unit_test(crmsh_gets_no_shell_syntax_and_no_path),
+		cmocka_unit_test(keepalived_gets_no_include_and_the_same_lines),
+		cmocka_unit_test(damage_is_found_on_its_line),
+		cmocka_unit_test(complaints_lack_the_path_and_are_listed_once),
 		cmocka_unit_test(a_value_survives_the_encoding),
 		cmocka_unit_test(haproxy_gets_no_script_and_the_same_lines),
 	};

@@ -242,6 +242,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 			       .env = request->env,
 			       .nice = request->nice,
 			       .outlives = request->outlives,
+			       .isolated = request->isolated,
 			       .in = -1,
 			       .out = -1,
 			       .err = -1 };

@@ -63,6 +63,7 @@ struct spawn {
 	const char *const *env; /* "NAME=VALUE" over what we have and what is forced, or NULL */
 	int nice; /* added to our own */
 	bool outlives; /* a reader that has gone does not end it: it is to run on */
+	bool isolated; /* as in struct request; it exits with 127 if that is not possible */
 	int in; /* -1: /dev/null */
 	int out;
 	int err;

@@ -41,6 +41,9 @@ struct request {
 	bool outlives; /* COMMAND: runs to its end though nobody waits for it any more, since half of what
 			* it does would do harm */
 
+	/* COMMAND on this host: runs under confine_isolate(), and its errors are part of the answer. */
+	bool isolated;
+
 	bool ends_with_output; /* COMMAND: who has answered and closes its output has ended well: its exit takes
 				* time that somebody waits for */
 

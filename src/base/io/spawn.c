@@ -17,6 +17,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/confine.h"
 #include "base/mem.h"
 #include "base/text.h"
 
@@ -165,6 +166,26 @@ static void set_nice(pid_t pid, int nice)
 	setpriority(PRIO_PGRP, (id_t)pid, own + nice < NICEST ? own + nice : NICEST);
 }
 
+/* As posix_spawn(), which cannot install a seccomp filter. */
+static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, char **env)
+{
+	sigset_t none;
+	*pid = fork();
+	if (*pid == -1)
+		return errno;
+	/* In both processes, so that the group exists whichever runs first. */
+	setpgid(*pid, *pid);
+	if (*pid != 0)
+		return 0;
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	close(STDIN_FILENO);
+	if (open("/dev/null", O_RDONLY) == STDIN_FILENO && dup2(out, STDOUT_FILENO) != -1 &&
+	    dup2(out, STDERR_FILENO) != -1 && confine_isolate())
+		execve(path, argv, env);
+	_exit(127);
+}
+
 bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 {
 	struct arena *arena = arena_new();
@@ -184,9 +205,12 @@ bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 		die("cannot prepare to start %s: %s", name, strerror(rc));
 
 	const char *path = find_program(spawn->argv[0], arena, &rc);
-	if (path != NULL)
-		rc = posix_spawn(pid, path, &files, &attributes, copy_words(spawn->argv, arena),
-				 make_environment(spawn->env, arena));
+	char **argv = copy_words(spawn->argv, arena);
+	char **env = make_environment(spawn->env, arena);
+	if (path != NULL && spawn->isolated)
+		rc = spawn_isolated(pid, path, spawn->out, argv, env);
+	else if (path != NULL)
+		rc = posix_spawn(pid, path, &files, &attributes, argv, env);
 	if (rc == 0)
 		set_nice(*pid, spawn->nice);
 	else if (rc == ENOENT || rc == ENOTDIR)

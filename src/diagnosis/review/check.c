@@ -44,21 +44,6 @@ bool review_is_reported(const struct review *review, const char *code, const cha
 	return false;
 }
 
-void review_report_refusals(struct review *review, enum review_program program)
-{
-	VEC_FOREACH (const struct review_refusal, refusal, &review->refusals) {
-		if (refusal->program != program)
-			continue;
-		struct finding *finding = review_add(
-			review, refusal->subject, "%s refuses the file: %s",
-			program == REVIEW_HAPROXY ? "HAProxy" : "corosync", refusal->text);
-		finding->evidence = refusal->evidence;
-		finding->remedy = program == REVIEW_HAPROXY
-					  ? "correct it, then run haproxy -c on its host"
-					  : "correct it, then run corosync -t on its node";
-	}
-}
-
 const char *review_text(struct review *review, const char *fmt, ...)
 {
 	char text[TEXT_SIZE];

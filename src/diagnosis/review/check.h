@@ -20,6 +20,7 @@
 #include "model/profile_agents.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
+#include "parsers/sanitize/complaints.h"
 
 struct review;
 
@@ -37,6 +38,11 @@ struct review_check {
 	bool is_balancing; /* needs no CIB: it checks HAProxy or the machines */
 };
 
+struct review_complaint {
+	struct complaint complaint;
+	const char *source;
+};
+
 struct review {
 	const struct cluster *cluster;
 	const struct cib *cib; /* NULL: only checks with is_balancing or is_of_conf run */
@@ -45,7 +51,8 @@ struct review {
 	struct vec machines; /* struct machine: each node's data about itself */
 	int64_t now_ms; /* time of the reviewed state, or CLOCK_UNKNOWN */
 	struct vec trials; /* struct review_trial */
-	struct vec refusals; /* struct review_refusal */
+	struct vec complaints; /* struct review_complaint */
+	struct vec saved_instances; /* struct network_member, of saved keepalived.conf files */
 	struct vec experiments; /* of experiments.c */
 	const char **settled; /* by resource: its node before them, or NULL */
 	struct vec accepted; /* struct finding: code, subject and the person who accepted it */
@@ -61,6 +68,7 @@ struct review {
 
 	const struct cib_node **members; /* cluster nodes, without remote ones */
 	size_t member_count;
+	bool is_corosync_2; /* a corosync.conf has a setting that corosync 3 refuses */
 	bool fencing; /* whether it is on */
 
 	/* By resource, indices into cib.resources: */
@@ -80,8 +88,9 @@ struct review {
 	size_t steps; /* of all searches */
 };
 
-/* Adds a finding of the running check for each refusal of this program. */
-void review_report_refusals(struct review *review, enum review_program program);
+/* Adds a finding of the running check for each refusal of a file. `quoted`: also for those in the
+ * daemon's own words. */
+void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bool quoted);
 
 /* Adds a finding of the running check, with the values of its row and this text; the caller sets the rest. Valid until the next call. */
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Settings that corosync refuses. `corosync -t` cannot check a file of another host: it needs to find its own node and key there, and
- * opens the log file. tests/cli/test_review_files.py compares these rules with it. Source: exec/coroparse.c and exec/totemconfig.c of
- * corosync 3.1. */
+/* Settings that corosync refuses. Unlike `corosync -t`, these rules need no corosync, go on after
+ * the first mistake, and know versions. tests/cli/test_review_files.py compares the two. Source:
+ * exec/coroparse.c and exec/totemconfig.c of corosync 3.1. */
 
 #include <arpa/inet.h>
 #include <ctype.h>
@@ -28,17 +28,33 @@ static struct finding *corosync_refuse(struct review *review, const struct coros
 	return finding;
 }
 
-/* Reports what only corosync 3 refuses. Only knet proves that a file is for that version, and a running cluster has accepted its file. */
+static bool corosync_is_for_3(const struct corosync_conf *conf)
+{
+	return same_text(corosync_conf_get(conf, "totem.transport"), "knet") ||
+	       corosync_conf_get(conf, "totem.link_mode") != NULL ||
+	       corosync_conf_get(conf, "totem.cluster_uuid") != NULL ||
+	       corosync_conf_get(conf, "totem.interface.0.linknumber") != NULL;
+}
+
+/* Reports what only corosync 3 refuses. A file that may be for corosync 2 gets one finding. */
 static void corosync_refuse_in_3(struct review *review, const struct corosync_conf *conf,
 				 const char *subject, const char *why, const char *remedy)
 {
-	if (same_text(corosync_conf_get(conf, "totem.transport"), "knet")) {
+	if (corosync_is_for_3(conf)) {
 		corosync_refuse(review, conf, subject, why, remedy);
 		return;
 	}
-	struct finding *finding = corosync_refuse(
-		review, conf, subject, review_text(review, "as of corosync 3, %s", why), remedy);
-	finding->severity = review->cib == NULL ? SEVERITY_WARNING : SEVERITY_INFO;
+	if (review->is_corosync_2)
+		return;
+	review->is_corosync_2 = true;
+	struct finding *finding = corosync_refuse(review, conf, subject, why, remedy);
+	finding->text =
+		review_text(review, "the file is for corosync 2: as of corosync 3, %s", why);
+	finding->effect = "corosync 3 does not start with this file";
+	finding->severity = SEVERITY_INFO;
+	if (review->cib == NULL)
+		VEC_PUSH(&review->untried, const char *,
+			 "the file was checked for corosync 2; corosync 3 refuses it (see --all)");
 }
 
 /* What a setting must be, if it is not; else NULL. */
@@ -361,10 +377,11 @@ static void corosync_check_file(struct review *review, const struct corosync_con
 void corosync_check_refused(struct review *review)
 {
 	const size_t before = review->findings.count;
-	review_report_refusals(review, REVIEW_COROSYNC);
 	/* The nodes mostly have the same file, so the first one with mistakes is enough. */
 	VEC_FOREACH (struct corosync_conf *const, conf, &review->confs) {
 		if (review->findings.count == before && !(*conf)->is_running)
 			corosync_check_file(review, *conf);
 	}
+	/* corosync stops at its first complaint, which would repeat one of those. */
+	verdicts_report_refusals(review, CONF_COROSYNC, review->findings.count == before);
 }

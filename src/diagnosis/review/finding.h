@@ -47,16 +47,6 @@ struct findings {
 	size_t untried_count;
 };
 
-enum review_program { REVIEW_COROSYNC, REVIEW_HAPROXY };
-
-/* A mistake for which a program refuses its configuration file. */
-struct review_refusal {
-	enum review_program program;
-	const char *subject; /* "line 12" */
-	const char *text;
-	const char *evidence;
-};
-
 /* The trials of a review: on a copy of the CIB, Pacemaker's scheduler loses each node once, and gets it back. */
 
 enum review_outcome {

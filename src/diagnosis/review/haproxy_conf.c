@@ -34,11 +34,6 @@ static const char *haproxy_conf_timeout_names(struct review *review, unsigned ti
 	return review_names(review, names, count);
 }
 
-void haproxy_conf_check_refused(struct review *review)
-{
-	review_report_refusals(review, REVIEW_HAPROXY);
-}
-
 void check_timeout_missing(struct review *review)
 {
 	size_t count;

@@ -4,6 +4,7 @@
 /* Mistakes in keepalived.conf: hosts that disagree about a VIP, and a failed HAProxy that does not move it. */
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "diagnosis/review/list.h"
 #include "model/network/network.h"
@@ -46,31 +47,59 @@ static const struct network_member *keepalived_first_member(const struct network
 	return NULL;
 }
 
+static int keepalived_by_vip(const void *pa, const void *pb)
+{
+	const struct network_member *a = pa;
+	const struct network_member *b = pb;
+	const int order = strcmp(a->vrrp->addresses.items[0], b->vrrp->addresses.items[0]);
+	return order != 0 ? order : strcmp(a->host->name, b->host->name);
+}
+
+/* Checks the instances of saved files, as the members of their first VIP. */
+static void keepalived_check_saved(struct review *review,
+				   void (*check)(struct review *, const struct network_vip *))
+{
+	struct network_member *members = review->saved_instances.items;
+	const size_t count = review->saved_instances.count;
+	vec_sort(&review->saved_instances, sizeof(*members), keepalived_by_vip);
+	for (size_t i = 0; i < count;) {
+		struct network_vip vip = { .address = members[i].vrrp->addresses.items[0],
+					   .members = &members[i] };
+		for (; i < count && strcmp(members[i].vrrp->addresses.items[0], vip.address) == 0;
+		     i++)
+			vip.member_count++;
+		check(review, &vip);
+	}
+}
+
+static void keepalived_compare_members(struct review *review, const struct network_vip *vip)
+{
+	const struct network_member *first = keepalived_first_member(vip);
+	for (size_t k = 0; first != NULL && k < vip->member_count; k++) {
+		const struct network_member *other = &vip->members[k];
+		const char *setting =
+			other->vrrp == NULL || other->host == first->host
+				? NULL
+				: keepalived_find_difference(first->vrrp, other->vrrp);
+		if (setting == NULL)
+			continue;
+		struct finding *finding =
+			review_add(review, vip->address, "%s for VIP %s differs between %s and %s",
+				   setting, vip->address, first->host->name, other->host->name);
+		finding->evidence =
+			review_text(review, "keepalived.conf: vrrp_instance %s", other->vrrp->name);
+		finding->remedy = review_text(
+			review, "use the same %s on all hosts, then reload keepalived", setting);
+		break;
+	}
+}
+
 void keepalived_check_differs(struct review *review)
 {
 	const struct network *network = network_of(review->cluster);
-	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
-		const struct network_member *first = keepalived_first_member(vip);
-		for (size_t k = 0; first != NULL && k < vip->member_count; k++) {
-			const struct network_member *other = &vip->members[k];
-			const char *setting =
-				other->vrrp == NULL
-					? NULL
-					: keepalived_find_difference(first->vrrp, other->vrrp);
-			if (setting == NULL)
-				continue;
-			struct finding *finding = review_add(
-				review, vip->address, "%s for VIP %s differs between %s and %s",
-				setting, vip->address, first->host->name, other->host->name);
-			finding->evidence = review_text(review, "keepalived.conf: vrrp_instance %s",
-							other->vrrp->name);
-			finding->remedy = review_text(
-				review, "use the same %s on all hosts, then reload keepalived",
-				setting);
-			break;
-		}
-	}
+	for (size_t i = 0; i < network->vip_count; i++)
+		keepalived_compare_members(review, &network->vips[i]);
+	keepalived_check_saved(review, keepalived_compare_members);
 }
 
 /* The highest priority of the other members; -1: there is none. */
@@ -92,13 +121,21 @@ static bool keepalived_check_member(struct review *review, const struct network_
 {
 	const struct vrrp_instance *v = member->vrrp;
 	const char *host = member->host->name;
-	int64_t other = keepalived_best_other(vip, member);
+	int64_t other = v->weight > 0 ? keepalived_best_other(vip, member) : -1;
 	struct finding *finding;
-	if (v->tracked == 0) {
+	if (v->ignored != NULL) {
+		finding = review_add(review, vip->address, "keepalived on %s ignores the check %s",
+				     host, v->ignored);
+		finding->remedy =
+			review_text(review, "define %s above the block that tracks it", v->ignored);
+	} else if (v->tracked == 0) {
 		finding = review_add(review, vip->address,
 				     "keepalived on %s does not track HAProxy", host);
-		finding->remedy =
-			"add a track_script or track_process for HAProxy, without a weight";
+		finding->remedy = "add a track_script or track_process for HAProxy, without a "
+				  "weight; if there is one, keepalived -t shows why it is ignored";
+		/* A saved file does not show whether HAProxy is behind the VIP. */
+		if (vip->frontends.count == 0)
+			finding->severity = SEVERITY_INFO;
 	} else if (v->weight > 0 && v->nopreempt) {
 		finding = review_add(review, vip->address,
 				     "keepalived on %s combines a weight with nopreempt", host);
@@ -121,17 +158,22 @@ static bool keepalived_check_member(struct review *review, const struct network_
 	return true;
 }
 
+static void keepalived_check_members(struct review *review, const struct network_vip *vip)
+{
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (vip->members[i].vrrp != NULL &&
+		    keepalived_check_member(review, vip, &vip->members[i]))
+			return;
+	}
+}
+
 void keepalived_check_tracking(struct review *review)
 {
 	const struct network *network = network_of(review->cluster);
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
-		if (vip->frontends.count == 0 || keepalived_first_member(vip) == NULL)
-			continue;
-		for (size_t k = 0; k < vip->member_count; k++) {
-			if (vip->members[k].vrrp != NULL &&
-			    keepalived_check_member(review, vip, &vip->members[k]))
-				break;
-		}
+		if (vip->frontends.count > 0 && keepalived_first_member(vip) != NULL)
+			keepalived_check_members(review, vip);
 	}
+	keepalived_check_saved(review, keepalived_check_members);
 }

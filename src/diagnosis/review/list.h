@@ -13,8 +13,16 @@
 #define REVIEW_CHECKS(X) \
 	X(corosync_check_refused, "corosync-refuses", SEVERITY_CRITICAL, \
 	  "corosync does not start with this file", "corosync.conf(5)", .is_balancing = true) \
-	X(haproxy_conf_check_refused, "haproxy-refuses", SEVERITY_CRITICAL, \
+	X(verdicts_check_haproxy, "haproxy-refuses", SEVERITY_CRITICAL, \
 	  "HAProxy does not start or reload with this file", "HAProxy: configuration.txt", \
+	  .is_balancing = true) \
+	X(verdicts_check_keepalived, "keepalived-refuses", SEVERITY_CRITICAL, \
+	  "keepalived does not start with this file", "keepalived.conf(5)", .is_balancing = true) \
+	X(verdicts_check_damage, "file-damaged", SEVERITY_WARNING, \
+	  "the daemon can refuse the file, or miss a setting", "the daemon's manual", \
+	  .is_balancing = true) \
+	X(verdicts_check_warnings, "daemon-warns", SEVERITY_WARNING, \
+	  "a setting may not have the intended effect", "the daemon's manual", \
 	  .is_balancing = true) \
 	X(corosync_check_provider, "quorum-provider-missing", SEVERITY_CRITICAL, \
 	  "Pacemaker gets no quorum information, so the nodes stay UNCLEAN and nothing starts", \

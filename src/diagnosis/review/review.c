@@ -16,6 +16,8 @@
 #include "base/vec.h"
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
+#include "model/network/keepalived.h"
+#include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "parsers/corosync_conf.h"
 
@@ -60,6 +62,17 @@ bool review_add_conf(struct review *review, const char *host, const char *text, 
 		first = corosync_conf_first(text + from, len - from);
 	}
 	return true;
+}
+
+bool review_is_one_conf(const char *text, size_t len)
+{
+	struct error err;
+	struct arena *arena = arena_new();
+	const struct corosync_conf *conf = corosync_conf_read(text, len, arena, &err);
+	const bool is_one =
+		conf != NULL && !conf->is_running && corosync_conf_first(text, len) == len;
+	arena_free(arena);
+	return is_one;
 }
 
 /* The machine of this name (NULL: not known), added if missing. */
@@ -109,12 +122,28 @@ void review_add_trial(struct review *review, const struct review_trial *trial)
 	added->reason = arena_strdup(review->arena, trial->reason);
 }
 
-void review_add_refusal(struct review *review, const struct review_refusal *refusal)
+void review_add_complaint(struct review *review, const struct complaint *complaint,
+			  const char *source)
 {
-	VEC_ADD(&review->refusals, struct review_refusal, refusal->program,
-		arena_strdup(review->arena, refusal->subject),
-		arena_strdup(review->arena, refusal->text),
-		arena_strdup(review->arena, refusal->evidence));
+	struct review_complaint *added = vec_push(&review->complaints, sizeof(*added));
+	added->complaint = *complaint;
+	added->complaint.text = arena_strdup(review->arena, complaint->text);
+	added->source = arena_strdup(review->arena, source);
+}
+
+void review_add_keepalived(struct review *review, const char *name, const char *text)
+{
+	size_t count;
+	const char *id = text_or(keepalived_find_id(text, review->arena), "");
+	const struct vrrp_instance *instances =
+		keepalived_read_conf(text, id, review->arena, &count);
+	struct network_host *host = arena_alloc(review->arena, sizeof(*host));
+	host->name = arena_strdup(review->arena, text_or(name, "the file's host"));
+	for (size_t i = 0; i < count; i++) {
+		if (instances[i].addresses.count > 0)
+			VEC_ADD(&review->saved_instances, struct network_member, .host = host,
+				.vrrp = &instances[i]);
+	}
 }
 
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker)
@@ -286,7 +315,8 @@ static void review_drop(struct review *review)
 	vec_done(&review->confs);
 	vec_done(&review->machines);
 	vec_done(&review->trials);
-	vec_done(&review->refusals);
+	vec_done(&review->complaints);
+	vec_done(&review->saved_instances);
 	vec_done(&review->experiments);
 	vec_done(&review->accepted);
 	vec_done(&review->slow);

@@ -16,6 +16,7 @@
 #include "model/problem.h"
 #include "parsers/machine.h"
 
+struct complaint;
 struct review;
 
 /* Begins a review of a cluster, which is borrowed until the end. `now_ms` is the time of its state, or CLOCK_UNKNOWN. */
@@ -25,6 +26,9 @@ struct review *review_new(const struct cluster *cluster, int64_t now_ms);
  * line in `err`, if the text is no corosync.conf. */
 bool review_add_conf(struct review *review, const char *host, const char *text, size_t len,
 		     struct error *err);
+
+/* Whether a text is one corosync.conf, and not several or the output of corosync-cmapctl. */
+bool review_is_one_conf(const char *text, size_t len);
 
 /* Adds a machine's data about itself. Of two texts of one kind, the first one counts. */
 void review_add_machine(struct review *review, const char *host, enum machine_text what,
@@ -37,8 +41,12 @@ void review_add_certificate(struct review *review, const char *host,
 /* Adds a trial, with copies of its texts. Those of one node must follow one another. */
 void review_add_trial(struct review *review, const struct review_trial *trial);
 
-/* Adds a refusal, with copies of its texts. */
-void review_add_refusal(struct review *review, const struct review_refusal *refusal);
+/* Adds a complaint about a file, with copies of its texts. `source` begins the evidence. */
+void review_add_complaint(struct review *review, const struct complaint *complaint,
+			  const char *source);
+
+/* Adds a saved keepalived.conf. `name` may be NULL. */
+void review_add_keepalived(struct review *review, const char *name, const char *text);
 
 /* Also checks how long actions took in an earlier status. */
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker);

@@ -49,6 +49,9 @@ struct vrrp_instance {
 	bool nopreempt;
 	struct names addresses; /* without prefix length */
 	struct names peers; /* unicast_peer */
+	/* These two are not in a document. */
+	struct names programs; /* of the tracked scripts */
+	const char *ignored; /* a check that keepalived drops: it is not defined above its use */
 
 	enum vrrp_state state; /* from the log */
 	enum vrrp_trouble trouble;

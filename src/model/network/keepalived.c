@@ -23,7 +23,6 @@
 
 #define WORDS_MAX     16
 #define LINE_MAX_SIZE 4096
-#define INSTANCES_MAX 1024
 
 /* keepalived's defaults and limits. */
 #define DEFAULT_PRIORITY  100
@@ -39,9 +38,17 @@ struct conf_statement {
 
 /* An entry of track_script, track_process or track_file. */
 struct conf_tracker {
-	const char *owner; /* the instance or sync group */
 	const char *name;
 	int64_t weight; /* absolute; -1: that of its definition */
+	size_t definition; /* MAP_NONE: there is none above it */
+	size_t previous; /* of the same instance or sync group, or MAP_NONE */
+};
+
+static const char definition_blocks[] = "vrrp_script|vrrp_track_process|vrrp_track_file|track_file";
+
+struct conf_definition {
+	int64_t weight;
+	const char *program; /* or NULL */
 };
 
 struct conf_reader {
@@ -57,8 +64,11 @@ struct conf_reader {
 	struct vec peers;
 	bool starts_as_master; /* the open instance */
 	struct vec trackers;
-	struct map weights; /* of the definitions of trackers, by name */
-	struct vec grouped; /* struct conf_tracker: a sync group and one of its instances */
+	struct map last_trackers; /* by instance or sync group */
+	struct vec definitions;
+	struct map defined; /* to indices into `definitions` */
+	struct map groups; /* an instance to the name of its sync group, in `values` */
+	bool is_partial; /* includes and macros may define more than we see */
 };
 
 static const char *keepalived_word(const struct conf_statement *s, size_t i)
@@ -84,12 +94,12 @@ static void keepalived_begin_block(struct conf_reader *r)
 		r->blocks[r->depth] = r->last;
 	r->depth++;
 	r->last.count = 0;
+	if (r->depth == 1 && keepalived_is_in(r, definition_blocks)) {
+		map_set(&r->defined, keepalived_word(&r->blocks[0], 1), r->definitions.count);
+		VEC_ADD(&r->definitions, struct conf_definition, .weight = 0);
+	}
 	if (r->depth > 1 || !keepalived_is_in(r, "vrrp_instance"))
 		return;
-	if (r->instances.count == INSTANCES_MAX) {
-		r->blocks[0].count = 0;
-		return;
-	}
 	VEC_ADD(&r->instances, struct vrrp_instance, .name = keepalived_word(&r->blocks[0], 1),
 		.router_id = -1, .priority = DEFAULT_PRIORITY, .advert_ms = DEFAULT_ADVERT_MS,
 		.password_digest = -1, .heard = TRI_UNKNOWN);
@@ -157,11 +167,15 @@ static void keepalived_read_inner(struct conf_reader *r, const struct conf_state
 	const char *owner = keepalived_word(&r->blocks[0], 1);
 	const char *block = keepalived_word(&r->blocks[1], 0);
 	struct vrrp_instance *instance = keepalived_open_instance(r);
-	if (text_is_choice("track_script|track_process|track_file", block))
-		VEC_ADD(&r->trackers, struct conf_tracker, owner, s->words[0],
-			keepalived_find_weight(s));
-	for (size_t i = 0; strcmp(block, "group") == 0 && i < s->count; i++)
-		VEC_ADD(&r->grouped, struct conf_tracker, .owner = owner, .name = s->words[i]);
+	if (text_is_choice("track_script|track_process|track_file", block)) {
+		VEC_ADD(&r->trackers, struct conf_tracker, s->words[0], keepalived_find_weight(s),
+			map_get(&r->defined, s->words[0]), map_get(&r->last_trackers, owner));
+		map_set(&r->last_trackers, owner, r->trackers.count - 1);
+	}
+	for (size_t i = 0; strcmp(block, "group") == 0 && i < s->count; i++) {
+		if (map_add(&r->groups, s->words[i], r->values.count))
+			VEC_PUSH(&r->values, const char *, owner);
+	}
 	if (instance == NULL)
 		return;
 
@@ -174,6 +188,16 @@ static void keepalived_read_inner(struct conf_reader *r, const struct conf_state
 		instance->password_digest = hash_bytes(value, strnlen(value, PASSWORD_LEN)) % 251;
 }
 
+static void keepalived_read_definition(struct conf_reader *r, const struct conf_statement *s)
+{
+	struct conf_definition *definition = vec_last(&r->definitions, sizeof(*definition));
+	const char *value = keepalived_word(s, 1);
+	if (strcmp(s->words[0], "weight") == 0 && keepalived_find_weight(s) >= 0)
+		definition->weight = keepalived_find_weight(s);
+	else if (strcmp(s->words[0], "script") == 0)
+		definition->program = arena_strndup(r->arena, value, strcspn(value, " \t"));
+}
+
 static void keepalived_end_statement(struct conf_reader *r, struct conf_statement *s)
 {
 	if (s->count == 0)
@@ -183,10 +207,8 @@ static void keepalived_end_statement(struct conf_reader *r, struct conf_statemen
 		keepalived_read_setting(r, instance, s);
 	else if (r->depth == 2 && keepalived_is_in(r, "vrrp_instance|vrrp_sync_group"))
 		keepalived_read_inner(r, s);
-	else if (keepalived_is_in(r, "vrrp_script|vrrp_track_process|vrrp_track_file|track_file") &&
-		 strcmp(s->words[0], "weight") == 0 && keepalived_find_weight(s) >= 0)
-		map_set(&r->weights, keepalived_word(&r->blocks[0], 1),
-			(size_t)keepalived_find_weight(s));
+	else if (keepalived_is_in(r, definition_blocks))
+		keepalived_read_definition(r, s);
 	r->last = *s;
 	s->count = 0;
 }
@@ -256,6 +278,10 @@ static void keepalived_read_conf_line(struct conf_reader *r, const char *line)
 		line += len + strspn(line + len, " \t");
 	}
 	size_t len = line[0] == '$' ? keepalived_name_len(line + 1) : 0;
+	if (text_has_prefix_of("include|~", line) || (len > 0 && strchr(line, '\\') != NULL))
+		r->is_partial = true;
+	if (text_has_prefix(line, "include"))
+		return;
 	if (len > 0 && line[1 + len] == '=')
 		keepalived_define(r, arena_strndup(r->arena, line + 1, len),
 				  keepalived_substitute(r, line + len + 2));
@@ -263,32 +289,46 @@ static void keepalived_read_conf_line(struct conf_reader *r, const char *line)
 		keepalived_read_words(r, keepalived_substitute(r, line));
 }
 
-static const char *keepalived_find_group(const struct conf_reader *r, const char *instance)
+/* Adds the checks of the instance or its sync group. Returns whether one of them has no weight. */
+static bool keepalived_track(const struct conf_reader *r, const char *owner,
+			     struct vrrp_instance *instance, struct vec *programs)
 {
-	const struct conf_tracker *all = r->grouped.items;
-	const struct conf_tracker *found = FIND_BY(all, r->grouped.count, name, instance);
-	return found == NULL ? NULL : found->owner;
-}
-
-/* Definitions may follow their use, so this comes last. */
-static void keepalived_add_trackers(const struct conf_reader *r, struct vrrp_instance *instance)
-{
-	const char *group = keepalived_find_group(r, instance->name);
+	const struct conf_tracker *trackers = r->trackers.items;
 	bool faults = false;
-	VEC_FOREACH (const struct conf_tracker, tracker, &r->trackers) {
-		if (strcmp(tracker->owner, instance->name) != 0 &&
-		    !same_text(tracker->owner, group))
+	for (size_t i = map_get(&r->last_trackers, owner); i != MAP_NONE;
+	     i = trackers[i].previous) {
+		const struct conf_tracker *tracker = &trackers[i];
+		struct conf_definition definition = { .weight = 0 };
+		if (tracker->definition != MAP_NONE) {
+			definition = ((const struct conf_definition *)
+					      r->definitions.items)[tracker->definition];
+		} else if (!r->is_partial || map_get(&r->defined, tracker->name) != MAP_NONE) {
+			instance->ignored = tracker->name;
 			continue;
-		size_t defined = map_get(&r->weights, tracker->name);
-		int64_t weight = tracker->weight;
-		if (weight < 0)
-			weight = defined == MAP_NONE ? 0 : (int64_t)defined;
+		}
+		const int64_t weight = tracker->weight < 0 ? definition.weight : tracker->weight;
 		instance->tracked++;
 		instance->weight += weight;
 		faults = faults || weight == 0;
+		if (definition.program != NULL)
+			VEC_PUSH(programs, const char *, definition.program);
 	}
+	return faults;
+}
+
+/* A sync group may follow its instances, so this comes last. */
+static void keepalived_add_trackers(const struct conf_reader *r, struct vrrp_instance *instance)
+{
+	struct vec programs = { 0 };
+	const size_t at = map_get(&r->groups, instance->name);
+	const char *group = at == MAP_NONE ? instance->name : ((const char **)r->values.items)[at];
+	bool faults = keepalived_track(r, instance->name, instance, &programs);
+	if (strcmp(group, instance->name) != 0)
+		faults = keepalived_track(r, group, instance, &programs) || faults;
 	if (faults)
 		instance->weight = 0;
+	instance->programs.count = programs.count;
+	instance->programs.items = vec_give(&programs, sizeof(const char *), r->arena);
 }
 
 struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
@@ -304,14 +344,28 @@ struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, str
 		keepalived_add_trackers(&r, instance);
 
 	map_done(&r.variables);
-	map_done(&r.weights);
+	map_done(&r.defined);
+	map_done(&r.last_trackers);
+	map_done(&r.groups);
 	vec_done(&r.values);
 	vec_done(&r.addresses);
 	vec_done(&r.peers);
 	vec_done(&r.trackers);
-	vec_done(&r.grouped);
+	vec_done(&r.definitions);
 	*count = r.instances.count;
 	return vec_give(&r.instances, sizeof(struct vrrp_instance), arena);
+}
+
+const char *keepalived_find_id(const char *text, struct arena *arena)
+{
+	for (const char *line = text; *line != '\0'; line += strcspn(line, "\n")) {
+		line += strspn(line, " \t\n");
+		if (*line == '@') {
+			line += strspn(line, "@^");
+			return arena_strndup(arena, line, strcspn(line, " \t\r\n"));
+		}
+	}
+	return NULL;
 }
 
 /* The log. */

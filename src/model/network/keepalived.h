@@ -14,6 +14,9 @@ struct arena;
 struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
 					   size_t *count);
 
+/* The first host that an "@id" line names, or NULL. */
+const char *keepalived_find_id(const char *text, struct arena *arena);
+
 /* Sets the state and the trouble of each instance from the end of a log. */
 void keepalived_read_log(const char *text, struct vrrp_instance *instances, size_t count,
 			 struct arena *arena);

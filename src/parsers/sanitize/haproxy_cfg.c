@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "parsers/sanitize/damage.h"
 
 /* As HAProxy's MAX_LINE_ARGS. */
 #define WORDS_MAX 64
@@ -124,7 +125,7 @@ static bool haproxy_cfg_needs_host(const char *word)
 		if (strstr(word, parts[i]) != NULL)
 			return true;
 	}
-	return text_has_prefix(word, "-f") || strstr(word, "errorfile") != NULL ||
+	return text_has_prefix_of("-f|quic4@|quic6@", word) || strstr(word, "errorfile") != NULL ||
 	       text_is_choice("file|lf-file|socket|send-spoe-group|external-check|use-service",
 			      word);
 }
@@ -228,14 +229,22 @@ static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 		haproxy_cfg_put_directive(line, arena, &cfg->keywords);
 		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
 	}
-	if (haproxy_cfg_is_harmless(line))
+	/* In an address, HAProxy expands a variable even without quotes. */
+	const size_t address = haproxy_cfg_address_at(line);
+	const bool has_variable =
+		address < line->count && strchr(line->words[address], '$') != NULL;
+	if (!has_variable && haproxy_cfg_is_harmless(line))
 		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
-	/* Other lines may refer to these by name. */
+	/* Other lines may depend on these. */
 	bool is_named = line->count > 1 && haproxy_cfg_is_name(line->words[1]);
 	if (is_named && strcmp(first, "acl") == 0)
 		bytes_printf(&cfg->checked, "acl %s always_false", line->words[1]);
 	else if (is_named && strcmp(first, "server") == 0)
 		bytes_printf(&cfg->checked, "server %s " ANY_HOST ":1", line->words[1]);
+	else if (is_named && strcmp(first, "option") == 0 && strcmp(line->words[1], "httpchk") == 0)
+		bytes_append_string(&cfg->checked, "option httpchk");
+	else if (strcmp(first, "mode") == 0)
+		bytes_append_string(&cfg->checked, "mode http");
 	else if (strcmp(first, "bind") == 0)
 		bytes_append_string(&cfg->checked, "bind " ANY_HOST ":1");
 	else if (text_is_choice(".if|.elif", first))
@@ -245,12 +254,52 @@ static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 	return false;
 }
 
+/* Whether a line begins with an invisible character, or has one in its keyword. */
+static bool haproxy_cfg_is_garbled(const struct haproxy_line *line)
+{
+	const char *first = line->words[0];
+	return strcmp(first, line->plain[0]) == 0 &&
+	       damage_find(first, strlen(first), "").what != NULL;
+}
+
+enum haproxy_place { PLACE_PREAMBLE, PLACE_COPIED, PLACE_LEFT_OUT };
+
+/* Returns false if a line of a section is not copied completely. */
+static bool haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+				   enum haproxy_place place, struct arena *arena)
+{
+	const char *first = line->words[0];
+	if (haproxy_cfg_is_garbled(line)) {
+		bytes_append_string(&cfg->keywords, first);
+		return false;
+	}
+	if (place == PLACE_COPIED || text_is_choice(".if|.elif|.else|.endif", first))
+		return haproxy_cfg_put_line(cfg, line, arena);
+	if (place == PLACE_LEFT_OUT)
+		return false;
+	if (text_is_choice(directives, first))
+		bytes_append_string(&cfg->keywords, first);
+	else
+		cfg->has_preamble = true;
+	return true;
+}
+
+/* Whether a copy has exactly the words of its line. */
+static bool haproxy_cfg_is_unchanged(const struct haproxy_line *line, const char *copy)
+{
+	for (size_t i = 0; i < line->count; i++) {
+		if ((i > 0 && *copy++ != ' ') || !text_has_prefix(copy, line->words[i]))
+			return false;
+		copy += strlen(line->words[i]);
+	}
+	return *copy == '\0';
+}
+
 void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 {
 	struct arena *arena = arena_new();
 	struct haproxy_line line;
-	bool is_left_out = true; /* also the text above the first section */
-	bool has_section = false;
+	enum haproxy_place place = PLACE_PREAMBLE;
 	for (size_t at = 0, number = 1; at < len; number++) {
 		const char *newline = memchr(text + at, '\n', len - at);
 		size_t line_len = newline == NULL ? len - at : (size_t)(newline - text) - at;
@@ -258,15 +307,23 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 		copy[strcspn(copy, "\r")] = '\0';
 		haproxy_cfg_split(copy, arena, &line);
 		const char *first = line.count == 0 ? NULL : line.words[0];
-		if (text_is_choice(sections, first) || text_is_choice(other_sections, first)) {
-			is_left_out = line.is_opaque || text_is_choice(other_sections, first);
-			has_section = true;
-		}
-		bool is_condition = text_is_choice(".if|.elif|.else|.endif", first);
-		if (first != NULL && (has_section || is_condition) &&
-		    ((is_left_out && !is_condition) || !haproxy_cfg_put_line(cfg, &line, arena)))
+		if (text_is_choice(sections, first))
+			place = line.is_opaque ? PLACE_LEFT_OUT : PLACE_COPIED;
+		else if (text_is_choice(other_sections, first))
+			place = PLACE_LEFT_OUT;
+		const size_t start = cfg->checked.len;
+		if (first != NULL && !haproxy_cfg_place_line(cfg, &line, place, arena))
 			VEC_PUSH(&cfg->skipped, size_t, number);
-		bytes_append(&cfg->checked, "\n", 1);
+		if (cfg->checked.len > start &&
+		    haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
+			bytes_truncate(&cfg->checked, start);
+			bytes_append_string(&cfg->checked, copy);
+		}
+		bytes_append(&cfg->checked, "", memchr(text + at, '\0', line_len) != NULL);
+		/* An unfinished last line must remain one, even if it was left out. */
+		if (newline == NULL && cfg->checked.len == start)
+			bytes_append_string(&cfg->checked, "#");
+		bytes_append(&cfg->checked, "\n", newline != NULL);
 		bytes_append(&cfg->keywords, "\n", 1);
 		at += line_len + 1;
 	}
@@ -311,50 +368,4 @@ bool haproxy_cfg_has_effects(const char *text)
 		has_effects = haproxy_cfg_line_has_effects(strsep(&line, "#"));
 	free(copy);
 	return has_effects;
-}
-
-/* "[ALERT] (7) : config : parsing [PATH:12] : TEXT" */
-static struct haproxy_alert haproxy_cfg_read_alert(const char *s, const char *path,
-						   struct arena *arena)
-{
-	struct haproxy_alert alert = { .line = 0 };
-	struct bytes text = { 0 };
-	const char *place;
-	s = text_or(strchr(s, ':'), s);
-	s += strspn(s, ": ");
-	if (text_has_prefix(s, "config :"))
-		s += strlen("config : ");
-	while ((place = strstr(s, path)) != NULL) {
-		char *rest;
-		const char *after = place + strlen(path);
-		size_t line = strtoul(after + (*after == ':'), &rest, 10);
-		bytes_append(&text, s, (size_t)(place - s));
-		if (alert.line == 0 && text_is_choice("[|parsing [", text.data) && *rest == ']') {
-			bytes_reset(&text);
-			rest += strspn(rest, "]: ");
-		} else {
-			bytes_printf(&text, "line %zu", line);
-		}
-		alert.line = alert.line == 0 ? line : alert.line;
-		s = rest;
-	}
-	bytes_append_string(&text, s);
-	while (text.len > 0 && strchr(". ", text.data[text.len - 1]) != NULL)
-		bytes_truncate(&text, text.len - 1);
-	alert.text = arena_take(arena, &text);
-	return alert;
-}
-
-void haproxy_cfg_read_alerts(const char *output, const char *path, bool of_keywords,
-			     struct arena *arena, struct vec *alerts)
-{
-	for (size_t len; *output != '\0'; output += len + (output[len] == '\n')) {
-		len = strcspn(output, "\n");
-		const char *line = arena_strndup(arena, output, len);
-		bool is_summary = strstr(line, "found in configuration") != NULL;
-		if (text_has_prefix(line, "[ALERT]") && !is_summary &&
-		    (!of_keywords || strstr(line, "unknown keyword") != NULL))
-			VEC_PUSH(alerts, struct haproxy_alert,
-				 haproxy_cfg_read_alert(line, path, arena));
-	}
 }

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/review_daemon.h"
+
+#include <string.h>
+#include <sys/utsname.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/io/request.h"
+#include "base/text.h"
+#include "cli/trials.h"
+#include "model/network/keepalived.h"
+#include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/keepalived_conf.h"
+
+#define STATUS(number) (1U << (number))
+
+struct daemon_run {
+	const char *words[3]; /* in front of the path */
+	const char *option; /* after it, or NULL */
+	const char *only; /* see complaints_read() */
+	unsigned verdicts; /* the exit statuses of a completed check */
+};
+
+static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
+			      const struct bytes *copy, struct complaints *all, struct error *err)
+{
+	struct outcome outcome;
+	struct bytes output = { 0 };
+	const char *path =
+		trials_file(trials, conf_daemons[all->daemon].file, copy->data, copy->len, err);
+	if (path == NULL)
+		return false;
+	const char *const argv[] = { run->words[0], run->words[1], run->words[2],
+				     path,          run->option,   NULL };
+	const bool has_ended = trials_isolated(trials, argv, &outcome, &output);
+	const char *text = arena_take(all->arena, &output);
+	if (!has_ended)
+		return error_set(err, "out of time (--timeout)");
+	if (outcome.transport != TRANSPORT_OK)
+		return error_set(err, "%s", outcome.reason);
+	if (outcome.exit_status < 0)
+		return error_set(err, "it ended with signal %d", outcome.signal);
+	if (outcome.exit_status > 31 || (run->verdicts & STATUS(outcome.exit_status)) == 0)
+		return error_set(err, "it exited with status %d", outcome.exit_status);
+	complaints_read(all, text, path, run->only);
+	return true;
+}
+
+static bool review_daemon_haproxy(struct trials *trials, const struct bytes *file,
+				  struct complaints *all, struct error *err)
+{
+	/* 2: the file has no listener. */
+	struct daemon_run run = { .words = { "haproxy", "-c", "-f" },
+				  .only = "unknown keyword",
+				  .verdicts = STATUS(0) | STATUS(1) | STATUS(2) };
+	struct haproxy_cfg cfg = { .skipped = { 0 } };
+	haproxy_cfg_copy(&cfg, file->data, file->len);
+	bool ok = review_daemon_run(trials, &run, &cfg.keywords, all, err);
+	run.only = NULL;
+	ok = ok && review_daemon_run(trials, &run, &cfg.checked, all, err);
+	haproxy_cfg_done(&cfg);
+	return ok;
+}
+
+static bool review_daemon_keepalived(struct trials *trials, const struct bytes *file,
+				     struct complaints *all, struct error *err)
+{
+	const char *id = keepalived_find_id(file->data, all->arena);
+	const struct daemon_run run = {
+		.words = { "keepalived", "-t", "-f" },
+		.option = id == NULL ? NULL : arena_printf(all->arena, "--config-id=%s", id),
+		.verdicts = STATUS(0) | STATUS(3) | STATUS(4) | STATUS(5) | STATUS(6),
+	};
+	struct bytes copy = { 0 };
+	const bool ok =
+		keepalived_conf_copy(file->data, file->len, &copy)
+			? review_daemon_run(trials, &run, &copy, all, err)
+			: error_set(err, "parameters such as $NAME could make it read other files");
+	bytes_done(&copy);
+	return ok;
+}
+
+/* The last value of a key counts, so lines below the file can make this host its first node, and
+ * replace its key, log and directory. */
+static bool review_daemon_corosync(struct trials *trials, const struct bytes *file,
+				   struct complaints *all, struct error *err)
+{
+	static const struct daemon_run run = { .words = { "corosync", "-t", "-c" },
+					       .verdicts = STATUS(0) | STATUS(7) | STATUS(8) };
+	struct utsname host = { .nodename = "" };
+	struct bytes copy = { 0 };
+	uname(&host);
+	bytes_append(&copy, file->data, file->len);
+	/* corosync opens a log file even if it is not to use it. */
+	for (char *line = copy.data; *line != '\0'; line += strcspn(line, "\n")) {
+		line += strspn(line, " \t\n");
+		if (text_has_prefix_of("logfile:|logfile ", line))
+			*line = '#';
+	}
+	bytes_printf(&copy,
+		     "\nnodelist.node.0.name: %s\n"
+		     "totem.keyfile: /dev/zero\n"
+		     "system.state_dir: /\n"
+		     "logging.to_logfile: no\n"
+		     "logging.to_stderr: yes\n",
+		     host.nodename);
+	const bool ok = review_daemon_run(trials, &run, &copy, all, err);
+	bytes_done(&copy);
+	return ok;
+}
+
+bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct complaints *all,
+			 struct error *err)
+{
+	if (all->daemon == CONF_HAPROXY)
+		return review_daemon_haproxy(trials, file, all, err);
+	if (all->daemon == CONF_KEEPALIVED)
+		return review_daemon_keepalived(trials, file, all, err);
+	return review_daemon_corosync(trials, file, all, err);
+}

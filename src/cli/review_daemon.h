@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Has the installed HAProxy, keepalived or corosync judge an untrusted file. It runs isolated, on
+ * bytes that differ from the file's only where they refer to its host. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+
+struct bytes;
+struct complaints;
+struct trials;
+
+/* Adds the complaints of `all->daemon`. False with `err` if it gave no verdict. */
+bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct complaints *all,
+			 struct error *err);

@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "parsers/sanitize/complaints.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "parsers/sanitize/keepalived_conf.h"
+
+const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT] = {
+	[CONF_COROSYNC] = { "corosync", "corosync.conf", "corosync -t" },
+	[CONF_HAPROXY] = { "HAProxy", "haproxy.cfg", "haproxy -c" },
+	[CONF_KEEPALIVED] = { "keepalived", "keepalived.conf", "keepalived -t" },
+};
+
+/* The first rule of a table whose words are in a message grades it. The last one has none. */
+struct complaint_rule {
+	const char *words;
+	enum complaint_grade grade;
+};
+
+static const struct complaint_rule haproxy_alerts[] = {
+	{ "found in configuration", COMPLAINT_NOISE },
+	{ "supported anymore", COMPLAINT_OUTDATED },
+	{ "supported any more", COMPLAINT_OUTDATED },
+	{ "exist anymore", COMPLAINT_OUTDATED },
+	{ "use the 'bind' keyword for listening", COMPLAINT_OUTDATED },
+	{ "'listen' or 'defaults' expected", COMPLAINT_NOISE }, /* follows a refused section */
+	{ "socket for nameserver", COMPLAINT_UNDECIDED },
+	{ "address: 'mptcp", COMPLAINT_UNDECIDED },
+	{ "keyword 'wurfl-", COMPLAINT_UNDECIDED },
+	{ "keyword '51degrees-", COMPLAINT_UNDECIDED },
+	{ "keyword 'deviceatlas-", COMPLAINT_UNDECIDED },
+	{ "'listen' cannot handle unexpected argument", COMPLAINT_OUTDATED },
+	{ "build options", COMPLAINT_UNDECIDED },
+	{ "not compiled", COMPLAINT_UNDECIDED },
+	{ "unsupported protocol", COMPLAINT_UNDECIDED },
+	{ "Read-only file system", COMPLAINT_UNDECIDED },
+	{ "unable to find local peer", COMPLAINT_UNDECIDED },
+	{ "", COMPLAINT_REFUSAL },
+};
+
+static const struct complaint_rule haproxy_warnings[] = {
+	/* review has its own check. */
+	{ "missing timeouts", COMPLAINT_NOISE },
+	/* These follow from this host, or from what the copy leaves out. */
+	{ "Removing incomplete section", COMPLAINT_NOISE },
+	{ "has no nameservers", COMPLAINT_NOISE },
+	{ "has no log address", COMPLAINT_NOISE },
+	{ "number of threads", COMPLAINT_NOISE },
+	{ "was started as", COMPLAINT_NOISE },
+	/* Options in a defaults section also reach the proxies that have no use for them. */
+	{ "Falling back to 'option tcplog", COMPLAINT_REMARK },
+	{ "'option forwardfor' ignored", COMPLAINT_REMARK },
+	{ "'stats' statement ignored", COMPLAINT_REMARK },
+	{ "directive is ignored in backends", COMPLAINT_REMARK },
+	{ "which was already specified", COMPLAINT_REMARK },
+	{ "overrides previous", COMPLAINT_REMARK },
+	{ "deprecated", COMPLAINT_REMARK },
+	{ "will still be processed before", COMPLAINT_REMARK },
+	{ "has no frontend capability", COMPLAINT_REMARK },
+	{ "", COMPLAINT_WARNING },
+};
+
+static const struct complaint_rule keepalived_messages[] = {
+	/* These follow from this host, or from the confinement. */
+	{ "netlink", COMPLAINT_NOISE },
+	{ "Disabling track script", COMPLAINT_NOISE },
+	{ "Unable to set", COMPLAINT_NOISE },
+	{ "Cannot find an IP address", COMPLAINT_NOISE },
+	{ "not supported by kernel", COMPLAINT_NOISE },
+	{ "does not support multicast", COMPLAINT_NOISE },
+	{ "since interface does not support", COMPLAINT_NOISE },
+	{ "only supported on Ethernet", COMPLAINT_NOISE },
+	{ "Routing table", COMPLAINT_NOISE },
+	{ "Invalid smtp server", COMPLAINT_NOISE },
+	{ "not supported, using nftables", COMPLAINT_NOISE },
+	{ "Invalid user/group", COMPLAINT_NOISE },
+	/* review has its own check, which allows for included files. */
+	{ "not found, ignoring", COMPLAINT_NOISE },
+	{ "script_security not enabled", COMPLAINT_REMARK },
+	{ "cannot track route", COMPLAINT_REMARK },
+	{ "since own interface", COMPLAINT_REMARK },
+	{ "Rule has no preference", COMPLAINT_REMARK },
+	{ "outside range [0.000001", COMPLAINT_REMARK },
+	{ "_interval '0' is invalid", COMPLAINT_REMARK },
+	{ "MASTER must match being address owner", COMPLAINT_REMARK },
+	{ "does not support authentication", COMPLAINT_REMARK },
+	{ "protocol will be ignored", COMPLAINT_REMARK },
+	{ "Initial state master is incompatible", COMPLAINT_REMARK },
+	{ "Truncating auth_pass", COMPLAINT_REMARK },
+	{ "deprecated", COMPLAINT_REMARK },
+	{ "has only 1 virtual router", COMPLAINT_REMARK },
+	{ "at least one is sensible", COMPLAINT_REMARK },
+	{ "Unknown keyword 'nat_mask'", COMPLAINT_REMARK },
+	{ "virtual router id must be set", COMPLAINT_REFUSAL },
+	{ "Unknown interface!", COMPLAINT_REFUSAL },
+	{ "at least one is required", COMPLAINT_REFUSAL },
+	{ "Unicast peers are not supported", COMPLAINT_REFUSAL },
+	{ "must have unicast_src_ip or interface", COMPLAINT_REFUSAL },
+	{ "duplicate VRID", COMPLAINT_REFUSAL },
+	{ "both use VRID", COMPLAINT_REFUSAL },
+	{ "", COMPLAINT_WARNING },
+};
+
+static const struct complaint_rule corosync_messages[] = {
+	{ "exiting", COMPLAINT_NOISE },
+	{ "Please migrate", COMPLAINT_NOISE },
+	{ "Read-only file system", COMPLAINT_UNDECIDED },
+	{ "failed to parse ", COMPLAINT_UNDECIDED },
+	{ "No valid name found", COMPLAINT_UNDECIDED },
+	{ "No valid address found", COMPLAINT_UNDECIDED },
+	{ "is not found in /etc/", COMPLAINT_UNDECIDED },
+	{ "compression model", COMPLAINT_UNDECIDED },
+	{ "crypto model", COMPLAINT_UNDECIDED },
+	{ "deprecated", COMPLAINT_REMARK },
+	{ "is used together with nodelist", COMPLAINT_REMARK },
+	{ "", COMPLAINT_REFUSAL },
+};
+
+/* Prefixes of the common keywords that a version of HAProxy has and the one before it lacks. */
+static const struct {
+	const char *version;
+	const char *keywords;
+} haproxy_additions[] = {
+	{ "2.4", "baseq|bc_dst|bc_src|clitcpka-|srvtcpka-|default-path|expose-experimental|fix_|"
+		 "http_fail_|iif|json_query|lua-load-per-thread|mqtt_|normalize-uri|"
+		 "numa-cpu-mapping|pathq|process-vary|replace-pathq|set-pathq|set-timeout|"
+		 "show-modules|ssl-load-extra-del-ext|url_enc|wait-for-body|.if|.elif|.else|.endif|"
+		 ".notice|.warning|.alert|.diag" },
+	{ "2.6",
+	  "add_item|bc_err|close-spread-time|cluster-secret|error-log-format|fc_dst|fc_err|"
+	  "fc_src|fd-hard-limit|h1-accept-|h2-workaround-|http-restrict-|httpslog|"
+	  "idle-close-on-response|last_rule_|set-var-fmt|shards|ssl-prov|ssl_fc_err|thread" },
+	{ "2.8", "bc_rtt|client-sigalgs|forwarded|host_only|no-alpn|no-quic|port_only|prealloc-fd|"
+		 "rfc7239_|sc-add-gpc|set-bandwidth-limit|sigalgs|ssl-default-bind-sigalgs|"
+		 "table_expire|table_idle" },
+	{ "3.0", "client-hs|default-crt|expose-deprecated|fc_glitches|fc_pp_tlv|glitch_|guid|"
+		 "harden.|hash-key|http-err-codes|http-fail-codes|httpclient.|limited-quic|"
+		 "ocsp-update|pool-conn-name|set-bc-|set-fc-|set-proxy-v2-tlv|setcap|"
+		 "ssl-default-server-curves|ssl-default-server-sigalgs|ssl-security-level|"
+		 "stats-file|thread-hard-limit" },
+	{ "3.2", "accept-unsafe-|acme|check-reuse-pool|cpu-policy|cpu-set|dns-accept-family|do-log"
+		 "|hash-preserve-affinity|http-drop-|idle-ping|init-state|log-steps|pause|quic|"
+		 "set-retries|ssl-f-use|strict-maxconn|term_events|tune.applet.|tune.disable-|"
+		 "tune.h1.|tune.h2.be.|tune.h2.fe.|tune.listener.|tune.lua.|tune.quic.|"
+		 "tune.renice.|tune.ssl.ocsp-|tune.stick-|warn-blocked-" },
+};
+
+static enum complaint_grade complaints_grade(const struct complaint_rule *rule, const char *text)
+{
+	while (strstr(text, rule->words) == NULL)
+		rule++;
+	return rule->grade;
+}
+
+/* "unknown keyword 'guid' in …", "'http-request' expects …, but got 'pause'" */
+static bool complaints_needs_newer(const char *text, const char *version)
+{
+	const char *word =
+		strchr(text_or(strstr(text, "unknown "), text_or(strstr(text, "got '"), "")), '\'');
+	for (size_t i = 0; word != NULL && version != NULL && i < ARRAY_SIZE(haproxy_additions);
+	     i++) {
+		if (strverscmp(version, haproxy_additions[i].version) < 0 &&
+		    text_has_prefix_of(haproxy_additions[i].keywords, word + 1))
+			return true;
+	}
+	return false;
+}
+
+/* Sets the line from the first "PATH:12" or "Line 12", and the text without the path. */
+static void complaints_set_text(struct complaint *complaint, const char *s, const char *path,
+				struct arena *arena)
+{
+	struct bytes text = { 0 };
+	if (text_has_prefix(s, "(Line "))
+		s = arena_printf(arena, "(%s: %s", path, s + 1);
+	for (const char *place; (place = strstr(s, path)) != NULL;) {
+		char *rest;
+		const char *after = place + strlen(path);
+		after += text_has_prefix(after, ": Line") ? strlen(": Line") : *after == ':';
+		const size_t line = strtoul(after, &rest, 10);
+		bytes_append(&text, s, (size_t)(place - s));
+		if (complaint->line == 0 &&
+		    text_is_choice("[|(|parsing [|Parsing [|parser error: ", text.data)) {
+			bytes_reset(&text);
+			rest += strspn(rest, "]): ");
+		} else {
+			bytes_printf(&text, "line %zu", line);
+		}
+		if (complaint->line == 0)
+			complaint->line = line;
+		s = rest;
+	}
+	bytes_append_string(&text, s);
+	while (text.len > 0 && strchr(".: ", text.data[text.len - 1]) != NULL)
+		bytes_truncate(&text, text.len - 1);
+	complaint->text = arena_take(arena, &text);
+}
+
+static const char *complaints_after(const char *s, const char *words)
+{
+	const char *at = strstr(s, words);
+	return at == NULL ? s : at + strlen(words);
+}
+
+/* The functions for each daemon set the grade of a line, and return its message. */
+
+/* "[ALERT] (7) : config : parsing [PATH:12] : TEXT" */
+static const char *complaints_of_haproxy(const char *line, const char *version,
+					 enum complaint_grade *grade)
+{
+	if (text_has_prefix(line, "[ALERT]"))
+		*grade = complaints_grade(haproxy_alerts, line);
+	else if (text_has_prefix(line, "[WARNING]"))
+		*grade = complaints_grade(haproxy_warnings, line);
+	if (*grade == COMPLAINT_REFUSAL && complaints_needs_newer(line, version))
+		*grade = COMPLAINT_UNDECIDED;
+	return complaints_after(complaints_after(line, " : "), "config : ");
+}
+
+/* "parser error: PATH:12: TEXT", "Dec 21 09:05:00 error   [MAIN  ] TEXT" */
+static const char *complaints_of_corosync(const char *line, enum complaint_grade *grade)
+{
+	const bool is_warning = strstr(line, "warning [") != NULL;
+	if (is_warning || strstr(line, "error   [") != NULL)
+		line = complaints_after(line, "] ");
+	else if (!text_has_prefix(line, "parse"))
+		return line;
+	*grade = complaints_grade(corosync_messages, line);
+	if (is_warning && *grade == COMPLAINT_REFUSAL)
+		*grade = COMPLAINT_WARNING;
+	return complaints_after(line, "parse error in config: ");
+}
+
+/* "(PATH: Line 12) TEXT" */
+static const char *complaints_of_keepalived(const char *line, enum complaint_grade *grade)
+{
+	*grade = complaints_grade(keepalived_messages, line);
+	return line;
+}
+
+/* A message without the name of the proxy, server or instance that it is about. */
+static const char *complaints_key(const char *s, struct arena *arena)
+{
+	struct bytes key = { 0 };
+	if (text_has_prefix_of("(|'server |'bind ", s))
+		s += 1 + strcspn(s + 1, ")'");
+	while (*s != '\0') {
+		if (text_has_prefix_of("Proxy '|proxy '|frontend '|backend '", s)) {
+			s += strcspn(s, "'") + 1;
+			s += strcspn(s, "'");
+		} else {
+			bytes_append(&key, s++, 1);
+		}
+	}
+	return arena_take(arena, &key);
+}
+
+static void complaints_add(struct complaints *all, const char *line, const char *path)
+{
+	struct complaint new = { .daemon = all->daemon,
+				 .grade = COMPLAINT_NOISE,
+				 .is_quoted = true };
+	if (all->daemon == CONF_HAPROXY)
+		line = complaints_of_haproxy(line, all->version, &new.grade);
+	else if (all->daemon == CONF_COROSYNC)
+		line = complaints_of_corosync(line, &new.grade);
+	else
+		line = complaints_of_keepalived(line, &new.grade);
+	if (new.grade == COMPLAINT_NOISE)
+		return;
+	complaints_set_text(&new, line, path, all->arena);
+	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
+		new.line -= KEEPALIVED_CONF_ADDED_LINES;
+
+	/* keepalived reads the file once for each of its processes. */
+	if (!map_add(&all->seen, arena_printf(all->arena, "%zu\n%s", new.line, new.text), 0))
+		return;
+	const size_t at =
+		map_add_or_get(&all->seen, complaints_key(new.text, all->arena), all->items.count);
+	if (at == all->items.count)
+		VEC_PUSH(&all->items, struct complaint, new);
+	else
+		((struct complaint *)all->items.items)[at].repeats++;
+}
+
+void complaints_read(struct complaints *all, const char *output, const char *path, const char *only)
+{
+	const char *version = complaints_after(output, "haproxy version is ");
+	if (version != output)
+		all->version = arena_strndup(all->arena, version, strspn(version, "0123456789."));
+	for (char *rest = arena_strdup(all->arena, output); rest != NULL;) {
+		const char *line = strsep(&rest, "\n");
+		if (*line != '\0' && strstr(line, text_or(only, "")) != NULL)
+			complaints_add(all, line, path);
+	}
+}
+
+void complaints_done(struct complaints *all)
+{
+	vec_done(&all->items);
+	map_done(&all->seen);
+}

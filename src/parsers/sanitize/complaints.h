@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads and grades the output of `haproxy -c`, `keepalived -t` and `corosync -t`. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/map.h"
+#include "base/vec.h"
+
+struct arena;
+
+enum conf_daemon { CONF_COROSYNC, CONF_HAPROXY, CONF_KEEPALIVED, CONF_DAEMON_COUNT };
+
+struct conf_daemon_names {
+	const char *name; /* "HAProxy" */
+	const char *file; /* "haproxy.cfg" */
+	const char *check; /* "haproxy -c" */
+};
+
+extern const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT];
+
+enum complaint_grade {
+	COMPLAINT_REFUSAL,
+	COMPLAINT_WARNING, /* the daemon starts, but does not do what the file says */
+	COMPLAINT_REMARK, /* a warning without consequences */
+	COMPLAINT_OUTDATED, /* an older version accepts it */
+	COMPLAINT_UNDECIDED, /* it may be right on the file's own host, or for a newer version */
+	COMPLAINT_DAMAGE, /* of damage.h, if the daemon does not refuse it */
+	COMPLAINT_NOISE, /* never listed */
+};
+
+struct complaint {
+	enum conf_daemon daemon;
+	enum complaint_grade grade;
+	size_t line; /* 0: it names none */
+	const char *text;
+	bool is_quoted; /* the text is the daemon's own */
+	size_t repeats; /* on other lines, or for other proxies */
+};
+
+/* Set `daemon` and `arena`, and zero the rest. */
+struct complaints {
+	enum conf_daemon daemon;
+	struct arena *arena;
+	const char *version; /* NULL: the output does not have it */
+	struct vec items; /* struct complaint */
+	struct map seen;
+};
+
+/* Adds the new messages in the output for a file at `path`. `only` is a text that they must
+ * contain, or NULL. */
+void complaints_read(struct complaints *all, const char *output, const char *path,
+		     const char *only);
+void complaints_done(struct complaints *all);
