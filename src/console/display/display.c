@@ -546,7 +546,8 @@ static void show(struct display *display)
 {
 	const struct simulation *simulation = display->simulation;
 	watch(display);
-	display_redraw(display);
+	/* A SIGWINCH between opening the terminal and watch() was lost. */
+	resized(display);
 	clock_tick(display);
 	if (simulation == NULL || simulation->past != NULL)
 		fleet_start(display->fleet);
