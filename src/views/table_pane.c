@@ -156,7 +156,12 @@ static void table_pane_fit(struct table_pane *pane, const struct column_content 
 	const int note = pane->rows.count > (size_t)pane->seen.height ? POSITION_WIDTH : 0;
 	table_fit(table, width - note - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
 	pane->gap = 1;
+	int taken = -SPACE_COLUMNS;
 	for (size_t i = 0; i < table->column_count; i++) {
+		/* Columns that are never dropped can be too wide even at their minimum. */
+		taken += apart[i] > 0 ? apart[i] + SPACE_COLUMNS : 0;
+		if (taken > width)
+			return;
 		const bool was_whole = pane->shown[i] >= content[i].brief;
 		const bool is_cut = apart[i] < content[i].brief && (was_whole || apart[i] == 0);
 		if (pane->shown[i] > 0 && is_cut && table->columns[i].priority <= PRIORITY_KEPT)

@@ -112,6 +112,17 @@ static void each_service_has_one_row_worst_first(void **state)
 	built_done(&built);
 }
 
+static void narrow_columns_move_closer_before_one_is_lost(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	for (int width = 49; width <= 80; width++) {
+		screen_resize(f->screen, width, 24);
+		assert_shows(f, "REQ/S");
+	}
+	built_done(&built);
+}
+
 static void an_idle_haproxy_proves_neither_state_nor_traffic(void **state)
 {
 	struct shown *f = *state;
@@ -289,6 +300,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 #define CASE(name) cmocka_unit_test_setup_teardown(name, shown_set_up, shown_tear_down)
 		CASE(each_service_has_one_row_worst_first),
+		CASE(narrow_columns_move_closer_before_one_is_lost),
 		CASE(an_idle_haproxy_proves_neither_state_nor_traffic),
 		CASE(a_probable_cause_leaves_the_outage_certain),
 		CASE(each_hop_opens_its_details),
