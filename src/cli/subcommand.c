@@ -124,6 +124,13 @@ static bool answer(const struct subcommand *table, const struct subcommand *comm
 	return true;
 }
 
+static const struct subcommand *subcommand_find(const struct subcommand *table, const char *name)
+{
+	while (table->name != NULL && strcmp(table->name, name) != 0)
+		table++;
+	return table->name == NULL ? NULL : table;
+}
+
 static int run(const struct subcommand *table, const struct subcommand *command,
 	       struct settings *settings, struct inputs *inputs)
 {
@@ -139,19 +146,20 @@ static int run(const struct subcommand *table, const struct subcommand *command,
 	/* The demo's cluster is none of the configuration, and a rehearsal knows whose copy it shows. */
 	if ((command->bit & FOR_LIVE) != 0)
 		clock_show_zone(settings_zone(settings));
+	/* `holter --host=node1 status` */
+	if (command == table && settings->word_count > 0 &&
+	    subcommand_find(table, settings->words[0]) != NULL &&
+	    access(settings->words[0], F_OK) == -1) {
+		error_set(&err, "the command comes first: holter %s [OPTION]...",
+			  settings->words[0]);
+		return refuse(command, &err);
+	}
 	if (command->run_files != NULL && settings->word_count > 0)
 		return command->run_files(settings, inputs);
 	/* `holter FILE` has drained the pipes among them. */
 	for (size_t i = 0; i < inputs->count; i++)
 		settings->words[i] = inputs->items[i].path;
 	return command->run(settings);
-}
-
-static const struct subcommand *subcommand_find(const struct subcommand *table, const char *name)
-{
-	while (table->name != NULL && strcmp(table->name, name) != 0)
-		table++;
-	return table->name == NULL ? NULL : table;
 }
 
 /* `holter help [COMMAND [OPERATOR-COMMAND]]`, or `holter help OPERATOR-COMMAND`. `words` ends with NULL. */

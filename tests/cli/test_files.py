@@ -98,6 +98,10 @@ class Commands(Files):
                 self.assertEqual(done.returncode, status)
                 self.assertEqual(run(*shlex.split((done.stdout + done.stderr).split("; run: holter ")[1])).returncode, 0)
 
+    def test_a_command_after_an_option_is_no_file(self):
+        done = run("--pacemaker=off", "status")
+        self.assertEqual((done.returncode, done.stderr), (1, "holter: the command comes first: holter status [OPTION]...\n"))
+
     def test_a_skipped_file_is_named(self):
         done = run("status", self.write("status", STATUS), self.write("lb", HAPROXY))
         self.assertEqual(done.returncode, 0)
