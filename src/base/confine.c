@@ -109,6 +109,10 @@ bool confine_isolate(void)
 		RETURN(SECCOMP_RET_ALLOW),
 		IF_CALL(SYS_connect, 1),
 		RETURN(SECCOMP_RET_ERRNO),
+		/* With these, root could change IPVS, iptables or an interface through such a socket. */
+		DENY(SYS_setsockopt),
+		IF_CALL(SYS_ioctl, 1),
+		RETURN(SECCOMP_RET_ERRNO | ENOTTY),
 		DENY(SYS_sendto),
 		DENY(SYS_sendmsg),
 		DENY(SYS_sendmmsg),

@@ -253,6 +253,18 @@ class HAProxy(Files):
         text = HAPROXY + "".join(f"listen db{n}\n mode tcp\n bind :{n}\n http-request deny\n" for n in range(1, 101))
         self.assert_one(text, "daemon-warns", "warning", "'http-request' rules ignored.*99 more")
 
+    def test_an_equals_sign_after_a_keyword(self):
+        self.assert_one(HAPROXY + "    retries=3\n", "haproxy-refuses", "critical", "unknown keyword 'retries='.*line 19")
+
+    def test_a_quoted_address_opens_no_file(self):
+        answer = self.review(HAPROXY + f'frontend more\n bind ":80 ssl crt {self.folder.name}/a.pem"\n')
+        self.assertNotIn("SSL certificate", json.dumps(answer))
+
+    def test_its_memory_is_limited(self):
+        os.chmod(self.write("haproxy", "#!/bin/sh\nprintf '[ALERT] (7) : out of memory at '\nulimit -v\nexit 1\n"), 0o755)
+        done = run("review", self.write("cfg", HAPROXY), "--format=json", "--timeout=60s", env={"HOME": self.folder.name, "PATH": self.folder.name})
+        self.assertIn("out of memory at 1048576", " ".join(json.loads(done.stdout)["not_checked"]))
+
     def test_a_file_for_another_version(self):
         old = HAPROXY + "    reqadd X-A:\\ b\n    rspdel ^Server\n"
         self.assert_only_noted(old, "older version")

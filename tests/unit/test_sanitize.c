@@ -104,6 +104,9 @@ static void haproxy_gets_no_script_and_the_same_lines(void **state)
 					      ".if 0",
 					      "acl a src",
 					      "\nlua-load /x.lua",
+					      "\nno lua-load /x.lua",
+					      "\nbind :1\fcrt\f/x.lua",
+					      "\nlua-load\v/x.lua\v\xA0",
 					      "\n\"lua\"-load /x.lua" };
 	unsigned seed = 2;
 	for (int round = 0; round < ROUNDS; round++) {

@@ -166,6 +166,20 @@ static void set_nice(pid_t pid, int nice)
 	setpriority(PRIO_PGRP, (id_t)pid, own + nice < NICEST ? own + nice : NICEST);
 }
 
+/* One line of a haproxy.cfg can ask for gigabytes, and this host may be a cluster node. */
+#define ISOLATED_MEMORY_MAX ((rlim_t)1 << 30)
+
+static bool spawn_limit_memory(void)
+{
+	struct rlimit limit;
+	if (getrlimit(RLIMIT_AS, &limit) == -1)
+		return false;
+	if (limit.rlim_cur > ISOLATED_MEMORY_MAX)
+		limit.rlim_cur = ISOLATED_MEMORY_MAX;
+	limit.rlim_max = limit.rlim_cur;
+	return setrlimit(RLIMIT_AS, &limit) == 0;
+}
+
 /* As posix_spawn(), which cannot install a seccomp filter. */
 static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, char **env)
 {
@@ -181,7 +195,7 @@ static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, ch
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	close(STDIN_FILENO);
 	if (open("/dev/null", O_RDONLY) == STDIN_FILENO && dup2(out, STDOUT_FILENO) != -1 &&
-	    dup2(out, STDERR_FILENO) != -1 && confine_isolate())
+	    dup2(out, STDERR_FILENO) != -1 && confine_isolate() && spawn_limit_memory())
 		execve(path, argv, env);
 	_exit(127);
 }

@@ -41,6 +41,8 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "not compiled", COMPLAINT_UNDECIDED },
 	{ "unsupported protocol", COMPLAINT_UNDECIDED },
 	{ "Read-only file system", COMPLAINT_UNDECIDED },
+	{ "ut of memory", COMPLAINT_UNDECIDED },
+	{ " to allocate", COMPLAINT_UNDECIDED },
 	{ "unable to find local peer", COMPLAINT_UNDECIDED },
 	{ "", COMPLAINT_REFUSAL },
 };

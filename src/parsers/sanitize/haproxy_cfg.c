@@ -17,6 +17,9 @@
 /* As HAProxy's MAX_LINE_ARGS. */
 #define WORDS_MAX 64
 
+/* HAProxy 2.0 and older read the rest of a longer line as a new one. */
+#define LINE_LEN_MAX 2046
+
 /* Stands for each host name, which need not resolve here. */
 #define ANY_HOST "192.0.2.1"
 
@@ -65,7 +68,7 @@ struct haproxy_line {
 	const char *words[WORDS_MAX]; /* as written */
 	const char *plain[WORDS_MAX]; /* without quotes and backslashes */
 	size_t count;
-	bool is_opaque; /* it has variables, hexadecimal escapes, or too many words */
+	bool is_opaque; /* HAProxy may see other words, as after expanding a variable */
 };
 
 static const char *haproxy_cfg_unquote(const char *word, struct arena *arena)
@@ -101,7 +104,7 @@ static size_t haproxy_cfg_word_len(const char *s, bool *is_opaque)
 static void haproxy_cfg_split(const char *s, struct arena *arena, struct haproxy_line *line)
 {
 	line->count = 0;
-	line->is_opaque = false;
+	line->is_opaque = strlen(s) > LINE_LEN_MAX || strpbrk(s, "\v\f") != NULL;
 	for (s += strspn(s, " \t"); *s != '\0' && *s != '#'; s += strspn(s, " \t")) {
 		if (line->count == WORDS_MAX) {
 			line->is_opaque = true;
@@ -133,6 +136,10 @@ static bool haproxy_cfg_needs_host(const char *word)
 static bool haproxy_cfg_is_harmless(const struct haproxy_line *line)
 {
 	if (line->is_opaque || !text_is_choice(directives, line->words[0]))
+		return false;
+	/* HAProxy reports a misplaced "no", and still applies the directive. */
+	if (strcmp(line->words[0], "no") == 0 && line->count > 1 &&
+	    !text_is_choice("option|log", line->words[1]))
 		return false;
 	for (size_t i = 1; i < line->count; i++) {
 		if (haproxy_cfg_needs_host(line->plain[i]))
@@ -201,7 +208,9 @@ static bool haproxy_cfg_put_directive(const struct haproxy_line *line, struct ar
 			continue;
 		}
 		bytes_append(out, " ", 1);
-		if (i == address || (in_addresses && strchr(word, '/') == NULL))
+		const bool is_address = i == address || (in_addresses && strchr(word, '/') == NULL);
+		/* Without its quotes, a word with blanks would become several. */
+		if (is_address && strpbrk(word, " \t") == NULL)
 			haproxy_cfg_put_addresses(word, arena, out);
 		else
 			bytes_append_string(out, line->words[i]);
@@ -218,6 +227,17 @@ static bool haproxy_cfg_is_name(const char *word)
 	return word[strspn(word,
 			   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-")] ==
 	       '\0';
+}
+
+/* Appends a line's first word if HAProxy may not know it. Of "maxconn=100", that is "maxconn=". */
+static void haproxy_cfg_put_keyword(const char *word, struct arena *arena, struct bytes *out)
+{
+	const size_t len = strcspn(word, "=,;");
+	const bool is_directive = text_is_choice(directives, arena_strndup(arena, word, len));
+	if (is_directive && word[len] != '\0')
+		bytes_append(out, word, len + 1);
+	else if (!is_directive && haproxy_cfg_is_name(word) && len <= LINE_LEN_MAX)
+		bytes_append_string(out, word);
 }
 
 /* Returns false if the line is not copied completely. */
@@ -249,8 +269,8 @@ static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 		bytes_append_string(&cfg->checked, "bind " ANY_HOST ":1");
 	else if (text_is_choice(".if|.elif", first))
 		bytes_printf(&cfg->checked, "%s 0", first);
-	else if (haproxy_cfg_is_name(first) && !text_is_choice(directives, first))
-		bytes_append_string(&cfg->keywords, first);
+	else
+		haproxy_cfg_put_keyword(first, arena, &cfg->keywords);
 	return false;
 }
 
@@ -258,7 +278,7 @@ static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 static bool haproxy_cfg_is_garbled(const struct haproxy_line *line)
 {
 	const char *first = line->words[0];
-	return strcmp(first, line->plain[0]) == 0 &&
+	return !line->is_opaque && strcmp(first, line->plain[0]) == 0 &&
 	       damage_find(first, strlen(first), "").what != NULL;
 }
 
