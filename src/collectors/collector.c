@@ -31,8 +31,12 @@
 
 bool collector_option_refused(const struct outcome *o)
 {
-	return o->transport == TRANSPORT_OK && o->signal == 0 && o->bytes == 0 &&
-	       (o->exit_status == EXIT_USAGE || o->exit_status == EXIT_USAGE_1_1) &&
+	if (o->transport != TRANSPORT_OK || o->signal != 0 || o->bytes != 0)
+		return false;
+	/* crm_simulate 2.0.5 reports success. */
+	if (o->exit_status == 0)
+		return strstr(o->stderr_text, "Unknown option") != NULL;
+	return (o->exit_status == EXIT_USAGE || o->exit_status == EXIT_USAGE_1_1) &&
 	       strstr(o->stderr_text, "option") != NULL;
 }
 
@@ -50,7 +54,7 @@ static enum fetch_failure collector_classify_exit(int status, const char *words)
 	/* The last one is corosync's CS_ERR_ACCESS. */
 	static const char *const denied[] = { "ermission denied", "nsufficient privileges",
 					      "API error 11", NULL };
-	/* Only crm_mon always distinguishes a refusal from a stopped daemon. */
+	/* Only crm_mon, as of 2.1, always distinguishes a refusal from a stopped daemon. */
 	static const char *const ambiguous[] = { "annot initialize", "ould not initialize",
 						 "onnect to the CIB: ", NULL };
 	static const char *const stopped[] = { "ot connected", "cluster is not available",

@@ -592,6 +592,10 @@ static enum fetch_failure pacemaker_classify_frame(const char *data, size_t len)
 {
 	static const char *const stopped[] = { "ot connected", "<crm-mon-disconnected",
 					       "cluster is not available", NULL };
+	/* crm_mon 2.0 tells a user without access the same. */
+	static const char ambiguous[] = "<error>Could not connect to the CIB: Transport endpoint";
+	if (memmem(data, len, ambiguous, strlen(ambiguous)) != NULL)
+		return FAILURE_MAYBE_DENIED;
 	for (const char *const *words = stopped; *words != NULL; words++) {
 		if (memmem(data, len, *words, strlen(*words)) != NULL)
 			return FAILURE_NOT_RUNNING;

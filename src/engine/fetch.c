@@ -69,11 +69,14 @@ static enum fetch_failure fetch_classify(const struct fetch *fetch)
 	for (size_t i = fetch->request_at; i-- > 0 && failure == FAILURE_OTHER;)
 		failure =
 			collector_classify(fetch->source, &fetch->requests[i], &fetch->outcomes[i]);
-	if (failure != FAILURE_OTHER || fetch->source->kind == SOURCE_FILE ||
+	const bool is_vague = failure == FAILURE_OTHER || failure == FAILURE_NOT_RUNNING;
+	if (!is_vague || fetch->source->kind == SOURCE_FILE ||
 	    fetch->collector->classify_frame == NULL)
 		return failure;
 	/* Like a helper, a tool can report a failure in its output alone. */
-	return fetch->collector->classify_frame(fetch->head, fetch->head_len);
+	const enum fetch_failure printed =
+		fetch->collector->classify_frame(fetch->head, fetch->head_len);
+	return printed == FAILURE_OTHER ? failure : printed;
 }
 
 /* Tells the end, when nothing of it is left. */

@@ -143,7 +143,7 @@ class Pacemaker(Do):
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
 
     def test_a_scheduler_without_xml_previews_by_its_text_or_more_is_asked(self):
-        self.put("bin/crm_simulate", TOOL + """case $* in *--output-as*) echo 'Unknown option --output-as=xml' >&2; exit 64; esac
+        self.put("bin/crm_simulate", TOOL + """case $* in *--output-as*) echo 'Unknown option --output-as=xml' >&2; exit 0; esac
             for word; do case $word in --xml-file=*) from=${word#*=} ;; --save-*) cp "$from" "${word#*=}"; esac; done
             echo 'Transition Summary:'; cat "$LAB/summary"\n""", 0o755)
         self.put("summary", " * Move       vip   ( n1 -> n2 )  \n")
