@@ -116,6 +116,7 @@ struct failed_requests {
 	int64_t to_ms;
 	int64_t requests;
 	int64_t failed; /* of these; at least 1 */
+	const char *code; /* of the problem that describes most of them; static, or NULL */
 };
 
 /* HAProxy's counts for a proxy or server in a span of time. */

@@ -352,10 +352,14 @@ static void test_bursts_of_failures_are_exact_to_a_poll(UNUSED void **state)
 	static const struct {
 		struct poll during;
 		const char *proxy; /* NULL: it is ordinary */
+		const char *code;
 	} rows[] = {
-		{ { .errors = 10 }, "shop" },          { { .good = 20, .errors = 10 }, "shop" },
-		{ { .astray = 10 }, "www" },           { { .denied = 10 }, "www" },
-		{ { .good = 1, .denied = 10 }, NULL }, { { .good = 200, .errors = 10 }, NULL },
+		{ { .errors = 10 }, "shop", "application-errors" },
+		{ { .good = 20, .errors = 10 }, "shop", "application-errors" },
+		{ { .astray = 10 }, "www", "no-backend" },
+		{ { .denied = 10 }, "www", "requests-denied" },
+		{ { .good = 1, .denied = 10 }, NULL, NULL },
+		{ { .good = 200, .errors = 10 }, NULL, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct arena *arena = arena_new();
@@ -366,6 +370,7 @@ static void test_bursts_of_failures_are_exact_to_a_poll(UNUSED void **state)
 		assert_int_equal(bursts.count, rows[i].proxy != NULL);
 		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
 			assert_string_equal(burst->proxy, rows[i].proxy);
+			assert_string_equal(burst->code, rows[i].code);
 			assert_int_equal(burst->from_ms, 4000);
 			assert_int_equal(burst->to_ms, 12000);
 			assert_int_equal(burst->failed, 40);
@@ -451,6 +456,7 @@ static void test_a_backend_that_hangs_fails_from_its_last_response(UNUSED void *
 		assert_int_equal(burst->to_ms, 20000);
 		assert_int_equal(burst->failed, 20);
 		assert_int_equal(burst->requests, 20);
+		assert_string_equal(burst->code, "answers-stopped");
 	}
 	vec_done(&bursts);
 	/* A pool that grows looks the same. */
@@ -498,7 +504,7 @@ static void test_websockets_and_a_new_pool_are_no_hang(UNUSED void **state)
 static void test_damaged_bursts(UNUSED void **state)
 {
 	for (unsigned seed = 1; seed <= 500; seed++) {
-		char text[] = "failures\nweb 19800 5400 72 70 later\napi 9000 0 5 5\n";
+		char text[] = "failures\nweb 19800 5400 72 70 later\napi 9000 0 5 5 no-backend\n";
 		struct arena *arena = arena_new();
 		struct vec bursts = { 0 };
 		unsigned random = seed;

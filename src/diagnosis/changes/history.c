@@ -633,6 +633,9 @@ void history_free(struct history *history)
 	VEC_FOREACH (struct history_reason, reason, &history->reasons)
 		history_reason_done(reason);
 	vec_done(&history->reasons);
+	VEC_FOREACH (struct history_loss, loss, &history->losses)
+		free(loss->proxy);
+	vec_done(&history->losses);
 	VEC_FOREACH (char *, line, &history->kept)
 		free(*line);
 	vec_done(&history->kept);

@@ -123,6 +123,13 @@ struct history_reason {
 	int64_t until_ms; /* the logs show no successful start until then */
 };
 
+/* Requests that were failing at a moment of a recording, whose states have no counters. */
+struct history_loss {
+	char *proxy;
+	const char *code; /* as in struct failed_requests */
+	struct served_loss loss;
+};
+
 /* How often a thing has changed its state recently. */
 struct history_flap {
 	char *key;
@@ -150,6 +157,7 @@ struct history {
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
+	struct vec losses; /* struct history_loss, only in a replay */
 	struct keyed since; /* struct history_since */
 	struct keyed acks; /* struct history_ack */
 	struct keyed flaps; /* struct history_flap */

@@ -400,10 +400,66 @@ static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 	return any;
 }
 
+static void lost_requests_add_recorded(struct rule_context *ctx, struct served_way way,
+				       const struct served_side *side,
+				       const struct history_loss *recorded)
+{
+	const struct served_loss *loss = &recorded->loss;
+	if (recorded->code == NULL)
+		way.why = "the recording does not say why";
+	struct problem *p = lost_requests_add_problem(ctx, &way, side,
+						      rules_text(ctx, "requests %s within %s",
+								 requests_fate_words(way.fate),
+								 CLOCK_DURATION(loss->span_ms)));
+	if (p == NULL)
+		return;
+	p->said.some = loss->lost;
+	p->said.all = loss->all;
+	p->evidence = "the recording's count of failed requests";
+	if (requests_loss_severity(loss) < SEVERITY_CRITICAL)
+		grade_note(p, GRADE_PARTIAL);
+	if (loss->is_total) {
+		grade_note(p, GRADE_TOTAL);
+		p->kind = PROBLEM_LOSS;
+	}
+}
+
+/* A backend that is down or has no servers needs no second problem. Its row follows that of a
+ * frontend with the same name. */
+static void lost_requests_replay(struct rule_context *ctx, const struct served_way *way)
+{
+	const struct history_loss *losses = ctx->acks->losses.items;
+	struct map wanted = { 0 };
+	for (size_t i = 0; i < ctx->acks->losses.count; i++) {
+		const char *code =
+			text_or(losses[i].code, problem_code_name(PROBLEM_ANSWERS_MISSING));
+		if (same_text(code, problem_code_name(way->code)) &&
+		    requests_loss_severity(&losses[i].loss) != SEVERITY_OK)
+			map_add(&wanted, losses[i].proxy, i);
+	}
+	for (size_t i = ctx->haproxy.side_count; i-- > 0;) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		const struct hap_row *row = side->proxy->row;
+		const size_t at = map_get(&wanted, row->proxy);
+		if (at == MAP_NONE || proxy_views_is_outdated(ctx, side->proxy) ||
+		    (losses[at].code != NULL && row->type != way->type))
+			continue;
+		map_set(&wanted, row->proxy, MAP_NONE);
+		if (row->type == HAP_FRONTEND ||
+		    (side->servers > 0 && row->state != HAP_STATE_DOWN))
+			lost_requests_add_recorded(ctx, *way, side, &losses[at]);
+	}
+	map_done(&wanted);
+}
+
 /* Adds up the losses of a name in all HAProxys that serve it. */
 void rule_requests_lost(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
+	if (ctx->acks != NULL && ctx->acks->losses.count > 0) {
+		lost_requests_replay(ctx, way);
+		return;
+	}
 	if (lost_requests_is_uncounted(ctx)) {
 		ctx->uncounted_first =
 			ctx->uncounted++ == 0 ? ctx->skipped_count : ctx->uncounted_first;

@@ -24,13 +24,17 @@
 #include "engine/replay/logs.h"
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
+#include "history/recording/numbers.h"
+#include "model/day.h"
 
 /* The rules need a history of this length. Making it takes at most the budget. */
 #define BEFORE_MS        ((int64_t)15 * 60 * 1000)
 #define BEFORE_BUDGET_US ((int64_t)100000)
 /* The last seconds of it tell a move from an outage, and have a budget of their own. */
 #define LAST_BUDGET_US ((int64_t)500000)
-#define LOGS_SIZE      ((size_t)4194304)
+/* Failed requests are recorded within this time. */
+#define RECORDED_MS (2 * CLOCK_MINUTE_MS)
+#define LOGS_SIZE   ((size_t)4194304)
 /* The time limit for `holter events`: reading thousands of scheduler inputs takes a while. */
 #define ASKED_MS ((int64_t)120000)
 
@@ -360,6 +364,24 @@ static bool replay_go(void *user, enum past_way way, int64_t ms, struct error *e
 	return true;
 }
 
+struct loss_search {
+	struct history *history;
+	int64_t at_ms;
+};
+
+static void replay_note_loss(void *user, UNUSED const char *haproxy,
+			     const struct failed_requests *burst)
+{
+	const struct loss_search *search = user;
+	const struct served_loss loss = { .lost = burst->failed,
+					  .all = burst->requests,
+					  .span_ms = burst->to_ms - burst->from_ms,
+					  .is_total = burst->failed * 10 >= burst->requests * 9 };
+	if (burst->from_ms <= search->at_ms && search->at_ms <= burst->to_ms)
+		VEC_ADD(&search->history->losses, struct history_loss, xstrdup(burst->proxy),
+			burst->code, loss);
+}
+
 /* Makes the history that a running console would have had by this moment: some problems depend on how long something lasts. */
 static struct history *replay_history(void *user)
 {
@@ -372,6 +394,9 @@ static struct history *replay_history(void *user)
 	}
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
+	struct loss_search search = { known, replay->at_ms };
+	const struct numbers_taker taker = { .failed = replay_note_loss, .user = &search };
+	past_read_numbers(replay->past, replay->at_ms, replay->at_ms + RECORDED_MS, &taker);
 	return known;
 }
 

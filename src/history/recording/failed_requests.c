@@ -15,6 +15,7 @@
 #include "base/num.h"
 #include "history/recording/haproxy_state.h"
 #include "model/day.h"
+#include "model/problem.h"
 
 #define HEAD "failures\n"
 
@@ -52,8 +53,9 @@
 	X(OWN_PAGES, "intercepted")
 
 #define X(id, column) id,
-/* The last one is the sum of ERRORS of a backend's servers: its own also has the pages that it returns on purpose. */
-enum counter { COUNTERS(X) SERVER_ERRORS, COUNTER_COUNT };
+/* The last two are sums of a backend's servers. Its own counters also have the pages that it returns
+ * on purpose, and the requests that got no server. */
+enum counter { COUNTERS(X) SERVER_ERRORS, SERVER_UNCONNECTED, COUNTER_COUNT };
 #undef X
 
 /* The columns with the names of a row follow those of the counters. */
@@ -91,6 +93,23 @@ struct poll {
 	int64_t failed;
 };
 
+enum burst_reason {
+	BURST_UNKNOWN,
+	BURST_5XX,
+	BURST_REFUSED,
+	BURST_UNANSWERED,
+	BURST_HUNG,
+	BURST_DENIED,
+	BURST_UNROUTED,
+	BURST_REASON_COUNT
+};
+
+static const enum problem_code reason_codes[BURST_REASON_COUNT] = {
+	[BURST_5XX] = PROBLEM_APPLICATION_ERRORS,     [BURST_REFUSED] = PROBLEM_SERVERS_REFUSE,
+	[BURST_UNANSWERED] = PROBLEM_ANSWERS_MISSING, [BURST_HUNG] = PROBLEM_ANSWERS_STOPPED,
+	[BURST_DENIED] = PROBLEM_REQUESTS_DENIED,     [BURST_UNROUTED] = PROBLEM_NO_BACKEND,
+};
+
 struct burst {
 	uint32_t key;
 	char *proxy;
@@ -98,6 +117,7 @@ struct burst {
 	int64_t to_ms;
 	int64_t requests;
 	int64_t failed;
+	int64_t by_reason[BURST_REASON_COUNT]; /* of `failed` */
 	int64_t later; /* requests since `to_ms`, which count if it goes on */
 };
 
@@ -133,6 +153,7 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 	struct statistics answer;
 	struct vec rows = { 0 };
 	int64_t server_errors = 0;
+	int64_t unconnected = 0;
 	bool has_servers = false;
 	haproxy_state_begin(&answer, text, len);
 	const bool found = haproxy_state_find_columns(&answer, columns, COLUMN_COUNT, at, NULL);
@@ -143,6 +164,8 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 		if (!is_frontend && !haproxy_state_cell_is(name, "BACKEND")) {
 			server_errors += failed_requests_cell(&answer, at[ERRORS]);
 			server_errors = MIN(server_errors, COUNT_MOST);
+			unconnected += failed_requests_cell(&answer, at[UNCONNECTED]);
+			unconnected = MIN(unconnected, COUNT_MOST);
 			has_servers = true;
 			continue;
 		}
@@ -155,8 +178,9 @@ static struct vec failed_requests_read_rows(const char *text, size_t len, struct
 		for (size_t i = 0; i < SERVER_ERRORS; i++)
 			row->total[i] = failed_requests_cell(&answer, at[i]);
 		row->total[SERVER_ERRORS] = server_errors;
+		row->total[SERVER_UNCONNECTED] = unconnected;
 		row->has_servers = has_servers;
-		server_errors = 0;
+		server_errors = unconnected = 0;
 		has_servers = false;
 	}
 	haproxy_state_done(&answer);
@@ -279,6 +303,21 @@ static void failed_requests_count_silence(struct proxy_row *row, struct poll *po
 	silence->is_hung = true;
 }
 
+/* Why most of the failed requests of a poll failed. */
+static enum burst_reason failed_requests_find_reason(const struct proxy_row *row, int64_t failed)
+{
+	const int64_t *more = row->more;
+	if (row->is_frontend)
+		return more[DENIED] * 2 > failed && !row->succeeded ? BURST_DENIED : BURST_UNROUTED;
+	if (more[SERVER_ERRORS] * 2 > failed)
+		return BURST_5XX;
+	if (more[SERVER_UNCONNECTED] * 2 > failed)
+		return BURST_REFUSED;
+	if (more[UNANSWERED] * 2 > failed)
+		return BURST_UNANSWERED;
+	return row->silence.is_hung && more[UNCONNECTED] == 0 ? BURST_HUNG : BURST_UNKNOWN;
+}
+
 static void failed_requests_note(struct failed_requests_memory *memory, struct proxy_row *row,
 				 const char *name, int64_t astray, int64_t now_ms)
 {
@@ -306,8 +345,21 @@ static void failed_requests_note(struct failed_requests_memory *memory, struct p
 		burst->later = 0;
 	burst->to_ms = now_ms;
 	burst->failed += poll.failed;
+	burst->by_reason[failed_requests_find_reason(row, poll.failed)] += poll.failed;
 	burst->requests += burst->later + poll.requests;
 	burst->later = 0;
+}
+
+static void failed_requests_write_line(const struct burst *b, int64_t now_ms, struct bytes *out)
+{
+	bytes_printf(out, "%s %" PRId64 " %" PRId64 " %" PRId64 " %" PRId64, b->proxy,
+		     now_ms - b->from_ms, now_ms - b->to_ms, MAX(b->requests, b->failed),
+		     b->failed);
+	for (size_t i = BURST_UNKNOWN + 1; i < BURST_REASON_COUNT; i++) {
+		if (b->by_reason[i] * 2 > b->failed)
+			bytes_printf(out, " %s", problem_code_name(reason_codes[i]));
+	}
+	bytes_append_string(out, "\n");
 }
 
 /* Writes and forgets the bursts that are due, or all. */
@@ -324,10 +376,10 @@ static void failed_requests_write(struct failed_requests_memory *memory, int64_t
 			continue;
 		}
 		if (b.failed >= FAILED_LEAST && b.proxy[0] != '\0' &&
-		    strpbrk(b.proxy, " \n") == NULL)
-			bytes_printf(out, "%s%s %" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
-				     out->len == begin ? HEAD : "", b.proxy, now_ms - b.from_ms,
-				     now_ms - b.to_ms, MAX(b.requests, b.failed), b.failed);
+		    strpbrk(b.proxy, " \n") == NULL) {
+			bytes_append_string(out, out->len == begin ? HEAD : "");
+			failed_requests_write_line(&b, now_ms, out);
+		}
 		free(b.proxy);
 	}
 	memory->bursts.count = kept;
@@ -368,6 +420,20 @@ static bool failed_requests_read_number(const char **at, const char *end, int64_
 	return num_i64_bytes(word, (size_t)(*at - word), 0, COUNT_MOST, number);
 }
 
+/* The known code in the word after the next space, or NULL. */
+static const char *failed_requests_read_code(const char *at, const char *end)
+{
+	if (at == end)
+		return NULL;
+	const char *space = memchr(at + 1, ' ', (size_t)(end - at - 1));
+	const struct csv_cell word = { at + 1, (size_t)((space == NULL ? end : space) - at - 1) };
+	for (size_t i = BURST_UNKNOWN + 1; i < BURST_REASON_COUNT; i++) {
+		if (haproxy_state_cell_is(word, problem_code_name(reason_codes[i])))
+			return problem_code_name(reason_codes[i]);
+	}
+	return NULL;
+}
+
 static bool failed_requests_read_line(const char *line, const char *end, int64_t at_ms,
 				      struct arena *arena, struct vec *out)
 {
@@ -381,7 +447,8 @@ static bool failed_requests_read_line(const char *line, const char *end, int64_t
 	    began_ms > at_ms || failed == 0 || failed > requests)
 		return false;
 	VEC_ADD(out, struct failed_requests, arena_strndup(arena, line, (size_t)(space - line)),
-		at_ms - began_ms, at_ms - ended_ms, requests, failed);
+		at_ms - began_ms, at_ms - ended_ms, requests, failed,
+		failed_requests_read_code(at, end));
 	return true;
 }
 

@@ -83,7 +83,7 @@ static bool numbers_load_rows(struct walk *walk, struct counted *source)
 
 static void numbers_pass_on(const struct numbers_taker *taker, const struct counted_record *record)
 {
-	if (record->items.count > 0)
+	if (record->items.count > 0 && taker->traffic != NULL)
 		taker->traffic(taker->user, record->haproxy, record->items.items,
 			       record->items.count);
 	if (taker->failed == NULL)
@@ -151,7 +151,7 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 		source->document = index;
 	else if (record->kind != RECORD_NUMBERS || !wanted)
 		return;
-	else if (is_haproxy && walk->taker->traffic != NULL)
+	else if (is_haproxy && (walk->taker->traffic != NULL || walk->taker->failed != NULL))
 		numbers_read_traffic(walk, index, source, named.name, record->wall_ms);
 	else if (!is_haproxy && walk->taker->operation != NULL)
 		numbers_read_operations(walk, index);

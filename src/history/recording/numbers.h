@@ -22,7 +22,7 @@ struct traffic;
 struct numbers_taker {
 	/* The counts of a HAProxy in one span of time; `haproxy` is the name of its source. May be NULL. */
 	void (*traffic)(void *user, const char *haproxy, const struct traffic *items, size_t count);
-	/* Only with `traffic`. May be NULL. */
+	/* May be NULL. */
 	void (*failed)(void *user, const char *haproxy, const struct failed_requests *failed);
 	/* May be NULL. */
 	void (*operation)(void *user, const struct recorded_operation *operation);
