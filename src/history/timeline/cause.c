@@ -172,7 +172,7 @@ static size_t cause_find_attribute(const struct finder *f, size_t at)
 static bool cause_is_named_after_agent(const char *resource)
 {
 	const struct profile *profile = profile_of_name(resource);
-	return profile_has(profile, PROFILE_DATABASE) &&
+	return profile_has(profile, PROFILE_DATA) &&
 	       profile_name_has_word(resource, profile->agents);
 }
 
@@ -189,12 +189,16 @@ static bool cause_is_behind(const char *resource, const char *backend)
 #define KINDS_OF_ENDS      (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
 #define SUSPECTED_NODES    "/nodes"
 #define SUSPECTED_DATABASE "/database"
+#define SUSPECTED_STARTS   "/starts" /* of HAProxy, whose first checks follow */
 
 /* NULL: the event cannot take a server down. */
 static const char *cause_suspect_key(const struct timeline_event *event)
 {
 	if (KIND_IN(event->kind, KINDS_LOSS))
 		return SUSPECTED_NODES;
+	if (event->kind == TIMELINE_NODE_JOINED ||
+	    (event->kind == TIMELINE_START && profile_names_has_haproxy(event->resource)))
+		return SUSPECTED_STARTS;
 	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
 		return NULL;
 	return cause_is_named_after_agent(event->resource) ? SUSPECTED_DATABASE : event->resource;
@@ -212,17 +216,40 @@ static bool cause_takes_server(const struct timeline_event *event,
 		event->resource != NULL && cause_is_behind(event->resource, server->backend));
 }
 
-/* The first event of one chain, from `since_ms` on, that took the server down. Call it for events in their order. */
+/* The first event of one chain that is not too old. Call it for events in their order. */
+static size_t cause_first_suspect(struct finder *f, size_t at, const char *key)
+{
+	size_t i = map_get(&f->first_suspects, key);
+	while (i != MAP_NONE && f->events[at].at_ms - f->events[i].at_ms > SIGHT_MS)
+		i = f->next_suspect[i];
+	map_set(&f->first_suspects, key, i);
+	return i;
+}
+
+/* The first event of one chain, from `since_ms` on, that took the server down. */
 static size_t cause_find_suspect(struct finder *f, size_t at, const char *key, int64_t since_ms)
 {
 	const struct timeline_event *event = &f->events[at];
-	size_t i = map_get(&f->first_suspects, key);
-	while (i != MAP_NONE && event->at_ms - f->events[i].at_ms > SIGHT_MS)
-		i = f->next_suspect[i];
-	map_set(&f->first_suspects, key, i);
-	for (; cause_is_near(f, at, i); i = f->next_suspect[i]) {
+	for (size_t i = cause_first_suspect(f, at, key); cause_is_near(f, at, i);
+	     i = f->next_suspect[i]) {
 		if (f->events[i].at_ms >= since_ms && cause_takes_server(&f->events[i], event))
 			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* An HAProxy that has just started finds what the others have reported already. */
+static size_t cause_find_earlier_report(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	const size_t last = f->earlier[at];
+	if (last == TIMELINE_NO_CAUSE || f->events[last].kind != TIMELINE_SERVER_DOWN ||
+	    event->at_ms - f->events[last].at_ms <= SIGHT_MS)
+		return TIMELINE_NO_CAUSE;
+	for (size_t i = cause_first_suspect(f, at, SUSPECTED_STARTS); cause_is_near(f, at, i);
+	     i = f->next_suspect[i]) {
+		if (same_text(f->events[i].node, event->node))
+			return last;
 	}
 	return TIMELINE_NO_CAUSE;
 }
@@ -242,7 +269,7 @@ static size_t cause_find_server(struct finder *f, size_t at)
 		if (found < first)
 			first = found;
 	}
-	return first;
+	return first != TIMELINE_NO_CAUSE ? first : cause_find_earlier_report(f, at);
 }
 
 /* The cause of a server's or link's return is the event that took it down. */
