@@ -85,6 +85,22 @@ static int64_t past_outages_scan(struct past_outages *outages, const struct past
 	return end_ms;
 }
 
+static void past_outages_add_failures(struct past_outages *outages)
+{
+	for (size_t i = 0; i < outages->timeline->count; i++) {
+		const struct timeline_event *event = &outages->timeline->events[i];
+		const size_t incident = outages->incidents.of[i];
+		if (event->kind != TIMELINE_CLIENTS_FAILED ||
+		    (!event->failures.is_exact && incident == INCIDENT_NONE))
+			continue;
+		const bool planned =
+			incident != INCIDENT_NONE && outages->incidents.items[incident].planned;
+		account_add_failures(&outages->account, event->subject, event->at_ms,
+				     event->at_ms + event->failures.span_ms,
+				     event->failures.lost_ms, planned, event->text);
+	}
+}
+
 /* `recorded`: the outages of services, if a recording has them; else NULL. */
 static struct past_outages past_outages_make(struct past *past, const struct account *recorded,
 					     const struct cluster_settings *cluster,
@@ -103,14 +119,9 @@ static struct past_outages past_outages_make(struct past *past, const struct acc
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.account, services);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
-	for (size_t i = 0; i < outages.timeline->count; i++) {
-		const struct timeline_event *event = &outages.timeline->events[i];
-		if (event->kind == TIMELINE_CLIENTS_FAILED &&
-		    (event->failures.is_exact || outages.incidents.of[i] != INCIDENT_NONE))
-			account_add_failures(&outages.account, event->subject, event->at_ms,
-					     event->at_ms + event->failures.span_ms,
-					     event->failures.lost_ms, event->text);
-	}
+	past_outages_add_failures(&outages);
+	if (services->recorded)
+		service_outages_assign(&outages.incidents, services);
 	return outages;
 }
 

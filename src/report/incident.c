@@ -136,13 +136,16 @@ static void incident_put_missed(struct paper *paper, const struct incident_repor
 		const struct outage *outage = &incident->outages[i];
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;
-		paper_line(paper, outage->from_ms, "%s down for %s%s%s%s%s%s",
+		paper_line(paper, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
+			   outage->is_recorded ? "service " : "",
 			   words_outage_name(outage, name, sizeof(name)),
 			   words_exactness(outage->within_ms, outage->at_most),
 			   CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
 			   outage->times > 1 ? paper_text(paper, " (%zu times)", outage->times)
 					     : "",
-			   outage->kind == ACCOUNT_SERVICE ? ", according to HAProxy" : "",
+			   outage->kind == ACCOUNT_SERVICE && !outage->is_recorded
+				   ? ", according to HAProxy"
+				   : "",
 			   over ? ", until " : ", not yet recovered",
 			   over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
 	}

@@ -56,7 +56,15 @@ class DemoPast(Service):
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "(?s)<h2>Incidents.*monitor of galera failed")
-        self.assertRegex(run("incident", past).stdout, r"was lost; up to 13 HAProxy services down for (about )?\d+s, ")
+        self.assertRegex(run("incident", past).stdout, r"was lost; .*\d+ services down for (about )?\d+s")
+        incidents = json.loads(run("incident", past, "--format=json").stdout)["incidents"]
+        for thing in things:
+            listed = [each["ms"] for incident in incidents for each in incident["missed"] if (each["kind"], each["name"]) == ("backend", thing["name"])]
+            if thing["kind"] == "service":
+                self.assertAlmostEqual(sum(listed), thing["unplanned_ms"] + thing["planned_ms"], delta=3000, msg=thing["name"])
+        self.assertAlmostEqual(outages["service", "redis"][-1]["ms"], outages["resource", "redis"][-1]["ms"], delta=6000)
+        # Neither the standby nor an HAProxy that starts opens one for a server.
+        self.assertEqual([incident["what"] for incident in incidents if re.match("server (mysql|redis)", incident["what"])], [])
 
     def test_the_page_tells_of_it(self):
         self.serve(sources=["--demo"])

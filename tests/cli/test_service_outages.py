@@ -11,8 +11,9 @@ import cli_case
 from test_replay import BEGIN, segment
 
 START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS = 1, 2, 3, 4, 6, 7, 8
-PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY = 1, 2, 3, 4
-SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2"}
+PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY, NETWORK = 1, 2, 3, 4, 5
+SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2", NETWORK: "network network:n1"}
+REPORT = "host\tn1\tunknown\trunning\t\t\naddress\t192.0.2.5\n"
 
 VIP = ('<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="a">'
        '<nvpair id="b" name="ip" value="192.0.2.5"/></instance_attributes></primitive>')
@@ -68,6 +69,10 @@ def haproxy(second, server="UP", frontend="OPEN", source=HAPROXY):
             f"web,a,{BEGIN + second},{server},1,1,2\nweb,BACKEND,{BEGIN + second},{backend},1,1,1\n")
 
 
+def network(second, lines):
+    return (DOCUMENT, second, NETWORK, f"holter-network\t1\n{lines}end\n")
+
+
 class ServiceOutages(cli_case.Case):
     def record(self, *records):
         self.recording = os.path.join(self.folder.name, "local")
@@ -97,7 +102,7 @@ class ServiceOutages(cli_case.Case):
         self.record(status(0, running), cib(GROUP), status(106, disabled, ("n1", "app", "stop", 100, 5), changed=100),
                     status(118, running, ("n1", "app", "start", 111, 1), changed=111))
         self.assertEqual(self.downtime(), [(12, True)])
-        self.assertEqual(self.incidents(), [(True, {"app": 12})])
+        self.assertEqual(self.incidents(), [(True, {"shop": 12, "app": 12})])
 
     def test_a_refresh_is_no_outage(self):
         self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0),
@@ -138,6 +143,34 @@ class ServiceOutages(cli_case.Case):
     def test_an_outage_begins_when_requests_fail_and_not_when_the_check_does(self):
         self.record(haproxy(0), haproxy(106, "DOWN"), haproxy(120), (NUMBERS, 125, HAPROXY, "failures\nweb 25000 5000 100 100\n"))
         self.assertEqual(self.downtime(), [(20, False)])
+        self.assertEqual(self.incidents(), [(False, {"web": 20})])
+
+    def replay(self, second):
+        return " ".join(cli_case.run("replay", self.recording, time.strftime("--at=%FT%TZ", time.gmtime(BEGIN + second))).stdout.split())
+
+    def test_failed_requests_are_in_the_report_the_incident_and_the_replay(self):
+        self.record(haproxy(0), (NUMBERS, 125, HAPROXY, "failures\nweb 25000 5000 100 100 application-errors\n"),
+                    (NUMBERS, 285, HAPROXY, "failures\nweb 15000 5000 50 50\n"))
+        self.assertEqual((self.downtime(), self.incidents()), ([(20, False), (10, False)], [(False, {"web": 20}), (False, {"web": 10})]))
+        self.assertRegex(self.replay(110), r"CRITICAL: .*web: .*100 requests failed within 20s.*5xx.*\[application-errors\]")
+        self.assertRegex(self.replay(275), "CRITICAL: .*the recording does not say why")
+        for second in 95, 122:
+            self.assertRegex(self.replay(second), r"^\S+ OK: ")
+
+    def test_a_failover_between_two_statuses_is_an_outage_of_the_vips_services(self):
+        kind, second, source, text = status(106, balanced("n2"), ("n1", "vip", "start", -500, 1), ("n2", "vip", "start", 104, 1))
+        text = text.replace('id="1" online="true"', 'id="1" online="false" expected_up="true"').replace(
+            "<status ", f'<fence_history><fence_event action="reboot" target="n1" delegate="n2" status="success" completed="{stamp(100)}"/></fence_history>'
+            "<status ")
+        self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY),
+                    (kind, second, source, text))
+        self.assertEqual((self.downtime(), self.incidents()), ([(5, False)], [(False, {"web": 5, "vip": 5})]))
+        self.assertRegex(cli_case.run("incident", self.recording).stdout, r"n1 was lost; web down for (about )?5s\n")
+
+    def test_a_host_that_only_the_recorder_cannot_reach_is_no_outage(self):
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), network(0, REPORT),
+                    network(103, "silent\n"), (LOST, 105, HAPROXY, "timed out after 5s"), network(200, REPORT), (BACK, 210, HAPROXY, ""))
+        self.assertEqual((self.downtime(), self.incidents()), ([], []))
 
     def test_failures_begin_late_in_a_minute_that_has_few(self):
         self.record(haproxy(0), *((NUMBERS, second, HAPROXY, f"errors 60000 hrsp_5xx\n2 {count}\n") for second, count in ((120, 15), (180, 60), (240, 60))))

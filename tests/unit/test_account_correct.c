@@ -211,7 +211,8 @@ static void failed_requests_add_only_the_time_that_no_outage_covers(void **state
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct account states = account_of(ACCOUNT_SERVICE, cases[i].seen, "seen");
-		account_add_failures(&states, "web", 500000, 560000, 40000, "requests failed");
+		account_add_failures(&states, "web", 500000, 560000, 40000, false,
+				     "requests failed");
 		const struct account_thing *web = account_find(&states, ACCOUNT_SERVICE, "web");
 		assert_int_equal(account_lost_ms(web, false), cases[i].lost_s * 1000);
 		assert_int_equal(web->up_ms, (END_S - BEGIN_S - cases[i].lost_s) * 1000);

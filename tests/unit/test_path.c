@@ -664,7 +664,7 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 
 		/* Failed requests count as far as no outage explains them. */
 		account_add_failures(&account, "mysql", BUILDER_NOW_MS + 60000,
-				     BUILDER_NOW_MS + 180000, 80000, "errors");
+				     BUILDER_NOW_MS + 180000, 80000, false, "errors");
 		assert_int_equal(mysql->up_ms, 100000);
 		account_done(&account);
 	}

@@ -16,6 +16,7 @@
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/impact.h"
 #include "model/application.h"
+#include "model/network/facts.h"
 #include "model/roles.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
@@ -106,6 +107,24 @@ static bool path_haproxy_is_host_reached(const struct snapshot *s,
 	       path_haproxy_has_response(s->services, s->service_count, haproxy, node);
 }
 
+/* For an HAProxy whose host is not reached: whether that host has been sending heartbeats. A recording
+ * has no hosts, but notes when the heartbeats of "network:INSTANCE" stop. */
+static bool path_haproxy_is_cut_off(const struct snapshot *s, const struct snapshot_source *haproxy)
+{
+	for (size_t i = 0; i < s->network_count; i++) {
+		const struct snapshot_source *report = &s->network[i];
+		const char *colon = strchr(report->name, ':');
+		if (report->section == NULL)
+			continue;
+		if (same_text(report->host, haproxy->host))
+			return true;
+		if (haproxy->host == NULL && colon != NULL &&
+		    same_text(colon + 1, haproxy->instance))
+			return report->section->data.network->is_silent;
+	}
+	return false;
+}
+
 /* One event loop serves the socket and the clients. So a HAProxy that accepts a connection to its socket and does not respond serves
  * nobody, and neither does one that has left its socket behind, unless Pacemaker is just moving things. */
 static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *hop,
@@ -116,11 +135,7 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 	const bool is_late = snapshot_is_silent(source);
 	hop->fault = FAULT_UNREADABLE;
 	/* If the host's heartbeats have stopped as well, nothing points to HAProxy. */
-	const struct snapshot *s = b->cluster->snapshot;
-	const struct snapshot_source *report =
-		source->host == NULL ? NULL
-				     : FIND_BY(s->network, s->network_count, host, source->host);
-	const bool is_cut_off = report != NULL && report->section != NULL;
+	const bool is_cut_off = path_haproxy_is_cut_off(b->cluster->snapshot, source);
 	if (is_late && (is_reached || (source->section != NULL && !is_cut_off))) {
 		hop->fault = FAULT_NOT_RESPONDING;
 		hop->suspected = !is_reached;

@@ -110,21 +110,6 @@ static bool incident_is_work(const struct timeline_event *root)
 	}
 }
 
-/* The index of the first event from a time on. */
-static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
-{
-	size_t low = 0;
-	size_t high = t->count;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		if (t->events[middle].at_ms < at_ms)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
-}
-
 /* The backend that an event takes down, or takes a server from; else NULL. */
 static const char *incident_weakened_backend(const struct timeline_event *event)
 {
@@ -155,7 +140,7 @@ static bool incident_are_failures_explained(const struct finder *f, size_t at)
 	if (last != MAP_NONE && incident_away_until_ms(f, last) >= failed->at_ms)
 		return true;
 	const int64_t until_ms = failed->at_ms + failed->within_ms + TOGETHER_MS;
-	for (size_t i = incident_first_since(t, failed->at_ms - TOGETHER_MS);
+	for (size_t i = timeline_first_since(t, failed->at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (event->kind == TIMELINE_NODE_LOST)
@@ -195,6 +180,8 @@ static void incident_make_episodes(struct finder *f)
 			rank = RANK_OF_FAILURES;
 			end_ms = event->at_ms + event->failures.span_ms;
 		}
+		if (event->failures.is_exact && event->failures.lost_ms >= ACCOUNT_FAILURES_MS)
+			episode->missed = episode->missed || incident_is_work(&t->events[root]);
 		episode->root = root;
 		if (episode->from_ms == INT64_MAX)
 			episode->from_ms = event->at_ms;
@@ -214,7 +201,7 @@ static void incident_make_episodes(struct finder *f)
 static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 {
 	size_t found = TIMELINE_NO_CAUSE;
-	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	for (size_t i = timeline_first_since(t, at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (incident_rank(event) > 0 &&
@@ -230,7 +217,7 @@ static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_
 				 uint64_t kinds, unsigned traits)
 {
 	size_t found = TIMELINE_NO_CAUSE;
-	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	for (size_t i = timeline_first_since(t, at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= at_ms + later_ms; i++) {
 		if (KIND_IN(t->events[i].kind, kinds) && (t->events[i].traits & traits) == traits)
 			found = i;
@@ -591,7 +578,7 @@ static void incident_merge_outages(struct vec *missed)
 		}
 		last->to_ms = items[i].to_ms;
 		last->lost_ms += items[i].lost_ms;
-		last->times++;
+		last->times += items[i].times;
 	}
 	missed->count = kept;
 	vec_sort(missed, sizeof(*items), incident_by_length);
@@ -605,7 +592,7 @@ static size_t incident_count_services(const struct account *states)
 	return count;
 }
 
-/* `services`: the number that HAProxy has. Events do not tell what a companion runs, but its name mostly does. */
+/* `services`: the number that HAProxy has; 0 if their own outages are known. Events do not tell what a companion runs, but its name mostly does. */
 static void incident_mark_addresses(const struct timeline *timeline, size_t services,
 				    struct vec *missed)
 {
@@ -625,13 +612,15 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 	map_done(&addresses);
 }
 
-static void incident_assign_outages(struct finder *f)
+void incidents_assign_outages(struct incidents *incidents)
 {
-	struct vec *missed = &f->incidents->missed;
-	struct incident *found = f->incidents->found.items;
+	struct vec *missed = &incidents->missed;
+	struct incident *found = incidents->found.items;
 	struct outage *items = missed->items;
 	for (size_t i = 0; i < missed->count; i++)
-		items[i].incident = f->incidents->of[items[i].event];
+		items[i].incident = incidents->of[items[i].event];
+	VEC_FOREACH (struct incident, incident, &incidents->found)
+		incident->outage_count = 0;
 	incident_merge_outages(missed);
 	for (size_t i = 0; found != NULL && i < missed->count; i++) {
 		struct incident *incident = &found[items[i].incident];
@@ -847,8 +836,10 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	incident_mark_services(&f);
 	incident_group(&f);
 	incident_assign_events(&f);
-	incident_assign_outages(&f);
-	incident_mark_addresses(timeline, incident_count_services(services), &incidents.missed);
+	incidents_assign_outages(&incidents);
+	incident_mark_addresses(timeline,
+				services->recorded ? 0 : incident_count_services(services),
+				&incidents.missed);
 	VEC_FOREACH (struct incident, incident, &incidents.found)
 		incident_explain(&f, incident);
 	incidents.items = incidents.found.items;

@@ -31,6 +31,7 @@ struct outage {
 	int64_t within_ms; /* the first of them may have begun this much earlier; -1: unknown */
 	const char *cause; /* of the first of them */
 	bool at_most; /* the resource may have run on a node without logs */
+	bool is_recorded; /* a service's, as in the availability report */
 	bool is_address;
 	const char *companion; /* of an address: see struct timeline_event */
 	size_t services; /* that may be behind the address, if its companion is HAProxy; 0: unknown */
@@ -88,6 +89,13 @@ void incidents_add_service_events(struct timeline *timeline, const struct accoun
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct account *states, const struct account *services);
 void incidents_done(struct incidents *incidents);
+
+/* Gives each of `missed` to the incident of its event, and merges those of one thing. */
+void incidents_assign_outages(struct incidents *incidents);
+
+/* In service_outages.c: replaces the outages of services by those of a recording's final account,
+ * which is borrowed. */
+void service_outages_assign(struct incidents *incidents, const struct account *account);
 
 /* The severity that people are shown for an event: a failure has that of its problem, see pacemaker_failure_severity(). Logs do not
  * tell which failures the cluster ignores. Scripts get event->severity. */

@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -101,6 +102,7 @@ const char *words_exactness(int64_t within_ms, bool at_most)
 struct mention {
 	const struct outage *outage;
 	size_t addresses; /* that it stands for, as the longest of them; 0 or 1: it stands for itself */
+	size_t services; /* the same for services */
 	const char *companion; /* of all these addresses, or NULL */
 };
 
@@ -123,14 +125,36 @@ static int words_compare_mentions(const void *a, const void *b)
 static char *words_mention_name(const struct mention *mention, char *out, size_t size)
 {
 	const char *whose = mention->companion;
-	if (mention->addresses <= 1)
-		return words_outage_name(mention->outage, out, size);
-	if (whose != NULL && mention->outage->services > 1)
+	if (mention->services > 1)
+		snprintf(out, size, "%zu services", mention->services);
+	else if (mention->addresses <= 1)
+		words_outage_name(mention->outage, out, size);
+	else if (whose != NULL && mention->outage->services > 1)
 		snprintf(out, size, "up to %zu HAProxy services", mention->outage->services);
 	else
 		snprintf(out, size, "%s%sservices on %zu VIPs", text_or(whose, ""),
 			 whose == NULL ? "" : " ", mention->addresses);
 	return out;
+}
+
+/* If not all services can be named, those with the same downtime are one mention. */
+static struct vec words_find_services(const struct incident *incident)
+{
+	struct vec mentions = { 0 };
+	size_t count = 0;
+	while (count < incident->outage_count && incident->outages[count].kind == ACCOUNT_SERVICE)
+		count++;
+	for (size_t i = 0; i < count;) {
+		const struct outage *first = &incident->outages[i];
+		size_t alike = 1;
+		while (count > INCIDENT_NAMED_MAX && i + alike < count &&
+		       first[alike].lost_ms / 1000 == first->lost_ms / 1000 &&
+		       first[alike].at_most == first->at_most)
+			alike++;
+		VEC_ADD(&mentions, struct mention, .outage = first, .services = alike);
+		i += alike;
+	}
+	return mentions;
 }
 
 /* If not all outages can be named, several addresses are one mention: they would leave no room for the others. */
@@ -143,7 +167,9 @@ static struct vec words_find_mentions(const struct incident *incident)
 		if (!outage->is_address || incident->outage_count <= INCIDENT_NAMED_MAX)
 			VEC_ADD(&mentions, struct mention, .outage = outage);
 		else if (folded.addresses++ == 0)
-			folded = (struct mention){ outage, 1, outage->companion };
+			folded = (struct mention){ .outage = outage,
+						   .addresses = 1,
+						   .companion = outage->companion };
 		else if (!same_text(folded.companion, outage->companion))
 			folded.companion = NULL;
 	}
@@ -156,7 +182,10 @@ static struct vec words_find_mentions(const struct incident *incident)
 void incident_list_missed(const struct incident *incident, struct incident_missed *out)
 {
 	char name[256];
-	struct vec mentions = words_find_mentions(incident);
+	/* The resources behind services would give other figures for the same outage. */
+	const bool has_services = incident->outage_count > 0 && incident->outages->is_recorded;
+	struct vec mentions =
+		has_services ? words_find_services(incident) : words_find_mentions(incident);
 	const struct mention *items = mentions.items;
 	out->count = 0;
 	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
@@ -166,7 +195,9 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 			 words_exactness(outage->within_ms, outage->at_most),
 			 STORY_SECONDS(outage->lost_ms));
 	}
-	const size_t others = mentions.count - out->count;
+	size_t others = 0;
+	for (size_t i = out->count; i < mentions.count; i++)
+		others += MAX(items[i].services, 1);
 	if (others > 0)
 		snprintf(out->items[out->count++], sizeof(out->items[0]), "%zu other%s", others,
 			 others == 1 ? "" : "s");

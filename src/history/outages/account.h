@@ -50,11 +50,13 @@ struct account_outage {
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
 
-/* A resource that a service needed when it was down, or at any time if it has no HAProxy. */
+/* A resource that a service needed when it was down, or at any time if it has no HAProxy
+ * or this is its only VIP. */
 struct account_need {
 	size_t resource; /* index of account.things */
 	int64_t seen_ms; /* for the last time; INT64_MAX: it still does */
 	bool is_systemd;
+	int64_t only_vip_ms; /* since when it is the only VIP that leads to the service; else 0 */
 };
 
 struct account_thing {
@@ -172,10 +174,13 @@ static inline struct account_thing *account_thing_at(const struct account *accou
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name);
 
+/* Failed requests that amount to less are no outage of their own. */
+#define ACCOUNT_FAILURES_MS 2000
+
 /* Adds the time for which all requests to a service would have failed, if as many had failed at once as did from `from_ms` to `to_ms`.
  * Its outages in that time are subtracted, and begin earlier by the rest. */
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
-			  int64_t to_ms, int64_t lost_ms, const char *cause);
+			  int64_t to_ms, int64_t lost_ms, bool planned, const char *cause);
 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);

@@ -115,6 +115,10 @@ static bool account_align_is_missed(const struct account_thing *service,
 				    const struct account_need *need,
 				    const struct account_outage *down)
 {
+	/* Behind HAProxy, only the failover of its VIP from a lost node can go unseen. */
+	const bool is_only_vip = need->only_vip_ms != 0 && need->only_vip_ms <= down->from_ms;
+	if (!service->is_direct && !(is_only_vip && down->sign_ms != 0))
+		return false;
 	const size_t first = account_first_until(&service->outages, down->from_ms - SLACK_MS);
 	return !down->open && down->to_ms - down->from_ms <= LATE_MS &&
 	       down->from_ms >= service->seen_from_ms && down->to_ms <= need->seen_ms &&
@@ -147,8 +151,7 @@ void account_align(const struct account *account, struct account_thing *service)
 {
 	if (service->needs.count == 0)
 		return;
-	if (service->is_direct)
-		account_align_add_missed(account, service);
+	account_align_add_missed(account, service);
 	struct vec aligned = { 0 };
 	VEC_FOREACH (struct account_outage, outage, &service->outages) {
 		const struct behind behind = account_align_find(account, service, outage);

@@ -343,7 +343,7 @@ static void account_insert_outage(struct vec *outages, const struct account_outa
 }
 
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
-			  int64_t to_ms, int64_t lost_ms, const char *cause)
+			  int64_t to_ms, int64_t lost_ms, bool planned, const char *cause)
 {
 	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
 	if (index == MAP_NONE)
@@ -365,11 +365,12 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 		begin_ms = outage->to_ms;
 	}
 	lost_ms = MIN(lost_ms, end_ms - begin_ms);
-	if (lost_ms < SLACK_MS)
+	if (lost_ms < ACCOUNT_FAILURES_MS)
 		return;
 	struct account_outage added = { .from_ms = begin_ms,
 					.to_ms = begin_ms + lost_ms,
 					.from_within_ms = SEEN_MS,
+					.planned = planned,
 					.is_unlogged = true };
 	snprintf(added.cause, sizeof(added.cause), "%s", cause);
 	account_insert_outage(&thing->outages, &added);

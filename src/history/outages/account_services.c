@@ -38,6 +38,16 @@ static const char *account_services_adopt(struct account *account, enum account_
 	return outage->cause;
 }
 
+/* When a host is reachable again, its HAProxy stays silent until the next poll gets through. */
+static bool account_services_is_still_unheard(const struct account *account,
+					      const struct sample_thing *sample)
+{
+	if (sample->since_ms <= 0 || sample->since_ms > account->hung_ms)
+		return false;
+	const struct account_thing *known = account_find(account, ACCOUNT_SERVICE, sample->name);
+	return known != NULL && known->in_unknown;
+}
+
 static struct entry account_services_complete(struct account *account,
 					      const struct sample_thing *sample)
 {
@@ -53,6 +63,8 @@ static struct entry account_services_complete(struct account *account,
 	else if (sample->resource != NULL)
 		deeper =
 			account_services_adopt(account, ACCOUNT_RESOURCE, sample->resource, &entry);
+	else if (account_services_is_still_unheard(account, sample))
+		entry.state = ACCOUNT_UNKNOWN;
 	/* An operation prolongs an outage, which keeps its cause. */
 	if (own != NULL)
 		entry.traits &= SAMPLE_IN_TRANSITION | SAMPLE_AT_MOST;
@@ -129,15 +141,20 @@ static void account_services_note_need(const struct account *account,
 				       const struct sample_fact *fact, struct vec *needs)
 {
 	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], fact->text);
+	struct account_need *need = NULL;
+	if (index == MAP_NONE)
+		return;
 	VEC_FOREACH (struct account_need, known, needs) {
-		if (known->resource == index) {
-			known->seen_ms = INT64_MAX;
-			return;
-		}
+		if (known->resource == index)
+			need = known;
 	}
-	if (index != MAP_NONE)
-		VEC_ADD(needs, struct account_need, index, INT64_MAX,
-			fact->kind == SAMPLE_NEEDS_UNIT);
+	if (need == NULL)
+		need = vec_add(needs, sizeof(*need));
+	need->resource = index;
+	need->seen_ms = INT64_MAX;
+	need->is_systemd = fact->kind == SAMPLE_NEEDS_UNIT;
+	if (fact->kind == SAMPLE_ONLY_VIP && need->only_vip_ms == 0)
+		need->only_vip_ms = account->looked_ms;
 }
 
 void account_services_read(struct account *account, const struct sample_thing *service)
@@ -150,10 +167,12 @@ void account_services_read(struct account *account, const struct sample_thing *s
 	thing->has_stray_vip = (service->traits & SAMPLE_STRAY_VIP) != 0;
 	thing->is_direct = thing->is_direct || (service->traits & SAMPLE_DIRECT) != 0;
 	account_end_needs(account, thing);
-	if (outage == NULL && !thing->is_direct)
-		return;
-	for (size_t i = 0; i < service->fact_count; i++)
-		account_services_note_need(account, &service->facts[i], &thing->needs);
+	for (size_t i = 0; i < service->fact_count; i++) {
+		const struct sample_fact *fact = &service->facts[i];
+		if (fact->kind == SAMPLE_ONLY_VIP ? account->recorded
+						  : outage != NULL || thing->is_direct)
+			account_services_note_need(account, fact, &thing->needs);
+	}
 }
 
 void account_services_forget_unused(struct account *account, const char *name)

@@ -35,6 +35,7 @@ enum sample_fact_kind {
 	/* Of a service; the text is a resource that it cannot work without. */
 	SAMPLE_NEEDS,
 	SAMPLE_NEEDS_UNIT, /* of systemd */
+	SAMPLE_ONLY_VIP, /* in front of HAProxy */
 	/* Of a resource that is down. */
 	SAMPLE_FAILURE, /* the text is a cause; the last listed failure comes first */
 	SAMPLE_BAN, /* the text is a node */

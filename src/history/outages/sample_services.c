@@ -10,6 +10,7 @@
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
 #include "history/outages/account.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
 
@@ -91,11 +92,15 @@ static bool sample_services_blame_servers(const struct sampler *s, uint32_t back
 	return true;
 }
 
-/* The primitive that stands for the resource of a hop, which may be a clone. */
+/* The primitive that stands for the resource of a hop, which may be a clone or a bundle. */
 static const struct pcmk_resource *sample_services_leaf(const struct path *path, uint32_t hop)
 {
 	const struct pacemaker *pacemaker = path->cluster->pacemaker;
-	return &pacemaker->resources[pcmk_subtree_end(pacemaker, path_hop(path, hop)->at) - 1];
+	const size_t last = pcmk_subtree_end(pacemaker, path_hop(path, hop)->at) - 1;
+	struct replica replica;
+	if (bundle_replica(pacemaker, last, &replica) && replica.inner != CLUSTER_NONE)
+		return &pacemaker->resources[replica.inner];
+	return &pacemaker->resources[last];
 }
 
 /* The name of a hop's resource if that is down; else NULL. */
@@ -184,6 +189,10 @@ static void sample_services_list_needs(struct sampler *s, uint32_t hop)
 		    (is_cause_needed && link->to == from->via))
 			sample_services_list_needs(s, link->to);
 	}
+	/* A backend whose primary was lost with its node was down before the checks noticed. */
+	const uint32_t behind = path_needed(s->path, hop, HOP_RESOURCE);
+	if (from->kind == HOP_BACKEND && behind != PATH_NONE)
+		sample_services_list_needs(s, behind);
 	if (from->kind != HOP_RESOURCE)
 		return;
 	const struct pcmk_resource *leaf = sample_services_leaf(s->path, hop);
@@ -250,6 +259,22 @@ static void sample_services_degraded(struct sampler *s, uint32_t service)
 	sample_services_mark(s, SAMPLE_AT_MOST, has_vip);
 }
 
+/* Lists the VIP of a service that has only this one. */
+static void sample_services_list_only_vip(struct sampler *s, uint32_t service)
+{
+	const uint32_t route = path_needed(s->path, service, HOP_ROUTE);
+	const uint32_t vip =
+		path_needed(s->path, path_needed(s->path, route, HOP_VIP), HOP_RESOURCE);
+	PATH_FOREACH_LINK (link, s->path, service) {
+		if (path_hop(s->path, link->to)->kind == HOP_ROUTE &&
+		    (link->to != route || link->inferred))
+			return;
+	}
+	const char *id = vip == PATH_NONE ? NULL : sample_services_leaf(s->path, vip)->id;
+	if (id != NULL)
+		VEC_ADD(&s->needs, struct sample_fact, .kind = SAMPLE_ONLY_VIP, .text = id);
+}
+
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
@@ -265,6 +290,7 @@ static void sample_services_judge(struct sampler *s, uint32_t service)
 	sample_services_mark(s, SAMPLE_DIRECT, hop->at == PATH_NONE);
 	if (hop->at == PATH_NONE && s->needs.count == 0)
 		sample_services_list_needs(s, service);
+	sample_services_list_only_vip(s, service);
 	s->service->fact_count = s->needs.count;
 	s->service->facts = vec_move(&s->needs, sizeof(struct sample_fact), s->arena);
 	PATH_FOREACH_LINK (link, s->path, service) {

@@ -513,6 +513,20 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 	return &made->timeline;
 }
 
+size_t timeline_first_since(const struct timeline *t, int64_t at_ms)
+{
+	size_t low = 0;
+	size_t high = t->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (t->events[middle].at_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
 {
 	int64_t end_ms = 0;

@@ -42,6 +42,9 @@ struct timeline_span {
 	int64_t until_ms; /* CLOCK_UNKNOWN: no limit */
 };
 
+/* The index of the first event from a time on. */
+size_t timeline_first_since(const struct timeline *t, int64_t at_ms);
+
 /* The end of the covered time; `now_ms` if nothing is covered. */
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
 

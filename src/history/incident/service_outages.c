@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Gives each incident the outages of services that the availability report has. */
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "history/incident/incidents.h"
+#include "history/timeline/timeline.h"
+
+/* Clocks of nodes differ by this much. */
+#define SLACK_MS 2000
+/* The event that explains an outage is this close to its start: health checks and monitors lag. */
+#define BEFORE_MS 5000
+#define AFTER_MS  60000
+
+/* The event of an incident that took a thing down during an outage; or TIMELINE_NO_CAUSE. */
+static size_t service_outages_find_shared(const struct incidents *incidents, enum account_kind kind,
+					  const char *name, const struct account_outage *outage)
+{
+	const struct account_thing *thing = account_find(&incidents->account, kind, name);
+	if (thing == NULL)
+		return TIMELINE_NO_CAUSE;
+	ACCOUNT_FOREACH_DURING (down, &thing->outages, outage->from_ms + 1,
+				MIN(outage->to_ms, outage->from_ms + AFTER_MS)) {
+		if (incidents->of[down->event] != INCIDENT_NONE)
+			return down->event;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
+/* The first event of an incident that is about the service, or else the one closest to the start. */
+static size_t service_outages_find_near(const struct incidents *incidents, const char *service,
+					const struct account_outage *outage)
+{
+	const struct timeline *t = incidents->timeline;
+	const int64_t until_ms = MIN(outage->to_ms + SLACK_MS, outage->from_ms + AFTER_MS);
+	size_t closest = TIMELINE_NO_CAUSE;
+	int64_t closest_ms = INT64_MAX;
+	for (size_t i = timeline_first_since(t, outage->from_ms - BEFORE_MS);
+	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (incidents->of[i] == INCIDENT_NONE ||
+		    KIND_IN(event->kind, KIND(SERVER_UP) | KIND(BACKEND_UP)))
+			continue;
+		if (same_text(event->subject, service) || same_text(event->backend, service))
+			return i;
+		if (llabs(event->at_ms - outage->from_ms) < closest_ms) {
+			closest = i;
+			closest_ms = llabs(event->at_ms - outage->from_ms);
+		}
+	}
+	return closest;
+}
+
+/* The event that ties an outage to its incident, or TIMELINE_NO_CAUSE. */
+static size_t service_outages_find_event(const struct incidents *incidents,
+					 const struct account *account,
+					 const struct account_thing *service,
+					 const struct account_outage *outage)
+{
+	/* A move that ends the outage of a hung HAProxy is not its incident. */
+	if (outage->is_unlogged && !outage->of_vip)
+		return service_outages_find_near(incidents, service->name, outage);
+	size_t first =
+		service_outages_find_shared(incidents, ACCOUNT_SERVICE, service->name, outage);
+	VEC_FOREACH (const struct account_need, need, &service->needs) {
+		const char *id = account_thing_at(account, need->resource)->name;
+		const size_t stopped =
+			service_outages_find_shared(incidents, ACCOUNT_RESOURCE, id, outage);
+		const size_t demoted =
+			service_outages_find_shared(incidents, ACCOUNT_PROMOTED, id, outage);
+		first = MIN(first, MIN(stopped, demoted));
+	}
+	return first != TIMELINE_NO_CAUSE
+		       ? first
+		       : service_outages_find_near(incidents, service->name, outage);
+}
+
+/* Keeps those that only logs have, such as from before the recording. */
+static void service_outages_drop_replaced(struct vec *missed, const struct account *account)
+{
+	struct outage *items = missed->items;
+	size_t kept = 0;
+	for (size_t i = 0; i < missed->count; i++) {
+		const struct outage *old = &items[i];
+		const struct account_thing *thing = account_find(account, old->kind, old->name);
+		if (thing == NULL || old->kind != ACCOUNT_SERVICE ||
+		    account_begun_by(&thing->outages,
+				     account_first_until(&thing->outages, old->from_ms),
+				     old->from_ms + old->lost_ms) == NULL)
+			items[kept++] = *old;
+	}
+	missed->count = kept;
+}
+
+static void service_outages_add(struct incidents *incidents, const struct account *account,
+				const struct account_thing *service)
+{
+	VEC_FOREACH (const struct account_outage, o, &service->outages) {
+		const size_t event = service_outages_find_event(incidents, account, service, o);
+		if (event == TIMELINE_NO_CAUSE)
+			continue;
+		/* The end of an earlier one was only not seen. */
+		const bool is_ongoing = o->open && o->to_ms >= service->seen_to_ms;
+		VEC_ADD(&incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
+			.name = service->name, .from_ms = o->from_ms,
+			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,
+			.lost_ms = o->to_ms - o->from_ms, .times = 1,
+			.within_ms = MAX(o->from_within_ms, 0),
+			.cause = arena_strdup(incidents->arena, o->cause), .at_most = o->at_most,
+			.is_recorded = true, .event = event);
+	}
+}
+
+/* An incident lasts as long as its services are down, and keeps its place in the order. */
+static void service_outages_extend(struct incidents *incidents)
+{
+	int64_t earliest_ms = 0;
+	VEC_FOREACH (struct incident, incident, &incidents->found) {
+		for (size_t i = 0; i < incident->outage_count; i++) {
+			const struct outage *outage = &incident->outages[i];
+			incident->from_ms =
+				MIN(incident->from_ms, MAX(outage->from_ms, earliest_ms));
+			if (incident->to_ms != CLOCK_UNKNOWN)
+				incident->to_ms = MAX(incident->to_ms, outage->to_ms);
+		}
+		earliest_ms = incident->from_ms + CLOCK_SECOND_MS;
+	}
+}
+
+void service_outages_assign(struct incidents *incidents, const struct account *account)
+{
+	service_outages_drop_replaced(&incidents->missed, account);
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->kind == ACCOUNT_SERVICE)
+			service_outages_add(incidents, account, thing);
+	}
+	incidents_assign_outages(incidents);
+	service_outages_extend(incidents);
+}
