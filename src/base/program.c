@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 
@@ -129,4 +130,16 @@ bool program_is_installed(const char *name)
 	}
 	bytes_done(&candidate);
 	return found;
+}
+
+const char *const *program_join_arguments(const char *const *first, size_t count,
+					  const char *const *more, struct arena *arena)
+{
+	size_t all = count;
+	while (more[all - count] != NULL)
+		all++;
+	const char **words = arena_array(arena, all + 1, sizeof(*words));
+	for (size_t i = 0; i < all; i++)
+		words[i] = arena_strdup(arena, i < count ? first[i] : more[i - count]);
+	return words;
 }

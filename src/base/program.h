@@ -6,7 +6,9 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stddef.h>
 
+struct arena;
 struct bytes;
 
 /* Finds out whether this is a copy that brings its own libraries. Call it first. */
@@ -14,6 +16,10 @@ void program_begin(void);
 
 /* The file by which this program is started again, or NULL where nothing tells. */
 const char *program_self(void);
+
+/* Copies `count` words and a list that ends with NULL into one such list. */
+const char *const *program_join_arguments(const char *const *first, size_t count,
+					  const char *const *more, struct arena *arena);
 
 /* The folder of a copy that brings its own libraries, themes and tools (scripts/package static); NULL: it is installed as
  * usual. */

@@ -578,6 +578,24 @@ const char *const *settings_pass_on(const struct settings *settings, unsigned co
 	return words;
 }
 
+const char *const *settings_select_cluster(const struct settings *settings,
+					   const struct cluster_settings *cluster,
+					   struct arena *arena)
+{
+	static const enum option_id files[] = { OPT_CONFIG, OPT_INCLUDE };
+	if (cluster->config == NULL || cluster->config->name == NULL)
+		return NULL;
+	const char **words = arena_array(arena, ARRAY_SIZE(files) + 2, sizeof(*words));
+	size_t count = 0;
+	words[count++] = arena_printf(arena, "--cluster=%s", cluster->config->name);
+	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
+		if (strcmp(settings->origins[files[i]], LINE_ORIGIN) == 0)
+			words[count++] = arena_printf(arena, "--%s=%s", option_row(files[i])->name,
+						      settings->values[files[i]]);
+	}
+	return words;
+}
+
 /* Prints a value behind `before`, as in a configuration file. There, an unescaped "${NAME}" is an environment variable, and blanks at both ends
  * are dropped. */
 static void settings_print_quoted(FILE *out, const char *before, const char *value)

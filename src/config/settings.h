@@ -81,6 +81,12 @@ const char *const *settings_pass_on(const struct settings *settings, unsigned co
 				    const struct cluster_config *config, const char *const *first,
 				    size_t count, struct arena *arena);
 
+/* The options that select a cluster of the configuration file in another process, ended by NULL.
+ * NULL for any other cluster. */
+const char *const *settings_select_cluster(const struct settings *settings,
+					   const struct cluster_settings *cluster,
+					   struct arena *arena);
+
 /* --print-config: each option of the subcommand with its value, where that came from and what it
  * means, then the clusters. Secrets are not printed. */
 void settings_print(const struct settings *settings, unsigned command, FILE *out);

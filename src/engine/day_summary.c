@@ -30,6 +30,7 @@
 struct day_summary {
 	struct io *io;
 	const char *path;
+	const char *const *options;
 	int64_t length_ms;
 	int64_t timeout_ms;
 	void (*changed)(void *user);
@@ -180,15 +181,16 @@ static void day_summary_ask(struct day_summary *summary)
 	struct error err;
 	arena_free(summary->question);
 	struct arena *arena = summary->question = arena_new();
-	const char *const argv[] = {
-		program_self(), "report", "--format=json",
-		arena_printf(arena, "--since=%s", clock_moment(now_ms - summary->length_ms, since)),
-		arena_printf(arena, "--until=%s", clock_moment(now_ms, until)),
-		/* Without these, `report` would also read the configured clusters. */
-		"--pacemaker=off", "--corosync=off", "--haproxy=off", summary->path, NULL
-	};
-	summary->request = request_in_background(arena_copy(arena, argv, 1, sizeof(argv)),
-						 summary->timeout_ms, MAX_BYTES);
+	const char *const argv[] = { program_self(),
+				     "report",
+				     "--format=json",
+				     arena_printf(arena, "--since=%s",
+						  clock_moment(now_ms - summary->length_ms, since)),
+				     arena_printf(arena, "--until=%s", clock_moment(now_ms, until)),
+				     summary->path };
+	summary->request = request_in_background(
+		program_join_arguments(argv, ARRAY_SIZE(argv), summary->options, arena),
+		summary->timeout_ms, MAX_BYTES);
 	summary->request.answer = &summary->answer;
 	summary->job = io_start(summary->io, &summary->request, &callbacks, summary, &err);
 	if (summary->job == NULL)
@@ -197,12 +199,14 @@ static void day_summary_ask(struct day_summary *summary)
 	summary->due_ms = clock_mono_ms() + EVERY_MS;
 }
 
-struct day_summary *day_summary_new(struct io *io, const char *path, int64_t length_ms,
-				    int64_t timeout_ms, void (*changed)(void *user), void *user)
+struct day_summary *day_summary_new(struct io *io, const char *path, const char *const *options,
+				    int64_t length_ms, int64_t timeout_ms,
+				    void (*changed)(void *user), void *user)
 {
 	struct day_summary *summary = xcalloc(1, sizeof(*summary));
 	summary->io = io;
 	summary->path = path;
+	summary->options = options;
 	summary->length_ms = length_ms;
 	summary->timeout_ms = timeout_ms;
 	summary->changed = changed;

@@ -15,10 +15,11 @@ struct day;
 struct io;
 struct day_summary;
 
-/* `path` is the recording, and must outlive the summary. An answer may take `timeout_ms`. Calls `changed` from the loop
+/* `path` is the recording, and `options` as from engine_report_options(); both are borrowed. An answer may take `timeout_ms`. Calls `changed` from the loop
  * when there is a new summary. */
-struct day_summary *day_summary_new(struct io *io, const char *path, int64_t length_ms,
-				    int64_t timeout_ms, void (*changed)(void *user), void *user);
+struct day_summary *day_summary_new(struct io *io, const char *path, const char *const *options,
+				    int64_t length_ms, int64_t timeout_ms,
+				    void (*changed)(void *user), void *user);
 void day_summary_free(struct day_summary *summary); /* cancels the request; NULL is fine */
 
 /* Asks again when that is due; call it each second. NULL is fine. */

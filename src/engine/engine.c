@@ -569,9 +569,18 @@ void engine_free(struct engine *engine)
 	free(engine);
 }
 
+const char *const *engine_report_options(const struct engine *engine)
+{
+	/* Without these, the commands would select the configured clusters. */
+	static const char *const plain[] = { "--pacemaker=off", "--corosync=off", "--haproxy=off",
+					     NULL };
+	return engine->options.report_options != NULL ? engine->options.report_options : plain;
+}
+
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
 {
-	return day_summary_new(engine->poller_options.io, engine->options.recording, length_ms,
+	return day_summary_new(engine->poller_options.io, engine->options.recording,
+			       engine_report_options(engine), length_ms,
 			       recall_timeout_ms(engine->recall), engine_shown_changed, engine);
 }
 

@@ -32,6 +32,7 @@ struct engine_options {
 	bool tells_day; /* how each thing was in the last day, where there is a recording */
 	bool tells_month; /* … and in the last 30 days, while the cluster is open */
 	const char *recording; /* of the cluster, which a fleet finds; or NULL */
+	const char *const *report_options; /* with a recording: see engine_report_options() */
 	bool still; /* … of a past: what is worked out of it beside that is still asked for */
 	bool exports; /* metrics are written of it: what only these tell is asked besides */
 	bool acts; /* commands are planned by it: what they need is asked besides */
@@ -136,6 +137,10 @@ void engine_take_history(struct engine *engine, struct history *history);
 
 /* The cluster's recording, or NULL. */
 const char *engine_recording(const struct engine *engine);
+
+/* The options with which `report` and `incident` diagnose that recording by this cluster's settings.
+ * The list ends with NULL. */
+const char *const *engine_report_options(const struct engine *engine);
 
 /* There is one now, borrowed, and what was before is in it: for a simulation, whose nodes tell of nothing. */
 void engine_take_recording(struct engine *engine, const char *path);

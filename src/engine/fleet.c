@@ -87,6 +87,8 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 		const char *path =
 			recordings_find(fleet->settings, fleet_name(fleet, index), arena, &err);
 		own.recording = path != NULL && access(path, R_OK | X_OK) == 0 ? path : NULL;
+		own.report_options =
+			settings_select_cluster(fleet->settings, member->settings, arena);
 	}
 	member->labels = member->settings->labels;
 	member->engine = engine_new(fleet->loop, fleet->io, member->settings, &found, &own);

@@ -20,6 +20,7 @@ from cli_case import HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
 from test_event_causes import raw  # noqa: E402
 from test_events import Told, cib, operation  # noqa: E402
 from test_replay import BEGIN, segment  # noqa: E402
+from test_serve import Service  # noqa: E402
 
 CIB = os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "cib.xml")
 STOPPED = STATUS.replace('role="Started" active="true"', 'role="Stopped" active="false" target_role="Stopped"').replace(
@@ -388,7 +389,7 @@ class Report(Case):
                                         ("ada", "put n2 into standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
 
 
-class Indexed(Case):
+class Indexed(Service):
     """A long recording gets an index, which changes no result."""
 
     def setUp(self):
@@ -437,6 +438,19 @@ class Indexed(Case):
         config = self.write("holter.conf", 'cluster shop { backend = {"web=unused"} }\n')
         self.report(f"--config={config}")
         self.assertEqual((self.report(), len(self.files().items() - files.items()), len(self.files())), (plain, 4, 8))
+
+    def test_the_web_page_diagnoses_with_the_settings_of_its_cluster(self):
+        self.recording = os.path.join(self.folder.name, "shop")
+        os.mkdir(self.recording)
+        start_s = int(time.time()) - BEGIN - 70000
+        self.record(down=500, start_s=start_s)
+        config = self.write("holter.conf", f'cluster shop {{ pacemaker = "file:{self.folder.name}/status.xml"\n tz = "UTC" }}\n')
+        self.serve(f"--recordings={self.folder.name}", sources=[f"--config={config}"])
+        self.wait_for(self.files, seconds=60)
+        incident = time.strftime("/?incident=%FT%TZ", time.gmtime(BEGIN + start_s + 500 * 60))
+        self.wait_for(lambda: "web down for" in self.ask(incident)[2], seconds=60)
+        self.report(f"--config={config}")
+        self.assertEqual(len({path[-8:] for path in self.files()}), 1)
 
     def test_a_damaged_file_is_rebuilt(self):
         first = self.report()

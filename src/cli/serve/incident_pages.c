@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/io.h"
@@ -57,9 +58,7 @@ struct incident_pages {
 	struct io_job *job;
 	char *recording;
 	int64_t at_ms;
-	char since[CLOCK_RFC3339_SIZE + 8];
-	char time[CLOCK_RFC3339_SIZE];
-	const char *argv[10];
+	struct arena *arena; /* of the request's words, or NULL */
 	struct request request;
 	struct bytes answer;
 };
@@ -84,6 +83,7 @@ void incident_pages_free(struct incident_pages *pages)
 	free(pages->recording);
 	bytes_done(&pages->answer);
 	body_drop(pages->waiting);
+	arena_free(pages->arena);
 	free(pages);
 }
 
@@ -128,7 +128,8 @@ static void incident_pages_on_done(void *user, const struct outcome *outcome)
 }
 
 /* Starts to write a page, unless another one is being written. */
-static void incident_pages_start(struct incident_pages *pages, const char *recording, int64_t at_ms)
+static void incident_pages_start(struct incident_pages *pages, const char *recording,
+				 const char *const *options, int64_t at_ms)
 {
 	static const struct io_callbacks callbacks = { .done = incident_pages_on_done };
 	struct error err;
@@ -137,22 +138,21 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 	free(pages->recording);
 	pages->recording = xstrdup(recording);
 	pages->at_ms = at_ms;
-	clock_rfc3339(at_ms, pages->time, sizeof(pages->time));
-	snprintf(pages->since, sizeof(pages->since), "--since=%s",
-		 CLOCK_RFC3339(at_ms - BEFORE_MS));
-	const char *const argv[] = { program_self(),   "incident",
-				     "--format=html",  "--pacemaker=off",
-				     "--corosync=off", "--haproxy=off",
-				     pages->since,     pages->recording,
-				     pages->time,      NULL };
-	memcpy(pages->argv, argv, sizeof(argv));
-	pages->request = request_in_background(pages->argv, TIMEOUT_MS, MAX_BYTES);
+	arena_free(pages->arena);
+	pages->arena = arena_new();
+	const char *since =
+		arena_printf(pages->arena, "--since=%s", CLOCK_RFC3339(at_ms - BEFORE_MS));
+	const char *const first[] = { program_self(), "incident", "--format=html",
+				      since,          recording,  CLOCK_RFC3339(at_ms) };
+	const char *const *argv =
+		program_join_arguments(first, ARRAY_SIZE(first), options, pages->arena);
+	pages->request = request_in_background(argv, TIMEOUT_MS, MAX_BYTES);
 	pages->request.answer = &pages->answer;
 	pages->job = io_start(pages->io, &pages->request, &callbacks, pages, &err);
 }
 
-struct body *incident_pages_find(struct incident_pages *pages, const char *recording, int64_t at_ms,
-				 unsigned *status)
+struct body *incident_pages_find(struct incident_pages *pages, const char *recording,
+				 const char *const *options, int64_t at_ms, unsigned *status)
 {
 	for (size_t i = 0; i < PAGES; i++) {
 		const struct incident_page *page = &pages->pages[i];
@@ -162,6 +162,6 @@ struct body *incident_pages_find(struct incident_pages *pages, const char *recor
 		*status = page->status;
 		return page->body;
 	}
-	incident_pages_start(pages, recording, at_ms);
+	incident_pages_start(pages, recording, options, at_ms);
 	return pages->waiting;
 }

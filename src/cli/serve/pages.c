@@ -434,7 +434,8 @@ static struct body *pages_find_incident(struct pages *pages, const struct kind *
 	int64_t at_ms;
 	if (recording == NULL || !clock_parse(time, NULL, &at_ms))
 		return pages_make_note(pages, status, 404, "no recording covers this incident\n");
-	return incident_pages_find(pages->incidents, recording, at_ms, status);
+	const char *const *options = pages->options.report_options(pages->options.user, cluster);
+	return incident_pages_find(pages->incidents, recording, options, at_ms, status);
 }
 
 static bool pages_fits_query(struct pages *pages, const struct kind *kind,

@@ -18,6 +18,8 @@ struct pages_options {
 	struct world (*look)(void *user); /* returns the current data */
 	/* Returns the path of a cluster's recording, or NULL. */
 	const char *(*recording)(void *user, size_t cluster);
+	/* For a cluster with a recording: engine_report_options(). */
+	const char *const *(*report_options)(void *user, size_t cluster);
 	void *user;
 	struct io *io; /* runs the process that writes pages of incidents */
 };
@@ -43,5 +45,5 @@ void incident_pages_free(struct incident_pages *pages); /* ends a running proces
 
 /* Returns the page of the incident at this time, borrowed until the next call. While it is being written, returns a page that
  * reloads itself. */
-struct body *incident_pages_find(struct incident_pages *pages, const char *recording, int64_t at_ms,
-				 unsigned *status);
+struct body *incident_pages_find(struct incident_pages *pages, const char *recording,
+				 const char *const *options, int64_t at_ms, unsigned *status);

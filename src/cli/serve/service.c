@@ -76,6 +76,12 @@ static const char *service_recording(void *user, size_t cluster)
 	return engine_recording(fleet_engine(service->fleet, cluster));
 }
 
+static const char *const *service_report_options(void *user, size_t cluster)
+{
+	const struct service *service = user;
+	return engine_report_options(fleet_engine(service->fleet, cluster));
+}
+
 static void service_discovery_due(void *data)
 {
 	struct service *service = data;
@@ -205,7 +211,8 @@ bool service_run(const struct settings *settings, const struct service_options *
 	main_loop_init(&service.loop, true);
 	struct folder *folder = fleet_ssh_folder_new(settings, service.loop.io);
 	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
-							   &service, service.loop.io });
+							   service_report_options, &service,
+							   service.loop.io });
 	server_options.find = pages_find;
 	server_options.user = service.pages;
 	if (simulation == NULL) {
