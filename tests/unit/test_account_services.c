@@ -262,7 +262,8 @@ static void a_service_remembers_only_the_resources_that_it_cannot_do_without(voi
 	const struct account_need *need = web->needs.items;
 	assert_int_equal(web->needs.count, 1);
 	assert_string_equal(account_thing_at(&account, need->resource)->name, "front");
-	assert_int_equal(need->seen_ms, BUILDER_NOW_MS + MINUTE_MS);
+	assert_int_equal(need->only_vip_ms, BUILDER_NOW_MS);
+	assert_int_equal(need->seen_ms, BUILDER_NOW_MS + 2 * MINUTE_MS);
 	account_done(&account);
 }
 
