@@ -452,6 +452,15 @@ class Indexed(Service):
         self.report(f"--config={config}")
         self.assertEqual(len({path[-8:] for path in self.files()}), 1)
 
+    def test_only_the_period_of_a_damaged_record_is_not_stored(self):
+        path, = glob.glob(f"{self.recording}/*.rec")
+        whole = segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"status pacemaker"), (3, 0, 1, STATUS.encode()), (3, 30000, 1, b"<crm_mon><nodes></cut>"))
+        for data, count in (whole[:-1] + b"x", 1), (whole, 2), (whole, 2):
+            with open(path, "wb") as file:
+                file.write(data)
+            self.assertIn("cannot read pacemaker", run("events", self.recording).stdout)
+            self.assertEqual(len(self.files()), count)
+
     def test_a_damaged_file_is_rebuilt(self):
         first = self.report()
         path = list(self.files())[1]

@@ -105,6 +105,20 @@ static void indexer_seek(struct indexer *x, int64_t at_ms)
 	bytes_done(&lead);
 }
 
+/* Whether a record is damaged. Unlike a document that cannot be parsed, it may yet be restored from a
+ * backup, with the same checksums. */
+static bool indexer_has_damage(const struct past *past, const struct index_period *period)
+{
+	bool is_intact = true;
+	for (size_t i = 0; is_intact && i < period->document_count; i++) {
+		struct bytes room = { 0 };
+		struct error ignored;
+		is_intact = past_peek(past, period->first_document + i, &room, &ignored) != NULL;
+		bytes_done(&room);
+	}
+	return !is_intact;
+}
+
 static void indexer_build(struct indexer *x, struct index_period *period)
 {
 	struct error err;
@@ -118,9 +132,10 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 		index_counters_write(x->past, period, uptime_scan_cluster(x->scan));
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
-	/* A damaged segment may yet be restored, with the same checksums. */
-	if (x->files.folder == NULL || unreadable->count > 0 ||
-	    index_file_write(&x->files, period, &err))
+	if (x->files.folder == NULL ||
+	    (unreadable->count > 0 && indexer_has_damage(x->past, period)))
+		return;
+	if (index_file_write(&x->files, period, &err))
 		return;
 	log_info("the index is not stored: %s", err.text);
 	x->files.folder = NULL;
