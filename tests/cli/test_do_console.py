@@ -160,7 +160,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
 
     def test_a_preview_that_is_still_computed_can_be_given_up(self):
         # The loss of each node is computed meanwhile, too, and not in a sandbox.
-        self.put("bin/crm_simulate", TOOL + 'case $* in *holter-sandbox-*) echo $$ >"$LAB/computing"; exec sleep 1000 ;; esac\n', 0o755)
+        self.put("bin/crm_simulate", TOOL + 'case $* in *holter-sandbox-*) echo $$ >>"$LAB/computing"; exec sleep 1000 ;; esac\n', 0o755)
         terminal = self.open()
         self.press(terminal, b"a", b"standby")
         self.press(terminal, b"s", b"Pacemaker's scheduler is computing the effects")
@@ -168,7 +168,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         # What would be done can be read, and not be done yet.
         self.press(terminal, b"\t\r", b"Enter does nothing here")
         terminal.type(b"\x1b")
-        pid = int(self.get("computing"))
+        pid = int(self.get("computing").split()[-1])
         # It is the console's child, which is waited for, so that nothing of it stays.
         terminal.read_until(lambda _: not os.path.exists(f"/proc/{pid}"))
         self.assertEqual(self.acts(), [])
