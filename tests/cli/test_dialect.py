@@ -200,6 +200,9 @@ class Shell:
 
     def test_each_change_and_its_undo_leave_the_same_cib(self):
         for words, before, *beginnings in CHANGES:
+            # Refused with Pacemaker 2.0's schema, as test_cib.py checks.
+            if getattr(self, "is_0_10", False) and words == "move database node1 --lifetime=1h":
+                continue
             with self.subTest(words):
                 ours = self.copy(os.path.join(LAB, "healthy", "cib.xml"), "ours.xml")
                 for line in before:
@@ -265,7 +268,7 @@ class Pcs(Shell, Case):
         for name, value in list(vars(settings).items()):
             if isinstance(value, str) and os.path.basename(value) in TOOLS:
                 setattr(settings, name, os.path.join(self.bin, os.path.basename(value)))
-        settings.pacemaker_binaries = settings.pacemaker_execs = self.bin
+        settings.pacemaker_binaries = settings.pacemaker_execs = f"{self.bin}/"
         # It takes a confirmation only from a terminal.
         return [*words, "--force"] if "confirm" in words else words
 

@@ -216,7 +216,7 @@ static bool check_schema(const struct command_input *input, const struct place_t
 	return !*by_us || input->lifetime == NULL ||
 	       error_set(err,
 			 "cannot use --lifetime: CIB schema %s does not support the Promoted role; "
-			 "upgrade it with cibadmin --upgrade",
+			 "with Pacemaker 2.1 or later, run cibadmin --upgrade",
 			 input->cluster->cib->schema);
 }
 
