@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "config/settings.h"
 #include "engine/replay/indexer.h"
+#include "engine/replay/scene.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
 #include "history/index/index_counters.h"
@@ -51,12 +52,16 @@ static int64_t past_outages_read_index(struct past_outages *outages, const struc
 				       const struct cluster_settings *cluster,
 				       const struct timeline_span *span)
 {
+	struct cluster_settings recorded = *cluster;
+	/* For a live cluster, `tz` only affects how times are shown. */
+	if (scene_find_zone(past, cluster->zone) != cluster->zone)
+		recorded.zone = NULL;
 	outages->index =
-		indexer_open(past, cluster, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,
+		indexer_open(past, &recorded, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,
 			     isatty(STDERR_FILENO) ? past_outages_show_progress : NULL);
 	const struct numbers_source counters = index_counters_source(&outages->index);
 	const struct timeline_index events = { index_events_read, &outages->index, &counters };
-	outages->timeline = timeline_make_indexed(past, span, cluster->zone, &events);
+	outages->timeline = timeline_make_indexed(past, span, recorded.zone, &events);
 	const int64_t end_ms = past_outages_find_end(outages, past, span);
 	if (outages->from_ms < past->from_ms)
 		outages->from_ms = MIN(past->from_ms, outages->to_ms);

@@ -8,8 +8,10 @@ import calendar
 import json
 import os
 import unittest
+from time import asctime, gmtime, strftime
 
 from cli_case import STATUS, Case, main, run
+from test_replay import BEGIN, segment
 
 SAVED = calendar.timegm((2026, 12, 21, 0, 0, 0))
 BERLIN = "timestamps without a time zone were read as Europe/Berlin (your time zone)"
@@ -77,6 +79,27 @@ class LogZones(Case):
                 self.assertEqual(json.loads(self.holter(command, "--format=json").stdout)["assumed_zone"]["name"], "Europe/Berlin")
         self.assertIn(BERLIN, self.holter("events", "--format=csv").stderr)
         self.assertIn(BERLIN, self.holter("replay").stderr)
+
+    def recorded_starts(self, ahead_s, *args, **variables):
+        """Records a start at 20:28, in statuses whose clock is this far ahead of UTC."""
+        def status(after, call):
+            now = asctime(gmtime(BEGIN + after + ahead_s))
+            history = ('<node_history><node name="n1"><resource_history id="vip" orphan="false">'
+                       f'<operation_history call="{call}" task="start" rc="0" last-rc-change="{now}" exec-time="10ms"/>'
+                       "</resource_history></node></node_history>")
+            daemon = strftime('<pacemakerd sys_from="pacemakerd" state="running" last_updated="%F %TZ"/>', gmtime(BEGIN + after))
+            return 3, after, 1, STATUS.replace("<summary>", f'{daemon}<summary><last_update time="{now}"/>').replace("<status ", history + "<status ").encode()
+        with open(os.path.join(self.folder.name, "00000001-20260528T202640Z.rec"), "wb") as file:
+            file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"status pacemaker"), status(0, 5), status(90, 7), (9, 200, 0, b"terminated")))
+        found = json.loads(self.holter("events", "--format=json", *args, **variables).stdout)
+        return [event["time"][11:16] for event in found["events"] if event["kind"] == "start"][-1:], found["assumed_zone"]
+
+    def test_a_recorded_status_shows_its_own_zone(self):
+        config = self.write("settings", 'cluster "a" { tz = "Asia/Tokyo" }')
+        for ahead_s in 0, 30, 9 * 3600:
+            for args in (), (f"--config={config}",):
+                with self.subTest(ahead_s=ahead_s, args=args):
+                    self.assertEqual(self.recorded_starts(ahead_s, *args), (["20:28"], None))
 
 
 if __name__ == "__main__":

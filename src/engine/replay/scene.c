@@ -15,10 +15,12 @@
 #include "base/files/decode.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "base/zone.h"
 #include "collectors/cluster_name.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "history/archives/past.h"
+#include "history/timeline/state_read.h"
 #include "model/pacemaker.h"
 
 /* The texts of a past's documents, unpacked in pieces, because a large one takes longer than a key may wait. The last ones are kept,
@@ -253,6 +255,45 @@ struct scene_reading {
 	size_t parsed; /* how much of the text is parsed */
 };
 
+/* The first statuses may be damaged, or of a cluster that is down. */
+#define ZONE_TRIES 8
+
+/* The time that a status gives itself, as if it were UTC; or CLOCK_UNKNOWN. */
+static int64_t scene_read_zoneless_time(const struct past *past, size_t index)
+{
+	const struct source source = {
+		.kind = SOURCE_FILE, .section = SECTION_PACEMAKER, .name = "pacemaker", .spec = ""
+	};
+	struct bytes text = { 0 };
+	struct error ignored;
+	struct section *section = NULL;
+	int64_t ms = CLOCK_UNKNOWN;
+	if (past_read(past, index, &text, &ignored) && text.len > 0)
+		section = collector_parse(collector_for(SECTION_PACEMAKER), &source, text.data,
+					  text.len, NULL, &ignored);
+	if (section != NULL)
+		clock_parse(section->data.pacemaker->summary.last_update.text, &zone_utc, &ms);
+	section_unref(section);
+	bytes_done(&text);
+	return ms;
+}
+
+const struct zone *scene_find_zone(const struct past *past, const struct zone *configured)
+{
+	if (!past->watched || configured == NULL)
+		return configured;
+	for (size_t i = 0, tries = 0; i < past->document_count && tries < ZONE_TRIES; i++) {
+		if (past->documents[i].form != PAST_STATUS)
+			continue;
+		const int64_t ms = scene_read_zoneless_time(past, i);
+		if (ms != CLOCK_UNKNOWN)
+			return state_read_is_utc(ms, past->documents[i].at_ms) ? &zone_utc
+									       : configured;
+		tries++;
+	}
+	return configured;
+}
+
 struct scene *scene_new(const struct past *past, const struct zone *zone)
 {
 	struct scene *scene = xcalloc(1, sizeof(*scene));
@@ -272,7 +313,7 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 	for (size_t i = 0; i < KEPT; i++)
 		scene->reading->texts.kept[i].document = SIZE_MAX;
 	scene->at_ms = CLOCK_UNKNOWN;
-	scene_add(scene, &cap, SECTION_PACEMAKER, NULL, zone);
+	scene_add(scene, &cap, SECTION_PACEMAKER, NULL, scene_find_zone(past, zone));
 	scene_add(scene, &cap, SECTION_COROSYNC, NULL, zone);
 	for (size_t i = 0; i < past->document_count; i++) {
 		const struct past_document *document = &past->documents[i];

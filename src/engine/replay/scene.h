@@ -100,3 +100,7 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq);
 
 /* The name of the cluster in a past, in `arena`: the one in the recorder's configuration, else its own at the end. NULL: unknown. */
 const char *scene_cluster_name(const struct past *past, struct arena *arena);
+
+/* The zone of the times in a past's statuses. That is `configured`, which may be NULL, except in a
+ * recording of a live cluster: holter runs crm_mon in UTC. */
+const struct zone *scene_find_zone(const struct past *past, const struct zone *configured);

@@ -38,6 +38,8 @@
 #define KNOWN_MS ((int64_t)60000)
 /* State changes of servers within HAProxy's first seconds are no events. */
 #define START_S 5
+/* Less than half of the smallest difference between two zones. */
+#define SKEW_MS (7 * CLOCK_MINUTE_MS)
 
 struct last {
 	enum past_form form;
@@ -806,6 +808,24 @@ bool state_reader_read_changes(struct state_reader *r, const struct past *past, 
 	return true;
 }
 
+bool state_read_is_utc(int64_t local_ms, int64_t at_ms)
+{
+	return llabs(local_ms - at_ms) < SKEW_MS;
+}
+
+/* Finds how far the times of a status are ahead of UTC. section.zoneless_ms cannot tell: it is unset
+ * if pacemakerd's time has a zone, and outdated if the status was updated in place. */
+static bool state_read_find_offset(const struct pacemaker *status, int64_t at_ms,
+				   int64_t *offset_ms)
+{
+	const struct stamp *updated = &status->summary.last_update;
+	int64_t local_ms;
+	if (updated->ms != CLOCK_UNKNOWN || !clock_parse(updated->text, &zone_utc, &local_ms))
+		return false;
+	*offset_ms = 0;
+	return state_read_is_utc(local_ms, at_ms) || time_zones_offset(local_ms, at_ms, offset_ms);
+}
+
 bool state_reader_read(struct state_reader *r, const struct past_document *document,
 		       int64_t seen_ms, const char *text, size_t len, uint32_t source,
 		       struct error *err)
@@ -822,8 +842,9 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		return false;
 	if (document->form == PAST_HAPROXY && seen_ms != CLOCK_UNKNOWN)
 		next_haproxy_begin(&last->table, section);
-	r->has_offset = section->zoneless_ms != CLOCK_UNKNOWN &&
-			time_zones_offset(section->zoneless_ms, document->at_ms, &r->offset_ms);
+	r->has_offset =
+		document->form == PAST_STATUS &&
+		state_read_find_offset(section->data.pacemaker, document->at_ms, &r->offset_ms);
 	r->is_fenced = document->form == PAST_STATUS && section->data.pacemaker->fencing_count > 0;
 	if (r->watcher != NULL)
 		r->watcher->take(r->watcher->user, source, section,

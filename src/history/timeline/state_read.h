@@ -65,3 +65,6 @@ struct reported_event *state_reader_changed(const struct state_reader *reader);
 /* Adds the changed items to that event. If there are none, the event is not listed: an agent only wrote that it is alive. */
 void state_reader_describe_change(struct state_reader *reader,
 				  const struct configured_change *change);
+
+/* Whether a clock that shows `local_ms` at `at_ms` is in UTC, even if it is a few minutes off. */
+bool state_read_is_utc(int64_t local_ms, int64_t at_ms);
