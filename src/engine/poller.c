@@ -598,8 +598,9 @@ static void poller_begin(struct poller *poller, bool quick)
 	poller->timing.connected = poller->source.kind == SOURCE_SSH &&
 				   !io_host_is_up(poller->options.io, poller->source.host);
 	poller->status.tried_mono_ms = clock_mono_ms();
+	const bool is_repeated = !poller->options.once && poller->status.state != FETCH_NEVER;
 	poller->fetch = fetch_begin(poller->options.io, &poller->source, poller_timeout_ms(poller),
-				    poller->options.once ? 0 : NICE, &poller->options.tap,
+				    is_repeated ? NICE : 0, &poller->options.tap,
 				    &callbacks, poller, &err);
 	poller->status.pushed = fetch_is_stream(poller->fetch);
 	if (poller->fetch == NULL && quick) {
