@@ -2,6 +2,7 @@
 # Copyright The holter authors
 """What tests of the command line share: a cluster of documents, and the program run once."""
 
+import ctypes
 import os
 import re
 import shutil
@@ -34,11 +35,15 @@ app,BACKEND,1,UP,1,1,
 
 CRASH_SIGNALS = (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL)
 CRASHES = set()
+PR_SET_NO_NEW_PRIVS = 38
 
 
 def main():
     """Runs the tests of the file that is run, and ends with their numbers, which scripts/test adds up."""
     subprocess.Popen = WatchedProcess
+    # holter falls back to sudo, and the real one would run this machine's tools as root instead of the stand-ins.
+    if os.geteuid() != 0:
+        assert ctypes.CDLL(None).prctl(PR_SET_NO_NEW_PRIVS, *map(ctypes.c_ulong, (1, 0, 0, 0))) == 0
     result = unittest.main(exit=False).result
     # These lines keep scripts/test from retrying a failure.
     for crash in sorted(CRASHES):

@@ -67,6 +67,12 @@ def started(cib=CIB):
     return simulate(simulate(cib, *(f"--node-up=n{n}" for n in (1, 2, 3))))
 
 
+@functools.cache
+def promotes_at_once():
+    """Pacemaker 3 promotes a replica in the transition that starts its container; 2.1.5 needs another one."""
+    return 'operation="promote"' in simulate(CIB, *(f"--node-up=n{n}" for n in (1, 2, 3)))
+
+
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
 class Bundles(Case):
     def holter(self, command, cib=None, haproxy="off"):
@@ -213,8 +219,9 @@ class Bundles(Case):
     def test_a_restarted_bundle_gets_a_primary_again(self):
         for name in "redis", "galera":
             preview = json.loads(self.with_haproxy(f"do restart {name} --format=json"))
-            self.assertRegex(preview["verdict"], f"^Short outage: {name}-bundle accepts no writes for an unknown time")
-            self.assertEqual([(each["lasts"], each["limit_ms"]) for each in preview["interruptions"]], [(False, None)])
+            duration = r"up to \dm" if promotes_at_once() else "an unknown time"
+            self.assertRegex(preview["verdict"], f"^Short outage: {name}-bundle accepts no writes for {duration}")
+            self.assertEqual([(each["lasts"], each["limit_ms"] is not None) for each in preview["interruptions"]], [(False, promotes_at_once())])
             self.assertEqual(preview["backends"], [])
 
     def test_a_failure_inside_a_replica_is_cleaned_up_by_its_host(self):
@@ -230,7 +237,8 @@ class Bundles(Case):
 
     def test_a_patch_predicts_the_return_of_each_node(self):
         shown = self.with_haproxy("job patch")
-        self.assertEqual(sorted(re.findall(r"(n\d), on its return: Possible outage: requests to redis ", shown)), ["n1", "n2", "n3"])
+        self.assertEqual(dict(re.findall(r"(n\d), on its return: (\w+) outage: .*requests to redis ", shown)),
+                         {"n1": "Possible", "n2": "Possible", "n3": "Short" if promotes_at_once() else "Possible"})
         self.assertNotIn("galera-bundle", shown)
 
     def test_a_patch_predicts_that_the_vip_moves_again(self):

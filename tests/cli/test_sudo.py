@@ -100,7 +100,8 @@ class Sudo(Do):
         return [f"--config={self.lab}/conf", "--cluster=east"]
 
     def by_sudo(self):
-        return self.get("sudo").splitlines()
+        """The commands that ran. A user other than root also asks whether a shell would be allowed."""
+        return [call for call in self.get("sudo").splitlines() if call != "-l sh"]
 
     def check_acting(self, way):
         before = len(self.by_sudo())
