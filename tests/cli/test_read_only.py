@@ -155,7 +155,7 @@ class ReadOnly(do_case.Do):
 
     def test_every_key_of_every_view(self):
         terminal = self.open()
-        for view in b"1234567":
+        for view in b"12345679":
             for key in [b"\r", *self.keys()]:
                 self.press(terminal, bytes([view]))
                 self.press(terminal, key)
@@ -163,7 +163,9 @@ class ReadOnly(do_case.Do):
                     # In what has opened now, too.
                     for inside in (b"\t", b"\r", b"w", b"\x1b", b"\x1b"):
                         self.press(terminal, inside)
-        terminal.press(b"2", b"member", b"hat if")
+        # Only what changes is drawn again, and Services has the same footer as Nodes.
+        terminal.press(b"2", b"member")
+        terminal.press(b"\x0c", b"member", b"hat if", b"uit")
         self.assertNotIn(b"ndo", terminal.seen)
         for key in (b"a", b"u"):
             terminal.press(key, b"holter is in read-only mode")
