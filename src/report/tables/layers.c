@@ -166,6 +166,8 @@ CELL(get_servers)
 	memcpy(worst_plain, worst, sizeof(worst));
 	if (standbys > 0 && up + standbys == total)
 		snprintf(worst, sizeof(worst), ", %zu standby", standbys);
+	else if (counts[HAP_STATE_DOWN] > standbys)
+		snprintf(worst, sizeof(worst), ", %zu DOWN", counts[HAP_STATE_DOWN] - standbys);
 	if (failing > 0 && counts[HAP_STATE_DOWN] == 0) {
 		snprintf(worst, sizeof(worst), ", %zu failing", failing);
 		snprintf(worst_plain, sizeof(worst_plain), ", %zu %s", failing,
