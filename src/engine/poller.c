@@ -599,9 +599,9 @@ static void poller_begin(struct poller *poller, bool quick)
 				   !io_host_is_up(poller->options.io, poller->source.host);
 	poller->status.tried_mono_ms = clock_mono_ms();
 	const bool is_repeated = !poller->options.once && poller->status.state != FETCH_NEVER;
-	poller->fetch = fetch_begin(poller->options.io, &poller->source, poller_timeout_ms(poller),
-				    is_repeated ? NICE : 0, &poller->options.tap,
-				    &callbacks, poller, &err);
+	poller->fetch =
+		fetch_begin(poller->options.io, &poller->source, poller_timeout_ms(poller),
+			    is_repeated ? NICE : 0, &poller->options.tap, &callbacks, poller, &err);
 	poller->status.pushed = fetch_is_stream(poller->fetch);
 	if (poller->fetch == NULL && quick) {
 		poller_begin_full(poller);
