@@ -13,8 +13,14 @@
 /* libqb cuts a line, with its time and level, at QB_LOG_MAX_LEN bytes, also within a character. */
 #define TEXT_SIZE (QB_LOG_MAX_LEN - 64)
 
+static bool is_open;
+
 void log_init(void)
 {
+	/* libqb would leak its tables. */
+	if (is_open)
+		return;
+	is_open = true;
 	qb_log_init("holter", LOG_USER, LOG_DEBUG);
 	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, QB_FALSE);
 }
@@ -59,4 +65,5 @@ void log_to_errors(const char *file)
 void log_done(void)
 {
 	qb_log_fini();
+	is_open = false;
 }
