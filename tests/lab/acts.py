@@ -519,10 +519,11 @@ def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
         console.see("Type the name to confirm: node3")
 
     with (restored(lab, "crm_attribute --type=crm_config --name=cluster-recheck-interval --delete",
-                   "crm_attribute --node=node3 --name=standby --delete"), lab.console("node1") as console):
+                   "crm_attribute --node=node3 --name=standby --delete"), lab.console("node1", lines=90) as console):
         console.see(WELL)
         console.keys("2")
         console.see(r"FLAGS +COROSYNC")  # only the view of the nodes has both
+        console.see("CIB, read")  # a change counts from the first CIB, which comes after the status
         lab.out("node2", "crm_attribute", "--type=crm_config", "--name=cluster-recheck-interval", "--update=14min")
         preview(console)
         console.see(changed)

@@ -74,6 +74,7 @@ READING = (
     (Operator.run, "events", 0, "node3 left", without("CIB of node3")),
     (Operator.run, "handover --recordings={state}", 0, "node3"),
     (Operator.run, "incident --recordings={state}", 0, "node3"),
+    (Operator.run, "doctor", 2, r"node3\n +CANNOT +log in", "node1", "node2"),
     (Operator.run, "config", 0, "web-ip"),
     (Operator.run, "review", 0, "static"),
     (Operator.run, "fix --preview", 0, "power on node3"),
