@@ -137,6 +137,8 @@ class Configuration(Case):
         texts = [ask("crm_attribute", "--list-options=cluster", "--all", "--output-as=xml")]
         if "<parameter " not in texts[0]:
             texts = [ask(path, "metadata") for name in ("schedulerd", "controld") for path in glob.glob(f"/usr/lib*/pacemaker/pacemaker-{name}")]
+        if not texts:
+            self.skipTest("only this Pacemaker's daemons list the properties, and they are not installed")
         parameters = [each for text in texts for each in ET.fromstring(text).iter("parameter")]
         self.assertGreater(len(parameters), 40)
         features = re.search(r'crm_feature_set="([^"]*)"', ask("cibadmin", "--empty"))[1]
