@@ -3,8 +3,6 @@
 
 #include "history/timeline/event.h"
 
-#include <string.h>
-
 #include "base/same.h"
 
 bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b)
@@ -25,7 +23,5 @@ bool timeline_event_quotes(const struct timeline_event *event, const struct time
 		if (event->reasons.facts[i] == clue_fact(clue))
 			return true;
 	}
-	/* An agent's exit reason can repeat a line that its program has logged. */
-	return event->kind == TIMELINE_FAILURE && event->detail != NULL &&
-	       strstr(event->detail, clue->text) != NULL;
+	return false;
 }
