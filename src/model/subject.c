@@ -22,6 +22,17 @@ bool subject_set(struct subject *subject, enum subject_kind kind, const char *ke
 	return true;
 }
 
+void subject_problem_key(const char *code, const char *about, char *out, size_t size)
+{
+	snprintf(out, size, "%s:%s", code, about);
+}
+
+const char *subject_about(const struct subject *subject)
+{
+	const char *colon = subject->kind == SUBJECT_PROBLEM ? strchr(subject->key, ':') : NULL;
+	return colon == NULL ? subject->key : colon + 1;
+}
+
 bool subject_is_same(const struct subject *a, const struct subject *b)
 {
 	return a->kind == b->kind && strcmp(a->key, b->key) == 0;

@@ -46,6 +46,12 @@ struct subject {
  * False then. */
 bool subject_set(struct subject *subject, enum subject_kind kind, const char *key);
 
+/* Writes the key of a problem. */
+void subject_problem_key(const char *code, const char *about, char *out, size_t size);
+
+/* What a problem is about; the key of any other subject. */
+const char *subject_about(const struct subject *subject);
+
 /* Nothing is the same as nothing. */
 bool subject_is_same(const struct subject *a, const struct subject *b);
 

@@ -14,7 +14,7 @@ ROWS(problem_at, struct problem, wc->problems, items, count)
 static const char *key(const struct world_cluster *wc, size_t row, char *scratch)
 {
 	const struct problem *problem = problem_at(wc, row);
-	snprintf(scratch, SCRATCH_SIZE, "%s:%s", problem->code, problem->subject);
+	subject_problem_key(problem->code, problem->subject, scratch, SCRATCH_SIZE);
 	return scratch;
 }
 
