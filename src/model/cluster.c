@@ -88,7 +88,7 @@ bool cluster_is_promotable(const struct cluster *cluster, size_t resource)
 	const struct cluster_resource *r = &cluster->resources[resource];
 	if (r->pcmk->kind != PCMK_BUNDLE)
 		return r->pcmk->promotable == TRI_TRUE;
-	if (r->cib != NULL)
+	if (r->cib != NULL && r->cib->promoted_max != NULL)
 		return value_int(r->cib->promoted_max, 0) > 0;
 	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {

@@ -4,6 +4,7 @@
 /* When the lock manager of shared file systems grants no locks, and which resources need it. */
 
 #include "base/attr.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/placement/dlm.h"
 #include "support/plane.h"
@@ -127,6 +128,8 @@ static void a_file_system_that_waits_for_fencing_is_reported(void **state)
 	assert_string_equal(
 		p->text, "file system /share is blocked on all nodes: waiting for n2 to be fenced");
 	assert_cause(&judged, p, "node-unclean", "n2");
+	assert_int_equal(p->severity, SEVERITY_CRITICAL);
+	assert_true(path_has_fault(judged.problems->path, p->hop, FAULT_AWAITS_LOCKS));
 	assert_int_equal(judged_index(&judged, "storage-waits", "own"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);
 }

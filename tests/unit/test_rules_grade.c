@@ -18,7 +18,7 @@ static struct problem new_problem(enum problem_code code)
 static void test_the_basis_limits_every_problem(UNUSED void **state)
 {
 	for (enum problem_code code = PROBLEM_NONE + 1; code < PROBLEM_CODE_COUNT; code++) {
-		for (unsigned fact = 1; fact <= GRADE_TOTAL; fact <<= 1) {
+		for (unsigned fact = 1; fact <= GRADE_UNCHECKED; fact <<= 1) {
 			struct problem inferred = new_problem(code);
 			grade_set_basis(&inferred, BASIS_INFERRED);
 			grade_note(&inferred, fact);
@@ -36,9 +36,9 @@ static void test_the_basis_limits_every_problem(UNUSED void **state)
 
 static void test_the_order_of_facts_does_not_matter(UNUSED void **state)
 {
-	for (unsigned a = 1; a <= GRADE_TOTAL; a <<= 1) {
+	for (unsigned a = 1; a <= GRADE_UNCHECKED; a <<= 1) {
 		for (unsigned b = 1; b < a; b <<= 1) {
-			struct problem one = new_problem(PROBLEM_RESOURCE_STOPPED);
+			struct problem one = new_problem(PROBLEM_RESOURCE_BLOCKED);
 			struct problem other = one;
 			grade_note(&one, a);
 			grade_note(&one, b);
@@ -52,7 +52,7 @@ static void test_the_order_of_facts_does_not_matter(UNUSED void **state)
 static void test_planned_work_is_critical_only_with_a_loss(UNUSED void **state)
 {
 	const struct problem risk = new_problem(PROBLEM_DATA_UNPROTECTED);
-	const struct problem loss = new_problem(PROBLEM_RESOURCE_STOPPED);
+	const struct problem loss = new_problem(PROBLEM_RESOURCE_BLOCKED);
 	struct problem stopped = new_problem(PROBLEM_NODE_OFFLINE);
 	grade_note(&stopped, GRADE_PLANNED);
 	grade_raise_for_effect(&stopped, 0, &risk);
@@ -98,6 +98,24 @@ static void test_an_outage_takes_an_observed_fault(UNUSED void **state)
 	path_free(path);
 }
 
+static void test_no_outage_is_critical_without_the_path(UNUSED void **state)
+{
+	struct path *path = path_new(NULL);
+	const uint32_t hop = path_add(path, HOP_SERVICE, "web", 0, 0);
+	for (enum problem_code code = PROBLEM_NONE + 1; code < PROBLEM_CODE_COUNT; code++) {
+		struct problem p = new_problem(code);
+		if (p.kind != PROBLEM_LOSS || problem_rule_of(code)->is_hazard)
+			continue;
+		grade_by_hop(&p, path, hop);
+		assert_true(p.severity < SEVERITY_CRITICAL);
+	}
+	struct problem lost = new_problem(PROBLEM_ANSWERS_MISSING);
+	path_hop(path, hop)->losing = SEVERITY_CRITICAL;
+	grade_by_hop(&lost, path, hop);
+	assert_int_equal(lost.severity, SEVERITY_CRITICAL);
+	path_free(path);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -106,6 +124,7 @@ int main(void)
 		cmocka_unit_test(test_planned_work_is_critical_only_with_a_loss),
 		cmocka_unit_test(test_an_outage_raises_its_whole_chain),
 		cmocka_unit_test(test_an_outage_takes_an_observed_fault),
+		cmocka_unit_test(test_no_outage_is_critical_without_the_path),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

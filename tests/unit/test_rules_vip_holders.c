@@ -63,6 +63,21 @@ static void two_holders_are_explained_by_what_differs(void **state)
 	}
 }
 
+static void a_suspended_haproxy_is_critical_only_with_the_vip(void **state)
+{
+	struct judged judged = judge_snapshot(
+		with_hosts(builder_new(), HOST("lb1", "running", "suspended") HOLDS VRRP MASTER,
+			   LB2 VRRP BACKUP));
+	assert_judged(&judged, PROBLEM_HAPROXY_DOWN, SEVERITY_CRITICAL, "it holds VIP");
+	judged_done(&judged);
+
+	judged = judge_snapshot(with_hosts(builder_new(),
+					   HOST("lb1", "running", "suspended") VRRP BACKUP,
+					   LB2 HOLDS VRRP MASTER));
+	assert_judged(&judged, PROBLEM_HAPROXY_DOWN, SEVERITY_WARNING, "not responding on lb1");
+	judged_done(&judged);
+}
+
 static void a_host_that_cannot_take_over_is_a_warning_until_the_other_fails_too(void **state)
 {
 	static const struct {
@@ -238,6 +253,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(two_holders_are_explained_by_what_differs),
+		cmocka_unit_test(a_suspended_haproxy_is_critical_only_with_the_vip),
 		cmocka_unit_test(
 			a_host_that_cannot_take_over_is_a_warning_until_the_other_fails_too),
 		cmocka_unit_test(a_holder_without_haproxy_is_explained_by_its_tracking),

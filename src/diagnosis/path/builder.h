@@ -69,6 +69,9 @@ const struct network_proxy *path_find_binds(const struct cluster *c, size_t fron
 /* Whether a host reports that its HAProxy does not serve; if so, sets the fault of its hop. */
 bool path_judge_process(const struct path_builder *b, struct hop *hop);
 
+/* Adds each HAProxy that its host reports as down, whether or not a route leads there. */
+void path_add_down_processes(struct path_builder *b);
+
 /* Links the services to what they need, and to their probes. */
 void path_link_network(struct path_builder *b);
 

@@ -7,6 +7,19 @@
 #include "model/bundle.h"
 #include "model/cluster.h"
 
+/* Pacemaker keeps listing an unmanaged resource as running after its guest has stopped. */
+static bool census_is_lost(const struct cluster *c, size_t leaf, const char *node)
+{
+	if (c->resources[leaf].is_lost)
+		return true;
+	const struct cluster_node *guest =
+		c->resources[leaf].last_known ? cluster_node_find(c, node) : NULL;
+	if (guest == NULL || guest->pcmk == NULL || guest->pcmk->container == NULL)
+		return false;
+	const size_t container = cluster_resource_first(c, guest->pcmk->container);
+	return container != CLUSTER_NONE && !pcmk_is_running(&c->pacemaker->resources[container]);
+}
+
 static void census_add(struct census *all, const struct cluster *c, size_t leaf)
 {
 	const struct pcmk_resource *r = &c->pacemaker->resources[leaf];
@@ -19,7 +32,7 @@ static void census_add(struct census *all, const struct cluster *c, size_t leaf)
 	if (r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE) {
 		all->failed = true;
 		all->failed_on = node;
-	} else if (c->resources[leaf].is_lost) {
+	} else if (census_is_lost(c, leaf, node)) {
 		all->lost_on = host;
 	} else if (r->role == PCMK_ROLE_STARTING || r->role == PCMK_ROLE_STOPPING) {
 		all->transition = r->role == PCMK_ROLE_STARTING ? FAULT_STARTING : FAULT_STOPPING;
@@ -62,6 +75,23 @@ struct census census_take_peers(const struct cluster *cluster, size_t leaf)
 	if (cluster->pacemaker->resources[unit].kind == PCMK_BUNDLE)
 		return census_take(cluster, unit);
 	return census_count(cluster, unit, cluster->resources[leaf].head);
+}
+
+enum hop_fault census_find_fault(const struct cluster *cluster, size_t resource)
+{
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
+		struct census one = { 0 };
+		if (!pcmk_is_leaf(r))
+			continue;
+		census_add(&one, cluster, i);
+		if (one.failed)
+			return FAULT_FAILED;
+		if (one.running == 0)
+			return one.transition != FAULT_NONE ? one.transition : FAULT_STOPPED;
+	}
+	return census_take(cluster, resource).serves ? FAULT_NONE : FAULT_NOT_PROMOTED;
 }
 
 bool census_is_serving(const struct application *application)

@@ -31,5 +31,9 @@ struct census census_take(const struct cluster *cluster, size_t resource);
 /* Counts a leaf and its peers in its clone or bundle, but not the other members of a group. */
 struct census census_take_peers(const struct cluster *cluster, size_t leaf);
 
+/* The fault of the first instance of a resource that does not work, even if others serve. The parts
+ * of a bundle count, too. */
+enum hop_fault census_find_fault(const struct cluster *cluster, size_t resource);
+
 /* Whether any copy of an application serves. */
 bool census_is_serving(const struct application *application);

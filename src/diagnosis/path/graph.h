@@ -51,7 +51,7 @@ struct network_listener;
 	X(HOP_FENCING, "fencing") \
 	X(HOP_TICKET, "ticket") \
 	X(HOP_SOURCE, "source") \
-	X(HOP_INSTANCE, "instance") /* a resource on one node */ \
+	X(HOP_INSTANCE, "instance") /* a resource on one node, or the one that is broken */ \
 	X(HOP_START, "start") /* of a resource, or of one in its promoted role */ \
 	X(HOP_PROMOTION, "promotion") /* of a resource */ \
 	X(HOP_OTHER, "other")
@@ -91,6 +91,7 @@ struct network_listener;
 	X(FAULT_TAKEOVER, "takeover", HOP_DOWN, false, VERB_IS, "in a takeover") \
 	X(FAULT_READ_ONLY, "read-only", HOP_DOWN, false, VERB_IS, "read-only or not synced") \
 	X(FAULT_UNWRITABLE, "unwritable", HOP_DOWN, false, VERB_IS, "full or read-only") \
+	X(FAULT_AWAITS_LOCKS, "awaits-locks", HOP_DOWN, false, VERB_IS, "waiting for DLM") \
 	X(FAULT_AWAITS_REPLICA, "awaits-replica", HOP_DOWN, false, VERB_IS, \
 	  "waiting for its synchronous standby") \
 	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
@@ -248,7 +249,7 @@ struct path *path_copy(const struct path *path);
 /* Adds a hop without a fault. `at` and `node` may be CLUSTER_NONE. */
 uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node);
 
-/* Adds a hop that has only relations and problems, and no state. Call it after the last path_add(). */
+/* Adds a hop that has no links, so that no service needs it. Call it after the last path_add(). */
 uint32_t path_add_aside(struct path *path, enum hop_kind kind, const char *name);
 
 /* Appends an item to a list, unless it is the last one already. */

@@ -159,14 +159,22 @@ static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
 	const struct cluster *c = b->cluster;
 	const struct snapshot_source *source =
 		here->source == CLUSTER_NONE ? NULL : &c->snapshot->sources[here->source];
+	const struct pcmk_resource *leaf =
+		here->leaf == CLUSTER_NONE ? NULL : c->resources[here->leaf].pcmk;
+	/* Only its silent socket shows that a HAProxy in transition is not listening. */
+	const bool was_read = leaf != NULL && here->instance != CLUSTER_NONE;
 	if (path_judge_process(b, hop))
 		return;
 	if (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance))
 		hop->fault = path_haproxy_judge_limit(b, here->instance);
 	else if (b->pacemaker != NULL && c->balancer_count > 0 && here->leaf == CLUSTER_NONE)
 		hop->fault = FAULT_STOPPED;
-	else if (here->leaf != CLUSTER_NONE && c->resources[here->leaf].pcmk->failed == TRI_TRUE)
+	else if (leaf != NULL && leaf->failed == TRI_TRUE)
 		hop->fault = FAULT_FAILED;
+	else if (was_read && leaf->role == PCMK_ROLE_STARTING)
+		hop->fault = FAULT_STARTING;
+	else if (was_read && leaf->role == PCMK_ROLE_STOPPING)
+		hop->fault = FAULT_STOPPING;
 	else if (source != NULL &&
 		 (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
 		path_haproxy_judge_unreadable(b, hop, source);
@@ -354,6 +362,20 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	return hop;
 }
 
+/* Whoever has filled a HAProxy or a frontend uses it, even if no known route leads there. */
+static void path_haproxy_add_full(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = 0; i < c->instance_count; i++) {
+		if (path_haproxy_judge_limit(b, i) == FAULT_FULL)
+			path_add_instance(b, i);
+	}
+	for (size_t i = 0; i < c->odd_proxy_count; i++) {
+		if (haproxy_is_at_limit(c->proxies[c->odd_proxies[i]].row))
+			path_add_frontend(b, c->odd_proxies[i], CLUSTER_NONE);
+	}
+}
+
 void path_add_idle(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
@@ -372,5 +394,7 @@ void path_add_idle(struct path_builder *b)
 				path_haproxy_add_server(b, k, s->resource);
 		}
 	}
+	path_haproxy_add_full(b);
+	path_add_down_processes(b);
 	b->path->hops.aside = b->path->hops.count - on_routes;
 }

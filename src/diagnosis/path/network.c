@@ -165,6 +165,19 @@ bool path_judge_process(const struct path_builder *b, struct hop *hop)
 	return false;
 }
 
+void path_add_down_processes(struct path_builder *b)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (!network_is_haproxy_down(host))
+			continue;
+		const char *name = host->haproxy == NULL ? host->name : host->haproxy->instance;
+		const uint32_t hop = path_add(b->path, HOP_HAPROXY, name, CLUSTER_NONE, host->node);
+		path_hop(b->path, hop)->fault = network_process_fault(host);
+	}
+}
+
 /* The service without HAProxy that needs a resource, or PATH_NONE. */
 static uint32_t network_find_direct_service(const struct path_builder *b, const char *name)
 {

@@ -14,6 +14,7 @@
 #include "model/network/dead.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
+#include "model/placement/dlm.h"
 #include "model/placement/place.h"
 #include "model/profile.h"
 
@@ -197,6 +198,8 @@ void path_add_watched(struct path_builder *b)
 
 static enum hop_fault resources_application_fault(const struct application *a)
 {
+	if (a->class == APPLICATION_NOT_SERVED)
+		return FAULT_DOWN;
 	if (a->class == APPLICATION_UNPROTECTED)
 		return FAULT_UNPROTECTED;
 	for (size_t i = 0; a->class == APPLICATION_TRANSITIONAL && i < a->part_count; i++) {
@@ -299,12 +302,28 @@ static void resources_mark_dead(struct path_builder *b, const struct network_hos
 	}
 }
 
+static void resources_mark_locked(struct path_builder *b)
+{
+	size_t lost;
+	if (dlm_state(b->cluster, &lost) == LOCKS_GIVEN)
+		return;
+	for (size_t i = 0; i < b->pacemaker->resource_count;
+	     i = pcmk_subtree_end(b->pacemaker, i)) {
+		if (dlm_mount_point(b->cluster, i) == NULL)
+			continue;
+		const uint32_t hop = path_add_resource(b, i);
+		if (path_has_fault(b->path, hop, FAULT_NONE))
+			path_hop(b->path, hop)->fault = FAULT_AWAITS_LOCKS;
+	}
+}
+
 void path_correct_resources(struct path_builder *b)
 {
 	const struct section *mounts = b->cluster->snapshot->mounts;
 	const struct network *network = network_of(b->cluster);
 	if (b->pacemaker == NULL)
 		return;
+	resources_mark_locked(b);
 	if (mounts != NULL)
 		resources_mark_unwritable(b, mounts->data.mounts);
 	for (size_t i = 0; i < network->host_count; i++)

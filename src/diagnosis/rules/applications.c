@@ -96,6 +96,8 @@ static struct problem *applications_add(struct rule_context *ctx, const struct a
 	p->said = (struct statement){
 		.name = a->title, .verb = VERB_COLON, .state = state, .why = a->why
 	};
+	if (grade_is_outage(ctx->rule))
+		grade_by_hop(p, ctx->path, p->hop);
 	p->evidence = applications_evidence(ctx, a);
 	p->brief = applications_brief(ctx, a);
 	for (size_t i = 0; i < a->node_count; i++) {
@@ -220,19 +222,6 @@ void rule_connectivity_lost(struct rule_context *ctx)
 	}
 }
 
-/* The mount point of the first shared file system of a running resource; NULL: none. */
-static const char *applications_mount_point(const struct rule_context *ctx, size_t unit)
-{
-	size_t end = pcmk_subtree_end(ctx->pacemaker, unit);
-	for (size_t i = unit; i < end; i++) {
-		const struct cluster_resource *r = &ctx->cluster->resources[i];
-		if (r->cib != NULL && pcmk_is_running(r->pcmk) && dlm_is_needed(ctx->cluster, i) &&
-		    cib_value(&r->cib->parameters, "fstype") != NULL)
-			return cib_value(&r->cib->parameters, "directory");
-	}
-	return NULL;
-}
-
 void rule_storage_waits(struct rule_context *ctx)
 {
 	size_t lost;
@@ -245,7 +234,7 @@ void rule_storage_waits(struct rule_context *ctx)
 			: "for quorum";
 	for (size_t i = 0; i < ctx->pacemaker->resource_count;
 	     i = pcmk_subtree_end(ctx->pacemaker, i)) {
-		const char *directory = applications_mount_point(ctx, i);
+		const char *directory = dlm_mount_point(ctx->cluster, i);
 		struct problem *p =
 			directory == NULL
 				? NULL
@@ -253,6 +242,7 @@ void rule_storage_waits(struct rule_context *ctx)
 					    resource_facts_id(&ctx->pacemaker->resources[i]));
 		if (p == NULL)
 			continue;
+		grade_by_hop(p, ctx->path, p->hop);
 		p->said = (struct statement){ .kind = "file system",
 					      .name = directory,
 					      .verb = VERB_IS,

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "base/text.h"
-#include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 
@@ -26,6 +26,8 @@ static void frontends_add_limit(struct rule_context *ctx, const struct sighting 
 	struct problem *p = proxy_views_add_row(ctx, s->row);
 	if (p == NULL)
 		return;
+	if (grade_is_outage(ctx->rule))
+		grade_by_hop(p, ctx->path, hops_lookup(ctx, HOP_FRONTEND, row->proxy));
 	p->said = (struct statement){ .kind = frontends_row_kind(row),
 				      .name = s->subject,
 				      .verb = VERB_IS,

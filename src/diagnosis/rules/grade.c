@@ -14,11 +14,17 @@ static void grade_set(struct problem *p, enum severity severity)
 	p->severity = severity;
 }
 
+bool grade_is_outage(const struct problem_rule *rule)
+{
+	return rule->severity == SEVERITY_CRITICAL && !rule->is_hazard &&
+	       (rule->kind == PROBLEM_LOSS || rule->kind == PROBLEM_SIGN);
+}
+
 void grade_begin(struct problem *p, const struct problem_rule *rule)
 {
 	p->basis = rule->kind == PROBLEM_UNREAD ? BASIS_UNKNOWN : BASIS_OBSERVED;
 	p->facts = rule->is_leftover ? GRADE_PLANNED : 0;
-	grade_set(p, rule->needs_outage ? SEVERITY_WARNING : rule->severity);
+	grade_set(p, grade_is_outage(rule) ? SEVERITY_WARNING : rule->severity);
 }
 
 static enum severity grade_ceiling(const struct problem *p)
@@ -33,10 +39,7 @@ static enum severity grade_ceiling(const struct problem *p)
 void grade_note(struct problem *p, enum grade_fact fact)
 {
 	p->facts |= (uint16_t)fact;
-	if (grade_has(p, GRADE_TOTAL))
-		grade_set(p, SEVERITY_CRITICAL);
-	else
-		grade_set(p, MIN(p->severity, grade_ceiling(p)));
+	grade_set(p, MIN(p->severity, grade_ceiling(p)));
 }
 
 void grade_set_basis(struct problem *p, enum basis basis)
@@ -47,7 +50,9 @@ void grade_set_basis(struct problem *p, enum basis basis)
 
 void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop)
 {
-	if (p->facts == 0 && path_is_observed_down(path, hop))
+	if (p->facts != 0 || hop == PATH_NONE)
+		return;
+	if (path_is_observed_down(path, hop) || path_hop(path, hop)->losing == SEVERITY_CRITICAL)
 		grade_set(p, SEVERITY_CRITICAL);
 }
 

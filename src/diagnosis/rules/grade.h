@@ -25,10 +25,13 @@ enum grade_fact {
 
 	GRADE_HARMLESS = 1 << 7, /* it is so by design, or needs no action: a notice */
 	GRADE_UNCHECKED = 1 << 8, /* holter is not able or allowed to check it: unknown */
-	GRADE_TOTAL = 1 << 9, /* every request fails: critical, whatever its rule */
 };
 
-/* Grades a new problem by its rule. */
+/* Whether a rule reports outages. Only the path makes these critical: by grade_by_hop(), or as
+ * the cause of a service that is down. */
+bool grade_is_outage(const struct problem_rule *rule);
+
+/* Grades a new problem: an outage as a warning, and anything else by its rule. */
 void grade_begin(struct problem *p, const struct problem_rule *rule);
 
 /* These grade a problem again. Their order does not matter. */

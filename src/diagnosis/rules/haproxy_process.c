@@ -14,6 +14,7 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/service_path.h"
 
 /* NULL: the source is no HAProxy, or does not report this. */
 static const struct hap_info *haproxy_process_info(const struct snapshot_source *source)
@@ -34,7 +35,9 @@ void rule_process_full(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		hops_attach(ctx, p, hops_get(ctx, HOP_HAPROXY, source->instance));
+		const uint32_t hop = hops_get(ctx, HOP_HAPROXY, source->instance);
+		hops_attach(ctx, p, hop);
+		grade_by_hop(p, ctx->path, hop);
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_IS_NOT,
@@ -346,7 +349,6 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 	struct problem *p = proxy_views_add_row(ctx, at);
 	if (p == NULL)
 		return;
-	grade_note(p, GRADE_PARTIAL);
 	p->said = (struct statement){
 		.kind = "server",
 		.name = p->subject,
@@ -411,6 +413,7 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 				      .state = "failing nearly every request",
 				      .why = why };
 	p->evidence = proxy_views_error_counters(ctx, &all[backend]);
+	service_path_count_loss(ctx, p, &(struct served_loss){ .is_total = true });
 }
 
 void rule_server_fails(struct rule_context *ctx)

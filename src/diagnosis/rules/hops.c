@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "diagnosis/path/census.h"
 #include "model/names.h"
 
 /* The instances of a clone ("web:1") share a hop. */
@@ -56,6 +57,9 @@ void hops_prepare(struct rule_context *ctx)
 	map_reserve(&ctx->hops.named[HOP_SERVER], ctx->cluster->odd_proxy_count);
 	for (uint32_t i = 0; i < ctx->path->hops.count; i++) {
 		const struct hop *hop = path_hop(ctx->path, i);
+		/* Its host may know more than its socket, in a later hop. */
+		if (hop->kind == HOP_HAPROXY && hop->state == HOP_UNKNOWN)
+			continue;
 		/* The names of servers and units are not unique. */
 		if (hop->fault != FAULT_NONE && hop->kind != HOP_SERVER && hop->kind != HOP_UNIT &&
 		    hop->name != NULL && map_add(&ctx->hops.named[hop->kind], hop->name, i))
@@ -126,6 +130,22 @@ static uint32_t hops_get_own(struct rule_context *ctx, const struct problem *p)
 	return hops_get(ctx, hops_kind_of(about), text_or(about->name, ""));
 }
 
+/* A clone that serves has no fault on the path, so its broken instance gets a hop of its own. */
+static uint32_t hops_get_broken_instance(struct rule_context *ctx, const char *resource)
+{
+	const struct cluster *c = ctx->cluster;
+	const uint32_t hop = hops_get(ctx, HOP_INSTANCE, resource);
+	/* In a status that is grouped by node, each instance is a unit of its own. */
+	const size_t head = cluster_resource_first(c, resource);
+	for (size_t i = head; i < c->resource_count && path_has_fault(ctx->path, hop, FAULT_NONE);
+	     i++) {
+		if (c->resources[i].head == head)
+			path_hop(ctx->path, hop)->fault =
+				census_find_fault(c, pcmk_unit(c->pacemaker, i));
+	}
+	return hop;
+}
+
 void hops_place(struct rule_context *ctx, struct problem *p)
 {
 	p->hop = hops_get_own(ctx, p);
@@ -133,6 +153,8 @@ void hops_place(struct rule_context *ctx, struct problem *p)
 	hops_relate(ctx, p->hop, ON_NODE, HOP_NODE, p->about.node);
 	hops_relate(ctx, p->hop, PART_OF, HOP_BACKEND, p->about.proxy);
 	hops_relate(ctx, p->hop, PART_OF, HOP_RESOURCE, subject_resource(&p->about));
+	if (hops_is_among(CODES(ANY_INSTANCE_DOWN), p->id))
+		grade_by_hop(p, ctx->path, hops_get_broken_instance(ctx, p->about.name));
 }
 
 size_t hops_at(const struct rule_context *ctx, uint32_t hop, const uint8_t *codes)

@@ -9,9 +9,8 @@
 #include "model/severity.h"
 
 /* The rules in the order in which they run: a rule sees only the problems of those before it.
- * X(function, code, severity, kind, brief, help,
- * further fields of struct problem_rule …); a single finding may get a lower severity, as the help of its rule says. The root
- * cause of an outage is critical in any case (diagnosis/rules/causality.h). */
+ * X(function, code, severity, kind, brief, help, further fields of struct problem_rule …).
+ * For an outage, the severity is only what the manual lists: the path decides it (grade.h). */
 #define PROBLEM_RULES(X) \
 	X(rule_permission_denied, PROBLEM_PERMISSION_DENIED, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
 	  "NO ACCESS", "This user lacks permission to read the cluster, so its state is unknown.") \
@@ -62,7 +61,7 @@
 	  "A job (holter job) stopped before it finished. A running job is only informational.") \
 	X(rule_stop_all, PROBLEM_STOP_ALL_RESOURCES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "ALL STOPPED", "The cluster property stop-all-resources is set.", .is_leftover = true, \
-	  .option = "stop-all-resources") \
+	  .option = "stop-all-resources", .is_hazard = true) \
 	X(rule_stonith_disabled, PROBLEM_STONITH_DISABLED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NO FENCING", \
 	  "Fencing is disabled. If a node fails, its resources may become active on two nodes.", \
@@ -71,7 +70,8 @@
 	  "CUT OFF", \
 	  "corosync uses a loopback address (127.0.0.0/8), so no other node can reach it.") \
 	X(rule_no_quorum, PROBLEM_NO_QUORUM, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO QUORUM", \
-	  "The partition has no quorum. If no-quorum-policy is ignore, this is a warning.") \
+	  "The partition has no quorum. If no-quorum-policy is ignore, this is a warning.", \
+	  .is_hazard = true) \
 	X(rule_node_unclean, PROBLEM_NODE_UNCLEAN, SEVERITY_CRITICAL, PROBLEM_RISK, "NODE LOST", \
 	  "A node is UNCLEAN: its state is unknown. Its resources cannot fail over until it has " \
 	  "been fenced.", \
@@ -135,7 +135,7 @@
 	  "RSC BLOCKED", \
 	  "A resource has failed, and Pacemaker takes no further action until the failure is " \
 	  "cleaned up. This is a warning for a fence device.", \
-	  .brief_state = "BLOCKED", .brief_plural = "RESOURCES BLOCKED") \
+	  .brief_state = "BLOCKED", .brief_plural = "RESOURCES BLOCKED", .is_hazard = true) \
 	X(rule_target_role_stopped, PROBLEM_TARGET_ROLE_STOPPED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "DISABLED", "A resource is disabled: its target-role is Stopped.", .is_leftover = true, \
 	  .option = "target-role") \
@@ -164,7 +164,8 @@
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_application_class, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "TWO PRIMARIES", \
-	  "Two nodes are primary for the same database or storage. Their data will diverge.") \
+	  "Two nodes are primary for the same database or storage. Their data will diverge.", \
+	  .is_hazard = true) \
 	X(rule_application_class, PROBLEM_APPLICATION_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DATA OFFLINE", "A database or storage is not available on any node.") \
 	X(rule_storage_waits, PROBLEM_STORAGE_WAITS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
@@ -214,7 +215,7 @@
 	  "could be promoted.") \
 	X(rule_resource_multiple, PROBLEM_RESOURCE_MULTIPLE_ACTIVE, SEVERITY_CRITICAL, \
 	  PROBLEM_LOSS, "ACTIVE TWICE", \
-	  "A resource that should run on only one node is active on several.") \
+	  "A resource that should run on only one node is active on several.", .is_hazard = true) \
 	X(rule_resource_unmanaged, PROBLEM_RESOURCE_UNMANAGED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "UNMANAGED", "A resource is unmanaged: Pacemaker does not start, stop or recover it.", \
 	  .is_leftover = true, .option = "is-managed") \
@@ -222,7 +223,7 @@
 	  "RESOURCE DOWN", \
 	  "A resource's systemd unit or server program has stopped, and Pacemaker still " \
 	  "reports it as started. This is a warning unless a service is down with it.", \
-	  .needs_outage = true, .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
+	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_resource_orphaned, PROBLEM_RESOURCE_ORPHANED, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "ORPHANED", "A resource was removed from the configuration, but still exists.") \
 	X(rule_failed_action, PROBLEM_FAILED_ACTION, SEVERITY_WARNING, PROBLEM_SIGN, \
@@ -263,22 +264,20 @@
 	  PROBLEM_LOSS, "HAPROXY HUNG", \
 	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
 	  "not serving clients either. This is a warning if holter reads nothing else from that " \
-	  "host, and only source-failed if the whole host has stopped responding.", \
-	  .needs_outage = true) \
+	  "host, and only source-failed if the whole host has stopped responding.") \
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
-	  "warning if another VIP may lead to the backend, or only one HAProxy has it.", \
-	  .needs_outage = true) \
+	  "warning if another VIP may lead to the backend, or only one HAProxy has it.") \
 	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "VIP ON REPLICA", \
 	  "A VIP that starts after a database is promoted is on a replica, because no " \
-	  "colocation keeps it with the primary.", \
-	  .needs_outage = true) \
+	  "colocation keeps it with the primary.") \
 	X(rule_address_twice, PROBLEM_ADDRESS_TWICE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DUPLICATE IP", \
 	  "Two resources have brought up the same IP address on two nodes. Clients reach either " \
-	  "one at random.") \
+	  "one at random.", \
+	  .is_hazard = true) \
 	X(rule_haproxy_conf_invalid, PROBLEM_HAPROXY_CONF_INVALID, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "BAD CONFIG", \
 	  "haproxy.cfg has changed and haproxy -c rejects it. Reloads fail, and HAProxy would " \
@@ -289,32 +288,32 @@
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
 	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
-	  "has. This is a warning if keepalived may not have loaded the address yet.", \
-	  .needs_outage = true) \
+	  "has. This is a warning if keepalived may not have loaded the address yet.") \
 	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
 	  "Two hosts have the same VIP, as when keepalived is master on both. Clients reach " \
-	  "either one at random.") \
+	  "either one at random.", \
+	  .is_hazard = true) \
 	X(rule_vrrp_fault, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, PROBLEM_RISK, "NO FAILOVER", \
 	  "keepalived is stopped or in FAULT on a host, so the VIP cannot fail over to it.") \
 	X(rule_listener_broken, PROBLEM_PROCESS_SUSPENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SUSPENDED", \
 	  "The process of a server, a resource or a unit that a service uses was suspended " \
-	  "(SIGSTOP). This is a warning if no service is down.", \
-	  .needs_outage = true) \
+	  "(SIGSTOP). This is a warning if no service is down.") \
 	X(rule_listener_broken, PROBLEM_UNIT_DOWN, SEVERITY_WARNING, PROBLEM_LESS, "UNIT DOWN", \
 	  "A unit that services connect to directly, such as memcached, has failed or was " \
 	  "stopped. Disable the unit if it is no longer needed.") \
 	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
 	  "NO ROUTE", \
 	  "Servers are down from one HAProxy and up from the others, so the fault is in that " \
-	  "HAProxy's network or configuration. This is a warning if no service is down.", \
-	  .needs_outage = true) \
+	  "HAProxy's network or configuration. This is a warning if no service is down.") \
 	X(rule_two_writers, PROBLEM_TWO_WRITERS, SEVERITY_CRITICAL, PROBLEM_LOSS, "TWO WRITERS", \
 	  "A database backend is sending writes to two servers. This is a warning if old " \
-	  "sessions have only stayed on a server that is no longer the active one.") \
+	  "sessions have only stayed on a server that is no longer the active one, or if a " \
+	  "server that fails the check for the primary is still UP and has sessions.", \
+	  .is_hazard = true) \
 	X(rule_backend_down, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SERVICE DOWN", "A backend has no available server.", .brief_state = "DOWN", \
-	  .brief_plural = "SERVICES DOWN", .needs_outage = true) \
+	  .brief_plural = "SERVICES DOWN") \
 	X(rule_process_full, PROBLEM_HAPROXY_FULL, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "HAPROXY FULL", \
 	  "An HAProxy process has reached its global maxconn. New clients wait or are refused.") \
@@ -329,7 +328,8 @@
 	X(rule_process_history, PROBLEM_HAPROXY_NO_MEMORY, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "OUT OF MEMORY", \
 	  "An HAProxy process ran out of memory for connections or requests between two polls in " \
-	  "the last few minutes.") \
+	  "the last few minutes.", \
+	  .is_hazard = true) \
 	X(rule_process_history, PROBLEM_HAPROXY_BUSY, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "HAPROXY BUSY", \
 	  "An HAProxy process has been CPU-bound for at least ten seconds, which delays all of " \
@@ -339,7 +339,8 @@
 	  "synchronize stick tables.") \
 	X(rule_process_history, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CERT EXPIRED", \
-	  "A certificate that HAProxy uses has expired, so clients refuse to connect.") \
+	  "A certificate that HAProxy uses has expired, so clients refuse to connect.", \
+	  .is_hazard = true) \
 	X(rule_tls_refused, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
 	  "Far more TLS handshakes are failing than usual: clients reject the certificate or " \
 	  "have no TLS version in common with HAProxy. This is a warning if other handshakes " \
@@ -485,17 +486,14 @@
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
 	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row. " \
-	  "This is a warning if it fails intermittently.", \
-	  .needs_outage = true) \
+	  "This is a warning if it fails intermittently.") \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
 	  "A host has the VIP of a service, but a probe's connections do not reach it, or do not " \
-	  "reach its HAProxy.", \
-	  .needs_outage = true) \
+	  "reach its HAProxy.") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
-	  "A service is failing, and has logged that its database refuses its login.", \
-	  .needs_outage = true) \
+	  "A service is failing, and has logged that its database refuses its login.") \
 	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_WARNING, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
 	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded. " \
@@ -544,7 +542,7 @@
 #define PROBLEM_HISTORY_RULES(X) \
 	X(rule_resource_looping, PROBLEM_RESOURCE_LOOPING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RESTART LOOP", "A resource keeps failing and being restarted on a node.", \
-	  .of_pacemaker = true) \
+	  .of_pacemaker = true, .is_hazard = true) \
 	X(rule_views_differ, PROBLEM_VIEWS_DIFFER, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
 	  "NODES DIFFER", "Nodes disagree on membership, quorum, the DC or the configuration.", \
 	  .of_pacemaker = true) \

@@ -18,6 +18,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
+#include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 #include "model/roles.h"
 
@@ -253,8 +254,7 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 				   const struct served_side *side, const struct served_loss *loss,
 				   struct loss_end end)
 {
-	const enum severity severity = requests_loss_severity(loss);
-	if (severity == SEVERITY_OK)
+	if (requests_loss_severity(loss) == SEVERITY_OK)
 		return;
 	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
 	struct problem *p = lost_requests_add_problem(
@@ -269,12 +269,7 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		return;
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
-	if (severity < SEVERITY_CRITICAL)
-		grade_note(p, GRADE_PARTIAL);
-	if (loss->is_total) {
-		grade_note(p, GRADE_TOTAL);
-		p->kind = PROBLEM_LOSS;
-	} else if (end.ms != CLOCK_UNKNOWN) {
+	if (!loss->is_total && end.ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		grade_note(p, GRADE_RECOVERED);
 		/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
@@ -285,6 +280,7 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		p->said.then =
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
 	}
+	service_path_count_loss(ctx, p, loss);
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
 		path_relate(ctx->path, p->hop, SERVED_BY,
@@ -364,8 +360,8 @@ void rule_tls_refused(struct rule_context *ctx)
 			continue;
 		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = requests_more(side->readings, SERVED_TLS);
-		if (good > 0)
-			grade_note(p, GRADE_PARTIAL);
+		/* Scanners fail handshakes, too, so their share says nothing. */
+		service_path_count_loss(ctx, p, &(struct served_loss){ .is_total = good <= 0 });
 		p->of_clients = true;
 		p->said = (struct statement){
 
@@ -416,12 +412,7 @@ static void lost_requests_add_recorded(struct rule_context *ctx, struct served_w
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	p->evidence = "the recording's count of failed requests";
-	if (requests_loss_severity(loss) < SEVERITY_CRITICAL)
-		grade_note(p, GRADE_PARTIAL);
-	if (loss->is_total) {
-		grade_note(p, GRADE_TOTAL);
-		p->kind = PROBLEM_LOSS;
-	}
+	service_path_count_loss(ctx, p, loss);
 }
 
 /* A backend that is down or has no servers needs no second problem. Its row follows that of a

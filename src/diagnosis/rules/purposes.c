@@ -12,9 +12,11 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
+#include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
+#include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -256,13 +258,8 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 				 rules_words(ctx, "fix ", place, " on ", host->name,
 					     ", and reload HAProxy")));
 	/* The file may not be loaded, so only refused requests prove an outage. */
-	for (size_t i = 0; i < ctx->count; i++) {
-		const struct problem *refused = &ctx->items[i];
-		if (refused->id == PROBLEM_NO_BACKEND && !refused->over &&
-		    same_text(refused->subject, entry->frontend))
-			return;
-	}
-	grade_note(p, GRADE_UNCONFIRMED);
+	if (hops_at(ctx, p->hop, CODES(ANY_LOST_REQUESTS)) != PROBLEM_NO_CAUSE)
+		grade_by_hop(p, ctx->path, service_path_hop_of(ctx, p));
 }
 
 void rule_map_dead_end(struct rule_context *ctx)

@@ -44,6 +44,6 @@ struct problem_rule {
 	bool needs_history; /* skipped without one */
 	bool of_pacemaker; /* not listed as skipped where only HAProxy is monitored */
 	bool needs_scheduler; /* skipped if it was not asked */
-	bool needs_outage; /* its problem is a warning unless the path shows an outage */
+	bool is_hazard; /* a loss that is critical even while every hop is up, like two primaries */
 	bool is_leftover; /* somebody has caused the state, and not undone it */
 };

@@ -137,6 +137,36 @@ static bool service_path_mark_server(struct path *path, uint32_t service, const 
 	return found;
 }
 
+uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *p)
+{
+	const uint32_t service = path_service(ctx->path, p->about.proxy);
+	if (service != PATH_NONE)
+		return service;
+	return hops_get(ctx, HOP_BACKEND, text_or(p->about.proxy, p->subject));
+}
+
+/* Notes that the service or other proxy of a problem loses requests, and returns its hop. */
+static uint32_t service_path_mark_losing(struct rule_context *ctx, const struct problem *p,
+					 enum severity severity)
+{
+	const uint32_t loser = service_path_hop_of(ctx, p);
+	struct hop *hop = path_hop(ctx->path, loser);
+	if (hop->losing == SEVERITY_OK)
+		VEC_PUSH(&ctx->path->losing, uint32_t, loser);
+	hop->losing = (uint8_t)severity_worse(hop->losing, severity);
+	return loser;
+}
+
+void service_path_count_loss(struct rule_context *ctx, struct problem *p,
+			     const struct served_loss *loss)
+{
+	if (loss->is_total)
+		p->kind = PROBLEM_LOSS;
+	if (p->kind != PROBLEM_LOSS || p->over || requests_loss_severity(loss) < SEVERITY_CRITICAL)
+		return;
+	grade_by_hop(p, ctx->path, service_path_mark_losing(ctx, p, SEVERITY_CRITICAL));
+}
+
 /* A service that loses this share of its requests is down. */
 #define DOWN_PERCENT 90
 
@@ -150,19 +180,14 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;
 	const uint32_t service = path_service(ctx->path, p->about.proxy);
-	const uint32_t loser = service != PATH_NONE ? service
-						    : hops_get(ctx, HOP_BACKEND,
-							       text_or(p->about.proxy, p->subject));
-	struct hop *hop = path_hop(ctx->path, loser);
-	if (!is_outlier && hop->losing == SEVERITY_OK)
-		VEC_PUSH(&ctx->path->losing, uint32_t, loser);
 	if (!is_outlier)
-		hop->losing = (uint8_t)severity_worse(hop->losing, p->severity);
+		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
 	if (service == PATH_NONE)
 		return false;
 	if (p->about.kind == THING_SERVER)
 		return service_path_mark_server(ctx->path, service, p->about.name,
 						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
+	struct hop *hop = path_hop(ctx->path, service);
 	if (fails_all || (p->said.all > 0 && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
 	else if (hop->fault == FAULT_NONE)

@@ -21,6 +21,13 @@ bool service_path_is_served(const struct rule_context *ctx, const char *service)
  * do without, or a VIP that has stayed on its node. */
 void service_path_grade_resource(struct rule_context *ctx, struct problem *problem, size_t leaf);
 
+/* The hop that has the failed requests of a problem's proxy: its service, if it is one. */
+uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *problem);
+
+/* Gives the path the failed requests that a problem has counted. The path then grades it. */
+void service_path_count_loss(struct rule_context *ctx, struct problem *problem,
+			     const struct served_loss *loss);
+
 /* Whether a problem is about a part of the requests to a service that is up. */
 static inline bool service_path_loses_requests(const struct problem *problem)
 {

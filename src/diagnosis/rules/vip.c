@@ -57,6 +57,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 	hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE, haproxy);
 	hops_relate(ctx, p->hop, SERVED_BY, HOP_RESOURCE,
 		    resource_facts_unit_id(ctx, c->balancers[0]));
+	grade_by_hop(p, ctx->path, found->hop);
 	hops_attach(ctx, p, found->hop);
 }
 

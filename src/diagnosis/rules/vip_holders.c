@@ -328,13 +328,13 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 				    facts_haproxy_unit(host->facts));
 	rules_concern(ctx, p, THING_VIP, vip->address);
 	if (m->holds) {
+		grade_by_hop(p, ctx->path, p->hop);
 		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
 		p->said.then = vip_holders_why_stays(m->vrrp);
 		p->advice.then = rules_if(ctx, "or move the VIP away with",
 					  rules_run(ctx, REMEDY_RISK_STOPS, host->login,
 						    "systemctl", "stop", "keepalived"));
 	} else {
-		grade_note(p, GRADE_SERVED);
 		p->kind = PROBLEM_RISK;
 	}
 }

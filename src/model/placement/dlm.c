@@ -64,3 +64,15 @@ bool dlm_is_needed(const struct cluster *cluster, size_t resource)
 	}
 	return false;
 }
+
+const char *dlm_mount_point(const struct cluster *cluster, size_t resource)
+{
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const struct cluster_resource *r = &cluster->resources[i];
+		if (r->cib != NULL && pcmk_is_running(r->pcmk) && dlm_is_needed(cluster, i) &&
+		    cib_value(&r->cib->parameters, "fstype") != NULL)
+			return cib_value(&r->cib->parameters, "directory");
+	}
+	return NULL;
+}

@@ -23,3 +23,6 @@ enum locks dlm_state(const struct cluster *cluster, size_t *node);
 
 /* Whether a resource, or anything below it, needs these locks. Index into cluster.resources. */
 bool dlm_is_needed(const struct cluster *cluster, size_t resource);
+
+/* Where a resource, or one below it, has mounted a file system that needs them; or NULL. */
+const char *dlm_mount_point(const struct cluster *cluster, size_t resource);
