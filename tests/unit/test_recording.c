@@ -337,6 +337,25 @@ static void a_running_check_keeps_only_the_text_of_the_same_result(void **state)
 	haproxy_state_memory_done(&memory);
 }
 
+static void cells_of_any_length_keep_their_place_and_quotes(void **state)
+{
+	for (int len = 1; len < 600; len++) {
+		struct haproxy_state_memory memory = { 0 };
+		struct bytes cells = { 0 };
+		struct bytes in = { 0 };
+		struct bytes out = { 0 };
+		bytes_printf(&cells, ",UP,%0*d,,\"a,\"\"b\",7,", len, 1);
+		bytes_printf(&in, "# pxname,svname,status,weight,act,bck,chkdown,\nweb,a%s\n",
+			     cells.data);
+		assert_true(haproxy_state_keep(&memory, in.data, in.len, 0, &out));
+		assert_non_null(strstr(out.data, cells.data));
+		bytes_done(&cells);
+		bytes_done(&in);
+		bytes_done(&out);
+		haproxy_state_memory_done(&memory);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -348,6 +367,7 @@ int main(void)
 		cmocka_unit_test(test_a_long_chain_is_refused),
 		cmocka_unit_test(test_only_a_document_is_a_difference),
 		cmocka_unit_test(test_other_versions_are_refused),
+		cmocka_unit_test(cells_of_any_length_keep_their_place_and_quotes),
 		cmocka_unit_test(a_running_check_keeps_only_the_text_of_the_same_result),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -251,13 +251,17 @@ static void haproxy_state_mark_full(struct csv_cell *cells)
 		cells[COLUMN_STATUS] = (struct csv_cell){ "FULL", strlen("FULL") };
 }
 
+static bool haproxy_state_is_special(char c)
+{
+	return c == '"' || c == ',' || c == '\n';
+}
+
 /* Appends a cell, in quotes if it has special characters. */
 static void haproxy_state_put_cell(struct bytes *out, struct csv_cell cell)
 {
-	static const char signs[] = { '"', ',', '\n' };
 	const char *end = cell.text + cell.len;
 	size_t plain = 0;
-	while (plain < cell.len && memchr(signs, cell.text[plain], sizeof(signs)) == NULL)
+	while (plain < cell.len && !haproxy_state_is_special(cell.text[plain]))
 		plain++;
 	if (plain == cell.len) {
 		bytes_append(out, cell.text, cell.len);
@@ -270,6 +274,30 @@ static void haproxy_state_put_cell(struct bytes *out, struct csv_cell cell)
 		bytes_append(out, s, 1);
 	}
 	bytes_append(out, "\"", 1);
+}
+
+/* Appends cells, each after a comma. Most have a byte or two, so they are gathered first. */
+static void haproxy_state_put_cells(struct bytes *out, const struct csv_cell *cells, size_t count)
+{
+	char run[256];
+	size_t len = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct csv_cell cell = cells[i];
+		run[len++] = ',';
+		bool is_plain = len + cell.len < sizeof(run);
+		for (size_t k = 0; is_plain && k < cell.len; k++) {
+			run[len + k] = cell.text[k];
+			is_plain = !haproxy_state_is_special(cell.text[k]);
+		}
+		if (is_plain) {
+			len += cell.len;
+			continue;
+		}
+		bytes_append(out, run, len);
+		haproxy_state_put_cell(out, cell);
+		len = 0;
+	}
+	bytes_append(out, run, len);
 }
 
 /* Returns when the row entered its state. Since ages are rounded, a small difference to the previous answer is ignored. */
@@ -294,22 +322,21 @@ static void haproxy_state_put_check(struct table_row *row, const struct csv_cell
 				    struct bytes *out)
 {
 	struct csv_cell status = cells[COLUMN_CHECK_STATUS];
-	struct bytes check = { 0 };
 	bool running = haproxy_state_begins(status.text, status.len, "* ");
 	if (running && known && haproxy_state_has_status(row, status.text + 2, status.len - 2)) {
 		bytes_append_string(out, row->check);
 		return;
 	}
-	for (size_t i = COLUMN_CHECK_STATUS; i <= COLUMN_LAST_CHECK; i++) {
-		size_t sign = running && i == COLUMN_CHECK_STATUS ? 2 : 0;
-		bytes_append(&check, ",", 1);
-		haproxy_state_put_cell(
-			&check, (struct csv_cell){ cells[i].text + sign, cells[i].len - sign });
-	}
-	bool fits = check.len < sizeof(row->check);
-	memcpy(row->check, fits ? check.data : ",,,", fits ? check.len + 1 : 4);
-	bytes_append(out, check.data, check.len);
-	bytes_done(&check);
+	if (running)
+		status = (struct csv_cell){ status.text + 2, status.len - 2 };
+	const struct csv_cell check[] = { status, cells[COLUMN_CHECK_CODE],
+					  cells[COLUMN_LAST_CHECK] };
+	const size_t from = out->len;
+	haproxy_state_put_cells(out, check, ARRAY_SIZE(check));
+	if (out->len - from < sizeof(row->check))
+		memcpy(row->check, out->data + from, out->len - from + 1);
+	else
+		memcpy(row->check, ",,,", sizeof(",,,"));
 }
 
 static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t number,
@@ -329,10 +356,8 @@ static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t nu
 	if (row->since_s != -1)
 		bytes_printf(out, "%lld", (long long)row->since_s);
 	haproxy_state_put_check(row, cells, known, out);
-	for (size_t i = COLUMN_FIRST_OTHER; i < COLUMNS_RECORDED; i++) {
-		bytes_append(out, ",", 1);
-		haproxy_state_put_cell(out, cells[i]);
-	}
+	haproxy_state_put_cells(out, cells + COLUMN_FIRST_OTHER,
+				COLUMNS_RECORDED - COLUMN_FIRST_OTHER);
 	bytes_append(out, "\n", 1);
 }
 
