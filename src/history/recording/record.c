@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include <lzma.h>
 #include <zlib.h>
 
 #include "base/clock.h"
@@ -55,6 +56,12 @@ uint32_t record_sum(const void *data, size_t len)
 	return (uint32_t)crc32_z(0, data, len);
 }
 
+/* The same CRC-32. Opening a recording checks every head, and zlib is slow for so few bytes. */
+static uint32_t record_sum_head(const unsigned char head[static RECORD_HEAD_SIZE])
+{
+	return lzma_crc32(head + BODY_AT, RECORD_HEAD_SIZE - BODY_AT, 0);
+}
+
 bool record_check_segment(const char *head, size_t len, struct error *err)
 {
 	if (memcmp(head, RECORDING_HEAD, MIN(len, RECORDING_NAME_LEN)) != 0)
@@ -84,13 +91,12 @@ void record_encode(const struct record *record, unsigned char out[static RECORD_
 	record_put32(out + 28, record->payload_sum);
 	record_put64(out + 32, record->wall_ms);
 	record_put64(out + 40, record->mono_ms);
-	record_put32(out + SUM_AT, record_sum(out + BODY_AT, RECORD_HEAD_SIZE - BODY_AT));
+	record_put32(out + SUM_AT, record_sum_head(out));
 }
 
 bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct record *out)
 {
-	if (memcmp(in, magic, MAGIC_LEN) != 0 ||
-	    record_get32(in + SUM_AT) != record_sum(in + BODY_AT, RECORD_HEAD_SIZE - BODY_AT))
+	if (memcmp(in, magic, MAGIC_LEN) != 0 || record_get32(in + SUM_AT) != record_sum_head(in))
 		return false;
 	*out = (struct record){
 		.kind = in[8],
