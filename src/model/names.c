@@ -26,12 +26,29 @@ static void hex(const unsigned char *bytes, size_t count, char *out)
 	*out = '\0';
 }
 
+/* As inet_pton(), which takes several times as long. Each join reads every server's address. */
+static bool names_read_ipv4(const char *text, unsigned char bytes[static 4])
+{
+	for (int i = 0; i < 4; i++) {
+		const char *first = text;
+		int value = 0;
+		while (*text >= '0' && *text <= '9' && value <= UINT8_MAX)
+			value = value * 10 + (*text++ - '0');
+		if (text == first || value > UINT8_MAX || (*first == '0' && text > first + 1))
+			return false;
+		if (*text++ != (i < 3 ? '.' : '\0'))
+			return false;
+		bytes[i] = (unsigned char)value;
+	}
+	return true;
+}
+
 bool address_key(const char *text, char key[static ADDRESS_KEY_SIZE])
 {
 	unsigned char bytes[16];
 	if (text == NULL)
 		return false;
-	if (isdigit((unsigned char)text[0]) && inet_pton(AF_INET, text, bytes) == 1) {
+	if (names_read_ipv4(text, bytes)) {
 		hex(bytes, 4, key);
 		return true;
 	}
@@ -161,10 +178,7 @@ static bool cut_domain(char *folded)
 
 static void add(struct map *map, struct arena *arena, const char *key, size_t value)
 {
-	size_t old = map_get(map, key);
-	if (old == MAP_NONE)
-		map_add(map, arena_strdup(arena, key), value);
-	else if (old != value)
+	if (map_add_or_get(map, arena_strdup(arena, key), value) != value)
 		map_set(map, key, NAME_AMBIGUOUS);
 }
 

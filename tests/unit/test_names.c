@@ -3,6 +3,8 @@
 
 /* Names of hosts: folded eight bytes at a time, so each length and each byte counts. */
 
+#include <arpa/inet.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -76,11 +78,34 @@ static void names_that_a_bundle_makes_are_recognised(void **state)
 		assert_false(name_is_of_bundle(others[i], strlen(others[i]), "web"));
 }
 
+static void an_ipv4_address_is_what_inet_pton_accepts(void **state)
+{
+	static const char *const parts[] = { "",    "0",          "00",  "07", "10", "255",
+					     "256", "4294967297", "1.2", "1a", " 1", "-1" };
+	const size_t n = ARRAY_SIZE(parts);
+	for (size_t i = 0; i < n * n * n * n; i++) {
+		char text[64];
+		char key[ADDRESS_KEY_SIZE];
+		char expected[ADDRESS_KEY_SIZE];
+		struct in_addr address;
+		snprintf(text, sizeof(text), "%s.%s.%s%s%s", parts[i / n / n / n],
+			 parts[i / n / n % n], parts[i / n % n], i % n == 0 ? "" : ".",
+			 parts[i % n]);
+		const bool is_valid = inet_pton(AF_INET, text, &address) == 1;
+		assert_int_equal(address_key(text, key), is_valid);
+		if (!is_valid)
+			continue;
+		snprintf(expected, sizeof(expected), "%08x", ntohl(address.s_addr));
+		assert_string_equal(key, expected);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(names_that_a_bundle_makes_are_recognised),
 		cmocka_unit_test(fold_makes_small_letters_of_ascii_capitals_only),
+		cmocka_unit_test(an_ipv4_address_is_what_inet_pton_accepts),
 		cmocka_unit_test(fold_takes_what_fits),
 		cmocka_unit_test(a_host_is_found_by_what_is_its_alone),
 	};

@@ -134,6 +134,7 @@ static void make_nodes(struct cluster_join *join)
 {
 	struct map names = { 0 }; /* of hosts with an address, to how many bear it */
 	struct map nodes = { 0 };
+	map_reserve(&nodes, join->host_count);
 	for (size_t i = 0; i < join->host_count; i++) {
 		const struct host *host = &join->hosts[i];
 		if (host->address != NULL && !host->many_names) {

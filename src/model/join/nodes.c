@@ -109,10 +109,7 @@ static void claim(struct map *map, struct arena *arena, const char *address, siz
 	char key[ADDRESS_KEY_SIZE];
 	if (!address_key(address, key) || address_key_is_local(key))
 		return;
-	size_t owner = map_get(map, key);
-	if (owner == MAP_NONE)
-		map_add(map, arena_strdup(arena, key), node);
-	else if (owner != node)
+	if (map_add_or_get(map, arena_strdup(arena, key), node) != node)
 		map_set(map, key, CLUSTER_NONE - 1);
 }
 
@@ -228,6 +225,9 @@ bool join_nodes(struct cluster_join *join)
 		collect(join);
 	qsort(join->nodes, cluster->node_count, sizeof(*join->nodes), node_cmp);
 	map_reserve(&cluster->names, cluster->node_count);
+	map_reserve(&join->node_names.full, cluster->node_count);
+	map_reserve(&join->node_names.brief, cluster->node_count);
+	map_reserve(&join->node_addresses, cluster->node_count);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		map_add(&cluster->names, join->nodes[i].name, i);
 		name_index_add(&join->node_names, join->scratch, join->nodes[i].name, i);
