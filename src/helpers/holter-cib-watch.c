@@ -70,7 +70,7 @@ static void holter_cib_on_pacemakerd(UNUSED pcmk_ipc_api_t *api, enum pcmk_ipc_e
 static bool holter_cib_is_running(void)
 {
 	enum pcmk_pacemakerd_state state = pcmk_pacemakerd_state_invalid;
-	pcmk_ipc_api_t *api = NULL;
+	pcmk_ipc_api_t *api = NULL; /* never freed: disconnecting would delay the answer */
 	int rc = pcmk_new_ipc_api(&api, pcmk_ipc_pacemakerd);
 	if (rc == pcmk_rc_ok) {
 		pcmk_register_ipc_callback(api, holter_cib_on_pacemakerd, &state);
@@ -78,7 +78,6 @@ static bool holter_cib_is_running(void)
 	}
 	if (rc == pcmk_rc_ok)
 		rc = pcmk_pacemakerd_api_ping(api, CLIENT);
-	pcmk_free_ipc_api(api);
 	if (rc != pcmk_rc_ok)
 		return holter_cib_fail("pacemakerd", pcmk_rc_str(rc));
 	return state == pcmk_pacemakerd_state_running ||
@@ -202,6 +201,9 @@ static int holter_cib_ask_daemons(void)
 	dup2(ends[1], STDOUT_FILENO);
 	if (holter_cib_is_running() && holter_cib_print_fencing(arena_new(), &out))
 		frame_write(out.data, out.len);
+	/* An exiting process closes its files only after it has unmapped its 40 libraries. */
+	close(ends[1]);
+	close(STDOUT_FILENO);
 	_exit(EXIT_SUCCESS);
 }
 
