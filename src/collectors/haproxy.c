@@ -252,7 +252,7 @@ static bool take_info(struct parser *p, const struct csv_record *record)
 	if (value < end && *value == ' ')
 		value++;
 	for (size_t i = 0; i < ARRAY_SIZE(info_keys); i++) {
-		if (strlen(info_keys[i].key) == key_len &&
+		if (info_keys[i].key[0] == line.text[0] && strlen(info_keys[i].key) == key_len &&
 		    memcmp(info_keys[i].key, line.text, key_len) == 0)
 			set_info(p, i, value, end);
 	}

@@ -3,11 +3,11 @@
 
 #include "helpers/network_answer.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <ifaddrs.h>
 #include <net/ethernet.h>
 #include <net/if.h>
-#include <netdb.h>
 #include <netpacket/packet.h>
 #include <poll.h>
 #include <stdlib.h>
@@ -35,6 +35,7 @@
 #include "helpers/haproxy_check.h"
 #include "helpers/haproxy_unit.h"
 #include "helpers/host_tools.h"
+#include "helpers/interface_watch.h"
 #include "helpers/keepalived_log.h"
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
@@ -118,6 +119,7 @@ struct network_watch {
 	bool alone;
 	struct arena *arena; /* of the calls */
 	struct vec calls;
+	struct interface_watch interfaces;
 	struct listener_watch listeners;
 	struct program_watch programs;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
@@ -546,6 +548,18 @@ static int network_answer_by_text(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
+/* False if it is no IP address. getnameinfo() would open a socket for each link-local one. */
+static bool network_answer_format_address(const struct sockaddr *address,
+					  char text[static NAMES_MAX])
+{
+	const struct sockaddr_in *v4 = (const void *)address;
+	const struct sockaddr_in6 *v6 = (const void *)address;
+	if (address->sa_family == AF_INET)
+		return inet_ntop(AF_INET, &v4->sin_addr, text, NAMES_MAX) != NULL;
+	return address->sa_family == AF_INET6 &&
+	       inet_ntop(AF_INET6, &v6->sin6_addr, text, NAMES_MAX) != NULL;
+}
+
 static struct names network_answer_list_addresses(const struct ifaddrs *all, bool loopback,
 						  struct arena *arena)
 {
@@ -553,14 +567,9 @@ static struct names network_answer_list_addresses(const struct ifaddrs *all, boo
 	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
 		char text[NAMES_MAX];
 		char key[ADDRESS_KEY_SIZE];
-		int family = i->ifa_addr == NULL ? AF_UNSPEC : i->ifa_addr->sa_family;
-		socklen_t len = family == AF_INET ? sizeof(struct sockaddr_in)
-						  : sizeof(struct sockaddr_in6);
-		if ((family == AF_INET || family == AF_INET6) &&
-		    ((i->ifa_flags & IFF_LOOPBACK) != 0) == loopback &&
-		    getnameinfo(i->ifa_addr, len, text, sizeof(text), NULL, 0, NI_NUMERICHOST) ==
-			    0 &&
-		    address_key(text, key) && !address_key_is_local(key))
+		if (i->ifa_addr != NULL && ((i->ifa_flags & IFF_LOOPBACK) != 0) == loopback &&
+		    network_answer_format_address(i->ifa_addr, text) && address_key(text, key) &&
+		    !address_key_is_local(key))
 			VEC_PUSH(&list, const char *, arena_strdup(arena, text));
 	}
 	vec_sort(&list, sizeof(const char *), network_answer_by_text);
@@ -789,9 +798,9 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 static struct network_facts network_answer_gather(struct network_watch *w, struct arena *arena)
 {
 	struct network_facts facts = { .host = NULL };
-	struct ifaddrs *interfaces = NULL;
+	const struct ifaddrs *interfaces = interface_watch_read(&w->interfaces);
 	struct utsname here;
-	if (uname(&here) == -1 || getifaddrs(&interfaces) == -1)
+	if (uname(&here) == -1 || interfaces == NULL)
 		return facts;
 	facts.host = arena_strdup(arena, here.nodename);
 	facts.addresses = network_answer_list_addresses(interfaces, false, arena);
@@ -808,7 +817,6 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	facts.lacks = w->lacks;
 	facts.keys = token_keys_find(arena);
 	network_answer_add_units(w, arena, &facts);
-	freeifaddrs(interfaces);
 	return facts;
 }
 
@@ -851,6 +859,7 @@ void network_answer(int argc, char **argv)
 	w.adverts.fd = -1;
 	if (!network_answer_read_arguments(&w))
 		return;
+	interface_watch_begin(&w.interfaces);
 
 	for (int64_t sent_ms = 0;;) {
 		struct arena *arena = arena_new();

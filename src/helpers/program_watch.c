@@ -77,8 +77,13 @@ void program_watch_report(struct program_watch *watch, struct arena *arena,
 			  struct network_facts *facts)
 {
 	const int64_t now_ms = clock_mono_ms();
-	if (geteuid() != 0 || !owner_is_clustered(arena))
+	if (now_ms < watch->idle_until_ms || geteuid() != 0)
 		return;
+	if (!owner_is_clustered(arena)) {
+		if (watch->items.count == 0)
+			watch->idle_until_ms = now_ms + SEARCH_MS;
+		return;
+	}
 	if (watch->items.count == 0)
 		program_watch_begin(watch);
 	VEC_FOREACH (struct watched_program, item, &watch->items) {

@@ -16,8 +16,9 @@ struct network_facts;
 /* Zero-initialize it. It lives until the process exits. */
 struct program_watch {
 	struct vec items;
-	int64_t searched_ms; /* monotonic, as is the next */
+	int64_t searched_ms; /* monotonic, as are the next */
 	int64_t changed_ms;
+	int64_t idle_until_ms; /* on a host where Pacemaker was never seen */
 };
 
 /* Sets `absences`, which needs root and a running Pacemaker. */
