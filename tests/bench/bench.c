@@ -78,7 +78,7 @@ bool bench_ratio(const char *what, const char *peer, double theirs, double ours,
 	char ratio_text[TEXT_SIZE];
 	snprintf(their_text, sizeof(their_text), "%s %.2f ms", peer, theirs);
 	snprintf(our_text, sizeof(our_text), "%.2f ms", ours);
-	snprintf(ratio_text, sizeof(ratio_text), "%.2f (at most %.1f)", ratio, most);
+	snprintf(ratio_text, sizeof(ratio_text), "%.3g (at most %g)", ratio, most);
 	return bench_row(what, their_text, our_text, ratio_text, ratio <= most);
 }
 

@@ -432,9 +432,11 @@ def quick_reading(folder):
     measure.write_document(f"{folder}/cib.xml", "cib", "64x5000")
     env = dict(os.environ, CIB_file=f"{folder}/cib.xml")
     argv = ["crm_mon", "--one-shot", "--inactive", "--output-as=xml"]
-    # They run together, so that a change in the host's speed affects both.
+    # They share one CPU, so that a change in its speed affects both.
     children = [subprocess.Popen([*argv, *more], env=env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
                 for more in ([], ["--exclude=operations,failcounts"])]
+    for child in children:
+        os.sched_setaffinity(child.pid, [min(os.sched_getaffinity(0))])
     ends = [os.wait4(child.pid, 0) for child in children]
     whole, quick = (usage.ru_utime + usage.ru_stime for _, _, usage in ends)
     row(f"{what}, CPU", f"all of it {whole:.2f} s", f"{quick:.2f} s", f"{quick / whole:.2f} (at most 0.75)",

@@ -44,6 +44,7 @@
 #define DAY_S    86400
 #define OPENED   50
 #define READINGS 200
+#define REPORTS  5
 #define BEGIN_MS ((int64_t)1797724800000)
 
 struct cluster_kind {
@@ -399,8 +400,16 @@ static bool measure_month(const char *folder, const struct cluster_kind *kind, d
 	bool ok = bench_row("the index, of the recording's size", "limit 10 %", share, "",
 			    percent <= 10);
 
-	const double first = program_ms(holter, folder, month);
-	const double again = program_ms(holter, folder, month);
+	double firsts[REPORTS];
+	double agains[REPORTS];
+	for (size_t i = 0; i < REPORTS; i++) {
+		if (i > 0)
+			drop_last_period(folder);
+		firsts[i] = program_ms(holter, folder, month);
+		agains[i] = program_ms(holter, folder, month);
+	}
+	const double first = bench_median(firsts, REPORTS);
+	const double again = bench_median(agains, REPORTS);
 	ok = bench_ratio("`holter report` of a month, with 6 hours to index, CPU", "limit", 3000,
 			 first, first / 3000, 1) &&
 	     ok;
