@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter record`: records the states of clusters until it is stopped. */
+/* `holter record`: records the states of clusters and their diagnosis until it is stopped. */
 
 #include "cli/list.h"
 
@@ -26,6 +26,8 @@
 #include "collectors/source.h"
 #include "config.h"
 #include "config/settings.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/recorded/pace.h"
 #include "engine/fleet.h"
 #include "engine/source_log.h"
 #include "engine/stored/recordings.h"
@@ -41,8 +43,9 @@
 /* A period is indexed this long after its end, when its last CIB has been recorded. */
 #define INDEX_DELAY_MS CLOCK_MINUTE_MS
 
-/* Name of the CIB's source in the recording. */
-#define CIB_NAME "cib"
+/* Names of sources in the recording. */
+#define CIB_NAME       "cib"
+#define DIAGNOSIS_NAME "diagnosis"
 
 /* Maximum size of a saved document, unpacked. */
 #define DOCUMENT_MAX ((size_t)256 << 20)
@@ -58,6 +61,9 @@ struct recorded_cluster {
 	struct record_time before;
 	struct record_time own; /* last time of a CIB without a status: after a failure */
 	bool has_cib; /* false: too large to be recorded, and not read for each status */
+	struct pace pace;
+	uint64_t judged; /* history.note_turn at the last diagnosis */
+	struct record_time news; /* of the last document since then, or zero */
 	/* Its process adds the time before the recording: it may read thousands of documents. */
 	struct request earlier;
 	struct request indexer; /* without `argv`, there is none */
@@ -146,6 +152,10 @@ static void record_on_document(void *user, size_t index, const struct source *so
 	const struct record_time time = record_now();
 	bool is_new = keeper_document(cluster->keeper, time, form, source->name, text, len);
 	bytes_done(&plain);
+	if (is_new) {
+		cluster->news = time;
+		pace_hurry(&cluster->pace);
+	}
 	if (!is_new || form != RECORDING_STATUS)
 		return;
 	cluster->before = cluster->last;
@@ -154,7 +164,26 @@ static void record_on_document(void *user, size_t index, const struct source *so
 		engine_read_cib(fleet_engine(recorder->fleet, index));
 }
 
-/* Records which sources fail and which answer. */
+/* A diagnosis gets the time of the document that led to it, so that a replay shows both together.
+ * The history notes none until each source has responded or failed. */
+static void record_save_diagnosis(struct recorded_cluster *cluster, const struct world_cluster *wc)
+{
+	if (wc->problems == NULL || wc->history->note_turn == 0)
+		return;
+	const bool is_new = wc->history->note_turn != cluster->judged;
+	const struct record_time now = record_now();
+	const bool follows = is_new && llabs(now.wall_ms - cluster->news.wall_ms) < TICK_MS;
+	const bool is_due = pace_update(&cluster->pace, wc->problems, is_new, now.mono_ms);
+	if (is_due)
+		keeper_document(cluster->keeper, follows ? cluster->news : now, RECORDING_DIAGNOSIS,
+				DIAGNOSIS_NAME, cluster->pace.document.data,
+				cluster->pace.document.len);
+	if (is_new || is_due)
+		cluster->news = (struct record_time){ 0 };
+	cluster->judged = wc->history->note_turn;
+}
+
+/* Records which sources fail and which respond, and the diagnosis. */
 static void record_on_changed(void *user)
 {
 	struct recorder *recorder = user;
@@ -189,6 +218,7 @@ static void record_on_changed(void *user)
 			else if (source->status.state == FETCH_OK)
 				keeper_back(keeper, record_now(), form, source->name);
 		}
+		record_save_diagnosis(&recorder->clusters[i], &world.clusters[i]);
 	}
 }
 
@@ -250,6 +280,8 @@ static void record_tick(void *user)
 			keeper_clock_set(recorder->clusters[i].keeper, time, step_ms);
 		if (paused_ms > PAUSE_MS)
 			keeper_paused(recorder->clusters[i].keeper, time, paused_ms);
+		const struct world_cluster wc = engine_world(fleet_engine(recorder->fleet, i));
+		record_save_diagnosis(&recorder->clusters[i], &wc);
 		keeper_tick(recorder->clusters[i].keeper, time);
 		record_report_trouble(recorder, i);
 		record_index_if_due(recorder, &recorder->clusters[i]);
@@ -369,7 +401,7 @@ int record_run(const struct settings *settings)
 	main_loop_init(&recorder.loop, true);
 	struct folder *folder = fleet_ssh_folder_new(settings, recorder.loop.io);
 	const struct engine_options options = {
-		.notes = true,
+		.records = true,
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
 		.tap = { .document = record_on_document, .user = &recorder },
@@ -404,9 +436,11 @@ int record_run(const struct settings *settings)
 	}
 	source_log_done(&recorder.source_log);
 	fleet_free(recorder.fleet);
-	for (size_t i = 0; i < recorder.count; i++)
+	for (size_t i = 0; i < recorder.count; i++) {
+		pace_done(&recorder.clusters[i].pace);
 		keeper_close(recorder.clusters[i].keeper, record_now(),
 			     recorder.loop.signal == 0 ? NULL : strsignal(recorder.loop.signal));
+	}
 	main_loop_done(&recorder.loop);
 	arena_free(recorder.arena);
 	folder_free(folder);

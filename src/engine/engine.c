@@ -79,10 +79,10 @@ static struct poller *engine_poller(const struct engine *engine, size_t index)
 	return ((struct poller **)engine->pollers.items)[index];
 }
 
-/* Whether documents go to a tap: then most follow-up questions are left out. */
+/* Whether documents go only to a tap: then nothing is joined, and no follow-up queries run. */
 static bool engine_is_tapped(const struct engine *engine)
 {
-	return engine->options.tap.document != NULL;
+	return engine->options.tap.document != NULL && !engine->options.records;
 }
 
 static void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *kind,
@@ -268,8 +268,7 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 static void engine_add_mounts(struct engine *engine, const struct source *pacemaker)
 {
 	const struct engine_options *options = &engine->options;
-	if (engine->mounts != NULL || (options->brief && options->acts) ||
-	    (engine_is_tapped(engine) && !options->notes))
+	if (engine->mounts != NULL || (options->brief && options->acts) || engine_is_tapped(engine))
 		return;
 	engine->mounts = mounts_new(pacemaker, engine->settings->mounts, &engine->poller_options);
 	if (engine->mounts != NULL)
@@ -325,7 +324,7 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 		cib_poller_set_status(&engine->cib, poller, &engine->poller_options);
 	if (item->source.cib != NULL)
 		engine->beside = source_for_tools(&item->source);
-	if (item->source.section == SECTION_PACEMAKER && asked_more)
+	if (item->source.section == SECTION_PACEMAKER && asked_more && !engine->options.records)
 		engine_add_questions(engine, poller);
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
 		engine_add_mounts(engine, &item->source);
@@ -378,23 +377,27 @@ static bool engine_is_live(const struct discovery *discovery)
 static void engine_add_services(struct engine *engine, const struct discovery *discovery)
 {
 	const struct engine_options *options = &engine->options;
-	if (engine_is_tapped(engine) && !options->notes)
+	if (engine_is_tapped(engine))
 		return;
-	const struct services_options services = {
+	struct services_options services = {
 		.cluster = engine->settings,
 		.helper = discovery->service_helper,
 		.here = engine_is_served_here(discovery),
-		.all = engine_is_tapped(engine),
 		.live = engine_is_live(discovery),
 		.idle = options->brief && options->acts,
 	};
 	engine->services = services_new(&services, &engine->poller_options);
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
+	if (!options->records)
+		return;
+	services.all = true;
+	engine_add_follow_up(engine, &services_noting_follow_up,
+			     services_new(&services, &engine->poller_options));
 }
 
 static void engine_add_network(struct engine *engine, const struct discovery *discovery)
 {
-	if (engine_is_tapped(engine) && !engine->options.notes)
+	if (engine_is_tapped(engine))
 		return;
 	engine->network =
 		network_hosts_new(engine->settings, discovery->service_helper,

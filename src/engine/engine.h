@@ -39,7 +39,7 @@ struct engine_options {
 	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */
 	bool for_job; /* node losses are not simulated: a job has its own previews */
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
-	bool notes; /* a tap takes what is read, and what listens on the nodes is noted nevertheless */
+	bool records; /* it diagnoses despite its tap, but simulates no node losses */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join
 	 * is done. */
 	void (*changed)(void *user);
@@ -47,7 +47,7 @@ struct engine_options {
 	 * draws each second need not draw for it. NULL: changed() is. */
 	void (*renewed)(void *user);
 	void *user;
-	/* Where somebody takes what is read there, that is all that is done with it: nothing is joined. */
+	/* Gets each document. Unless the engine `records`, nothing is joined then. */
 	struct document_hook tap;
 };
 

@@ -94,8 +94,7 @@ static void haproxy_asked_set_key(const struct haproxy_asked *asked,
 	if (source->section == NULL || source->status.state != FETCH_OK)
 		return;
 	const struct haproxy *haproxy = source->section->data.haproxy;
-	/* A recording has only the addresses. */
-	uint64_t idle_key = asked->options.tap.document == NULL ? haproxy->idle_key : 0;
+	const uint64_t idle_key = haproxy->idle_key;
 	bool unaddressed = item->completed != NULL || server_addresses_are_missing(source->section);
 	item->again = asked->section == SECTION_HAPROXY_TABLES || idle_key != 0 || unaddressed;
 	if (asked->section == SECTION_HAPROXY_TABLES)

@@ -157,6 +157,7 @@ void saved_cibs_free(struct saved_cibs *saved);
  * again while a server is down there. Notes the listening services, because a stopped one cannot be found
  * (engine/stored/service_notes.h). */
 extern const struct follow_up_kind services_follow_up;
+extern const struct follow_up_kind services_noting_follow_up; /* for services_options.all */
 struct services_asked;
 
 /* Name of the installed helper. */
@@ -169,7 +170,7 @@ struct services_options {
 	const struct cluster_settings *cluster;
 	const char *helper; /* its path on this host; NULL: it is not installed */
 	bool here; /* ask this host with its own tools */
-	bool all; /* nothing is joined: only note all that listens on the hosts */
+	bool all; /* only note all that listens on the hosts, whether or not it is a server */
 	bool live; /* the cluster is live: holter can log in to its nodes by their names */
 	bool idle; /* ask nothing until a command needs it */
 };

@@ -202,7 +202,6 @@ struct services_asked *services_new(const struct services_options *options,
 	asked->notes = service_notes_new(cluster_settings_name(options->cluster));
 	if (!options->all)
 		return asked;
-	/* A recorder joins no nodes: it asks all hosts of the configuration, and this one. */
 	const struct cluster_settings *c = options->cluster;
 	struct utsname here;
 	if (options->here && uname(&here) == 0)
@@ -627,7 +626,7 @@ static bool services_tick(void *user, const struct cluster *cluster)
 	struct services_asked *asked = user;
 	if (asked->key == 0 && asked->joined && cluster != NULL)
 		services_joined(asked, cluster);
-	else if (asked->options.all || (asked->joined && cluster != NULL))
+	else if (asked->joined && cluster != NULL)
 		services_ask_due(asked, cluster);
 	return false;
 }
@@ -676,5 +675,16 @@ const struct follow_up_kind services_follow_up = {
 	.joined = services_joined,
 	.tick = services_tick,
 	.give_up = services_give_up,
+	.free = services_free,
+};
+
+static bool services_note_all(void *user, UNUSED const struct cluster *cluster)
+{
+	services_ask_due(user, NULL);
+	return false;
+}
+
+const struct follow_up_kind services_noting_follow_up = {
+	.tick = services_note_all,
 	.free = services_free,
 };

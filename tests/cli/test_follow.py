@@ -8,6 +8,7 @@ import json
 import os
 import subprocess
 import threading
+import time
 
 import cli_case
 from cli_case import CSV, HOLTER, STATUS
@@ -79,6 +80,21 @@ class Follow(Followed):
         self.assertEqual(check.returncode, 1, check)
         self.assertIn("app", check.stdout)
 
+    def test_tz_applies_only_to_a_status_that_is_not_in_utc(self):
+        now = int(time.time())
+
+        def status(hours, age):
+            updated, failed = (time.asctime(time.gmtime(now + hours * 3600 - each)) for each in (0, age))
+            failure = f'<failure op_key="vip_start_0" node="n1" exitcode="1" call="5" task="start" last-rc-change="{failed}"/>'
+            return STATUS.replace("</summary>", f'<last_update time="{updated}"/></summary>').replace("<status ", f"<failures>{failure}</failures><status ")
+
+        self.record()
+        config = self.write("holter.conf", f'cluster a {{ follow = "http://{self.hand_out()}/local"\n tz = "Asia/Tokyo" }}')
+        self.serve(sources=[f"--config={config}", "--timeout=20s"])
+        for hours, age in (0, 600), (9, 500):
+            self.write("status.xml", status(hours, age))
+            self.wait_for(lambda: time.strftime("%FT%T", time.gmtime(now - age)) in self.ask("/snapshot.json")[2])
+
     def test_sessions_come_for_the_cluster_that_is_open(self):
         self.record()
         address = self.hand_out(haproxy=f"lb=file:{self.folder.name}/stats.csv")
@@ -143,9 +159,7 @@ class Follow(Followed):
     def test_the_past_is_fetched(self):
         recorder = self.record()
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        newest = os.path.join(self.folder_of_recordings, "local")
-        size = sum(os.path.getsize(os.path.join(newest, name)) for name in os.listdir(newest))
-        self.wait_for(lambda: sum(os.path.getsize(os.path.join(newest, name)) for name in os.listdir(newest)) > size)
+        self.wait_for(lambda: "[node-standby]" in self.run_holter("replay", self.folder_of_recordings).stdout)
         self.end(recorder)
         url = f"http://{self.hand_out()}/local"
         for command in (["events", "--format=csv"], ["report", "--format=json"], ["incident", "--format=json"]):

@@ -23,6 +23,7 @@ sys.dont_write_bytecode = True
 import test_console  # noqa: E402
 from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, have_scheduler, main, run  # noqa: E402
 from test_console import LAB  # noqa: E402
+from test_replay import count_documents  # noqa: E402
 
 KILLS = int(os.environ.get("HOLTER_KILLS", "100"))
 HEAD = b"hRec"
@@ -50,6 +51,9 @@ class Recorder(Case):
                 text += file.read()
         return text
 
+    def documents(self):
+        return count_documents(os.path.join(self.recordings, "local"))
+
     def wait_for(self, condition, what):
         until = time.monotonic() + 30
         while not condition():
@@ -76,10 +80,10 @@ class Recorder(Case):
     def test_records_until_it_is_ended(self):
         self.change(1)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: self.records().count(HEAD) >= 3, "the first document")
-        before = self.records().count(HEAD)
+        self.wait_for(lambda: self.documents() >= 1, "the first document")
+        before = self.documents()
         self.change(2)
-        self.wait_for(lambda: self.records().count(HEAD) > before, "the second document")
+        self.wait_for(lambda: self.documents() > before, "the second document")
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
         self.assertIn("recording to ", child.stderr.read())
@@ -95,7 +99,7 @@ class Recorder(Case):
         os.chown(self.folder.name, 65534, 65534)
         self.change(1)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: self.records().count(HEAD) >= 3, "the first document")
+        self.wait_for(lambda: self.documents() >= 1, "the first document")
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
         found = {path: os.stat(path).st_uid for folder, _, names in os.walk(self.recordings)
@@ -109,8 +113,8 @@ class Recorder(Case):
             os.replace(self.write("new", text), os.path.join(self.folder.name, name))
 
         def wait_for_another(before):
-            self.wait_for(lambda: self.records().count(HEAD) > before, "what has changed")
-            return self.records().count(HEAD)
+            self.wait_for(lambda: self.documents() > before, "what has changed")
+            return self.documents()
 
         well = ('<node_history><node name="n1"><resource_history id="vip" orphan="false" migration-threshold="3">'
                 '<operation_history call="9" task="monitor" rc="0" rc_text="ok" interval="2000ms" exec-time="3ms" '
@@ -118,9 +122,8 @@ class Recorder(Case):
         put("status.xml", STATUS.replace("<status ", well + "<status "))
         put("haproxy.csv", CSV)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml", haproxy=f"lb=file:{self.folder.name}/haproxy.csv")
-        # A head, two sources and what they say.
-        self.wait_for(lambda: self.records().count(HEAD) >= 5, "both sources")
-        count = self.records().count(HEAD)
+        self.wait_for(lambda: self.documents() >= 2, "both sources")
+        count = self.documents()
         put("haproxy.csv", CSV.replace("n1,1,UP", "n1,1,DRAIN"))
         count = wait_for_another(count)
         failed = time.strftime("%Y-%m-%d %H:%M:%SZ", time.gmtime())

@@ -4,6 +4,7 @@
 """holter replay: the console on the past."""
 
 import bz2
+import glob
 import os
 import re
 import struct
@@ -44,6 +45,22 @@ class Past(unittest.TestCase):
         text = cib.replace("<cib ", f'<cib execution-date="{seconds}" ', 1)
         with open(os.path.join(self.past, f"pe-input-{number}.bz2"), "wb") as file:
             file.write(bz2.compress(text.encode()))
+
+
+def count_documents(folder):
+    """Those of a recording's sources. The diagnosis follows them a moment later, and is not counted."""
+    count = 0
+    for path in glob.glob(f"{folder}/*.rec"):
+        with open(path, "rb") as file:
+            data = file.read()
+        at, diagnosis = len(segment()), None
+        while at + 48 <= len(data):
+            kind, source, size = struct.unpack_from("<8xBxH8xI", data, at)
+            if kind == 2 and data.startswith(b"diagnosis ", at + 48):
+                diagnosis = source
+            count += kind == 3 and source != diagnosis
+            at += 48 + size
+    return count
 
 
 def segment(*records):

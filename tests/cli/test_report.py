@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 from cli_case import HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
 from test_event_causes import raw  # noqa: E402
 from test_events import Told, cib, operation  # noqa: E402
-from test_replay import BEGIN, segment  # noqa: E402
+from test_replay import BEGIN, count_documents, segment  # noqa: E402
 from test_serve import Service  # noqa: E402
 
 CIB = os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "cib.xml")
@@ -211,10 +211,6 @@ class Report(Case):
         self.status = os.path.join(self.folder.name, "status.xml")
         self.options = [f"--recordings={self.recordings}", "--corosync=off", "--haproxy=off", f"--pacemaker=file:{self.status}"]
 
-    def size(self):
-        folder = os.path.join(self.recordings, "local")
-        return sum(os.path.getsize(os.path.join(folder, name)) for name in os.listdir(folder)) if os.path.isdir(folder) else 0
-
     def record(self, *texts, interval="20ms"):
         """Records these documents, one after the other."""
         self.write("status.xml", texts[0])
@@ -222,14 +218,12 @@ class Report(Case):
                                  env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name})
         self.addCleanup(child.wait)
         self.addCleanup(child.kill)
-        size = 600  # the first document and what stands before it
-        for text in texts:
+        for count, text in enumerate(texts):
             os.replace(self.write("new.xml", text), self.status)
             until = time.monotonic() + 30
-            while self.size() <= size:
+            while count_documents(f"{self.recordings}/local") <= count:
                 self.assertLess(time.monotonic(), until, "a document is not recorded")
                 time.sleep(0.01)
-            size = self.size()
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
 

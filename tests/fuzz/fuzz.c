@@ -39,8 +39,10 @@
 #include "config/targets.h"
 #include "config/theme_file.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/recorded/diagnosis.h"
 #include "diagnosis/review/review.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/sentence.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
 #include "history/recording/normalize.h"
@@ -444,6 +446,21 @@ static void feed_network(const char *data, size_t len)
 	arena_free(arena);
 }
 
+static void feed_diagnosis(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct bytes text = { 0 };
+	struct diagnosis diagnosis;
+	bytes_append(&text, data, len);
+	if (diagnosis_read(&text, arena, &diagnosis)) {
+		for (size_t i = 0; i < diagnosis.problems.count; i++)
+			sentence_whole(&diagnosis_problem(&diagnosis, i)->said, arena);
+		diagnosis_done(&diagnosis);
+	}
+	bytes_done(&text);
+	arena_free(arena);
+}
+
 static void feed_simulate(const char *data, size_t len)
 {
 	struct error err = { "" };
@@ -754,6 +771,7 @@ static const struct {
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },
 	{ "network-files", feed_network },
+	{ "diagnosis", feed_diagnosis },
 	{ "transition", feed_transition },
 };
 

@@ -636,6 +636,7 @@ void history_free(struct history *history)
 	VEC_FOREACH (struct history_loss, loss, &history->losses)
 		free(loss->proxy);
 	vec_done(&history->losses);
+	bytes_done(&history->diagnosis);
 	VEC_FOREACH (char *, line, &history->kept)
 		free(*line);
 	vec_done(&history->kept);

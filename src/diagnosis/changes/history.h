@@ -11,6 +11,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "base/bytes.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -157,7 +158,8 @@ struct history {
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
-	struct vec losses; /* struct history_loss, only in a replay */
+	struct bytes diagnosis; /* in a replay: the recorded one (diagnosis/rules/restore.h) */
+	struct vec losses; /* struct history_loss, in a replay without one */
 	struct keyed since; /* struct history_since */
 	struct keyed acks; /* struct history_ack */
 	struct keyed flaps; /* struct history_flap */

@@ -47,6 +47,7 @@ void path_free(struct path *path)
 	vec_done(&path->down_resources);
 	vec_done(&path->moving_resources);
 	map_done(&path->service_names);
+	map_done(&path->service_causes);
 	free(path);
 }
 

@@ -238,6 +238,7 @@ struct path {
 	struct vec losing; /* uint32_t: the services and other proxies that lose some requests */
 	struct path_partition partition;
 	struct map service_names; /* to their hops */
+	struct map service_causes; /* from the rules: to the index of the problem at the root */
 };
 
 struct path *path_new(const struct cluster *cluster);

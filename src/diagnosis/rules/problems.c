@@ -23,6 +23,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/restore.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/rules/user_impact.h"
 #include "diagnosis/wording/impact.h"
@@ -226,6 +227,7 @@ struct forest {
 	size_t *first; /* child, PROBLEM_NO_CAUSE: none */
 	size_t *next; /* sibling */
 	struct problem *out;
+	size_t *places; /* of each item in `out` */
 	struct arena *arena;
 	size_t count;
 };
@@ -234,6 +236,7 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 {
 	size_t place = forest->count++;
 	struct problem *p = &forest->out[place];
+	forest->places[i] = place;
 	*p = forest->items[i];
 	p->cause = cause;
 	if (cause != PROBLEM_NO_CAUSE && p->effect != NULL)
@@ -252,6 +255,7 @@ static struct problem *ordered(struct rule_context *ctx)
 		.first = no_causes(ctx, ctx->count + 1),
 		.next = no_causes(ctx, ctx->count + 1),
 		.out = arena_array_raw(ctx->arena, ctx->count, sizeof(*forest.out)),
+		.places = no_causes(ctx, ctx->count),
 		.arena = ctx->arena,
 	};
 	size_t root = ctx->count; /* the parent of all that nothing explains */
@@ -270,6 +274,7 @@ static struct problem *ordered(struct rule_context *ctx)
 	}
 	for (size_t c = forest.first[root]; c != PROBLEM_NO_CAUSE; c = forest.next[c])
 		write_down(&forest, c, PROBLEM_NO_CAUSE);
+	service_path_note_causes(ctx, forest.places);
 	ctx->count = forest.count;
 	return forest.out;
 }
@@ -458,13 +463,14 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->items = items;
 	problems->count = ctx->count;
 	problems->verdict = verdict(ctx);
+	const bool is_recorded = restore_diagnosis(ctx, problems);
 	/* Causes and steps go by what is down in this partition. */
 	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
-	if (ctx->count > 0)
+	if (ctx->count > 0 && !is_recorded)
 		problems->impact = user_impact_find(ctx, &problems->items[0]);
 	problems->users = impact_sentence(&problems->impact, problems->arena);
-	problems->application_since_ms = problems_date_applications(ctx, items);
+	problems->application_since_ms = problems_date_applications(ctx, problems->items);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);
 	problems->held = ctx->held;

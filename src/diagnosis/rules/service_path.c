@@ -438,22 +438,56 @@ static void service_path_rate_backend(struct rule_context *ctx, struct hop *hop)
 		hop->reach = service->reach;
 }
 
+void service_path_rate_backends(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
+		const uint32_t backend = path_backend(ctx->path, i);
+		if (backend != PATH_NONE)
+			service_path_rate_backend(ctx, path_hop(ctx->path, backend));
+	}
+}
+
+bool service_path_mark_all_errors(struct rule_context *ctx)
+{
+	bool changed = false;
+	for (size_t i = 0; i < ctx->count; i++)
+		changed = service_path_mark_errors(ctx, &ctx->items[i]) || changed;
+	return changed;
+}
+
 void service_path_conclude(struct rule_context *ctx)
 {
 	bool changed = service_path_mark_other_site(ctx);
-	for (size_t i = 0; i < ctx->count; i++)
-		changed = service_path_mark_errors(ctx, &ctx->items[i]) || changed;
+	changed = service_path_mark_all_errors(ctx) || changed;
 	if (service_path_refute_needs(ctx) || changed)
 		path_solve(ctx->path);
 	if (service_path_blame_database(ctx))
 		path_solve(ctx->path);
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
 		service_path_rate(ctx, *service);
-	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
-		const uint32_t backend = path_backend(ctx->path, i);
-		if (backend != PATH_NONE)
-			service_path_rate_backend(ctx, path_hop(ctx->path, backend));
-	}
+	service_path_rate_backends(ctx);
 	causality_follow_path(ctx);
 	service_path_name_services(ctx);
+}
+
+void service_path_note_causes(struct rule_context *ctx, const size_t *places)
+{
+	struct path *path = ctx->path;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->state < HOP_DEGRADED || hop->name == NULL)
+			continue;
+		size_t problem = map_get(&ctx->hops.breaks, hop->name);
+		if (problem == MAP_NONE)
+			problem = causality_explain(ctx, *service);
+		if (problem != PROBLEM_NO_CAUSE)
+			map_add(&path->service_causes, hop->name, places[rules_root(ctx, problem)]);
+	}
+	/* Failed requests break no hop but the service's own. */
+	for (size_t i = 0; i < ctx->count; i++) {
+		const struct problem *p = &ctx->items[i];
+		if (p->about.proxy != NULL && p->severity >= SEVERITY_WARNING &&
+		    service_path_loses_requests(p))
+			map_add(&path->service_causes, p->about.proxy, places[rules_root(ctx, i)]);
+	}
 }

@@ -34,3 +34,10 @@ static inline bool service_path_loses_requests(const struct problem *problem)
 	return problem->kind == PROBLEM_LOSS && !problem->over &&
 	       (problem->of_clients || problem->about.kind == THING_SERVER);
 }
+
+/* Two parts of service_path_conclude(). The first returns whether the path has changed. */
+bool service_path_mark_all_errors(struct rule_context *ctx);
+void service_path_rate_backends(struct rule_context *ctx);
+
+/* Fills path.service_causes. `places` has the final index of each problem. */
+void service_path_note_causes(struct rule_context *ctx, const size_t *places);

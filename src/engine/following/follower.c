@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "base/zone.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "config/cluster.h"
@@ -22,6 +23,8 @@
 #include "engine/following/link.h"
 #include "history/recording/normalize.h"
 #include "history/recording/stream.h"
+#include "history/timeline/state_read.h"
+#include "model/pacemaker.h"
 
 /* The kind of a followed source, in the list of sources. */
 #define KIND "follow"
@@ -124,6 +127,7 @@ static struct shown_source *follower_find(struct follower *follower,
 	case RECORDING_CIB: return follower_source_at(follower, CIB);
 	case RECORDING_MOUNTS: return follower_source_at(follower, MOUNTS);
 	case RECORDING_ANSWER:
+	case RECORDING_DIAGNOSIS:
 	case RECORDING_FORM_COUNT: return NULL;
 	case RECORDING_NETWORK:
 	case RECORDING_HAPROXY: break;
@@ -368,6 +372,23 @@ static bool follower_begin_next(struct follower *follower)
 	return false;
 }
 
+/* The recorder runs crm_mon in UTC, so `tz` applies only if it reads the status from elsewhere.
+ * Returns whether this one must be parsed again, in the other zone. */
+static bool follower_correct_zone(struct follower *follower, const struct section *section)
+{
+	struct source *source = &follower_source_at(follower, PACEMAKER)->source;
+	const struct zone *zone = follower->options.cluster->zone;
+	int64_t local_ms;
+	if (section == NULL || section->kind != SECTION_PACEMAKER ||
+	    !clock_parse(section->data.pacemaker->summary.last_update.text, &zone_utc, &local_ms))
+		return false;
+	if (state_read_is_utc(local_ms, follower->parsing.said_ms))
+		zone = &zone_utc;
+	const bool differs = source->zone != zone;
+	source->zone = zone;
+	return differs;
+}
+
 static void follower_parse_piece(struct follower *follower)
 {
 	static const struct outcome good = { .transport = TRANSPORT_OK };
@@ -384,7 +405,10 @@ static void follower_parse_piece(struct follower *follower)
 		section = document_end(parsing->document, &good, 1, &err);
 		parsing->document = NULL;
 	}
-	follower_set_section(follower, section, &err);
+	if (follower_correct_zone(follower, section))
+		section_unref(section);
+	else
+		follower_set_section(follower, section, &err);
 	follower_drop_parsing(parsing);
 }
 

@@ -64,6 +64,12 @@ static void past_fetched_list_checksums(void *user, past_checksum_fn *take, void
 	past_store_recording.list_checksums(fetched->recording, take, taker);
 }
 
+static uint64_t past_fetched_count_failed_reads(void *user)
+{
+	const struct fetched *fetched = user;
+	return past_store_recording.count_failed_reads(fetched->recording);
+}
+
 static void past_fetched_free(void *user)
 {
 	struct fetched *fetched = user;
@@ -79,6 +85,7 @@ static const struct past_store store = {
 	.read_changes = past_fetched_read_changes,
 	.read_numbers = past_fetched_read_numbers,
 	.list_checksums = past_fetched_list_checksums,
+	.count_failed_reads = past_fetched_count_failed_reads,
 	.free = past_fetched_free,
 	.watched = true,
 };

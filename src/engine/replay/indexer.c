@@ -14,6 +14,7 @@
 #include "config/cluster.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
+#include "history/index/index_causes.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_file.h"
@@ -36,6 +37,7 @@ struct indexer {
 	struct state_watcher watcher;
 	struct timeline_maker *maker;
 	struct transitions_writer transitions;
+	uint64_t failed_reads; /* at the last seek */
 };
 
 static uint64_t indexer_hash_texts(uint64_t hash, const char *const *texts, size_t count)
@@ -98,6 +100,7 @@ static void indexer_seek(struct indexer *x, int64_t at_ms)
 	timeline_maker_free(x->maker);
 	uptime_scan_free(x->scan);
 	x->scan = uptime_scan_begin_index(x->past, &x->cluster, since_ms, &x->transitions);
+	x->failed_reads = past_count_failed_reads(x->past);
 	x->watcher = uptime_scan_watcher(x->scan);
 	x->maker = timeline_maker_new(x->past, since_ms, &x->watcher);
 	timeline_maker_read(x->maker, at_ms);
@@ -105,18 +108,11 @@ static void indexer_seek(struct indexer *x, int64_t at_ms)
 	bytes_done(&lead);
 }
 
-/* Whether a record is damaged. Unlike a document that cannot be parsed, it may yet be restored from a
- * backup, with the same checksums. */
-static bool indexer_has_damage(const struct past *past, const struct index_period *period)
+/* Whether a damaged record was needed since the last seek, even one of an earlier period. It may yet
+ * be restored from a backup, which changes no checksum. */
+static bool indexer_has_damage(const struct indexer *x)
 {
-	bool is_intact = true;
-	for (size_t i = 0; is_intact && i < period->document_count; i++) {
-		struct bytes room = { 0 };
-		struct error ignored;
-		is_intact = past_peek(past, period->first_document + i, &room, &ignored) != NULL;
-		bytes_done(&room);
-	}
-	return !is_intact;
+	return past_count_failed_reads(x->past) != x->failed_reads;
 }
 
 static void indexer_build(struct indexer *x, struct index_period *period)
@@ -130,10 +126,10 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	period->parts[INDEX_EVENTS] = index_events_write(said, mark, unreadable, period);
 	period->parts[INDEX_COUNTERS] =
 		index_counters_write(x->past, period, uptime_scan_cluster(x->scan));
+	period->parts[INDEX_CAUSES] = index_causes_write(x->past, period);
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
-	if (x->files.folder == NULL ||
-	    (unreadable->count > 0 && indexer_has_damage(x->past, period)))
+	if (x->files.folder == NULL || indexer_has_damage(x))
 		return;
 	if (index_file_write(&x->files, period, &err))
 		return;
@@ -162,7 +158,7 @@ struct recording_index indexer_open(const struct past *past, const struct cluste
 	for (size_t i = 0; i < count; i++) {
 		if (progress != NULL)
 			progress(i, count);
-		if (i == 0 || missing[i] != missing[i - 1] + 1)
+		if (i == 0 || missing[i] != missing[i - 1] + 1 || indexer_has_damage(&x))
 			indexer_seek(&x, missing[i]->from_ms);
 		indexer_build(&x, missing[i]);
 	}

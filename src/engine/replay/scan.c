@@ -20,12 +20,14 @@ static void scan_add_moment(struct vec *moments, int64_t at_ms, int64_t from_ms,
 		VEC_PUSH(moments, int64_t, at_ms);
 }
 
-struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms)
+static struct vec scan_list_moments(const struct past *past, int64_t from_ms, int64_t to_ms,
+				    bool with_diagnoses)
 {
 	struct vec moments = { 0 };
 	for (size_t i = 0; i < past->document_count; i++) {
 		if (past_is_state(&past->documents[i]) || past->documents[i].form == PAST_MOUNTS ||
-		    past->documents[i].form == PAST_NETWORK)
+		    past->documents[i].form == PAST_NETWORK ||
+		    (with_diagnoses && past->documents[i].form == PAST_DIAGNOSIS))
 			scan_add_moment(&moments, past->documents[i].at_ms, from_ms, to_ms);
 	}
 	for (size_t i = 0; i < past->silence_count; i++) {
@@ -41,6 +43,11 @@ struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t t
 	}
 	moments.count = kept;
 	return moments;
+}
+
+struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms)
+{
+	return scan_list_moments(past, from_ms, to_ms, false);
 }
 
 enum step {
@@ -89,7 +96,7 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 	scan->scene->states_only = true;
 	scan->history = history_new();
 	scan->events = events_new();
-	scan->times = scan_moments_find(past, from_ms, to_ms);
+	scan->times = scan_list_moments(past, from_ms, to_ms, true);
 	scan->to_ms = to_ms;
 	scan->due_ms = INT64_MAX;
 	scan_skip_to(scan, from_ms);
@@ -244,14 +251,26 @@ static enum step scan_observe(struct scan *scan, int64_t budget_us)
 	return STEP_JUDGE;
 }
 
+/* `verdict`: that of the rules, which counts only if none was recorded. */
+static void scan_note_moment(struct scan *scan, enum severity verdict)
+{
+	struct world_moment moment = { .at_ms = scan->scene->at_ms, .severity = verdict };
+	struct bytes text = { 0 };
+	if (scene_read_diagnosis(scan->scene, &text, &moment.severity) && scan->moments.count > 0) {
+		const struct world_moment *last = vec_last(&scan->moments, sizeof(*last));
+		moment.changed = last->severity != moment.severity;
+	}
+	VEC_PUSH(&scan->moments, struct world_moment, moment);
+	bytes_done(&text);
+}
+
 static enum step scan_judge(struct scan *scan, int64_t budget_us)
 {
 	if (problems_step(scan->context, budget_us))
 		return STEP_JUDGE;
 	struct problems *problems = problems_end(scan->context);
 	scan->context = NULL;
-	VEC_ADD(&scan->moments, struct world_moment, .at_ms = scan->scene->at_ms,
-		.severity = problems->verdict);
+	scan_note_moment(scan, problems->verdict);
 	history_note(scan->history, problems, scan->scene->at_ms);
 	scan_await_held(scan, problems);
 	problems_free(problems);
@@ -273,7 +292,7 @@ static enum step scan_compare(struct scan *scan, int64_t budget_us)
 static enum step scan_end(struct scan *scan)
 {
 	struct world_moment *moment = vec_last(&scan->moments, sizeof(*moment));
-	moment->changed = scan->cluster == NULL || scan->changes.count > 0;
+	moment->changed = moment->changed || scan->cluster == NULL || scan->changes.count > 0;
 	if (scan->cluster != NULL)
 		events_add(scan->events, &scan->changes, scan->history, scan->scene->at_ms);
 	event_list_done(&scan->changes);

@@ -19,6 +19,7 @@
 #include "collectors/cluster_name.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
+#include "diagnosis/recorded/diagnosis.h"
 #include "history/archives/past.h"
 #include "history/timeline/state_read.h"
 #include "model/pacemaker.h"
@@ -302,6 +303,7 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 	scene->silences = past_silences_new(past);
 	scene->arena = arena_new();
 	scene->cib_read = SCENE_NONE;
+	scene->diagnosis = SCENE_NONE;
 	scene->mounts = (struct scene_source){
 		.source = { .kind = SOURCE_FILE, .section = SECTION_MOUNTS, .name = "mounts" },
 		.document = SCENE_NONE,
@@ -364,6 +366,8 @@ static void scene_add_document(struct scene *scene, size_t index)
 		scene->configuration = index;
 	if (document->form == PAST_CONFIGURATION && !scene->states_only)
 		scene->sources[0].cib = index;
+	if (document->form == PAST_DIAGNOSIS)
+		scene->diagnosis = index;
 	if (document->form == PAST_MOUNTS)
 		scene->mounts.document = index;
 	if (from == NULL)
@@ -378,6 +382,7 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 {
 	if (at_ms < scene->at_ms) {
 		scene->next = 0;
+		scene->diagnosis = SCENE_NONE;
 		scene->mounts.document = SCENE_NONE;
 		scene->configuration = SCENE_NONE;
 		for (size_t i = 0; i < scene->source_count; i++) {
@@ -589,17 +594,38 @@ static struct fetch_status scene_status(const struct section *section, int64_t c
 	return status;
 }
 
-const char *scene_why_silent(const struct scene *scene, const struct scene_source *source)
+/* The state at the very start of a gap is known, and the end of a recording shows its last state. */
+static bool scene_is_unrecorded(const struct scene *scene)
 {
 	const struct past_silence *gap = past_silences_find(scene->silences, NULL);
+	return gap != NULL && scene->past->watched && gap->from_ms != scene->at_ms &&
+	       gap->to_ms != INT64_MAX;
+}
+
+const char *scene_why_silent(const struct scene *scene, const struct scene_source *source)
+{
 	if (source->silence != NULL)
 		return text_or(source->silence->reason, SCENE_SILENT);
-	if (gap == NULL || !scene->past->watched || source->document == SCENE_NONE)
-		return NULL;
-	/* The state at the very begin of a gap is known, and the end of a recording shows its last state. */
-	if (gap->from_ms == scene->at_ms || gap->to_ms == INT64_MAX)
+	if (source->document == SCENE_NONE || !scene_is_unrecorded(scene))
 		return NULL;
 	return "nothing was recorded at this time";
+}
+
+bool scene_read_diagnosis(const struct scene *scene, struct bytes *text, enum severity *verdict)
+{
+	struct diagnosis diagnosis;
+	struct error ignored;
+	if (scene->diagnosis == SCENE_NONE || scene_is_unrecorded(scene) ||
+	    !past_read(scene->past, scene->diagnosis, text, &ignored))
+		return false;
+	struct arena *arena = arena_new();
+	const bool ok = diagnosis_read(text, arena, &diagnosis);
+	if (ok) {
+		*verdict = diagnosis.verdict;
+		diagnosis_done(&diagnosis);
+	}
+	arena_free(arena);
+	return ok;
 }
 
 /* The status of a source at the moment, as far as the source was read. */

@@ -13,6 +13,7 @@
 #include "base/vec.h"
 #include "collectors/source.h"
 #include "history/archives/past.h"
+#include "model/severity.h"
 #include "model/snapshot.h"
 
 struct arena;
@@ -57,6 +58,7 @@ struct scene {
 	struct error cib_error; /* why there is none, if known; else "" */
 	size_t cib_read;
 	struct scene_source mounts; /* the file systems, which are no source of a snapshot */
+	size_t diagnosis; /* the last such document; SCENE_NONE */
 	struct scene_reading *reading; /* of the current document */
 };
 
@@ -78,6 +80,10 @@ int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source 
 
 /* Why the state of a source is unknown at the moment: it did not answer, or nothing was recorded. NULL: it is known. */
 const char *scene_why_silent(const struct scene *scene, const struct scene_source *source);
+
+/* Appends the recorded diagnosis of the moment, and sets its verdict. False if there is none that
+ * this build can read. */
+bool scene_read_diagnosis(const struct scene *scene, struct bytes *text, enum severity *verdict);
 
 /* Uses the section of a document that another reader has parsed, until the next one of its source. Sets its time to
  * that of the document. */

@@ -37,6 +37,7 @@ enum past_form {
 	PAST_AGENTS,
 	/* holter's own. */
 	PAST_NETWORK, /* model/network/facts.h, by the name of its source */
+	PAST_DIAGNOSIS, /* diagnosis/recorded/diagnosis.h; empty from the end of its recorder */
 	PAST_ACTIONS, /* lines of its audit log */
 	PAST_FORM_COUNT
 };

@@ -368,6 +368,12 @@ void past_list_checksums(const struct past *past, past_checksum_fn *take, void *
 	opened->store->list_checksums(opened->state, take, user);
 }
 
+uint64_t past_count_failed_reads(const struct past *past)
+{
+	const struct opened *opened = (const struct opened *)past;
+	return opened->store->count_failed_reads(opened->state);
+}
+
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
 		     struct error *err)
 {

@@ -53,6 +53,9 @@ void past_settle(struct past *past, int64_t budget_us);
 /* Calls `take` for each document and each record of numbers. The past must be `watched`. */
 void past_list_checksums(const struct past *past, past_checksum_fn *take, void *user);
 
+/* How often a damaged or missing record could not be read so far. The past must be `watched`. */
+uint64_t past_count_failed_reads(const struct past *past);
+
 /* Index of the CIB before (`step` -1) or after (1) documents[index], which past_settle() added. */
 size_t past_neighbour(const struct past *past, size_t index, int step);
 

@@ -48,10 +48,12 @@ struct segment {
 	int64_t numbers_to_ms;
 };
 
+#define NO_RECORD UINT32_MAX
+
 /* The position of a document. */
 struct place {
 	uint32_t segment;
-	uint32_t record;
+	uint32_t record; /* NO_RECORD: the document is empty */
 	enum recording_form form;
 	uint32_t checksum; /* of its payload */
 	int64_t at_ms; /* in the record */
@@ -69,6 +71,7 @@ struct voice {
 struct recording {
 	struct vec segments; /* struct segment * */
 	uint64_t reads;
+	uint64_t failed_opens;
 	struct vec places; /* struct place */
 	struct vec last; /* int64_t: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
@@ -77,6 +80,7 @@ struct recording {
 	bool skipped; /* segments are missing before the next record */
 	struct vec voices; /* struct voice */
 	struct bytes recorder; /* text of the last BEGIN: it differs between processes */
+	const char *diagnosis; /* the name of that source, if this recorder has it */
 	bool ended; /* the last record is an END */
 	/* The first document and silence since the recorder began or its clock was set. */
 	size_t first_document;
@@ -113,6 +117,7 @@ static bool recording_open_segment(struct recording *recording, struct segment *
 	if (open_count >= SEGMENTS_OPEN)
 		recording_close_segment(oldest);
 	segment->fd = open(segment->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	recording->failed_opens += segment->fd == -1;
 	return segment->fd != -1 ||
 	       error_set(err, "cannot open %s: %s", segment->path, strerror(errno));
 }
@@ -134,9 +139,10 @@ static void recording_free(void *user)
 
 /* The forms that are recorded. Others are from a later version of holter. */
 static const enum past_form past_forms[] = {
-	[RECORDING_STATUS] = PAST_STATUS,   [RECORDING_COROSYNC] = PAST_COROSYNC,
-	[RECORDING_HAPROXY] = PAST_HAPROXY, [RECORDING_CIB] = PAST_CONFIGURATION,
-	[RECORDING_MOUNTS] = PAST_MOUNTS,   [RECORDING_NETWORK] = PAST_NETWORK,
+	[RECORDING_STATUS] = PAST_STATUS,       [RECORDING_COROSYNC] = PAST_COROSYNC,
+	[RECORDING_HAPROXY] = PAST_HAPROXY,     [RECORDING_CIB] = PAST_CONFIGURATION,
+	[RECORDING_MOUNTS] = PAST_MOUNTS,       [RECORDING_NETWORK] = PAST_NETWORK,
+	[RECORDING_DIAGNOSIS] = PAST_DIAGNOSIS,
 };
 
 /* The instance of a HAProxy source, or NULL. */
@@ -294,6 +300,21 @@ static void recording_set_clock(struct recording *recording, struct past_list *l
 		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
 }
 
+/* The next recorder may be of a release that records no diagnosis. */
+static void recording_end_diagnosis(struct recording *recording, struct past_list *list)
+{
+	if (recording->diagnosis == NULL)
+		return;
+	const struct past_document empty = { .at_ms = recording->seen_ms + 1,
+					     .form = PAST_DIAGNOSIS,
+					     .source = recording->diagnosis,
+					     .number = recording->places.count };
+	store_add_kept(list, &empty);
+	VEC_ADD(&recording->places, struct place, .record = NO_RECORD, .form = RECORDING_DIAGNOSIS,
+		.at_ms = empty.at_ms);
+	recording->diagnosis = NULL;
+}
+
 /* Nothing was recorded between two processes, and the new one has no answers yet; the same process continues in the next segment. */
 static void recording_read_begin(struct recording *recording, struct past_list *list,
 				 struct reader *reader, size_t index, int64_t at_ms)
@@ -303,6 +324,7 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 		    text.len == recording->recorder.len &&
 		    (text.len == 0 || memcmp(text.data, recording->recorder.data, text.len) == 0);
 	if (!same) {
+		recording_end_diagnosis(recording, list);
 		if (recording->seen_ms != CLOCK_UNKNOWN)
 			recording_add_gap(recording, list, recording->seen_ms, at_ms, false);
 		VEC_FOREACH (struct voice, voice, &recording->voices) {
@@ -392,7 +414,8 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	const struct reader_source source = reader_source(reader, record->source);
 	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
 	/* These belong to the status before them, and do not prove that a source answered. */
-	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK;
+	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK ||
+			      source.form == RECORDING_DIAGNOSIS;
 	struct voice *voice = is_named && source.form != RECORDING_CIB && !is_extra
 				      ? recording_get_voice(recording, source.name)
 				      : NULL;
@@ -410,6 +433,8 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	} else if (is_extra && record->wall_ms > recording->seen_ms) {
 		recording_advance(recording, list, record->wall_ms);
 	}
+	if (source.form == RECORDING_DIAGNOSIS)
+		recording->diagnosis = source.name;
 	const struct past_document document = {
 		.at_ms = record->wall_ms,
 		.form = past_forms[source.form],
@@ -508,6 +533,9 @@ static const struct place *recording_place(const struct recording *recording, si
 static const struct bytes *recording_peek_kept(struct recording *recording,
 					       const struct place *place, struct error *err)
 {
+	static const struct bytes empty = { 0 };
+	if (place->record == NO_RECORD)
+		return &empty;
 	struct segment *segment = ((struct segment **)recording->segments.items)[place->segment];
 	if (!recording_open_segment(recording, segment, err))
 		return NULL;
@@ -577,6 +605,15 @@ static void recording_list_checksums(void *user, past_checksum_fn *take, void *t
 	}
 }
 
+static uint64_t recording_count_failed_reads(void *user)
+{
+	const struct recording *recording = user;
+	uint64_t count = recording->failed_opens;
+	VEC_FOREACH (struct segment *, segment, &recording->segments)
+		count += reader_failed_reads((*segment)->reader);
+	return count;
+}
+
 static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 				   const struct numbers_taker *taker)
 {
@@ -596,6 +633,7 @@ const struct past_store past_store_recording = {
 	.peek = recording_peek,
 	.read_changes = recording_read_changes,
 	.list_checksums = recording_list_checksums,
+	.count_failed_reads = recording_count_failed_reads,
 	.read_numbers = recording_read_numbers,
 	.free = recording_free,
 	.watched = true,

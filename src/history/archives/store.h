@@ -47,6 +47,7 @@ struct past_store {
 				    struct error *err);
 	bool (*read_changes)(void *state, size_t before, size_t number, struct bytes *out);
 	void (*list_checksums)(void *state, past_checksum_fn *take, void *user);
+	uint64_t (*count_failed_reads)(void *state); /* likewise */
 	/* Passes the counters of this time to `taker`; NULL: the store has no numbers. */
 	void (*read_numbers)(void *state, int64_t from_ms, int64_t to_ms,
 			     const struct numbers_taker *taker);

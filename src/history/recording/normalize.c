@@ -114,6 +114,7 @@ void normalize_text(enum recording_form form, const char *text, size_t len, stru
 	case RECORDING_MOUNTS:
 	case RECORDING_ANSWER:
 	case RECORDING_NETWORK:
+	case RECORDING_DIAGNOSIS:
 	case RECORDING_FORM_COUNT: bytes_append(out, text, len); break;
 	}
 	bytes_done(&some);

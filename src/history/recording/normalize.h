@@ -22,6 +22,7 @@ struct bytes;
 	X(RECORDING_CIB, "cib") /* Pacemaker's CIB, as cib.h keeps it */ \
 	X(RECORDING_MOUNTS, "mounts") /* the file systems of the cluster: model/mounts/mounts.h */ \
 	X(RECORDING_NETWORK, "network") /* of a host, or the probes: model/network/facts.h */ \
+	X(RECORDING_DIAGNOSIS, "diagnosis") /* diagnosis/recorded/diagnosis.h */ \
 	X(RECORDING_ANSWER, "answer") /* HAProxy's whole answer: sent, but not recorded */
 
 #define X(id, word) id,

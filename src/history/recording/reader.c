@@ -26,6 +26,7 @@ struct reader {
 	struct vec records; /* struct reader_record */
 	struct vec sources; /* struct source, by their numbers */
 	uint64_t lost_bytes;
+	uint64_t failed_reads;
 };
 
 static struct source *reader_get_source(struct reader *reader, uint16_t number)
@@ -110,6 +111,11 @@ uint64_t reader_lost_bytes(const struct reader *reader)
 	return reader->lost_bytes;
 }
 
+uint64_t reader_failed_reads(const struct reader *reader)
+{
+	return reader->failed_reads;
+}
+
 /* The record with this number, before `end`. */
 static const struct reader_record *reader_find_number(const struct reader *reader, size_t end,
 						      uint32_t number)
@@ -167,8 +173,10 @@ static bool reader_unpack_chain(struct reader *reader, size_t index, struct sour
 		     error_prefix(err, "record %" PRIu32, links[i]->record.number);
 	while (ok && count > 0)
 		ok = reader_unpack(reader, links[--count], &source->text, err);
-	if (!ok)
+	if (!ok) {
 		source->chain.number = 0;
+		reader->failed_reads++;
+	}
 	return ok;
 }
 

@@ -44,6 +44,9 @@ struct reader_source reader_source(const struct reader *reader, uint16_t number)
 /* Number of bytes outside of records: damaged ones, and an incomplete record of a killed writer. */
 uint64_t reader_lost_bytes(const struct reader *reader);
 
+/* How often the text of a record could not be read so far. */
+uint64_t reader_failed_reads(const struct reader *reader);
+
 /* Appends the text of a record. False with `err` if that, or a record that it depends on, is damaged. It is fastest to
  * read the documents of a source in order. */
 bool reader_text(struct reader *reader, size_t index, struct bytes *out, struct error *err);

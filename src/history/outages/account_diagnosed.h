@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Brings the recorded diagnosis into an account. It has the causes, while states, operations and
+ * counters have the more exact times. Pure. */
+
+#pragma once
+
+#include "history/outages/account.h"
+
+/* A time in which the recorder had a service down for one root cause. */
+struct diagnosed_outage {
+	const char *service;
+	const char *problem; /* its code and subject */
+	const char *cause;
+	int64_t cause_ms; /* how long the problem had this sentence */
+	int64_t from_ms;
+	int64_t to_ms;
+	bool is_observed; /* neither inferred, nor from counters, whose problems outlast a fault */
+};
+
+/* In both, `diagnosed` has struct diagnosed_outage, by time for each service. */
+
+/* Adds the observed outages of which the account has no part. */
+void account_diagnosed_add(struct account *account, const struct vec *diagnosed);
+
+/* Gives each outage of a service the root cause that held longest during it, unless that was for
+ * less than a quarter of it. */
+void account_diagnosed_explain(struct account *account, const struct vec *diagnosed);

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The recorder's own diagnosis is what replay, report and incident show."""
+
+import json
+import os
+import subprocess
+import time
+
+import cli_case
+from test_console import Terminal
+from test_replay import BEGIN, segment
+from test_serve import Service
+
+START, SOURCE, DOCUMENT, MARK, NUMBERS, GAP = 1, 2, 3, 4, 8, 12
+OK = "holter-diagnosis 1\ncluster\tok\n"
+
+
+def haproxy(second, state="UP"):
+    return (DOCUMENT, second, 1, f"# pxname,svname,since,status,weight,act,type\nweb,a,{BEGIN},{state},1,1,2\nweb,BACKEND,{BEGIN},{state},1,1,1\n")
+
+
+def down(second, code="unit-down", says="stopped", fault="stopped"):
+    return (DOCUMENT, second, 2, f"holter-diagnosis 1\ncluster\tcritical\nproblem\t{code}\nsubject\tshop\nseverity\tcritical\nabout\tbackend\tweb\t\tweb\n"
+            f"name\tshop\nverb\tis\nsays\t{says}\nservice\tweb\nstate\tdown\nseverity\tcritical\nhop\tunit\nfault\t{fault}\ncause\t0\n")
+
+
+def up(second):
+    return (DOCUMENT, second, 2, OK)
+
+
+class RecordedDiagnosis(Service):
+    def setUp(self):
+        super().setUp()
+        self.recording = os.path.join(self.folder.name, "local")
+
+    def record(self, *records, start=0, end=300):
+        marks = [(MARK, second, 0, "") for second in range(start + 60, end + 1, 60)]
+        records = [(START, start, 0, f"begun {start}\n"), (SOURCE, start, 1, "haproxy haproxy:lb"), (SOURCE, start, 2, "diagnosis diagnosis"),
+                   haproxy(start), *sorted([*records, *marks], key=lambda record: record[1])]
+        os.makedirs(self.recording, exist_ok=True)
+        path = os.path.join(self.recording, f"{len(os.listdir(self.recording)) + 1:08}-20260528T202640Z.rec")
+        with open(path, "wb") as file:
+            file.write(segment(*((*record[:3], record[3].encode()) for record in records)))
+        return path
+
+    def at(self, second):
+        return time.strftime("--at=%FT%TZ", time.gmtime(BEGIN + second))
+
+    def replay(self, *words):
+        return " ".join(cli_case.run("replay", self.recording, *words).stdout.split())
+
+    def outages(self):
+        """The seconds and the cause of each, on which report and incident must agree."""
+        report, listed = (json.loads(cli_case.run(command, self.recording, "--format=json", "--since=3d").stdout) for command in ("report", "incident"))
+        found = [(each["ms"] // 1000, each["cause"]) for thing in report["things"] for each in thing["interruptions"]]
+        self.assertEqual([(each["ms"] // 1000, each["cause"]) for incident in listed["incidents"] for each in incident["missed"]], found)
+        return found
+
+    def test_a_killed_recorder_leaves_a_problem_that_only_counters_show(self):
+        stats = self.write("stats.csv", "# pxname,svname,scur,slim,status,type,\nweb,FRONTEND,97,100,OPEN,0,\n")
+        self.assertIn("[sessions-near-limit]", cli_case.run("snapshot", f"--haproxy=file:{stats}").stdout)
+        with subprocess.Popen([cli_case.HOLTER, "record", f"--recordings={self.folder.name}", f"--haproxy=file:{stats}"],
+                              env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, stderr=subprocess.DEVNULL) as recorder:
+            try:
+                self.wait_for(lambda: "[sessions-near-limit]" in self.replay(), seconds=60)
+            finally:
+                recorder.kill()
+        self.assertRegex(self.replay(), r"WARNING: .*97.*\[sessions-near-limit\]")
+
+    def test_an_outage_that_no_document_shows(self):
+        self.record(up(0), down(100), up(130))
+        self.assertEqual([self.replay(self.at(second)).split()[1] for second in (99, 100, 129, 130)], ["OK:", "CRITICAL:", "CRITICAL:", "OK:"])
+        self.assertEqual(self.outages(), [(30, "shop is stopped")])
+        terminal = Terminal("replay", self.recording, self.at(110), env={"XDG_RUNTIME_DIR": self.folder.name, "XDG_STATE_HOME": self.folder.name})
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"shop is stopped")
+
+    def test_an_outage_keeps_its_times_and_gets_the_cause_that_held_longest(self):
+        self.record(haproxy(100, "DOWN"), down(101, "backend-down", "down"), down(103), down(117, says="starting"), haproxy(120), up(121))
+        self.assertEqual(self.outages(), [(20, "shop is stopped")])
+
+    def test_neither_a_move_nor_a_brief_problem_is_a_cause(self):
+        self.record(haproxy(100, "DOWN"), down(100, "resource-stopped", "starting\nunder-way\t1"), down(118), haproxy(120), up(120))
+        self.assertEqual(self.outages(), [(20, "no server was left; a: DOWN")])
+
+    def test_a_problem_that_outlasts_its_failed_requests_adds_no_downtime(self):
+        self.record(down(103, "application-errors", "failing", "errors"), (NUMBERS, 115, 1, "failures\nweb 15000 5000 50 50\n"), up(200))
+        self.assertEqual(self.outages(), [(10, "shop is failing")])
+
+    def test_it_holds_across_the_periods_of_the_index(self):
+        self.record(down(100), up(60100), end=61000)
+        self.assertEqual([self.outages(), self.outages()], [[(60000, "shop is stopped")]] * 2)
+
+    def test_it_holds_neither_in_a_gap_nor_for_the_next_recorder(self):
+        self.record(down(100), (GAP, 170, 0, "30000"))
+        self.record(start=310, end=500)
+        self.assertEqual(["shop is stopped" in self.replay(self.at(second)) for second in (130, 150, 200, 400)], [True, False, True, False])
+
+    def test_the_rules_stand_in_for_a_diagnosis_with_an_unknown_code(self):
+        self.record(haproxy(100, "DOWN"), down(100, "of-a-later-release"))
+        self.assertIn("[backend-down]", self.replay(self.at(150)))
+
+    def test_the_index_follows_records_that_are_restored(self):
+        path = self.record(down(100), up(30100), (NUMBERS, 60115, 1, "failures\nweb 15000 5000 50 50\n"), end=61000)
+        with open(path, "rb") as file:
+            whole = file.read()
+        for data, seconds in (whole.replace(b"shop", b"shXp").replace(b"failures", b"failXres"), []), (whole, [30000, 10]):
+            with open(path, "wb") as file:
+                file.write(data)
+            self.assertEqual([each for each, _ in self.outages()], seconds)
+
+
+if __name__ == "__main__":
+    cli_case.main()

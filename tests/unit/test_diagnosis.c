@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/recorded/diagnosis.h"
+#include "diagnosis/recorded/pace.h"
+#include "diagnosis/recorded/schema.h"
+#include "diagnosis/rules/problems.h"
+#include "support/scenes.h"
+#include "support/test.h"
+
+static struct problems *replay(struct scene *w, const char *text)
+{
+	bytes_reset(&w->history->diagnosis);
+	bytes_append_string(&w->history->diagnosis, text);
+	return problems_judge(w->cluster, w->history, w->world.now_ms, NULL);
+}
+
+static bool is_readable(const char *text)
+{
+	struct arena *arena = arena_new();
+	struct bytes bytes = { 0 };
+	struct diagnosis diagnosis;
+	bytes_append_string(&bytes, text);
+	const bool ok = diagnosis_read(&bytes, arena, &diagnosis);
+	if (ok)
+		diagnosis_done(&diagnosis);
+	bytes_done(&bytes);
+	arena_free(arena);
+	return ok;
+}
+
+/* Replays the diagnosis of `live` on the documents of `on`. */
+static void assert_replayed(const struct scene *live, struct scene *on)
+{
+	const struct problems *wanted = live->problems;
+	struct bytes text = { 0 };
+	diagnosis_write(wanted, DIAGNOSIS_WHOLE, &text);
+	assert_true(is_readable(text.data));
+	struct problems *shown = replay(on, text.data);
+	assert_int_equal(shown->verdict, wanted->verdict);
+	assert_string_equal(text_or(shown->users, ""), text_or(wanted->users, ""));
+	assert_int_equal(shown->count, wanted->count);
+	assert_memory_equal(shown->lines, wanted->lines, sizeof(shown->lines));
+	for (size_t i = 0; i < wanted->count; i++) {
+		const struct problem *a = &shown->items[i], *b = &wanted->items[i];
+		assert_string_equal(a->code, b->code);
+		assert_string_equal(a->text, b->text);
+		assert_int_equal(a->cause, b->cause);
+		if (live == on)
+			assert_string_equal(text_or(problem_command(a), ""),
+					    text_or(problem_command(b), ""));
+	}
+	VEC_FOREACH (const uint32_t, service, &wanted->path->services) {
+		const struct hop *hop = path_hop(wanted->path, *service);
+		const uint32_t same = path_service(shown->path, hop->name);
+		if (same == PATH_NONE && live != on)
+			continue;
+		assert_int_equal(path_hop(shown->path, same)->state, hop->state);
+		assert_int_equal(path_hop(shown->path, same)->mark, hop->mark);
+	}
+	problems_free(shown);
+	bytes_done(&text);
+}
+
+static void a_replay_shows_what_was_recorded_whatever_the_documents_say(void **state)
+{
+	static const char *const situations[] = { "ban",
+						  "disabled",
+						  "failed-blocked",
+						  "failed-start",
+						  "fencing-failed",
+						  "http-all-down",
+						  "http-down",
+						  "link-down",
+						  "maintenance-mode",
+						  "no-quorum",
+						  "node-offline",
+						  "node-unclean",
+						  "server-drain-maint",
+						  "ticket" };
+	struct scene healthy, broken;
+	scene_lab(&healthy, "healthy");
+	for (size_t i = 0; i < ARRAY_SIZE(situations); i++) {
+		scene_lab(&broken, situations[i]);
+		assert_replayed(&broken, &broken);
+		assert_replayed(&broken, &healthy);
+		assert_replayed(&healthy, &broken);
+		scene_done(&broken);
+	}
+	scene_hostile(&broken);
+	assert_replayed(&broken, &broken);
+	scene_done(&broken);
+	scene_done(&healthy);
+}
+
+#define OFFLINE \
+	SCHEMA_HEAD "cluster\twarning\nproblem\tnode-" \
+		    "offline\nsubject\tn1\nabout\tnode\tn1\t\t\nsays\toffline\n"
+
+static void unknown_keys_are_skipped_and_wrong_values_refused(void **state)
+{
+	assert_true(is_readable(OFFLINE "color\tred\n"));
+	assert_false(is_readable(OFFLINE "severity\tfatal\n"));
+	assert_false(is_readable(OFFLINE "cause\t0\n"));
+	assert_false(is_readable(OFFLINE "service\tweb\ncause\t1\n"));
+	assert_false(is_readable(OFFLINE "problem\tno-dc\n"));
+	assert_false(is_readable(OFFLINE "why\tcut off"));
+	assert_false(is_readable(SCHEMA_HEAD "cluster\tcritical\n"));
+	assert_false(is_readable("holter-diagnosis 2\ncluster\tok\n"));
+	assert_false(is_readable(""));
+}
+
+static void a_document_with_random_damage_is_refused_or_consistent(void **state)
+{
+	struct scene w;
+	struct bytes text = { 0 };
+	unsigned seed = 85;
+	size_t accepted = 0;
+	scene_failing(&w);
+	diagnosis_write(w.problems, DIAGNOSIS_WHOLE, &text);
+	for (int i = 0; i < 500; i++) {
+		char *damaged = arena_strdup(w.arena, text.data);
+		for (int k = 0; k < 4; k++) {
+			const size_t at = (size_t)rand_r(&seed) % text.len;
+			damaged[at] = "\t\n%09x"[rand_r(&seed) % 6];
+		}
+		struct problems *shown = replay(&w, damaged);
+		if (is_readable(damaged))
+			accepted++;
+		else
+			assert_int_equal(shown->verdict, w.problems->verdict);
+		for (size_t k = 0; k < shown->count; k++)
+			assert_true(shown->items[k].cause == PROBLEM_NO_CAUSE ||
+				    shown->items[k].cause < k);
+		problems_free(shown);
+	}
+	assert_in_range(accepted, 1, 499);
+	bytes_done(&text);
+	scene_done(&w);
+}
+
+static void figures_are_recorded_rarely_and_facts_at_once(void **state)
+{
+	struct problem p = { .id = PROBLEM_APPLICATION_ERRORS,
+			     .cause = PROBLEM_NO_CAUSE,
+			     .evidence = "password=tulip" };
+	const struct problems problems = { .items = &p, .count = 1, .path = &(struct path){ 0 } };
+	struct pace pace = { 0 };
+	int64_t now_ms = 0;
+	int records = 0;
+	for (; now_ms < CLOCK_DAY_MS; now_ms += 5000, p.said.all++)
+		records += pace_update(&pace, &problems, true, now_ms);
+	assert_int_equal(records, 29);
+	assert_null(strstr(pace.document.data, "tulip"));
+
+	pace_hurry(&pace);
+	assert_true(pace_update(&pace, &problems, false, now_ms));
+	p.severity = SEVERITY_CRITICAL;
+	assert_true(pace_update(&pace, &problems, true, now_ms));
+	assert_false(pace_update(&pace, &problems, true, now_ms + CLOCK_DAY_MS));
+	pace_done(&pace);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_replay_shows_what_was_recorded_whatever_the_documents_say),
+		cmocka_unit_test(unknown_keys_are_skipped_and_wrong_values_refused),
+		cmocka_unit_test(a_document_with_random_damage_is_refused_or_consistent),
+		cmocka_unit_test(figures_are_recorded_rarely_and_facts_at_once),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
