@@ -178,6 +178,32 @@ static void a_logged_reason_is_not_that_of_a_later_failure(void **state)
 	history_free(h);
 }
 
+/* The problem does not quote that line, and a cleanup would delete the failure. */
+static void a_recovered_failure_leads_to_the_log_that_has_its_reason(void **state)
+{
+	struct history *h = history_new();
+	struct judged judged = { 0 };
+	struct event_list past = { 0 };
+	struct event *event = event_add_statement(
+		&past, EVENT_RESOURCE, SEVERITY_WARNING, "batch",
+		&(struct statement){ .state = "failed", .why = "its spool is gone" });
+	event->logged = TIMELINE_FAILURE;
+	event->wall_ms = BUILDER_NOW_MS;
+	event_set_place(event, "node1");
+	recalled_reasons(h, &past);
+	struct builder *b = plane_new().b;
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "batch", "ocf:x:y"),
+		    PCMK_ROLE_STARTED, "node1");
+	builder_failure(b, "batch", "monitor", "node1", 40, 7)->last_change.ms = BUILDER_NOW_MS;
+	builder_operation(b, builder_history(b, "batch", "node1", 1, 3), "start", 42, 0);
+	judge_poll(&judged, h, builder_snapshot(b), 60);
+	const struct problem *p = judge_first(&judged, PROBLEM_FAILED_ACTION_OLD);
+	assert_int_equal(p->advice.first->kind, REMEDY_INSPECT);
+	judged_done(&judged);
+	event_list_done(&past);
+	history_free(h);
+}
+
 static void a_single_reading_takes_the_failed_stop_from_the_logs(void **state)
 {
 	static const struct {
@@ -275,6 +301,7 @@ int main(void)
 		cmocka_unit_test(a_lost_node_that_still_runs_is_in_another_partition),
 		cmocka_unit_test(a_node_that_runs_corosync_alone_is_compared_with_a_member),
 		cmocka_unit_test(a_logged_reason_is_not_that_of_a_later_failure),
+		cmocka_unit_test(a_recovered_failure_leads_to_the_log_that_has_its_reason),
 		cmocka_unit_test(a_single_reading_takes_the_failed_stop_from_the_logs),
 		cmocka_unit_test(only_an_isolated_node_explains_why_the_views_differ),
 		cmocka_unit_test(only_an_agents_own_exit_reason_points_to_a_file),

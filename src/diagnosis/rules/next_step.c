@@ -188,7 +188,7 @@ void next_step_offer_look(struct rule_context *ctx, struct problem *p,
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
 	if (next_step_find(ctx, failure, &known))
 		next_step_offer(ctx, p, &names, true);
-	else if (known.reason == NULL)
+	else if (resource_facts_exit_reason(failure) == NULL)
 		next_step_offer_log(ctx, p, &known);
 }
 
