@@ -660,6 +660,29 @@ static void secret_client(struct scan *scan, struct span word)
 	}
 }
 
+/* "redis-cli AUTH [USER] WORD": the arguments up to the end of the shell command. */
+static void secret_command(struct scan *scan, struct span word)
+{
+	if (scan->options.commands == NULL || scan->is_output ||
+	    !secret_is(word, scan->options.commands))
+		return;
+	const char *end = scan->text.to - word.to > LOOK_MAX ? word.to + LOOK_MAX : scan->text.to;
+	const char *at = word.to + secret_quote_len(word.to, end);
+	while (at < end && *at == ' ') {
+		const char *start = secret_skip(at, end, " ");
+		if (start == end || secret_is_one_of(*start, "|;&\r\n") ||
+		    secret_fits((struct span){ start, end }, "2>|>/|> ", true))
+			break;
+		/* ACL SETUSER adds a password with ">", and removes one with "<". */
+		const struct span value = secret_value(scan, secret_skip(start, end, "\\<>"));
+		if (secret_is((struct span){ start, secret_name_end(start, end) }, PROSE))
+			break;
+		if (!secret_is_variable(value))
+			secret_note(scan, value);
+		at = value.to + secret_quote_len(value.to, scan->text.to);
+	}
+}
+
 static bool secret_has_shape(struct span word)
 {
 	for (size_t i = 0; secret_len(word) >= 16 && i < ARRAY_SIZE(shapes); i++) {
@@ -738,6 +761,7 @@ static const char *secret_word(struct scan *scan, struct span word)
 	if (!scan->is_output)
 		secret_note(scan, secret_positional(scan, word));
 	secret_client(scan, word);
+	secret_command(scan, word);
 	const bool is_option = *word.from == '-' && secret_len(word) > 1;
 	const bool is_short = is_option && word.from[1] != '-';
 	if (!scan->is_output && (is_short || secret_is(word, "--user|--username"))) {

@@ -7,6 +7,9 @@
 
 #include "base/attr.h"
 
+/* AUTH also occurs within HELLO and MIGRATE. */
+#define REDIS_COMMANDS "auth|auth2|setuser"
+
 /* Sorted by the first character. The applications are those of model/profile.c and
  * model/profile_agents.c; a client that is missing here has only named options, or a URL. */
 static const struct secret_client clients[] = {
@@ -27,7 +30,7 @@ static const struct secret_client clients[] = {
 	{ "dbmcli", .options = "u" },
 	{ "dig", .options = "y" },
 	{ "elasticsearch-users", .options = "p" },
-	{ "etcdctl", .options = "u" },
+	{ "etcdctl", .options = "u", .before = "user add" },
 	{ "fence_*", .options = "pP" },
 	{ "fence_aliyun", .options = "as" },
 	{ "fence_apc_snmp", .options = "c" },
@@ -40,6 +43,7 @@ static const struct secret_client clients[] = {
 	{ "fence_intelmodular", .options = "c" },
 	{ "fence_ipdu", .options = "c" },
 	{ "fence_tripplite_snmp", .options = "c" },
+	{ "hash_password", .before = "" }, /* rabbitmqctl */
 	{ "hdbsql", .options = "p" },
 	{ "hdbuserstore", .before = "set * * *" },
 	{ "htpasswd", .before = "-b * *" },
@@ -48,27 +52,30 @@ static const struct secret_client clients[] = {
 	{ "influx", .options = "pt" },
 	{ "innobackupex", .options = "p" },
 	{ "ipmipower", .options = "pk" },
-	{ "ipmitool*", .options = "Pky" },
+	{ "ipmitool*", .options = "Pky", .commands = "password|setkg" },
 	{ "iscsiadm*", .options = "" },
 	{ "isql", .options = "P" },
 	{ "journalctl*", .options = "" },
-	{ "keydb-cli", .options = "a" },
+	{ "keydb-cli", .options = "a", .commands = REDIS_COMMANDS },
 	{ "ldap*", .options = "w" },
 	{ "ldappasswd", .options = "as" },
 	{ "maria*", .options = "p" },
-	{ "maxctrl", .options = "p" },
+	{ "mariadb-admin", .options = "p", .commands = "password|old-password" },
+	{ "maxctrl", .options = "p", .before = "create user *" },
+	{ "maxctrl", .before = "alter user *" },
 	{ "mc", .before = "admin user add * *" },
 	{ "mc", .before = "alias set * * *" }, /* MinIO */
 	{ "mkdir*", .options = "" },
 	{ "mongo*", .options = "p" },
 	{ "mssql-cli", .options = "P" },
 	{ "mysql*", .options = "p" },
+	{ "mysqladmin", .options = "p", .commands = "password|old-password" },
 	{ "nsupdate", .options = "y" },
 	{ "osql", .options = "P" },
 	{ "rabbitmqadmin", .options = "p" },
 	{ "racadm", .options = "p" },
 	{ "redis-benchmark", .options = "a" },
-	{ "redis-cli*", .options = "a" },
+	{ "redis-cli*", .options = "a", .commands = REDIS_COMMANDS },
 	{ "sentinel", .before = "auth-pass *" },
 	{ "slappasswd", .options = "s" },
 	{ "smbclient*", .options = "U" },
@@ -81,7 +88,7 @@ static const struct secret_client clients[] = {
 	{ "sshpass", .options = "p" },
 	{ "swift", .options = "K" },
 	{ "tsql", .options = "P" },
-	{ "valkey-cli", .options = "a" },
+	{ "valkey-cli", .options = "a", .commands = REDIS_COMMANDS },
 	{ "vault", .before = "login" },
 	{ "vault", .before = "operator unseal" },
 	{ "xtrabackup", .options = "p" },
@@ -127,6 +134,8 @@ void secret_clients_add_options(struct secret_options *options, const struct sec
 	if (client->options == NULL || options->are_open)
 		return;
 	options->are_open = client->options[0] == '\0' && !(is_argument && options->letters != 0);
+	if (client->commands != NULL)
+		options->commands = client->commands;
 	for (const char *letter = client->options; *letter != '\0'; letter++)
 		options->letters |= secret_clients_bit(*letter);
 }

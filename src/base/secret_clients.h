@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* Where the clients of applications and fence devices take a password that no name gives away:
- * after a short option, or at a position. For base/secret.c, which finds "--password" itself. */
+ * after a short option, at a position, or in a command.
+ * For base/secret.c, which finds "--password" itself. */
 
 #pragma once
 
@@ -16,11 +17,14 @@ struct secret_client {
 	 * beside "-u". */
 	const char *options;
 	const char *before; /* the words between the name and a secret, with "*" for any; or NULL */
+	/* The commands whose arguments are all secret, as "a|b", in any case; or NULL. */
+	const char *commands;
 };
 
 /* What the programs named so far in a command say about its options. Zero-initialize. */
 struct secret_options {
 	uint64_t letters;
+	const char *commands;
 	bool are_open; /* none is a secret */
 };
 

@@ -96,6 +96,18 @@ static const char *const guessed[] = {
 	"mongosh -p «tulip» admin",
 	"valkey-cli -p 6379 -a «tulip» ping",
 	"redis-cli --pass «tulip» ping",
+	"redis-cli AUTH «tulip»",
+	"/usr/bin/redis-cli -h oak -p 6379 --tls auth «app» '«red tulip»' 2>&1 | grep OK",
+	"valkey-cli HELLO 3 AUTH «app» «tulip»\nauth backend is up",
+	"redis-cli MIGRATE pine 6379 cart 0 5000 AUTH2 «app» «tulip»",
+	"redis-cli ACL SETUSER «app» «on» >«tulip»",
+	"redis-cli CONFIG SET requirepass «tulip»",
+	"redis-cli -p 26379 SENTINEL SET shop auth-pass «tulip»",
+	"mysqladmin -h oak password «tulip» && echo done",
+	"ipmitool -H oak user set password «2» «tulip»",
+	"maxctrl create user ana «tulip»",
+	"etcdctl user add «root:tulip»",
+	"rabbitmqctl hash_password «tulip»",
 	"sentinel auth-pass shop «tulip»",
 	"rabbitmqadmin -p «tulip» list queues",
 	"elasticsearch-users useradd ana -p «tulip»",
@@ -134,6 +146,7 @@ static const char *const guessed[] = {
 };
 
 static const char *const open_texts[] = {
+	"redis-cli: AUTH failed: connection reset",
 	"passwd_script=/usr/local/bin/ipmi-password bypass=1 keyfile=site.key",
 	"replication_master_ssl_key=/etc/mysql/client.key check_passwd_use_empty=true",
 	"auth=md5 auth_url=https://oak:5000/v3 identity_file=id_rsa",
@@ -171,13 +184,16 @@ static const char *const open_texts[] = {
 /* Makes a text without its marks, and what masking should leave of it. */
 static void split(const char *text, struct bytes *plain, struct bytes *masked)
 {
-	const char *from = strstr(text, "«");
-	const char *secret = from + strlen("«");
-	const char *to = strstr(secret, "»");
-	const int before = (int)(from - text);
-	bytes_printf(plain, "%.*s%.*s%s", before, text, (int)(to - secret), secret,
-		     to + strlen("»"));
-	bytes_printf(masked, "%.*s" SECRET_MASK "%s", before, text, to + strlen("»"));
+	for (const char *from; (from = strstr(text, "«")) != NULL;) {
+		const char *secret = from + strlen("«");
+		const char *to = strstr(secret, "»");
+		const int before = (int)(from - text);
+		bytes_printf(plain, "%.*s%.*s", before, text, (int)(to - secret), secret);
+		bytes_printf(masked, "%.*s" SECRET_MASK, before, text);
+		text = to + strlen("»");
+	}
+	bytes_append_string(plain, text);
+	bytes_append_string(masked, text);
 }
 
 static void masks_as(const char *text, const char *expected)
