@@ -5,6 +5,7 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/param.h>
@@ -33,8 +34,13 @@
 #define DOCUMENT_LINES 10
 #define LOG_FRONT      60
 
+/* A tar header, and the offsets of its fields. */
+#define TAR_HEADER   512
+#define TAR_SUM_AT   148
+#define TAR_SUM_LEN  8
 #define TAR_MAGIC_AT 257
-#define PIECE        ((size_t)16 * 1024)
+
+#define PIECE ((size_t)16 * 1024)
 
 /* In the order of enum file_kind. */
 static const struct format {
@@ -183,13 +189,27 @@ static struct slice detect_taken(const struct front *front)
 	return (struct slice){ text_or(front->text.data, ""), front->text.len };
 }
 
+/* A v7 tar has no magic, only the header's checksum, in which its own field counts as blanks. */
+static bool detect_is_tar(struct slice head)
+{
+	if (head.len >= TAR_MAGIC_AT + 5 && memcmp(head.s + TAR_MAGIC_AT, "ustar", 5) == 0)
+		return true;
+	if (head.len < TAR_HEADER || head.s[TAR_MAGIC_AT] != '\0')
+		return false;
+	char field[TAR_SUM_LEN + 1] = "";
+	unsigned long sum = 0;
+	memcpy(field, head.s + TAR_SUM_AT, TAR_SUM_LEN);
+	for (size_t i = 0; i < TAR_HEADER; i++)
+		sum += i >= TAR_SUM_AT && i < TAR_SUM_AT + TAR_SUM_LEN ? ' '
+								       : (unsigned char)head.s[i];
+	return strtoul(field, NULL, 8) == sum;
+}
+
 static enum file_kind detect_signature(struct slice head)
 {
 	if (detect_begins(head, "holter-recording "))
 		return FILE_RECORDING;
-	if (detect_begins(head, "PK\x03\x04"))
-		return FILE_ARCHIVE;
-	if (head.len >= TAR_MAGIC_AT + 5 && memcmp(head.s + TAR_MAGIC_AT, "ustar", 5) == 0)
+	if (detect_begins(head, "PK\x03\x04") || detect_is_tar(head))
 		return FILE_ARCHIVE;
 	return FILE_UNKNOWN;
 }
