@@ -52,6 +52,7 @@ struct review {
 	int64_t now_ms; /* time of the reviewed state, or CLOCK_UNKNOWN */
 	struct vec trials; /* struct review_trial */
 	struct vec complaints; /* struct review_complaint */
+	struct map complained; /* their indexes, by what they say */
 	struct vec saved_instances; /* struct network_member, of saved keepalived.conf files */
 	struct vec experiments; /* of experiments.c */
 	const char **settled; /* by resource: its node before them, or NULL */

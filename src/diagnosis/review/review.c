@@ -125,6 +125,14 @@ void review_add_trial(struct review *review, const struct review_trial *trial)
 void review_add_complaint(struct review *review, const struct complaint *complaint,
 			  const char *source)
 {
+	const char *key = arena_printf(review->arena, "%d %d %zu %s", (int)complaint->daemon,
+				       (int)complaint->grade, complaint->line, complaint->text);
+	const size_t at = map_add_or_get(&review->complained, key, review->complaints.count);
+	if (at < review->complaints.count) {
+		((struct review_complaint *)review->complaints.items)[at].complaint.repeats +=
+			1 + complaint->repeats;
+		return;
+	}
 	struct review_complaint *added = vec_push(&review->complaints, sizeof(*added));
 	added->complaint = *complaint;
 	added->complaint.text = arena_strdup(review->arena, complaint->text);
@@ -316,6 +324,7 @@ static void review_drop(struct review *review)
 	vec_done(&review->machines);
 	vec_done(&review->trials);
 	vec_done(&review->complaints);
+	map_done(&review->complained);
 	vec_done(&review->saved_instances);
 	vec_done(&review->experiments);
 	vec_done(&review->accepted);
