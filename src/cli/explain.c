@@ -346,7 +346,7 @@ int explain_run(const struct settings *settings)
 	struct explain explain = {
 		.digest = digest_new(catalogue_shared()),
 		.paste = { .take = explain_take, .user = &explain },
-		.sheet = { .out = stdout },
+		.sheet = { .out = stdout, .ascii = settings_bool(settings, OPT_ASCII) },
 	};
 	bool ok = settings->word_count > 0 || explain_word(&explain, "-", &err);
 	for (size_t i = 0; ok && i < settings->word_count; i++)

@@ -131,7 +131,7 @@ static void findings_text(FILE *out, const void *data)
 {
 	const struct review_report *report = data;
 	const struct findings *findings = report->findings;
-	struct sheet sheet = { .out = out };
+	struct sheet sheet = { .out = out, .ascii = report->ascii };
 	struct bytes words = { 0 };
 	bytes_append_string(&words, report->cluster);
 	if (report->at_ms != CLOCK_UNKNOWN)

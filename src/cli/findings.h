@@ -18,6 +18,7 @@ struct review_report {
 	const char *name; /* its name, for accepted findings; NULL: unknown */
 	int64_t at_ms; /* time of the configuration; CLOCK_UNKNOWN */
 	const struct findings *findings;
+	bool ascii;
 };
 
 /* Writes them as report_write() does. */

@@ -205,13 +205,41 @@ static bool subcommand_is_file(const char *word)
 	return strcmp(word, "-") == 0 || strpbrk(word, "./") != NULL || access(word, F_OK) == 0;
 }
 
-/* `holter FILE... [OPTION]...`: the files choose the subcommand, and with it the valid options. */
-static int subcommand_start_for_files(const struct subcommand *table, int argc, char **argv,
-				      struct inputs *inputs)
+static bool subcommand_ignore_option(UNUSED void *user, UNUSED enum option_id id,
+				     UNUSED const char *value, UNUSED struct error *err)
+{
+	return true;
+}
+
+/* Finds the words that are no options. If no subcommand for files takes these options, their values
+ * cannot be told from words, so only those before the first option count. */
+static void subcommand_find_words(int argc, char **argv, struct option_words *words)
+{
+	static const unsigned commands[] = { FOR_CONSOLE, FOR_SNAPSHOT, FOR_REVIEW, FOR_EXPLAIN };
+	struct error err;
+	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
+		if (options_parse(commands[i], argc, argv, subcommand_ignore_option, NULL, words,
+				  &err))
+			return;
+		words->count = 0;
+	}
+	for (int i = 1; i < argc && words->count < words->room && !subcommand_is_option(argv[i]);
+	     i++)
+		words->items[words->count++] = argv[i];
+}
+
+/* `holter [OPTION]... [FILE]...`: the files choose the subcommand, and with it the valid options. */
+static int subcommand_start_unnamed(const struct subcommand *table, int argc, char **argv,
+				    struct inputs *inputs)
 {
 	struct error err;
-	for (int i = 1; i < argc && !subcommand_is_option(argv[i]); i++) {
-		if (!inputs_add(inputs, argv[i], &err))
+	const char *files[SETTINGS_WORDS_MAX + 1] = { NULL }; /* inputs_add() reports the limit */
+	struct option_words words = { .items = files, .room = ARRAY_SIZE(files) };
+	subcommand_find_words(argc, argv, &words);
+	if (words.count == 0 || !subcommand_is_file(files[0]))
+		return subcommand_start(table, table, argc, argv, inputs);
+	for (size_t i = 0; i < words.count; i++) {
+		if (!inputs_add(inputs, files[i], &err))
 			return error_tell(&err, EXIT_USAGE);
 	}
 	const struct subcommand *command = subcommand_find(table, inputs_command(inputs));
@@ -224,10 +252,10 @@ static int subcommand_dispatch(const struct subcommand *table, int argc, char **
 {
 	assert(table != NULL);
 	if (argc < 2 || subcommand_is_option(argv[1]))
-		return subcommand_start(table, table, argc, argv, inputs);
+		return subcommand_start_unnamed(table, argc, argv, inputs);
 	const struct subcommand *command = subcommand_find(table, argv[1]);
 	if (command == NULL && subcommand_is_file(argv[1]))
-		return subcommand_start_for_files(table, argc, argv, inputs);
+		return subcommand_start_unnamed(table, argc, argv, inputs);
 	if (command == NULL)
 		return refuse_word(table, argv[1]);
 	if (command->run == NULL)

@@ -117,7 +117,7 @@ enum option_type {
 	  "show commands as pcs, crmsh or Pacemaker's tools take them; auto uses the shell that " \
 	  "is installed on the nodes") \
 	X(OPT_ASCII, "ascii", OPTION_SWITCH, NULL, \
-	  FOR_LIVE | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY, true, "no", \
+	  FOR_LIVE | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY | FOR_REVIEW | FOR_EXPLAIN, true, "no", \
 	  "draw with ASCII characters only") \
 	X(OPT_COLOR, "color", OPTION_CHOICE, "auto|always|never", FOR_SCREEN, true, "auto", \
 	  "when to use color; setting NO_COLOR in the environment implies never") \
