@@ -43,6 +43,7 @@
 #include "model/cluster.h"
 #include "model/join/join.h"
 #include "model/loss.h"
+#include "model/network/network.h"
 #include "report/report.h"
 
 static const struct command what_if = { .name = "what-if", .risk = RISK_LOW };
@@ -301,23 +302,33 @@ static bool review_read_text(const char *path, struct bytes *raw, struct bytes *
 		error_prefix(err, "%s", path));
 }
 
-static bool review_read_conf(struct review *review, const char *path, struct error *err)
+/* When a step that begins now runs out of time. */
+static int64_t review_deadline_ms(const struct settings *settings)
+{
+	return clock_mono_ms() + settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
+}
+
+static bool review_read_conf(struct review *review, const char *path, int64_t until_ms, int *signal,
+			     struct error *err)
 {
 	struct review_conf conf = { .daemon = CONF_COROSYNC, .name = path };
 	const bool ok = review_read_text(path, &conf.raw, &conf.text, err) &&
-			(review_conf_add(review, &conf, err) || error_prefix(err, "%s", path));
+			(review_conf_add(review, &conf, until_ms, signal, err) ||
+			 error_prefix(err, "%s", path));
 	review_conf_done(&conf);
 	return ok;
 }
 
 /* Adds the files of --corosync-conf. The user named them, so an unreadable one is an error. */
 static bool review_add_named_confs(struct review *review, const struct settings *settings,
-				   struct error *err)
+				   int *signal, struct error *err)
 {
+	const int64_t until_ms = review_deadline_ms(settings);
 	const char *list = settings_text(settings, OPT_COROSYNC_CONF);
-	for (size_t len; *list != '\0'; list += len + (list[len] == ',')) {
+	for (size_t len; *list != '\0' && *signal == 0; list += len + (list[len] == ',')) {
 		len = strcspn(list, ",");
-		if (!review_read_conf(review, arena_strndup(settings->arena, list, len), err))
+		if (!review_read_conf(review, arena_strndup(settings->arena, list, len), until_ms,
+				      signal, err))
 			return false;
 	}
 	return true;
@@ -327,7 +338,6 @@ static bool review_add_named_confs(struct review *review, const struct settings 
 static enum machine_text review_machine_kind(enum past_form form)
 {
 	switch (form) {
-	case PAST_HAPROXY_CONF: return MACHINE_HAPROXY;
 	case PAST_PACKAGES: return MACHINE_PACKAGES;
 	case PAST_UNITS: return MACHINE_UNITS;
 	case PAST_KERNEL: return MACHINE_KERNEL;
@@ -338,36 +348,89 @@ static enum machine_text review_machine_kind(enum past_form form)
 	}
 }
 
-static bool review_add_document(struct review *review, const struct past *past, size_t index,
-				struct error *err)
+/* The daemon that a document configures; CONF_DAEMON_COUNT: none. */
+static enum conf_daemon review_document_daemon(enum past_form form)
 {
-	const struct past_document *document = &past->documents[index];
-	const enum machine_text what = review_machine_kind(document->form);
-	struct review_conf conf = { .daemon =
-					    what == MACHINE_HAPROXY ? CONF_HAPROXY : CONF_COROSYNC,
-				    .name = document->node };
-	bool ok = past_read(past, index, &conf.text, err);
-	if (ok && (document->form == PAST_COROSYNC_CONF ||
-		   (what == MACHINE_HAPROXY && conf.text.len > 0)))
-		ok = past_read_packed(past, index, &conf.raw, err) &&
-		     review_conf_add(review, &conf, err);
-	else if (ok && conf.text.len > 0)
-		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
-	review_conf_done(&conf);
-	return ok || error_prefix(err, "%s", document->source);
+	switch (form) {
+	case PAST_COROSYNC_CONF: return CONF_COROSYNC;
+	case PAST_HAPROXY_CONF: return CONF_HAPROXY;
+	case PAST_KEEPALIVED_CONF: return CONF_KEEPALIVED;
+	default: return CONF_DAEMON_COUNT;
+	}
 }
 
-/* Adds the data of the nodes' machines, as far as readable. `confs`: also corosync.conf. */
-static void review_add_machines(struct review *review, const struct past *past, bool confs)
+/* What the host of this name reports about its daemons, or NULL. */
+static const struct network_facts *review_find_facts(const struct network *network,
+						     const char *name)
 {
-	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
-		struct error err;
-		const enum past_form form = past->documents[i].form;
-		const bool is_wanted = review_machine_kind(form) != MACHINE_TEXT_COUNT ||
-				       (confs && form == PAST_COROSYNC_CONF);
-		if (is_wanted && !review_add_document(review, past, i, &err))
-			review_note(review, err.text);
+	const struct network_facts *local = NULL;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (same_text(host->name, name) || same_text(host->login, name))
+			return host->facts;
+		if (host->login == NULL && network->host_count == 1)
+			local = host->facts;
 	}
+	return local;
+}
+
+/* Adds the errors that `haproxy -c` has found on the hosts themselves. */
+static void review_add_host_verdicts(struct review *review, const struct network *network,
+				     struct arena *arena)
+{
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		const struct complaint refusal = { .daemon = CONF_HAPROXY,
+						   .grade = COMPLAINT_REFUSAL,
+						   .text = host->facts->haproxy_error };
+		if (refusal.text != NULL)
+			review_add_complaint(review, &refusal,
+					     arena_printf(arena, "haproxy -c on %s", host->name));
+	}
+}
+
+/* Returns the signal that came meanwhile, or 0. */
+static int review_add_document(struct review *review, const struct network *network,
+			       const struct past *past, size_t index, int64_t until_ms)
+{
+	struct error err;
+	int signal = 0;
+	const struct past_document *document = &past->documents[index];
+	const enum machine_text what = review_machine_kind(document->form);
+	struct review_conf conf = { .daemon = review_document_daemon(document->form),
+				    .name = document->node,
+				    .is_collected = true };
+	if (what == MACHINE_TEXT_COUNT && conf.daemon == CONF_DAEMON_COUNT)
+		return 0;
+	conf.facts = review_find_facts(network, conf.name);
+	bool ok = past_read(past, index, &conf.text, &err);
+	if (ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT)
+		ok = past_read_packed(past, index, &conf.raw, &err) &&
+		     review_conf_add(review, &conf, until_ms, &signal, &err);
+	else if (ok && conf.text.len > 0)
+		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
+	if (!ok) {
+		error_prefix(&err, "%s", document->source);
+		review_note(review, err.text);
+	}
+	review_conf_done(&conf);
+	return signal;
+}
+
+/* Adds the nodes' files and data, as far as readable. Returns the signal that ended it, or 0. */
+static int review_add_machines(struct review *review, const struct settings *settings,
+			       const struct cluster *cluster, const struct past *past)
+{
+	const struct network *network = network_of(cluster);
+	const bool is_named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
+	const int64_t until_ms = review_deadline_ms(settings);
+	int signal = 0;
+	review_add_host_verdicts(review, network, settings->arena);
+	for (size_t i = 0; signal == 0 && past != NULL && i < past->document_count; i++) {
+		if (!is_named || past->documents[i].form != PAST_COROSYNC_CONF)
+			signal = review_add_document(review, network, past, i, until_ms);
+	}
+	return signal;
 }
 
 /* Adds the accepted findings of a cluster with this name; NULL: it has none. */
@@ -497,6 +560,7 @@ static int review_finish(struct review *review, const struct settings *settings,
 	struct findings *findings = review_end(review, &wish);
 	review_add_equivalents(findings, settings, cluster);
 	report->findings = findings;
+	report->ascii = settings_bool(settings, OPT_ASCII);
 	struct bytes cib = { 0 };
 	bool ok;
 	if (which == NULL)
@@ -521,9 +585,14 @@ static int review_add_file(struct review *review, const struct settings *setting
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
 		conf.daemon = CONF_COROSYNC;
 	const bool ok = review_read_text(input->path, &conf.raw, &conf.text, &err);
-	const int signal = ok ? review_conf_judge(review, &conf,
-						  settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS))
-			      : 0;
+	int signal = 0;
+	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &signal, &err))
+		review_add_complaint(review,
+				     &(struct complaint){ .daemon = conf.daemon,
+							  .grade = COMPLAINT_REFUSAL,
+							  .text = err.text },
+				     arena_printf(settings->arena, "%s: its syntax",
+						  text_or(label, conf_daemons[conf.daemon].file)));
 	review_conf_done(&conf);
 	if (!ok)
 		return error_tell(&err, EXIT_NOT_READ);
@@ -554,16 +623,18 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 			  struct review_report *report)
 {
 	struct error err;
+	int signal = 0;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
 	struct review *review = review_new(cluster, report->at_ms);
 	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs);
-	if (status == 0 && named && !review_add_named_confs(review, settings, &err))
+	if (status == 0 && named && !review_add_named_confs(review, settings, &signal, &err))
 		status = error_tell(&err, EXIT_USAGE);
 	if (status != 0) {
 		review_cancel(review);
 		return status;
 	}
-	review_add_machines(review, past, !named);
+	if (signal == 0)
+		signal = review_add_machines(review, settings, cluster, past);
 	if (inputs == NULL)
 		review_add_certificates(review, settings, cluster);
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
@@ -571,7 +642,8 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	review_add_accepted(review, report->name);
 	if (inputs != NULL && past != NULL && past->document_count > 1)
 		review_add_durations(review, settings, past);
-	int signal = review_simulate(review, settings, cluster, past);
+	if (signal == 0)
+		signal = review_simulate(review, settings, cluster, past);
 	if (signal != 0) {
 		review_cancel(review);
 		return 128 + signal;
@@ -579,13 +651,27 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	return review_finish(review, settings, cluster, past, report);
 }
 
-/* Reviews configuration files without a cluster. */
-static int review_alone(const struct settings *settings, const struct inputs *inputs,
-			struct review_report *report)
+/* Whether a past has a daemon's configuration and no CIB, as that of a load balancer does. */
+static bool review_has_only_confs(const struct past *past)
+{
+	bool has_conf = false;
+	for (size_t i = 0; i < past->document_count; i++) {
+		const enum past_form form = past->documents[i].form;
+		if (form == PAST_CIB || form == PAST_CONFIGURATION)
+			return false;
+		has_conf = has_conf || review_document_daemon(form) != CONF_DAEMON_COUNT;
+	}
+	return has_conf;
+}
+
+/* Reviews configuration files without a cluster. Frees `past`, which may be NULL. */
+static int review_alone(const struct settings *settings, struct past *past,
+			const struct inputs *inputs, struct review_report *report)
 {
 	struct snapshot *snapshot = snapshot_new(0);
 	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-	const int status = review_cluster(settings, cluster, NULL, inputs, report);
+	const int status = review_cluster(settings, cluster, past, inputs, report);
+	past_free(past);
 	cluster_free(cluster);
 	snapshot_unref(snapshot);
 	return status;
@@ -634,9 +720,11 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 		.at_ms = CLOCK_UNKNOWN,
 	};
 	if (!has_cluster)
-		return review_alone(settings, inputs, &report);
+		return review_alone(settings, NULL, inputs, &report);
 	struct saved_cluster saved;
 	struct past *past = inputs_open_past(inputs, states, &err);
+	if (past != NULL && review_has_only_confs(past))
+		return review_alone(settings, past, inputs, &report);
 	if (past == NULL || !saved_cluster_open(&saved, settings, past, report.cluster, &err))
 		return error_tell(&err, EXIT_NOT_READ);
 	report.at_ms = saved.at_ms;
@@ -654,7 +742,7 @@ struct findings *review_quickly(const struct settings *settings, size_t number, 
 	struct review *review = review_new(cluster, clock_wall_ms());
 	struct past *past = collect_past(settings, &settings->clusters[number],
 					 GATHER_CONFIGURATION, 0, &signal, &err);
-	review_add_machines(review, past, true);
+	review_add_machines(review, settings, cluster, past);
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
 	review_add_accepted(review, name);

@@ -8,17 +8,20 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/files/unpack.h"
 #include "base/text.h"
 #include "cli/review_daemon.h"
 #include "cli/trials.h"
 #include "diagnosis/review/review.h"
+#include "model/network/facts.h"
 #include "model/network/keepalived.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/keepalived_conf.h"
 
-/* Line numbers in a note. */
-#define LINES_NAMED 12
+/* Ranges of lines in a note. */
+#define LINES_NAMED 20
 
 /* Decoding has limited the text, but not what it dropped. */
 #define UNPACKED_MAX ((size_t)256 << 20)
@@ -30,6 +33,7 @@ struct conf_work {
 	struct bytes original; /* uncompressed */
 	struct bytes text; /* as its author meant it */
 	struct damage damage;
+	bool is_pasted; /* the original has visible text that `text` lacks */
 };
 
 static void PRINTF_LIKE(2, 3) review_conf_note(const struct conf_work *w, const char *fmt, ...)
@@ -48,16 +52,30 @@ static void review_conf_complain(const struct conf_work *w, const struct complai
 	review_add_complaint(w->review, complaint, source);
 }
 
-/* Blanks the text above the first section of a corosync.conf and below its last one, except for
- * comments. */
-static void review_conf_clear_around(struct bytes *text)
+/* Whether a line outside of keepalived's blocks is a statement, or continues one. */
+static bool review_conf_is_statement(const char *text, const char *line)
+{
+	const char *above = line;
+	if (strchr("\r\n", line[strspn(line, " \t")]) != NULL)
+		return false;
+	while (above > text && strchr(" \t\r\n", *--above) != NULL)
+		continue;
+	return *above == '\\' || keepalived_conf_is_top_level(line);
+}
+
+/* Blanks the text above the first block of a corosync.conf or keepalived.conf and below its last
+ * one, except for comments and keepalived's other statements. */
+static void review_conf_clear_around(struct bytes *text, bool is_keepalived)
 {
 	static const char blanks[] = " \t\r\n";
 	const char *first = text->data;
 	const char *last = text->data + text->len - 1;
-	while (first < last && (*first != '{' || strchr(blanks, first[1]) == NULL))
+	/* Only corosync needs blanks around its braces. */
+	while (first < last &&
+	       (*first != '{' || (!is_keepalived && strchr(blanks, first[1]) == NULL)))
 		first++;
-	while (last > first && (*last != '}' || strchr(blanks, last[-1]) == NULL))
+	while (last > first &&
+	       (*last != '}' || (!is_keepalived && strchr(blanks, last[-1]) == NULL)))
 		last--;
 	if (first >= last)
 		return;
@@ -67,7 +85,11 @@ static void review_conf_clear_around(struct bytes *text)
 	while (first > text->data && first[-1] != '\n')
 		first--;
 	for (char *s = text->data; s < text->data + text->len; s++) {
-		if (*s == '#' && (s == text->data || strchr(blanks, s[-1]) != NULL))
+		const char before = s == text->data ? '\n' : s[-1];
+		const bool is_comment = (*s == '#' || (*s == '!' && is_keepalived)) &&
+					strchr(blanks, before) != NULL;
+		if (is_comment ||
+		    (is_keepalived && before == '\n' && review_conf_is_statement(text->data, s)))
 			s += strcspn(s, "\n");
 		else if ((s < first || s > last) && *s != '\n')
 			*s = ' ';
@@ -107,9 +129,11 @@ static struct conf_work review_conf_begin(struct review *review, const struct re
 		bytes_append(&w.text, &conf->text.data[i], conf->text.data[i] != '\0');
 	if (w.text.len == 0 || w.text.data[w.text.len - 1] != '\n')
 		bytes_append_string(&w.text, "\n");
-	if (conf->daemon == CONF_COROSYNC)
-		review_conf_clear_around(&w.text);
-	if (damage_is_visible(w.original.data, w.original.len, w.text.data, w.text.len))
+	if (conf->daemon == CONF_COROSYNC ||
+	    (conf->daemon == CONF_KEEPALIVED && !conf->is_collected))
+		review_conf_clear_around(&w.text, conf->daemon == CONF_KEEPALIVED);
+	w.is_pasted = damage_is_visible(w.original.data, w.original.len, w.text.data, w.text.len);
+	if (w.is_pasted)
 		review_conf_note(
 			&w, "text that is not part of %s, such as a prompt or quoting, was skipped",
 			conf_daemons[conf->daemon].file);
@@ -145,38 +169,41 @@ static bool review_conf_parse(const struct conf_work *w, struct error *err)
 		return review_add_conf(w->review, name, w->text.data, w->text.len, err);
 	if (w->conf->daemon == CONF_HAPROXY)
 		review_add_machine(w->review, name, MACHINE_HAPROXY, w->text.data, w->text.len);
-	else
+	else if (w->conf->facts == NULL) /* which has the same instances */
 		review_add_keepalived(w->review, name, w->text.data);
 	return true;
 }
 
-bool review_conf_add(struct review *review, const struct review_conf *conf, struct error *err)
+static void review_conf_note_withheld(const struct conf_work *w, const struct vec *withheld)
 {
-	struct conf_work w = review_conf_begin(review, conf);
-	const bool ok = review_conf_parse(&w, err);
-	review_conf_end(&w, false);
-	return ok;
+	struct bytes lines = { 0 };
+	const size_t *numbers = withheld->items;
+	size_t i = 0;
+	for (size_t named = 0; i < withheld->count && named < LINES_NAMED; i++, named++) {
+		const size_t first = i;
+		while (i + 1 < withheld->count && numbers[i + 1] == numbers[i] + 1)
+			i++;
+		bytes_printf(&lines, "%s %zu", first == 0 ? "" : ",", numbers[first]);
+		if (i > first)
+			bytes_printf(&lines, "-%zu", numbers[i]);
+	}
+	if (i < withheld->count)
+		bytes_printf(&lines, " and %zu more", withheld->count - i);
+	if (lines.len > 0)
+		review_conf_note(
+			w, "%s did not check what may need the file's host or load code (%s%s)",
+			conf_daemons[w->conf->daemon].check,
+			withheld->count == 1 ? "line" : "lines", lines.data);
+	bytes_done(&lines);
 }
 
-static void review_conf_note_haproxy(const struct conf_work *w, bool is_judged)
+static void review_conf_note_haproxy(const struct conf_work *w)
 {
-	struct haproxy_cfg cfg = { .skipped = { 0 } };
-	struct bytes lines = { 0 };
+	struct haproxy_cfg cfg = { .has_preamble = false };
 	haproxy_cfg_copy(&cfg, w->text.data, w->text.len);
-	const size_t *numbers = cfg.skipped.items;
-	for (size_t i = 0; i < cfg.skipped.count && i < LINES_NAMED; i++)
-		bytes_printf(&lines, "%s %zu", i == 0 ? "" : ",", numbers[i]);
-	if (cfg.skipped.count > LINES_NAMED)
-		bytes_printf(&lines, " and %zu more", cfg.skipped.count - LINES_NAMED);
-	if (is_judged && lines.len > 0)
-		review_conf_note(w,
-				 "haproxy -c did not check files, TLS, variables, scripts and host "
-				 "settings (%s%s)",
-				 cfg.skipped.count == 1 ? "line" : "lines", lines.data);
 	if (cfg.has_preamble)
 		review_conf_note(
 			w, "the text above the first section was skipped; HAProxy would refuse it");
-	bytes_done(&lines);
 	haproxy_cfg_done(&cfg);
 }
 
@@ -189,6 +216,26 @@ static void review_conf_note_keepalived(const struct conf_work *w)
 			    "the file's host: run keepalived -t there");
 }
 
+/* Whether the HAProxy of the file's own host has loaded or checked it, which outranks ours. */
+static bool review_conf_is_judged_there(const struct review_conf *conf)
+{
+	const struct network_facts *facts = conf->facts;
+	return conf->daemon == CONF_HAPROXY && facts != NULL &&
+	       (facts->haproxy_error != NULL ||
+		(facts->haproxy == PROCESS_RUNNING && !facts->is_conf_unchecked));
+}
+
+static bool review_conf_is_undecided(const struct review_conf *conf, const struct complaints *all,
+				     const struct complaint *complaint)
+{
+	if (complaint->grade == COMPLAINT_WARNING)
+		return all->is_partial;
+	if (complaint->grade == COMPLAINT_REFUSAL)
+		return all->is_partial || review_conf_is_judged_there(conf) ||
+		       (conf->is_collected && complaint->is_reference);
+	return complaint->grade == COMPLAINT_UNDECIDED;
+}
+
 /* A daemon stops early at what it cannot decide, so that always gets a note. */
 static void review_conf_report(const struct conf_work *w, const struct complaints *all)
 {
@@ -198,10 +245,10 @@ static void review_conf_report(const struct conf_work *w, const struct complaint
 	if (all->version != NULL)
 		source = arena_printf(w->arena, "%s (%s)", source, all->version);
 	VEC_FOREACH (const struct complaint, complaint, &all->items) {
-		if (complaint->grade == COMPLAINT_UNDECIDED)
-			review_conf_note(w,
-					 "%s stopped at what may need another host or version: %s",
-					 source, complaint->text);
+		if (review_conf_is_undecided(w->conf, all, complaint))
+			review_conf_note(
+				w, "%s stopped at what may need another file, host or version: %s",
+				source, complaint->text);
 		else if (complaint->grade != COMPLAINT_OUTDATED)
 			review_conf_complain(w, complaint, source);
 		else if (outdated.text == NULL)
@@ -226,54 +273,59 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 		return false;
 	const struct complaint *items = all->items.items;
 	for (size_t i = known; i < all->items.count; i++) {
-		if (items[i].grade == COMPLAINT_REFUSAL)
+		if (items[i].grade == COMPLAINT_REFUSAL &&
+		    !review_conf_is_undecided(w->conf, all, &items[i]))
 			return true;
 	}
 	return false;
 }
 
-int review_conf_judge(struct review *review, const struct review_conf *conf, int64_t limit_ms)
+/* Returns whether the daemon refuses the file because of its damage. */
+static bool review_conf_judge(const struct conf_work *w, int64_t until_ms, int *signal)
 {
 	struct error err;
-	struct conf_work w = review_conf_begin(review, conf);
-	struct complaints all = { .daemon = conf->daemon, .arena = w.arena };
+	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena };
+	struct trials *trials = NULL;
 	bool is_refused = false;
+	if (all.daemon != CONF_COROSYNC || review_is_one_conf(w->text.data, w->text.len))
+		trials = trials_new("", 0, until_ms - clock_mono_ms(), &err);
+	else
+		error_set(&err, "the text is not a single, well-formed corosync.conf");
+	/* Damage would hide the other mistakes, so it is judged separately. */
+	const struct bytes *file = w->is_pasted || w->damage.what != NULL ? &w->text : &w->original;
+	if (trials != NULL && review_daemon_judge(trials, file, &all, &err)) {
+		review_conf_report(w, &all);
+		review_conf_note_withheld(w, &all.withheld);
+		is_refused = review_conf_judge_damage(w, trials, &all);
+	} else {
+		review_conf_note(w, "%s was not run: %s", conf_daemons[all.daemon].check, err.text);
+	}
+	if (trials != NULL && trials_signal(trials) != 0)
+		*signal = trials_signal(trials);
+	trials_free(trials);
+	complaints_done(&all);
+	return is_refused;
+}
+
+bool review_conf_add(struct review *review, const struct review_conf *conf, int64_t until_ms,
+		     int *signal, struct error *err)
+{
+	struct conf_work w = review_conf_begin(review, conf);
 	if (conf->daemon == CONF_HAPROXY && w.damage.what == NULL && w.original.len > 0 &&
 	    w.original.data[w.original.len - 1] != '\n')
 		w.damage.what = "no newline at its end";
-	if (!review_conf_parse(&w, &err))
-		review_conf_complain(&w,
-				     &(struct complaint){ .daemon = conf->daemon,
-							  .grade = COMPLAINT_REFUSAL,
-							  .text = err.text },
-				     "corosync.conf: its syntax");
-
-	struct trials *trials = NULL;
-	if (conf->daemon != CONF_COROSYNC || review_is_one_conf(w.text.data, w.text.len))
-		trials = trials_new("", 0, limit_ms, &err);
-	else
-		error_set(&err, "the text is not a single, well-formed corosync.conf");
-	const bool is_judged = trials != NULL && review_daemon_judge(trials, &w.text, &all, &err);
-	if (is_judged) {
-		review_conf_report(&w, &all);
-		is_refused = review_conf_judge_damage(&w, trials, &all);
-	} else {
-		review_conf_note(&w, "%s was not run: %s", conf_daemons[conf->daemon].check,
-				 err.text);
-	}
+	const bool ok = review_conf_parse(&w, err);
+	const bool is_refused = review_conf_judge(&w, until_ms, signal);
 	if (conf->daemon == CONF_HAPROXY)
-		review_conf_note_haproxy(&w, is_judged);
+		review_conf_note_haproxy(&w);
 	else if (conf->daemon == CONF_KEEPALIVED)
 		review_conf_note_keepalived(&w);
 	else
 		review_conf_note(&w,
 				 "the key file and the addresses can be checked only on a node: "
 				 "run corosync -t there");
-	const int signal = trials == NULL ? 0 : trials_signal(trials);
-	trials_free(trials);
-	complaints_done(&all);
 	review_conf_end(&w, is_refused);
-	return signal;
+	return ok;
 }
 
 void review_conf_done(struct review_conf *conf)

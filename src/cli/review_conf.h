@@ -13,19 +13,21 @@
 #include "base/error.h"
 #include "parsers/sanitize/complaints.h"
 
+struct network_facts;
 struct review;
 
 struct review_conf {
 	enum conf_daemon daemon;
 	const char *name; /* its host or path; NULL: it is the only one of its kind */
+	bool is_collected; /* from a node or an archive: the daemon may load other files, too */
+	const struct network_facts *facts; /* what its live host reports, or NULL */
 	struct bytes raw; /* the original bytes, which may be compressed */
 	struct bytes text; /* decoded */
 };
 
-/* Adds a file, with the verdict of its daemon. Returns the signal that ended it, or 0. */
-int review_conf_judge(struct review *review, const struct review_conf *conf, int64_t limit_ms);
-
-/* Adds the file of a cluster node, and runs no daemon. False with `err` if it cannot be parsed. */
-bool review_conf_add(struct review *review, const struct review_conf *conf, struct error *err);
+/* Adds a file, with the verdict that its daemon gives by the monotonic time `until_ms`. False with
+ * `err` if it cannot be parsed. Sets `*signal` if one came. */
+bool review_conf_add(struct review *review, const struct review_conf *conf, int64_t until_ms,
+		     int *signal, struct error *err);
 
 void review_conf_done(struct review_conf *conf);

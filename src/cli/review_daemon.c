@@ -57,8 +57,9 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 	struct daemon_run run = { .words = { "haproxy", "-c", "-f" },
 				  .only = "unknown keyword",
 				  .verdicts = STATUS(0) | STATUS(1) | STATUS(2) };
-	struct haproxy_cfg cfg = { .skipped = { 0 } };
+	struct haproxy_cfg cfg = { .has_preamble = false };
 	haproxy_cfg_copy(&cfg, file->data, file->len);
+	complaints_compare(all, file->data, cfg.checked.data);
 	bool ok = review_daemon_run(trials, &run, &cfg.keywords, all, err);
 	run.only = NULL;
 	ok = ok && review_daemon_run(trials, &run, &cfg.checked, all, err);
@@ -76,10 +77,13 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 		.verdicts = STATUS(0) | STATUS(3) | STATUS(4) | STATUS(5) | STATUS(6),
 	};
 	struct bytes copy = { 0 };
-	const bool ok =
-		keepalived_conf_copy(file->data, file->len, &copy)
-			? review_daemon_run(trials, &run, &copy, all, err)
-			: error_set(err, "parameters such as $NAME could make it read other files");
+	const enum keepalived_copy kind = keepalived_conf_copy(file->data, file->len, &copy);
+	complaints_compare(all, file->data, copy.data);
+	all->is_partial = kind == KEEPALIVED_PARTIAL;
+	const bool ok = kind == KEEPALIVED_UNSAFE
+				? error_set(err, "its parameters could make it read this host's "
+						 "files or environment")
+				: review_daemon_run(trials, &run, &copy, all, err);
 	bytes_done(&copy);
 	return ok;
 }
@@ -108,6 +112,7 @@ static bool review_daemon_corosync(struct trials *trials, const struct bytes *fi
 		     "logging.to_logfile: no\n"
 		     "logging.to_stderr: yes\n",
 		     host.nodename);
+	complaints_compare(all, file->data, copy.data);
 	const bool ok = review_daemon_run(trials, &run, &copy, all, err);
 	bytes_done(&copy);
 	return ok;

@@ -54,6 +54,7 @@ enum what {
 	COROSYNC,
 	/* these and corosync.conf can be read by every user */
 	BALANCER_CONF,
+	KEEPALIVED_CONF,
 	DEBS,
 	RPMS,
 	UNITS,
@@ -123,9 +124,13 @@ static const struct {
 		       false,
 		       { "cat", NULL, "--", "/etc/corosync/corosync.conf" } },
 	[BALANCER_CONF] = { "haproxy.cfg",
-			    NULL,
+			    "haproxy.cfg",
 			    false,
 			    { "cat", NULL, "--", "/etc/haproxy/haproxy.cfg" } },
+	[KEEPALIVED_CONF] = { "keepalived.conf",
+			      "keepalived.conf",
+			      false,
+			      { "cat", NULL, "--", "/etc/keepalived/keepalived.conf" } },
 	[DEBS] = { "installed-debs", NULL, false, { "dpkg-query", NULL, "--show", PACKAGES } },
 	/* On Debian, rpm would make an empty database in the user's home. */
 	[RPMS] = { "installed-rpms",
@@ -157,12 +162,13 @@ static const struct {
 
 /* The questions about the configuration of a node. */
 #define CONFIGURATION \
-	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << DEBS | 1U << RPMS | 1U << UNITS | \
-	 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
+	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << KEEPALIVED_CONF | 1U << DEBS | 1U << RPMS | \
+	 1U << UNITS | 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
 
 /* The exit status of a shell, or of nice, for a program that is not installed. */
 #define EXIT_NOT_FOUND 127
 
+#define OF_BALANCER  (1U << BALANCER_CONF | 1U << KEEPALIVED_CONF)
 #define OF_PACEMAKER (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
 
 struct question {
@@ -244,9 +250,13 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	/* tar packs the readable files, which may be none. */
 	if (question->is_usable && at == NULL)
 		return;
+	/* Many nodes have no such file. */
+	const bool is_optional = (OF_BALANCER & 1U << question->what) != 0;
+	if (is_optional && at == NULL)
+		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */
-	bool file = at != NULL && outcome->reason[0] == '\0' &&
+	bool file = at != NULL && !is_optional && outcome->reason[0] == '\0' &&
 		    !text_has_prefix(at, "ermission denied (") &&
 		    memmem(line, strcspn(line, "\n"), corosync, strlen(corosync)) == NULL;
 	snprintf(question->reason, sizeof(question->reason), "%.*s%s", (int)strcspn(line, "\n"),
@@ -450,6 +460,22 @@ static void collect_start_hosts(struct gathering *run, const struct cluster_sett
 	}
 }
 
+/* Reads the files of load balancers that are known only as the hosts of HAProxy's sockets. */
+static void collect_start_balancers(struct gathering *run, const struct cluster_settings *cluster)
+{
+	size_t hosts = 1;
+	for (size_t i = 0; i < cluster->haproxy_count; i++)
+		hosts += cluster->haproxy[i].host_count;
+	run->gate = node_hosts_new(run->loop.io, cluster, false);
+	run->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*run->questions));
+	for (size_t i = 0; i < cluster->haproxy_count; i++)
+		collect_add_hosts(run, cluster->haproxy[i].hosts, cluster->haproxy[i].host_count);
+	for (size_t i = 0; i < run->count; i++) {
+		if ((OF_BALANCER & 1U << run->questions[i].what) != 0)
+			collect_start(&run->questions[i]);
+	}
+}
+
 static void collect_on_certificates(void *user)
 {
 	struct gathering *run = user;
@@ -602,6 +628,8 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	main_loop_stop_on_signals(&run.loop, false);
 	if (has_hosts)
 		collect_start_hosts(&run, cluster);
+	else if (wish == GATHER_CONFIGURATION && run.is_pacemaker_off)
+		collect_start_balancers(&run, cluster);
 	if (wish == GATHER_ALL || wish == GATHER_CONFIGURATION)
 		collect_start_haproxy(&run, settings, cluster);
 	if (run.open > 0 || run.fleet != NULL)

@@ -314,6 +314,14 @@ class Pair(cli_case.Case):
         self.until_check("CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
         self.until(lambda: self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
 
+    def test_review_has_the_daemons_judge_the_files_of_the_hosts(self):
+        self.start()
+        self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
+        self.on("lb2", "echo gibberish >>/etc/keepalived/keepalived.conf")
+        answer = json.loads(self.until(lambda: self.holter("review", "--format=json", "--timeout=60s"), "haproxy -c on lb1"))
+        found = [(f["code"], f["evidence"].split(":")[0]) for f in answer["findings"] if f["code"] in ("haproxy-refuses", "daemon-warns")]
+        self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
+
     def test_a_check_does_not_wait_for_a_suspended_haproxy(self):
         self.start()
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")

@@ -4,12 +4,14 @@
 """holter review of files that are no CIB, and what it asks the scheduler."""
 
 import gzip
+import io
 import json
 import os
 import shutil
 import socket
 import subprocess
 import sys
+import tarfile
 import unittest
 
 sys.dont_write_bytecode = True
@@ -213,7 +215,7 @@ class HAProxy(Files):
     def test_what_is_on_another_host_is_no_mistake(self):
         answer = self.review(HAPROXY)
         self.assertEqual(answer["findings"], [])
-        self.assertIn("(lines 2, 3, 9, 11, 12, 18)", " ".join(answer["not_checked"]))
+        self.assertIn("(lines 2-3, 9, 11-12, 17-18)", " ".join(answer["not_checked"]))
 
     def test_what_is_left_out_causes_no_complaint(self):
         more = ('listen more\n bind quic4@:443 ssl crt /a.pem\n option httpchk GET "${URI}"\n http-check expect status 200\n server s $ADDRESS check\n'
@@ -225,6 +227,8 @@ class HAProxy(Files):
     def test_what_haproxy_refuses(self):
         for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
                                          ("80 check\n", "80 chek\n", "line 17", "chek"),
+                                         ("mode 660", "level root", "line 3", "level"),
+                                         ("user somebody-else", "tune.bufsize big", "line 2", "tune.bufsize"),
                                          ("unless office", "unless ofice", "line 13", "ofice"),
                                          ("default_backend app", "default_backend ap", "haproxy.cfg", "'ap'")):
             with self.subTest(new):
@@ -326,14 +330,52 @@ class Keepalived(Files):
         self.assertEqual(self.found(KEEPALIVED.replace("priority", "prioity")), [("daemon-warns", "line 8")])
 
     @needs("keepalived")
+    def test_parameters(self):
+        self.assertEqual(self.found("# set $A=1 in here\n" + KEEPALIVED.replace("priority", "prioity")), [("daemon-warns", "line 9")])
+        text = KEEPALIVED.replace("id 51", "id ${ID}")
+        self.assert_only_noted("$ID=51\n" + text, "(line 4)")
+        self.assert_one("$ID=510\n" + text, "keepalived-refuses", "critical", "router id must be set")
+        self.assert_only_noted("include ${_PWD}/ids.conf\n" + text, "may need another file")
+        self.assert_only_noted("$ID=${_ENV HOME}\n" + text, "keepalived -t was not run")
+
+    def test_text_above_and_below(self):
+        for above, below in ("$ cat keepalived.conf\n", "$\n"), ("Hi, this is ours:\n\nroot@oak:~# cat a\n", "\nThanks,\nAna\n"):
+            self.assert_only_noted(above + KEEPALIVED + below, "was skipped")
+
+    @needs("keepalived")
     def test_nothing_is_run_written_or_included(self):
         script, ran = self.trap()
         other = self.write("other.conf", "sesame\n")
         text = (f"global_defs {{\nconfig_save_dir {ran}\nstartup_script {script}\n}}\ninclude {other}\n"
                 f"track_file f {{\nfile {ran}\ninit_file 0\n}}\n{KEEPALIVED.replace('/opt/elsewhere/check', script)}")
         self.assertNotRegex(json.dumps(self.review(text, "--all")), "sesame|was not run")
-        self.assert_only_noted(f"$WORD=clude\nin$WORD {other}\n{KEEPALIVED}", "keepalived -t was not run")
+        self.assert_only_noted(f"{SCRIPT}$WORD=clude\nin$WORD {other}\n{KEEPALIVED}", "keepalived -t was not run")
         self.assertFalse(os.path.exists(ran))
+
+
+@needs("haproxy")
+@needs("keepalived")
+@needs("corosync")
+class Archives(Files):
+    def archive(self, members):
+        data = io.BytesIO()
+        with tarfile.open(fileobj=data, mode="w") as out:
+            for name, text in members.items():
+                info = tarfile.TarInfo(f"report/{name}")
+                info.size = len(text)
+                out.addfile(info, io.BytesIO(text.encode()))
+        return data.getvalue()
+
+    def test_the_daemons_judge_each_mistake_once(self):
+        files = {"haproxy/haproxy.cfg": HAPROXY.replace("balance", "balanse"), "keepalived/keepalived.conf": KEEPALIVED.replace("priority", "prioity"),
+                 "corosync/corosync.conf": edited(totem(f"{'k' * 300}: 1"))}
+        members = {f"{node}/etc/{name}": f"{text}# {node}\n" for node in ("oak", "pine") for name, text in files.items()}
+        for more in {}, {"oak/cib.xml": CIB}:
+            found = [f for f in self.found(self.archive({**members, **more})) if f[1].startswith("line")]
+            self.assertCountEqual(found, [("haproxy-refuses", "line 16"), ("daemon-warns", "line 8"), ("corosync-refuses", "line 4")])
+
+    def test_another_file_may_have_the_backend(self):
+        self.assert_only_noted(self.archive({"oak/haproxy.cfg": HAPROXY[:HAPROXY.index("\nbackend") + 1]}), "may need another file")
 
 
 class Damage(Files):

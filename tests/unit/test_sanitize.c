@@ -105,13 +105,14 @@ static void haproxy_gets_no_script_and_the_same_lines(void **state)
 					      "acl a src",
 					      "\nlua-load /x.lua",
 					      "\nno lua-load /x.lua",
+					      "\nstats socket /s crt /x.lua",
 					      "\nbind :1\fcrt\f/x.lua",
 					      "\nlua-load\v/x.lua\v\xA0",
 					      "\n\"lua\"-load /x.lua" };
 	unsigned seed = 2;
 	for (int round = 0; round < ROUNDS; round++) {
 		struct bytes text = { 0 };
-		struct haproxy_cfg cfg = { .skipped = { 0 } };
+		struct haproxy_cfg cfg = { .has_preamble = false };
 		bytes_append_string(&text, "global\n");
 		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
 		bytes_append_string(&text, "\n");
@@ -153,13 +154,42 @@ static void keepalived_gets_no_include_and_the_same_lines(UNUSED void **state)
 		struct bytes copy = { 0 };
 		bytes_append_string(&text, "");
 		shuffle_into(&text, pieces, ARRAY_SIZE(pieces), &seed);
-		assert_true(keepalived_conf_copy(text.data, text.len, &copy));
+		assert_int_not_equal(keepalived_conf_copy(text.data, text.len, &copy),
+				     KEEPALIVED_UNSAFE);
 		assert_null(strstr(copy.data, "include"));
 		assert_int_equal(count_lines(copy.data),
 				 count_lines(text.data) + KEEPALIVED_CONF_ADDED_LINES);
 		bytes_done(&text);
 		bytes_done(&copy);
 	}
+}
+
+static void parameters_cannot_spell_an_include(UNUSED void **state)
+{
+	for (int cut = 1; cut < (int)strlen("include"); cut++) {
+		const char *const rest = &"include"[cut];
+		struct bytes texts[3] = { { 0 } };
+		bytes_printf(&texts[0], "$A=%.*s\n${A}%s /x\n", cut, "include", rest);
+		bytes_printf(&texts[1], "$A=\n%.*s${A}%s /x\n", cut, "include", rest);
+		bytes_printf(&texts[2], "~LST(A, %.*s) ${A}%s /x\n", cut, "include", rest);
+		for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+			struct bytes copy = { 0 };
+			assert_int_equal(keepalived_conf_copy(texts[i].data, texts[i].len, &copy),
+					 KEEPALIVED_UNSAFE);
+			bytes_done(&texts[i]);
+			bytes_done(&copy);
+		}
+	}
+}
+
+static void harmless_lines_keep_their_bytes(UNUSED void **state)
+{
+	static const char text[] = "# caf\xE9\r\nglobal\r\n\ttune.bufsize  32768 # more\n \n"
+				   " stats socket /run/a.sock level admin\nlisten a\n bind :80\n";
+	struct haproxy_cfg cfg = { .has_preamble = false };
+	haproxy_cfg_copy(&cfg, text, strlen(text));
+	assert_string_equal(cfg.checked.data, text);
+	haproxy_cfg_done(&cfg);
 }
 
 static void damage_is_found_on_its_line(UNUSED void **state)
@@ -214,6 +244,8 @@ int main(void)
 		cmocka_unit_test(a_directive_with_effects_is_found_in_any_spelling),
 		cmocka_unit_test(crmsh_gets_no_shell_syntax_and_no_path),
 		cmocka_unit_test(keepalived_gets_no_include_and_the_same_lines),
+		cmocka_unit_test(parameters_cannot_spell_an_include),
+		cmocka_unit_test(harmless_lines_keep_their_bytes),
 		cmocka_unit_test(damage_is_found_on_its_line),
 		cmocka_unit_test(complaints_lack_the_path_and_are_listed_once),
 		cmocka_unit_test(a_value_survives_the_encoding),

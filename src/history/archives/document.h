@@ -28,6 +28,7 @@ enum past_form {
 	PAST_CONFIGURATION, /* a CIB without status; in a recording the CIB of the status before it */
 	PAST_COROSYNC_CONF,
 	PAST_HAPROXY_CONF,
+	PAST_KEEPALIVED_CONF,
 	/* Facts about a machine (parsers/machine.h). */
 	PAST_PACKAGES,
 	PAST_UNITS,

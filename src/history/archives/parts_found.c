@@ -64,6 +64,7 @@ static const struct row {
 	{ "corosync.log*", PAST_COROSYNC_LOG, false },
 	{ "corosync.conf", PAST_COROSYNC_CONF, false },
 	{ "haproxy.cfg", PAST_HAPROXY_CONF, false },
+	{ "keepalived.conf", PAST_KEEPALIVED_CONF, false },
 	{ "installed-debs", PAST_PACKAGES, false },
 	{ "installed-rpms", PAST_PACKAGES, false },
 	{ "dpkg_-l", PAST_PACKAGES, false },
@@ -80,12 +81,12 @@ static const struct row {
 };
 
 /* Folders inside a node's folder: their names are not the node's. */
-static const char *const inner[] = { "pengine",    "scheduler",    "cib",     "pacemaker",
-				     "corosync",   "cluster",      "haproxy", "log",
-				     "crm_report", "var",          "lib",     "etc",
-				     "logs",       "sos_commands", "run",     "sos_strings",
-				     "default",    "sysconfig",    "dpkg",    "rpm",
-				     "systemd",    "kernel" };
+static const char *const inner[] = { "pengine",    "scheduler",    "cib",       "pacemaker",
+				     "corosync",   "cluster",      "haproxy",   "log",
+				     "crm_report", "var",          "lib",       "etc",
+				     "logs",       "sos_commands", "run",       "sos_strings",
+				     "default",    "sysconfig",    "dpkg",      "rpm",
+				     "systemd",    "kernel",       "keepalived" };
 
 /* Files to ignore: signatures, graphs and remarks of reporters, and reports by journalctl on the journal itself. */
 static const char *const beside[] = { ".sig",          ".dot",          ".info",

@@ -278,6 +278,7 @@ static void complaints_add(struct complaints *all, const char *line, const char 
 	if (new.grade == COMPLAINT_NOISE)
 		return;
 	complaints_set_text(&new, line, path, all->arena);
+	new.is_reference = strcasestr(line, "unable to find") != NULL;
 	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
 		new.line -= KEEPALIVED_CONF_ADDED_LINES;
 
@@ -304,8 +305,30 @@ void complaints_read(struct complaints *all, const char *output, const char *pat
 	}
 }
 
+static const char *complaints_next_line(const char *s)
+{
+	s += strcspn(s, "\n");
+	return s + (*s == '\n');
+}
+
+void complaints_compare(struct complaints *all, const char *file, const char *copy)
+{
+	for (size_t i = 0; all->daemon == CONF_KEEPALIVED && i < KEEPALIVED_CONF_ADDED_LINES; i++)
+		copy = complaints_next_line(copy);
+	for (size_t number = 1; *file != '\0'; number++) {
+		const size_t len = strcspn(file, "\r\n");
+		const bool is_comment = strchr(all->daemon == CONF_KEEPALIVED ? "#!" : "#",
+					       file[strspn(file, " \t")]) != NULL;
+		if (!is_comment && strncmp(file, copy, len) != 0)
+			VEC_PUSH(&all->withheld, size_t, number);
+		file = complaints_next_line(file);
+		copy = complaints_next_line(copy);
+	}
+}
+
 void complaints_done(struct complaints *all)
 {
 	vec_done(&all->items);
+	vec_done(&all->withheld);
 	map_done(&all->seen);
 }

@@ -39,6 +39,7 @@ struct complaint {
 	size_t line; /* 0: it names none */
 	const char *text;
 	bool is_quoted; /* the text is the daemon's own */
+	bool is_reference; /* it misses a definition, which another file may have */
 	size_t repeats; /* on other lines, or for other proxies */
 };
 
@@ -49,10 +50,16 @@ struct complaints {
 	const char *version; /* NULL: the output does not have it */
 	struct vec items; /* struct complaint */
 	struct map seen;
+	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
+	bool is_partial; /* what it did not get may resolve any complaint */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must
  * contain, or NULL. */
 void complaints_read(struct complaints *all, const char *output, const char *path,
 		     const char *only);
+
+/* Adds the lines of a file that differ in its copy to `withheld`, except for comments. */
+void complaints_compare(struct complaints *all, const char *file, const char *copy);
+
 void complaints_done(struct complaints *all);

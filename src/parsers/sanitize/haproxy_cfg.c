@@ -32,24 +32,32 @@ static const char other_sections[] = "program|ring|fcgi-app|log-forward|http-err
 
 /* Harmless in any section, unless haproxy_cfg_needs_host() is true for an argument. Some have been removed from HAProxy. */
 static const char directives[] =
-	"acl|backlog|balance|bind|bind-process|block|capture|clitimeout|compression|contimeout|"
-	"cookie|"
-	"daemon|declare|default-server|default_backend|description|disabled|enabled|errorloc|"
-	"errorloc302|"
-	"errorloc303|force-persist|fullconn|grace|hard-stop-after|hash-type|hold|http-after-"
-	"response|"
-	"http-check|http-request|http-response|http-reuse|http-send-name-header|id|ignore-persist|"
-	"log|"
-	"log-format|log-format-sd|log-tag|mailer|master-worker|max-age|max-object-size|maxconn|"
-	"mode|"
-	"monitor|monitor-net|monitor-uri|nameserver|nbproc|nbthread|no|option|peer|rate-limit|"
-	"redirect|"
-	"reqadd|reqdel|reqdeny|reqidel|reqideny|reqirep|reqrep|resolve_retries|retries|retry-on|"
-	"rspadd|"
-	"rspdel|rspidel|rspirep|rsprep|server|server-template|spread-checks|srvtimeout|stats|stick|"
-	"stick-table|table|tcp-check|tcp-request|tcp-response|timeout|total-max-size|unique-id-"
-	"format|"
-	"unique-id-header|use-server|use_backend|.if|.elif|.else|.endif";
+	".elif|.else|.endif|.if|accepted_payload_size|acl|backlog|balance|bind|bind-process|"
+	"block|busy-polling|ca-base|capture|chroot|clitcpka-cnt|clitcpka-idle|clitcpka-intvl|"
+	"clitimeout|close-spread-time|compression|contimeout|cookie|crt-base|daemon|declare|"
+	"default-server|default_backend|description|disabled|email-alert|enabled|"
+	"error-log-format|errorloc|errorloc302|errorloc303|force-persist|fullconn|gid|grace|"
+	"h1-case-adjust|hard-stop-after|hash-balance-factor|hash-type|hold|http-after-response|"
+	"http-check|http-error|http-request|http-response|http-reuse|http-send-name-header|id|"
+	"ignore-persist|insecure-fork-wanted|log|log-format|log-format-sd|log-send-hostname|"
+	"log-tag|mailer|master-worker|max-age|max-keep-alive-queue|max-object-size|"
+	"max-secondary-entries|max-spread-checks|maxcompcpuusage|maxcomprate|maxconn|"
+	"maxconnrate|maxpipes|maxsessrate|maxsslconn|maxsslrate|mode|monitor|monitor-net|"
+	"monitor-uri|mworker-max-reloads|nameserver|nbproc|nbthread|no|node|noreuseport|"
+	"nosplice|option|peer|persist|pidfile|process-vary|rate-limit|redirect|reqadd|"
+	"reqdel|reqdeny|reqidel|reqideny|reqirep|reqrep|resolve_retries|retries|retry-on|"
+	"rspadd|rspdel|rspidel|rspirep|rsprep|server|server-template|set-dumpable|"
+	"spread-checks|srvtcpka-cnt|srvtcpka-idle|srvtcpka-intvl|srvtimeout|"
+	"ssl-default-bind-ciphers|ssl-default-bind-ciphersuites|ssl-default-bind-options|"
+	"ssl-default-server-ciphers|ssl-default-server-ciphersuites|ssl-default-server-options|"
+	"ssl-server-verify|stats|stick|stick-table|strict-limits|table|tcp-check|tcp-request|"
+	"tcp-response|timeout|total-max-size|tune.bufsize|tune.comp.maxlevel|"
+	"tune.h2.initial-window-size|tune.h2.max-concurrent-streams|tune.http.cookielen|"
+	"tune.http.logurilen|tune.http.maxhdr|tune.idletimer|tune.maxaccept|tune.maxpollevents|"
+	"tune.maxrewrite|tune.rcvbuf.client|tune.rcvbuf.server|tune.sndbuf.client|"
+	"tune.sndbuf.server|tune.ssl.cachesize|tune.ssl.default-dh-param|tune.ssl.lifetime|"
+	"tune.ssl.maxrecord|uid|ulimit-n|unique-id-format|unique-id-header|use-server|"
+	"use_backend";
 
 /* Options of `bind` and `server` that name something on the host: those with a value, and those without. */
 static const char host_options[] = "crt|crt-list|ca-file|ca-verify-file|ca-sign-file|crl-file|tls-"
@@ -129,8 +137,7 @@ static bool haproxy_cfg_needs_host(const char *word)
 			return true;
 	}
 	return text_has_prefix_of("-f|quic4@|quic6@", word) || strstr(word, "errorfile") != NULL ||
-	       text_is_choice("file|lf-file|socket|send-spoe-group|external-check|use-service",
-			      word);
+	       text_is_choice("file|lf-file|send-spoe-group|external-check|use-service", word);
 }
 
 static bool haproxy_cfg_is_harmless(const struct haproxy_line *line)
@@ -140,6 +147,10 @@ static bool haproxy_cfg_is_harmless(const struct haproxy_line *line)
 	/* HAProxy reports a misplaced "no", and still applies the directive. */
 	if (strcmp(line->words[0], "no") == 0 && line->count > 1 &&
 	    !text_is_choice("option|log", line->words[1]))
+		return false;
+	/* Before 3.1, HAProxy misreads a size with a unit here. */
+	if (text_has_prefix(line->words[0], "tune.") && line->count > 1 &&
+	    isdigit((unsigned char)line->plain[1][0]) && strpbrk(line->plain[1], "kKmM") != NULL)
 		return false;
 	for (size_t i = 1; i < line->count; i++) {
 		if (haproxy_cfg_needs_host(line->plain[i]))
@@ -175,10 +186,17 @@ static void haproxy_cfg_put_addresses(const char *s, struct arena *arena, struct
 	}
 }
 
+static bool haproxy_cfg_is_socket(const struct haproxy_line *line)
+{
+	return line->count > 1 && strcmp(line->words[0], "stats") == 0 &&
+	       strcmp(line->plain[1], "socket") == 0;
+}
+
 /* The index of a directive's address; 0: it has none. */
 static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
 {
-	if (text_is_choice("server|nameserver|peer|mailer", line->words[0]))
+	if (text_is_choice("server|nameserver|peer|mailer", line->words[0]) ||
+	    haproxy_cfg_is_socket(line))
 		return 2;
 	if (strcmp(line->words[0], "server-template") == 0)
 		return 3;
@@ -187,15 +205,14 @@ static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
 	return strcmp(line->words[0], "bind") == 0;
 }
 
-/* Returns false if an option is left out. */
-static bool haproxy_cfg_put_directive(const struct haproxy_line *line, struct arena *arena,
+static void haproxy_cfg_put_directive(const struct haproxy_line *line, struct arena *arena,
 				      struct bytes *out)
 {
 	const size_t address = haproxy_cfg_address_at(line);
-	const bool has_options = text_is_choice(
-		"bind|server|server-template|default-server|peer|nameserver|tcp-check|http-check",
-		line->words[0]);
-	bool is_whole = true;
+	const bool has_options = haproxy_cfg_is_socket(line) ||
+				 text_is_choice("bind|server|server-template|default-server|peer|"
+						"nameserver|tcp-check|http-check",
+						line->words[0]);
 	bool in_addresses = false; /* the patterns of "src" may be host names */
 	bytes_append_string(out, line->words[0]);
 	for (size_t i = 1; i < line->count; i++) {
@@ -204,7 +221,6 @@ static bool haproxy_cfg_put_directive(const struct haproxy_line *line, struct ar
 		if (is_option &&
 		    (text_is_choice(host_options, word) || text_is_choice(host_flags, word))) {
 			i += text_is_choice(host_options, word);
-			is_whole = false;
 			continue;
 		}
 		bytes_append(out, " ", 1);
@@ -219,7 +235,6 @@ static bool haproxy_cfg_put_directive(const struct haproxy_line *line, struct ar
 						 strcmp(line->plain[i - 1], "{") == 0
 				       : in_addresses && strcmp(word, "}") != 0;
 	}
-	return is_whole;
 }
 
 static bool haproxy_cfg_is_name(const char *word)
@@ -240,21 +255,23 @@ static void haproxy_cfg_put_keyword(const char *word, struct arena *arena, struc
 		bytes_append_string(out, word);
 }
 
-/* Returns false if the line is not copied completely. */
-static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
 				 struct arena *arena)
 {
 	const char *first = line->words[0];
 	if (text_is_choice(sections, first) && !line->is_opaque) {
 		haproxy_cfg_put_directive(line, arena, &cfg->keywords);
-		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
+		haproxy_cfg_put_directive(line, arena, &cfg->checked);
+		return;
 	}
 	/* In an address, HAProxy expands a variable even without quotes. */
 	const size_t address = haproxy_cfg_address_at(line);
 	const bool has_variable =
 		address < line->count && strchr(line->words[address], '$') != NULL;
-	if (!has_variable && haproxy_cfg_is_harmless(line))
-		return haproxy_cfg_put_directive(line, arena, &cfg->checked);
+	if (!has_variable && haproxy_cfg_is_harmless(line)) {
+		haproxy_cfg_put_directive(line, arena, &cfg->checked);
+		return;
+	}
 	/* Other lines may depend on these. */
 	bool is_named = line->count > 1 && haproxy_cfg_is_name(line->words[1]);
 	if (is_named && strcmp(first, "acl") == 0)
@@ -271,7 +288,6 @@ static bool haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 		bytes_printf(&cfg->checked, "%s 0", first);
 	else
 		haproxy_cfg_put_keyword(first, arena, &cfg->keywords);
-	return false;
 }
 
 /* Whether a line begins with an invisible character, or has one in its keyword. */
@@ -284,24 +300,20 @@ static bool haproxy_cfg_is_garbled(const struct haproxy_line *line)
 
 enum haproxy_place { PLACE_PREAMBLE, PLACE_COPIED, PLACE_LEFT_OUT };
 
-/* Returns false if a line of a section is not copied completely. */
-static bool haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
 				   enum haproxy_place place, struct arena *arena)
 {
 	const char *first = line->words[0];
 	if (haproxy_cfg_is_garbled(line)) {
 		bytes_append_string(&cfg->keywords, first);
-		return false;
+		return;
 	}
 	if (place == PLACE_COPIED || text_is_choice(".if|.elif|.else|.endif", first))
-		return haproxy_cfg_put_line(cfg, line, arena);
-	if (place == PLACE_LEFT_OUT)
-		return false;
-	if (text_is_choice(directives, first))
+		haproxy_cfg_put_line(cfg, line, arena);
+	else if (place == PLACE_PREAMBLE && text_is_choice(directives, first))
 		bytes_append_string(&cfg->keywords, first);
-	else
+	else if (place == PLACE_PREAMBLE)
 		cfg->has_preamble = true;
-	return true;
 }
 
 /* Whether a copy has exactly the words of its line. */
@@ -320,7 +332,8 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 	struct arena *arena = arena_new();
 	struct haproxy_line line;
 	enum haproxy_place place = PLACE_PREAMBLE;
-	for (size_t at = 0, number = 1; at < len; number++) {
+	bytes_append_string(&cfg->checked, "");
+	for (size_t at = 0; at < len;) {
 		const char *newline = memchr(text + at, '\n', len - at);
 		size_t line_len = newline == NULL ? len - at : (size_t)(newline - text) - at;
 		char *copy = arena_strndup(arena, text + at, line_len);
@@ -332,12 +345,13 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 		else if (text_is_choice(other_sections, first))
 			place = PLACE_LEFT_OUT;
 		const size_t start = cfg->checked.len;
-		if (first != NULL && !haproxy_cfg_place_line(cfg, &line, place, arena))
-			VEC_PUSH(&cfg->skipped, size_t, number);
-		if (cfg->checked.len > start &&
-		    haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
+		if (first != NULL)
+			haproxy_cfg_place_line(cfg, &line, place, arena);
+		if (!line.is_opaque && haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
 			bytes_truncate(&cfg->checked, start);
 			bytes_append_string(&cfg->checked, copy);
+			bytes_append(&cfg->checked, "\r",
+				     line_len > 0 && text[at + line_len - 1] == '\r');
 		}
 		bytes_append(&cfg->checked, "", memchr(text + at, '\0', line_len) != NULL);
 		/* An unfinished last line must remain one, even if it was left out. */
@@ -354,7 +368,6 @@ void haproxy_cfg_done(struct haproxy_cfg *cfg)
 {
 	bytes_done(&cfg->checked);
 	bytes_done(&cfg->keywords);
-	vec_done(&cfg->skipped);
 }
 
 /* Whether a word has one of the prefixes, or could once HAProxy has expanded it. */

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Prepares an untrusted haproxy.cfg for `haproxy -c`. Even in a check, HAProxy runs Lua scripts, loads libraries, creates
- * files and resolves names, and it refuses a file whose certificates or users are on another host. So the copy has only directives that are
- * known to do none of this. Each stays on its line, and damage (damage.h) stays in it. Pure. */
+/* Prepares an untrusted haproxy.cfg for `haproxy -c`. Even in a check, HAProxy runs Lua scripts,
+ * loads libraries and quotes the files that it reads, and it refuses a file whose certificates or
+ * users are on another host. Lines that are known to cause none of this keep their original bytes;
+ * the others are shortened or blank. Damage (damage.h) stays. Pure. */
 
 #pragma once
 
@@ -11,15 +12,12 @@
 #include <stddef.h>
 
 #include "base/bytes.h"
-#include "base/vec.h"
 
 /* Zero-initialize. */
 struct haproxy_cfg {
 	struct bytes checked; /* the harmless directives */
 	struct bytes
 		keywords; /* the others without their arguments, to find out whether HAProxy knows them */
-	struct vec
-		skipped; /* size_t: the numbers of the lines that are not completely in `checked` */
 	bool has_preamble; /* there is other text above the first section */
 };
 

@@ -14,6 +14,14 @@ struct bytes;
 /* The copy has this many lines above those of the file. */
 #define KEEPALIVED_CONF_ADDED_LINES 2
 
-/* Appends the file with blanks in place of such statements. False if it uses parameters, which can
- * expand to any statement. */
-bool keepalived_conf_copy(const char *text, size_t len, struct bytes *copy);
+enum keepalived_copy {
+	KEEPALIVED_WHOLE,
+	KEEPALIVED_PARTIAL, /* included files may complete its blocks or define its parameters */
+	KEEPALIVED_UNSAFE, /* its parameters could expand to an include: keepalived must not get it */
+};
+
+/* Appends the file with blanks in place of such statements. */
+enum keepalived_copy keepalived_conf_copy(const char *text, size_t len, struct bytes *copy);
+
+/* Whether a line begins like a statement that is valid outside of any block. */
+bool keepalived_conf_is_top_level(const char *line);
