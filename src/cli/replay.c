@@ -99,8 +99,8 @@ int replay_show(const struct settings *settings, struct past *past, const char *
 	if (settings->word_count == 0)
 		like = settings->clusters[0];
 	struct replay *replay = replay_new(past, &like, settings_bool(settings, OPT_ESC_ENDS));
-	if (replay_zone_note(replay) != NULL)
-		fprintf(stderr, "holter: %s\n", replay_zone_note(replay));
+	VEC_FOREACH (const struct error, note, replay_notes(replay))
+		error_tell(note, 0);
 	if (display == console_show)
 		replay_set_events_path(replay, path);
 	const int status = replay_find_moment(replay, past, settings, &err)

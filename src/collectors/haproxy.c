@@ -422,6 +422,10 @@ static struct section *finish(struct parser *p)
 	section->data.haproxy = haproxy;
 	if (p->headless)
 		section_note(section, "no_header");
+	if (p->table.non_numbers > 0)
+		section_note(section, "line %zu has text in place of a number; %zu such %s unknown",
+			     p->table.non_number_line, p->table.non_numbers,
+			     p->table.non_numbers == 1 ? "value is" : "values are");
 	if (p->readings.replaced > 0)
 		section_note(section, "%zu samples found; using the newest",
 			     p->readings.replaced + 1);

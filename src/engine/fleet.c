@@ -170,8 +170,11 @@ struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *s
 	fleet->simulation = simulation;
 	fleet->held_ms = -1;
 	fleet_limit_logins(settings, io);
-	if (simulation != NULL && simulation->past != NULL)
-		fleet->options.once = fleet->options.still = true;
+	if (simulation != NULL && simulation->past != NULL) {
+		/* A command that prints once does not wait for simulations. */
+		fleet->options.still = !options->once;
+		fleet->options.once = true;
+	}
 	fleet->count = simulation != NULL ? 1 : settings->cluster_count;
 	fleet->ascii =
 		settings_bool(settings, OPT_ASCII) || strcmp(nl_langinfo(CODESET), "UTF-8") != 0;

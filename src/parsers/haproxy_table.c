@@ -487,11 +487,23 @@ static bool haproxy_table_read_check(struct haproxy_table *table, struct hap_row
 	return true;
 }
 
+/* HAProxy itself writes -1 for "never". */
+static inline int64_t haproxy_table_read_number(struct haproxy_table *table, struct csv_cell cell)
+{
+	const int64_t number = haproxy_number(cell);
+	if (number == -1) {
+		cell = haproxy_table_trimmed(cell, " ");
+		table->non_numbers +=
+			cell.len > 0 && (cell.len < 2 || memcmp(cell.text, "-1", 2) != 0);
+	}
+	return number;
+}
+
 static void haproxy_table_set_count(struct haproxy_table *table, struct hap_row *row, size_t index,
 				    struct csv_cell cell)
 {
 	const size_t size = (HAP_ALL_COUNT - HAP_NUMBER_COUNT) * sizeof(*row->counts);
-	const int64_t count = haproxy_number(cell);
+	const int64_t count = haproxy_table_read_number(table, cell);
 	/* Without metrics, only a long rtime_max is needed, which few rows have. */
 	if (!table->wants_counts && count < HAP_LONG_POLL_MS)
 		return;
@@ -549,7 +561,7 @@ static void haproxy_table_fill_row(struct haproxy_table *table, struct hap_row *
 		if (cell.len == 0)
 			continue;
 		if (column->kind == KIND_NUMBER)
-			row->numbers[column->index] = haproxy_number(cell);
+			row->numbers[column->index] = haproxy_table_read_number(table, cell);
 		else
 			haproxy_table_set_other(table, row, column, cell);
 	}
@@ -626,6 +638,8 @@ bool haproxy_table_row(struct haproxy_table *table, const struct csv_record *rec
 	if (table->row_count == table->row_cap)
 		haproxy_table_grow(table);
 	struct hap_row *row = &table->rows[table->row_count];
+	if (table->non_numbers == 0)
+		table->non_number_line = record->line;
 	haproxy_table_fill_row(table, row);
 	/* HAProxy 2.3.0 to 2.3.2 leave out names and states when two threads write at once, and then also mix up values: nothing
 	 * in such a row is reliable. */

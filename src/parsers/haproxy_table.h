@@ -49,6 +49,8 @@ struct haproxy_table {
 	struct hap_malformed *malformed;
 	size_t malformed_count;
 	size_t malformed_cap;
+	size_t non_numbers; /* cells with other text in place of a number */
+	size_t non_number_line; /* of the first one */
 	bool dropped; /* rows were taken away again */
 	bool ends_nameless; /* the last whole row was malformed for want of a name or state */
 	struct csv_cells cells;

@@ -218,10 +218,10 @@ class Events(Told):
     def test_more_files_of_any_name_than_are_read(self):
         for number in range(65):
             self.put(f"note{number}", "The shop was slow.\n")
-        note = "no file is named like a log; only 64 of the other files were read"
+        note = "too many files have unrecognized names: 1 of them was not read"
         self.assertIn(note, cli_case.run("events", self.folder.name).stderr)
         self.put("messages", "Mar  2 05:10:01 mars crmd[8]:  notice: Quorum lost\n")
-        self.assertNotIn(note, self.text())
+        self.assertIn(note, self.text())
 
     def test_secrets_in_attributes_are_not_told(self):
         line = "2026-03-02T05:10:01.001000-0500 mars pacemaker-attrd[9]:  notice: Setting {}[mars] in instance_attributes: {} -> {}\n"

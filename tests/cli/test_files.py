@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """The FILE arguments of holter, status, check and review."""
 
+import gzip
 import io
 import json
 import os
@@ -72,6 +73,17 @@ class States(Files):
         cluster, = self.clusters(path, self.write("stats", CSV))
         self.assertEqual((cluster["figures"]["nodes_online"], cluster["figures"]["servers_down"]), (2, 1))
 
+    def test_a_v7_tar_without_an_extension(self):
+        self.write("cib.xml", CIB)
+        for packing in [], ["--gzip"]:
+            subprocess.run(["tar", "--format=v7", *packing, "-cf", "report", "cib.xml"], cwd=self.folder.name, check=True)
+            self.assertIn("2 of 2 nodes online", run("check", os.path.join(self.folder.name, "report")).stdout)
+
+    def test_no_simulation_is_left_pending(self):
+        text = run("status", self.archive("report", {"r/mars/cib.xml": CIB})).stdout
+        self.assertRegex(text, "(?s)checks skipped.*node-loss-not-survived")
+        self.assertNotIn("simulating", text)
+
     def test_pipes_leave_no_copy(self):
         path = self.archive("report", {"r/mars/cib.xml": CIB})
         runtime = os.path.join(self.folder.name, "run")
@@ -90,6 +102,13 @@ class Commands(Files):
                 self.assertEqual(json.loads(run(word, "--format=json", stdin=text).stdout)["schema"], schema)
         self.assertEqual(run("-", stdin=LOG).stdout, run("explain", stdin=LOG).stdout)
         self.assertIn("did you mean status?", run("statsu").stderr)
+
+    def test_options_may_come_first(self):
+        for text, words in (STATUS, "Problems"), (HAPROXY, "no risks found"), (LOG, "venus"):
+            path = self.write("file", text)
+            done = run("--ascii", "--config", self.write("holter.conf", ""), path, env={"LC_ALL": "C.UTF-8"})
+            self.assertEqual((done.returncode, done.stderr, done.stdout.isascii()), (0, "", True))
+            self.assertIn(words, done.stdout)
 
     def test_the_suggested_command_line_works(self):
         for command, status, text in ("status", 1, HAPROXY), ("check", 3, LOG), ("review", 2, STATUS), ("events", 2, CSV):
@@ -132,6 +151,7 @@ class Forms(Files):
     def test_a_cluster_that_no_node_joined(self):
         cluster, = self.clusters("-", stdin=self.TEXT.format("unknown", "NONE", "0 nodes", "", "Stopped"))
         self.assertEqual((cluster["problems"][0]["code"], cluster["problems"][0]["command"]), ("no-dc", "corosync-quorumtool -s"))
+        self.assertIn("Problems: 1 critical", run("status", "-", stdin=self.TEXT.format("unknown", "NONE", "0 nodes", "", "Stopped")).stdout)
 
     def test_a_cib_in_the_result_of_a_tool(self):
         for tool in "crm_shadow --display", "/usr/sbin/cibadmin -Q":
@@ -161,7 +181,7 @@ class Omissions(Files):
         for members, note in (({"r/mars/crm_mon.xml": STATUS[:200]}, "skipped crm_mon.xml"),
                               ({f"r/mars/pe-input-{n}": f"<a{n}/>" for n in range(300)}, "more data is missing than is listed"),
                               ({"r/mars/journal.json": f"{entry[:50]}\n{entry}\n"}, "1 JSON entry is damaged"),
-                              ({f"r/mars/a/{n}": "text" for n in range(40)}, "only 32 of the other files")):
+                              ({"r/mars/messages": LOG, **{f"r/mars/a/{n}": "text" for n in range(40)}}, "8 of them were not read")):
             done = run("events", self.archive("r.tgz", {"r/mars/cib.xml": CIB, **members}), "--format=json")
             self.assertIn(note, " ".join(json.loads(done.stdout)["missing"]))
 
@@ -174,6 +194,19 @@ class Omissions(Files):
     def test_the_start_of_a_long_log(self):
         path = self.archive("r.tgz", {"r/mars/cib.xml": CIB, "r/mars/messages": LOG * ((129 << 20) // len(LOG))})
         self.assertIn("r/mars/messages is too large: only the last 64 MiB were read", run("config", path).stderr)
+
+    def test_a_damaged_compressed_log(self):
+        self.write("cib.xml", CIB)
+        packed = gzip.compress(LOG.encode() * 1000)
+        for size in 20, len(packed) // 2:
+            pathlib.Path(self.folder.name, "messages.1.gz").write_bytes(packed[:size])
+            for command in "replay", "status":
+                self.assertRegex(run(command, self.folder.name).stderr, "messages.1.gz: .*(truncated|damaged)")
+
+    def test_text_in_place_of_a_number(self):
+        text = (SAVED / "stats.csv").read_text().replace("FRONTEND,,,1,", "FRONTEND,,,####,", 1)
+        self.assertIn("line 2 has text in place of a number", run("status", "-", stdin=text).stdout)
+        self.assertRegex(run("check", "-", stdin=text).stdout, r"^(?!.*sessions).*servers_down")
 
     def test_a_cut_line(self):
         self.assertIn("1 line was cut at 64 KiB", run("explain", stdin=LOG + LOG[:40] + "x " * 40000 + "\n").stdout)

@@ -141,7 +141,7 @@ static struct builder *build_counted(void)
 	builder_failure(b, "a", "monitor", "node1", 5, 7);
 	builder_haproxy(b, "one");
 	builder_row(b, HAP_FRONTEND, "f", "FRONTEND", "OPEN")->numbers[HAP_SCUR] = 41;
-	builder_row(b, HAP_FRONTEND, "e", "FRONTEND", "OPEN"); /* no cell: nothing to add */
+	builder_row(b, HAP_FRONTEND, "e", "FRONTEND", "OPEN")->numbers[HAP_SCUR] = 0;
 	static const char *const states[] = { "UP 1/3",        "DOWN 1/2", "MAINT (via x/y)",
 					      "DRAIN (agent)", "NOLB",     "no check",
 					      "FOOBAR",        "DOWN" };

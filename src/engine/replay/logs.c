@@ -53,13 +53,14 @@ static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_
 	log_clock_done(&clock);
 }
 
-static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index)
+static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index,
+			    struct vec *notes)
 {
 	struct error err;
 	struct bytes text = { 0 };
 	size_t begin = logs->text.len;
-	/* A damaged log is read up to the damage. */
-	(void)past_read(past, index, &text, &err);
+	if (!past_read(past, index, &text, &err))
+		VEC_PUSH(notes, struct error, err);
 	if (text.len > 0) {
 		bytes_append(&logs->text, text.data, text.len);
 		if (text.data[text.len - 1] != '\n')
@@ -90,7 +91,8 @@ void replay_logs_free(struct replay_logs *logs)
 	free(logs);
 }
 
-struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone)
+struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone,
+				    struct vec *notes)
 {
 	struct replay_logs *logs = xcalloc(1, sizeof(*logs));
 	/* The journal comes first, since it mostly names its zone. */
@@ -99,20 +101,18 @@ struct replay_logs *replay_logs_new(const struct past *past, const struct zone *
 	for (size_t k = 0; k < ARRAY_SIZE(forms); k++) {
 		for (size_t i = 0; i < past->document_count; i++) {
 			if (past->documents[i].form == forms[k])
-				replay_logs_add(logs, past, i);
+				replay_logs_add(logs, past, i, notes);
 		}
 	}
 	if (logs->lines.count == 0) {
 		replay_logs_free(logs);
 		return NULL;
 	}
+	const char *assumption = time_zones_describe(&logs->assumed);
+	if (assumption != NULL)
+		error_set(vec_add(notes, sizeof(struct error)), "%s", assumption);
 	vec_sort(&logs->lines, sizeof(struct logs_line), replay_logs_by_time);
 	return logs;
-}
-
-const char *replay_logs_zone_note(const struct replay_logs *logs)
-{
-	return time_zones_describe(&logs->assumed);
 }
 
 int64_t replay_logs_last_ms(const struct replay_logs *logs)

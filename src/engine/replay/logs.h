@@ -11,13 +11,13 @@
 struct bytes;
 struct past;
 struct replay_logs;
+struct vec;
 struct zone;
 
-/* Reads the logs; NULL if there are none. `zone` is assumed if they show none; NULL: the user's. */
-struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone);
-
-/* As time_zones_describe(). */
-const char *replay_logs_zone_note(const struct replay_logs *logs);
+/* Reads the logs; NULL if there are none. `zone` is assumed if they show none; NULL: the user's.
+ * `notes` (struct error) gets that assumption, and each log that is read only up to its damage. */
+struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone,
+				    struct vec *notes);
 void replay_logs_free(struct replay_logs *logs); /* or NULL */
 
 int64_t replay_logs_last_ms(const struct replay_logs *logs);

@@ -47,6 +47,7 @@ struct replay {
 	struct folder *folder;
 	struct scene *scene;
 	struct replay_logs *logs; /* NULL: there are none */
+	struct vec notes; /* struct error */
 	struct arena *arena; /* of `cluster` */
 	struct arena *last_arena; /* of the cluster before, which its engine still uses */
 	struct cluster_settings cluster;
@@ -469,9 +470,9 @@ struct replay *replay_new(const struct past *past, const struct cluster_settings
 				.past = &calls,
 				.user = replay },
 		.scene = scene_new(past, like->zone),
-		.logs = replay_logs_new(past, like->zone),
 		.scan = scan_new(past, like, INT64_MIN, INT64_MAX),
 	};
+	replay->logs = replay_logs_new(past, like->zone, &replay->notes);
 	/* The last state holds for a while if a log continues. */
 	int64_t logged_ms =
 		replay->logs == NULL ? CLOCK_UNKNOWN : replay_logs_last_ms(replay->logs);
@@ -489,9 +490,9 @@ void replay_set_events_path(struct replay *replay, const char *path)
 	replay->path = path;
 }
 
-const char *replay_zone_note(const struct replay *replay)
+const struct vec *replay_notes(const struct replay *replay)
 {
-	return replay->logs == NULL ? NULL : replay_logs_zone_note(replay->logs);
+	return &replay->notes;
 }
 
 int64_t replay_from_ms(const struct replay *replay)
@@ -516,6 +517,7 @@ void replay_free(struct replay *replay)
 	scan_free(replay->scan);
 	scene_free(replay->scene);
 	replay_logs_free(replay->logs);
+	vec_done(&replay->notes);
 	events_free(replay->events);
 	event_list_done(&replay->listed);
 	arena_free(replay->arena);

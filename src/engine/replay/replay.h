@@ -26,8 +26,8 @@ void replay_free(struct replay *replay); /* or NULL */
 int64_t replay_from_ms(const struct replay *replay);
 int64_t replay_to_ms(const struct replay *replay);
 
-/* Names the zone that was assumed for the logs; NULL: none was. Lives as long as the replay. */
-const char *replay_zone_note(const struct replay *replay);
+/* What was assumed about the logs, or could not be read of them: struct error. */
+const struct vec *replay_notes(const struct replay *replay);
 
 /* Shows this moment first. A whole second, as people type it, means the end of that second, so that events listed with this time have
  * happened. */

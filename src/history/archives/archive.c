@@ -86,7 +86,7 @@ struct archive_state {
 	struct map known; /* index of a file by its hash and length */
 	struct vec unnamed; /* struct kept_file: files with unknown names */
 	size_t unnamed_bytes;
-	bool more_unnamed; /* some were beyond the limits */
+	size_t unnamed_skipped; /* beyond the limits */
 	struct intake intake;
 	size_t bytes;
 	int64_t unpacked; /* bytes of the members that were read: filter_bytes() counts those of a zip packed */
@@ -158,7 +158,7 @@ static bool archive_is_inside(const char *from, size_t from_len, const char *nam
 	return true;
 }
 
-enum member { MEMBER_NONE = 0, MEMBER_PART, MEMBER_ARCHIVE, MEMBER_UNNAMED };
+enum member { MEMBER_NONE = 0, MEMBER_PART, MEMBER_ARCHIVE, MEMBER_UNNAMED, MEMBER_SURPLUS };
 
 static enum member archive_classify_name(const struct reading *r, const char *name)
 {
@@ -179,9 +179,7 @@ static enum member archive_classify_name(const struct reading *r, const char *na
 	if (r->depth == 0 && r->state->unnamed.count < most &&
 	    r->state->unnamed_bytes < KEPT_MAX / 2)
 		return MEMBER_UNNAMED;
-	/* The name of a directory ends with a slash. */
-	r->state->more_unnamed |= fnmatch("*/", name, 0) != 0;
-	return MEMBER_NONE;
+	return MEMBER_SURPLUS;
 }
 
 /* Classifies a member; adds a note if one is skipped. Links are not read: the archive contains their targets, too. */
@@ -194,7 +192,9 @@ static enum member archive_classify_member(const struct reading *r, struct archi
 	const char *link = r->lib->entry_symlink(entry);
 	const char *hard = r->lib->entry_hardlink(entry);
 	bool is_link = link != NULL || hard != NULL;
-	if (member == MEMBER_UNNAMED && (is_link || r->lib->entry_filetype(entry) != AE_IFREG))
+	const bool is_file = !is_link && r->lib->entry_filetype(entry) == AE_IFREG;
+	r->state->unnamed_skipped += member == MEMBER_SURPLUS && is_file;
+	if (member == MEMBER_SURPLUS || (member == MEMBER_UNNAMED && !is_file))
 		return MEMBER_NONE;
 	if (!archive_is_inside("", 0, name) ||
 	    (link != NULL && !archive_is_inside(name, strlen(name), link)) ||
@@ -330,10 +330,7 @@ size_t archive_top_length(const struct archive_state *state)
 static void archive_list_unnamed(struct archive_state *state, struct past_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
-	if (!known.has_log && state->more_unnamed)
-		store_note(list,
-			   "no file is named like a log; only %zu of the other files were read",
-			   state->unnamed.count);
+	intake_note_skipped(list, state->unnamed_skipped);
 	VEC_FOREACH (struct kept_file, kept, &state->unnamed) {
 		const char *slash = strrchr(kept->path, '/');
 		const struct bytes *data = &kept->data;

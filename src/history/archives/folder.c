@@ -52,7 +52,7 @@ struct folder_state {
 	size_t unpacked_room; /* what is left of UNPACKED_MAX */
 	struct archive_state *archives; /* those in the folder itself; NULL: none */
 	struct vec others; /* const char *: files with unknown names */
-	bool more_others; /* some were beyond the limit */
+	size_t others_skipped; /* beyond the limit */
 	size_t seen;
 };
 
@@ -157,7 +157,7 @@ static void folder_add_other(struct folder_state *state, struct past_list *list,
 	else if (state->others.count < (depth <= OTHERS_DEPTH ? UNNAMED_MAX : UNNAMED_MAX / 2))
 		VEC_PUSH(&state->others, const char *, arena_strdup(state->arena, path));
 	else
-		state->more_others = true;
+		state->others_skipped++;
 }
 
 static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
@@ -235,10 +235,7 @@ static bool folder_begins_as_text(const char *path)
 static void folder_list_others(struct folder_state *state, struct past_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
-	if (state->more_others && !known.has_log)
-		store_note(list,
-			   "no file is named like a log; only %zu of the other files were read",
-			   state->others.count);
+	intake_note_skipped(list, state->others_skipped);
 	VEC_FOREACH (const char *const, path, &state->others) {
 		struct stat st;
 		struct bytes bytes = { 0 };

@@ -71,6 +71,13 @@ struct unnamed_known intake_find_known(const struct past_list *list)
 	return known;
 }
 
+void intake_note_skipped(struct past_list *list, size_t count)
+{
+	if (count > 0)
+		store_note(list, "too many files have unrecognized names: %zu of them %s not read",
+			   count, count == 1 ? "was" : "were");
+}
+
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
 		      size_t len, enum past_form *form)
 {

@@ -58,6 +58,9 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 /* Maximum of such files that are checked in a folder or an archive. */
 #define UNNAMED_MAX 64
 
+/* Notes how many were beyond that limit, if any. */
+void intake_note_skipped(struct past_list *list, size_t count);
+
 /* The kinds of files that make a past on their own. */
 #define INTAKE_DATED (FILE_CIB | FILES_STATUS | FILE_LOG)
 

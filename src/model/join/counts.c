@@ -95,9 +95,10 @@ void counts_row(struct cluster_counts *counts, const struct hap_row *row)
 	switch (row->type) {
 	case HAP_FRONTEND:
 		counts->haproxy.frontends++;
-		if (row->numbers[HAP_SCUR] > 0 &&
-		    __builtin_add_overflow(counts->haproxy.sessions, row->numbers[HAP_SCUR],
-					   &counts->haproxy.sessions))
+		if (row->numbers[HAP_SCUR] < 0 || counts->haproxy.sessions < 0)
+			counts->haproxy.sessions = -1;
+		else if (__builtin_add_overflow(counts->haproxy.sessions, row->numbers[HAP_SCUR],
+						&counts->haproxy.sessions))
 			counts->haproxy.sessions = INT64_MAX; /* a hostile answer */
 		break;
 	case HAP_BACKEND: counts->haproxy.backends++; break;
