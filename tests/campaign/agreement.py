@@ -52,7 +52,10 @@ def read(run, record):
             # A resource can have the name of its service.
             named = [each for each in missed if each["name"] == thing["name"]]
             own = [each for each in named if each["kind"] not in ("resource", "promoted")] or named
-            outages[thing["name"]] = {"report": outages_of(thing["interruptions"], record["injected"]), "incident": outages_of(own, record["injected"])}
+            listed = outages_of(own, record["injected"])
+            # An incident has the sum of its outages, including those that were over before this case.
+            since = min([record["injected"], *(each["from"] for each in listed)])
+            outages[thing["name"]] = {"report": outages_of(thing["interruptions"], since), "incident": listed}
     return {"report": reported_downtime(report, record["injected"]), "outages": outages, "replay": replayed(run("replay", f"--at={moment:%FT%TZ}")),
             "incidents": [{key: incident[key] for key in ("from", "to", "planned", "severity", "what")} for incident in incidents]}
 
