@@ -11,9 +11,11 @@ import cli_case
 from test_replay import BEGIN, segment
 
 START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS = 1, 2, 3, 4, 6, 7, 8
-PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY, NETWORK = 1, 2, 3, 4, 5
-SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2", NETWORK: "network network:n1"}
+PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY, NETWORK, OTHER_NETWORK = 1, 2, 3, 4, 5, 6
+SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2", NETWORK: "network network:n1",
+           OTHER_NETWORK: "network network:n2"}
 REPORT = "host\tn1\tunknown\trunning\t\t\naddress\t192.0.2.5\n"
+VRRP = "vrrp\tVI_1\teth0\t51\t100\t2000\t-1\t1\t2\t0\nvip\t192.0.2.5\n"
 
 VIP = ('<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="a">'
        '<nvpair id="b" name="ip" value="192.0.2.5"/></instance_attributes></primitive>')
@@ -69,8 +71,31 @@ def haproxy(second, server="UP", frontend="OPEN", source=HAPROXY):
             f"web,a,{BEGIN + second},{server},1,1,2\nweb,BACKEND,{BEGIN + second},{backend},1,1,1\n")
 
 
-def network(second, lines):
-    return (DOCUMENT, second, NETWORK, f"holter-network\t1\n{lines}end\n")
+def redis(second, *servers):
+    """A server is its status and the result of its last check."""
+    rows = "".join(f"db,{name},{BEGIN + second},{state},1,1,2,tcp,{check},"
+                   + (" at step 4 of tcp-check (expect string 'role:master')" if check == "L7TOUT" else "(tcp-check)") + "\n"
+                   for name, (state, check) in zip("abc", [*servers, ("DOWN", "L7TOUT")]))
+    backend = "UP" if any(state.startswith("UP") for state, _ in servers) else "DOWN"
+    return (DOCUMENT, second, HAPROXY,
+            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,\n")
+
+
+def edited(record, *replacements):
+    text = record[3]
+    for old, new in replacements:
+        assert old in text, old
+        text = text.replace(old, new)
+    return (*record[:3], text)
+
+
+def without_n1(second, quorum):
+    return edited(status(second, balanced("n1")), ('id="1" online="true" standby="false" unclean="false"', 'id="1" online="false" unclean="true"'),
+                   ('name="n1" id="1" with_quorum="true"', f'name="n2" id="2" with_quorum="{quorum}"'))
+
+
+def network(second, lines, source=NETWORK):
+    return (DOCUMENT, second, source, f"holter-network\t1\n{lines}end\n")
 
 
 class ServiceOutages(cli_case.Case):
@@ -171,6 +196,57 @@ class ServiceOutages(cli_case.Case):
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), network(0, REPORT),
                     network(103, "silent\n"), (LOST, 105, HAPROXY, "timed out after 5s"), network(200, REPORT), (BACK, 210, HAPROXY, ""))
         self.assertEqual((self.downtime(), self.incidents()), ([], []))
+
+    def record_balanced(self, *records):
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), network(0, REPORT),
+                    network(0, REPORT.replace("n1", "n2").replace("2.5", "2.2"), OTHER_NETWORK), *records)
+
+    def test_a_late_poll_of_a_running_haproxy_is_an_outage_only_if_it_lasts(self):
+        self.record_balanced((LOST, 105, HAPROXY, "timed out after 5s"), (BACK, 107, HAPROXY, ""),
+                             (LOST, 205, HAPROXY, "timed out after 5s"), (BACK, 230, HAPROXY, ""))
+        self.assertEqual((self.downtime(), self.incidents()), ([(30, False)], [(False, {"web": 30})]))
+        web = self.json("report", self.recording)["things"][0]
+        self.assertEqual((web["unknown_ms"], web["recorded_ms"] - web["up_ms"]), (7000, 30000))
+
+    def test_a_suspended_haproxy_is_down_until_its_host_reports_it_running(self):
+        self.record_balanced(network(100, REPORT.replace("running", "suspended")), (LOST, 105, HAPROXY, "timed out after 5s"),
+                             network(108, REPORT), (BACK, 115, HAPROXY, ""))
+        self.assertEqual(self.downtime(), [(8, False)])
+
+    def test_a_vip_on_the_other_side_of_a_partition_serves_while_its_host_reports_it(self):
+        self.record_balanced(without_n1(100, "false"), network(140, "silent\n"), network(150, REPORT), status(150, balanced("n1")))
+        self.assertEqual(self.downtime(), [(10, False)])
+        self.assertEqual([thing["unknown_ms"] for thing in self.json("report", self.recording)["things"] if thing["name"] == "vip"], [40000])
+
+    def test_a_vip_whose_monitor_timed_out_serves_until_it_is_removed(self):
+        failure = (f'<failures><failure op_key="vip_monitor_1000" node="n1" exitstatus="error" exitcode="1" call="9" status="Timed Out" '
+                   f'last-rc-change="{stamp(100)}" interval="1000" task="monitor"/></failures>')
+        failed = edited(status(100, balanced("n1")), (vip("n1"), vip("n1").replace(' failed="false"', ' failed="true"')), ("<status ", f"{failure}<status "))
+        self.record_balanced(failed, network(120, REPORT.replace("2.5", "2.1")), network(123, REPORT), status(140, balanced("n1")))
+        self.assertEqual(self.downtime(), [(3, False)])
+
+    def test_the_loss_of_a_node_counts_from_its_silence_unless_that_is_old(self):
+        self.record_balanced(network(50, "silent\n"), without_n1(60, "true"), network(70, REPORT), status(70, balanced("n1")),
+                             network(100, "silent\n"), without_n1(200, "true"), network(210, REPORT), status(210, balanced("n1")))
+        self.assertEqual(self.downtime(), [(20, False), (10, False)])
+
+    def test_keepalived_takes_over_from_a_silent_host(self):
+        def report(second, number, holds):
+            addresses = f"address\t192.0.2.{number}\n" + "address\t192.0.2.5\n" * holds
+            return network(second, f"host\tn{number}\trunning\trunning\t\t\n{addresses}{VRRP}", NETWORK + number - 1)
+
+        self.record(haproxy(0), haproxy(0, source=OTHER_HAPROXY), report(0, 1, True), report(0, 2, False),
+                    network(50, "silent\n"), report(54, 1, True), network(100, "silent\n"), report(105, 2, True))
+        self.assertEqual((self.downtime(), self.incidents()), ([(5, False)], [(False, {"web": 5})]))
+
+    def test_writes_fail_from_the_first_failed_check_if_the_primary_is_gone(self):
+        up, failing, down = ("UP", "L7OK"), ("UP 2/3", "L7TOUT"), ("DOWN", "L7TOUT")
+        self.record(redis(0, up, down), redis(50, failing, down), redis(53, up, down),
+                    redis(100, failing, down), redis(106, down, down), redis(110, down, up), redis(200, up, failing), redis(230, up, down))
+        self.assertEqual(self.downtime(), [(10, False), (30, False)])
+        text = " ".join(cli_case.run("report", self.recording).stdout.split())
+        self.assertIn("at most 30s unplanned service db: b was still in rotation while a was the primary", text)
+        self.assertIn("clients can notice before any monitor", text)
 
     def test_failures_begin_late_in_a_minute_that_has_few(self):
         self.record(haproxy(0), *((NUMBERS, second, HAPROXY, f"errors 60000 hrsp_5xx\n2 {count}\n") for second, count in ((120, 15), (180, 60), (240, 60))))

@@ -354,14 +354,26 @@ static bool build_is_unused(const struct path_builder *b, size_t first)
 	return true;
 }
 
+/* The copy of a backend that tells its VIPs. A host that has fallen silent no longer reports its
+ * haproxy.cfg, but the others do. */
+static const struct path_copy *build_find_binding(const struct path_builder *b, size_t first)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = first; c->network != NULL && i != CLUSTER_NONE; i = b->copies[i].next) {
+		if (b->copies[i].is_bound || network_find_host(c, c->services[i].instance) != NULL)
+			return &b->copies[i];
+	}
+	return &b->copies[first];
+}
+
 static void build_add_service(struct path_builder *b, size_t first)
 {
 	const struct cluster_service *s = &b->cluster->services[first];
-	const struct path_copy *copy = &b->copies[first];
-	if (copy->follows || s->servers_total == 0 || build_is_unused(b, first))
+	if (b->copies[first].follows || s->servers_total == 0 || build_is_unused(b, first))
 		return;
 	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
 	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);
+	const struct path_copy *copy = is_shared ? build_find_binding(b, first) : NULL;
 	if (is_shared && copy->is_bound) {
 		build_add_bound_routes(b, service, copy->frontend);
 	} else if (is_shared) {

@@ -24,6 +24,7 @@ struct account_unknown {
 	int64_t from_ms;
 	int64_t to_ms;
 	char cause[ACCOUNT_CAUSE_SIZE]; /* "haproxy:lb1 did not answer: No route to host" */
+	bool is_across; /* a resource was on the other side of a partition */
 };
 
 struct account_outage {
@@ -42,6 +43,8 @@ struct account_outage {
 	bool of_start; /* … at first because a resource was starting, for a reason that only events show */
 	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
 	bool follows_stray; /* until it began, a VIP served although its resource was down */
+	bool of_halt; /* it began when a host reported its HAProxy as stopped or suspended */
+	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
@@ -79,7 +82,9 @@ struct account_thing {
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
-	bool has_stray_vip; /* at the last look: see path_is_stray() */
+	unsigned traits; /* of a service at the last look: enum sample_trait */
+	int64_t signs_ms[ACCOUNT_SIGNS]; /* since when it has had each sign among them */
+	const char *holder; /* the last `place` in its samples, or NULL */
 	bool is_direct; /* a service without HAProxy */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };

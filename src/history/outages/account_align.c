@@ -13,6 +13,8 @@
 #define SLACK_MS 2000
 /* A status is at most this late. */
 #define LATE_MS 15000
+/* A host reports a change within this time. */
+#define REPORT_MS 1000
 /* A stop takes at most this long. A resource that went down earlier was not needed then. */
 #define STOP_MS ((int64_t)10 * 60 * 1000)
 /* Pacemaker looks at a systemd unit 2s after it has started it, and most units serve within the first half second. */
@@ -51,6 +53,26 @@ static struct behind account_align_find(const struct account *account,
 	return behind;
 }
 
+/* Whether the only evidence of an outage is that the status lacked a resource, as during a refresh. */
+static bool account_align_is_only_missing(const struct account_outage *outage)
+{
+	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
+	       !outage->is_unlogged && (outage->unexplained || outage->guessed);
+}
+
+/* When the outage of a resource began for its service. A host that saw the VIP or the process go
+ * knows better than the middle of a monitor's interval, or the beginning of a long stop. */
+static int64_t account_align_begin_ms(const struct account_outage *first,
+				      const struct account_outage *outage)
+{
+	if (first->sign_ms != 0)
+		return MIN(first->sign_ms, first->from_ms);
+	const bool is_vague = outage->from_ms - first->from_ms <= first->from_within_ms;
+	if (outage->of_halt || (outage->of_vip && is_vague))
+		return MAX(first->from_ms, outage->from_ms - REPORT_MS);
+	return first->from_ms;
+}
+
 static void account_align_outage(const struct account *account, const struct behind *behind,
 				 struct account_outage *outage)
 {
@@ -61,17 +83,23 @@ static void account_align_outage(const struct account *account, const struct beh
 	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
 	    outage->to_ms - behind->to_ms <= LATE_MS)
 		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
+	/* After a cleanup, the service worked until the first real stop. */
+	const bool is_after_cleanup = account_align_is_only_missing(outage) && first->planned &&
+				      first->from_ms > outage->from_ms + SLACK_MS &&
+				      first->from_ms < outage->to_ms;
+	if (is_after_cleanup)
+		outage->from_ms = first->from_ms - MIN(MAX(first->from_within_ms, 0), SLACK_MS);
 	if (first->from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
 		return;
 	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
-	if (outage->of_vip || (outage->of_start && outage->ends_with_resource)) {
+	if (is_after_cleanup || outage->of_vip ||
+	    (outage->of_start && outage->ends_with_resource)) {
 		outage->planned = behind->planned;
 		outage->unexplained = false;
 		snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
 			 behind->resource->name, first->cause);
 	}
-	const int64_t from_ms =
-		first->sign_ms != 0 ? MIN(first->sign_ms, first->from_ms) : first->from_ms;
+	const int64_t from_ms = account_align_begin_ms(first, outage);
 	if (from_ms >= outage->from_ms || outage->from_ms - from_ms > STOP_MS ||
 	    outage->from_ms <= account->begun_ms)
 		return;
@@ -149,16 +177,14 @@ static void account_align_add_missed(const struct account *account, struct accou
 
 void account_align(const struct account *account, struct account_thing *service)
 {
-	if (service->needs.count == 0)
+	if (service->kind != ACCOUNT_SERVICE)
 		return;
 	account_align_add_missed(account, service);
 	struct vec aligned = { 0 };
 	VEC_FOREACH (struct account_outage, outage, &service->outages) {
 		const struct behind behind = account_align_find(account, service, outage);
-		/* Its resources were only missing from the status, as during a refresh. */
-		if (behind.first == NULL && outage->of_resource && outage->ends_with_resource &&
-		    !outage->of_vip && !outage->is_unlogged &&
-		    (outage->unexplained || outage->guessed))
+		if (service->needs.count > 0 && behind.first == NULL &&
+		    account_align_is_only_missing(outage))
 			continue;
 		if (behind.first != NULL)
 			account_align_outage(account, &behind, outage);

@@ -202,6 +202,20 @@ static void account_complete_outage(const struct account_thing *thing,
 	logged->open = logged->open && like->open;
 }
 
+/* Whether a resource's node was lost only to a partition without quorum, and it was up afterward. */
+static bool account_was_across(const struct account_thing *thing,
+			       const struct account_outage *logged)
+{
+	VEC_FOREACH (const struct account_unknown, span, &thing->unknown) {
+		if (span->is_across && span->from_ms - SEEN_MS <= logged->from_ms &&
+		    logged->from_ms < span->to_ms)
+			return account_begun_by(&thing->outages,
+						account_first_until(&thing->outages, span->to_ms),
+						span->to_ms) == NULL;
+	}
+	return false;
+}
+
 /* Whether something was up all the time: an event is about one HAProxy or instance, and the states are of all of them. `thing`: in the
  * states, or NULL. */
 static bool account_was_served(const struct account *states, const struct account_thing *thing,
@@ -209,6 +223,8 @@ static bool account_was_served(const struct account *states, const struct accoun
 {
 	if (thing == NULL)
 		return partial;
+	if (logged->sign_ms != 0 && account_was_across(thing, logged))
+		return true;
 	/* A cleanup has erased the start that ended it: the thing was up when the recording began. */
 	const struct account_outage *first = thing->outages.items;
 	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&

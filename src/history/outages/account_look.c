@@ -209,6 +209,12 @@ static void account_read_resource(struct look *look, const struct sample_thing *
 		state = account_why_not(look, resource, &cause);
 	account_set(look->account, ACCOUNT_RESOURCE, resource->name, state, cause, resource->place);
 	look->account->guesses = false;
+	if (state != ACCOUNT_UNKNOWN || cause == NULL)
+		return;
+	const struct account_thing *thing =
+		account_find_or_add(look->account, ACCOUNT_RESOURCE, resource->name);
+	struct account_unknown *span = vec_last(&thing->unknown, sizeof(*span));
+	span->is_across = true;
 }
 
 /* A thing that is gone was removed from the configuration, which ends its outage, or else Pacemaker

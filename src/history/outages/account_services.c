@@ -11,6 +11,12 @@
 
 /* A monitor finds a fault within this time. */
 #define FOUND_MS 60000
+/* A sign is confirmed within this time, or it had another reason. */
+#define SIGN_MS 30000
+/* A backup of keepalived takes over, and reports that, within this time. */
+#define TAKEOVER_MS 10000
+/* A busy host delays a poll for less than this, and the heartbeats of one that is cut off expire. */
+#define LATE_MS 20000
 
 /* The sample of a service, completed from the account. */
 struct entry {
@@ -77,12 +83,19 @@ static struct entry account_services_complete(struct account *account,
 
 /* An HAProxy that was known to hang takes a service down only when the VIP comes to it. */
 static int64_t account_services_began_ms(const struct account *account,
+					 const struct account_thing *thing,
 					 const struct sample_thing *sample)
 {
 	const int64_t at_ms = account->looked_ms;
 	int64_t since_ms = sample->since_ms > account->hung_ms ? sample->since_ms : at_ms;
 	if (sample->lasted_ms > 0)
 		since_ms = at_ms - sample->lasted_ms;
+	for (size_t i = 0;
+	     thing->state == ACCOUNT_UP && sample->state > ACCOUNT_UP && i < ACCOUNT_SIGNS; i++) {
+		if ((thing->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
+		    thing->signs_ms[i] > account->begun_ms && at_ms - thing->signs_ms[i] <= SIGN_MS)
+			since_ms = MIN(since_ms, thing->signs_ms[i]);
+	}
 	return since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms;
 }
 
@@ -90,6 +103,8 @@ static void account_services_continue(struct account_outage *outage, const struc
 				      int64_t at_ms)
 {
 	outage->at_most = outage->at_most && account_services_has(entry, SAMPLE_AT_MOST);
+	outage->is_only_late =
+		outage->is_only_late && account_services_has(entry, SAMPLE_ONLY_LATE);
 	if (account_services_has(entry, SAMPLE_OF_RESOURCE)) {
 		outage->of_resource = true;
 		/* Pacemaker has found the fault, too. A move away from it explains nothing. */
@@ -105,20 +120,73 @@ static void account_services_continue(struct account_outage *outage, const struc
 		outage->other_fault_ms = at_ms;
 }
 
+/* Turns a short outage that has ended without any evidence but a timeout into a time of unknown
+ * state. */
+static void account_services_retract_late(struct account *account, struct account_thing *thing,
+					  int64_t from_ms)
+{
+	const int64_t at_ms = account->looked_ms;
+	if (at_ms - from_ms >= LATE_MS)
+		return;
+	thing->known_ms -= thing->since_ms - from_ms;
+	account_take_back(account, ACCOUNT_SERVICE, thing->name);
+	account_set_time(account, from_ms, -1);
+	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_UNKNOWN,
+		    "HAProxy was running, but a poll timed out", NULL);
+	account_set_time(account, at_ms, -1);
+}
+
+/* No source reports the failover of keepalived from a dead host as a fault: the host falls silent,
+ * and then another one has its VIP. */
+static void account_services_note_takeover(struct account *account, struct account_thing *thing,
+					   const struct sample_thing *sample)
+{
+	const int64_t at_ms = account->looked_ms;
+	const int64_t silent_ms = thing->signs_ms[0]; /* SAMPLE_HOLDER_SILENT is the first */
+	char cause[ACCOUNT_CAUSE_SIZE];
+	if ((thing->traits & SAMPLE_HOLDER_SILENT) == 0 || thing->state != ACCOUNT_UP ||
+	    at_ms - silent_ms > TAKEOVER_MS || thing->holder == NULL || sample->place == NULL ||
+	    strcmp(thing->holder, sample->place) == 0)
+		return;
+	snprintf(cause, sizeof(cause), "%.60s stopped responding; its VIP failed over to %.60s",
+		 thing->holder, sample->place);
+	account_set_time(account, silent_ms, -1);
+	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_DOWN, cause, NULL);
+	account_set_time(account, at_ms, -1);
+	struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+	outage->is_unlogged = true;
+}
+
+/* Ends an outage before the HAProxy that now serves has been read: the VIP is back, or the process. */
+static void account_services_end_early(struct account *account, const struct account_thing *thing,
+				       const struct account_outage *outage, struct entry *entry)
+{
+	const bool has_vip = (outage->of_resource || outage->of_vip) &&
+			     account_services_has(entry, SAMPLE_HAS_VIP);
+	const bool runs_again = (thing->traits & SAMPLE_HALTED) != 0 &&
+				account_services_has(entry, SAMPLE_ONLY_LATE) &&
+				outage->haproxy == entry->sample->haproxy;
+	if (!has_vip && !runs_again)
+		return;
+	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_UP, NULL, NULL);
+	entry->state = ACCOUNT_UNKNOWN;
+}
+
 /* Returns the outage that the service is in, or NULL. */
-static struct account_outage *account_services_note(struct account *account,
-						    const struct entry *entry)
+static struct account_outage *
+account_services_note(struct account *account, struct account_thing *thing, struct entry *entry)
 {
 	const char *name = entry->sample->name;
 	const int64_t at_ms = account->looked_ms;
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
-	/* The VIP is back, though the HAProxy on its node has not been read yet. */
-	if (!begins && (outage->of_resource || outage->of_vip) &&
-	    account_services_has(entry, SAMPLE_HAS_VIP))
-		account_set(account, ACCOUNT_SERVICE, name, ACCOUNT_UP, NULL, NULL);
 	if (begins)
-		account_set_time(account, account_services_began_ms(account, entry->sample), -1);
+		account_set_time(account, account_services_began_ms(account, thing, entry->sample),
+				 -1);
+	else if (outage->is_only_late && entry->state <= ACCOUNT_UP)
+		account_services_retract_late(account, thing, outage->from_ms);
+	else
+		account_services_end_early(account, thing, outage, entry);
 	account->guesses = entry->guessed;
 	account_set(account, ACCOUNT_SERVICE, name, entry->state, entry->cause, NULL);
 	account->guesses = false;
@@ -131,6 +199,8 @@ static struct account_outage *account_services_note(struct account *account,
 		outage->is_unlogged = account_services_has(entry, SAMPLE_UNLOGGED);
 		outage->of_vip = account_services_has(entry, SAMPLE_OF_VIP);
 		outage->of_start = account_services_has(entry, SAMPLE_OF_START);
+		outage->of_halt = account_services_has(entry, SAMPLE_HALTED);
+		outage->is_only_late = true;
 		outage->haproxy = entry->sample->haproxy;
 	}
 	account_services_continue(outage, entry, at_ms);
@@ -157,15 +227,27 @@ static void account_services_note_need(const struct account *account,
 		need->only_vip_ms = account->looked_ms;
 }
 
+static void account_services_remember(struct account_thing *thing,
+				      const struct sample_thing *sample, int64_t at_ms)
+{
+	for (size_t i = 0; i < ACCOUNT_SIGNS; i++) {
+		if ((thing->traits & SAMPLE_SIGN(i)) == 0 || thing->since_ms == at_ms)
+			thing->signs_ms[i] = at_ms;
+	}
+	thing->traits = sample->traits;
+	thing->holder = text_or(sample->place, thing->holder);
+	thing->is_direct = thing->is_direct || (sample->traits & SAMPLE_DIRECT) != 0;
+}
+
 void account_services_read(struct account *account, const struct sample_thing *service)
 {
-	const struct entry entry = account_services_complete(account, service);
-	struct account_outage *outage = account_services_note(account, &entry);
+	struct entry entry = account_services_complete(account, service);
 	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, service->name);
-	if (outage != NULL && thing->has_stray_vip)
+	account_services_note_takeover(account, thing, service);
+	struct account_outage *outage = account_services_note(account, thing, &entry);
+	if (outage != NULL && (thing->traits & SAMPLE_STRAY_VIP) != 0)
 		outage->follows_stray = true;
-	thing->has_stray_vip = (service->traits & SAMPLE_STRAY_VIP) != 0;
-	thing->is_direct = thing->is_direct || (service->traits & SAMPLE_DIRECT) != 0;
+	account_services_remember(thing, service, account->looked_ms);
 	account_end_needs(account, thing);
 	for (size_t i = 0; i < service->fact_count; i++) {
 		const struct sample_fact *fact = &service->facts[i];

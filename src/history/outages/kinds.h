@@ -27,5 +27,8 @@ enum account_state {
 
 #define ACCOUNT_CAUSE_SIZE 200
 
+/* The number of signs in enum sample_trait. */
+#define ACCOUNT_SIGNS 3
+
 /* A damaged status can have an element without a name. */
 #define ACCOUNT_NO_NAME "(null)"

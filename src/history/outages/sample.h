@@ -29,7 +29,15 @@ enum sample_trait {
 	SAMPLE_STRAY_VIP = 1 << 9, /* see path_is_stray() */
 	SAMPLE_DIRECT = 1 << 10, /* it has no HAProxy */
 	SAMPLE_UNUSED = 1 << 11, /* a backend that is no service */
+	SAMPLE_HALTED = 1 << 12, /* the host reports its HAProxy as stopped or suspended */
+	SAMPLE_ONLY_LATE = 1 << 13, /* … as running, so the only evidence is a poll's timeout */
+	/* Signs, which alone are no outage. A service that is down has those that its cause confirms. */
+	SAMPLE_HOLDER_SILENT = 1 << 14, /* no reporting host has a VIP, and one has fallen silent */
+	SAMPLE_VIP_MOVED = 1 << 15, /* a VIP is on another host than the status says */
+	SAMPLE_PRIMARY_FAILING = 1 << 16, /* a server gets writes without passing its check */
 };
+
+#define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))
 
 enum sample_fact_kind {
 	/* Of a service; the text is a resource that it cannot work without. */
@@ -53,7 +61,9 @@ struct sample_thing {
 	enum account_state state; /* ACCOUNT_MOVED: a resource is down for no visible reason */
 	unsigned traits; /* enum sample_trait */
 	const char *cause; /* or NULL */
-	const char *place; /* its only node, or the one with which it was lost; or NULL */
+	/* Its only node, or the one with which it was lost. Of a service: the host that has its VIP
+	 * of keepalived. Or NULL. */
+	const char *place;
 	/* Runs an application. Of a service: is down, and has the rest of the cause. Or NULL. */
 	const char *resource;
 	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */

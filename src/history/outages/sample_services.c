@@ -10,12 +10,15 @@
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
 #include "history/outages/account.h"
+#include "history/outages/sample_hosts.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
+#include "model/roles.h"
 
 struct sampler {
 	struct path *path;
+	struct sample_hosts hosts;
 	struct arena *arena;
 	struct map down; /* the sample's resources that are not up */
 	struct sample_thing *service; /* the current one */
@@ -150,6 +153,7 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE && root->fault != FAULT_FULL) {
 		const struct snapshot_source *source = sample_services_source(s->path, index);
 		s->service->haproxy = (uint32_t)hash_text(0, source->name) | 1;
+		s->service->traits |= sample_hosts_judge_haproxy(&s->hosts, root);
 		if (root->fault == FAULT_NOT_RESPONDING)
 			s->service->since_ms = source->status.confirmed_ms;
 	}
@@ -275,17 +279,75 @@ static void sample_services_list_only_vip(struct sampler *s, uint32_t service)
 		VEC_ADD(&s->needs, struct sample_fact, .kind = SAMPLE_ONLY_VIP, .text = id);
 }
 
+/* HAProxy sends writes to a former primary until it has failed "fall" checks, and after a reload to
+ * any replica until its first check. */
+static void sample_services_read_primary(const struct sampler *s, uint32_t backend)
+{
+	if (backend == PATH_NONE || path_hop(s->path, backend)->at == PATH_NONE)
+		return;
+	const struct cluster *cluster = s->path->cluster;
+	const struct hop *hop = path_hop(s->path, backend);
+	const struct cluster_service *servers = &cluster->services[hop->at];
+	const char *failing = NULL;
+	const char *passing = NULL;
+	if (servers->purpose != PURPOSE_PRIMARY || servers->purpose_basis < BASIS_OBSERVED)
+		return;
+	SERVICE_FOREACH_SERVER (server, cluster, servers) {
+		if (!roles_passes(server->row) && !server->spare && hap_gets_clients(server->row))
+			failing = server->row->name;
+		else if (roles_passes(server->row) && !roles_is_fallback(servers, server->row) &&
+			 (server->row->state == HAP_STATE_DOWN || hap_gets_clients(server->row)))
+			passing = server->row->name;
+	}
+	const bool is_failing = failing != NULL && s->service->state == ACCOUNT_UP;
+	sample_services_mark(s, SAMPLE_PRIMARY_FAILING, is_failing || hop->state == HOP_DOWN);
+	if (!is_failing || passing == NULL)
+		return;
+	s->service->state = ACCOUNT_DOWN;
+	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
+	s->service->cause =
+		arena_printf(s->arena, "%.70s was still in rotation while %.70s was the primary",
+			     failing, passing);
+}
+
+/* Adds what the state of a service's hop does not show. */
+static void sample_services_read_routes(const struct sampler *s, uint32_t service)
+{
+	const struct path *path = s->path;
+	PATH_FOREACH_LINK (link, path, service) {
+		const enum hop_kind kind = path_hop(path, link->to)->kind;
+		const uint32_t vip =
+			kind == HOP_VIP ? link->to : path_needed(path, link->to, HOP_VIP);
+		if (vip != PATH_NONE)
+			sample_hosts_read_vip(&s->hosts, vip, s->service);
+	}
+	sample_services_read_primary(
+		s, path_needed(path, path_needed(path, service, HOP_ROUTE), HOP_BACKEND));
+}
+
+/* Whether a service without HAProxy is down only for the side of a partition that lacks its VIP. */
+static bool sample_services_is_across(const struct path *path, uint32_t service)
+{
+	return path_hop(path, service)->probable && cluster_lacks_quorum(path->cluster) &&
+	       path_has_fault(path, path_needed(path, service, HOP_VIP), FAULT_UNREADABLE) &&
+	       !path_is_observed_down(path, path_needed(path, service, HOP_PROBE));
+}
+
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
 	*s->service = (struct sample_thing){ .kind = ACCOUNT_SERVICE,
 					     .name = text_or(hop->name, ACCOUNT_NO_NAME),
 					     .state = ACCOUNT_UP };
-	switch (hop->state) {
-	case HOP_UNKNOWN: sample_services_unknown(s, service); break;
-	case HOP_DEGRADED: sample_services_degraded(s, service); break;
-	case HOP_DOWN: sample_services_down(s, service); break;
-	default: break;
+	if (sample_services_is_across(s->path, service)) {
+		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->cause = "its VIP was on the other side of a partition";
+	} else if (hop->state == HOP_UNKNOWN) {
+		sample_services_unknown(s, service);
+	} else if (hop->state == HOP_DEGRADED) {
+		sample_services_degraded(s, service);
+	} else if (hop->state == HOP_DOWN) {
+		sample_services_down(s, service);
 	}
 	sample_services_mark(s, SAMPLE_DIRECT, hop->at == PATH_NONE);
 	if (hop->at == PATH_NONE && s->needs.count == 0)
@@ -293,11 +355,7 @@ static void sample_services_judge(struct sampler *s, uint32_t service)
 	sample_services_list_only_vip(s, service);
 	s->service->fact_count = s->needs.count;
 	s->service->facts = vec_move(&s->needs, sizeof(struct sample_fact), s->arena);
-	PATH_FOREACH_LINK (link, s->path, service) {
-		if (path_is_stray(s->path, link->to) ||
-		    path_is_stray(s->path, path_needed(s->path, link->to, HOP_VIP)))
-			s->service->traits |= SAMPLE_STRAY_VIP;
-	}
+	sample_services_read_routes(s, service);
 }
 
 /* Many services work on while a database that they probably need is read-only, and a recording has
@@ -324,6 +382,9 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster, b
 		return;
 	struct sampler s = { .path = sample_services_build_path(cluster, is_recorded),
 			     .arena = sample->arena };
+	s.hosts = sample_hosts_make(s.path);
+	if (sample_hosts_doubt_vips(&s.hosts))
+		path_solve(s.path);
 	VEC_FOREACH (const struct sample_thing, thing, &sample->things) {
 		if (thing->kind == ACCOUNT_RESOURCE && thing->state != ACCOUNT_UP)
 			map_add(&s.down, thing->name, 0);
@@ -345,5 +406,6 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster, b
 	}
 	vec_done(&s.needs);
 	map_done(&s.down);
+	sample_hosts_done(&s.hosts);
 	path_free(s.path);
 }

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/path/census.h"
 #include "history/outages/account.h"
+#include "history/outages/sample_hosts.h"
 #include "history/outages/sample_services.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
@@ -169,13 +170,19 @@ static void sample_list_bans(const struct pacemaker *pacemaker, size_t index, st
 	}
 }
 
-static void sample_explain_resource(struct sample_thing *thing, const struct pacemaker *pacemaker,
+static void sample_explain_resource(struct sample_thing *thing, const struct cluster *cluster,
 				    size_t head, const struct census *census, struct arena *arena)
 {
+	const struct pacemaker *pacemaker = cluster->pacemaker;
 	struct vec facts = { 0 };
 	if (pcmk_is_kept_stopped(pacemaker, head)) {
 		thing->state = ACCOUNT_PLANNED;
 		thing->cause = "it was disabled";
+		return;
+	}
+	if (sample_hosts_is_node_across(cluster, census->lost_on)) {
+		thing->state = ACCOUNT_UNKNOWN;
+		thing->cause = "it was on the other side of a partition";
 		return;
 	}
 	thing->state = ACCOUNT_MOVED;
@@ -219,7 +226,7 @@ static void sample_add_resource(struct sample *sample, const struct cluster *clu
 	const bool is_moving = census.transition != FAULT_NONE &&
 			       !cluster_is_promotable(cluster, pcmk_unit(pacemaker, head));
 	if (!census.serves && !is_moving)
-		sample_explain_resource(thing, pacemaker, head, &census, sample->arena);
+		sample_explain_resource(thing, cluster, head, &census, sample->arena);
 	else if (census.promoted == 1 || census.count == 1)
 		thing->place = census.node;
 }

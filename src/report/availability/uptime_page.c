@@ -455,6 +455,7 @@ static void uptime_page_footer(const struct uptime_page *page)
 	      "planned downtime counts against it. An incident lasts until everything has "
 	      "recovered.",
 	      page->out);
+	html_between(page->out, " ", uptime_words_limits, "");
 	if (zone != NULL)
 		html_between(page->out, " Times are in ",
 			     clock_shown_zone() != NULL ? clock_shown_zone()->name : zone + 1, ".");

@@ -131,9 +131,8 @@ static void uptime_put_components(struct paper *paper, const struct account *acc
 	free(all);
 }
 
-static void uptime_put_summary(struct paper *paper, const struct uptime_report *report)
+static void uptime_put_paragraph(struct paper *paper, const char *rest)
 {
-	const char *rest = uptime_words_summary(report, paper->arena);
 	paper_part(paper, NULL, NULL);
 	while (*rest != '\0') {
 		size_t len = strcspn(rest, " ");
@@ -237,7 +236,7 @@ void uptime_text_fill(struct paper *paper, const void *data)
 	paper->no_marks = true;
 	paper->title = paper_text(paper, "%s availability report,", report->cluster);
 	paper->span = uptime_words_period(report, paper->arena);
-	uptime_put_summary(paper, report);
+	uptime_put_paragraph(paper, uptime_words_summary(report, paper->arena));
 	uptime_put_services(paper, report);
 	uptime_put_incidents(paper, report, false);
 	uptime_put_incidents(paper, report, true);
@@ -251,6 +250,7 @@ void uptime_text_fill(struct paper *paper, const void *data)
 		paper_line(paper, action->at_ms, "%s (%s), by %s", action->command,
 			   text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
 	uptime_put_silences(paper, report->account);
+	uptime_put_paragraph(paper, uptime_words_limits);
 	paper_list(paper, "Notes", report->notes, report->note_count);
 	timeline_put_zone(paper, report->timeline);
 }

@@ -18,6 +18,10 @@
 
 #define NAMED_MOST 3
 
+const char uptime_words_limits[] =
+	"Downtime counts from the first evidence of a fault, which clients can notice before any "
+	"monitor, health check or probe does. It includes the whole stop and start of a resource.";
+
 struct services {
 	const struct account_thing **items; /* the least available first */
 	size_t count;

@@ -32,3 +32,6 @@ const char *uptime_words_met(struct uptime_budget budget);
 
 /* "4m 5s left (94%)", "2m over"; "-" if unknown. */
 const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena);
+
+/* What no source can show. */
+extern const char uptime_words_limits[];
