@@ -218,6 +218,13 @@ class ServiceOutages(cli_case.Case):
         self.assertEqual(self.downtime(), [(10, False)])
         self.assertEqual([thing["unknown_ms"] for thing in self.json("report", self.recording)["things"] if thing["name"] == "vip"], [40000])
 
+    def test_a_stop_without_quorum_is_not_planned(self):
+        lost = 'with_quorum="true"', 'with_quorum="false"'
+        self.record_balanced(edited(status(20, balanced("n1")), lost), network(200, REPORT.replace("2.5", "2.1")),
+                             edited(status(202, balanced(None), ("n1", "vip", "stop", 200, 0), changed=199), lost),
+                             network(210, REPORT), status(210, balanced("n1"), ("n1", "vip", "start", 210, 0), changed=199))
+        self.assertEqual(self.downtime(), [(10, False)])
+
     def test_a_vip_whose_monitor_timed_out_serves_until_it_is_removed(self):
         failure = (f'<failures><failure op_key="vip_monitor_1000" node="n1" exitstatus="error" exitcode="1" call="9" status="Timed Out" '
                    f'last-rc-change="{stamp(100)}" interval="1000" task="monitor"/></failures>')

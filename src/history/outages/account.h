@@ -44,6 +44,7 @@ struct account_outage {
 	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
 	bool follows_stray; /* until it began, a VIP served although its resource was down */
 	bool of_halt; /* it began when a host reported its HAProxy as stopped or suspended */
+	bool lacked_quorum; /* when it began, so no operator asked for the stop behind it */
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */

@@ -94,10 +94,11 @@ static void account_align_outage(const struct account *account, const struct beh
 	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
 	if (is_after_cleanup || outage->of_vip ||
 	    (outage->of_start && outage->ends_with_resource)) {
-		outage->planned = behind->planned;
+		const bool is_forced = behind->planned && outage->lacked_quorum;
+		outage->planned = behind->planned && !is_forced;
 		outage->unexplained = false;
 		snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
-			 behind->resource->name, first->cause);
+			 behind->resource->name, is_forced ? "there was no quorum" : first->cause);
 	}
 	const int64_t from_ms = account_align_begin_ms(first, outage);
 	if (from_ms >= outage->from_ms || outage->from_ms - from_ms > STOP_MS ||

@@ -201,6 +201,7 @@ account_services_note(struct account *account, struct account_thing *thing, stru
 		outage->of_start = account_services_has(entry, SAMPLE_OF_START);
 		outage->of_halt = account_services_has(entry, SAMPLE_HALTED);
 		outage->is_only_late = true;
+		outage->lacked_quorum = account_services_has(entry, SAMPLE_NO_QUORUM);
 		outage->haproxy = entry->sample->haproxy;
 	}
 	account_services_continue(outage, entry, at_ms);

@@ -31,10 +31,11 @@ enum sample_trait {
 	SAMPLE_UNUSED = 1 << 11, /* a backend that is no service */
 	SAMPLE_HALTED = 1 << 12, /* the host reports its HAProxy as stopped or suspended */
 	SAMPLE_ONLY_LATE = 1 << 13, /* … as running, so the only evidence is a poll's timeout */
+	SAMPLE_NO_QUORUM = 1 << 14, /* it is down, and Pacemaker is stopping everything */
 	/* Signs, which alone are no outage. A service that is down has those that its cause confirms. */
-	SAMPLE_HOLDER_SILENT = 1 << 14, /* no reporting host has a VIP, and one has fallen silent */
-	SAMPLE_VIP_MOVED = 1 << 15, /* a VIP is on another host than the status says */
-	SAMPLE_PRIMARY_FAILING = 1 << 16, /* a server gets writes without passing its check */
+	SAMPLE_HOLDER_SILENT = 1 << 15, /* no reporting host has a VIP, and one has fallen silent */
+	SAMPLE_VIP_MOVED = 1 << 16, /* a VIP is on another host than the status says */
+	SAMPLE_PRIMARY_FAILING = 1 << 17, /* a server gets writes without passing its check */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))

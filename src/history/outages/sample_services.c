@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
@@ -206,6 +207,12 @@ static void sample_services_list_needs(struct sampler *s, uint32_t hop)
 			.kind = is_unit ? SAMPLE_NEEDS_UNIT : SAMPLE_NEEDS, .text = leaf->id);
 }
 
+static bool sample_services_lacks_quorum(const struct pacemaker *pacemaker)
+{
+	return pacemaker != NULL && pacemaker->summary.quorate == TRI_FALSE &&
+	       !same_text(pacemaker->summary.no_quorum_policy, "ignore");
+}
+
 /* `broken`: a service or one of its routes. */
 static void sample_services_down(struct sampler *s, uint32_t broken)
 {
@@ -220,6 +227,8 @@ static void sample_services_down(struct sampler *s, uint32_t broken)
 		sample_services_down_resource(s, path_needed(path, vip, HOP_RESOURCE));
 	const char *resource = sample_services_down_resource(s, root);
 	s->service->state = path_is_intended(path, broken) ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	sample_services_mark(s, SAMPLE_NO_QUORUM,
+			     sample_services_lacks_quorum(path->cluster->pacemaker));
 	sample_services_list_needs(s, broken);
 	if (need != PATH_NONE) {
 		s->service->cause = arena_printf(s->arena, "%.100s, which it needs, was down",
