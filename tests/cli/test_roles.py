@@ -142,7 +142,7 @@ class Roles(cli_case.Case):
         self.assertEqual(incidents(), [("critical", True, False)])
         self.members["split", "b"].is_primary = False
         self.see("split", "a is the only primary again")
-        self.assertEqual(incidents(), [("critical", True, True)])
+        until("HAProxy to stop sending writes to b", DEADLINE, lambda: incidents() == [("critical", True, True)], 0.3)
 
 
 if __name__ == "__main__":
