@@ -27,6 +27,8 @@
 /* An operator's work is an incident if a resource was down for this long, or a service for that long. */
 #define PLANNED_MS 30000
 #define NOTICED_MS 500
+/* The same for an upper bound, such as the moment of a switchover with both servers in rotation. */
+#define SUSPECTED_MS 3000
 /* A clue for an incident is at most this much older than its first event … */
 #define EARLIER_MS ((int64_t)2 * 60 * 1000)
 /* … or logged this much later: a machine that went down has to boot first. */
@@ -239,7 +241,8 @@ static bool incident_lacks_event(const struct timeline *t, const struct account 
 				 const struct account_outage *outage)
 {
 	if (!outage->is_unlogged || outage->from_ms <= states->begun_ms ||
-	    outage->to_ms - outage->from_ms < NOTICED_MS || incident_is_of_resource(t, outage))
+	    outage->to_ms - outage->from_ms < (outage->at_most ? SUSPECTED_MS : NOTICED_MS) ||
+	    incident_is_of_resource(t, outage))
 		return false;
 	const size_t trigger = incident_find_trigger(t, outage->from_ms);
 	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_TROUBLE;
