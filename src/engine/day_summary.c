@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <sys/param.h>
+#include <sys/queue.h>
 
 #include <jansson.h>
 
@@ -26,15 +27,16 @@
  * answer. */
 #define EVERY_MS ((int64_t)5 * 60 * 1000)
 #define COST     50
+/* The same after a change. A recorder writes failed requests 5s after the last one. */
+#define CHANGED_MS   6000
+#define CHANGED_COST 10
+/* At most so many reports run at once for the summaries that take turns. */
+#define RUNNING_MAX 2
 
 struct day_summary {
-	struct io *io;
-	const char *path;
-	const char *const *options;
-	int64_t length_ms;
-	int64_t timeout_ms;
-	void (*changed)(void *user);
-	void *user;
+	struct day_summary_options options;
+	TAILQ_ENTRY(day_summary) turn;
+	bool is_queued;
 	struct io_job *job;
 	struct arena *question; /* strings of `request` */
 	struct request request;
@@ -43,7 +45,12 @@ struct day_summary {
 	const struct day *day;
 	bool done; /* the first question was answered or failed */
 	int64_t due_ms; /* monotonic */
+	int64_t rested_ms; /* a change makes it due no earlier than this */
+	int64_t changed_ms; /* when the recording will have the last change; 0: the summary has it */
 };
+
+/* The summaries that are due and take turns. The first ones are running. */
+static TAILQ_HEAD(, day_summary) queue = TAILQ_HEAD_INITIALIZER(queue);
 
 static const char *day_summary_text(const json_t *object, const char *key)
 {
@@ -150,18 +157,33 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	return day;
 }
 
+static void day_summary_advance(void);
+
+/* Ends the request, and gives up its turn. */
+static void day_summary_leave(struct day_summary *summary)
+{
+	io_cancel(summary->job);
+	summary->job = NULL;
+	summary->done = true;
+	if (summary->is_queued)
+		TAILQ_REMOVE(&queue, summary, turn);
+	summary->is_queued = false;
+}
+
 static void day_summary_on_done(void *user, const struct outcome *outcome)
 {
 	struct day_summary *summary = user;
 	struct arena *arena = arena_new();
 	const struct day *day = day_summary_read(summary->answer.data, summary->answer.len,
-						 summary->length_ms, arena);
+						 summary->options.length_ms, arena);
 	summary->job = NULL;
-	summary->done = true;
+	day_summary_leave(summary);
+	day_summary_advance();
+	summary->rested_ms = clock_mono_ms() + outcome->took_ms * CHANGED_COST;
 	summary->due_ms = clock_mono_ms() + MAX(outcome->took_ms * COST, EVERY_MS);
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
-		log_notice("%s did not provide recent history: %s", summary->path,
+		log_notice("%s did not provide recent history: %s", summary->options.path,
 			   outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
 		arena_free(arena);
 		return;
@@ -169,7 +191,7 @@ static void day_summary_on_done(void *user, const struct outcome *outcome)
 	arena_free(summary->arena);
 	summary->arena = arena;
 	summary->day = day;
-	summary->changed(summary->user);
+	summary->options.changed(summary->options.user);
 }
 
 static void day_summary_ask(struct day_summary *summary)
@@ -185,40 +207,69 @@ static void day_summary_ask(struct day_summary *summary)
 				     "report",
 				     "--format=json",
 				     arena_printf(arena, "--since=%s",
-						  clock_moment(now_ms - summary->length_ms, since)),
+						  clock_moment(now_ms - summary->options.length_ms,
+							       since)),
 				     arena_printf(arena, "--until=%s", clock_moment(now_ms, until)),
-				     summary->path };
+				     summary->options.path };
 	summary->request = request_in_background(
-		program_join_arguments(argv, ARRAY_SIZE(argv), summary->options, arena),
-		summary->timeout_ms, MAX_BYTES);
+		program_join_arguments(argv, ARRAY_SIZE(argv), summary->options.words, arena),
+		summary->options.timeout_ms, MAX_BYTES);
 	summary->request.answer = &summary->answer;
-	summary->job = io_start(summary->io, &summary->request, &callbacks, summary, &err);
-	if (summary->job == NULL)
-		log_warning("cannot request recent history: %s", err.text);
-	summary->done = summary->done || summary->job == NULL;
+	summary->job = io_start(summary->options.io, &summary->request, &callbacks, summary, &err);
 	summary->due_ms = clock_mono_ms() + EVERY_MS;
+	if (summary->changed_ms <= clock_mono_ms())
+		summary->changed_ms = 0;
+	if (summary->job != NULL)
+		return;
+	log_warning("cannot request recent history: %s", err.text);
+	day_summary_leave(summary);
 }
 
-struct day_summary *day_summary_new(struct io *io, const char *path, const char *const *options,
-				    int64_t length_ms, int64_t timeout_ms,
-				    void (*changed)(void *user), void *user)
+static void day_summary_advance(void)
+{
+	struct day_summary *next = TAILQ_FIRST(&queue);
+	for (int i = 0; i < RUNNING_MAX && next != NULL; i++) {
+		struct day_summary *summary = next;
+		next = TAILQ_NEXT(summary, turn);
+		if (summary->job == NULL)
+			day_summary_ask(summary);
+	}
+}
+
+static void day_summary_request(struct day_summary *summary)
+{
+	if (!summary->options.takes_turns) {
+		day_summary_ask(summary);
+		return;
+	}
+	if (!summary->is_queued)
+		TAILQ_INSERT_TAIL(&queue, summary, turn);
+	summary->is_queued = true;
+	day_summary_advance();
+}
+
+struct day_summary *day_summary_new(const struct day_summary_options *options)
 {
 	struct day_summary *summary = xcalloc(1, sizeof(*summary));
-	summary->io = io;
-	summary->path = path;
-	summary->options = options;
-	summary->length_ms = length_ms;
-	summary->timeout_ms = timeout_ms;
-	summary->changed = changed;
-	summary->user = user;
-	day_summary_ask(summary);
+	summary->options = *options;
+	day_summary_request(summary);
 	return summary;
 }
 
-void day_summary_tick(struct day_summary *summary)
+void day_summary_tick(struct day_summary *summary, uint64_t state)
 {
-	if (summary != NULL && summary->job == NULL && clock_mono_ms() >= summary->due_ms)
-		day_summary_ask(summary);
+	if (summary == NULL)
+		return;
+	const int64_t now_ms = clock_mono_ms();
+	/* A replay needs no recorder, and waits only until its moment stays the same. */
+	if (state != summary->options.state)
+		summary->changed_ms = now_ms + (clock_stands() ? 1 : CHANGED_MS);
+	summary->options.state = state;
+	const bool is_outdated = summary->changed_ms != 0 && now_ms >= summary->changed_ms &&
+				 (clock_stands() || now_ms >= summary->rested_ms);
+	if (summary->job == NULL &&
+	    (is_outdated || summary->is_queued || now_ms >= summary->due_ms))
+		day_summary_request(summary);
 }
 
 bool day_summary_is_done(const struct day_summary *summary)
@@ -228,11 +279,8 @@ bool day_summary_is_done(const struct day_summary *summary)
 
 void day_summary_give_up(struct day_summary *summary)
 {
-	if (day_summary_is_done(summary))
-		return;
-	io_cancel(summary->job);
-	summary->job = NULL;
-	summary->done = true;
+	if (!day_summary_is_done(summary))
+		day_summary_leave(summary);
 }
 
 const struct day *day_summary_get(const struct day_summary *summary)
@@ -244,7 +292,7 @@ void day_summary_free(struct day_summary *summary)
 {
 	if (summary == NULL)
 		return;
-	io_cancel(summary->job);
+	day_summary_leave(summary);
 	arena_free(summary->question);
 	arena_free(summary->arena);
 	bytes_done(&summary->answer);

@@ -15,15 +15,25 @@ struct day;
 struct io;
 struct day_summary;
 
-/* `path` is the recording, and `options` as from engine_report_options(); both are borrowed. An answer may take `timeout_ms`. Calls `changed` from the loop
- * when there is a new summary. */
-struct day_summary *day_summary_new(struct io *io, const char *path, const char *const *options,
-				    int64_t length_ms, int64_t timeout_ms,
-				    void (*changed)(void *user), void *user);
+/* Its strings are borrowed. */
+struct day_summary_options {
+	struct io *io;
+	const char *path; /* of the recording */
+	const char *const *words; /* from engine_report_options() */
+	int64_t length_ms;
+	int64_t timeout_ms;
+	uint64_t state; /* see day_summary_tick() */
+	bool takes_turns; /* with those of other clusters, so that only two reports run at once */
+	void (*changed)(void *user); /* called from the loop for each new summary */
+	void *user;
+};
+
+struct day_summary *day_summary_new(const struct day_summary_options *options);
 void day_summary_free(struct day_summary *summary); /* cancels the request; NULL is fine */
 
-/* Asks again when that is due; call it each second. NULL is fine. */
-void day_summary_tick(struct day_summary *summary);
+/* Asks again when that is due; call it each second. It is due early if `state` has changed.
+ * NULL is fine. */
+void day_summary_tick(struct day_summary *summary, uint64_t state);
 
 /* Whether the first question has been answered or has failed. True for NULL. */
 bool day_summary_is_done(const struct day_summary *summary);

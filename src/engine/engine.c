@@ -8,11 +8,13 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/io/process_tag.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "diagnosis/path/graph.h"
 #include "engine/cib_poller.h"
 #include "engine/day_summary.h"
 #include "engine/follow_up.h"
@@ -582,9 +584,30 @@ const char *const *engine_report_options(const struct engine *engine)
 
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
 {
-	return day_summary_new(engine->poller_options.io, engine->options.recording,
-			       engine_report_options(engine), length_ms,
-			       recall_timeout_ms(engine->recall), engine_shown_changed, engine);
+	return day_summary_new(&(struct day_summary_options){
+		.io = engine->poller_options.io,
+		.path = engine->options.recording,
+		.words = engine_report_options(engine),
+		.length_ms = length_ms,
+		.timeout_ms = recall_timeout_ms(engine->recall),
+		.takes_turns = length_ms == CLOCK_DAY_MS && !engine->options.once,
+		.changed = engine_shown_changed,
+		.user = engine,
+	});
+}
+
+/* Changes when a service goes down or recovers. */
+static uint64_t engine_hash_outages(const struct engine *engine)
+{
+	const struct path *path = engine->day == NULL ? NULL : engine_path(engine);
+	uint64_t hash = 0;
+	if (path == NULL)
+		return 0;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (path_hop(path, *service)->state == HOP_DOWN)
+			hash = hash_text(hash, path_hop(path, *service)->name);
+	}
+	return hash;
 }
 
 static void engine_start_summaries(struct engine *engine)
@@ -756,9 +779,10 @@ void engine_tick(struct engine *engine)
 	const struct cluster *cluster = joiner_cluster(engine->joiner);
 	notifier_tick(engine->notifier);
 	engine_start_summaries(engine);
-	day_summary_tick(engine->day);
+	const uint64_t outages = engine_hash_outages(engine);
+	day_summary_tick(engine->day, outages);
 	if (engine->is_open)
-		day_summary_tick(engine->month);
+		day_summary_tick(engine->month, outages);
 	if (engine->follower != NULL)
 		follower_tick(engine->follower);
 	for (size_t i = 0; i < engine->pollers.count; i++)

@@ -19,8 +19,10 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "config/chosen.h"
+#include "engine/day_summary.h"
 #include "engine/discover.h"
 #include "engine/stored/recordings.h"
+#include "model/day.h"
 
 /* How often the lists of clusters are checked for changes. */
 #define LISTS_MS 5000
@@ -30,6 +32,11 @@
 
 /* Longer than sshd waits for a dead name server, and well within the 10s of `holter check`. */
 #define LOGIN_WAIT_MS 6000
+
+/* The report behind a replay's last 24 hours may have to index them. */
+#define REPORT_MS (2 * CLOCK_MINUTE_MS)
+/* Until it is ready, that of a moment this close is shown, so that the columns stay in place. */
+#define NEARBY_MS (10 * CLOCK_MINUTE_MS)
 
 struct member {
 	const struct cluster_settings *settings;
@@ -45,6 +52,7 @@ struct fleet {
 	struct engine_options options;
 	const struct settings *settings;
 	const struct simulation *simulation;
+	struct day_summary *replayed_day; /* it outlasts the engines of each moment; or NULL */
 	bool ascii;
 	bool slow_link;
 	size_t current; /* the cluster that is shown */
@@ -195,6 +203,7 @@ void fleet_free(struct fleet *fleet)
 	if (fleet == NULL)
 		return;
 	fleet_drop_engines(fleet);
+	day_summary_free(fleet->replayed_day);
 	free(fleet->arenas);
 	free(fleet->worlds);
 	free(fleet->worst_first);
@@ -259,8 +268,35 @@ static void fleet_check_recording(struct fleet *fleet)
 	engine_take_recording(engine, path);
 }
 
+static void fleet_tick_replayed_day(struct fleet *fleet)
+{
+	const struct simulation *simulation = fleet->simulation;
+	const struct settings *settings = fleet->settings;
+	day_summary_tick(fleet->replayed_day, (uint64_t)clock_wall_ms());
+	if (fleet->replayed_day != NULL || simulation == NULL || simulation->past == NULL)
+		return;
+	struct day_summary_options options = {
+		.io = fleet->io,
+		.path = simulation->past->recording(simulation->user),
+		.length_ms = CLOCK_DAY_MS,
+		.timeout_ms = REPORT_MS,
+		.state = (uint64_t)clock_wall_ms(),
+		.changed = fleet->options.changed,
+		.user = fleet->options.user,
+	};
+	if (options.path == NULL)
+		return;
+	if (settings->word_count == 0)
+		options.words =
+			settings_select_cluster(settings, settings->clusters, settings->arena);
+	if (options.words == NULL)
+		options.words = engine_report_options(fleet->members[0].engine);
+	fleet->replayed_day = day_summary_new(&options);
+}
+
 void fleet_tick(struct fleet *fleet)
 {
+	fleet_tick_replayed_day(fleet);
 	fleet_check_recording(fleet);
 	for (size_t i = 0; i < fleet->count; i++)
 		engine_tick(fleet->members[i].engine);
@@ -538,6 +574,9 @@ struct world fleet_world(const struct fleet *fleet)
 	}
 	world_sort(fleet->worlds, fleet->count, fleet->worst_first);
 	int64_t now_ms = clock_wall_ms();
+	const struct day *day = day_summary_get(fleet->replayed_day);
+	if (day != NULL && llabs(day->to_ms - now_ms) <= NEARBY_MS)
+		fleet->worlds[0].day = day;
 	const struct world_past *past = NULL;
 	if (fleet->simulation != NULL && fleet->simulation->past != NULL)
 		past = fleet->simulation->past->world(fleet->simulation->user,

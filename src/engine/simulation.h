@@ -39,6 +39,8 @@ struct simulation_past {
 	/* Returns the facts about this moment for the screen, and the events up to then. Valid until the loop runs
 	 * again. */
 	const struct world_past *(*world)(void *user, const struct events **events);
+	/* The path of the recording that a console shows; NULL for any other past. */
+	const char *(*recording)(void *user);
 };
 
 struct simulation {

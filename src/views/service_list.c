@@ -54,7 +54,7 @@ static void service_list_draw_strip(const struct world_cluster *wc, size_t row, 
 			       .step_ms = CLOCK_DAY_MS / pieces,
 			       .count = pieces };
 	day_fill_bar(&bar, wc->day, thing);
-	/* The summary is minutes old, and must not contradict an outage that has begun since. */
+	/* The summary lags, and must not contradict an outage that has begun since. */
 	const bool is_outdated = bar.pieces[pieces - 1].worst == NULL &&
 				 paths_table.is_down(wc, row) &&
 				 paths_table.mark(wc, row) == MARK_CRITICAL;

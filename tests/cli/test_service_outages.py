@@ -8,6 +8,7 @@ import os
 import time
 
 import cli_case
+from test_console import Terminal
 from test_replay import BEGIN, segment
 
 START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS = 1, 2, 3, 4, 6, 7, 8
@@ -91,7 +92,7 @@ def edited(record, *replacements):
 
 def without_n1(second, quorum):
     return edited(status(second, balanced("n1")), ('id="1" online="true" standby="false" unclean="false"', 'id="1" online="false" unclean="true"'),
-                   ('name="n1" id="1" with_quorum="true"', f'name="n2" id="2" with_quorum="{quorum}"'))
+                  ('name="n1" id="1" with_quorum="true"', f'name="n2" id="2" with_quorum="{quorum}"'))
 
 
 def network(second, lines, source=NETWORK):
@@ -254,6 +255,15 @@ class ServiceOutages(cli_case.Case):
         text = " ".join(cli_case.run("report", self.recording).stdout.split())
         self.assertIn("at most 30s unplanned service db: b was still in rotation while a was the primary", text)
         self.assertIn("clients can notice before any monitor", text)
+
+    def test_a_replay_has_the_availability_up_to_its_moment(self):
+        self.record(haproxy(0), haproxy(100, "DOWN"), haproxy(125))
+        terminal = Terminal("replay", self.recording, time.strftime("--at=%FT%TZ", time.gmtime(BEGIN + 250)))
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"HISTORY")
+        terminal.press(b"9", b"LAST 24 HOURS", b"90.0")
+        terminal.type(b"<")
+        terminal.read_until(lambda _: "80.0" in terminal.screen())
 
     def test_failures_begin_late_in_a_minute_that_has_few(self):
         self.record(haproxy(0), *((NUMBERS, second, HAPROXY, f"errors 60000 hrsp_5xx\n2 {count}\n") for second, count in ((120, 15), (180, 60), (240, 60))))

@@ -358,6 +358,64 @@ static void test_a_failed_stop_is_marked(void **state)
 	event_list_done(&past);
 }
 
+static void count_summary(void *user)
+{
+	++*(int *)user;
+}
+
+static bool is_read_again(void *user)
+{
+	struct day_summary *summary = user;
+	day_summary_tick(summary, 1);
+	return day_summary_get(summary)->thing_count == 1;
+}
+
+static void write_report(const char *path, const char *things)
+{
+	char script[256];
+	snprintf(script, sizeof(script),
+		 "#!/bin/sh\necho '{\"schema\": \"holter-report/1\", \"to\": "
+		 "\"2026-03-02T10:00:00Z\", \"things\": [%s]}'\n",
+		 things);
+	write_file(path, script, strlen(script), 0755);
+}
+
+static void test_summaries_take_turns_and_follow_a_change(void **state)
+{
+	struct io_run *run = *state;
+	struct day_summary *summaries[5];
+	int count = 0;
+	char path[128];
+	write_report(in_folder(run, "holter", path, sizeof(path)), "");
+	setenv("HOLTER_STARTED_BY", path, 1);
+	program_begin();
+	const struct day_summary_options options = {
+		.io = run->io,
+		.path = "recording",
+		.words = (const char *const[]){ NULL },
+		.length_ms = CLOCK_DAY_MS,
+		.timeout_ms = AMPLE_MS,
+		.takes_turns = true,
+		.changed = count_summary,
+		.user = &count,
+	};
+	size_t pending[ARRAY_SIZE(summaries)];
+	for (size_t i = 0; i < ARRAY_SIZE(summaries); i++) {
+		summaries[i] = day_summary_new(&options);
+		pending[i] = io_pending(run->io);
+	}
+	assert_true(pending[1] > pending[0]);
+	assert_int_equal(pending[4], pending[1]);
+	day_summary_free(summaries[0]);
+	run_until_idle(run);
+	assert_int_equal(count, 4);
+	write_report(path, "{\"kind\": \"service\", \"name\": \"web\"}");
+	run_until(run, is_read_again, summaries[1]);
+	assert_int_equal(count, 5);
+	for (size_t i = 1; i < ARRAY_SIZE(summaries); i++)
+		day_summary_free(summaries[i]);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -371,6 +429,8 @@ int main(void)
 						io_run_setup, io_run_teardown),
 		cmocka_unit_test_setup_teardown(test_a_new_failure_has_the_logs_read, io_run_setup,
 						io_run_teardown),
+		cmocka_unit_test_setup_teardown(test_summaries_take_turns_and_follow_a_change,
+						io_run_setup, io_run_teardown),
 		cmocka_unit_test(test_the_day_summary_has_each_interruption),
 		cmocka_unit_test(test_a_failure_is_red_on_a_screen_and_keeps_its_severity),
 		cmocka_unit_test(test_a_failed_stop_is_marked),

@@ -454,12 +454,19 @@ static const struct world_past *replay_world(void *user, const struct events **e
 	return past;
 }
 
+static const char *replay_recording(void *user)
+{
+	const struct replay *replay = user;
+	return replay->past->watched ? replay->path : NULL;
+}
+
 struct replay *replay_new(const struct past *past, const struct cluster_settings *like,
 			  bool has_live)
 {
 	static const struct simulation_past calls = { .go = replay_go,
 						      .history = replay_history,
-						      .world = replay_world };
+						      .world = replay_world,
+						      .recording = replay_recording };
 	struct replay *replay = xcalloc(1, sizeof(*replay));
 	*replay = (struct replay){
 		.past = past,
