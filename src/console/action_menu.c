@@ -22,10 +22,11 @@
 #include "report/tables/list.h"
 #include "views/view.h"
 
-/* One entry: a command with its words, one of the configuration, or a page. */
+/* One entry: a command with its words, one of the configuration, a page, or another menu. */
 struct choice {
 	const struct own_command *own; /* or NULL */
 	const char *view; /* or NULL */
+	const struct subject *part; /* of a backend; or NULL */
 	const struct command *command;
 	const char *words[COMMAND_ARGUMENTS_MAX];
 	size_t count;
@@ -63,6 +64,8 @@ static void chosen(void *user, struct screen *screen, const struct world *world,
 	struct error err;
 	if (choice->view != NULL)
 		screen_show(screen, choice->view);
+	else if (choice->part != NULL)
+		act_menu(choices->act, &its, choice->part, 1);
 	else if (choice->own != NULL)
 		user_command_begin(choices->act, &its, choice->own, choices->subjects,
 				   choices->subject_count);
@@ -339,6 +342,37 @@ static void offer_pages(struct act_choices *choices)
 	}
 }
 
+static void action_menu_offer_part(struct act_choices *choices, const struct subject *part,
+				   const char *kind, const char *name)
+{
+	VEC_ADD(&choices->entries, struct menu_entry,
+		.label = arena_printf(choices->arena, "%s %s", kind, name),
+		.note = "Show its actions");
+	VEC_ADD(&choices->choices, struct choice,
+		.part = arena_copy(choices->arena, part, 1, sizeof(*part)));
+}
+
+/* HAProxy has no commands for a whole backend, so its menu leads to those of its parts. */
+static void action_menu_offer_parts(struct act_choices *choices, const struct world_cluster *wc,
+				    const struct subject *backend)
+{
+	const struct cluster *cluster = wc->cluster;
+	const size_t row = table_find_subject(&services_table, wc, backend);
+	struct subject part;
+	if (row >= cluster->service_count)
+		return;
+	const struct cluster_service *service = &cluster->services[row];
+	SERVICE_FOREACH_SERVER (server, cluster, service) {
+		proxies_subject(server, &part);
+		action_menu_offer_part(choices, &part, "server", server->row->name);
+	}
+	if (service->resource == CLUSTER_NONE)
+		return;
+	const struct cluster_resource *resource = &cluster->resources[service->resource];
+	if (subject_set(&part, SUBJECT_RESOURCE, resource->key))
+		action_menu_offer_part(choices, &part, "resource", resource->key);
+}
+
 void act_menu(struct console_actions *act, const struct world *world,
 	      const struct subject *subjects, size_t count)
 {
@@ -371,6 +405,8 @@ void act_menu(struct console_actions *act, const struct world *world,
 		offer_moves(choices, wc->cluster, subject->key);
 	offer_commands(choices, wc, subject, false);
 	offer_own(choices, world);
+	if (subject->kind == SUBJECT_SERVICE && count == 1)
+		action_menu_offer_parts(choices, wc, subject);
 	if (subject->kind == SUBJECT_CLUSTER)
 		offer_pages(choices);
 	if (count > 1)

@@ -48,6 +48,7 @@ static void details_make_subject(struct details *d, const struct subject *subjec
 			break;
 		details_proxy(d, proxies_row_index(d->wc, index));
 		return;
+	case SUBJECT_HOP:
 	case SUBJECT_PATH: details_hops(d, subject); return;
 	default: details_other(d, subject); return;
 	}

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "model/day.h"
+#include "model/network/network.h"
 #include "model/problem.h"
 #include "report/problems/path_line.h"
 #include "report/tables/paths.h"
@@ -187,12 +188,48 @@ static void details_hops_add_outages(struct details *d, const char *name)
 		details_say(d, ROLE_DIM, "… and %zu more.", count - OUTAGES_MAX);
 }
 
+/* The page of a probe, or of a VIP on no known node. */
+static void details_hops_add_single(struct details *d, uint32_t service, uint32_t index)
+{
+	const struct path *path = d->wc->problems->path;
+	const struct hop *hop = path_hop(path, index);
+	const struct network_vip *vip = network_find_vip(d->cluster, hop->name);
+	details_title(d, path_line_stop(d->wc, index, d->arena).mark,
+		      arena_printf(d->arena, "Services › %s %s", details_hops_label(hop->kind),
+				   hop->name),
+		      "%s", path_state_word(hop->state));
+	details_section(d, "Details", "");
+	if (hop->kind == HOP_PROBE) {
+		const struct network_probe *probe = &network_of(d->cluster)->probes[hop->at];
+		details_row(d, "last request", ROLE_TEXT,
+			    probe->works == TRI_TRUE ? "succeeded" : "failed");
+		details_row(d, "last error", ROLE_WARNING, probe->reason);
+	} else {
+		details_row(d, "held by", ROLE_TEXT,
+			    text_or(vip == NULL ? NULL : network_holder_name(vip),
+				    "no monitored host"));
+	}
+	VEC_FOREACH (const uint32_t, user, &path->services) {
+		if (paths_find_hop(path, *user, hop->name) == PATH_NONE)
+			continue;
+		const char *name = path_hop(path, *user)->name;
+		details_marked(d, paths_mark(d->wc, *user), "service",
+			       details_hops_join(name, paths_state_word(d->wc, *user), d->arena));
+		details_link(d, SUBJECT_PATH, name);
+	}
+	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
+}
+
 void details_hops(struct details *d, const struct subject *subject)
 {
-	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
-	const uint32_t service = path_service(path, subject->key);
-	if (path == NULL || service == PATH_NONE) {
+	const uint32_t service = paths_find_service(d->wc, subject);
+	if (service == PATH_NONE) {
 		details_gone(d, subject);
+		return;
+	}
+	const struct path *path = d->wc->problems->path;
+	if (subject->kind == SUBJECT_HOP) {
+		details_hops_add_single(d, service, paths_find_hop(path, service, subject->key));
 		return;
 	}
 	const struct hop *hop = path_hop(path, service);

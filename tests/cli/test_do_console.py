@@ -47,6 +47,13 @@ class Console(Screen):
         self.press(terminal, b"a", b"Show its fail count")
         self.assertNotIn(b"move n1", terminal.seen)
 
+    def test_the_menu_of_a_backend_leads_to_its_servers(self):
+        terminal = self.open()
+        self.press(terminal, b"9", b"SERVICE")
+        self.press(terminal, b"/app\r", b"/app")
+        self.press(terminal, b"a", b"server n1", b"Show its actions")
+        self.press(terminal, b"\r", b"server-drain")
+
     def test_one_failure_is_cleaned_up_where_it_was(self):
         self.put("failure", "<failures>" + "".join(
             f'<failure op_key="vip_start_0" node="{node}" exitstatus="error" exitcode="1" call="9" status="complete" '

@@ -14,9 +14,13 @@
 #include "console/wall/page.h"
 #include "diagnosis/path/graph.h"
 #include "model/day.h"
+#include "model/network/network.h"
 #include "report/problems/about.h"
+#include "report/tables/list.h"
+#include "report/tables/paths.h"
 #include "report/tables/words.h"
 #include "support/built.h"
+#include "support/remedies.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
@@ -186,6 +190,54 @@ static void actions_on_a_row_are_for_its_root_cause(void **state)
 	built_done(&built);
 }
 
+static void a_working_probe_has_a_page_and_the_actions_of_its_service(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_new();
+	builder_haproxy(b, "n1");
+	add_backend(b, "web", true, 1);
+	struct built built = built_new(b);
+	remedies_add_network(built.snapshot, NETWORK_PROBES,
+			     "probe\thttp://192.0.2.5/\tweb\t1\t\n");
+	built_join_anew(&built);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	const struct path *path = built.wc.problems->path;
+	const struct subject probe = paths_hop_subject(
+		&built.wc, path_needed(path, path_service(path, "web"), HOP_PROBE));
+	struct vec things = { 0 };
+	screen_details(f->screen, &probe);
+	assert_shows(f, "Services › probe http://192.0.2.5/  ok");
+	assert_shows(f, "succeeded");
+	subjects_about(&built.wc, &probe, &things);
+	assert_string_equal(((const struct subject *)things.items)->key, "n1 web");
+	vec_done(&things);
+	built_done(&built);
+}
+
+static void a_standby_never_counts_as_down_on_its_node(void **state)
+{
+	static const char *const cases[][3] = {
+		{ "UP", "UP", " 2/3, 1 standby" },
+		{ "UP", "MAINT", " 1/3, 1 maint" },
+		{ "UP", "DRAIN", " 1/3, 1 drain" },
+		{ "UP", "DOWN", " 1/3, 1 DOWN" },
+		{ "no check", "DOWN", " 1 of 3 DOWN" },
+		{ "no check", "no check", " 2/3, 1 standby" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct builder *b = builder_members("n1", NULL);
+		builder_haproxy(b, "n1");
+		builder_row(b, HAP_SERVER, "db", "n1", "DOWN");
+		builder_row(b, HAP_SERVER, "web", "n1", cases[i][0]);
+		builder_row(b, HAP_SERVER, "api", "n1", cases[i][1]);
+		struct built built = built_new(b);
+		((struct cluster_proxy *)(uintptr_t)built.cluster->proxies)->standby = STANDBY_ROLE;
+		assert_string_equal(built_cell(&built, &layers_table, 0, "servers"), cases[i][2]);
+		built_done(&built);
+	}
+}
+
 static void a_recording_adds_the_last_day(void **state)
 {
 	struct shown *f = *state;
@@ -305,6 +357,8 @@ int main(void)
 		CASE(a_probable_cause_leaves_the_outage_certain),
 		CASE(each_hop_opens_its_details),
 		CASE(actions_on_a_row_are_for_its_root_cause),
+		CASE(a_working_probe_has_a_page_and_the_actions_of_its_service),
+		cmocka_unit_test(a_standby_never_counts_as_down_on_its_node),
 		CASE(a_recording_adds_the_last_day),
 		CASE(the_wall_counts_the_rows_that_do_not_fit),
 		CASE(a_node_lists_a_server_once_unless_the_haproxys_disagree),

@@ -261,10 +261,10 @@ static bool about_add_row(const struct world_cluster *wc, enum subject_kind kind
 static struct subject about_find_for_path(const struct world_cluster *wc,
 					  const struct subject *subject)
 {
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
-	const uint32_t service = path_service(path, subject->key);
-	if (path == NULL || service == PATH_NONE)
+	const uint32_t service = paths_find_service(wc, subject);
+	if (service == PATH_NONE)
 		return *subject;
+	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
 	const struct cluster_service *backend = paths_backend(path, service);
 	struct subject found = { .kind = SUBJECT_NONE };
@@ -285,7 +285,7 @@ void subjects_about(const struct world_cluster *wc, const struct subject *subjec
 		[SUBJECT_FAILURE] = &failures_table, [SUBJECT_FENCING] = &fencing_table,
 		[SUBJECT_BAN] = &bans_table,
 	};
-	if (subject->kind == SUBJECT_PATH) {
+	if (subject->kind == SUBJECT_PATH || subject->kind == SUBJECT_HOP) {
 		const struct subject thing = about_find_for_path(wc, subject);
 		add_once(out, &thing);
 		return;

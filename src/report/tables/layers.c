@@ -126,66 +126,71 @@ CELL(get_resources)
 	return cell_text(scratch);
 }
 
-/* Of the servers that live here those that take requests, and the worst that is wrong with the others: "4/4", "1/4, 3 DOWN",
- * "0/4, 4 maint", "4/4, 2 failing". All that is wrong would not fit, and a cell that is cut says nothing. Of a HAProxy that does
- * not answer it is what was. */
+struct server_count {
+	size_t count;
+	const char *word;
+};
+
+/* Appends the first count that is not 0: all of them would not fit. */
+static void layers_append_worst(char *out, const struct server_count *counts, size_t count)
+{
+	const size_t len = strlen(out);
+	for (size_t i = 0; i < count; i++) {
+		if (counts[i].count == 0)
+			continue;
+		snprintf(out + len, SCRATCH_SIZE / 2 - len, ", %zu %s", counts[i].count,
+			 counts[i].word);
+		return;
+	}
+}
+
+/* The servers here that are up, and the worst state of the others: "4/4", "1/4, 3 DOWN",
+ * "0/4, 4 maint", "4/4, 2 failing". The leading blank keeps "4 unknown 0/4" from reading as one. */
 CELL(get_servers)
 {
-	static const struct {
-		enum hap_state state;
-		const char *word;
-	} worst_first[] = { { HAP_STATE_DOWN, "DOWN" },
-			    { HAP_STATE_MAINT, "maint" },
-			    { HAP_STATE_DRAIN, "drain" } };
 	const struct cluster_node *node = node_at(wc, row);
+	const size_t total = node->server_count;
 	size_t counts[HAP_STATE_COUNT] = { 0 };
-	size_t total = node->server_count;
-	char worst[64] = "";
+	size_t standbys = 0;
+	size_t away = 0; /* unchecked on a lost node, so neither up nor DOWN */
 	if (total == 0)
 		return cell_none();
-	size_t standbys = 0;
-	size_t away = 0; /* nobody checks them, and their node is lost */
 	for (size_t i = 0; i < total; i++) {
 		const struct cluster_proxy *server = &wc->cluster->proxies[node->servers[i]];
-		counts[server->row->state]++;
-		standbys += roles_is_standby(wc->cluster, server);
-		away += server->row->state == HAP_STATE_NO_CHECK &&
-			!server_is_in_use(wc->cluster, server);
+		const enum hap_state state = server->row->state;
+		counts[state]++;
+		standbys += state == HAP_STATE_DOWN && roles_is_standby(wc->cluster, server);
+		away += state == HAP_STATE_NO_CHECK && !server_is_in_use(wc->cluster, server);
 	}
-	bool late = layer_is_late(wc, LAYER_HAPROXY, now_ms);
-	size_t failing = late ? 0 : node->servers_failing;
-	/* DOWN is HAProxy's word, as in the count of the cluster: an unchecked server on a lost node is neither up nor DOWN. */
-	size_t up = counts[HAP_STATE_DOWN] > 0 ? total - away : total;
-	for (size_t i = 0; i < ARRAY_SIZE(worst_first); i++) {
-		size_t count = counts[worst_first[i].state];
-		up -= count;
-		if (count > 0 && worst[0] == '\0')
-			snprintf(worst, sizeof(worst), ", %zu %s", count, worst_first[i].word);
-	}
-	char worst_plain[sizeof(worst)];
-	memcpy(worst_plain, worst, sizeof(worst));
-	if (standbys > 0 && up + standbys == total)
-		snprintf(worst, sizeof(worst), ", %zu standby", standbys);
-	else if (counts[HAP_STATE_DOWN] > standbys)
-		snprintf(worst, sizeof(worst), ", %zu DOWN", counts[HAP_STATE_DOWN] - standbys);
-	if (failing > 0 && counts[HAP_STATE_DOWN] == 0) {
-		snprintf(worst, sizeof(worst), ", %zu failing", failing);
-		snprintf(worst_plain, sizeof(worst_plain), ", %zu %s", failing,
-			 words_failing_plain(failing));
-	}
-	bool was = late || (up == total && failing == 0 &&
-			    node_has_just_gone(wc->cluster, wc->history, node));
-	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
-	snprintf(scratch, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst,
-		 was ? " (stale)" : "");
-	/* People would read "1/4" as a server that is up, although nobody checks it. */
-	if (!was && up > 0 && up < total && up == counts[HAP_STATE_NO_CHECK] &&
-	    up + counts[HAP_STATE_DOWN] == total)
-		snprintf(scratch, SCRATCH_SIZE / 2, " %zu of %zu DOWN", total - up, total);
+	const bool is_late = layer_is_late(wc, LAYER_HAPROXY, now_ms);
+	const size_t failing = is_late ? 0 : node->servers_failing;
+	const size_t down = counts[HAP_STATE_DOWN];
+	const size_t up = total - counts[HAP_STATE_MAINT] - counts[HAP_STATE_DRAIN] -
+			  (down > 0 ? down + away : 0);
+	const bool is_stale = is_late || (up == total && failing == 0 &&
+					  node_has_just_gone(wc->cluster, wc->history, node));
+	struct server_count worst[] = { { down - standbys, "DOWN" },
+					{ failing, "failing" },
+					{ counts[HAP_STATE_MAINT], "maint" },
+					{ counts[HAP_STATE_DRAIN], "drain" },
+					{ standbys, "standby" } };
+	snprintf(scratch, SCRATCH_SIZE / 2, " %zu/%zu", up, total);
+	layers_append_worst(scratch, worst, ARRAY_SIZE(worst));
+	/* "1/4" would claim that an unchecked server is up. */
+	if (!is_stale && down > standbys && up > 0 && up == counts[HAP_STATE_NO_CHECK] &&
+	    up + down == total)
+		snprintf(scratch, SCRATCH_SIZE / 2, " %zu of %zu DOWN", down - standbys, total);
+
 	/* CSV and filters keep the released form. */
 	char *plain = scratch + SCRATCH_SIZE / 2;
-	snprintf(plain, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst_plain,
-		 was ? " before" : "");
+	worst[0].count = down;
+	worst[1].word = words_failing_plain(failing);
+	snprintf(plain, SCRATCH_SIZE / 2, " %zu/%zu", up, total);
+	layers_append_worst(plain, worst, ARRAY_SIZE(worst));
+	if (is_stale) {
+		cell_append(scratch, SCRATCH_SIZE / 2, " ", "(stale)");
+		cell_append(plain, SCRATCH_SIZE / 2, " ", "before");
+	}
 	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
 }
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <sys/param.h>
 
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/problem.h"
@@ -84,7 +85,7 @@ enum mark paths_mark(const struct world_cluster *wc, uint32_t service)
 	return backend == PATH_NONE ? mark : service_mark(wc, paths_backend(path, service));
 }
 
-/* The problem of a hop that has no page of its own, such as a probe. */
+/* A broken hop without a row or node, such as a probe, leads to its problem. */
 static void paths_find_problem(const struct world_cluster *wc, uint32_t hop, struct subject *out)
 {
 	const struct path *path = wc->problems->path;
@@ -135,7 +136,35 @@ struct subject paths_hop_subject(const struct world_cluster *wc, uint32_t hop)
 	if (subject.kind == SUBJECT_NONE &&
 	    !subject_set(&subject, SUBJECT_NODE, path_node_name(path, hop)))
 		paths_find_problem(wc, hop, &subject);
+	if (subject.kind == SUBJECT_NONE && (own->kind == HOP_PROBE || own->kind == HOP_VIP))
+		subject_set(&subject, SUBJECT_HOP, own->name);
 	return subject;
+}
+
+uint32_t paths_find_hop(const struct path *path, uint32_t service, const char *name)
+{
+	PATH_FOREACH_LINK (link, path, service) {
+		uint32_t hop = link->to;
+		if (path_hop(path, hop)->kind == HOP_ROUTE)
+			hop = path_needed(path, hop, HOP_VIP);
+		if (hop != PATH_NONE && same_text(path_hop(path, hop)->name, name))
+			return hop;
+	}
+	return PATH_NONE;
+}
+
+uint32_t paths_find_service(const struct world_cluster *wc, const struct subject *subject)
+{
+	if (paths_count(wc) == 0)
+		return PATH_NONE;
+	const struct path *path = wc->problems->path;
+	if (subject->kind == SUBJECT_PATH)
+		return path_service(path, subject->key);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (paths_find_hop(path, *service, subject->key) != PATH_NONE)
+			return *service;
+	}
+	return PATH_NONE;
 }
 
 static const char *paths_key(const struct world_cluster *wc, size_t row, UNUSED char *scratch)

@@ -25,3 +25,9 @@ const struct cluster_service *paths_backend(const struct path *path, uint32_t se
 
 /* What has the details and the actions of a hop; SUBJECT_NONE if nothing does. */
 struct subject paths_hop_subject(const struct world_cluster *wc, uint32_t hop);
+
+/* A service's probe or VIP by its name, or PATH_NONE. */
+uint32_t paths_find_hop(const struct path *path, uint32_t service, const char *name);
+
+/* The service of a SUBJECT_PATH, or the first one that has a SUBJECT_HOP; or PATH_NONE. */
+uint32_t paths_find_service(const struct world_cluster *wc, const struct subject *subject);
