@@ -153,6 +153,13 @@ class ServiceOutages(cli_case.Case):
         first = self.json("incident", self.recording)["incidents"][0]
         self.assertEqual((first["planned"], first["what"]), (False, "HAProxy is not responding on n1"))
 
+    def test_a_haproxy_that_is_stopping_under_its_vip_does_not_count_as_up(self):
+        stopping = balanced("n1").replace('haproxy" role="Started"', 'haproxy" role="Stopping"', 1)
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), status(100, stopping), (LOST, 100, HAPROXY, "Connection refused"),
+                    (BACK, 160, HAPROXY, ""), status(160, balanced("n1")))
+        service, = [thing for thing in self.json("report", self.recording)["things"] if thing["kind"] == "service"]
+        self.assertEqual(service["unknown_ms"], 60000, service)
+
     def test_short_outages_in_a_row_are_one_incident(self):
         self.record(haproxy(0), *(record for second in (100, 110, 120) for record in (haproxy(second, frontend="STOP"), haproxy(second + 1))))
         self.assertEqual(self.incidents(), [(False, {"web": 3})])

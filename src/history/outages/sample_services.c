@@ -168,12 +168,18 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 
 /* A stop begins no outage, since the status does not show its reason yet: account_align() dates the
  * outage back to it. A start does, because it can follow the stop at once. Behind HAProxy, the
- * health checks show that. */
-static void sample_services_in_transition(const struct sampler *s, const struct hop *root,
-					  bool is_direct)
+ * health checks show that, unless HAProxy itself is in transition and does not respond. */
+static void sample_services_in_transition(const struct sampler *s, uint32_t broken, bool is_direct)
 {
+	const struct hop *root = path_hop(s->path, path_root_cause(s->path, broken));
+	const uint32_t haproxy = path_find_on_chain(s->path, broken, HOP_HAPROXY);
 	s->service->traits |= SAMPLE_IN_TRANSITION;
 	s->service->state = ACCOUNT_UP;
+	if (path_has_fault(s->path, haproxy, FAULT_STARTING) ||
+	    path_has_fault(s->path, haproxy, FAULT_STOPPING)) {
+		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->cause = "HAProxy was starting or stopping";
+	}
 	if (root->fault != FAULT_STARTING || !is_direct)
 		return;
 	s->service->state = ACCOUNT_DOWN;
@@ -238,7 +244,7 @@ static void sample_services_down(struct sampler *s, uint32_t broken)
 		if (!sample_services_blame_servers(s, backend))
 			sample_services_blame_hop(s, root);
 	} else if (address == NULL && path_is_in_transition(path, broken)) {
-		sample_services_in_transition(s, path_hop(path, root), is_direct);
+		sample_services_in_transition(s, broken, is_direct);
 	} else if (is_direct && resource != NULL) {
 		sample_services_blame_resource(s, resource, "", resource);
 	} else if (address != NULL) {
