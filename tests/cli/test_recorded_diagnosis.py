@@ -21,9 +21,9 @@ def haproxy(second, state="UP"):
     return (DOCUMENT, second, 1, f"# pxname,svname,since,status,weight,act,type\nweb,a,{BEGIN},{state},1,1,2\nweb,BACKEND,{BEGIN},{state},1,1,1\n")
 
 
-def down(second, code="unit-down", says="stopped", fault="stopped"):
+def down(second, code="unit-down", says="stopped", fault="stopped", hop="unit"):
     return (DOCUMENT, second, 2, f"holter-diagnosis 1\ncluster\tcritical\nproblem\t{code}\nsubject\tshop\nseverity\tcritical\nabout\tbackend\tweb\t\tweb\n"
-            f"name\tshop\nverb\tis\nsays\t{says}\nservice\tweb\nstate\tdown\nseverity\tcritical\nhop\tunit\nfault\t{fault}\ncause\t0\n")
+            f"name\tshop\nverb\tis\nsays\t{says}\nservice\tweb\nstate\tdown\nseverity\tcritical\nhop\t{hop}\nfault\t{fault}\ncause\t0\n")
 
 
 def up(second):
@@ -76,6 +76,19 @@ class RecordedDiagnosis(Service):
         terminal = Terminal("replay", self.recording, self.at(110), env={"XDG_RUNTIME_DIR": self.folder.name, "XDG_STATE_HOME": self.folder.name})
         self.addCleanup(terminal.close)
         terminal.wait_for(b"shop is stopped")
+
+    def test_such_an_outage_continues_under_another_cause(self):
+        self.record(down(100), down(110, "vip-unreachable", "unreachable"), up(200))
+        self.assertEqual(self.outages(), [(100, "shop is unreachable")])
+
+    def test_such_an_outage_counts_until_its_recorder_ends(self):
+        self.record(down(100))
+        self.record(start=310, end=500)
+        self.assertEqual(self.outages(), [(200, "shop is stopped")])
+
+    def test_a_failed_resource_adds_no_downtime_if_its_service_was_up(self):
+        self.record(down(100, "resource-failed", "failed", "failed", "resource"), up(200))
+        self.assertEqual(self.outages(), [])
 
     def test_an_outage_keeps_its_times_and_gets_the_cause_that_held_longest(self):
         self.record(haproxy(100, "DOWN"), down(101, "backend-down", "down"), down(103), down(117, says="starting"), haproxy(120), up(121))

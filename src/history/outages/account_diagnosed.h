@@ -16,12 +16,14 @@ struct diagnosed_outage {
 	int64_t cause_ms; /* how long the problem had this sentence */
 	int64_t from_ms;
 	int64_t to_ms;
-	bool is_observed; /* neither inferred, nor from counters, whose problems outlast a fault */
+	/* Neither inferred, nor from counters, whose problems outlast a fault, nor of a resource,
+	 * which the account checks against the hosts' reports. */
+	bool is_observed;
 };
 
 /* In both, `diagnosed` has struct diagnosed_outage, by time for each service. */
 
-/* Adds the observed outages of which the account has no part. */
+/* Adds the observed outages of which the account has no part, except for gaps in the recording. */
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed);
 
 /* Gives each outage of a service the root cause that held longest during it, unless that was for
