@@ -226,6 +226,18 @@ class ServiceOutages(cli_case.Case):
         self.assertEqual(self.downtime(), [(10, False)])
         self.assertEqual([thing["unknown_ms"] for thing in self.json("report", self.recording)["things"] if thing["name"] == "vip"], [40000])
 
+    def test_any_hosts_configuration_tells_which_vip_a_service_has(self):
+        def both(second, node):
+            return status(second, balanced("n2") + resource("other", node, "ocf:heartbeat:IPaddr2", "" if node else 'target_role="Stopped"'))
+
+        resources, tie = BALANCED
+        other = VIP.replace('id="', 'id="o').replace("ovip", "other").replace("2.5", "2.6")
+        self.record(both(0, "n2"), cib(resources + other, tie + tie.replace('"c" rsc="vip"', '"d" rsc="other"')),
+                    haproxy(0), haproxy(0, source=OTHER_HAPROXY), network(0, REPORT.replace("2.5", "2.1")),
+                    network(0, REPORT.replace("n1", "n2") + "proxy\tweb\t\t\t0\t-1\nbind\t192.0.2.5\t80\n", OTHER_NETWORK),
+                    both(100, None), network(120, "silent\n"), haproxy(200, "DOWN", source=OTHER_HAPROXY), haproxy(207, source=OTHER_HAPROXY))
+        self.assertEqual(self.downtime(), [(7, False)])
+
     def test_a_stop_without_quorum_is_not_planned(self):
         lost = 'with_quorum="true"', 'with_quorum="false"'
         self.record_balanced(edited(status(20, balanced("n1")), lost), network(200, REPORT.replace("2.5", "2.1")),

@@ -354,13 +354,14 @@ static bool build_is_unused(const struct path_builder *b, size_t first)
 	return true;
 }
 
-/* The copy of a backend that tells its VIPs. A host that has fallen silent no longer reports its
- * haproxy.cfg, but the others do. */
+/* The copy of a backend that tells its VIPs. A host that is silent, or whose container has
+ * stopped, no longer reports its haproxy.cfg, but the others do. */
 static const struct path_copy *build_find_binding(const struct path_builder *b, size_t first)
 {
 	const struct cluster *c = b->cluster;
 	for (size_t i = first; c->network != NULL && i != CLUSTER_NONE; i = b->copies[i].next) {
-		if (b->copies[i].is_bound || network_find_host(c, c->services[i].instance) != NULL)
+		const struct network_host *host = network_find_host(c, c->services[i].instance);
+		if (b->copies[i].is_bound || (host != NULL && host->facts->proxy_count > 0))
 			return &b->copies[i];
 	}
 	return &b->copies[first];
