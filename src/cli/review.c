@@ -422,12 +422,13 @@ static int review_add_machines(struct review *review, const struct settings *set
 			       const struct cluster *cluster, const struct past *past)
 {
 	const struct network *network = network_of(cluster);
-	const bool is_named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
+	const bool skips_corosync = settings_text(settings, OPT_COROSYNC_CONF) != NULL ||
+				    snapshot_is_haproxy_only(cluster->snapshot);
 	const int64_t until_ms = review_deadline_ms(settings);
 	int signal = 0;
 	review_add_host_verdicts(review, network, settings->arena);
 	for (size_t i = 0; signal == 0 && past != NULL && i < past->document_count; i++) {
-		if (!is_named || past->documents[i].form != PAST_COROSYNC_CONF)
+		if (!skips_corosync || past->documents[i].form != PAST_COROSYNC_CONF)
 			signal = review_add_document(review, network, past, i, until_ms);
 	}
 	return signal;
