@@ -324,7 +324,7 @@ def many(folder):
         for i in range(count):
             out.write(f'cluster "c{i:03}" {{\n  pacemaker = "file:{folder}/calm.xml"\n  labels = {{"site:s{i % 8}"}}\n}}\n')
     for name, argv, begin, key in (("wall", ["wall"], "", "?"), ("console, all in a list", [], "0", "j")):
-        shown = measure.Screen([HOLTER, *argv, f"--config={folder}/many.conf", "--interval=600s"], folder, 200, 60)
+        shown = measure.Screen([HOLTER, *argv, f"--config={folder}/many.conf", "--interval=600s", "--timeout=60s"], folder, 200, 60)
         shown.keys(begin)
         shown.see(r"1000 (OK|WELL)|OK +all 1000 clusters", 60)
         shown.keys("!" if begin else "")
