@@ -116,7 +116,6 @@ static void table_pane_measure_seen(struct table_pane *pane, const struct world_
 	if (pane->rows.total <= MEASURED_ROWS ||
 	    (pane->measured && pane->measured_from == pane->list.top))
 		return;
-	pane->measured = true;
 	pane->measured_from = pane->list.top;
 	for (size_t i = pane->list.top; i < table_pane_seen_end(pane); i++)
 		table_pane_measure_row(pane, wc, pane->rows.items[i], now_ms);
@@ -183,9 +182,11 @@ static void table_pane_lay_out(struct table_pane *pane, const struct world_clust
 		memset(pane->content, 0, sizeof(pane->content));
 		memset(pane->content_before, 0, sizeof(pane->content_before));
 		pane->content_ms = now_ms;
-		table_pane_measure(pane, wc, now_ms);
 	}
+	if (!pane->measured)
+		table_pane_measure(pane, wc, now_ms);
 	table_pane_measure_seen(pane, wc, now_ms);
+	pane->measured = true;
 	for (size_t i = 0; i < table->column_count; i++)
 		content[i] = table_pane_wanted_width(pane, wc, i);
 	pane->gap = 1;
@@ -248,7 +249,6 @@ static void table_pane_update(struct table_pane *pane, const struct world_cluste
 		memset(pane->content, 0, sizeof(pane->content));
 		pane->content_ms = now_ms;
 	}
-	table_pane_measure(pane, wc, now_ms);
 	pane->measured = false;
 }
 
