@@ -56,7 +56,7 @@ def read(run, record):
             # An incident has the sum of its outages, including those that were over before this case.
             since = min([record["injected"], *(each["from"] for each in listed)])
             outages[thing["name"]] = {"report": outages_of(thing["interruptions"], since), "incident": listed}
-    return {"report": reported_downtime(report, record["injected"]), "outages": outages, "replay": replayed(run("replay", f"--at={moment:%FT%TZ}")),
+    return {"report": reported_downtime(report, record["injected"]), "outages": outages, "replay": replayed(run("replay", f"--at={moment:%FT%T.%fZ}")),
             "incidents": [{key: incident[key] for key in ("from", "to", "planned", "severity", "what")} for incident in incidents]}
 
 
