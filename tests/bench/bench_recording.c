@@ -29,15 +29,20 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "bench/bench.h"
+#include "bench/big.h"
 #include "bench/documents.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/recorded/pace.h"
+#include "diagnosis/rules/problems.h"
 #include "engine/replay/indexer.h"
 #include "history/archives/past.h"
 #include "history/recording/cib.h"
 #include "history/recording/keeper.h"
 #include "history/recording/record.h"
 #include "history/recording/segments.h"
+#include "model/join/join.h"
 
 #define DAYS     1
 #define ALL_DAYS 90
@@ -450,6 +455,29 @@ static double keep_ms(struct keeper *keeper, enum recording_form form, const str
 	return (bench_cpu_ms() - began) / READINGS;
 }
 
+/* Without a change, the recorder diagnoses after each poll of HAProxy. */
+static void measure_diagnosis(const struct big_size *size)
+{
+	struct snapshot *snapshot = big_snapshot_of(size);
+	struct history *history = history_new();
+	struct pace pace = { 0 };
+	const double began = bench_cpu_ms();
+	for (int64_t i = 0; i < READINGS; i++) {
+		const int64_t now_ms = BEGIN_MS + i * 1800;
+		struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+		history_observe(history, cluster, now_ms);
+		struct problems *problems = problems_judge(cluster, history, now_ms, NULL);
+		history_note(history, problems, now_ms);
+		pace_update(&pace, problems, true, now_ms);
+		problems_free(problems);
+		cluster_free(cluster);
+	}
+	bench_cost("diagnosing it, for each poll, CPU", (bench_cpu_ms() - began) / READINGS);
+	pace_done(&pace);
+	history_free(history);
+	snapshot_unref(snapshot);
+}
+
 static bool measure(const struct cluster_kind *kind, const char *keep_at)
 {
 	char folder[] = "/tmp/holter-bench-recording-XXXXXX";
@@ -495,6 +523,8 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 	ok = bench_row("recording it, without the reading", "limit 0.2 %", ours, "",
 		       share <= 0.2) &&
 	     ok;
+	if (kind->changes >= 1000)
+		measure_diagnosis(&kind->size);
 	bytes_done(&status);
 	bytes_done(&cib);
 	bytes_done(&thin);

@@ -100,7 +100,7 @@ class RecordedDiagnosis(Service):
 
     def test_a_problem_that_outlasts_its_failed_requests_adds_no_downtime(self):
         self.record(down(103, "application-errors", "failing", "errors"), (NUMBERS, 115, 1, "failures\nweb 15000 5000 50 50\n"), up(200))
-        self.assertEqual(self.outages(), [(10, "shop is failing")])
+        self.assertEqual(self.outages(), [(10, "clients of web: 50 of 50 requests failed in 10s; shop is failing")])
 
     def test_it_holds_across_the_periods_of_the_index(self):
         self.record(down(100), up(60100), end=61000)

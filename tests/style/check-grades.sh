@@ -17,6 +17,6 @@ assigned='( [-+|&]?=( |$)|\+\+|--)'
 problem='(\b(p|problem)->|\b(items|problems)\[[^]]*\]\.)'
 only grade.c "[]a-z)](->|\\.)severity$assigned"
 only grade.c "$problem(basis|facts)$assigned"
-only 'causality.c|problems.c' "${problem}cause$assigned" # problems.c renumbers them
+only 'causality.c|problems.c|restore.c' "${problem}cause$assigned" # the last two renumber them
 only 'grade.[ch]|causality.c' 'grade_(raise|cap)_'
 exit $failed

@@ -28,12 +28,12 @@ bool pace_update(struct pace *pace, const struct problems *problems, bool is_new
 {
 	const bool has_new_facts = is_new && pace_rewrite(&pace->facts, problems, DIAGNOSIS_FACTS);
 	pace->is_pending = pace->is_pending || is_new;
-	if (!has_new_facts && (!pace->is_pending || now_ms - pace->recorded_ms < pace->pause_ms))
+	if (!has_new_facts && (!pace->is_pending || now_ms - pace->compared_ms < pace->pause_ms))
 		return false;
 	pace->is_pending = false;
+	pace->compared_ms = now_ms;
 	if (!pace_rewrite(&pace->document, problems, DIAGNOSIS_WHOLE))
 		return false;
-	pace->recorded_ms = now_ms;
 	pace->pause_ms =
 		has_new_facts ? FIRST_PAUSE_MS : MIN(pace->pause_ms * PAUSE_FACTOR, CLOCK_HOUR_MS);
 	return true;

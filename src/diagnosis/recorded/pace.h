@@ -17,8 +17,8 @@ struct problems;
 struct pace {
 	struct bytes facts; /* as they were last recorded */
 	struct bytes document; /* likewise */
-	int64_t recorded_ms; /* monotonic */
-	int64_t pause_ms; /* before new details are recorded */
+	int64_t compared_ms; /* monotonic: when the details last were */
+	int64_t pause_ms; /* until the next comparison */
 	bool is_pending; /* the details may have changed since */
 };
 

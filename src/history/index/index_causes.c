@@ -35,7 +35,7 @@ static const char *index_causes_sentence(const struct problem *root, struct aren
 		said.state = "failing requests";
 		said.states = NULL;
 	}
-	return sentence_whole(&said, arena);
+	return sentence_within(&said, ACCOUNT_CAUSE_SIZE - 1, arena);
 }
 
 static void index_causes_write_services(struct codec *c, const struct diagnosis *diagnosis,

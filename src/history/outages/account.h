@@ -50,6 +50,7 @@ struct account_outage {
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
 	int64_t other_fault_ms; /* when it was last seen with a cause that no resource's start ends; else 0 */
+	size_t counts_len; /* so much of the cause has the counts of failed requests */
 	int64_t diagnosed_ms; /* how long the recorder had this cause for it; 0: it had none */
 	size_t event; /* account.event when it began */
 	char cause[ACCOUNT_CAUSE_SIZE];

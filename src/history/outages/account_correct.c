@@ -389,6 +389,7 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 					.planned = planned,
 					.is_unlogged = true };
 	snprintf(added.cause, sizeof(added.cause), "%s", cause);
+	added.counts_len = strlen(added.cause);
 	account_insert_outage(&thing->outages, &added);
 	thing->up_ms = MAX(thing->up_ms - lost_ms, 0);
 }

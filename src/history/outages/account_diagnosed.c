@@ -60,9 +60,14 @@ static struct vec account_diagnosed_find_missing(const struct account *account,
 static void account_diagnosed_add_part(struct account *account, const struct diagnosed_outage *down,
 				       int64_t from_ms, int64_t to_ms)
 {
-	if (from_ms < to_ms)
-		account_add_failures(account, down->service, from_ms, to_ms, to_ms - from_ms, false,
-				     down->cause);
+	if (from_ms >= to_ms)
+		return;
+	account_add_failures(account, down->service, from_ms, to_ms, to_ms - from_ms, false,
+			     down->cause);
+	const struct vec *outages = account_diagnosed_outages(account, down->service);
+	ACCOUNT_FOREACH_DURING (added, outages, from_ms, to_ms) {
+		added->counts_len = 0;
+	}
 }
 
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
@@ -78,10 +83,15 @@ void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 		account_diagnosed_add_part(account, down, from_ms, down->to_ms);
 	}
 	vec_done(&missing);
+	account_diagnosed_explain(account, diagnosed);
 }
 
 void account_diagnosed_explain(struct account *account, const struct vec *diagnosed)
 {
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		VEC_FOREACH (struct account_outage, outage, &thing->outages)
+			outage->diagnosed_ms = 0;
+	}
 	VEC_FOREACH (const struct diagnosed_outage, down, diagnosed) {
 		const struct vec *outages = account_diagnosed_outages(account, down->service);
 		ACCOUNT_FOREACH_DURING (outage, outages, down->from_ms - LAG_MS, down->to_ms) {
@@ -91,7 +101,9 @@ void account_diagnosed_explain(struct account *account, const struct vec *diagno
 			    held_ms < (outage->to_ms - outage->from_ms) / 4)
 				continue;
 			outage->diagnosed_ms = held_ms;
-			snprintf(outage->cause, sizeof(outage->cause), "%s", down->cause);
+			const size_t kept = outage->counts_len;
+			snprintf(outage->cause + kept, sizeof(outage->cause) - kept, "%s%s",
+				 kept == 0 ? "" : "; ", down->cause);
 			text_trim_partial(outage->cause);
 		}
 	}

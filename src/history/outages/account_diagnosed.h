@@ -23,9 +23,10 @@ struct diagnosed_outage {
 
 /* In both, `diagnosed` has struct diagnosed_outage, by time for each service. */
 
-/* Adds the observed outages of which the account has no part, except for gaps in the recording. */
+/* Adds the observed outages of which the account has no part, except for gaps in the recording.
+ * Then explains all outages, so that their events have the cause. */
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed);
 
 /* Gives each outage of a service the root cause that held longest during it, unless that was for
- * less than a quarter of it. */
+ * less than a quarter of it. Call it again when their times are final. */
 void account_diagnosed_explain(struct account *account, const struct vec *diagnosed);
