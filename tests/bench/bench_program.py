@@ -327,7 +327,8 @@ def many(folder):
         shown = measure.Screen([HOLTER, *argv, f"--config={folder}/many.conf", "--interval=600s", "--timeout=60s"], folder, 200, 60)
         shown.keys(begin)
         shown.see(r"1000 (OK|WELL)|OK +all 1000 clusters", 60)
-        shown.keys("!" if begin else "")
+        # The cluster that was read last is selected, and at the end of the list a key draws nothing.
+        shown.keys("!g" if begin else "")
         shown.drain(3)
         limit(f"{count} clusters, {name}: memory for each", measure.memory_mib(shown.child.pid, "VmRSS") * 1024 / count, 200, "KiB")
         before = measure.cpu_ms(shown.child.pid)
