@@ -108,7 +108,7 @@ static void unknown_keys_are_skipped_and_wrong_values_refused(void **state)
 {
 	assert_true(is_readable(OFFLINE "color\tred\n"));
 	assert_false(is_readable(OFFLINE "severity\tfatal\n"));
-	assert_false(is_readable(OFFLINE "cause\t0\n"));
+	assert_false(is_readable(OFFLINE "below\t1\n"));
 	assert_false(is_readable(OFFLINE "service\tweb\ncause\t1\n"));
 	assert_false(is_readable(OFFLINE "problem\tno-dc\n"));
 	assert_false(is_readable(OFFLINE "why\tcut off"));

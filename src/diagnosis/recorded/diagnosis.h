@@ -15,6 +15,8 @@
 struct diagnosed_problem {
 	struct problem problem; /* without its text, hop, reason, change and steps */
 	struct reason reason; /* only its kind and subject */
+	/* How far it is from its cause, or 0. A position would change with each new problem above. */
+	size_t below;
 };
 
 struct diagnosed_service {

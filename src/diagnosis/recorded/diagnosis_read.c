@@ -142,17 +142,28 @@ static bool diagnosis_read_is_complete(const struct impact *impact)
 	}
 }
 
+/* False unless each effect follows its root cause, with no other root in between. */
+static bool diagnosis_read_link_causes(struct diagnosis *diagnosis)
+{
+	struct diagnosed_problem *all = diagnosis->problems.items;
+	size_t root = 0;
+	for (size_t i = 0; i < diagnosis->problems.count; i++) {
+		if (all[i].below > i - root)
+			return false;
+		if (all[i].below == 0)
+			root = i;
+		else
+			all[i].problem.cause = i - all[i].below;
+	}
+	return true;
+}
+
 static bool diagnosis_read_is_valid(const struct diagnosis *diagnosis)
 {
 	const size_t count = diagnosis->problems.count;
-	size_t root = 0;
 	for (size_t i = 0; i < count; i++) {
 		const struct problem *p = diagnosis_problem(diagnosis, i);
 		if (p->subject == NULL || p->about.name == NULL)
-			return false;
-		if (p->cause == PROBLEM_NO_CAUSE)
-			root = i;
-		else if (p->cause < root || p->cause >= i)
 			return false;
 	}
 	VEC_FOREACH (const struct diagnosed_service, service, &diagnosis->services) {
@@ -180,7 +191,7 @@ bool diagnosis_read(const struct bytes *text, struct arena *arena, struct diagno
 		at += len + 1;
 	}
 	fields_done(&r.line);
-	if (ok && diagnosis_read_is_valid(out))
+	if (ok && diagnosis_read_link_causes(out) && diagnosis_read_is_valid(out))
 		return true;
 	diagnosis_done(out);
 	return false;

@@ -134,6 +134,8 @@ void diagnosis_write(const struct problems *problems, enum diagnosis_detail deta
 		struct diagnosed_problem item = { .problem = problems->items[i] };
 		if (item.problem.reason != NULL)
 			item.reason = *item.problem.reason;
+		if (item.problem.cause != PROBLEM_NO_CAUSE)
+			item.below = i - item.problem.cause;
 		diagnosis_write_section(out, schema_problem, &item, detail);
 	}
 	VEC_FOREACH (const uint32_t, service, &problems->path->services)

@@ -145,7 +145,7 @@ const struct schema_member schema_problem[] = {
 	FACT_CHOICE("problem", codes, problem.id),
 	FACT("subject", TEXT, problem.subject),
 	FACT_CHOICE("severity", severities, problem.severity),
-	FACT("cause", CAUSE, problem.cause),
+	FACT("below", COUNT, below),
 	FACT_CHOICE("reason", reasons, reason.kind),
 	DETAIL("reason-subject", TEXT, reason.subject),
 	CHOICE("meaning", meanings, problem.kind),
