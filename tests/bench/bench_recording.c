@@ -389,6 +389,45 @@ static double drop_last_period(const char *folder)
 	return sum / 1e6 * ALL_DAYS / days;
 }
 
+/* Records the diagnoses of a day on which every tenth change is a failure, which the next one ends.
+ * Returns the megabytes of 90 such days. */
+static double record_diagnoses(const struct cluster_kind *kind)
+{
+	char folder[] = "/tmp/holter-bench-diagnoses-XXXXXX";
+	if (mkdtemp(folder) == NULL)
+		die("bench_recording: cannot create a directory");
+	struct keeper *keeper = begin(folder);
+	struct snapshot *snapshot = big_snapshot_of(&kind->size);
+	const struct pacemaker *status = snapshot->sources[0].section->data.pacemaker;
+	struct pcmk_resource *resources = (struct pcmk_resource *)(uintptr_t)status->resources;
+	struct history *history = history_new();
+	struct pace pace = { 0 };
+	const double began = bench_cpu_ms();
+	for (int64_t i = 0; i < kind->changes; i++) {
+		const int64_t second = i * DAY_S / kind->changes;
+		const int64_t now_ms = at(second).wall_ms;
+		resources[(size_t)i / 10 % status->resource_count].failed =
+			i % 10 == 0 ? TRI_TRUE : TRI_FALSE;
+		struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+		history_observe(history, cluster, now_ms);
+		struct problems *problems = problems_judge(cluster, history, now_ms, NULL);
+		history_note(history, problems, now_ms);
+		if (pace_update(&pace, problems, true, now_ms))
+			say(keeper, second, RECORDING_DIAGNOSIS, &pace.document);
+		problems_free(problems);
+		cluster_free(cluster);
+	}
+	bench_cost("diagnosing a change and recording the result, CPU",
+		   (bench_cpu_ms() - began) / kind->changes);
+	keeper_close(keeper, at(DAY_S - 1), "done");
+	const double megabytes = repeat_days(folder);
+	nftw(folder, drop, 8, FTW_DEPTH | FTW_PHYS);
+	pace_done(&pace);
+	history_free(history);
+	snapshot_unref(snapshot);
+	return megabytes;
+}
+
 /* The month begins in the middle of a period, as it does on average. The limits in milliseconds do
  * not scale with the host. */
 static bool measure_month(const char *folder, const struct cluster_kind *kind, double recording_mb)
@@ -400,10 +439,11 @@ static bool measure_month(const char *folder, const struct cluster_kind *kind, d
 	snprintf(holter, sizeof(holter), "%s/holter", text_or(getenv("HOLTER_BUILDDIR"), "."));
 	const double unindexed = program_ms(holter, folder, month);
 	bench_cost("indexing a month of it, as the recorder does in parts, CPU", unindexed);
-	const double percent = drop_last_period(folder) * 100 / recording_mb;
+	const double percent =
+		(drop_last_period(folder) + record_diagnoses(kind)) * 100 / recording_mb;
 	snprintf(share, sizeof(share), "%.1f %%", percent);
-	bool ok = bench_row("the index, of the recording's size", "limit 10 %", share, "",
-			    percent <= 10);
+	bool ok = bench_row("the index and the diagnoses, of the recording's size", "limit 10 %",
+			    share, "", percent <= 10);
 
 	double firsts[REPORTS];
 	double agains[REPORTS];
@@ -455,29 +495,6 @@ static double keep_ms(struct keeper *keeper, enum recording_form form, const str
 	return (bench_cpu_ms() - began) / READINGS;
 }
 
-/* Without a change, the recorder diagnoses after each poll of HAProxy. */
-static void measure_diagnosis(const struct big_size *size)
-{
-	struct snapshot *snapshot = big_snapshot_of(size);
-	struct history *history = history_new();
-	struct pace pace = { 0 };
-	const double began = bench_cpu_ms();
-	for (int64_t i = 0; i < READINGS; i++) {
-		const int64_t now_ms = BEGIN_MS + i * 1800;
-		struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-		history_observe(history, cluster, now_ms);
-		struct problems *problems = problems_judge(cluster, history, now_ms, NULL);
-		history_note(history, problems, now_ms);
-		pace_update(&pace, problems, true, now_ms);
-		problems_free(problems);
-		cluster_free(cluster);
-	}
-	bench_cost("diagnosing it, for each poll, CPU", (bench_cpu_ms() - began) / READINGS);
-	pace_done(&pace);
-	history_free(history);
-	snapshot_unref(snapshot);
-}
-
 static bool measure(const struct cluster_kind *kind, const char *keep_at)
 {
 	char folder[] = "/tmp/holter-bench-recording-XXXXXX";
@@ -523,8 +540,6 @@ static bool measure(const struct cluster_kind *kind, const char *keep_at)
 	ok = bench_row("recording it, without the reading", "limit 0.2 %", ours, "",
 		       share <= 0.2) &&
 	     ok;
-	if (kind->changes >= 1000)
-		measure_diagnosis(&kind->size);
 	bytes_done(&status);
 	bytes_done(&cib);
 	bytes_done(&thin);
