@@ -45,6 +45,11 @@ static void a_late_status_is_corrected_by_the_times_of_the_resource(void **state
 	} rows[] = {
 		{ "both times", { SPAN(1000, 1030) }, { LATE }, 1000, 1030 },
 		{ "the first sign", { SPAN(1000, 1030), .sign_ms = 997000 }, { LATE }, 997, 1030 },
+		{ "only its sign came earlier",
+		  { SPAN(1009, 1030), .sign_ms = 1002000 },
+		  { LATE },
+		  1002,
+		  1030 },
 		{ "another fault ended it",
 		  { SPAN(1000, 1030) },
 		  { SPAN(1005, 1035) },

@@ -89,7 +89,8 @@ static void account_align_outage(const struct account *account, const struct beh
 				      first->from_ms < outage->to_ms;
 	if (is_after_cleanup)
 		outage->from_ms = first->from_ms - MIN(MAX(first->from_within_ms, 0), SLACK_MS);
-	if (first->from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
+	const int64_t from_ms = account_align_begin_ms(first, outage);
+	if (from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
 		return;
 	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
 	if (is_after_cleanup || outage->of_vip ||
@@ -100,7 +101,6 @@ static void account_align_outage(const struct account *account, const struct beh
 		snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
 			 behind->resource->name, is_forced ? "there was no quorum" : first->cause);
 	}
-	const int64_t from_ms = account_align_begin_ms(first, outage);
 	if (from_ms >= outage->from_ms || outage->from_ms - from_ms > STOP_MS ||
 	    outage->from_ms <= account->begun_ms)
 		return;
