@@ -427,8 +427,14 @@ static int review_add_machines(struct review *review, const struct settings *set
 	const int64_t until_ms = review_deadline_ms(settings);
 	int signal = 0;
 	review_add_host_verdicts(review, network, settings->arena);
+	/* The packages come first: they tell which version a file was written for. */
+	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
+		if (past->documents[i].form == PAST_PACKAGES)
+			review_add_document(review, network, past, i, until_ms);
+	}
 	for (size_t i = 0; signal == 0 && past != NULL && i < past->document_count; i++) {
-		if (!skips_corosync || past->documents[i].form != PAST_COROSYNC_CONF)
+		const enum past_form form = past->documents[i].form;
+		if (form != PAST_PACKAGES && (!skips_corosync || form != PAST_COROSYNC_CONF))
 			signal = review_add_document(review, network, past, i, until_ms);
 	}
 	return signal;

@@ -216,11 +216,15 @@ static void review_conf_note_keepalived(const struct conf_work *w)
 			    "the file's host: run keepalived -t there");
 }
 
-/* Whether the HAProxy of the file's own host has loaded or checked it, which outranks ours. */
+/* Whether the daemon of the file's own host has loaded or checked it, which outranks ours. */
 static bool review_conf_is_judged_there(const struct review_conf *conf)
 {
 	const struct network_facts *facts = conf->facts;
-	return conf->daemon == CONF_HAPROXY && facts != NULL &&
+	if (facts == NULL)
+		return false;
+	if (conf->daemon == CONF_KEEPALIVED)
+		return facts->keepalived == PROCESS_RUNNING && !facts->has_keepalived_draft;
+	return conf->daemon == CONF_HAPROXY &&
 	       (facts->haproxy_error != NULL ||
 		(facts->haproxy == PROCESS_RUNNING && !facts->is_conf_unchecked));
 }
@@ -229,9 +233,10 @@ static bool review_conf_is_undecided(const struct review_conf *conf, const struc
 				     const struct complaint *complaint)
 {
 	if (complaint->grade == COMPLAINT_WARNING)
-		return all->is_partial;
+		return all->is_partial || all->is_other_version;
 	if (complaint->grade == COMPLAINT_REFUSAL)
-		return all->is_partial || review_conf_is_judged_there(conf) ||
+		return all->is_partial || all->is_other_version ||
+		       review_conf_is_judged_there(conf) ||
 		       (conf->is_collected && complaint->is_reference);
 	return complaint->grade == COMPLAINT_UNDECIDED;
 }
@@ -294,6 +299,10 @@ static bool review_conf_judge(const struct conf_work *w, int64_t until_ms, int *
 	/* Damage would hide the other mistakes, so it is judged separately. */
 	const struct bytes *file = w->is_pasted || w->damage.what != NULL ? &w->text : &w->original;
 	if (trials != NULL && review_daemon_judge(trials, file, &all, &err)) {
+		const char *version = review_find_version(w->review, w->conf->name,
+							  conf_daemons[all.daemon].program);
+		if (version != NULL && (all.items.count > 0 || w->damage.what != NULL))
+			review_daemon_compare_version(trials, version, &all);
 		review_conf_report(w, &all);
 		review_conf_note_withheld(w, &all.withheld);
 		is_refused = review_conf_judge_damage(w, trials, &all);

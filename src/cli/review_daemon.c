@@ -18,6 +18,8 @@
 
 #define STATUS(number) (1U << (number))
 
+#define DIGITS "0123456789"
+
 struct daemon_run {
 	const char *words[3]; /* in front of the path */
 	const char *option; /* after it, or NULL */
@@ -126,4 +128,31 @@ bool review_daemon_judge(struct trials *trials, const struct bytes *file, struct
 	if (all->daemon == CONF_KEEPALIVED)
 		return review_daemon_keepalived(trials, file, all, err);
 	return review_daemon_corosync(trials, file, all, err);
+}
+
+/* The length of "2.6" in "2.6.12". */
+static size_t review_daemon_series_len(const char *version)
+{
+	const size_t major = strspn(version, DIGITS);
+	return version[major] == '.' ? major + 1 + strspn(version + major + 1, DIGITS) : major;
+}
+
+void review_daemon_compare_version(struct trials *trials, const char *package,
+				   struct complaints *all)
+{
+	struct outcome outcome;
+	struct bytes output = { 0 };
+	const char *const argv[] = { conf_daemons[all->daemon].program, "-v", NULL };
+	trials_isolated(trials, argv, &outcome, &output);
+	const char *own = strpbrk(arena_take(all->arena, &output), DIGITS);
+	all->is_other_version = true;
+	if (own == NULL)
+		return;
+	all->version = arena_strndup(all->arena, own, strspn(own, DIGITS "."));
+	const size_t epoch = strspn(package, DIGITS);
+	if (package[epoch] == ':')
+		package += epoch + 1;
+	const size_t len = review_daemon_series_len(own);
+	all->is_other_version =
+		len != review_daemon_series_len(package) || strncmp(own, package, len) != 0;
 }

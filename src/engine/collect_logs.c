@@ -66,7 +66,8 @@ enum what {
 
 /* Patterns for dpkg-query and rpm; see parsers/machine.h. */
 #define PACKAGES \
-	"pacemaker", "corosync", "resource-agents", "fence-agents*", "haproxy", "sbd", "drbd-utils"
+	"pacemaker", "corosync", "resource-agents", "fence-agents*", "haproxy", "sbd", \
+		"drbd-utils", "keepalived"
 
 /* The commands to run on each node, and the names of their answers in an archive. The start time is appended to the second word. */
 static const struct {
@@ -460,7 +461,7 @@ static void collect_start_hosts(struct gathering *run, const struct cluster_sett
 	}
 }
 
-/* Reads the files of load balancers that are known only as the hosts of HAProxy's sockets. */
+/* Reads the files and versions of load balancers known only as the hosts of HAProxy's sockets. */
 static void collect_start_balancers(struct gathering *run, const struct cluster_settings *cluster)
 {
 	size_t hosts = 1;
@@ -471,7 +472,7 @@ static void collect_start_balancers(struct gathering *run, const struct cluster_
 	for (size_t i = 0; i < cluster->haproxy_count; i++)
 		collect_add_hosts(run, cluster->haproxy[i].hosts, cluster->haproxy[i].host_count);
 	for (size_t i = 0; i < run->count; i++) {
-		if ((OF_BALANCER & 1U << run->questions[i].what) != 0)
+		if (((OF_BALANCER | 1U << DEBS | 1U << RPMS) & 1U << run->questions[i].what) != 0)
 			collect_start(&run->questions[i]);
 	}
 }

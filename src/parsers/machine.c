@@ -56,7 +56,7 @@ static void machine_split(struct line *line, struct arena *arena)
 
 const char *const machine_packages[] = {
 	"pacemaker", "corosync", "resource-agents", "fence-agents", "fence-agents-common",
-	"haproxy",   "sbd",      "drbd-utils",
+	"haproxy",   "sbd",      "drbd-utils",      "keepalived",
 };
 _Static_assert(ARRAY_SIZE(machine_packages) == MACHINE_PACKAGE_NAMES,
 	       "the count is that of the list");

@@ -26,7 +26,7 @@ enum machine_text {
 };
 
 /* The packages that should have the same version on all nodes of a cluster. */
-#define MACHINE_PACKAGE_NAMES 8
+#define MACHINE_PACKAGE_NAMES 9
 extern const char *const machine_packages[MACHINE_PACKAGE_NAMES];
 
 struct machine_package {

@@ -319,8 +319,9 @@ class Pair(cli_case.Case):
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
         self.on("lb2", "echo gibberish >>/etc/keepalived/keepalived.conf")
         answer = json.loads(self.until(lambda: self.holter("review", "--format=json", "--timeout=60s"), "haproxy -c on lb1"))
-        found = [(f["code"], f["evidence"].split(":")[0]) for f in answer["findings"] if f["code"] in ("haproxy-refuses", "daemon-warns")]
+        found = [(f["code"], f["evidence"].split(":")[0].split(" (")[0]) for f in answer["findings"] if f["code"] in ("haproxy-refuses", "daemon-warns")]
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
+        self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
     def test_a_check_does_not_wait_for_a_suspended_haproxy(self):
         self.start()

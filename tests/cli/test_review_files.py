@@ -7,6 +7,7 @@ import gzip
 import io
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -224,6 +225,9 @@ class HAProxy(Files):
         self.assertEqual(answer["findings"], [])
         self.assertNotRegex(" ".join(answer["not_checked"]), "stopped|not run")
 
+    def test_a_value_may_look_like_an_option(self):
+        self.assertEqual(self.found(HAPROXY.replace("mode 660", "level user mode 660").replace("80 check\n", "80 check cookie group\n")), [])
+
     def test_what_haproxy_refuses(self):
         for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
                                          ("80 check\n", "80 chek\n", "line 17", "chek"),
@@ -373,6 +377,22 @@ class Archives(Files):
         for more in {}, {"oak/cib.xml": CIB}:
             found = [f for f in self.found(self.archive({**members, **more})) if f[1].startswith("line")]
             self.assertCountEqual(found, [("haproxy-refuses", "line 16"), ("daemon-warns", "line 8"), ("corosync-refuses", "line 4")])
+
+    def test_only_the_release_series_of_the_node_decides(self):
+        for program, name, text in (("haproxy", "haproxy.cfg", HAPROXY.replace("balance", "balanse")),
+                                    ("keepalived", "keepalived.conf", KEEPALIVED.replace("priority", "prioity")),
+                                    ("corosync", "corosync.conf", edited(totem(f"{'k' * 300}: 1")))):
+            said = subprocess.check_output([shutil.which(program, path=PATH), "-v"], stderr=subprocess.STDOUT, text=True)
+            series = re.search(r"\d+\.\d+", said).group()
+            for version, decides in (f"1:{series}.99-1", True), (f"{series}0.1-1", False):
+                with self.subTest(program, version=version):
+                    lists = {f"{node}/installed-debs": f"{program}\t{version}\n" for node in ("oak", "pine")}
+                    answer = self.review(self.archive({f"pine/{name}": text, **lists}))
+                    self.assertEqual(any(f["subject"].startswith("line") for f in answer["findings"]), decides, answer)
+                    self.assertEqual("host or version" in " ".join(answer["not_checked"]), not decides, answer)
+
+    def test_a_file_of_another_program_may_have_the_same_name(self):
+        self.assertEqual(self.found(self.archive({"oak/haproxy.cfg": HAPROXY, "oak/etc/rsyslog.d/keepalived.conf": "local0.* /var/log/vrrp\n"})), [])
 
     def test_another_file_may_have_the_backend(self):
         self.assert_only_noted(self.archive({"oak/haproxy.cfg": HAPROXY[:HAPROXY.index("\nbackend") + 1]}), "may need another file")

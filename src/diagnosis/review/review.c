@@ -95,6 +95,21 @@ void review_add_machine(struct review *review, const char *host, enum machine_te
 		machine_read(machine, what, text, len, review->arena);
 }
 
+const char *review_find_version(const struct review *review, const char *host, const char *package)
+{
+	const struct machine *listed = NULL;
+	VEC_FOREACH (const struct machine, machine, &review->machines) {
+		if (machine->has[MACHINE_PACKAGES] &&
+		    (listed == NULL || same_or_none(machine->name, host)))
+			listed = machine;
+	}
+	if (listed == NULL)
+		return NULL;
+	const struct machine_package *found =
+		FIND_BY(listed->packages, listed->package_count, name, package);
+	return found == NULL ? NULL : found->version;
+}
+
 void review_add_certificate(struct review *review, const char *host,
 			    const struct machine_certificate *certificate)
 {

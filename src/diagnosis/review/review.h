@@ -34,6 +34,10 @@ bool review_is_one_conf(const char *text, size_t len);
 void review_add_machine(struct review *review, const char *host, enum machine_text what,
 			const char *text, size_t len);
 
+/* The version of a package on a machine that was added, or NULL. An archive keeps identical files
+ * once, so a machine without a list of packages gets the first one's. */
+const char *review_find_version(const struct review *review, const char *host, const char *package);
+
 /* Adds a certificate that a machine uses and no HAProxy reports. Copies the texts. */
 void review_add_certificate(struct review *review, const char *host,
 			    const struct machine_certificate *certificate);

@@ -160,6 +160,9 @@ bool part_recognise(const char *path, struct part *part)
 		if (part_ends_with(name, beside[i]))
 			return false;
 	}
+	/* rsyslog.d/keepalived.conf and sysctl.d/corosync.conf are files of other programs. */
+	if (part_ends_with(path, ".d/keepalived.conf") || part_ends_with(path, ".d/corosync.conf"))
+		return false;
 	if (fnmatch("*sos_commands/date/date*", path, 0) == 0) {
 		*part = (struct part){ .form = PAST_FORM_COUNT, .is_date = true, .name = name };
 		return true;

@@ -13,9 +13,9 @@
 #include "parsers/sanitize/keepalived_conf.h"
 
 const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT] = {
-	[CONF_COROSYNC] = { "corosync", "corosync.conf", "corosync -t" },
-	[CONF_HAPROXY] = { "HAProxy", "haproxy.cfg", "haproxy -c" },
-	[CONF_KEEPALIVED] = { "keepalived", "keepalived.conf", "keepalived -t" },
+	[CONF_COROSYNC] = { "corosync", "corosync.conf", "corosync -t", "corosync" },
+	[CONF_HAPROXY] = { "HAProxy", "haproxy.cfg", "haproxy -c", "haproxy" },
+	[CONF_KEEPALIVED] = { "keepalived", "keepalived.conf", "keepalived -t", "keepalived" },
 };
 
 /* The first rule of a table whose words are in a message grades it. The last one has none. */

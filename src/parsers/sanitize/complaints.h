@@ -19,6 +19,7 @@ struct conf_daemon_names {
 	const char *name; /* "HAProxy" */
 	const char *file; /* "haproxy.cfg" */
 	const char *check; /* "haproxy -c" */
+	const char *program; /* "haproxy", which is also its package */
 };
 
 extern const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT];
@@ -52,6 +53,7 @@ struct complaints {
 	struct map seen;
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
 	bool is_partial; /* what it did not get may resolve any complaint */
+	bool is_other_version; /* than the one on the file's own host */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must

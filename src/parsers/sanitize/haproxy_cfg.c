@@ -60,10 +60,13 @@ static const char directives[] =
 	"use_backend";
 
 /* Options of `bind` and `server` that name something on the host: those with a value, and those without. */
-static const char host_options[] = "crt|crt-list|ca-file|ca-verify-file|ca-sign-file|crl-file|tls-"
-				   "ticket-keys|verify|user|group|"
-				   "namespace|interface|addr|agent-addr|source|usesrc|socks4";
+static const char host_options[] =
+	"crt|crt-list|ca-file|ca-verify-file|ca-sign-file|crl-file|default-crt|tls-ticket-keys|"
+	"verify|user|group|namespace|interface|addr|agent-addr|source|usesrc|socks4";
 static const char host_flags[] = "ssl|check-ssl|strict-sni|generate-certificates";
+
+/* Options whose value can be such a word, as in "level user". */
+static const char word_options[] = "level|name|cookie|track|resolvers|comment|send|string|hdr";
 
 /* Prefixes of the directives that run code or write a file while HAProxy parses them. */
 static const char with_effects[] = "lua-load|module-load|ssl-engine|ssl-provider|ssl-passphrase-"
@@ -205,6 +208,14 @@ static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
 	return strcmp(line->words[0], "bind") == 0;
 }
 
+/* Whether a word is a value. One that may name a file never is: the word before it could be a value
+ * itself. */
+static bool haproxy_cfg_is_value(const struct haproxy_line *line, size_t i)
+{
+	return text_is_choice(word_options, line->plain[i - 1]) &&
+	       text_is_choice("user|group|source|verify|ssl", line->plain[i]);
+}
+
 static void haproxy_cfg_put_directive(const struct haproxy_line *line, struct arena *arena,
 				      struct bytes *out)
 {
@@ -217,7 +228,7 @@ static void haproxy_cfg_put_directive(const struct haproxy_line *line, struct ar
 	bytes_append_string(out, line->words[0]);
 	for (size_t i = 1; i < line->count; i++) {
 		const char *word = line->plain[i];
-		bool is_option = has_options && i > address;
+		bool is_option = has_options && i > address && !haproxy_cfg_is_value(line, i);
 		if (is_option &&
 		    (text_is_choice(host_options, word) || text_is_choice(host_flags, word))) {
 			i += text_is_choice(host_options, word);
