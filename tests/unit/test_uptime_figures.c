@@ -101,8 +101,8 @@ static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state
 	add_thing(&account, ACCOUNT_SERVICE, "web", ACCOUNT_DOWN, 10);
 	add_thing(&account, ACCOUNT_NODE, "oak", ACCOUNT_DOWN, 20);
 	add_thing(&account, ACCOUNT_SERVICE, "api", ACCOUNT_UNKNOWN, 30);
-	VEC_ADD(&account.silent, struct account_unknown, (END_S - 10) * 1000, END_S * 1000,
-		"timed out");
+	VEC_ADD(&account.silent, struct account_unknown, .from_ms = (END_S - 10) * 1000,
+		.to_ms = END_S * 1000, .cause = "timed out");
 	account_blind(&account, END_S * 1000);
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct vec list = uptime_list_periods(&account, rows[i].kinds);

@@ -146,8 +146,8 @@ static enum hop_fault network_process_fault(const struct network_host *host)
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return FAULT_STOPPED;
 	/* Each poll through sudo starts programs, which a busy host delays. Only a timeout counts. */
-	if (host->facts->haproxy == PROCESS_RUNNING && host->haproxy->status.by_sudo &&
-	    host->haproxy->status.state == FETCH_STALE)
+	if (host->facts->haproxy == PROCESS_RUNNING && host->haproxy != NULL &&
+	    host->haproxy->status.by_sudo && host->haproxy->status.state == FETCH_STALE)
 		return FAULT_UNREADABLE;
 	return FAULT_NOT_RESPONDING;
 }

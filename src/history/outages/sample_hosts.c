@@ -112,7 +112,7 @@ void sample_hosts_read_vip(const struct sample_hosts *hosts, uint32_t vip,
 	    (service->state <= ACCOUNT_UP || hop->state == HOP_DOWN))
 		service->traits |= SAMPLE_HOLDER_SILENT;
 	if (hop->fault == FAULT_WRONG_NODE ||
-	    (service->state == ACCOUNT_UP && seen->holding == HOLDING_ONE &&
+	    (service->state == ACCOUNT_UP && seen->holding == HOLDING_ONE && seen->holder != NULL &&
 	     seen->holder->node != hop->node))
 		service->traits |= SAMPLE_VIP_MOVED;
 }
