@@ -399,6 +399,7 @@ int record_run(const struct settings *settings)
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
 	main_loop_init(&recorder.loop, true);
+	main_loop_stop_on_signals(&recorder.loop, true);
 	struct folder *folder = fleet_ssh_folder_new(settings, recorder.loop.io);
 	const struct engine_options options = {
 		.records = true,
@@ -426,7 +427,6 @@ int record_run(const struct settings *settings)
 	}
 	if (ok) {
 		record_start_earlier(&recorder, settings);
-		main_loop_stop_on_signals(&recorder.loop, true);
 		recorder.ticked_ms = recorder.discovered_ms = clock_mono_ms();
 		fleet_start(recorder.fleet);
 		record_tick(&recorder);

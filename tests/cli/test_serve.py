@@ -105,6 +105,23 @@ class Serve(Service):
         self.assertEqual(process.wait(timeout=20), 0)
         self.assertEqual(process.stderr.read(), "")
 
+    def test_sigterm_during_startup_is_a_clean_stop(self):
+        """The port opens before the clusters are set up, and 1,000 of them take a while."""
+        with socket.create_server(("127.0.0.1", 0)) as spare:
+            port = spare.getsockname()[1]
+        options = self.clusters([f"c{number}" for number in range(1000)], STATUS)
+        process = subprocess.Popen([HOLTER, "serve", f"--listen=127.0.0.1:{port}", *options],
+                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE, env={"HOME": self.folder.name})
+        self.addCleanup(self.end, process)
+
+        def is_listening():
+            with socket.socket() as client:
+                return client.connect_ex(("127.0.0.1", port)) == 0
+
+        self.wait_for(is_listening)
+        process.send_signal(signal.SIGTERM)
+        self.assertEqual(process.wait(timeout=60), 0)
+
     def clusters(self, names, status):
         """Options for a configuration of clusters that all say this."""
         path = self.write("now.xml", status)

@@ -172,7 +172,6 @@ static void service_tick(void *data)
 
 static void service_loop(struct service *service, bool simulated)
 {
-	main_loop_stop_on_signals(&service->loop, true);
 	printf("holter serves %s\n", server_url(service->server));
 	fflush(stdout);
 	if (!simulated) {
@@ -209,6 +208,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	};
 	struct server_options server_options = options->server;
 	main_loop_init(&service.loop, true);
+	main_loop_stop_on_signals(&service.loop, true);
 	struct folder *folder = fleet_ssh_folder_new(settings, service.loop.io);
 	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
 							   service_report_options, &service,
