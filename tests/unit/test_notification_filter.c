@@ -125,6 +125,28 @@ static void effects_acknowledged_problems_and_infos_are_silent(void **state)
 	done(&stage);
 }
 
+static void failed_requests_that_outlast_their_cause_are_no_news(void **state)
+{
+	static const struct {
+		int64_t ago_ms;
+		bool over;
+		const char *sent;
+	} rows[] = {
+		{ 10000, true, "begin warning web" },
+		{ 40000, true, "" },
+		{ 40000, false, "begin warning web" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct stage stage = make_stage();
+		struct problem p = wrong("web", SEVERITY_WARNING);
+		p.of_clients = true;
+		p.over = rows[i].over;
+		p.since_ms = START_MS - rows[i].ago_ms;
+		assert_string_equal(pass(&stage, 60000, &p, 1), rows[i].sent);
+		done(&stage);
+	}
+}
+
 static void a_problem_that_comes_and_goes_is_reported_once(void **state)
 {
 	struct stage stage = make_stage();
@@ -346,6 +368,7 @@ int main(void)
 		cmocka_unit_test(a_problem_has_messages_for_begin_worse_and_end),
 		cmocka_unit_test(a_problem_that_becomes_informational_has_ended),
 		cmocka_unit_test(effects_acknowledged_problems_and_infos_are_silent),
+		cmocka_unit_test(failed_requests_that_outlast_their_cause_are_no_news),
 		cmocka_unit_test(a_problem_that_comes_and_goes_is_reported_once),
 		cmocka_unit_test(a_problem_of_short_appearances_is_reported),
 		cmocka_unit_test(a_clock_that_is_set_hides_nothing_and_hurries_nothing),

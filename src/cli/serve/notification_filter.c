@@ -17,6 +17,9 @@
 /* How long a problem is remembered after its end was reported. */
 #define REMEMBER_MS INT64_C(3600000)
 
+/* Requests that stopped failing this long ago are no news. */
+#define NEWS_MS 30000
+
 /* How long a problem must be gone before its end is reported, as a multiple of settle_ms, by how often it came back. */
 static const int64_t gone_for[] = { 1, 12, 120 };
 
@@ -158,12 +161,21 @@ static void notification_filter_update(const struct look *look,
 	}
 }
 
+static bool notification_filter_is_silent(const struct look *look, const struct problem *problem)
+{
+	if (problem->cause != PROBLEM_NO_CAUSE || problem->acked_until_ms > look->now_ms)
+		return true;
+	/* Failed requests are listed for a minute or two, so they can outlast their cause. */
+	return problem->of_clients && problem->over && problem->since_ms >= 0 &&
+	       look->now_ms - problem->since_ms > NEWS_MS;
+}
+
 static void notification_filter_check(const struct look *look, const struct problem *problem)
 {
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
 	struct notification_filter_problem *p = notification_filter_find(look->filter, problem);
-	bool silent = problem->cause != PROBLEM_NO_CAUSE || problem->acked_until_ms > look->now_ms;
+	const bool silent = notification_filter_is_silent(look, problem);
 	if (p == NULL && silent)
 		return;
 	if (p == NULL)
