@@ -63,6 +63,11 @@ bool roles_passes(const struct hap_row *server)
 	return strstr(status, "OK") != NULL;
 }
 
+bool roles_is_unchecked(const struct hap_row *server)
+{
+	return server->state == HAP_STATE_UP && same_text(server->texts[HAP_CHECK_STATUS], "INI");
+}
+
 bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *server)
 {
 	return s->purpose == PURPOSE_FALLBACK && hap_is_backup(server);
@@ -128,14 +133,22 @@ const char *roles_find_member(const struct cluster *c, const struct cluster_serv
 static void roles_append_primary(const struct cluster *c, const struct cluster_service *s,
 				 struct bytes *text)
 {
-	if (s->servers_up == 0)
-		bytes_append_string(text, "no primary");
-	if (s->servers_up > 1)
-		bytes_printf(text, "%zu primaries", s->servers_up);
+	const char *primary = NULL;
+	size_t unchecked = 0;
 	SERVICE_FOREACH_SERVER (server, c, s) {
-		if (s->servers_up == 1 && server->row->state == HAP_STATE_UP)
-			bytes_printf(text, "primary %s", server->row->name);
+		if (roles_is_unchecked(server->row))
+			unchecked++;
+		else if (server->row->state == HAP_STATE_UP)
+			primary = server->row->name;
 	}
+	if (s->servers_up > unchecked + 1)
+		bytes_printf(text, "%zu primaries", s->servers_up - unchecked);
+	else if (primary != NULL)
+		bytes_printf(text, "primary %s", primary);
+	else
+		bytes_append_string(text, s->servers_up == 0 ? "no primary" : "primary unknown");
+	if (unchecked > 0)
+		bytes_printf(text, ", %zu not checked yet", unchecked);
 	if (s->standbys > 0)
 		bytes_printf(text, ", %zu standby%s", s->standbys, s->standbys == 1 ? "" : "s");
 }

@@ -23,6 +23,9 @@ bool roles_declines(const struct cluster_service *s, const struct hap_row *serve
  * check. */
 bool roles_passes(const struct hap_row *server);
 
+/* Whether a server is UP only because its first check has not ended. */
+bool roles_is_unchecked(const struct hap_row *server);
+
 /* Whether a server has a sorry page in place of the service. */
 bool roles_is_fallback(const struct cluster_service *s, const struct hap_row *server);
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "diagnosis/requests/peers.h"
+#include "model/roles.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -224,6 +225,31 @@ static void a_replica_takes_writes_until_it_is_marked_down(void **state)
 	}
 }
 
+static void a_replica_takes_writes_until_its_first_check(void **state)
+{
+	for (int64_t sessions = 0; sessions <= 1; sessions++) {
+		char summary[80];
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb");
+		builder_row(b, HAP_SERVER, "redis", "a", "UP")->numbers[HAP_LASTCHG] = 2;
+		struct hap_row *replica = builder_row(b, HAP_SERVER, "redis", "b", "UP 1/5");
+		replica->numbers[HAP_LASTCHG] = 2;
+		replica->numbers[HAP_SCUR] = 0;
+		replica->numbers[HAP_STOT] = sessions;
+		replica->texts[HAP_CHECK_STATUS] = "INI";
+		builder_row(b, HAP_SERVER, "redis", "c", "DOWN")->texts[HAP_LAST_CHK] =
+			"at step 5 of tcp-check (expect string 'role:master')";
+		builder_row(b, HAP_BACKEND, "redis", "BACKEND", "UP")->numbers[HAP_HRSP_5XX] = -1;
+		struct judged judged = judged_build(b);
+		assert_judged(&judged, PROBLEM_TWO_WRITERS,
+			      sessions == 0 ? SEVERITY_OK : SEVERITY_WARNING, "only a passes");
+		assert_string_equal(roles_summary(judged.cluster, judged.cluster->services, summary,
+						  sizeof(summary)),
+				    "primary a, 1 not checked yet, c down");
+		judged_done(&judged);
+	}
+}
+
 static void add_idle_backend(struct builder *b, const char *name, int64_t idle_s)
 {
 	builder_row(b, HAP_SERVER, name, "a", "UP");
@@ -387,6 +413,7 @@ int main(void)
 		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
 		cmocka_unit_test(two_primaries_take_writes),
 		cmocka_unit_test(a_replica_takes_writes_until_it_is_marked_down),
+		cmocka_unit_test(a_replica_takes_writes_until_its_first_check),
 		cmocka_unit_test(traffic_stops_with_a_vip_unless_it_has_followed),
 		cmocka_unit_test(a_haproxy_that_has_lost_all_servers_is_blamed_sooner),
 		cmocka_unit_test(sessions_on_a_database_and_its_backup_are_two_writers),

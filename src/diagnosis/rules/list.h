@@ -309,7 +309,7 @@
 	X(rule_two_writers, PROBLEM_TWO_WRITERS, SEVERITY_CRITICAL, PROBLEM_LOSS, "TWO WRITERS", \
 	  "A database backend is sending writes to two servers. This is a warning if old " \
 	  "sessions have only stayed on a server that is no longer the active one, or if a " \
-	  "server that fails the check for the primary is still UP and has sessions.", \
+	  "server gets sessions although it has not passed the check for the primary.", \
 	  .is_hazard = true) \
 	X(rule_backend_down, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SERVICE DOWN", "A backend has no available server.", .brief_state = "DOWN", \

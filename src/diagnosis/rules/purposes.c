@@ -55,9 +55,13 @@ static bool purposes_is_used_standby(const struct cluster_proxy *server)
 	return server->standby != STANDBY_NONE && purposes_has_sessions(server);
 }
 
-static bool purposes_is_used_while_failing(const struct cluster_proxy *server)
+static bool purposes_is_used_without_passing(const struct cluster_proxy *server)
 {
-	return server->failing && purposes_has_sessions(server);
+	if (server->failing)
+		return purposes_has_sessions(server);
+	/* Its counters are as new as the process that has yet to check it. */
+	return roles_is_unchecked(server->row) && !server->spare &&
+	       server->row->numbers[HAP_STOT] > 0;
 }
 
 static struct names purposes_select(struct rule_context *ctx, const struct cluster_service *s,
@@ -89,15 +93,16 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 	return p;
 }
 
-/* A replica stays UP for "fall" checks, which takes a minute if each has to time out. */
+/* A replica stays UP for "fall" checks, or after a reload for one. Each may have to time out. */
 static void purposes_check_failing(struct rule_context *ctx, const struct cluster_service *s,
 				   const char *primary)
 {
-	const struct names used = purposes_select(ctx, s, purposes_is_used_while_failing);
+	const struct names used = purposes_select(ctx, s, purposes_is_used_without_passing);
 	struct problem *p =
-		used.count == 0 ? NULL : purposes_add_writers(ctx, s, used, " have scur>0");
+		used.count == 0 ? NULL : purposes_add_writers(ctx, s, used, " have stot>0");
 	if (p == NULL)
 		return;
+	p->of_clients = true;
 	grade_note(p, GRADE_UNCONFIRMED);
 	p->said.why =
 		rules_words(ctx, "only ", primary, " passes the health check for the primary");
