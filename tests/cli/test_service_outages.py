@@ -275,6 +275,19 @@ class ServiceOutages(cli_case.Case):
         self.assertIn("at most 30s unplanned service db: b was still in rotation while a was the primary", text)
         self.assertIn("clients can notice before any monitor", text)
 
+    def test_an_incident_blames_the_first_edited_line_that_can_do_harm(self):
+        lines = "description shop", "option httpchk GET /gone"
+        edits = "".join(f"edit\thaproxy\t/etc/haproxy/haproxy.cfg\t{(BEGIN + 98) * 1000}\t1\tbackend web\t\t{line}\n" for line in lines)
+        self.record(haproxy(0), network(0, REPORT), network(99, REPORT + edits), haproxy(100, "DOWN"), haproxy(130))
+        text = json.dumps(self.json("incident", self.recording))
+        self.assertEqual([line in text for line in lines], [False, True], text)
+
+    def test_a_call_id_that_is_reused_after_a_reboot_is_another_operation(self):
+        running = group(vip("n1"), resource("app", "n1"))
+        self.record(status(0, running), cib(GROUP), status(102, running, ("n1", "app", "start", 100, 1)),
+                    edited(status(192, running, ("n1", "app", "start", 190, 1)), ('call="1190"', 'call="1100"')))
+        self.assertEqual([event["kind"] for event in self.json("events", self.recording)["events"]].count("start"), 2)
+
     def test_a_replay_has_the_availability_up_to_its_moment(self):
         self.record(haproxy(0), haproxy(100, "DOWN"), haproxy(125))
         terminal = Terminal("replay", self.recording, time.strftime("--at=%FT%TZ", time.gmtime(BEGIN + 250)))

@@ -16,6 +16,7 @@
 #include "diagnosis/causes/words.h"
 #include "history/timeline/clue.h"
 #include "history/timeline/reported.h"
+#include "model/network/edits.h"
 #include "model/network/facts.h"
 
 /* Each report repeats the last edit. */
@@ -57,6 +58,12 @@ static void file_edits_add(struct reported *said, const char *host, const struct
 		VEC_PUSH(&said->clues, struct timeline_clue, clue);
 }
 
+static bool file_edits_can_harm(const struct network_edit *edit)
+{
+	const bool is_known = edit->was != NULL || edit->is != NULL;
+	return edit->is_loaded && (!is_known || edits_effects(edit) != 0);
+}
+
 void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source)
 {
 	static const char mark[] = "\nedit\t";
@@ -66,12 +73,16 @@ void file_edits_read(struct reported *said, const char *text, size_t len, uint32
 		return;
 	struct arena *scratch = arena_new();
 	const bool ok = facts_read(text, len, scratch, &facts, &err) && facts.host != NULL;
-	/* The first line of an edit stands for the others in its section. */
+	const struct network_edit *last = NULL;
 	for (size_t i = 0; ok && i < facts.edit_count; i++) {
 		const struct network_edit *edit = &facts.edits[i];
-		if (edit->is_loaded && (i == 0 || edit[-1].program != edit->program ||
-					!same_or_none(edit[-1].section, edit->section)))
+		if (!file_edits_can_harm(edit))
+			continue;
+		/* The first line stands for the others in its section. */
+		if (last == NULL || last->program != edit->program ||
+		    !same_or_none(last->section, edit->section))
 			file_edits_add(said, facts.host, edit, source, scratch);
+		last = edit;
 	}
 	arena_free(scratch);
 }

@@ -7,6 +7,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/num.h"
 #include "base/same.h"
@@ -75,6 +76,16 @@ static void operations_complete(struct reported_operation *to,
 		to->expected = from->expected;
 }
 
+/* How far apart two reports of one call can be. A status and a CIB both have the time that the node
+ * recorded, which one may take for the start of the operation and the other for its end. */
+static int64_t operations_call_gap_ms(const struct reported_operation *a,
+				      const struct reported_operation *b)
+{
+	if (a->logged || b->logged || (a->decision != NULL && a->decision == b->decision))
+		return LATE_MS;
+	return MIN((int64_t)MAX(a->took_ms, b->took_ms) + SLACK_MS, LATE_MS);
+}
+
 static bool operations_is_same(const struct operation_done *done,
 			       const struct reported_operation *o)
 {
@@ -88,7 +99,8 @@ static bool operations_is_same(const struct operation_done *done,
 		return false;
 	/* A call is one operation, even if a source recorded it late. But a monitor is called once and runs often, and a node counts its
 	 * calls anew when Pacemaker restarts there. */
-	if (numbered && o->task != OPERATION_MONITOR && gap <= LATE_MS)
+	if (numbered && o->task != OPERATION_MONITOR &&
+	    gap <= operations_call_gap_ms(&done->best, o))
 		return !reported_seen_before(&done->heard, o->source, o->ended_ms, SLACK_MS);
 	return gap <= SLACK_MS + done->best.within_ms + o->within_ms &&
 	       !reported_seen_before(&done->heard, o->source, o->ended_ms, TWICE_MS);
