@@ -81,6 +81,14 @@ class RecordedDiagnosis(Service):
         self.record(down(100), down(110, "vip-unreachable", "unreachable"), up(200))
         self.assertEqual(self.outages(), [(100, "shop is unreachable")])
 
+    def test_such_an_outage_counts_before_and_after_a_restart_that_does_not_help(self):
+        self.record(down(100), haproxy(120, "DOWN"), haproxy(125), up(160))
+        self.assertEqual(self.outages(), [(60, "shop is stopped")])
+
+    def test_a_dead_resource_counts_before_its_monitor_fails(self):
+        self.record(down(100, "resource-dead", "dead", "failed", "resource"), up(140))
+        self.assertEqual(self.outages(), [(40, "shop is dead")])
+
     def test_such_an_outage_counts_until_its_recorder_ends(self):
         self.record(down(100))
         self.record(start=310, end=500)

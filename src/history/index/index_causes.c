@@ -53,9 +53,10 @@ static void index_causes_write_services(struct codec *c, const struct diagnosis 
 		down.problem =
 			arena_printf(arena, "%s:%s", problem_code_name(root->id), root->subject);
 		down.cause = index_causes_sentence(root, arena);
-		down.is_observed = service->severity == SEVERITY_CRITICAL && !service->probable &&
-				   service->root_fault != FAULT_ERRORS && !root->of_clients &&
-				   service->root_kind != HOP_RESOURCE;
+		down.is_observed =
+			service->severity == SEVERITY_CRITICAL && !service->probable &&
+			service->root_fault != FAULT_ERRORS && !root->of_clients &&
+			(service->root_kind != HOP_RESOURCE || root->id == PROBLEM_RESOURCE_DEAD);
 		index_causes_code(c, &down);
 	}
 }

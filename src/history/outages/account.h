@@ -182,6 +182,11 @@ static inline struct account_thing *account_thing_at(const struct account *accou
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name);
 
+/* Adds an outage that no event reports, at a time when the thing has none. The result is valid
+ * until the next one is added. */
+struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
+					    int64_t to_ms, const char *cause);
+
 /* Failed requests that amount to less are no outage of their own. */
 #define ACCOUNT_FAILURES_MS 2000
 

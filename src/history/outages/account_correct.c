@@ -349,13 +349,19 @@ void account_correct(struct account *account, const struct account *events, int6
 	}
 }
 
-static void account_insert_outage(struct vec *outages, const struct account_outage *outage)
+struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
+					    int64_t to_ms, const char *cause)
 {
-	const size_t at = account_first_until(outages, outage->from_ms + 1);
-	vec_push(outages, sizeof(*outage));
-	struct account_outage *items = outages->items;
-	memmove(&items[at + 1], &items[at], (outages->count - 1 - at) * sizeof(*items));
-	items[at] = *outage;
+	const size_t at = account_first_until(&thing->outages, from_ms + 1);
+	vec_push(&thing->outages, sizeof(struct account_outage));
+	struct account_outage *added = (struct account_outage *)thing->outages.items + at;
+	memmove(added + 1, added, (thing->outages.count - 1 - at) * sizeof(*added));
+	*added = (struct account_outage){
+		.from_ms = from_ms, .to_ms = to_ms, .from_within_ms = SEEN_MS, .is_unlogged = true
+	};
+	snprintf(added->cause, sizeof(added->cause), "%s", cause);
+	thing->up_ms = MAX(thing->up_ms - (to_ms - from_ms), 0);
+	return added;
 }
 
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
@@ -383,13 +389,8 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	lost_ms = MIN(lost_ms, end_ms - begin_ms);
 	if (lost_ms < ACCOUNT_FAILURES_MS)
 		return;
-	struct account_outage added = { .from_ms = begin_ms,
-					.to_ms = begin_ms + lost_ms,
-					.from_within_ms = SEEN_MS,
-					.planned = planned,
-					.is_unlogged = true };
-	snprintf(added.cause, sizeof(added.cause), "%s", cause);
-	added.counts_len = strlen(added.cause);
-	account_insert_outage(&thing->outages, &added);
-	thing->up_ms = MAX(thing->up_ms - lost_ms, 0);
+	struct account_outage *added =
+		account_add_unlogged(thing, begin_ms, begin_ms + lost_ms, cause);
+	added->planned = planned;
+	added->counts_len = strlen(added->cause);
 }

@@ -18,15 +18,12 @@ static const struct vec *account_diagnosed_outages(const struct account *account
 	return service == NULL ? &none : &service->outages;
 }
 
-/* Whether the account has a service neither down nor unknown during a diagnosed outage. */
-static bool account_diagnosed_is_missing(const struct account *account,
-					 const struct diagnosed_outage *down)
+/* Whether the account knows the state of a service throughout a diagnosed outage. */
+static bool account_diagnosed_is_known(const struct account *account,
+				       const struct diagnosed_outage *down)
 {
 	const struct account_thing *service = account_find(account, ACCOUNT_SERVICE, down->service);
 	if (service == NULL)
-		return false;
-	const size_t first = account_first_until(&service->outages, down->from_ms - LAG_MS);
-	if (account_begun_by(&service->outages, first, down->to_ms + LAG_MS) != NULL)
 		return false;
 	VEC_FOREACH (const struct account_unknown, span, &service->unknown) {
 		if (span->from_ms < down->to_ms && down->from_ms < span->to_ms)
@@ -36,44 +33,51 @@ static bool account_diagnosed_is_missing(const struct account *account,
 }
 
 /* Lists struct diagnosed_outage. An outage whose cause changes remains one. */
-static struct vec account_diagnosed_find_missing(const struct account *account,
-						 const struct vec *diagnosed)
+static struct vec account_diagnosed_list_observed(const struct account *account,
+						  const struct vec *diagnosed)
 {
-	struct vec missing = { 0 };
+	struct vec observed = { 0 };
 	struct map lasts = { 0 }; /* by service */
 	VEC_FOREACH (const struct diagnosed_outage, down, diagnosed) {
-		if (!down->is_observed || !account_diagnosed_is_missing(account, down))
+		if (!down->is_observed || !account_diagnosed_is_known(account, down))
 			continue;
-		struct diagnosed_outage *items = missing.items;
+		struct diagnosed_outage *items = observed.items;
 		const size_t last = map_get(&lasts, down->service);
-		if (last < missing.count && down->from_ms - items[last].to_ms <= LAG_MS) {
+		if (last < observed.count && down->from_ms - items[last].to_ms <= LAG_MS) {
 			items[last].to_ms = down->to_ms;
 			continue;
 		}
-		map_set(&lasts, down->service, missing.count);
-		VEC_PUSH(&missing, struct diagnosed_outage, *down);
+		map_set(&lasts, down->service, observed.count);
+		VEC_PUSH(&observed, struct diagnosed_outage, *down);
 	}
 	map_done(&lasts);
-	return missing;
+	return observed;
 }
 
+/* Adds the times between `from_ms` and `to_ms` in which the account has the service up. */
 static void account_diagnosed_add_part(struct account *account, const struct diagnosed_outage *down,
 				       int64_t from_ms, int64_t to_ms)
 {
-	if (from_ms >= to_ms)
-		return;
-	account_add_failures(account, down->service, from_ms, to_ms, to_ms - from_ms, false,
-			     down->cause);
-	const struct vec *outages = account_diagnosed_outages(account, down->service);
-	ACCOUNT_FOREACH_DURING (added, outages, from_ms, to_ms) {
-		added->counts_len = 0;
+	struct account_thing *service =
+		account_find_or_add(account, ACCOUNT_SERVICE, down->service);
+	const struct vec *outages = &service->outages;
+	from_ms = MAX(from_ms, account->begun_ms);
+	to_ms = MIN(to_ms, account->looked_ms);
+	while (from_ms < to_ms) {
+		const struct account_outage *next =
+			account_begun_by(outages, account_first_until(outages, from_ms + 1), to_ms);
+		const int64_t gap_to_ms = next == NULL ? to_ms : next->from_ms;
+		const int64_t next_to_ms = next == NULL ? to_ms : next->to_ms;
+		if (gap_to_ms - from_ms > LAG_MS)
+			account_add_unlogged(service, from_ms, gap_to_ms, down->cause);
+		from_ms = next_to_ms;
 	}
 }
 
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 {
-	struct vec missing = account_diagnosed_find_missing(account, diagnosed);
-	VEC_FOREACH (const struct diagnosed_outage, down, &missing) {
+	struct vec observed = account_diagnosed_list_observed(account, diagnosed);
+	VEC_FOREACH (const struct diagnosed_outage, down, &observed) {
 		int64_t from_ms = down->from_ms;
 		VEC_FOREACH (const struct account_unknown, gap, &account->blind) {
 			account_diagnosed_add_part(account, down, from_ms,
@@ -82,7 +86,7 @@ void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 		}
 		account_diagnosed_add_part(account, down, from_ms, down->to_ms);
 	}
-	vec_done(&missing);
+	vec_done(&observed);
 	account_diagnosed_explain(account, diagnosed);
 }
 

@@ -16,14 +16,14 @@ struct diagnosed_outage {
 	int64_t cause_ms; /* how long the problem had this sentence */
 	int64_t from_ms;
 	int64_t to_ms;
-	/* Neither inferred, nor from counters, whose problems outlast a fault, nor of a resource,
-	 * which the account checks against the hosts' reports. */
+	/* Neither inferred, nor from counters, whose problems outlast a fault, nor from Pacemaker's
+	 * status of a resource, which the account checks against the hosts' reports. */
 	bool is_observed;
 };
 
 /* In both, `diagnosed` has struct diagnosed_outage, by time for each service. */
 
-/* Adds the observed outages of which the account has no part, except for gaps in the recording.
+/* Adds the parts of observed outages that the account lacks, except for gaps in the recording.
  * Then explains all outages, so that their events have the cause. */
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed);
 
