@@ -128,6 +128,7 @@ static struct past_outages past_outages_make(struct past *past, const struct acc
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.account, services);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
+	account_diagnosed_extend(&outages.account, &diagnosed);
 	past_outages_add_failures(&outages);
 	account_diagnosed_explain(&outages.account, &diagnosed);
 	vec_done(&diagnosed);

@@ -13,7 +13,7 @@ from test_console import Terminal
 from test_replay import BEGIN, segment
 from test_serve import Service
 
-START, SOURCE, DOCUMENT, MARK, NUMBERS, GAP = 1, 2, 3, 4, 8, 12
+START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS, GAP = 1, 2, 3, 4, 6, 7, 8, 12
 OK = "holter-diagnosis 1\ncluster\tok\n"
 
 
@@ -84,6 +84,24 @@ class RecordedDiagnosis(Service):
     def test_such_an_outage_counts_before_and_after_a_restart_that_does_not_help(self):
         self.record(down(100), haproxy(120, "DOWN"), haproxy(125), up(160))
         self.assertEqual(self.outages(), [(60, "shop is stopped")])
+
+    def summary(self):
+        """The seconds of each outage and whether it is planned and over; and the seconds of each incident."""
+        report, listed = (json.loads(cli_case.run(command, self.recording, "--format=json").stdout) for command in ("report", "incident"))
+        return ([(each["ms"] // 1000, each["planned"], each["over"]) for thing in report["things"] for each in thing["interruptions"]],
+                [sum(each["ms"] for each in incident["missed"]) // 1000 for incident in listed["incidents"]])
+
+    def test_such_an_outage_and_a_late_restart_are_one_incident_that_is_not_over(self):
+        self.record(down(10), haproxy(120, "DOWN"), haproxy(125))
+        self.assertEqual(self.summary(), ([(290, False, False)], [290]))
+
+    def test_such_an_outage_leaves_planned_work_planned(self):
+        self.record(down(90), haproxy(100, "MAINT"), haproxy(130), up(134))
+        self.assertEqual(self.summary(), ([(10, False, True), (30, True, True), (4, False, True)], [44]))
+
+    def test_such_an_outage_counts_until_its_haproxy_is_unreadable(self):
+        self.record(down(100), (LOST, 158, 1, "No route to host"), up(160), (BACK, 162, 1, ""))
+        self.assertEqual(self.outages(), [(58, "shop is stopped")])
 
     def test_a_dead_resource_counts_before_its_monitor_fails(self):
         self.record(down(100, "resource-dead", "dead", "failed", "resource"), up(140))

@@ -13,7 +13,7 @@
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
-/* The event that explains an outage is this close to its start: health checks and monitors lag. */
+/* The event that explains an outage is usually this close to its start: monitors lag. */
 #define BEFORE_MS 5000
 #define AFTER_MS  60000
 
@@ -37,12 +37,14 @@ static size_t service_outages_find_near(const struct incidents *incidents, const
 					const struct account_outage *outage)
 {
 	const struct timeline *t = incidents->timeline;
-	const int64_t until_ms = MIN(outage->to_ms + SLACK_MS, outage->from_ms + AFTER_MS);
+	const int64_t until_ms = outage->to_ms + SLACK_MS;
 	size_t closest = TIMELINE_NO_CAUSE;
 	int64_t closest_ms = INT64_MAX;
 	for (size_t i = timeline_first_since(t, outage->from_ms - BEFORE_MS);
 	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
 		const struct timeline_event *event = &t->events[i];
+		if (closest != TIMELINE_NO_CAUSE && event->at_ms > outage->from_ms + AFTER_MS)
+			break;
 		if (incidents->of[i] == INCIDENT_NONE ||
 		    KIND_IN(event->kind, KIND(SERVER_UP) | KIND(BACKEND_UP)))
 			continue;
@@ -100,8 +102,14 @@ static void service_outages_drop_replaced(struct vec *missed, const struct accou
 static void service_outages_add(struct incidents *incidents, const struct account *account,
 				const struct account_thing *service)
 {
+	size_t event = TIMELINE_NO_CAUSE;
+	int64_t ended_ms = 0;
 	VEC_FOREACH (const struct account_outage, o, &service->outages) {
-		const size_t event = service_outages_find_event(incidents, account, service, o);
+		const size_t own = service_outages_find_event(incidents, account, service, o);
+		/* One that continues another needs no event of its own. */
+		if (own != TIMELINE_NO_CAUSE || o->from_ms - ended_ms > SLACK_MS)
+			event = own;
+		ended_ms = o->to_ms;
 		if (event == TIMELINE_NO_CAUSE)
 			continue;
 		/* The end of an earlier one was only not seen. */

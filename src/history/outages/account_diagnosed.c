@@ -18,28 +18,13 @@ static const struct vec *account_diagnosed_outages(const struct account *account
 	return service == NULL ? &none : &service->outages;
 }
 
-/* Whether the account knows the state of a service throughout a diagnosed outage. */
-static bool account_diagnosed_is_known(const struct account *account,
-				       const struct diagnosed_outage *down)
-{
-	const struct account_thing *service = account_find(account, ACCOUNT_SERVICE, down->service);
-	if (service == NULL)
-		return false;
-	VEC_FOREACH (const struct account_unknown, span, &service->unknown) {
-		if (span->from_ms < down->to_ms && down->from_ms < span->to_ms)
-			return false;
-	}
-	return true;
-}
-
 /* Lists struct diagnosed_outage. An outage whose cause changes remains one. */
-static struct vec account_diagnosed_list_observed(const struct account *account,
-						  const struct vec *diagnosed)
+static struct vec account_diagnosed_merge_observed(const struct vec *diagnosed)
 {
 	struct vec observed = { 0 };
 	struct map lasts = { 0 }; /* by service */
 	VEC_FOREACH (const struct diagnosed_outage, down, diagnosed) {
-		if (!down->is_observed || !account_diagnosed_is_known(account, down))
+		if (!down->is_observed)
 			continue;
 		struct diagnosed_outage *items = observed.items;
 		const size_t last = map_get(&lasts, down->service);
@@ -54,40 +39,101 @@ static struct vec account_diagnosed_list_observed(const struct account *account,
 	return observed;
 }
 
-/* Adds the times between `from_ms` and `to_ms` in which the account has the service up. */
-static void account_diagnosed_add_part(struct account *account, const struct diagnosed_outage *down,
-				       int64_t from_ms, int64_t to_ms)
+/* Appends the parts of an outage that are in none of `gaps`, struct account_unknown by time. */
+static void account_diagnosed_cut(struct diagnosed_outage rest, const struct vec *gaps,
+				  struct vec *parts)
 {
-	struct account_thing *service =
-		account_find_or_add(account, ACCOUNT_SERVICE, down->service);
-	const struct vec *outages = &service->outages;
-	from_ms = MAX(from_ms, account->begun_ms);
-	to_ms = MIN(to_ms, account->looked_ms);
-	while (from_ms < to_ms) {
-		const struct account_outage *next =
-			account_begun_by(outages, account_first_until(outages, from_ms + 1), to_ms);
-		const int64_t gap_to_ms = next == NULL ? to_ms : next->from_ms;
-		const int64_t next_to_ms = next == NULL ? to_ms : next->to_ms;
-		if (gap_to_ms - from_ms > LAG_MS)
-			account_add_unlogged(service, from_ms, gap_to_ms, down->cause);
-		from_ms = next_to_ms;
+	VEC_FOREACH (const struct account_unknown, gap, gaps) {
+		struct diagnosed_outage part = rest;
+		part.to_ms = MIN(part.to_ms, gap->from_ms);
+		if (part.to_ms - part.from_ms >= LAG_MS)
+			VEC_PUSH(parts, struct diagnosed_outage, part);
+		rest.from_ms = MAX(rest.from_ms, gap->to_ms);
 	}
+	if (rest.to_ms - rest.from_ms >= LAG_MS)
+		VEC_PUSH(parts, struct diagnosed_outage, rest);
+}
+
+/* Lists the observed outages, without the times in which the state of their service is unknown. */
+static struct vec account_diagnosed_list(const struct account *account, const struct vec *diagnosed)
+{
+	struct vec observed = account_diagnosed_merge_observed(diagnosed);
+	struct vec recorded = { 0 };
+	struct vec known = { 0 };
+	VEC_FOREACH (struct diagnosed_outage, down, &observed) {
+		down->from_ms = MAX(down->from_ms, account->begun_ms);
+		down->to_ms = MIN(down->to_ms, account->looked_ms);
+		account_diagnosed_cut(*down, &account->blind, &recorded);
+	}
+	VEC_FOREACH (const struct diagnosed_outage, down, &recorded) {
+		const struct account_thing *service =
+			account_find(account, ACCOUNT_SERVICE, down->service);
+		if (service != NULL)
+			account_diagnosed_cut(*down, &service->unknown, &known);
+	}
+	vec_done(&observed);
+	vec_done(&recorded);
+	return known;
 }
 
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 {
-	struct vec observed = account_diagnosed_list_observed(account, diagnosed);
-	VEC_FOREACH (const struct diagnosed_outage, down, &observed) {
-		int64_t from_ms = down->from_ms;
-		VEC_FOREACH (const struct account_unknown, gap, &account->blind) {
-			account_diagnosed_add_part(account, down, from_ms,
-						   MIN(gap->from_ms, down->to_ms));
-			from_ms = MAX(from_ms, gap->to_ms);
-		}
-		account_diagnosed_add_part(account, down, from_ms, down->to_ms);
+	struct vec known = account_diagnosed_list(account, diagnosed);
+	VEC_FOREACH (const struct diagnosed_outage, down, &known) {
+		struct account_thing *service =
+			account_find_or_add(account, ACCOUNT_SERVICE, down->service);
+		const size_t first = account_first_until(&service->outages, down->from_ms - LAG_MS);
+		if (account_begun_by(&service->outages, first, down->to_ms + LAG_MS) != NULL)
+			continue;
+		struct account_outage *added =
+			account_add_unlogged(service, down->from_ms, down->to_ms, down->cause);
+		added->open = down->to_ms == account->looked_ms;
 	}
-	vec_done(&observed);
+	vec_done(&known);
 	account_diagnosed_explain(account, diagnosed);
+}
+
+/* Counts a time that borders on an outage. It prolongs an unplanned one, but not planned work. */
+static void account_diagnosed_fill(const struct account *account, struct account_thing *service,
+				   const struct diagnosed_outage *gap)
+{
+	struct account_outage *outage = NULL;
+	ACCOUNT_FOREACH_DURING (neighbor, &service->outages, gap->from_ms - LAG_MS,
+				gap->to_ms + LAG_MS) {
+		if (outage == NULL || neighbor->to_ms <= gap->from_ms)
+			outage = neighbor;
+	}
+	if (outage == NULL)
+		return;
+	if (outage->planned)
+		outage = account_add_unlogged(service, gap->from_ms, gap->to_ms, gap->cause);
+	const int64_t earlier_ms = MAX(outage->from_ms - gap->from_ms, 0);
+	const int64_t later_ms = MAX(gap->to_ms - outage->to_ms, 0);
+	outage->from_ms -= earlier_ms;
+	outage->to_ms += later_ms;
+	if (outage->to_ms == gap->to_ms)
+		outage->open = gap->to_ms == account->looked_ms;
+	service->up_ms = MAX(service->up_ms - earlier_ms - later_ms, 0);
+}
+
+void account_diagnosed_extend(struct account *account, const struct vec *diagnosed)
+{
+	struct vec known = account_diagnosed_list(account, diagnosed);
+	VEC_FOREACH (struct diagnosed_outage, rest, &known) {
+		struct account_thing *service =
+			account_find_or_add(account, ACCOUNT_SERVICE, rest->service);
+		while (rest->from_ms < rest->to_ms) {
+			const size_t at = account_first_until(&service->outages, rest->from_ms + 1);
+			const struct account_outage *next =
+				account_begun_by(&service->outages, at, rest->to_ms);
+			struct diagnosed_outage gap = *rest;
+			gap.to_ms = next == NULL ? rest->to_ms : next->from_ms;
+			rest->from_ms = next == NULL ? rest->to_ms : next->to_ms;
+			if (gap.to_ms - gap.from_ms > LAG_MS)
+				account_diagnosed_fill(account, service, &gap);
+		}
+	}
+	vec_done(&known);
 }
 
 void account_diagnosed_explain(struct account *account, const struct vec *diagnosed)
