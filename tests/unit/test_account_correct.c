@@ -432,6 +432,21 @@ static void only_a_recorder_is_exact_enough_to_show_that_an_outage_was_5s_longer
 	}
 }
 
+static void a_second_outage_does_not_backdate_one_that_a_host_saw_begin(void **state)
+{
+	struct account states = { .recorded = true };
+	add_outage(&states, ACCOUNT_RESOURCE,
+		   (struct account_outage){ SPAN(180, 230), .from_within_ms = 30000 });
+	add_outage(&states, ACCOUNT_SERVICE,
+		   (struct account_outage){ SPAN(200, 225), .of_halt = true });
+	add_outage(&states, ACCOUNT_SERVICE, (struct account_outage){ SPAN(226, 236) });
+	struct account_thing *service = account_thing_at(&states, 1);
+	VEC_ADD(&service->needs, struct account_need, .seen_ms = END_S * INT64_C(1000));
+	account_align(&states, service);
+	assert_int_equal(account_lost_ms(service, false), 37000);
+	account_done(&states);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -445,6 +460,7 @@ int main(void)
 		cmocka_unit_test(complete_events_overrule_the_states_except_for_a_standby),
 		cmocka_unit_test(
 			an_event_takes_its_begin_and_cause_only_from_the_same_outage_of_the_states),
+		cmocka_unit_test(a_second_outage_does_not_backdate_one_that_a_host_saw_begin),
 		cmocka_unit_test(an_open_outage_lasts_through_a_gap_in_the_states),
 		cmocka_unit_test(only_a_recorded_service_and_its_events_have_the_same_clock),
 		cmocka_unit_test(a_service_that_only_a_log_has_was_up_except_for_its_outages),

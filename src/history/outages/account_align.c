@@ -116,7 +116,9 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 			*(struct account_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)
 			break;
-		last.from_ms = MIN(last.from_ms, outage.from_ms);
+		/* Its host saw when it began, which a monitor only estimates. */
+		if (!last.of_halt)
+			last.from_ms = MIN(last.from_ms, outage.from_ms);
 		last.to_ms = MAX(last.to_ms, outage.to_ms);
 		last.to_within_ms = outage.to_within_ms;
 		last.open = outage.open;
