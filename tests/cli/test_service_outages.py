@@ -130,6 +130,12 @@ class ServiceOutages(cli_case.Case):
         self.assertEqual(self.downtime(), [(12, True)])
         self.assertEqual(self.incidents(), [(True, {"shop": 12, "app": 12})])
 
+    def test_an_outage_ends_with_the_status_if_a_cleanup_has_erased_its_start(self):
+        running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
+        self.record(status(0, running), cib(GROUP), status(101, disabled, ("n1", "app", "stop", 100, 0), changed=100), status(111, running, changed=110),
+                    status(200, disabled, ("n1", "app", "stop", 200, 0), changed=200), status(212, running, ("n1", "app", "start", 210, 0), changed=210))
+        self.assertEqual(self.downtime(), [(10, True), (10, True)])
+
     def test_a_refresh_is_no_outage(self):
         self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0),
                     status(100, balanced(None)), status(104, balanced("n1")))

@@ -15,6 +15,8 @@
 #define SLACK_MS 2000
 /* A recorder sees what lasts longer than this. */
 #define SEEN_MS 10000
+/* A resource that a recorder has as up for this long has started. */
+#define STARTED_MS 30000
 
 static int account_outage_order(const void *a, const void *b)
 {
@@ -262,6 +264,25 @@ static bool account_is_part(const struct account *states, const struct account_t
 	return false;
 }
 
+/* A cleanup can erase the start that ended an outage, which then seems to last until the end of a
+ * later one. Moves the earlier ones from `logged` to `parts`. `resource`: in a recorder's states. */
+static void account_split_erased(const struct account_thing *resource,
+				 struct account_outage *logged, struct vec *parts)
+{
+	const struct account_outage *last = NULL;
+	ACCOUNT_FOREACH_DURING (seen, &resource->outages, logged->from_ms, logged->to_ms) {
+		if (last != NULL && !last->open && seen->from_ms - last->to_ms > STARTED_MS) {
+			struct account_outage part = *logged;
+			part.to_ms = last->to_ms;
+			account_complete_outage(resource, &part);
+			VEC_PUSH(parts, struct account_outage, part);
+			logged->from_ms = seen->from_ms;
+			logged->sign_ms = 0;
+		}
+		last = seen;
+	}
+}
+
 void account_complete(struct account *events, const struct account *others,
 		      const struct account *services)
 {
@@ -271,16 +292,19 @@ void account_complete(struct account *events, const struct account *others,
 		enum account_kind kind =
 			thing->kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : thing->kind;
 		const struct account_thing *like = account_find(states, kind, thing->name);
-		struct account_outage *outages = thing->outages.items;
-		size_t kept = 0;
-		for (size_t k = 0; k < thing->outages.count; k++) {
-			if (account_was_served(states, like, &outages[k], thing->partial) ||
-			    account_is_part(states, like, &outages[k]))
+		const bool is_recorded = states->recorded && like != NULL;
+		struct vec kept = { 0 };
+		VEC_FOREACH (struct account_outage, logged, &thing->outages) {
+			if (account_was_served(states, like, logged, thing->partial) ||
+			    account_is_part(states, like, logged))
 				continue;
-			outages[kept] = outages[k];
-			account_complete_outage(like, &outages[kept++]);
+			if (is_recorded && thing->kind == ACCOUNT_RESOURCE && !logged->open)
+				account_split_erased(like, logged, &kept);
+			account_complete_outage(like, logged);
+			VEC_PUSH(&kept, struct account_outage, *logged);
 		}
-		thing->outages.count = kept;
+		vec_done(&thing->outages);
+		thing->outages = kept;
 	}
 }
 
