@@ -99,6 +99,16 @@ class RecordedDiagnosis(Service):
         self.record(down(90), haproxy(100, "MAINT"), haproxy(130), up(134))
         self.assertEqual(self.summary(), ([(10, False, True), (30, True, True), (4, False, True)], [44]))
 
+    def test_a_long_one_before_planned_work_is_an_unplanned_incident(self):
+        self.record(down(10), haproxy(100, "MAINT"), up(101), haproxy(130))
+        self.assertEqual(self.summary(), ([(90, False, True), (30, True, True)], [90, 30]))
+        incidents = json.loads(cli_case.run("incident", self.recording, "--format=json").stdout)["incidents"]
+        self.assertEqual([incident["planned"] for incident in incidents], [False, True])
+
+    def test_such_an_outage_remains_one_across_two_restarts(self):
+        self.record(down(10), haproxy(50, "DOWN"), haproxy(55), haproxy(220, "DOWN"), haproxy(225), up(280))
+        self.assertEqual(self.outages(), [(270, "shop is stopped")])
+
     def test_such_an_outage_counts_until_its_haproxy_is_unreadable(self):
         self.record(down(100), (LOST, 158, 1, "No route to host"), up(160), (BACK, 162, 1, ""))
         self.assertEqual(self.outages(), [(58, "shop is stopped")])

@@ -9,12 +9,13 @@ import time
 
 import cli_case
 from test_console import Terminal
+from test_recorded_diagnosis import OK, down as diagnosed_down
 from test_replay import BEGIN, segment
 
 START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS = 1, 2, 3, 4, 6, 7, 8
-PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY, NETWORK, OTHER_NETWORK = 1, 2, 3, 4, 5, 6
+PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY, NETWORK, OTHER_NETWORK, DIAGNOSIS = 1, 2, 3, 4, 5, 6, 7
 SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2", NETWORK: "network network:n1",
-           OTHER_NETWORK: "network network:n2"}
+           OTHER_NETWORK: "network network:n2", DIAGNOSIS: "diagnosis diagnosis"}
 REPORT = "host\tn1\tunknown\trunning\t\t\naddress\t192.0.2.5\n"
 VRRP = "vrrp\tVI_1\teth0\t51\t100\t2000\t-1\t1\t2\t0\nvip\t192.0.2.5\n"
 
@@ -140,6 +141,12 @@ class ServiceOutages(cli_case.Case):
         self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0),
                     status(100, balanced(None)), status(104, balanced("n1")))
         self.assertEqual((self.downtime(), self.incidents()), ([], []))
+
+    def test_a_refresh_does_not_hide_a_diagnosed_outage(self):
+        running = group(vip("n1"), resource("app", "n1"))
+        self.record(status(0, running), cib(GROUP), (DOCUMENT, 50, DIAGNOSIS, diagnosed_down(50)[3].replace("web", "shop")),
+                    status(100, group(vip("n1"), resource("app", None))), status(104, running), (DOCUMENT, 200, DIAGNOSIS, OK))
+        self.assertEqual((self.downtime(), self.incidents()[0]), ([(150, False)], (False, {"shop": 150})))
 
     def test_only_the_haproxy_with_the_vip_counts(self):
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY),

@@ -229,6 +229,10 @@ void account_correct(struct account *account, const struct account *events, int6
 /* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
 void account_align(const struct account *account, struct account_thing *service);
 
+/* Whether the only evidence of an outage is that the status lacked a resource, as during a
+ * refresh. */
+bool account_align_is_only_missing(const struct account_outage *outage);
+
 /* Returns NULL if there is none. */
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,
 					 const char *name);

@@ -53,8 +53,7 @@ static struct behind account_align_find(const struct account *account,
 	return behind;
 }
 
-/* Whether the only evidence of an outage is that the status lacked a resource, as during a refresh. */
-static bool account_align_is_only_missing(const struct account_outage *outage)
+bool account_align_is_only_missing(const struct account_outage *outage)
 {
 	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
 	       !outage->is_unlogged && (outage->unexplained || outage->guessed);
@@ -115,6 +114,9 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 		struct account_outage last =
 			*(struct account_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)
+			break;
+		/* Planned work stays planned next to a fault that only the diagnosis shows. */
+		if (last.to_ms == outage.from_ms && last.planned != outage.planned)
 			break;
 		/* Its host saw when it began, which a monitor only estimates. */
 		if (!last.of_halt)

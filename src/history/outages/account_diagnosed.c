@@ -4,12 +4,15 @@
 #include "history/outages/account_diagnosed.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/text.h"
 
 /* The diagnosis follows a change by up to a poll. */
 #define LAG_MS 2000
+/* A status shows planned work at most this late. */
+#define LATE_MS 15000
 
 static const struct vec *account_diagnosed_outages(const struct account *account, const char *name)
 {
@@ -76,24 +79,69 @@ static struct vec account_diagnosed_list(const struct account *account, const st
 	return known;
 }
 
+/* Takes the time before the service's next outage off `rest`, and that outage. Returns the former,
+ * which may be empty. */
+static struct diagnosed_outage account_diagnosed_take_gap(const struct account_thing *service,
+							  struct diagnosed_outage *rest)
+{
+	const size_t at = account_first_until(&service->outages, rest->from_ms + 1);
+	const struct account_outage *next = account_begun_by(&service->outages, at, rest->to_ms);
+	struct diagnosed_outage gap = *rest;
+	gap.to_ms = next == NULL ? rest->to_ms : next->from_ms;
+	rest->from_ms = next == NULL ? rest->to_ms : next->to_ms;
+	return gap;
+}
+
+/* How long a part of a diagnosed outage must be to count as a failure of its own. */
+static int64_t account_diagnosed_least_ms(const struct account_thing *service,
+					  const struct diagnosed_outage *down)
+{
+	int64_t least_ms = LAG_MS;
+	ACCOUNT_FOREACH_DURING (seen, &service->outages, down->from_ms - LAG_MS,
+				down->to_ms + LAG_MS) {
+		if (!seen->planned && !account_align_is_only_missing(seen))
+			return INT64_MAX;
+		least_ms = LATE_MS;
+	}
+	return least_ms;
+}
+
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 {
 	struct vec known = account_diagnosed_list(account, diagnosed);
-	VEC_FOREACH (const struct diagnosed_outage, down, &known) {
+	VEC_FOREACH (struct diagnosed_outage, rest, &known) {
 		struct account_thing *service =
-			account_find_or_add(account, ACCOUNT_SERVICE, down->service);
-		const size_t first = account_first_until(&service->outages, down->from_ms - LAG_MS);
-		if (account_begun_by(&service->outages, first, down->to_ms + LAG_MS) != NULL)
-			continue;
-		struct account_outage *added =
-			account_add_unlogged(service, down->from_ms, down->to_ms, down->cause);
-		added->open = down->to_ms == account->looked_ms;
+			account_find_or_add(account, ACCOUNT_SERVICE, rest->service);
+		const int64_t least_ms = account_diagnosed_least_ms(service, rest);
+		while (rest->from_ms < rest->to_ms) {
+			const struct diagnosed_outage gap =
+				account_diagnosed_take_gap(service, rest);
+			if (gap.to_ms - gap.from_ms < least_ms)
+				continue;
+			struct account_outage *added =
+				account_add_unlogged(service, gap.from_ms, gap.to_ms, gap.cause);
+			added->open = gap.to_ms == account->looked_ms;
+		}
 	}
 	vec_done(&known);
 	account_diagnosed_explain(account, diagnosed);
 }
 
-/* Counts a time that borders on an outage. It prolongs an unplanned one, but not planned work. */
+/* Merges an unplanned outage with the next one, if that continues it. */
+static void account_diagnosed_join_next(struct vec *outages, struct account_outage *outage)
+{
+	const struct account_outage *last = vec_last(outages, sizeof(*last));
+	struct account_outage *next = outage + 1;
+	if (outage == last || next->planned || next->from_ms != outage->to_ms)
+		return;
+	outage->to_ms = next->to_ms;
+	outage->to_within_ms = next->to_within_ms;
+	outage->open = next->open;
+	memmove(next, next + 1, (size_t)(last - next) * sizeof(*next));
+	outages->count--;
+}
+
+/* Counts a time without an outage. It prolongs an adjacent one, unless that is planned. */
 static void account_diagnosed_fill(const struct account *account, struct account_thing *service,
 				   const struct diagnosed_outage *gap)
 {
@@ -103,9 +151,7 @@ static void account_diagnosed_fill(const struct account *account, struct account
 		if (outage == NULL || neighbor->to_ms <= gap->from_ms)
 			outage = neighbor;
 	}
-	if (outage == NULL)
-		return;
-	if (outage->planned)
+	if (outage == NULL || outage->planned)
 		outage = account_add_unlogged(service, gap->from_ms, gap->to_ms, gap->cause);
 	const int64_t earlier_ms = MAX(outage->from_ms - gap->from_ms, 0);
 	const int64_t later_ms = MAX(gap->to_ms - outage->to_ms, 0);
@@ -114,6 +160,7 @@ static void account_diagnosed_fill(const struct account *account, struct account
 	if (outage->to_ms == gap->to_ms)
 		outage->open = gap->to_ms == account->looked_ms;
 	service->up_ms = MAX(service->up_ms - earlier_ms - later_ms, 0);
+	account_diagnosed_join_next(&service->outages, outage);
 }
 
 void account_diagnosed_extend(struct account *account, const struct vec *diagnosed)
@@ -123,12 +170,8 @@ void account_diagnosed_extend(struct account *account, const struct vec *diagnos
 		struct account_thing *service =
 			account_find_or_add(account, ACCOUNT_SERVICE, rest->service);
 		while (rest->from_ms < rest->to_ms) {
-			const size_t at = account_first_until(&service->outages, rest->from_ms + 1);
-			const struct account_outage *next =
-				account_begun_by(&service->outages, at, rest->to_ms);
-			struct diagnosed_outage gap = *rest;
-			gap.to_ms = next == NULL ? rest->to_ms : next->from_ms;
-			rest->from_ms = next == NULL ? rest->to_ms : next->to_ms;
+			const struct diagnosed_outage gap =
+				account_diagnosed_take_gap(service, rest);
 			if (gap.to_ms - gap.from_ms > LAG_MS)
 				account_diagnosed_fill(account, service, &gap);
 		}

@@ -24,12 +24,11 @@ struct diagnosed_outage {
 /* `diagnosed` has struct diagnosed_outage, by time for each service. Time in which the state of a
  * service is unknown stays unknown. */
 
-/* Adds the observed outages of which the account has no part. Then explains all outages, so that
- * their events have the cause. */
+/* Adds the observed outages during which the account has no failure. Then explains all outages,
+ * so that their events have the cause. */
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed);
 
-/* Adds the rest of those of which it has a part, such as a restart. Call it after
- * account_correct(). */
+/* Adds the remaining time, such as that around a restart. Call it after account_correct(). */
 void account_diagnosed_extend(struct account *account, const struct vec *diagnosed);
 
 /* Gives each outage of a service the root cause that held longest during it, unless that was for
