@@ -146,7 +146,30 @@ class ServiceOutages(cli_case.Case):
         running = group(vip("n1"), resource("app", "n1"))
         self.record(status(0, running), cib(GROUP), (DOCUMENT, 50, DIAGNOSIS, diagnosed_down(50)[3].replace("web", "shop")),
                     status(100, group(vip("n1"), resource("app", None))), status(104, running), (DOCUMENT, 200, DIAGNOSIS, OK))
-        self.assertEqual((self.downtime(), self.incidents()[0]), ([(150, False)], (False, {"shop": 150})))
+        self.assertEqual((self.downtime(), self.incidents()), ([(150, False)], [(False, {"shop": 150})]))
+
+    def record_a_planned_stop(self, down_from, down_to):
+        """The stop lasts from 100.5 to 201, and the diagnosis has the service down for the given time."""
+        running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
+        self.record(status(0, running), cib(GROUP), status(101, disabled, ("n1", "app", "stop", 100, 0), changed=100),
+                    status(201, running, ("n1", "app", "start", 200, 1), changed=200),
+                    (DOCUMENT, down_from, DIAGNOSIS, diagnosed_down(down_from)[3].replace("web", "shop")), (DOCUMENT, down_to, DIAGNOSIS, OK))
+
+    def test_a_stop_stays_planned_if_a_fault_follows(self):
+        self.record_a_planned_stop(101, 260)
+        self.assertEqual(self.downtime(), [(100, True), (59, False)])
+        self.assertEqual([(planned, missed.get("shop")) for planned, missed in self.incidents()], [(True, 100), (False, 59)])
+
+    def test_a_stop_stays_planned_after_a_fault(self):
+        self.record_a_planned_stop(50, 201)
+        self.assertEqual(self.downtime(), [(50, False), (100, True)])
+        self.assertEqual([(planned, missed.get("shop")) for planned, missed in self.incidents()], [(False, 50), (True, 100)])
+
+    def test_a_fault_before_maintenance_has_its_own_incident_despite_a_later_restart(self):
+        self.record(haproxy(0), (DOCUMENT, 10, DIAGNOSIS, diagnosed_down(10)[3]), haproxy(100, "MAINT"), haproxy(130),
+                    haproxy(250, "DOWN"), haproxy(255), (DOCUMENT, 280, DIAGNOSIS, OK))
+        self.assertEqual(self.downtime(), [(90, False), (30, True), (150, False)])
+        self.assertEqual(self.incidents(), [(False, {"web": 90}), (True, {"web": 30}), (False, {"web": 150})])
 
     def test_only_the_haproxy_with_the_vip_counts(self):
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY),

@@ -115,9 +115,6 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 			*(struct account_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)
 			break;
-		/* Planned work stays planned next to a fault that only the diagnosis shows. */
-		if (last.to_ms == outage.from_ms && last.planned != outage.planned)
-			break;
 		/* Its host saw when it began, which a monitor only estimates. */
 		if (!last.of_halt)
 			last.from_ms = MIN(last.from_ms, outage.from_ms);
@@ -187,6 +184,8 @@ void account_align(const struct account *account, struct account_thing *service)
 	account_align_add_missed(account, service);
 	struct vec aligned = { 0 };
 	VEC_FOREACH (struct account_outage, outage, &service->outages) {
+		if (outage->is_provisional)
+			continue;
 		const struct behind behind = account_align_find(account, service, outage);
 		if (service->needs.count > 0 && behind.first == NULL &&
 		    account_align_is_only_missing(outage))

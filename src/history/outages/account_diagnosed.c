@@ -92,18 +92,24 @@ static struct diagnosed_outage account_diagnosed_take_gap(const struct account_t
 	return gap;
 }
 
-/* How long a part of a diagnosed outage must be to count as a failure of its own. */
-static int64_t account_diagnosed_least_ms(const struct account_thing *service,
-					  const struct diagnosed_outage *down)
+/* Adds a time without an outage as a failure of its own, unless it borders on another failure. */
+static void account_diagnosed_add_gap(const struct account *account, struct account_thing *service,
+				      const struct diagnosed_outage *gap)
 {
-	int64_t least_ms = LAG_MS;
-	ACCOUNT_FOREACH_DURING (seen, &service->outages, down->from_ms - LAG_MS,
-				down->to_ms + LAG_MS) {
-		if (!seen->planned && !account_align_is_only_missing(seen))
-			return INT64_MAX;
-		least_ms = LATE_MS;
+	bool has_neighbor = false;
+	ACCOUNT_FOREACH_DURING (neighbor, &service->outages, gap->from_ms - LAG_MS,
+				gap->to_ms + LAG_MS) {
+		if (!neighbor->planned && !account_align_is_only_missing(neighbor))
+			return;
+		has_neighbor = true;
 	}
-	return least_ms;
+	if (gap->to_ms - gap->from_ms < (has_neighbor ? LATE_MS : LAG_MS))
+		return;
+	struct account_outage *added =
+		account_add_unlogged(service, gap->from_ms, gap->to_ms, gap->cause);
+	added->open = gap->to_ms == account->looked_ms;
+	/* The neighbor's times are not exact yet. account_diagnosed_extend() counts the rest. */
+	added->is_provisional = has_neighbor;
 }
 
 void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
@@ -112,15 +118,10 @@ void account_diagnosed_add(struct account *account, const struct vec *diagnosed)
 	VEC_FOREACH (struct diagnosed_outage, rest, &known) {
 		struct account_thing *service =
 			account_find_or_add(account, ACCOUNT_SERVICE, rest->service);
-		const int64_t least_ms = account_diagnosed_least_ms(service, rest);
 		while (rest->from_ms < rest->to_ms) {
 			const struct diagnosed_outage gap =
 				account_diagnosed_take_gap(service, rest);
-			if (gap.to_ms - gap.from_ms < least_ms)
-				continue;
-			struct account_outage *added =
-				account_add_unlogged(service, gap.from_ms, gap.to_ms, gap.cause);
-			added->open = gap.to_ms == account->looked_ms;
+			account_diagnosed_add_gap(account, service, &gap);
 		}
 	}
 	vec_done(&known);
