@@ -148,12 +148,16 @@ class ServiceOutages(cli_case.Case):
                     status(100, group(vip("n1"), resource("app", None))), status(104, running), (DOCUMENT, 200, DIAGNOSIS, OK))
         self.assertEqual((self.downtime(), self.incidents()), ([(150, False)], [(False, {"shop": 150})]))
 
-    def record_a_planned_stop(self, down_from, down_to):
+    def record_a_planned_stop(self, down_from, down_to, *records):
         """The stop lasts from 100.5 to 201, and the diagnosis has the service down for the given time."""
         running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
         self.record(status(0, running), cib(GROUP), status(101, disabled, ("n1", "app", "stop", 100, 0), changed=100),
                     status(201, running, ("n1", "app", "start", 200, 1), changed=200),
-                    (DOCUMENT, down_from, DIAGNOSIS, diagnosed_down(down_from)[3].replace("web", "shop")), (DOCUMENT, down_to, DIAGNOSIS, OK))
+                    (DOCUMENT, down_from, DIAGNOSIS, diagnosed_down(down_from)[3].replace("web", "shop")), (DOCUMENT, down_to, DIAGNOSIS, OK), *records)
+
+    def test_a_restart_between_two_statuses_counts_before_a_diagnosed_fault(self):
+        self.record_a_planned_stop(75, 201, status(75, group(vip("n1"), resource("app", "n1")), ("n1", "app", "stop", 60, 0), ("n1", "app", "start", 73, 1)))
+        self.assertEqual(self.downtime(), [(40, False), (100, True)])
 
     def test_a_stop_stays_planned_if_a_fault_follows(self):
         self.record_a_planned_stop(101, 260)

@@ -46,7 +46,7 @@ struct account_outage {
 	bool of_halt; /* it began when a host reported its HAProxy as stopped or suspended */
 	bool lacked_quorum; /* when it began, so no operator asked for the stop behind it */
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
-	bool is_provisional; /* it only opens an incident: account_align() drops it */
+	bool is_provisional; /* it only opens an incident: account_correct() drops it */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */

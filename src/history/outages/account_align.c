@@ -184,8 +184,6 @@ void account_align(const struct account *account, struct account_thing *service)
 	account_align_add_missed(account, service);
 	struct vec aligned = { 0 };
 	VEC_FOREACH (struct account_outage, outage, &service->outages) {
-		if (outage->is_provisional)
-			continue;
 		const struct behind behind = account_align_find(account, service, outage);
 		if (service->needs.count > 0 && behind.first == NULL &&
 		    account_align_is_only_missing(outage))

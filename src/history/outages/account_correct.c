@@ -333,6 +333,8 @@ static void account_thing_correct(const struct account *account, struct account_
 	VEC_FOREACH (const struct account_outage, exact, &logged)
 		account_add_by_event(account, thing, exact, from_ms);
 	VEC_FOREACH (const struct account_outage, outage, &seen) {
+		if (outage->is_provisional)
+			continue;
 		/* Events do not show that a person keeps a node away, for example in standby. */
 		bool is_covered = known != NULL &&
 				  outage->from_ms + SLACK_MS >= known->events_since_ms &&
