@@ -198,10 +198,16 @@ def report_services(questions: List[str]) -> None:
     sys.stdout.buffer.write("\n".join([*lines, "end\n"]).encode())
 
 
+def daemons(program: str, validates: str) -> List[str]:
+    """Its processes, the oldest first, except those with an option that matches `validates`."""
+    return [pid for pid in run("ps", "-C", program, "-o", "pid=", "--sort=start_time,pid").split()
+            if not re.search(f"\0({validates})", read(f"/proc/{pid}/cmdline"))]
+
+
 def haproxy_processes() -> List[str]:
     """Those in this network namespace, the oldest first."""
     here = os.path.basename(os.path.realpath("/proc/self/ns/net"))
-    return [pid for pid in run("ps", "-C", "haproxy", "-o", "pid=", "--sort=start_time,pid").split()
+    return [pid for pid in daemons("haproxy", "-c")
             if status(pid, "State") not in ("", "Z") and os.path.realpath(f"/proc/{pid}/ns/net").endswith(here)]
 
 
@@ -268,7 +274,7 @@ def report_network(has_socket: bool, programs: Facts) -> None:
 if __name__ == "__main__":
     if sys.argv[1] != "network":
         report_services(sys.argv[1:])
-    elif run("ps", "-C", "keepalived", "-o", "pid="):
+    elif daemons("keepalived", "-t|--config-test"):
         sys.exit("reading keepalived needs holter-node")  # a report without VRRP would pass for a healthy one
     else:
         report_network(any(word.startswith("socket=") for word in sys.argv), dict(re.findall("^program=(.*)=(.*)", "\n".join(sys.argv), re.MULTILINE)))

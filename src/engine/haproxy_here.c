@@ -568,6 +568,16 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 	bytes_done(&environment);
 }
 
+/* `haproxy -c` may be reading a draft, and opens none of its sockets. */
+static bool haproxy_here_is_validating(const struct instance *in)
+{
+	static const char option[] = { '\0', '-', 'c' };
+	struct bytes line = haproxy_here_read_proc(in, "cmdline");
+	const bool is_validating = memmem(line.data, line.len, option, sizeof(option)) != NULL;
+	bytes_done(&line);
+	return is_validating;
+}
+
 size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena,
 			 struct haproxy_here **out)
 {
@@ -587,7 +597,7 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 		struct instance in = { .arena = arena, .found = &found };
 		in.process = arena_printf(arena, "%s/%s", proc, e->d_name);
 		struct bytes name = haproxy_here_read_proc(&in, "comm");
-		if (text_has_prefix(name.data, "haproxy\n"))
+		if (text_has_prefix(name.data, "haproxy\n") && !haproxy_here_is_validating(&in))
 			haproxy_here_read_process(&in, proc);
 		bytes_done(&name);
 	}

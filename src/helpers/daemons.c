@@ -149,6 +149,18 @@ static const char *daemons_find_config_id(const struct names *words)
 	return NULL;
 }
 
+/* Whether a process only validates a configuration, as for a deployment or `holter review`. */
+static bool daemons_is_validating(const char *program, const struct names *words)
+{
+	const bool is_haproxy = strcmp(program, "haproxy") == 0;
+	for (size_t i = 1; i < words->count; i++) {
+		if (text_has_prefix(words->items[i], is_haproxy ? "-c" : "-t") ||
+		    text_has_prefix(words->items[i], "--config-test"))
+			return true;
+	}
+	return false;
+}
+
 struct names daemons_list_files(const struct names *words, struct arena *arena)
 {
 	struct vec files = { 0 };
@@ -202,6 +214,8 @@ static void daemons_add(pid_t pid, const char *program, struct arena *arena, str
 	    daemons_differs(pid, "net/dev", arena))
 		return;
 	const struct names words = daemons_read_command(pid, arena);
+	if (daemons_is_validating(program, &words))
+		return;
 	bool apart = daemons_differs(pid, "ns/mnt", arena);
 	VEC_ADD(list, struct daemon_process, .pid = pid, .uid = (uid_t)uid,
 		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),

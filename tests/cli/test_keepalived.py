@@ -155,6 +155,23 @@ class Pair(cli_case.Case):
         self.assertIn("host\tlb1", report)
         self.assertNotIn("vrrp\t", report)
 
+    def test_a_process_that_validates_a_file_is_no_daemon(self):
+        def report_during(program, option):
+            """A copy of the shell stands in, because the real program exits too soon."""
+            # The helper waits for adverts only while its input is open.
+            ask = f"holter-service-ask network socket={self.folder.name}/lb1.sock </run/input | sed /^end$/q 3>/run/input"
+            return self.on("lb1", f"cp /bin/sh /run/{program}; /run/{program} -ec '{ask}' {option} -f /run/draft")
+
+        conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip=VIP))
+        self.on("lb1", f"cp {conf} /run/draft; mkfifo /run/input; kill $(cat /run/haproxy.pid)")
+        self.until(lambda: self.report("lb1"), "stopped\t/etc/haproxy/haproxy.cfg")
+        self.assertIn("vrrp\t", report_during("keepalived", "-c /run/checkers.pid"))
+        for option in "-t", "--config-test", "--config-test=/run/log":
+            self.assertEqual(re.findall("(?m)^(host|vrrp)\t", report_during("keepalived", option)), ["host"])
+        self.on("lb1", "cp /etc/haproxy/haproxy.cfg /run/draft")
+        self.assertIn("running\t/run/draft", report_during("haproxy", "-q"))
+        self.assertIn("stopped\t/etc/haproxy/haproxy.cfg", report_during("haproxy", "-c"))
+
     def test_root_checks_only_a_haproxy_cfg_that_no_other_user_can_change(self):
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
         for owner, mode, checked in ((0, 644, True), (1, 644, False), (0, 666, False)):
@@ -184,7 +201,8 @@ class Pair(cli_case.Case):
                                         " '192.0.2.1:2 container=a engine=docker' '192.0.2.1:3 container=a engine=podman' >/dev/null; cat /run/calls"), "")
 
     def test_a_pipe_that_a_process_names_is_not_opened(self):
-        self.on("lb1", "mkfifo /run/pipe; ln -s /bin/sh /run/haproxy; /run/haproxy -c 'echo kept >/run/pipe; :' -f /run/pipe >/dev/null 2>&1 &")
+        # With a plain -c, holter would skip the process as a validation.
+        self.on("lb1", "mkfifo /run/pipe; ln -s /bin/sh /run/haproxy; /run/haproxy -ec 'echo kept >/run/pipe; :' -f /run/pipe >/dev/null 2>&1 &")
         self.on("lb1", f"{HOLTER} check --pacemaker=off --corosync=off", check=False)
         self.assertIn("CLUSTER", subprocess.run([HOLTER, "check", "--host=lb1"], env=self.env, capture_output=True, text=True, timeout=60, check=False).stdout)
         self.assertEqual(self.on("lb1", "timeout 10 cat /run/pipe", check=False), "kept\n")

@@ -36,6 +36,11 @@ class NodeScript(Case):
     def test_a_program_is_absent_since_that_was_first_seen(self):
         self.assertEqual(SCRIPT["absences"]({"Gone": "no-such-program", "Python": "pypy|python"}, {"Gone": 5, "Python": 6}), {"Gone": 5})
 
+    def test_a_process_that_validates_a_file_is_no_daemon(self):
+        files = {"/proc/7/cmdline": "haproxy\0-f\0/draft\0-c\0", "/proc/8/cmdline": "haproxy\0-C\0/etc\0-f\0lb-c.cfg\0"}
+        with mock.patch.dict(SCRIPT["daemons"].__globals__, read=files.get, run=lambda *_: "7\n8\n"):
+            self.assertEqual(SCRIPT["daemons"]("haproxy", "-c"), ["8"])
+
     def test_a_port_is_closed_only_if_the_listeners_are_known(self):
         for listeners, closed in ({}, False), ({"*:22": ""}, True), ({"*:80": ""}, False):
             self.assertEqual("closed yes" in SCRIPT["describe"]("192.0.2.1:80", {"down": "yes"}, listeners), closed, listeners)

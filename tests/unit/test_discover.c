@@ -427,6 +427,17 @@ static const char *target_of(const char *proc)
 	return found.items[2].source.target;
 }
 
+static void the_socket_of_a_validated_draft_is_no_source(void **state)
+{
+	static const char line[] = "haproxy\0-c\0-f\0draft.cfg\0";
+	write_text("draft.cfg", 0644, "stats socket /run/draft.sock\n");
+	write_text("loaded.cfg", 0644, "stats socket /run/loaded.sock\n");
+	run_process("proc-draft", "5", line, sizeof(line) - 1);
+	link_in("proc-draft/5", "cwd", at("."));
+	run_haproxy("proc-draft", "6", "loaded.cfg");
+	assert_string_equal(target_of("proc-draft"), "/run/loaded.sock");
+}
+
 static void files_are_found_however_they_are_named(void **state)
 {
 	static const char behind[] = "haproxy\0-W\0--\0behind.cfg\0";
@@ -554,6 +565,7 @@ int main(void)
 		cmocka_unit_test(one_socket_is_chosen_by_its_rights),
 		cmocka_unit_test(a_socket_that_can_be_opened_is_preferred),
 		cmocka_unit_test(another_user_gets_another_socket),
+		cmocka_unit_test(the_socket_of_a_validated_draft_is_no_source),
 		cmocka_unit_test(files_are_found_however_they_are_named),
 		cmocka_unit_test(another_mount_namespace_may_have_our_files),
 	};
