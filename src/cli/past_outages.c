@@ -14,11 +14,10 @@
 #include "engine/replay/scene.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
-#include "history/index/index_causes.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_transitions.h"
-#include "history/outages/account_diagnosed.h"
+#include "history/outages/account_causes.h"
 
 /* So few periods are indexed in a moment. */
 #define QUIET_PERIODS 4
@@ -121,17 +120,14 @@ static struct past_outages past_outages_make(struct past *past, const struct acc
 				       ? past_outages_read_index(&outages, past, cluster, span)
 				       : past_outages_scan(&outages, past, cluster, span);
 	const struct account *services = recorded == NULL ? &outages.account : recorded;
-	struct vec diagnosed = index_causes_read(&outages.index);
-	account_diagnosed_add(&outages.account, &diagnosed);
+	account_causes_assign(&outages.account);
 	incidents_add_service_events(outages.timeline, services);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.account, services);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
-	account_diagnosed_extend(&outages.account, &diagnosed);
 	past_outages_add_failures(&outages);
-	account_diagnosed_explain(&outages.account, &diagnosed);
-	vec_done(&diagnosed);
+	account_causes_assign(&outages.account);
 	if (services->recorded)
 		service_outages_assign(&outages.incidents, services);
 	return outages;

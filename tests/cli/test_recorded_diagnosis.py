@@ -30,6 +30,11 @@ def up(second):
     return (DOCUMENT, second, 2, OK)
 
 
+def closed(second):
+    """As the recorder has a backend in maintenance."""
+    return (DOCUMENT, second, 2, OK + "service\tweb\nstate\tdown\n")
+
+
 class RecordedDiagnosis(Service):
     def setUp(self):
         super().setUp()
@@ -97,17 +102,30 @@ class RecordedDiagnosis(Service):
 
     def test_such_an_outage_leaves_planned_work_planned(self):
         self.record(down(90), haproxy(100, "MAINT"), haproxy(130), up(134))
-        self.assertEqual(self.summary(), ([(10, False, True), (30, True, True), (4, False, True)], [44]))
+        self.assertEqual(self.summary(), ([(10, False, True), (30, True, True), (4, False, True)], [14, 30]))
 
     def test_a_long_one_before_planned_work_is_an_unplanned_incident(self):
-        self.record(down(10), haproxy(100, "MAINT"), up(101), haproxy(130))
+        self.record(down(10), haproxy(100, "MAINT"), closed(101), haproxy(130), up(130))
         self.assertEqual(self.summary(), ([(90, False, True), (30, True, True)], [90, 30]))
         incidents = json.loads(cli_case.run("incident", self.recording, "--format=json").stdout)["incidents"]
         self.assertEqual([incident["planned"] for incident in incidents], [False, True])
 
+    def test_a_diagnosis_that_lags_behind_the_end_of_planned_work_is_no_fault(self):
+        self.record(up(0), haproxy(100, "MAINT"), down(100), haproxy(130), up(131))
+        self.assertEqual(self.summary(), ([(31, True, True)], [31]))
+
+    def test_a_service_that_the_recorder_had_as_ok_has_no_downtime(self):
+        self.record(up(0), haproxy(100, "DOWN"), haproxy(130))
+        self.assertEqual((self.replay(self.at(110)).split()[1], self.outages()), ("OK:", []))
+
+    def test_without_a_diagnosis_the_documents_decide(self):
+        self.record(haproxy(100, "DOWN"), haproxy(130))
+        self.assertEqual((self.replay(self.at(110)).split()[1], self.outages()), ("CRITICAL:", [(30, "no server was left; a: DOWN")]))
+
     def test_such_an_outage_remains_one_across_two_restarts(self):
         self.record(down(10), haproxy(50, "DOWN"), haproxy(55), haproxy(220, "DOWN"), haproxy(225), up(280))
         self.assertEqual(self.outages(), [(270, "shop is stopped")])
+        self.assertEqual(self.summary()[1], [270])
 
     def test_such_an_outage_counts_until_its_haproxy_is_unreadable(self):
         self.record(down(100), (LOST, 158, 1, "No route to host"), up(160), (BACK, 162, 1, ""))

@@ -14,7 +14,6 @@
 #include "config/cluster.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
-#include "history/index/index_causes.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_file.h"
@@ -126,7 +125,6 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	period->parts[INDEX_EVENTS] = index_events_write(said, mark, unreadable, period);
 	period->parts[INDEX_COUNTERS] =
 		index_counters_write(x->past, period, uptime_scan_cluster(x->scan));
-	period->parts[INDEX_CAUSES] = index_causes_write(x->past, period);
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
 	if (x->files.folder == NULL || indexer_has_damage(x))

@@ -20,14 +20,13 @@ static void scan_add_moment(struct vec *moments, int64_t at_ms, int64_t from_ms,
 		VEC_PUSH(moments, int64_t, at_ms);
 }
 
-static struct vec scan_list_moments(const struct past *past, int64_t from_ms, int64_t to_ms,
-				    bool with_diagnoses)
+struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms)
 {
 	struct vec moments = { 0 };
 	for (size_t i = 0; i < past->document_count; i++) {
 		if (past_is_state(&past->documents[i]) || past->documents[i].form == PAST_MOUNTS ||
 		    past->documents[i].form == PAST_NETWORK ||
-		    (with_diagnoses && past->documents[i].form == PAST_DIAGNOSIS))
+		    past->documents[i].form == PAST_DIAGNOSIS)
 			scan_add_moment(&moments, past->documents[i].at_ms, from_ms, to_ms);
 	}
 	for (size_t i = 0; i < past->silence_count; i++) {
@@ -43,11 +42,6 @@ static struct vec scan_list_moments(const struct past *past, int64_t from_ms, in
 	}
 	moments.count = kept;
 	return moments;
-}
-
-struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms)
-{
-	return scan_list_moments(past, from_ms, to_ms, false);
 }
 
 enum step {
@@ -96,7 +90,7 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 	scan->scene->states_only = true;
 	scan->history = history_new();
 	scan->events = events_new();
-	scan->times = scan_list_moments(past, from_ms, to_ms, true);
+	scan->times = scan_moments_find(past, from_ms, to_ms);
 	scan->to_ms = to_ms;
 	scan->due_ms = INT64_MAX;
 	scan_skip_to(scan, from_ms);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -14,6 +15,7 @@
 #include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
 #include "config/cluster.h"
+#include "diagnosis/recorded/diagnosis.h"
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
@@ -21,6 +23,14 @@
 #include "history/outages/sample_take.h"
 #include "model/join/join.h"
 #include "model/roles.h"
+
+/* The diagnosis that holds at the last moment. */
+struct held_diagnosis {
+	size_t document; /* or SCENE_NONE */
+	struct arena *arena;
+	bool is_readable;
+	struct diagnosis parsed;
+};
 
 struct uptime_scan {
 	struct map roles; /* backends to the services of `joined`: see state_watcher.find_roles */
@@ -39,6 +49,7 @@ struct uptime_scan {
 	struct cluster *joined; /* the cluster at the last moment; NULL: there was none */
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
+	struct held_diagnosis diagnosis;
 	uint64_t seq;
 };
 
@@ -103,6 +114,31 @@ static void uptime_scan_read_configuration(struct uptime_scan *scan)
 	scene_read(scene);
 }
 
+static void uptime_scan_drop_diagnosis(struct held_diagnosis *held)
+{
+	if (held->is_readable)
+		diagnosis_done(&held->parsed);
+	arena_free(held->arena);
+}
+
+/* Returns whether it is a new one. */
+static bool uptime_scan_read_diagnosis(struct uptime_scan *scan)
+{
+	struct held_diagnosis *held = &scan->diagnosis;
+	if (held->document == scan->scene->diagnosis)
+		return false;
+	struct bytes text = { 0 };
+	struct error ignored;
+	uptime_scan_drop_diagnosis(held);
+	held->document = scan->scene->diagnosis;
+	held->arena = arena_new();
+	held->is_readable = held->document != SCENE_NONE &&
+			    past_read(scan->past, held->document, &text, &ignored) &&
+			    diagnosis_read(&text, held->arena, &held->parsed);
+	bytes_done(&text);
+	return true;
+}
+
 static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 {
 	const bool is_new = uptime_scan_join(scan);
@@ -110,8 +146,11 @@ static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 		account_update(scan->account, scan->joined, at_ms);
 		return;
 	}
-	struct sample sample =
-		is_new ? sample_take(scan->joined, true) : sample_take_nodes(scan->joined);
+	const bool is_rediagnosed = uptime_scan_read_diagnosis(scan);
+	const struct diagnosis *diagnosis =
+		scan->diagnosis.is_readable ? &scan->diagnosis.parsed : NULL;
+	struct sample sample = is_new || is_rediagnosed ? sample_take(scan->joined, diagnosis, true)
+							: sample_take_nodes(scan->joined);
 	index_transitions_write(scan->writer, &sample, at_ms);
 	sample_done(&sample);
 }
@@ -258,6 +297,7 @@ static struct uptime_scan *uptime_scan_new(const struct past *past,
 	scan->scene = scene_new(past, cluster->zone);
 	scan->scene->states_only = true;
 	scan->silences = past_silences_new(past);
+	scan->diagnosis.document = SCENE_NONE;
 	scan->from_ms = from_ms;
 	uptime_scan_set_end(scan, to_ms);
 	return scan;
@@ -324,6 +364,7 @@ void uptime_scan_free(struct uptime_scan *scan)
 		return;
 	vec_done(&scan->moments);
 	free(scan->configured);
+	uptime_scan_drop_diagnosis(&scan->diagnosis);
 	cluster_free(scan->joined);
 	map_done(&scan->roles);
 	past_silences_free(scan->silences);

@@ -232,6 +232,10 @@ static bool incident_is_of_resource(const struct timeline *t, const struct accou
 {
 	if (outage->of_resource && !outage->is_unlogged)
 		return true;
+	/* The hosts can report a stop before a status does. */
+	if (outage->of_resource && outage->of_diagnosis)
+		return incident_find_near(t, outage->from_ms, CLOCKS_MS, KIND(STOP), 0) !=
+		       TIMELINE_NO_CAUSE;
 	return outage->of_vip && incident_find_near(t, outage->from_ms, CLOCKS_MS, KIND(STOP),
 						    TIMELINE_ADDRESS) != TIMELINE_NO_CAUSE;
 }
@@ -470,10 +474,33 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 	return NULL;
 }
 
+/* Finds the incident of a service that was already down when its health checks failed, however much
+ * later; NULL: none. */
+static struct grouped *incident_find_ongoing(const struct finder *f, const struct vec *open,
+					     const struct timeline_event *root)
+{
+	const struct account_thing *service =
+		account_find(f->services, ACCOUNT_SERVICE, incident_weakened_backend(root));
+	if (service == NULL || incident_is_work(root))
+		return NULL;
+	ACCOUNT_FOREACH_DURING (outage, &service->outages, root->at_ms, root->at_ms) {
+		const size_t down =
+			incident_find_near(f->timeline, outage->from_ms, 0, KIND(SERVICE_DOWN), 0);
+		if (down == TIMELINE_NO_CAUSE)
+			continue;
+		const size_t incident = f->episodes[f->incidents->stories.roots[down]].incident;
+		if (incident != INCIDENT_NONE)
+			return (struct grouped *)open->items + incident;
+	}
+	return NULL;
+}
+
 static void incident_add_episode(struct finder *f, struct vec *open, struct episode *episode)
 {
 	struct vec *found = &f->incidents->found;
 	struct grouped *of = incident_find_open(f, open, episode);
+	if (of == NULL)
+		of = incident_find_ongoing(f, open, &f->timeline->events[episode->root]);
 	if (of == NULL) {
 		VEC_ADD(found, struct incident, .from_ms = episode->from_ms, .main = episode->root,
 			.planned = true);

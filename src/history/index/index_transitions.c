@@ -33,6 +33,8 @@ static void index_transitions_code_thing(struct codec *c, struct sample_thing *t
 	t->state = (enum account_state)codec_number(c, t->state, 0, ACCOUNT_DOWN);
 	t->traits = (unsigned)codec_number(c, t->traits, 0, UINT32_MAX);
 	t->cause = codec_text(c, t->cause);
+	t->problem = codec_text(c, t->problem);
+	t->root_cause = codec_text(c, t->root_cause);
 	t->place = codec_text(c, t->place);
 	t->resource = codec_text(c, t->resource);
 	t->since_ms = codec_ms(c, t->since_ms);

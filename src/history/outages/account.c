@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "history/outages/account_services.h"
 #include "history/outages/sample_table.h"
 
 const char *account_kind_word(enum account_kind kind)
@@ -30,6 +31,7 @@ void account_done(struct account *account)
 		free(thing->resource);
 		vec_done(&thing->outages);
 		vec_done(&thing->needs);
+		vec_done(&thing->causes);
 		vec_done(&thing->unknown);
 	}
 	vec_done(&account->things);
@@ -232,19 +234,11 @@ void account_set_resource(struct account *account, const char *application, cons
 		things[index].resource = xstrdup(resource);
 }
 
-void account_end_needs(const struct account *account, struct account_thing *service)
-{
-	VEC_FOREACH (struct account_need, need, &service->needs) {
-		if (need->seen_ms == INT64_MAX)
-			need->seen_ms = account->sampled_ms;
-	}
-}
-
 void account_end(struct account *account, int64_t at_ms)
 {
 	account_set_time(account, at_ms, 0);
 	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		account_end_needs(account, thing);
+		account_services_end(account, thing);
 		account_note_unknown(thing, false, NULL, at_ms);
 		account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
 	}

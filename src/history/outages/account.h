@@ -14,10 +14,13 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "history/outages/kinds.h"
+#include "history/outages/sample.h"
 
 struct cluster;
-struct sample;
 struct sample_table;
+
+/* A diagnosis and the documents that led to it are recorded within this time. */
+#define ACCOUNT_LAG_MS 2000
 
 /* A time in which the state of something is unknown. */
 struct account_unknown {
@@ -46,7 +49,8 @@ struct account_outage {
 	bool of_halt; /* it began when a host reported its HAProxy as stopped or suspended */
 	bool lacked_quorum; /* when it began, so no operator asked for the stop behind it */
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
-	bool is_provisional; /* it only opens an incident: account_correct() drops it */
+	bool of_diagnosis; /* at first only the recorded diagnosis showed it */
+	bool is_apart; /* it follows another one at once, and only one of them is planned */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
@@ -80,6 +84,7 @@ struct account_thing {
 	int64_t seen_to_ms;
 	struct vec outages; /* struct account_outage */
 	struct vec needs; /* struct account_need */
+	struct vec causes; /* see account_causes.h */
 	struct vec unknown; /* struct account_unknown, without the times in which nobody looked */
 	bool in_unknown; /* the last of these is not over */
 	size_t failovers; /* how often it went to another node because something was wrong */
@@ -88,6 +93,9 @@ struct account_thing {
 	unsigned traits; /* of a service at the last look: enum sample_trait */
 	int64_t signs_ms[ACCOUNT_SIGNS]; /* since when it has had each sign among them */
 	const char *holder; /* the last `place` in its samples, or NULL */
+	struct sample_thing
+		claim; /* a state that only the diagnosis has, and that is not noted yet */
+	int64_t claim_ms; /* since when; 0: there is none */
 	bool is_direct; /* a service without HAProxy */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
@@ -183,11 +191,6 @@ static inline struct account_thing *account_thing_at(const struct account *accou
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name);
 
-/* Adds an outage that no event reports, at a time when the thing has none. The result is valid
- * until the next one is added. */
-struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
-					    int64_t to_ms, const char *cause);
-
 /* Failed requests that amount to less are no outage of their own. */
 #define ACCOUNT_FAILURES_MS 2000
 
@@ -198,9 +201,6 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
-
-/* Notes that the current needs of a service have lasted until the last complete look. */
-void account_end_needs(const struct account *account, struct account_thing *service);
 
 /* Takes back that a thing is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);
@@ -229,10 +229,6 @@ void account_correct(struct account *account, const struct account *events, int6
 
 /* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
 void account_align(const struct account *account, struct account_thing *service);
-
-/* Whether the only evidence of an outage is that the status lacked a resource, as during a
- * refresh. */
-bool account_align_is_only_missing(const struct account_outage *outage);
 
 /* Returns NULL if there is none. */
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,

@@ -53,7 +53,9 @@ static struct behind account_align_find(const struct account *account,
 	return behind;
 }
 
-bool account_align_is_only_missing(const struct account_outage *outage)
+/* Whether the only evidence of an outage is that the status lacked a resource, as during a
+ * refresh. */
+static bool account_align_is_only_missing(const struct account_outage *outage)
 {
 	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
 	       !outage->is_unlogged && (outage->unexplained || outage->guessed);
@@ -89,10 +91,12 @@ static void account_align_outage(const struct account *account, const struct beh
 	if (is_after_cleanup)
 		outage->from_ms = first->from_ms - MIN(MAX(first->from_within_ms, 0), SLACK_MS);
 	const int64_t from_ms = account_align_begin_ms(first, outage);
-	if (from_ms > outage->from_ms + SLACK_MS || outage->follows_stray)
+	if (from_ms > outage->from_ms + SLACK_MS || outage->follows_stray ||
+	    (outage->is_apart && !outage->planned))
 		return;
 	/* The host has reported the missing VIP before Pacemaker said why, or no status has shown the stop. */
 	if (is_after_cleanup || outage->of_vip ||
+	    (outage->of_diagnosis && outage->ends_with_resource) ||
 	    (outage->of_start && outage->ends_with_resource)) {
 		const bool is_forced = behind->planned && outage->lacked_quorum;
 		outage->planned = behind->planned && !is_forced;
@@ -107,10 +111,21 @@ static void account_align_outage(const struct account *account, const struct beh
 	outage->from_within_ms = first->from_within_ms;
 }
 
+/* Planned work can have begun before a status showed it. Takes that time from the last outage. */
+static void account_align_make_room(struct vec *outages, int64_t from_ms)
+{
+	struct account_outage *last = vec_last(outages, sizeof(*last));
+	last->to_ms = MIN(last->to_ms, from_ms);
+	if (last->to_ms <= last->from_ms)
+		outages->count--;
+}
+
 /* Adds an outage to those that are in order, and merges those that it reaches back to. */
 static void account_align_add(struct vec *outages, struct account_outage outage)
 {
-	while (outages->count > 0) {
+	if (outages->count > 0 && outage.is_apart)
+		account_align_make_room(outages, outage.from_ms);
+	while (outages->count > 0 && !outage.is_apart) {
 		struct account_outage last =
 			*(struct account_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)

@@ -333,8 +333,6 @@ static void account_thing_correct(const struct account *account, struct account_
 	VEC_FOREACH (const struct account_outage, exact, &logged)
 		account_add_by_event(account, thing, exact, from_ms);
 	VEC_FOREACH (const struct account_outage, outage, &seen) {
-		if (outage->is_provisional)
-			continue;
 		/* Events do not show that a person keeps a node away, for example in standby. */
 		bool is_covered = known != NULL &&
 				  outage->from_ms + SLACK_MS >= known->events_since_ms &&
@@ -375,8 +373,9 @@ void account_correct(struct account *account, const struct account *events, int6
 	}
 }
 
-struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
-					    int64_t to_ms, const char *cause)
+/* Adds an outage that no event reports, at a time when the thing has none. */
+static struct account_outage *account_add_unlogged(struct account_thing *thing, int64_t from_ms,
+						   int64_t to_ms, const char *cause)
 {
 	const size_t at = account_first_until(&thing->outages, from_ms + 1);
 	vec_push(&thing->outages, sizeof(struct account_outage));

@@ -226,7 +226,7 @@ static bool account_forget(const struct look *look, const struct sample_thing *g
 		return false;
 	struct account_thing *thing = account_find_or_add(account, gone->kind, gone->name);
 	if (gone->kind == ACCOUNT_SERVICE) {
-		account_end_needs(account, thing);
+		account_services_end(account, thing);
 		account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN, NULL, NULL);
 		return false;
 	}
@@ -307,7 +307,7 @@ void account_look(struct account *account, int64_t at_ms)
 
 void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms)
 {
-	struct sample sample = sample_take(cluster, account->recorded);
+	struct sample sample = sample_take(cluster, NULL, account->recorded);
 	account_load(account, &sample);
 	account_look(account, at_ms);
 	sample_done(&sample);

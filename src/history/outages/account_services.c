@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/text.h"
+#include "history/outages/account_causes.h"
 
 /* A monitor finds a fault within this time. */
 #define FOUND_MS 60000
@@ -172,12 +173,33 @@ static void account_services_end_early(struct account *account, const struct acc
 	entry->state = ACCOUNT_UNKNOWN;
 }
 
+/* Ends the current outage where planned work meets a diagnosed fault, so that neither counts as the
+ * other. Returns whether it did. */
+static bool account_services_split(struct account *account, const struct entry *entry)
+{
+	const char *name = entry->sample->name;
+	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
+	if (outage == NULL)
+		return false;
+	const bool work_begins = outage->of_diagnosis && entry->state == ACCOUNT_PLANNED;
+	const bool work_ends = outage->planned && entry->state == ACCOUNT_DOWN &&
+			       account_services_has(entry, SAMPLE_ONLY_DIAGNOSED);
+	if (!work_begins && !work_ends)
+		return false;
+	outage->of_resource =
+		outage->of_resource || account_services_has(entry, SAMPLE_OF_RESOURCE);
+	outage->ends_with_resource = false;
+	account_set(account, ACCOUNT_SERVICE, name, ACCOUNT_UP, NULL, NULL);
+	return true;
+}
+
 /* Returns the outage that the service is in, or NULL. */
 static struct account_outage *
 account_services_note(struct account *account, struct account_thing *thing, struct entry *entry)
 {
 	const char *name = entry->sample->name;
 	const int64_t at_ms = account->looked_ms;
+	const bool is_apart = account_services_split(account, entry);
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
 	if (begins)
@@ -200,6 +222,8 @@ account_services_note(struct account *account, struct account_thing *thing, stru
 		outage->of_vip = account_services_has(entry, SAMPLE_OF_VIP);
 		outage->of_start = account_services_has(entry, SAMPLE_OF_START);
 		outage->of_halt = account_services_has(entry, SAMPLE_HALTED);
+		outage->of_diagnosis = account_services_has(entry, SAMPLE_ONLY_DIAGNOSED);
+		outage->is_apart = is_apart;
 		outage->is_only_late = true;
 		outage->lacked_quorum = account_services_has(entry, SAMPLE_NO_QUORUM);
 		outage->haproxy = entry->sample->haproxy;
@@ -240,22 +264,68 @@ static void account_services_remember(struct account_thing *thing,
 	thing->is_direct = thing->is_direct || (sample->traits & SAMPLE_DIRECT) != 0;
 }
 
-void account_services_read(struct account *account, const struct sample_thing *service)
+/* Notes that the current needs of a service have lasted until the last complete look. */
+static void account_services_end_needs(const struct account *account, struct account_thing *service)
+{
+	VEC_FOREACH (struct account_need, need, &service->needs) {
+		if (need->seen_ms == INT64_MAX)
+			need->seen_ms = account->sampled_ms;
+	}
+}
+
+static void account_services_apply(struct account *account, struct account_thing *thing,
+				   const struct sample_thing *service)
 {
 	struct entry entry = account_services_complete(account, service);
-	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, service->name);
 	account_services_note_takeover(account, thing, service);
 	struct account_outage *outage = account_services_note(account, thing, &entry);
 	if (outage != NULL && (thing->traits & SAMPLE_STRAY_VIP) != 0)
 		outage->follows_stray = true;
 	account_services_remember(thing, service, account->looked_ms);
-	account_end_needs(account, thing);
+	account_services_end_needs(account, thing);
 	for (size_t i = 0; i < service->fact_count; i++) {
 		const struct sample_fact *fact = &service->facts[i];
 		if (fact->kind == SAMPLE_ONLY_VIP ? account->recorded
 						  : outage != NULL || thing->is_direct)
 			account_services_note_need(account, fact, &thing->needs);
 	}
+}
+
+/* Applies a claim from its beginning, once it has held for longer than the documents can lag. */
+static void account_services_confirm(struct account *account, struct account_thing *thing)
+{
+	const int64_t at_ms = account->looked_ms;
+	const int64_t within_ms = account->within_ms;
+	if (thing->claim_ms == 0 || at_ms - thing->claim_ms < ACCOUNT_LAG_MS)
+		return;
+	account_set_time(account, thing->claim_ms, -1);
+	account_services_apply(account, thing, &thing->claim);
+	account_set_time(account, at_ms, within_ms);
+	thing->claim_ms = 0;
+}
+
+void account_services_read(struct account *account, const struct sample_thing *service)
+{
+	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, service->name);
+	account_causes_note(thing, service, account->looked_ms);
+	account_services_confirm(account, thing);
+	if ((service->traits & SAMPLE_ONLY_DIAGNOSED) == 0 ||
+	    (thing->traits & SAMPLE_ONLY_DIAGNOSED) != 0) {
+		thing->claim_ms = 0;
+		account_services_apply(account, thing, service);
+		return;
+	}
+	if (thing->claim_ms == 0 || thing->claim.state != service->state)
+		thing->claim_ms = account->looked_ms;
+	thing->claim = *service;
+}
+
+void account_services_end(struct account *account, struct account_thing *service)
+{
+	account_causes_note(service, NULL, account->looked_ms);
+	account_services_confirm(account, service);
+	account_services_end_needs(account, service);
+	service->claim_ms = 0;
 }
 
 void account_services_forget_unused(struct account *account, const char *name)

@@ -32,10 +32,11 @@ enum sample_trait {
 	SAMPLE_HALTED = 1 << 12, /* the host reports its HAProxy as stopped or suspended */
 	SAMPLE_ONLY_LATE = 1 << 13, /* … as running, so the only evidence is a poll's timeout */
 	SAMPLE_NO_QUORUM = 1 << 14, /* it is down, and Pacemaker is stopping everything */
+	SAMPLE_ONLY_DIAGNOSED = 1 << 15, /* no other document shows its recorded state */
 	/* Signs, which alone are no outage. A service that is down has those that its cause confirms. */
-	SAMPLE_HOLDER_SILENT = 1 << 15, /* no reporting host has a VIP, and one has fallen silent */
-	SAMPLE_VIP_MOVED = 1 << 16, /* a VIP is on another host than the status says */
-	SAMPLE_PRIMARY_FAILING = 1 << 17, /* a server gets writes without passing its check */
+	SAMPLE_HOLDER_SILENT = 1 << 16, /* no reporting host has a VIP, and one has fallen silent */
+	SAMPLE_VIP_MOVED = 1 << 17, /* a VIP is on another host than the status says */
+	SAMPLE_PRIMARY_FAILING = 1 << 18, /* a server gets writes without passing its check */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))
@@ -62,6 +63,9 @@ struct sample_thing {
 	enum account_state state; /* ACCOUNT_MOVED: a resource is down for no visible reason */
 	unsigned traits; /* enum sample_trait */
 	const char *cause; /* or NULL */
+	/* Of a service that the recorder had as down; else NULL. */
+	const char *problem; /* the code and subject of its root cause */
+	const char *root_cause; /* the sentence of that */
 	/* Its only node, or the one with which it was lost. Of a service: the host that has its VIP
 	 * of keepalived. Or NULL. */
 	const char *place;

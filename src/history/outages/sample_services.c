@@ -11,6 +11,7 @@
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
 #include "history/outages/account.h"
+#include "history/outages/sample_cause.h"
 #include "history/outages/sample_hosts.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
@@ -19,6 +20,8 @@
 
 struct sampler {
 	struct path *path;
+	const struct diagnosis *diagnosis; /* or NULL */
+	struct map diagnosed; /* from names to its services */
 	struct sample_hosts hosts;
 	struct arena *arena;
 	struct map down; /* the sample's resources that are not up */
@@ -348,22 +351,53 @@ static bool sample_services_is_across(const struct path *path, uint32_t service)
 	       !path_is_observed_down(path, path_needed(path, service, HOP_PROBE));
 }
 
+/* Adds what the path shows about a service, as far as that is no worse than `state`. */
+static void sample_services_describe(struct sampler *s, uint32_t service, enum hop_state state)
+{
+	const enum hop_state shown = path_hop(s->path, service)->state;
+	if (sample_services_is_across(s->path, service)) {
+		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->cause = "its VIP was on the other side of a partition";
+	} else if (shown == HOP_UNKNOWN) {
+		sample_services_unknown(s, service);
+	} else if (shown == HOP_DOWN && state == HOP_UNKNOWN) {
+		s->service->state = ACCOUNT_UNKNOWN;
+		s->service->cause = "the recorder could not determine its state";
+	} else if (shown == HOP_DOWN && state == HOP_DOWN) {
+		sample_services_down(s, service);
+	} else if (shown != HOP_OK && state != HOP_OK) {
+		sample_services_degraded(s, service);
+	}
+	sample_services_mark(s, SAMPLE_ONLY_DIAGNOSED,
+			     shown == HOP_DOWN && state != HOP_DOWN &&
+				     s->service->state <= ACCOUNT_UP);
+}
+
+static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
+{
+	static const struct diagnosed_service healthy = { .state = HOP_OK };
+	const struct diagnosed_service *listed = s->diagnosis->services.items;
+	const size_t at = map_get(&s->diagnosed, s->service->name);
+	const struct diagnosed_service *recorded = at == MAP_NONE ? &healthy : &listed[at];
+	const bool is_proven = sample_cause_read(s->diagnosis, recorded, s->arena, s->service);
+	sample_services_describe(s, service, recorded->state);
+	if (!is_proven || s->service->state != ACCOUNT_UP)
+		return;
+	s->service->state = ACCOUNT_DOWN;
+	s->service->traits |= SAMPLE_ONLY_DIAGNOSED | SAMPLE_UNLOGGED;
+	s->service->cause = s->service->root_cause;
+}
+
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
 	*s->service = (struct sample_thing){ .kind = ACCOUNT_SERVICE,
 					     .name = text_or(hop->name, ACCOUNT_NO_NAME),
 					     .state = ACCOUNT_UP };
-	if (sample_services_is_across(s->path, service)) {
-		s->service->state = ACCOUNT_UNKNOWN;
-		s->service->cause = "its VIP was on the other side of a partition";
-	} else if (hop->state == HOP_UNKNOWN) {
-		sample_services_unknown(s, service);
-	} else if (hop->state == HOP_DEGRADED) {
-		sample_services_degraded(s, service);
-	} else if (hop->state == HOP_DOWN) {
-		sample_services_down(s, service);
-	}
+	if (s->diagnosis != NULL)
+		sample_services_read_diagnosis(s, service);
+	else
+		sample_services_describe(s, service, hop->state);
 	sample_services_mark(s, SAMPLE_DIRECT, hop->at == PATH_NONE);
 	if (hop->at == PATH_NONE && s->needs.count == 0)
 		sample_services_list_needs(s, service);
@@ -391,12 +425,18 @@ static struct path *sample_services_build_path(const struct cluster *cluster, bo
 	return path;
 }
 
-void sample_services_add(struct sample *sample, const struct cluster *cluster, bool is_recorded)
+void sample_services_add(struct sample *sample, const struct cluster *cluster,
+			 const struct diagnosis *diagnosis, bool is_recorded)
 {
 	if (cluster->service_count == 0 && !is_recorded)
 		return;
 	struct sampler s = { .path = sample_services_build_path(cluster, is_recorded),
+			     .diagnosis = diagnosis,
 			     .arena = sample->arena };
+	for (size_t i = 0; diagnosis != NULL && i < diagnosis->services.count; i++) {
+		const struct diagnosed_service *services = diagnosis->services.items;
+		map_add(&s.diagnosed, services[i].name, i);
+	}
 	s.hosts = sample_hosts_make(s.path);
 	if (sample_hosts_doubt_vips(&s.hosts))
 		path_solve(s.path);
@@ -421,6 +461,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster, b
 	}
 	vec_done(&s.needs);
 	map_done(&s.down);
+	map_done(&s.diagnosed);
 	sample_hosts_done(&s.hosts);
 	path_free(s.path);
 }

@@ -98,7 +98,8 @@ static bool sample_table_is_same(const struct sample_thing *a, const struct samp
 			return false;
 	}
 	return same_or_none(a->cause, b->cause) && same_or_none(a->place, b->place) &&
-	       same_or_none(a->resource, b->resource);
+	       same_or_none(a->resource, b->resource) && same_or_none(a->problem, b->problem) &&
+	       same_or_none(a->root_cause, b->root_cause);
 }
 
 static void sample_table_put(struct sample_table *table, struct sample_thing thing)
@@ -114,6 +115,8 @@ static void sample_table_put(struct sample_table *table, struct sample_thing thi
 	thing.facts = facts;
 	thing.name = slot->thing.name;
 	thing.cause = intern_string(table->texts, thing.cause);
+	thing.problem = intern_string(table->texts, thing.problem);
+	thing.root_cause = intern_string(table->texts, thing.root_cause);
 	thing.place = intern_string(table->texts, thing.place);
 	thing.resource = intern_string(table->texts, thing.resource);
 	slot->thing = thing;

@@ -284,7 +284,8 @@ struct sample sample_take_nodes(const struct cluster *cluster)
 	return sample;
 }
 
-struct sample sample_take(const struct cluster *cluster, bool is_recorded)
+struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
+			  bool is_recorded)
 {
 	struct sample sample = sample_take_nodes(cluster);
 	sample.is_whole = true;
@@ -294,7 +295,7 @@ struct sample sample_take(const struct cluster *cluster, bool is_recorded)
 		for (size_t i = 0; i < cluster->application_count; i++)
 			sample_add_application(&sample, &cluster->applications[i]);
 	}
-	sample_services_add(&sample, cluster, is_recorded);
+	sample_services_add(&sample, cluster, diagnosis, is_recorded);
 	return sample;
 }
 

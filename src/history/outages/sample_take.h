@@ -8,9 +8,11 @@
 #include "history/outages/sample.h"
 
 struct cluster;
+struct diagnosis;
 
-/* `is_recorded`: as struct account has it. */
-struct sample sample_take(const struct cluster *cluster, bool is_recorded);
+/* `diagnosis`: the recorded one of that moment, or NULL. `is_recorded`: as struct account has it. */
+struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
+			  bool is_recorded);
 
 /* Only the summary and the nodes, for a cluster that has not been joined again. */
 struct sample sample_take_nodes(const struct cluster *cluster);

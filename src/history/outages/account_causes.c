@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/account_causes.h"
+
+#include <stdio.h>
+#include <sys/param.h>
+
+#include "base/same.h"
+#include "base/text.h"
+
+/* A time in which a service was down because of one problem. The sample table owns the texts. */
+struct held_cause {
+	const char *problem;
+	int64_t from_ms;
+	int64_t to_ms;
+	const char *current; /* the sentence that it has had since `to_ms`; NULL: it is over */
+	const char *longest; /* the sentence that it had longest */
+	int64_t longest_ms;
+};
+
+static void account_causes_end_sentence(struct held_cause *held, int64_t at_ms)
+{
+	if (held->longest == NULL || at_ms - held->to_ms >= held->longest_ms) {
+		held->longest = held->current;
+		held->longest_ms = at_ms - held->to_ms;
+	}
+	held->to_ms = at_ms;
+	held->current = NULL;
+}
+
+void account_causes_note(struct account_thing *service, const struct sample_thing *sample,
+			 int64_t at_ms)
+{
+	const char *sentence = sample == NULL ? NULL : sample->root_cause;
+	struct held_cause *last =
+		service->causes.count == 0 ? NULL : vec_last(&service->causes, sizeof(*last));
+	if (last != NULL && last->current != NULL) {
+		const bool continues =
+			sentence != NULL && same_text(last->problem, sample->problem);
+		if (!continues || !same_text(last->current, sentence))
+			account_causes_end_sentence(last, at_ms);
+		if (continues) {
+			last->current = sentence;
+			return;
+		}
+	}
+	if (sentence != NULL)
+		VEC_ADD(&service->causes, struct held_cause, .problem = sample->problem,
+			.from_ms = at_ms, .to_ms = at_ms, .current = sentence);
+}
+
+static void account_causes_offer(const struct held_cause *held, struct account_outage *outage)
+{
+	const int64_t held_ms = MIN(held->to_ms, outage->to_ms + ACCOUNT_LAG_MS) -
+				MAX(held->from_ms, outage->from_ms);
+	if (held_ms < MAX(outage->diagnosed_ms, 1) ||
+	    held_ms < (outage->to_ms - outage->from_ms) / 4)
+		return;
+	outage->diagnosed_ms = held_ms;
+	const size_t kept = outage->counts_len;
+	snprintf(outage->cause + kept, sizeof(outage->cause) - kept, "%s%s", kept == 0 ? "" : "; ",
+		 held->longest);
+	text_trim_partial(outage->cause);
+}
+
+void account_causes_assign(struct account *account)
+{
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		VEC_FOREACH (struct account_outage, outage, &thing->outages)
+			outage->diagnosed_ms = 0;
+		VEC_FOREACH (const struct held_cause, held, &thing->causes) {
+			ACCOUNT_FOREACH_DURING (outage, &thing->outages,
+						held->from_ms - ACCOUNT_LAG_MS, held->to_ms)
+				account_causes_offer(held, outage);
+		}
+	}
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Names the root cause of each outage of a service, from the recorded diagnosis. Pure. */
+
+#pragma once
+
+#include "history/outages/account.h"
+#include "history/outages/sample.h"
+
+/* Notes the root cause that a service has from `at_ms` on. NULL: none. */
+void account_causes_note(struct account_thing *service, const struct sample_thing *sample,
+			 int64_t at_ms);
+
+/* Gives each outage the root cause that held longest during it, unless that was for less than a
+ * quarter of it. Call it again when their times have changed. */
+void account_causes_assign(struct account *account);
