@@ -26,6 +26,9 @@ int64_t clock_mono_ms(void);
 /* The same clock in microseconds: for slices of work. */
 int64_t clock_mono_us(void);
 
+/* This thread's CPU time in microseconds: for limits that must not depend on the host's load. */
+int64_t clock_cpu_us(void);
+
 /* Milliseconds since 1970-01-01 UTC: for what a person or a report reads. */
 int64_t clock_wall_ms(void);
 

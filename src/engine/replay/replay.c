@@ -30,7 +30,8 @@
 /* The rules need a history of this length. Making it takes at most the budget. */
 #define BEFORE_MS        ((int64_t)15 * 60 * 1000)
 #define BEFORE_BUDGET_US ((int64_t)100000)
-/* The last seconds of it tell a move from an outage, and have a budget of their own. */
+/* The last seconds of it tell a move from an outage, and have a budget of their own. It is CPU
+ * time, so that a busy host gives the same answer. */
 #define LAST_BUDGET_US ((int64_t)500000)
 /* Failed requests are recorded within this time. */
 #define RECORDED_MS (2 * CLOCK_MINUTE_MS)
@@ -391,7 +392,9 @@ static struct history *replay_history(void *user)
 		scan_new(replay->past, replay->like, replay->at_ms - BEFORE_MS, replay->at_ms + 1);
 	if (scan_step(scan, BEFORE_BUDGET_US)) {
 		scan_skip_to(scan, replay->at_ms - SCAN_SETTLE_MS);
-		scan_step(scan, LAST_BUDGET_US);
+		const int64_t end_us = clock_cpu_us() + LAST_BUDGET_US;
+		while (scan_step(scan, BEFORE_BUDGET_US) && clock_cpu_us() < end_us)
+			;
 	}
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
