@@ -118,6 +118,29 @@ class RecordedDiagnosis(Service):
         self.record(up(0), haproxy(100, "DOWN"), haproxy(130))
         self.assertEqual((self.replay(self.at(110)).split()[1], self.outages()), ("OK:", []))
 
+    def test_a_lost_record_ends_the_last_diagnosis(self):
+        with open(self.record(up(0), haproxy(100, "DOWN"), down(100), haproxy(200), up(200)), "r+b") as file:
+            file.seek(file.read().index(down(100)[3].encode()) - 5)
+            file.write(b"X")
+        self.assertEqual((self.replay(self.at(150)).count("[backend-down]"), self.outages()), (1, [(100, "no server was left; a: DOWN")]))
+
+    def test_an_unknown_state_ends_no_outage(self):
+        self.record(haproxy(100, "DOWN"), down(100), (DOCUMENT, 130, 2, OK + "service\tweb\nstate\tunknown\n"), down(160), haproxy(200), up(200))
+        service = json.loads(cli_case.run("report", self.recording, "--format=json").stdout)["things"][0]
+        self.assertEqual((self.outages(), service["unknown_ms"]), ([(100, "shop is stopped")], 0))
+
+    def test_maintenance_during_a_confirmed_failure_is_unplanned(self):
+        self.record(down(97), haproxy(100, "DOWN"), haproxy(200, "MAINT"), closed(200), haproxy(230), up(230))
+        self.assertEqual(self.summary(), ([(133, False, True)], [133]))
+
+    def test_a_diagnosis_from_before_a_gap_begins_no_outage_after_it(self):
+        self.record(down(100), (GAP, 170, 0, "30000"), up(171))
+        self.assertEqual(self.outages(), [(40, "shop is stopped")])
+
+    def test_a_flapping_fault_counts_each_time(self):
+        self.record(*(record for second in range(100, 130, 3) for record in (down(second), up(second + 2))))
+        self.assertEqual(self.summary(), ([(2, False, True)] * 10, [20]))
+
     def test_without_a_diagnosis_the_documents_decide(self):
         self.record(haproxy(100, "DOWN"), haproxy(130))
         self.assertEqual((self.replay(self.at(110)).split()[1], self.outages()), ("CRITICAL:", [(30, "no server was left; a: DOWN")]))

@@ -300,7 +300,8 @@ static void recording_set_clock(struct recording *recording, struct past_list *l
 		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
 }
 
-/* The next recorder may be of a release that records no diagnosis. */
+/* Call it where the next diagnosis may be missing: a record is lost, or another recorder begins,
+ * which may be of a release that writes none. */
 static void recording_end_diagnosis(struct recording *recording, struct past_list *list)
 {
 	if (recording->diagnosis == NULL)
@@ -467,6 +468,9 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	segment->numbers_from_ms = INT64_MAX;
 	for (size_t i = 0; i < count; i++) {
 		const struct record *record = &records[i].record;
+		if (i > 0 && records[i].at - records[i - 1].at !=
+				     (uint64_t)records[i - 1].record.stored + RECORD_HEAD_SIZE)
+			recording_end_diagnosis(recording, list);
 		recording_add_record(recording, list, reader, i, record);
 		if (record->kind != RECORD_NUMBERS)
 			continue;

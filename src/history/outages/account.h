@@ -19,9 +19,6 @@
 struct cluster;
 struct sample_table;
 
-/* A diagnosis and the documents that led to it are recorded within this time. */
-#define ACCOUNT_LAG_MS 2000
-
 /* A time in which the state of something is unknown. */
 struct account_unknown {
 	int64_t from_ms;
@@ -50,7 +47,7 @@ struct account_outage {
 	bool lacked_quorum; /* when it began, so no operator asked for the stop behind it */
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
 	bool of_diagnosis; /* at first only the recorded diagnosis showed it */
-	bool is_apart; /* it follows another one at once, and only one of them is planned */
+	bool is_apart; /* it began where planned work met a diagnosed fault */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
 	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */

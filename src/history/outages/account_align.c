@@ -111,21 +111,26 @@ static void account_align_outage(const struct account *account, const struct beh
 	outage->from_within_ms = first->from_within_ms;
 }
 
-/* Planned work can have begun before a status showed it. Takes that time from the last outage. */
-static void account_align_make_room(struct vec *outages, int64_t from_ms)
+/* Planned work can have begun before a status showed it. Takes that time from the last outage, if
+ * the next one must not be merged with it. Returns whether that is so. */
+static bool account_align_keep_apart(struct vec *outages, const struct account_outage *next)
 {
+	if (!next->is_apart || outages->count == 0)
+		return false;
 	struct account_outage *last = vec_last(outages, sizeof(*last));
-	last->to_ms = MIN(last->to_ms, from_ms);
+	if (last->planned == next->planned)
+		return false;
+	last->to_ms = MIN(last->to_ms, next->from_ms);
 	if (last->to_ms <= last->from_ms)
 		outages->count--;
+	return true;
 }
 
 /* Adds an outage to those that are in order, and merges those that it reaches back to. */
 static void account_align_add(struct vec *outages, struct account_outage outage)
 {
-	if (outages->count > 0 && outage.is_apart)
-		account_align_make_room(outages, outage.from_ms);
-	while (outages->count > 0 && !outage.is_apart) {
+	const bool is_apart = account_align_keep_apart(outages, &outage);
+	while (outages->count > 0 && !is_apart) {
 		struct account_outage last =
 			*(struct account_outage *)vec_last(outages, sizeof(last));
 		if (last.to_ms < outage.from_ms || last.open)

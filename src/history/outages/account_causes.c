@@ -9,6 +9,9 @@
 #include "base/same.h"
 #include "base/text.h"
 
+/* The diagnosis follows a change by up to a poll. */
+#define LAG_MS 2000
+
 /* A time in which a service was down because of one problem. The sample table owns the texts. */
 struct held_cause {
 	const char *problem;
@@ -52,8 +55,8 @@ void account_causes_note(struct account_thing *service, const struct sample_thin
 
 static void account_causes_offer(const struct held_cause *held, struct account_outage *outage)
 {
-	const int64_t held_ms = MIN(held->to_ms, outage->to_ms + ACCOUNT_LAG_MS) -
-				MAX(held->from_ms, outage->from_ms);
+	const int64_t held_ms =
+		MIN(held->to_ms, outage->to_ms + LAG_MS) - MAX(held->from_ms, outage->from_ms);
 	if (held_ms < MAX(outage->diagnosed_ms, 1) ||
 	    held_ms < (outage->to_ms - outage->from_ms) / 4)
 		return;
@@ -70,8 +73,8 @@ void account_causes_assign(struct account *account)
 		VEC_FOREACH (struct account_outage, outage, &thing->outages)
 			outage->diagnosed_ms = 0;
 		VEC_FOREACH (const struct held_cause, held, &thing->causes) {
-			ACCOUNT_FOREACH_DURING (outage, &thing->outages,
-						held->from_ms - ACCOUNT_LAG_MS, held->to_ms)
+			ACCOUNT_FOREACH_DURING (outage, &thing->outages, held->from_ms - LAG_MS,
+						held->to_ms)
 				account_causes_offer(held, outage);
 		}
 	}

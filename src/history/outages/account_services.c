@@ -18,6 +18,8 @@
 #define TAKEOVER_MS 10000
 /* A busy host delays a poll for less than this, and the heartbeats of one that is cut off expire. */
 #define LATE_MS 20000
+/* A diagnosis and the documents that led to it are recorded within this time. */
+#define SKEW_MS 1000
 
 /* The sample of a service, completed from the account. */
 struct entry {
@@ -175,13 +177,16 @@ static void account_services_end_early(struct account *account, const struct acc
 
 /* Ends the current outage where planned work meets a diagnosed fault, so that neither counts as the
  * other. Returns whether it did. */
-static bool account_services_split(struct account *account, const struct entry *entry)
+static bool account_services_split(struct account *account, const struct account_thing *thing,
+				   const struct entry *entry)
 {
-	const char *name = entry->sample->name;
+	const char *name = thing->name;
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	if (outage == NULL)
 		return false;
-	const bool work_begins = outage->of_diagnosis && entry->state == ACCOUNT_PLANNED;
+	const bool work_begins =
+		outage->of_diagnosis && entry->state == ACCOUNT_PLANNED &&
+		(thing->traits & (SAMPLE_ONLY_DIAGNOSED | SAMPLE_IN_TRANSITION)) != 0;
 	const bool work_ends = outage->planned && entry->state == ACCOUNT_DOWN &&
 			       account_services_has(entry, SAMPLE_ONLY_DIAGNOSED);
 	if (!work_begins && !work_ends)
@@ -199,7 +204,7 @@ account_services_note(struct account *account, struct account_thing *thing, stru
 {
 	const char *name = entry->sample->name;
 	const int64_t at_ms = account->looked_ms;
-	const bool is_apart = account_services_split(account, entry);
+	const bool is_apart = account_services_split(account, thing, entry);
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
 	if (begins)
@@ -296,7 +301,7 @@ static void account_services_confirm(struct account *account, struct account_thi
 {
 	const int64_t at_ms = account->looked_ms;
 	const int64_t within_ms = account->within_ms;
-	if (thing->claim_ms == 0 || at_ms - thing->claim_ms < ACCOUNT_LAG_MS)
+	if (thing->claim_ms == 0 || at_ms - thing->claim_ms <= SKEW_MS)
 		return;
 	account_set_time(account, thing->claim_ms, -1);
 	account_services_apply(account, thing, &thing->claim);
@@ -309,8 +314,9 @@ void account_services_read(struct account *account, const struct sample_thing *s
 	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, service->name);
 	account_causes_note(thing, service, account->looked_ms);
 	account_services_confirm(account, thing);
-	if ((service->traits & SAMPLE_ONLY_DIAGNOSED) == 0 ||
-	    (thing->traits & SAMPLE_ONLY_DIAGNOSED) != 0) {
+	const bool is_confirmed =
+		(thing->traits & SAMPLE_ONLY_DIAGNOSED) != 0 && thing->state == service->state;
+	if ((service->traits & SAMPLE_ONLY_DIAGNOSED) == 0 || is_confirmed) {
 		thing->claim_ms = 0;
 		account_services_apply(account, thing, service);
 		return;

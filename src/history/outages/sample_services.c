@@ -361,6 +361,8 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 	} else if (shown == HOP_UNKNOWN) {
 		sample_services_unknown(s, service);
 	} else if (shown == HOP_DOWN && state == HOP_UNKNOWN) {
+		/* Like an operation, this begins no outage and ends none. */
+		s->service->traits |= SAMPLE_IN_TRANSITION;
 		s->service->state = ACCOUNT_UNKNOWN;
 		s->service->cause = "the recorder could not determine its state";
 	} else if (shown == HOP_DOWN && state == HOP_DOWN) {
