@@ -67,8 +67,9 @@ class DemoPast(Service):
         self.assertEqual([incident["what"] for incident in incidents if re.match("server (mysql|redis)", incident["what"])], [])
 
     def test_the_page_tells_of_it(self):
-        self.serve(sources=["--demo"])
-        # It is made with what the processor has left.
+        # The history is made at the lowest priority. Linux shares the CPUs by session, so the other
+        # tests cannot starve it there; nor can the server, if it polls rarely.
+        self.serve("--interval=2s", sources=["--demo"], own_session=True)
         self.wait_for(lambda: re.search("(?s)Recent events.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]), seconds=DEADLINE)
 
     def test_it_goes_on_while_the_demo_runs(self):
