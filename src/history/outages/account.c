@@ -12,7 +12,6 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "history/outages/account_services.h"
 #include "history/outages/sample_table.h"
 
 const char *account_kind_word(enum account_kind kind)
@@ -234,28 +233,10 @@ void account_set_resource(struct account *account, const char *application, cons
 		things[index].resource = xstrdup(resource);
 }
 
-void account_end(struct account *account, int64_t at_ms)
+void account_end_thing(const struct account *account, struct account_thing *thing)
 {
-	account_set_time(account, at_ms, 0);
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		account_services_end(account, thing);
-		account_note_unknown(thing, false, NULL, at_ms);
-		account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
-	}
-	if (account->is_blind) {
-		struct account_unknown *span = vec_last(&account->blind, sizeof(*span));
-		span->to_ms = at_ms;
-	}
-	account->is_blind = false;
-}
-
-void account_blind(struct account *account, int64_t at_ms)
-{
-	if (account->is_blind)
-		return;
-	account_end(account, at_ms);
-	account->is_blind = true;
-	VEC_ADD(&account->blind, struct account_unknown, .from_ms = at_ms, .to_ms = at_ms);
+	account_note_unknown(thing, false, NULL, account->looked_ms);
+	account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
 }
 
 static int64_t account_sum_ms(const struct vec *unknown)

@@ -199,6 +199,9 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
 
+/* Notes that a thing is not observed from now on. */
+void account_end_thing(const struct account *account, struct account_thing *thing);
+
 /* Takes back that a thing is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);
 

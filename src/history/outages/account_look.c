@@ -312,3 +312,26 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 	account_look(account, at_ms);
 	sample_done(&sample);
 }
+
+void account_end(struct account *account, int64_t at_ms)
+{
+	account_set_time(account, at_ms, 0);
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		account_services_end(account, thing);
+		account_end_thing(account, thing);
+	}
+	if (account->is_blind) {
+		struct account_unknown *span = vec_last(&account->blind, sizeof(*span));
+		span->to_ms = at_ms;
+	}
+	account->is_blind = false;
+}
+
+void account_blind(struct account *account, int64_t at_ms)
+{
+	if (account->is_blind)
+		return;
+	account_end(account, at_ms);
+	account->is_blind = true;
+	VEC_ADD(&account->blind, struct account_unknown, .from_ms = at_ms, .to_ms = at_ms);
+}
