@@ -141,6 +141,11 @@ class RecordedDiagnosis(Service):
         self.record(*(record for second in range(100, 130, 3) for record in (down(second), up(second + 2))))
         self.assertEqual(self.summary(), ([(2, False, True)] * 10, [20]))
 
+    def test_a_service_that_was_recorded_under_another_name_keeps_its_outage(self):
+        renamed = (DOCUMENT, 100, 2, down(100)[3].replace("service\tweb", "service\tother"))
+        self.record(up(0), haproxy(100, "DOWN"), renamed, haproxy(200), up(200))
+        self.assertEqual(self.outages(), [(100, "no server was left; a: DOWN")])
+
     def test_without_a_diagnosis_the_documents_decide(self):
         self.record(haproxy(100, "DOWN"), haproxy(130))
         self.assertEqual((self.replay(self.at(110)).split()[1], self.outages()), ("CRITICAL:", [(30, "no server was left; a: DOWN")]))

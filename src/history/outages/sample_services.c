@@ -22,6 +22,7 @@ struct sampler {
 	struct path *path;
 	const struct diagnosis *diagnosis; /* or NULL */
 	struct map diagnosed; /* from names to its services */
+	bool has_unmatched; /* one of them is down, and not in the path */
 	struct sample_hosts hosts;
 	struct arena *arena;
 	struct map down; /* the sample's resources that are not up */
@@ -377,10 +378,13 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 
 static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 {
-	static const struct diagnosed_service healthy = { .state = HOP_OK };
+	struct diagnosed_service unlisted = { .state = HOP_OK, .cause = PROBLEM_NO_CAUSE };
+	/* The recorder may have known this service by another name. */
+	if (s->has_unmatched)
+		unlisted.state = path_hop(s->path, service)->state;
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
-	const struct diagnosed_service *recorded = at == MAP_NONE ? &healthy : &listed[at];
+	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
 	const bool is_proven = sample_cause_read(s->diagnosis, recorded, s->arena, s->service);
 	sample_services_describe(s, service, recorded->state);
 	if (!is_proven || s->service->state != ACCOUNT_UP)
@@ -438,6 +442,9 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 	for (size_t i = 0; diagnosis != NULL && i < diagnosis->services.count; i++) {
 		const struct diagnosed_service *services = diagnosis->services.items;
 		map_add(&s.diagnosed, services[i].name, i);
+		if (services[i].state == HOP_DOWN &&
+		    path_service(s.path, services[i].name) == PATH_NONE)
+			s.has_unmatched = true;
 	}
 	s.hosts = sample_hosts_make(s.path);
 	if (sample_hosts_doubt_vips(&s.hosts))
