@@ -341,6 +341,16 @@ class Pair(cli_case.Case):
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
         self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
+    def test_a_keepalived_that_has_loaded_its_file_outranks_ours(self):
+        def review():
+            return self.holter("review", "--format=json", "--timeout=60s")
+
+        self.start()
+        refusing = f'[ "$1" = -t ] || exec {shutil.which("keepalived", path=PATH)} "$@"\necho "the virtual router id must be set"; exit 4\n'
+        os.chmod(self.write("keepalived", f"#!/bin/sh\n{refusing}"), 0o755)
+        self.assertNotIn("keepalived-refuses", self.until(review, "lb2: keepalived -t of this host.* stopped at"))
+        self.until(lambda: self.on("lb2", "echo '# edited' >>/etc/keepalived/keepalived.conf") + review(), "keepalived-refuses")
+
     def test_a_check_does_not_wait_for_a_suspended_haproxy(self):
         self.start()
         self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
