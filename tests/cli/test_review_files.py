@@ -279,6 +279,32 @@ class HAProxy(Files):
         self.assert_one(old, "haproxy-refuses", "info", "reqadd.*line 19, and 1 more")
         self.assertEqual(self.found(HAPROXY + "    server three 192.0.2.3:80 check init-state down\n"), [])
 
+    def test_what_an_older_version_accepts_is_no_risk(self):
+        removed = "".join(f"    reqadd X-{n}:\\ b\n" for n in range(60))
+        for lines in removed, " bind-process 2-4\nglobal\n nbproc 4\n", " reqisetbe ^Host app\n", " option httpchk GET / HTTP/1.1\\r\\nHost:\\ www\n":
+            with self.subTest(lines[:20]):
+                self.assertEqual(self.found(HAPROXY + lines), [])
+
+    def test_what_a_newer_version_accepts_is_no_risk(self):
+        for lines in ("acl both acl(office)\n http-request deny if both", "http-request set-timeout  client 5s", "bind abnsz@edge",
+                      "http-request set-header X-A %[query,param(a)]", "compression minsize-res 1k", "backend logs\n mode log\n balance log-hash crc32",
+                      "backend checked\n option httpchk GET / HTTP/1.1 www", "healthcheck deep\n type httpchk",
+                      "global\n expose-experimental-directives\nlisten more\n bind :81\n http-request normalize-uri path-merge-slashes"):
+            with self.subTest(lines):
+                self.assertEqual(self.found(HAPROXY.replace("    default_backend app\n", f" default_backend app\n {lines}\n")), [])
+
+    def test_a_newer_keyword_excuses_only_its_own_line(self):
+        text = HAPROXY.replace("backend app\n    balance roundrobin", "backend other\n balance log-hash crc32\nbackend app\n balance roundrobbin # not guid")
+        self.assert_one(text, "haproxy-refuses", "critical", "balance only supports.*line 18$")
+
+    def test_no_certificate_is_opened(self):
+        certificate = self.write("a.pem", "no certificate")
+        for option in "crt", "default-crt", "crt-list", "ca-file":
+            with self.subTest(option):
+                answer = self.review(HAPROXY + f"frontend more\n bind :444 ssl {option} {certificate}\n", "--all")
+                self.assertEqual(answer["findings"], [])
+                self.assertNotIn("stopped at", " ".join(answer["not_checked"]))
+
     def test_nothing_is_run(self):
         script, ran = self.trap()
         lua = self.write("trap.lua", f"io.open('{ran}', 'w'):close()\n")
@@ -332,6 +358,11 @@ class Keepalived(Files):
     def test_keepalived_judges(self):
         self.assert_one(KEEPALIVED.replace("virtual_router_id 51", ""), "keepalived-refuses", "critical", "router id must be set")
         self.assertEqual(self.found(KEEPALIVED.replace("priority", "prioity")), [("daemon-warns", "line 8")])
+
+    @needs("keepalived")
+    def test_what_a_newer_version_accepts_is_no_risk(self):
+        text = KEEPALIVED.replace("priority 100", "v3_checksum_as_v2\nprioity 100")
+        self.assertEqual(self.found(f"global_defs {{\nvrrp_delay_after_boot 5\n}}\n{text}"), [("daemon-warns", "line 12")])
 
     @needs("keepalived")
     def test_parameters(self):

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "parsers/sanitize/keepalived_conf.h"
+#include "parsers/sanitize/newer_keywords.h"
 
 const struct conf_daemon_names conf_daemons[CONF_DAEMON_COUNT] = {
 	[CONF_COROSYNC] = { "corosync", "corosync.conf", "corosync -t", "corosync" },
@@ -29,10 +30,16 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "supported anymore", COMPLAINT_OUTDATED },
 	{ "supported any more", COMPLAINT_OUTDATED },
 	{ "exist anymore", COMPLAINT_OUTDATED },
+	{ "no longer supported", COMPLAINT_OUTDATED },
+	{ "hiding headers or body", COMPLAINT_OUTDATED }, /* in "option httpchk" */
+	{ "supports numbers from 1 to 1", COMPLAINT_OUTDATED }, /* a process of nbproc */
+	{ "keyword 'reqisetbe'", COMPLAINT_OUTDATED },
+	{ "keyword 'reqsetbe'", COMPLAINT_OUTDATED },
 	{ "use the 'bind' keyword for listening", COMPLAINT_OUTDATED },
 	{ "'listen' or 'defaults' expected", COMPLAINT_NOISE }, /* follows a refused section */
 	{ "socket for nameserver", COMPLAINT_UNDECIDED },
-	{ "address: 'mptcp", COMPLAINT_UNDECIDED },
+	{ "too many fatal errors", COMPLAINT_UNDECIDED },
+	{ "'option httpchk' cannot handle", COMPLAINT_UNDECIDED }, /* 3.1 added a host */
 	{ "keyword 'wurfl-", COMPLAINT_UNDECIDED },
 	{ "keyword '51degrees-", COMPLAINT_UNDECIDED },
 	{ "keyword 'deviceatlas-", COMPLAINT_UNDECIDED },
@@ -125,54 +132,11 @@ static const struct complaint_rule corosync_messages[] = {
 	{ "", COMPLAINT_REFUSAL },
 };
 
-/* Prefixes of the common keywords that a version of HAProxy has and the one before it lacks. */
-static const struct {
-	const char *version;
-	const char *keywords;
-} haproxy_additions[] = {
-	{ "2.4", "baseq|bc_dst|bc_src|clitcpka-|srvtcpka-|default-path|expose-experimental|fix_|"
-		 "http_fail_|iif|json_query|lua-load-per-thread|mqtt_|normalize-uri|"
-		 "numa-cpu-mapping|pathq|process-vary|replace-pathq|set-pathq|set-timeout|"
-		 "show-modules|ssl-load-extra-del-ext|url_enc|wait-for-body|.if|.elif|.else|.endif|"
-		 ".notice|.warning|.alert|.diag" },
-	{ "2.6",
-	  "add_item|bc_err|close-spread-time|cluster-secret|error-log-format|fc_dst|fc_err|"
-	  "fc_src|fd-hard-limit|h1-accept-|h2-workaround-|http-restrict-|httpslog|"
-	  "idle-close-on-response|last_rule_|set-var-fmt|shards|ssl-prov|ssl_fc_err|thread" },
-	{ "2.8", "bc_rtt|client-sigalgs|forwarded|host_only|no-alpn|no-quic|port_only|prealloc-fd|"
-		 "rfc7239_|sc-add-gpc|set-bandwidth-limit|sigalgs|ssl-default-bind-sigalgs|"
-		 "table_expire|table_idle" },
-	{ "3.0", "client-hs|default-crt|expose-deprecated|fc_glitches|fc_pp_tlv|glitch_|guid|"
-		 "harden.|hash-key|http-err-codes|http-fail-codes|httpclient.|limited-quic|"
-		 "ocsp-update|pool-conn-name|set-bc-|set-fc-|set-proxy-v2-tlv|setcap|"
-		 "ssl-default-server-curves|ssl-default-server-sigalgs|ssl-security-level|"
-		 "stats-file|thread-hard-limit" },
-	{ "3.2", "accept-unsafe-|acme|check-reuse-pool|cpu-policy|cpu-set|dns-accept-family|do-log"
-		 "|hash-preserve-affinity|http-drop-|idle-ping|init-state|log-steps|pause|quic|"
-		 "set-retries|ssl-f-use|strict-maxconn|term_events|tune.applet.|tune.disable-|"
-		 "tune.h1.|tune.h2.be.|tune.h2.fe.|tune.listener.|tune.lua.|tune.quic.|"
-		 "tune.renice.|tune.ssl.ocsp-|tune.stick-|warn-blocked-" },
-};
-
 static enum complaint_grade complaints_grade(const struct complaint_rule *rule, const char *text)
 {
 	while (strstr(text, rule->words) == NULL)
 		rule++;
 	return rule->grade;
-}
-
-/* "unknown keyword 'guid' in …", "'http-request' expects …, but got 'pause'" */
-static bool complaints_needs_newer(const char *text, const char *version)
-{
-	const char *word =
-		strchr(text_or(strstr(text, "unknown "), text_or(strstr(text, "got '"), "")), '\'');
-	for (size_t i = 0; word != NULL && version != NULL && i < ARRAY_SIZE(haproxy_additions);
-	     i++) {
-		if (strverscmp(version, haproxy_additions[i].version) < 0 &&
-		    text_has_prefix_of(haproxy_additions[i].keywords, word + 1))
-			return true;
-	}
-	return false;
 }
 
 /* Sets the line from the first "PATH:12" or "Line 12", and the text without the path. */
@@ -214,15 +178,12 @@ static const char *complaints_after(const char *s, const char *words)
 /* The functions for each daemon set the grade of a line, and return its message. */
 
 /* "[ALERT] (7) : config : parsing [PATH:12] : TEXT" */
-static const char *complaints_of_haproxy(const char *line, const char *version,
-					 enum complaint_grade *grade)
+static const char *complaints_of_haproxy(const char *line, enum complaint_grade *grade)
 {
 	if (text_has_prefix(line, "[ALERT]"))
 		*grade = complaints_grade(haproxy_alerts, line);
 	else if (text_has_prefix(line, "[WARNING]"))
 		*grade = complaints_grade(haproxy_warnings, line);
-	if (*grade == COMPLAINT_REFUSAL && complaints_needs_newer(line, version))
-		*grade = COMPLAINT_UNDECIDED;
 	return complaints_after(complaints_after(line, " : "), "config : ");
 }
 
@@ -247,10 +208,12 @@ static const char *complaints_of_keepalived(const char *line, enum complaint_gra
 	return line;
 }
 
-/* A message without the name of the proxy, server or instance that it is about. */
-static const char *complaints_key(const char *s, struct arena *arena)
+/* A message's grade and text, without the name of its proxy, server or instance. */
+static const char *complaints_key(const struct complaint *complaint, struct arena *arena)
 {
+	const char *s = complaint->text;
 	struct bytes key = { 0 };
+	bytes_printf(&key, "%d ", (int)complaint->grade);
 	if (text_has_prefix_of("(|'server |'bind ", s))
 		s += 1 + strcspn(s + 1, ")'");
 	while (*s != '\0') {
@@ -264,13 +227,29 @@ static const char *complaints_key(const char *s, struct arena *arena)
 	return arena_take(arena, &key);
 }
 
+/* Whether a message is about a line for a newer version, or one that uses such a line's ACL. */
+static bool complaints_needs_newer(const struct complaints *all, const struct complaint *complaint)
+{
+	if (complaint->line == 0 || complaint->line > all->lines.count)
+		return false;
+	const char *line = ((const char *const *)all->lines.items)[complaint->line - 1];
+	if (all->daemon == CONF_KEEPALIVED)
+		return text_has_prefix(complaint->text, "Unknown keyword") &&
+		       newer_keywords_in_keepalived(line);
+	if (all->daemon != CONF_HAPROXY || complaint->grade != COMPLAINT_REFUSAL ||
+	    all->version == NULL)
+		return false;
+	return newer_keywords_in_haproxy(line, all->version) ||
+	       (all->has_newer_line && strstr(complaint->text, "no such ACL") != NULL);
+}
+
 static void complaints_add(struct complaints *all, const char *line, const char *path)
 {
 	struct complaint new = { .daemon = all->daemon,
 				 .grade = COMPLAINT_NOISE,
 				 .is_quoted = true };
 	if (all->daemon == CONF_HAPROXY)
-		line = complaints_of_haproxy(line, all->version, &new.grade);
+		line = complaints_of_haproxy(line, &new.grade);
 	else if (all->daemon == CONF_COROSYNC)
 		line = complaints_of_corosync(line, &new.grade);
 	else
@@ -281,12 +260,16 @@ static void complaints_add(struct complaints *all, const char *line, const char 
 	new.is_reference = strcasestr(line, "unable to find") != NULL;
 	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
 		new.line -= KEEPALIVED_CONF_ADDED_LINES;
+	if (complaints_needs_newer(all, &new)) {
+		new.grade = COMPLAINT_UNDECIDED;
+		all->has_newer_line = true;
+	}
 
 	/* keepalived reads the file once for each of its processes. */
 	if (!map_add(&all->seen, arena_printf(all->arena, "%zu\n%s", new.line, new.text), 0))
 		return;
 	const size_t at =
-		map_add_or_get(&all->seen, complaints_key(new.text, all->arena), all->items.count);
+		map_add_or_get(&all->seen, complaints_key(&new, all->arena), all->items.count);
 	if (at == all->items.count)
 		VEC_PUSH(&all->items, struct complaint, new);
 	else
@@ -315,12 +298,14 @@ void complaints_compare(struct complaints *all, const char *file, const char *co
 {
 	for (size_t i = 0; all->daemon == CONF_KEEPALIVED && i < KEEPALIVED_CONF_ADDED_LINES; i++)
 		copy = complaints_next_line(copy);
+	all->lines.count = 0;
 	for (size_t number = 1; *file != '\0'; number++) {
 		const size_t len = strcspn(file, "\r\n");
 		const bool is_comment = strchr(all->daemon == CONF_KEEPALIVED ? "#!" : "#",
 					       file[strspn(file, " \t")]) != NULL;
 		if (!is_comment && strncmp(file, copy, len) != 0)
 			VEC_PUSH(&all->withheld, size_t, number);
+		VEC_PUSH(&all->lines, const char *, file);
 		file = complaints_next_line(file);
 		copy = complaints_next_line(copy);
 	}
@@ -329,6 +314,7 @@ void complaints_compare(struct complaints *all, const char *file, const char *co
 void complaints_done(struct complaints *all)
 {
 	vec_done(&all->items);
+	vec_done(&all->lines);
 	vec_done(&all->withheld);
 	map_done(&all->seen);
 }

@@ -51,9 +51,11 @@ struct complaints {
 	const char *version; /* NULL: the output does not have it */
 	struct vec items; /* struct complaint */
 	struct map seen;
+	struct vec lines; /* const char *: where each line of the file begins */
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
 	bool is_partial; /* what it did not get may resolve any complaint */
 	bool is_other_version; /* than the one on the file's own host */
+	bool has_newer_line; /* a message so far was about a line for a newer version */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must
@@ -61,7 +63,8 @@ struct complaints {
 void complaints_read(struct complaints *all, const char *output, const char *path,
 		     const char *only);
 
-/* Adds the lines of a file that differ in its copy to `withheld`, except for comments. */
+/* Sets `lines`, and adds those that differ in the copy to `withheld`, except for comments. `file`
+ * must stay valid while its messages are read. */
 void complaints_compare(struct complaints *all, const char *file, const char *copy);
 
 void complaints_done(struct complaints *all);

@@ -28,7 +28,7 @@ static const char sections[] =
 
 /* These sections are left out with all their lines. */
 static const char other_sections[] = "program|ring|fcgi-app|log-forward|http-errors|crt-store|"
-				     "traces|acme|log-profile|dynamic-update";
+				     "traces|acme|log-profile|dynamic-update|healthcheck";
 
 /* Harmless in any section, unless haproxy_cfg_needs_host() is true for an argument. Some have been removed from HAProxy. */
 static const char directives[] =
@@ -36,7 +36,8 @@ static const char directives[] =
 	"block|busy-polling|ca-base|capture|chroot|clitcpka-cnt|clitcpka-idle|clitcpka-intvl|"
 	"clitimeout|close-spread-time|compression|contimeout|cookie|crt-base|daemon|declare|"
 	"default-server|default_backend|description|disabled|email-alert|enabled|"
-	"error-log-format|errorloc|errorloc302|errorloc303|force-persist|fullconn|gid|grace|"
+	"error-log-format|errorloc|errorloc302|errorloc303|expose-deprecated-directives|"
+	"expose-experimental-directives|force-persist|fullconn|gid|grace|"
 	"h1-case-adjust|hard-stop-after|hash-balance-factor|hash-type|hold|http-after-response|"
 	"http-check|http-error|http-request|http-response|http-reuse|http-send-name-header|id|"
 	"ignore-persist|insecure-fork-wanted|log|log-format|log-format-sd|log-send-hostname|"
@@ -178,7 +179,7 @@ static void haproxy_cfg_put_addresses(const char *s, struct arena *arena, struct
 		const char *host = strchr(one, '@') == NULL ? one : strchr(one, '@') + 1;
 		const char *port = text_or(strrchr(host, ':'), host + strlen(host));
 		bool is_name =
-			!text_has_prefix_of("unix@|abns|fd@|sockpair@|ipv6@", one) &&
+			!text_has_prefix_of("unix@|abns|fd@|sockpair@|ipv6@|rhttp@", one) &&
 			haproxy_cfg_is_host_name(host) &&
 			haproxy_cfg_is_host_name(arena_strndup(arena, host, (size_t)(port - host)));
 		if (is_name)
