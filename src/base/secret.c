@@ -582,7 +582,7 @@ static const char *secret_phrase(struct scan *scan, struct span name, const char
 		return password.to;
 	}
 	if (secret_is(name, "sqlplus|rman|dgmgrl|sqlldr|expdp|impdp")) {
-		while (at < end && *at == '-')
+		while (secret_fits((struct span){ at, end }, "-|target |catalog |auxiliary ", true))
 			at = secret_skip(secret_until(at, end, BLANKS), end, " ");
 		at = secret_name_end(at, end);
 		if (end - at < 2 || *at != '/' || !isgraph((unsigned char)at[1]))
