@@ -289,11 +289,17 @@ class HAProxy(Files):
         for lines in ("acl both acl(office)\n http-request deny if both", "http-request set-timeout  client 5s", "bind abnsz@edge",
                       "http-request set-header X-A %[query,param(a)]", "compression minsize-res 1k", "backend logs\n mode log\n balance log-hash crc32",
                       "backend checked\n option httpchk GET / HTTP/1.1 www", "healthcheck deep\n type httpchk",
+                      'log-format "%ci #%[fc_glitches]"', "backend multipath\n server a mptcp@192.0.2.2:80",
                       "global\n expose-experimental-directives\nlisten more\n bind :81\n http-request normalize-uri path-merge-slashes"):
             with self.subTest(lines):
                 self.assertEqual(self.found(HAPROXY.replace("    default_backend app\n", f" default_backend app\n {lines}\n")), [])
 
-    def test_a_newer_keyword_excuses_only_its_own_line(self):
+    def test_a_newer_keyword_excuses_no_other_mistake(self):
+        for lines, words in (("bind :444 ssl crt /a.pem strict-sni alpnn h2", "alpnn"), ("acl a hdrr(host) acme.com", "hdrr"),
+                             ("server shard ip.invalid:80 chek", "chek"), ("guid a\n http-request deny if profile", "no such ACL : 'profile'"),
+                             ("option httpchk GET / HTTP/1.1 Host: www", "unexpected argument"), ("client timeout 5s", "'client'")):
+            with self.subTest(lines):
+                self.assert_one(f"{HAPROXY}listen more\n bind :81\n {lines}\n", "haproxy-refuses", "critical", words)
         text = HAPROXY.replace("backend app\n    balance roundrobin", "backend other\n balance log-hash crc32\nbackend app\n balance roundrobbin # not guid")
         self.assert_one(text, "haproxy-refuses", "critical", "balance only supports.*line 18$")
 
@@ -361,7 +367,7 @@ class Keepalived(Files):
 
     @needs("keepalived")
     def test_what_a_newer_version_accepts_is_no_risk(self):
-        text = KEEPALIVED.replace("priority 100", "v3_checksum_as_v2\nprioity 100")
+        text = KEEPALIVED.replace("priority 100", "v3_checksum_as_v2\nprioity 100 ! not vrf")
         self.assertEqual(self.found(f"global_defs {{\nvrrp_delay_after_boot 5\n}}\n{text}"), [("daemon-warns", "line 12")])
 
     @needs("keepalived")

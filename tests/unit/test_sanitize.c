@@ -241,29 +241,29 @@ static void complaints_lack_the_path_and_are_listed_once(UNUSED void **state)
 
 static void a_keyword_is_newer_only_before_its_release(UNUSED void **state)
 {
-	assert_true(newer_keywords_in_haproxy(" server a b guid c", "2.8.15"));
-	assert_false(newer_keywords_in_haproxy(" server a b guid c", "3.0.1"));
-	assert_true(newer_keywords_in_haproxy("\tmode \t log\r\n", "2.6.12"));
-	assert_true(newer_keywords_in_haproxy(" tune.quic.fe.tx.pacing off", "3.2.4"));
-	assert_true(newer_keywords_in_haproxy(" http-request set-path %[path,reverse]", "3.2.4"));
-	assert_false(newer_keywords_in_haproxy(" mode logs", "2.6.12"));
-	assert_false(newer_keywords_in_haproxy(" acl my-guid path /guid guidance", "2.6.12"));
-	assert_false(newer_keywords_in_haproxy(" use_backend reverse if ws healthcheck", "2.2.9"));
+	assert_true(newer_keywords_is_haproxy_word("guid", "2.8.15"));
+	assert_false(newer_keywords_is_haproxy_word("guid", "3.0.1"));
+	assert_true(newer_keywords_is_haproxy_word("tune.quic.fe.tx.pacing", "3.2.4"));
+	assert_false(newer_keywords_is_haproxy_word("guidance", "2.6.12"));
+	assert_false(newer_keywords_is_haproxy_word("gui", "2.6.12"));
+	assert_false(newer_keywords_is_haproxy_word("", "2.2.9"));
+	assert_true(newer_keywords_is_haproxy_line("\tmode \t log \r\n", "2.6.12"));
+	assert_false(newer_keywords_is_haproxy_line("mode log", "3.0.1"));
+	assert_false(newer_keywords_is_haproxy_line("mode logs", "2.6.12"));
 }
 
-static void a_comment_or_the_next_line_has_no_newer_keyword(UNUSED void **state)
+static void a_comment_or_the_next_line_makes_no_line_newer(UNUSED void **state)
 {
-	static const char *const pieces[] = { "mode", "log",  "guid", "tune.", "quic.", "acl",
-					      "(",    "path", " ",    "\t",    ",",     "/" };
+	static const char *const pieces[] = { "mode", "log", "abnsz@", "acl", "(", " ", "\t" };
 	unsigned seed = 6;
 	for (int round = 0; round < ROUNDS; round++) {
 		struct bytes line = { 0 };
 		bytes_append_string(&line, " ");
 		shuffle_into(&line, pieces, ARRAY_SIZE(pieces), &seed);
-		const bool is_newer = newer_keywords_in_haproxy(line.data, "2.6.12");
-		assert_false(newer_keywords_in_haproxy(line.data, "3.4.0"));
-		bytes_append_string(&line, round % 2 == 0 ? "# log guid" : "\n log guid");
-		assert_int_equal(newer_keywords_in_haproxy(line.data, "2.6.12"), is_newer);
+		const bool is_newer = newer_keywords_is_haproxy_line(line.data, "2.6.12");
+		assert_false(newer_keywords_is_haproxy_line(line.data, "3.4.0"));
+		bytes_append_string(&line, round % 2 == 0 ? "# a abnsz@b" : "\nbind abnsz@b");
+		assert_int_equal(newer_keywords_is_haproxy_line(line.data, "2.6.12"), is_newer);
 		bytes_done(&line);
 	}
 }
@@ -279,7 +279,7 @@ int main(void)
 		cmocka_unit_test(damage_is_found_on_its_line),
 		cmocka_unit_test(complaints_lack_the_path_and_are_listed_once),
 		cmocka_unit_test(a_keyword_is_newer_only_before_its_release),
-		cmocka_unit_test(a_comment_or_the_next_line_has_no_newer_keyword),
+		cmocka_unit_test(a_comment_or_the_next_line_makes_no_line_newer),
 		cmocka_unit_test(a_value_survives_the_encoding),
 		cmocka_unit_test(haproxy_gets_no_script_and_the_same_lines),
 	};

@@ -27,6 +27,7 @@ struct complaint_rule {
 
 static const struct complaint_rule haproxy_alerts[] = {
 	{ "found in configuration", COMPLAINT_NOISE },
+	{ "Failed to initialize server(s) addr", COMPLAINT_NOISE }, /* follows each one's alert */
 	{ "supported anymore", COMPLAINT_OUTDATED },
 	{ "supported any more", COMPLAINT_OUTDATED },
 	{ "exist anymore", COMPLAINT_OUTDATED },
@@ -39,7 +40,6 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "'listen' or 'defaults' expected", COMPLAINT_NOISE }, /* follows a refused section */
 	{ "socket for nameserver", COMPLAINT_UNDECIDED },
 	{ "too many fatal errors", COMPLAINT_UNDECIDED },
-	{ "'option httpchk' cannot handle", COMPLAINT_UNDECIDED }, /* 3.1 added a host */
 	{ "keyword 'wurfl-", COMPLAINT_UNDECIDED },
 	{ "keyword '51degrees-", COMPLAINT_UNDECIDED },
 	{ "keyword 'deviceatlas-", COMPLAINT_UNDECIDED },
@@ -227,20 +227,39 @@ static const char *complaints_key(const struct complaint *complaint, struct aren
 	return arena_take(arena, &key);
 }
 
-/* Whether a message is about a line for a newer version, or one that uses such a line's ACL. */
-static bool complaints_needs_newer(const struct complaints *all, const struct complaint *complaint)
+/* The first quoted word after `sign`, without its arguments; "" if there is none. */
+static const char *complaints_quoted(const char *text, const char *sign, struct arena *arena)
 {
-	if (complaint->line == 0 || complaint->line > all->lines.count)
+	const char *word = text_or(strchr(text_or(strstr(text, sign), ""), '\''), "'") + 1;
+	return arena_strndup(arena, word, strcspn(word, "'("));
+}
+
+/* Whether HAProxy refuses what a newer version has added, or a rule that needs such an ACL. */
+static bool complaints_needs_newer_haproxy(struct complaints *all, const struct complaint *said)
+{
+	if (all->version == NULL || said->line == 0 || said->line > all->lines.count)
 		return false;
-	const char *line = ((const char *const *)all->lines.items)[complaint->line - 1];
+	const char *line = ((const char *const *)all->lines.items)[said->line - 1];
+	const char *sign = strstr(said->text, "unknown ") != NULL ? "unknown " : "got '";
+	const char *missing = complaints_quoted(said->text, "no such ACL", all->arena);
+	if (!newer_keywords_is_haproxy_word(complaints_quoted(said->text, sign, all->arena),
+					    all->version) &&
+	    !newer_keywords_is_haproxy_line(line, all->version) &&
+	    map_get(&all->newer_acls, missing) == MAP_NONE)
+		return false;
+	const char *acl = complaints_quoted(said->text, "parsing ACL", all->arena);
+	if (*acl != '\0')
+		map_add(&all->newer_acls, acl, 0);
+	return true;
+}
+
+static bool complaints_needs_newer(struct complaints *all, const struct complaint *said)
+{
 	if (all->daemon == CONF_KEEPALIVED)
-		return text_has_prefix(complaint->text, "Unknown keyword") &&
-		       newer_keywords_in_keepalived(line);
-	if (all->daemon != CONF_HAPROXY || complaint->grade != COMPLAINT_REFUSAL ||
-	    all->version == NULL)
-		return false;
-	return newer_keywords_in_haproxy(line, all->version) ||
-	       (all->has_newer_line && strstr(complaint->text, "no such ACL") != NULL);
+		return newer_keywords_is_keepalived_word(
+			complaints_quoted(said->text, "Unknown keyword", all->arena));
+	return all->daemon == CONF_HAPROXY && said->grade == COMPLAINT_REFUSAL &&
+	       complaints_needs_newer_haproxy(all, said);
 }
 
 static void complaints_add(struct complaints *all, const char *line, const char *path)
@@ -260,10 +279,8 @@ static void complaints_add(struct complaints *all, const char *line, const char 
 	new.is_reference = strcasestr(line, "unable to find") != NULL;
 	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
 		new.line -= KEEPALIVED_CONF_ADDED_LINES;
-	if (complaints_needs_newer(all, &new)) {
+	if (complaints_needs_newer(all, &new))
 		new.grade = COMPLAINT_UNDECIDED;
-		all->has_newer_line = true;
-	}
 
 	/* keepalived reads the file once for each of its processes. */
 	if (!map_add(&all->seen, arena_printf(all->arena, "%zu\n%s", new.line, new.text), 0))
@@ -317,4 +334,5 @@ void complaints_done(struct complaints *all)
 	vec_done(&all->lines);
 	vec_done(&all->withheld);
 	map_done(&all->seen);
+	map_done(&all->newer_acls);
 }

@@ -51,11 +51,11 @@ struct complaints {
 	const char *version; /* NULL: the output does not have it */
 	struct vec items; /* struct complaint */
 	struct map seen;
+	struct map newer_acls; /* the names of those that only a newer HAProxy can define */
 	struct vec lines; /* const char *: where each line of the file begins */
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
 	bool is_partial; /* what it did not get may resolve any complaint */
 	bool is_other_version; /* than the one on the file's own host */
-	bool has_newer_line; /* a message so far was about a line for a newer version */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must
