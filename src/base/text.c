@@ -4,6 +4,7 @@
 #include "base/text.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 #include <wchar.h>
@@ -301,6 +302,19 @@ bool text_has_prefix_of(const char *prefixes, const char *s)
 			return true;
 	}
 	return false;
+}
+
+void text_copy_words(const char *line, size_t len, char *out, size_t size)
+{
+	size_t used = 0;
+	for (size_t i = 0; i < len && line[i] != '#' && used + 2 < size; i++) {
+		if (isspace((unsigned char)line[i]))
+			continue;
+		if (used > 0 && isspace((unsigned char)line[i - 1]))
+			out[used++] = ' ';
+		out[used++] = line[i];
+	}
+	out[used] = '\0';
 }
 
 bool text_is_among(const char *const *texts, size_t count, const char *text)

@@ -97,6 +97,10 @@ bool text_is_among(const char *const *texts, size_t count, const char *text);
  * refers to parts of itself or repeats them so many times, or has many "+", each of which doubles what is before it. */
 bool text_is_costly_pattern(const char *pattern);
 
+/* Copies as much of a configuration line as fits, with single blanks between its words, and
+ * without its "#" comment. */
+void text_copy_words(const char *line, size_t len, char *out, size_t size);
+
 /* True where `s` begins with `prefix`. */
 bool text_has_prefix(const char *s, const char *prefix);
 

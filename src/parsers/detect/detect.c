@@ -3,7 +3,6 @@
 
 #include "parsers/detect/detect.h"
 
-#include <ctype.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
@@ -300,20 +299,6 @@ static bool detect_is_statistics(struct slice line)
 	return false;
 }
 
-/* Copies the start of a line with single blanks between its words, and without a comment. */
-static void detect_copy_words(struct slice line, char *words, size_t size)
-{
-	size_t len = 0;
-	for (size_t i = 0; i < line.len && line.s[i] != '#' && len + 2 < size; i++) {
-		if (isspace((unsigned char)line.s[i]))
-			continue;
-		if (len > 0 && isspace((unsigned char)line.s[i - 1]))
-			words[len++] = ' ';
-		words[len++] = line.s[i];
-	}
-	words[len] = '\0';
-}
-
 /* "backend web" or "listen stats :1936", but not "backend web has no server available!". */
 static bool detect_is_haproxy_section(const char *words)
 {
@@ -346,7 +331,7 @@ static unsigned detect_lines(struct slice text)
 	while (text.len > 0) {
 		char words[64];
 		const struct slice line = detect_next_line(&text);
-		detect_copy_words(line, words, sizeof(words));
+		text_copy_words(line.s, line.len, words, sizeof(words));
 		if (detect_is_statistics(line))
 			kinds |= FILE_STATISTICS;
 		if (text_has_prefix_of(quorum, words))

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 
 struct addition {
 	const char *version; /* the first LTS release that has it */
@@ -141,24 +142,10 @@ bool newer_keywords_is_haproxy_word(const char *word, const char *version)
 	return false;
 }
 
-/* Copies the start of a line with single blanks between its words, and without its comment. */
-static void newer_keywords_copy_words(const char *line, char *words, size_t size)
-{
-	size_t len = 0;
-	for (const char *s = line; strchr("\r\n#", *s) == NULL && len + 2 < size; s++) {
-		if (*s == ' ' || *s == '\t')
-			continue;
-		if (len > 0 && (s[-1] == ' ' || s[-1] == '\t'))
-			words[len++] = ' ';
-		words[len++] = *s;
-	}
-	words[len] = '\0';
-}
-
 bool newer_keywords_is_haproxy_line(const char *line, const char *version)
 {
 	char words[512];
-	newer_keywords_copy_words(line, words, sizeof(words));
+	text_copy_words(line, strcspn(line, "\r\n"), words, sizeof(words));
 	for (size_t i = 0; i < ARRAY_SIZE(haproxy_lines); i++) {
 		if (strverscmp(version, haproxy_lines[i].version) < 0 &&
 		    fnmatch(haproxy_lines[i].text, words, 0) == 0)
