@@ -265,9 +265,8 @@ int ack_run(const struct settings *settings)
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
 	const struct world world = read_once_world(reading);
-	int signal = read_once_signal(reading);
-	int status = signal != 0 ? 128 + signal : EXIT_SUCCESS;
-	if (status == EXIT_SUCCESS && words.lists)
+	int status = EXIT_SUCCESS;
+	if (words.lists)
 		status = ack_list(world.clusters[0].name, settings->arena);
 	if (status == EXIT_SUCCESS && words.acknowledges)
 		status = acknowledge(&words, &world.clusters[0], settings->arena);

@@ -526,8 +526,6 @@ static int check_finish(const struct settings *settings, const struct read_once 
 			const struct check_rules *rules, const char *state, bool json)
 {
 	struct error err;
-	if (read_once_signal(reading) != 0)
-		return 128 + read_once_signal(reading);
 	bool whole = state == NULL || check_save_state(reading, state, &err);
 	read_once_save_counts(reading);
 	const struct world world = read_once_world(reading);

@@ -71,14 +71,13 @@ bool chosen_cluster(const struct settings *settings, size_t number,
 	return true;
 }
 
-struct past *chosen_past(const struct settings *settings, int64_t since_ms, int *signal,
-			 struct error *err)
+struct past *chosen_past(const struct settings *settings, int64_t since_ms, struct error *err)
 {
 	struct cluster_settings cluster;
 	if (settings->clusters[0].follow != NULL)
-		return past_read_followed(settings->clusters[0].follow, since_ms, signal, err);
+		return past_read_followed(settings->clusters[0].follow, since_ms, err);
 	return chosen_cluster(settings, 0, &cluster, err)
-		       ? collect_past(settings, &cluster, GATHER_ALL, since_ms, signal, err)
+		       ? collect_past(settings, &cluster, GATHER_ALL, since_ms, err)
 		       : NULL;
 }
 
@@ -93,9 +92,8 @@ struct past *chosen_recording(const struct settings *settings, const char *path,
 			      struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
-	int signal;
 	if (path == NULL && cluster->follow != NULL)
-		return past_read_followed(cluster->follow, since_ms, &signal, err);
+		return past_read_followed(cluster->follow, since_ms, err);
 	path = chosen_recording_path(settings, path, err);
 	return path == NULL ? NULL : past_open(path, err);
 }

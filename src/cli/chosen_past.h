@@ -21,8 +21,7 @@ bool chosen_cluster(const struct settings *settings, size_t number,
 		    struct cluster_settings *cluster, struct error *err);
 
 /* Collects the past of the only cluster in the settings, including --hosts, as collect_past(). */
-struct past *chosen_past(const struct settings *settings, int64_t since_ms, int *signal,
-			 struct error *err);
+struct past *chosen_past(const struct settings *settings, int64_t since_ms, struct error *err);
 
 /* The index of the last CIB with its status, or SIZE_MAX. */
 size_t chosen_last_cib(const struct past *past);

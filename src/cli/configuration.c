@@ -80,11 +80,8 @@ static int cli_configuration_live(const struct settings *settings, const char *n
 					    : NULL;
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int status = 128 + read_once_signal(reading);
-	if (read_once_signal(reading) == 0) {
-		const struct world world = read_once_world(reading);
-		status = cli_configuration_read(settings, &world, name);
-	}
+	const struct world world = read_once_world(reading);
+	int status = cli_configuration_read(settings, &world, name);
 	read_once_free(reading);
 	return status;
 }

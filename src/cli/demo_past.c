@@ -104,7 +104,7 @@ static void demo_past_switch_incident(struct days *days)
 static void demo_past_stop(struct days *days)
 {
 	if (!days->is_due)
-		qb_loop_stop(days->loop.qb);
+		main_loop_stop(&days->loop);
 }
 
 /* Runs the simulation until the scheduler works: demo_past_changed() then continues it. */
@@ -159,15 +159,6 @@ static void demo_past_on_message(void *user, enum severity severity, const char 
 	demo_past_stop(days);
 }
 
-/* The process that shows the demo has ended: no folder must be left behind. */
-static int32_t demo_past_interrupted(int32_t signal, void *user)
-{
-	struct days *days = user;
-	error_set(&days->err, "%s", strsignal(signal));
-	demo_past_stop(days);
-	return 0;
-}
-
 /* A second recording in the same folder would mix with the first. */
 static bool demo_past_check_folder(const char *folder, struct error *err)
 {
@@ -203,8 +194,7 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 	if (days->keeper == NULL)
 		return false;
 	demo_start(days->demo, demo_past_started, days);
-	main_loop_call_on_signals(&days->loop, demo_past_interrupted, days);
-	qb_loop_run(days->loop.qb);
+	main_loop_run(&days->loop);
 	return days->err.text[0] == '\0';
 }
 

@@ -82,7 +82,7 @@ static void do_end(struct doing *d, int status)
 {
 	d->stage = STAGE_OVER;
 	d->status = status;
-	qb_loop_stop(d->loop.qb);
+	main_loop_stop(&d->loop);
 }
 
 static PRINTF_LIKE(2, 3) void do_refuse(struct doing *d, const char *fmt, ...)
@@ -431,14 +431,14 @@ static void do_changed(void *user)
 		task_update(d->task);
 }
 
-static int32_t do_interrupted(int32_t signal, void *data)
+static bool do_interrupted(void *data, int signal)
 {
 	struct doing *d = data;
 	if (d->task != NULL && d->task->stage == TASK_RUNNING)
 		fprintf(stderr,
 			"holter: interrupted; the journal shows which steps were completed\n");
 	do_end(d, 128 + signal);
-	return 0;
+	return true;
 }
 
 /* Asks for the value that a next step leaves to a person: "holter do set-parameter web-ip nic". NULL: there is no
@@ -500,14 +500,14 @@ static void do_run_loop(struct doing *d, bool read_only)
 		.changed = do_changed,
 		.user = d,
 	};
-	main_loop_init(&d->loop, read_only);
+	const struct main_loop_shutdown shutdown = { .begin = do_interrupted, .user = d };
+	main_loop_init_graceful(&d->loop, read_only, &shutdown);
 	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
 	struct folder *folder = fleet_make_ssh_folder(d->loop.io);
 	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
 	const struct command *command = d->words.input.command;
 	if (command != NULL && (command->needs_service || command->needs_host))
 		engine_want_service(fleet_engine(d->fleet, 0), d->words.input.values[0]);
-	main_loop_call_on_signals(&d->loop, do_interrupted, d);
 	do_limit_reading(d);
 	fleet_start(d->fleet);
 	/* Prepares the preview while the cluster is read for the plan. */
@@ -518,7 +518,7 @@ static void do_run_loop(struct doing *d, bool read_only)
 	if (source != NULL && source->host_count <= 1 && of != ARGUMENT_SERVER &&
 	    of != ARGUMENT_FRONTEND)
 		d->baseline = baseline_new(d->loop.io, source);
-	qb_loop_run(d->loop.qb);
+	main_loop_run(&d->loop);
 
 	typed_answer_done(&d->answer);
 	task_free(d->task);

@@ -133,14 +133,12 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 			  struct doctor_host *hosts)
 {
 	const size_t count = split->cluster_count;
-	for (size_t i = 0; i < count && read_once_signal(doctor->reading) == 0; i++) {
+	for (size_t i = 0; i < count; i++) {
 		hosts[i].snapshot = snapshot_ref(
 			read_once_world(doctor->reading).clusters[i].cluster->snapshot);
 		doctor_ask_host(doctor, &hosts[i], i);
 	}
 	read_once_wait(doctor->reading);
-	if (read_once_signal(doctor->reading) != 0)
-		return 128 + read_once_signal(doctor->reading);
 
 	int status = EXIT_SUCCESS;
 	for (size_t i = 0; i < count; i++) {

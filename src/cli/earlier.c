@@ -176,32 +176,29 @@ static bool earlier_add_cluster(const struct settings *settings,
 {
 	const char *name = cluster_settings_name(cluster);
 	const char *folder = recordings_path(settings, name, arena, err);
-	int signal;
 	if (folder == NULL)
 		return false;
 	int64_t until_ms = earlier_recorded_since(folder);
 	if (until_ms == CLOCK_UNKNOWN)
 		return true;
-	struct past *past =
-		collect_past(settings, cluster, GATHER_INPUTS,
-			     until_ms - settings_ms(settings, OPT_KEEP, 0), &signal, err);
+	struct past *past = collect_past(settings, cluster, GATHER_INPUTS,
+					 until_ms - settings_ms(settings, OPT_KEEP, 0), err);
 	if (past == NULL)
 		return false;
 	past_settle(past, -1);
 	struct earlier earlier = { .past = past };
-	for (size_t i = 0; i < past->document_count && signal == 0; i++) {
+	for (size_t i = 0; i < past->document_count; i++) {
 		const struct past_document *document = &past->documents[i];
 		if (document->form == PAST_CIB && document->at_ms >= 0 &&
 		    document->at_ms < until_ms)
 			earlier_add_document(&earlier, name, i);
 	}
-	bool ok = earlier.writer == NULL || signal != 0 ||
-		  earlier_write_segment(&earlier, folder, arena, err);
-	if (ok && earlier.writer != NULL && signal == 0)
+	bool ok = earlier.writer == NULL || earlier_write_segment(&earlier, folder, arena, err);
+	if (ok && earlier.writer != NULL)
 		earlier_print("imported the history of %s since %s from the scheduler inputs on %s",
 			      name, CLOCK_RFC3339(earlier.first_ms),
 			      earlier_name_nodes(past, arena));
-	for (size_t i = 0; earlier.writer == NULL && signal == 0 && i < past->note_count; i++)
+	for (size_t i = 0; earlier.writer == NULL && i < past->note_count; i++)
 		earlier_print("no earlier history found for %s: %s", name, past->notes[i]);
 	writer_free(earlier.writer);
 	bytes_done(&earlier.out);

@@ -64,7 +64,6 @@ static int events_print_cluster(const struct settings *settings)
 	struct error err;
 	struct timeline_span span;
 	int64_t now_ms = clock_wall_ms();
-	int signal;
 	if (!settings_check_one_cluster(settings, &err) ||
 	    !events_read_span(settings, now_ms, &span, &err))
 		return error_tell(&err, EXIT_USAGE);
@@ -72,10 +71,10 @@ static int events_print_cluster(const struct settings *settings)
 	if (span.since_ms == CLOCK_UNKNOWN)
 		span.since_ms =
 			(span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - CLOCK_DAY_MS;
-	struct past *past = chosen_past(settings, span.since_ms, &signal, &err);
+	struct past *past = chosen_past(settings, span.since_ms, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int status = signal != 0 ? 128 + signal : events_print(settings, past, &span, now_ms);
+	int status = events_print(settings, past, &span, now_ms);
 	past_free(past);
 	return status;
 }

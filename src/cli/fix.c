@@ -4,7 +4,6 @@
 #include "cli/fix.h"
 
 #include <ctype.h>
-#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -81,7 +80,7 @@ struct fixing {
 	bool has_acted;
 	bool has_failed;
 	bool was_repaired; /* an operator has done a manual step, so an action that failed may work now */
-	int signal_status; /* 0: no signal has come */
+	int signal_status; /* of a step that a signal has ended, or 0 */
 };
 
 static PRINTF_LIKE(1, 2) void fix_say(const char *fmt, ...)
@@ -103,14 +102,10 @@ static void fix_release(struct fixing *f)
 	read_once_free(f->reading);
 	f->reading = NULL;
 	f->now = NULL;
-	/* libqb leaves its handlers in place when a loop is destroyed. */
-	signal(SIGINT, SIG_DFL);
-	signal(SIGTERM, SIG_DFL);
-	signal(SIGHUP, SIG_DFL);
 }
 
-/* Reads the cluster. Requests that failed before a step must not count after it. False if a signal came. */
-static bool fix_read_once(struct fixing *f)
+/* Reads the cluster. Requests that failed before a step must not count after it. */
+static void fix_read_once(struct fixing *f)
 {
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(f->settings, OPT_TIMEOUT, -1),
@@ -120,16 +115,9 @@ static bool fix_read_once(struct fixing *f)
 		.explains_fencing = true,
 	};
 	fix_release(f);
-	if (f->signal_status != 0)
-		return false;
 	f->reading = read_once_run(f->settings, &options, NULL);
-	if (read_once_signal(f->reading) != 0) {
-		f->signal_status = FIX_SIGNALED + read_once_signal(f->reading);
-		return false;
-	}
 	f->now = read_once_world(f->reading).clusters;
 	f->cluster_name = arena_strdup(f->arena, f->now->name);
-	return true;
 }
 
 static bool fix_lacks_units(const struct cluster *cluster)
@@ -144,13 +132,11 @@ static bool fix_lacks_units(const struct cluster *cluster)
 }
 
 /* A reading gives a node only seconds to report its units. Without them, a busy node would get no restart. */
-static bool fix_read(struct fixing *f)
+static void fix_read(struct fixing *f)
 {
-	for (size_t tries = 1; fix_read_once(f); tries++) {
-		if (tries == READ_TRIES || !fix_lacks_units(f->now->cluster))
-			return true;
-	}
-	return false;
+	fix_read_once(f);
+	for (size_t tries = 1; tries < READ_TRIES && fix_lacks_units(f->now->cluster); tries++)
+		fix_read_once(f);
 }
 
 static const struct problem *fix_root(const struct problems *problems, const struct problem *p)
@@ -270,16 +256,16 @@ static bool fix_await_goal(struct fixing *f, uint64_t problem, const struct reme
 {
 	const int64_t end_ms = clock_mono_ms() + limit_ms;
 	f->has_acted = true;
-	while (fix_read(f)) {
+	for (;;) {
+		fix_read(f);
 		if (sequence_judge_goal(f->now->cluster, fix_find(f, problem), step->goal,
 					step->goal_subject) != TRI_FALSE)
 			return true;
 		if (clock_mono_ms() >= end_ms)
-			break;
+			return false;
 		fix_release(f);
 		sleep(1);
 	}
-	return false;
 }
 
 /* A copy that outlives the reading. */
@@ -336,7 +322,7 @@ static void fix_ask_operator(struct fixing *f, uint64_t problem, const struct re
 			return;
 		}
 		f->was_repaired = true;
-		if (fix_await_goal(f, problem, &step, SETTLE_MS) || f->signal_status != 0)
+		if (fix_await_goal(f, problem, &step, SETTLE_MS))
 			return;
 		fix_say("%s", sequence_goal_text(step.goal, step.goal_subject, f->arena));
 		if (step.goal == GOAL_PROBLEM_GONE)
@@ -461,8 +447,10 @@ static int fix_walk(struct fixing *f)
 		if (p == NULL)
 			break;
 		fix_take_turn(f, p);
-		if (f->signal_status != 0 || (f->now == NULL && !fix_read(f)))
+		if (f->signal_status != 0)
 			return f->signal_status;
+		if (f->now == NULL)
+			fix_read(f);
 	}
 	return fix_conclude(f);
 }
@@ -556,8 +544,7 @@ static int fix_begin(struct fixing *f)
 	if (f->is_unattended && !settings_bool(f->settings, OPT_PREVIEW) &&
 	    !fix_await_turn(f, &err))
 		return error_tell(&err, FIX_REFUSED);
-	if (!fix_read(f))
-		return f->signal_status;
+	fix_read(f);
 	fix_follow_named(f);
 	return settings_bool(f->settings, OPT_PREVIEW) ? fix_preview(f) : fix_walk(f);
 }

@@ -82,7 +82,6 @@ static void handover_read_audits(struct handover *handover, const struct setting
 	const struct cluster_settings *asked = &settings->clusters[0];
 	struct bytes text = { 0 };
 	struct error err;
-	int signal;
 	const char *own = state_path("audit.log", NULL, arena, &err);
 	if (own == NULL || !state_read_text(own, &text, &err))
 		handover_note(handover, "your own actions are unavailable: %s", err.text);
@@ -90,8 +89,7 @@ static void handover_read_audits(struct handover *handover, const struct setting
 	bytes_done(&text);
 	if (asked->pacemaker.kind != SOURCE_AUTO && !source_is_live(&asked->pacemaker))
 		return;
-	struct past *past =
-		collect_past(settings, asked, GATHER_ACTIONS, handover->from_ms, &signal, &err);
+	struct past *past = collect_past(settings, asked, GATHER_ACTIONS, handover->from_ms, &err);
 	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		size_t first = actions->count;
 		if (past->documents[i].form != PAST_ACTIONS)
@@ -268,12 +266,11 @@ static struct past *handover_read_past(const struct handover *handover,
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error unread;
-	int signal;
 	struct past *past = chosen_recording(settings, NULL, handover->from_ms, err);
 	if (past != NULL || cluster->follow != NULL ||
 	    (cluster->pacemaker.kind != SOURCE_AUTO && !source_is_live(&cluster->pacemaker)))
 		return past;
-	past = chosen_past(settings, handover->from_ms, &signal, &unread);
+	past = chosen_past(settings, handover->from_ms, &unread);
 	if (past != NULL && past->document_count > 0)
 		return past;
 	past_free(past);

@@ -94,12 +94,9 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 				 struct error *err)
 {
 	struct error none;
-	int signal = 0;
 	if (!settings_check_one_cluster(settings, err) || !incident_read_times(settings, wish, err))
 		return EXIT_USAGE;
-	wish->past = chosen_past(settings, wish->since_ms, &signal, err);
-	if (signal != 0)
-		return 128 + signal;
+	wish->past = chosen_past(settings, wish->since_ms, err);
 	wish->live = wish->past != NULL && wish->past->document_count > 0;
 	const char *path = chosen_recording_path(settings, NULL, &none);
 	struct past *recorded = path == NULL ? NULL : past_open(path, &none);

@@ -98,7 +98,7 @@ static void job_finish(struct leading *l, int status)
 	l->over = settings_bool(l->settings, OPT_ENTER_ENDS) && l->signal == 0 && !l->over &&
 		  typed_answer_is_possible();
 	if (!l->over) {
-		qb_loop_stop(l->loop.qb);
+		main_loop_stop(&l->loop);
 		return;
 	}
 	typed_answer_await_anew(&l->answer);
@@ -434,7 +434,7 @@ static void job_on_line(void *user, const char *line)
 {
 	struct leading *l = user;
 	if (l->over) {
-		qb_loop_stop(l->loop.qb);
+		main_loop_stop(&l->loop);
 		return;
 	}
 	bool yes =
@@ -726,20 +726,20 @@ static void job_end_timeout(void *data)
 	job_finish(l, 128 + l->signal);
 }
 
-static int32_t job_interrupted(int32_t signal, void *data)
+static bool job_interrupted(void *data, int signal)
 {
 	struct leading *l = data;
 	bool at_once = l->run == NULL || l->signal != 0 || l->over;
 	l->signal = signal;
 	if (at_once) {
 		job_finish(l, 128 + signal);
-		return 0;
+		return true;
 	}
 	/* The job's state then shows that no process runs it. If the cluster does not save that soon, holter ends
 	 * anyway. */
 	job_run_stop(l->run, "interrupted");
 	timer_start(l->loop.io, &l->timer, END_MS, job_end_timeout, l);
-	return 0;
+	return true;
 }
 
 static void job_run_loop(struct leading *l)
@@ -752,18 +752,18 @@ static void job_run_loop(struct leading *l)
 		.changed = job_changed,
 		.user = l,
 	};
-	main_loop_init(&l->loop, settings_is_read_only(l->settings));
+	const struct main_loop_shutdown shutdown = { .begin = job_interrupted, .user = l };
+	main_loop_init_graceful(&l->loop, settings_is_read_only(l->settings), &shutdown);
 	l->answer = (struct typed_answer){ .loop = l->loop.qb, .given = job_on_line, .user = l };
 	struct folder *folder = fleet_make_ssh_folder(l->loop.io);
 	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
 	l->engine = fleet_engine(l->fleet, 0);
 	if (job_is_recover(l->settings))
 		engine_allow_drbd_peers(l->engine);
-	main_loop_call_on_signals(&l->loop, job_interrupted, l);
 	int64_t timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
 	timer_start(l->loop.io, &l->timer, timeout_ms, job_read_timeout, l);
 	fleet_start(l->fleet);
-	qb_loop_run(l->loop.qb);
+	main_loop_run(&l->loop);
 
 	typed_answer_done(&l->answer);
 	job_run_free(l->run);

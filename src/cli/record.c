@@ -398,8 +398,8 @@ int record_run(const struct settings *settings)
 		return earlier_run(settings);
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
-	main_loop_init(&recorder.loop, true);
-	main_loop_stop_on_signals(&recorder.loop, true);
+	main_loop_init_graceful(&recorder.loop, true,
+				&(struct main_loop_shutdown){ .is_service = true });
 	struct folder *folder = fleet_ssh_folder_new(settings, recorder.loop.io);
 	const struct engine_options options = {
 		.records = true,
@@ -430,7 +430,7 @@ int record_run(const struct settings *settings)
 		recorder.ticked_ms = recorder.discovered_ms = clock_mono_ms();
 		fleet_start(recorder.fleet);
 		record_tick(&recorder);
-		qb_loop_run(recorder.loop.qb);
+		main_loop_run(&recorder.loop);
 	} else {
 		error_tell(&err, EXIT_USAGE);
 	}

@@ -308,27 +308,27 @@ static int64_t review_deadline_ms(const struct settings *settings)
 	return clock_mono_ms() + settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
 }
 
-static bool review_read_conf(struct review *review, const char *path, int64_t until_ms, int *signal,
+static bool review_read_conf(struct review *review, const char *path, int64_t until_ms,
 			     struct error *err)
 {
 	struct review_conf conf = { .daemon = CONF_COROSYNC, .name = path };
-	const bool ok = review_read_text(path, &conf.raw, &conf.text, err) &&
-			(review_conf_add(review, &conf, until_ms, signal, err) ||
-			 error_prefix(err, "%s", path));
+	const bool ok =
+		review_read_text(path, &conf.raw, &conf.text, err) &&
+		(review_conf_add(review, &conf, until_ms, err) || error_prefix(err, "%s", path));
 	review_conf_done(&conf);
 	return ok;
 }
 
 /* Adds the files of --corosync-conf. The user named them, so an unreadable one is an error. */
 static bool review_add_named_confs(struct review *review, const struct settings *settings,
-				   int *signal, struct error *err)
+				   struct error *err)
 {
 	const int64_t until_ms = review_deadline_ms(settings);
 	const char *list = settings_text(settings, OPT_COROSYNC_CONF);
-	for (size_t len; *list != '\0' && *signal == 0; list += len + (list[len] == ',')) {
+	for (size_t len; *list != '\0'; list += len + (list[len] == ',')) {
 		len = strcspn(list, ",");
 		if (!review_read_conf(review, arena_strndup(settings->arena, list, len), until_ms,
-				      signal, err))
+				      err))
 			return false;
 	}
 	return true;
@@ -389,24 +389,22 @@ static void review_add_host_verdicts(struct review *review, const struct network
 	}
 }
 
-/* Returns the signal that came meanwhile, or 0. */
-static int review_add_document(struct review *review, const struct network *network,
-			       const struct past *past, size_t index, int64_t until_ms)
+static void review_add_document(struct review *review, const struct network *network,
+				const struct past *past, size_t index, int64_t until_ms)
 {
 	struct error err;
-	int signal = 0;
 	const struct past_document *document = &past->documents[index];
 	const enum machine_text what = review_machine_kind(document->form);
 	struct review_conf conf = { .daemon = review_document_daemon(document->form),
 				    .name = document->node,
 				    .is_collected = true };
 	if (what == MACHINE_TEXT_COUNT && conf.daemon == CONF_DAEMON_COUNT)
-		return 0;
+		return;
 	conf.facts = review_find_facts(network, conf.name);
 	bool ok = past_read(past, index, &conf.text, &err);
 	if (ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT)
 		ok = past_read_packed(past, index, &conf.raw, &err) &&
-		     review_conf_add(review, &conf, until_ms, &signal, &err);
+		     review_conf_add(review, &conf, until_ms, &err);
 	else if (ok && conf.text.len > 0)
 		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
 	if (!ok) {
@@ -414,30 +412,27 @@ static int review_add_document(struct review *review, const struct network *netw
 		review_note(review, err.text);
 	}
 	review_conf_done(&conf);
-	return signal;
 }
 
-/* Adds the nodes' files and data, as far as readable. Returns the signal that ended it, or 0. */
-static int review_add_machines(struct review *review, const struct settings *settings,
-			       const struct cluster *cluster, const struct past *past)
+/* Adds the nodes' files and data, as far as readable. */
+static void review_add_machines(struct review *review, const struct settings *settings,
+				const struct cluster *cluster, const struct past *past)
 {
 	const struct network *network = network_of(cluster);
 	const bool skips_corosync = settings_text(settings, OPT_COROSYNC_CONF) != NULL ||
 				    snapshot_is_haproxy_only(cluster->snapshot);
 	const int64_t until_ms = review_deadline_ms(settings);
-	int signal = 0;
 	review_add_host_verdicts(review, network, settings->arena);
 	/* The packages come first: they tell which version a file was written for. */
 	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		if (past->documents[i].form == PAST_PACKAGES)
 			review_add_document(review, network, past, i, until_ms);
 	}
-	for (size_t i = 0; signal == 0 && past != NULL && i < past->document_count; i++) {
+	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		const enum past_form form = past->documents[i].form;
 		if (form != PAST_PACKAGES && (!skips_corosync || form != PAST_COROSYNC_CONF))
-			signal = review_add_document(review, network, past, i, until_ms);
+			review_add_document(review, network, past, i, until_ms);
 	}
-	return signal;
 }
 
 /* Adds the accepted findings of a cluster with this name; NULL: it has none. */
@@ -465,14 +460,14 @@ static bool review_read_configuration(const struct past *past, struct bytes *tex
 	return false;
 }
 
-/* Asks the scheduler: first for the loss of each node, then for the experiments, all within --timeout. Returns the signal that ended it, or 0. */
-static int review_simulate(struct review *review, const struct settings *settings,
-			   const struct cluster *cluster, const struct past *past)
+/* Asks the scheduler: first for the loss of each node, then for the experiments, all within --timeout. */
+static void review_simulate(struct review *review, const struct settings *settings,
+			    const struct cluster *cluster, const struct past *past)
 {
 	struct error err;
 	struct bytes text = { 0 };
 	if (settings_text(settings, OPT_REVIEW_FOR) != NULL || cluster->cib == NULL)
-		return 0;
+		return;
 	const int64_t limit_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
 	const int64_t until_ms = clock_mono_ms() + limit_ms;
 	bool has_status = review_read_cib(past, &text, &err);
@@ -485,13 +480,11 @@ static int review_simulate(struct review *review, const struct settings *setting
 	if (trials == NULL && has_cib)
 		review_note(review, err.text);
 	if (trials == NULL)
-		return 0;
+		return;
 	if (has_status)
 		review_simulate_losses(review, trials, cluster, until_ms);
 	trials_experiment(trials, review, has_status);
-	int signal = trials_signal(trials);
 	trials_free(trials);
-	return signal;
 }
 
 /* Time limit for reading a long past. */
@@ -592,8 +585,7 @@ static int review_add_file(struct review *review, const struct settings *setting
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
 		conf.daemon = CONF_COROSYNC;
 	const bool ok = review_read_text(input->path, &conf.raw, &conf.text, &err);
-	int signal = 0;
-	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &signal, &err))
+	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &err))
 		review_add_complaint(review,
 				     &(struct complaint){ .daemon = conf.daemon,
 							  .grade = COMPLAINT_REFUSAL,
@@ -603,7 +595,7 @@ static int review_add_file(struct review *review, const struct settings *setting
 	review_conf_done(&conf);
 	if (!ok)
 		return error_tell(&err, EXIT_NOT_READ);
-	return signal == 0 ? 0 : 128 + signal;
+	return 0;
 }
 
 /* Returns as review_add_file(). */
@@ -630,18 +622,16 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 			  struct review_report *report)
 {
 	struct error err;
-	int signal = 0;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
 	struct review *review = review_new(cluster, report->at_ms);
 	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs);
-	if (status == 0 && named && !review_add_named_confs(review, settings, &signal, &err))
+	if (status == 0 && named && !review_add_named_confs(review, settings, &err))
 		status = error_tell(&err, EXIT_USAGE);
 	if (status != 0) {
 		review_cancel(review);
 		return status;
 	}
-	if (signal == 0)
-		signal = review_add_machines(review, settings, cluster, past);
+	review_add_machines(review, settings, cluster, past);
 	if (inputs == NULL)
 		review_add_certificates(review, settings, cluster);
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
@@ -649,12 +639,7 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	review_add_accepted(review, report->name);
 	if (inputs != NULL && past != NULL && past->document_count > 1)
 		review_add_durations(review, settings, past);
-	if (signal == 0)
-		signal = review_simulate(review, settings, cluster, past);
-	if (signal != 0) {
-		review_cancel(review);
-		return 128 + signal;
-	}
+	review_simulate(review, settings, cluster, past);
 	return review_finish(review, settings, cluster, past, report);
 }
 
@@ -743,12 +728,11 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
 				const struct cluster *cluster)
 {
-	int signal;
 	struct error err;
 	const struct review_wish wish = { .all = false };
 	struct review *review = review_new(cluster, clock_wall_ms());
-	struct past *past = collect_past(settings, &settings->clusters[number],
-					 GATHER_CONFIGURATION, 0, &signal, &err);
+	struct past *past =
+		collect_past(settings, &settings->clusters[number], GATHER_CONFIGURATION, 0, &err);
 	review_add_machines(review, settings, cluster, past);
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
@@ -769,27 +753,23 @@ int review_run(const struct settings *settings)
 	struct read_once *reading = ok ? read_once_run(settings, &options, &err) : NULL;
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int signal = read_once_signal(reading);
 	const struct world world = read_once_world(reading);
 	const struct world_cluster *wc = &world.clusters[0];
 	int status = EXIT_NOT_READ;
-	if (signal == 0 &&
-	    (wc->cluster == NULL || (wc->cluster->cib == NULL && wc->cluster->proxy_count == 0))) {
+	if (wc->cluster == NULL || (wc->cluster->cib == NULL && wc->cluster->proxy_count == 0)) {
 		error_set(&err, "could not read the Pacemaker configuration");
 		error_tell(&err, status);
-	} else if (signal == 0) {
+	} else {
 		/* Discovery has found Pacemaker unused, even if its tools are installed. */
 		if (cluster.pacemaker.kind == SOURCE_AUTO && snapshot_is_haproxy_only(wc->snapshot))
 			cluster.pacemaker.kind = SOURCE_OFF;
-		struct past *past =
-			collect_past(settings, &cluster, GATHER_CONFIGURATION, 0, &signal, &err);
+		struct past *past = collect_past(settings, &cluster, GATHER_CONFIGURATION, 0, &err);
 		struct review_report report = { .cluster = wc->name,
 						.name = wc->name,
 						.at_ms = world.now_ms };
-		if (signal == 0)
-			status = review_cluster(settings, wc->cluster, past, NULL, &report);
+		status = review_cluster(settings, wc->cluster, past, NULL, &report);
 		past_free(past);
 	}
 	read_once_free(reading);
-	return signal != 0 ? 128 + signal : status;
+	return status;
 }

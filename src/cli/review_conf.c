@@ -286,7 +286,7 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 }
 
 /* Returns whether the daemon refuses the file because of its damage. */
-static bool review_conf_judge(const struct conf_work *w, int64_t until_ms, int *signal)
+static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
 {
 	struct error err;
 	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena };
@@ -309,22 +309,20 @@ static bool review_conf_judge(const struct conf_work *w, int64_t until_ms, int *
 	} else {
 		review_conf_note(w, "%s was not run: %s", conf_daemons[all.daemon].check, err.text);
 	}
-	if (trials != NULL && trials_signal(trials) != 0)
-		*signal = trials_signal(trials);
 	trials_free(trials);
 	complaints_done(&all);
 	return is_refused;
 }
 
 bool review_conf_add(struct review *review, const struct review_conf *conf, int64_t until_ms,
-		     int *signal, struct error *err)
+		     struct error *err)
 {
 	struct conf_work w = review_conf_begin(review, conf);
 	if (conf->daemon == CONF_HAPROXY && w.damage.what == NULL && w.original.len > 0 &&
 	    w.original.data[w.original.len - 1] != '\n')
 		w.damage.what = "no newline at its end";
 	const bool ok = review_conf_parse(&w, err);
-	const bool is_refused = review_conf_judge(&w, until_ms, signal);
+	const bool is_refused = review_conf_judge(&w, until_ms);
 	if (conf->daemon == CONF_HAPROXY)
 		review_conf_note_haproxy(&w);
 	else if (conf->daemon == CONF_KEEPALIVED)

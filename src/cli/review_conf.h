@@ -26,8 +26,8 @@ struct review_conf {
 };
 
 /* Adds a file, with the verdict that its daemon gives by the monotonic time `until_ms`. False with
- * `err` if it cannot be parsed. Sets `*signal` if one came. */
+ * `err` if it cannot be parsed. */
 bool review_conf_add(struct review *review, const struct review_conf *conf, int64_t until_ms,
-		     int *signal, struct error *err);
+		     struct error *err);
 
 void review_conf_done(struct review_conf *conf);

@@ -127,15 +127,12 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 	}
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	int status = 128 + read_once_signal(reading);
-	if (read_once_signal(reading) == 0) {
-		const struct world world = read_once_world(reading);
-		const char *path = settings_text(settings, OPT_OUTPUT);
-		bool ok = path == NULL ? snapshot_write_form(&form, &world, stdout, &err)
-				       : snapshot_write_file(&form, &world, path, &err);
-		status = ok ? snapshot_exit_status(&world) : error_tell(&err, EXIT_USAGE);
-		read_once_save_counts(reading);
-	}
+	const struct world world = read_once_world(reading);
+	const char *path = settings_text(settings, OPT_OUTPUT);
+	bool ok = path == NULL ? snapshot_write_form(&form, &world, stdout, &err)
+			       : snapshot_write_file(&form, &world, path, &err);
+	int status = ok ? snapshot_exit_status(&world) : error_tell(&err, EXIT_USAGE);
+	read_once_save_counts(reading);
 	read_once_free(reading);
 	return status;
 }

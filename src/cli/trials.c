@@ -53,7 +53,6 @@ struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct 
 					  .name = "pacemaker",
 					  .target = trials->path };
 	main_loop_init(&trials->loop, true);
-	main_loop_stop_on_signals(&trials->loop, false);
 	return trials;
 }
 
@@ -86,23 +85,23 @@ const char *trials_path(const struct trials *trials)
 static void trials_finish(struct trials *trials)
 {
 	trials->is_done = true;
-	qb_loop_stop(trials->loop.qb);
+	main_loop_stop(&trials->loop);
 }
 
 static void trials_on_timeout(void *user)
 {
 	struct trials *trials = user;
-	qb_loop_stop(trials->loop.qb);
+	main_loop_stop(&trials->loop);
 }
 
 /* Whether more work may begin. */
 static bool trials_begin(struct trials *trials)
 {
 	trials->is_done = false;
-	return clock_mono_ms() < trials->until_ms && trials->loop.signal == 0;
+	return clock_mono_ms() < trials->until_ms;
 }
 
-/* Runs the loop until trials_finish(). False if the time is over before that, or a signal came. */
+/* Runs the loop until trials_finish(). False if the time is over before that. */
 static bool trials_wait(struct trials *trials)
 {
 	struct timer timer = { 0 };
@@ -110,7 +109,7 @@ static bool trials_wait(struct trials *trials)
 	if (trials->is_done || left_ms <= 0)
 		return trials->is_done;
 	timer_start(trials->loop.io, &timer, left_ms, trials_on_timeout, trials);
-	qb_loop_run(trials->loop.qb);
+	main_loop_run(&trials->loop);
 	timer_stop(&timer);
 	return trials->is_done;
 }
@@ -288,9 +287,4 @@ void trials_experiment(struct trials *trials, struct review *review, bool has_st
 	section_unref(settled);
 	sandbox_free(sandbox);
 	bytes_done(&cib);
-}
-
-int trials_signal(const struct trials *trials)
-{
-	return trials->loop.signal;
 }

@@ -27,11 +27,11 @@ void trials_free(struct trials *trials); /* NULL is fine */
 const char *trials_file(struct trials *trials, const char *name, const char *data, size_t len,
 			struct error *err);
 
-/* Simulates the plan on that CIB. The caller owns the result. NULL: the time is over, or a signal came. */
+/* Simulates the plan on that CIB. The caller owns the result. NULL: the time is over. */
 struct preview *trials_run(struct trials *trials, const struct plan *plan,
 			   const struct cluster *cluster);
 
-/* Runs a command that only reads. False if the time is over, or a signal came. */
+/* Runs a command that only reads. False if the time is over. */
 bool trials_command(struct trials *trials, const char *const *argv, const char *const *env,
 		    struct outcome *outcome);
 
@@ -44,6 +44,3 @@ const char *trials_path(const struct trials *trials);
 
 /* Runs the experiments of a review (diagnosis/review/experiments.h) on the CIB, and notes there what was skipped. `has_status`: the CIB has one. */
 void trials_experiment(struct trials *trials, struct review *review, bool has_status);
-
-/* The signal that ended the trials, or 0. */
-int trials_signal(const struct trials *trials);

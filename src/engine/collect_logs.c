@@ -223,7 +223,7 @@ static void collect_check_done(void *user)
 	if (run->fleet != NULL && fleet_is_settled(run->fleet) && !run->services_asked)
 		collect_start_services(run);
 	if (run->open == 0 && (run->fleet == NULL || fleet_is_settled(run->fleet)))
-		qb_loop_stop(run->loop.qb);
+		main_loop_stop(&run->loop);
 }
 
 static void collect_start(struct question *question);
@@ -603,12 +603,11 @@ static bool collect_asks_haproxy(const struct cluster_settings *cluster, enum co
 }
 
 struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
-			  enum collect_wish wish, int64_t since_ms, int *signal, struct error *err)
+			  enum collect_wish wish, int64_t since_ms, struct error *err)
 {
 	const struct source *source = &cluster->pacemaker;
 	bool has_hosts = source->kind == SOURCE_AUTO || source_is_live(source) ||
 			 (collect_asks_haproxy(cluster, wish) && collect_is_haproxy_here(cluster));
-	*signal = 0;
 	if (cluster->follow != NULL)
 		return error_null(err,
 				  "this cluster is only followed from here; run the command on %s",
@@ -626,7 +625,6 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	};
 	main_loop_init(&run.loop, true);
 	struct folder *folder = fleet_ssh_folder_new(settings, run.loop.io);
-	main_loop_stop_on_signals(&run.loop, false);
 	if (has_hosts)
 		collect_start_hosts(&run, cluster);
 	else if (wish == GATHER_CONFIGURATION && run.is_pacemaker_off)
@@ -634,13 +632,12 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	if (wish == GATHER_ALL || wish == GATHER_CONFIGURATION)
 		collect_start_haproxy(&run, settings, cluster);
 	if (run.open > 0 || run.fleet != NULL)
-		qb_loop_run(run.loop.qb);
+		main_loop_run(&run.loop);
 	struct past *past = collect_end(&run);
 	fleet_free(run.fleet);
 	node_hosts_free(run.gate);
 	main_loop_done(&run.loop);
 	folder_free(folder);
 	arena_free(run.arena);
-	*signal = run.loop.signal;
 	return past;
 }

@@ -23,6 +23,6 @@ enum collect_wish {
 };
 
 /* Asks this machine or the hosts of the cluster's source, and its other hosts, in an event loop of its own. Adds a note for each answer
- * that did not come in time. Returns NULL with `err` if the source cannot be asked. `*signal` is the signal that ended it early, or 0. */
+ * that did not come in time. Returns NULL with `err` if the source cannot be asked. */
 struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
-			  enum collect_wish wish, int64_t since_ms, int *signal, struct error *err);
+			  enum collect_wish wish, int64_t since_ms, struct error *err);

@@ -127,7 +127,7 @@ static void read_once_check_settled(void *user)
 	struct read_once *reading = user;
 	if (reading->ready && fleet_is_settled(reading->fleet) &&
 	    !read_once_wait_for_counts(reading))
-		qb_loop_stop(reading->loop.qb);
+		main_loop_stop(&reading->loop);
 }
 
 static void read_once_on_simulation(void *user)
@@ -257,10 +257,9 @@ struct read_once *read_once_run(const struct settings *settings,
 	if (options->timeout_ms >= 0)
 		timer_start(reading->loop.io, &reading->deadline, options->timeout_ms,
 			    read_once_on_deadline, reading);
-	main_loop_stop_on_signals(&reading->loop, false);
 	if (reading->ready)
 		fleet_start(reading->fleet);
-	qb_loop_run(reading->loop.qb);
+	main_loop_run(&reading->loop);
 	return reading;
 }
 
@@ -321,11 +320,6 @@ void read_once_free(struct read_once *reading)
 	free(reading);
 }
 
-int read_once_signal(const struct read_once *reading)
-{
-	return reading->loop.signal;
-}
-
 struct world read_once_world(const struct read_once *reading)
 {
 	return fleet_world(reading->fleet);
@@ -349,7 +343,7 @@ static void read_once_on_answer(void *user, const struct outcome *outcome)
 	const struct further_request *further = user;
 	further->done(further->user, outcome);
 	further->reading->pending--;
-	qb_loop_stop(further->reading->loop.qb);
+	main_loop_stop(&further->reading->loop);
 }
 
 void read_once_ask(struct read_once *reading, const struct request *request,
@@ -372,6 +366,6 @@ void read_once_ask(struct read_once *reading, const struct request *request,
 void read_once_wait(struct read_once *reading)
 {
 	timer_stop(&reading->deadline);
-	while (reading->pending > 0 && reading->loop.signal == 0)
-		qb_loop_run(reading->loop.qb);
+	while (reading->pending > 0)
+		main_loop_run(&reading->loop);
 }

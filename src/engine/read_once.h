@@ -46,9 +46,6 @@ bool read_once_save_state(const struct read_once *reading, const char *path, str
 void read_once_save_counts(const struct read_once *reading);
 void read_once_free(struct read_once *reading); /* NULL is fine */
 
-/* The signal that ended the reading early, or 0. */
-int read_once_signal(const struct read_once *reading);
-
 /* The clusters that were read; valid until read_once_free(). */
 struct world read_once_world(const struct read_once *reading);
 
@@ -57,7 +54,7 @@ const struct source *read_once_source(const struct read_once *reading, size_t cl
 				      const struct snapshot_source *source);
 
 /* Starts one more request over the connections that are open. `done` has been called when
- * read_once_wait() returns, unless a signal came. That also invalidates read_once_world(). */
+ * read_once_wait() returns. That also invalidates read_once_world(). */
 void read_once_ask(struct read_once *reading, const struct request *request,
 		   void (*done)(void *user, const struct outcome *outcome), void *user);
 void read_once_wait(struct read_once *reading);

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
+#include <sys/queue.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -38,6 +39,7 @@ struct child {
 	struct io *io;
 	struct child *prev;
 	struct child *next;
+	LIST_ENTRY(child) entry; /* in all_children */
 	const struct child_calls *calls;
 	void *owner; /* NULL once it is released */
 	pid_t pid; /* of its process group too */
@@ -62,10 +64,14 @@ struct child {
 	size_t text_len;
 };
 
+/* The children of every io, for a signal handler. */
+static LIST_HEAD(, child) all_children;
+
 static void child_free(struct child *child)
 {
 	struct io *io = child->io;
 	timer_stop(&child->timer);
+	LIST_REMOVE(child, entry);
 	if (child->prev != NULL)
 		child->prev->next = child->next;
 	else
@@ -235,6 +241,20 @@ static void watch_child(struct child *child, int out, int err, int feed)
 	io->children = child;
 }
 
+/* No signal can end holter between the start of a child and its entry in the list. */
+static bool child_spawn(struct child *child, const struct spawn *spawn, struct error *err)
+{
+	sigset_t all;
+	sigset_t before;
+	sigfillset(&all);
+	sigprocmask(SIG_SETMASK, &all, &before);
+	const bool started = spawn_start(spawn, &child->pid, err);
+	if (started)
+		LIST_INSERT_HEAD(&all_children, child, entry);
+	sigprocmask(SIG_SETMASK, &before, NULL);
+	return started;
+}
+
 struct child *child_start(struct io *io, const struct request *request, bool stream,
 			  const struct child_calls *calls, void *owner, struct error *err)
 {
@@ -271,7 +291,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	    (fed && !make_pipe(&feed, &spawn.in, false)))
 		error_set(err, "cannot create a pipe: %s", strerror(errno));
 	else
-		started = spawn_start(&spawn, &child->pid, err);
+		started = child_spawn(child, &spawn, err);
 	close_fd(&spawn.in);
 	close_fd(&spawn.out);
 	close_fd(&spawn.err);
@@ -313,14 +333,19 @@ static bool group_is_gone(const struct child *child)
 	return kill(-child->pid, 0) == -1 && errno == ESRCH;
 }
 
+/* False if the group is gone. Once we have collected the child, a process with its number is a
+ * stranger, and so would its group be; but while the group lives, the number is not given away. */
+static bool child_signal_group(const struct child *child, int signal)
+{
+	const bool is_ours = !child->exited || (kill(child->pid, 0) == -1 && errno == ESRCH);
+	return is_ours && kill(-child->pid, signal) == 0;
+}
+
 static void kill_group(void *user)
 {
 	struct child *child = user;
 	child->killed = true;
-	/* Once we have collected the child, a process with its number is a stranger, and so would its
-	 * group be; but while the group lives, the number is not given away. */
-	if (!child->exited || (kill(child->pid, 0) == -1 && errno == ESRCH))
-		kill(-child->pid, SIGKILL);
+	child_signal_group(child, SIGKILL);
 	if (child->exited)
 		child_free(child);
 }
@@ -412,13 +437,38 @@ void children_finish(struct io *io)
 	wait_for_all(io);
 	for (struct child *child = io->children; child != NULL; child = child->next) {
 		child->killed = true;
-		if (!child->exited || (kill(child->pid, 0) == -1 && errno == ESRCH))
-			kill(-child->pid, SIGKILL);
+		child_signal_group(child, SIGKILL);
 	}
 	wait_for_all(io);
 	while (io->children != NULL)
 		child_free(
 			io->children); /* cannot be killed: hangs in the kernel, or another user's */
+}
+
+/* Returns whether any of them still runs. */
+static bool child_signal_all(int signal)
+{
+	struct child *child;
+	bool any = false;
+	LIST_FOREACH (child, &all_children, entry) {
+		child->exited = child->exited || collect(child);
+		/* What a finished action has started is meant to stay. */
+		if (child->outlives || (child->acts && child->noticed))
+			continue;
+		any = child_signal_group(child, signal) || any;
+	}
+	return any;
+}
+
+void child_abandon_all(void)
+{
+	static const struct timespec pause = { .tv_nsec = 2000000 };
+	const int64_t end_ms = clock_mono_ms() + KILL_AFTER_MS;
+	child_signal_all(SIGTERM);
+	child_signal_all(SIGCONT);
+	while (child_signal_all(0) && clock_mono_ms() < end_ms)
+		nanosleep(&pause, NULL);
+	child_signal_all(SIGKILL);
 }
 
 size_t children_pending(const struct io *io)

@@ -53,6 +53,10 @@ void children_reap(struct io *io);
 /* Waits for all released children, with force after a second. Blocks; for the engine's end. */
 void children_finish(struct io *io);
 
+/* Ends all children of this process in the same way, except those that outlive it. For a process
+ * that is about to exit; safe in a signal handler. */
+void child_abandon_all(void);
+
 /* Released children that still run. */
 size_t children_pending(const struct io *io);
 

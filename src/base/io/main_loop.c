@@ -3,40 +3,174 @@
 
 #include "base/io/main_loop.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/files/private_folder.h"
+#include "base/io/child.h"
+#include "base/mem.h"
+
+/* Enough for a job to save its state, and then for its children to exit. */
+#define SHUTDOWN_TIMEOUT_S 10
+
+/* CPU time in which the loop must take a signal. Elapsed time would punish a busy host. */
+#define BUSY_LIMIT_US 250000
+
+/* Shared with the signal handlers. libqb's own handlers only wake the loop, which does not help a
+ * process that is blocked elsewhere. */
+static volatile struct {
+	const struct main_loop *loop; /* the graceful one, or NULL */
+	struct main_loop_shutdown shutdown;
+	int wake_fd;
+	sig_atomic_t signal; /* the last one; 0: no shutdown is under way */
+	sig_atomic_t is_taken; /* by the loop */
+	sig_atomic_t elapsed_s;
+	int64_t signaled_cpu_us;
+} graceful;
+
+static _Noreturn void main_loop_exit(int signal)
+{
+	if (graceful.shutdown.abandon != NULL)
+		graceful.shutdown.abandon();
+	child_abandon_all();
+	folder_abandon_all();
+	_exit(graceful.shutdown.is_service ? EXIT_SUCCESS : 128 + signal);
+}
+
+/* A terminal is kept, because its modes must be restored. */
+static void main_loop_discard_if_full(int fd)
+{
+	struct stat st;
+	struct pollfd output = { .fd = fd, .events = POLLOUT };
+	if (fstat(fd, &st) == -1 || S_ISCHR(st.st_mode) || poll(&output, 1, 0) != 0)
+		return;
+	const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	if (null == -1)
+		return;
+	dup2(null, fd);
+	close(null);
+}
+
+/* Runs each second of a shutdown. */
+static void main_loop_watchdog(UNUSED int alarm_signal)
+{
+	const int saved_errno = errno;
+	const bool is_busy =
+		!graceful.is_taken && clock_cpu_us() - graceful.signaled_cpu_us > BUSY_LIMIT_US;
+	if (is_busy || graceful.elapsed_s++ == SHUTDOWN_TIMEOUT_S)
+		main_loop_exit(graceful.signal);
+	main_loop_discard_if_full(STDOUT_FILENO);
+	main_loop_discard_if_full(STDERR_FILENO);
+	alarm(1);
+	errno = saved_errno;
+}
+
+/* Without SA_RESTART, so that a blocked call returns. */
+static void main_loop_catch(int signal, void (*handler)(int signal))
+{
+	struct sigaction action = { .sa_handler = handler };
+	sigfillset(&action.sa_mask);
+	sigaction(signal, &action, NULL);
+}
+
+static void main_loop_on_signal(int signal)
+{
+	if (graceful.loop == NULL)
+		main_loop_exit(signal);
+	const int saved_errno = errno;
+	const bool is_first = graceful.signal == 0;
+	graceful.signal = signal;
+	if (is_first) {
+		graceful.is_taken = false;
+		graceful.elapsed_s = 0;
+		graceful.signaled_cpu_us = clock_cpu_us();
+		main_loop_catch(SIGALRM, main_loop_watchdog);
+		main_loop_watchdog(SIGALRM);
+	}
+	eventfd_write(graceful.wake_fd, 1);
+	errno = saved_errno;
+}
+
+bool main_loop_owns_signal(int signal)
+{
+	return signal == SIGTERM || signal == SIGINT || signal == SIGHUP;
+}
+
+static int32_t main_loop_on_wake(int32_t fd, UNUSED int32_t revents, void *user)
+{
+	struct main_loop *loop = user;
+	const int signal = graceful.signal;
+	eventfd_t count;
+	if (eventfd_read(fd, &count) == -1 || signal == 0)
+		return 0;
+	graceful.is_taken = true;
+	if (graceful.shutdown.begin == NULL) {
+		main_loop_stop(loop);
+	} else if (!graceful.shutdown.begin(graceful.shutdown.user, signal)) {
+		alarm(0);
+		graceful.signal = 0;
+		return 0;
+	}
+	loop->signal = signal;
+	return 0;
+}
 
 void main_loop_init(struct main_loop *loop, bool read_only)
 {
+	struct sigaction hangup;
 	*loop = (struct main_loop){ .qb = qb_loop_create() };
 	loop->io = io_new(loop->qb, read_only);
+	main_loop_catch(SIGTERM, main_loop_on_signal);
+	main_loop_catch(SIGINT, main_loop_on_signal);
+	/* A one-shot command can run under nohup. */
+	sigaction(SIGHUP, NULL, &hangup);
+	if (graceful.loop != NULL || hangup.sa_handler != SIG_IGN)
+		main_loop_catch(SIGHUP, main_loop_on_signal);
+}
+
+void main_loop_init_graceful(struct main_loop *loop, bool read_only,
+			     const struct main_loop_shutdown *shutdown)
+{
+	graceful.wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	if (graceful.wake_fd == -1)
+		die("cannot create a descriptor for signals: %s", strerror(errno));
+	graceful.shutdown = *shutdown;
+	graceful.loop = loop;
+	main_loop_init(loop, read_only);
+	qb_loop_poll_add(loop->qb, QB_LOOP_HIGH, graceful.wake_fd, POLLIN, loop, main_loop_on_wake);
 }
 
 void main_loop_done(struct main_loop *loop)
 {
 	io_free(loop->io);
 	qb_loop_destroy(loop->qb);
+	if (graceful.loop != loop)
+		return;
+	graceful.loop = NULL;
+	close(graceful.wake_fd);
+	/* It came after the loop had stopped, and the caller may have more to do. */
+	if (graceful.signal != 0 && !graceful.is_taken) {
+		fflush(stdout);
+		main_loop_exit(graceful.signal);
+	}
 }
 
-static int32_t main_loop_on_signal(int32_t signal, void *user)
+void main_loop_run(struct main_loop *loop)
 {
-	struct main_loop *loop = user;
-	loop->signal = signal;
+	qb_loop_run(loop->qb);
+}
+
+void main_loop_stop(struct main_loop *loop)
+{
 	qb_loop_stop(loop->qb);
-	return 0;
-}
-
-void main_loop_stop_on_signals(struct main_loop *loop, bool hangup)
-{
-	qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGTERM, loop, main_loop_on_signal, NULL);
-	qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGINT, loop, main_loop_on_signal, NULL);
-	if (hangup)
-		qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGHUP, loop, main_loop_on_signal, NULL);
-}
-
-void main_loop_call_on_signals(struct main_loop *loop, qb_loop_signal_dispatch_fn handler,
-			       void *user)
-{
-	qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGTERM, user, handler, NULL);
-	qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGINT, user, handler, NULL);
-	qb_loop_signal_add(loop->qb, QB_LOOP_HIGH, SIGHUP, user, handler, NULL);
 }

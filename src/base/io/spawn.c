@@ -191,6 +191,9 @@ static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, ch
 	setpgid(*pid, *pid);
 	if (*pid != 0)
 		return 0;
+	/* The parent's handlers would end its other children. */
+	for (int number = 1; number < SIGRTMIN; number++)
+		signal(number, SIG_DFL);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	close(STDIN_FILENO);

@@ -179,7 +179,7 @@ static void service_loop(struct service *service, bool simulated)
 		service_discovery_due(service);
 	}
 	service_tick(service);
-	qb_loop_run(service->loop.qb);
+	main_loop_run(&service->loop);
 }
 
 /* Called when a simulation has new data. */
@@ -207,8 +207,8 @@ bool service_run(const struct settings *settings, const struct service_options *
 		.user = &service,
 	};
 	struct server_options server_options = options->server;
-	main_loop_init(&service.loop, true);
-	main_loop_stop_on_signals(&service.loop, true);
+	main_loop_init_graceful(&service.loop, true,
+				&(struct main_loop_shutdown){ .is_service = true });
 	struct folder *folder = fleet_ssh_folder_new(settings, service.loop.io);
 	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
 							   service_report_options, &service,

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/attr.h"
+#include "base/io/main_loop.h"
 #include "base/mem.h"
 
 static void (*restore_terminal)(void);
@@ -57,8 +58,10 @@ static void on_fatal(int signal)
 	raise(signal);
 }
 
-static void on_die(void)
+void crash_restore(void)
 {
+	if (restore_terminal == NULL)
+		return;
 	restore_terminal();
 	show_kept();
 }
@@ -66,7 +69,7 @@ static void on_die(void)
 void crash_guard(void (*restore)(void))
 {
 	restore_terminal = restore;
-	die_set_hook(on_die);
+	die_set_hook(crash_restore);
 
 	const stack_t stack = { .ss_sp = handler_stack, .ss_size = sizeof(handler_stack) };
 	sigaltstack(&stack, NULL);
@@ -78,8 +81,8 @@ void crash_guard(void (*restore)(void))
 	for (int signal = 1; signal <= SIGRTMAX; signal++) {
 		struct sigaction before;
 		/* One that was ignored from the start, as by nohup, ends nothing. */
-		if (is_fatal(signal) && sigaction(signal, NULL, &before) == 0 &&
-		    before.sa_handler != SIG_IGN)
+		if (is_fatal(signal) && !main_loop_owns_signal(signal) &&
+		    sigaction(signal, NULL, &before) == 0 && before.sa_handler != SIG_IGN)
 			sigaction(signal, &action, NULL);
 	}
 

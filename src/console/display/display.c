@@ -13,7 +13,7 @@
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/files/private_folder.h"
-#include "base/io/io.h"
+#include "base/io/main_loop.h"
 #include "base/io/run_in_terminal.h"
 #include "base/log.h"
 #include "config/settings.h"
@@ -392,9 +392,18 @@ static int32_t on_signal(int32_t signal, void *data)
 		term_resume(display->term);
 		resized(display);
 		break;
-	default: display_quit(display, 128 + signal); break;
+	default: break;
 	}
 	return 0;
+}
+
+static bool display_shut_down(void *data, int signal)
+{
+	struct display *display = data;
+	if (is_for_other(display, signal))
+		return false;
+	display_quit(display, 128 + signal);
+	return true;
 }
 
 /* Clusters come and go with what tells of them. */
@@ -443,7 +452,7 @@ static void discovery_due(void *data)
 
 static void watch(struct display *display)
 {
-	static const int signals[] = { SIGWINCH, SIGTSTP, SIGCONT, SIGTERM, SIGINT, SIGHUP };
+	static const int signals[] = { SIGWINCH, SIGTSTP, SIGCONT };
 	for (size_t i = 0; i < sizeof(signals) / sizeof(signals[0]); i++)
 		qb_loop_signal_add(display->loop, QB_LOOP_HIGH, signals[i], display, on_signal,
 				   NULL);
@@ -527,7 +536,6 @@ static bool begin(struct display *display, const struct settings *settings)
 		.user = display,
 	};
 	struct error err;
-	display->io = io_new(display->loop, owner->read_only || settings_is_read_only(settings));
 	display->folder = fleet_ssh_folder_new(settings, display->io);
 	if (!open_screen(display, settings, simulation != NULL, &err) ||
 	    (simulation != NULL && !simulation->start(simulation->user, display->loop, display->io,
@@ -542,7 +550,7 @@ static bool begin(struct display *display, const struct settings *settings)
 }
 
 /* Shows it until it is to end. */
-static void show(struct display *display)
+static void show(struct display *display, struct main_loop *loop)
 {
 	const struct simulation *simulation = display->simulation;
 	watch(display);
@@ -553,7 +561,7 @@ static void show(struct display *display)
 		fleet_start(display->fleet);
 	if (simulation == NULL)
 		discovery_due(display);
-	qb_loop_run(display->loop);
+	main_loop_run(loop);
 	run_in_terminal_cancel(display->lent);
 	log_info("the display exited with status %d", display->status);
 	if (display->owner->close != NULL)
@@ -567,21 +575,29 @@ int display_run(const struct display_owner *owner, void *user, const struct sett
 		.owner = owner,
 		.user = user,
 		.simulation = simulation,
-		.loop = qb_loop_create(),
 		.slow_link = settings_bool(settings, OPT_SLOW_LINK),
 	};
+	const struct main_loop_shutdown shutdown = {
+		.begin = display_shut_down,
+		.user = &display,
+		.abandon = crash_restore,
+	};
+	struct main_loop loop;
+	main_loop_init_graceful(&loop, owner->read_only || settings_is_read_only(settings),
+				&shutdown);
+	display.loop = loop.qb;
+	display.io = loop.io;
 	wake_late();
 	if (begin(&display, settings))
-		show(&display);
+		show(&display, &loop);
 	else
 		display.status = EXIT_FAILURE;
 	fleet_free(display.fleet);
 	if (simulation != NULL)
 		simulation->stop(simulation->user);
-	io_free(display.io);
+	main_loop_done(&loop);
 	folder_free(display.folder);
 	term_close(display.term);
 	crash_unguard();
-	qb_loop_destroy(display.loop);
 	return display.status;
 }

@@ -102,5 +102,8 @@ void display_show_cluster(struct display *display, size_t cluster);
  * standard error is kept aside. */
 void crash_guard(void (*restore)(void));
 
+/* Calls `restore` now, if there is one, and shows what was kept aside. Safe in a signal handler. */
+void crash_restore(void);
+
 /* Ends that: standard error is as before, and gets what was kept aside. */
 void crash_unguard(void);

@@ -140,7 +140,7 @@ static void past_on_done(void *user, const struct outcome *outcome)
 	else if (outcome->http_status != 200)
 		link_set_error(fetching->follow, outcome->http_status, words->data, words->len,
 			       &fetching->error);
-	qb_loop_stop(fetching->loop.qb);
+	main_loop_stop(&fetching->loop);
 }
 
 static void past_fetch(struct fetching *fetching, int64_t since_ms)
@@ -150,29 +150,25 @@ static void past_fetch(struct fetching *fetching, int64_t since_ms)
 	bytes_printf(&target, "%s?since=%" PRId64, fetching->follow->target, since_ms);
 	const struct request request = link_request(fetching->follow, target.data);
 	main_loop_init(&fetching->loop, true);
-	main_loop_stop_on_signals(&fetching->loop, false);
 	if (io_start(fetching->loop.io, &request, &callbacks, fetching, &fetching->error) != NULL)
-		qb_loop_run(fetching->loop.qb);
+		main_loop_run(&fetching->loop);
 	main_loop_done(&fetching->loop);
 	bytes_done(&target);
 }
 
-struct past *past_read_followed(const struct follow *follow, int64_t since_ms, int *signal,
-				struct error *err)
+struct past *past_read_followed(const struct follow *follow, int64_t since_ms, struct error *err)
 {
 	struct folder *folder = folder_new(err);
 	struct fetching fetching = { .follow = follow };
-	*signal = 0;
 	if (folder == NULL)
 		return NULL;
 	fetching.taker = past_taker_new(folder_path(folder));
 	past_fetch(&fetching, MAX(since_ms, 0));
 	bool whole = past_taker_end(fetching.taker);
-	*signal = fetching.loop.signal;
 	bytes_done(&fetching.words);
 	if (fetching.error.text[0] == '\0' && !whole)
 		error_set(&fetching.error, "the connection was closed");
-	if (fetching.error.text[0] == '\0' && fetching.loop.signal == 0)
+	if (fetching.error.text[0] == '\0')
 		return past_open_folder(folder, err);
 	folder_free(folder);
 	return error_null(err, "%s: %s", follow->host, fetching.error.text);

@@ -12,7 +12,5 @@
 struct follow;
 struct past;
 
-/* Runs a loop of its own. The files are in a private folder until past_free(). NULL with `err` on failure. `*signal` is
- * the signal that ended it early, or 0. */
-struct past *past_read_followed(const struct follow *follow, int64_t since_ms, int *signal,
-				struct error *err);
+/* Runs a loop of its own. The files are in a private folder until past_free(). NULL with `err` on failure. */
+struct past *past_read_followed(const struct follow *follow, int64_t since_ms, struct error *err);
