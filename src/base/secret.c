@@ -62,6 +62,11 @@ static const char *const shapes[] = {
 	"missing|changed|mismatch|denied|error|empty|set|given|supplied|unknown|authentication|" \
 	"file|command|permission|cannot|timeout|lost"
 
+/* Further words with which messages go on after the name of a service. */
+#define SERVICE_PROSE \
+	"on|in|at|to|and|or|has|returned|returns|reports|exited|timed|started|stopped|container|" \
+	"service|script|port"
+
 #define DIRECTORIES \
 	"/etc/|/var/|/usr/|/opt/|/srv/|/run/|/root/|/home/|/dev/|/tmp/|/mnt/|/data/|/boot/|/hana/"
 
@@ -355,6 +360,8 @@ static bool secret_is_timeout(struct span name, struct span value)
 static bool secret_is_private(const struct scan *scan, struct span name)
 {
 	char key[128];
+	if (scan->options.names != NULL && secret_is(name, scan->options.names))
+		return true;
 	if (scan->privates == NULL || scan->privates->used == 0 || secret_len(name) >= sizeof(key))
 		return false;
 	snprintf(key, sizeof(key), "%.*s", (int)secret_len(name), name.from);
@@ -642,6 +649,21 @@ static const char *secret_follow(const char *at, const char *end, const char *pa
 	return NULL;
 }
 
+/* Whether the words from `at` through `last` are a program's arguments, and not a message about it:
+ * they do not begin like a sentence, and do not go on like one. */
+static bool secret_are_arguments(const struct scan *scan, const char *at, struct span last)
+{
+	const char *end = scan->text.to;
+	at = secret_skip(at, end, " ");
+	const struct span first = { at, secret_until(at, end, BLANKS) };
+	if (secret_is(first, PROSE "|" SERVICE_PROSE) || secret_has(first, "=") ||
+	    secret_is_one_of(*at, "(|&;>"))
+		return false;
+	const char *next = secret_skip(last.to, end, " ");
+	return next == end || !isalpha((unsigned char)*next) ||
+	       !secret_is_made_of(last, "abcdefghijklmnopqrstuvwxyz");
+}
+
 /* Applies what is known about the program or subcommand of this name. */
 static void secret_client(struct scan *scan, struct span word)
 {
@@ -655,6 +677,8 @@ static void secret_client(struct scan *scan, struct span word)
 		if (at == NULL)
 			continue;
 		const struct span value = secret_value(scan, at);
+		if (client->is_service && !secret_are_arguments(scan, word.to, value))
+			continue;
 		if (!secret_is(value, PROSE) && !secret_is_variable(value))
 			secret_note(scan, value);
 	}

@@ -10,12 +10,16 @@
 /* AUTH also occurs within HELLO and MIGRATE. */
 #define REDIS_COMMANDS "auth|auth2|setuser"
 
+#define GOSSIP_KEY "-encrypt|--encrypt"
+
 /* Sorted by the first character. The applications are those of model/profile.c and
  * model/profile_agents.c; a client that is missing here has only named options, or a URL. */
 static const struct secret_client clients[] = {
 	{ "-user", .before = "*" }, /* sapcontrol, saphostctrl */
 	{ "add_user", .before = "*" }, /* rabbitmqctl */
 	{ "addauth", .before = "digest" }, /* ZooKeeper */
+	{ "agent", .names = GOSSIP_KEY }, /* Consul, Nomad, Serf */
+	{ "agent-send", .before = "" }, /* HAProxy */
 	{ "attach", .before = "to * user * using" }, /* Db2 */
 	{ "authenticate_user", .before = "*" }, /* rabbitmqctl */
 	{ "az", .options = "p" },
@@ -24,7 +28,9 @@ static const struct secret_client clients[] = {
 	{ "bcp", .options = "P" },
 	{ "brconnect", .options = "u" },
 	{ "change_password", .before = "*" }, /* rabbitmqctl */
+	{ "clustercheck", .before = "*", .is_service = true },
 	{ "connect", .before = "to * user * using" }, /* Db2 */
+	{ "consul", .names = GOSSIP_KEY },
 	{ "cqlsh", .options = "p" },
 	{ "crm_*", .options = "" },
 	{ "curl*", .options = "uU" },
@@ -59,6 +65,7 @@ static const struct secret_client clients[] = {
 	{ "isql", .options = "P" },
 	{ "journalctl*", .options = "" },
 	{ "keydb-cli", .options = "a", .commands = REDIS_COMMANDS },
+	{ "keyring", .names = "-install|-use|-remove" }, /* Consul */
 	{ "ldap*", .options = "w" },
 	{ "ldappasswd", .options = "as" },
 	{ "maria*", .options = "p" },
@@ -89,6 +96,7 @@ static const struct secret_client clients[] = {
 	{ "sqsh", .options = "P" },
 	{ "sshpass", .options = "p" },
 	{ "swift", .options = "K" },
+	{ "tcp-md5sig", .before = "" }, /* HAProxy */
 	{ "tsql", .options = "P" },
 	{ "valkey-cli", .options = "a", .commands = REDIS_COMMANDS },
 	{ "vault", .before = "login" },
@@ -132,6 +140,8 @@ static uint64_t secret_clients_bit(char letter)
 void secret_clients_add_options(struct secret_options *options, const struct secret_client *client,
 				bool is_argument)
 {
+	if (client->names != NULL)
+		options->names = client->names;
 	/* "journalctl -u mysql" */
 	if (client->options == NULL || options->are_open)
 		return;

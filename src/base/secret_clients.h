@@ -19,12 +19,15 @@ struct secret_client {
 	const char *before; /* the words between the name and a secret, with "*" for any; or NULL */
 	/* The commands whose arguments are all secret, as "a|b", in any case; or NULL. */
 	const char *commands;
+	const char *names; /* the long options that take a secret, as "-a|-b"; or NULL */
+	bool is_service; /* messages name it too, so `before` applies only to a command line */
 };
 
 /* What the programs named so far in a command say about its options. Zero-initialize. */
 struct secret_options {
 	uint64_t letters;
 	const char *commands;
+	const char *names;
 	bool are_open; /* none is a secret */
 };
 

@@ -145,6 +145,19 @@ static void requests_are_logged_with_a_target_and_a_format(void **state)
 	assert_false(host_tools_logs_requests("defaults\n log global\n option httplog\n"));
 }
 
+static void a_line_ends_at_its_first_unknown_keyword(void **state)
+{
+	expect_edits("", "server a b:80 check inter 2s tcp-md5sig backup fall 2\n",
+		     "[-: - > server a b:80 check inter 2s tcp-md5sig ******]");
+	expect_edits("", "default-server agent-send k3y\n",
+		     "[-: - > default-server agent-send ******]");
+	expect_edits("", "bind :443 ssl next-year k3y\n",
+		     "[-: - > bind :443 ssl next-year ******]");
+	expect_edits("", "$PEER=k3y\n", "[-: - > $PEER ******]");
+	expect_edits("", "option httpchk GET / HTTP/1.1\n",
+		     "[-: - > option httpchk GET / HTTP/1.1]");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -154,6 +167,7 @@ int main(void)
 		cmocka_unit_test(an_edit_counts_from_its_reload_until_it_is_reverted),
 		cmocka_unit_test(of_an_earlier_edit_only_the_time_is_known),
 		cmocka_unit_test(requests_are_logged_with_a_target_and_a_format),
+		cmocka_unit_test(a_line_ends_at_its_first_unknown_keyword),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

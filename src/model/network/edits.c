@@ -3,8 +3,10 @@
 
 #include "model/network/edits.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -20,11 +22,24 @@
 #define PROXY_SECTIONS "frontend|backend|listen|defaults|resolvers|peers|userlist|cache|ring"
 #define NAMED_SECTIONS PROXY_SECTIONS "|vrrp_instance|vrrp_script|vrrp_sync_group|virtual_server"
 
-/* Keywords whose arguments may be shown. */
-#define OPEN_KEYWORDS \
-	NAMED_SECTIONS "|server|default-server|bind|mode|balance|timeout|maxconn|retries|" \
-		       "rate-limit|default_backend|option|disabled|interface|state|priority|" \
-		       "virtual_router_id|advert_int|weight|interval|rise|fall|nopreempt"
+/* The keywords that take no secret, by the number of their arguments. */
+static const char *const open_keywords[] = {
+	"{|}|disabled|enabled|nopreempt|backup|no-backup|check|no-check|check-ssl|no-check-ssl|"
+	"agent-check|ssl|no-ssl|send-proxy|send-proxy-v2|check-send-proxy|accept-proxy|"
+	"transparent|v4v6|v6only|strict-sni|tfo|no-sslv3|no-tlsv10|no-tlsv11|non-stick|"
+	"defer-accept|default-server|post-41|if-none|reverse",
+
+	PROXY_SECTIONS
+	"|vrrp_instance|vrrp_script|vrrp_sync_group|from|bind|mode|balance|"
+	"maxconn|retries|default_backend|option|interface|state|priority|virtual_router_id|"
+	"advert_int|weight|interval|rise|fall|addr|port|inter|fastinter|downinter|agent-addr|"
+	"agent-port|agent-inter|minconn|maxqueue|backlog|slowstart|on-marked-down|on-marked-up|"
+	"on-error|observe|error-limit|track|source|init-addr|resolve-prefer|proto|alpn|"
+	"check-alpn|sni|check-sni|verify|verifyhost|ca-file|crl-file|crt|crt-list|ciphers|"
+	"ssl-min-ver|ssl-max-ver|cookie|id|name|user|group|except|header",
+
+	"server|timeout|rate-limit|virtual_server",
+};
 
 /* Keywords of which the first argument may be shown: it is an action. */
 #define RULE_KEYWORDS "http-request|http-response|http-check|tcp-request|tcp-check|use_backend"
@@ -112,17 +127,42 @@ static const char *edits_mask(const char *text, struct arena *arena)
 	return arena_strdup(arena, secret_mask_line(text, strlen(text), line, sizeof(line)));
 }
 
+/* The number of arguments of the keyword that begins `text`; -1 if they may be secret. */
+static int edits_count_open_arguments(const char *text)
+{
+	char keyword[LINE_SIZE];
+	if (text_has_prefix(text, "option httpchk "))
+		return 4;
+	snprintf(keyword, sizeof(keyword), "%.*s", (int)edits_words_len(text, 1), text);
+	for (size_t i = 0; i < ARRAY_SIZE(open_keywords); i++) {
+		if (text_is_choice(open_keywords[i], keyword))
+			return (int)i;
+	}
+	return -1;
+}
+
+/* The length through the first keyword that is not known to be harmless. Any release can add one
+ * that takes a password. */
+static size_t edits_open_len(const char *text)
+{
+	const char *at = text;
+	for (int count; *at != '\0' && (count = edits_count_open_arguments(at)) >= 0;) {
+		at += edits_words_len(at, 1 + count);
+		at += *at == ' ';
+	}
+	return (size_t)(at - text) + edits_words_len(at, 1);
+}
+
 /* The part of a line that may be shown. */
 static const char *edits_show(const struct conf_line *line, struct arena *arena)
 {
 	if (line == NULL)
 		return NULL;
 	const char *text = line->text;
-	const size_t len =
-		edits_words_len(text, edits_begins_with(RULE_KEYWORDS, text, arena) ? 2 : 1);
-	/* An HTTP check may send a token in its query or headers. */
-	const size_t open =
-		edits_begins_with(OPEN_KEYWORDS, text, arena) ? strcspn(text, "?\\\"") : len;
+	const size_t len = edits_begins_with(RULE_KEYWORDS, text, arena) ? edits_words_len(text, 2)
+									 : edits_open_len(text);
+	/* A token can also be in a query, a quoted string, or a keepalived parameter ($NAME=). */
+	const size_t open = MIN(len, strcspn(text, "?=\\\"'"));
 	if (text[open] == '\0')
 		return edits_mask(text, arena);
 	return edits_mask(arena_printf(arena, "%.*s " SECRET_MASK, (int)open, text), arena);

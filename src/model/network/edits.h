@@ -13,8 +13,8 @@ struct arena;
 /* The most edits that edits_compare() returns. */
 #define EDITS_MAX 8
 
-/* Returns the changed, added and removed lines, as copies of `like`. Comments, spacing and the order of lines do not count. The arguments
- * of a line are left out unless its keyword is known to take no secret. Accepts any text. */
+/* Returns the changed, added and removed lines, as copies of `like`. Comments, spacing and the order of lines do not count. A line is
+ * cut after the first keyword that is not known to be free of secrets. Accepts any text. */
 struct network_edit *edits_compare(const char *before, const char *now,
 				   const struct network_edit *like, struct arena *arena,
 				   size_t *count);
