@@ -129,6 +129,7 @@ struct cib_node {
 	bool is_maintained; /* it has an attribute "maintenance" until it leaves; the configuration may have another one */
 	int8_t without_pacemaker; /* TRI_*: corosync runs there, and Pacemaker does not */
 	int64_t came_ms; /* since when its Pacemaker, or corosync alone, is there; -1: Pacemaker before 2.1.7 does not tell */
+	int64_t left_after_ms; /* if it is expected to be down: its newest operation; else -1 */
 	struct cib_pairs attributes;
 	struct cib_pairs utilization;
 };

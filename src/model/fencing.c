@@ -4,7 +4,6 @@
 #include "model/fencing.h"
 
 #include <inttypes.h>
-#include <regex.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -15,9 +14,11 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
 #include "model/profile_agents.h"
+#include "model/topology.h"
 
 struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib,
 			    struct arena *arena)
@@ -190,52 +191,6 @@ static int8_t fencing_level_works(const struct fencing *fencing, const struct ci
 	return all;
 }
 
-/* Whether a node has a permanent or transient attribute with this value. */
-static bool fencing_has_attribute(const struct fencing *fencing, const char *node, const char *name,
-				  const char *value)
-{
-	const struct cluster_node *known = cluster_node_find(fencing->cluster, node);
-	for (size_t i = 0; i < fencing->cib->node_count; i++) {
-		const struct cib_node *n = &fencing->cib->nodes[i];
-		const char *has =
-			value_same(n->name, node) ? cib_value(&n->attributes, name) : NULL;
-		if (has != NULL)
-			return strcmp(has, value) == 0;
-	}
-	for (size_t i = 0; known != NULL && known->pcmk != NULL && i < known->pcmk->attribute_count;
-	     i++) {
-		const struct pcmk_attribute *a = &known->pcmk->attributes[i];
-		if (a->value != NULL && same_text(a->name, name))
-			return strcmp(a->value, value) == 0;
-	}
-	return false;
-}
-
-/* Whether a pattern matches a node, by the fencer's rules. Unknown if matching could take long. */
-static int8_t fencing_matches(const char *pattern, const char *node)
-{
-	regex_t regex;
-	if (text_is_costly_pattern(pattern))
-		return TRI_UNKNOWN;
-	if (regcomp(&regex, pattern, REG_EXTENDED | REG_NOSUB) != 0)
-		return TRI_FALSE;
-	int8_t is_match = tri_of(regexec(&regex, node, 0, NULL, 0) == 0);
-	regfree(&regex);
-	return is_match;
-}
-
-static int8_t fencing_level_is_for(const struct fencing *fencing, const struct cib_level *level,
-				   const char *node)
-{
-	if (level->target != NULL)
-		return tri_of(strcasecmp(level->target, node) == 0);
-	if (level->target_attribute != NULL && level->target_value != NULL)
-		return tri_of(fencing_has_attribute(fencing, node, level->target_attribute,
-						    level->target_value));
-	return level->target_pattern == NULL ? TRI_UNKNOWN
-					     : fencing_matches(level->target_pattern, node);
-}
-
 /* The time of the device's newest successful operation. A stop does not count: it does not contact the device. */
 static int64_t fencing_last_answer_ms(const struct fencing *fencing,
 				      const struct fencing_device *device)
@@ -289,36 +244,64 @@ static enum hope fencing_hope(int8_t works, bool has_failed)
 				    : HOPE_UNKNOWN;
 }
 
-/* Fills in `cover` from the topology, with the first level that works, since that is tried first. False if there is
- * no level for this node. */
+struct rated_level {
+	const struct cib_level *level; /* NULL: none yet */
+	enum hope hope;
+};
+
+static struct rated_level fencing_rate_level(const struct fencing *fencing,
+					     const struct topology_level *found, const char *node)
+{
+	bool has_failed = false;
+	if (!found->is_match)
+		return (struct rated_level){ found->level, HOPE_UNKNOWN };
+	const int8_t works = fencing_level_works(fencing, found->level, node, &has_failed);
+	return (struct rated_level){ found->level, fencing_hope(works, has_failed) };
+}
+
+/* A topology is as good as its best level. If the fencer may pick any of several, the worst counts.
+ * False if there is no level for this node. */
 static bool fencing_cover_by_level(const struct fencing *fencing, const char *node,
 				   struct fencing_cover *cover)
 {
-	enum hope best = HOPE_NONE;
-	int32_t index = INT32_MAX;
-	for (size_t i = 0; i < fencing->cib->level_count; i++) {
-		const struct cib_level *level = &fencing->cib->levels[i];
-		int8_t is_for = fencing_level_is_for(fencing, level, node);
-		if (is_for == TRI_FALSE)
+	struct vec levels = topology_find_levels(fencing->cib, node);
+	struct rated_level best = { 0 };
+	struct rated_level worst = { 0 };
+	bool may_work = false;
+	VEC_FOREACH (const struct topology_level, found, &levels) {
+		const struct rated_level rated = fencing_rate_level(fencing, found, node);
+		may_work |= rated.hope != HOPE_NONE;
+		if (best.level == NULL || rated.hope > best.hope)
+			best = rated;
+		if (!found->is_last)
 			continue;
-		bool has_failed = false;
-		int8_t works = is_for == TRI_TRUE
-				       ? fencing_level_works(fencing, level, node, &has_failed)
-				       : TRI_UNKNOWN;
-		enum hope hope = fencing_hope(works, has_failed);
-		cover->devices++;
-		if (hope < best || (hope == best && level->index >= index))
-			continue;
-		best = hope;
-		index = level->index;
-		cover->device = level->devices;
-		cover->fenceable = works;
-		cover->doubtful = hope == HOPE_DOUBTFUL;
-		cover->answer_ms = hope == HOPE_WORKS ? fencing_level_answer_ms(fencing, level)
-						      : CLOCK_UNKNOWN;
+		if (worst.level == NULL || best.hope < worst.hope)
+			worst = best;
+		best.level = NULL;
 	}
-	cover->by_level = cover->devices > 0;
-	return cover->by_level;
+	cover->devices = levels.count;
+	vec_done(&levels);
+	if (worst.level == NULL)
+		return false;
+	cover->by_level = true;
+	cover->device = worst.level->devices;
+	cover->is_ambiguous = worst.hope == HOPE_NONE && may_work;
+	cover->doubtful = worst.hope == HOPE_DOUBTFUL || cover->is_ambiguous;
+	cover->fenceable = may_work ? TRI_UNKNOWN : TRI_FALSE;
+	if (worst.hope == HOPE_WORKS) {
+		cover->fenceable = TRI_TRUE;
+		cover->answer_ms = fencing_level_answer_ms(fencing, worst.level);
+	}
+	return true;
+}
+
+const char *fencing_level_trouble(const struct fencing_cover *cover, struct arena *arena)
+{
+	return arena_printf(arena, "%s; a device in level %s is unusable",
+			    cover->is_ambiguous
+				    ? "Pacemaker picks any one of the matching topologies"
+				    : "no usable fencing level",
+			    text_or(cover->device, "?"));
 }
 
 struct fencing_cover fencing_cover(const struct fencing *fencing, const char *node)
@@ -441,14 +424,11 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 					   arena_printf(arena,
 							"cib: %zu fence devices, none for %s",
 							fencing->count, node));
-	if (cover.fenceable == TRI_FALSE && cover.by_level)
-		return fencing_make_answer(
-			TRI_FALSE,
-			arena_printf(arena,
-				     "no usable fencing level; a device in level %s is unusable",
-				     cover.device),
-			arena_printf(arena, "cib: %zu level%s for %s", cover.devices,
-				     cover.devices == 1 ? "" : "s", node));
+	if (cover.is_ambiguous || (cover.fenceable == TRI_FALSE && cover.by_level))
+		return fencing_make_answer(cover.fenceable, fencing_level_trouble(&cover, arena),
+					   arena_printf(arena, "cib: %zu level%s for %s",
+							cover.devices,
+							cover.devices == 1 ? "" : "s", node));
 	if (cover.fenceable == TRI_FALSE)
 		return fencing_make_answer(
 			TRI_FALSE, arena_printf(arena, "%s %s", cover.device, cover.trouble),
@@ -539,14 +519,16 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 {
 	if (fencing->cib == NULL || fencing_cover(fencing, node).devices < 2)
 		return;
-	for (size_t i = 0; i < fencing->cib->level_count; i++) {
-		const struct cib_level *level = &fencing->cib->levels[i];
+	struct vec levels = topology_find_levels(fencing->cib, node);
+	VEC_FOREACH (const struct topology_level, found, &levels) {
+		const struct cib_level *level = found->level;
 		bool has_failed = false;
-		if (fencing_level_is_for(fencing, level, node) == TRI_TRUE)
+		if (found->is_match)
 			fencing_fact(facts, "level",
 				     fencing_level_works(fencing, level, node, &has_failed), -1,
 				     "%" PRId32 ": %s", level->index, text_or(level->devices, "?"));
 	}
+	vec_done(&levels);
 	for (size_t i = 0; i < fencing->count; i++) {
 		const struct fencing_device *device = &fencing->devices[i];
 		if (cib_can_fence(device->cib, node) == TRI_FALSE)
@@ -603,4 +585,13 @@ const char *fencing_proof(const struct fencing *fencing, const struct fencing_an
 	const char *text = arena_strdup(fencing->arena, proof.data);
 	bytes_done(&proof);
 	return text;
+}
+
+const struct pcmk_fencing *fencing_find_departure(const struct cluster *cluster, const char *node)
+{
+	const struct pcmk_fencing *last = pcmk_last_fenced(cluster->pacemaker, node);
+	const struct cluster_node *known = cluster_node_find(cluster, node);
+	if (last == NULL || last->completed.ms < 0 || known == NULL || known->cib == NULL)
+		return last;
+	return known->cib->left_after_ms > last->completed.ms ? NULL : last;
 }

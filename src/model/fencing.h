@@ -88,8 +88,10 @@ struct fencing {
 struct fencing_cover {
 	/* whether a device can fence it; TRI_UNKNOWN: only the device knows, or `doubtful` */
 	int8_t fenceable;
-	/* the best device is still used, but has failed on every node that could run it */
+	/* the best device is still used, but has failed on every node that could run it; or
+	 * `is_ambiguous` */
 	bool doubtful;
+	bool is_ambiguous; /* several topologies match, and only some have a usable level */
 	size_t devices; /* number of its devices, or of its levels in a topology */
 	bool by_level; /* the devices are from a topology */
 	const char *device; /* the best device, or the devices of the best level */
@@ -123,6 +125,9 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 /* The devices of a node, for rules, pages and reports. */
 struct fencing_cover fencing_cover(const struct fencing *fencing, const char *node);
 
+/* The reason for a cover by levels that is unusable or ambiguous. */
+const char *fencing_level_trouble(const struct fencing_cover *cover, struct arena *arena);
+
 /* If only SBD can fence a node, returns why it could not do so now, by the data on its devices. NULL: it could, or
  * that is not known. */
 const char *fencing_sbd_trouble(const struct fencing *fencing, const char *node);
@@ -140,6 +145,10 @@ struct fencing_answer fencing_of_node(const struct fencing *fencing,
 /* The evidence and all facts in one line, for a report: "…; watchdog: iTCO_wdt, active; ticket: shop is at
  * 192.0.2.21, expires 2026-12-20T07:09:12Z"; or NULL. */
 const char *fencing_proof(const struct fencing *fencing, const struct fencing_answer *answer);
+
+/* The last fencing of an offline node. NULL if there is none, or if the CIB shows that the node has
+ * rejoined since: a fencing erases its operation history, and a clean stop does not. */
+const struct pcmk_fencing *fencing_find_departure(const struct cluster *cluster, const char *node);
 
 /* The failure that gets a node fenced: a failed stop, or one with on-fail=fence; or NULL. */
 const struct pcmk_failure *fencing_find_failure(const struct cluster *cluster, const char *node);

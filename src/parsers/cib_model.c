@@ -435,6 +435,17 @@ static const char *cib_model_transient_value(const struct status_node_state *sta
 	return NULL;
 }
 
+static int64_t cib_model_last_operation_ms(const struct status_node_state *state)
+{
+	int64_t last_s = 0;
+	for (size_t e = 0; e < state->count; e++) {
+		const struct status_entry *entry = &state->entries[e];
+		for (size_t i = 0; i < entry->count; i++)
+			last_s = MAX(last_s, entry->operations[i].changed_s);
+	}
+	return last_s > 0 && last_s < CLOCK_END_MS / 1000 ? last_s * 1000 : -1;
+}
+
 /* Adds the facts about a node from the status. */
 static void cib_model_read_state(const struct build *b, struct cib_node *node)
 {
@@ -452,6 +463,8 @@ static void cib_model_read_state(const struct build *b, struct cib_node *node)
 		node->is_maintained = node->is_maintained ||
 				      cib_model_transient_value(state, "maintenance") != NULL;
 		node->came_ms = joined_s > STATUS_SINCE_UNKNOWN ? joined_s * 1000 : -1;
+		if (same_text(state->expected, "down"))
+			node->left_after_ms = cib_model_last_operation_ms(state);
 		if (state->corosync_s >= 0 && state->pacemaker_s >= 0)
 			node->without_pacemaker =
 				tri_of(state->corosync_s > 0 && state->pacemaker_s == 0);
@@ -471,6 +484,7 @@ static void cib_model_read_nodes(struct build *b)
 			.type = element_get(e, SW_TYPE),
 			.without_pacemaker = TRI_UNKNOWN,
 			.came_ms = -1,
+			.left_after_ms = -1,
 			.attributes = cib_model_read_pairs(b, e, SW_INSTANCE_ATTRIBUTES),
 			.utilization = cib_model_read_pairs(b, e, SW_UTILIZATION),
 		};

@@ -17,6 +17,7 @@
 #include "model/corosync.h"
 #include "model/fencing.h"
 #include "model/placement/place.h"
+#include "model/topology.h"
 #include "model/tri.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -322,14 +323,16 @@ static void add_devices(struct details *d, const char *node)
 	size_t shown = 0;
 	if (!details_section_cib(d, "Fence devices"))
 		return;
-	for (size_t i = 0; i < cib->level_count; i++) {
-		const struct cib_level *level = &cib->levels[i];
-		if (level->target == NULL || strcmp(level->target, node) != 0)
+	struct vec levels = topology_find_levels(cib, node);
+	VEC_FOREACH (const struct topology_level, found, &levels) {
+		const struct cib_level *level = found->level;
+		if (!found->is_match)
 			continue;
 		details_rowf(d, "level", ROLE_TEXT, "%d: %s", (int)level->index,
 			     level->devices != NULL ? level->devices : "?");
 		shown++;
 	}
+	vec_done(&levels);
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const struct cib_resource *device = &cib->resources[i];
 		int8_t covers = cib_is_fencing(device) ? cib_can_fence(device, node) : TRI_FALSE;

@@ -6,8 +6,10 @@ import concurrent.futures
 import contextlib
 import re
 import subprocess
+import time
 
 import acts
+import readings
 from cases import Tests
 from console import PATIENCE, Console, until
 
@@ -64,7 +66,7 @@ JOB = 'job "pause" { stages = { "wait runs mail; limit 5s" } }\n'
 # Each row has a method of Operator, a command line, and what to expect.
 READING = (
     (Operator.watch, "console", r"2/3 online"),
-    (Operator.watch, "wall", "NODE3 (IS OFFLINE|WAS FENCED AND HAS NOT REJOINED)"),
+    (Operator.watch, "wall", "NODE3 IS OFFLINE"),
     (Operator.watch, "rehearse", r"2/3 online"),
     (Operator.serve, "serve --listen=127.0.0.1:9665", r'holter_node_\w+\{.*node="node2"'),
     (Operator.record, "record --recordings={state}/recordings", "web-ip"),
@@ -119,6 +121,15 @@ def powered_off(lab):
         lab.wait("node node3 online", "settled")
 
 
+def crash_and_rejoin(lab):
+    """Gives node3 a recent fencing, which its next stop must not be blamed on. It also takes the DC
+    role off node3, so the scheduler inputs of that stop stay readable."""
+    since = int(time.time())
+    lab.do("kill", "node3")
+    lab.wait(f"fenced node3 {since}", "node node3 online", "settled")
+    assert readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml")).dc() in ("node1", "node2")
+
+
 @test
 def every_subcommand_works_with_a_dead_host(lab):
     covered = {line.split()[0] for _, line, *_ in READING + ACTING}
@@ -127,6 +138,7 @@ def every_subcommand_works_with_a_dead_host(lab):
     operator = Operator(lab, FIRST)
     with open(f"{operator.state}/holter.conf", "w", encoding="utf-8") as file:
         file.write(JOB)
+    crash_and_rejoin(lab)
     with powered_off(lab):
         run_together(lab, FIRST, READING)
         for method, *arguments in ACTING:

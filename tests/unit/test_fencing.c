@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "model/fencing.h"
+#include "model/pacemaker.h"
 #include "model/tri.h"
 #include "support/builder.h"
 #include "support/test.h"
@@ -183,12 +184,65 @@ static void test_only_a_device_proves_that_fencing_works(UNUSED void **state)
 	}
 }
 
+#define BY_NAME    "target='n1'"
+#define BY_PATTERN "target-pattern='^n'"
+#define BY_SITE    "target-attribute='site' target-value='north'"
+
+static void the_fencer_uses_one_topology(void **state)
+{
+	static const struct {
+		const char *broken; /* the target of level 1 */
+		const char *working; /* of level 2 */
+		int8_t works;
+	} rows[] = {
+		{ BY_NAME, BY_NAME, TRI_TRUE },
+		{ BY_NAME, BY_PATTERN, TRI_FALSE },
+		{ BY_NAME, BY_SITE, TRI_FALSE },
+		{ BY_PATTERN, BY_NAME, TRI_TRUE },
+		{ BY_PATTERN, BY_PATTERN, TRI_TRUE },
+		{ BY_SITE, BY_SITE, TRI_TRUE },
+		{ BY_PATTERN, BY_SITE, TRI_UNKNOWN },
+		{ BY_SITE, BY_PATTERN, TRI_UNKNOWN },
+		{ BY_PATTERN, "target='N1'", TRI_UNKNOWN },
+		{ "target-pattern='n1'", BY_SITE, TRI_FALSE },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const char *cib = arena_printf(
+			arena,
+			"%s<nodes><node id='1' uname='n1'><instance_attributes>"
+			"<nvpair name='site' value='north'/></instance_attributes></node></nodes>"
+			"<fencing-topology><fencing-level index='1' %s devices='gone'/>"
+			"<fencing-level index='2' %s devices='power'/></fencing-topology>",
+			DEVICE(HOSTS("n1 n2")), rows[i].broken, rows[i].working);
+		check(&(struct scene){ cib, cib, .runs = true, .works = rows[i].works });
+	}
+	arena_free(arena);
+}
+
+static void a_transient_attribute_selects_no_level(void **state)
+{
+	struct builder *b = builder_members("n2", NULL);
+	struct pcmk_node *node = builder_node(b, "n1", "7", PCMK_NODE_MEMBER);
+	node->attributes = &(struct pcmk_attribute){ .name = "site", .value = "north" };
+	node->attribute_count = 1;
+	builder_cib(b, "<fencing-topology><fencing-level index='1' " BY_SITE
+		       " devices='gone'/></fencing-topology>");
+	struct cluster *cluster = builder_join(b, NULL, 0);
+	const struct fencing fencing = fencing_find(cluster, cluster->cib, cluster->arena);
+	assert_non_null(pcmk_attribute(cluster_node_find(cluster, "n1")->pcmk, "site"));
+	assert_false(fencing_cover(&fencing, "n1").by_level);
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_only_a_device_proves_that_fencing_works),
 		cmocka_unit_test(each_node_has_one_answer),
 		cmocka_unit_test(a_failed_device_makes_the_fencing_uncertain),
+		cmocka_unit_test(the_fencer_uses_one_topology),
+		cmocka_unit_test(a_transient_attribute_selects_no_level),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

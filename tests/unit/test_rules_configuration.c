@@ -581,6 +581,20 @@ static void a_haproxy_that_answers_there_is_enough(void **state)
 	judged_done(&judged);
 }
 
+static void a_broken_topology_that_the_fencer_may_pick_is_reported(void **state)
+{
+#define TOPOLOGIES \
+	"<fencing-topology><fencing-level target-pattern='1$' index='1' devices='gone'/>" \
+	"<fencing-level target-pattern='^node' index='2' devices='ipmi'/></fencing-topology>"
+	struct judged judged = judged_fencing(TOPOLOGIES "<resources>" DEVICE(
+		"ipmi", PAIR("pcmk_host_check", "none")) "</resources>");
+	assert_string_equal(judged_find(&judged, "node-not-fenceable", "node1")->text,
+			    "fencing of node1 may fail: Pacemaker picks any one of the matching "
+			    "topologies; a device in level gone is unusable");
+	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node2"), PROBLEM_NO_CAUSE);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -605,6 +619,7 @@ int main(void)
 		cmocka_unit_test(a_stopped_haproxy_explains_its_address),
 		cmocka_unit_test(a_replica_that_cannot_start_explains_the_outage_of_its_vip),
 		cmocka_unit_test(a_haproxy_that_answers_there_is_enough),
+		cmocka_unit_test(a_broken_topology_that_the_fencer_may_pick_is_reported),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

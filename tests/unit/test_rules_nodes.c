@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -287,7 +288,7 @@ static void a_node_is_reported_as_being_fenced_until_the_end(void **state)
 	} cases[] = {
 		{ "reboot", "node3 was lost and is being fenced",
 		  "stonith_admin --history node3 --verbose", NULL },
-		{ "on", "node3 was fenced and has not rejoined yet",
+		{ "on", "node3 was fenced recently and is offline",
 		  "ssh node1 grep node3.will.be.fenced /var/log/pacemaker/pacemaker.log",
 		  "node3 may still be booting; if it stays off, power it on" },
 	};
@@ -770,6 +771,40 @@ static void an_unmanaged_resource_may_still_run_where_pacemaker_was_stopped(void
 	judged_done(&judged);
 }
 
+static void a_clean_stop_after_a_fencing_is_a_warning(void **state)
+{
+	static const struct {
+		int operation_s; /* node3's last, relative to the fencing */
+		const char *expected; /* "member": the CIB is older than the status */
+		enum severity severity;
+		const char *text;
+	} rows[] = {
+		{ 30, "down", SEVERITY_WARNING, "node3 is offline" },
+		{ 0, "down", SEVERITY_CRITICAL, "node3 was fenced and has not rejoined yet" },
+		{ 30, "member", SEVERITY_CRITICAL, "node3 was fenced" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char cib[600];
+		struct plane p = plane_new();
+		plane_lose(&p, 2);
+		p.nodes[2]->expected_up = TRI_FALSE;
+		struct pcmk_fencing *f = builder_fencing(p.b, "node3", "success");
+		f->client = "pacemaker-controld.46";
+		f->completed.ms = BUILDER_NOW_MS - 60000;
+		snprintf(cib, sizeof(cib),
+			 "<cib><configuration><nodes><node id='3' uname='node3'/></nodes>"
+			 "</configuration><status><node_state id='3' uname='node3' expected='%s'>"
+			 "<lrm><lrm_resources><lrm_resource id='web'><lrm_rsc_op id='web_last_0' "
+			 "operation='stop' last-rc-change='%lld'/></lrm_resource></lrm_resources>"
+			 "</lrm></node_state></status></cib>",
+			 rows[i].expected, (long long)f->completed.ms / 1000 + rows[i].operation_s);
+		builder_cib(p.b, cib);
+		struct judged judged = judged_build(p.b);
+		assert_judged(&judged, PROBLEM_NODE_OFFLINE, rows[i].severity, rows[i].text);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -805,6 +840,7 @@ int main(void)
 		cmocka_unit_test(a_guest_that_does_not_respond_is_the_cause_of_its_stopped_machine),
 		cmocka_unit_test(a_stopped_resource_waits_for_the_fencing_unless_it_has_failed),
 		cmocka_unit_test(an_unmanaged_resource_may_still_run_where_pacemaker_was_stopped),
+		cmocka_unit_test(a_clean_stop_after_a_fencing_is_a_warning),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -286,7 +286,7 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	for (size_t i = 0; i < count; i++) {
 		const struct pcmk_node *node = cluster_node_find(c, unseen[i])->pcmk;
 		if (node == NULL || node->expected_up != TRI_FALSE || node->unclean == TRI_TRUE ||
-		    pcmk_last_fenced(c->pacemaker, node->name) != NULL)
+		    fencing_find_departure(c, node->name) != NULL)
 			were_stopped = false;
 		nodes_put_power_on(f, unseen[i]);
 	}

@@ -124,12 +124,11 @@ static struct statement configuration_describe_cover(struct rule_context *ctx,
 		statement = (struct statement){ .name = rules_words(ctx, "fencing of ", node),
 						.verb = VERB_MAY,
 						.state = "fail" };
-	if (cover->doubtful && cover->by_level) {
+	if (cover->doubtful && cover->by_level && !cover->is_ambiguous) {
 		statement.why = rules_words(ctx, "a device in fencing level ", cover->device,
 					    " has failed on every eligible node");
 	} else if (cover->device != NULL && cover->by_level) {
-		statement.why = rules_words(ctx, "no usable fencing level; a device in level ",
-					    cover->device, " is unusable");
+		statement.why = fencing_level_trouble(cover, ctx->arena);
 	} else if (cover->device != NULL) {
 		statement.why = rules_words(ctx, cover->device, " ", text_or(cover->trouble, ""));
 	} else if (!cover->doubtful) {

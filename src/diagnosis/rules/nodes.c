@@ -344,22 +344,35 @@ void rule_node_unclean(struct rule_context *ctx)
 
 static bool nodes_was_lost_lately(const struct rule_context *ctx, const struct cluster_node *node)
 {
-	const struct pcmk_fencing *f = pcmk_last_fenced(ctx->pacemaker, node->name);
+	const struct pcmk_fencing *f = fencing_find_departure(ctx->cluster, node->name);
 	return f != NULL && f->client != NULL &&
 	       (text_has_prefix_of("pacemaker-controld|crmd", f->client) ||
 		f->outcome == PCMK_FENCING_CONFIRMED) &&
 	       f->completed.ms >= 0 && ctx->now_ms - f->completed.ms < FENCED_AWAY_MS;
 }
 
+static enum history_left nodes_how_left(const struct rule_context *ctx, const char *node)
+{
+	return ctx->history == NULL ? HISTORY_UNSEEN : nodes_left(&ctx->history->nodes, node);
+}
+
+/* The history misses a node that rejoins and stops between two checks. */
+static bool nodes_has_rejoined(const struct rule_context *ctx, const char *node)
+{
+	return pcmk_last_fenced(ctx->pacemaker, node) != NULL &&
+	       fencing_find_departure(ctx->cluster, node) == NULL &&
+	       nodes_fencing_stage(ctx, node) < FENCING_PENDING;
+}
+
 /* Whether a node that is expected to be down was lost, and did not come back. */
 static bool nodes_stays_away(const struct rule_context *ctx, const struct cluster_node *node)
 {
-	enum history_left left = ctx->history == NULL
-					 ? HISTORY_UNSEEN
-					 : nodes_left(&ctx->history->nodes, node->name);
-	return node->pcmk->expected_up != TRI_TRUE &&
-	       (left == HISTORY_LOST ||
-		(left == HISTORY_UNSEEN && nodes_was_lost_lately(ctx, node)));
+	const enum history_left left = nodes_how_left(ctx, node->name);
+	if (node->pcmk->expected_up == TRI_TRUE)
+		return false;
+	if (left == HISTORY_LOST)
+		return !nodes_has_rejoined(ctx, node->name);
+	return left == HISTORY_UNSEEN && nodes_was_lost_lately(ctx, node);
 }
 
 /* A node takes minutes to boot. */
@@ -367,7 +380,7 @@ static bool nodes_stays_away(const struct rule_context *ctx, const struct cluste
 
 static bool nodes_may_be_booting(const struct rule_context *ctx, const struct cluster_node *node)
 {
-	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
 	return nodes_stays_away(ctx, node) && fenced != NULL &&
 	       fenced->outcome != PCMK_FENCING_CONFIRMED && fenced->completed.ms >= 0 &&
 	       ctx->now_ms - fenced->completed.ms < BOOT_MS;
@@ -413,7 +426,7 @@ void nodes_add_effect(struct rule_context *ctx, struct problem *p, const struct 
 /* Whether a lost node was fenced by a device, and has not come back. */
 static bool nodes_is_fenced(const struct rule_context *ctx, const struct cluster_node *node)
 {
-	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
 	return nodes_stays_away(ctx, node) &&
 	       nodes_fencing_stage(ctx, node->name) != FENCING_PENDING && fenced != NULL &&
 	       fenced->outcome != PCMK_FENCING_CONFIRMED;
@@ -422,24 +435,26 @@ static bool nodes_is_fenced(const struct rule_context *ctx, const struct cluster
 static void nodes_describe_lost(const struct rule_context *ctx, const struct cluster_node *node,
 				const struct pcmk_fencing *fenced, struct statement *statement)
 {
-	static const struct {
-		const char *state;
-		const char *states;
-	} words[] = {
-		{ "lost and is being fenced", "lost and are being fenced" },
-		{ "lost and is still offline", "lost and are still offline" },
-		{ "lost and manually confirmed down", "lost and manually confirmed down" },
-		{ "fenced and has not rejoined yet", "fenced and have not rejoined yet" },
-		{ "fenced and is still offline", "fenced and are still offline" },
-	};
-	size_t how = nodes_fencing_stage(ctx, node->name) == FENCING_PENDING ? 0
-		     : fenced == NULL                                        ? 1
-		     : fenced->outcome == PCMK_FENCING_CONFIRMED             ? 2
-		     : nodes_may_be_booting(ctx, node)                       ? 3
-									     : 4;
 	statement->verb = VERB_WAS;
-	statement->state = words[how].state;
-	statement->states = words[how].states;
+	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING) {
+		statement->state = "lost and is being fenced";
+		statement->states = "lost and are being fenced";
+	} else if (fenced == NULL) {
+		statement->state = "lost and is still offline";
+		statement->states = "lost and are still offline";
+	} else if (fenced->outcome == PCMK_FENCING_CONFIRMED) {
+		statement->state = statement->states = "lost and manually confirmed down";
+	} else if (node->cib == NULL && nodes_how_left(ctx, node->name) == HISTORY_UNSEEN) {
+		/* It may have rejoined in between. */
+		statement->state = "fenced recently and is offline";
+		statement->states = "fenced recently and are offline";
+	} else if (nodes_may_be_booting(ctx, node)) {
+		statement->state = "fenced and has not rejoined yet";
+		statement->states = "fenced and have not rejoined yet";
+	} else {
+		statement->state = "fenced and is still offline";
+		statement->states = "fenced and are still offline";
+	}
 }
 
 static bool nodes_went_soon(const struct rule_context *ctx, const struct cluster_node *node)
@@ -453,15 +468,14 @@ static bool nodes_went_soon(const struct rule_context *ctx, const struct cluster
 static struct statement nodes_why_offline(const struct rule_context *ctx,
 					  const struct cluster_node *node)
 {
-	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
 	struct statement statement = { .name = node->name, .verb = VERB_IS, .state = "offline" };
 	if (node->pcmk->expected_up == TRI_TRUE) {
 		statement.state = "unexpectedly offline";
 	} else if (nodes_stays_away(ctx, node)) {
 		nodes_describe_lost(ctx, node, fenced, &statement);
 	} else if (node->pcmk->expected_up == TRI_FALSE) {
-		bool stopped = ctx->history != NULL &&
-			       nodes_left(&ctx->history->nodes, node->name) == HISTORY_STOPPED;
+		bool stopped = nodes_how_left(ctx, node->name) == HISTORY_STOPPED;
 		/* A shutdown of the host stops Pacemaker, too. */
 		bool is_corosync_up = node->coro != NULL && node->coro->member == TRI_TRUE;
 		statement.why = fenced != NULL && !stopped ? "it was fenced or stopped"
@@ -479,7 +493,7 @@ static struct statement nodes_why_offline(const struct rule_context *ctx,
 
 static bool nodes_was_just_fenced(const struct rule_context *ctx, const struct cluster_node *node)
 {
-	const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
+	const struct pcmk_fencing *fenced = fencing_find_departure(ctx->cluster, node->name);
 	return fenced != NULL && fenced->completed.ms >= 0 &&
 	       ctx->now_ms - fenced->completed.ms < TOKEN_MAX_MS;
 }

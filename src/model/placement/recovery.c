@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/fencing.h"
 #include "model/names.h"
 #include "model/node_tools.h"
 #include "model/tri.h"
@@ -263,7 +264,7 @@ static void recovery_find_nodes(struct search *s)
 						  "%s is UNCLEAN and could not be fenced, so "
 						  "failover is blocked",
 						  n->name));
-		else if (!is_unclean && pcmk_last_fenced(p, n->name) != NULL &&
+		else if (!is_unclean && fencing_find_departure(s->cluster, n->name) != NULL &&
 			 recovery_blocks_rejoin(s->cluster, n->name) == NULL)
 			recovery_add(s, node,
 				     arena_printf(s->arena, "%s was fenced and is still offline",

@@ -11,6 +11,7 @@
 #include "base/intern.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/vec.h"
 #include "base/xml/reader.h"
@@ -73,7 +74,8 @@ static void document_operation_start(struct document_reader *reader)
 		reader->operations.count--;
 		return;
 	}
-	bool is_wanted = reader->model == NULL ||
+	const struct status_node_state *state = vec_last(&reader->states, sizeof(*state));
+	bool is_wanted = reader->model == NULL || same_text(state->expected, "down") ||
 			 xml_attribute(reader->source.attributes, SW_EXIT_REASON).len > 0;
 	if (!is_wanted || !record_operation(&reader->source, o))
 		reader->operations.count--;

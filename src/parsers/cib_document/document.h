@@ -46,7 +46,8 @@ struct _xmlNode;
 
 /* A reader whose document goes into `arena` (borrowed). `model` (or NULL) is the arena of a model that will be made
  * from the configuration: it gets the words and values of the document without secrets, and only operations with a
- * reason are kept. `follower` (borrowed, or NULL) gets the whole document. */
+ * reason or of a stopped node are kept.
+ * `follower` (borrowed, or NULL) gets the whole document. */
 struct document_reader *document_reader_new(struct arena *arena, struct arena *model,
 					    const struct document_follower *follower);
 void document_reader_free(struct document_reader *reader); /* NULL is fine */

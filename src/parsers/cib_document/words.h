@@ -47,7 +47,7 @@ enum word_use {
 	X(EXECUTION_DATE, "execution-date", FOR_STATUS) \
 	X(EXEC_TIME, "exec-time", FOR_STATUS | FOR_EVENTS) \
 	X(EXIT_REASON, "exit-reason", FOR_ALL) \
-	X(EXPECTED, "expected", FOR_STATUS | FOR_EVENTS) \
+	X(EXPECTED, "expected", FOR_ALL) \
 	X(EXPIRES, "expires", FOR_STATUS) \
 	X(EXPRESSION, "expression", FOR_ALL) \
 	X(FENCING_LEVEL, "fencing-level", FOR_MODEL | FOR_EVENTS) \
@@ -68,7 +68,7 @@ enum word_use {
 	X(JOIN, "join", FOR_STATUS) \
 	X(KIND, "kind", FOR_MODEL) \
 	X(LAST_GRANTED, "last-granted", FOR_STATUS) \
-	X(LAST_RC_CHANGE, "last-rc-change", FOR_STATUS | FOR_EVENTS) \
+	X(LAST_RC_CHANGE, "last-rc-change", FOR_ALL) \
 	X(LIFETIME, "lifetime", FOR_ALL) \
 	X(LOSS_POLICY, "loss-policy", FOR_STATUS | FOR_MODEL) \
 	X(LRM, "lrm", FOR_ALL) \
