@@ -32,6 +32,7 @@
 #include "helpers/owner.h"
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
+#include "helpers/unit_processes.h"
 #include "model/names.h"
 #include "model/network/firewall.h"
 #include "model/profile_names.h"
@@ -591,8 +592,11 @@ static void service_print_state(const struct owner *owner, const struct unit_sta
 		printf("clustered yes\n");
 }
 
-static void service_print_owner(const struct owner *owner)
+static void service_print_owner(const struct owner *owner, struct arena *arena)
 {
+	const char *config = unit_processes_find_config(owner->unit, arena);
+	if (config != NULL)
+		printf("config %s\n", config);
 	if (owner_is_pacemaker(owner))
 		printf("pacemaker yes\n");
 	else if (owner->unit != NULL)
@@ -692,7 +696,7 @@ static bool service_print_listener(struct service_asked *asked, const struct own
 	if (!owner_is_known(owner))
 		return false;
 	printf("found listens\n");
-	service_print_owner(owner);
+	service_print_owner(owner, arena);
 	service_print_logs(asked, owner, arena);
 	return true;
 }
@@ -769,7 +773,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 				struct arena *arena)
 {
 	printf("found %s\n", owner_is_known(&asked->noted) ? "noted" : "guessed");
-	service_print_owner(owner);
+	service_print_owner(owner, arena);
 	for (size_t i = 0; i < asked->log_count; i++)
 		printf("log %s\n", asked->logs[i]);
 	if (owner_is_pacemaker(owner))
@@ -900,7 +904,7 @@ static void service_answer_resource(const struct service_asked *asked, const str
 		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
 	if (failing.error == NULL)
 		failing.error = service_find_agent_error(asked, arena);
-	service_print_owner(owner);
+	service_print_owner(owner, arena);
 	if (claim == CLAIM_FAILED)
 		service_print_state(owner, &state, arena);
 	if (failing.error != NULL)

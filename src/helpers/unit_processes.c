@@ -242,3 +242,20 @@ int64_t unit_processes_main(const char *unit, struct arena *arena)
 		INT32_MAX, &pid);
 	return pid;
 }
+
+const char *unit_processes_find_config(const char *unit, struct arena *arena)
+{
+	const struct profile *profile = profile_of_unit(unit);
+	if (profile == NULL || profile->manager == NULL || profile->manager->program == NULL)
+		return NULL;
+	/* "[INTERPRETER [OPTION]...] PROGRAM FILE". After any other word, such as "docker", the
+	 * path may not be the host's. */
+	char *rest = unit_processes_read_file(unit_processes_main(unit, arena), "cmdline", arena);
+	const char *word = strsep(&rest, "\032");
+	while (rest != NULL && (word[0] == '-' || profile_names_is_interpreter(basename(word))))
+		word = strsep(&rest, "\032");
+	if (rest == NULL || strcmp(basename(word), profile->manager->program) != 0)
+		return NULL;
+	const char *path = strsep(&rest, "\032");
+	return path[0] == '/' && text_is_clean(path) ? path : NULL;
+}

@@ -25,3 +25,6 @@ int64_t unit_processes_find_pid(char *pids, const char *inode, struct arena *are
 
 /* The main process of a unit; 0: it has none. */
 int64_t unit_processes_main(const char *unit, struct arena *arena);
+
+/* The configuration file in the arguments of a unit that is a failover manager; NULL: unknown. */
+const char *unit_processes_find_config(const char *unit, struct arena *arena);

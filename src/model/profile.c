@@ -12,19 +12,17 @@
 #define STORE    (PROFILE_DATA | PROFILE_RESPONDS)
 #define DATABASE (STORE | PROFILE_DATABASE)
 
-/* Packages and installers disagree on the file's name, but Patroni also reads a directory. */
-static const char *const patroni_status[] = { "patronictl", "-c", "/etc/patroni", "list" };
-static const char *const redis_status[] = { "redis-cli", "info", "replication" };
-
 static const struct profile_manager patroni = {
 	.name = "Patroni",
 	.kind = "patroni",
 	.child = "PostgreSQL",
-	.status = { patroni_status, ARRAY_SIZE(patroni_status) },
-	.promote = "patronictl -c /etc/patroni resume if the cluster is paused, otherwise "
-		   "patronictl -c /etc/patroni failover",
-	.demote = "patronictl -c /etc/patroni reinit CLUSTER MEMBER, which erases that member's "
-		  "data and needs another one to be the leader",
+	.program = "patroni",
+	/* With a directory, patronictl would merge the files of all clusters on the host. */
+	.status = "patronictl -c {CONFIG} list",
+	.promote = "on {NODE}, patronictl -c {CONFIG} resume if the cluster is paused, otherwise "
+		   "patronictl -c {CONFIG} failover",
+	.demote = "on {NODE}, patronictl -c {CONFIG} reinit CLUSTER MEMBER, which erases that "
+		  "member's data and needs another one to be the leader",
 	.check_port = 8008,
 };
 
@@ -32,8 +30,11 @@ static const struct profile_manager sentinel = {
 	.name = "Redis Sentinel",
 	.kind = "redis-sentinel",
 	.units = "redis-sentinel|sentinel|valkey-sentinel",
-	.status = { redis_status, ARRAY_SIZE(redis_status) },
-	.promote = "SENTINEL FAILOVER, or without Sentinel REPLICAOF NO ONE",
+	.status = "redis-cli -h {ADDRESS} -p {PORT} info replication",
+	.status_note = "add --askpass if it has a password",
+	.promote = "on {NODE}, redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel "
+		   "failover NAME, with the name that \"sentinel masters\" lists for these "
+		   "servers; or without Sentinel, REPLICAOF NO ONE on one replica",
 	.demote = "REPLICAOF",
 };
 

@@ -34,8 +34,10 @@ struct profile_manager {
 	const char *kind; /* in JSON and metrics */
 	const char *units; /* that run beside the server; NULL: the server's own unit does it */
 	const char *child; /* the program that this unit starts, and that has the port; or NULL */
-	struct names
-		status; /* a command, to run on a member, that shows the members and their roles */
+	const char *program; /* that takes its configuration file as its argument, or NULL */
+	/* The next texts have placeholders, which model/network/manager_steps.h fills in. */
+	const char *status; /* a command, to run on a member, that shows the roles */
+	const char *status_note; /* or NULL */
 	const char *promote; /* how an operator gets a primary if there is none */
 	const char *demote; /* how an operator turns a second primary into a replica */
 	int check_port; /* where it responds to health checks by default; 0: the server does that */

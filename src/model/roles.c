@@ -120,16 +120,6 @@ const struct profile_manager *roles_manager(const struct cluster_service *s)
 	return s->profile->manager;
 }
 
-const char *roles_find_member(const struct cluster *c, const struct cluster_service *s)
-{
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		if (server->node != CLUSTER_NONE &&
-		    (roles_passes(server->row) || roles_declines(s, server->row)))
-			return c->nodes[server->node].name;
-	}
-	return NULL;
-}
-
 static void roles_append_primary(const struct cluster *c, const struct cluster_service *s,
 				 struct bytes *text)
 {

@@ -45,9 +45,6 @@ bool roles_have_switched(const struct cluster *cluster, const struct cluster_ser
 /* What may fail the backend's primary over, unless Pacemaker does; or NULL. */
 const struct profile_manager *roles_manager(const struct cluster_service *s);
 
-/* The node of a server that responds to its check, or NULL. */
-const char *roles_find_member(const struct cluster *cluster, const struct cluster_service *s);
-
 /* "primary pg1, 2 standbys", "2 replicas, 1 down". NULL if the backend selects no role. */
 const char *roles_summary(const struct cluster *cluster, const struct cluster_service *s, char *out,
 			  size_t size);

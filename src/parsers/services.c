@@ -78,6 +78,8 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 	}
 	if (strcmp(key, "unit") == 0) {
 		item->unit = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "config") == 0 && value[0] == '/') {
+		item->config = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "container") == 0) {
 		item->container = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "engine") == 0) {

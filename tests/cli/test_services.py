@@ -6,6 +6,7 @@
 import os
 import random
 import subprocess
+import sys
 import time
 import unittest
 
@@ -117,6 +118,15 @@ esac""")
         for earlier, is_reason in (("ERROR no icon", False), ("INFO up", True)):
             self.stand_in("journalctl", f"case $* in *--until*) echo '{earlier}' ;; *) echo 'ERROR no icon' ;; esac")
             self.assertEqual("said ERROR no icon" in self.ask("10.0.0.2:80 down=yes ago=30")["10.0.0.2:80"], is_reason)
+
+    def test_patronis_file_is_the_absolute_path_in_its_arguments(self):
+        self.stand_in("ss", "echo 'LISTEN 0 128 *:8008 *:* cgroup:/system.slice/system-patroni.slice/patroni@17-a.service'")
+        for program, path, is_known in ("patroni", "/etc/patroni/17-a.yml", True), ("patroni", "a.yml", False), ("wrapper", "/a.yml", False):
+            script = self.write(program, "print(flush=True); open(0).read()")
+            with subprocess.Popen([sys.executable, "-s", script, path], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as main:
+                main.stdout.readline()
+                self.stand_in("systemctl", f"echo ActiveState=active; echo MainPID={main.pid}")
+                self.assertEqual(f"config {path}" in self.ask("10.0.0.2:8008")["10.0.0.2:8008"], is_known, path)
 
     def test_the_port_decides(self):
         answer = self.ask("10.0.0.2:5000 proxy=glance_api", "10.0.0.2:80")

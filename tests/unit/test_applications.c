@@ -1704,6 +1704,21 @@ static void an_agent_that_writes_is_no_person(void **state)
 	}
 }
 
+static void redis_is_queried_on_the_socket_of_its_agent(void **state)
+{
+	static const struct scene scene = {
+		.agent = "heartbeat:redis !notify=true wait_last_known_master=true "
+			 "rundir=/run/carts",
+		.seats = { "a unpromoted", "b unpromoted" },
+	};
+	texts = arena_new();
+	struct cluster *cluster = play(&scene);
+	assert_string_equal(remedy_line(cluster, cluster->applications[0].advice.first, texts),
+			    "ssh a redis-cli -s /run/carts/redis.sock info replication");
+	cluster_free(cluster);
+	arena_free(texts);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1741,6 +1756,7 @@ int main(void)
 		cmocka_unit_test(a_replica_that_stops_is_no_outage),
 		cmocka_unit_test(a_preview_warns_of_a_leader_without_the_data),
 		cmocka_unit_test(a_preview_warns_of_databases_that_do_not_restart),
+		cmocka_unit_test(redis_is_queried_on_the_socket_of_its_agent),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -432,7 +432,7 @@ static void a_uri_alone_does_not_show_patroni(void **state)
 		const struct application *application = judged.cluster->applications;
 		assert_string_equal(application->title, rows[i].title);
 		assert_string_equal(application->text, "primary n0, 2 standbys");
-		assert_int_equal(application->advice.first != NULL, rows[i].port == 8008);
+		assert_null(application->advice.first); /* its configuration file is unknown */
 		judged_done(&judged);
 		arena_free(to.arena);
 	}
@@ -1075,6 +1075,53 @@ static void a_replica_is_named_after_its_bundle_and_engine(void **state)
 		assert_int_equal(profile_names_bundle_len(others[i]), 0);
 }
 
+/* Expects both texts in the steps for a backend without a primary, given the reports of n1. */
+static void assert_steps(struct backend backend, const char *listeners, const char *units,
+			 const char *status, const char *promotion)
+{
+	struct building to = begin_site();
+	add_backend(&to, &backend, "x", 7000);
+	struct snapshot *snapshot = end_site(&to);
+	remedies_add_network(snapshot, "network:n1",
+			     arena_printf(to.arena,
+					  "host\tn1\tunknown\tunknown\t\t\naddress\t192.0.2.11\n%s",
+					  listeners));
+	remedies_add_units(snapshot, "n1",
+			   arena_printf(to.arena, "service 192.0.2.11:7000\n%s", units));
+	struct judged judged = judge_snapshot(snapshot);
+	const struct problem *down =
+		assert_judged(&judged, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, "no primary");
+	const struct remedy *steps = &problem_with_steps(down)->steps;
+	const char *all = "";
+	for (size_t i = 0; i < steps->count; i++)
+		all = arena_printf(to.arena, "%s%s\n", all,
+				   text_or(steps->items[i].command, steps->items[i].text));
+	if ((status != NULL && strstr(all, status) == NULL) || strstr(all, promotion) == NULL)
+		fail_msg("%s", all);
+	assert_int_equal(judged.cluster->applications[0].advice.first != NULL, status != NULL);
+	judged_done(&judged);
+	arena_free(to.arena);
+}
+
+static void patronictl_gets_the_file_of_this_cluster(void **state)
+{
+#define UNIT "unit patroni@b.service\nconfig /etc/patroni/b 1.yml\n"
+	const struct backend backend = { "default-server port 8008\n" PRIMARY, .results = "333" };
+	assert_steps(backend, "", "found listens\n" UNIT, "/etc/patroni/b 1.yml",
+		     "on n1, patronictl -c '/etc/patroni/b 1.yml' resume");
+	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "patronictl -c CONFIG resume");
+}
+
+static void redis_cli_gets_the_address_and_port(void **state)
+{
+#define SENTINEL(port) "listener\tredis-sentinel@" port ".service\t*\t" port "\trunning\t0\t0\t0\n"
+	const struct backend backend = { MASTER, .results = "mmm" };
+	assert_steps(backend, SENTINEL("5000"), "", "-p 7000 info replication",
+		     "on n1, redis-cli -h 192.0.2.11 -p 5000 sentinel failover NAME");
+	assert_steps(backend, SENTINEL("5000") SENTINEL("5001"), "", "redis-cli -h 192.0.2.1",
+		     "-p SENTINEL_PORT sentinel");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1115,6 +1162,8 @@ int main(void)
 		cmocka_unit_test(a_detour_is_a_rule_that_depends_only_on_nbsrv),
 		cmocka_unit_test(a_host_with_a_working_instance_is_not_blamed),
 		cmocka_unit_test(a_host_that_was_never_up_may_be_retired),
+		cmocka_unit_test(patronictl_gets_the_file_of_this_cluster),
+		cmocka_unit_test(redis_cli_gets_the_address_and_port),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

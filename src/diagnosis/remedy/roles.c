@@ -8,6 +8,7 @@
 #include "model/network/managers.h"
 
 #include "diagnosis/remedy/finder.h"
+#include "model/network/manager_steps.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/units/services.h"
@@ -36,22 +37,20 @@ static void roles_put_promotion(struct remedy_finder *f, const struct cluster_se
 	const struct profile_manager *manager = roles_manager(s);
 	if (managers_count(f->cluster, s).known > 0)
 		roles_put_manager_starts(f, s);
-	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend,
-				       manager == NULL ? "with the application's own tools"
-						       : manager->promote);
+	const char *how = "with the application's own tools";
+	if (manager != NULL)
+		how = manager_steps_fill(f->cluster, s, manager->promote, f->arena);
+	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend, how);
 	remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, NULL, text)->goal = GOAL_PROBLEM_GONE;
 }
 
 bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s)
 {
-	const struct profile_manager *manager = roles_manager(s);
 	if (!roles_are_known(s) || s->resource != CLUSTER_NONE)
 		return false;
-	const char *member = roles_find_member(f->cluster, s);
-	if (manager != NULL && member != NULL)
-		remedy_put(f,
-			   remedy_inspect(f->arena, member, "check the roles and the replication",
-					  manager->status.items, manager->status.count));
+	const struct remedy_step *status = manager_steps_status(f->cluster, s, f->arena);
+	if (status != NULL)
+		remedy_put(f, *status);
 	if (!service_lacks_primary(f->cluster, s))
 		return false;
 	roles_put_promotion(f, s);

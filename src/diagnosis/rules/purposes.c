@@ -17,6 +17,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
+#include "model/network/manager_steps.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -137,9 +138,9 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		"stop writes on one server, copy the data that only it has to the other, "
 		"and only then make it a replica";
 	if (manager != NULL) {
-		text = rules_words(ctx, text, " (", manager->demote, ")");
-		p->advice.first = advice_look(ctx->arena, roles_find_member(ctx->cluster, s),
-					      manager->status.items, manager->status.count);
+		const char *how = manager_steps_fill(ctx->cluster, s, manager->demote, ctx->arena);
+		text = rules_words(ctx, text, " (", how, ")");
+		p->advice.first = manager_steps_status(ctx->cluster, s, ctx->arena);
 	}
 	p->advice.then = advice_keep(ctx->arena,
 				     remedy_manual(MANUAL_REPAIR_DATABASE, s->backend, NULL, text));

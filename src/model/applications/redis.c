@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/same.h"
+#include "base/text.h"
 #include "model/applications/app.h"
 #include "model/pacemaker.h"
 
@@ -56,6 +57,13 @@ static void redis_judge_without_master(struct app *a)
 	}
 }
 
+/* The agent's own way in. The default port may be closed, or belong to another instance. */
+static const char *redis_socket(struct app *a)
+{
+	return app_text(a, "%s/%s", text_or(app_parameter(a, "rundir"), "/var/run/redis"),
+			text_or(app_parameter(a, "socket_name"), "redis.sock"));
+}
+
 static void redis_judge(struct app *a)
 {
 	if (app_judge_alone(a))
@@ -66,7 +74,8 @@ static void redis_judge(struct app *a)
 		redis_judge_without_master(a);
 	else if (a->cib != NULL && !value_true(app_meta(a, "notify")))
 		redis_judge_without_notify(a, leader);
-	app_show_with(a, "redis-cli", "info", "replication");
+	if (a->cib != NULL)
+		app_show_with(a, "redis-cli", "-s", redis_socket(a), "info", "replication");
 }
 
 const struct application_kind redis_application = {

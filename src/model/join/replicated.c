@@ -6,8 +6,8 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "model/advice.h"
 #include "model/join/steps.h"
+#include "model/network/manager_steps.h"
 #include "model/network/managers.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -84,8 +84,7 @@ static void replicated_add_manager(const struct cluster *c, struct application *
 		return;
 	a->kind = manager->kind;
 	a->label = manager->name;
-	a->advice.first = advice_look(c->arena, roles_find_member(c, a->service),
-				      manager->status.items, manager->status.count);
+	a->advice.first = manager_steps_status(c, a->service, c->arena);
 	if (units.down == 0)
 		return;
 	a->why = arena_printf(c->arena, "%s is down on %zu of %zu hosts", manager->name, units.down,

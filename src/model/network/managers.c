@@ -17,6 +17,19 @@ const struct network_listener *managers_find_unit(const struct cluster_service *
 	return NULL;
 }
 
+const struct network_listener *managers_find_only_unit(const struct cluster_service *s,
+						       const struct network_host *host)
+{
+	const struct network_listener *first = managers_find_unit(s, host);
+	for (size_t i = 0; first != NULL && i < host->facts->listener_count; i++) {
+		const struct network_listener *other = &host->facts->listeners[i];
+		if (other->at.port != first->at.port &&
+		    profile_of_manager(other->name) == s->profile)
+			return NULL;
+	}
+	return first;
+}
+
 struct managers managers_count(const struct cluster *c, const struct cluster_service *s)
 {
 	const struct network *network = network_of(c);

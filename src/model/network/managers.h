@@ -14,6 +14,10 @@ struct network_listener;
 const struct network_listener *managers_find_unit(const struct cluster_service *s,
 						  const struct network_host *host);
 
+/* The same, but NULL if there are several with different ports. */
+const struct network_listener *managers_find_only_unit(const struct cluster_service *s,
+						       const struct network_host *host);
+
 struct managers {
 	size_t known; /* hosts with such a unit */
 	size_t down;

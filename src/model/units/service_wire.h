@@ -45,6 +45,7 @@
  *   taken NAME                    this unit, scope or container is listening in place of the noted or guessed one
  *   successor yes                 the listener has replaced the noted owner for good
  *   unit NAME
+ *   config PATH                   the file that the unit's Patroni was started with
  *   alias UNIT                    another name of the unit, its socket, or a unit that it is part of; once for each
  *   container NAME
  *   engine NAME

@@ -48,6 +48,7 @@ struct node_service {
 	const char *held_by; /* then: the unit or scope that contains it */
 	const char *intruder; /* the unit, scope or container that is listening in its place */
 	const char *unit;
+	const char *config; /* the file that a failover manager in `unit` was started with */
 	const char *container;
 	const char *engine; /* podman, docker */
 	const char *active; /* as systemd has it: active, activating, failed, inactive */
