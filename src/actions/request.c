@@ -100,7 +100,8 @@ bool action_request(const struct step *step, const struct source *source, struct
 	}
 	if (!tool && ask_is_socket(source)) {
 		const char *question = step->question == NULL ? "" : step->question;
-		ask_socket(source,
+		const struct source admin = source_for_actions(source);
+		ask_socket(&admin,
 			   arena_printf(arena, "%s%s%s\n", step->line,
 					question[0] == '\0' ? "" : ";", question),
 			   arena, out);

@@ -37,32 +37,47 @@ struct doctor_query {
 	struct bytes answer;
 	struct arena *arena;
 	struct doctor_host *host;
-	struct socket_level *socket; /* whose level is asked for; NULL: the login's access is */
+	struct socket_level *socket; /* NULL in a query for the login's access */
 };
 
-static void doctor_on_answer(void *user, const struct outcome *outcome)
+static void doctor_on_level(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	struct error err;
+	const char *text = arena_take(query->arena, &query->answer);
+	const char *level = arena_strndup(query->arena, text, strcspn(text, "\n"));
+	if (!collector_outcome_check(outcome, 0, &err))
+		query->socket->error = arena_strdup(query->arena, err.text);
+	else if (text_is_choice("user|operator|admin", level))
+		query->socket->level = level;
+}
+
+static void doctor_on_sockets(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	struct error err;
+	const char *text = arena_take(query->arena, &query->answer);
+	if (collector_outcome_check(outcome, 0, &err))
+		query->socket->admin =
+			admin_socket_choose(text, query->socket->polled, query->arena);
+}
+
+static void doctor_on_access(void *user, const struct outcome *outcome)
 {
 	struct doctor_query *query = user;
 	struct error err = { "the shell did not finish holter's script" };
-	const bool ok = collector_outcome_check(outcome, 0, &err);
-	const char *text = text_or(query->answer.data, "");
-	if (query->socket != NULL) {
-		const char *level = arena_strndup(query->arena, text, strcspn(text, "\n"));
-		if (ok && text_is_choice("user|operator|admin", level))
-			query->socket->level = level;
-	} else {
-		struct access *access = arena_alloc(query->arena, sizeof(*access));
-		query->host->lacks_session = outcome->lacks_session;
-		if (ok && access_parse(text, query->arena, access))
-			query->host->access = access;
-		else
-			query->host->error = arena_strdup(query->arena, err.text);
-	}
-	bytes_done(&query->answer);
+	const char *text = arena_take(query->arena, &query->answer);
+	struct access *access = arena_alloc(query->arena, sizeof(*access));
+	query->host->lacks_session = outcome->lacks_session;
+	if (collector_outcome_check(outcome, 0, &err) && access_parse(text, query->arena, access))
+		query->host->access = access;
+	else
+		query->host->error = arena_strdup(query->arena, err.text);
 }
 
 static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
-		       struct socket_level *socket, struct request request)
+		       struct socket_level *socket, struct request request,
+		       void (*done)(void *query, const struct outcome *outcome))
 {
 	struct doctor_query *query = arena_alloc(doctor->arena, sizeof(*query));
 	request.host = host->login;
@@ -72,7 +87,21 @@ static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
 	*query = (struct doctor_query){
 		.request = request, .arena = doctor->arena, .host = host, .socket = socket
 	};
-	read_once_ask(doctor->reading, &query->request, doctor_on_answer, query);
+	read_once_ask(doctor->reading, &query->request, done, query);
+}
+
+static void doctor_ask_haproxy(const struct doctor *doctor, struct doctor_host *host,
+			       struct socket_level *socket, const struct source *source)
+{
+	const struct source admin = source_for_actions(source);
+	struct request level = { 0 };
+	struct request sockets = { 0 };
+	socket->polled = source->target;
+	socket->by_sudo = admin.sudo;
+	ask_socket(&admin, "show cli level\n", doctor->arena, &level);
+	doctor_ask(doctor, host, socket, level, doctor_on_level);
+	ask_socket(source, "show cli sockets\n", doctor->arena, &sockets);
+	doctor_ask(doctor, host, socket, sockets, doctor_on_sockets);
 }
 
 /* Helpers beside a holter that is not installed count, but only on this machine. */
@@ -98,16 +127,14 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 			host->has_live_pacemaker = source_is_live(source);
 		host->levels[i].is_socket =
 			source->section == SECTION_HAPROXY && ask_is_socket(source);
-		if (!host->levels[i].is_socket || polled->section == NULL)
-			continue;
-		struct request request = { 0 };
-		ask_socket(source, "show cli level\n", doctor->arena, &request);
-		doctor_ask(doctor, host, &host->levels[i], request);
+		if (host->levels[i].is_socket && polled->section != NULL)
+			doctor_ask_haproxy(doctor, host, &host->levels[i], source);
 	}
 	if (is_node)
-		doctor_ask(doctor, host, NULL,
-			   access_request(doctor_helper_directory(host, doctor->arena),
-					  doctor->arena));
+		doctor_ask(
+			doctor, host, NULL,
+			access_request(doctor_helper_directory(host, doctor->arena), doctor->arena),
+			doctor_on_access);
 }
 
 static bool doctor_finds_haproxy(const struct cluster_settings *cluster)

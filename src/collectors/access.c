@@ -24,6 +24,13 @@ static const char script[] =
 	"sudo -V >/dev/null && echo has sudo\n"
 	"for t in apt dnf zypper; do command -v $t >/dev/null && echo \"has $t\"; done\n"
 	"for t in haproxy keepalived; do grep -qx $t /proc/[0-9]*/comm && echo \"runs $t\"; done\n"
+	/* HAProxy must start as root, and see the host's directory. */
+	"mounts() { awk '$5 ~ \"^/(var(/lib(/haproxy)?)?)?$\" { print $3, $4, $5, $6 }' \"$1/mountinfo\"; }\n"
+	"s=" ACCESS_HAPROXY_SOCKET "\n"
+	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/*}\n"
+		"[ -d \"${s%/*}\" ] && [ ! -e $s ] && grep -q '^Uid:.0' \"$p/status\" &&\n"
+		"[ \"$(mounts \"$p\")\" = \"$(mounts /proc/self)\" ] && echo haproxy home\n"
+	"done\n"
 	ASK_RUNS_NODE_SCRIPT " && echo node script\n"
 	"h=; for d; do [ -x \"$d/holter-service-ask\" ] && { h=$d; echo package; break; }; done\n"
 	"if [ \"$(id -u)\" -gt 0 ]; then\n"
@@ -31,6 +38,10 @@ static const char script[] =
 		"case $l in *'must have a tty'*) echo requiretty;; esac\n"
 		"[ -n \"$h\" ] || printf '%s\\n' \"$l\" | sed '/^$/q' | tr ', ' '\\n\\n' | grep -xE '!?noexec' | tail -n 1\n"
 		ASK_IS_SUDOER " && echo sudoer\n"
+		"case $l in *holter-root-*) ;; *) [ -z \"$h\" ] || [ -e " ACCESS_ROLES_FILE " ] || {\n"
+			"[ -x /etc/sudoers.d ] && echo no roles file\n"
+			"find \"${h%/*/*}/share/doc/holter/contrib/sudoers\" -user root | sed 's/^/rules /'\n"
+		"};; esac\n"
 		"for r in ${h:+status read act job}; do p=$h/holter-root-$r\n"
 			"sudo -n -l \"$p\" --probe >/dev/null || continue\n"
 			"e=$(sudo -n \"$p\" --probe 2>&1) && echo \"role $r\"\n"
@@ -77,6 +88,8 @@ bool access_parse(const char *text, struct arena *arena, struct access *out)
 			has_uid = num_i64(line + strlen("uid "), 0, UINT32_MAX, &out->uid);
 		if (text_has_prefix(line, "user "))
 			out->user = line + strlen("user ");
+		if (text_has_prefix(line, "rules /") && text_is_clean(line))
+			out->sudo_rules = line + strlen("rules ");
 		for (size_t i = 0; i < ARRAY_SIZE(lines); i++)
 			out->has[i] |= strcmp(line, lines[i]) == 0;
 	}

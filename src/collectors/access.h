@@ -12,6 +12,11 @@
 
 struct arena;
 
+#define ACCESS_ROLES_FILE "/etc/sudoers.d/holter"
+
+/* With ACCESS_HAPROXY_HOME, HAProxy can create this. */
+#define ACCESS_HAPROXY_SOCKET "/var/lib/haproxy/admin.sock"
+
 /* X(fact, the line by which the script reports it) */
 #define ACCESS_FACTS(X) \
 	X(ACCESS_PACKAGE, "package") \
@@ -20,11 +25,13 @@ struct arena;
 	X(ACCESS_HAS_DNF, "has dnf") \
 	X(ACCESS_HAS_ZYPPER, "has zypper") \
 	X(ACCESS_RUNS_HAPROXY, "runs haproxy") \
+	X(ACCESS_HAPROXY_HOME, "haproxy home") \
 	X(ACCESS_RUNS_KEEPALIVED, "runs keepalived") \
 	X(ACCESS_NODE_SCRIPT, "node script") \
 	X(ACCESS_SUDOER, "sudoer") \
 	X(ACCESS_REQUIRETTY, "requiretty") \
 	X(ACCESS_NOEXEC, "noexec") \
+	X(ACCESS_NO_ROLES_FILE, "no roles file") \
 	X(ACCESS_ROLE_STATUS, "role status") \
 	X(ACCESS_ROLE_READ, "role read") \
 	X(ACCESS_ROLE_ACT, "role act") \
@@ -40,6 +47,8 @@ enum access_fact {
 struct access {
 	int64_t uid;
 	const char *user; /* as sudoers takes it: "#UID" if the name would need quoting */
+	const char
+		*sudo_rules; /* the path of contrib/sudoers if sudo may lack the roles, or NULL */
 	bool has[ACCESS_FACT_COUNT];
 };
 

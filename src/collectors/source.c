@@ -448,6 +448,18 @@ bool source_has_socket_file(const struct source *source)
 	       (source->kind == SOURCE_SSH && source->target != NULL && source->target[0] == '/');
 }
 
+struct source source_for_actions(const struct source *source)
+{
+	struct source admin = *source;
+	if (source->admin_socket == NULL)
+		return admin;
+	if (admin.kind == SOURCE_TCP)
+		admin.kind = SOURCE_UNIX;
+	admin.target = source->admin_socket;
+	admin.sudo = true;
+	return admin;
+}
+
 const char *source_socket_address(const struct source *source, struct arena *arena)
 {
 	return arena_printf(arena, "%s:%s", source_has_socket_file(source) ? "unix" : "tcp",

@@ -55,6 +55,9 @@ struct source {
 			 * NULL: do without */
 	bool tells_status; /* Pacemaker, LOCAL: the helper can stand for crm_mon, which is this machine's own and nobody's script */
 	bool sudo; /* Pacemaker, corosync, LOCAL and SSH: the tools run by `sudo -n`. HAProxy: asked by the helper */
+	/* HAProxy: the path of its socket at level admin, if `target` has a lower level; or NULL.
+	 * It needs sudo, which a login that only polls may lack. */
+	const char *admin_socket;
 	bool is_sudoer; /* SSH: the login is known to have unrestricted sudo */
 	const char *user; /* HTTP, from the configuration */
 	const char *password;
@@ -122,6 +125,9 @@ struct source source_of_host(const struct source *source, size_t number, struct 
 
 /* Whether it is a stats socket with a path, here or on its host. */
 bool source_has_socket_file(const struct source *source);
+
+/* The stats socket to which actions are sent. */
+struct source source_for_actions(const struct source *source);
 
 /* Of a stats socket: "unix:PATH" or "tcp:ADDRESS:PORT", as seen from its host. */
 const char *source_socket_address(const struct source *source, struct arena *arena);

@@ -155,6 +155,7 @@ struct candidate {
 	struct stats_socket socket;
 	const char *path;
 	bool open; /* we may connect to it */
+	bool is_absent; /* its path does not exist, so sudo cannot open it either */
 	bool is_enclosed; /* in a container of another host, which has no lasting path to it */
 };
 
@@ -207,6 +208,13 @@ static bool haproxy_here_is_open(const struct instance *in, const char *spec)
 	return access(path, R_OK | W_OK) == 0 &&
 	       (!in->apart || haproxy_here_is_same_file(path, arena_printf(in->arena, "%s/root%s",
 									   in->process, path)));
+}
+
+/* NULL unless it is a file. */
+static const char *haproxy_here_socket_path(const struct candidate *candidate)
+{
+	const char *spec = text_or(candidate->socket.spec, "");
+	return text_has_prefix(spec, "unix:/") ? spec + strlen("unix:") : NULL;
 }
 
 /* A line of /proc/PID/mountinfo. */
@@ -334,6 +342,9 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 			continue;
 		candidate.open = haproxy_here_is_open(in, candidate.socket.spec);
 		haproxy_here_open_in_container(in, &candidate);
+		const char *socket = haproxy_here_socket_path(&candidate);
+		candidate.is_absent =
+			socket != NULL && access(socket, F_OK) == -1 && errno == ENOENT;
 		if (candidate.open || !in->apart)
 			VEC_PUSH(&in->candidates, struct candidate, candidate);
 	}
@@ -384,10 +395,27 @@ static int haproxy_here_rank(const struct instance *in, const struct candidate *
 	int rank = (int)candidate->socket.rights;
 	if (spec == NULL)
 		return rank;
+	if (candidate->is_absent)
+		return rank + 4;
 	/* Whether a remote port is open is unknown, and sudo can open a path. */
 	if (!in->remote || text_has_prefix(spec, "unix:"))
 		rank += 8;
 	return rank + (candidate->open ? 16 : 4);
+}
+
+static const char *haproxy_here_find_admin_socket(const struct instance *in,
+						  const struct candidate *polled)
+{
+	if (polled->socket.rights == STATS_SOCKET_ADMIN)
+		return NULL;
+	VEC_FOREACH (const struct candidate, one, &in->candidates) {
+		const char *path = haproxy_here_socket_path(one);
+		if (path != NULL && !one->is_absent && text_is_clean(path) &&
+		    one->socket.rights == STATS_SOCKET_ADMIN &&
+		    strcmp(one->socket.process, polled->socket.process) == 0)
+			return path;
+	}
+	return NULL;
 }
 
 /* Adds the best socket of a process; `process` NULL: of all. */
@@ -406,9 +434,11 @@ static void haproxy_here_add_best(struct instance *in, const char *process)
 		why = ": it is inside a container; put it on a volume of the host";
 	else if (best->socket.spec == NULL)
 		why = ": it is neither a path nor ADDRESS:PORT";
-	haproxy_here_add(in, best->socket.spec, best->socket.address,
-			 arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
-				      best->path, why));
+	VEC_ADD(in->found, struct haproxy_here, .spec = best->socket.spec,
+		.admin_socket = haproxy_here_find_admin_socket(in, best),
+		.what = best->socket.address,
+		.failure = arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
+					best->path, why));
 }
 
 static bool haproxy_here_is_first_of_process(const struct candidate *all, size_t at)
@@ -614,6 +644,7 @@ static bool haproxy_here_locate_reported(const struct instance *in,
 					 struct candidate *candidate)
 {
 	candidate->open = text_is_among(report->open.items, report->open.count, path);
+	candidate->is_absent = text_is_among(report->absent.items, report->absent.count, path);
 	if (candidate->open || !in->apart)
 		return true;
 	VEC_FOREACH (const struct haproxy_report_socket, socket, &report->contained) {

@@ -15,6 +15,7 @@ struct arena;
 
 struct haproxy_here {
 	const char *spec; /* our SPEC for its socket; NULL: it has none that can be asked */
+	const char *admin_socket; /* see struct source */
 	const char *what; /* the address or file that this is about */
 	const char *failure; /* the error if it cannot be asked; without a spec with the reason */
 	bool denied; /* the failure is that this user cannot read the file */
@@ -48,6 +49,7 @@ struct haproxy_report {
 	struct vec lines; /* struct haproxy_report_line: those that can matter for stats sockets */
 	struct vec open; /* const char *: listening sockets that the user may connect to */
 	struct vec bound; /* const char *: those among them that this process has bound */
+	struct vec absent; /* const char *: listening sockets whose paths do not exist there */
 	struct vec contained; /* struct haproxy_report_socket */
 };
 

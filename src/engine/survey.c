@@ -141,8 +141,9 @@ static const char *survey_name_instance(const struct survey_host *host, const ch
 	return same == 1 ? name : arena_printf(host->survey->arena, "%s#%zu", name, same);
 }
 
-/* `socket` is a path or ADDRESS:PORT. */
-static void survey_add_socket(struct survey_host *host, const char *socket)
+/* `socket` is a path or ADDRESS:PORT. `admin_socket` may be NULL. */
+static void survey_add_socket(struct survey_host *host, const char *socket,
+			      const char *admin_socket)
 {
 	const struct survey *survey = host->survey;
 	if (text_is_among(host->sockets.items, host->sockets.count, socket) ||
@@ -156,6 +157,7 @@ static void survey_add_socket(struct survey_host *host, const char *socket)
 			.name = arena_printf(survey->arena, "haproxy:%s", instance),
 			.instance = instance,
 			.target = arena_strdup(survey->arena, socket),
+			.admin_socket = arena_strdup(survey->arena, admin_socket),
 			.hosts = &host->name,
 			.host_count = 1,
 			.host = host->name,
@@ -194,10 +196,10 @@ static void survey_take_haproxy(struct survey_host *host, const struct survey_re
 	const struct haproxy_here *all = report->haproxy;
 	for (size_t i = 0; i < report->haproxy_count; i++) {
 		if (all[i].spec != NULL)
-			survey_add_socket(host, strchr(all[i].spec, ':') + 1);
+			survey_add_socket(host, strchr(all[i].spec, ':') + 1, all[i].admin_socket);
 	}
 	if (host->sockets.count == 0 && report->volume_socket != NULL)
-		survey_add_socket(host, report->volume_socket);
+		survey_add_socket(host, report->volume_socket, NULL);
 	if (report->haproxy_count == 0 && report->has_hidden && host->survey->volumes.count > 0)
 		survey_note_trouble(
 			host,

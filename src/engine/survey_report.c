@@ -30,15 +30,18 @@ const char survey_report_filter[] = FILTER;
 
 /* One line without an exclamation mark, for csh. Each fact is a line "KEY VALUE".
  *
- * Beside keepalived, Pacemaker and corosync are merely installed unless corosync.conf names another node (as in discover.c).
+ * Beside keepalived, Pacemaker and corosync are merely installed unless Pacemaker is running or
+ * configured (as in discover.c).
  * pcs and crmsh manage the cluster of the system's own tools: with another crm_mon ahead of them on PATH, only a shell beside it counts.
  * Of HAProxy's configuration only the lines about stats sockets and conditions leave the host, with the variables that they use. */
 /* clang-format off */
 const char survey_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
 	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
-	"if [ -e /etc/keepalived/keepalived.conf ] && { [ -r $k ] || [ -z \"$(ls $k)\" ]; } && "
-		"[ \"$(cat $k | grep -c '^[[:space:]]*ring0_addr')\" -le 1 ]; then :; else "
+	"unused() { grep -qxE 'pacemaker(d|.remot)' /proc/[0-9]*/comm && return 1; "
+		"[ -e $k ] || { [ -z \"$(ls /etc/pacemaker/authkey)\" ]; return; }; "
+		"awk '$1 ~ /^ring0_addr/ { n++; l = /127[.]0[.]0[.]1/ } END { exit n == 1 && l ? 0 : 1 }' $k; }; "
+	"if [ -e /etc/keepalived/keepalived.conf ] && unused; then :; else "
 		"[ -n \"$m\" ] && echo has pacemaker; "
 		"{ [ -e $k ] || command -v corosync-quorumtool >/dev/null; } && echo has corosync; fi; "
 	"case $m in /usr/sbin/*|/usr/bin/*|/sbin/*|/bin/*) m=;; *) m=${m%/*}/;; esac; "
@@ -64,6 +67,7 @@ const char survey_report_script[] =
 		"printf 'contained %s %s\\n' \"$1\" \"$o\"; }; "
 	"sockets() { awk '$4 == \"00010000\" && $8 ~ /^[/]/ { print $8 }' \"$p/net/unix\" | while read -r n; do "
 		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp};; *) s=$n;; esac; "
+		"[ \"$n\" = \"$s\" ] || { LC_ALL=C ls -d \"$r$s\" 2>&1 | grep -q 'No such file' && printf 'absent %s\\n' \"$s\"; }; "
 		"[ -S \"$r$s\" ] && { [ \"$s\" -ef \"$r$s\" ] || { o=; contained \"$s\"; }; }; "
 		"[ -r \"$s\" ] && [ -w \"$s\" ] && [ \"$s\" -ef \"$r$s\" ] || continue; printf 'open %s\\n' \"$s\"; "
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
@@ -105,6 +109,7 @@ static void survey_report_end_haproxy(struct survey_parser *p)
 	vec_done(&p->haproxy.lines);
 	vec_done(&p->haproxy.open);
 	vec_done(&p->haproxy.bound);
+	vec_done(&p->haproxy.absent);
 	vec_done(&p->haproxy.contained);
 	p->haproxy = (struct haproxy_report){ 0 };
 	p->file = NULL;
@@ -160,6 +165,8 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		haproxy->denied = value;
 	} else if (strcmp(key, "open") == 0) {
 		VEC_PUSH(&haproxy->open, const char *, value);
+	} else if (strcmp(key, "absent") == 0) {
+		VEC_PUSH(&haproxy->absent, const char *, value);
 	} else if (strcmp(key, "bound") == 0 && value[0] == '/') {
 		VEC_PUSH(&haproxy->bound, const char *, value);
 	}

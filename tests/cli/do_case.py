@@ -139,6 +139,9 @@ class Balancer:
             if line == "show cli level":
                 stream.write(f"{self.level}\n\n")
                 return
+            if line == "show cli sockets":
+                stream.write(f"# socket lvl processes\nunix@/run/lb/haproxy.sock {self.level} all\n\n")
+                return
             if line == "show servers state":
                 self.tell_state(stream)
                 return

@@ -7,6 +7,7 @@ import glob
 import json
 import os
 import pathlib
+import shutil
 import signal
 import subprocess
 import sys
@@ -22,10 +23,13 @@ PROGRAMS = "/usr/sbin/sshd", "/usr/sbin/haproxy", "/usr/bin/ssh", "/usr/bin/sudo
 HOST = """mount -t tmpfs -o mode=755 tmpfs /run
 cd /run
 mkdir sshd haproxy
-for directory in etc usr/libexec; do
+for directory in etc usr/libexec usr/share/doc; do
     mkdir -p upper/$directory work/$directory
     mount -t overlay -o lowerdir=/$directory,upperdir=upper/$directory,workdir=work/$directory overlay /$directory
 done
+mount -t tmpfs -o mode=755 tmpfs /var/lib
+mount -t tmpfs -o mode=755 tmpfs /etc/sudoers.d
+mkdir -p /usr/share/doc/holter/contrib /etc/keepalived /etc/corosync
 hostname localhost
 echo 127.0.0.1 localhost >/etc/hosts
 ip link set lo up
@@ -200,6 +204,81 @@ class Host(Case):
         self.assertEqual({name: check["reason"] for name, check in self.doctor().items() if not check["works"]},
                          dict.fromkeys(("act-haproxy", "act-restart"), "member does not have the sudo role HOLTER_ACT"))
         self.assertEqual(subprocess.run(["sudo", "-n", "/usr/bin/env", "true"], user="member", capture_output=True, check=False).returncode, 126)
+
+    def put(self, path, text):
+        """Replaces a file of the host until the test ends."""
+        file = pathlib.Path(path)
+        if file.exists():
+            self.addCleanup(file.write_text, file.read_text())
+        else:
+            self.addCleanup(file.unlink)
+        file.write_text(text)
+
+    def restart_haproxy(self, *lines, mounts=":"):
+        self.haproxy.terminate()
+        self.haproxy.wait()
+        self.put("/etc/haproxy/haproxy.cfg", HAPROXY.replace(f"stats socket {SOCKET} mode 600 level admin", "\n".join(lines)))
+        self.haproxy = self.start("unshare", "--mount", "sh", "-ec", f"{mounts}; exec /usr/sbin/haproxy -db -f /etc/haproxy/haproxy.cfg")
+        self.wait_for(lambda: self.haproxy.poll() is not None or ":0050 00000000:0000 0A" in read("/proc/net/tcp"))
+        self.assertIsNone(self.haproxy.poll(), f"HAProxy does not start with {lines}")
+
+    def assert_socket_fix_works(self, *lines, rights="HOLTER_READ, HOLTER_ACT", check="act-haproxy", mounts=":"):
+        self.set_sudoers(f"{SUDOERS}member ALL = NOPASSWD: {rights}\n")
+        self.restart_haproxy(*lines, mounts=mounts)
+        self.restart_haproxy(*lines, *self.doctor()[check]["fix"], mounts=mounts)
+        after = self.doctor()["act-haproxy"]
+        self.assertIs(after["works"], True, after)
+        done = subprocess.run([HOLTER, "do", "server-weight", "web/one", "7", "--yes", *self.options("member")], capture_output=True, text=True,
+                              env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, timeout=120, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_the_doctors_socket_needs_no_directory_from_a_package(self):
+        self.boot()
+        self.assert_socket_fix_works("stats socket /run/haproxy/stats mode 600 level user")
+
+    def test_the_doctors_socket_takes_actions_and_the_open_one_still_needs_no_sudo(self):
+        self.boot()
+        self.assert_socket_fix_works("stats socket /run/haproxy/open mode 666 level user")
+        self.set_sudoers("")
+        self.assertEqual(self.snapshot("member")[0], "ok")
+
+    def test_the_doctors_socket_avoids_a_private_directory(self):
+        self.boot()
+        self.assert_socket_fix_works("stats socket /run/haproxy/shared mode 600 level user", "stats socket /var/lib/private level admin",
+                                     rights="ALL", mounts="mount -t tmpfs tmpfs /var/lib")
+
+    def test_the_doctor_offers_a_first_socket_only_where_haproxy_can_bind_it(self):
+        self.boot()
+        self.restart_haproxy()
+        self.assertEqual(self.doctor()["read-haproxy"]["fix"], [])
+        os.mkdir("/var/lib/haproxy")
+        self.addCleanup(shutil.rmtree, "/var/lib/haproxy")
+        self.restart_haproxy(mounts="mount -t tmpfs tmpfs /var/lib")
+        self.assertEqual(self.doctor()["read-haproxy"]["fix"], [])
+        self.assert_socket_fix_works(check="read-haproxy")
+
+    def test_the_doctor_defines_the_roles_and_warns_of_fencing(self):
+        self.boot()
+        self.put("/usr/share/doc/holter/contrib/sudoers", SUDOERS)
+        self.set_sudoers("#includedir /etc/sudoers.d\n")
+        self.addCleanup(subprocess.run, ["rm", "-f", "/etc/sudoers.d/holter", "/etc/sudoers.d/zz-holter"], check=True)
+        check = self.doctor()["act-restart"]
+        subprocess.run(["sh", "-ec", "\n".join(check["fix"])], check=True)
+        self.assertIs(self.doctor()["act-restart"]["works"], True)
+        self.assertIn("can also fence nodes", check["warning"])
+
+    def test_a_cluster_of_one_node_is_read_beside_keepalived(self):
+        def is_read(address):
+            self.put("/etc/corosync/corosync.conf", f"nodelist {{\n node {{\n  ring0_addr: {address}\n }}\n}}\n")
+            cluster = json.loads(cli_case.run("snapshot", "--format=json", "--host=root@localhost", "--timeout=60s", timeout=120).stdout)["clusters"][0]
+            return next(source["state"] for source in cluster["sources"] if source["name"] == "corosync") != "off"
+
+        self.boot()
+        self.put("/etc/keepalived/keepalived.conf", "")
+        self.assertFalse(is_read("127.0.0.1"))
+        self.assertTrue(is_read("192.0.2.1"))
+        self.start(shutil.copy("/bin/sh", f"{self.folder.name}/pacemakerd"), stdin=subprocess.PIPE)
+        self.assertTrue(is_read("127.0.0.1"))
 
     def test_haproxy_is_read_without_forwarding(self):
         self.boot("DisableForwarding yes\n")

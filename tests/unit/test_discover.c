@@ -120,6 +120,8 @@ static void a_remote_node_with_keepalived_has_pacemaker(void **state)
 	run_haproxy("remote-proc", "77", "none.cfg");
 	write_text("remote-proc/77/comm", 0644, "pacemaker-remot\n");
 	assert_int_equal(discover(&cluster, &here, arena).items[0].source.kind, SOURCE_LOCAL);
+	write_text("remote-proc/77/comm", 0644, "pacemakerd\n");
+	assert_int_equal(discover(&cluster, &here, arena).items[0].source.kind, SOURCE_LOCAL);
 }
 
 static void tools_and_sockets_are_found(void **state)

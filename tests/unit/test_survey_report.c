@@ -40,6 +40,7 @@ static void the_open_socket_with_the_most_rights_is_taken(UNUSED void **state)
 	assert_found(DEFAULT SOCKETS END, "unix:/run/b; ");
 	assert_found(DEFAULT SOCKETS "open /run/a\n" END, "unix:/run/a; ");
 	assert_found(DEFAULT SOCKETS "open /run/a\nopen /run/b\n" END, "unix:/run/b; ");
+	assert_found(DEFAULT SOCKETS "absent /run/b\n" END, "unix:/run/a; ");
 	assert_found("haproxy default\n" END, "");
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
@@ -21,11 +22,18 @@ const struct ability_info checks_abilities[] = {
 #undef X
 };
 
-static const char *const role_names[ACCESS_FACT_COUNT] = {
-	[ACCESS_ROLE_STATUS] = "HOLTER_STATUS",
-	[ACCESS_ROLE_READ] = "HOLTER_READ",
-	[ACCESS_ROLE_ACT] = "HOLTER_ACT",
-	[ACCESS_ROLE_JOB] = "HOLTER_JOB",
+static const struct {
+	const char *name;
+	const char *warning;
+} roles[ACCESS_FACT_COUNT] = {
+	[ACCESS_ROLE_STATUS] = { "HOLTER_STATUS", NULL },
+	[ACCESS_ROLE_READ] = { "HOLTER_READ", "HOLTER_READ shows the whole CIB and the cluster's "
+					      "logs, regardless of Pacemaker's ACLs." },
+	[ACCESS_ROLE_ACT] = { "HOLTER_ACT", "HOLTER_ACT can also fence nodes, disable fencing and "
+					    "stop any resource, regardless of Pacemaker's ACLs. "
+					    "Monitoring does not need it." },
+	[ACCESS_ROLE_JOB] = { "HOLTER_JOB", "HOLTER_JOB writes to the CIB, regardless of "
+					    "Pacemaker's ACLs. Monitoring does not need it." },
 };
 
 struct checker {
@@ -87,6 +95,28 @@ static void checks_need_package(struct checker *c)
 	checks_add_install(c, "./holter*.deb", "./holter*.rpm");
 }
 
+/* For a failed check whose fix names a role: `make install` does not define them. The login cannot
+ * read sudoers, and a second definition is an error, so the fix looks first. */
+static void checks_need_roles(struct checker *c)
+{
+	const char *rules = c->access->sudo_rules;
+	const char *const install[] = { "install", "-m440", rules, ACCESS_ROLES_FILE };
+	if (rules != NULL)
+		checks_add_fix(
+			c, FIX_AS_ROOT,
+			arena_printf(
+				c->arena,
+				"grep -rqs '^Cmnd_Alias HOLTER_' /etc/sudoers /etc/sudoers.d || %s",
+				shell_command(c->arena, install, ARRAY_SIZE(install))));
+	else if (c->access->has[ACCESS_NO_ROLES_FILE])
+		checks_fail(
+			c,
+			arena_printf(
+				c->arena,
+				"%s; first install holter's contrib/sudoers as " ACCESS_ROLES_FILE,
+				c->check->reason));
+}
+
 /* Fails the check because of a default in sudoers. */
 static void checks_fail_by_default(struct checker *c, enum fetch_failure failure)
 {
@@ -98,6 +128,7 @@ static void checks_fail_by_default(struct checker *c, enum fetch_failure failure
 	}
 	checks_need_package(c);
 	checks_fail(c, arena_printf(c->arena, "sudoers sets noexec for %s", user));
+	checks_need_roles(c);
 	/* Exempting the user would give it a root shell from any pager that it may run. */
 	checks_add_sudoers(c,
 			   "Defaults!HOLTER_STATUS, HOLTER_READ, HOLTER_ACT, HOLTER_JOB !noexec");
@@ -119,9 +150,11 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 		checks_add_install(c, "sudo", "sudo");
 	checks_need_package(c);
 	checks_fail(c, arena_printf(c->arena, "%s does not have the sudo role %s", access->user,
-				    role_names[role]));
+				    roles[role].name));
+	checks_need_roles(c);
+	c->check->warning = roles[role].warning;
 	checks_add_sudoers(c, arena_printf(c->arena, "%s ALL = (root) NOPASSWD: %s", access->user,
-					   role_names[role]));
+					   roles[role].name));
 	return true;
 }
 
@@ -177,10 +210,41 @@ static void checks_pacemaker(struct checker *c, const struct snapshot_source *so
 }
 
 /* A second socket, for root: raising the level of the present one would give all its users more. */
-static void checks_add_admin_socket(struct checker *c)
+static void checks_need_admin_socket(struct checker *c, const char *reason,
+				     struct admin_socket admin)
 {
-	checks_add_fix(c, FIX_HAPROXY_CFG,
-		       "stats socket /var/lib/haproxy/admin.sock mode 600 level admin");
+	const char *advice = "";
+	if (admin.path == NULL && c->host->finds_haproxy && c->access != NULL &&
+	    c->access->has[ACCESS_HAPROXY_HOME])
+		admin.path = ACCESS_HAPROXY_SOCKET;
+	if (admin.path == NULL)
+		advice = "; add one at level admin, in a directory that HAProxy can write to";
+	else if (admin.exists)
+		advice = arena_printf(c->arena, "; use %s as the source", admin.path);
+	else if (!c->host->finds_haproxy)
+		advice = "; add another, and use it as the source";
+	checks_fail(c, arena_printf(c->arena, "%s%s", reason, advice));
+	if (admin.path != NULL && !admin.exists)
+		checks_add_fix(
+			c, FIX_HAPROXY_CFG,
+			arena_printf(c->arena, "stats socket %s mode 600 level admin", admin.path));
+}
+
+static void checks_haproxy_action(struct checker *c, const struct socket_level *socket)
+{
+	if (socket->level != NULL && strcmp(socket->level, "admin") != 0) {
+		const char *reason =
+			arena_printf(c->arena, "the socket is at level %s", socket->level);
+		checks_need_admin_socket(c, reason, socket->admin);
+		return;
+	}
+	if (socket->by_sudo && checks_lacks_role(c, ACCESS_ROLE_ACT))
+		return;
+	if (socket->level == NULL)
+		checks_doubt(c,
+			     text_or(socket->error, "HAProxy did not report the socket's level"));
+	else if (socket->by_sudo && c->access == NULL)
+		checks_doubt(c, "it depends on this login's sudo rights");
 }
 
 static void checks_haproxy(struct checker *c, const struct snapshot_source *source,
@@ -195,18 +259,10 @@ static void checks_haproxy(struct checker *c, const struct snapshot_source *sour
 	if (!checks_judge_poll(c, &source->status, ACCESS_ROLE_STATUS) ||
 	    !checks_begin_action(c, ABILITY_ACT_HAPROXY, source->instance))
 		return;
-	if (!socket->is_socket) {
+	if (socket->is_socket)
+		checks_haproxy_action(c, socket);
+	else
 		checks_fail(c, "this source is not a stats socket");
-	} else if (socket->level != NULL && strcmp(socket->level, "admin") != 0) {
-		checks_fail(c, arena_printf(c->arena, "the socket is at level %s", socket->level));
-		checks_add_admin_socket(c);
-	} else if (socket->level == NULL) {
-		checks_doubt(c, "HAProxy did not report the socket's level");
-	} else if (source->status.by_sudo && c->access == NULL) {
-		checks_doubt(c, "it depends on this login's sudo rights");
-	} else if (source->status.by_sudo) {
-		checks_lacks_role(c, ACCESS_ROLE_ACT);
-	}
 }
 
 static void checks_sources(struct checker *c)
@@ -231,8 +287,8 @@ static void checks_sources(struct checker *c)
 	    !c->access->has[ACCESS_RUNS_HAPROXY])
 		return;
 	checks_begin(c, ABILITY_HAPROXY, NULL);
-	checks_fail(c, "HAProxy is running, but no stats socket was found");
-	checks_add_admin_socket(c);
+	checks_need_admin_socket(c, "HAProxy is running, but no stats socket was found",
+				 (struct admin_socket){ 0 });
 }
 
 static void checks_services(struct checker *c)

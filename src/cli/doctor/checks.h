@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/vec.h"
+#include "cli/doctor/admin_socket.h"
 #include "collectors/access.h"
 #include "model/snapshot.h"
 
@@ -58,15 +59,20 @@ struct doctor_check {
 	const char *instance; /* of HAProxy, or NULL */
 	int8_t works; /* TRI_... */
 	const char *reason; /* NULL if it works */
+	const char *warning; /* what else the fix allows, or NULL */
 	enum fix_place place;
 	const char *fixes[CHECK_FIXES_MAX];
 	size_t fix_count; /* 0: no fix is known */
 };
 
-/* What a HAProxy has answered to "show cli level". */
+/* What a HAProxy has reported about its stats sockets. */
 struct socket_level {
 	bool is_socket; /* otherwise it was not asked */
-	const char *level; /* NULL: unknown */
+	bool by_sudo; /* actions need it */
+	const char *polled; /* the source's address */
+	const char *level; /* of the socket for actions; NULL: unknown */
+	const char *error; /* why that did not respond, or NULL */
+	struct admin_socket admin;
 };
 
 struct doctor_host {

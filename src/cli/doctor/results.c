@@ -43,6 +43,8 @@ static void results_print_check(struct sheet *sheet, const struct doctor_check *
 	sheet_line(sheet, TEXT_COLUMN, "Reason: %s", check->reason);
 	if (ability->misses != NULL)
 		sheet_line(sheet, TEXT_COLUMN, "Would miss: %s", ability->misses);
+	if (check->warning != NULL)
+		sheet_line(sheet, TEXT_COLUMN, "Warning: %s", check->warning);
 	if (check->fix_count > 0)
 		sheet_line(sheet, TEXT_COLUMN, "%s", places[check->place].label);
 	for (size_t i = 0; i < check->fix_count; i++) {
@@ -88,6 +90,7 @@ static void results_write_check(struct emitter *e, const struct doctor_check *ch
 	emit_truth(e, "works", check->works);
 	emit_text(e, "reason", check->reason);
 	emit_text(e, "misses", check->works == TRI_TRUE ? NULL : ability->misses);
+	emit_text(e, "warning", check->warning);
 	emit_text(e, "fix_place", check->fix_count == 0 ? NULL : places[check->place].code);
 	emit_open(e, "fix", '[', true);
 	for (size_t i = 0; i < check->fix_count; i++)

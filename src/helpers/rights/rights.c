@@ -25,7 +25,7 @@ static const struct {
 } rules[] = {
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "(--repeat )?/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show (info; show "
-	  "stat|servers state|table; show resolvers|cli level)" },
+	  "stat|servers state|table; show resolvers|cli level|cli sockets)" },
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
