@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/num.h"
@@ -178,9 +179,43 @@ static struct xml_span settled_find_resource(struct resources *all, struct xml_s
 	return place == MAP_NONE || spans == NULL ? (struct xml_span){ NULL, NULL } : spans[place];
 }
 
-/* Writes the new history of a node, but the old one of each resource whose operations ended after `until_ms`. */
-static void settled_write_node(struct xml_span old, struct xml_span new, int64_t since_s,
-			       int64_t until_ms, struct bytes *out)
+/* The IDs of the resources that a CIB has, in its configuration or in any history. */
+static struct map settled_list_ids(struct xml_span cib, struct arena *arena)
+{
+	static const char *const tags[] = { "<primitive ", "<lrm_resource " };
+	struct map ids = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(tags); i++) {
+		for (struct xml_span rest = cib; (rest.s = xml_span_find(rest, tags[i])) != NULL;
+		     rest.s++)
+			map_add(&ids, settled_resource_id(rest, arena), 0);
+	}
+	return ids;
+}
+
+/* Writes the old history of the resources that the next input has deleted: it held until then. */
+static void settled_write_deleted(struct xml_span old, const struct map *remaining,
+				  struct bytes *out)
+{
+	struct arena *arena = arena_new();
+	for (struct xml_span r; (r = settled_next_resource(old)).s != NULL; old.s = r.end) {
+		if (map_get(remaining, settled_resource_id(r, arena)) == MAP_NONE)
+			xml_span_put(r.s, r.end, out);
+	}
+	arena_free(arena);
+}
+
+static struct xml_span settled_epoch(struct xml_span cib)
+{
+	cib.s = xml_span_find(cib, "<cib ");
+	return cib.s == NULL ? (struct xml_span){ NULL, NULL }
+			     : xml_span_attribute(cib, " epoch=\"");
+}
+
+/* Writes the new history of a node, but the old one of each resource whose operations ended after `until_ms`.
+ * `remaining`: settled_list_ids() of the next input, or NULL if it has the same configuration. */
+static void settled_write_node(struct xml_span old, struct xml_span new,
+			       const struct map *remaining, int64_t since_s, int64_t until_ms,
+			       struct bytes *out)
 {
 	struct xml_span rest = new;
 	struct xml_span resource;
@@ -198,6 +233,12 @@ static void settled_write_node(struct xml_span old, struct xml_span new, int64_t
 		else if (was.s != NULL)
 			xml_span_put(was.s, was.end, out);
 	}
+	const char *end = remaining == NULL ? NULL : xml_span_find(rest, "</lrm_resources>");
+	if (end != NULL) {
+		settled_write_history((struct xml_span){ from, end }, since_s, out);
+		settled_write_deleted(old, remaining, out);
+		from = end;
+	}
 	settled_write_history((struct xml_span){ from, new.end }, since_s, out);
 	map_done(&before.places);
 	vec_done(&before.spans);
@@ -211,6 +252,9 @@ void settled_cib(const struct bytes *before, const struct bytes *after, int64_t 
 	struct xml_span rest = { before->data, before->data + before->len };
 	struct xml_span next = whole;
 	struct xml_span old;
+	struct arena *arena = arena_new();
+	const bool is_edited = !settled_is_same(settled_epoch(rest), settled_epoch(whole));
+	struct map remaining = is_edited ? settled_list_ids(whole, arena) : (struct map){ 0 };
 	while ((old = settled_next_history(rest)).s != NULL) {
 		struct xml_span id = xml_span_attribute(old, " id=\"");
 		struct xml_span new = id.s == NULL ? id : settled_find_history(next, id);
@@ -222,10 +266,13 @@ void settled_cib(const struct bytes *before, const struct bytes *after, int64_t 
 		if (new.s == NULL)
 			xml_span_put(old.s, old.end, out);
 		else
-			settled_write_node(old, new, since_s, until_ms, out);
+			settled_write_node(old, new, is_edited ? &remaining : NULL, since_s,
+					   until_ms, out);
 		rest.s = old.end;
 	}
 	xml_span_put(rest.s, rest.end, out);
+	map_done(&remaining);
+	arena_free(arena);
 }
 
 /* At most this many moments are rebuilt between two inputs … */
