@@ -121,6 +121,7 @@ static struct past_outages past_outages_make(struct past *past, const struct acc
 				       : past_outages_scan(&outages, past, cluster, span);
 	const struct account *services = recorded == NULL ? &outages.account : recorded;
 	account_causes_assign(&outages.account);
+	cluster_stops_add_events(outages.timeline, &outages.account);
 	incidents_add_service_events(outages.timeline, services);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
@@ -175,7 +176,11 @@ struct past_outages past_outages_read_events(struct past *past,
 	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
 	outages.incidents =
 		incidents_make(outages.timeline, outages.to_ms, &outages.account, &outages.account);
-	return outages;
+	if (!outages.timeline->has_removals || outages.incidents.count == 0)
+		return outages;
+	/* Only the states show which of these incidents a removal has ended. */
+	past_outages_done(&outages);
+	return past_outages_read(past, cluster, span, now_ms);
 }
 
 void past_outages_done(struct past_outages *outages)

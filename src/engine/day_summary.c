@@ -92,7 +92,8 @@ static void day_summary_add_thing(struct day *day, const json_t *item, struct ar
 	const json_t *unknown = json_object_get(item, "unknown");
 	const char *kind = day_summary_text(item, "kind");
 	const char *name = day_summary_text(item, "name");
-	if (kind == NULL || name == NULL)
+	/* A bundle stands for its containers. */
+	if (kind == NULL || name == NULL || day_summary_text(item, "bundle") != NULL)
 		return;
 	struct day_thing *thing = &day->things[day->thing_count++];
 	thing->kind = arena_strdup(arena, kind);

@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """A control tier whose services are bundles, as TripleO deploys it. The campaign's scene `tripleo` is the real one."""
 
+import csv
 import functools
 import json
 import pathlib
@@ -175,6 +176,30 @@ class Bundles(Case):
             shown = run(*words).stdout
             self.assertIn(line, shown)
             self.assertNotIn("galera-bundle-", shown)
+
+    def replay(self, *cibs):
+        """Returns a function that runs a command on these scheduler inputs, which are 100s apart."""
+        for number, text in enumerate(cibs):
+            self.write(f"pe-input-{number}", text.replace(' epoch="1"', f' epoch="{number + 1}" execution-date="{1780000100 + 100 * number}"'))
+        return lambda *words: run(*words, self.folder.name).stdout
+
+    def test_scripts_get_the_availability_of_a_bundle_and_of_its_containers(self):
+        def stop(history):
+            return re.sub(r'last-rc-change="\d+"', 'last-rc-change="1780000200"', history[0].replace("start", "stop"))
+
+        running = re.sub(r'last-rc-change="\d+"', 'last-rc-change="1780000000"', started())
+        stopped = re.sub(r'(?s)<lrm_resource id="lb-podman-1".*?</lrm_resource>', stop, running)
+        holter = self.replay(running, stopped, stopped)
+        expected = {"lb": (None, 100), "lb-podman-0": ("lb", 100), "lb-podman-1": ("lb", 50), "lb-podman-2": ("lb", 100)}
+        things = json.loads(holter("report", "--format=json"))["things"]
+        self.assertEqual({row["name"]: (row.get("bundle"), row["available_ppm"] // 10000) for row in things if "lb" in row["name"]}, expected)
+        for options in (), ("--target=99",):
+            rows = csv.DictReader(holter("report", "--format=csv", *options).splitlines())
+            self.assertEqual({row["name"]: (row["bundle"] or None, int(float(row["available_percent"]))) for row in rows if "lb" in row["name"]}, expected)
+        rows = csv.DictReader(holter("report", "--format=csv", "--table=interruptions").splitlines())
+        self.assertEqual([(row["name"], row["seconds"]) for row in rows if row["bundle"]], [("lb-podman-1", "99.500")])
+        for form in "text", "html":
+            self.assertNotIn("lb-podman", holter("report", f"--format={form}"))
 
     def test_the_log_of_a_removed_container_is_its_file(self):
         cib = simulate(started(), *(f"--op-inject=lb-podman-0_start_0@n{n}=1" for n in (1, 2, 3)))

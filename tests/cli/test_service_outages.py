@@ -100,7 +100,7 @@ def network(second, lines, source=NETWORK):
     return (DOCUMENT, second, source, f"holter-network\t1\n{lines}end\n")
 
 
-class ServiceOutages(cli_case.Case):
+class Recorded(cli_case.Case):
     def record(self, *records):
         self.recording = os.path.join(self.folder.name, "local")
         os.mkdir(self.recording)
@@ -124,6 +124,8 @@ class ServiceOutages(cli_case.Case):
         return [(incident["planned"], {missed["name"]: missed["ms"] // 1000 for missed in incident["missed"]})
                 for incident in self.json("incident", self.recording)["incidents"]]
 
+
+class ServiceOutages(Recorded):
     def test_a_short_planned_outage_begins_with_the_stop_and_is_one_planned_incident(self):
         running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
         self.record(status(0, running), cib(GROUP), status(106, disabled, ("n1", "app", "stop", 100, 5), changed=100),

@@ -189,7 +189,8 @@ static void build_find_replicated(struct path_builder *b)
 	}
 }
 
-struct path_builder *path_build_begin(const struct cluster *cluster)
+static struct path_builder *build_begin(const struct cluster *cluster,
+					const struct pacemaker *status)
 {
 	struct path_builder *b = xcalloc(1, sizeof(*b));
 	struct arena *scratch = arena_new();
@@ -197,7 +198,7 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 		.path = path_new(cluster),
 		.cluster = cluster,
 		.scratch = scratch,
-		.pacemaker = build_current_status(cluster),
+		.pacemaker = status,
 		.node_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
 		.resource_hops = arena_array(scratch, cluster->resource_count, sizeof(uint32_t)),
 		.vip_hops = arena_array(scratch, cluster->vip_count, sizeof(uint32_t)),
@@ -220,6 +221,11 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 	build_find_copies(b);
 	build_find_replicated(b);
 	return b;
+}
+
+struct path_builder *path_build_begin(const struct cluster *cluster)
+{
+	return build_begin(cluster, build_current_status(cluster));
 }
 
 /* Links a route to the frontend and backend of one HAProxy, unless its data is outdated. */
@@ -440,11 +446,20 @@ struct path *path_build_end(struct path_builder *b)
 	return path;
 }
 
-struct path *path_build(const struct cluster *cluster)
+static struct path *build_finish(struct path_builder *b)
 {
-	struct path_builder *b = path_build_begin(cluster);
 	path_build_step(b, &(struct slices){ .room = SIZE_MAX });
 	struct path *path = path_build_end(b);
 	path_solve(path);
 	return path;
+}
+
+struct path *path_build(const struct cluster *cluster)
+{
+	return build_finish(path_build_begin(cluster));
+}
+
+struct path *path_build_last_known(const struct cluster *cluster)
+{
+	return build_finish(build_begin(cluster, cluster->pacemaker));
 }

@@ -14,7 +14,10 @@ struct slices;
 /* The solved path. The caller frees it, before the cluster. */
 struct path *path_build(const struct cluster *cluster);
 
-/* The same in slices: path_build_step() is a step of base/slices.h. path_build_end() frees the builder, and returns the path,
+/* The same with Pacemaker's last status, even if that is outdated. */
+struct path *path_build_last_known(const struct cluster *cluster);
+
+/* path_build() in slices: path_build_step() is a step of base/slices.h. path_build_end() frees the builder, and returns the path,
  * which is not solved yet; it may be called early to cancel. */
 struct path_builder *path_build_begin(const struct cluster *cluster);
 void path_build_step(struct path_builder *builder, struct slices *slices);

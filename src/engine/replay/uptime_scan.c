@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "collectors/next_haproxy.h"
 #include "collectors/next_status.h"
@@ -20,7 +21,9 @@
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
 #include "history/index/index_transitions.h"
+#include "history/outages/sample_stopped.h"
 #include "history/outages/sample_take.h"
+#include "history/recording/record.h"
 #include "model/join/join.h"
 #include "model/roles.h"
 
@@ -139,6 +142,37 @@ static bool uptime_scan_read_diagnosis(struct uptime_scan *scan)
 	return true;
 }
 
+/* The responses of the hosts while the diagnosis has Pacemaker as not running; else NULL. */
+static const char *uptime_scan_find_responses(const struct diagnosis *diagnosis)
+{
+	VEC_FOREACH (const struct diagnosed_problem, found, &diagnosis->problems) {
+		if (found->problem.id == PROBLEM_PACEMAKER_NOT_RUNNING_HERE)
+			return text_or(found->problem.evidence, "");
+	}
+	return NULL;
+}
+
+/* A silence has only the first responses. A later diagnosis has the current ones. */
+static struct stopped_hosts uptime_scan_count_stopped(const struct uptime_scan *scan)
+{
+	const struct past_silence *silence = scan->scene->sources[0].silence;
+	const struct held_diagnosis *held = &scan->diagnosis;
+	struct stopped_hosts hosts = { 0 };
+	if (silence == NULL || silence->reason == NULL)
+		return hosts;
+	hosts.count = record_count_stopped(silence->reason, &hosts.may_be_more);
+	hosts.at_once = hosts.count > 0;
+	if (!held->is_readable || scan->past->documents[held->document].at_ms < silence->from_ms)
+		return hosts;
+	const char *responses = uptime_scan_find_responses(&held->parsed);
+	if (responses == NULL)
+		return (struct stopped_hosts){ 0 };
+	hosts.count = record_count_stopped(responses, &hosts.may_be_more);
+	/* The problem itself stands for the last host. */
+	hosts.count += hosts.count == 0 || hosts.may_be_more;
+	return hosts;
+}
+
 static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 {
 	const bool is_new = uptime_scan_join(scan);
@@ -149,8 +183,11 @@ static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 	const bool is_rediagnosed = uptime_scan_read_diagnosis(scan);
 	const struct diagnosis *diagnosis =
 		scan->diagnosis.is_readable ? &scan->diagnosis.parsed : NULL;
-	struct sample sample = is_new || is_rediagnosed ? sample_take(scan->joined, diagnosis, true)
-							: sample_take_nodes(scan->joined);
+	const enum cluster_stop stop =
+		sample_stopped_judge(scan->joined, uptime_scan_count_stopped(scan));
+	struct sample sample = is_new || is_rediagnosed
+				       ? sample_take(scan->joined, diagnosis, stop, true)
+				       : sample_take_nodes(scan->joined, stop);
 	index_transitions_write(scan->writer, &sample, at_ms);
 	sample_done(&sample);
 }

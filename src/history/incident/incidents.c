@@ -184,6 +184,7 @@ static void incident_make_episodes(struct finder *f)
 		}
 		if (event->failures.is_exact && event->failures.lost_ms >= ACCOUNT_FAILURES_MS)
 			episode->missed = episode->missed || incident_is_work(&t->events[root]);
+		episode->missed = episode->missed || timeline_event_stops_cluster(event);
 		episode->root = root;
 		if (episode->from_ms == INT64_MAX)
 			episode->from_ms = event->at_ms;
@@ -339,7 +340,7 @@ static void incident_mark_services(struct finder *f)
 static void incident_list_outages(struct finder *f)
 {
 	VEC_FOREACH (const struct account_thing, thing, &f->incidents->account.things) {
-		if (thing->kind == ACCOUNT_NODE)
+		if (thing->kind == ACCOUNT_NODE || thing->bundle != NULL)
 			continue;
 		VEC_FOREACH (struct account_outage, o, &thing->outages) {
 			/* The resource may have run on a node without logs. */
@@ -856,8 +857,9 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 		.services = services,
 		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
 	};
-	still_missing_find(timeline, incidents.back);
-	outages_find(timeline, incidents.back, now_ms, &incidents.account);
+	still_missing_find(timeline, &states->removals, incidents.back);
+	cluster_stops_find_ends(timeline, states, incidents.back);
+	outages_find(timeline, states, incidents.back, now_ms, &incidents.account);
 	account_complete(&incidents.account, states, services);
 	incident_list_outages(&f);
 	incident_add_path_outages(&f);

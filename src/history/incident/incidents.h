@@ -84,6 +84,14 @@ struct incidents {
 /* Adds an event for each outage that only the states show, such as that of a hung HAProxy, so that it becomes an incident. */
 void incidents_add_service_events(struct timeline *timeline, const struct account *states);
 
+/* In cluster_stops.c: adds an event for each stop of the whole cluster, as the cause of what went
+ * down and came back with it. */
+void cluster_stops_add_events(struct timeline *timeline, const struct account *states);
+
+/* Corrects the result of still_missing_find() for these events. */
+void cluster_stops_find_ends(const struct timeline *timeline, const struct account *states,
+			     int64_t *back);
+
 /* Finds the incidents. `now_ms` is when the timeline ends. `states`: the outages that the states of the same time show. `services`: the
  * same, or those of a recording of that time, which knows the services better. Both are borrowed. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
@@ -101,17 +109,18 @@ void service_outages_assign(struct incidents *incidents, const struct account *a
  * tell which failures the cluster ignores. Scripts get event->severity. */
 enum severity incident_event_severity(const struct timeline_event *event);
 
-/* In still_missing.c: sets for each event when the thing that it made unavailable was back. CLOCK_UNKNOWN: it is still
+/* In still_missing.c: sets for each event when the thing that it made unavailable was back or removed. CLOCK_UNKNOWN: it is still
  * missing; 0: the event made nothing unavailable. `back` has room for all events. */
-void still_missing_find(const struct timeline *timeline, int64_t *back);
+void still_missing_find(const struct timeline *timeline, const struct removals *removals,
+			int64_t *back);
 
 /* In changed.c: the change behind the first operation that failed in an incident, or NULL. */
 const struct timeline_event *incident_changed_find(const struct incidents *incidents,
 						   const struct incident *incident);
 
 /* In outages.c: fills the account from the events until `now_ms`. `back`: as in struct incidents. */
-void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
-		  struct account *account);
+void outages_find(const struct timeline *timeline, const struct account *states,
+		  const int64_t *back, int64_t now_ms, struct account *account);
 
 /* Loops over all events of an incident, by time. */
 #define INCIDENT_EVENTS(incidents, incident, at) \

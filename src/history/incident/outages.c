@@ -27,6 +27,8 @@
 #define SIGN_MS 15000
 /* A node that has only missed the token is back within this time. */
 #define REJOIN_MS 15000
+/* The first operation of a new resource can seem to precede its first state by this much. */
+#define CREATED_MS 2000
 
 enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
 
@@ -40,6 +42,7 @@ struct place {
 	bool returns_promoted;
 	bool role_known; /* also before its first promotion or demotion */
 	size_t next; /* the next place on the same node, or MAP_NONE */
+	size_t sibling; /* the next place of the same thing, or MAP_NONE */
 	bool has_companion; /* it is an address, and in the list of its companion */
 	size_t next_address; /* the next place in that list, or MAP_NONE */
 };
@@ -53,6 +56,7 @@ struct thing {
 	size_t running; /* nodes where it runs; backend: HAProxys that have a server for it */
 	size_t failed; /* backend: HAProxys that have none */
 	size_t promoted;
+	size_t first_place; /* or MAP_NONE */
 	size_t earlier_place; /* of its last event before the span, or MAP_NONE */
 	bool promotes;
 	bool doubtful; /* it is down for a failure that had no effect yet */
@@ -61,6 +65,8 @@ struct thing {
 
 struct walk {
 	const struct timeline *timeline;
+	const struct account *states;
+	size_t removed; /* how many of their removals have been applied */
 	struct account *account;
 	struct arena *arena; /* for the keys */
 	struct vec things;
@@ -85,20 +91,21 @@ static struct place *outages_place_at(struct walk *w, size_t at)
 	return (struct place *)w->places.items + at;
 }
 
+static const char *outages_thing_key(const struct walk *w, const char *name, bool backend)
+{
+	return arena_printf(w->arena, "%d %s", backend, name);
+}
+
 /* `event`: of a resource; NULL for a backend, which can have the same name. */
 static size_t outages_find_thing(struct walk *w, const char *name,
 				 const struct timeline_event *event)
 {
 	const bool backend = event == NULL;
-	/* The containers of a bundle are its instances. */
-	if (!backend && event->unit != NULL && (event->traits & TIMELINE_CLONED) != 0 &&
-	    name_is_of_bundle(name, strlen(name), event->unit))
-		name = event->unit;
-	const char *key = arena_printf(w->arena, "%d %s", backend, name);
+	const char *key = outages_thing_key(w, name, backend);
 	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
 	if (at == w->things.count)
 		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX,
-			.earlier_place = MAP_NONE);
+			.first_place = MAP_NONE, .earlier_place = MAP_NONE);
 	struct thing *thing = outages_thing_at(w, at);
 	thing->name = name;
 	thing->backend = backend;
@@ -116,7 +123,9 @@ static size_t outages_find_place(struct walk *w, size_t thing, const char *node)
 	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
 	if (at == w->places.count) {
 		VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
-			.next = map_get(&w->nodes, node));
+			.next = map_get(&w->nodes, node),
+			.sibling = outages_thing_at(w, thing)->first_place);
+		outages_thing_at(w, thing)->first_place = at;
 		map_set(&w->nodes, node, at);
 	}
 	struct place *place = outages_place_at(w, at);
@@ -172,12 +181,23 @@ static int64_t outages_sign_ms(struct walk *w, size_t event)
 	return w->sign_ms;
 }
 
+/* Pacemaker stops a deleted resource as an orphan, which is no outage. */
+static bool outages_is_removed(const struct walk *w, enum account_kind kind, const char *name,
+			       int64_t at_ms)
+{
+	const struct removal *removal =
+		removals_find(&w->states->removals,
+			      kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : kind, name, at_ms);
+	return removal != NULL && removal->from_ms <= at_ms && at_ms < removal->to_ms - CREATED_MS;
+}
+
 /* The first event of an outage is the one that counts. */
 static void outages_begin(struct walk *w, enum account_kind kind, const char *name, size_t event,
 			  int64_t at_ms)
 {
 	const struct timeline_event *why = &w->timeline->events[event];
-	if (outages_is_down(w, kind, name))
+	if (outages_is_down(w, kind, name) ||
+	    outages_is_removed(w, kind, name, MAX(at_ms, why->at_ms)))
 		return;
 	w->account->event = event;
 	/* If a node is lost, a resource that had just started there counts as working. */
@@ -275,14 +295,32 @@ static bool outages_is_used(const struct timeline_event *event)
 	       (event->traits & (TIMELINE_DEVICE | TIMELINE_CONNECTION)) == 0;
 }
 
+typedef void outages_step_fn(struct walk *w, size_t event, size_t thing);
+
+/* Calls `step` for each thing that an event of a resource is about. A container is an instance of
+ * its bundle, and can have a row of its own as well. */
+static void outages_each_thing(struct walk *w, size_t at, outages_step_fn *step)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
+	const char *name = event->resource;
+	if (event->kind > TIMELINE_FAILURE || !outages_is_used(event))
+		return;
+	const bool is_part = event->unit != NULL && (event->traits & TIMELINE_CLONED) != 0 &&
+			     name_is_of_bundle(name, strlen(name), event->unit);
+	if (is_part)
+		step(w, at, outages_find_thing(w, event->unit, event));
+	if (!is_part || account_find(w->states, ACCOUNT_RESOURCE, name) != NULL)
+		step(w, at, outages_find_thing(w, name, event));
+}
+
 /* The place of the backend that an event of HAProxy is about: "web" for the server "web/node3". */
 static size_t outages_find_backend(struct walk *w, const struct timeline_event *event)
 {
 	return outages_find_place(w, outages_find_thing(w, event->backend, NULL), event->node);
 }
 
-/* Concludes the earlier state of a resource or backend on a node from its first event there. */
-static void outages_infer_before(struct walk *w, const struct timeline_event *event)
+/* Concludes the earlier state of a backend on a node from its first event there. */
+static void outages_infer_backend(struct walk *w, const struct timeline_event *event)
 {
 	/* One that loses a server had some. */
 	if (event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_DOWN &&
@@ -291,9 +329,12 @@ static void outages_infer_before(struct walk *w, const struct timeline_event *ev
 		outages_thing_at(w, place->thing)->running += place->state == STATE_UNKNOWN;
 		place->state = STATE_RUNS;
 	}
-	if (event->kind > TIMELINE_FAILURE || !outages_is_used(event))
-		return;
-	size_t thing = outages_find_thing(w, event->resource, event);
+}
+
+/* The same for a resource. */
+static void outages_infer_resource(struct walk *w, size_t at, size_t thing)
+{
+	const struct timeline_event *event = &w->timeline->events[at];
 	struct place *place = outages_place_at(w, outages_find_place(w, thing, event->node));
 	struct thing *t = outages_thing_at(w, thing);
 	/* A resource that is demoted first was promoted before, whatever had failed there. */
@@ -315,12 +356,18 @@ static void outages_infer_before(struct walk *w, const struct timeline_event *ev
 		t->events_since_ms = INT64_MIN;
 }
 
+/* Whether a resource was deleted before the first state. */
+static bool outages_is_unlisted(const struct account *states, const char *resource)
+{
+	return states->lists_resources && account_find(states, ACCOUNT_RESOURCE, resource) == NULL;
+}
+
 /* Finds where addresses ran before the first event: they can have run there for weeks when their HAProxy fails. */
 static void outages_infer_earlier(struct walk *w)
 {
 	for (size_t i = 0; i < w->timeline->earlier_count; i++) {
 		const struct timeline_event *event = &w->timeline->earlier[i];
-		if (event->companion == NULL ||
+		if (event->companion == NULL || outages_is_unlisted(w->states, event->resource) ||
 		    (event->kind != TIMELINE_START && event->kind != TIMELINE_STOP))
 			continue;
 		size_t thing = outages_find_thing(w, event->resource, event);
@@ -368,10 +415,9 @@ static int64_t outages_gone_ms(const struct timeline_event *event)
 	return takes_time ? event->began_ms : event->at_ms;
 }
 
-static void outages_apply_resource(struct walk *w, size_t at)
+static void outages_apply_resource(struct walk *w, size_t at, size_t thing)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	size_t thing = outages_find_thing(w, event->resource, event);
 	size_t place = outages_find_place(w, thing, event->node);
 	const struct thing *t = outages_thing_at(w, thing);
 	int64_t gone_ms = outages_gone_ms(event);
@@ -505,8 +551,8 @@ static void outages_apply(struct walk *w, size_t at)
 	else if (KIND_IN(event->kind, KIND(SERVER_UP) | KIND(BACKEND_UP)) && event->node != NULL)
 		outages_set_backend(w, outages_find_backend(w, event), STATE_RUNS, at,
 				    event->at_ms);
-	else if (event->kind <= TIMELINE_FAILURE && outages_is_used(event))
-		outages_apply_resource(w, at);
+	else
+		outages_each_thing(w, at, outages_apply_resource);
 }
 
 /* A lost node is down until it is back, whatever events it has meanwhile. */
@@ -518,6 +564,49 @@ static void outages_apply_node(struct walk *w, size_t at, int64_t back_ms)
 	outages_begin(w, ACCOUNT_NODE, event->node, at, event->at_ms);
 	if (back_ms != CLOCK_UNKNOWN)
 		outages_end(w, ACCOUNT_NODE, event->node, back_ms);
+}
+
+/* The outage stays open for now, because the states may show an earlier end. */
+static void outages_cut(struct walk *w, enum account_kind kind, const struct removal *removal)
+{
+	struct account_outage *outage = account_current_outage(w->account, kind, removal->name);
+	if (outage == NULL)
+		return;
+	outage->until_removal = true;
+	account_set_time(w->account, removal->from_ms, 0);
+	account_set(w->account, kind, removal->name, ACCOUNT_UNKNOWN, NULL, NULL);
+}
+
+/* Takes a resource or backend off all nodes, so that nothing that happens there affects it. */
+static void outages_remove(struct walk *w, const struct removal *removal)
+{
+	const bool backend = removal->kind == ACCOUNT_SERVICE;
+	const size_t at = map_get(&w->thing_places, outages_thing_key(w, removal->name, backend));
+	if (at == MAP_NONE)
+		return;
+	struct thing *t = outages_thing_at(w, at);
+	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling) {
+		struct place *place = outages_place_at(w, i);
+		place->state = STATE_OFF;
+		place->promoted = place->returns = false;
+	}
+	t->running = t->failed = t->promoted = 0;
+	t->doubtful = false;
+	outages_cut(w, removal->kind, removal);
+	if (!backend)
+		outages_cut(w, ACCOUNT_PROMOTED, removal);
+}
+
+static void outages_apply_removals(struct walk *w, int64_t until_ms)
+{
+	const struct vec *all = &w->states->removals.all;
+	for (; w->removed < all->count; w->removed++) {
+		const struct removal *removal = (const struct removal *)all->items + w->removed;
+		if (removal->from_ms > until_ms)
+			return;
+		if (removal->kind == ACCOUNT_RESOURCE || removal->kind == ACCOUNT_SERVICE)
+			outages_remove(w, removal);
+	}
 }
 
 static void outages_conclude(struct walk *w, const struct thing *t)
@@ -532,10 +621,11 @@ static void outages_conclude(struct walk *w, const struct thing *t)
 		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, t->events_since_ms);
 }
 
-void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
-		  struct account *account)
+void outages_find(const struct timeline *timeline, const struct account *states,
+		  const int64_t *back, int64_t now_ms, struct account *account)
 {
 	struct walk w = { .timeline = timeline,
+			  .states = states,
 			  .account = account,
 			  .arena = arena_new(),
 			  .loss = TIMELINE_NO_CAUSE };
@@ -551,12 +641,15 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 	w.within_ms = arena_array(w.arena, timeline->count + 1, sizeof(*w.within_ms));
 	for (size_t i = 0; i < timeline->count; i++) {
 		w.within_ms[i] = outages_within_ms(timeline, i);
-		outages_infer_before(&w, &timeline->events[i]);
+		outages_infer_backend(&w, &timeline->events[i]);
+		outages_each_thing(&w, i, outages_infer_resource);
 	}
 	for (size_t i = 0; i < timeline->count; i++) {
+		outages_apply_removals(&w, timeline->events[i].at_ms);
 		outages_apply(&w, i);
 		outages_apply_node(&w, i, back[i]);
 	}
+	outages_apply_removals(&w, INT64_MAX);
 	VEC_FOREACH (const struct thing, thing, &w.things)
 		outages_conclude(&w, thing);
 	account_end(account, now_ms);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds out when each lost node, server of HAProxy, link and instance of a clone was back, or that it is still missing at
+/* Finds out when each lost node, server of HAProxy, link and instance of a clone was back or removed, or that it is still missing at
  * the end of the time line. */
 
 #include "history/incident/incidents.h"
+
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -17,6 +19,7 @@
 
 struct walk {
 	const struct timeline *timeline;
+	const struct removals *removals;
 	struct arena *arena; /* for the keys */
 	struct map away; /* by thing: the event that took it away; MAP_NONE: it is back */
 	int64_t *back;
@@ -102,9 +105,41 @@ static void still_missing_find_instances(struct walk *w)
 	map_done(&nodes);
 }
 
-void still_missing_find(const struct timeline *timeline, int64_t *back)
+/* Ends the absence that an event began, at the latest when this thing was removed. */
+static void still_missing_end_with(const struct walk *w, size_t at, enum account_kind kind,
+				   const char *name)
 {
-	struct walk w = { .timeline = timeline, .arena = arena_new(), .back = back };
+	const struct timeline_event *event = &w->timeline->events[at];
+	const struct removal *removal = removals_find(w->removals, kind, name, event->at_ms);
+	/* A host can keep running HAProxy after it has left the cluster. */
+	if (removal == NULL || (event->backend != NULL && removal->from_ms < event->at_ms))
+		return;
+	if (w->back[at] == CLOCK_UNKNOWN || w->back[at] > removal->from_ms)
+		w->back[at] = MAX(removal->from_ms, event->at_ms);
+}
+
+static void still_missing_apply_removals(const struct walk *w, size_t at)
+{
+	const struct timeline_event *events = w->timeline->events;
+	const struct timeline_event *event = &events[at];
+	still_missing_end_with(w, at, ACCOUNT_NODE, event->node);
+	still_missing_end_with(w, at, ACCOUNT_NODE, event->peer);
+	if (event->backend == NULL) {
+		still_missing_end_with(w, at, ACCOUNT_RESOURCE, event->resource);
+		return;
+	}
+	still_missing_end_with(w, at, ACCOUNT_SERVICE, event->backend);
+	/* A server that went down with its node may be left in haproxy.cfg. */
+	if (event->cause != TIMELINE_NO_CAUSE && KIND_IN(events[event->cause].kind, KINDS_LOSS))
+		still_missing_end_with(w, at, ACCOUNT_NODE, events[event->cause].node);
+}
+
+void still_missing_find(const struct timeline *timeline, const struct removals *removals,
+			int64_t *back)
+{
+	struct walk w = {
+		.timeline = timeline, .removals = removals, .arena = arena_new(), .back = back
+	};
 	for (size_t i = 0; i < timeline->count; i++) {
 		const struct timeline_event *event = &timeline->events[i];
 		struct change change = still_missing_change(&w, event);
@@ -136,6 +171,10 @@ void still_missing_find(const struct timeline *timeline, int64_t *back)
 	}
 	map_done(&fenced);
 	still_missing_find_instances(&w);
+	for (size_t i = 0; i < timeline->count; i++) {
+		if (back[i] != 0)
+			still_missing_apply_removals(&w, i);
+	}
 	map_done(&w.away);
 	arena_free(w.arena);
 }

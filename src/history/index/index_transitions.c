@@ -16,6 +16,10 @@ static void index_transitions_code_summary(struct codec *c, struct sample_summar
 	s->is_named = codec_flag(c, s->is_named);
 	s->has_status = codec_flag(c, s->has_status);
 	s->unheard = codec_text(c, s->unheard);
+	s->stop = (enum cluster_stop)codec_number(c, s->stop, 0, CLUSTER_STOP_CLEAN);
+	s->is_starting = codec_flag(c, s->is_starting);
+	s->lists_resources = codec_flag(c, s->lists_resources);
+	s->lacks_backends = codec_flag(c, s->lacks_backends);
 	s->lacks_quorum = codec_flag(c, s->lacks_quorum);
 	s->dc = codec_text(c, s->dc);
 	s->stops_all = codec_flag(c, s->stops_all);

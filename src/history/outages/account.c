@@ -36,6 +36,9 @@ void account_done(struct account *account)
 	vec_done(&account->things);
 	vec_done(&account->blind);
 	vec_done(&account->silent);
+	vec_done(&account->stops);
+	vec_done(&account->stopped);
+	removals_done(&account->removals);
 	sample_table_free(account->samples);
 	for (size_t i = 0; i < ACCOUNT_KIND_COUNT; i++)
 		map_done(&account->names[i]);
@@ -126,7 +129,8 @@ static void account_set_state(const struct account *account, struct account_thin
 	bool is = account_is_interrupted(state);
 	/* Whether a thing is down again that has not worked since its last outage. */
 	bool begins = is && !was &&
-		      !(last != NULL && now_ms - last->to_ms < account->works_ms &&
+		      !(last != NULL && !last->until_removal &&
+			now_ms - last->to_ms < account->works_ms &&
 			(state == ACCOUNT_DOWN || !last->planned));
 	if (thing->state != ACCOUNT_UNKNOWN) {
 		if (thing->seen_to_ms == 0)
@@ -155,6 +159,8 @@ static void account_set_state(const struct account *account, struct account_thin
 		last->guessed = account->guesses;
 		snprintf(last->cause, sizeof(last->cause), "%s", text_or(cause, ""));
 	}
+	if (is && last != NULL && account->is_stopped)
+		last->spans_stop = true;
 }
 
 size_t account_first_until(const struct vec *outages, int64_t at_ms)
@@ -245,6 +251,37 @@ static int64_t account_sum_ms(const struct vec *unknown)
 	VEC_FOREACH (const struct account_unknown, span, unknown)
 		sum += span->to_ms - span->from_ms;
 	return sum;
+}
+
+static size_t account_first_span_after(const struct vec *spans, int64_t at_ms)
+{
+	const struct account_unknown *items = spans->items;
+	size_t low = 0;
+	size_t high = spans->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (items[middle].to_ms <= at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+void account_subtract(const struct account_unknown *span, const struct vec *cuts, struct vec *kept)
+{
+	const struct account_unknown *cut = cuts->items;
+	struct account_unknown rest = *span;
+	for (size_t i = account_first_span_after(cuts, span->from_ms);
+	     i < cuts->count && cut[i].from_ms < span->to_ms; i++) {
+		struct account_unknown before = rest;
+		before.to_ms = cut[i].from_ms;
+		if (before.from_ms < before.to_ms)
+			VEC_PUSH(kept, struct account_unknown, before);
+		rest.from_ms = MAX(rest.from_ms, cut[i].to_ms);
+	}
+	if (rest.from_ms < rest.to_ms || rest.from_ms == span->from_ms)
+		VEC_PUSH(kept, struct account_unknown, rest);
 }
 
 int64_t account_blind_ms(const struct account *account)

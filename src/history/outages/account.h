@@ -14,6 +14,7 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "history/outages/kinds.h"
+#include "history/outages/removals.h"
 #include "history/outages/sample.h"
 
 struct cluster;
@@ -34,6 +35,7 @@ struct account_outage {
 	int64_t to_within_ms; /* … and ended this much earlier */
 	bool planned; /* all of it */
 	bool open; /* it was not over when its state was last known */
+	bool until_removal; /* … which was when the thing was removed from the configuration */
 	bool unexplained; /* the states show no cause */
 	bool guessed; /* the cause is the last thing that happened before */
 	bool at_most; /* the resource may have run on a node without logs; a service had other VIPs */
@@ -47,6 +49,7 @@ struct account_outage {
 	bool lacked_quorum; /* when it began, so no operator asked for the stop behind it */
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
 	bool of_diagnosis; /* at first only the recorded diagnosis showed it */
+	bool spans_stop; /* of the whole cluster, which erases the history of operations */
 	bool is_apart; /* it began where planned work met a diagnosed fault */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
@@ -73,6 +76,7 @@ struct account_thing {
 	const char *name; /* in the key */
 	char *place; /* the only node that it runs on, or ran on last; NULL: several, or unknown */
 	char *resource; /* the one that runs an application; else NULL */
+	const char *bundle; /* of a container, and stands for it in texts and totals; else NULL */
 	enum account_state state;
 	int64_t since_ms; /* of the state */
 	int64_t known_ms; /* for how long its state was known … */
@@ -105,6 +109,14 @@ struct account_trigger {
 	char words[ACCOUNT_CAUSE_SIZE]; /* "" before the first */
 };
 
+/* A stop of the whole cluster, including any time in which its hosts did not respond. */
+struct account_stop {
+	int64_t shutdown_ms; /* when its last node began to shut down */
+	int64_t to_ms;
+	bool is_planned;
+	bool is_over;
+};
+
 /* Zero-initialise. */
 struct account {
 	struct vec things; /* struct account_thing, in the order of their appearance */
@@ -112,6 +124,9 @@ struct account {
 	struct vec blind; /* struct account_unknown, without causes: nobody looked */
 	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;
+	struct vec stops; /* struct account_stop */
+	struct vec stopped; /* struct account_unknown: the parts of these that hosts confirmed */
+	struct removals removals;
 	struct account_trigger trigger;
 	int64_t failed_ms; /* when something failed last; 0: before the first look */
 	struct sample_table *samples; /* owns the next two; NULL before the first sample */
@@ -126,6 +141,8 @@ struct account {
 	int64_t works_ms; /* a thing that is up for less than this does not work yet; 0: it does */
 	int64_t hung_ms; /* the latest time since which a HAProxy was silent at the last look */
 	size_t event; /* the number of the event that is noted next, for its caller */
+	bool lists_resources; /* a sample has listed all of them */
+	bool is_stopped; /* the last of `stopped` is not over */
 	bool is_blind;
 	bool recorded; /* the states are from a recorder, which misses none for long */
 	bool guesses; /* the cause that is noted next is guessed */
@@ -250,6 +267,9 @@ struct account_range account_lost_range(const struct account_thing *thing);
 
 /* The time for which the state of a thing is unknown, in the whole time that is reported. */
 int64_t account_unknown_ms(const struct account *account, const struct account_thing *thing);
+
+/* Appends the parts of a span that are outside of `cuts`, a sorted list of the same type. */
+void account_subtract(const struct account_unknown *span, const struct vec *cuts, struct vec *kept);
 
 /* Sum of the times in which nobody looked. */
 int64_t account_blind_ms(const struct account *account);

@@ -58,7 +58,8 @@ static struct behind account_align_find(const struct account *account,
 static bool account_align_is_only_missing(const struct account_outage *outage)
 {
 	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
-	       !outage->is_unlogged && (outage->unexplained || outage->guessed);
+	       !outage->is_unlogged && !outage->spans_stop &&
+	       (outage->unexplained || outage->guessed);
 }
 
 /* When the outage of a resource began for its service. A host that saw the VIP or the process go
@@ -82,7 +83,7 @@ static void account_align_outage(const struct account *account, const struct beh
 	const int64_t begun_ms = MAX(outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS),
 				     outage->other_fault_ms);
 	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
-	    outage->to_ms - behind->to_ms <= LATE_MS)
+	    (outage->spans_stop || outage->to_ms - behind->to_ms <= LATE_MS))
 		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
 	/* After a cleanup, the service worked until the first real stop. */
 	const bool is_after_cleanup = account_align_is_only_missing(outage) && first->planned &&

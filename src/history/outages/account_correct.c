@@ -57,17 +57,17 @@ static struct vec account_list_by_events(const struct account *events,
 	return logged;
 }
 
+/* Until when an outage of events overlaps others. */
+static int64_t account_reach_ms(const struct account_outage *logged, int64_t slack_ms)
+{
+	return logged->open && !logged->until_removal ? INT64_MAX : logged->to_ms + slack_ms;
+}
+
 static bool account_overlaps(const struct account_outage *logged,
 			     const struct account_outage *outage, int64_t slack_ms)
 {
 	return outage->to_ms + slack_ms >= logged->from_ms &&
-	       (logged->open || outage->from_ms - slack_ms <= logged->to_ms);
-}
-
-/* Until when an outage of events overlaps others. */
-static int64_t account_reach_ms(const struct account_outage *logged, int64_t slack_ms)
-{
-	return logged->open ? INT64_MAX : logged->to_ms + slack_ms;
+	       outage->from_ms <= account_reach_ms(logged, slack_ms);
 }
 
 static bool account_is_logged(const struct vec *logged, const struct account_outage *seen,
@@ -252,7 +252,8 @@ static bool account_is_part(const struct account *states, const struct account_t
 		return false;
 	const int64_t before_ms = states->recorded ? 0 : SEEN_MS;
 	const int64_t after_ms = states->recorded ? SLACK_MS : SEEN_MS;
-	const int64_t end_ms = logged->open ? states->looked_ms : logged->to_ms;
+	const int64_t end_ms =
+		logged->open && !logged->until_removal ? states->looked_ms : logged->to_ms;
 	ACCOUNT_FOREACH_DURING (seen, &service->outages, logged->from_ms,
 				account_reach_ms(logged, 0)) {
 		if (seen->from_ms + before_ms < logged->from_ms ||
@@ -294,6 +295,9 @@ void account_complete(struct account *events, const struct account *others,
 		const struct account_thing *like = account_find(states, kind, thing->name);
 		const bool is_recorded = states->recorded && like != NULL;
 		struct vec kept = { 0 };
+		/* In scheduler inputs, a container's events do not count for its bundle. */
+		if (like != NULL && thing->partial)
+			thing->bundle = like->bundle;
 		VEC_FOREACH (struct account_outage, logged, &thing->outages) {
 			if (account_was_served(states, like, logged, thing->partial) ||
 			    account_is_part(states, like, logged))
@@ -301,6 +305,7 @@ void account_complete(struct account *events, const struct account *others,
 			if (is_recorded && thing->kind == ACCOUNT_RESOURCE && !logged->open)
 				account_split_erased(like, logged, &kept);
 			account_complete_outage(like, logged);
+			logged->open = logged->open && !logged->until_removal;
 			VEC_PUSH(&kept, struct account_outage, *logged);
 		}
 		vec_done(&thing->outages);
@@ -320,6 +325,41 @@ static void account_add_by_event(const struct account *account, struct account_t
 		VEC_PUSH(&thing->outages, struct account_outage, outage);
 }
 
+/* Events may show only the restart after a stop of the cluster. */
+static void account_extend_to_stop(const struct vec *logged, const struct account_outage *seen)
+{
+	struct account_outage *first = account_begun_by(
+		logged, account_first_until(logged, seen->from_ms), seen->to_ms + SLACK_MS);
+	if (first == NULL || first->from_ms <= seen->from_ms + SLACK_MS)
+		return;
+	first->from_ms = seen->from_ms;
+	first->planned = seen->planned;
+	memcpy(first->cause, seen->cause, sizeof(first->cause));
+}
+
+/* An outage that is listed must count, also where events have extended it over a time without
+ * states. One whose end nothing shows lasts only as long as the states do. */
+static void account_reconcile_unknown(const struct account *account, struct account_thing *thing)
+{
+	if (thing->unknown.count == 0)
+		return;
+	struct vec down = { 0 };
+	VEC_FOREACH (struct account_outage, outage, &thing->outages) {
+		if (outage->open)
+			outage->to_ms = MAX(outage->from_ms, MIN(outage->to_ms, thing->seen_to_ms));
+		VEC_ADD(&down, struct account_unknown, .from_ms = outage->from_ms,
+			.to_ms = outage->to_ms);
+	}
+	const int64_t before_ms = account_unknown_ms(account, thing);
+	struct vec unknown = { 0 };
+	VEC_FOREACH (const struct account_unknown, span, &thing->unknown)
+		account_subtract(span, &down, &unknown);
+	vec_done(&thing->unknown);
+	vec_done(&down);
+	thing->unknown = unknown;
+	thing->known_ms += before_ms - account_unknown_ms(account, thing);
+}
+
 static void account_thing_correct(const struct account *account, struct account_thing *thing,
 				  const struct account *events, int64_t from_ms)
 {
@@ -329,6 +369,10 @@ static void account_thing_correct(const struct account *account, struct account_
 				    : account_list_by_events(events, thing);
 	struct vec seen = thing->outages;
 	int64_t lost_ms = account_seen_lost_ms(account, thing);
+	VEC_FOREACH (const struct account_outage, outage, &seen) {
+		if (outage->spans_stop)
+			account_extend_to_stop(&logged, outage);
+	}
 	thing->outages = (struct vec){ 0 };
 	VEC_FOREACH (const struct account_outage, exact, &logged)
 		account_add_by_event(account, thing, exact, from_ms);
@@ -338,7 +382,7 @@ static void account_thing_correct(const struct account *account, struct account_
 				  outage->from_ms + SLACK_MS >= known->events_since_ms &&
 				  (thing->kind != ACCOUNT_NODE || !outage->planned);
 		is_covered = is_covered || account_was_unseen(events, thing, known, outage);
-		if (!is_covered &&
+		if ((!is_covered || outage->spans_stop) &&
 		    !account_is_logged(&logged, outage, account_slack_ms(account, thing->kind)))
 			VEC_PUSH(&thing->outages, struct account_outage, *outage);
 	}
@@ -352,6 +396,7 @@ static void account_thing_correct(const struct account *account, struct account_
 	}
 	int64_t up_ms = MAX(thing->up_ms + lost_ms, 0);
 	thing->up_ms = MIN(up_ms, thing->known_ms);
+	account_reconcile_unknown(account, thing);
 	vec_done(&seen);
 	vec_done(&logged);
 }

@@ -5,6 +5,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -19,6 +20,8 @@
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 60000
+/* The default of Pacemaker's shutdown-escalation. */
+#define SHUTDOWN_MS (20 * CLOCK_MINUTE_MS)
 
 struct look {
 	struct account *account;
@@ -54,6 +57,9 @@ static void account_read_change(struct look *look)
 {
 	const struct sample_summary *summary = look->summary;
 	struct account *account = look->account;
+	/* A restart rewrites the CIB, with a new time and the author of the last change. */
+	if (summary->stop != CLUSTER_STOP_NONE || summary->is_starting)
+		account->changed = NULL;
 	if (summary->changed == NULL || same_text(account->changed, summary->changed))
 		return;
 	if (account->changed != NULL && summary->change != NULL)
@@ -209,34 +215,62 @@ static void account_read_resource(struct look *look, const struct sample_thing *
 		state = account_why_not(look, resource, &cause);
 	account_set(look->account, ACCOUNT_RESOURCE, resource->name, state, cause, resource->place);
 	look->account->guesses = false;
+	struct account_thing *thing =
+		account_find_or_add(look->account, ACCOUNT_RESOURCE, resource->name);
+	if ((resource->traits & SAMPLE_CONTAINER) != 0)
+		thing->bundle = resource->resource;
 	if (state != ACCOUNT_UNKNOWN || cause == NULL)
 		return;
-	const struct account_thing *thing =
-		account_find_or_add(look->account, ACCOUNT_RESOURCE, resource->name);
 	struct account_unknown *span = vec_last(&thing->unknown, sizeof(*span));
 	span->is_across = true;
 }
 
-/* A thing that is gone was removed from the configuration, which ends its outage, or else Pacemaker
- * did not report it. Returns true in the second case. */
-static bool account_forget(const struct look *look, const struct sample_thing *gone)
+/* Whether a thing that is gone was removed from the configuration, and is not merely unreported. */
+static bool account_is_removed(const struct look *look, const struct sample_thing *gone)
+{
+	if (gone->kind != ACCOUNT_SERVICE)
+		return look->summary->lists_resources;
+	const struct account_thing *known = account_find(look->account, gone->kind, gone->name);
+	if (known != NULL && known->is_direct)
+		return look->summary->unheard == NULL;
+	return !look->summary->lacks_backends;
+}
+
+static void account_forget(const struct look *look, const struct sample_thing *gone,
+			   bool is_removed)
 {
 	struct account *account = look->account;
 	if (account_find(account, gone->kind, gone->name) == NULL)
-		return false;
+		return;
 	struct account_thing *thing = account_find_or_add(account, gone->kind, gone->name);
-	if (gone->kind == ACCOUNT_SERVICE) {
+	const char *cause = NULL;
+	if (gone->kind == ACCOUNT_SERVICE)
 		account_services_end(account, thing);
-		account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN, NULL, NULL);
-		return false;
+	else if (thing->state != ACCOUNT_UNKNOWN || thing->in_unknown)
+		cause = look->summary->unheard;
+	account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN, cause, NULL);
+	if (!is_removed)
+		return;
+	/* A new resource of the same name has not moved from there. */
+	free(thing->place);
+	thing->place = NULL;
+	if (thing->outages.count > 0) {
+		struct account_outage *last = vec_last(&thing->outages, sizeof(*last));
+		last->open = false;
 	}
-	struct account_outage *outage = account_current_outage(account, gone->kind, gone->name);
-	const bool was_there = thing->state != ACCOUNT_UNKNOWN || thing->in_unknown;
-	account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN,
-		    was_there ? look->summary->unheard : NULL, NULL);
-	if (outage != NULL && look->summary->has_status)
-		outage->open = false;
-	return thing->in_unknown;
+}
+
+/* Returns whether it may still be configured. */
+static bool account_read_gone(const struct look *look, const struct sample_thing *gone)
+{
+	struct removals *removals = &look->account->removals;
+	if (removals_find(removals, gone->kind, gone->name, look->at_ms) != NULL)
+		return false;
+	const bool is_removed = account_is_removed(look, gone);
+	account_forget(look, gone, is_removed);
+	if (is_removed)
+		removals_begin(removals, gone->kind, gone->name, look->at_ms);
+	return !is_removed;
 }
 
 /* Returns whether to read it at the next look, too: the cause of an outage depends on the time, and
@@ -244,10 +278,15 @@ static bool account_forget(const struct look *look, const struct sample_thing *g
 static bool account_read_thing(void *user, const struct sample_thing *thing)
 {
 	struct look *look = user;
+	if ((thing->traits & SAMPLE_GONE) != 0)
+		return account_read_gone(look, thing);
+	removals_end(&look->account->removals, thing->kind, thing->name, look->at_ms);
 	if ((thing->traits & SAMPLE_UNUSED) != 0)
 		account_services_forget_unused(look->account, thing->name);
-	if ((thing->traits & (SAMPLE_GONE | SAMPLE_UNUSED)) != 0)
-		return account_forget(look, thing);
+	if ((thing->traits & (SAMPLE_PART | SAMPLE_UNUSED)) != 0) {
+		account_forget(look, thing, false);
+		return false;
+	}
 	switch (thing->kind) {
 	case ACCOUNT_NODE: account_read_node(look, thing); break;
 	case ACCOUNT_RESOURCE: account_read_resource(look, thing); break;
@@ -270,6 +309,52 @@ static bool account_is_cut_off(const struct account *account, const struct sampl
 	return dc != NULL && dc->state == ACCOUNT_DOWN;
 }
 
+static void account_note_stop(struct account *account, bool is_stopped, int64_t at_ms)
+{
+	if (account->is_stopped) {
+		struct account_unknown *span = vec_last(&account->stopped, sizeof(*span));
+		span->to_ms = at_ms;
+	} else if (is_stopped) {
+		VEC_ADD(&account->stopped, struct account_unknown, .from_ms = at_ms,
+			.to_ms = at_ms);
+	}
+	account->is_stopped = is_stopped;
+}
+
+/* When the last node went down, as far as the statuses show that. */
+static int64_t account_find_shutdown_ms(const struct account *account)
+{
+	int64_t last_ms = account->begun_ms;
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->kind != ACCOUNT_NODE || thing->state < ACCOUNT_PLANNED)
+			continue;
+		const struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+		last_ms = MAX(last_ms, outage->from_ms);
+	}
+	return last_ms;
+}
+
+static void account_read_stop(const struct look *look)
+{
+	struct account *account = look->account;
+	const enum cluster_stop stop = look->summary->stop;
+	struct account_stop *last =
+		account->stops.count == 0 ? NULL : vec_last(&account->stops, sizeof(*last));
+	account_note_stop(account, stop != CLUSTER_STOP_NONE, look->at_ms);
+	if (last != NULL && !last->is_over) {
+		last->to_ms = look->at_ms;
+		last->is_over = look->summary->has_status;
+	} else if (stop != CLUSTER_STOP_NONE) {
+		/* Nodes in standby have been down since long before their shutdown. */
+		int64_t shutdown_ms = account_find_shutdown_ms(account);
+		if (look->at_ms - shutdown_ms > SHUTDOWN_MS ||
+		    (last != NULL && shutdown_ms < last->to_ms))
+			shutdown_ms = look->at_ms;
+		VEC_ADD(&account->stops, struct account_stop, .shutdown_ms = shutdown_ms,
+			.to_ms = look->at_ms, .is_planned = stop != CLUSTER_STOP_UNSEEN);
+	}
+}
+
 void account_load(struct account *account, const struct sample *sample)
 {
 	if (account->samples == NULL)
@@ -284,6 +369,9 @@ void account_look(struct account *account, int64_t at_ms)
 	struct look look = { .account = account, .summary = summary, .at_ms = at_ms };
 	if (account_is_cut_off(account, summary))
 		return;
+	/* A stopped cluster runs nothing until it has elected a DC. */
+	if (account->is_stopped && summary->is_starting)
+		return;
 	if (account->is_blind) {
 		account_end(account, at_ms);
 		sample_table_touch(samples);
@@ -297,17 +385,19 @@ void account_look(struct account *account, int64_t at_ms)
 	/* Causes come before their effects. */
 	account_read_change(&look);
 	sample_table_drain(samples, ACCOUNT_NODE, account_read_thing, &look);
+	account_read_stop(&look);
 	account_read_failure(&look);
 	sample_table_drain(samples, ACCOUNT_RESOURCE, account_read_thing, &look);
 	sample_table_drain(samples, ACCOUNT_APPLICATION, account_read_thing, &look);
 	sample_table_drain(samples, ACCOUNT_SERVICE, account_read_thing, &look);
+	account->lists_resources = account->lists_resources || summary->lists_resources;
 	account->hung_ms = summary->hung_ms;
 	account->sampled_ms = at_ms;
 }
 
 void account_update(struct account *account, const struct cluster *cluster, int64_t at_ms)
 {
-	struct sample sample = sample_take(cluster, NULL, account->recorded);
+	struct sample sample = sample_take(cluster, NULL, CLUSTER_STOP_NONE, account->recorded);
 	account_load(account, &sample);
 	account_look(account, at_ms);
 	sample_done(&sample);
@@ -316,6 +406,7 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 void account_end(struct account *account, int64_t at_ms)
 {
 	account_set_time(account, at_ms, 0);
+	account_note_stop(account, false, at_ms);
 	VEC_FOREACH (struct account_thing, thing, &account->things) {
 		account_services_end(account, thing);
 		account_end_thing(account, thing);

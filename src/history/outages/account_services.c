@@ -242,7 +242,7 @@ static void account_services_note_need(const struct account *account,
 {
 	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], fact->text);
 	struct account_need *need = NULL;
-	if (index == MAP_NONE)
+	if (index == MAP_NONE || account_thing_at(account, index)->bundle != NULL)
 		return;
 	VEC_FOREACH (struct account_need, known, needs) {
 		if (known->resource == index)

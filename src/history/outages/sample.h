@@ -37,6 +37,9 @@ enum sample_trait {
 	SAMPLE_HOLDER_SILENT = 1 << 16, /* no reporting host has a VIP, and one has fallen silent */
 	SAMPLE_VIP_MOVED = 1 << 17, /* a VIP is on another host than the status says */
 	SAMPLE_PRIMARY_FAILING = 1 << 18, /* a server gets writes without passing its check */
+	/* Parts of a replica. */
+	SAMPLE_PART = 1 << 19, /* it has no state, and is listed only to show its removal */
+	SAMPLE_CONTAINER = 1 << 20, /* an instance of the bundle in `resource` */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))
@@ -78,12 +81,24 @@ struct sample_thing {
 	size_t fact_count;
 };
 
+/* Whether Pacemaker is stopped on all nodes. */
+enum cluster_stop {
+	CLUSTER_STOP_NONE = 0, /* it may be running, if only on other nodes */
+	CLUSTER_STOP_DAEMONS, /* it may have left resources running */
+	CLUSTER_STOP_UNSEEN, /* nothing is running, and nothing shows a shutdown */
+	CLUSTER_STOP_CLEAN, /* a shutdown has stopped all managed resources */
+};
+
 /* Any text may be NULL. */
 struct sample_summary {
 	const char *cluster;
 	bool is_named; /* the name is from a source, and no default */
 	bool has_status; /* Pacemaker's, so the sample has all nodes and resources */
 	const char *unheard; /* why it has not, if it should */
+	enum cluster_stop stop;
+	bool is_starting; /* the queried node is, and has not seen the others yet */
+	bool lists_resources; /* a node or resource that it lacks is certainly not configured */
+	bool lacks_backends; /* an HAProxy has no readable table */
 	bool lacks_quorum;
 	const char *dc;
 	bool stops_all; /* stop-all-resources */

@@ -450,7 +450,8 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 	if (sample_hosts_doubt_vips(&s.hosts))
 		path_solve(s.path);
 	VEC_FOREACH (const struct sample_thing, thing, &sample->things) {
-		if (thing->kind == ACCOUNT_RESOURCE && thing->state != ACCOUNT_UP)
+		if (thing->kind == ACCOUNT_RESOURCE && thing->state != ACCOUNT_UP &&
+		    (thing->traits & SAMPLE_CONTAINER) == 0)
 			map_add(&s.down, thing->name, 0);
 	}
 	VEC_FOREACH (const uint32_t, service, &s.path->services) {

@@ -13,6 +13,7 @@
 #include "history/outages/account.h"
 #include "history/outages/sample_hosts.h"
 #include "history/outages/sample_services.h"
+#include "history/outages/sample_stopped.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 
@@ -24,6 +25,11 @@ static struct sample_thing *sample_add(struct sample *sample, enum account_kind 
 	return vec_last(&sample->things, sizeof(struct sample_thing));
 }
 
+static void sample_add_part(struct sample *sample, enum account_kind kind, const char *name)
+{
+	sample_add(sample, kind, name)->traits = SAMPLE_PART;
+}
+
 static void sample_read_sources(struct sample *sample, const struct snapshot *snapshot)
 {
 	struct sample_summary *summary = &sample->summary;
@@ -31,6 +37,9 @@ static void sample_read_sources(struct sample *sample, const struct snapshot *sn
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY && snapshot_is_silent(source))
 			summary->hung_ms = MAX(summary->hung_ms, source->status.confirmed_ms);
+		if (source->section_kind == SECTION_HAPROXY && source->section == NULL &&
+		    source->status.state == FETCH_FAILED)
+			summary->lacks_backends = true;
 		if (source->section_kind == SECTION_PACEMAKER &&
 		    source->status.state == FETCH_FAILED)
 			summary->unheard = account_format_silence(
@@ -123,8 +132,10 @@ static enum account_state sample_node_state(const struct pacemaker *pacemaker,
 static void sample_add_node(struct sample *sample, const struct pacemaker *pacemaker,
 			    const struct pcmk_node *node)
 {
-	if (node->type == PCMK_NODE_BUNDLE) /* it comes and goes with its replica */
+	if (node->type == PCMK_NODE_BUNDLE) {
+		sample_add_part(sample, ACCOUNT_NODE, node->name);
 		return;
+	}
 	const char *predicate = "";
 	struct sample_thing *thing = sample_add(sample, ACCOUNT_NODE, node->name);
 	thing->state = sample_node_state(pacemaker, node, &predicate);
@@ -198,37 +209,46 @@ static void sample_explain_resource(struct sample_thing *thing, const struct clu
 	thing->facts = vec_give(&facts, sizeof(struct sample_fact), arena);
 }
 
-/* Whether a leaf is a part of a bundle that another leaf stands for. */
-static bool sample_is_part(const struct pacemaker *pacemaker, size_t leaf)
+static struct sample_thing *sample_add_instances(struct sample *sample,
+						 const struct cluster *cluster, size_t head,
+						 const char *name, struct census census)
 {
-	struct replica replica;
-	if (!bundle_replica(pacemaker, leaf, &replica))
-		return false;
-	const bool is_first = (size_t)pacemaker->resources[leaf].parent == replica.bundle + 1;
-	return bundle_is_support(pacemaker, leaf) || (leaf == replica.container && !is_first);
+	struct sample_thing *thing = sample_add(sample, ACCOUNT_RESOURCE, name);
+	/* account_align() adds the time that a start or stop takes, from the operations. */
+	const bool is_moving = census.transition != FAULT_NONE &&
+			       !cluster_is_promotable(cluster, pcmk_unit(cluster->pacemaker, head));
+	if (!census.serves && !is_moving)
+		sample_explain_resource(thing, cluster, head, &census, sample->arena);
+	else if (census.promoted == 1 || census.count == 1)
+		thing->place = census.node;
+	sample_stopped_apply(cluster, sample->summary.stop, head, thing);
+	return thing;
 }
 
 static void sample_add_resource(struct sample *sample, const struct cluster *cluster, size_t head)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	const struct pcmk_resource *r = &pacemaker->resources[head];
-	if (!pcmk_is_leaf(r) || cluster->resources[head].head != head || r->orphaned == TRI_TRUE ||
-	    sample_is_part(pacemaker, head))
-		return;
-	/* Without an inner resource, the containers of a bundle are its instances. */
 	struct replica replica;
-	const bool is_container =
-		bundle_replica(pacemaker, head, &replica) && replica.container == head;
-	struct sample_thing *thing =
-		sample_add(sample, ACCOUNT_RESOURCE, is_container ? replica.name : r->id);
-	const struct census census = census_take_peers(cluster, head);
-	/* account_align() adds the time that a start or stop takes, from the operations. */
-	const bool is_moving = census.transition != FAULT_NONE &&
-			       !cluster_is_promotable(cluster, pcmk_unit(pacemaker, head));
-	if (!census.serves && !is_moving)
-		sample_explain_resource(thing, cluster, head, &census, sample->arena);
-	else if (census.promoted == 1 || census.count == 1)
-		thing->place = census.node;
+	if (!pcmk_is_leaf(r) || cluster->resources[head].head != head || r->orphaned == TRI_TRUE)
+		return;
+	if (bundle_is_support(pacemaker, head)) {
+		sample_add_part(sample, ACCOUNT_RESOURCE, r->id);
+		return;
+	}
+	if (!bundle_replica(pacemaker, head, &replica) || replica.container != head) {
+		sample_add_instances(sample, cluster, head, r->id,
+				     census_take_peers(cluster, head));
+		return;
+	}
+	/* Without an inner resource, the containers of a bundle are its instances. */
+	if ((size_t)r->parent == replica.bundle + 1)
+		sample_add_instances(sample, cluster, head, replica.name,
+				     census_take_peers(cluster, head));
+	struct sample_thing *container =
+		sample_add_instances(sample, cluster, head, r->id, census_take(cluster, head));
+	container->traits |= SAMPLE_CONTAINER;
+	container->resource = replica.name;
 }
 
 static enum account_state sample_application_state(const struct application *application)
@@ -243,7 +263,8 @@ static enum account_state sample_application_state(const struct application *app
 	return ACCOUNT_DOWN;
 }
 
-static void sample_add_application(struct sample *sample, const struct application *application)
+static void sample_add_application(struct sample *sample, const struct cluster *cluster,
+				   const struct application *application)
 {
 	if (application->service != NULL)
 		return;
@@ -257,9 +278,23 @@ static void sample_add_application(struct sample *sample, const struct applicati
 		if (application->nodes[i].role == APPLICATION_PRIMARY)
 			thing->place = application->nodes[i].node;
 	}
+	sample_stopped_apply(cluster, sample->summary.stop,
+			     cluster_resource_first(cluster, application->resource), thing);
 }
 
-struct sample sample_take_nodes(const struct cluster *cluster)
+static void sample_read_status(struct sample *sample, const struct cluster *cluster)
+{
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	struct sample_summary *summary = &sample->summary;
+	summary->has_status = true;
+	/* Text abridges the status, and a node without a DC may have an outdated CIB. */
+	summary->lists_resources = !pacemaker->is_text && pacemaker->summary.dc != NULL;
+	summary->stops_all = pacemaker->summary.stop_all_resources == TRI_TRUE;
+	sample_read_change(sample, cluster);
+	sample_read_newest_failure(sample, pacemaker);
+}
+
+struct sample sample_take_nodes(const struct cluster *cluster, enum cluster_stop stop)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	struct sample sample = { .arena = arena_new() };
@@ -271,31 +306,34 @@ struct sample sample_take_nodes(const struct cluster *cluster)
 		return sample;
 	summary->lacks_quorum = pacemaker->summary.quorate == TRI_FALSE;
 	summary->dc = pacemaker->summary.dc;
-	if (summary->unheard == NULL && pcmk_is_starting(pacemaker))
+	summary->stop = stop;
+	summary->is_starting = summary->unheard == NULL && pcmk_is_starting(pacemaker);
+	if (summary->is_starting)
 		summary->unheard = "the queried node had only just started";
-	if (summary->unheard != NULL)
+	if (summary->unheard == NULL)
+		sample_read_status(&sample, cluster);
+	else if (summary->stop == CLUSTER_STOP_NONE)
 		return sample;
-	summary->has_status = true;
-	summary->stops_all = pacemaker->summary.stop_all_resources == TRI_TRUE;
-	sample_read_change(&sample, cluster);
-	sample_read_newest_failure(&sample, pacemaker);
 	for (size_t i = 0; i < pacemaker->node_count; i++)
 		sample_add_node(&sample, pacemaker, &pacemaker->nodes[i]);
+	VEC_FOREACH (struct sample_thing, node, &sample.things)
+		sample_stopped_apply(cluster, summary->stop, CLUSTER_NONE, node);
 	return sample;
 }
 
 struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
-			  bool is_recorded)
+			  enum cluster_stop stop, bool is_recorded)
 {
-	struct sample sample = sample_take_nodes(cluster);
+	struct sample sample = sample_take_nodes(cluster, stop);
 	sample.is_whole = true;
-	if (sample.summary.has_status) {
+	if (sample.summary.has_status || sample.summary.stop != CLUSTER_STOP_NONE) {
 		for (size_t i = 0; i < cluster->resource_count; i++)
 			sample_add_resource(&sample, cluster, i);
 		for (size_t i = 0; i < cluster->application_count; i++)
-			sample_add_application(&sample, &cluster->applications[i]);
+			sample_add_application(&sample, cluster, &cluster->applications[i]);
 	}
 	sample_services_add(&sample, cluster, diagnosis, is_recorded);
+	sample_stopped_add_services(cluster, sample.summary.stop, &sample);
 	return sample;
 }
 

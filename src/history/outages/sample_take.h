@@ -12,9 +12,9 @@ struct diagnosis;
 
 /* `diagnosis`: the recorded one of that moment, or NULL. `is_recorded`: as struct account has it. */
 struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
-			  bool is_recorded);
+			  enum cluster_stop stop, bool is_recorded);
 
 /* Only the summary and the nodes, for a cluster that has not been joined again. */
-struct sample sample_take_nodes(const struct cluster *cluster);
+struct sample sample_take_nodes(const struct cluster *cluster, enum cluster_stop stop);
 
 void sample_done(struct sample *sample);

@@ -162,6 +162,19 @@ size_t record_search(const unsigned char *data, size_t len, size_t from)
 	return found == NULL ? len : (size_t)(found - data);
 }
 
+/* crm_mon's CRM_EX_DISCONNECT. */
+#define LOST_STOPPED "exit status 102"
+#define LOST_LEN_MAX 511
+
+size_t record_count_stopped(const char *text, bool *is_truncated)
+{
+	size_t count = 0;
+	*is_truncated = strlen(text) >= LOST_LEN_MAX;
+	for (; (text = strstr(text, LOST_STOPPED)) != NULL; text++)
+		count++;
+	return count;
+}
+
 bool record_is_late(const char *text, int64_t *late_ms)
 {
 	int64_t seconds;

@@ -114,5 +114,9 @@ const char *record_find_value(const char *about, const char *name);
 /* The first offset from `from` on at which a record may begin; `len` if there is none. */
 size_t record_search(const unsigned char *data, size_t len, size_t from);
 
+/* How many hosts had no Pacemaker running, by the text of its RECORD_LOST, which lists the response
+ * of each. Sets whether that list was truncated. */
+size_t record_count_stopped(const char *text, bool *is_truncated);
+
 /* Whether the text of a RECORD_LOST says that the source did not respond in time. Sets for how long, or 0 if it does not say. */
 bool record_is_late(const char *text, int64_t *late_ms);

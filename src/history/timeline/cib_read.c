@@ -400,6 +400,16 @@ static void cib_read_add_change(struct cib_reader *r, const struct configured_ch
 	event->several = cib_read_count_changes(r) > 1;
 }
 
+static bool cib_read_has_removal(const struct configured *before, const struct configured *after)
+{
+	VEC_FOREACH (const struct configured_item, item, &before->items) {
+		if (text_is_choice("node|primitive|bundle", item->element) &&
+		    map_get(&after->ids, item->id) == MAP_NONE)
+			return true;
+	}
+	return false;
+}
+
 static void cib_read_compare(struct cib_reader *r)
 {
 	bool forward = r->last.at_ms <= r->now.at_ms;
@@ -415,10 +425,10 @@ static void cib_read_compare(struct cib_reader *r)
 	if (!r->wants_configuration)
 		return;
 	struct configured_change change;
-	if (forward)
-		configured_compare(&r->last_configured, &r->configured, &change);
-	else
-		configured_compare(&r->configured, &r->last_configured, &change);
+	const struct configured *before = forward ? &r->last_configured : &r->configured;
+	const struct configured *after = forward ? &r->configured : &r->last_configured;
+	configured_compare(before, after, &change);
+	r->said->has_removals = r->said->has_removals || cib_read_has_removal(before, after);
 	if (change.count > 0)
 		cib_read_add_change(r, &change);
 }

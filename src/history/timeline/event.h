@@ -32,6 +32,8 @@ enum timeline_trait {
 	TIMELINE_PROBED = 1 << 13, /* FAILURE: of a probe, mostly where the resource never ran */
 	TIMELINE_BY_DRBD = 1 << 14, /* CONFIGURATION: DRBD has added its fencing constraint */
 	TIMELINE_SUPPORT = 1 << 15, /* a replica's container, connection or guest comes or goes */
+	TIMELINE_ALL_NODES =
+		1 << 16, /* PACEMAKER_STOPPED: of the whole cluster; it has no `node` */
 };
 
 /* Requests to a service that failed within some time. */
@@ -87,6 +89,11 @@ static inline const char *timeline_event_name(const struct timeline_event *event
 static inline const char *timeline_event_place(const struct timeline_event *event)
 {
 	return event->host != NULL ? event->host : event->node;
+}
+
+static inline bool timeline_event_stops_cluster(const struct timeline_event *event)
+{
+	return (event->traits & TIMELINE_ALL_NODES) != 0;
 }
 
 /* Whether two events differ in nothing but their times and sources. */

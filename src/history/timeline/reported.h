@@ -132,6 +132,7 @@ struct reported {
 	struct time_zones offsets; /* of the zone in which the cluster writes times without one */
 	struct assumed_zone assumed; /* as long as `offsets` has none */
 	int64_t silence_ms; /* after which corosync gives a node up; 0: unknown */
+	bool has_removals; /* as in struct timeline */
 	struct map node_ids; /* by id of a node: its index in `node_names` */
 	struct vec node_names; /* const char * */
 	struct vec node_keys; /* const char *: their ids */

@@ -68,6 +68,7 @@ struct state_reader {
 	bool has_offset; /* the document has its own time without a zone, which shows … */
 	int64_t offset_ms; /* … how far its times are ahead of UTC */
 	bool is_fenced;
+	bool has_restarted; /* the queried node, since the status before */
 	size_t changed; /* index + 1 of the event for state_reader_changed(); 0: none */
 };
 
@@ -221,6 +222,26 @@ static void state_read_describe_change(const struct state_reader *r, struct repo
 	reported_set_change(r->said, event, change, r->by, NULL);
 }
 
+static bool state_read_is_shut_down(const struct pacemaker *status)
+{
+	for (size_t i = 0; i < status->node_count; i++) {
+		const struct pcmk_node *node = &status->nodes[i];
+		if (node->type <= PCMK_NODE_MEMBER && node->online != TRI_FALSE &&
+		    node->shutdown != TRI_TRUE && !pcmk_is_without_pacemaker(node))
+			return false;
+	}
+	return status->node_count > 0;
+}
+
+/* A restart rewrites the CIB, with a new time and the author of the last change. */
+static bool state_read_is_rewritten(const struct state_reader *r, const struct pacemaker *before,
+				    const struct pacemaker *now)
+{
+	return (r->has_restarted || state_read_is_shut_down(before)) &&
+	       same_text(before->summary.change_user, now->summary.change_user) &&
+	       same_text(before->summary.change_client, now->summary.change_client);
+}
+
 /* crm_mon reports who changed the configuration last and when, but only a few options. */
 static void state_read_add_configuration(struct state_reader *r,
 					 const struct summary_change *change,
@@ -237,7 +258,8 @@ static void state_read_add_configuration(struct state_reader *r,
 					     is->change_origin)
 			   : "";
 	state_read_describe_change(r, event, &r->options);
-	event->own = r->options.count == 0 && !change->is_by_user;
+	event->own = r->options.count == 0 &&
+		     (!change->is_by_user || state_read_is_rewritten(r, before, now));
 	/* Unique for each change: an option that is set and reset within seconds makes two events. */
 	event->subject = is_changed ? reported_with_author(r->said->arena,
 							   reported_text(r->said, written), r->by)
@@ -853,6 +875,7 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 		/* The next status would list only its changes from this one, whose operations are not read. */
 		next_status_free(last->status);
 		last->status = NULL;
+		r->has_restarted = true;
 		section_unref(section);
 		return true;
 	}
@@ -867,6 +890,7 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	else
 		state_read_haproxy(r, before == NULL ? NULL : before->data.haproxy, section,
 				   document);
+	r->has_restarted = r->has_restarted && document->form != PAST_STATUS;
 	section_unref(last->section);
 	last->section = section;
 	return true;

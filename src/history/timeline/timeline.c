@@ -477,6 +477,7 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 	struct made *made = xcalloc(1, sizeof(*made));
 	/* A recorder that watched the cluster all the time has seen what ran on each node. */
 	made->timeline.partial = timeline_note_absent_nodes(m) && !m->past->watched;
+	made->timeline.has_removals = m->said.has_removals;
 	rotated_find_gaps(&m->said, m->past, &m->notes);
 	made->said = m->said;
 	made->notes = m->notes;
@@ -570,6 +571,12 @@ void timeline_insert(struct timeline *timeline, struct timeline_event *added, si
 			events[i].cause = moved[events[i].cause];
 	}
 	free(moved);
+}
+
+void timeline_set_cause(struct timeline *timeline, size_t event, size_t cause)
+{
+	struct timeline_event *all = ((struct made *)timeline)->events.items;
+	all[timeline->earlier_count + event].cause = cause;
 }
 
 void timeline_free(struct timeline *timeline)

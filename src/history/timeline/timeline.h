@@ -27,6 +27,7 @@ struct timeline {
 	const struct timeline_clue *clues; /* by time */
 	size_t clue_count;
 	const char *const *sources; /* names of documents: event.source is an index */
+	bool has_removals; /* a scheduler input lacks a node or resource of the one before */
 	bool partial; /* there are no logs of some nodes */
 	const struct timeline_cover *covers;
 	size_t cover_count;
@@ -70,6 +71,9 @@ struct timeline *timeline_make_indexed(const struct past *past, const struct tim
 /* Adds events of a kind that is concluded from the others; their texts are copied. Their causes must be events of the timeline. The
  * indexes of these change. */
 void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count);
+
+/* `cause` must not be an effect of the event. */
+void timeline_set_cause(struct timeline *timeline, size_t event, size_t cause);
 
 void timeline_free(struct timeline *timeline); /* or NULL */
 

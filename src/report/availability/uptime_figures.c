@@ -56,10 +56,22 @@ static void uptime_add_unknown(struct vec *list, const struct vec *unknown,
 			.cause = text_or(cause, span->cause));
 }
 
+static void uptime_add_silences(struct vec *list, const struct account *account)
+{
+	VEC_FOREACH (const struct account_unknown, silence, &account->silent) {
+		struct vec parts = { 0 };
+		account_subtract(silence, &account->stopped, &parts);
+		uptime_add_unknown(list, &parts, NULL, silence->cause);
+		vec_done(&parts);
+	}
+}
+
 struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 {
 	struct vec list = { 0 };
 	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->bundle != NULL && (kinds & PERIOD_CONTAINERS) == 0)
+			continue;
 		if (kinds & PERIOD_OUTAGE)
 			uptime_add_outages(&list, thing);
 		if (kinds & PERIOD_UNKNOWN)
@@ -68,12 +80,12 @@ struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 	if (kinds & PERIOD_NOT_RECORDED)
 		uptime_add_unknown(&list, &account->blind, NULL, "nothing was recorded");
 	if (kinds & PERIOD_NO_ANSWER)
-		uptime_add_unknown(&list, &account->silent, NULL, NULL);
+		uptime_add_silences(&list, account);
 	vec_sort(&list, sizeof(struct uptime_period), uptime_by_time);
 	return list;
 }
 
-const struct account_thing **uptime_list_things(const struct account *account, size_t *count)
+const struct account_thing **uptime_list_rows(const struct account *account, size_t *count)
 {
 	const struct account_thing **list =
 		xcalloc(account->things.count, sizeof(const struct account_thing *));
@@ -83,6 +95,18 @@ const struct account_thing **uptime_list_things(const struct account *account, s
 			list[(*count)++] = thing;
 	}
 	qsort(list, *count, sizeof(*list), uptime_by_kind);
+	return list;
+}
+
+const struct account_thing **uptime_list_things(const struct account *account, size_t *count)
+{
+	size_t all;
+	const struct account_thing **list = uptime_list_rows(account, &all);
+	*count = 0;
+	for (size_t i = 0; i < all; i++) {
+		if (list[i]->bundle == NULL)
+			list[(*count)++] = list[i];
+	}
 	return list;
 }
 

@@ -56,13 +56,17 @@ enum {
 	PERIOD_OUTAGE = 1 << 0,
 	PERIOD_UNKNOWN = 1 << 1, /* the state of one thing */
 	PERIOD_NOT_RECORDED = 1 << 2,
-	PERIOD_NO_ANSWER = 1 << 3, /* from a source */
+	PERIOD_NO_ANSWER = 1 << 3, /* from a source, unless the cluster was stopped */
+	PERIOD_CONTAINERS = 1 << 4, /* also of those that a bundle stands for */
 };
 
 /* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
 struct vec uptime_list_periods(const struct account *account, unsigned kinds);
 
 /* Returns the things in the order of a report, without those that never existed. The caller frees. */
+const struct account_thing **uptime_list_rows(const struct account *account, size_t *count);
+
+/* The same for people, to whom a bundle stands for its containers. */
 const struct account_thing **uptime_list_things(const struct account *account, size_t *count);
 
 /* The same for what clients use, the least available first: HAProxy's backends, or without any, applications and resources. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -54,6 +55,32 @@ static const struct grid_column interruption_columns[] = {
 	{ "over", "Over", false }, { "cause", "Cause", false },
 };
 
+/* Appends the column "bundle" if a row needs it, so that other reports keep their columns. */
+static void uptime_add_bundle_column(struct grid *grid, const struct account *account)
+{
+	bool is_needed = false;
+	VEC_FOREACH (const struct account_thing, thing, &account->things)
+		is_needed = is_needed || thing->bundle != NULL;
+	if (!is_needed)
+		return;
+	grid->arena = arena_new();
+	struct grid_column *columns =
+		arena_array(grid->arena, grid->column_count + 1, sizeof(*columns));
+	memcpy(columns, grid->columns, grid->column_count * sizeof(*columns));
+	columns[grid->column_count++] = (struct grid_column){ "bundle", "Bundle", false };
+	grid->columns = columns;
+}
+
+/* `thing` may be NULL. */
+static void uptime_put_bundle(struct grid *grid, const struct account_thing *thing)
+{
+	if (thing == NULL || thing->bundle == NULL)
+		return;
+	while (grid->filled + 1 < grid->column_count)
+		grid_put(grid, NULL);
+	grid_put(grid, thing->bundle);
+}
+
 static void uptime_put_seconds(struct grid *grid, int64_t ms)
 {
 	grid_putf(grid, "%" PRId64 ".%03" PRId64, ms / 1000, ms % 1000);
@@ -83,8 +110,9 @@ static struct grid uptime_availability_grid(const void *data)
 	struct grid grid = GRID("availability", "Availability", availability_columns);
 	if (report->target_ppm == 0)
 		grid.column_count -= TARGET_COLUMNS;
+	uptime_add_bundle_column(&grid, account);
 	size_t count;
-	const struct account_thing **things = uptime_list_things(account, &count);
+	const struct account_thing **things = uptime_list_rows(account, &count);
 	for (size_t i = 0; i < count; i++) {
 		char percent[48];
 		size_t unplanned = uptime_count_planned(things[i], false);
@@ -101,6 +129,7 @@ static struct grid uptime_availability_grid(const void *data)
 		grid_putf(&grid, "%zu", things[i]->moves);
 		uptime_put_seconds(&grid, account_unknown_ms(account, things[i]));
 		uptime_put_budget(&grid, uptime_find_budget(things[i], report->target_ppm));
+		uptime_put_bundle(&grid, things[i]);
 	}
 	free(things);
 	return grid;
@@ -117,8 +146,10 @@ static struct grid uptime_interruption_grid(const void *data)
 					   [UPTIME_UNKNOWN] = MARK_UNKNOWN };
 	const struct uptime_report *report = data;
 	struct grid grid = GRID("interruptions", "Downtime", interruption_columns);
-	struct vec list = uptime_list_periods(report->account,
-					      PERIOD_OUTAGE | PERIOD_UNKNOWN | PERIOD_NOT_RECORDED);
+	uptime_add_bundle_column(&grid, report->account);
+	struct vec list = uptime_list_periods(report->account, PERIOD_OUTAGE | PERIOD_UNKNOWN |
+								       PERIOD_NOT_RECORDED |
+								       PERIOD_CONTAINERS);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
 		const struct account_thing *thing = period->thing;
 		grid_row(&grid, marks[period->how]);
@@ -128,6 +159,7 @@ static struct grid uptime_interruption_grid(const void *data)
 		grid_put(&grid, planned[period->how]);
 		grid_put(&grid, period->open ? "no" : "yes");
 		grid_put(&grid, period->cause);
+		uptime_put_bundle(&grid, thing);
 	}
 	vec_done(&list);
 	return grid;
@@ -206,6 +238,8 @@ static void uptime_emit_thing(struct emitter *e, const struct uptime_report *rep
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "kind", account_kind_word(thing->kind));
 	emit_text(e, "name", thing->name);
+	if (thing->bundle != NULL)
+		emit_text(e, "bundle", thing->bundle);
 	emit_number(e, "available_ppm", uptime_available_ppm(thing));
 	emit_number(e, "recorded_ms", thing->known_ms);
 	emit_number(e, "up_ms", thing->up_ms);
@@ -258,7 +292,7 @@ static void uptime_json(struct emitter *e, const void *data)
 {
 	const struct uptime_report *report = data;
 	size_t count;
-	const struct account_thing **things = uptime_list_things(report->account, &count);
+	const struct account_thing **things = uptime_list_rows(report->account, &count);
 	const struct account_unknown *span = report->account->blind.items;
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "from", report->from_ms);
