@@ -5,11 +5,9 @@
 
 #include "cli/list.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 
 #include "base/arena.h"
@@ -40,7 +38,6 @@ struct earlier {
 	struct bytes out; /* the segment */
 	struct bytes steady; /* normalized text of the last document */
 	int64_t first_ms;
-	int64_t last_ms;
 	uint16_t source;
 };
 
@@ -128,7 +125,6 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 		writer_document(earlier->writer, time, earlier->source, masked.data, masked.len,
 				&earlier->out);
 		bytes_done(&masked);
-		earlier->last_ms = time.wall_ms;
 		bytes_reset(&earlier->steady);
 		bytes_append(&earlier->steady, steady.data, steady.len);
 	}
@@ -137,24 +133,17 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 	bytes_done(&cib);
 }
 
-/* The segment has the number 0 and the age of its last document, so that it is removed when that is too old. */
+/* The segment has the number 0, so it is the first to be removed. */
 static bool earlier_write_segment(const struct earlier *earlier, const char *folder,
 				  struct arena *arena, struct error *err)
 {
 	char stamp[32];
 	struct tm utc;
 	const time_t first = (time_t)(earlier->first_ms / 1000);
-	const struct timespec times[2] = {
-		{ .tv_nsec = UTIME_NOW },
-		{ .tv_sec = (time_t)(earlier->last_ms / 1000) },
-	};
 	gmtime_r(&first, &utc);
 	strftime(stamp, sizeof(stamp), "%Y%m%dT%H%M%SZ", &utc);
 	const char *path = arena_printf(arena, "%s/00000000-%s.rec", folder, stamp);
-	if (!state_write_text(path, earlier->out.data, earlier->out.len, err))
-		return false;
-	utimensat(AT_FDCWD, path, times, 0);
-	return true;
+	return state_write_text(path, earlier->out.data, earlier->out.len, err);
 }
 
 /* When the recording begins; CLOCK_UNKNOWN: its first segment is gone, or earlier states were added already. */

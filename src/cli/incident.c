@@ -192,12 +192,10 @@ static void incident_find_failed(const struct settings *settings, const struct w
 	const int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
 	struct counts counts = { .arena = settings->arena };
 	const struct numbers_taker taker = { .traffic = incident_add_traffic, .user = &counts };
-	struct error none;
-	const char *path = chosen_recording_path(settings, wish->path, &none);
-	if (path != NULL && numbers_read(path, incident->from_ms - FAILED_BEFORE_MS,
-					 to_ms + LATE_MS, &taker, &none))
-		report->failed = client_errors_find(counts.items.items, counts.items.count,
-						    incident->from_ms, to_ms);
+	past_read_numbers(wish->recording != NULL ? wish->recording : wish->past,
+			  incident->from_ms - FAILED_BEFORE_MS, to_ms + LATE_MS, &taker);
+	report->failed = client_errors_find(counts.items.items, counts.items.count,
+					    incident->from_ms, to_ms);
 	vec_done(&counts.items);
 }
 

@@ -55,6 +55,7 @@ enum { EXIT_NOT_WRITTEN = 2 };
 struct recorded_cluster {
 	struct keeper *keeper;
 	bool is_named; /* by the configuration, or its own name has been seen */
+	const char *link; /* its own name, if that is a link to the recording; else NULL */
 	bool troubled; /* the failure to write was reported */
 	/* The last times when its status changed: the next CIB belongs to one of them. */
 	struct record_time last;
@@ -78,6 +79,7 @@ struct recorder {
 	struct recorded_cluster *clusters;
 	size_t count;
 	struct clock_watch clock;
+	int64_t ahead_ms; /* for clock_was_set() */
 	int64_t ticked_ms; /* monotonic */
 	int64_t discovered_ms;
 	bool is_indexing;
@@ -124,9 +126,22 @@ static void record_learn_name(struct recorder *recorder, struct recorded_cluster
 		return;
 	cluster->is_named = true;
 	const char *path = recordings_link(recorder->settings, name, recorder->arena);
-	if (path != NULL)
-		fprintf(stderr, "holter: recording %s to %s\n",
-			text_clean(name, shown, sizeof(shown)), path);
+	if (path == NULL)
+		return;
+	cluster->link = arena_strdup(recorder->arena, name);
+	fprintf(stderr, "holter: recording %s to %s\n", text_clean(name, shown, sizeof(shown)),
+		path);
+}
+
+/* The link may have been removed with the recording. */
+static void record_restore_link(const struct recorder *recorder,
+				const struct recorded_cluster *cluster)
+{
+	if (cluster->link == NULL)
+		return;
+	struct arena *arena = arena_new();
+	recordings_link(recorder->settings, cluster->link, arena);
+	arena_free(arena);
 }
 
 static void record_on_document(void *user, size_t index, const struct source *source,
@@ -271,7 +286,10 @@ static void record_tick(void *user)
 	int64_t step_ms = clock_watch(&recorder->clock, time.wall_ms, time.mono_ms);
 	if (step_ms != 0)
 		fleet_clock_set(recorder->fleet);
-	const int64_t paused_ms = time.mono_ms - recorder->ticked_ms;
+	/* The monotonic clock stops during a suspend, which therefore looks like a step. */
+	const bool was_set = clock_was_set(&recorder->ahead_ms) != 0;
+	const int64_t suspended_ms = step_ms > 0 && !was_set ? step_ms : 0;
+	const int64_t paused_ms = time.mono_ms - recorder->ticked_ms + suspended_ms;
 	recorder->ticked_ms = time.mono_ms;
 	fleet_tick(recorder->fleet);
 	source_log_update(&recorder->source_log, recorder->fleet);
@@ -283,6 +301,7 @@ static void record_tick(void *user)
 		const struct world_cluster wc = engine_world(fleet_engine(recorder->fleet, i));
 		record_save_diagnosis(&recorder->clusters[i], &wc);
 		keeper_tick(recorder->clusters[i].keeper, time);
+		record_restore_link(recorder, &recorder->clusters[i]);
 		record_report_trouble(recorder, i);
 		record_index_if_due(recorder, &recorder->clusters[i]);
 	}

@@ -66,9 +66,11 @@ def count_documents(folder):
 def segment(*records):
     """Of a recording: each record with its kind, the seconds after the beginning, its source and its text."""
     text = b"holter-recording 1\n"
+    stepped = 0
     for number, (kind, after, source, payload) in enumerate(records, 1):
+        stepped += int(payload) if kind == 5 else 0
         ms = (BEGIN + after) * 1000
-        head = struct.pack("<BBHIIIIIqq", kind, 0, source, number, 0, len(payload), len(payload), zlib.crc32(payload), ms, ms)
+        head = struct.pack("<BBHIIIIIqq", kind, 0, source, number, 0, len(payload), len(payload), zlib.crc32(payload), ms, ms - stepped)
         text += b"hRec" + struct.pack("<I", zlib.crc32(head)) + head + payload
     return text
 

@@ -24,6 +24,7 @@
 #include "history/recording/keeper.h"
 #include "history/recording/numbers.h"
 #include "history/recording/operations.h"
+#include "history/recording/past_files.h"
 #include "history/recording/segments.h"
 #include "history/recording/syncer.h"
 #include "model/day.h"
@@ -86,6 +87,16 @@ static void assert_document(const struct past *past, size_t index, int64_t at_ms
 	assert_true(past_read(past, index, &out, &err));
 	assert_string_equal(out.data, text);
 	bytes_done(&out);
+}
+
+static void read_counters(const void *folder, int64_t from_ms, int64_t to_ms,
+			  const struct numbers_taker *taker)
+{
+	struct error err;
+	struct past *past = past_open(folder, &err);
+	assert_non_null(past);
+	past_read_numbers(past, from_ms, to_ms, taker);
+	past_free(past);
 }
 
 #define STATUS(time, node) \
@@ -351,6 +362,72 @@ static void test_size_is_kept(void **state)
 	past_free(past);
 }
 
+/* The host boots each day, runs for 12 hours, and its clock is a year off on some days. */
+static void test_only_uptime_expires_segments(void **state)
+{
+	const struct keeper_options options = { *state, "", 1 << 20, 2 * DAY_MS };
+	static const int years[] = { 0, 0, 1, 0, -1, 0, 1, 1, 0 };
+	for (size_t day = 0; day < ARRAY_SIZE(years); day++) {
+		size_t count;
+		const int64_t ms = BEGIN_MS + ((int64_t)day + years[day] * 365) * DAY_MS;
+		struct keeper *keeper =
+			keeper_open(&options, (struct record_time){ ms, 9000 }, NULL);
+		keeper_close(keeper, (struct record_time){ ms + DAY_MS / 2, 9000 + DAY_MS / 2 },
+			     "done");
+		size_of(*state, &count);
+		assert_int_equal(count, day < 5 ? day + 1 : 5);
+	}
+}
+
+static void test_a_running_recorder_expires_segments(void **state)
+{
+	size_t count;
+	const struct keeper_options options = { *state, "", 1 << 20, 2 * DAY_MS };
+	struct keeper *keeper = keeper_open(&options, after(0), NULL);
+	for (int64_t ms = 0; ms < 5 * DAY_MS; ms += 60000)
+		keeper_tick(keeper, after(ms));
+	keeper_close(keeper, after(5 * DAY_MS), "done");
+	size_of(*state, &count);
+	assert_int_equal(count, 3);
+}
+
+/* A segment that was named a day behind must not hide the one before it from a follower. */
+static void test_a_download_begins_before_a_clock_step(void **state)
+{
+	char name[9] = "";
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	keeper_clock_set(keeper, (struct record_time){ BEGIN_MS + 9000 - DAY_MS, 9000 }, -DAY_MS);
+	keeper_close(keeper, after(20000), "done");
+	struct past_files *files = past_files_open(*state, BEGIN_MS + 1000, NULL);
+	past_files_read(files, name, sizeof(name) - 1);
+	assert_string_equal(name, "00000001");
+	past_files_free(files);
+}
+
+static void test_removed_files_are_replaced(void **state)
+{
+	static const char *const names[] = { "00000001-20261220T080000Z.rec", "", "lock" };
+	const struct keeper_options second = { *state, "", 1 << 20, DAY_MS };
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	say(keeper, 1000, RECORDING_STATUS, "one");
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		char path[256];
+		struct error err;
+		snprintf(path, sizeof(path), "%s/%s", (const char *)*state, names[i]);
+		assert_int_equal(nftw(path, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+		keeper_tick(keeper, after(2000 + (int64_t)i * 1000));
+		assert_null(keeper_trouble(keeper));
+		assert_null(keeper_open(&second, after(0), &err));
+		struct past *past = past_open(*state, &err);
+		assert_non_null(past);
+		assert_int_equal(past->document_count, 1);
+		assert_document(past, 0, 1000, "one");
+		past_free(past);
+	}
+	keeper_close(keeper, after(9000), "done");
+	assert_only_gap(*state, 2000, 3000);
+}
+
 /* The file cannot grow any more: the record that was begun is cut off, and recording continues in another file. */
 static void test_no_room(void **state)
 {
@@ -499,14 +576,13 @@ static void test_numbers(void **state)
 	struct numbers_taker taker = { .traffic = add_traffic,
 				       .operation = add_operation,
 				       .user = &all };
-	assert_true(numbers_read(*state, 0, INT64_MAX, &taker, &err));
+	read_counters(*state, 0, INT64_MAX, &taker);
 	assert_int_equal(all.sessions, 28800);
 	assert_int_equal(all.errors, 2);
 	assert_int_equal(all.known_ms, 2 * DAY_MS);
 	assert_int_equal(all.operations, 5);
 	taker.user = &some;
-	assert_true(numbers_read(*state, BEGIN_MS + DAY_MS + 60000, BEGIN_MS + DAY_MS + 3600000,
-				 &taker, &err));
+	read_counters(*state, BEGIN_MS + DAY_MS + 60000, BEGIN_MS + DAY_MS + 3600000, &taker);
 	assert_int_equal(some.sessions, 600);
 	assert_int_equal(some.operations, 0);
 
@@ -515,12 +591,6 @@ static void test_numbers(void **state)
 	assert_int_equal(past->document_count, 8);
 	assert_int_equal(past->note_count, 0);
 	past_free(past);
-}
-
-static void read_counters(const void *folder, int64_t from_ms, int64_t to_ms,
-			  const struct numbers_taker *taker)
-{
-	assert_true(numbers_read(folder, from_ms, to_ms, taker, NULL));
 }
 
 /* Two HAProxys serve one backend, the second only for the first half. Before and after that, the number of sessions is
@@ -640,6 +710,13 @@ int main(void)
 						tear_down),
 		cmocka_unit_test_setup_teardown(test_one_writer, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_size_is_kept, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_only_uptime_expires_segments, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(test_a_running_recorder_expires_segments, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(test_removed_files_are_replaced, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_a_download_begins_before_a_clock_step, set_up,
+						tear_down),
 		cmocka_unit_test_setup_teardown(test_no_room, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_nothing_is_written, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_numbers, set_up, tear_down),

@@ -29,10 +29,13 @@
 #include "history/recording/normalize.h"
 #include "history/recording/numbers.h"
 #include "history/recording/reader.h"
+#include "history/recording/retime.h"
 #include "history/recording/segments.h"
 
 /* The recorder writes a mark each minute: a longer gap was not recorded. */
 #define GAP_MS ((int64_t)125000)
+/* A smaller clock step is worth neither a gap nor a note. */
+#define STEP_MS 5000
 /* Maximum number of gaps with a note of their own. */
 #define GAP_NOTES_MAX 20
 
@@ -43,6 +46,7 @@ struct segment {
 	const char *path;
 	struct reader *reader;
 	int fd; /* -1: closed */
+	bool follows_hole; /* segments are missing before it */
 	uint64_t read; /* value of recording.reads when it was last read */
 	int64_t numbers_from_ms; /* the times of its records of numbers */
 	int64_t numbers_to_ms;
@@ -70,6 +74,7 @@ struct voice {
 
 struct recording {
 	struct vec segments; /* struct segment * */
+	struct retimer *retimer; /* only while segments are being added */
 	uint64_t reads;
 	uint64_t failed_opens;
 	struct vec places; /* struct place */
@@ -82,9 +87,6 @@ struct recording {
 	struct bytes recorder; /* text of the last BEGIN: it differs between processes */
 	const char *diagnosis; /* the name of that source, if this recorder has it */
 	bool ended; /* the last record is an END */
-	/* The first document and silence since the recorder began or its clock was set. */
-	size_t first_document;
-	size_t first_silence;
 	const char *from; /* source of a segment that was not recorded live, or NULL */
 };
 
@@ -202,6 +204,15 @@ static void recording_advance(struct recording *recording, struct past_list *lis
 	recording->seen_ms = MAX(recording->seen_ms, at_ms);
 }
 
+/* The time that the clock skipped is a gap, so that it lengthens no outage. */
+static void recording_skip(struct recording *recording, struct past_list *list, int64_t from_ms,
+			   int64_t to_ms)
+{
+	recording_advance(recording, list, from_ms);
+	recording_add_gap(recording, list, from_ms, to_ms, false);
+	recording->seen_ms = to_ms;
+}
+
 /* The recorder knows better than its marks show when a gap began. */
 static void recording_read_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
 			       int64_t to_ms)
@@ -267,39 +278,6 @@ static const char *recording_copy_value(const struct bytes *about, const char *n
 	return value == NULL ? NULL : arena_strndup(arena, value, strcspn(value, "\n"));
 }
 
-/* From here on the clock counts as right. */
-static void recording_trust_clock(struct recording *recording, const struct past_list *list)
-{
-	recording->first_document = list->documents.count;
-	recording->first_silence = list->silences.count;
-}
-
-/* If the clock of the recorder was set back, it was wrong before: moves an earlier time back with it, but not before
- * `least_ms`. */
-static int64_t recording_move(int64_t at_ms, int64_t by_ms, int64_t least_ms)
-{
-	return at_ms <= least_ms ? at_ms : MAX(at_ms + by_ms, least_ms);
-}
-
-static void recording_set_clock(struct recording *recording, struct past_list *list, int64_t by_ms)
-{
-	struct past_document *documents = list->documents.items;
-	struct past_silence *silences = list->silences.items;
-	struct place *places = recording->places.items;
-	size_t first = recording->first_document;
-	int64_t least_ms = first == 0 ? 0 : documents[first - 1].at_ms;
-	for (size_t i = first; i < list->documents.count; i++) {
-		documents[i].at_ms = recording_move(places[i].at_ms, by_ms, least_ms);
-		places[i].moved_ms = documents[i].at_ms - places[i].at_ms;
-	}
-	for (size_t i = recording->first_silence; i < list->silences.count; i++) {
-		silences[i].from_ms = recording_move(silences[i].from_ms, by_ms, least_ms);
-		silences[i].to_ms = recording_move(silences[i].to_ms, by_ms, least_ms);
-	}
-	VEC_FOREACH (struct voice, voice, &recording->voices)
-		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
-}
-
 /* Call it where the next diagnosis may be missing: a record is lost, or another recorder begins,
  * which may be of a release that writes none. */
 static void recording_end_diagnosis(struct recording *recording, struct past_list *list)
@@ -332,7 +310,6 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 			recording_mark_silent(voice, at_ms, NULL);
 			voice->awaited = true;
 		}
-		recording_trust_clock(recording, list);
 	}
 	bytes_done(&recording->recorder);
 	recording->recorder = text;
@@ -391,7 +368,7 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 	if (record->kind == RECORD_BEGIN)
 		recording_read_begin(recording, list, reader, index, at_ms);
 	recording_advance(recording, list, at_ms);
-	if (record->kind == RECORD_BEGIN || record->kind == RECORD_CLOCK)
+	if (record->kind == RECORD_BEGIN)
 		recording->seen_ms = at_ms;
 	recording->ended = record->kind == RECORD_END;
 	if (record->kind == RECORD_GAP &&
@@ -402,16 +379,13 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 				      recording_read_text(reader, index, list->arena));
 	else if (record->kind == RECORD_BACK && voice != NULL)
 		recording_mark_answering(recording, list, voice, at_ms);
-	if (record->kind != RECORD_CLOCK)
-		return;
-	if (num_i64(recording_read_text(reader, index, list->arena), -CLOCK_END_MS, 0, &by_ms))
-		recording_set_clock(recording, list, by_ms);
-	recording_trust_clock(recording, list);
 }
 
 static void recording_add_record(struct recording *recording, struct past_list *list,
-				 struct reader *reader, size_t index, const struct record *record)
+				 size_t segment, size_t index, const struct reader_record *one)
 {
+	struct reader *reader = ((struct segment **)recording->segments.items)[segment]->reader;
+	const struct record *record = &one->record;
 	const struct reader_source source = reader_source(reader, record->source);
 	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
 	/* These belong to the status before them, and do not prove that a source answered. */
@@ -444,17 +418,19 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		.number = recording->places.count,
 	};
 	store_add_kept(list, &document);
-	VEC_ADD(&recording->places, struct place,
-		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
-		.form = source.form, .at_ms = record->wall_ms, .checksum = record->payload_sum);
+	VEC_ADD(&recording->places, struct place, .segment = (uint32_t)segment,
+		.record = (uint32_t)index, .form = source.form,
+		.at_ms = record->wall_ms - one->moved_ms, .moved_ms = one->moved_ms,
+		.checksum = record->payload_sum);
 }
 
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
-				  const char *path, struct error *err)
+				  const char *path, bool follows_hole, struct error *err)
 {
-	size_t count;
 	struct segment *segment = arena_alloc(list->arena, sizeof(*segment));
-	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
+	*segment = (struct segment){ .path = arena_strdup(list->arena, path),
+				     .fd = -1,
+				     .follows_hole = follows_hole };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
 	const struct scanner_input input = { segments_read_file, &segment->fd };
@@ -464,6 +440,23 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 		return error_prefix(err, "%s", path);
 	}
 	VEC_PUSH(&recording->segments, struct segment *, segment);
+	retime_add(recording->retimer, reader);
+	return true;
+}
+
+/* Lists the contents of a segment whose times have been corrected. */
+static void recording_list_segment(struct recording *recording, struct past_list *list,
+				   size_t number)
+{
+	size_t count;
+	struct error err;
+	struct segment *segment = ((struct segment **)recording->segments.items)[number];
+	struct reader *reader = segment->reader;
+	if (!recording_open_segment(recording, segment, &err)) {
+		store_note(list, "%s", err.text);
+		return;
+	}
+	recording->skipped = segment->follows_hole;
 	const struct reader_record *records = reader_records(reader, &count);
 	segment->numbers_from_ms = INT64_MAX;
 	for (size_t i = 0; i < count; i++) {
@@ -471,17 +464,35 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 		if (i > 0 && records[i].at - records[i - 1].at !=
 				     (uint64_t)records[i - 1].record.stored + RECORD_HEAD_SIZE)
 			recording_end_diagnosis(recording, list);
-		recording_add_record(recording, list, reader, i, record);
+		if (records[i].skipped_ms > STEP_MS)
+			recording_skip(recording, list, record->wall_ms - records[i].skipped_ms,
+				       record->wall_ms);
+		recording_add_record(recording, list, number, i, &records[i]);
 		if (record->kind != RECORD_NUMBERS)
 			continue;
 		segment->numbers_from_ms = MIN(segment->numbers_from_ms, record->wall_ms);
 		segment->numbers_to_ms = MAX(segment->numbers_to_ms, record->wall_ms);
 	}
 	if (reader_lost_bytes(reader) > 0)
-		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
+		store_note(list, "%s: %" PRIu64 " bytes are damaged", segment->path,
 			   reader_lost_bytes(reader));
 	recording_end_segment(recording, list);
-	return true;
+}
+
+/* A later segment can show that the clock of an earlier one was wrong, so all are added first. */
+static void recording_list_segments(struct recording *recording, struct past_list *list)
+{
+	const struct record_time now = { clock_wall_ms() + clock_stands_back_ms(),
+					 clock_mono_ms() };
+	const int64_t moved_ms = retime_finish(recording->retimer, now);
+	recording->retimer = NULL;
+	if (moved_ms > STEP_MS)
+		store_note(
+			list,
+			"the recorder's clock was stepped; timestamps were corrected by up to %s",
+			CLOCK_DURATION(moved_ms + CLOCK_SECOND_MS / 2));
+	for (size_t i = 0; i < recording->segments.count; i++)
+		recording_list_segment(recording, list, i);
 }
 
 /* Reads the segments of a folder. Adds a note for each unreadable one. */
@@ -499,12 +510,12 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 		/* The recorder could not write to it. */
 		if (file[i].size == 0)
 			continue;
-		recording->skipped = file[i].number != number + 1;
+		const bool follows_hole = file[i].number != number + 1;
 		number = file[i].number;
 		int len = snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
 		if (len < 0 || (size_t)len >= sizeof(path))
 			store_note(list, "%s: path too long", file[i].name);
-		else if (!recording_add_segment(recording, list, path, &own))
+		else if (!recording_add_segment(recording, list, path, follows_hole, &own))
 			store_note(list, "%s", own.text);
 	}
 	vec_done(&files);
@@ -516,9 +527,11 @@ static void *recording_open(const char *path, struct past_list *list, struct err
 	char folder[PATH_MAX];
 	struct recording *recording = xcalloc(1, sizeof(*recording));
 	recording->seen_ms = CLOCK_UNKNOWN;
+	recording->retimer = retime_new();
 	const bool is_folder = segments_find(path, folder);
 	bool ok = is_folder ? recording_add_folder(recording, list, folder, err)
-			    : recording_add_segment(recording, list, path, err);
+			    : recording_add_segment(recording, list, path, false, err);
+	recording_list_segments(recording, list);
 	const bool locks = record_find_value(recording->recorder.data, RECORD_BEGIN_LOCK) != NULL;
 	recording_note_gaps(list);
 	recording_end_silences(recording, list, is_folder && locks && segments_is_idle(folder));

@@ -54,6 +54,7 @@ struct keeper {
 	struct vec sources; /* struct kept_source */
 	struct bytes out; /* records to be written */
 	int64_t marked_ms; /* monotonic */
+	int64_t begun_ms; /* of the current segment, monotonic */
 	bool unsynced;
 	struct record_time
 		latest; /* of all calls: a CIB comes with the earlier time of its status */
@@ -100,18 +101,22 @@ static void keeper_open_gap(struct keeper *keeper)
 static void keeper_begin_segment(struct keeper *keeper)
 {
 	struct error err = { "" };
-	bool ok = segments_begin(keeper->segments, keeper->latest.wall_ms, &err);
+	bool ok = segments_begin(keeper->segments, keeper->latest, &err);
 	if (ok) {
 		writer_begin(keeper->writer, keeper_recorded_time(keeper, keeper->latest),
 			     keeper->about, &keeper->out);
 		if (keeper->gap.open)
 			keeper_put_gap(keeper);
-		ok = segments_write(keeper->segments, keeper->out.data, keeper->out.len, &err);
+		ok = segments_write(keeper->segments, keeper->latest, keeper->out.data,
+				    keeper->out.len, &err);
 		bytes_reset(&keeper->out);
 	}
 	if (ok) {
 		if (keeper_trouble(keeper) != NULL)
 			log_notice("recording continues");
+		if (keeper->gap.step_ms != 0)
+			writer_set_clock(keeper->writer, keeper->latest);
+		keeper->begun_ms = keeper->latest.mono_ms;
 		keeper->gap = (struct keeper_gap){ .open = false };
 		keeper->trouble = (struct error){ "" };
 		keeper->unsynced = true;
@@ -130,7 +135,8 @@ static void keeper_flush(struct keeper *keeper)
 {
 	struct error err;
 	bool failed = !keeper->gap.open && keeper->out.len > 0 &&
-		      !segments_write(keeper->segments, keeper->out.data, keeper->out.len, &err);
+		      !segments_write(keeper->segments, keeper->latest, keeper->out.data,
+				      keeper->out.len, &err);
 	bytes_reset(&keeper->out);
 	if (!failed)
 		return;
@@ -390,6 +396,8 @@ void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_
 	keeper_flush(keeper);
 	if (keeper->gap.open)
 		keeper->gap.step_ms += by_ms;
+	else
+		writer_set_clock(keeper->writer, now);
 }
 
 void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms)
@@ -401,8 +409,24 @@ void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms
 		keeper->gap.since_ms = MIN(keeper->gap.since_ms, now.mono_ms - for_ms);
 }
 
+/* Writes to a removed file still succeed. What it held becomes a gap, which a new segment ends. */
+static void keeper_check_files(struct keeper *keeper, struct record_time now)
+{
+	const bool is_removed = segments_is_removed(keeper->segments);
+	if (!is_removed && segments_is_locked(keeper->segments))
+		return;
+	log_warning("the recording's files were removed; starting a new segment");
+	keeper->gap = (struct keeper_gap){
+		.open = true,
+		.since_ms = is_removed ? keeper->begun_ms : now.mono_ms,
+		.tried_ms = now.mono_ms - RETRY_MS,
+	};
+}
+
 void keeper_tick(struct keeper *keeper, struct record_time now)
 {
+	if (!keeper->gap.open)
+		keeper_check_files(keeper, now);
 	if (keeper->gap.open)
 		keeper_prepare_segment(keeper, now);
 	if (now.mono_ms - keeper->marked_ms >= MARK_MS) {

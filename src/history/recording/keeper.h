@@ -49,10 +49,12 @@ void keeper_back(struct keeper *keeper, struct record_time now, enum recording_f
 /* The wall clock was set. */
 void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_ms);
 
-/* The process has not run for this long, so it has seen nothing. */
+/* The process has not run for this long, so it has seen nothing. After a suspend, call it right
+ * after keeper_clock_set(), with at least the length of the step. */
 void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms);
 
-/* Writes a mark each minute, tries again after a failed write, and flushes new records to the disk. Call this each second. */
+/* Writes a mark each minute, recovers from a failed write or removed files, and
+ * flushes new records to the disk. Call this each second. */
 void keeper_tick(struct keeper *keeper, struct record_time now);
 
 /* Why the last record could not be written; NULL: it was. */

@@ -5,7 +5,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -190,27 +189,6 @@ bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 	reader_free(reader);
 	close(fd);
 	return ok || error_prefix(err, "%s", path);
-}
-
-bool numbers_read(const char *path, int64_t from_ms, int64_t to_ms,
-		  const struct numbers_taker *taker, struct error *err)
-{
-	char folder[PATH_MAX];
-	struct vec files = { 0 };
-	if (!segments_find(path, folder))
-		return numbers_read_segment(path, from_ms, to_ms, taker, err);
-	bool ok = segments_list(folder, &files, err);
-	const struct segment_file *file = files.items;
-	for (size_t i = 0; i < files.count; i++) {
-		char name[PATH_MAX + sizeof(file->name)];
-		struct error skipped; /* the others can be read */
-		if (file[i].changed_ms + 1000 < from_ms || file[i].begun_ms > to_ms)
-			continue;
-		snprintf(name, sizeof(name), "%s/%s", folder, file[i].name);
-		numbers_read_segment(name, from_ms, to_ms, taker, &skipped);
-	}
-	vec_done(&files);
-	return ok;
 }
 
 /* A backend in one HAProxy. */

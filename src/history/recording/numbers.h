@@ -45,10 +45,6 @@ void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker, struct error *err);
 
-/* The same for a recording: its folder, the one above if it has no other, or one segment. */
-bool numbers_read(const char *path, int64_t from_ms, int64_t to_ms,
-		  const struct numbers_taker *taker, struct error *err);
-
 /* Cuts the span into DAY_POINTS pieces, and adds up the sessions of each backend in all HAProxys. Returns struct day_sessions sorted
  * by name, with names in the arena; empty if nothing was recorded. The caller calls vec_done(). */
 struct vec numbers_read_sessions(const struct numbers_source *source, int64_t from_ms,

@@ -44,8 +44,12 @@ struct past_files *past_files_open(const char *folder, int64_t since_ms, struct 
 		return NULL;
 	}
 	const struct segment_file *files = past->files.items;
-	while (past->next + 1 < past->files.count && files[past->next + 1].begun_ms <= since_ms)
-		past->next++;
+	/* After a clock step, the times in the names are not in order. */
+	for (size_t i = 1; i < past->files.count; i++) {
+		if (files[i].begun_ms <= since_ms &&
+		    files[i].begun_ms >= files[past->next].begun_ms)
+			past->next = i;
+	}
 	return past;
 }
 

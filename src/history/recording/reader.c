@@ -62,7 +62,8 @@ struct reader *reader_open(const struct scanner_input *input, struct error *err)
 			reader->lost_bytes += scanner.at - at;
 			continue;
 		}
-		VEC_ADD(&reader->records, struct reader_record, record, at + RECORD_HEAD_SIZE);
+		VEC_ADD(&reader->records, struct reader_record, .record = record,
+			.at = at + RECORD_HEAD_SIZE);
 		if (record.kind == RECORD_SOURCE)
 			reader_name_source(reader, record.source);
 	}
@@ -104,6 +105,14 @@ const struct reader_record *reader_records(const struct reader *reader, size_t *
 {
 	*count = reader->records.count;
 	return reader->records.items;
+}
+
+void reader_set_time(struct reader *reader, size_t index, int64_t wall_ms, int64_t skipped_ms)
+{
+	struct reader_record *one = (struct reader_record *)reader->records.items + index;
+	one->moved_ms += wall_ms - one->record.wall_ms;
+	one->record.wall_ms = wall_ms;
+	one->skipped_ms = skipped_ms;
 }
 
 uint64_t reader_lost_bytes(const struct reader *reader)

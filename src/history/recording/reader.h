@@ -21,6 +21,8 @@ struct reader;
 struct reader_record {
 	struct record record;
 	uint64_t at; /* where its payload begins */
+	int64_t moved_ms; /* how much later its time is than the one in the file */
+	int64_t skipped_ms; /* the gap that a clock step left just before it */
 };
 
 struct reader_source {
@@ -38,6 +40,9 @@ void reader_trim(struct reader *reader);
 
 /* The records, in the order in which they were written. */
 const struct reader_record *reader_records(const struct reader *reader, size_t *count);
+
+/* Replaces a record's wall clock time, in memory (retime.h). */
+void reader_set_time(struct reader *reader, size_t index, int64_t wall_ms, int64_t skipped_ms);
 
 struct reader_source reader_source(const struct reader *reader, uint16_t number);
 

@@ -113,6 +113,12 @@ bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct recor
 	return true;
 }
 
+struct record_time record_time_of(const struct record *record)
+{
+	const bool is_valid = record->mono_ms >= 0 && record->mono_ms < CLOCK_END_MS;
+	return (struct record_time){ record->wall_ms, is_valid ? record->mono_ms : 0 };
+}
+
 bool record_check(const struct record *record, size_t most, struct error *err)
 {
 	if (record->wall_ms < 0 || record->wall_ms >= CLOCK_END_MS)

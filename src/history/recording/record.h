@@ -66,6 +66,11 @@ enum record_codec {
 	CODEC_ZSTD_AFTER = 2, /* with the record `base` as its prefix */
 };
 
+struct record_time {
+	int64_t wall_ms;
+	int64_t mono_ms;
+};
+
 struct record {
 	enum record_kind kind;
 	enum record_codec codec;
@@ -97,6 +102,9 @@ void record_encode(const struct record *record, unsigned char out[static RECORD_
 
 /* Reads the head of a record. False if it is none, or damaged. */
 bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct record *out);
+
+/* A record's time by both clocks. An impossible monotonic time becomes 0. */
+struct record_time record_time_of(const struct record *record);
 
 /* The CRC-32 of a payload. */
 uint32_t record_sum(const void *data, size_t len);

@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/vec.h"
+#include "history/recording/age.h"
 #include "history/recording/syncer.h"
 
 /* Limits for a segment: its size, and its part of all that is kept, since the oldest is removed as a whole. */
@@ -35,6 +36,7 @@ struct segments {
 	int64_t max_age_ms;
 	uint32_t number; /* of the last segment */
 	int fd; /* of that, or -1 */
+	char name[48];
 	struct syncer *syncer;
 	uint64_t size;
 	int64_t begun_ms;
@@ -81,7 +83,6 @@ bool segments_list(const char *folder, struct vec *files, struct error *err)
 		file->number = number;
 		file->size = (uint64_t)st.st_size;
 		file->begun_ms = begun_ms;
-		file->changed_ms = (int64_t)st.st_mtime * 1000;
 	}
 	closedir(dir);
 	vec_sort(files, sizeof(struct segment_file), segments_compare);
@@ -167,11 +168,56 @@ static bool segments_lock_folder(struct segments *segments, struct error *err)
 		       : error_set(err, "cannot lock %s/lock: %s", folder, strerror(errno));
 }
 
+static void segments_unlock(struct segments *segments)
+{
+	if (segments->lock != -1)
+		close(segments->lock);
+	if (segments->folder_fd != -1)
+		close(segments->folder_fd);
+	segments->lock = segments->folder_fd = -1;
+}
+
+/* Takes the directory that has the path now. Numbers never go back: followers resume by them. */
+static bool segments_attach(struct segments *segments, struct error *err)
+{
+	struct vec files = { 0 };
+	segments_unlock(segments);
+	const bool ok =
+		segments_lock_folder(segments, err) && segments_list(segments->folder, &files, err);
+	VEC_FOREACH (const struct segment_file, file, &files)
+		segments->number = MAX(segments->number, file->number);
+	vec_done(&files);
+	if (!ok)
+		segments_unlock(segments);
+	return ok;
+}
+
+/* Whether an open file no longer has this name in the directory. */
+static bool segments_is_unlinked(const struct segments *segments, int fd, const char *name)
+{
+	char path[PATH_MAX];
+	struct stat opened;
+	struct stat named;
+	snprintf(path, sizeof(path), "%s/%s", segments->folder, name);
+	if (stat(path, &named) == -1 || fstat(fd, &opened) == -1)
+		return errno == ENOENT || errno == ENOTDIR || errno == ESTALE;
+	return opened.st_dev != named.st_dev || opened.st_ino != named.st_ino;
+}
+
+bool segments_is_removed(const struct segments *segments)
+{
+	return segments->fd != -1 && segments_is_unlinked(segments, segments->fd, segments->name);
+}
+
+bool segments_is_locked(const struct segments *segments)
+{
+	return segments->lock != -1 && !segments_is_unlinked(segments, segments->lock, "lock");
+}
+
 struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t max_age_ms,
 			       struct error *err)
 {
 	struct segments *segments = xcalloc(1, sizeof(*segments));
-	struct vec files = { 0 };
 	segments->folder = xstrdup(folder);
 	segments->folder_fd = -1;
 	segments->lock = -1;
@@ -179,11 +225,7 @@ struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t m
 	segments->max_bytes = max_bytes;
 	segments->max_age_ms = max_age_ms;
 	segments->syncer = syncer_new();
-	bool ok = segments_lock_folder(segments, err) && segments_list(folder, &files, err);
-	VEC_FOREACH (const struct segment_file, file, &files)
-		segments->number = file->number;
-	vec_done(&files);
-	if (ok)
+	if (segments_attach(segments, err))
 		return segments;
 	segments_close(segments);
 	return NULL;
@@ -204,10 +246,7 @@ void segments_close(struct segments *segments)
 		return;
 	segments_close_file(segments);
 	syncer_free(segments->syncer);
-	if (segments->lock != -1)
-		close(segments->lock);
-	if (segments->folder_fd != -1)
-		close(segments->folder_fd);
+	segments_unlock(segments);
 	free(segments->folder);
 	free(segments);
 }
@@ -260,11 +299,32 @@ static uint64_t segments_sweep_index(const struct segments *segments)
 	return segments_trim_index(segments, oldest_ms);
 }
 
+/* The age of each of these segments, in ms. The caller frees the array. */
+static int64_t *segments_find_ages(const struct segments *segments, const struct vec *files,
+				   struct record_time now)
+{
+	const struct segment_file *file = files->items;
+	int64_t *ages = xcalloc(files->count + 1, sizeof(*ages));
+	struct age_walk walk = { .at = now };
+	for (size_t i = files->count; i-- > 0;) {
+		int fd = openat(segments->folder_fd, file[i].name,
+				O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+		if (fd == -1) {
+			ages[i] = walk.age_ms;
+			continue;
+		}
+		const struct scanner_input input = { segments_read_file, &fd };
+		ages[i] = age_step_back(&walk, &input, file[i].size);
+		close(fd);
+	}
+	return ages;
+}
+
 /* Removes the oldest segments until `room` more bytes fit, segments that are too old, and empty ones, whose writing
  * failed. On a full disk removes at least `least`, but none of the last day: whatever has filled the disk may take the
  * space again, and the day of the incident is the one that matters. Returns the number of removed segments. */
-static size_t segments_clean_up(const struct segments *segments, uint64_t room, int64_t wall_ms,
-				size_t least)
+static size_t segments_clean_up(const struct segments *segments, uint64_t room,
+				struct record_time now, size_t least)
 {
 	struct vec files = { 0 };
 	struct error err;
@@ -276,9 +336,11 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 		log_warning("%s", err.text);
 	VEC_FOREACH (const struct segment_file, file, &files)
 		sum += file->size;
-	VEC_FOREACH (const struct segment_file, file, &files) {
-		bool old = wall_ms - file->changed_ms > segments->max_age_ms;
-		bool spare = removed < least && wall_ms - file->changed_ms > CLOCK_DAY_MS;
+	int64_t *ages = segments_find_ages(segments, &files, now);
+	for (size_t i = 0; i < files.count; i++) {
+		const struct segment_file *file = (const struct segment_file *)files.items + i;
+		bool old = ages[i] > segments->max_age_ms;
+		bool spare = removed < least && ages[i] > CLOCK_DAY_MS;
 		if (segments->fd != -1 && file->number == segments->number)
 			break;
 		if (!old && !spare && file->size > 0 && sum <= segments->max_bytes)
@@ -286,6 +348,7 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 		removed += segments_remove_file(segments, file);
 		sum -= file->size;
 	}
+	free(ages);
 	vec_done(&files);
 	if (removed > 0)
 		segments_sweep_index(segments);
@@ -298,14 +361,16 @@ static uint64_t segments_size_limit(const struct segments *segments)
 	return MIN(part, SEGMENT_BYTES);
 }
 
-bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *err)
+bool segments_begin(struct segments *segments, struct record_time now, struct error *err)
 {
-	char name[48];
+	char name[sizeof(segments->name)] = "";
 	struct tm utc;
-	time_t now = (time_t)(wall_ms / 1000);
+	const time_t seconds = (time_t)(now.wall_ms / 1000);
 	segments_close_file(segments);
-	segments_clean_up(segments, segments_size_limit(segments), wall_ms, 0);
-	gmtime_r(&now, &utc);
+	if (!segments_is_locked(segments) && !segments_attach(segments, err))
+		return false;
+	segments_clean_up(segments, segments_size_limit(segments), now, 0);
+	gmtime_r(&seconds, &utc);
 	size_t len = (size_t)snprintf(name, sizeof(name), "%08u-", segments->number + 1);
 	strftime(name + len, sizeof(name) - len, "%Y%m%dT%H%M%SZ.rec", &utc);
 	int fd = owned_open(segments->folder_fd, name, O_WRONLY | O_EXCL | O_APPEND | O_NOFOLLOW);
@@ -314,7 +379,8 @@ bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *er
 	segments->fd = fd;
 	segments->number++;
 	segments->size = 0;
-	segments->begun_ms = wall_ms;
+	segments->begun_ms = now.wall_ms;
+	memcpy(segments->name, name, sizeof(name));
 	syncer_flush(segments->syncer, segments->folder_fd);
 	return true;
 }
@@ -325,7 +391,8 @@ bool segments_is_full(const struct segments *segments, int64_t wall_ms)
 	       wall_ms / CLOCK_DAY_MS != segments->begun_ms / CLOCK_DAY_MS;
 }
 
-bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err)
+bool segments_write(struct segments *segments, struct record_time now, const char *data, size_t len,
+		    struct error *err)
 {
 	for (;;) {
 		int why = owned_write(segments->fd, data, len);
@@ -335,7 +402,7 @@ bool segments_write(struct segments *segments, const char *data, size_t len, str
 		if (ftruncate(segments->fd, (off_t)segments->size) == -1)
 			log_warning("cannot truncate an incomplete record: %s", strerror(errno));
 		bool full = why == ENOSPC || why == EDQUOT;
-		if (full && segments_clean_up(segments, 0, clock_wall_ms(), 1) > 0)
+		if (full && segments_clean_up(segments, 0, now, 1) > 0)
 			continue;
 		return error_set(err, "cannot write to %s: %s", segments->folder, strerror(why));
 	}
@@ -346,7 +413,7 @@ bool segments_write(struct segments *segments, const char *data, size_t len, str
 void segments_set_writing(struct segments *segments, bool writing)
 {
 	struct flock first = { .l_type = writing ? F_WRLCK : F_UNLCK, .l_len = 1 };
-	if (fcntl(segments->lock, F_OFD_SETLK, &first) == -1)
+	if (segments->lock != -1 && fcntl(segments->lock, F_OFD_SETLK, &first) == -1)
 		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
 }
 

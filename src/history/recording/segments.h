@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/error.h"
+#include "history/recording/record.h"
 
 /* The index has a file for each period of this length, which begins at a multiple of it. */
 #define SEGMENTS_PERIOD_MS (6 * CLOCK_HOUR_MS)
@@ -25,7 +26,6 @@ struct segment_file {
 	uint32_t number;
 	uint64_t size;
 	int64_t begun_ms; /* from its name */
-	int64_t changed_ms; /* when it was written last */
 };
 
 /* Fills `files` (of struct segment_file) with the segments of a folder, the oldest first. False with `err` if it cannot be read. */
@@ -42,14 +42,21 @@ struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t m
 			       struct error *err);
 void segments_close(struct segments *segments); /* NULL is fine */
 
-/* Begins a new file, and removes old ones beyond the limits. */
-bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *err);
+/* Begins a new file, and removes old ones beyond the limits. Recreates a removed directory. */
+bool segments_begin(struct segments *segments, struct record_time now, struct error *err);
+
+/* Whether the current file was removed or renamed, alone or with its directory. */
+bool segments_is_removed(const struct segments *segments);
+
+/* Whether the lock file is still in place. If not, segments_begin() takes the lock again. */
+bool segments_is_locked(const struct segments *segments);
 
 /* Whether a new file is due: there is none, or it is of another day, or large enough. */
 bool segments_is_full(const struct segments *segments, int64_t wall_ms);
 
 /* Appends to the file, whole or not at all. If the disk is full, removes the oldest segments, but not this one. */
-bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err);
+bool segments_write(struct segments *segments, struct record_time now, const char *data, size_t len,
+		    struct error *err);
 
 /* Shows other processes whether records are being written. It is a lock, so it needs no disk space, and ends with a killed process. */
 void segments_set_writing(struct segments *segments, bool writing);

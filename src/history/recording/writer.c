@@ -5,8 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -21,6 +23,7 @@ struct written {
 	char *label; /* "FORM NAME" */
 	struct bytes last; /* its last document */
 	int64_t said_ms; /* when that came, by the wall clock; -1: there is none */
+	int64_t said_mono_ms;
 	struct record_chain chain; /* of that document, in this segment */
 	struct bytes lost; /* why it does not answer; empty: it does */
 };
@@ -143,6 +146,16 @@ void writer_begin(struct writer *writer, struct record_time now, const char *abo
 	}
 }
 
+void writer_set_clock(struct writer *writer, struct record_time now)
+{
+	VEC_FOREACH (struct written, source, &writer->sources) {
+		const int64_t ms = now.wall_ms - (now.mono_ms - source->said_mono_ms);
+		/* Readers recognize a copy by its exact time, so rounding must not change it. */
+		if (source->said_ms != -1 && llabs(ms - source->said_ms) >= CLOCK_SECOND_MS)
+			source->said_ms = MAX(ms, 0);
+	}
+}
+
 uint16_t writer_source(struct writer *writer, struct record_time now, const char *form,
 		       const char *name, struct bytes *out)
 {
@@ -177,6 +190,7 @@ void writer_document(struct writer *writer, struct record_time now, uint16_t num
 	source->last = (struct bytes){ 0 };
 	bytes_append(&source->last, text, len);
 	source->said_ms = now.wall_ms;
+	source->said_mono_ms = now.mono_ms;
 	bytes_reset(&source->lost);
 	writer_put_last(writer, now, (size_t)number - 1, whole ? NULL : &before, out);
 	bytes_done(&before);

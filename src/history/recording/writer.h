@@ -13,11 +13,6 @@
 struct bytes;
 struct writer;
 
-struct record_time {
-	int64_t wall_ms;
-	int64_t mono_ms;
-};
-
 struct writer *writer_new(void);
 void writer_free(struct writer *writer); /* NULL is fine */
 
@@ -32,6 +27,9 @@ uint16_t writer_source(struct writer *writer, struct record_time now, const char
 
 void writer_document(struct writer *writer, struct record_time now, uint16_t source,
 		     const char *text, size_t len, struct bytes *out);
+
+/* Call it after a RECORD_CLOCK, so that the copies in later segments keep their age. */
+void writer_set_clock(struct writer *writer, struct record_time now);
 
 /* Writes any other record. `text` may be NULL. `source` is 0 if it belongs to none. */
 void writer_note(struct writer *writer, struct record_time now, enum record_kind kind,
