@@ -734,10 +734,13 @@ bool journal_mark_undone(const char *cluster, int64_t id, const struct step *lef
 
 const struct journal_entry *journal_undoable(const struct journal *journal, int64_t before)
 {
+	/* Ids are times, which a clock step puts out of order, so the position counts if it is known. */
+	const struct journal_entry *limit = journal_entry_of(journal, before);
 	for (size_t i = journal->entries.count; i-- > 0;) {
 		const struct journal_entry *entry = journal_entry_at(journal, i);
+		const bool is_older = limit != NULL ? entry < limit : entry->id < before;
 		if (entry->state != JOURNAL_UNDONE && entry->undo_count > 0 && !entry->under_way &&
-		    (before == 0 || entry->id < before))
+		    (before == 0 || is_older))
 			return entry;
 	}
 	return NULL;

@@ -94,7 +94,7 @@ static void print_ended(const struct check_match *match, const struct history *k
 	printf(" was removed");
 	for (size_t i = 0; i < known->acks.count; i++) {
 		const struct history_ack *ack = known->acks.items[i];
-		if (strcmp(ack->code, match->code) != 0 ||
+		if (ack->until_ms <= clock_wall_ms() || strcmp(ack->code, match->code) != 0 ||
 		    (ack->subject != NULL && match->subject != NULL))
 			continue;
 		printf("; the acknowledgement of ");

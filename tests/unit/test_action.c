@@ -318,6 +318,19 @@ static void a_stop_is_recognised_by_its_command(void **state)
 	arena_free(arena);
 }
 
+static void undo_keeps_its_order_after_a_clock_step(void **state)
+{
+	struct journal journal = { 0 };
+	static const int64_t ids[] = { 5000, 9000, 1000, 6000 };
+	for (size_t i = 0; i < ARRAY_SIZE(ids); i++)
+		VEC_ADD(&journal.entries, struct journal_entry, .id = ids[i], .undo_count = 1);
+	for (size_t i = 1; i < ARRAY_SIZE(ids); i++)
+		assert_ptr_equal(journal_undoable(&journal, ids[i]),
+				 journal_entry_at(&journal, i - 1));
+	assert_null(journal_undoable(&journal, ids[0]));
+	vec_done(&journal.entries);
+}
+
 static void no_journal_is_an_empty_one(void **state)
 {
 	struct journal journal;
@@ -551,6 +564,7 @@ static void what_has_just_ended_is_not_interrupted(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(undo_keeps_its_order_after_a_clock_step),
 		TEST(entries_are_read_as_they_were_written),
 		TEST(how_long_it_took_is_noted_the_next_time),
 		TEST(what_was_drained_before_an_evacuation_stays_so),

@@ -12,6 +12,7 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/fields.h"
 #include "base/mem.h"
 #include "base/num.h"
@@ -56,6 +57,7 @@ _Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has i
 
 /* The numbers of each kind of line, as members of `item`: PUT writes them, and SET gives them the numbers that were read from `n` on. */
 #define SEEN(X)       X(observed_ms) X(judged_ms)
+#define CLOCKS(X)     X(boot) X(uptime_ms) X(wall_ms)
 #define FAILS(X)      X(first) X(count) X(begun_ms) X(last_ms)
 #define INSTANCE(X)   X(pid) X(uptime_s) X(confirmed_ms) X(reloaded_ms) X(process)
 #define TALLY(X, of)  X(of.count) X(of.grown_ms)
@@ -241,6 +243,14 @@ static void file_save_findings(struct writing *w, const struct history *item)
 	}
 }
 
+static void file_save_clocks(struct writing *w, const struct history_clocks *item)
+{
+	if (item->boot == 0)
+		return;
+	file_begin_line(w, "clocks");
+	CLOCKS(PUT)
+}
+
 bool file_history_save(const struct history *history, const char *cluster, FILE *out)
 {
 	const struct keyed *rows = &history->rows;
@@ -250,6 +260,7 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 	/* A single reading does not need these. */
 	if (!history->single) {
 		file_save_findings(&w, history);
+		file_save_clocks(&w, &history->saved);
 		file_save_nodes(&w, &history->nodes);
 		for (size_t i = 0; i < rows->count; i++)
 			file_save_row(&w, rows->items[i]);
@@ -288,6 +299,16 @@ static const int64_t *file_read_numbers(struct reading *r, size_t first, size_t 
 	bool good = r->line.count == first + count && count <= ARRAY_SIZE(r->numbers) &&
 		    fields_numbers(&r->line, first, r->numbers, count);
 	return good ? r->numbers : NULL;
+}
+
+static bool file_read_clocks(struct reading *r)
+{
+	struct history_clocks *item = &r->history->saved;
+	const int64_t *n = file_read_numbers(r, 1, 3);
+	if (n == NULL || MIN(n[1], n[2]) < 0 || MAX(n[1], n[2]) >= CLOCK_END_MS)
+		return false;
+	CLOCKS(SET)
+	return true;
 }
 
 static bool file_read_seen(struct reading *r)
@@ -518,10 +539,11 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "ack", file_read_ack },           { "ack-all", file_read_ack },
 		{ "instance", file_read_instance }, { "row", file_read_row },
 		{ "downs", file_read_downs },       { "node", file_read_node },
-		{ "end", file_read_end },           { "fails", file_read_fails },
-		{ "answers", file_read_answers },   { "served", file_read_served },
-		{ "tallies", file_read_tallies },   { "silence", file_read_silence },
-		{ "strain", file_read_strain },     { "peer", file_read_peer },
+		{ "clocks", file_read_clocks },     { "end", file_read_end },
+		{ "fails", file_read_fails },       { "answers", file_read_answers },
+		{ "served", file_read_served },     { "tallies", file_read_tallies },
+		{ "silence", file_read_silence },   { "strain", file_read_strain },
+		{ "peer", file_read_peer },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

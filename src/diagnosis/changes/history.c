@@ -667,7 +667,7 @@ static void history_run_step(void *work, size_t step)
 static void history_shift(int64_t *time_ms, int64_t by_ms)
 {
 	if (*time_ms >= 0 && *time_ms < CLOCK_END_MS)
-		*time_ms += by_ms;
+		*time_ms = MAX(*time_ms + by_ms, 0);
 }
 
 static void history_shift_row(struct history_row *row, int64_t by_ms)

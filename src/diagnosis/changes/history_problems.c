@@ -151,6 +151,21 @@ static struct history_ack *history_find_ack(const struct history *history, const
 	return ack;
 }
 
+/* Drops `changed` if it was withdrawn, and the oldest ones beyond HISTORY_EXPIRED_KEPT. */
+static void history_prune_acks(struct keyed *acks, const struct history_ack *changed,
+			       int64_t now_ms)
+{
+	size_t expired = 0;
+	for (size_t i = acks->count; i-- > 0;) {
+		struct history_ack *ack = acks->items[i];
+		if (ack->until_ms > now_ms || (ack != changed && ++expired <= HISTORY_EXPIRED_KEPT))
+			continue;
+		history_ack_done(ack);
+		keyed_drop(acks, i);
+	}
+	keyed_compact(acks);
+}
+
 void history_acknowledge(struct history *history, const char *code, const char *subject,
 			 int64_t until_ms, const char *by, int64_t now_ms)
 {
@@ -164,16 +179,8 @@ void history_acknowledge(struct history *history, const char *code, const char *
 	ack->by = xstrdup(by);
 	ack->until_ms = until_ms;
 	/* While a file is loaded, the time is unknown, and the file may have many acknowledgements. */
-	if (now_ms < 0)
-		return;
-	for (size_t i = 0; i < history->acks.count; i++) {
-		ack = history->acks.items[i];
-		if (ack->until_ms > now_ms)
-			continue;
-		history_ack_done(ack);
-		keyed_drop(&history->acks, i);
-	}
-	keyed_compact(&history->acks);
+	if (now_ms >= 0)
+		history_prune_acks(&history->acks, ack, now_ms);
 }
 
 void history_swap_acks(struct history *a, struct history *b)

@@ -75,18 +75,18 @@ static void accepted_put(struct bytes *out, const struct accepted *item)
 	FIELDS_PUT(out, NULL, WORD, item->code, item->subject, until, item->by, item->reason);
 }
 
-/* Copies all lines but those for the same finding, and expired ones. */
+/* Copies all lines but those for the same finding. Expired ones stay, since the clock may be
+ * wrong, and there is at most one for each finding. */
 static void accepted_copy_others(const struct bytes *text, const struct accepted *item,
-				 int64_t now_ms, struct bytes *out)
+				 struct bytes *out)
 {
 	struct fields fields = { 0 };
 	for (size_t at = 0, len; at < text->len; at += len + 1) {
 		struct accepted other;
 		len = strcspn(text->data + at, "\n");
 		bool is_one = accepted_read_line(&fields, text->data + at, len, &other);
-		if (len == 0 || (is_one && (accepted_is_expired(&other, now_ms) ||
-					    (strcmp(other.code, item->code) == 0 &&
-					     strcmp(other.subject, item->subject) == 0))))
+		if (len == 0 || (is_one && strcmp(other.code, item->code) == 0 &&
+				 strcmp(other.subject, item->subject) == 0))
 			continue;
 		bytes_append(out, text->data + at, len);
 		bytes_append_string(out, "\n");
@@ -104,7 +104,7 @@ bool accepted_write(const char *cluster, const struct accepted *item, int64_t no
 	int lock = path == NULL ? -1 : state_lock(path, err);
 	bool ok = lock != -1 && state_read_text(path, &text, err);
 	if (ok) {
-		accepted_copy_others(&text, item, now_ms, &out);
+		accepted_copy_others(&text, item, &out);
 		if (!accepted_is_expired(item, now_ms))
 			accepted_put(&out, item);
 		ok = state_write_text(path, text_or(out.data, ""), out.len, err);
