@@ -3,17 +3,76 @@
 
 #include "base/log.h"
 
+#include <fcntl.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include "base/clock.h"
 #include "base/error.h"
 #include "base/text.h"
 
 /* libqb cuts a line, with its time and level, at QB_LOG_MAX_LEN bytes, also within a character. */
 #define TEXT_SIZE (QB_LOG_MAX_LEN - 64)
 
+/* After renaming a log, logrotate creates the next one, and complains if it exists by then. */
+#define CREATE_AFTER_MS 1000
+
 static bool is_open;
+
+static struct {
+	char path[PATH_MAX]; /* without links; "": no regular file is open */
+	int32_t target;
+	struct stat opened;
+	int64_t missing_ms; /* since when nothing has its name; monotonic; 0: something has */
+} log_file;
+
+/* Returns libqb's target, or a negative errno. */
+static int32_t log_open_target(const char *path)
+{
+	const int32_t target = qb_log_file_open(path);
+	if (target < 0)
+		return target;
+	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*", LOG_DEBUG);
+	qb_log_format_set(target, "%T %6p %b");
+	qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
+	return target;
+}
+
+/* The new file is no more readable than the old one was. */
+static bool log_create_if_due(void)
+{
+	if (log_file.missing_ms == 0)
+		log_file.missing_ms = clock_mono_ms();
+	if (clock_mono_ms() - log_file.missing_ms < CREATE_AFTER_MS)
+		return false;
+	const int fd = open(log_file.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+			    log_file.opened.st_mode & 0666);
+	return fd != -1 && close(fd) == 0;
+}
+
+/* Switches to the file that has the log's name now, unless that is a link or cannot be opened. */
+static void log_follow_rotation(void)
+{
+	struct stat named;
+	if (lstat(log_file.path, &named) == -1 &&
+	    (!log_create_if_due() || lstat(log_file.path, &named) == -1))
+		return;
+	log_file.missing_ms = 0;
+	if ((named.st_dev == log_file.opened.st_dev && named.st_ino == log_file.opened.st_ino) ||
+	    !S_ISREG(named.st_mode) || named.st_nlink != 1)
+		return;
+	const int32_t target = log_open_target(log_file.path);
+	if (target < 0)
+		return;
+	qb_log_file_close(log_file.target);
+	log_file.target = target;
+	log_file.opened = named;
+}
 
 void log_init(void)
 {
@@ -38,18 +97,20 @@ void log_write(const char *function, const char *file, uint32_t number, uint8_t 
 	vsnprintf(text, sizeof(text), fmt, args);
 	va_end(args);
 	text_trim_partial(text);
+	if (log_file.path[0] != '\0')
+		log_follow_rotation();
 	qb_log_real_(site, text_clean(text, clean, sizeof(clean)));
 }
 
 bool log_to_file(const char *path, struct error *err)
 {
-	int32_t target = qb_log_file_open(path);
-	if (target < 0)
-		return error_set(err, "cannot open log file %s: %s", path, strerror(-target));
-
-	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*", LOG_DEBUG);
-	qb_log_format_set(target, "%T %6p %b");
-	qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
+	log_file.target = log_open_target(path);
+	if (log_file.target < 0)
+		return error_set(err, "cannot open log file %s: %s", path,
+				 strerror(-log_file.target));
+	if (realpath(path, log_file.path) == NULL || stat(path, &log_file.opened) == -1 ||
+	    !S_ISREG(log_file.opened.st_mode))
+		log_file.path[0] = '\0';
 	return true;
 }
 
@@ -66,4 +127,5 @@ void log_done(void)
 {
 	qb_log_fini();
 	is_open = false;
+	log_file.path[0] = '\0';
 }

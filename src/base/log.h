@@ -30,7 +30,8 @@ void log_write(const char *function, const char *file, uint32_t number, uint8_t 
 /* Starts logging with no target, so that libqb's own messages go nowhere. Call it once, first. */
 void log_init(void);
 
-/* Adds a file that gets everything up to debug, each line with its time. */
+/* Adds a file that gets everything up to debug, each line with its time. If it is renamed or
+ * removed, the log continues under the same path. */
 bool log_to_file(const char *path, struct error *err);
 
 /* Has errors on standard error, for a service, whose log that is, and the warnings of one source file, such as
