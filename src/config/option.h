@@ -130,7 +130,7 @@ enum option_type {
 	  "how long to show each page; 0 waits for a key press") \
 	X(OPT_RECORDINGS, "recordings", OPTION_PATH, "DIR", \
 	  FOR_RECORD | FOR_REPLAY | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT | FOR_SERVE | \
-		  FOR_SNAPSHOT, \
+		  FOR_SNAPSHOT | FOR_CHECK | FOR_CONSOLE | FOR_WALL, \
 	  true, NULL, \
 	  "directory for recordings (root: /var/lib/holter; other users: under their state " \
 	  "directory)") \
