@@ -54,7 +54,7 @@ groups:
 
       - alert: ClusterWarning
         expr: |
-          holter_problem{severity="warning", consequence="false", acknowledged="false"} == 1
+          holter_problem{severity="warning", consequence="false", acknowledged="false", code!~"holter-cannot-.+"} == 1
             or
           max without (alertname, alertstate) (ALERTS{alertname="ClusterWarning"}) and on (job, instance, cluster) holter:unwatched
         for: 5m
@@ -78,6 +78,19 @@ groups:
         annotations:
           summary: *summary
           description: *description
+
+      # holter cannot record or notify. If it cannot poll, ClusterUnknown fires.
+      - alert: HolterFault
+        expr: |
+          holter_problem{severity="warning", acknowledged="false", code=~"holter-cannot-.+"} == 1
+            or
+          max without (alertname, alertstate) (ALERTS{alertname="HolterFault"}) and on (job, instance, cluster) holter:unwatched
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: *summary
+          description: "The fault is on {{ $labels.instance }}. There, run: journalctl -u holter-record -u holter-serve"
 
       # For holter-metrics.timer: the file exists, but is no longer updated.
       - alert: ClusterMetricsOld

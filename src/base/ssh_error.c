@@ -36,3 +36,10 @@ enum ssh_error ssh_error_classify(const char *message)
 	}
 	return SSH_ERROR_OTHER;
 }
+
+bool ssh_error_is_local(const char *message)
+{
+	return strstr(message, "unix_listener: ") != NULL ||
+	       strstr(message, "muxserver_listen") != NULL ||
+	       strstr(message, ": Too many open files") != NULL;
+}

@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 enum ssh_error {
 	SSH_ERROR_OTHER = 0, /* nothing: the name does not resolve, for example */
 	SSH_ERROR_SILENCE, /* no packet came back */
@@ -14,3 +16,6 @@ enum ssh_error {
 };
 
 enum ssh_error ssh_error_classify(const char *message);
+
+/* Whether ssh could not create a socket on this host. */
+bool ssh_error_is_local(const char *message);

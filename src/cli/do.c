@@ -18,7 +18,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/files/private_folder.h"
 #include "base/find_text.h"
 #include "base/io/main_loop.h"
 #include "base/io/timer.h"
@@ -503,7 +502,7 @@ static void do_run_loop(struct doing *d, bool read_only)
 	const struct main_loop_shutdown shutdown = { .begin = do_interrupted, .user = d };
 	main_loop_init_graceful(&d->loop, read_only, &shutdown);
 	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
-	struct folder *folder = fleet_make_ssh_folder(d->loop.io);
+	io_allow_ssh(d->loop.io);
 	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
 	const struct command *command = d->words.input.command;
 	if (command != NULL && (command->needs_service || command->needs_host))
@@ -525,7 +524,6 @@ static void do_run_loop(struct doing *d, bool read_only)
 	baseline_free(d->baseline);
 	fleet_free(d->fleet);
 	main_loop_done(&d->loop);
-	folder_free(folder);
 }
 
 static int do_main(const struct settings *settings, bool undoes,

@@ -28,7 +28,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
 #include "base/io/timer.h"
 #include "base/same.h"
@@ -755,7 +754,7 @@ static void job_run_loop(struct leading *l)
 	const struct main_loop_shutdown shutdown = { .begin = job_interrupted, .user = l };
 	main_loop_init_graceful(&l->loop, settings_is_read_only(l->settings), &shutdown);
 	l->answer = (struct typed_answer){ .loop = l->loop.qb, .given = job_on_line, .user = l };
-	struct folder *folder = fleet_make_ssh_folder(l->loop.io);
+	io_allow_ssh(l->loop.io);
 	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
 	l->engine = fleet_engine(l->fleet, 0);
 	if (job_is_recover(l->settings))
@@ -772,7 +771,6 @@ static void job_run_loop(struct leading *l)
 	job_check_free(l->checking);
 	fleet_free(l->fleet);
 	main_loop_done(&l->loop);
-	folder_free(folder);
 }
 
 /* Parses the words of the command line. */

@@ -16,7 +16,6 @@
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/files/decode.h"
-#include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
 #include "base/log.h"
 #include "base/program.h"
@@ -419,7 +418,7 @@ int record_run(const struct settings *settings)
 		return error_tell(&err, EXIT_USAGE);
 	main_loop_init_graceful(&recorder.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
-	struct folder *folder = fleet_ssh_folder_new(settings, recorder.loop.io);
+	fleet_prepare_ssh(settings, recorder.loop.io);
 	const struct engine_options options = {
 		.records = true,
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
@@ -462,6 +461,5 @@ int record_run(const struct settings *settings)
 	}
 	main_loop_done(&recorder.loop);
 	arena_free(recorder.arena);
-	folder_free(folder);
 	return ok ? EXIT_SUCCESS : EXIT_NOT_WRITTEN;
 }

@@ -79,6 +79,8 @@ static enum fetch_failure collector_classify_exit(int status, const char *words)
 enum fetch_failure collector_classify(const struct source *source, const struct request *request,
 				      const struct outcome *o)
 {
+	if (o->is_own_fault)
+		return FAILURE_OWN_HOST;
 	if (o->transport == TRANSPORT_TIMEOUT)
 		return FAILURE_LATE;
 	if (o->transport == TRANSPORT_TOO_LARGE)

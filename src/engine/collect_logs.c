@@ -13,7 +13,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/files/private_folder.h"
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/io/main_loop.h"
@@ -624,7 +623,7 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};
 	main_loop_init(&run.loop, true);
-	struct folder *folder = fleet_ssh_folder_new(settings, run.loop.io);
+	fleet_prepare_ssh(settings, run.loop.io);
 	if (has_hosts)
 		collect_start_hosts(&run, cluster);
 	else if (wish == GATHER_CONFIGURATION && run.is_pacemaker_off)
@@ -637,7 +636,6 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	fleet_free(run.fleet);
 	node_hosts_free(run.gate);
 	main_loop_done(&run.loop);
-	folder_free(folder);
 	arena_free(run.arena);
 	return past;
 }

@@ -65,6 +65,8 @@ struct engine {
 	struct survey *survey; /* NULL: the cluster is followed */
 	bool asks_loss; /* there is a node_loss_follow_up */
 
+	struct own_fault own_faults[OWN_TASK_COUNT]; /* from engine_set_fault() */
+
 	uint64_t seq;
 	struct snapshot *snapshot; /* the newest */
 	struct timer publish_timer;
@@ -165,6 +167,16 @@ static bool engine_is_job_orphaned(const struct snapshot *snapshot)
 	       process_tag_is_dead(cib_value(&cib->job, "holter-job-owner"));
 }
 
+static void engine_publish_faults(const struct engine *engine, struct snapshot *snapshot)
+{
+	memcpy(snapshot->own_faults, engine->own_faults, sizeof(snapshot->own_faults));
+	for (size_t i = 0; i < snapshot->source_count && !snapshot_cannot_poll(snapshot); i++) {
+		const struct fetch_status *status = &snapshot->sources[i].status;
+		if (snapshot_failed_here(status))
+			snapshot_set_fault(&snapshot->own_faults[OWN_POLL], status->reason);
+	}
+}
+
 static void engine_publish(struct engine *engine)
 {
 	struct snapshot *snapshot = engine->follower != NULL ? follower_snapshot(engine->follower)
@@ -179,6 +191,7 @@ static void engine_publish(struct engine *engine)
 	snapshot->rule_count = engine->settings->application_count;
 	snapshot->purposes = engine->settings->purposes;
 	snapshot->purpose_count = engine->settings->purpose_count;
+	engine_publish_faults(engine, snapshot);
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
 	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
@@ -749,6 +762,12 @@ bool engine_add(struct engine *engine, const struct discovery *discovery)
 		added = true;
 	}
 	return added;
+}
+
+void engine_set_fault(struct engine *engine, enum own_task task, const char *reason)
+{
+	if (snapshot_set_fault(&engine->own_faults[task], reason))
+		engine_poller_changed(engine);
 }
 
 void engine_clock_set(struct engine *engine)

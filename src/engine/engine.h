@@ -61,6 +61,9 @@ void engine_free(struct engine *engine);
 /* Begins to read every source. */
 void engine_start(struct engine *engine);
 
+/* Reports a fault of holter's own host as a problem of the cluster. A NULL `reason` ends it. */
+void engine_set_fault(struct engine *engine, enum own_task task, const char *reason);
+
 /* Reads every source again now; what is being read goes on. */
 void engine_refresh(struct engine *engine);
 

@@ -197,7 +197,7 @@ static void on_done(void *user, const struct outcome *outcome)
 	/* What ssh says has nothing to do with the tool that was asked for. */
 	if (!ok && fetch->source->host != NULL && outcome->transport == TRANSPORT_FAILED)
 		error_set(&err, "%s", outcome->reason);
-	if (!ok && fetch->collector->next_dialect != NULL)
+	if (!ok && !outcome->is_own_fault && fetch->collector->next_dialect != NULL)
 		next_dialect = fetch->collector->next_dialect(fetch->source, fetch->outcomes,
 							      fetch->request_count);
 	end(fetch, ok ? NULL : err.text, next_dialect);

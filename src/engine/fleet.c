@@ -14,10 +14,10 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/files/private_folder.h"
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "config/chosen.h"
 #include "engine/day_summary.h"
 #include "engine/discover.h"
@@ -39,6 +39,8 @@
 #define NEARBY_MS (10 * CLOCK_MINUTE_MS)
 
 struct member {
+	const char
+		*recorder_path; /* where a recorder of this host would write; NULL: not checked */
 	const struct cluster_settings *settings;
 	struct engine *engine;
 	struct arena *arena; /* strings of a cluster that was added later, or NULL */
@@ -81,6 +83,30 @@ static struct arena *fleet_keep_arena(struct fleet *fleet, struct arena *arena)
 	return arena;
 }
 
+/* A failing recorder must not hold up an action, nor show in the report on a saved file. */
+static bool fleet_watches_recorder(const struct fleet *fleet, const struct discovery *found)
+{
+	const struct engine_options *options = &fleet->options;
+	if (fleet->simulation != NULL || options->records || options->for_job ||
+	    (options->brief && options->acts))
+		return false;
+	for (size_t i = 0; i < found->count; i++) {
+		const enum source_kind kind = found->items[i].source.kind;
+		if (kind != SOURCE_OFF && kind != SOURCE_FILE && kind != SOURCE_CIB)
+			return true;
+	}
+	return !options->once;
+}
+
+static void fleet_check_recorder(const struct member *member)
+{
+	struct error err;
+	if (member->recorder_path == NULL)
+		return;
+	const bool works = recordings_check_recorder(member->recorder_path, &err);
+	engine_set_fault(member->engine, OWN_RECORD, works ? NULL : err.text);
+}
+
 /* `arena` gets the discovered sources, and must live as long as the engine. */
 static void fleet_make_engine(struct fleet *fleet, size_t index,
 			      const struct discover_places *places, struct arena *arena)
@@ -100,6 +126,14 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 	}
 	member->labels = member->settings->labels;
 	member->engine = engine_new(fleet->loop, fleet->io, member->settings, &found, &own);
+	if (member->settings->follow == NULL && fleet_watches_recorder(fleet, &found)) {
+		const char *name = fleet_name(fleet, index);
+		/* The recorder may start later. */
+		member->recorder_path =
+			text_or(recordings_find(fleet->settings, name, arena, NULL),
+				recordings_path(fleet->settings, name, arena, NULL));
+		fleet_check_recorder(member);
+	}
 }
 
 /* When a simulation shows the past, the clock stands at that time and the rules get the history before it. */
@@ -298,8 +332,10 @@ void fleet_tick(struct fleet *fleet)
 {
 	fleet_tick_replayed_day(fleet);
 	fleet_check_recording(fleet);
-	for (size_t i = 0; i < fleet->count; i++)
+	for (size_t i = 0; i < fleet->count; i++) {
+		fleet_check_recorder(&fleet->members[i]);
 		engine_tick(fleet->members[i].engine);
+	}
 	/* The first readings of many clusters leave more than half of the memory unused. */
 	if (!fleet->gave_back && fleet->count >= MANY && fleet_is_settled(fleet)) {
 		fleet->gave_back = true;
@@ -600,8 +636,7 @@ struct world fleet_world(const struct fleet *fleet)
 	return *fleet->world;
 }
 
-/* Whether a source may be reached by ssh, which needs a folder for its sockets. */
-
+/* Whether a source may be reached by ssh. */
 static bool fleet_uses_ssh(const struct settings *settings)
 {
 	/* The lists of clusters may name a host later. */
@@ -620,19 +655,9 @@ static bool fleet_uses_ssh(const struct settings *settings)
 	return false;
 }
 
-struct folder *fleet_ssh_folder_new(const struct settings *settings, struct io *io)
+void fleet_prepare_ssh(const struct settings *settings, struct io *io)
 {
 	fleet_limit_logins(settings, io);
-	return fleet_uses_ssh(settings) ? fleet_make_ssh_folder(io) : NULL;
-}
-
-struct folder *fleet_make_ssh_folder(struct io *io)
-{
-	struct error err;
-	struct folder *folder = folder_new(&err);
-	if (folder == NULL)
-		log_error("no directory for ssh connections: %s", err.text);
-	else
-		io_set_folder(io, folder_path(folder));
-	return folder;
+	if (fleet_uses_ssh(settings))
+		io_allow_ssh(io);
 }

@@ -80,13 +80,8 @@ struct world fleet_world(const struct fleet *fleet);
 
 /* Where the sockets of ssh's connections are. */
 
-struct folder;
 struct io;
 struct settings;
 
-/* Gives the engine a private folder where the settings name another host; NULL where they do not, or where none
- * can be made, which is logged. To be freed after the engine. */
-struct folder *fleet_ssh_folder_new(const struct settings *settings, struct io *io);
-
-/* The same whatever the settings name. */
-struct folder *fleet_make_ssh_folder(struct io *io);
+/* Allows ssh if the settings name another host. */
+void fleet_prepare_ssh(const struct settings *settings, struct io *io);

@@ -487,6 +487,9 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 	const struct network_hosts *all = user;
 	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
+		if (host->poller != NULL && snapshot_failed_here(poller_status(host->poller)))
+			snapshot_set_fault(&snapshot->own_faults[OWN_POLL],
+					   poller_status(host->poller)->reason);
 		if (host->poller == NULL || !poller_status(host->poller)->pushed)
 			continue;
 		struct fetch_status *status =

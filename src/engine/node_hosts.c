@@ -45,6 +45,7 @@ struct node_host {
 	struct bytes answer;
 	int64_t asked_ms; /* monotonic: when the last query began; -1: never */
 	struct error failure; /* of the last query; "" if it succeeded */
+	enum gate_refusal refusal; /* the kind of that failure */
 
 	struct identity *identity; /* the last one received, or NULL */
 	unsigned connection; /* over which it came */
@@ -125,6 +126,7 @@ static void node_hosts_on_answer(void *user, const struct outcome *outcome)
 	struct node_host *host = user;
 	struct identity *identity = NULL;
 	host->job = NULL;
+	host->refusal = outcome->is_own_fault ? GATE_OWN_FAULT : GATE_NO_RESPONSE;
 	if (collector_outcome_check(outcome, 0, &host->failure)) {
 		identity = identity_parse(text_or(host->answer.data, ""), host->answer.len);
 		error_set(&host->failure, "%s did not report its identity",
@@ -280,7 +282,7 @@ static bool node_hosts_decide_host(struct node_hosts *all, const struct node_wai
 	struct node_host *host = node_hosts_get(all, wait->request->host);
 	bool asked = node_hosts_is_asked(host, wait->since_ms);
 	if (asked && !node_hosts_responds(host)) {
-		io_gate_refuse(wait->job, host->failure.text, false);
+		io_gate_refuse(wait->job, host->failure.text, host->refusal);
 		return true;
 	}
 	if (!node_hosts_renew(all, wait, &old) || !asked)
@@ -291,7 +293,7 @@ static bool node_hosts_decide_host(struct node_hosts *all, const struct node_wai
 	}
 	struct error err;
 	error_set(&err, "host %s %s", host->name, why.text);
-	io_gate_refuse(wait->job, err.text, true);
+	io_gate_refuse(wait->job, err.text, GATE_UNPROVEN);
 	return true;
 }
 
@@ -305,6 +307,7 @@ struct node_search {
 	struct node_host *rival; /* another machine that is trusted to be the node, too */
 	struct error rejected; /* why a host that could be the node is not; or "" */
 	const char *failure; /* of the host that is most likely the node, or NULL */
+	enum gate_refusal refusal;
 	bool was_known; /* that host is configured, or was proven: the node is just unreachable */
 };
 
@@ -333,6 +336,7 @@ static void node_hosts_consider(struct node_search *search, struct node_host *ho
 	if (!node_hosts_responds(host)) {
 		if (search->failure == NULL && node_hosts_is_likely(host, node)) {
 			search->failure = host->failure.text;
+			search->refusal = host->refusal;
 			search->was_known = host->configured || host->proven != NULL;
 		}
 		return;
@@ -368,9 +372,9 @@ static void node_hosts_refuse_node(const struct node_search *search)
 			  "configuration",
 			  text_or(search->trusted->name, "this host"),
 			  text_or(search->rival->name, "this host"), node);
-		io_gate_refuse(search->wait->job, err.text, true);
+		io_gate_refuse(search->wait->job, err.text, GATE_UNPROVEN);
 	} else if (search->failure != NULL && search->was_known) {
-		io_gate_refuse(search->wait->job, search->failure, false);
+		io_gate_refuse(search->wait->job, search->failure, search->refusal);
 	} else {
 		bool rejected = search->rejected.text[0] != '\0';
 		error_set(&err,
@@ -379,7 +383,8 @@ static void node_hosts_refuse_node(const struct node_search *search)
 			  node,
 			  rejected ? search->rejected.text
 				   : text_or(search->failure, "none is responding"));
-		io_gate_refuse(search->wait->job, err.text, rejected);
+		io_gate_refuse(search->wait->job, err.text,
+			       rejected ? GATE_UNPROVEN : search->refusal);
 	}
 }
 

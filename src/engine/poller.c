@@ -258,7 +258,7 @@ static void poller_read_when_due(struct poller *poller)
 static void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
 	const char *absent = poller->source.absent;
-	if (absent != NULL && absent[0] != '\0') {
+	if (absent != NULL && absent[0] != '\0' && failure != FAILURE_OWN_HOST) {
 		reason = absent; /* the tool could only report that it found nothing */
 		failure = FAILURE_OTHER;
 	}
@@ -321,10 +321,24 @@ static enum fetch_failure poller_blame_sudo(const struct poller *poller, enum fe
 									    : failure;
 }
 
+/* A fault of this host says nothing about the source's host or sudo, so the same attempt is
+ * repeated, and without a backoff. */
+static void poller_fail_here(struct poller *poller, const char *reason)
+{
+	poller->status.failures = 0;
+	poller_fail(poller, reason, FAILURE_OWN_HOST);
+	hosts_begin_round(&poller->hosts);
+	poller_arm_retry(poller);
+}
+
 /* Handles a failed attempt. The next host is asked at once, and the reading has failed when all were asked. */
 static void poller_attempt_failed(struct poller *poller, const char *reason,
 				  enum fetch_failure failure)
 {
+	if (failure == FAILURE_OWN_HOST) {
+		poller_fail_here(poller, reason);
+		return;
+	}
 	/* A dead socket says nothing about forwarding, but it does show that sudo has worked. */
 	if (poller->by_sudo && poller->refusal_kind == FAILURE_SSH &&
 	    failure == FAILURE_NO_LISTENER)

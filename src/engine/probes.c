@@ -228,7 +228,7 @@ static void probes_done(void *user, const struct outcome *outcome)
 {
 	struct running_probe *probe = user;
 	char status[32];
-	if (outcome->lacks_ca) {
+	if (outcome->lacks_ca || outcome->is_own_fault) {
 		if (!probe->probes->options.once)
 			timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS,
 				    probes_begin, probe);

@@ -12,7 +12,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/files/private_folder.h"
 #include "base/hash.h"
 #include "base/io/main_loop.h"
 #include "base/io/timer.h"
@@ -32,7 +31,6 @@ enum state_found {
 
 struct read_once {
 	struct main_loop loop;
-	struct folder *folder; /* for ssh's sockets */
 	const struct settings *settings;
 	const struct simulation *simulation;
 	struct fleet *fleet;
@@ -252,7 +250,7 @@ struct read_once *read_once_run(const struct settings *settings,
 	const struct simulation *simulation = options->simulation;
 	struct read_once *reading = xcalloc(1, sizeof(*reading));
 	main_loop_init(&reading->loop, true);
-	reading->folder = fleet_ssh_folder_new(settings, reading->loop.io);
+	fleet_prepare_ssh(settings, reading->loop.io);
 	reading->settings = settings;
 	reading->simulation = simulation;
 	reading->ready = simulation == NULL || simulation->past != NULL;
@@ -342,7 +340,6 @@ void read_once_free(struct read_once *reading)
 	if (reading->simulation != NULL)
 		reading->simulation->stop(reading->simulation->user);
 	main_loop_done(&reading->loop);
-	folder_free(reading->folder);
 	arena_free(reading->arena);
 	free(reading);
 }

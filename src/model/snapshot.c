@@ -4,6 +4,7 @@
 #include "model/snapshot.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -288,10 +289,20 @@ size_t snapshot_instances(const struct snapshot *snapshot)
 	return count;
 }
 
+bool snapshot_set_fault(struct own_fault *fault, const char *reason)
+{
+	const struct own_fault before = *fault;
+	*fault = (struct own_fault){ .is_present = reason != NULL };
+	snprintf(fault->reason, sizeof(fault->reason), "%s", text_or(reason, ""));
+	text_trim_partial(fault->reason);
+	return memcmp(&before, fault, sizeof(before)) != 0;
+}
+
 static bool same(const struct snapshot *a, const struct snapshot *b, bool counts)
 {
 	return a->cib == b->cib && a->mounts == b->mounts &&
 	       a->is_job_orphaned == b->is_job_orphaned &&
+	       memcmp(a->own_faults, b->own_faults, sizeof(a->own_faults)) == 0 &&
 	       stands_alike(&a->cib_status, &b->cib_status) &&
 	       same_losses(&a->losses, &b->losses) && same_addresses(a, b) &&
 	       same_sources(a->sources, a->source_count, b->sources, b->source_count, counts) &&

@@ -140,6 +140,7 @@ enum fetch_failure {
 	FAILURE_SUDO_TTY, /* sudoers has requiretty */
 	FAILURE_SUDO_NOEXEC, /* sudoers has noexec, so a role's program cannot run its command */
 	FAILURE_NO_SESSION, /* sshd's MaxSessions leaves no room; the reason names the host */
+	FAILURE_OWN_HOST, /* holter's own host could not make the request */
 };
 
 /* Whether a default in sudoers is in the way, whatever the user's rules are. */
@@ -247,6 +248,14 @@ struct permits {
 	bool reverts; /* what an operator did may be reverted if clients fail because of it */
 };
 
+/* What holter can fail at through a fault of its own host. */
+enum own_task { OWN_POLL = 0, OWN_RECORD, OWN_NOTIFY, OWN_TASK_COUNT };
+
+struct own_fault {
+	bool is_present;
+	char reason[256];
+};
+
 struct snapshot {
 	int refs;
 	uint64_t seq;
@@ -284,6 +293,7 @@ struct snapshot {
 	/* What the names of nodes resolve to, where the join needs it: references. */
 	struct section **addresses;
 	size_t address_count;
+	struct own_fault own_faults[OWN_TASK_COUNT];
 	bool is_job_orphaned; /* the process that ran the cluster's job was on this host, and is gone */
 };
 
@@ -366,6 +376,21 @@ const char *fetch_state_name(enum fetch_state state); /* "never", "ok" … */
 static inline bool snapshot_was_denied(const struct fetch_status *status)
 {
 	return status->state == FETCH_FAILED && snapshot_is_denial(status->failure);
+}
+
+/* `reason` is NULL if there is no fault. Returns whether that is a change. */
+bool snapshot_set_fault(struct own_fault *fault, const char *reason);
+
+/* Whether the last attempt failed because of holter's own host. */
+static inline bool snapshot_failed_here(const struct fetch_status *status)
+{
+	return status->state == FETCH_FAILED && status->failure == FAILURE_OWN_HOST;
+}
+
+/* While this holds, a missing response is no evidence against any node. */
+static inline bool snapshot_cannot_poll(const struct snapshot *snapshot)
+{
+	return snapshot->own_faults[OWN_POLL].is_present;
 }
 
 /* Milliseconds since the data was last known to be true, or -1 where there is none. */

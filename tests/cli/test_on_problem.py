@@ -5,6 +5,7 @@
 
 import email
 import email.policy
+import glob
 import html
 import json
 import os
@@ -22,10 +23,14 @@ import test_serve  # noqa: E402
 from cli_case import STATUS  # noqa: E402
 
 STANDBY = STATUS.replace('standby="false"', 'standby="true"')
+UNFENCED = STATUS.replace('stonith-enabled="true"', 'stonith-enabled="false"')
+FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
+QUEUE = ".local/state/holter/messages-local"
 
 # Notes what it is told, unless it is broken.
 COMMAND = """cd "$(dirname "$0")"
 [ ! -e broken ] || { echo tried >>tries; printf 'no \\033[1mway\\033[0m out\\n' >&2; exit 3; }
+while [ -e "hang-$HOLTER_WHAT-$HOLTER_CODE" ]; do echo >hanging; sleep 0.1; done
 echo "$HOLTER_WHAT $HOLTER_CODE $HOLTER_SUBJECT" >>told
 cat >>json
 """
@@ -43,8 +48,14 @@ class OnProblem(test_serve.Service):
         with open(path, encoding="utf-8") as text:
             return text.read().splitlines()
 
-    def start(self):
-        return self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms")
+    def start(self, **options):
+        return self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", **options)
+
+    def sent(self, code):
+        return [line.split()[0] for line in self.lines("told") if line.split()[1] == code]
+
+    def queued(self, code):
+        return sum(line.startswith("waits") and code in line for line in self.lines(QUEUE))
 
     def logged(self, process):
         """The next line of a service's log. Where none comes, the service is ended, and the line is empty."""
@@ -105,6 +116,50 @@ class OnProblem(test_serve.Service):
         self.write("status.xml", STANDBY.replace('stonith-enabled="true"', 'stonith-enabled="false"'))
         for _ in range(2):
             self.assertRegex(self.logged(process), r"retrying in 5s$")
+
+    def test_a_hung_command_holds_up_only_its_own_problem(self):
+        hang = self.write("hang-begin-node-standby", "")
+        self.start(status=STANDBY)
+        self.wait_for(lambda: self.lines("hanging"))
+        self.write("status.xml", UNFENCED)
+        self.wait_for(lambda: self.sent("stonith-disabled") and self.queued("node-standby") == 2)
+        self.assertEqual(self.sent("node-standby"), [])
+        os.unlink(hang)
+        self.wait_for(lambda: "end" in self.sent("node-standby"))
+        self.assertEqual(self.sent("node-standby"), ["begin", "end"])
+
+    def test_a_failing_command_is_a_problem_until_the_queue_is_sent(self):
+        broken = self.write("broken", "")
+        self.start(status=STANDBY)
+        self.wait_for(lambda: 'code="holter-cannot-notify",severity="warning"' in self.ask("/metrics")[2])
+        self.assertIn('holter_own_fault{task="notify"} 1', self.ask("/metrics")[2])
+        self.assertIn('on-problem: sh: exit status 3"', self.ask("/metrics")[2])
+        os.unlink(broken)
+        self.write("status.xml", UNFENCED)
+        self.wait_for(lambda: "holter-cannot-notify" not in self.ask("/metrics")[2])
+        self.assertIn("begin", self.sent("node-standby"))
+        self.assertEqual(self.sent("holter-cannot-notify"), [])
+
+    def test_a_removed_state_directory_is_restored_with_its_lock(self):
+        self.start(status=STANDBY)
+        self.wait_for(lambda: self.sent("node-standby") and not self.queued(""))
+        os.rename(f"{self.folder.name}/.local", f"{self.folder.name}/gone")
+        self.wait_for(lambda: any("node-standby" in line for line in self.lines(QUEUE)))
+        self.assertIn("another holter serve is sending", self.logged(self.start(status=STANDBY)))
+
+    @unittest.skipUnless(FAKETIME, "libfaketime is not installed")
+    def test_the_queue_survives_clock_steps(self):
+        broken = self.write("broken", "")
+        self.start(status=STANDBY, env={"LD_PRELOAD": FAKETIME[0], "FAKETIME_TIMESTAMP_FILE": self.write("clock", "+0"), "FAKETIME_NO_CACHE": "1",
+                                        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
+        self.wait_for(lambda: self.queued("node-standby") == 1)
+        self.write("clock", "+365d")
+        self.write("status.xml", STATUS)
+        self.wait_for(lambda: self.queued("node-standby") == 2)
+        self.write("clock", "-365d")
+        os.unlink(broken)
+        self.wait_for(lambda: "end" in self.sent("node-standby"), 60)
+        self.assertEqual(self.sent("node-standby"), ["begin", "end"])
 
     def test_a_hostile_name_stays_text(self):
         name = "=1+@n\"'$(touch here)`touch here`\\;<b>\n\x9bend forged"

@@ -40,10 +40,10 @@ class Service(cli_case.Case):
         os.replace(super().write(name + ".new", text), path := os.path.join(self.folder.name, name))
         return path
 
-    def serve(self, *args, sources=None, status=STATUS, own_session=False):
+    def serve(self, *args, sources=None, status=STATUS, own_session=False, env=None):
         """Starts it on a free port of this host, and waits until it has read the cluster."""
         status = self.write("status.xml", status)
-        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name}
+        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name, **(env or {})}
         sources = sources or [f"--pacemaker=file:{status}"]
         process = subprocess.Popen([HOLTER, "serve", "--listen=127.0.0.1:0", "--interval=50ms", *sources, *args],
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environment, start_new_session=own_session)

@@ -154,3 +154,14 @@ tests:
         eval_time: 26h
         exp_samples:
           - { labels: '{instance="n1:9664"}', value: 1 }
+
+  - name: a fault of holter's host is not the cluster's
+    interval: 1m
+    input_series:
+      - series: holter_problem{job="cluster", instance="n1:9664", code="holter-cannot-record", severity="warning", consequence="false", acknowledged="false"}
+        values: 1x10
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="HolterFault"}', value: 1 }

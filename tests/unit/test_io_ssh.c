@@ -5,10 +5,14 @@
 
 #include "config.h"
 
+#include <glob.h>
+#include <libgen.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -27,7 +31,8 @@ static int setup(void **state)
 	if (io_run_setup(state) != 0)
 		return -1;
 	struct io_run *run = *state;
-	io_set_folder(run->io, run->folder);
+	io_allow_ssh(run->io);
+	setenv("XDG_RUNTIME_DIR", run->folder, 1);
 	in_folder(run, "log", log_path, sizeof(log_path));
 	setenv("STAND_IN_LOG", log_path, 1);
 	snprintf(path, sizeof(path), "%s/tests/support/bin:/usr/bin:/bin", getenv("HOLTER_SRCDIR"));
@@ -272,6 +277,18 @@ static bool is_down(void *arg)
 	return !io_host_is_up(run->io, "node1");
 }
 
+/* The control socket of the only connection. */
+static char *find_control(const struct io_run *run, char path[static 100])
+{
+	glob_t found;
+	snprintf(path, 100, "%s/holter-sandbox-*/*", run->folder);
+	assert_int_equal(glob(path, 0, NULL, &found), 0);
+	assert_int_equal(found.gl_pathc, 1);
+	snprintf(path, 100, "%s", found.gl_pathv[0]);
+	globfree(&found);
+	return path;
+}
+
 /* A master that is killed outright leaves its control socket. */
 static void a_lost_connection_is_made_again(void **state)
 {
@@ -284,7 +301,7 @@ static void a_lost_connection_is_made_again(void **state)
 	ask_anew(run, &answer, &request);
 	for (size_t i = 0; i < ARRAY_SIZE(signals); i++) {
 		char pid[16] = "";
-		FILE *in = fopen(in_folder(run, "1", control, sizeof(control)), "r");
+		FILE *in = fopen(find_control(run, control), "r");
 		assert_non_null(in);
 		assert_non_null(fgets(pid, sizeof(pid), in));
 		fclose(in);
@@ -298,20 +315,84 @@ static void a_lost_connection_is_made_again(void **state)
 	typed_answer_done(&answer);
 }
 
-static void a_client_without_its_master_fails_in_words(void **state)
+static struct outcome run_on_node1(struct io_run *run, const char *script)
 {
-	struct io_run *run = *state;
 	const char *argv[4];
 	struct typed_answer answer = { 0 };
-	char control[100];
-	struct request request = on_host("node1", "echo here", argv);
+	struct request request = on_host("node1", script, argv);
 	ask_anew(run, &answer, &request);
+	const struct outcome outcome = answer.outcome;
 	typed_answer_done(&answer);
-	assert_int_equal(unlink(in_folder(run, "1", control, sizeof(control))), 0);
-	ask_anew(run, &answer, &request);
-	assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
-	assert_non_null(strstr(answer.outcome.reason, "ssh node1: "));
-	assert_non_null(strstr(answer.outcome.reason, "Connection closed"));
+	return outcome;
+}
+
+static void a_removed_control_socket_is_replaced(void **state)
+{
+	char control[100];
+	run_on_node1(*state, "true");
+	assert_int_equal(unlink(find_control(*state, control)), 0);
+	assert_int_equal(run_on_node1(*state, "exit 7").exit_status, 7);
+	assert_int_equal(calls("master node1"), 2);
+}
+
+static void another_directory_under_the_old_name_is_left_alone(void **state)
+{
+	char path[100];
+	run_on_node1(*state, "true");
+	assert_int_equal(unlink(find_control(*state, path)), 0);
+	const char *directory = dirname(path);
+	assert_int_equal(rmdir(directory), 0);
+	assert_int_equal(mkdir(directory, 0700) | chmod(directory, 0755), 0);
+	assert_int_equal(run_on_node1(*state, "exit 7").exit_status, 7);
+	assert_int_equal(rmdir(directory), 0);
+}
+
+static bool has_output(void *user)
+{
+	const struct typed_answer *answer = user;
+	return answer->pieces > 0;
+}
+
+static void a_removed_directory_does_not_cut_off_an_action(void **state)
+{
+	struct io_run *run = *state;
+	char path[100];
+	const char *argv[4];
+	struct typed_answer answer = { 0 };
+	struct request action = on_host("node1", "echo; exec sleep 1000", argv);
+	action.effect = EFFECT_ACT;
+	action.cluster = io_add_cluster(run->io, false);
+	action.timeout_ms = 600000;
+	ask(run, &answer, &action);
+	run_until(run, has_output, &answer);
+	assert_int_equal(unlink(find_control(run, path)), 0);
+	assert_int_equal(rmdir(dirname(path)), 0);
+	assert_true(run_on_node1(run, "true").is_own_fault);
+	assert_false(answer.done);
+	io_cancel(answer.job);
+	assert_int_equal(run_on_node1(run, "exit 7").exit_status, 7);
+	typed_answer_done(&answer);
+}
+
+static void a_missing_ssh_is_a_fault_of_this_host(void **state)
+{
+	assert_false(run_on_node1(*state, "exit 255").is_own_fault);
+	setenv("PATH", "/nonexistent", 1);
+	const struct outcome outcome = run_on_node1(*state, "true");
+	assert_true(outcome.is_own_fault);
+	assert_string_equal(outcome.reason, "ssh: not found");
+}
+
+static void a_lack_of_descriptors_is_a_fault_of_this_host(void **state)
+{
+	struct rlimit limit;
+	getrlimit(RLIMIT_NOFILE, &limit);
+	run_on_node1(*state, "true");
+	assert_int_equal(setrlimit(RLIMIT_NOFILE, &(struct rlimit){ 3, limit.rlim_max }), 0);
+	const bool is_own_fault = run_on_node1(*state, "true").is_own_fault;
+	setrlimit(RLIMIT_NOFILE, &limit);
+	assert_true(is_own_fault);
+	assert_int_equal(run_on_node1(*state, "exit 7").exit_status, 7);
 }
 
 static void serve_line(int fd, unsigned number)
@@ -449,15 +530,17 @@ static void a_read_only_engine_refuses_to_act_there_too(void **state)
 	assert_int_equal(calls("master node1"), 0);
 }
 
-static void without_a_folder_there_is_no_ssh(void **state)
+static void ssh_has_to_be_allowed(void **state)
 {
 	struct io_run *run = *state;
 	const char *argv[4];
 	struct typed_answer answer = { 0 };
 	struct request request = on_host("node1", "echo", argv);
-	io_set_folder(run->io, NULL);
+	io_free(run->io);
+	run->io = io_new(run->loop, false);
 	ask_anew(run, &answer, &request);
-	assert_non_null(strstr(answer.outcome.reason, "no private directory"));
+	assert_non_null(strstr(answer.outcome.reason, "no host is configured"));
+	assert_int_equal(calls("master node1"), 0);
 }
 
 /* Each host has another kind of connection, and answers like any other. */
@@ -581,7 +664,11 @@ int main(void)
 		SSH_TEST(one_that_waits_can_be_cancelled),
 		SSH_TEST(more_than_a_connection_takes_wait),
 		SSH_TEST(a_lost_connection_is_made_again),
-		SSH_TEST(a_client_without_its_master_fails_in_words),
+		SSH_TEST(a_removed_control_socket_is_replaced),
+		SSH_TEST(another_directory_under_the_old_name_is_left_alone),
+		SSH_TEST(a_removed_directory_does_not_cut_off_an_action),
+		SSH_TEST(a_lack_of_descriptors_is_a_fault_of_this_host),
+		SSH_TEST(a_missing_ssh_is_a_fault_of_this_host),
 		SSH_TEST(a_socket_there_is_forwarded_once),
 		SSH_TEST(a_socket_that_is_not_there_is_told),
 		SSH_TEST(what_cannot_be_asked_there_is_refused),
@@ -591,7 +678,7 @@ int main(void)
 		SSH_TEST(a_user_of_ssh_may_have_a_domain),
 		cmocka_unit_test_setup_teardown(a_read_only_engine_refuses_to_act_there_too,
 						io_run_setup_read_only, io_run_teardown),
-		SSH_TEST(without_a_folder_there_is_no_ssh),
+		SSH_TEST(ssh_has_to_be_allowed),
 		cmocka_unit_test(a_reading_ends_there_and_an_action_does_not),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

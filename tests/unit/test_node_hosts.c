@@ -45,7 +45,7 @@ static void a_hung_host_delays_actions_but_no_reads(void **state)
 		 getenv("HOLTER_SRCDIR"));
 	setenv("PATH", path, 1);
 	put_program(run, "cibadmin", "#!/bin/sh\nexit 127\n");
-	io_set_folder(run->io, run->folder);
+	io_allow_ssh(run->io);
 	const char *argv[4];
 	struct request query = shell("true", argv);
 	query.gate = node_hosts_new(run->io, &site, true);

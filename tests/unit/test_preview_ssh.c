@@ -47,7 +47,7 @@ static void stand_in(struct preview_bench *bench, const char *tool, const char *
 static void begin_host(struct preview_bench *bench)
 {
 	char text[4096];
-	io_set_folder(bench->run->io, bench->run->folder);
+	io_allow_ssh(bench->run->io);
 	snprintf(text, sizeof(text), "%s:%s/tests/support/bin:/usr/sbin:/usr/bin:/bin",
 		 bench->run->folder, getenv("HOLTER_SRCDIR"));
 	setenv("PATH", text, 1);

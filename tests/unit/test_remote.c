@@ -66,7 +66,7 @@ static void run_once(struct run *run, const char *spec, enum section_kind sectio
 	struct discovered item = { .reason = NULL };
 	*run = (struct run){ .loop = qb_loop_create(), .arena = arena_new() };
 	run->io = io_new(run->loop, true);
-	io_set_folder(run->io, folder);
+	io_allow_ssh(run->io);
 	assert_true(source_parse(spec, section, run->arena, &item.source, &err));
 	item.source.helper = helper;
 	const struct discovery discovery = { .items = &item, .count = 1 };
@@ -227,7 +227,7 @@ static void a_stream_on_the_next_host_gets_time_to_start(void **state)
 		     "[ $STAND_IN_HOST = first ] || exec cat\n"
 		     "record=$HOLTER_SRCDIR/tests/fixtures/corosync/link-down.record\n"
 		     "wc -c <\"$record\"; cat \"$record\"; exit 1");
-	io_set_folder(run->io, folder);
+	io_allow_ssh(run->io);
 	assert_true(source_parse("ssh:first,second,third", SECTION_COROSYNC, arena, &item.source,
 				 &err));
 	item.source.helper = arena_printf(arena, "%s/one-record", folder);
@@ -289,7 +289,7 @@ static void a_dead_cluster_keeps_no_other_waiting(void **state)
 						.user = &crowd };
 	qb_loop_timer_handle timer;
 	struct error err;
-	io_set_folder(io, folder);
+	io_allow_ssh(io);
 	for (size_t i = 0; i < CROWD; i++) {
 		struct discovered item = { .reason = NULL };
 		const char *spec = i == 0 ? "ssh:silent" : arena_printf(arena, "ssh:good%zu", i);

@@ -210,6 +210,7 @@ static struct folder *make_in(const char *base, struct error *err)
 		error_set(err, "cannot lock %s: %s", path, strerror(errno));
 		if (fd != -1)
 			close(fd);
+		rmdir(path);
 		free(path);
 	}
 	return NULL;
@@ -230,14 +231,42 @@ struct folder *folder_new(struct error *err)
 	return folder;
 }
 
+/* Once the directory is gone, anyone may create another under its name. */
+static bool folder_is_at_path(const struct folder *folder, struct stat *named)
+{
+	struct stat held;
+	return fstat(folder->fd, &held) == 0 && lstat(folder->path, named) == 0 &&
+	       held.st_dev == named->st_dev && held.st_ino == named->st_ino;
+}
+
+bool folder_is_intact(const struct folder *folder)
+{
+	struct stat st;
+	return folder != NULL && folder_is_at_path(folder, &st) && (st.st_mode & 0777) == 0700;
+}
+
+bool folder_renew(struct folder **folder, struct error *err)
+{
+	if (folder_is_intact(*folder))
+		return true;
+	struct folder *fresh = folder_new(err);
+	if (fresh == NULL)
+		return false;
+	folder_free(*folder);
+	*folder = fresh;
+	return true;
+}
+
 void folder_free(struct folder *folder)
 {
 	if (folder == NULL)
 		return;
 	/* A tool that was just told to end may still make a file. */
 	for (int tries = 0; tries < 3; tries++) {
+		struct stat st;
 		empty(folder->fd);
-		if (rmdir(folder->path) == 0 || errno != ENOTEMPTY)
+		if (!folder_is_at_path(folder, &st) || rmdir(folder->path) == 0 ||
+		    errno != ENOTEMPTY)
 			break;
 	}
 	forget(folder);

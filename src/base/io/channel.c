@@ -80,6 +80,8 @@ static void channel_on_end(void *user, const struct outcome *outcome)
 	channel->stream = NULL;
 	channel->is_ready = false;
 	channel->open_ms = clock_mono_ms() + (is_missing ? REOPEN_MISSING_MS : REOPEN_MS);
+	if (outcome->is_own_fault)
+		channel->open_ms = clock_mono_ms() + OPEN_AFTER_MS;
 	timer_stop(&channel->closing);
 	struct channel_query *next;
 	for (struct channel_query *query = LIST_FIRST(&channel->queries); query != NULL;
@@ -87,8 +89,9 @@ static void channel_on_end(void *user, const struct outcome *outcome)
 		struct io_job *job = query->job;
 		next = LIST_NEXT(query, entry);
 		/* A command would have to wait for a new connection to a host that may be dead. */
-		if (outcome->exit_status == EXIT_SSH_FAILED) {
+		if (outcome->exit_status == EXIT_SSH_FAILED || outcome->is_own_fault) {
 			channel_forget(job);
+			job->outcome.is_own_fault = outcome->is_own_fault;
 			io_job_fail_soon(job, "%s", outcome->reason);
 		} else {
 			channel_bypass(job);

@@ -292,6 +292,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 		error_set(err, "cannot create a pipe: %s", strerror(errno));
 	else
 		started = child_spawn(child, &spawn, err);
+	const int error = errno;
 	close_fd(&spawn.in);
 	close_fd(&spawn.out);
 	close_fd(&spawn.err);
@@ -304,6 +305,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	close_fd(&out);
 	close_fd(&error_text);
 	free(child);
+	errno = error;
 	return NULL;
 }
 

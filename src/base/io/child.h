@@ -29,7 +29,7 @@ struct child_calls {
 /* Starts what request->argv says; of `request` argv, env, nice, effect and payload are used, the last until it is
  * released. Where `stream`, its
  * standard input is a pipe that closes when it is released, and a child that closes its output ends
- * although it lives. Otherwise it ends with its output and its exit. NULL with `err`. */
+ * although it lives. Otherwise it ends with its output and its exit. NULL with `err` and errno. */
 struct child *child_start(struct io *io, const struct request *request, bool stream,
 			  const struct child_calls *calls, void *owner, struct error *err);
 
@@ -75,5 +75,5 @@ struct spawn {
 
 /* Starts it in a process group of its own, with all signals as a program expects them (but SIGPIPE, ignored as by us, where it outlives us), no other
  * descriptor than these three (which lie above 2), and our environment but for the language, which is
- * forced: LC_ALL=C.UTF-8, TZ=UTC, no LANGUAGE. False with `err` in plain words: "crm_mon: not found". */
+ * forced: LC_ALL=C.UTF-8, TZ=UTC, no LANGUAGE. False with errno, and `err` in plain words: "crm_mon: not found". */
 bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err);

@@ -33,7 +33,7 @@ static void command_start(struct io_job *job)
 	struct error err;
 	job->state = child_start(job->io, job->request, false, &calls, job, &err);
 	if (job->state == NULL)
-		io_job_fail_soon(job, "%s", err.text);
+		io_job_fail_unstarted(job, &err);
 }
 
 /* Also a job that was given up tells what the child had to say. */

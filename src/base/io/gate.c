@@ -67,9 +67,10 @@ void io_gate_pass(struct io_job *job, const char *host)
 	job->kind->start(job);
 }
 
-void io_gate_refuse(struct io_job *job, const char *reason, bool unproven)
+void io_gate_refuse(struct io_job *job, const char *reason, enum gate_refusal refusal)
 {
 	job->state = NULL;
-	job->outcome.unproven = unproven;
+	job->outcome.unproven = refusal == GATE_UNPROVEN;
+	job->outcome.is_own_fault = refusal == GATE_OWN_FAULT;
 	io_job_fail_soon(job, "%s", reason);
 }

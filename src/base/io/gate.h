@@ -22,5 +22,11 @@ struct io_gate {
  * it never runs over a later one, which could lead to another machine. Neither function calls the job's callbacks before it returns. */
 void io_gate_pass(struct io_job *job, const char *host);
 
-/* Ends the job as TRANSPORT_FAILED. `unproven`: a host responded, but is not the one that the request is for. */
-void io_gate_refuse(struct io_job *job, const char *reason, bool unproven);
+enum gate_refusal {
+	GATE_NO_RESPONSE = 0,
+	GATE_UNPROVEN, /* a host responded, but is not the one that the request is for */
+	GATE_OWN_FAULT, /* this host could not query it */
+};
+
+/* Ends the job as TRANSPORT_FAILED. */
+void io_gate_refuse(struct io_job *job, const char *reason, enum gate_refusal refusal);

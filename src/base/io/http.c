@@ -503,6 +503,8 @@ static void http_start(struct io_job *job)
 		transfer->resolve = resolve_start(job->io, transfer->target.host,
 						  transfer->target.port, looked_up, job, &err);
 		good = transfer->resolve != NULL;
+		if (!good)
+			io_job_note_errno(job, errno);
 	}
 	if (!good)
 		io_job_fail_soon(job, "%s", err.text);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/files/private_folder.h"
 #include "base/io/child.h"
 #include "base/io/io_job.h"
 #include "base/io/list.h"
@@ -48,9 +49,9 @@ unsigned io_add_cluster(struct io *io, bool read_only)
 	return ++io->cluster_count;
 }
 
-void io_set_folder(struct io *io, const char *folder)
+void io_allow_ssh(struct io *io)
 {
-	io->folder = folder;
+	io->allows_ssh = true;
 }
 
 void io_set_login_wait(struct io *io, int64_t ms)
@@ -68,6 +69,7 @@ void io_free(struct io *io)
 	channel_free_all(io);
 	ssh_free(io);
 	children_finish(io);
+	folder_free(io->folder);
 	http_free(io->http);
 	qb_loop_signal_del(io->loop, io->sigchld);
 	work_done(io);
@@ -101,6 +103,9 @@ struct io_job *io_start(struct io *io, const struct request *request,
 	}
 	if ((unsigned)request->kind >= ARRAY_SIZE(kinds))
 		return error_null(err, "unknown request kind %d", (int)request->kind);
+	/* Before the gate, whose approval holds for one connection only. */
+	if (request->host != NULL)
+		ssh_drop_if_unusable(io, request->host);
 	if (request->node != NULL || (request->gate != NULL && request->host != NULL))
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	if (request->query != NULL)

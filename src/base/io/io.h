@@ -30,9 +30,8 @@ unsigned io_add_cluster(struct io *io, bool read_only);
 /* Whether requests that ACT on this cluster are carried out. */
 bool io_may_act(const struct io *io, unsigned cluster);
 
-/* A private folder of this process, borrowed, for the sockets of connections with other hosts. Requests that
- * name a host fail without one. */
-void io_set_folder(struct io *io, const char *folder);
+/* Requests that name a host fail until this is called. */
+void io_allow_ssh(struct io *io);
 
 /* Cancels what still runs, waits for its children (a second for those that heed SIGTERM, then they are
  * killed) and frees the engine. Before qb_loop_destroy(). */

@@ -3,11 +3,14 @@
 
 #include "base/io/io_job.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/clock.h"
 #include "base/log.h"
@@ -108,6 +111,23 @@ static void io_job_end_soon(void *user)
 	io_job_end(user);
 }
 
+void io_job_note_errno(struct io_job *job, int error)
+{
+	if (error == EMFILE || error == ENFILE || error == ENOMEM || error == ENOBUFS ||
+	    error == EAGAIN || error == ENOSPC)
+		job->outcome.is_own_fault = true;
+}
+
+/* Libraries hide a lack of descriptors: libcurl reports it as "Couldn't connect to server". */
+static void io_job_check_descriptors(struct io_job *job)
+{
+	const int fd = open("/", O_PATH | O_CLOEXEC);
+	if (fd == -1)
+		io_job_note_errno(job, errno);
+	else
+		close(fd);
+}
+
 static PRINTF_LIKE(3, 0) void io_job_set_failed(struct io_job *job, enum transport transport,
 						const char *fmt, va_list args)
 {
@@ -115,6 +135,8 @@ static PRINTF_LIKE(3, 0) void io_job_set_failed(struct io_job *job, enum transpo
 	vsnprintf(text, sizeof(text), fmt, args);
 	text_clean(text, job->outcome.reason, sizeof(job->outcome.reason));
 	job->outcome.transport = transport;
+	if (transport == TRANSPORT_FAILED)
+		io_job_check_descriptors(job);
 }
 
 void io_job_fail(struct io_job *job, enum transport transport, const char *fmt, ...)
@@ -133,6 +155,13 @@ void io_job_fail_soon(struct io_job *job, const char *fmt, ...)
 	io_job_set_failed(job, TRANSPORT_FAILED, fmt, args);
 	va_end(args);
 	timer_start(job->io, &job->timer, 0, io_job_end_soon, job);
+}
+
+void io_job_fail_unstarted(struct io_job *job, const struct error *err)
+{
+	io_job_note_errno(job, errno);
+	job->outcome.unstarted = true;
+	io_job_fail_soon(job, "%s", err->text);
 }
 
 static void io_job_on_deadline(void *user)

@@ -90,5 +90,11 @@ void io_job_fail(struct io_job *job, enum transport transport, const char *fmt, 
 /* As io_job_fail() with TRANSPORT_FAILED, in the next turn of the loop. */
 void io_job_fail_soon(struct io_job *job, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
+/* Marks the coming failure as this host's own if `error`, an errno, is a lack of resources. */
+void io_job_note_errno(struct io_job *job, int error);
+
+/* As io_job_fail_soon(), right after child_start() has failed and set errno. */
+void io_job_fail_unstarted(struct io_job *job, const struct error *err);
+
 /* Milliseconds until the deadline, at least 0. */
 int64_t io_job_time_left(const struct io_job *job);

@@ -58,3 +58,6 @@ unsigned ssh_connection(const struct io *io, const char *host);
 
 /* Closes all connections. No job may be left. */
 void ssh_free(struct io *io);
+
+/* Closes the connection to a host if its local sockets are gone. The next request reconnects. */
+void ssh_drop_if_unusable(struct io *io, const char *host);

@@ -121,6 +121,8 @@ struct outcome {
 	bool unreached; /* likewise: the connection was neither accepted nor refused */
 	bool lacks_ca; /* HTTP: this host's CA certificates are missing or unreadable */
 	bool lacks_session; /* sshd's MaxSessions leaves no room for it */
+	bool unstarted; /* its child process could not be started */
+	bool is_own_fault; /* this host caused the failure, which says nothing about the target */
 	bool unproven; /* the gate refused the hosts that responded; nothing has run */
 	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
 };

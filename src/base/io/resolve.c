@@ -4,6 +4,7 @@
 #include "base/io/resolve.h"
 
 #include <arpa/inet.h>
+#include <errno.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -148,8 +149,10 @@ struct resolve *resolve_start(struct io *io, const char *host, uint16_t port,
 	resolve->child = child_start(io, &resolve->request, false, &calls, resolve, err);
 	if (resolve->child != NULL)
 		return resolve;
+	const int error = errno;
 	error_prefix(err, "cannot resolve %s", host);
 	resolve_free(resolve);
+	errno = error;
 	return NULL;
 }
 

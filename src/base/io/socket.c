@@ -169,6 +169,7 @@ static void try_failed(struct io_job *job, int error)
 	job->outcome.no_listener = error == ECONNREFUSED;
 	job->outcome.unreached = error != ECONNREFUSED;
 	job->outcome.error = error;
+	io_job_note_errno(job, error);
 	io_job_fail_soon(job, "cannot connect to %s: %s", job->request->target, strerror(error));
 }
 
@@ -286,7 +287,7 @@ static void socket_start(struct io_job *job)
 	job->doing = "resolving the host name";
 	talk->resolve = resolve_start(job->io, host, port, looked_up, job, &err);
 	if (talk->resolve == NULL)
-		io_job_fail_soon(job, "%s", err.text);
+		io_job_fail_unstarted(job, &err);
 }
 
 static void socket_stop(struct io_job *job)

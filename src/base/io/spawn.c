@@ -237,5 +237,6 @@ bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 	posix_spawnattr_destroy(&attributes);
 	posix_spawn_file_actions_destroy(&files);
 	arena_free(arena);
+	errno = rc;
 	return rc == 0;
 }

@@ -7,11 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
 #include "base/host.h"
 #include "base/io/dead_hosts.h"
 #include "base/io/io_job.h"
@@ -75,6 +77,7 @@ struct link {
 	const char *doing;
 	enum link_state state;
 	enum ssh_way way;
+	bool has_control; /* `own_control` existed when the connection came up */
 	bool greets; /* its shell says something before each answer */
 	struct request settings; /* asks where the person's own master is */
 	struct io_job *asking;
@@ -82,7 +85,8 @@ struct link {
 	struct request request;
 	struct io_job *master;
 	struct timer limit;
-	struct timer watch; /* connecting: checks for a hung login; down: reconnects */
+	struct timer
+		watch; /* connecting: checks for a hung login; up: drops it; down: reconnects */
 	int64_t begun_ms; /* monotonic: when the last attempt to connect began */
 	int64_t wanted_ms; /* monotonic: when the last request came */
 	struct remote *first; /* jobs that wait, in their order */
@@ -189,6 +193,103 @@ static void link_down(struct link *link, const char *reason)
 	fail_waiting(link, NULL, reason, false);
 }
 
+/* Faults of this host. */
+
+static const char lost_directory[] = "the directory for ssh's sockets was removed";
+
+static bool ssh_has_directory(const struct link *link)
+{
+	const struct folder *folder = link->io->folder;
+	return link->own_control != NULL && folder_is_intact(folder) &&
+	       text_has_prefix(link->own_control, folder_path(folder));
+}
+
+static bool ssh_has_sockets(const struct link *link)
+{
+	struct stat st;
+	if (!link->has_control)
+		return true;
+	for (const struct forward *each = link->forwards; each != NULL; each = each->next) {
+		if (each->state == FORWARD_THERE && lstat(each->local, &st) == -1)
+			return false;
+	}
+	return lstat(link->own_control, &st) == 0;
+}
+
+static const char *ssh_name_socket(struct link *link)
+{
+	struct io *io = link->io;
+	return arena_printf(link->arena, "%s/%zu", folder_path(io->folder), ++io->folder_files);
+}
+
+/* Gives a link that is down a place for its sockets. */
+static bool ssh_provide_directory(struct link *link, struct error *err)
+{
+	if (ssh_has_directory(link))
+		return true;
+	if (!folder_renew(&link->io->folder, err))
+		return false;
+	link->control = link->own_control = ssh_name_socket(link);
+	for (struct forward *each = link->forwards; each != NULL; each = each->next)
+		each->local = NULL;
+	return true;
+}
+
+/* Whether an ssh process has failed because of this host. */
+static bool ssh_is_own_fault(const struct outcome *outcome)
+{
+	return outcome->is_own_fault || outcome->unstarted ||
+	       (outcome->exit_status == EXIT_SSH_FAILED &&
+		ssh_error_is_local(outcome->stderr_text));
+}
+
+/* The reason does not name the link's host, which is not to blame. */
+static void ssh_fail_job_here(struct remote *remote, const char *reason)
+{
+	if (remote->waits)
+		unqueue(remote);
+	remote->job->outcome.is_own_fault = true;
+	io_job_fail_soon(remote->job, "%s", reason);
+}
+
+static void ssh_fail_queue_here(struct link *link, const char *reason)
+{
+	while (link->first != NULL)
+		ssh_fail_job_here(link->first, reason);
+}
+
+static bool ssh_is_acting(const struct link *link)
+{
+	for (const struct io_job *job = link->io->jobs; job != NULL; job = job->next) {
+		const struct remote *remote = job->remote;
+		if (remote != NULL && remote->link == link && !remote->waits &&
+		    remote->asked->effect == EFFECT_ACT)
+			return true;
+	}
+	return false;
+}
+
+/* Closes a connection that can take no new requests, unless that would cut off an action. */
+static void ssh_drop(void *user)
+{
+	struct link *link = user;
+	if (ssh_is_acting(link))
+		return;
+	/* A missing socket alone proves no fault here: ssh removes it when the host disconnects. */
+	const bool is_own_fault = !ssh_has_directory(link);
+	for (struct io_job *job = link->io->jobs; is_own_fault && job != NULL; job = job->next) {
+		if (job->remote != NULL && job->remote->link == link)
+			ssh_fail_job_here(job->remote, lost_directory);
+	}
+	io_job_cancel(link->master);
+	link_down(link, is_own_fault ? lost_directory : "connection closed");
+	/* The old master removes its socket as it exits, when the next one may be running. */
+	if (!is_own_fault)
+		link->control = link->own_control = ssh_name_socket(link);
+}
+
+/* Connecting. */
+
 static void link_connect(struct link *link);
 
 /* Stops waiting for a login that hangs. It continues in the background, and may still succeed. */
@@ -208,6 +309,11 @@ static void ssh_check_login(void *user)
 static void ssh_open(void *user)
 {
 	struct link *link = user;
+	struct error err;
+	if (!ssh_provide_directory(link, &err)) {
+		ssh_fail_queue_here(link, err.text);
+		return;
+	}
 	arena_free(link->words);
 	link->words = arena_new();
 	link->connection++;
@@ -283,8 +389,11 @@ static void master_done(void *user, const struct outcome *outcome)
 	bool connecting = link->state == LINK_CONNECTING && !link->io->ending;
 	explain(outcome, reason, sizeof(reason));
 	link->master = NULL;
-	if (connecting && link->way == SSH_WAY_OWN &&
-	    strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
+	if (ssh_is_own_fault(outcome)) {
+		ssh_fail_queue_here(link, reason);
+		link_down(link, reason);
+	} else if (connecting && link->way == SSH_WAY_OWN &&
+		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
 		link->way = SSH_WAY_OLD;
 		link_connect(link);
 	} else if (connecting && link->way != SSH_WAY_THEIRS &&
@@ -308,6 +417,7 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	if (link->state != LINK_CONNECTING)
 		return true;
 	log_info("ssh %s: connected", link->host);
+	link->has_control = access(link->own_control, F_OK) == 0;
 	link->greets = link->master->greeting.len > 0;
 	link->room = SESSIONS_MAX;
 	timer_stop(&link->limit);
@@ -355,8 +465,6 @@ static struct link *link_new(struct io *io, const char *host)
 	link->arena = arena_new();
 	link->host = arena_strdup(link->arena, host);
 	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
-	link->control = arena_printf(link->arena, "%s/%zu", io->folder, ++io->folder_files);
-	link->own_control = link->control;
 	link->room = SESSIONS_MAX;
 	link->next = io->links;
 	io->links = link;
@@ -383,16 +491,24 @@ static void forward_done(void *user, const struct outcome *outcome)
 		return;
 	}
 	forward->state = FORWARD_ABSENT;
-	fail_waiting(forward->link, forward, explain(outcome, reason, sizeof(reason)), false);
+	if (ssh_is_own_fault(outcome))
+		ssh_fail_queue_here(forward->link, explain(outcome, reason, sizeof(reason)));
+	else
+		fail_waiting(forward->link, forward, explain(outcome, reason, sizeof(reason)),
+			     false);
 }
 
 /* The command lines of a connection are made once for it. */
 static void forward_prepare(struct forward *forward)
 {
-	const struct link *link = forward->link;
+	struct link *link = forward->link;
 	if (forward->connection == link->connection)
 		return;
 	forward->connection = link->connection;
+	if (forward->local == NULL) {
+		forward->local = ssh_name_socket(link);
+		forward->target = arena_printf(link->arena, "unix:%s", forward->local);
+	}
 	forward->request = (struct request){
 		.kind = REQUEST_COMMAND,
 		.argv = ssh_forward_argv(link->host, link->control, forward->local, forward->remote,
@@ -433,9 +549,6 @@ static struct forward *forward_for(struct link *link, const char *target)
 	forward = arena_alloc(link->arena, sizeof(*forward));
 	forward->link = link;
 	forward->remote = arena_strdup(link->arena, remote);
-	forward->local =
-		arena_printf(link->arena, "%s/%zu", link->io->folder, ++link->io->folder_files);
-	forward->target = arena_printf(link->arena, "unix:%s", forward->local);
 	forward->next = link->forwards;
 	link->forwards = forward;
 	return forward;
@@ -496,8 +609,13 @@ static bool ssh_is_crowded_out(const struct remote *remote)
 static void pump(struct link *link)
 {
 	struct remote *next;
-	if (link->state != LINK_UP)
+	if (link->state != LINK_UP || link->first == NULL)
 		return;
+	if (!ssh_has_directory(link)) {
+		ssh_fail_queue_here(link, lost_directory);
+		timer_start(link->io, &link->watch, 0, ssh_drop, link);
+		return;
+	}
 	for (struct remote *remote = link->first; remote != NULL; remote = next) {
 		next = remote->next;
 		if (is_ready(remote)) {
@@ -534,8 +652,8 @@ static const struct remote_end away = { .goes_on = goes_on, .leave = leave };
 static void remote_start(struct io_job *job)
 {
 	struct io *io = job->io;
-	if (io->folder == NULL) {
-		io_job_fail_soon(job, "no private directory for ssh connections");
+	if (!io->allows_ssh) {
+		io_job_fail_soon(job, "ssh is not used, because no host is configured");
 		return;
 	}
 	struct link *link = link_find(io, job->request->host);
@@ -572,6 +690,8 @@ static void remote_stop(struct io_job *job UNUSED)
 static void judge_end(const struct remote *remote, struct outcome *outcome)
 {
 	const char *host = remote->link->host;
+	if (remote->session && outcome->unstarted)
+		outcome->is_own_fault = true;
 	if (remote->session && outcome->transport == TRANSPORT_OK &&
 	    outcome->exit_status == EXIT_SSH_FAILED) {
 		char reason[sizeof(outcome->reason) / 2];
@@ -629,6 +749,10 @@ static void probe_done(void *user, const struct outcome *outcome)
 	char reason[sizeof(outcome->reason)];
 	forward->job = NULL;
 	forward->state = FORWARD_ABSENT;
+	if (outcome->is_own_fault) {
+		ssh_fail_queue_here(forward->link, outcome->reason);
+		return;
+	}
 	if (forward->remote[0] != '/') {
 		snprintf(reason, sizeof(reason),
 			 "cannot connect to %.80s: no process is listening, or sshd forbids "
@@ -686,8 +810,8 @@ static bool goes_on(struct io_job *job)
 			 (remote->forward->state == FORWARD_THERE ||
 			  remote->forward->state == FORWARD_PROBED);
 	bool over = outcome->transport == TRANSPORT_OK || outcome->transport == TRANSPORT_FAILED;
-	if (outcome->bytes > 0 || !over || remote->link->state != LINK_UP ||
-	    (!forwarded && !remote->session))
+	if (outcome->bytes > 0 || !over || outcome->is_own_fault ||
+	    remote->link->state != LINK_UP || (!forwarded && !remote->session))
 		return false;
 	/* What the transport has to say is told when it stops. */
 	job->kind->stop(job);
@@ -731,6 +855,14 @@ unsigned ssh_connection(const struct io *io, const char *host)
 			return link->state == LINK_UP ? link->connection : 0;
 	}
 	return 0;
+}
+
+void ssh_drop_if_unusable(struct io *io, const char *host)
+{
+	struct link *link = link_find(io, host);
+	if (link != NULL && link->state == LINK_UP &&
+	    (!ssh_has_directory(link) || !ssh_has_sockets(link)))
+		ssh_drop(link);
 }
 
 void ssh_free(struct io *io)

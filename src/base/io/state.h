@@ -16,6 +16,7 @@
 
 struct channel;
 struct child;
+struct folder;
 struct http;
 struct io_job;
 struct link;
@@ -47,7 +48,8 @@ struct io {
 	size_t job_count;
 	struct child *children; /* of jobs, and those that are being ended */
 	struct http *http; /* NULL until the first HTTP request */
-	const char *folder; /* private, for ssh's sockets; NULL: none was given */
+	bool allows_ssh;
+	struct folder *folder; /* for ssh's sockets; NULL until the first connection */
 	size_t folder_files; /* names that were given out in it */
 	TAILQ_HEAD(works, work) works; /* under way, the next first (base/io/work.h) */
 	struct watch

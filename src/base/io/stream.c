@@ -133,7 +133,7 @@ static void stream_start(struct io_job *job)
 	job->state = stream;
 	stream->child = child_start(job->io, job->request, true, &calls, job, &err);
 	if (stream->child == NULL)
-		io_job_fail_soon(job, "%s", err.text);
+		io_job_fail_unstarted(job, &err);
 }
 
 bool stream_send(struct io_job *job, const char *data, size_t len)

@@ -22,10 +22,15 @@
 #include "cli/serve/message.h"
 #include "cli/serve/notification_filter.h"
 
+struct delivery;
+
 /* A message that was not delivered yet. */
 struct waiting {
 	struct message message;
 	unsigned failures;
+	/* Not stored: */
+	int64_t due_ms; /* of the next attempt; monotonic */
+	struct delivery *delivery; /* the attempt that is running, or NULL */
 };
 
 struct waiting_list {

@@ -7,11 +7,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -34,7 +36,23 @@
 /* Limit of the command's output, which is ignored. */
 #define OUTPUT_MAX 1048576
 
-#define NOTHING ((size_t)-1)
+/* Commands run one at a time, which keeps all messages in order, until one has taken this long. */
+#define SLOW_MS 500
+
+/* Most commands that run at once. Retries leave room for new messages. */
+#define RUNNING_MAX  32
+#define RETRYING_MAX 8
+
+/* One run of the command. */
+struct delivery {
+	struct messenger *messenger;
+	struct io_job *job;
+	struct request request;
+	struct arena *environment;
+	char *payload;
+	struct timer patience; /* runs for the first SLOW_MS */
+	bool is_slow;
+};
 
 struct messenger {
 	struct messenger_options options;
@@ -49,15 +67,9 @@ struct messenger {
 	struct notification_filter filter;
 	struct waiting_list waiting;
 	int64_t ahead_ms; /* for clock_was_set() */
-	int64_t pause_ms; /* after the last failure; 0: the last attempt succeeded */
-	int64_t again_ms; /* time of the next attempt, monotonic */
-
-	/* The message that is being delivered. */
-	size_t current; /* index, or NOTHING */
-	struct io_job *job;
-	struct request request;
-	struct arena *environment;
-	char *payload;
+	size_t running; /* deliveries */
+	size_t slow; /* of those */
+	struct error failure; /* the last one; "": none since the start */
 };
 
 /* State file. */
@@ -75,6 +87,22 @@ static void messenger_load(struct messenger *m)
 			log_warning("%s", err.text);
 	}
 	bytes_done(&text);
+}
+
+/* Restores the lock and the file if they were removed. If another process has taken the new lock
+ * first, it reports the problems from now on, and this one only empties its queue. */
+static void messenger_restore_files(struct messenger *m)
+{
+	if (!m->sends || m->path == NULL)
+		return;
+	if (!state_is_held(m->path, m->lock)) {
+		state_unlock(m->lock);
+		m->sends = state_hold(m->path, &m->lock);
+	}
+	if (!m->sends)
+		notification_filter_done(&m->filter);
+	else if (m->filter.count + m->waiting.count > 0 && access(m->path, F_OK) == -1)
+		m->changed = true;
 }
 
 /* Whether this process sends the messages. If another one does, this one takes over when that ends, with the messages that are
@@ -98,6 +126,7 @@ static bool messenger_take_over(struct messenger *m)
 			"on-problem: this holter serve is now sending notifications for cluster %s",
 			m->cluster);
 	m->sends = true;
+	m->yields = false;
 	return true;
 }
 
@@ -106,7 +135,7 @@ static void messenger_save(struct messenger *m)
 	struct error err = { "out of memory" };
 	char *text = NULL;
 	size_t len;
-	FILE *out = m->changed && m->path != NULL ? open_memstream(&text, &len) : NULL;
+	FILE *out = m->changed && m->sends && m->path != NULL ? open_memstream(&text, &len) : NULL;
 	if (out == NULL)
 		return;
 	messages_save(&m->filter, &m->waiting, out);
@@ -120,55 +149,79 @@ static void messenger_save(struct messenger *m)
 
 /* Delivering. */
 
-static void messenger_fail(struct messenger *m, const struct outcome *outcome)
+static int64_t messenger_pause_ms(unsigned failures)
 {
-	char why[400];
-	struct waiting *waiting = &m->waiting.items[m->current];
-	if (outcome->transport != TRANSPORT_OK)
-		snprintf(why, sizeof(why), "%s", outcome->reason);
-	else if (outcome->signal != 0)
-		snprintf(why, sizeof(why), "%.100s was killed by signal %d", m->options.argv[0],
-			 outcome->signal);
-	else
-		snprintf(why, sizeof(why), "%.100s: exit status %d: %.200s", m->options.argv[0],
-			 outcome->exit_status, outcome->stderr_text);
-	/* A big failure begins many problems at once. If all of their messages fail for the first time, that is one failure. */
-	bool again = waiting->failures++ > 0;
-	if (m->pause_ms == 0)
-		m->pause_ms = PAUSE_FIRST_MS;
-	else if (again)
-		m->pause_ms = MIN(2 * m->pause_ms, PAUSE_MOST_MS);
-	m->again_ms = clock_mono_ms() + m->pause_ms;
-	log_warning("on-problem: %s; %zu queued, retrying in %s", why, m->waiting.count,
-		    CLOCK_DURATION(m->pause_ms));
+	int64_t pause_ms = PAUSE_FIRST_MS;
+	for (; failures > 1 && pause_ms < PAUSE_MOST_MS; failures--)
+		pause_ms *= 2;
+	return MIN(pause_ms, PAUSE_MOST_MS);
 }
 
-static void messenger_end_delivery(struct messenger *m)
+/* Only the log gets the command's standard error, which may show a webhook's secret URL. */
+static void messenger_fail(struct messenger *m, struct waiting *waiting,
+			   const struct outcome *outcome)
 {
-	arena_free(m->environment);
-	free(m->payload);
-	m->environment = NULL;
-	m->payload = NULL;
-	m->job = NULL;
-	m->current = NOTHING;
+	const char *command = m->options.argv[0];
+	if (outcome->transport != TRANSPORT_OK)
+		error_set(&m->failure, "on-problem: %s", outcome->reason);
+	else if (outcome->signal != 0)
+		error_set(&m->failure, "on-problem: %.100s was killed by signal %d", command,
+			  outcome->signal);
+	else
+		error_set(&m->failure, "on-problem: %.100s: exit status %d", command,
+			  outcome->exit_status);
+	const int64_t pause_ms = messenger_pause_ms(++waiting->failures);
+	waiting->due_ms = clock_mono_ms() + pause_ms;
+	log_warning("%s%s%.200s; %zu queued, retrying in %s", m->failure.text,
+		    outcome->stderr_text[0] == '\0' ? "" : ": ", outcome->stderr_text,
+		    m->waiting.count, CLOCK_DURATION(pause_ms));
+}
+
+static void messenger_end_delivery(struct messenger *m, struct waiting *waiting)
+{
+	struct delivery *delivery = waiting->delivery;
+	if (delivery == NULL)
+		return;
+	m->running--;
+	m->slow -= delivery->is_slow;
+	io_cancel(delivery->job);
+	timer_stop(&delivery->patience);
+	arena_free(delivery->environment);
+	free(delivery->payload);
+	free(delivery);
+	waiting->delivery = NULL;
 }
 
 static void messenger_deliver(struct messenger *m);
 
 static void messenger_done(void *user, const struct outcome *outcome)
 {
-	struct messenger *m = user;
-	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0) {
-		messages_file_waiting_remove(&m->waiting, m->current);
-		m->pause_ms = 0;
-		m->again_ms = 0;
-	} else {
-		messenger_fail(m, outcome);
-	}
+	struct delivery *delivery = user;
+	struct messenger *m = delivery->messenger;
+	size_t at = 0;
+	while (m->waiting.items[at].delivery != delivery)
+		at++;
+	delivery->job = NULL;
+	messenger_end_delivery(m, &m->waiting.items[at]);
 	m->changed = true;
-	messenger_end_delivery(m);
-	messenger_save(m);
+	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0) {
+		messages_file_waiting_remove(&m->waiting, at);
+		messenger_save(m);
+		/* The command works again. */
+		for (size_t i = 0; i < m->waiting.count; i++)
+			m->waiting.items[i].due_ms = 0;
+	} else {
+		messenger_fail(m, &m->waiting.items[at], outcome);
+	}
 	messenger_deliver(m);
+}
+
+static void messenger_on_slow(void *user)
+{
+	struct delivery *delivery = user;
+	delivery->is_slow = true;
+	delivery->messenger->slow++;
+	messenger_deliver(delivery->messenger);
 }
 
 /* Whether an older message about the same problem has to be sent first. */
@@ -181,54 +234,64 @@ static bool messenger_is_behind(const struct waiting_list *list, size_t index)
 	return false;
 }
 
-/* Returns the oldest of the messages that failed least often, or NOTHING. */
-static size_t messenger_find_next(const struct messenger *m)
+/* Of the messages that can start now, returns the oldest that failed least often, or NULL. */
+static struct waiting *messenger_find_next(const struct messenger *m)
 {
-	const struct waiting *items = m->waiting.items;
-	size_t next = NOTHING;
+	const int64_t now_ms = clock_mono_ms();
+	struct waiting *next = NULL;
+	if (m->running >= RUNNING_MAX || (m->running > 0 && m->slow == 0))
+		return NULL;
 	for (size_t i = 0; i < m->waiting.count; i++) {
-		if ((next == NOTHING || items[i].failures < items[next].failures) &&
+		struct waiting *each = &m->waiting.items[i];
+		if (each->delivery != NULL || each->due_ms > now_ms ||
+		    (each->failures > 0 && m->running >= RETRYING_MAX))
+			continue;
+		if ((next == NULL || each->failures < next->failures) &&
 		    !messenger_is_behind(&m->waiting, i))
-			next = i;
+			next = each;
 	}
-	if (next != NOTHING && items[next].failures > 0 && clock_mono_ms() < m->again_ms)
-		return NOTHING;
 	return next;
 }
 
-static void messenger_deliver(struct messenger *m)
+static void messenger_start_delivery(struct messenger *m, struct waiting *waiting)
 {
 	static const struct io_callbacks callbacks = { .done = messenger_done };
 	struct error err;
-	size_t next = m->job != NULL ? NOTHING : messenger_find_next(m);
-	if (next == NOTHING)
-		return;
-	const struct message *message = &m->waiting.items[next].message;
-	m->current = next;
-	m->environment = arena_new();
 	size_t len;
-	FILE *out = open_memstream(&m->payload, &len);
+	struct delivery *delivery = xcalloc(1, sizeof(*delivery));
+	delivery->messenger = m;
+	delivery->environment = arena_new();
+	FILE *out = open_memstream(&delivery->payload, &len);
 	if (out == NULL)
 		die("out of memory");
-	message_write_json(message, out);
+	message_write_json(&waiting->message, out);
 	if (fclose(out) != 0)
 		die("out of memory");
-	m->request = (struct request){
+	delivery->request = (struct request){
 		.kind = REQUEST_COMMAND,
 		.argv = m->options.argv,
-		.env = message_environment(message, m->environment),
-		.payload = m->payload,
+		.env = message_environment(&waiting->message, delivery->environment),
+		.payload = delivery->payload,
 		.payload_len = len,
 		.timeout_ms = TIMEOUT_MS,
 		.max_bytes = OUTPUT_MAX,
 	};
-	m->job = io_start(m->options.io, &m->request, &callbacks, m, &err);
-	if (m->job == NULL) {
+	waiting->delivery = delivery;
+	m->running++;
+	timer_start(m->options.io, &delivery->patience, SLOW_MS, messenger_on_slow, delivery);
+	delivery->job = io_start(m->options.io, &delivery->request, &callbacks, delivery, &err);
+	if (delivery->job == NULL) {
 		struct outcome outcome = { .transport = TRANSPORT_FAILED };
 		snprintf(outcome.reason, sizeof(outcome.reason), "%.255s", err.text);
-		messenger_fail(m, &outcome);
-		messenger_end_delivery(m);
+		messenger_fail(m, waiting, &outcome);
+		messenger_end_delivery(m, waiting);
 	}
+}
+
+static void messenger_deliver(struct messenger *m)
+{
+	for (struct waiting *next; (next = messenger_find_next(m)) != NULL;)
+		messenger_start_delivery(m, next);
 }
 
 /* The messenger. */
@@ -239,13 +302,12 @@ static void messenger_add_message(void *user, const struct message *message)
 	struct message copy = message_copy(message);
 	m->changed = true;
 	if (m->waiting.count >= WAITING_MAX) {
-		/* The message that is being delivered stays. */
-		size_t oldest = m->current == 0;
+		size_t oldest = 0;
+		while (m->waiting.items[oldest].delivery != NULL)
+			oldest++;
 		log_error("on-problem: the queue is full; dropped this notification: %s",
 			  m->waiting.items[oldest].message.texts[MESSAGE_TEXT]);
 		messages_file_waiting_remove(&m->waiting, oldest);
-		if (m->current != NOTHING && m->current > oldest)
-			m->current--;
 	}
 	messages_waiting_add(&m->waiting, &copy, 0);
 }
@@ -260,10 +322,9 @@ static bool messenger_is_whole(const struct snapshot *snapshot)
 	return true;
 }
 
-void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms)
+static void messenger_queue_changes(struct messenger *m, const struct world_cluster *wc,
+				    int64_t now_ms)
 {
-	if (wc->problems == NULL || !messenger_take_over(m))
-		return;
 	m->filter.cluster = text_or(wc->name, m->cluster);
 	notification_filter_clock_set(&m->filter, clock_was_set(&m->ahead_ms));
 	struct arena *arena = arena_new();
@@ -272,6 +333,13 @@ void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t 
 				messenger_is_whole(wc->cluster->snapshot), now_ms,
 				messenger_add_message, m);
 	arena_free(arena);
+}
+
+void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms)
+{
+	messenger_restore_files(m);
+	if (wc->problems != NULL && messenger_take_over(m))
+		messenger_queue_changes(m, wc, now_ms);
 	messenger_save(m);
 	messenger_deliver(m);
 }
@@ -284,7 +352,6 @@ struct messenger *messenger_new(const struct messenger_options *options, const c
 	m->arena = arena_new();
 	m->filter.cluster = m->cluster = arena_strdup(m->arena, cluster);
 	m->filter.settle_ms = options->settle_ms;
-	m->current = NOTHING;
 	m->lock = -1;
 	m->path = state_path("messages-", cluster, m->arena, &err);
 	if (m->path == NULL)
@@ -297,8 +364,8 @@ void messenger_free(struct messenger *m)
 {
 	if (m == NULL)
 		return;
-	io_cancel(m->job);
-	messenger_end_delivery(m);
+	for (size_t i = 0; i < m->waiting.count; i++)
+		messenger_end_delivery(m, &m->waiting.items[i]);
 	m->changed = m->sends;
 	messenger_save(m);
 	state_unlock(m->lock);
@@ -311,4 +378,13 @@ void messenger_free(struct messenger *m)
 const char *messenger_cluster(const struct messenger *m)
 {
 	return m->cluster;
+}
+
+const char *messenger_fault(const struct messenger *m)
+{
+	for (size_t i = 0; m->failure.text[0] != '\0' && i < m->waiting.count; i++) {
+		if (m->waiting.items[i].failures > 0)
+			return m->failure.text;
+	}
+	return NULL;
 }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A messenger runs the command of on-problem for each message of a cluster, one at a time. After a failure it tries again with
- * growing pauses, also after a restart. Messages about other problems do not wait for that. */
+/* A messenger runs the on-problem command for each message of a cluster, and retries with growing
+ * pauses, also after a restart. Messages about one problem keep their order. Those about other
+ * problems wait neither for a retry nor for a command that hangs. */
 
 #pragma once
 
@@ -26,3 +27,6 @@ const char *messenger_cluster(const struct messenger *m);
 
 /* Compares the current problems with the reported ones, and sends the messages that are due; call it each second. */
 void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms);
+
+/* Why a queued message could not be sent, or NULL if none has failed. */
+const char *messenger_fault(const struct messenger *m);

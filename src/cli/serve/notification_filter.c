@@ -172,7 +172,8 @@ static bool notification_filter_is_silent(const struct look *look, const struct 
 
 static void notification_filter_check(const struct look *look, const struct problem *problem)
 {
-	if (problem->severity < SEVERITY_UNKNOWN)
+	/* A message about the failing command would only arrive once it is no longer true. */
+	if (problem->severity < SEVERITY_UNKNOWN || problem->id == PROBLEM_HOLTER_CANNOT_NOTIFY)
 		return;
 	struct notification_filter_problem *p = notification_filter_find(look->filter, problem);
 	const bool silent = notification_filter_is_silent(look, problem);

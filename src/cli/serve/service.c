@@ -9,7 +9,6 @@
 
 #include "base/clock.h"
 #include "base/clock_watch.h"
-#include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -101,8 +100,11 @@ static void service_messages_due(void *data)
 	if (!service->settled)
 		return;
 	const struct world world = service_world(service);
-	for (size_t i = 0; i < world.count; i++)
+	for (size_t i = 0; i < world.count; i++) {
 		messenger_run(service->messengers[i], &world.clusters[i], world.now_ms);
+		engine_set_fault(fleet_engine(service->fleet, i), OWN_NOTIFY,
+				 messenger_fault(service->messengers[i]));
+	}
 }
 
 static void service_drop_messengers(struct service *service)
@@ -209,7 +211,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	struct server_options server_options = options->server;
 	main_loop_init_graceful(&service.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
-	struct folder *folder = fleet_ssh_folder_new(settings, service.loop.io);
+	fleet_prepare_ssh(settings, service.loop.io);
 	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
 							   service_report_options, &service,
 							   service.loop.io });
@@ -242,6 +244,5 @@ bool service_run(const struct settings *settings, const struct service_options *
 	if (simulation != NULL && service.server != NULL)
 		simulation->stop(simulation->user);
 	main_loop_done(&service.loop);
-	folder_free(folder);
 	return ok;
 }

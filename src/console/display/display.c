@@ -32,7 +32,6 @@ struct display {
 	void *user;
 	qb_loop_t *loop;
 	struct io *io;
-	struct folder *folder; /* of ssh's sockets */
 	struct fleet *fleet;
 	const struct simulation *simulation; /* or NULL */
 	struct terminal *term;
@@ -195,8 +194,7 @@ bool display_go(struct display *display, enum past_way way, int64_t ms, struct e
 
 void display_reach_hosts(struct display *display)
 {
-	if (display->folder == NULL)
-		display->folder = fleet_make_ssh_folder(display->io);
+	io_allow_ssh(display->io);
 }
 
 struct io *display_io(struct display *display)
@@ -536,7 +534,7 @@ static bool begin(struct display *display, const struct settings *settings)
 		.user = display,
 	};
 	struct error err;
-	display->folder = fleet_ssh_folder_new(settings, display->io);
+	fleet_prepare_ssh(settings, display->io);
 	if (!open_screen(display, settings, simulation != NULL, &err) ||
 	    (simulation != NULL && !simulation->start(simulation->user, display->loop, display->io,
 						      simulation_news, display, &err))) {
@@ -596,7 +594,6 @@ int display_run(const struct display_owner *owner, void *user, const struct sett
 	if (simulation != NULL)
 		simulation->stop(simulation->user);
 	main_loop_done(&loop);
-	folder_free(display.folder);
 	term_close(display.term);
 	crash_unguard();
 	return display.status;

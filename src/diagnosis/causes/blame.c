@@ -702,8 +702,8 @@ static bool blame_has_changes(const struct causes *causes)
 static bool blame_is_root_cause(const struct problem *p)
 {
 	return p->cause == PROBLEM_NO_CAUSE && !p->over && p->severity >= SEVERITY_WARNING &&
-	       p->kind != PROBLEM_UNREAD && p->id != PROBLEM_FAILED_ACTION_OLD &&
-	       p->id != PROBLEM_STOPGAP_LEFT;
+	       p->kind != PROBLEM_UNREAD && !problem_is_own_fault(p) &&
+	       p->id != PROBLEM_FAILED_ACTION_OLD && p->id != PROBLEM_STOPGAP_LEFT;
 }
 
 void causes_blame_changes(const struct causes *causes)

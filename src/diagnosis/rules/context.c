@@ -54,6 +54,7 @@ unsigned rules_rank(const struct problem *problem)
 	if (problem->over)
 		return lowest;
 	if (problem->id == PROBLEM_SOURCE_STALE || problem->id == PROBLEM_SOURCE_SILENT ||
+	    problem_is_own_fault(problem) ||
 	    (problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL))
 		return lowest + 1;
 	/* A lost replica comes before the warnings that are only risks. */

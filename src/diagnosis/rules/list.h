@@ -12,6 +12,10 @@
  * X(function, code, severity, kind, brief, help, further fields of struct problem_rule …).
  * For an outage, the severity is only what the manual lists: the path decides it (grade.h). */
 #define PROBLEM_RULES(X) \
+	X(rule_cannot_poll, PROBLEM_HOLTER_CANNOT_POLL, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
+	  "CANNOT POLL", \
+	  "The host that runs holter lacks file descriptors, processes, memory, a private " \
+	  "directory or the ssh program. This says nothing about the cluster.") \
 	X(rule_permission_denied, PROBLEM_PERMISSION_DENIED, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
 	  "NO ACCESS", "This user lacks permission to read the cluster, so its state is unknown.") \
 	X(rule_cluster_unreachable, PROBLEM_CLUSTER_UNREACHABLE, SEVERITY_CRITICAL, \
@@ -536,7 +540,14 @@
 	  "NO REPORT", \
 	  "A host's report on its VIPs, file systems, certificates, tools or membership is " \
 	  "overdue, so " \
-	  "problems there are not detected.")
+	  "problems there are not detected.") \
+	X(rule_cannot_record, PROBLEM_HOLTER_CANNOT_RECORD, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "NOT RECORDING", \
+	  "holter record is running on this host but cannot write, so the history has a gap.") \
+	X(rule_cannot_notify, PROBLEM_HOLTER_CANNOT_NOTIFY, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "NOT NOTIFYING", \
+	  "The on-problem command of this holter serve has failed or timed out, and a " \
+	  "notification is still queued.")
 
 /* Rules that need a history, and are skipped without one. They run after the others. */
 #define PROBLEM_HISTORY_RULES(X) \

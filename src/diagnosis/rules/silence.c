@@ -50,7 +50,8 @@ static bool silence_would_end_alarm(const struct rule_context *ctx)
 static void silence_add(struct rule_context *ctx, const char *host, const char *what,
 			const char *reason)
 {
-	if ((silence_has_alarm(ctx) && silence_is_reported(ctx, host)) ||
+	if (snapshot_cannot_poll(ctx->cluster->snapshot) ||
+	    (silence_has_alarm(ctx) && silence_is_reported(ctx, host)) ||
 	    (!silence_would_end_alarm(ctx) && !rules_settles(ctx, host, ctx->limits->unread_ms)))
 		return;
 	struct problem *p = rules_add(ctx, THING_SOURCE, host);

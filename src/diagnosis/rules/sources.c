@@ -126,6 +126,7 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	const struct snapshot_source *first = sources_all_failed(ctx->cluster->snapshot, &failed);
 	/* The hosts of a keepalived pair respond, although their HAProxys do not. */
 	if (first == NULL || snapshot_was_denied(&first->status) ||
+	    snapshot_cannot_poll(ctx->cluster->snapshot) ||
 	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(ctx->cluster)))
 		return;
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
@@ -268,12 +269,15 @@ void rule_source_failed(struct rule_context *ctx)
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = sources_daemon_step(ctx, source);
 		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
-		if (host != NULL && host->facts->haproxy == PROCESS_STOPPED) {
+		if (host != NULL && host->facts->haproxy == PROCESS_STOPPED &&
+		    !snapshot_failed_here(&source->status)) {
 			sources_explain_stopped(ctx, p, host);
 		} else if (sources_is_denied(snapshot, source)) {
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
+		} else if (snapshot_cannot_poll(snapshot)) {
+			grade_note(p, GRADE_UNCHECKED);
 		} else if (source->host != NULL && snapshot_is_silent(source) &&
 			   liveness_of(ctx->cluster, host_name(source->host)).has_fallen_silent) {
 			p->said.why = rules_words(ctx, host_name(source->host),

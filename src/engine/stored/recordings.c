@@ -3,11 +3,13 @@
 
 #include "engine/stored/recordings.h"
 
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "config/settings.h"
 #include "engine/stored/state.h"
+#include "history/recording/segments.h"
 
 /* The folder of the recording service in contrib. */
 #define SERVICE "/var/lib/holter"
@@ -53,4 +55,15 @@ const char *recordings_link(const struct settings *settings, const char *name, s
 	bool is_ours = readlink(path, target, sizeof(target) - 1) > 0 &&
 		       cluster_settings_is_unnamed(target);
 	return is_ours ? path : NULL;
+}
+
+bool recordings_check_recorder(const char *path, struct error *err)
+{
+	struct statvfs disk;
+	if (!segments_is_failing(path))
+		return true;
+	if (statvfs(path, &disk) == 0 &&
+	    (disk.f_bavail == 0 || (disk.f_files > 0 && disk.f_favail == 0)))
+		return error_set(err, "the file system of %s is full", path);
+	return error_set(err, "writes to %s are failing (see the recorder's log)", path);
 }

@@ -22,3 +22,6 @@ const char *recordings_find(const struct settings *settings, const char *cluster
 /* Makes the recording of the unnamed cluster available under the cluster's own name, by a symbolic link, so that it is also found once
  * the configuration has that name. Returns the link; NULL if the name is taken by something else, or the link cannot be made. */
 const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena);
+
+/* False with `err` if a recorder is running but cannot write to the recording at `path`. */
+bool recordings_check_recorder(const char *path, struct error *err);

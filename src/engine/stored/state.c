@@ -183,6 +183,13 @@ bool state_hold(const char *path, int *lock)
 	return !taken;
 }
 
+bool state_is_held(const char *path, int lock)
+{
+	char name[PATH_MAX];
+	snprintf(name, sizeof(name), "%s.lock", path);
+	return lock != -1 && state_is_current(lock, name);
+}
+
 bool state_read(const char *path, const char *cluster, struct history **out, struct error *err)
 {
 	struct bytes text = { 0 };

@@ -41,6 +41,9 @@ void state_unlock(int lock); /* -1 is fine */
  * for. Where nothing can be written, or the file system knows no locks, it is true, and `*lock` is -1. */
 bool state_hold(const char *path, int *lock);
 
+/* Whether a lock from state_hold() still excludes others. It does not once its file is removed. */
+bool state_is_held(const char *path, int lock);
+
 /* Reads a cluster's history from a file into a new one, which the caller owns; a file that is not there gives
  * an empty one. False with `err` where it cannot be read or is damaged; `*out` has then what is good. */
 bool state_read(const char *path, const char *cluster, struct history **out, struct error *err);

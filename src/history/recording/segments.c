@@ -410,24 +410,46 @@ bool segments_write(struct segments *segments, struct record_time now, const cha
 	return true;
 }
 
+/* Bytes of the lock file. A running recorder locks one of them. */
+enum { BYTE_WRITING = 0, BYTE_FAILING = 1 };
+
+static void segments_lock_byte(const struct segments *segments, off_t byte, bool locked)
+{
+	struct flock range = { .l_type = locked ? F_WRLCK : F_UNLCK, .l_start = byte, .l_len = 1 };
+	if (segments->lock != -1 && fcntl(segments->lock, F_OFD_SETLK, &range) == -1)
+		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
+}
+
 void segments_set_writing(struct segments *segments, bool writing)
 {
-	struct flock first = { .l_type = writing ? F_WRLCK : F_UNLCK, .l_len = 1 };
-	if (segments->lock != -1 && fcntl(segments->lock, F_OFD_SETLK, &first) == -1)
-		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
+	segments_lock_byte(segments, BYTE_WRITING, writing);
+	segments_lock_byte(segments, BYTE_FAILING, !writing);
+}
+
+/* The lock on a byte, whose type is -1 if it is unknown. */
+static struct flock segments_test_byte(const char *folder, off_t byte)
+{
+	char path[PATH_MAX];
+	struct flock range = { .l_type = F_RDLCK, .l_start = byte, .l_len = 1 };
+	snprintf(path, sizeof(path), "%s/lock", folder);
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY);
+	if (fd == -1 || fcntl(fd, F_OFD_GETLK, &range) == -1)
+		range.l_type = -1;
+	if (fd != -1)
+		close(fd);
+	return range;
 }
 
 bool segments_is_idle(const char *folder)
 {
-	char path[PATH_MAX];
-	struct flock first = { .l_type = F_RDLCK, .l_len = 1 };
-	snprintf(path, sizeof(path), "%s/lock", folder);
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY);
-	if (fd == -1)
-		return false;
-	bool idle = fcntl(fd, F_OFD_GETLK, &first) == 0 && first.l_type == F_UNLCK;
-	close(fd);
-	return idle;
+	return segments_test_byte(folder, BYTE_WRITING).l_type == F_UNLCK;
+}
+
+bool segments_is_failing(const char *folder)
+{
+	const struct flock range = segments_test_byte(folder, BYTE_FAILING);
+	/* On NFS, flock(2) shows as a lock on the whole file. */
+	return range.l_type == F_WRLCK && range.l_start == BYTE_FAILING;
 }
 
 bool segments_sync(struct segments *segments)

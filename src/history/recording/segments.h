@@ -64,6 +64,9 @@ void segments_set_writing(struct segments *segments, bool writing);
 /* Whether the folder has a lock file, and no process shows that it writes there. Recorders without RECORD_BEGIN_LOCK never show it. */
 bool segments_is_idle(const char *folder);
 
+/* Whether a running recorder shows that it cannot write to the directory. */
+bool segments_is_failing(const char *folder);
+
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);
 

@@ -99,7 +99,7 @@ static void liveness_check_ssh(struct liveness_search *s, const struct snapshot_
 					 status->confirmed_ms <= s->silent_since_ms;
 		if (status->state == FETCH_OK && !is_outdated)
 			liveness_add(s, success);
-		if (status->state != FETCH_FAILED)
+		if (status->state != FETCH_FAILED || snapshot_failed_here(status))
 			continue;
 		s->has_failed = true;
 		/* These fail over, so their error may be another host's. */
@@ -196,7 +196,8 @@ struct liveness liveness_of(const struct cluster *cluster, const char *host)
 	liveness_check_ssh(&s, snapshot->sources, snapshot->source_count, WITNESS_SSH);
 	liveness_check_ssh(&s, snapshot->opinions, snapshot->opinion_count, WITNESS_SSH);
 	liveness_check_ssh(&s, snapshot->services, snapshot->service_count, WITNESS_REPORT);
-	const bool is_unreachable = s.has_failed && s.witness < WITNESS_REPORT;
+	const bool is_unreachable =
+		s.has_failed && s.witness < WITNESS_REPORT && !snapshot_cannot_poll(snapshot);
 	if (s.node != NULL)
 		liveness_check_membership(&s);
 	if (s.node != NULL && s.witness == WITNESS_NONE)

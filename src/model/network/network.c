@@ -684,7 +684,7 @@ bool network_is_haproxy_down(const struct network_host *host)
 {
 	if (host->facts->haproxy == PROCESS_SUSPENDED)
 		return true;
-	if (host->haproxy == NULL)
+	if (host->haproxy == NULL || snapshot_failed_here(&host->haproxy->status))
 		return false;
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return host->haproxy->status.state == FETCH_FAILED;

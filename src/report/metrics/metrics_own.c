@@ -277,6 +277,18 @@ static void metrics_own_put_ages(struct metrics *m, const struct world_cluster *
 	}
 }
 
+static void metrics_own_put_faults(struct metrics *m, const struct world_cluster *wc)
+{
+	static const char *const names[OWN_TASK_COUNT] = {
+		[OWN_POLL] = "poll",
+		[OWN_RECORD] = "record",
+		[OWN_NOTIFY] = "notify",
+	};
+	for (enum own_task task = 0; task < OWN_TASK_COUNT; task++)
+		metrics_put(m, wc->snapshot->own_faults[task].is_present,
+			    METRIC_LABELS({ "task", names[task] }));
+}
+
 /* The exporter's collectors are our sources without HAProxy. */
 static bool metrics_own_is_collector(const struct snapshot_source *source)
 {
@@ -349,6 +361,8 @@ void metrics_own(struct metrics *m)
 		{ "holter_source_up", "Whether a source was read successfully",
 		  metrics_own_put_sources },
 		{ "holter_source_age_seconds", "Age of a source's data", metrics_own_put_ages },
+		{ "holter_own_fault", "Whether a fault on holter's own host prevents this task",
+		  metrics_own_put_faults },
 		{ "ha_cluster_scrape_success", "Whether a source was read successfully",
 		  metrics_own_put_scrapes },
 		{ "ha_cluster_scrape_duration_seconds", "Time taken to poll a source",

@@ -24,8 +24,8 @@ static const enum problem_code cluster_codes[] = { PROBLEM_MAINTENANCE_MODE,
 
 /* The problems that stand in the place of a failed source. */
 static const enum problem_code source_codes[] = {
-	PROBLEM_PERMISSION_DENIED, PROBLEM_CLUSTER_UNREACHABLE, PROBLEM_COROSYNC_DOWN,
-	PROBLEM_PACEMAKER_NOT_RUNNING_HERE, PROBLEM_NONE
+	PROBLEM_PERMISSION_DENIED,          PROBLEM_CLUSTER_UNREACHABLE, PROBLEM_COROSYNC_DOWN,
+	PROBLEM_PACEMAKER_NOT_RUNNING_HERE, PROBLEM_HOLTER_CANNOT_POLL,  PROBLEM_NONE
 };
 
 struct concerns {

@@ -46,7 +46,9 @@ enum mark source_mark(const struct snapshot_source *source, int64_t now_ms)
 	assert(source->status.state < FETCH_STATE_COUNT);
 	if (is_overdue(&source->status, fetch_age_ms(&source->status, now_ms)))
 		return MARK_WARNING;
-	return snapshot_was_denied(&source->status) ? MARK_UNKNOWN : of[source->status.state];
+	if (snapshot_was_denied(&source->status) || snapshot_failed_here(&source->status))
+		return MARK_UNKNOWN;
+	return of[source->status.state];
 }
 
 static const char *state_words(const struct snapshot_source *source, int64_t now_ms, char *out,
@@ -475,6 +477,13 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 		return NULL;
 	*mark = lost == asked ? MARK_CRITICAL : MARK_WARNING;
 	struct statement *said = arena_alloc(arena, sizeof(*said));
+	if (snapshot_cannot_poll(wc->snapshot)) {
+		*mark = MARK_UNKNOWN;
+		*said = (struct statement){ .state = "FAULT ON HOLTER'S HOST",
+					    .why = wc->snapshot->own_faults[OWN_POLL].reason,
+					    .then = seen ? "the data shown may be stale" : NULL };
+		return said;
+	}
 	const struct problem *denial = verdict_find_denial(wc->problems);
 	if (denial != NULL || denied == lost)
 		*mark = MARK_UNKNOWN;

@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""A running holter reports faults of its own host as such, and recovers from them."""
+
+import http.client
+import json
+import os
+import pathlib
+import resource
+import shutil
+import signal
+import socketserver
+import subprocess
+import sys
+import tempfile
+import threading
+
+sys.dont_write_bytecode = True
+import cli_case  # noqa: E402
+import test_serve  # noqa: E402
+from cli_case import CSV, HOLTER, STATUS  # noqa: E402
+
+WITH_FAKE_SSH = f"{cli_case.SOURCE}/tests/support/bin:{os.environ['PATH']}"
+
+
+class Stats(socketserver.StreamRequestHandler):
+    def handle(self):
+        if b"show stat" in self.rfile.readline():
+            self.wfile.write(self.server.csv.encode())
+        self.wfile.write(b"\n")
+
+
+def root_causes(report):
+    return [(p["code"], p["severity"]) for p in json.loads(report)["clusters"][0]["problems"] if p["cause"] is None]
+
+
+class OwnHost(test_serve.Service):
+    def path(self, name):
+        return pathlib.Path(self.folder.name, name)
+
+    def start_haproxy(self):
+        server = socketserver.UnixStreamServer(str(self.path("stats")), Stats)
+        server.csv = CSV
+        server.handle_error = lambda *_: None
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return server
+
+    def record(self, *args, **options):
+        process = subprocess.Popen([HOLTER, "record", f"--pacemaker=file:{self.write('status.xml', STATUS)}", "--interval=50ms",
+                                    f"--recordings={self.path('recordings')}", *args], env={"HOME": self.folder.name},
+                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
+        self.addCleanup(self.end, process)
+        self.assertIn("recording to", process.stderr.readline())
+        return process
+
+    def wait_for_metric(self, text):
+        self.wait_for(lambda: text in self.ask("/metrics")[2], 60)
+
+    def wait_for_lines(self, log):
+        size = log.stat().st_size if log.exists() else 0
+        self.wait_for(lambda: log.exists() and log.stat().st_size > size + 500, 60)
+
+    def test_ssh_moves_out_of_a_removed_runtime_directory(self):
+        haproxy = self.start_haproxy()
+        runtime = tempfile.mkdtemp(dir="/tmp")
+        self.addCleanup(shutil.rmtree, runtime, ignore_errors=True)
+        self.serve(sources=[f"--haproxy=ssh:lb:{self.path('stats')}"], env={"PATH": WITH_FAKE_SSH, "XDG_RUNTIME_DIR": runtime})
+        self.wait_for_metric('proxy="web"')
+        self.assertTrue(os.listdir(runtime))
+        os.rename(runtime, runtime + ".gone")
+        shutil.rmtree(runtime + ".gone", ignore_errors=True)
+        for name in "shop", "blog":
+            haproxy.csv = CSV.replace("web", name)
+            self.wait_for_metric(f'proxy="{name}"')
+        self.wait_for_metric('holter_own_fault{task="poll"} 0')
+        self.assertFalse(os.path.exists(runtime))
+
+    def test_no_node_is_blamed_for_a_missing_ssh(self):
+        for source in "--host=n1,n2", "--pacemaker=ssh:n1,n2", "--haproxy=ssh:n1:/run/haproxy.sock":
+            with self.subTest(source):
+                env = {"PATH": self.folder.name, "HOME": self.folder.name}
+                self.assertEqual(root_causes(cli_case.run("snapshot", source, "--format=json", env=env).stdout), [("holter-cannot-poll", "unknown")])
+                result = cli_case.run("check", source, env=env)
+                self.assertEqual(result.returncode, 3)
+                self.assertIn("a fault on its own host: ssh: not found", result.stdout)
+
+    def test_no_source_is_blamed_for_a_lack_of_descriptors(self):
+        self.start_haproxy()
+        process = self.serve(sources=[f"--haproxy=unix:{self.path('stats')}", f"--pacemaker=file:{self.path('status.xml')}"])
+        # It could accept no connection later.
+        client = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        self.addCleanup(client.close)
+
+        def get(path):
+            client.request("GET", path)
+            return client.getresponse().read().decode()
+
+        before = root_causes(get("/snapshot.json"))
+        limits = resource.prlimit(process.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        self.wait_for(lambda: get("/metrics").count('holter_problem{code="source-failed"') == 2, 60)
+        self.assertIn('holter_own_fault{task="poll"} 1', get("/metrics"))
+        self.wait_for(lambda: "source-failed" in get("/snapshot.json"), 60)
+        self.assertEqual(set(root_causes(get("/snapshot.json"))) - set(before), {("holter-cannot-poll", "unknown")})
+        resource.prlimit(process.pid, resource.RLIMIT_NOFILE, limits)
+        self.wait_for_metric('holter_own_fault{task="poll"} 0')
+
+    def test_a_recorder_that_cannot_write_is_a_problem_while_it_runs(self):
+        recordings = f"--recordings={self.path('recordings')}"
+        self.serve(recordings)
+        recorder = self.record(preexec_fn=lambda: signal.signal(signal.SIGXFSZ, signal.SIG_IGN))
+        resource.prlimit(recorder.pid, resource.RLIMIT_FSIZE, (0, 0))
+        status = self.write("status.xml", STATUS.replace("vip", "address"))
+        self.wait_for_metric('holter_own_fault{task="record"} 1')
+        self.wait_for_metric('code="holter-cannot-record",severity="warning"')
+        self.assertIn("holter cannot write its recording", cli_case.run("check", recordings, f"--pacemaker=exec:cat {status}").stdout)
+        self.assertNotIn("recording", cli_case.run("check", recordings, f"--pacemaker=file:{status}").stdout)
+        self.end(recorder)
+        self.wait_for_metric('holter_own_fault{task="record"} 0')
+
+    def test_the_log_follows_each_kind_of_rotation(self):
+        log = self.path("log")
+        self.record(f"--log-file={log}")
+        self.wait_for_lines(log)
+        # create
+        self.path("next").touch(0o600)
+        self.path("next").rename(log)
+        self.wait_for_lines(log)
+        # nocreate
+        log.rename(self.path("log.1"))
+        self.wait_for_lines(log)
+        self.assertEqual(log.stat().st_mode & 0o777, 0o600)
+        # copytruncate
+        os.truncate(log, 0)
+        self.wait_for_lines(log)
+        self.assertNotIn(b"\0", log.read_bytes())
+
+    def test_the_log_does_not_follow_a_new_link(self):
+        log = self.path("log")
+        self.record(f"--log-file={log}")
+        os.link(log, self.path("log.1"))
+        self.path("link").symlink_to(self.write("other", ""))
+        self.path("link").rename(log)
+        self.wait_for_lines(self.path("log.1"))
+        self.assertEqual(self.path("other").read_text(), "")
+
+    def test_the_screens_accept_the_directory_of_recordings(self):
+        for command in "console", "wall":
+            self.assertIn("/srv/history", cli_case.run(command, "--recordings=/srv/history", "--print-config").stdout)
+
+
+if __name__ == "__main__":
+    cli_case.main()
