@@ -147,6 +147,28 @@ class OwnHost(test_serve.Service):
         self.wait_for_lines(self.path("log.1"))
         self.assertEqual(self.path("other").read_text(), "")
 
+    def test_services_outlive_sighup(self):
+        for start in self.record, self.serve:
+            log = self.path(start.__name__)
+            process = start(f"--log-file={log}")
+            process.send_signal(signal.SIGHUP)
+            log.unlink()
+            self.wait_for_lines(log)
+            self.assertIsNone(process.poll())
+
+    def test_sighup_ends_a_service_on_a_terminal(self):
+        master, terminal = os.openpty()
+        self.addCleanup(os.close, master)
+        self.addCleanup(os.close, terminal)
+
+        def attach():
+            os.dup2(terminal, 1)
+            signal.signal(signal.SIGHUP, signal.SIG_DFL)
+
+        process = self.record(preexec_fn=attach)
+        process.send_signal(signal.SIGHUP)
+        self.assertEqual(process.wait(60), 0)
+
     def test_the_screens_accept_the_directory_of_recordings(self):
         for command in "console", "wall":
             self.assertIn("/srv/history", cli_case.run(command, "--recordings=/srv/history", "--print-config").stdout)

@@ -125,17 +125,26 @@ static int32_t main_loop_on_wake(int32_t fd, UNUSED int32_t revents, void *user)
 	return 0;
 }
 
+static bool main_loop_ends_on_hangup(void)
+{
+	struct sigaction before;
+	sigaction(SIGHUP, NULL, &before);
+	const bool has_nohup = before.sa_handler == SIG_IGN;
+	if (graceful.loop == NULL)
+		return !has_nohup;
+	/* Without a terminal, SIGHUP means "reopen the log", which happens anyway. */
+	if (graceful.shutdown.is_service)
+		return !has_nohup && (isatty(STDOUT_FILENO) || isatty(STDERR_FILENO));
+	return true;
+}
+
 void main_loop_init(struct main_loop *loop, bool read_only)
 {
-	struct sigaction hangup;
 	*loop = (struct main_loop){ .qb = qb_loop_create() };
 	loop->io = io_new(loop->qb, read_only);
 	main_loop_catch(SIGTERM, main_loop_on_signal);
 	main_loop_catch(SIGINT, main_loop_on_signal);
-	/* A one-shot command can run under nohup. */
-	sigaction(SIGHUP, NULL, &hangup);
-	if (graceful.loop != NULL || hangup.sa_handler != SIG_IGN)
-		main_loop_catch(SIGHUP, main_loop_on_signal);
+	main_loop_catch(SIGHUP, main_loop_ends_on_hangup() ? main_loop_on_signal : SIG_IGN);
 }
 
 void main_loop_init_graceful(struct main_loop *loop, bool read_only,

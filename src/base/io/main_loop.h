@@ -25,7 +25,7 @@ struct main_loop_shutdown {
 	bool (*begin)(void *user, int signal);
 	void *user;
 	void (*abandon)(void); /* or NULL; runs in a signal handler if the process ends at once */
-	bool is_service; /* a signal is its normal end, with status 0 */
+	bool is_service; /* a signal ends it with status 0, but SIGHUP only on a terminal */
 };
 
 struct main_loop {
