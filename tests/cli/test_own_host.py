@@ -10,6 +10,7 @@ import pathlib
 import resource
 import shutil
 import signal
+import socket
 import socketserver
 import subprocess
 import sys
@@ -56,6 +57,17 @@ class OwnHost(test_serve.Service):
         self.assertIn("recording to", process.stderr.readline())
         return process
 
+    def keep_connection(self):
+        """A service without descriptors cannot accept a new one."""
+        client = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        self.addCleanup(client.close)
+
+        def get(path):
+            client.request("GET", path)
+            return client.getresponse().read().decode()
+
+        return get
+
     def wait_for_metric(self, text):
         self.wait_for(lambda: text in self.ask("/metrics")[2], 60)
 
@@ -90,14 +102,7 @@ class OwnHost(test_serve.Service):
     def test_no_source_is_blamed_for_a_lack_of_descriptors(self):
         self.start_haproxy()
         process = self.serve(sources=[f"--haproxy=unix:{self.path('stats')}", f"--pacemaker=file:{self.path('status.xml')}"])
-        # It could accept no connection later.
-        client = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
-        self.addCleanup(client.close)
-
-        def get(path):
-            client.request("GET", path)
-            return client.getresponse().read().decode()
-
+        get = self.keep_connection()
         before = root_causes(get("/snapshot.json"))
         limits = resource.prlimit(process.pid, resource.RLIMIT_NOFILE)
         resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
@@ -107,6 +112,18 @@ class OwnHost(test_serve.Service):
         self.assertEqual(set(root_causes(get("/snapshot.json"))) - set(before), {("holter-cannot-poll", "unknown")})
         resource.prlimit(process.pid, resource.RLIMIT_NOFILE, limits)
         self.wait_for_metric('holter_own_fault{task="poll"} 0')
+
+    def test_no_followed_host_is_blamed_for_a_lack_of_descriptors(self):
+        refusing = socket.socket()
+        self.addCleanup(refusing.close)
+        refusing.bind(("127.0.0.1", 0))
+        process = self.serve(sources=[f"--follow=http://127.0.0.1:{refusing.getsockname()[1]}/local"])
+        get = self.keep_connection()
+        self.assertIn('holter_own_fault{task="poll"} 0', get("/metrics"))
+        limits = resource.prlimit(process.pid, resource.RLIMIT_NOFILE)
+        self.addCleanup(resource.prlimit, process.pid, resource.RLIMIT_NOFILE, limits)
+        resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        self.wait_for(lambda: root_causes(get("/snapshot.json")) == [("holter-cannot-poll", "unknown")], 60)
 
     def test_a_recorder_that_cannot_write_is_a_problem_while_it_runs(self):
         recordings = f"--recordings={self.path('recordings')}"

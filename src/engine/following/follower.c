@@ -602,3 +602,8 @@ const char *follower_no_action(const struct follower *follower)
 {
 	return follower->no_action;
 }
+
+const char *follower_own_fault(const struct follower *follower)
+{
+	return link_own_fault(follower->link);
+}

@@ -83,6 +83,7 @@ struct link {
 	bool has_begun; /* a recording comes by this connection */
 	struct bytes words; /* an answer that is no recording */
 	unsigned failures; /* in a row */
+	bool is_own_fault; /* this host caused the last one */
 	int64_t due_ms; /* the next attempt; monotonic */
 	char trouble[256];
 	enum stage stage;
@@ -143,6 +144,7 @@ static void link_fail(struct link *link, const char *why)
 	link->job = NULL;
 	link_leave_queue(link);
 	link->failures++;
+	link->is_own_fault = false;
 	link->due_ms = clock_mono_ms() + link_pause_ms(link);
 	stream_disconnected(link->options.stream);
 	link->options.changed(link->options.user);
@@ -161,6 +163,7 @@ static void link_on_done(void *user, const struct outcome *outcome)
 		link_set_error(link->options.follow, outcome->http_status, link->words.data,
 			       link->words.len, &why);
 	link_fail(link, why.text);
+	link->is_own_fault = outcome->is_own_fault;
 	link_connect_next();
 }
 
@@ -272,4 +275,9 @@ void link_stop(struct link *link)
 const char *link_trouble(const struct link *link)
 {
 	return link->trouble[0] == '\0' ? NULL : link->trouble;
+}
+
+const char *link_own_fault(const struct link *link)
+{
+	return link->is_own_fault ? link_trouble(link) : NULL;
 }

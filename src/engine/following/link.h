@@ -56,3 +56,6 @@ struct request link_request(const struct follow *follow, const char *target);
 /* Sets `out` to the reason why there is no recording, from the status and text of the answer. */
 void link_set_error(const struct follow *follow, int status, const char *text, size_t len,
 		    struct error *out);
+
+/* As link_trouble(), but only if this host is the cause. */
+const char *link_own_fault(const struct link *link);
