@@ -374,6 +374,24 @@ static void a_removed_directory_does_not_cut_off_an_action(void **state)
 	typed_answer_done(&answer);
 }
 
+static void a_stream_ends_without_blame_when_the_directory_is_removed(void **state)
+{
+	struct io_run *run = *state;
+	char path[100];
+	const char *argv[4];
+	struct typed_answer answer = { 0 };
+	struct request stream = on_host("node1", "echo 0; exec cat", argv);
+	stream.kind = REQUEST_STREAM;
+	ask(run, &answer, &stream);
+	run_until(run, has_output, &answer);
+	assert_int_equal(unlink(find_control(run, path)), 0);
+	assert_int_equal(rmdir(dirname(path)), 0);
+	assert_int_equal(run_on_node1(run, "exit 7").exit_status, 7);
+	run_until_done(run, &answer);
+	assert_true(answer.outcome.is_own_fault);
+	typed_answer_done(&answer);
+}
+
 static void a_missing_ssh_is_a_fault_of_this_host(void **state)
 {
 	assert_false(run_on_node1(*state, "exit 255").is_own_fault);
@@ -668,6 +686,7 @@ int main(void)
 		SSH_TEST(another_directory_under_the_old_name_is_left_alone),
 		SSH_TEST(a_removed_directory_does_not_cut_off_an_action),
 		SSH_TEST(a_lack_of_descriptors_is_a_fault_of_this_host),
+		SSH_TEST(a_stream_ends_without_blame_when_the_directory_is_removed),
 		SSH_TEST(a_missing_ssh_is_a_fault_of_this_host),
 		SSH_TEST(a_socket_there_is_forwarded_once),
 		SSH_TEST(a_socket_that_is_not_there_is_told),

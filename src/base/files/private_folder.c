@@ -232,22 +232,23 @@ struct folder *folder_new(struct error *err)
 }
 
 /* Once the directory is gone, anyone may create another under its name. */
-static bool folder_is_at_path(const struct folder *folder, struct stat *named)
+static bool private_folder_is_at_path(const struct folder *folder, struct stat *named)
 {
 	struct stat held;
 	return fstat(folder->fd, &held) == 0 && lstat(folder->path, named) == 0 &&
 	       held.st_dev == named->st_dev && held.st_ino == named->st_ino;
 }
 
-bool folder_is_intact(const struct folder *folder)
+bool private_folder_is_intact(const struct folder *folder)
 {
 	struct stat st;
-	return folder != NULL && folder_is_at_path(folder, &st) && (st.st_mode & 0777) == 0700;
+	return folder != NULL && private_folder_is_at_path(folder, &st) &&
+	       (st.st_mode & 0777) == 0700;
 }
 
-bool folder_renew(struct folder **folder, struct error *err)
+bool private_folder_renew(struct folder **folder, struct error *err)
 {
-	if (folder_is_intact(*folder))
+	if (private_folder_is_intact(*folder))
 		return true;
 	struct folder *fresh = folder_new(err);
 	if (fresh == NULL)
@@ -265,7 +266,7 @@ void folder_free(struct folder *folder)
 	for (int tries = 0; tries < 3; tries++) {
 		struct stat st;
 		empty(folder->fd);
-		if (!folder_is_at_path(folder, &st) || rmdir(folder->path) == 0 ||
+		if (!private_folder_is_at_path(folder, &st) || rmdir(folder->path) == 0 ||
 		    errno != ENOTEMPTY)
 			break;
 	}

@@ -20,10 +20,10 @@ struct folder *folder_new(struct error *err);
 
 /* Whether its path still leads to it, and it is still private. logind removes the runtime directory
  * when the user's last session ends. False for NULL. */
-bool folder_is_intact(const struct folder *folder);
+bool private_folder_is_intact(const struct folder *folder);
 
 /* Unless `*folder` is intact, replaces it with an empty one, which has another path. */
-bool folder_renew(struct folder **folder, struct error *err);
+bool private_folder_renew(struct folder **folder, struct error *err);
 
 /* Removes the folder with the files in it. NULL is fine. */
 void folder_free(struct folder *folder);

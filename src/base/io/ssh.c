@@ -200,7 +200,7 @@ static const char lost_directory[] = "the directory for ssh's sockets was remove
 static bool ssh_has_directory(const struct link *link)
 {
 	const struct folder *folder = link->io->folder;
-	return link->own_control != NULL && folder_is_intact(folder) &&
+	return link->own_control != NULL && private_folder_is_intact(folder) &&
 	       text_has_prefix(link->own_control, folder_path(folder));
 }
 
@@ -227,7 +227,7 @@ static bool ssh_provide_directory(struct link *link, struct error *err)
 {
 	if (ssh_has_directory(link))
 		return true;
-	if (!folder_renew(&link->io->folder, err))
+	if (!private_folder_renew(&link->io->folder, err))
 		return false;
 	link->control = link->own_control = ssh_name_socket(link);
 	for (struct forward *each = link->forwards; each != NULL; each = each->next)

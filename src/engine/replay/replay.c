@@ -179,7 +179,7 @@ static void replay_make_network(struct replay *replay)
 static void replay_make_cluster(struct replay *replay)
 {
 	/* If this fails, so does each write, which gives the reason. */
-	folder_renew(&replay->folder, NULL);
+	private_folder_renew(&replay->folder, NULL);
 	scene_go_to(replay->scene, replay->at_ms);
 	arena_free(replay->last_arena);
 	replay->last_arena = replay->arena;
