@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "diagnosis/wording/counted.h"
 #include "report/problems/author.h"
+#include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
 #include "report/problems/recovery.h"
 #include "report/tables/words.h"
@@ -164,8 +165,10 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, size
 	const struct problems *problems = wc->problems;
 	struct code_counts more = { 0 };
 	put_whole(sheet, wc, cause, now_ms, arena);
-	for (size_t i = cause + 1; i < end; i++) {
-		if (i - cause <= CONSEQUENCES_WHOLE)
+	for (size_t i = cause + 1, shown = 0; i < end; i++) {
+		if (followed_is_folded(problems, i))
+			continue;
+		if (shown++ < CONSEQUENCES_WHOLE)
 			put_line(sheet, &problems->items[i], TEXT_MARGIN + 11, now_ms);
 		else
 			count_code(&more, problems->items[i].code);

@@ -135,11 +135,19 @@ class Bundles(Case):
         self.assertRegex(texts, "Redis.* not available in this partition")
         self.assertNotIn("on any node", texts)
 
-    def test_a_failed_container_is_one_failed_resource(self):
+    def test_a_failed_container_is_the_cause_of_its_failed_parts(self):
         for monitor in "podman-0_monitor_60000", "0_monitor_30000":
             cib = re.sub(f'(operation_key="galera-bundle-{monitor}"[^>]*rc-code=)"0"', r'\1"7"', started())
-            failed = [problem["text"] for problem in self.problems(cib) if problem["code"] == "resource-failed"]
-            self.assertRegex("\n".join(failed), r"^galera container has failed on n\d \(monitor: .*$")
+            problems = self.problems(cib)
+            container, *parts = (problem for problem in problems if problem["code"] == "resource-failed")
+            self.assertRegex(container["text"], r"^galera container has failed on n\d \(monitor: ")
+            self.assertIn("galera@galera-bundle-0", [part["subject"] for part in parts])
+            self.assertEqual({part["cause"] for part in parts}, {problems.index(container)})
+            self.assertEqual(self.holter("status", cib).stdout.count(" has failed on "), 1)
+
+    def test_a_starting_vip_of_an_unmonitored_haproxy_is_a_problem(self):
+        cib = re.sub('("vip_start_0"[^>]*)rc-code="0" op-status="0"', r'\1rc-code="193" op-status="-1"', started())
+        self.assertEqual(self.holter("check --only=resource-stopped:vip", cib).returncode, 2)
 
     def test_the_log_of_a_replica_is_read_on_its_host(self):
         cib = re.sub('(<node_state [^>]*uname="galera-bundle-0".*?rc-code=)"0"', r'\1"1"', started(), count=1, flags=re.S)

@@ -65,6 +65,7 @@ static const struct causation {
 	{ { PROBLEM_VIEWS_DIFFER }, NAMED, { ANY_NODE_LOSS }, RAISES },
 
 	/* Resources that have failed, are stopped, or have no primary. */
+	{ { PROBLEM_RESOURCE_FAILED }, RUNS_IN, { ANY_RESOURCE_DOWN }, CAPS | SHARES_STEPS },
 	{ { ANY_WAITING, PROBLEM_RESOURCE_BLOCKED }, NAMED, { ANY_HOLD }, 0 },
 	{ { PROBLEM_RESOURCE_BLOCKED },
 	  SELF | PART_OF | IN_GROUP,

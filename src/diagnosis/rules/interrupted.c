@@ -59,19 +59,28 @@ static void interrupted_check(struct rule_context *ctx, uint32_t root)
 		interrupted_add(ctx, root, subject);
 }
 
+static void interrupted_follow(struct rule_context *ctx, uint32_t index)
+{
+	const struct hop *hop = path_hop(ctx->path, index);
+	if (hop->state != HOP_DOWN || hop->probable)
+		return;
+	const struct hop *root = path_hop(ctx->path, hop->root);
+	if (root->kind == HOP_RESOURCE &&
+	    (root->fault == FAULT_STOPPED || path_is_in_transition(ctx->path, hop->root)))
+		interrupted_check(ctx, hop->root);
+}
+
 void interrupted_report(struct rule_context *ctx)
 {
 	if (!ctx->pacemaker_now)
 		return;
-	VEC_FOREACH (const uint32_t, index, &ctx->path->services) {
-		const struct hop *service = path_hop(ctx->path, *index);
-		if (service->state != HOP_DOWN || service->probable)
-			continue;
-		const struct hop *root = path_hop(ctx->path, service->root);
-		if (root->kind == HOP_RESOURCE && (root->fault == FAULT_STOPPED ||
-						   path_is_in_transition(ctx->path, service->root)))
-			interrupted_check(ctx, service->root);
-	}
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services)
+		interrupted_follow(ctx, *service);
+	if (ctx->cluster->service_count > 0)
+		return;
+	/* If HAProxy is not monitored, its VIPs stand for the services. */
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries)
+		interrupted_follow(ctx, entry->vip);
 }
 
 static bool interrupted_is_unheld(const struct cluster *c, size_t leaf)

@@ -53,6 +53,21 @@ static const struct pcmk_failure *resources_find_failure(const struct rule_conte
 	return resource_facts_failure(ctx, all[replica.connection].id, node);
 }
 
+/* When a container or its connection fails, Pacemaker marks all parts of the replica as failed.
+ * Returns the container that a leaf has failed with, or NULL. */
+static const struct pcmk_resource *resources_failed_container(const struct rule_context *ctx,
+							      size_t leaf)
+{
+	const struct pcmk_resource *all = ctx->pacemaker->resources;
+	struct replica replica;
+	if (!bundle_replica(ctx->pacemaker, leaf, &replica) || replica.container == CLUSTER_NONE ||
+	    leaf == replica.container || all[replica.container].failed != TRI_TRUE)
+		return NULL;
+	if (leaf != replica.connection && resources_find_failure(ctx, leaf) != NULL)
+		return NULL;
+	return &all[replica.container];
+}
+
 /* `down`: another problem reports that the resource is down, and this is only a sign of it. */
 static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 {
@@ -86,7 +101,10 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
 	service_path_grade_resource(ctx, p, i);
-	if (down) {
+	const struct pcmk_resource *container = resources_failed_container(ctx, i);
+	if (container != NULL)
+		hops_relate(ctx, p->hop, RUNS_IN, HOP_RESOURCE, container->id);
+	if (down || container != NULL) {
 		p->kind = PROBLEM_SIGN;
 		p->has_no_effect = true;
 		return;
@@ -106,17 +124,6 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 	       resource_facts_is_wanted(ctx, i);
 }
 
-/* When a container or its connection fails, Pacemaker marks all parts of the replica as failed. */
-static bool resources_failed_with_container(const struct rule_context *ctx, size_t leaf)
-{
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	struct replica replica;
-	if (!bundle_replica(ctx->pacemaker, leaf, &replica) || replica.container == CLUSTER_NONE ||
-	    leaf == replica.container || all[replica.container].failed != TRI_TRUE)
-		return false;
-	return leaf == replica.connection || resources_find_failure(ctx, leaf) == NULL;
-}
-
 void rule_resource_failed(struct rule_context *ctx)
 {
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
@@ -126,7 +133,6 @@ void rule_resource_failed(struct rule_context *ctx)
 			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
 		if (r->failed == TRI_TRUE &&
 		    !resource_facts_is_unseen_replica(ctx, ctx->resources.abnormal[k]) &&
-		    !resources_failed_with_container(ctx, ctx->resources.abnormal[k]) &&
 		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
 			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
 	}

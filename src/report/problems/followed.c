@@ -98,6 +98,13 @@ static bool followed_is_before(const struct effect_group *a, const struct effect
 	return a->first->kind > PROBLEM_LESS && a->count > b->count;
 }
 
+bool followed_is_folded(const struct problems *problems, size_t effect)
+{
+	const struct problem *p = &problems->items[effect];
+	return p->id == PROBLEM_RESOURCE_FAILED && p->kind == PROBLEM_SIGN &&
+	       problems->items[p->cause].id == PROBLEM_RESOURCE_FAILED;
+}
+
 size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
 			 struct effect_line out[FOLLOWED_MAX])
 {
@@ -107,7 +114,8 @@ size_t followed_problems(const struct problems *problems, size_t cause, struct a
 	/* If there are too many kinds, those that people notice come first. */
 	for (int felt = 1; felt >= 0; felt--) {
 		for (size_t i = cause + 1; i < end; i++) {
-			if ((problems->items[i].kind <= PROBLEM_LESS) == (felt == 1))
+			if ((problems->items[i].kind <= PROBLEM_LESS) == (felt == 1) &&
+			    !followed_is_folded(problems, i))
 				count = followed_add(groups, count, &problems->items[i], arena);
 		}
 	}
@@ -126,7 +134,9 @@ size_t followed_problems(const struct problems *problems, size_t cause, struct a
 size_t followed_count(const struct problems *problems, size_t cause)
 {
 	const struct problem *problem = &problems->items[cause];
-	size_t left = problem_effects_end(problems, cause) - cause - 1;
+	size_t left = 0;
+	for (size_t i = cause + 1, end = problem_effects_end(problems, cause); i < end; i++)
+		left += !followed_is_folded(problems, i);
 	if (left == 0 || !followed_can_include(problem))
 		return left;
 	struct effect_line followed[FOLLOWED_MAX];

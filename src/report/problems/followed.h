@@ -27,6 +27,9 @@ struct effect_line {
 size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
 			 struct effect_line out[FOLLOWED_MAX]);
 
+/* Whether summaries omit an effect: a part of a replica that has failed with its container. */
+bool followed_is_folded(const struct problems *problems, size_t effect);
+
 /* Whether a line only repeats its cause: "db failed on ctl1" below "db has failed on ctl1". A failed action is a problem of its own, but
  * needs no line below that of its resource. */
 bool followed_repeats(const struct effect_line *followed, const struct problem *cause);
