@@ -236,6 +236,7 @@ _Static_assert(ARRAY_SIZE(kinds) == EVENT_KIND_COUNT, "each kind has its word");
 struct differences {
 	const struct side *sides; /* [2] */
 	struct event_list list;
+	bool folds; /* text and HTML omit the implied events */
 };
 
 static const char *diff_time_text(const struct side *side, char out[static 64])
@@ -243,25 +244,35 @@ static const char *diff_time_text(const struct side *side, char out[static 64])
 	return side->at_ms < 0 ? "time unknown" : clock_local(side->at_ms, CLOCK_STAMP, out, 64);
 }
 
-static struct grid diff_table(const void *data)
+static struct grid diff_grid(const struct differences *found, bool is_for_scripts)
 {
 	static const struct grid_column columns[] = {
 		{ "severity", "Severity", false }, { "kind", "Kind", false },
 		{ "subject", "Subject", false },   { "place", "Place", false },
-		{ "text", "Difference", false },
+		{ "text", "Difference", false },   { "guest", "Guest", false },
 	};
-	const struct differences *found = data;
 	struct grid grid = GRID("differences", "Differences", columns);
+	if (!is_for_scripts)
+		grid.column_count--;
 	for (size_t i = 0; i < found->list.count; i++) {
 		const struct event *event = &found->list.items[i];
+		if (event->is_implied && found->folds && !is_for_scripts)
+			continue;
 		grid_row(&grid, mark_of_severity(event->severity));
 		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, kinds[event->kind]);
 		grid_put(&grid, event->subject[0] == '\0' ? NULL : event->subject);
 		grid_put(&grid, event->place[0] == '\0' ? NULL : event->place);
 		grid_put(&grid, event->text);
+		if (is_for_scripts)
+			grid_put(&grid, event->guest[0] == '\0' ? NULL : event->guest);
 	}
 	return grid;
+}
+
+static struct grid diff_table(const void *data)
+{
+	return diff_grid(data, true);
 }
 
 static void diff_text(FILE *out, const void *data)
@@ -275,6 +286,8 @@ static void diff_text(FILE *out, const void *data)
 	fputs(found->list.count == 0 ? "\nNo differences.\n" : "\n", out);
 	for (size_t i = 0; i < found->list.count; i++) {
 		const struct event *event = &found->list.items[i];
+		if (event->is_implied && found->folds)
+			continue;
 		fputs(mark_glyph(mark_of_severity(event->severity), false), out);
 		report_put(out, " ", event->text, "\n");
 	}
@@ -304,7 +317,7 @@ static void diff_html(FILE *out, const void *data)
 		   sides[1].word, diff_time_text(&sides[1], to),
 		   found->list.count == 0 ? ": no differences." : "");
 	fputs("</p>\n", out);
-	grid_html(out, diff_table(found));
+	grid_html(out, diff_grid(found, false));
 	html_end(out);
 }
 
@@ -353,8 +366,11 @@ static int diff_compare(const char *format, const struct side sides[2], struct e
 		return DIFF_TROUBLE;
 	}
 	int status = DIFF_TROUBLE;
-	if (diff_find_differences(sides, &found.list, err) &&
-	    report_write(&content, format, stdout, err))
+	const bool ok = diff_find_differences(sides, &found.list, err);
+	/* If all are implied, they are the only sign of the difference. */
+	for (size_t i = 0; i < found.list.count; i++)
+		found.folds |= !found.list.items[i].is_implied;
+	if (ok && report_write(&content, format, stdout, err))
 		status = found.list.count == 0 ? DIFF_SAME : DIFF_OTHER;
 	event_list_done(&found.list);
 	return status;

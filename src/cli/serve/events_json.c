@@ -91,6 +91,7 @@ static void events_json_emit_event(struct emitter *e, const struct entry *entry)
 	emit_text(e, "severity", severity_name(event->severity));
 	emit_text(e, "cluster", entry->wc->name);
 	events_json_emit_known(e, "node", events_json_node(event));
+	events_json_emit_known(e, "guest", event->guest);
 	events_json_emit_known(e, "resource", events_json_resource(event));
 	emit_text(e, "subject", event->subject[0] == '\0' ? "cluster" : event->subject);
 	emit_text(e, "text", event->text);
@@ -109,6 +110,11 @@ static int events_json_by_time(const void *a, const void *b)
 	return x->number < y->number ? -1 : 1;
 }
 
+static size_t events_json_count_implied(const struct world_cluster *wc)
+{
+	return wc->events == NULL ? 0 : wc->events->implied.count;
+}
+
 /* Lists the events of a cluster, the oldest first. Events from before the start are in the order of their stories, each of
  * which is newer than the events below it. */
 static size_t events_json_list_events(const struct world_cluster *wc, struct entry *entries,
@@ -123,6 +129,11 @@ static size_t events_json_list_events(const struct world_cluster *wc, struct ent
 		size_t at = number + count - 1 - i;
 		entries[at] = (struct entry){ wc, event, story, at };
 	}
+	for (size_t i = 0; i < events_json_count_implied(wc); i++) {
+		const struct event *event = ring_get(&wc->events->implied, i);
+		const size_t at = number + count++;
+		entries[at] = (struct entry){ wc, event, event, at };
+	}
 	return count;
 }
 
@@ -130,7 +141,8 @@ static void events_json_emit_events(struct emitter *e, const struct world *world
 {
 	size_t count = 0;
 	for (size_t c = 0; c < world->count; c++)
-		count += events_count(world->clusters[c].events);
+		count += events_count(world->clusters[c].events) +
+			 events_json_count_implied(&world->clusters[c]);
 	struct entry *entries = xcalloc(count, sizeof(*entries));
 	count = 0;
 	for (size_t c = 0; c < world->count; c++)

@@ -82,9 +82,11 @@ static void diff_nodes_add_standing(struct diff *d, const struct cluster_node *n
 	struct statement said = diff_nodes_describe_standing(now, was, is, kind, &severity);
 	if (is_unclean)
 		said.why = diff_nodes_why_unclean(d, now->name);
+	struct event *event = event_add_statement(d->out, EVENT_NODE, severity, now->name, &said);
+	struct replica replica;
+	event->is_implied = bundle_replica_of_node(d->now, now->name, &replica);
 	/* Joining is only the way to being online, and does not count as flapping. */
-	event_add_statement(d->out, EVENT_NODE, severity, now->name, &said)->change =
-		is->standing != NODE_BETWEEN;
+	event->change = is->standing != NODE_BETWEEN;
 }
 
 static void diff_nodes_add_flag(struct diff *d, const char *name, const char *attribute, int8_t now,
@@ -110,8 +112,7 @@ static void diff_nodes_compare_node(struct diff *d, const struct cluster_node *b
 			 pcmk_fenced_ms(d->now->pacemaker, now->name, INT64_MAX) >
 				 cluster_outlived_ms(d->before, now->name);
 	const struct node_change change = compare_node(&older, &newer, is_fenced);
-	struct replica replica;
-	if (change.has_new_standing && !bundle_replica_of_node(d->now, now->name, &replica))
+	if (change.has_new_standing)
 		diff_nodes_add_standing(d, now, &older, &newer, change.kind);
 	diff_nodes_add_flag(d, now->name, "standby", change.any_standby, "in standby",
 			    "out of standby");

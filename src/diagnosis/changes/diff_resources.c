@@ -81,6 +81,8 @@ static struct event *tell(struct diff *d, const struct cluster_resource *r,
 	struct event *event = event_list_change(d->out, change, subject_of(d, r), &said);
 	event_set_owner(event, strlen(id_of(r->pcmk)));
 	event_set_place(event, said.place);
+	if (said.place != place)
+		event_set_guest(event, place);
 	return event;
 }
 
@@ -231,15 +233,31 @@ static bool diff_resources_is_implied(const struct diff *d, const struct cluster
 		       change_is_running(d->now->resources[bundle_workload(&is)].pcmk);
 }
 
+/* Implied events take no room from those that screens show. */
+static void diff_resources_add_implied(struct diff *d, const struct cluster_resource *before,
+				       const struct cluster_resource *now)
+{
+	const size_t first = d->out->count;
+	const size_t room = d->room;
+	if (room == 0)
+		return;
+	diff_resources_add_placement(d, before, now);
+	d->room = room;
+	for (size_t i = first; i < d->out->count; i++)
+		d->out->items[i].is_implied = true;
+}
+
 static void diff_resources_add_changes(struct diff *d, const struct cluster_resource *before,
 				       const struct cluster_resource *now)
 {
 	const struct pcmk_resource *was = before->pcmk;
 	const struct pcmk_resource *is = now->pcmk;
 	const struct resource_change change = compare_resource(was, is);
-	const bool has_new_node = change.has_new_placement &&
-				  !diff_resources_is_implied(d, before, now) &&
-				  diff_resources_add_placement(d, before, now);
+	bool has_new_node = false;
+	if (change.has_new_placement && diff_resources_is_implied(d, before, now))
+		diff_resources_add_implied(d, before, now);
+	else if (change.has_new_placement)
+		has_new_node = diff_resources_add_placement(d, before, now);
 	if (change.failed == TRI_TRUE)
 		tell_failed(d, now);
 	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&

@@ -211,6 +211,11 @@ void event_set_place(struct event *event, const char *place)
 	event_copy(event->place, sizeof(event->place), place);
 }
 
+void event_set_guest(struct event *event, const char *guest)
+{
+	event_copy(event->guest, sizeof(event->guest), guest);
+}
+
 void event_set_changed(struct event *event, const char *changed)
 {
 	event_copy(event->changed, sizeof(event->changed), changed);
@@ -333,6 +338,7 @@ struct events *events_new(void)
 	struct events *events = xcalloc(1, sizeof(*events));
 	events->cover.since_ms = CLOCK_UNKNOWN;
 	ring_init(&events->ring, EVENTS_MAX, sizeof(struct event));
+	ring_init(&events->implied, EVENTS_MAX, sizeof(struct event));
 	return events;
 }
 
@@ -344,14 +350,27 @@ struct events *events_copy(const struct events *events)
 	copied->last_number = events->last_number;
 	copied->cover = events->cover;
 	ring_init_copy(&copied->ring, &events->ring);
+	ring_init_copy(&copied->implied, &events->implied);
 	return copied;
+}
+
+static const struct event *events_newest_of(const struct ring *ring, size_t index)
+{
+	assert(index < ring->count);
+	return ring_get(ring, ring->count - 1 - index);
+}
+
+static void events_drop_after(struct ring *ring, int64_t wall_ms)
+{
+	while (ring->count > 0 && events_newest_of(ring, 0)->wall_ms > wall_ms)
+		ring->count--;
 }
 
 struct events *events_until(const struct events *events, int64_t wall_ms)
 {
 	struct events *copied = events_copy(events);
-	while (copied->ring.count > 0 && events_newest(copied, 0)->wall_ms > wall_ms)
-		copied->ring.count--;
+	events_drop_after(&copied->ring, wall_ms);
+	events_drop_after(&copied->implied, wall_ms);
 	return copied;
 }
 
@@ -360,19 +379,24 @@ void events_free(struct events *events)
 	if (events == NULL)
 		return;
 	ring_done(&events->ring);
+	ring_done(&events->implied);
 	free(events);
 }
 
 const struct event *events_newest(const struct events *events, size_t index)
 {
-	assert(index < events->ring.count);
-	return ring_get(&events->ring, events->ring.count - 1 - index);
+	return events_newest_of(&events->ring, index);
+}
+
+static struct ring *events_ring_for(struct events *events, const struct event *event)
+{
+	return event->is_implied ? &events->implied : &events->ring;
 }
 
 static void event_push(struct events *events, struct event *event)
 {
 	event->number = ++events->last_number;
-	ring_push(&events->ring, event);
+	ring_push(events_ring_for(events, event), event);
 }
 
 static bool event_is_placing(const struct event *event)
@@ -381,10 +405,10 @@ static bool event_is_placing(const struct event *event)
 }
 
 /* Returns the index, from the newest, of the last event about the same subject if it is recent; else MAP_NONE. */
-static size_t event_find_recent(const struct events *events, const struct event *event)
+static size_t event_find_recent(const struct ring *ring, const struct event *event)
 {
-	for (size_t i = 0; i < events->ring.count && i < TOGETHER_MAX; i++) {
-		const struct event *other = events_newest(events, i);
+	for (size_t i = 0; i < ring->count && i < TOGETHER_MAX; i++) {
+		const struct event *other = events_newest_of(ring, i);
 		if (event->wall_ms - other->wall_ms > TOGETHER_MS)
 			break;
 		if ((other->kind == event->kind ||
@@ -398,7 +422,8 @@ static size_t event_find_recent(const struct events *events, const struct event 
 /* Whether another HAProxy has reported the same of this server. Adds the instance to that event. */
 static bool event_is_repeated(struct events *events, const struct event *event)
 {
-	size_t index = event->kind == EVENT_PROXY ? event_find_recent(events, event) : MAP_NONE;
+	size_t index =
+		event->kind == EVENT_PROXY ? event_find_recent(&events->ring, event) : MAP_NONE;
 	if (index == MAP_NONE)
 		return false;
 	const struct event *other = events_newest(events, index);
@@ -451,16 +476,17 @@ static int64_t event_stopped_since_ms(const struct events *events, const struct 
 /* Merges a start with a recent stop into one move or restart, or drops both. False if there is nothing to report. */
 static bool event_merge_stop(struct events *events, struct event *event)
 {
-	size_t index = event->kind == EVENT_STARTED ? event_find_recent(events, event) : MAP_NONE;
-	if (index == MAP_NONE || events_newest(events, index)->kind != EVENT_STOPPED)
+	struct ring *ring = events_ring_for(events, event);
+	size_t index = event->kind == EVENT_STARTED ? event_find_recent(ring, event) : MAP_NONE;
+	if (index == MAP_NONE || events_newest_of(ring, index)->kind != EVENT_STOPPED)
 		return true;
-	const struct event stopped = *events_newest(events, index);
+	const struct event stopped = *events_newest_of(ring, index);
 	const struct event started = *event;
 	bool restarted = strcmp(stopped.place, started.place) == 0;
 	int64_t outage_ms = event->wall_ms - event_stopped_since_ms(events, &stopped);
 	char span[32];
 	char outage[OUTAGE_SIZE];
-	ring_remove(&events->ring, events->ring.count - 1 - index);
+	ring_remove(ring, ring->count - 1 - index);
 	if (restarted && event_is_probed_again(events, event))
 		return false;
 	if (!restarted)
@@ -482,7 +508,7 @@ static void event_merge_outage(struct events *events, const struct event *switch
 {
 	struct event backend = *switchover;
 	backend.subject[backend.owner_len] = '\0';
-	const size_t index = event_find_recent(events, &backend);
+	const size_t index = event_find_recent(&events->ring, &backend);
 	if (index != MAP_NONE && events_newest(events, index)->severity == SEVERITY_CRITICAL)
 		ring_remove(&events->ring, events->ring.count - 1 - index);
 }
@@ -516,6 +542,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 		&(struct statement){
 			.name = event->subject, .verb = VERB_IS, .state = "flapping", .why = why });
 	flapping->wall_ms = now_ms;
+	flapping->is_implied = event->is_implied;
 	flapping->owner_len = event->owner_len;
 	event_set_place(flapping, proxy ? event->place : "");
 	event_push(events, flapping);

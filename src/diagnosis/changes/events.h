@@ -63,6 +63,7 @@ struct event {
 		logged; /* its kind in the logs; TIMELINE_KIND_COUNT: it is not from there */
 	bool is_incident; /* event_set_incident() was called */
 	bool is_switchover; /* it replaces the outage of its backend that it ends */
+	bool is_implied; /* by the event of its replica's workload, so only scripts get it */
 	bool change; /* a change of state; too many of them are reported as flapping */
 	char subject[EVENT_SUBJECT_SIZE]; /* "ctl2", "nova_api/ctl2"; "" for the cluster */
 	/* If the subject is an instance, a server or a link, the length of the resource, backend or
@@ -71,6 +72,7 @@ struct event {
 	char text[EVENT_TEXT_SIZE]; /* only for output */
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
 	char place[EVENT_INSTANCE_SIZE];
+	char guest[EVENT_INSTANCE_SIZE]; /* Pacemaker's node, if `place` is its host; else "" */
 	size_t outage_count; /* of an incident; else 0 */
 	int64_t lasted_ms; /* of an incident that has ended; else 0 */
 	size_t instance_count; /* HAProxy instances that report this, if the text names them; else 0 */
@@ -157,6 +159,7 @@ struct event *event_list_change(struct event_list *list, enum timeline_kind chan
 struct event *event_list_add(struct event_list *list, enum event_kind kind, enum severity severity,
 			     const char *subject, const char *fmt, ...) PRINTF_LIKE(5, 6);
 void event_set_place(struct event *event, const char *place);
+void event_set_guest(struct event *event, const char *guest);
 void event_set_changed(struct event *event, const char *changed);
 
 /* Notes the HAProxy instance that reports the event. If `named`, the text names it, since other instances may report
@@ -180,6 +183,7 @@ struct event_cover {
 /* The last EVENTS_MAX events. */
 struct events {
 	struct ring ring; /* of struct event */
+	struct ring implied; /* those with is_implied, which events_newest() omits */
 	uint64_t last_number;
 	struct event_cover cover;
 };
