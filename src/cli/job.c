@@ -322,8 +322,13 @@ static bool job_is_accepted(const struct leading *l)
 	job_state_init(&own);
 	if (!job_copy_read(engine_world(l->engine).name, &own, &err))
 		own.name = NULL;
-	const bool is_accepted =
-		job_consent_is_given(l->job, &l->state, &own, settings_text(l->settings, OPT_RUN));
+	const struct settings *s = l->settings;
+	struct job_values repeated = { .arena = l->arena };
+	job_value_set(&repeated, "run", settings_text(s, OPT_RUN));
+	job_consent_repeat(&l->state, engine_cluster(l->engine), s->words + 1, s->word_count - 1,
+			   &repeated);
+	const bool is_accepted = job_consent_is_given(l->job, &l->state, &own, &repeated);
+	job_values_done(&repeated);
 	job_state_done(&own);
 	return is_accepted;
 }
@@ -345,7 +350,8 @@ static void job_confirm(struct leading *l)
 	} else if (yes) {
 		job_refuse(l,
 			   "not confirmed: --yes does not cover stored commands that you have not "
-			   "accepted on this host; resume in a terminal, or repeat the job's --run",
+			   "accepted on this host; resume in a terminal, or repeat the job's "
+			   "arguments and --run",
 			   EXIT_NO);
 	} else {
 		job_refuse(l, "not confirmed: no terminal to prompt on and no --yes", EXIT_NO);

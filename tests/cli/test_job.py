@@ -239,6 +239,31 @@ class Stored(recover_case.Recovery):
             self.assertEqual((self.get("ran") != "", "not confirmed" not in result.stderr), (runs, runs), result)
             self.assertIn(f"  run: {run}\n", result.stdout)
 
+    def is_confirmed(self, words, **job):
+        """Whether a user who has never seen the job gets past the confirmation."""
+        self.store(**job)
+        self.environment["XDG_STATE_HOME"] = f"{self.lab}/state {words}"
+        with subprocess.Popen(self.command("resume", *words.split(), "--yes"), env=self.environment, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as child:
+            deadline = time.monotonic() + 120
+            while child.poll() is None and 'value="1.2"' in self.get("cib.xml") and time.monotonic() < deadline:
+                time.sleep(0.02)
+            child.terminate()
+            is_refused = "not confirmed" in child.stderr.read()
+        self.assertEqual('value="1.2"' in self.get("cib.xml"), is_refused, "the owner")
+        return not is_refused
+
+    def test_yes_covers_a_repeated_service(self):
+        job = {"name": "restart", "digest": "1f7b5174c8ad2f1d", "stage": 3, "value_service": "web"}
+        tried = ("", "shop", "drill web", "web", "restart web n2")
+        self.assertEqual([words for words in tried if self.is_confirmed(words, **job)], ["web", "restart web n2"])
+
+    def test_yes_covers_a_repeated_resource(self):
+        job = {"name": "drill", "digest": "60486ab0c340276f", "stage": 1, "value_resource": "db", "value_from": "n1", "value_to": "n2"}
+        tried = ("drill", "drill db n1", "drill db n2", "db")
+        self.assertEqual([words for words in tried if self.is_confirmed(words, **job)], ["drill db n2", "db"])
+        self.assertFalse(self.is_confirmed("drill db", **job | {"value_from": "--keep"}))
+
     def test_a_terminal_shows_the_command_and_prompts(self):
         self.store()
         _, shown = self.talk(["resume", "--yes"], ("Start?", "y", lambda: self.assertEqual(self.get("ran"), "")))

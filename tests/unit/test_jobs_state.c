@@ -70,7 +70,7 @@ static void consent_does_not_reach_past_a_confirmation_of_data_loss(UNUSED void 
 	job_state_copy(&stored, &own);
 	assert_true(job_consent_is_given(job, &stored, &own, NULL));
 	stored.stage++;
-	assert_false(job_consent_is_given(job, &stored, &own, "hdbnsutil"));
+	assert_false(job_consent_is_given(job, &stored, &own, &stored.values));
 	own.stage++;
 	assert_true(job_consent_is_given(job, &stored, &own, NULL));
 	job_value_set(&stored.values, JOB_NODE, "other");

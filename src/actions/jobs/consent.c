@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "actions/commands/lookup.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/state.h"
 #include "base/arena.h"
@@ -91,8 +92,46 @@ static bool job_consent_has_passed(const struct job *job, size_t stage,
 	       same_or_none(job_value(&state->values, JOB_NODE), job_value(&own->values, JOB_NODE));
 }
 
+/* A drill of a resource chooses its two nodes, unless `target` names the second. */
+static void job_consent_repeat_move(const struct job_state *state, const struct cluster *cluster,
+				    const char *target, struct job_values *repeated)
+{
+	const char *from = job_value(&state->values, "from");
+	const char *to = job_value(&state->values, "to");
+	if (cluster_node_find(cluster, from) == NULL || cluster_node_find(cluster, to) == NULL)
+		return;
+	job_value_set(repeated, "from", from);
+	if (target == NULL || same_text(lookup_node_name(cluster, target), to))
+		job_value_set(repeated, "to", to);
+}
+
+static bool job_consent_names_job(const struct job_state *state, const char *word)
+{
+	return same_text(word, state->name) ||
+	       (same_text(word, "recover") && text_has_prefix(state->name, "recover-"));
+}
+
+void job_consent_repeat(const struct job_state *state, const struct cluster *cluster,
+			const char *const *words, size_t count, struct job_values *repeated)
+{
+	if (count > 0 && job_consent_names_job(state, words[0])) {
+		words++;
+		count--;
+	}
+	if (count == 0)
+		return;
+	if (same_text(words[0], job_value(&state->values, "service")))
+		job_value_set(repeated, "service", words[0]);
+	const char *resource = job_value(&state->values, "resource");
+	if (resource == NULL ||
+	    !lookup_is_within(cluster, lookup_resource_name(cluster, words[0]), resource))
+		return;
+	job_value_set(repeated, "resource", resource);
+	job_consent_repeat_move(state, cluster, count > 1 ? words[1] : NULL, repeated);
+}
+
 bool job_consent_is_given(const struct job *job, const struct job_state *state,
-			  const struct job_state *own, const char *run)
+			  const struct job_state *own, const struct job_values *repeated)
 {
 	const bool continues =
 		same_text(state->name, own->name) && state->begun_ms == own->begun_ms;
@@ -103,8 +142,8 @@ bool job_consent_is_given(const struct job *job, const struct job_state *state,
 	}
 	VEC_FOREACH (const struct job_value, item, &state->values.items) {
 		const char *accepted = continues ? job_value(&own->values, item->name) : NULL;
-		if (run != NULL && strcmp(item->name, "run") == 0)
-			accepted = run;
+		if (repeated != NULL)
+			accepted = text_or(job_value(repeated, item->name), accepted);
 		if (job_consent_is_needed(job, item->name) && !same_text(item->value, accepted))
 			return false;
 	}

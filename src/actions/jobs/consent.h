@@ -12,8 +12,10 @@
 #include "base/vec.h"
 
 struct arena;
+struct cluster;
 struct job;
 struct job_state;
+struct job_values;
 
 /* Lists each stored value that a command of the job uses, and each confirmation that the state is
  * past, unabridged and in ASCII, in `lines` (of const char *). False with `err` if one cannot be
@@ -21,7 +23,12 @@ struct job_state;
 bool job_consent_lines(const struct job *job, const struct job_state *state, struct arena *arena,
 		       struct vec *lines, struct error *err);
 
+/* Copies to `repeated` the stored values that the job's command line stands for: "restart web", or
+ * only "web". */
+void job_consent_repeat(const struct job_state *state, const struct cluster *cluster,
+			const char *const *words, size_t count, struct job_values *repeated);
+
 /* Whether the user has already accepted all of these values. `own` is the state that this user last
- * wrote, or an empty one. `run` is the option --run, or NULL. */
+ * wrote, or an empty one. `repeated` has those on the command line, or is NULL. */
 bool job_consent_is_given(const struct job *job, const struct job_state *state,
-			  const struct job_state *own, const char *run);
+			  const struct job_state *own, const struct job_values *repeated);
