@@ -102,8 +102,8 @@ static bool stopgap_notes_stands_out(const struct cluster *c, const struct clust
 static bool stopgap_notes_is_faulty(const struct world_cluster *world,
 				    const struct cluster_proxy *server, const char *name)
 {
-	return (server->row->state == HAP_STATE_DOWN && server->standby == STANDBY_NONE) ||
-	       server->failing || stopgap_notes_is_reported(world->problems, name) ||
+	return server->row->state == HAP_STATE_DOWN || server->failing ||
+	       stopgap_notes_is_reported(world->problems, name) ||
 	       stopgap_notes_stands_out(world->cluster, server);
 }
 
@@ -153,6 +153,8 @@ static void stopgap_notes_add_server(struct stopgap_notes *notes, const struct w
 			continue;
 		else if (stopgap_notes_is_node_down(c, server))
 			note.stopgap.reason = STOPGAP_NODE_DOWN;
+		else if (server->standby != STANDBY_NONE)
+			note.stopgap.reason = STOPGAP_STANDBY;
 		else if (!stopgap_notes_is_faulty(world, server, name))
 			continue;
 		note.kind = NOTE_BEGINS;

@@ -95,6 +95,20 @@ STATUS = """<status><node_state uname="n1"><lrm><lrm_resources><lrm_resource id=
 """
 MOVE = '<rsc_action action="move" resource="vip" source="n1" dest="n2" reason="standby"/>'
 
+# The host lb1 has the address of the servers app1. An ssh stands in for its helpers, and keeps their questions in $LAB/asked.
+NAMED_HOST = rf"""#!/bin/sh
+case $* in
+*HOLTER_SCRIPT=*) exit 127 ;;
+*holter-service-ask*network*) ;;
+*holter-service-ask*) echo "$@" >>"$LAB/asked"; exit 127 ;;
+*) exec {SOURCE}/tests/support/bin/ssh "$@" ;;
+esac
+wc -c <"$LAB/network"
+cat "$LAB/network"
+while echo 0; do sleep 0.2; done
+"""
+NAMED_NETWORK = "holter-network\t1\nhost\tlb1\tunknown\trunning\t\t\naddress\t192.0.2.1\nend\n"
+
 
 class Balancer:
     """A HAProxy's runtime socket: one backend of one server."""
@@ -108,7 +122,9 @@ class Balancer:
         self.answer = ""  # to what is no question
         self.stubborn = False
         self.sessions = 1
+        self.peers = ""  # rows of further servers in its backend
         self.more = ""  # further rows of its statistics
+        self.stats = ""  # if set, it replaces them
         self.admin = 0  # what of its state was given by commands: bits
         self.told_after = 0  # so many readings of the statistics the servers' state is told
         self.asked = threading.Condition()
@@ -145,9 +161,12 @@ class Balancer:
             if line == "show servers state":
                 self.tell_state(stream)
                 return
+            if line.startswith("show") and self.stats:
+                stream.write(f"Name: HAProxy\nVersion: 2.6.12\n\n{self.stats}\n")
+                return
             if line.startswith("show"):
                 stream.write(f"Name: HAProxy\nVersion: 2.6.12\n\n# pxname,svname,scur,status,weight,type,\n"
-                             f"app,n1,{self.sessions},{self.state},{self.weight},2,\napp,BACKEND,1,UP,1,1,\n{self.more}\n")
+                             f"app,n1,{self.sessions},{self.state},{self.weight},2,\n{self.peers}app,BACKEND,1,UP,1,1,\n{self.more}\n")
                 return
             self.lines.append(line)
             words = {"state drain": "DRAIN", "state maint": "MAINT", "state ready": "UP"}
@@ -194,6 +213,16 @@ class Do(unittest.TestCase):
         self.environment["PATH"] = f"{self.lab}/bin:{stand_in}:{os.environ['PATH']}"
         self.environment["XDG_RUNTIME_DIR"] = self.lab
         self.environment["STAND_IN_LOG"] = f"{self.lab}/hosts"
+
+    def use_named_host(self, state="UP"):
+        """A site without Pacemaker, on which app1 has this state in three backends. Returns its options."""
+        self.use_ssh()
+        self.put("bin/ssh", NAMED_HOST, 0o755)
+        self.put("network", NAMED_NETWORK)
+        self.balancer.stats = "# pxname,svname,status,weight,type,lastchg,addr,\n" + "".join(
+            f"{name},app1,{state},1,2,600,192.0.2.1:{port},\n{name},app2,UP,1,2,600,192.0.2.2:{port},\n{name},BACKEND,UP,1,1,600,,\n"
+            for port, name in enumerate(("web", "shop", "blog"), 8101))
+        return ["--pacemaker=off", "--corosync=off", f"--haproxy=lb=ssh:lb1:{self.lab}/haproxy.sock"]
 
     def put(self, name, text="", mode=0o644):
         path = os.path.join(self.lab, name)

@@ -379,6 +379,14 @@ class Ssh(Do):
 
 
 class Haproxy(Do):
+    def test_a_server_that_seems_to_be_a_standby_is_a_stopgap_too(self):
+        for tool in "crm_mon", "cibadmin":
+            self.put(f"bin/{tool}", self.get(f"bin/{tool}").replace('"vip"', '"app"').replace("IPaddr2", "Dummy").replace("on=n1", "on=n2"), 0o755)
+        self.balancer.state = "DOWN"
+        self.balancer.peers = "app,n2,1,UP,40,2,\n"
+        self.do("server-weight", "app/n1", "0", "--yes")
+        self.assertRegex(self.get("state/holter/stopgaps-local"), r"\nstopgap\tapp/n1\tweight\t\S+\t\d+\t40\t4\t")
+
     def test_a_server_is_drained_and_looked_at_again(self):
         result = self.do("server-drain", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)

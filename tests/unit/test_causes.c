@@ -329,6 +329,9 @@ static void a_stopgap_is_a_problem_until_it_ends(void **state)
 	const struct stopgap for_node = { .at_ms = NOW - 5000, .reason = STOPGAP_NODE_DOWN };
 	expect_stopgap(for_node, "MAINT", "holter do server-ready web/a");
 	expect_stopgap(for_node, "UP", NULL);
+	/* A standby needs no repair. */
+	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN, .reason = STOPGAP_STANDBY },
+		       "DRAIN", "holter do server-ready web/a");
 	expect_stopgap((struct stopgap){ .at_ms = NOW - 5000, .owner = "running" }, "MAINT", NULL);
 	/* Somebody has put it back, and taken it out again. */
 	expect_stopgap((struct stopgap){ .at_ms = NOW - 10 * MINUTE }, "MAINT", NULL);

@@ -24,6 +24,7 @@ enum stopgap_reason {
 	STOPGAP_NODE_DOWN,
 	STOPGAP_UNFINISHED, /* its action would have taken it back */
 	STOPGAP_HAPROXY_DOWN, /* a VIP was moved away from it */
+	STOPGAP_STANDBY, /* it was DOWN, probably by design */
 	STOPGAP_REASON_COUNT
 };
 

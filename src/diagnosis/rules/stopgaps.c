@@ -57,7 +57,7 @@ static size_t stopgaps_find_row(const struct rule_context *ctx, const struct sto
 /* Whether the fault is gone, or was at least dealt with. */
 static bool stopgaps_is_repaired(const struct stopgap *stopgap, const struct node_service *service)
 {
-	if (stopgap->is_repaired)
+	if (stopgap->is_repaired || stopgap->reason == STOPGAP_STANDBY)
 		return true;
 	if (service != NULL && service_is_down(service))
 		return false;
@@ -105,6 +105,8 @@ static const char *stopgaps_why(struct rule_context *ctx, const struct stopgap *
 		return "holter took it out for a restart that did not finish";
 	if (stopgap->reason == STOPGAP_NODE_DOWN)
 		return "holter took it out while its node was down, and the node is back";
+	if (stopgap->reason == STOPGAP_STANDBY)
+		return "holter took it out while it was DOWN, probably as a standby";
 	return rules_words(ctx, "holter took it out because it was failing, and it has ",
 			   stopgaps_is_repaired(stopgap, service) ? "" : "not ",
 			   "been restarted since");
