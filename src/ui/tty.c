@@ -65,7 +65,8 @@ int tty_open(struct error *err)
 	int tty = -1;
 	assert(!restore.taken);
 	if (!isatty(STDOUT_FILENO)) {
-		error_set(err, "standard output is not a terminal");
+		error_set(err,
+			  "standard output is not a terminal; for plain text, run holter status");
 		return -1;
 	}
 	restore.shared_flags = -1;

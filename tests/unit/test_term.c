@@ -526,7 +526,7 @@ static void terminals_that_cannot_do_it_are_refused(void **state)
 	f->stdout_was = dup(STDOUT_FILENO);
 	dup2(null, STDOUT_FILENO);
 	close(null);
-	assert_refused("xterm", "not a terminal");
+	assert_refused("xterm", "not a terminal; for plain text, run holter status");
 }
 
 static void simple_terminals_do(void **state)
