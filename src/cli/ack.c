@@ -122,7 +122,7 @@ static void print_unmatched(const struct world_cluster *wc, const struct check_m
 		const struct problem *problem = &wc->problems->items[i];
 		if (strcmp(problem->code, match->code) != 0)
 			continue;
-		if (match->subject == NULL || strcmp(problem->subject, match->subject) == 0)
+		if (problem_has_subject(problem, match->subject))
 			return;
 		if (count < NAMED_MOST)
 			others[count] = problem;
@@ -166,10 +166,13 @@ static void ack_suggest_subject(const struct world_cluster *wc, const struct che
 	size_t count = 0;
 	for (size_t i = 0; i < wc->problems->count; i++) {
 		const struct problem *problem = &wc->problems->items[i];
-		if (strcmp(problem->code, match->code) == 0)
-			active[count++] = problem->subject;
+		if (strcmp(problem->code, match->code) != 0)
+			continue;
+		if (problem_has_subject(problem, match->subject))
+			return;
+		active[count++] = problem->subject;
 	}
-	if (match->subject == NULL || text_is_among(active, count, match->subject))
+	if (match->subject == NULL)
 		return;
 	const char *meant = count == 1 ? active[0] : text_nearest(match->subject, active);
 	if (meant == NULL)

@@ -106,7 +106,7 @@ static bool holds(const struct check_list *list, const struct problem *problem)
 	for (size_t i = 0; i < list->count; i++) {
 		const struct check_match *match = &list->items[i];
 		if (strcmp(match->code, problem->code) == 0 &&
-		    (match->subject == NULL || strcmp(match->subject, problem->subject) == 0))
+		    problem_has_subject(problem, match->subject))
 			return true;
 	}
 	return false;

@@ -233,7 +233,9 @@ static void do_check_yes(struct doing *d)
 	bool typed = false;
 	for (size_t i = 1; i < d->settings->word_count; i++)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
-	bool named = strcmp(yes, target) == 0 || (typed && lookup_is_meant(yes, target));
+	const char *node = cluster_resolve_alias(engine_cluster(fleet_engine(d->fleet, 0)), yes);
+	bool named = strcmp(yes, target) == 0 || strcmp(node, target) == 0 ||
+		     (typed && lookup_is_meant(yes, target));
 	struct error err;
 	if (d->unattended != NULL && !fix_guard_is_harmless(d->task, d->unattended, &err))
 		do_refuse(d, "not run unattended: %s", err.text);

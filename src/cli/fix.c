@@ -148,8 +148,7 @@ static const struct problem *fix_root(const struct problems *problems, const str
 
 static bool fix_is_named(const struct fixing *f, const struct problem *p)
 {
-	return same_text(p->code, f->code) &&
-	       (f->subject == NULL || same_text(p->subject, f->subject));
+	return same_text(p->code, f->code) && problem_has_subject(p, f->subject);
 }
 
 static bool fix_is_followed(const struct fixing *f, const char *name)

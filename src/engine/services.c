@@ -213,24 +213,27 @@ struct services_asked *services_new(const struct services_options *options,
 }
 
 /* Whether a command is about this server: "web/ctl1", "ctl1" or "web", each with or without an instance in front. True if there is no command. */
-static bool services_is_wanted(const struct services_asked *asked, const struct hap_row *row)
+static bool services_is_wanted(const struct services_asked *asked, const struct cluster *cluster,
+			       const struct cluster_proxy *server)
 {
+	const struct hap_row *row = server->row;
 	const char *wanted = asked->wanted;
 	if (wanted == NULL || *wanted == '\0')
 		return true;
 	const char *blank = strrchr(wanted, ' ');
 	wanted = blank == NULL ? wanted : blank + 1;
 	size_t len = strlen(row->proxy);
-	return strcmp(wanted, row->proxy) == 0 || strcmp(wanted, row->name) == 0 ||
-	       (strncmp(wanted, row->proxy, len) == 0 && wanted[len] == '/' &&
-		strcmp(wanted + len + 1, row->name) == 0);
+	if (strncmp(wanted, row->proxy, len) != 0 || wanted[len] != '/')
+		return strcmp(wanted, row->proxy) == 0 || strcmp(wanted, row->name) == 0;
+	return strcmp(wanted + len + 1, row->name) == 0 ||
+	       cluster_node_find(cluster, wanted + len + 1) == &cluster->nodes[server->node];
 }
 
 static bool services_has_wanted(const struct services_asked *asked, const struct cluster *cluster,
 				const struct cluster_node *node)
 {
 	for (size_t i = 0; i < node->server_count; i++) {
-		if (services_is_wanted(asked, cluster->proxies[node->servers[i]].row))
+		if (services_is_wanted(asked, cluster, &cluster->proxies[node->servers[i]]))
 			return true;
 	}
 	return false;
@@ -317,13 +320,25 @@ static void services_append_port(const struct services_asked *asked, const struc
 		service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
 }
 
+/* A note may date from before the host reported its name. */
+static const struct service_note *services_find_note(const struct services_asked *asked,
+						     const struct cluster *cluster,
+						     const char *name, const char *address)
+{
+	const struct cluster_node *node = cluster_node_find(cluster, name);
+	const struct service_note *note = service_notes_find(asked->notes, name, address);
+	for (size_t i = 0; note == NULL && node != NULL && i < node->alias_count; i++)
+		note = service_notes_find(asked->notes, node->aliases[i], address);
+	return note;
+}
+
 /* A check port is known only once a server is down, which may be too late for a note. The host's
  * network report remembers all of its units. */
 static struct service_note services_recall_checker(const struct services_asked *asked,
 						   const struct cluster *cluster, const char *node,
 						   const char *address, struct arena *arena)
 {
-	const struct service_note *note = service_notes_find(asked->notes, node, address);
+	const struct service_note *note = services_find_note(asked, cluster, node, address);
 	const struct network *network = network_of(cluster);
 	const struct network_host *host = FIND_BY(network->hosts, network->host_count, name, node);
 	struct network_endpoint at;
@@ -358,7 +373,7 @@ static void services_append_server(const struct services_asked *asked,
 				   : arena_strndup(question->arena, units, strcspn(units, "|"));
 	if (!services_begin_line(question, own))
 		return;
-	services_append_port(asked, row, service_notes_find(asked->notes, node, own), name, out);
+	services_append_port(asked, row, services_find_note(asked, cluster, node, own), name, out);
 	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
 		service_ask_word(out, "http", "yes");
 	if (server->is_detached)

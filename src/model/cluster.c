@@ -54,6 +54,12 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 	return node == MAP_NONE ? NULL : &cluster->nodes[node];
 }
 
+const char *cluster_resolve_alias(const struct cluster *cluster, const char *word)
+{
+	const struct cluster_node *node = cluster_node_find(cluster, word);
+	return node == NULL ? word : node->name;
+}
+
 /* The only node with this name, with or without a domain; or CLUSTER_NONE. */
 static size_t cluster_find_host(const struct cluster *cluster, const char *name)
 {

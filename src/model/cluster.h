@@ -29,6 +29,9 @@ struct profile;
 
 struct cluster_node {
 	const char *name;
+	/* What its servers call a host that has reported another name. No other node has these. */
+	const char *const *aliases;
+	size_t alias_count;
 	const struct pcmk_node *pcmk; /* NULL: Pacemaker does not know it (or was not read) */
 	const struct coro_node *coro; /* NULL: corosync does not (remote and guest nodes never) */
 	const struct cib_node *cib; /* as it is configured; NULL: not known */
@@ -356,8 +359,11 @@ size_t cluster_resource_first(const struct cluster *cluster, const char *id);
 size_t cluster_history_first(const struct cluster *cluster, size_t resource);
 size_t cluster_history_next(const struct cluster *cluster, size_t history);
 
-/* The node of this very name, or NULL. `name` may be NULL. */
+/* The node with exactly this name or alias, or NULL. `name` may be NULL. */
 const struct cluster_node *cluster_node_find(const struct cluster *cluster, const char *name);
+
+/* The name of the node that has this alias. Any other word is returned as it is. */
+const char *cluster_resolve_alias(const struct cluster *cluster, const char *word);
 
 /* The node of a HAProxy source, by its name or host if it has never responded; or CLUSTER_NONE. */
 size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source);

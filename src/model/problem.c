@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The two-line form of a problem's steps, for outputs that do not list them all. */
+/* Queries on a problem, and the two-line form of its steps, for outputs that do not list them all. */
 
 #include "model/problem.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/text.h"
 #include "model/remedy.h"
@@ -16,6 +17,12 @@ struct sequel {
 	bool is_task; /* the text is to be done before the command */
 	bool is_fallback; /* the first command may be enough */
 };
+
+bool problem_has_subject(const struct problem *problem, const char *subject)
+{
+	return subject == NULL || strcmp(problem->subject, subject) == 0 ||
+	       text_is_among(problem->aliases, problem->alias_count, subject);
+}
 
 const struct remedy_step *problem_command_step(const struct problem *problem)
 {

@@ -40,6 +40,7 @@ void emit_node(struct emitter *e, const struct fencing *fencing, const struct cl
 	emit_text(e, "type", pcmk_node_type_name(p == NULL ? PCMK_NODE_UNKNOWN : p->type));
 	json_emit_members(e, pcmk_node_members, p);
 	emit_attributes(e, node->pcmk);
+	emit_texts(e, "aliases", node->aliases, node->alias_count);
 	emit_texts(e, "addresses", node->addresses, node->address_count);
 	emit_member(e, cluster, node->coro);
 	if (cluster->counts.haproxy.servers < 0) {

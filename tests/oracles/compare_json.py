@@ -136,7 +136,7 @@ def compare(reader, paths, words):
             # Worked out, not read.
             facts["not_checked"] = [part for part in facts["not_checked"] if part not in ("standbys", "database-writes")]
             facts["services"] = [{key: value for key, value in each.items() if key not in ("purpose", "standbys")} for each in facts["services"]]
-            facts["nodes"] = [{key: value for key, value in node.items() if key != "fencing"} for node in facts["nodes"]]
+            facts["nodes"] = [{key: value for key, value in node.items() if key not in ("fencing", "aliases")} for node in facts["nodes"]]
             facts["counts"] = {key: value for key, value in facts["counts"].items() if key != "problems"}
             # Only a CIB tells since when a node has been joining.
             unjudged = {"node-pending-long"} | (reader.unjudged(path) if good else set())

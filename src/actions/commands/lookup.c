@@ -47,18 +47,26 @@ static bool is_same_host(const char *name, const char *word)
 	       strncasecmp(name, word, name_len) == 0;
 }
 
+static bool lookup_is_like_node(const struct cluster_node *node, const char *word)
+{
+	for (size_t i = 0; i < node->alias_count; i++) {
+		if (strcasecmp(node->aliases[i], word) == 0 || is_same_host(node->aliases[i], word))
+			return true;
+	}
+	return strcasecmp(node->name, word) == 0 || is_same_host(node->name, word);
+}
+
 const char *lookup_node_name(const struct cluster *cluster, const char *word)
 {
 	const char *found = NULL;
 	if (cluster_node_find(cluster, word) != NULL)
-		return word;
+		return cluster_resolve_alias(cluster, word);
 	for (size_t i = 0; i < cluster->node_count; i++) {
-		const char *name = cluster->nodes[i].name;
-		if (strcasecmp(name, word) != 0 && !is_same_host(name, word))
+		if (!lookup_is_like_node(&cluster->nodes[i], word))
 			continue;
 		if (found != NULL)
 			return word;
-		found = name;
+		found = cluster->nodes[i].name;
 	}
 	return found == NULL ? word : found;
 }
@@ -330,7 +338,7 @@ static void lookup_find_on_node(const struct cluster *cluster, const char *word,
 		const struct cluster_proxy *p = &cluster->proxies[i];
 		if (p->row->type != HAP_SERVER || p->node == CLUSTER_NONE ||
 		    strlen(p->row->proxy) != len || memcmp(p->row->proxy, word, len) != 0 ||
-		    strcmp(cluster->nodes[p->node].name, slash + 1) != 0)
+		    &cluster->nodes[p->node] != cluster_node_find(cluster, slash + 1))
 			continue;
 		size_t *index = vec_add(out, sizeof(*index));
 		*index = i;

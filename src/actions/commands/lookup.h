@@ -17,7 +17,7 @@ bool lookup_pacemaker(const struct cluster *cluster, struct error *err);
 bool lookup_haproxy(const struct cluster *cluster,
 		    struct error *err); /* the same for any HAProxy */
 
-/* The name that a person means by a word: the node or resource of just this name, else the only one whose name is the same but
+/* The name that a person means by a word: the node or resource of just this name or alias, else the only one whose name is the same but
  * for capitals, of a node also without its domain or with it. The word itself where there is none, or several. */
 const char *lookup_node_name(const struct cluster *cluster, const char *word);
 const char *lookup_resource_name(const struct cluster *cluster, const char *word);

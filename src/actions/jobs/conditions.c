@@ -496,7 +496,7 @@ JUDGE(conditions_judge_others_serve)
 		bool is_other = row->type == HAP_SERVER && strlen(row->proxy) == len &&
 				memcmp(row->proxy, subject, len) == 0 &&
 				(proxy->node == CLUSTER_NONE ||
-				 strcmp(c->nodes[proxy->node].name, slash + 1) != 0);
+				 &c->nodes[proxy->node] != cluster_node_find(c, slash + 1));
 		if (is_other && path_is_failing(view->path, i)) {
 			deny(out, "%s/%s is failing its requests (HAProxy %s)", row->proxy,
 			     row->name, proxy->instance);

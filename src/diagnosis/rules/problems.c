@@ -303,6 +303,8 @@ static void remember(struct rule_context *ctx)
 			p->since_ms = history_since_ms(ctx->history, p->code, p->subject);
 		const struct history_ack *ack =
 			history_ack(ctx->acks, p->code, p->subject, ctx->now_ms);
+		for (size_t k = 0; ack == NULL && k < p->alias_count; k++)
+			ack = history_ack(ctx->acks, p->code, p->aliases[k], ctx->now_ms);
 		if (ack == NULL)
 			continue;
 		p->acked_until_ms = ack->until_ms;
@@ -324,6 +326,15 @@ static void problems_name_replica(struct rule_context *ctx, struct problem *p)
 	}
 }
 
+static void problems_add_aliases(const struct rule_context *ctx, struct problem *p)
+{
+	const struct cluster_node *node = cluster_node_find(ctx->cluster, p->subject);
+	if (node == NULL)
+		return;
+	p->aliases = node->aliases;
+	p->alias_count = node->alias_count;
+}
+
 /* This follows the search for causes, which would take these nodes for suspects. */
 static void problems_locate(struct rule_context *ctx)
 {
@@ -333,6 +344,8 @@ static void problems_locate(struct rule_context *ctx)
 			rules_concern(ctx, p, THING_NODE, p->node);
 		if (p->about.kind == THING_RESOURCE && ctx->cluster->counts.support.nodes > 0)
 			problems_name_replica(ctx, p);
+		if (p->about.kind == THING_NODE)
+			problems_add_aliases(ctx, p);
 	}
 }
 

@@ -33,6 +33,8 @@ static struct problem restore_problem(struct rule_context *ctx,
 	if (twin == NULL)
 		return p;
 	p.hop = twin->hop;
+	p.aliases = twin->aliases;
+	p.alias_count = twin->alias_count;
 	p.steps = problem_with_steps(twin)->steps;
 	p.advice = twin->advice;
 	p.change = twin->change;

@@ -111,30 +111,10 @@ static void hosts_take_reported_names(struct cluster_join *join)
 	}
 }
 
-/* `nodes` has those added so far, by name. A host may have several addresses. */
-static void hosts_add_node(struct cluster_join *join, struct map *nodes, const char *name,
-			   const char *address)
-{
-	const size_t at = map_add_or_get(nodes, name, join->cluster->node_count);
-	struct cluster_node *node = &join->nodes[at];
-	join->cluster->node_count += at == join->cluster->node_count;
-	node->name = name;
-	if (address == NULL)
-		return;
-	const char **addresses =
-		arena_array(join->arena, node->address_count + 1, sizeof(*addresses));
-	for (size_t i = 0; i < node->address_count; i++)
-		addresses[i] = node->addresses[i];
-	addresses[node->address_count++] = address;
-	node->addresses = addresses;
-}
-
 /* A host that has not reported is named after its servers, if that is one name and no other host's. */
-static void make_nodes(struct cluster_join *join)
+static void hosts_choose_names(struct cluster_join *join)
 {
 	struct map names = { 0 }; /* of hosts with an address, to how many bear it */
-	struct map nodes = { 0 };
-	map_reserve(&nodes, join->host_count);
 	for (size_t i = 0; i < join->host_count; i++) {
 		const struct host *host = &join->hosts[i];
 		if (host->address != NULL && !host->many_names) {
@@ -142,21 +122,71 @@ static void make_nodes(struct cluster_join *join)
 			map_set(&names, host->name, bearers == MAP_NONE ? 1 : bearers + 1);
 		}
 	}
+	for (size_t i = 0; i < join->host_count; i++) {
+		struct host *host = &join->hosts[i];
+		size_t bearers = map_get(&names, host->name);
+		if (host->address == NULL)
+			host->node = bearers == MAP_NONE ? host->name : NULL;
+		else if (host->is_reported || (!host->many_names && bearers == 1))
+			host->node = host->name;
+		else
+			host->node = host->address;
+	}
+	map_done(&names);
+}
+
+/* Scripts may know a host by either name, since its report can come late or never. */
+static void hosts_name(struct cluster_join *join)
+{
+	hosts_choose_names(join);
+	if (join->cluster->snapshot->network_count == 0)
+		return;
+	for (size_t i = 0; i < join->host_count; i++)
+		join->hosts[i].alias = join->hosts[i].node;
+	hosts_take_reported_names(join);
+	hosts_choose_names(join);
+}
+
+static void hosts_append(struct arena *arena, const char *const **items, size_t *count,
+			 const char *item)
+{
+	const char **longer = arena_array(arena, *count + 1, sizeof(*longer));
+	for (size_t i = 0; i < *count; i++)
+		longer[i] = (*items)[i];
+	longer[(*count)++] = item;
+	*items = longer;
+}
+
+/* `nodes` has those added so far, by name. A host may have several addresses. */
+static void hosts_add_node(struct cluster_join *join, struct map *nodes, const struct host *host)
+{
+	const size_t at = map_add_or_get(nodes, host->node, join->cluster->node_count);
+	struct cluster_node *node = &join->nodes[at];
+	join->cluster->node_count += at == join->cluster->node_count;
+	node->name = host->node;
+	if (host->address != NULL)
+		hosts_append(join->arena, &node->addresses, &node->address_count, host->address);
+}
+
+static void make_nodes(struct cluster_join *join)
+{
+	struct map nodes = { 0 };
+	map_reserve(&nodes, join->host_count);
 	join->nodes = arena_array(join->arena, join->host_count, sizeof(*join->nodes));
 	for (size_t i = 0; i < join->host_count; i++) {
+		if (join->hosts[i].node != NULL)
+			hosts_add_node(join, &nodes, &join->hosts[i]);
+	}
+	for (size_t i = 0; i < join->host_count; i++) {
 		const struct host *host = &join->hosts[i];
-		size_t bearers = map_get(&names, host->name);
-		if (host->address == NULL) {
-			if (bearers == MAP_NONE)
-				hosts_add_node(join, &nodes, host->name, NULL);
-		} else {
-			bool named = host->is_reported || (!host->many_names && bearers == 1);
-			hosts_add_node(join, &nodes, named ? host->name : host->address,
-				       host->address);
-		}
+		if (host->node == NULL || host->alias == NULL)
+			continue;
+		const size_t at = map_get(&nodes, host->node);
+		struct cluster_node *node = &join->nodes[at];
+		if (map_add(&nodes, host->alias, at))
+			hosts_append(join->arena, &node->aliases, &node->alias_count, host->alias);
 	}
 	map_done(&nodes);
-	map_done(&names);
 }
 
 /* With keepalived, the load balancers are nodes as well: a VIP is on one of them. */
@@ -190,7 +220,7 @@ bool join_hosts(struct cluster_join *join)
 	if (haproxy == NULL) {
 		join->source = 0;
 		join_hosts_add_balancers(join);
-		hosts_take_reported_names(join);
+		hosts_name(join);
 		make_nodes(join);
 		return false;
 	}

@@ -230,6 +230,8 @@ bool join_nodes(struct cluster_join *join)
 	map_reserve(&join->node_addresses, cluster->node_count);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		map_add(&cluster->names, join->nodes[i].name, i);
+		for (size_t k = 0; k < join->nodes[i].alias_count; k++)
+			map_add(&cluster->names, join->nodes[i].aliases[k], i);
 		name_index_add(&join->node_names, join->scratch, join->nodes[i].name, i);
 		if (cluster->unclean == CLUSTER_NONE && is_to_be_fenced(join->nodes[i].pcmk))
 			cluster->unclean = i;

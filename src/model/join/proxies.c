@@ -85,13 +85,20 @@ static size_t find_name(struct cluster_join *join, const char *name)
 	return node;
 }
 
+/* holter.conf may call a node by one of its aliases. */
+static size_t proxies_find_configured(struct cluster_join *join, const char *name)
+{
+	const size_t node = name_index_find(&join->node_names, name);
+	return node != NAME_NONE ? node : join_node_named(join, name);
+}
+
 static size_t place(struct cluster_join *join, struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
 	if (join->alias_count > 0) {
 		const struct cluster_alias *alias = find_alias(join, row);
 		if (alias != NULL)
-			return name_index_find(&join->node_names, alias->node);
+			return proxies_find_configured(join, alias->node);
 	}
 	size_t node = find_name(join, row->name);
 	char host[NAMES_MAX];

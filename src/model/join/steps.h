@@ -125,6 +125,8 @@ struct cluster_join {
 	struct host {
 		const char *name;
 		const char *address; /* NULL: not told */
+		const char *node; /* the name of its node; NULL: it is another of these hosts */
+		const char *alias; /* the same if no host had reported */
 		bool many_names;
 		bool is_reported; /* `name` is what the host calls itself */
 	} * hosts; /* of a cluster that only HAProxy knows */

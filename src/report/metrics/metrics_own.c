@@ -203,6 +203,17 @@ static void metrics_own_put_application_nodes(struct metrics *m, const struct wo
 	}
 }
 
+static void metrics_own_put_aliases(struct metrics *m, const struct world_cluster *wc)
+{
+	for (size_t i = 0; i < wc->cluster->node_count; i++) {
+		const struct cluster_node *node = &wc->cluster->nodes[i];
+		for (size_t k = 0; k < node->alias_count; k++)
+			metrics_put(m, 1,
+				    METRIC_LABELS({ "node", node->name },
+						  { "alias", node->aliases[k] }));
+	}
+}
+
 static void metrics_own_put_loss_quorum(struct metrics *m, const struct world_cluster *wc)
 {
 	for (size_t i = 0; i < wc->cluster->node_count; i++) {
@@ -349,6 +360,8 @@ void metrics_own(struct metrics *m)
 		  metrics_own_put_takeover },
 		{ "holter_application_role", "A node's role in an application; always 1",
 		  metrics_own_put_application_nodes },
+		{ "holter_node_alias", "Another name of the node, from its HAProxy servers",
+		  metrics_own_put_aliases },
 		{ "holter_node_loss_ends_quorum",
 		  "Whether the cluster would lose quorum if this node were lost now",
 		  metrics_own_put_loss_quorum },

@@ -123,6 +123,12 @@ CELL(get_addresses)
 	return cell_list(node->addresses, node->address_count, scratch);
 }
 
+CELL(nodes_get_aliases)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	return cell_list(node->aliases, node->alias_count, scratch);
+}
+
 CELL(get_health)
 {
 	const struct cluster_node *node = node_at(wc, row);
@@ -188,6 +194,7 @@ static const struct column columns[] = {
 	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses, NULL },
 	{ "health", "HEALTH", 6, 6, 0, 9, ALIGN_LEFT, get_health, NULL },
 	{ "id", "ID", 4, 12, 0, 9, ALIGN_LEFT, get_id, NULL },
+	{ "aliases", "ALIASES", 7, 40, 1, 9, ALIGN_LIST, nodes_get_aliases, NULL },
 	ATTRIBUTE_COLUMN(0),
 	ATTRIBUTE_COLUMN(1),
 	ATTRIBUTE_COLUMN(2),
@@ -217,7 +224,8 @@ static enum layer column_layer(size_t column)
 	const struct column *c = &columns[column];
 	if (c->get == get_corosync || c->get == get_links || c->get == get_votes)
 		return LAYER_COROSYNC;
-	return c->get == get_servers ? LAYER_HAPROXY : LAYER_PACEMAKER;
+	return c->get == get_servers || c->get == nodes_get_aliases ? LAYER_HAPROXY
+								    : LAYER_PACEMAKER;
 }
 
 const struct table nodes_table = {
