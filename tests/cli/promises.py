@@ -9,6 +9,7 @@ import contextlib
 import csv
 import http.client
 import io
+import itertools
 import json
 import os
 import re
@@ -26,6 +27,8 @@ AT_ONCE = 4
 JSON_TYPES = {type(None): "null", bool: "boolean", int: "number", float: "number", str: "string", list: "array", dict: "object"}
 # Objects whose keys are names that people have given.
 NAMED_BY_PEOPLE = ("labels", "attributes", "utilization")
+# Where two releases differ in a field's value, the key that has the earlier one. doc/setup.md has the upgrade steps.
+MOVED = {"place": "guest", "name": "aliases"}
 
 
 def read_table(path):
@@ -94,6 +97,8 @@ def ask(line):
             lab.put("bin/crm_mon", f"#!/bin/sh\nexec cat {FIXTURES}/{more['STATUS']}\n", 0o755)
         if "CIB_file" in more:
             more["PATH"] = os.environ["PATH"]
+        if "NAMED" in more:
+            words += lab.use_named_host(more["NAMED"])
         lab.balancer.state = more.get("SERVER", "UP")
         return run(lab, *words, env=more)
 
@@ -165,6 +170,33 @@ def answers_of(lines):
     with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
         told = {line: (done.returncode, done.stdout, done.stderr) for line, done in zip(commands, pool.map(ask, commands))}
     return told | {line: (*answer, "") for line, answer in (ask_service(pages) if pages else {}).items()}
+
+
+# The names by which scripts select rows
+
+
+def rows_of(text, source):
+    """The rows of a CSV, the label sets of a metric, or the objects of a JSON list."""
+    if source == "csv":
+        return list(csv.DictReader(io.StringIO(text)))
+    if not text.startswith("{"):
+        return [dict(re.findall(r'(\w+)="([^"]*)"', labels)) for labels in re.findall(rf"(?m)^{source}\{{(.*)\}} ", text)]
+    document = json.loads(text)
+    return document.get("clusters", [document])[0][source]
+
+
+def spellings(row, key):
+    """A field's value, and those that have moved from there to another key."""
+    moved = row.get(MOVED.get(key)) or []
+    return [row[key] or "-", *(moved.split() if isinstance(moved, str) else moved)]
+
+
+def rows():
+    """The identifying fields of each row that `selected` lists."""
+    selected = read_table(os.path.join(RELEASED, "selected"))
+    answers = answers_of(list({line for *_, line in selected}))
+    return {("row", f"{name}: {' '.join(values)}"): "" for name, source, keys, line in selected for row in rows_of(answers[line][1], source)
+            for values in itertools.product(*(spellings(row, key) for key in keys.split()))}
 
 
 # Options

@@ -11,6 +11,7 @@ import time
 import promises
 from cli_case import HOLTER
 from test_console import Terminal
+from test_replay import BEGIN, segment
 
 FINDING = "address-stops-first"
 JOB = 'job "firmware" {\n\tstages = { "run on n1: hostname", "run on n1: update-firmware" }\n}\n'
@@ -173,10 +174,38 @@ def count_responses(lab, responses=100):
                         f"--haproxy=lb=exec:cat {lab.lab}/stats")
 
 
+def record_diagnosis(lab):
+    """A problem that only the recorder can diagnose, since it takes HAProxy's current sessions."""
+    lab.put("busy.csv", "# pxname,svname,scur,slim,status,type,\nweb,FRONTEND,97,100,OPEN,0,\n")
+    with service(lab, "record", f"--recordings={lab.lab}/state/holter/diagnosed", f"--haproxy=lb=file:{lab.lab}/busy.csv") as wait_for:
+        wait_for(lambda: "[sessions-near-limit]" in replay_diagnosis(lab))
+
+
+def replay_diagnosis(lab):
+    return promises.run(lab, "replay", f"{lab.lab}/state/holter/diagnosed/local").stdout
+
+
+def build_index(lab):
+    """Only a recording of more than six hours gets an index. In this one, web is down for a minute."""
+    def stats(state):
+        return f"# pxname,svname,since,status,weight,type,\nweb,a,{BEGIN},{state},1,2,\nweb,BACKEND,{BEGIN},{state},1,1,\n".encode()
+
+    os.makedirs(directory := f"{lab.lab}/state/holter/indexed")
+    with open(f"{directory}/00000001-20260528T202640Z.rec", "wb") as file:
+        file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"haproxy haproxy:lb"), (3, 0, 1, stats("UP")), (3, 60, 1, stats("DOWN")),
+                           (3, 120, 1, stats("UP")), *((4, 60 * minute, 0, b"") for minute in range(3, 400))))
+    promises.run(lab, "report", directory).check_returncode()
+
+
+def is_binary(name):
+    return name.endswith(".rec") or "/index-" in name
+
+
 def store():
     """What is stored: {name: bytes}."""
     with promises.user() as lab:
-        for step in (acknowledge, check, count_responses, look, record, act, keep_lease, tell, stop_job, change_settings, record_hosts):
+        for step in (acknowledge, check, count_responses, look, record, act, keep_lease, tell, stop_job, change_settings, record_hosts,
+                     record_diagnosis, build_index):
             step(lab)
         found, top = {}, f"{lab.lab}/state/holter"
         for folder, _, names in os.walk(top):
@@ -184,7 +213,7 @@ def store():
                 with open(os.path.join(folder, name), "rb") as file:
                     found[os.path.relpath(file.name, top)] = file.read()
         for real, shown in places(lab):
-            found = {name: data if name.endswith(".rec") else data.replace(real.encode(), shown.encode()) for name, data in found.items() if data}
+            found = {name: data if is_binary(name) else data.replace(real.encode(), shown.encode()) for name, data in found.items() if data}
     return found
 
 
@@ -196,7 +225,7 @@ def restore(lab, release):
             with open(os.path.join(folder, name), "rb") as file:
                 data = file.read()
             for real, shown in places(lab):
-                data = data if name.endswith(".rec") else data.replace(shown.encode(), real.encode())
+                data = data if is_binary(file.name) else data.replace(shown.encode(), real.encode())
             lab.put(f"state/holter/{os.path.relpath(file.name, top)}")
             with open(f"{lab.lab}/state/holter/{os.path.relpath(file.name, top)}", "wb") as file_:
                 file_.write(data)

@@ -4,6 +4,7 @@
 """What earlier releases have stored opens whole: tests/released has it, as tests/released/add lets each release write it."""
 
 import glob
+import json
 import os
 import re
 import shutil
@@ -198,6 +199,22 @@ class Kept(Screen):
             self.assertEqual((done.returncode, done.stderr), (0, ""))
             self.assertIn("standby of n1 ", done.stdout)
 
+    def test_a_recorded_diagnosis(self):
+        for _ in self.versions("diagnosed"):
+            self.assertIn("[sessions-near-limit]", stored.replay_diagnosis(self))
+
+    def test_the_index_of_another_build_does_not_mislead(self):
+        for _ in self.versions("indexed"):
+            self.assertTrue(glob.glob(f"{self.lab}/state/holter/indexed/index-*"))
+            done = self.run_holter("report", f"{self.lab}/state/holter/indexed", "--format=json")
+            self.assertEqual((json.loads(done.stdout)["things"][0]["unplanned_ms"], done.stderr), (60000, ""))
+
+    def test_the_backends_that_have_served(self):
+        self.balancer.stats = "# pxname,svname,status,weight,type,\nshop,n1,UP,1,2,\nshop,BACKEND,UP,1,1,\n"
+        for _ in self.versions("backends-local"):
+            self.run_holter("check", *self.sources)
+            self.assertEqual(self.get("state/holter/backends-local"), "app\nweb\nshop\n")
+
     def test_a_message_that_waits_is_sent(self):
         for _ in self.versions("messages-local"):
             self.put("tell", f'echo "$HOLTER_WHAT $HOLTER_CODE $HOLTER_SUBJECT" >>{self.lab}/told\n')
@@ -206,7 +223,8 @@ class Kept(Screen):
             self.assertIn(("frontend-closed", "side"), waiting)
             with stored.service(self, "serve", "--listen=127.0.0.1:0", f"--on-problem=sh {self.lab}/tell", "--on-problem-after=1d", *self.sources) as wait_for:
                 wait_for(lambda: self.get("told").count("\n") >= len(waiting))
-            self.assertEqual(self.get("told"), "".join(f"begin {code} {subject}\n" for code, subject in waiting))
+            # One that has failed before does not hold up those of other problems.
+            self.assertCountEqual(self.get("told").splitlines(), [f"begin {code} {subject}" for code, subject in waiting])
 
     def test_a_stopgap_is_still_holters_own(self):
         self.balancer.state = "DRAIN"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What people, scripts and dashboards use of a release works with every later build: its commands, options and keys, exit statuses, names of problems and
-findings, and the form of its JSON, CSV and metrics. See tests/released."""
+findings, and the form and row names of its JSON, CSV and metrics. See tests/released."""
 
 import unittest
 
@@ -36,6 +36,9 @@ class Released(unittest.TestCase):
         self.check(found, "column", "figure")
         self.check(found, "json", holds=lambda now, promised: set(now.split("|")) <= set(promised.split("|")))
         self.check(found, "metric", holds=lambda now, promised: set(now.split()) >= set(promised.split()))
+
+    def test_rows_keep_their_names(self):
+        self.check(promises.rows(), "row")
 
     def test_options_and_configuration(self):
         self.check(promises.use_options(self.names("option")) | promises.use_settings(self.names("setting")), "option", "setting")
