@@ -6,6 +6,7 @@
 import http.server
 import json
 import os
+import signal
 import subprocess
 import threading
 import time
@@ -155,6 +156,24 @@ class Follow(Followed):
         self.assertIn("systemctl start holter-record", sources()["pacemaker"]["error"])
         self.record(STATUS.replace('maintenance="false"', 'maintenance="true"'))
         self.wait_for(lambda: sources()["pacemaker"]["state"] == "ok" and read()["nodes"][0]["maintenance"])
+
+    def test_a_hung_recorder_or_server_is_seen(self):
+        """The follower of each has a server of its own, so that both can hang at once."""
+        recorder = self.record()
+        of_recorder = self.gather(f"http://{self.hand_out()}/local")
+        of_server = self.gather(f"http://{self.hand_out(haproxy=f'lb=file:{self.folder.name}/stats.csv')}/local")
+
+        def all_say(read, key, text):
+            return all(text in (source[key] or "") for source in read()["sources"] if source["name"] != "corosync")
+
+        for process in recorder, self.service:
+            process.send_signal(signal.SIGSTOP)
+            self.addCleanup(process.send_signal, signal.SIGCONT)
+        self.wait_for(lambda: all_say(of_server, "error", "no data for 12s"), 60)
+        self.wait_for(lambda: all_say(of_recorder, "error", "is hung"), 60)
+        for process in recorder, self.service:
+            process.send_signal(signal.SIGCONT)
+        self.wait_for(lambda: all_say(of_recorder, "state", "ok") and all_say(of_server, "state", "ok"), 60)
 
     def test_the_past_is_fetched(self):
         recorder = self.record()

@@ -72,7 +72,7 @@ static void begin_segment(struct recorder *recorder)
 	name_segment(recorder, ++recorder->segment, path);
 	recorder->file = fopen(path, "wbx");
 	assert_non_null(recorder->file);
-	writer_begin(recorder->writer, time_of(recorder), "program 1\nhost node1\n", &out);
+	writer_begin(recorder->writer, time_of(recorder), "program 1\nhost node1\nlock 1\n", &out);
 	append(recorder, &out);
 }
 
@@ -490,6 +490,41 @@ static void test_hostile_files_are_refused(UNUSED void **state)
 	assert_int_equal(rmdir(target), 0);
 }
 
+static bool is_idle_for_a_new_follower(const struct recorder *recorder)
+{
+	struct bytes bytes = { 0 };
+	struct stream *stream = stream_new();
+	read_state(recorder, &bytes);
+	assert_true(stream_feed(stream, bytes.data, bytes.len, NULL));
+	assert_true(stream_has_heartbeat(stream));
+	const bool is_idle = stream_is_idle(stream);
+	stream_free(stream);
+	bytes_done(&bytes);
+	return is_idle;
+}
+
+static void test_a_recorder_is_hung_only_if_its_heartbeat_is_old(UNUSED void **state)
+{
+	struct recorder recorder;
+	char lock[160];
+	recorder_begin(&recorder, 1);
+	clock_stand(recorder.now_ms);
+	struct segments *segments = segments_open(recorder.folder, 1 << 20, CLOCK_DAY_MS, NULL);
+	segments_set_writing(segments, true);
+	/* An earlier release has no heartbeat. */
+	assert_false(is_idle_for_a_new_follower(&recorder));
+	segments_beat(segments, recorder.now_ms - 8000);
+	assert_false(is_idle_for_a_new_follower(&recorder));
+	segments_beat(segments, recorder.now_ms - 11000);
+	assert_true(is_idle_for_a_new_follower(&recorder));
+
+	clock_stand(CLOCK_UNKNOWN);
+	segments_close(segments);
+	snprintf(lock, sizeof(lock), "%s/lock", recorder.folder);
+	unlink(lock);
+	recorder_end(&recorder);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -501,6 +536,7 @@ int main(void)
 		cmocka_unit_test(test_other_answers_are_refused),
 		cmocka_unit_test(test_the_past_arrives_whole),
 		cmocka_unit_test(test_hostile_files_are_refused),
+		cmocka_unit_test(test_a_recorder_is_hung_only_if_its_heartbeat_is_old),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

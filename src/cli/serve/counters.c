@@ -24,8 +24,6 @@
 #include "history/recording/writer.h"
 
 #define TICK_MS ((int64_t)1000)
-/* Readers are sent a note at least this often, so that they know that the connection works. */
-#define BEAT_MS ((int64_t)15000)
 
 /* A new segment begins after this many bytes. Readers continue with the newest one, so a slow reader keeps only one old segment
  * in memory. */
@@ -249,10 +247,11 @@ static bool counters_update_cluster(struct counted *counted)
 		fleet_tick(counted->fleet);
 	}
 	if (!fleet_is_settled(counted->fleet) ||
-	    (!counted->changed && now_ms - counted->noted_ms < BEAT_MS))
+	    (!counted->changed && now_ms - counted->noted_ms < RECORD_HEARTBEAT_MS))
 		return false;
 	/* Notes that all data that was read until now has been sent. */
-	writer_note(counted->writer, counters_now(), RECORD_NOW, 0, NULL, 0, &counted->last->text);
+	writer_note(counted->writer, counters_now(), RECORD_NOW, 0, RECORD_NOW_HEARTBEAT,
+		    strlen(RECORD_NOW_HEARTBEAT), &counted->last->text);
 	counted->changed = false;
 	counted->noted_ms = clock_mono_ms();
 	return true;

@@ -19,6 +19,7 @@
 #include "engine/fleet.h"
 #include "engine/stored/recordings.h"
 #include "history/recording/past_files.h"
+#include "history/recording/record.h"
 #include "history/recording/tail.h"
 
 #define RECORDING "/recording/"
@@ -26,8 +27,6 @@
 
 /* Pause between two checks for new records, while there are listeners. */
 #define LOOK_MS 200
-/* Each client is sent something at least this often: proxies close connections that are silent for longer. */
-#define BEAT_MS ((int64_t)15000)
 
 /* The recording of a cluster. */
 struct recording {
@@ -114,7 +113,7 @@ static void streams_on_timer(void *data)
 		news = news || found == TAIL_NEWS;
 	}
 	LIST_FOREACH (listener, &streams->listeners, entry) {
-		if (listener->reader == NULL || now_ms - listener->sent_ms < BEAT_MS)
+		if (listener->reader == NULL || now_ms - listener->sent_ms < RECORD_HEARTBEAT_MS)
 			continue;
 		tail_reader_heartbeat(listener->reader);
 		listener->sent_ms = now_ms;

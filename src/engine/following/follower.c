@@ -29,7 +29,8 @@
 /* The kind of a followed source, in the list of sources. */
 #define KIND "follow"
 
-/* Marks come each minute. After SILENT_MS without one, nothing is being recorded. */
+/* Marks come each minute. After SILENT_MS without one, nothing is being recorded. The server
+ * reports that much sooner, unless it or the recorder is a release without heartbeats. */
 #define MARK_MS   ((int64_t)60000)
 #define SILENT_MS ((int64_t)125000)
 
@@ -215,7 +216,7 @@ static void follower_update_status(const struct follower *follower, struct shown
 	} else if (ended != NULL) {
 		follower_fail(status, "recording has stopped (systemctl start holter-record)");
 	} else if (stream == follower->stream && stream_is_idle(stream)) {
-		follower_fail(status, "the recorder is not running or cannot write (systemctl "
+		follower_fail(status, "the recorder has exited, is hung or cannot write (systemctl "
 				      "status holter-record)");
 	} else if (source.awaited) {
 		follower_fail(status, "the recorder has just started");
@@ -479,7 +480,7 @@ static void follower_on_data(void *user)
 	if (follower->options.once)
 		link_stop(follower->link);
 	if (same) {
-		/* Even a sign of life makes the stream allocate a decompressor. */
+		/* A link that has reconnected still has its turn. */
 		if (follower->work == NULL)
 			follower_rest(follower);
 		return;

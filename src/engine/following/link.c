@@ -20,8 +20,9 @@
 #include "history/recording/record.h"
 #include "history/recording/stream.h"
 
-/* Three times the longest silence of a working server. */
-#define SILENCE_MS 45000
+/* Three times the longest silence of a working server: any release, or one with heartbeats. */
+#define SILENCE_MS           45000
+#define HEARTBEAT_SILENCE_MS (3 * RECORD_HEARTBEAT_MS)
 
 struct request link_request(const struct follow *follow, const char *target)
 {
@@ -145,7 +146,8 @@ static void link_fail(struct link *link, const char *why)
 	link_leave_queue(link);
 	link->failures++;
 	link->is_own_fault = false;
-	link->due_ms = clock_mono_ms() + link_pause_ms(link);
+	/* Waiting for a hung server has been a pause already. */
+	link->due_ms = (link->has_begun ? clock_mono_ms() : link->begun_ms) + link_pause_ms(link);
 	stream_disconnected(link->options.stream);
 	link->options.changed(link->options.user);
 }
@@ -196,6 +198,8 @@ static bool link_on_data(void *user, const char *data, size_t len)
 	/* The state comes in several pieces, and can be used when it is complete. */
 	if (stream_caught_up(stream) == link->caught_up)
 		return true;
+	if (stream_has_heartbeat(stream))
+		link->request.timeout_ms = HEARTBEAT_SILENCE_MS;
 	link->failures = 0;
 	link->trouble[0] = '\0';
 	link->options.changed(link->options.user);

@@ -435,6 +435,7 @@ void keeper_tick(struct keeper *keeper, struct record_time now)
 	}
 	if (keeper->unsynced)
 		keeper->unsynced = !segments_sync(keeper->segments);
+	segments_beat(keeper->segments, now.wall_ms);
 }
 
 const char *keeper_trouble(const struct keeper *keeper)

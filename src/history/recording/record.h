@@ -27,6 +27,10 @@
 /* The server has found the recording idle. */
 #define RECORD_NOW_IDLE " idle"
 
+/* The server promises to send something every RECORD_HEARTBEAT_MS. Earlier releases take 15s. */
+#define RECORD_NOW_HEARTBEAT "heartbeat"
+#define RECORD_HEARTBEAT_MS  ((int64_t)4000)
+
 /* A record of kind RECORD_LOST begins with this and a number of seconds if the source has not responded for that long. */
 #define RECORD_LOST_LATE "timed out after "
 

@@ -452,6 +452,28 @@ bool segments_is_failing(const char *folder)
 	return range.l_type == F_WRLCK && range.l_start == BYTE_FAILING;
 }
 
+/* The heartbeat is a lock from this byte on, whose length is the Unix time. That writes nothing to
+ * the disk, and ends with its process. It keeps its distance, because adjacent locks would merge. */
+#define BYTE_BEAT 8
+
+void segments_beat(struct segments *segments, int64_t wall_ms)
+{
+	const off_t seconds = wall_ms / 1000;
+	struct flock beat = { .l_type = F_WRLCK, .l_start = BYTE_BEAT, .l_len = seconds };
+	/* Left over if the clock was set back. */
+	struct flock excess = { .l_type = F_UNLCK, .l_start = BYTE_BEAT + seconds };
+	if (fcntl(segments->lock, F_OFD_SETLK, &beat) == 0)
+		fcntl(segments->lock, F_OFD_SETLK, &excess);
+}
+
+int64_t segments_last_beat_ms(const char *folder)
+{
+	const struct flock beat = segments_test_byte(folder, BYTE_BEAT);
+	if (beat.l_type != F_WRLCK || beat.l_start != BYTE_BEAT || beat.l_len > CLOCK_END_MS / 1000)
+		return CLOCK_UNKNOWN;
+	return (int64_t)beat.l_len * 1000;
+}
+
 bool segments_sync(struct segments *segments)
 {
 	int failure = syncer_failure(segments->syncer);

@@ -67,6 +67,13 @@ bool segments_is_idle(const char *folder);
 /* Whether a running recorder shows that it cannot write to the directory. */
 bool segments_is_failing(const char *folder);
 
+/* Shows other processes that the writer is not hung. Call it each second. */
+void segments_beat(struct segments *segments, int64_t wall_ms);
+
+/* The time of the writer's last heartbeat, in whole seconds. CLOCK_UNKNOWN if there is no writer,
+ * or it is a release without heartbeats. */
+int64_t segments_last_beat_ms(const char *folder);
+
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);
 

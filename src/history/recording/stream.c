@@ -48,6 +48,7 @@ struct stream {
 	char host[256];
 	char *ended; /* why the recorder has ended; NULL: it has not */
 	bool idle; /* by the last RECORD_NOW */
+	bool has_heartbeat; /* likewise */
 	int64_t seen_ms;
 	int64_t now_ms;
 	uint64_t caught_up;
@@ -223,7 +224,7 @@ static void stream_on_clock(struct stream *stream, const char *text)
 		source->said_ms += by_ms;
 }
 
-/* "segment N", "segment N idle" */
+/* "[segment N [idle]] [heartbeat]" */
 static void stream_on_now(struct stream *stream, const struct record *record, const char *text)
 {
 	static const char word[] = "segment ";
@@ -235,6 +236,7 @@ static void stream_on_now(struct stream *stream, const struct record *record, co
 	const bool idle = strstr(text, RECORD_NOW_IDLE) != NULL;
 	stream->changes += idle != stream->idle;
 	stream->idle = idle;
+	stream->has_heartbeat = strstr(text, RECORD_NOW_HEARTBEAT) != NULL;
 	stream->now_ms = record->wall_ms;
 	stream->caught_up++;
 }
@@ -307,9 +309,11 @@ static bool stream_on_record(struct stream *stream, const struct record *record,
 	struct bytes note = { 0 };
 	if (record->kind == RECORD_DOCUMENT)
 		return stream_on_document(stream, record, payload, err);
-	bool ok =
-		pack_read_record(stream_get_unpacker(stream), record, payload, NULL, &note, err) &&
-		stream_on_note(stream, record, text_or(note.data, ""), err);
+	/* Heartbeats are too frequent to allocate a decompressor for each. */
+	struct unpacker *unpacker =
+		record->codec == CODEC_PLAIN ? NULL : stream_get_unpacker(stream);
+	bool ok = pack_read_record(unpacker, record, payload, NULL, &note, err) &&
+		  stream_on_note(stream, record, text_or(note.data, ""), err);
 	bytes_done(&note);
 	return ok;
 }
@@ -457,6 +461,11 @@ const char *stream_end_reason(const struct stream *stream)
 bool stream_is_idle(const struct stream *stream)
 {
 	return stream->idle && record_find_value(stream->about, RECORD_BEGIN_LOCK) != NULL;
+}
+
+bool stream_has_heartbeat(const struct stream *stream)
+{
+	return stream->has_heartbeat;
 }
 
 size_t stream_source_count(const struct stream *stream)

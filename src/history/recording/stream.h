@@ -69,8 +69,11 @@ const char *stream_host(const struct stream *stream);
 /* Why the recorder has ended; NULL: it has not. */
 const char *stream_end_reason(const struct stream *stream);
 
-/* Whether the recorder was killed, or cannot write. */
+/* Whether the recorder was killed, is hung, or cannot write. */
 bool stream_is_idle(const struct stream *stream);
+
+/* Whether the server has promised to send something every RECORD_HEARTBEAT_MS. */
+bool stream_has_heartbeat(const struct stream *stream);
 
 /* The sources, in the order of their arrival. */
 size_t stream_source_count(const struct stream *stream);

@@ -26,6 +26,11 @@
 /* One call scans this much. */
 #define LOOK_BYTES ((uint64_t)1 << 20)
 
+/* A recorder is hung after this time without a heartbeat. */
+#define HUNG_MS 10000
+/* Scans that are closer together than this see each heartbeat when it is new. */
+#define WATCHED_MS 2000
+
 /* A run of bytes in a segment. */
 struct span {
 	uint64_t at;
@@ -61,7 +66,10 @@ struct tail {
 	struct timespec changed; /* time of the folder's last change when it was listed */
 	struct segment *last;
 	struct segment *before; /* for readers that come back, or NULL */
-	bool idle; /* as segments_is_idle() at the last scan */
+	bool idle; /* at the last scan, no recorder was writing */
+	int64_t beat_ms; /* the recorder's heartbeat at that scan */
+	int64_t beat_mono_ms; /* when it was new */
+	int64_t scanned_mono_ms; /* 0: never */
 	bool ready; /* `last` was scanned to its end once */
 };
 
@@ -75,7 +83,7 @@ struct tail_reader {
 	uint64_t at; /* in the current span, or in the segment after all spans */
 	bool owes_now; /* a RECORD_NOW is to be sent */
 	bool sent_idle; /* in the last one */
-	char own[RECORD_HEAD_SIZE + 32]; /* that record, which is in no file */
+	char own[RECORD_HEAD_SIZE + 48]; /* that record, which is in no file */
 	size_t own_len;
 	size_t own_at;
 };
@@ -228,13 +236,33 @@ static bool tail_has_changed(struct tail *tail)
 	return true;
 }
 
+static bool tail_is_watched(const struct tail *tail)
+{
+	return tail->scanned_mono_ms != 0 && clock_mono_ms() - tail->scanned_mono_ms <= WATCHED_MS;
+}
+
+/* A heartbeat that is seen to change needs no wall clock, so a clock step raises no alarm. But
+ * nothing is scanned without readers, and the first one needs an answer at once. */
+static bool tail_is_recorder_hung(struct tail *tail)
+{
+	const int64_t now_ms = clock_mono_ms();
+	const int64_t beat_ms = segments_last_beat_ms(tail->folder);
+	if (!tail_is_watched(tail))
+		tail->beat_mono_ms = now_ms - llabs(clock_wall_ms() - beat_ms);
+	else if (beat_ms != tail->beat_ms)
+		tail->beat_mono_ms = now_ms;
+	tail->beat_ms = beat_ms;
+	tail->scanned_mono_ms = now_ms;
+	return beat_ms != CLOCK_UNKNOWN && now_ms - tail->beat_mono_ms > HUNG_MS;
+}
+
 enum tail_news tail_scan(struct tail *tail)
 {
 	struct segment *last = tail->last;
 	const uint64_t before = last->scanner.at;
 	struct error err;
 	const bool was_idle = tail->idle;
-	tail->idle = segments_is_idle(tail->folder);
+	tail->idle = tail_is_recorder_hung(tail) || segments_is_idle(tail->folder);
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
 	if (tail_segment_scan(last)) {
@@ -257,6 +285,9 @@ enum tail_news tail_scan(struct tail *tail)
 struct tail_reader *tail_reader_new(struct tail *tail, uint32_t segment, uint32_t number)
 {
 	struct tail_reader *reader = xcalloc(1, sizeof(*reader));
+	/* Without readers there were no scans, and the last one would pass for the current state. */
+	if (!tail_is_watched(tail))
+		tail->ready = false;
 	reader->tail = tail;
 	reader->after_segment = segment;
 	reader->after_number = number;
@@ -388,10 +419,10 @@ static bool tail_next_segment(struct tail_reader *reader)
 /* Makes a RECORD_NOW: all was sent, and this is the segment. */
 static void tail_make_now(struct tail_reader *reader)
 {
-	char text[32];
+	char text[sizeof(reader->own) - RECORD_HEAD_SIZE];
 	reader->sent_idle = reader->tail->idle;
-	int len = snprintf(text, sizeof(text), "segment %" PRIu32 "%s", reader->segment->number,
-			   reader->sent_idle ? RECORD_NOW_IDLE : "");
+	int len = snprintf(text, sizeof(text), "segment %" PRIu32 "%s " RECORD_NOW_HEARTBEAT,
+			   reader->segment->number, reader->sent_idle ? RECORD_NOW_IDLE : "");
 	const struct record record = {
 		.kind = RECORD_NOW,
 		.codec = CODEC_PLAIN,
