@@ -197,6 +197,29 @@ static void record_save_diagnosis(struct recorded_cluster *cluster, const struct
 	cluster->judged = wc->history->note_turn;
 }
 
+static void record_save_status(struct keeper *keeper, enum recording_form form,
+			       const struct snapshot_source *source)
+{
+	const struct fetch_status *status = &source->status;
+	const struct record_time now = record_now();
+	const bool is_silent_haproxy = form == RECORDING_HAPROXY && snapshot_is_silent(source);
+	/* Readers take a stale or late HAProxy for a hung one, and only the first reason is kept. */
+	if (is_silent_haproxy && status->is_delay_ours) {
+		if (status->state == FETCH_FAILED)
+			keeper_lost(keeper, now, form, source->name,
+				    "it could not be queried in time");
+		return;
+	}
+	if (is_silent_haproxy && status->confirmed_ms != CLOCK_UNKNOWN)
+		keeper_late(keeper, now, form, source->name, fetch_age_ms(status, clock_wall_ms()));
+	else if (status->state == FETCH_FAILED)
+		keeper_lost(keeper, now, form, source->name, status->reason);
+	else if (status->state == FETCH_STALE)
+		keeper_lost(keeper, now, form, source->name, "its data is stale");
+	else if (status->state == FETCH_OK)
+		keeper_back(keeper, now, form, source->name);
+}
+
 /* Records which sources fail and which respond, and the diagnosis. */
 static void record_on_changed(void *user)
 {
@@ -219,18 +242,7 @@ static void record_on_changed(void *user)
 			if (form != RECORDING_HAPROXY && source->section == NULL &&
 			    !engine_has_survey(fleet_engine(recorder->fleet, i)))
 				continue;
-			if (form == RECORDING_HAPROXY && snapshot_is_silent(source) &&
-			    source->status.confirmed_ms != CLOCK_UNKNOWN)
-				keeper_late(keeper, record_now(), form, source->name,
-					    fetch_age_ms(&source->status, clock_wall_ms()));
-			else if (source->status.state == FETCH_FAILED)
-				keeper_lost(keeper, record_now(), form, source->name,
-					    source->status.reason);
-			else if (source->status.state == FETCH_STALE)
-				keeper_lost(keeper, record_now(), form, source->name,
-					    "its data is stale");
-			else if (source->status.state == FETCH_OK)
-				keeper_back(keeper, record_now(), form, source->name);
+			record_save_status(keeper, form, source);
 		}
 		record_save_diagnosis(&recorder->clusters[i], &world.clusters[i]);
 	}

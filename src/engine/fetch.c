@@ -63,6 +63,27 @@ int64_t fetch_begun_ms(const struct fetch *fetch)
 	return fetch->begun_mono_ms;
 }
 
+int64_t fetch_waited_ms(const struct fetch *fetch)
+{
+	if (fetch == NULL)
+		return 0;
+	int64_t waited_ms = fetch->job == NULL ? 0 : io_waited_ms(fetch->job);
+	for (size_t i = 0; i < fetch->request_at; i++)
+		waited_ms += fetch->outcomes[i].waited_ms;
+	return waited_ms;
+}
+
+bool fetch_is_overdue(const struct fetch *fetch)
+{
+	for (size_t i = 0; i < fetch->request_at; i++) {
+		const struct outcome *outcome = &fetch->outcomes[i];
+		if (outcome->transport == TRANSPORT_OK &&
+		    outcome->took_ms > fetch->requests[i].timeout_ms)
+			return true;
+	}
+	return false;
+}
+
 static enum fetch_failure fetch_classify(const struct fetch *fetch)
 {
 	enum fetch_failure failure = FAILURE_OTHER;
@@ -87,6 +108,7 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 		.reason = reason,
 		.next_dialect = next_dialect,
 		.failure = reason == NULL ? FAILURE_OTHER : fetch_classify(fetch),
+		.waited_ms = fetch_waited_ms(fetch),
 	};
 	void *user = fetch->user;
 	fetch_free(fetch);
@@ -120,6 +142,10 @@ static bool finish_document(struct fetch *fetch, const struct outcome *outcomes,
 	}
 	if (section == NULL)
 		return false;
+	if (!fetch->callbacks->accepts(fetch->user, section)) {
+		section_unref(section);
+		return true;
+	}
 	set_times(fetch, section);
 	if (fetch->tap->document != NULL && fetch->text.len > 0)
 		fetch->tap->document(fetch->tap->user, fetch->tap->cluster, fetch->source, section,
@@ -146,6 +172,7 @@ static bool on_data(void *user, const char *data, size_t len)
 		return true;
 	/* The job is let go first: it has the requests, which go with the fetch. */
 	io_cancel(fetch->job);
+	fetch->job = NULL;
 	end(fetch, err.text, -1);
 	return false;
 }

@@ -22,10 +22,13 @@ struct fetch_end {
 	const char *reason; /* NULL: well */
 	int next_dialect; /* in which an older tool may understand, or -1 */
 	enum fetch_failure failure; /* valid with a reason */
+	int64_t waited_ms; /* as fetch_waited_ms() */
 };
 
 /* All are called from the loop, and never from inside fetch_begin() or fetch_cancel(). */
 struct fetch_callbacks {
+	/* Whether a document is to be used. If not, neither the tap nor `section` gets it. */
+	bool (*accepts)(void *user, const struct section *section);
 	/* A document is whole. The callback takes the section; its times are set. */
 	void (*section)(void *user, struct section *section);
 	/* Called before that with what came beside the document, of another kind, in the same way; also where the document is none. */
@@ -49,6 +52,12 @@ void fetch_cancel(struct fetch *fetch);
 
 /* Whether a helper runs for it. NULL is fine: no. */
 bool fetch_is_stream(const struct fetch *fetch);
+
+/* How long the source itself has kept it waiting, as in struct outcome. NULL is fine: 0. */
+int64_t fetch_waited_ms(const struct fetch *fetch);
+
+/* Whether a response was read only after its deadline, because holter had stalled. */
+bool fetch_is_overdue(const struct fetch *fetch);
 
 /* When it began, or its last document did; monotonic. */
 int64_t fetch_begun_ms(const struct fetch *fetch);

@@ -40,6 +40,7 @@ struct poller {
 
 	struct hosts hosts;
 	enum { SKIP_UNUSED, SKIP_DUE, SKIP_DONE } skip; /* see poller_skips_host() */
+	unsigned repeats; /* polls in a row that poller_must_repeat() has discarded */
 	struct timing timing;
 	struct timer timer;
 
@@ -55,6 +56,8 @@ struct poller {
 #define SMALL_ROWS 1000
 /* Repeated readings leave the cluster's own processes the first turn. */
 #define NICE 5
+/* Reloads can follow each other closely. */
+#define REPEATS_MAX 2
 
 static void poller_begin_full(struct poller *poller);
 static void poller_begin_due(void *user);
@@ -87,19 +90,31 @@ static int64_t poller_slowest_ms(const struct poller *poller)
 	return MAX(poller->status.took_ms, poller->timing.whole_took_ms);
 }
 
-/* Whether the data is older than three intervals, or three heartbeats of a helper. */
+/* The age at which data is stale: three intervals, or three heartbeats of a helper. */
+static int64_t poller_stale_ms(const struct poller *poller)
+{
+	/* A single reading has no interval, and may read a file that is written every few minutes. */
+	if (poller->options.once)
+		return SINGLE_LATE_MS;
+	int64_t interval = fetch_is_stream(poller->fetch) ? COLLECTOR_HEARTBEAT_MS
+							  : poller->status.interval_ms;
+	return timing_stale_ms(&poller->timing, poller_slowest_ms(poller), interval);
+}
+
 static bool poller_is_late(const struct poller *poller, int64_t now_wall_ms)
 {
 	/* A document of a past is valid until the next one. */
-	if (poller->source.made_ms > 0)
-		return false;
-	int64_t interval = fetch_is_stream(poller->fetch) ? COLLECTOR_HEARTBEAT_MS
-							  : poller->status.interval_ms;
-	int64_t took = poller_slowest_ms(poller);
-	/* A single reading has no interval, and may read a file that is written every few minutes. */
-	int64_t limit = poller->options.once ? SINGLE_LATE_MS
-					     : timing_stale_ms(&poller->timing, took, interval);
-	return fetch_age_ms(&poller->status, now_wall_ms) > limit;
+	return poller->source.made_ms <= 0 &&
+	       fetch_age_ms(&poller->status, now_wall_ms) > poller_stale_ms(poller);
+}
+
+/* A source is to blame for missing a limit only if it has had the request for a good part of it.
+ * Returns whether that verdict has changed. */
+static bool poller_judge_delay(struct poller *poller, int64_t waited_ms, int64_t limit_ms)
+{
+	const bool was_ours = poller->status.is_delay_ours;
+	poller->status.is_delay_ours = waited_ms < limit_ms * 2 / 5;
+	return poller->status.is_delay_ours != was_ours;
 }
 
 static int64_t poller_timeout_ms(const struct poller *poller)
@@ -458,14 +473,36 @@ static void poller_skip_host(struct poller *poller)
 	poller_begin_full(poller);
 }
 
-static void poller_on_section(void *user, struct section *section)
+static bool poller_must_repeat(const struct poller *poller, const struct section *section)
+{
+	if (poller->source.kind == SOURCE_FILE || poller->repeats == REPEATS_MAX)
+		return false;
+	/* Its data is old, and the stall would pass for the cost of a poll. */
+	if (!poller->options.once && fetch_is_overdue(poller->fetch))
+		return true;
+	if (section->kind != SECTION_HAPROXY)
+		return false;
+	/* In a reload, the old HAProxy reports closed frontends while the new one is serving them. */
+	const struct haproxy *before =
+		poller->section == NULL ? NULL : poller->section->data.haproxy;
+	return haproxy_has_begun_to_stop(section->data.haproxy, before);
+}
+
+/* After a refusal, poller_on_ended() polls again. */
+static bool poller_accepts(void *user, const struct section *section)
 {
 	struct poller *poller = user;
 	if (poller_skips_host(poller, section)) {
 		poller->skip = SKIP_DUE;
-		section_unref(section);
-		return;
+		return false;
 	}
+	poller->repeats = poller_must_repeat(poller, section) ? poller->repeats + 1 : 0;
+	return poller->repeats == 0;
+}
+
+static void poller_on_section(void *user, struct section *section)
+{
+	struct poller *poller = user;
 	const struct collector *collector = collector_for(section->kind);
 	bool quick = poller->source.quick;
 	if (quick)
@@ -479,6 +516,7 @@ static void poller_on_section(void *user, struct section *section)
 	hosts_begin_round(&poller->hosts);
 	poller->status.state = FETCH_OK;
 	poller->status.failures = 0;
+	poller->status.is_delay_ours = false;
 	poller->status.took_ms = section->took_ms;
 	poller->status.by_sudo = poller->source.sudo;
 	poller_set_reason(poller, "");
@@ -573,7 +611,8 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		poller_skip_host(poller);
 	} else if (quick && end->reason != NULL) {
 		poller_quick_failed(poller, end);
-	} else if (end->reason == NULL && timing_is_whole_wanted(&poller->timing)) {
+	} else if (end->reason == NULL &&
+		   (poller->repeats > 0 || timing_is_whole_wanted(&poller->timing))) {
 		poller_begin_full(poller);
 	} else if (end->reason == NULL && due) {
 		poller_read_when_due(poller);
@@ -590,6 +629,8 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 	} else {
 		/* A full reading fails, too, so the earlier failures were not those of quick readings. */
 		poller->timing.quick_failures = 0;
+		poller->repeats = 0;
+		poller_judge_delay(poller, end->waited_ms, poller_timeout_ms(poller));
 		poller_attempt_failed(poller, end->reason, end->failure);
 	}
 }
@@ -597,6 +638,7 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 static void poller_begin(struct poller *poller, bool quick)
 {
 	static const struct fetch_callbacks callbacks = {
+		.accepts = poller_accepts,
 		.section = poller_on_section,
 		.beside = poller_on_beside,
 		.still = poller_on_unchanged,
@@ -763,6 +805,7 @@ void poller_give_up(struct poller *poller, const char *reason)
 {
 	if (poller_is_answered(poller))
 		return;
+	poller_judge_delay(poller, fetch_waited_ms(poller->fetch), poller_timeout_ms(poller));
 	poller_drop_fetch(poller);
 	poller_fail(poller, reason, FAILURE_LATE);
 }
@@ -810,8 +853,13 @@ void poller_tick(struct poller *poller, int64_t now_wall_ms)
 	bool stream = fetch_is_stream(poller->fetch);
 	const bool is_new =
 		poller->source.host_count > 1 && poller_is_stream_new(poller, now_wall_ms);
+	const int64_t waited_ms = fetch_waited_ms(poller->fetch);
+	if (poller->status.state == FETCH_STALE && poller->fetch != NULL &&
+	    poller_judge_delay(poller, waited_ms, poller_stale_ms(poller)))
+		poller->options.changed(poller->options.user);
 	if (poller->status.state == FETCH_OK && poller_is_late(poller, now_wall_ms)) {
 		poller->status.state = FETCH_STALE;
+		poller_judge_delay(poller, waited_ms, poller_stale_ms(poller));
 		poller->options.changed(poller->options.user);
 		if (stream && poller->source.host_count > 1 && !is_new)
 			poller_try_next_host(poller, "its helper has stopped sending");

@@ -133,6 +133,23 @@ const char *hap_text_json(enum hap_text text)
 	return texts[text][1];
 }
 
+/* The stats page has no "Stopping", and a reload can fall between "show info" and "show stat". */
+static size_t haproxy_count_stop_signs(const struct haproxy *haproxy)
+{
+	size_t count = haproxy->info != NULL && haproxy->info->stopping > 0;
+	for (size_t i = 0; i < haproxy->row_count; i++) {
+		const struct hap_row *row = &haproxy->rows[i];
+		count += row->type == HAP_FRONTEND && row->state == HAP_STATE_STOPPED;
+	}
+	return count;
+}
+
+bool haproxy_has_begun_to_stop(const struct haproxy *haproxy, const struct haproxy *before)
+{
+	const size_t signs = haproxy_count_stop_signs(haproxy);
+	return signs > 0 && (before == NULL || signs > haproxy_count_stop_signs(before));
+}
+
 bool hap_is_full(const struct hap_info *info)
 {
 	return info != NULL && info->max_connections > 0 &&

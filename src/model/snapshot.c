@@ -225,7 +225,8 @@ const struct asked *asked_find(const struct asked *asked, size_t count, enum sec
 
 static bool stands_alike(const struct fetch_status *a, const struct fetch_status *b)
 {
-	return a->state == b->state && a->failures == b->failures && a->failure == b->failure &&
+	return a->state == b->state && a->is_delay_ours == b->is_delay_ours &&
+	       a->failures == b->failures && a->failure == b->failure &&
 	       strcmp(a->reason, b->reason) == 0;
 }
 
@@ -376,6 +377,11 @@ bool snapshot_is_silent(const struct snapshot_source *source)
 		return source->status.failure == FAILURE_LATE;
 	return source->status.state == FETCH_STALE &&
 	       text_is_choice("unix|tcp|ssh|local|auto", source->kind);
+}
+
+bool snapshot_is_unresponsive(const struct snapshot_source *source)
+{
+	return snapshot_is_silent(source) && !source->status.is_delay_ours;
 }
 
 bool snapshot_is_outlasted(const struct snapshot_source *source, int64_t heard_ms)

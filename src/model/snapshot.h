@@ -170,6 +170,8 @@ struct fetch_status {
 	int64_t interval_ms; /* the present one */
 	unsigned failures; /* in a row */
 	enum fetch_failure failure; /* valid if the state is FETCH_FAILED */
+	/* If it is stale or late: the time was lost in holter or ssh, not in waiting for the source. */
+	bool is_delay_ours;
 	bool by_sudo; /* the last good reading needed it */
 	bool pushed; /* by a helper that says what changes: nothing is to be asked */
 	char reason[512]; /* why the last attempt failed; "" where it did not */
@@ -196,6 +198,9 @@ struct snapshot_source {
 
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */
 bool snapshot_is_silent(const struct snapshot_source *source);
+
+/* Whether its silence is evidence against it: it has left a request unanswered that was sent. */
+bool snapshot_is_unresponsive(const struct snapshot_source *source);
 
 /* Whether a response at `heard_ms` came after this source fell silent, and so shows that its host
  * is still reachable. True if either time is unknown. */

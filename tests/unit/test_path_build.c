@@ -428,6 +428,57 @@ static void a_minority_does_not_know_whether_a_service_is_down(void **state)
 	}
 }
 
+static void a_delay_in_holter_is_no_evidence_against_haproxy(void **state)
+{
+	for (int has_report = 0; has_report <= 1; has_report++) {
+		struct builder *b = builder_members("oak", "elm", NULL);
+		add_pair(b, 0);
+		builder_haproxy(b, "oak");
+		builder_row(b, HAP_SERVER, "web", "a", "UP");
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct snapshot *snapshot = builder_snapshot(b);
+		snapshot->sources[snapshot->source_count - 1].status = (struct fetch_status){
+			.state = FETCH_FAILED, .failure = FAILURE_LATE, .is_delay_ours = true
+		};
+		if (has_report)
+			remedies_add_network(
+				snapshot, "network:oak",
+				"host\toak\tunknown\trunning\t\t\naddress\t192.0.2.5\n");
+		assert_root(snapshot, "web", (struct root){ HOP_HAPROXY, FAULT_UNREADABLE, false });
+	}
+}
+
+/* oak had the VIP, and elm was stopped first. */
+static void a_service_of_a_stopped_cluster_is_not_up(void **state)
+{
+#define REPORT(host) "host\t" host "\tunknown\tstopped\t\t\n"
+	static const struct {
+		const char *elm;
+		enum reach reach;
+	} rows[] = {
+		{ REPORT("elm"), REACH_NONE },
+		{ REPORT("elm") "address\t192.0.2.5\n", REACH_UNSEEN },
+		{ "silent\n", REACH_UNSEEN },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("oak", NULL);
+		builder_node(b, "elm", "2", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+		add_pair(b, 0);
+		struct snapshot *snapshot = builder_snapshot(b);
+		for (size_t k = 0; k < snapshot->source_count; k++) {
+			snapshot->sources[k].kind = "ssh";
+			snapshot->sources[k].status.state = FETCH_FAILED;
+			snapshot->sources[k].status.failure = FAILURE_NOT_RUNNING;
+		}
+		remedies_add_network(snapshot, "network:oak", REPORT("oak"));
+		remedies_add_network(snapshot, "network:elm", rows[i].elm);
+		struct judged judged = judge_snapshot(snapshot);
+		const struct path *path = judged.problems->path;
+		assert_int_equal(path_hop(path, path_service(path, "web"))->reach, rows[i].reach);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -452,6 +503,8 @@ int main(void)
 		cmocka_unit_test(a_silent_haproxy_hangs_only_if_its_host_was_heard_since),
 		cmocka_unit_test(one_heartbeat_does_not_show_that_a_host_is_reached),
 		cmocka_unit_test(a_minority_does_not_know_whether_a_service_is_down),
+		cmocka_unit_test(a_delay_in_holter_is_no_evidence_against_haproxy),
+		cmocka_unit_test(a_service_of_a_stopped_cluster_is_not_up),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -69,6 +69,7 @@ static void channel_bypass(struct io_job *job)
 		io_job_fail_soon(job, CHANNEL_HELPER " sent an incomplete response");
 		return;
 	}
+	job->outcome.was_sent = false;
 	job->kind = channel_bypass_kind(job->request);
 	job->kind->start(job);
 }
@@ -202,6 +203,7 @@ static void channel_start(struct io_job *job)
 	*query = (struct channel_query){ .channel = channel, .job = job, .id = channel->last_id };
 	LIST_INSERT_HEAD(&channel->queries, query, entry);
 	job->state = query;
+	job->outcome.was_sent = true;
 }
 
 /* After a timeout, it may be the channel that hangs. That must not look like a hung daemon. */

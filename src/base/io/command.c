@@ -32,6 +32,7 @@ static void command_start(struct io_job *job)
 						  .ended = command_ended };
 	struct error err;
 	job->state = child_start(job->io, job->request, false, &calls, job, &err);
+	job->outcome.was_sent = job->state != NULL;
 	if (job->state == NULL)
 		io_job_fail_unstarted(job, &err);
 }

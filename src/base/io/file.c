@@ -106,6 +106,7 @@ static void file_start(struct io_job *job)
 	if (file->fd == -1)
 		return;
 	job->doing = "waiting for data";
+	job->outcome.was_sent = true;
 	int rc = watch_add(job->io, &file->watch, file->fd, EPOLLIN, file_ready, job);
 	if (rc == -EPERM)
 		timer_start(job->io, &file->timer, 0, file_turn, job);

@@ -439,6 +439,7 @@ static bool set_transfer(struct transfer *transfer)
 static bool begin(struct transfer *transfer, struct error *err)
 {
 	transfer->job->outcome.unreached = transfer->job->request->is_probe;
+	transfer->job->outcome.was_sent = true;
 	transfer->easy = curl->easy_init();
 	if (transfer->easy == NULL || !set_transfer(transfer))
 		return error_set(err, "this libcurl does not support this request");

@@ -119,6 +119,11 @@ void io_cancel(struct io_job *job)
 	io_job_cancel(job);
 }
 
+int64_t io_waited_ms(const struct io_job *job)
+{
+	return job->outcome.waited_ms;
+}
+
 bool io_host_is_up(const struct io *io, const char *host)
 {
 	return ssh_connection(io, host) != 0;

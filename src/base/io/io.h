@@ -57,6 +57,9 @@ struct io_job *io_start(struct io *io, const struct request *request,
  * later, by the engine itself. NULL is fine. */
 void io_cancel(struct io_job *job);
 
+/* The waited_ms of its outcome so far. */
+int64_t io_waited_ms(const struct io_job *job);
+
 /* Declares that all hosts are alike, so that requests wait only this long for a login that is much
  * slower than the others. ssh's own timeout does not cover a login that hangs. */
 void io_set_login_wait(struct io *io, int64_t ms);

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/clock.h"
@@ -20,6 +21,11 @@
 
 /* Limit for the output of a login shell before the answer, in bytes. */
 #define GREETING_MAX 65536
+
+/* A deadline that is noticed this late has passed while holter was stopped or starved. */
+#define STALL_MS 1000
+
+#define PULSE_MS 200
 
 /* Describes a command for the log. Its arguments can hold secrets, as can the query of a URL, so only the names of
  * options are logged: "crm_mon -1 --output-as=…". */
@@ -89,6 +95,7 @@ static void io_job_stop(struct io_job *job)
 		job->next->prev = job->prev;
 	io->job_count--;
 	timer_stop(&job->timer);
+	timer_stop(&job->pulse);
 	job->kind->stop(job);
 	bytes_done(&job->greeting);
 	if (job->away != NULL)
@@ -164,7 +171,7 @@ void io_job_fail_unstarted(struct io_job *job, const struct error *err)
 	io_job_fail_soon(job, "%s", err->text);
 }
 
-static void io_job_on_deadline(void *user)
+static void io_job_time_out(void *user)
 {
 	struct io_job *job = user;
 	char limit[32];
@@ -175,6 +182,30 @@ static void io_job_on_deadline(void *user)
 		io_job_fail(job, TRANSPORT_TIMEOUT, "timed out after %s (%s)", limit, job->doing);
 	else
 		io_job_fail(job, TRANSPORT_TIMEOUT, "timed out after %s", limit);
+}
+
+/* After a stall, the response may be waiting to be read. */
+static void io_job_on_deadline(void *user)
+{
+	struct io_job *job = user;
+	if (clock_mono_ms() - job->timer.due_us / 1000 >= STALL_MS)
+		timer_start(job->io, &job->timer, STALL_MS, io_job_time_out, job);
+	else
+		io_job_time_out(job);
+}
+
+static int64_t io_job_pulse_ms(const struct io_job *job)
+{
+	return MIN(PULSE_MS, job->request->timeout_ms / 8 + 1);
+}
+
+/* Counts pulses rather than reading the clock: however long holter was stopped, that is one. */
+static void io_job_on_pulse(void *user)
+{
+	struct io_job *job = user;
+	if (job->outcome.was_sent)
+		job->outcome.waited_ms += io_job_pulse_ms(job);
+	timer_start(job->io, &job->pulse, io_job_pulse_ms(job), io_job_on_pulse, job);
 }
 
 int64_t io_job_time_left(const struct io_job *job)
@@ -280,6 +311,8 @@ struct io_job *io_job_begin(struct io *io, const struct job_kind *kind,
 	io->job_count++;
 	if (request->kind != REQUEST_STREAM)
 		timer_start(io, &job->timer, request->timeout_ms, io_job_on_deadline, job);
+	if (request->kind != REQUEST_STREAM && !request->endless)
+		timer_start(io, &job->pulse, io_job_pulse_ms(job), io_job_on_pulse, job);
 	job->kind->start(job);
 	return job;
 }

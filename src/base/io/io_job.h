@@ -62,6 +62,7 @@ struct io_job {
 	const char *doing; /* for the message at the deadline: "connecting"; or NULL */
 	int64_t started_ms;
 	struct timer timer; /* the deadline, or the end after io_job_fail_soon() */
+	struct timer pulse; /* counts outcome.waited_ms */
 	struct outcome outcome;
 	bool in_callback;
 	bool stopped;

@@ -113,6 +113,8 @@ struct outcome {
 	int http_status; /* or 0 */
 	char content_type[64]; /* HTTP, lower case, without parameters */
 	int64_t took_ms;
+	bool was_sent; /* it has left holter, and no longer waits for ssh, the gate or a name lookup */
+	int64_t waited_ms; /* roughly the part of took_ms after that in which holter was running */
 	size_t bytes; /* of the answer */
 	char reason[256]; /* why the transport failed, in words; "" otherwise */
 	int error; /* a socket or HTTP: the errno behind that, or 0 */

@@ -219,6 +219,8 @@ static void try_next(void *user)
 	}
 
 	job->doing = "connecting";
+	/* A hung server lets its backlog fill up, so the attempt to connect counts. */
+	job->outcome.was_sent = true;
 	job->outcome.unreached = true;
 	int rc;
 	do {

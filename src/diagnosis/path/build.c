@@ -47,22 +47,42 @@ static void build_guess_entry(struct path_builder *b)
 		path_add_entry(b, path_add_vip_resource(b, only), true);
 }
 
+/* Whether the kernels of all nodes show that no VIP leads to HAProxy. That needs no Pacemaker. */
+static bool build_are_entries_unheld(const struct cluster *c)
+{
+	if (!network_of(c)->has_all_nodes)
+		return false;
+	for (size_t i = 0; i < c->vip_count; i++) {
+		if (!placement_leads_to_haproxy(c, &c->vips[i]))
+			continue;
+		const struct network_vip *seen =
+			c->vips[i].address == NULL ? NULL : network_find_vip(c, c->vips[i].address);
+		if (seen == NULL || seen->holding != HOLDING_NONE)
+			return false;
+	}
+	return true;
+}
+
 static void build_find_entries(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
+	const bool are_unheld = b->pacemaker == NULL && build_are_entries_unheld(c);
 	if (c->cib == NULL && b->pacemaker != NULL && c->balancer_count > 0)
 		build_guess_entry(b);
 	for (size_t i = 0; i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		char key[ADDRESS_KEY_SIZE];
-		if ((vip->resource != CLUSTER_NONE && b->pacemaker == NULL) ||
+		if ((vip->resource != CLUSTER_NONE && b->pacemaker == NULL && !are_unheld) ||
 		    !placement_leads_to_haproxy(c, vip))
 			continue;
 		b->is_entry[i] = true;
 		if (address_key(vip->address, key) &&
 		    !map_add(&b->entry_keys, arena_strdup(b->scratch, key), b->path->entries.count))
 			continue;
-		path_add_entry(b, path_add_vip(b, i), false);
+		const uint32_t hop = path_add_vip(b, i);
+		if (are_unheld)
+			path_hop(b->path, hop)->fault = FAULT_UNHELD;
+		path_add_entry(b, hop, false);
 	}
 }
 

@@ -132,7 +132,7 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 {
 	const bool is_reached = path_haproxy_is_host_reached(b->cluster->snapshot, source,
 							     b->cluster->nodes[hop->node].name);
-	const bool is_late = snapshot_is_silent(source);
+	const bool is_late = snapshot_is_unresponsive(source);
 	hop->fault = FAULT_UNREADABLE;
 	/* If the host's heartbeats have stopped as well, nothing points to HAProxy. */
 	const bool is_cut_off = path_haproxy_is_cut_off(b->cluster->snapshot, source);

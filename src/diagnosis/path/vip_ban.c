@@ -31,7 +31,7 @@ static bool vip_ban_is_haproxy_silent(const struct cluster *c, size_t node)
 {
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->section_kind != SECTION_HAPROXY || !snapshot_is_silent(source))
+		if (source->section_kind != SECTION_HAPROXY || !snapshot_is_unresponsive(source))
 			continue;
 		const struct cluster_instance *instance =
 			FIND_BY(c->instances, c->instance_count, name, source->instance);

@@ -10,6 +10,7 @@
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/causality.h"
+#include "model/daemon.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
 #include "model/saying.h"
@@ -383,7 +384,13 @@ static enum reach service_path_reach(const struct rule_context *ctx, uint32_t se
 	if (cluster_lacks_quorum(ctx->cluster) &&
 	    path_hop(ctx->path, service)->state >= HOP_DEGRADED)
 		return REACH_UNSEEN;
-	if (ctx->pacemaker != NULL && !ctx->pacemaker_now)
+	/* If HAProxy has stopped with the cluster, its last poll says nothing about the service. */
+	if (path_hop(ctx->path, service)->state == HOP_UNKNOWN &&
+	    daemon_find_stopped_pacemaker(ctx->cluster->snapshot) != NULL)
+		return REACH_UNSEEN;
+	/* An outdated status proves nothing, but the nodes' addresses do. */
+	if (ctx->pacemaker != NULL && !ctx->pacemaker_now &&
+	    !path_has_fault(ctx->path, path_root_cause(ctx->path, service), FAULT_UNHELD))
 		return REACH_WELL;
 	return path_impact_reach(ctx->path, service, &ctx->impact.down_vips);
 }

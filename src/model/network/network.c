@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cluster.h"
+#include "model/daemon.h"
 #include "model/names.h"
 #include "model/profile.h"
 #include "model/profile_agents.h"
@@ -111,7 +112,9 @@ static void network_add_hosts(struct network_join *join)
 		if (network_has_host(join->network, facts))
 			continue;
 		size_t node = network_find_node(cluster, instance, facts->host);
-		if (network_is_lost(cluster, node))
+		/* In a cluster that has been stopped, the reports are newer than the last status. */
+		if (network_is_lost(cluster, node) &&
+		    daemon_find_stopped_pacemaker(snapshot) == NULL)
 			continue;
 		bool is_member = node != CLUSTER_NONE && cluster->nodes[node].pcmk != NULL;
 		hosts[join->network->host_count++] = (struct network_host){
@@ -265,7 +268,7 @@ static enum network_holding network_judge(const struct network_join *join, struc
 		return network_is_abandoned(join, vip) ? HOLDING_NONE : HOLDING_UNKNOWN;
 
 	size_t node = vip->vip == CLUSTER_NONE ? CLUSTER_NONE : join->cluster->vips[vip->vip].node;
-	bool known = node == CLUSTER_NONE ? network_have_all_nodes_reported(join)
+	bool known = node == CLUSTER_NONE ? join->network->has_all_nodes
 					  : network_has_reported(join, node);
 	return known ? HOLDING_NONE : HOLDING_UNKNOWN;
 }
@@ -383,7 +386,7 @@ static void network_add_vips(struct network_join *join)
 	network_add_pacemaker_vips(join);
 	for (size_t i = 0; i < network->host_count; i++)
 		network_add_keepalived_vips(join, network->hosts[i].facts);
-	bool complete = join->cluster->cib != NULL && network_have_all_nodes_reported(join);
+	bool complete = join->cluster->cib != NULL && network->has_all_nodes;
 	for (size_t i = 0; complete && i < network->host_count; i++) {
 		if (network->hosts[i].node != CLUSTER_NONE && network->hosts[i].haproxy != NULL)
 			network_add_unowned(join, network->hosts[i].facts);
@@ -589,6 +592,7 @@ const struct network *network_join(const struct cluster *cluster)
 	struct network_join join = { .cluster = cluster, .arena = cluster->arena };
 	join.network = arena_alloc(join.arena, sizeof(*join.network));
 	network_add_hosts(&join);
+	join.network->has_all_nodes = network_have_all_nodes_reported(&join);
 	network_add_vips(&join);
 	const struct snapshot_source *configured =
 		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_PROBES);
@@ -689,7 +693,7 @@ bool network_is_haproxy_down(const struct network_host *host)
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return host->haproxy->status.state == FETCH_FAILED;
 	/* It is running, or unknown for lack of a haproxy.cfg. If its socket only refuses holter, it may still serve. */
-	return snapshot_is_silent(host->haproxy) &&
+	return snapshot_is_unresponsive(host->haproxy) &&
 	       snapshot_is_outlasted(host->haproxy, network_reached_ms(host));
 }
 

@@ -70,6 +70,7 @@ struct network {
 	size_t host_count;
 	struct names
 		unreported; /* hosts that were queried and have not, such as for lack of the helper */
+	bool has_all_nodes; /* each member of the Pacemaker cluster is among the hosts */
 	const struct network_vip *vips;
 	size_t vip_count;
 	/* Each has a service: the configured one, else the backend behind its address, else its HOST:PORT. */

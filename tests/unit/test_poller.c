@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Which polls count as evidence against HAProxy. */
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "engine/poller.h"
+#include "model/haproxy.h"
+#include "support/io_run.h"
+#include "support/serve.h"
+#include "support/test.h"
+
+#define INFO(stopping) "Name: HAProxy\nStopping: " stopping "\n\n"
+#define STAT(status)   "# pxname,svname,status,type,\nweb,FRONTEND," status ",0,\n\n"
+
+/* A poller, and the HAProxy at its socket. */
+static struct {
+	struct io_run *run;
+	struct arena *arena;
+	struct server server;
+	struct discovered item;
+	struct poller *poller;
+	const char *first, *later; /* responses; NULL: it hangs */
+	unsigned tapped;
+} rig;
+
+static void respond(int fd, unsigned number)
+{
+	char request[256];
+	const char *response = number == 1 ? rig.first : rig.later;
+	serve_read(fd, "\n", request, sizeof(request));
+	if (response == NULL)
+		serve_hang(fd);
+	else
+		serve_text(fd, response);
+}
+
+static void rig_begin(const char *first, const char *later)
+{
+	void *run;
+	rig.first = first;
+	rig.later = later;
+	rig.tapped = 0;
+	rig.arena = arena_new();
+	assert_true(serve_tcp(&rig.server, "127.0.0.1", respond));
+	assert_int_equal(io_run_setup_read_only(&run), 0);
+	rig.run = run;
+	assert_true(source_parse(arena_printf(rig.arena, "lb=tcp:127.0.0.1:%d", rig.server.port),
+				 SECTION_HAPROXY, rig.arena, &rig.item.source, NULL));
+}
+
+static void rig_end(void)
+{
+	void *run = rig.run;
+	poller_free(rig.poller);
+	io_run_teardown(&run);
+	serve_stop(&rig.server);
+	arena_free(rig.arena);
+}
+
+static void ignore_change(void *user)
+{
+}
+
+static void count_document(void *user, size_t cluster, const struct source *source,
+			   const struct section *section, const char *text, size_t len)
+{
+	rig.tapped++;
+}
+
+static void start_poll(int64_t interval_ms, int64_t timeout_ms)
+{
+	const struct poller_options options = { .io = rig.run->io,
+						.interval_ms = interval_ms,
+						.timeout_ms = timeout_ms,
+						.tap.document = count_document,
+						.changed = ignore_change };
+	rig.poller = poller_new(&rig.item, &options);
+	poller_read(rig.poller);
+}
+
+static bool is_answered(void *unused)
+{
+	return poller_is_answered(rig.poller);
+}
+
+static bool is_blamed(void)
+{
+	const struct snapshot_source source = { .kind = "tcp",
+						.status = *poller_status(rig.poller) };
+	assert_true(snapshot_is_silent(&source));
+	return snapshot_is_unresponsive(&source);
+}
+
+static bool is_blamed_when_stale(void *unused)
+{
+	poller_tick(rig.poller, clock_wall_ms() + CLOCK_HOUR_MS);
+	return is_blamed();
+}
+
+static void a_poll_of_a_stopping_process_is_repeated(void **state)
+{
+	static const struct {
+		const char *first, *later;
+		bool is_stopping;
+	} rows[] = {
+		{ INFO("1") STAT("STOP"), INFO("0") STAT("OPEN"), false },
+		{ INFO("1") STAT("OPEN"), INFO("0") STAT("OPEN"), false },
+		{ INFO("0") STAT("STOP"), INFO("0") STAT("OPEN"), false },
+		{ INFO("1") STAT("STOP"), INFO("1") STAT("STOP"), true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		rig_begin(rows[i].first, rows[i].later);
+		start_poll(CLOCK_HOUR_MS, AMPLE_MS);
+		run_until(rig.run, is_answered, NULL);
+		const struct haproxy *haproxy = poller_section(rig.poller)->data.haproxy;
+		assert_int_equal(haproxy->info->stopping, rows[i].is_stopping);
+		assert_string_equal(haproxy->rows[0].status, rows[i].is_stopping ? "STOP" : "OPEN");
+		assert_int_equal(rig.tapped, 1);
+		rig_end();
+	}
+}
+
+static void stale_data_counts_only_once_a_request_has_waited(void **state)
+{
+	rig_begin(INFO("0") STAT("OPEN"), NULL);
+	start_poll(500, AMPLE_MS);
+	run_until(rig.run, is_answered, NULL);
+	assert_false(is_blamed_when_stale(NULL));
+	run_until(rig.run, is_blamed_when_stale, NULL);
+	assert_int_equal(poller_status(rig.poller)->state, FETCH_STALE);
+	rig_end();
+}
+
+static bool is_blamed_for_timeout(void *unused)
+{
+	return poller_is_answered(rig.poller) && is_blamed();
+}
+
+static void a_timeout_counts_only_if_holter_was_running(void **state)
+{
+	rig_begin(NULL, NULL);
+	start_poll(500, 400);
+	usleep(400000); /* as if by SIGSTOP */
+	poller_give_up(rig.poller, "no response within --timeout");
+	assert_false(is_blamed());
+	poller_read(rig.poller);
+	run_until(rig.run, is_blamed_for_timeout, NULL);
+	rig_end();
+}
+
+static void a_timeout_does_not_count_while_ssh_is_connecting(void **state)
+{
+	rig_begin(NULL, NULL);
+	setenv("PATH",
+	       arena_printf(rig.arena, "%s/tests/support/bin:%s", getenv("HOLTER_SRCDIR"),
+			    getenv("PATH")),
+	       1);
+	io_set_folder(rig.run->io, rig.run->folder);
+	rig.item.source.host = "hung"; /* for the stand-in */
+	start_poll(CLOCK_HOUR_MS, 300);
+	run_until(rig.run, is_answered, NULL);
+	assert_false(is_blamed());
+	rig_end();
+}
+
+static bool has_data(void *unused)
+{
+	return poller_section(rig.poller) != NULL;
+}
+
+static void a_response_that_is_read_after_a_stall_is_discarded(void **state)
+{
+	rig_begin(INFO("0") STAT("OPEN"), INFO("0") STAT("FULL"));
+	start_poll(500, 300);
+	usleep(1400000); /* as if by SIGSTOP */
+	run_until(rig.run, has_data, NULL);
+	assert_string_equal(poller_section(rig.poller)->data.haproxy->rows[0].status, "FULL");
+	rig_end();
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_poll_of_a_stopping_process_is_repeated),
+		cmocka_unit_test(stale_data_counts_only_once_a_request_has_waited),
+		cmocka_unit_test(a_timeout_counts_only_if_holter_was_running),
+		cmocka_unit_test(a_timeout_does_not_count_while_ssh_is_connecting),
+		cmocka_unit_test(a_response_that_is_read_after_a_stall_is_discarded),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
