@@ -160,7 +160,7 @@ static void a_timeout_does_not_count_while_ssh_is_connecting(void **state)
 	       arena_printf(rig.arena, "%s/tests/support/bin:%s", getenv("HOLTER_SRCDIR"),
 			    getenv("PATH")),
 	       1);
-	io_set_folder(rig.run->io, rig.run->folder);
+	io_allow_ssh(rig.run->io);
 	rig.item.source.host = "hung"; /* for the stand-in */
 	start_poll(CLOCK_HOUR_MS, 300);
 	run_until(rig.run, is_answered, NULL);
