@@ -10,11 +10,25 @@
 
 #include "base/zone.h"
 
-static int64_t clock_read_ms(clockid_t id)
+static const struct clock_fake *fake;
+
+void clock_use_fake(const struct clock_fake *clock)
+{
+	fake = clock;
+}
+
+static int64_t clock_read_us(clockid_t id)
 {
 	struct timespec ts;
+	if (fake != NULL)
+		return fake->mono_us + (id == CLOCK_REALTIME ? fake->wall_ahead_us : 0);
 	clock_gettime(id, &ts);
-	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
+	return (int64_t)ts.tv_sec * 1000000 + ts.tv_nsec / 1000;
+}
+
+static int64_t clock_read_ms(clockid_t id)
+{
+	return clock_read_us(id) / 1000;
 }
 
 int64_t clock_mono_ms(void)
@@ -24,16 +38,12 @@ int64_t clock_mono_ms(void)
 
 int64_t clock_mono_us(void)
 {
-	struct timespec ts;
-	clock_gettime(CLOCK_MONOTONIC, &ts);
-	return (int64_t)ts.tv_sec * 1000000 + ts.tv_nsec / 1000;
+	return clock_read_us(CLOCK_MONOTONIC);
 }
 
 int64_t clock_cpu_us(void)
 {
-	struct timespec ts;
-	clock_gettime(CLOCK_THREAD_CPUTIME_ID, &ts);
-	return (int64_t)ts.tv_sec * 1000000 + ts.tv_nsec / 1000;
+	return clock_read_us(CLOCK_THREAD_CPUTIME_ID);
 }
 
 static int64_t standing_ms = CLOCK_UNKNOWN;

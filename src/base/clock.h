@@ -110,3 +110,11 @@ bool clock_parse(const char *s, const struct zone *zone, int64_t *out_ms);
 
 /* Days from 1970-01-01 to a date of the Gregorian calendar; January is 1. timegm(3) takes ten times as long. */
 int64_t clock_days_since_epoch(int year, int month, int day);
+
+struct clock_fake {
+	int64_t mono_us;
+	int64_t wall_ahead_us;
+};
+
+/* For tests: all clocks are read from this one, which is borrowed. NULL restores the real ones. */
+void clock_use_fake(const struct clock_fake *clock);

@@ -492,9 +492,11 @@ static bool do_parse_words(struct doing *d, struct error *err)
 
 static void do_run_loop(struct doing *d, bool read_only)
 {
+	/* A source that hangs has to fail in time for the action to go ahead without it. */
+	const int64_t limit_ms = settings_ms(d->settings, OPT_TIMEOUT, 0);
 	const struct engine_options options = {
 		.interval_ms = INTERVAL_MS,
-		.timeout_ms = -1,
+		.timeout_ms = limit_ms >= READ_TIMEOUT_MS ? limit_ms / 2 : -1,
 		.once = settings_bool(d->settings, OPT_PREVIEW),
 		.acts = true,
 		.brief = true,

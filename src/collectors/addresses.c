@@ -85,8 +85,6 @@ static struct section *addresses_end(void *user, const struct outcome *outcomes,
 const struct collector addresses_collector = {
 	.name = "addresses",
 	.section = SECTION_ADDRESSES,
-	.interval_ms = 600000,
-	.timeout_ms = 5000,
 	.max_bytes = (size_t)64 * 1024,
 	.request = addresses_request,
 	.parse_begin = whole_answer_begin,

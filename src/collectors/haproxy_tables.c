@@ -194,7 +194,6 @@ static struct section *haproxy_tables_end(void *parser, const struct outcome *ou
 const struct collector haproxy_tables_collector = {
 	.name = "haproxy-tables",
 	.section = SECTION_HAPROXY_TABLES,
-	.interval_ms = 15000,
 	.timeout_ms = 10000,
 	.max_bytes = (size_t)16 * 1024 * 1024,
 	.request = haproxy_tables_request,

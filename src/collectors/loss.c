@@ -117,7 +117,6 @@ static struct section *loss_end(void *user, const struct outcome *outcomes, size
 const struct collector loss_collector = {
 	.name = "loss",
 	.section = SECTION_LOSS,
-	.interval_ms = 60000,
 	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
 	.request = loss_request,

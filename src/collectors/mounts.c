@@ -17,9 +17,7 @@
 #include "collectors/list.h"
 #include "model/mounts/probe.h"
 
-#define INTERVAL_MS ((int64_t)30000)
-#define TIMEOUT_MS  ((int64_t)20000)
-#define MAX_BYTES   ((size_t)8 * 1024 * 1024)
+#define MAX_BYTES ((size_t)8 * 1024 * 1024)
 
 static const char *const *mounts_query(const char *directories, struct arena *arena)
 {
@@ -83,8 +81,6 @@ static struct section *mounts_end(void *user, const struct outcome *outcomes, si
 const struct collector mounts_collector = {
 	.name = "mounts",
 	.section = SECTION_MOUNTS,
-	.interval_ms = INTERVAL_MS,
-	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
 	.request = mounts_request,
 	.parse_begin = whole_answer_begin,

@@ -56,7 +56,6 @@ const struct collector network_collector = {
 	.name = "network",
 	.section = SECTION_NETWORK,
 	.interval_ms = 5000,
-	.timeout_ms = 10000,
 	.max_bytes = (size_t)4 * 1024 * 1024,
 	.request = network_request,
 	.next_dialect = ask_service_next_dialect,

@@ -6,6 +6,7 @@
  * run, and drbdsetup, which would load DRBD's module, only runs if that is loaded. The answers can make the state of an application or of
  * fencing more precise, but never better than Pacemaker reports. */
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -23,7 +24,6 @@
 
 #define INTERVAL_MS ((int64_t)60000)
 #define BRISK_MS    ((int64_t)5000)
-#define TIMEOUT_MS  ((int64_t)30000)
 #define MAX_BYTES   ((size_t)1024 * 1024)
 
 /* Begins the line before the output of a tool, and the one after it with the exit status. */
@@ -32,26 +32,30 @@
 /* The script is one line without "!", since a login shell may be csh. It skips a disk that this user may not open: sbd would report it as
  * unreadable, like a broken one. The kernel's log is read without sudo: it has more than a role of the sudoers file should see. Only
  * root queries MariaDB, which admits it without a password; the text of an error is left out, because it quotes the user's data.
- * A server must be running, or its socket unit would start one behind Pacemaker's back. */
+ * A server must be running, or its socket unit would start one behind Pacemaker's back.
+ *
+ * A tool gets 5s, or 3/4 of what is left of --timeout ($b), so that one which hangs leaves time for
+ * the others. */
 static const char script[] =
-	"PATH=$PATH:/usr/sbin:/sbin; s=$1; "
-	"run() { k=$1; t=$2; shift 2; command -v \"$1\" >/dev/null 2>&1 || return 0; "
+	"PATH=$PATH:/usr/sbin:/sbin; s=$1; [ $b = 0 ] || b=$(($(date +%s) + b)); "
+	"limit() { t=0; [ $b = 0 ] || t=$(((b - $(date +%s)) * 3 / 4)); [ $t -gt 5 ] || t=5; }; "
+	"run() { k=$1; shift; command -v \"$1\" >/dev/null 2>&1 || return 0; limit; "
 	"if [ -n \"$s\" ]; then set -- \"$s\" -n \"$@\"; fi; "
 	"printf \"" MARK "%s\\n\" \"$k\"; timeout -k 1 \"$t\" \"$@\" </dev/null 2>&1; "
 	"printf \"\\n" MARK "end %s\\n\" $?; }; "
 	"printf \"" MARK "node %s\\n\" \"$(uname -n)\"; "
 	"printf \"" MARK "offset %s\\n\" \"$(env -u TZ date +%:z)\"; "
 	"if [ -r /proc/drbd ]; then case $(head -n 1 /proc/drbd) in "
-	"\"version: 8\"*) run drbd 5 drbdsetup events2 --now all;; "
-	"*) run drbd 5 drbdsetup status --json;; esac; "
+	"\"version: 8\"*) run drbd drbdsetup events2 --now all;; "
+	"*) run drbd drbdsetup status --json;; esac; "
 	"printf \"" MARK "drbd-log\\n\"; dmesg 2>/dev/null | "
 	"grep -e drbd_sync_handshake: -e \"Split-Brain detected\" | tail -n 200; "
 	"printf \"\\n" MARK "end 0\\n\"; fi; "
 	"if ps -C corosync >/dev/null 2>&1; then "
-	"run corosync 5 corosync-cmapctl totem.crypto_ totem.secauth runtime.members.; "
+	"run corosync corosync-cmapctl totem.crypto_ totem.secauth runtime.members.; "
 	"a=/etc/corosync/authkey; if [ -r $a ]; then "
 	"printf \"" MARK "authkey %.16s\\n\" \"$(sha256sum <$a)\"; fi; fi; "
-	"run qdevice 5 corosync-qdevice-tool -sv; "
+	"run qdevice corosync-qdevice-tool -sv; "
 	"for w in /sys/class/watchdog/*; do if [ -r \"$w/state\" ]; then "
 	"printf \"" MARK "watchdog %s, %s\\n\" \"$(cat \"$w/identity\")\" \"$(cat \"$w/state\")\"; "
 	"fi; done; "
@@ -60,20 +64,20 @@ static const char script[] =
 	"printf \"" MARK "sbd-devices %s\\n\" \"$d\"; "
 	"set -f; IFS=\";\"; for i in $d; do if [ -b \"$i\" ]; then "
 	"if [ -n \"$s\" ] || { [ -r \"$i\" ] && [ -w \"$i\" ]; }; then "
-	"run \"sbd-list $i\" 5 sbd -d \"$i\" list; run \"sbd-dump $i\" 5 sbd -d \"$i\" dump; fi; "
+	"run \"sbd-list $i\" sbd -d \"$i\" list; run \"sbd-dump $i\" sbd -d \"$i\" dump; fi; "
 	"else printf \"" MARK "sbd-list %s\\nit is not there\\n" MARK "end 1\\n\" \"$i\"; fi; "
 	"done; unset IFS; "
 	"if [ -n \"$d\" ]; then printf \"" MARK "sbd-processes\\n\"; "
 	"ps -eo args | grep \"^sbd: \"; printf \"\\n" MARK "end 0\\n\"; fi; "
 	"if [ $# -gt 1 ] && [ \"$(id -u)\" = 0 ] && ps -C mariadbd,mysqld >/dev/null; "
-	"then shift; for m; do "
-	"printf \"" MARK "mariadb %s\\n\" \"$m\"; timeout -k 1 5 mariadb ${m:+\"--socket=$m\"} "
+	"then shift; for m; do limit; "
+	"printf \"" MARK "mariadb %s\\n\" \"$m\"; timeout -k 1 $t mariadb ${m:+\"--socket=$m\"} "
 	"--host=localhost --protocol=socket --vertical --execute=\"SHOW SLAVE STATUS\" </dev/null "
 	"2>/dev/null | "
 	"grep -x -E \" *(Slave_SQL_Running|Last_Errno): [A-Za-z0-9]+\" | head -n 2; "
 	"printf \"\\n" MARK "end 0\\n\"; done; fi; "
-	"if [ -e /etc/booth/booth.conf ]; then run booth-list 5 booth list; "
-	"run booth-peers 5 booth peers; fi; :";
+	"if [ -e /etc/booth/booth.conf ]; then run booth-list booth list; "
+	"run booth-peers booth peers; fi; :";
 
 struct build {
 	struct arena *arena;
@@ -90,7 +94,9 @@ struct build {
 /* sudo should allow no shell, so the script runs each tool by sudo. Its other arguments are MariaDB's sockets, from the subject. */
 static const char *const *node_tools_command(const struct source *source, struct arena *arena)
 {
-	const char *const first[] = { "sh", "-c", script, "holter", source->sudo ? "sudo" : "" };
+	const char *timed =
+		arena_printf(arena, "b=%" PRId64 "; %s", source->timeout_ms / 1000, script);
+	const char *const first[] = { "sh", "-c", timed, "holter", source->sudo ? "sudo" : "" };
 	struct vec words = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(first); i++)
 		VEC_PUSH(&words, const char *, first[i]);
@@ -320,7 +326,6 @@ const struct collector tools_collector = {
 	.section = SECTION_TOOLS,
 	.interval_ms = INTERVAL_MS,
 	.brisk_ms = BRISK_MS,
-	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
 	.request = node_tools_request,
 	.parse_begin = whole_answer_begin,

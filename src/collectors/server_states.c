@@ -299,7 +299,6 @@ static struct section *states_end(void *parser, const struct outcome *outcomes, 
 const struct collector server_states_collector = {
 	.name = "server-states",
 	.section = SECTION_SERVER_STATES,
-	.interval_ms = 30000,
 	.timeout_ms = 10000,
 	.max_bytes = (size_t)64 * 1024 * 1024,
 	.request = states_request,

@@ -442,6 +442,15 @@ struct source source_of_host(const struct source *source, size_t number, struct 
 	return one;
 }
 
+void source_set_host(struct source *source, const char *const *host, struct io_gate *gate)
+{
+	source->kind = SOURCE_SSH;
+	source->hosts = host;
+	source->host_count = 1;
+	source->host = *host;
+	source->gate = gate;
+}
+
 bool source_has_socket_file(const struct source *source)
 {
 	return source->kind == SOURCE_UNIX ||

@@ -66,6 +66,7 @@ struct source {
 	const char *key;
 	bool tls_insecure;
 	const char *subject; /* of a collector on demand: what it asks about; "" the cluster */
+	int64_t timeout_ms; /* --timeout, for the limits inside a script; 0: it was not given */
 	bool ends_quorum; /* of the loss of a node: so it does */
 	const char *
 		log; /* pacemaker local: where Pacemaker logs, or NULL: where it does by itself. FILE, CIB: a file with the logs of
@@ -122,6 +123,9 @@ struct source source_for_tools(const struct source *source);
 /* Of HAProxy's ssh:HOST,HOST:PATH each host is an instance: the source of the one with this number, named by
  * its host, or by NAME and host where there is a NAME. */
 struct source source_of_host(const struct source *source, size_t number, struct arena *arena);
+
+/* Makes it an ssh source with this one host, which is borrowed. */
+void source_set_host(struct source *source, const char *const *host, struct io_gate *gate);
 
 /* Whether it is a stats socket with a path, here or on its host. */
 bool source_has_socket_file(const struct source *source);

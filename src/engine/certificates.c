@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/clock.h"
 #include "base/io/io.h"
 #include "base/mem.h"
@@ -18,49 +17,29 @@
 #include "engine/list.h"
 #include "parsers/machine.h"
 
-/* A renewed certificate is noticed after at most this time. */
-#define AGAIN_MS ((int64_t)600000)
-/* Certificates are an extra question: a single reading does not wait longer for them. */
-#define TIMEOUT_MS 5000
-
 struct certificate_source {
-	struct certificate_ends *ends;
+	struct query query;
 	size_t index; /* in a snapshot */
 	struct source source;
 	struct certificates *asked; /* NULL: nothing is under way */
-	bool answered;
-	bool is_late; /* the last query has timed out */
-	int64_t asked_ms; /* monotonic; 0: never */
 	char *ended; /* file of the certificate that expired first, or NULL */
 	int64_t until_ms;
 };
 
 struct certificate_ends {
-	struct poller_options options;
+	struct query_scheduler *scheduler;
 	struct joiner *joiner;
 	struct certificate_source **sources;
 	size_t count;
 };
 
 struct certificate_ends *certificate_ends_new(struct joiner *joiner,
-					      const struct poller_options *options)
+					      struct query_scheduler *scheduler)
 {
 	struct certificate_ends *ends = xcalloc(1, sizeof(*ends));
-	ends->options = *options;
+	ends->scheduler = scheduler;
 	ends->joiner = joiner;
 	return ends;
-}
-
-void certificate_ends_add(struct certificate_ends *ends, size_t index, const struct source *source)
-{
-	/* Over ssh a single reading would wait for one more connection. */
-	if (source->section != SECTION_HAPROXY || !ask_is_socket(source) ||
-	    (ends->options.once && source->kind == SOURCE_SSH))
-		return;
-	struct certificate_source *added = xcalloc(1, sizeof(*added));
-	*added = (struct certificate_source){ .ends = ends, .index = index, .source = *source };
-	ends->sources = xreallocarray(ends->sources, ends->count + 1, sizeof(*ends->sources));
-	ends->sources[ends->count++] = added;
 }
 
 /* Keeps the certificate that expired first: clients notice that one. */
@@ -85,15 +64,49 @@ static void certificate_ends_read(struct certificate_source *from, const struct 
 	arena_free(arena);
 }
 
-/* Without a whole answer, what was known stays. */
+/* Without a whole answer, what was known stays. A socket that is closed to us is no failure. */
 static void certificate_ends_answered(void *user)
 {
 	struct certificate_source *from = user;
+	const bool is_late = certificates_are_late(from->asked);
 	if (certificates_are_whole(from->asked))
 		certificate_ends_read(from, certificates_text(from->asked));
-	from->answered = true;
-	from->is_late = certificates_are_late(from->asked);
-	from->ends->options.changed(from->ends->options.user);
+	query_end(&from->query, is_late ? "timed out" : NULL, is_late);
+}
+
+static void certificate_ends_cancel(void *owner)
+{
+	struct certificate_source *from = owner;
+	certificates_free(from->asked);
+	from->asked = NULL;
+}
+
+static void certificate_ends_start(void *owner)
+{
+	struct certificate_source *from = owner;
+	const struct query_scheduler *scheduler = from->query.scheduler;
+	certificates_free(from->asked);
+	from->asked = certificates_ask(scheduler->polling.io, &from->source,
+				       query_timeout_ms(scheduler, QUERY_CERTIFICATES),
+				       certificate_ends_answered, from);
+	if (from->asked == NULL)
+		query_end(&from->query, NULL, false);
+}
+
+void certificate_ends_add(struct certificate_ends *ends, size_t index, const struct source *source)
+{
+	static const struct query_ops ops = { .start = certificate_ends_start,
+					      .cancel = certificate_ends_cancel };
+	/* Over ssh a single reading would wait for one more connection. */
+	if (source->section != SECTION_HAPROXY || !ask_is_socket(source) ||
+	    (ends->scheduler->polling.once && source->kind == SOURCE_SSH))
+		return;
+	struct certificate_source *added = xcalloc(1, sizeof(*added));
+	*added = (struct certificate_source){ .index = index, .source = *source };
+	query_add(ends->scheduler, &added->query, QUERY_CERTIFICATES, &ops, added);
+	added->query.target = source->name;
+	ends->sources = xreallocarray(ends->sources, ends->count + 1, sizeof(*ends->sources));
+	ends->sources[ends->count++] = added;
 }
 
 /* Whether HAProxy answers and counts TLS sessions, so that it may have certificates. */
@@ -115,21 +128,10 @@ static bool certificate_ends_can_ask(const struct certificate_source *from,
 
 static void certificate_ends_follow(void *user, const struct snapshot *snapshot)
 {
-	struct certificate_ends *ends = user;
-	int64_t now_ms = clock_mono_ms();
-	for (size_t i = 0; i < ends->count; i++) {
-		struct certificate_source *from = ends->sources[i];
-		const int64_t again_ms = from->is_late ? 2 * TIMEOUT_MS : AGAIN_MS;
-		bool due = from->asked_ms == 0 ||
-			   (!ends->options.once && now_ms - from->asked_ms >= again_ms);
-		if (!due || !certificate_ends_can_ask(from, snapshot))
-			continue;
-		certificates_free(from->asked);
-		from->asked_ms = now_ms;
-		from->answered = false;
-		from->asked = certificates_ask(ends->options.io, &from->source, TIMEOUT_MS,
-					       certificate_ends_answered, from);
-	}
+	const struct certificate_ends *ends = user;
+	for (size_t i = 0; i < ends->count; i++)
+		query_want(&ends->sources[i]->query,
+			   certificate_ends_can_ask(ends->sources[i], snapshot));
 }
 
 /* Stores the expired certificate in the history of the HAProxy process, where the rules find it. */
@@ -141,40 +143,19 @@ static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 		const struct certificate_source *from = ends->sources[i];
 		if (from->index >= snapshot->source_count)
 			continue;
-		snapshot->sources[from->index].owes_certificates = from->is_late;
-		if (history != NULL && from->answered && !from->is_late)
+		snapshot->sources[from->index].owes_certificates =
+			from->query.status.state == FETCH_FAILED;
+		if (history != NULL && from->query.answer_key != 0)
 			history_certificate_ended(history, from->source.instance, from->ended,
 						  from->until_ms);
 	}
-}
-
-static bool certificate_ends_is_awaited(const void *user, const struct snapshot *snapshot)
-{
-	const struct certificate_ends *ends = user;
-	for (size_t i = 0; i < ends->count; i++) {
-		const struct certificate_source *from = ends->sources[i];
-		if (from->asked_ms == 0 ? certificate_ends_can_ask(from, snapshot)
-					: from->asked != NULL && !from->answered)
-			return true;
-	}
-	return false;
-}
-
-static void certificate_ends_give_up(void *user, UNUSED const char *reason)
-{
-	const struct certificate_ends *ends = user;
-	for (size_t i = 0; i < ends->count; i++) {
-		struct certificate_source *from = ends->sources[i];
-		if (from->asked != NULL && !from->answered)
-			from->answered = from->is_late = true;
-	}
-	ends->options.changed(ends->options.user);
 }
 
 static void certificate_ends_free(void *user)
 {
 	struct certificate_ends *ends = user;
 	for (size_t i = 0; i < ends->count; i++) {
+		query_remove(&ends->sources[i]->query);
 		certificates_free(ends->sources[i]->asked);
 		free(ends->sources[i]->ended);
 		free(ends->sources[i]);
@@ -186,8 +167,6 @@ static void certificate_ends_free(void *user)
 const struct follow_up_kind certificate_ends_follow_up = {
 	.publish = certificate_ends_publish,
 	.follow = certificate_ends_follow,
-	.is_awaited = certificate_ends_is_awaited,
-	.give_up = certificate_ends_give_up,
 	.free = certificate_ends_free,
 };
 

@@ -6,10 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/param.h>
 
-#include "base/attr.h"
-#include "base/clock.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
@@ -25,46 +22,37 @@ static void cib_poller_key(const struct pacemaker *status, char key[static CIB_K
 }
 
 void cib_poller_init(struct cib_poller *cib, const struct source *pacemaker,
-		     const struct poller_options *options)
+		     struct query_scheduler *scheduler)
 {
-	struct poller_options own = *options;
-	struct discovered item = { 0 };
-	if (cib->poller != NULL || pacemaker->kind == SOURCE_OFF)
+	if (cib->query.poller != NULL || pacemaker->kind == SOURCE_OFF)
 		return;
-	cib->once = options->once;
-	item.source = source_for_tools(pacemaker);
+	cib->once = scheduler->polling.once;
+	struct source source = source_for_tools(pacemaker);
 	if (!source_is_live(pacemaker) && source_way(pacemaker) == SIZE_MAX &&
-	    item.source.kind != SOURCE_CIB) {
+	    source.kind != SOURCE_CIB) {
 		cib->reason = pacemaker->no_cib != NULL
 				      ? pacemaker->no_cib
 				      : "a saved status does not contain the configuration";
 		return;
 	}
-	item.source.section = SECTION_CIB;
-	item.source.name = "cib";
-	item.source.dialect = 0;
-	own.once = true; /* the status decides when to read again, not a timer */
-	cib->poller = poller_new(&item, &own);
+	source.section = SECTION_CIB;
+	source.name = "cib";
+	source.dialect = 0;
+	query_add(scheduler, &cib->query, QUERY_CIB, NULL, NULL);
+	query_set_source(&cib->query, &source, true);
 }
 
-void cib_poller_set_status(struct cib_poller *cib, const struct poller *status,
-			   const struct poller_options *options)
+void cib_poller_set_status(struct cib_poller *cib, const struct poller *status)
 {
-	if (cib->poller != NULL && poller_is_single(poller_get_source(status), options))
+	if (cib->query.poller != NULL &&
+	    poller_is_single(poller_get_source(status), &cib->query.scheduler->polling))
 		cib->bringer = status;
 }
 
 static void cib_poller_free(void *asked)
 {
-	const struct cib_poller *cib = asked;
-	poller_free(cib->poller);
-}
-
-static void cib_poller_start(void *asked)
-{
-	const struct cib_poller *cib = asked;
-	if (cib->poller != NULL && cib->once && cib->bringer == NULL)
-		poller_read(cib->poller);
+	struct cib_poller *cib = asked;
+	query_remove(&cib->query);
 }
 
 void cib_poller_forget(struct cib_poller *cib)
@@ -80,18 +68,38 @@ static void cib_poller_refresh(void *asked)
 /* The status dates changes to the second: see cib_poller.h. */
 #define KEY_GRAIN_MS 1000
 
+static void cib_poller_read(struct cib_poller *cib)
+{
+	query_want(&cib->query, 1);
+	query_repeat(&cib->query, 0);
+}
+
+static void cib_poller_follow_once(struct cib_poller *cib, const struct snapshot *snapshot)
+{
+	/* Reads the CIB by itself if the status came without it: only crm_mon could read the status, or the helper is an older one. */
+	if (cib->bringer != NULL && poller_section(cib->bringer) != NULL &&
+	    poller_beside(cib->bringer) == NULL)
+		cib->bringer = NULL;
+	bool is_wanted = cib->bringer == NULL;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    source->status.state == FETCH_FAILED && source->section == NULL)
+			is_wanted = false;
+	}
+	query_want(&cib->query, is_wanted);
+}
+
 static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct cib_poller *cib = asked;
 	char key[CIB_KEY_SIZE];
-	/* Reads the CIB by itself if the status came without it: only crm_mon could read the status, or the helper is an older one. */
-	if (cib->bringer != NULL && poller_section(cib->bringer) != NULL &&
-	    poller_beside(cib->bringer) == NULL) {
-		cib->bringer = NULL;
-		poller_read(cib->poller);
-	}
-	if (cib->poller == NULL || cib->once || poller_is_reading(cib->poller))
+	if (cib->query.poller == NULL)
 		return;
+	if (cib->once) {
+		cib_poller_follow_once(cib, snapshot);
+		return;
+	}
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL ||
@@ -109,7 +117,7 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 		if (!same)
 			cib->key_ms = cib->followed_ms;
 		memcpy(cib->key, key, sizeof(key));
-		poller_read(cib->poller);
+		cib_poller_read(cib);
 		return;
 	}
 }
@@ -117,7 +125,7 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 static void cib_poller_joined(void *asked, const struct cluster *cluster)
 {
 	struct cib_poller *cib = asked;
-	if (cib->poller == NULL || cib->once || poller_is_reading(cib->poller))
+	if (cib->query.poller == NULL || cib->once)
 		return;
 	/* Only the status part of the CIB explains these, and they appear without a change of the configuration: agents that cannot work on a
 	 * node, and nodes to be fenced that are still online. */
@@ -127,54 +135,8 @@ static void cib_poller_joined(void *asked, const struct cluster *cluster)
 		untold += node != NULL && node->unclean == TRI_TRUE && node->online == TRI_TRUE;
 	}
 	if (untold > cib->untold)
-		poller_read(cib->poller);
+		cib_poller_read(cib);
 	cib->untold = untold;
-}
-
-/* A reading that failed is tried again after a second for each failure in a row. */
-#define RETRY_MS      ((int64_t)1000)
-#define RETRY_MOST_MS ((int64_t)60000)
-
-static bool cib_poller_tick(void *asked, UNUSED const struct cluster *cluster)
-{
-	const struct cib_poller *cib = asked;
-	if (cib->poller == NULL || cib->once || poller_is_reading(cib->poller))
-		return false;
-	const struct fetch_status *last = poller_status(cib->poller);
-	int64_t wait_ms = RETRY_MS * last->failures;
-	if (last->state == FETCH_FAILED &&
-	    clock_mono_ms() - last->tried_mono_ms >= MIN(wait_ms, RETRY_MOST_MS))
-		poller_read(cib->poller);
-	return false;
-}
-
-static void cib_poller_clock_set(void *asked)
-{
-	const struct cib_poller *cib = asked;
-	if (cib->poller != NULL)
-		poller_clock_set(cib->poller);
-}
-
-static void cib_poller_give_up(void *asked, const char *reason)
-{
-	const struct cib_poller *cib = asked;
-	if (cib->poller != NULL && cib->bringer == NULL)
-		poller_give_up(cib->poller, reason);
-}
-
-static bool cib_poller_is_awaited(const void *asked, const struct snapshot *snapshot)
-{
-	const struct cib_poller *cib = asked;
-	if (cib->poller == NULL || !cib->once || poller_is_answered(cib->poller) ||
-	    (cib->bringer != NULL && poller_beside(cib->bringer) != NULL))
-		return false;
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER &&
-		    source->status.state == FETCH_FAILED)
-			return false;
-	}
-	return true;
 }
 
 static void cib_poller_publish(void *asked, struct snapshot *snapshot)
@@ -185,8 +147,8 @@ static void cib_poller_publish(void *asked, struct snapshot *snapshot)
 	    poller_beside(cib->bringer) != NULL) {
 		snapshot->cib = section_ref(poller_beside(cib->bringer));
 		snapshot->cib_status = *poller_status(cib->bringer);
-	} else if (cib->poller != NULL) {
-		const struct snapshot_source source = poller_source(cib->poller);
+	} else if (cib->query.poller != NULL) {
+		const struct snapshot_source source = poller_source(cib->query.poller);
 		snapshot->cib = source.section;
 		snapshot->cib_status = source.status;
 	} else if (cib->reason != NULL) {
@@ -196,14 +158,9 @@ static void cib_poller_publish(void *asked, struct snapshot *snapshot)
 }
 
 const struct follow_up_kind cib_follow_up = {
-	.start = cib_poller_start,
 	.publish = cib_poller_publish,
 	.follow = cib_poller_follow,
 	.joined = cib_poller_joined,
-	.tick = cib_poller_tick,
 	.refresh = cib_poller_refresh,
-	.clock_set = cib_poller_clock_set,
-	.is_awaited = cib_poller_is_awaited,
-	.give_up = cib_poller_give_up,
 	.free = cib_poller_free,
 };

@@ -23,11 +23,11 @@ struct pacemaker;
 #define CIB_KEY_SIZE 512
 
 struct cib_poller {
-	struct poller *poller; /* NULL: this source has none */
+	struct query query; /* without a poller if this source has no CIB */
 	const char *reason; /* why there is no poller */
 	bool once; /* a single reading: the CIB is read once */
 	const struct poller
-		*bringer; /* reads the status, and the CIB with it; NULL: `poller` reads the CIB */
+		*bringer; /* reads the status, and the CIB with it; NULL: `query` reads the CIB */
 	char key[CIB_KEY_SIZE]; /* of the status for which the CIB was read; "" for none */
 	int64_t key_ms; /* when the key last changed; monotonic */
 	size_t untold; /* how many facts of the status only the CIB explains */
@@ -36,10 +36,9 @@ struct cib_poller {
 
 /* Makes the poller for the configuration of this source, unless there is one. `cib` must be zeroed before the first call. */
 void cib_poller_init(struct cib_poller *cib, const struct source *pacemaker,
-		     const struct poller_options *options);
+		     struct query_scheduler *scheduler);
 /* Sets the poller of the status. Call this before the start. */
-void cib_poller_set_status(struct cib_poller *cib, const struct poller *status,
-			   const struct poller_options *options);
+void cib_poller_set_status(struct cib_poller *cib, const struct poller *status);
 /* Reads the CIB again with the next status, whether that has changed or not. */
 void cib_poller_forget(struct cib_poller *cib);
 

@@ -35,7 +35,6 @@
 
 /* Limit for one answer, in bytes. */
 #define ANSWER_MAX ((size_t)256 * 1024 * 1024)
-#define TIMEOUT_MS ((int64_t)20000)
 /* Limit for the servers of HAProxy that the nodes are asked about. */
 #define SERVERS_MAX 200
 
@@ -445,7 +444,7 @@ static void collect_start_hosts(struct gathering *run, const struct cluster_sett
 	char name[256] = "";
 	gethostname(name, sizeof(name) - 1);
 	run->sudo = source->sudo;
-	run->gate = node_hosts_new(run->loop.io, cluster, false);
+	run->gate = node_hosts_new(run->loop.io, cluster, false, run->timeout_ms / 2);
 	node_hosts_follow(run->gate, source);
 	size_t hosts = 1 + source->host_count + cluster->host_count;
 	run->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*run->questions));
@@ -466,7 +465,7 @@ static void collect_start_balancers(struct gathering *run, const struct cluster_
 	size_t hosts = 1;
 	for (size_t i = 0; i < cluster->haproxy_count; i++)
 		hosts += cluster->haproxy[i].host_count;
-	run->gate = node_hosts_new(run->loop.io, cluster, false);
+	run->gate = node_hosts_new(run->loop.io, cluster, false, run->timeout_ms / 2);
 	run->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*run->questions));
 	for (size_t i = 0; i < cluster->haproxy_count; i++)
 		collect_add_hosts(run, cluster->haproxy[i].hosts, cluster->haproxy[i].host_count);
@@ -620,7 +619,8 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 		.wish = wish,
 		.is_pacemaker_off = source->kind == SOURCE_OFF,
 		.since_ms = since_ms,
-		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
+		.timeout_ms =
+			settings_ms(settings, OPT_TIMEOUT, query_kinds[QUERY_HOST_LOGS].timeout_ms),
 	};
 	main_loop_init(&run.loop, true);
 	fleet_prepare_ssh(settings, run.loop.io);

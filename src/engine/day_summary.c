@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <sys/param.h>
-#include <sys/queue.h>
 
 #include <jansson.h>
 
@@ -23,34 +22,21 @@
 #define SCHEMA    "holter-report/1"
 #define MAX_BYTES ((size_t)16 * 1024 * 1024)
 
-/* Pause between an answer and the next question: at least this long, and at least COST times the duration of the
- * answer. */
-#define EVERY_MS ((int64_t)5 * 60 * 1000)
-#define COST     50
-/* The same after a change. A recorder writes failed requests 5s after the last one. */
-#define CHANGED_MS   6000
-#define CHANGED_COST 10
-/* At most so many reports run at once for the summaries that take turns. */
-#define RUNNING_MAX 2
+/* Without a change, a report is repeated no sooner than after this multiple of its duration. */
+#define COST 50
+/* A recorder writes failed requests 5s after the last one. */
+#define CHANGED_MS 6000
 
 struct day_summary {
 	struct day_summary_options options;
-	TAILQ_ENTRY(day_summary) turn;
-	bool is_queued;
-	struct io_job *job;
+	struct query query;
 	struct arena *question; /* strings of `request` */
 	struct request request;
 	struct bytes answer;
 	struct arena *arena; /* of `day` */
 	const struct day *day;
-	bool done; /* the first question was answered or failed */
-	int64_t due_ms; /* monotonic */
-	int64_t rested_ms; /* a change makes it due no earlier than this */
-	int64_t changed_ms; /* when the recording will have the last change; 0: the summary has it */
+	int64_t changed_ms; /* when the recording will have the last change; monotonic, and never 0 */
 };
-
-/* The summaries that are due and take turns. The first ones are running. */
-static TAILQ_HEAD(, day_summary) queue = TAILQ_HEAD_INITIALIZER(queue);
 
 static const char *day_summary_text(const json_t *object, const char *key)
 {
@@ -158,50 +144,45 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	return day;
 }
 
-static void day_summary_advance(void);
-
-/* Ends the request, and gives up its turn. */
-static void day_summary_leave(struct day_summary *summary)
-{
-	io_cancel(summary->job);
-	summary->job = NULL;
-	summary->done = true;
-	if (summary->is_queued)
-		TAILQ_REMOVE(&queue, summary, turn);
-	summary->is_queued = false;
-}
-
 static void day_summary_on_done(void *user, const struct outcome *outcome)
 {
 	struct day_summary *summary = user;
 	struct arena *arena = arena_new();
 	const struct day *day = day_summary_read(summary->answer.data, summary->answer.len,
 						 summary->options.length_ms, arena);
-	summary->job = NULL;
-	day_summary_leave(summary);
-	day_summary_advance();
-	summary->rested_ms = clock_mono_ms() + outcome->took_ms * CHANGED_COST;
-	summary->due_ms = clock_mono_ms() + MAX(outcome->took_ms * COST, EVERY_MS);
+	const int64_t interval_ms = query_kinds[summary->options.id].interval_ms;
+	query_set_interval(&summary->query, MAX(outcome->took_ms * COST, interval_ms));
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
-		log_notice("%s did not provide recent history: %s", summary->options.path,
-			   outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
 		arena_free(arena);
+		query_end(&summary->query,
+			  outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text,
+			  outcome->transport == TRANSPORT_TIMEOUT);
 		return;
 	}
 	arena_free(summary->arena);
 	summary->arena = arena;
 	summary->day = day;
-	summary->options.changed(summary->options.user);
+	query_end(&summary->query, NULL, false);
 }
 
-static void day_summary_ask(struct day_summary *summary)
+static void day_summary_ended(void *owner)
+{
+	const struct day_summary *summary = owner;
+	if (summary->query.status.state == FETCH_FAILED)
+		log_notice("%s did not provide recent history: %s", summary->options.path,
+			   summary->query.status.reason);
+	else
+		summary->options.changed(summary->options.user);
+}
+
+static void day_summary_ask(void *owner)
 {
 	static const struct io_callbacks callbacks = { .done = day_summary_on_done };
+	struct day_summary *summary = owner;
 	const int64_t now_ms = clock_wall_ms();
 	char since[CLOCK_MOMENT_SIZE];
 	char until[CLOCK_MOMENT_SIZE];
-	struct error err;
 	arena_free(summary->question);
 	struct arena *arena = summary->question = arena_new();
 	const char *const argv[] = { program_self(),
@@ -213,47 +194,21 @@ static void day_summary_ask(struct day_summary *summary)
 				     arena_printf(arena, "--until=%s", clock_moment(now_ms, until)),
 				     summary->options.path };
 	summary->request = request_in_background(
-		program_join_arguments(argv, ARRAY_SIZE(argv), summary->options.words, arena),
-		summary->options.timeout_ms, MAX_BYTES);
+		program_join_arguments(argv, ARRAY_SIZE(argv), summary->options.words, arena), 0,
+		MAX_BYTES);
 	summary->request.answer = &summary->answer;
-	summary->job = io_start(summary->options.io, &summary->request, &callbacks, summary, &err);
-	summary->due_ms = clock_mono_ms() + EVERY_MS;
-	if (summary->changed_ms <= clock_mono_ms())
-		summary->changed_ms = 0;
-	if (summary->job != NULL)
-		return;
-	log_warning("cannot request recent history: %s", err.text);
-	day_summary_leave(summary);
-}
-
-static void day_summary_advance(void)
-{
-	struct day_summary *next = TAILQ_FIRST(&queue);
-	for (int i = 0; i < RUNNING_MAX && next != NULL; i++) {
-		struct day_summary *summary = next;
-		next = TAILQ_NEXT(summary, turn);
-		if (summary->job == NULL)
-			day_summary_ask(summary);
-	}
-}
-
-static void day_summary_request(struct day_summary *summary)
-{
-	if (!summary->options.takes_turns) {
-		day_summary_ask(summary);
-		return;
-	}
-	if (!summary->is_queued)
-		TAILQ_INSERT_TAIL(&queue, summary, turn);
-	summary->is_queued = true;
-	day_summary_advance();
+	query_send(&summary->query, &summary->request, &callbacks);
 }
 
 struct day_summary *day_summary_new(const struct day_summary_options *options)
 {
+	static const struct query_ops ops = { .start = day_summary_ask,
+					      .ended = day_summary_ended };
 	struct day_summary *summary = xcalloc(1, sizeof(*summary));
 	summary->options = *options;
-	day_summary_request(summary);
+	summary->changed_ms = 1;
+	query_add(options->scheduler, &summary->query, options->id, &ops, summary);
+	query_want(&summary->query, (uint64_t)summary->changed_ms);
 	return summary;
 }
 
@@ -266,22 +221,8 @@ void day_summary_tick(struct day_summary *summary, uint64_t state)
 	if (state != summary->options.state)
 		summary->changed_ms = now_ms + (clock_stands() ? 1 : CHANGED_MS);
 	summary->options.state = state;
-	const bool is_outdated = summary->changed_ms != 0 && now_ms >= summary->changed_ms &&
-				 (clock_stands() || now_ms >= summary->rested_ms);
-	if (summary->job == NULL &&
-	    (is_outdated || summary->is_queued || now_ms >= summary->due_ms))
-		day_summary_request(summary);
-}
-
-bool day_summary_is_done(const struct day_summary *summary)
-{
-	return summary == NULL || summary->done;
-}
-
-void day_summary_give_up(struct day_summary *summary)
-{
-	if (!day_summary_is_done(summary))
-		day_summary_leave(summary);
+	if (now_ms >= summary->changed_ms)
+		query_want(&summary->query, (uint64_t)summary->changed_ms);
 }
 
 const struct day *day_summary_get(const struct day_summary *summary)
@@ -293,7 +234,7 @@ void day_summary_free(struct day_summary *summary)
 {
 	if (summary == NULL)
 		return;
-	day_summary_leave(summary);
+	query_remove(&summary->query);
 	arena_free(summary->question);
 	arena_free(summary->arena);
 	bytes_done(&summary->answer);

@@ -3,6 +3,7 @@
 
 #include "engine/earlier_events.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,10 +61,12 @@ struct rows {
 };
 
 struct earlier_events {
-	struct io_job *job;
+	struct query query;
+	const char **argv;
 	struct arena *arena;
 	struct request request;
 	struct rows rows;
+	const char *remark; /* why the rows may cover nothing; NULL: there are none */
 	bool is_recording;
 	earlier_events_taker take;
 	void *user;
@@ -322,16 +325,26 @@ bool earlier_events_read(const char *text, size_t len, struct event_list *past,
 	return ok;
 }
 
-/* Reports a failure. The job must have ended. */
-static void earlier_events_fail(struct earlier_events *earlier, const char *reason)
+static void earlier_events_ended(void *owner)
 {
-	const struct event_list past = { 0 };
-	const struct vec settings = { 0 };
+	struct earlier_events *earlier = owner;
+	const struct fetch_status *status = &earlier->query.status;
+	const struct vec no_settings = { 0 };
+	struct event_list past = { 0 };
 	struct event_cover cover = { .since_ms = CLOCK_UNKNOWN };
-	earlier->job = NULL;
-	log_warning("earlier events are unavailable: %s", reason);
-	snprintf(cover.text, sizeof(cover.text), "%s", reason);
-	earlier->take(earlier->user, &past, &settings, &cover);
+	const bool has_rows = earlier->remark != NULL;
+	if (has_rows) {
+		earlier_events_add_stories(&past, &earlier->rows);
+		cover = earlier_events_cover(&earlier->rows, earlier->is_recording,
+					     earlier->remark);
+	} else {
+		log_warning("earlier events are unavailable: %s", status->reason);
+		snprintf(cover.text, sizeof(cover.text), "%.*s", (int)sizeof(cover.text) - 1,
+			 status->reason);
+	}
+	earlier->take(earlier->user, &past, has_rows ? &earlier->rows.settings : &no_settings,
+		      &cover);
+	event_list_done(&past);
 }
 
 static bool earlier_events_on_data(void *user, const char *data, size_t len)
@@ -339,29 +352,25 @@ static bool earlier_events_on_data(void *user, const char *data, size_t len)
 	struct earlier_events *earlier = user;
 	if (earlier_events_rows_feed(&earlier->rows, data, len))
 		return true;
-	earlier_events_fail(earlier, UNKNOWN_FORMAT);
+	query_end(&earlier->query, UNKNOWN_FORMAT, false);
 	return false;
 }
 
 static void earlier_events_on_done(void *user, const struct outcome *outcome)
 {
 	struct earlier_events *earlier = user;
-	struct event_list past = { 0 };
 	struct error err = { "no node has reported its events" };
 	if (!earlier->rows.headed) {
 		if (collector_outcome_check(outcome, EXIT_SUCCESS, &err))
 			error_set(&err, UNKNOWN_FORMAT);
 		const bool says_why = outcome->exit_status > 0 && outcome->stderr_text[0] != '\0';
-		earlier_events_fail(earlier, says_why ? outcome->stderr_text : err.text);
+		query_end(&earlier->query, says_why ? outcome->stderr_text : err.text,
+			  outcome->transport == TRANSPORT_TIMEOUT);
 		return;
 	}
 	collector_outcome_check(outcome, EXIT_NOT_READ, &err);
-	earlier->job = NULL;
-	earlier_events_add_stories(&past, &earlier->rows);
-	struct event_cover cover =
-		earlier_events_cover(&earlier->rows, earlier->is_recording, err.text);
-	earlier->take(earlier->user, &past, &earlier->rows.settings, &cover);
-	event_list_done(&past);
+	earlier->remark = arena_strdup(earlier->arena, err.text);
+	query_end(&earlier->query, NULL, false);
 }
 
 /* Adds the options for the sources. Only the configuration shows that tools run with sudo: in that case it is read
@@ -396,71 +405,66 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 				: arena_printf(arena, "%s,%s", *hosts, cluster->hosts[i]);
 }
 
-static const char *const *earlier_events_command(const struct source *pacemaker,
-						 const struct cluster_settings *cluster,
-						 const char *recording, const char *since,
-						 struct arena *arena)
-{
-	const char **argv = arena_array(arena, 8 + cluster->haproxy_count, sizeof(*argv));
-	argv[0] = program_self();
-	argv[1] = "events";
-	argv[2] = arena_printf(arena, "--until=%s", CLOCK_RFC3339(clock_wall_ms()));
-	argv[3] = arena_printf(arena, "--since=%s", since);
-	if (recording != NULL)
-		argv[4] = recording;
-	else
-		earlier_events_add_sources(pacemaker, cluster, arena, argv + 4);
-	return argv;
-}
-
-struct earlier_events *earlier_events_new(struct io *io, const struct source *pacemaker,
-					  const struct cluster_settings *cluster,
-					  const char *recording, const char *since,
-					  int64_t timeout_ms, earlier_events_taker take, void *user)
+static void earlier_events_start(void *owner)
 {
 	static const char *const env[] = { EVENTS_WIRE_ASK "=1", NULL };
 	static const struct io_callbacks callbacks = { .data = earlier_events_on_data,
 						       .done = earlier_events_on_done };
+	struct earlier_events *earlier = owner;
+	earlier->argv[0] = program_self();
+	earlier->argv[1] = "events";
+	earlier->argv[2] = arena_printf(earlier->arena, "--until=%s",
+					CLOCK_RFC3339(clock_wall_ms() + clock_stands_back_ms()));
+	earlier->request = request_in_background(earlier->argv, 0, MAX_BYTES);
+	earlier->request.env = env;
+	query_send(&earlier->query, &earlier->request, &callbacks);
+}
+
+struct earlier_events *earlier_events_new(struct query_scheduler *scheduler, enum query_id id,
+					  const struct source *pacemaker,
+					  const struct cluster_settings *cluster,
+					  const char *recording, const char *since,
+					  earlier_events_taker take, void *user)
+{
+	static const struct query_ops ops = { .start = earlier_events_start,
+					      .ended = earlier_events_ended };
 	if ((recording == NULL && !source_is_live(pacemaker)) || program_self() == NULL)
 		return NULL;
 	struct earlier_events *earlier = xcalloc(1, sizeof(*earlier));
 	struct arena *arena = arena_new();
 	*earlier = (struct earlier_events){
+		.argv = arena_array(arena, 9 + cluster->haproxy_count, sizeof(*earlier->argv)),
 		.arena = arena,
-		.request = request_in_background(
-			earlier_events_command(pacemaker, cluster, recording, since, arena),
-			timeout_ms, MAX_BYTES),
 		.rows = earlier_events_rows_begin(arena),
 		.is_recording = recording != NULL,
 		.take = take,
 		.user = user,
 	};
-	struct error err;
-	earlier->request.env = env;
-	earlier->job = io_start(io, &earlier->request, &callbacks, earlier, &err);
-	if (earlier->job == NULL)
-		log_warning("cannot request earlier events: %s", err.text);
+	const char **word = earlier->argv + 3; /* after those of earlier_events_start() */
+	*word++ = arena_printf(arena, "--since=%s", since);
+	/* A host that hangs must leave time for the events of the others. */
+	if (scheduler->timeout_ms != 0)
+		*word++ = arena_printf(arena, "--timeout=%" PRId64 "ms",
+				       query_patience_ms(scheduler, QUERY_HOST_LOGS));
+	if (recording != NULL)
+		*word = recording;
+	else
+		earlier_events_add_sources(pacemaker, cluster, arena, word);
+	query_add(scheduler, &earlier->query, id, &ops, earlier);
+	query_want(&earlier->query, 1);
 	return earlier;
 }
 
 bool earlier_events_is_done(const struct earlier_events *earlier)
 {
-	return earlier == NULL || earlier->job == NULL;
-}
-
-void earlier_events_give_up(struct earlier_events *earlier, const char *reason)
-{
-	if (earlier_events_is_done(earlier))
-		return;
-	io_cancel(earlier->job);
-	earlier_events_fail(earlier, reason);
+	return earlier == NULL || !query_is_pending(&earlier->query);
 }
 
 void earlier_events_free(struct earlier_events *earlier)
 {
 	if (earlier == NULL)
 		return;
-	io_cancel(earlier->job);
+	query_remove(&earlier->query);
 	earlier_events_rows_done(&earlier->rows);
 	arena_free(earlier->arena);
 	free(earlier);

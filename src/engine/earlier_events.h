@@ -8,12 +8,12 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
+
+#include "engine/query.h"
 
 struct cluster_settings;
 struct event_cover;
 struct event_list;
-struct io;
 struct earlier_events;
 struct source;
 struct vec;
@@ -23,19 +23,17 @@ typedef void (*earlier_events_taker)(void *user, const struct event_list *past,
 				     const struct vec *settings, const struct event_cover *cover);
 
 /* Starts to read the events of the time span `since` ("24h") from `recording`, or from the nodes if that is NULL. Calls
- * `take` once, from the loop or from earlier_events_give_up(); on failure with no events and the reason. Returns NULL
+ * `take` once, from the loop; on failure with no events and the reason. Returns NULL
  * if there is no source to ask. */
-struct earlier_events *earlier_events_new(struct io *io, const struct source *pacemaker,
+struct earlier_events *earlier_events_new(struct query_scheduler *scheduler, enum query_id id,
+					  const struct source *pacemaker,
 					  const struct cluster_settings *cluster,
 					  const char *recording, const char *since,
-					  int64_t timeout_ms, earlier_events_taker take,
-					  void *user);
+					  earlier_events_taker take, void *user);
 
 /* Whether `take` was called. True for NULL. */
 bool earlier_events_is_done(const struct earlier_events *earlier);
 
-/* Cancels the request, if it still runs, and passes this reason to `take`. */
-void earlier_events_give_up(struct earlier_events *earlier, const char *reason);
 void earlier_events_free(struct earlier_events *earlier); /* cancels the request; NULL is fine */
 
 /* Parses the answer of `holter events` (history/timeline/events_wire.h); false if it has another format. Also for tests. */

@@ -40,7 +40,7 @@ struct engine {
 	struct engine_options options;
 	const struct cluster_settings *settings;
 	unsigned io_cluster; /* from io_add_cluster() */
-	struct poller_options poller_options;
+	struct query_scheduler scheduler;
 	struct source beside; /* the CIB that belongs to a saved status, if there is one */
 	bool has_news; /* in snapshots that are not joined yet */
 
@@ -62,6 +62,7 @@ struct engine {
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
+	struct probes *probes; /* NULL: none is configured */
 	struct survey *survey; /* NULL: the cluster is followed */
 	bool asks_loss; /* there is a node_loss_follow_up */
 
@@ -108,10 +109,8 @@ static bool engine_is_answered(const struct engine *engine)
 {
 	if (engine->follower != NULL)
 		return follower_is_answered(engine->follower);
-	VEC_FOREACH (const struct follow_up, f, &engine->follow_ups) {
-		if (f->kind->is_awaited != NULL && f->kind->is_awaited(f->asked, engine->snapshot))
-			return false;
-	}
+	if (!query_has_facts(&engine->scheduler) || probes_are_awaited(engine->probes))
+		return false;
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		if (!poller_is_answered(engine_poller(engine, i)))
 			return false;
@@ -196,6 +195,7 @@ static void engine_publish(struct engine *engine)
 	snapshot->purpose_count = engine->settings->purpose_count;
 	engine_publish_faults(engine, snapshot);
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
+	query_list_unanswered(&engine->scheduler, snapshot);
 	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
@@ -233,7 +233,7 @@ static void engine_poller_changed(void *user)
 {
 	struct engine *engine = user;
 	if (!timer_runs(&engine->publish_timer))
-		timer_start(engine->poller_options.io, &engine->publish_timer, 0,
+		timer_start(engine->scheduler.polling.io, &engine->publish_timer, 0,
 			    engine_publish_now, engine);
 }
 
@@ -267,18 +267,16 @@ static const struct source *engine_tools_source(const struct engine *engine,
 
 static void engine_add_questions(struct engine *engine, const struct poller *pacemaker)
 {
-	struct poller_options options = engine->poller_options;
-	options.changed = engine_shown_changed;
 	const struct source *asked = engine_tools_source(engine, poller_get_source(pacemaker));
 	if (!engine->asks_loss && !engine->options.brief && !engine->options.for_job &&
-	    (!options.once || engine->options.still)) {
-		struct node_loss *node_loss = node_loss_new(asked, &engine->poller_options);
+	    (!engine->options.once || engine->options.still)) {
+		struct node_loss *node_loss = node_loss_new(asked, &engine->scheduler);
 		engine->asks_loss = node_loss != NULL;
 		if (node_loss != NULL)
 			engine_add_follow_up(engine, &node_loss_follow_up, node_loss);
 	}
 	if (engine->questions == NULL && asked->kind != SOURCE_OFF) {
-		engine->questions = questions_new(asked, &options);
+		engine->questions = questions_new(asked, &engine->scheduler, engine_shown_changed);
 		engine_add_follow_up(engine, &questions_follow_up, engine->questions);
 	}
 }
@@ -288,7 +286,7 @@ static void engine_add_mounts(struct engine *engine, const struct source *pacema
 	const struct engine_options *options = &engine->options;
 	if (engine->mounts != NULL || (options->brief && options->acts) || engine_is_tapped(engine))
 		return;
-	engine->mounts = mounts_new(pacemaker, engine->settings->mounts, &engine->poller_options);
+	engine->mounts = mounts_new(pacemaker, engine->settings->mounts, &engine->scheduler);
 	if (engine->mounts != NULL)
 		engine_add_follow_up(engine, &mounts_follow_up, engine->mounts);
 }
@@ -322,13 +320,13 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	/* A HAProxy need not run on a node. A single reading does not wait for a proof of corosync's host. */
 	if (found->source.section == SECTION_PACEMAKER ||
 	    (found->source.section == SECTION_COROSYNC && !engine->options.once))
-		gated.source.gate = engine->poller_options.gate;
+		gated.source.gate = engine->scheduler.polling.gate;
 	bool asked_more = !item->expected && !engine_is_tapped(engine);
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
-		cib_poller_init(&engine->cib, &item->source, &engine->poller_options);
-	struct poller *poller = poller_new(item, &engine->poller_options);
+		cib_poller_init(&engine->cib, &item->source, &engine->scheduler);
+	struct poller *poller = poller_new(item, &engine->scheduler.polling);
 	const size_t index = engine_find_slot(engine, &item->source);
-	node_hosts_follow(engine->poller_options.gate, poller_get_source(poller));
+	node_hosts_follow(engine->scheduler.polling.gate, poller_get_source(poller));
 	if (engine->network != NULL) {
 		haproxy_asked_add(engine->server_states, index, &item->source);
 		network_hosts_add(engine->network, &item->source);
@@ -339,7 +337,7 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 		haproxy_asked_add(engine->tables, index, &item->source);
 	engine_set_poller(engine, index, poller);
 	if (item->source.section == SECTION_PACEMAKER)
-		cib_poller_set_status(&engine->cib, poller, &engine->poller_options);
+		cib_poller_set_status(&engine->cib, poller);
 	if (item->source.cib != NULL)
 		engine->beside = source_for_tools(&item->source);
 	if (item->source.section == SECTION_PACEMAKER && asked_more && !engine->options.records)
@@ -349,12 +347,11 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	/* The machines of Pacemaker and corosync can resolve the names of nodes. */
 	if (engine->addresses == NULL && item->source.section != SECTION_HAPROXY && asked_more &&
 	    source_is_live(&item->source)) {
-		engine->addresses =
-			addresses_new(poller_get_source(poller), &engine->poller_options);
+		engine->addresses = addresses_new(poller_get_source(poller), &engine->scheduler);
 		engine_add_follow_up(engine, &addresses_follow_up, engine->addresses);
 	}
 	if (engine->notifier == NULL && !engine->options.once)
-		engine->notifier = notifier_new(poller, engine->poller_options.io);
+		engine->notifier = notifier_new(poller, engine->scheduler.polling.io);
 	return poller;
 }
 
@@ -399,34 +396,34 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 		return;
 	struct services_options services = {
 		.cluster = engine->settings,
+		.joiner = engine->joiner,
 		.helper = discovery->service_helper,
 		.here = engine_is_served_here(discovery),
 		.live = engine_is_live(discovery),
 		.idle = options->brief && options->acts,
 	};
-	engine->services = services_new(&services, &engine->poller_options);
+	engine->services = services_new(&services, &engine->scheduler);
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
 	if (!options->records)
 		return;
 	services.all = true;
 	engine_add_follow_up(engine, &services_noting_follow_up,
-			     services_new(&services, &engine->poller_options));
+			     services_new(&services, &engine->scheduler));
 }
 
 static void engine_add_network(struct engine *engine, const struct discovery *discovery)
 {
 	if (engine_is_tapped(engine))
 		return;
-	engine->network =
-		network_hosts_new(engine->settings, discovery->service_helper,
-				  engine_is_asked_here(discovery), &engine->poller_options);
+	engine->network = network_hosts_new(engine->settings, discovery->service_helper,
+					    engine_is_asked_here(discovery), &engine->scheduler);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
-	engine_add_follow_up(
-		engine, &usage_follow_up,
-		usage_new(engine->settings, &engine->poller_options.tap, !engine->options.brief));
-	struct probes *probes = probes_new(engine->settings, &engine->poller_options);
-	if (probes != NULL)
-		engine_add_follow_up(engine, &probes_follow_up, probes);
+	engine_add_follow_up(engine, &usage_follow_up,
+			     usage_new(engine->settings, &engine->scheduler.polling.tap,
+				       !engine->options.brief));
+	engine->probes = probes_new(engine->settings, &engine->scheduler);
+	if (engine->probes != NULL)
+		engine_add_follow_up(engine, &probes_follow_up, engine->probes);
 }
 
 static void engine_on_survey_found(void *user, const struct discovered *item)
@@ -442,7 +439,7 @@ static void engine_on_survey_absent(void *user, enum section_kind section, const
 	if (section == SECTION_PACEMAKER) {
 		notifier_free(engine->notifier);
 		engine->notifier = NULL;
-		poller_turn_off(engine->cib.poller, reason);
+		poller_turn_off(engine->cib.query.poller, reason);
 	}
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		if (poller_get_source(engine_poller(engine, i))->section == section)
@@ -459,10 +456,10 @@ static void engine_on_survey_present(void *user, enum section_kind section)
 			continue;
 		poller_turn_on(poller);
 		if (engine->notifier == NULL)
-			engine->notifier = notifier_new(poller, engine->poller_options.io);
+			engine->notifier = notifier_new(poller, engine->scheduler.polling.io);
 	}
 	if (section == SECTION_PACEMAKER)
-		poller_turn_on(engine->cib.poller);
+		poller_turn_on(engine->cib.query.poller);
 }
 
 static void engine_add_survey(struct engine *engine)
@@ -477,7 +474,7 @@ static void engine_add_survey(struct engine *engine)
 		.user = engine,
 	};
 	size_t count;
-	engine->survey = survey_new(&options, &engine->poller_options);
+	engine->survey = survey_new(&options, &engine->scheduler);
 	engine_add_follow_up(engine, &survey_follow_up, engine->survey);
 	const struct discovered *placeholders = survey_placeholders(engine->survey, &count);
 	for (size_t i = 0; i < count; i++)
@@ -488,16 +485,16 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 {
 	const struct engine_options *options = &engine->options;
 	engine_add_follow_up(engine, &cib_follow_up, &engine->cib);
-	engine->server_states = haproxy_asked_new(SECTION_SERVER_STATES, &engine->poller_options);
+	engine->server_states = haproxy_asked_new(SECTION_SERVER_STATES, &engine->scheduler);
 	engine_add_follow_up(engine, &haproxy_follow_up, engine->server_states);
-	engine->certificate_ends = certificate_ends_new(engine->joiner, &engine->poller_options);
+	engine->certificate_ends = certificate_ends_new(engine->joiner, &engine->scheduler);
 	engine_add_follow_up(engine, &certificate_ends_follow_up, engine->certificate_ends);
 	engine_add_follow_up(engine, &rivals_follow_up, rivals_new(engine->joiner, options->once));
 	engine_add_network(engine, discovery);
 	if (options->acts)
 		haproxy_asked_want_weights(engine->server_states);
 	if (options->exports) {
-		engine->tables = haproxy_asked_new(SECTION_HAPROXY_TABLES, &engine->poller_options);
+		engine->tables = haproxy_asked_new(SECTION_HAPROXY_TABLES, &engine->scheduler);
 		engine_add_follow_up(engine, &haproxy_follow_up, engine->tables);
 	}
 	for (size_t i = 0; i < discovery->count; i++)
@@ -505,12 +502,12 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	engine_add_survey(engine);
 	bool here = engine_is_asked_here(discovery);
 	if (!options->once && !engine_is_tapped(engine))
-		engine_add_follow_up(engine, &opinions_follow_up,
-				     opinions_new(engine->settings, SECTION_OPINION, here,
-						  &engine->poller_options));
+		engine_add_follow_up(
+			engine, &opinions_follow_up,
+			opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler));
 	if (!engine_is_tapped(engine)) {
-		engine->tools = opinions_new(engine->settings, SECTION_TOOLS, here,
-					     &engine->poller_options);
+		engine->tools =
+			opinions_new(engine->settings, SECTION_TOOLS, here, &engine->scheduler);
 		engine_add_follow_up(engine, &opinions_follow_up, engine->tools);
 	}
 	engine_add_services(engine, discovery);
@@ -523,10 +520,10 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 	engine->options = *options;
 	engine->settings = cluster;
 	engine->io_cluster = io_add_cluster(io, cluster->read_only);
-	engine->poller_options = (struct poller_options){
+	const struct poller_options polling = {
 		.loop = loop,
 		.io = io,
-		.gate = node_hosts_new(io, cluster, !options->once),
+		.gate = node_hosts_new(io, cluster, !options->once, options->query_timeout_ms / 2),
 		.interval_ms = options->interval_ms,
 		.timeout_ms = options->timeout_ms,
 		.once = options->once,
@@ -535,6 +532,7 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 		.changed = engine_poller_changed,
 		.user = engine,
 	};
+	query_init(&engine->scheduler, &polling, options->query_timeout_ms);
 	engine->joiner = joiner_new(&(struct joiner_options){
 		.io = io,
 		.settings = cluster,
@@ -543,7 +541,7 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 		.user = engine,
 	});
 	engine->recall = recall_new(&(struct recall_options){
-		.io = io,
+		.scheduler = &engine->scheduler,
 		.settings = cluster,
 		.once = options->once,
 		.brief = options->brief,
@@ -577,7 +575,7 @@ void engine_free(struct engine *engine)
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_free(engine_poller(engine, i));
 	survey_free(engine->survey);
-	node_hosts_free(engine->poller_options.gate);
+	node_hosts_free(engine->scheduler.polling.gate);
 	timer_stop(&engine->publish_timer);
 	recall_free(engine->recall);
 	day_summary_free(engine->day);
@@ -601,12 +599,11 @@ const char *const *engine_report_options(const struct engine *engine)
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
 {
 	return day_summary_new(&(struct day_summary_options){
-		.io = engine->poller_options.io,
+		.scheduler = &engine->scheduler,
+		.id = length_ms == CLOCK_DAY_MS ? QUERY_DAY : QUERY_MONTH,
 		.path = engine->options.recording,
 		.words = engine_report_options(engine),
 		.length_ms = length_ms,
-		.timeout_ms = recall_timeout_ms(engine->recall),
-		.takes_turns = length_ms == CLOCK_DAY_MS && !engine->options.once,
 		.changed = engine_shown_changed,
 		.user = engine,
 	});
@@ -653,6 +650,7 @@ void engine_start(struct engine *engine)
 	engine_refresh(engine);
 	notifier_tick(engine->notifier);
 	FOLLOW_UPS_CALL(engine, start, f->asked);
+	query_start_all(&engine->scheduler);
 }
 
 void engine_refresh(struct engine *engine)
@@ -777,7 +775,7 @@ void engine_clock_set(struct engine *engine)
 {
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_clock_set(engine_poller(engine, i));
-	FOLLOW_UPS_CALL(engine, clock_set, f->asked);
+	query_clock_set(&engine->scheduler);
 	engine_publish(engine);
 }
 
@@ -809,10 +807,8 @@ void engine_tick(struct engine *engine)
 		follower_tick(engine->follower);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_tick(engine_poller(engine, i), now);
-	VEC_FOREACH (const struct follow_up, f, &engine->follow_ups) {
-		if (f->kind->tick != NULL && f->kind->tick(f->asked, cluster))
-			engine_poller_changed(engine);
-	}
+	query_tick(&engine->scheduler);
+	FOLLOW_UPS_CALL(engine, tick, f->asked, cluster);
 	if (joiner_judge_again(engine->joiner))
 		engine_notify(engine, true);
 	engine_recall(engine);
@@ -841,10 +837,7 @@ void engine_hold(struct engine *engine, bool hold)
 bool engine_is_settled(const struct engine *engine)
 {
 	return engine_is_answered(engine) && !timer_runs(&engine->publish_timer) &&
-	       (!engine->options.once ||
-		(recall_is_done(engine->recall) && day_summary_is_done(engine->day) &&
-		 day_summary_is_done(engine->month))) &&
-	       !addresses_are_asked(engine->addresses) && !services_are_asked(engine->services) &&
+	       query_is_settled(&engine->scheduler) &&
 	       (engine_is_tapped(engine) ||
 		joiner_seq(engine->joiner) == engine->snapshot->data_seq);
 }
@@ -852,7 +845,7 @@ bool engine_is_settled(const struct engine *engine)
 bool engine_has_server_states(const struct engine *engine)
 {
 	return !timer_runs(&engine->publish_timer) &&
-	       haproxy_asked_is_answered(engine->server_states);
+	       !query_is_awaited(&engine->scheduler, QUERY_SERVER_STATES);
 }
 
 void engine_want_service(struct engine *engine, const char *word)
@@ -873,8 +866,7 @@ void engine_allow_drbd_peers(struct engine *engine)
 
 bool engine_has_survey(const struct engine *engine)
 {
-	return engine->survey == NULL ||
-	       !survey_follow_up.is_awaited(engine->survey, engine->snapshot);
+	return !query_is_awaited(&engine->scheduler, QUERY_SURVEY);
 }
 
 enum dialect engine_dialect(const struct engine *engine)
@@ -891,12 +883,10 @@ void engine_give_up(struct engine *engine, const char *reason)
 {
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_give_up(engine_poller(engine, i), reason);
-	FOLLOW_UPS_CALL(engine, give_up, f->asked, reason);
+	probes_give_up(engine->probes, reason);
+	query_give_up(&engine->scheduler, reason);
 	if (engine->follower != NULL)
 		follower_give_up(engine->follower, reason);
-	recall_give_up(engine->recall, reason);
-	day_summary_give_up(engine->day);
-	day_summary_give_up(engine->month);
 }
 
 const char *engine_recording(const struct engine *engine)
@@ -918,12 +908,12 @@ const struct source *engine_source(const struct engine *engine, enum section_kin
 
 bool engine_is_read_only(const struct engine *engine)
 {
-	return !io_may_act(engine->poller_options.io, engine->io_cluster);
+	return !io_may_act(engine->scheduler.polling.io, engine->io_cluster);
 }
 
 struct io_gate *engine_gate(const struct engine *engine)
 {
-	return engine->poller_options.gate;
+	return engine->scheduler.polling.gate;
 }
 
 unsigned engine_io_cluster(const struct engine *engine)

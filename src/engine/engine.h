@@ -25,6 +25,7 @@ struct history;
 struct engine_options {
 	int64_t interval_ms; /* of every source, or -1 for each collector's own */
 	int64_t timeout_ms; /* of one reading, or -1 for the default */
+	int64_t query_timeout_ms; /* --timeout, or 0 for the defaults of queries; a fleet sets it */
 	bool once; /* one reading of each source */
 	bool recalls; /* the events begin with the last day, as far as the nodes tell of it */
 	bool explains_fencing; /* a single reading searches the logs after a recent fencing */

@@ -275,3 +275,20 @@ struct fetch *fetch_begin(struct io *io, const struct source *source, int64_t ti
 		fetch->document = document_begin(collector, source);
 	return fetch;
 }
+
+bool fetch_is_possible(const struct source *source, struct error *err)
+{
+	struct request requests[COLLECTOR_REQUESTS_MAX] = { 0 };
+	struct arena *arena = arena_new();
+	const size_t count = collector_for(source->section)->request(source, arena, requests, err);
+	arena_free(arena);
+	return count > 0;
+}
+
+void fetch_salvage(struct fetch *fetch)
+{
+	static const struct outcome late = { .transport = TRANSPORT_TIMEOUT, .exit_status = -1 };
+	struct error err;
+	if (fetch != NULL && fetch->document != NULL && fetch->request_count == 1)
+		finish_document(fetch, &late, 1, &err);
+}

@@ -61,3 +61,10 @@ bool fetch_is_overdue(const struct fetch *fetch);
 
 /* When it began, or its last document did; monotonic. */
 int64_t fetch_begun_ms(const struct fetch *fetch);
+
+/* Whether the collector has a request for this source; else false with `err`. */
+bool fetch_is_possible(const struct source *source, struct error *err);
+
+/* Passes on the response so far, if its collector can use a part. fetch_cancel() must follow.
+ * NULL is fine. */
+void fetch_salvage(struct fetch *fetch);

@@ -33,9 +33,8 @@
 /* Longer than sshd waits for a dead name server, and well within the 10s of `holter check`. */
 #define LOGIN_WAIT_MS 6000
 
-/* The report behind a replay's last 24 hours may have to index them. */
-#define REPORT_MS (2 * CLOCK_MINUTE_MS)
-/* Until it is ready, that of a moment this close is shown, so that the columns stay in place. */
+/* Until the report of a replay's last 24 hours is ready, that of a moment this close is shown, so
+ * that the columns stay in place. */
 #define NEARBY_MS (10 * CLOCK_MINUTE_MS)
 
 struct member {
@@ -55,6 +54,7 @@ struct fleet {
 	const struct settings *settings;
 	const struct simulation *simulation;
 	struct day_summary *replayed_day; /* it outlasts the engines of each moment; or NULL */
+	struct query_scheduler scheduler; /* of `replayed_day` */
 	bool ascii;
 	bool slow_link;
 	size_t current; /* the cluster that is shown */
@@ -208,6 +208,7 @@ struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *s
 	fleet->io = io;
 	fleet->options = *options;
 	fleet->options.dialect = dialect_parse(settings_text(settings, OPT_DIALECT));
+	fleet->options.query_timeout_ms = settings_ms(settings, OPT_TIMEOUT, 0);
 	fleet->settings = settings;
 	fleet->simulation = simulation;
 	fleet->held_ms = -1;
@@ -310,10 +311,10 @@ static void fleet_tick_replayed_day(struct fleet *fleet)
 	if (fleet->replayed_day != NULL || simulation == NULL || simulation->past == NULL)
 		return;
 	struct day_summary_options options = {
-		.io = fleet->io,
+		.scheduler = &fleet->scheduler,
+		.id = QUERY_REPLAYED_DAY,
 		.path = simulation->past->recording(simulation->user),
 		.length_ms = CLOCK_DAY_MS,
-		.timeout_ms = REPORT_MS,
 		.state = (uint64_t)clock_wall_ms(),
 		.changed = fleet->options.changed,
 		.user = fleet->options.user,
@@ -325,6 +326,7 @@ static void fleet_tick_replayed_day(struct fleet *fleet)
 			settings_select_cluster(settings, settings->clusters, settings->arena);
 	if (options.words == NULL)
 		options.words = engine_report_options(fleet->members[0].engine);
+	query_start_alone(&fleet->scheduler, fleet->io);
 	fleet->replayed_day = day_summary_new(&options);
 }
 

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The kinds of follow-up questions (follow_up.h), each in a file of its own. Their functions get the result of ..._new() as
- * `asked`. They use the loop, io, timeout and `changed` of the options, and call `changed` for each answer. Sources are borrowed. */
+ * `asked`. The scheduler and sources are borrowed. */
 
 #pragma once
 
@@ -12,26 +12,20 @@
 #include "collectors/source.h"
 #include "config/settings.h"
 #include "engine/follow_up.h"
-#include "engine/poller.h"
 #include "model/snapshot.h"
 
 /* Resolves the names of nodes, on a machine of the cluster: only while the join finds no node for some servers or
- * HAProxys, when the nodes have changed, and seldom besides. Asks for a few names at a time, and does without those
- * that are not answered in time. After give_up(), the answers so far are used, and no more rounds follow. */
+ * HAProxy instances. */
 extern const struct follow_up_kind addresses_follow_up;
 struct addresses_asked;
 
 /* Asks nothing yet. Names are resolved on the machine of `source`, which is live. */
 struct addresses_asked *addresses_new(const struct source *source,
-				      const struct poller_options *options);
-
-/* Whether a round is under way. NULL is fine. */
-bool addresses_are_asked(const struct addresses_asked *asked);
+				      struct query_scheduler *scheduler);
 
 /* Asks each HAProxy's socket for more than its statistics. A HAProxy that does not answer is no failure.
  *
- * - Why servers are out of use: only while some are, when these change, and again now and then. That costs HAProxy some
- *   work (19 ms for 20,000 servers).
+ * - Why servers are out of use: only while some are, when these change, and again now and then.
  * - The addresses of its servers, if the level of its socket hides them in the statistics.
  * - Its stick tables and name servers, if metrics are written.
  *
@@ -41,7 +35,7 @@ struct haproxy_asked;
 
 /* Asks for one of these: SECTION_SERVER_STATES or SECTION_HAPROXY_TABLES. */
 struct haproxy_asked *haproxy_asked_new(enum section_kind section,
-					const struct poller_options *options);
+					struct query_scheduler *scheduler);
 
 /* From now on, asks each process of HAProxy once for the states of its servers, even if all are in use: a plan to set a
  * share of a server's weight needs the configured weight. */
@@ -50,16 +44,13 @@ void haproxy_asked_want_weights(struct haproxy_asked *asked);
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. */
 void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct source *source);
 
-/* Whether no answer is awaited: since the last refresh, each source with something to ask for has answered or failed. */
-bool haproxy_asked_is_answered(const struct haproxy_asked *asked);
-
 /* Asks each HAProxy through its socket for expired certificates, and notes them in the joiner's history. */
 extern const struct follow_up_kind certificate_ends_follow_up;
 struct certificate_ends;
 struct joiner;
 
 struct certificate_ends *certificate_ends_new(struct joiner *joiner,
-					      const struct poller_options *options);
+					      struct query_scheduler *scheduler);
 
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. Its strings are borrowed. */
 void certificate_ends_add(struct certificate_ends *ends, size_t index, const struct source *source);
@@ -82,8 +73,7 @@ extern const struct follow_up_kind node_loss_follow_up;
 struct node_loss;
 
 /* NULL if this source has no scheduler to ask. */
-struct node_loss *node_loss_new(const struct source *pacemaker,
-				const struct poller_options *options);
+struct node_loss *node_loss_new(const struct source *pacemaker, struct query_scheduler *scheduler);
 
 /* The reports of the nodes and their tools about a cluster. Asks each node that can be reached: the ssh hosts of the
  * sources, and the further hosts of the configuration. Tools are asked as soon as the cluster has something for them.
@@ -96,7 +86,7 @@ struct opinions;
 /* Makes a poller for each host, for SECTION_OPINION or SECTION_TOOLS. Settings are borrowed. If sources are on this machine
  * (`here`), it is asked in addition to the hosts; for tools also if there are no hosts. */
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
-			      bool here, const struct poller_options *options);
+			      bool here, struct query_scheduler *scheduler);
 
 /* See engine_allow_drbd_peers(). NULL is fine. */
 void opinions_allow_peers(struct opinions *opinions);
@@ -111,7 +101,7 @@ struct mounts_asked;
 
 /* `recorded`: the file to read instead, or NULL. Returns NULL if there is none and the source is not live. */
 struct mounts_asked *mounts_new(const struct source *pacemaker, const char *recorded,
-				const struct poller_options *options);
+				struct query_scheduler *scheduler);
 
 /* Questions that are asked only while their answer is displayed: a poller for each (collector, subject), made when it
  * is wanted and dropped when it is not. At most two run at a time. The answers are not part of a snapshot, so the
@@ -119,9 +109,9 @@ struct mounts_asked *mounts_new(const struct source *pacemaker, const char *reco
 extern const struct follow_up_kind questions_follow_up;
 struct questions;
 
-/* `pacemaker` is the source to ask; NULL: none. */
-struct questions *questions_new(const struct source *pacemaker,
-				const struct poller_options *options);
+/* `changed` is called for each answer, with the scheduler's `user`. */
+struct questions *questions_new(const struct source *pacemaker, struct query_scheduler *scheduler,
+				void (*changed)(void *user));
 
 /* Replaces the list of wanted answers. Questions that are still wanted continue. Strings are copied. */
 void questions_want(struct questions *questions, const struct need *needs, size_t count);
@@ -135,7 +125,7 @@ struct old_values;
 struct saved_cibs;
 
 struct saved_cibs_options {
-	struct io *io;
+	struct query_scheduler *scheduler;
 	struct old_values *old_values; /* borrowed */
 	/* Called at most once, from the loop. `is_denied`: this user may list the files, but not read them. */
 	void (*done)(void *user, bool is_denied);
@@ -148,10 +138,7 @@ bool saved_cibs_may_help(const struct source *pacemaker, const struct cib *cib);
 struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
 				  const struct saved_cibs_options *options);
 
-/* NULL is fine for these three. */
-bool saved_cibs_are_read(const struct saved_cibs *saved);
-void saved_cibs_give_up(struct saved_cibs *saved);
-void saved_cibs_free(struct saved_cibs *saved);
+void saved_cibs_free(struct saved_cibs *saved); /* NULL is fine */
 
 /* Finds out which unit or container serves each server of HAProxy. Asks the nodes that can be reached: rarely, and
  * again while a server is down there. Notes the listening services, because a stopped one cannot be found
@@ -168,6 +155,7 @@ struct services_asked;
 
 struct services_options {
 	const struct cluster_settings *cluster;
+	const struct joiner *joiner;
 	const char *helper; /* its path on this host; NULL: it is not installed */
 	bool here; /* ask this host with its own tools */
 	bool all; /* only note all that listens on the hosts, whether or not it is a server */
@@ -176,7 +164,7 @@ struct services_options {
 };
 
 struct services_asked *services_new(const struct services_options *options,
-				    const struct poller_options *polling);
+				    struct query_scheduler *scheduler);
 
 /* Also asks for the last error of the servers that are up, but fail requests according to these problems. Call it before `joined`. NULL is
  * fine for both. */
@@ -187,6 +175,5 @@ void services_suspect(struct services_asked *asked, const struct cluster *cluste
 /* See engine_want_service(). */
 void services_want(struct services_asked *asked, const char *word);
 
-/* Whether an answer is awaited, and whether a command awaits it. NULL is fine. */
-bool services_are_asked(const struct services_asked *asked);
+/* Whether a command awaits an answer. NULL is fine. */
 bool services_are_wanted(const struct services_asked *asked);

@@ -17,32 +17,27 @@
 /* Daemons and agents log the reason a moment before or after the failure is seen. */
 #define SETTLE_MS 5000
 
-/* The time between two questions: many failures in a row cost little. */
-#define PAUSE_MS 30000
-
 /* The reason can be this much older than the problem. */
 #define BEFORE_MS INT64_C(300000)
 
-#define TIMEOUT_MS INT64_C(60000)
-
 struct logged_reasons {
-	struct io *io;
+	struct query_scheduler *scheduler;
 	const struct cluster_settings *cluster;
 	void (*take)(void *user, const struct event_list *past);
 	void *user;
 	struct earlier_events *question; /* the last one; NULL: none yet */
-	int64_t asked_mono_ms;
 	int64_t newest_ms; /* when the newest problem began that was asked for */
 	struct events *events;
 };
 
-struct logged_reasons *logged_reasons_new(struct io *io, const struct cluster_settings *cluster,
+struct logged_reasons *logged_reasons_new(struct query_scheduler *scheduler,
+					  const struct cluster_settings *cluster,
 					  void (*take)(void *user, const struct event_list *past),
 					  void *user)
 {
 	struct logged_reasons *reasons = xcalloc(1, sizeof(*reasons));
 	*reasons = (struct logged_reasons){
-		.io = io,
+		.scheduler = scheduler,
 		.cluster = cluster,
 		.take = take,
 		.user = user,
@@ -84,8 +79,7 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 	const int64_t now_ms = clock_wall_ms();
 	int64_t oldest_ms = INT64_MAX;
 	int64_t newest_ms = -1;
-	if (!earlier_events_is_done(reasons->question) ||
-	    (reasons->question != NULL && clock_mono_ms() - reasons->asked_mono_ms < PAUSE_MS))
+	if (!earlier_events_is_done(reasons->question))
 		return;
 	if (reasons->newest_ms > now_ms) /* the clock was set */
 		reasons->newest_ms = now_ms;
@@ -105,10 +99,9 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 	if (newest_ms < 0)
 		return;
 	earlier_events_free(reasons->question);
-	reasons->question = earlier_events_new(reasons->io, pacemaker, reasons->cluster, NULL,
-					       CLOCK_RFC3339(oldest_ms - BEFORE_MS), TIMEOUT_MS,
-					       logged_reasons_take, reasons);
-	reasons->asked_mono_ms = clock_mono_ms();
+	reasons->question = earlier_events_new(
+		reasons->scheduler, QUERY_REASONS, pacemaker, reasons->cluster, NULL,
+		CLOCK_RFC3339(oldest_ms - BEFORE_MS), logged_reasons_take, reasons);
 	reasons->newest_ms = newest_ms;
 }
 

@@ -10,12 +10,13 @@
 struct event_list;
 struct events;
 struct history;
-struct io;
 struct logged_reasons;
 struct problems;
+struct query_scheduler;
 
 /* Calls `take` with the events of each answer. All is borrowed. */
-struct logged_reasons *logged_reasons_new(struct io *io, const struct cluster_settings *cluster,
+struct logged_reasons *logged_reasons_new(struct query_scheduler *scheduler,
+					  const struct cluster_settings *cluster,
 					  void (*take)(void *user, const struct event_list *past),
 					  void *user);
 void logged_reasons_free(struct logged_reasons *reasons); /* NULL is fine */

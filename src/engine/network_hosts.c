@@ -26,51 +26,43 @@
 /* Each host takes a connection and a process. Those with a HAProxy have this limit to themselves. */
 #define HOSTS_MAX 16
 
-/* How long a single reading waits for a login, and then for the helper, which may listen for
- * VRRP adverts for 3.5s. */
-#define FIRST_MS  5000
-#define HELPER_MS 4000
-
 /* A host with keepalived sends a heartbeat each second. Its partner takes over 3s after it died, and then both would seem to hold the
  * VIP. */
 #define SILENT_MS 2500
 
 struct watched_host {
+	struct network_hosts *all;
 	struct source source;
-	struct poller *poller; /* NULL: not started */
+	struct query query;
 	const char *arguments; /* those that are its own */
 	const char *notes_path; /* of its calls; NULL: they are not kept */
 	char *notes; /* what that file has */
 	struct section *shown; /* a reference; NULL: it has not reported */
-	unsigned waits; /* that have passed */
 	bool is_overdue; /* its first report is */
-	bool awaited; /* a single reading needs it */
 };
 
 struct network_hosts {
 	const struct cluster_settings *cluster;
 	const char *helper;
 	bool here;
-	struct poller_options polling;
-	struct poller_options outer;
+	struct query_scheduler *scheduler;
 	struct arena *arena;
-	struct vec hosts; /* struct watched_host */
+	struct vec hosts; /* struct watched_host * */
 	size_t balancer_count; /* of those, the ones that were added for a HAProxy */
 	struct vec unwatched; /* const char *: the source names of HAProxy hosts beyond the limit */
-	bool started;
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
-	struct timer deadline;
 	struct section *silence; /* shown for a host that owes a report */
 };
 
 /* The report of a host if it is current. */
 static struct section *network_hosts_current(const struct watched_host *host)
 {
-	struct section *section = host->poller == NULL ? NULL : poller_section(host->poller);
-	if (section == NULL || poller_status(host->poller)->state != FETCH_OK)
+	struct section *section =
+		host->query.poller == NULL ? NULL : poller_section(host->query.poller);
+	if (section == NULL || poller_status(host->query.poller)->state != FETCH_OK)
 		return NULL;
-	const struct fetch_status *status = poller_status(host->poller);
+	const struct fetch_status *status = poller_status(host->query.poller);
 	bool silent = status->pushed && section->data.network->instance_count > 0 &&
 		      fetch_age_ms(status, clock_wall_ms()) > SILENT_MS;
 	return silent ? NULL : section;
@@ -106,7 +98,7 @@ static void network_hosts_save_calls(struct watched_host *host, const struct net
 static void network_hosts_show(const struct network_hosts *all, struct watched_host *host,
 			       struct section *section)
 {
-	const struct document_hook *tap = &all->outer.tap;
+	const struct document_hook *tap = &all->scheduler->polling.tap;
 	const struct network_facts *facts = section->data.network;
 	section_unref(host->shown);
 	host->shown = section_ref(section);
@@ -121,28 +113,23 @@ static void network_hosts_show(const struct network_hosts *all, struct watched_h
 
 static bool network_hosts_lacks_session(const struct watched_host *host)
 {
-	return host->poller != NULL && poller_status(host->poller)->state == FETCH_FAILED &&
-	       poller_status(host->poller)->failure == FAILURE_NO_SESSION;
+	return host->query.status.state == FETCH_FAILED &&
+	       host->query.status.failure == FAILURE_NO_SESSION;
 }
 
-/* True if there is something new to publish. Heartbeats are not. */
-static bool network_hosts_update(struct network_hosts *all)
+/* Publishes what is new. Heartbeats are not. */
+static void network_hosts_update(struct watched_host *host)
 {
-	bool news = false;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		struct section *section = network_hosts_current(host);
-		if (section == NULL &&
-		    (host->shown != NULL || host->is_overdue || network_hosts_lacks_session(host)))
-			section = all->silence;
-		bool answered = host->poller != NULL && poller_is_answered(host->poller);
-		news = news || section != host->shown || (host->awaited && answered);
-		host->awaited = host->awaited && !answered;
-		all->has_changed =
-			all->has_changed || (section != host->shown && host->shown != NULL);
-		if (section != NULL && section != host->shown)
-			network_hosts_show(all, host, section);
-	}
-	return news;
+	struct network_hosts *all = host->all;
+	struct section *section = network_hosts_current(host);
+	if (section == NULL &&
+	    (host->shown != NULL || host->is_overdue || network_hosts_lacks_session(host)))
+		section = all->silence;
+	if (section == NULL || section == host->shown)
+		return;
+	all->has_changed = all->has_changed || host->shown != NULL;
+	network_hosts_show(all, host, section);
+	query_publish(all->scheduler);
 }
 
 bool network_hosts_take_change(struct network_hosts *all)
@@ -153,45 +140,69 @@ bool network_hosts_take_change(struct network_hosts *all)
 	return has_changed;
 }
 
-static void network_hosts_changed(void *user)
+static void network_hosts_ended(void *owner)
 {
-	struct network_hosts *all = user;
-	if (network_hosts_update(all))
-		all->outer.changed(all->outer.user);
+	struct watched_host *host = owner;
+	const struct fetch_status *status = &host->query.status;
+	const char *login = host->source.host;
+	host->is_overdue =
+		status->state == FETCH_FAILED && status->failure == FAILURE_LATE &&
+		(login == NULL || io_host_is_up(host->all->scheduler->polling.io, login));
+	network_hosts_update(host);
+}
+
+static void network_hosts_prepare(void *owner);
+
+static void network_hosts_watch(struct watched_host *host)
+{
+	static const struct query_ops ops = { .prepare = network_hosts_prepare,
+					      .ended = network_hosts_ended };
+	query_add(host->all->scheduler, &host->query, QUERY_NETWORK, &ops, host);
+	query_want(&host->query, 1);
+	host->query.target = host->source.host == NULL ? NULL : host_name(host->source.host);
+}
+
+static void network_hosts_unwatch(struct watched_host *host)
+{
+	query_remove(&host->query);
+	section_unref(host->shown);
+	host->shown = NULL;
+	free(host->notes);
+	host->notes = NULL;
+}
+
+static struct watched_host *network_hosts_add_source(struct network_hosts *all,
+						     const struct source *source)
+{
+	struct watched_host *host = arena_alloc(all->arena, sizeof(*host));
+	*host = (struct watched_host){ .all = all, .source = *source };
+	network_hosts_watch(host);
+	VEC_PUSH(&all->hosts, struct watched_host *, host);
+	return host;
 }
 
 struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
-					bool here, const struct poller_options *options)
+					bool here, struct query_scheduler *scheduler)
 {
 	static const struct network_facts silent = { .is_silent = true };
 	struct network_hosts *all = xcalloc(1, sizeof(*all));
 	*all = (struct network_hosts){ .cluster = cluster,
 				       .helper = helper,
 				       .here = here,
-				       .polling = *options,
-				       .outer = *options,
+				       .scheduler = scheduler,
 				       .arena = arena_new() };
 	all->silence = section_new(SECTION_NETWORK, arena_new());
 	all->silence->data.network = &silent;
-	all->polling.interval_ms = -1;
-	all->polling.tap.document = NULL;
-	all->polling.changed = network_hosts_changed;
-	all->polling.user = all;
 	for (size_t i = 0; i < cluster->network_count; i++)
-		VEC_ADD(&all->hosts, struct watched_host, .source = cluster->network[i],
-			.awaited = true);
+		network_hosts_add_source(all, &cluster->network[i]);
 	return all;
 }
 
 static void network_hosts_free(void *user)
 {
 	struct network_hosts *all = user;
-	timer_stop(&all->deadline);
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		poller_free(host->poller);
-		section_unref(host->shown);
-		free(host->notes);
-	}
+	VEC_FOREACH (struct watched_host *, host, &all->hosts)
+		network_hosts_unwatch(*host);
 	section_unref(all->silence);
 	vec_done(&all->hosts);
 	vec_done(&all->unwatched);
@@ -223,62 +234,18 @@ static void network_hosts_append_calls(struct watched_host *host, struct arena *
 	host->notes = text.data;
 }
 
-/* Whether the helper of a host is running, and has not sent anything yet. */
-static bool network_hosts_is_pending(const struct network_hosts *all,
-				     const struct watched_host *host)
+static void network_hosts_prepare(void *owner)
 {
-	return host->poller != NULL && host->shown == NULL && poller_is_reading(host->poller) &&
-	       poller_status(host->poller)->failures == 0 &&
-	       (host->source.host == NULL || io_host_is_up(all->polling.io, host->source.host));
-}
-
-static void network_hosts_end_wait(const struct network_hosts *all, struct watched_host *host)
-{
-	host->is_overdue = network_hosts_is_pending(all, host);
-	host->awaited = false;
-}
-
-static void network_hosts_give_up(void *user, UNUSED const char *reason)
-{
-	struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host, host, &all->hosts)
-		network_hosts_end_wait(all, host);
-	network_hosts_update(all);
-	all->outer.changed(all->outer.user);
-}
-
-static void network_hosts_on_deadline(void *user)
-{
-	struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		if (network_hosts_is_pending(all, host) && host->waits++ == 0)
-			timer_start(all->polling.io, &all->deadline, HELPER_MS,
-				    network_hosts_on_deadline, all);
-		else
-			network_hosts_end_wait(all, host);
-	}
-	network_hosts_update(all);
-	all->outer.changed(all->outer.user);
-}
-
-static void network_hosts_start(void *user)
-{
-	struct network_hosts *all = user;
-	all->started = true;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		if (host->poller != NULL)
-			continue;
-		struct bytes subject = { 0 };
-		bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
-			     all->hosts.count == 1 ? "\nalone" : "");
-		network_hosts_append_calls(host, all->arena, &subject);
-		host->source.subject = arena_take(all->arena, &subject);
-		host->poller =
-			poller_new(&(struct discovered){ .source = host->source }, &all->polling);
-		timer_start(all->polling.io, &all->deadline, FIRST_MS, network_hosts_on_deadline,
-			    all);
-		poller_read(host->poller);
-	}
+	struct watched_host *host = owner;
+	const struct network_hosts *all = host->all;
+	struct bytes subject = { 0 };
+	if (host->query.poller != NULL)
+		return;
+	bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
+		     all->hosts.count == 1 ? "\nalone" : "");
+	network_hosts_append_calls(host, all->arena, &subject);
+	host->source.subject = arena_take(all->arena, &subject);
+	query_set_source(&host->query, &host->source, false);
 }
 
 /* Adds a host unless it is watched already. `login` NULL: this host. */
@@ -286,7 +253,8 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 						    const char *login, bool is_balancer)
 {
 	struct error err;
-	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
+		const struct watched_host *host = *each;
 		const char *known = host->source.host;
 		if (known == NULL || login == NULL
 			    ? known == login
@@ -308,8 +276,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 
 	const char **hosts = arena_array(all->arena, 1, sizeof(*hosts));
 	hosts[0] = arena_strdup(all->arena, login);
-	struct watched_host *host = vec_add(&all->hosts, sizeof(*host));
-	host->source = (struct source){
+	const struct source source = {
 		.kind = login == NULL ? SOURCE_LOCAL : SOURCE_SSH,
 		.section = SECTION_NETWORK,
 		.name = source_name,
@@ -319,6 +286,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 		.host = hosts[0],
 		.helper = login == NULL ? all->helper : SERVICES_HELPER,
 	};
+	struct watched_host *host = network_hosts_add_source(all, &source);
 	host->notes_path = state_path(
 		"calls-",
 		arena_printf(all->arena, "%s@%s", cluster_settings_name(all->cluster), name),
@@ -326,18 +294,15 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	return host;
 }
 
-/* Stops the helper of a node that was watched before its HAProxy was found. NULL: there is none. */
+/* Restarts the helper of a node that was watched before its HAProxy was found. NULL: there is none. */
 static struct watched_host *network_hosts_take_over(struct network_hosts *all, const char *login)
 {
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
+		struct watched_host *host = *each;
 		if (host->arguments != NULL || !same_text(host->source.host, login))
 			continue;
-		poller_free(host->poller);
-		host->poller = NULL;
-		section_unref(host->shown);
-		host->shown = NULL;
-		free(host->notes);
-		host->notes = NULL;
+		network_hosts_unwatch(host);
+		network_hosts_watch(host);
 		return host;
 	}
 	return NULL;
@@ -358,9 +323,6 @@ void network_hosts_add(struct network_hosts *all, const struct source *source)
 	host->source.is_sudoer = source->is_sudoer;
 	if (source_has_socket_file(source))
 		host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
-	host->awaited = true;
-	if (all->started)
-		network_hosts_start(all);
 }
 
 static void network_hosts_add_list(struct network_hosts *all, const char *const *logins,
@@ -369,10 +331,8 @@ static void network_hosts_add_list(struct network_hosts *all, const char *const 
 	for (size_t i = 0; i < count; i++) {
 		struct watched_host *host =
 			network_hosts_add_login(all, host_name(logins[i]), logins[i], false);
-		if (host == NULL)
-			continue;
-		host->source.gate = all->polling.gate;
-		host->awaited = all->polling.once;
+		if (host != NULL)
+			host->source.gate = all->scheduler->polling.gate;
 	}
 }
 
@@ -381,23 +341,17 @@ static void network_hosts_add_nodes(struct network_hosts *all)
 	const struct cluster_settings *c = all->cluster;
 	struct utsname here;
 	all->has_nodes = true;
-	if (all->here && uname(&here) == 0) {
-		struct watched_host *host =
-			network_hosts_add_login(all, here.nodename, NULL, false);
-		if (host != NULL)
-			host->awaited = all->polling.once;
-	}
+	if (all->here && uname(&here) == 0)
+		network_hosts_add_login(all, here.nodename, NULL, false);
 	network_hosts_add_list(all, c->pacemaker.hosts, c->pacemaker.host_count);
 	network_hosts_add_list(all, c->hosts, c->host_count);
-	network_hosts_start(all);
 }
 
 /* Without Pacemaker, only the servers' hosts can say which addresses and units they have. They are
  * the further hosts of the configuration, and those on which the survey found no HAProxy. */
 static void network_hosts_add_servers(struct network_hosts *all, const struct snapshot *snapshot)
 {
-	const size_t before = all->hosts.count;
-	if (!all->started || !snapshot_is_haproxy_only(snapshot))
+	if (!snapshot_is_haproxy_only(snapshot))
 		return;
 	network_hosts_add_list(all, all->cluster->hosts, all->cluster->host_count);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
@@ -406,15 +360,13 @@ static void network_hosts_add_servers(struct network_hosts *all, const struct sn
 		    source->host != NULL)
 			network_hosts_add_list(all, &source->host, 1);
 	}
-	if (all->hosts.count > before)
-		network_hosts_start(all);
 }
 
 static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
 	network_hosts_add_servers(all, snapshot);
-	if (!all->has_nodes && !all->polling.once && snapshot->cib != NULL &&
+	if (!all->has_nodes && !all->scheduler->polling.once && snapshot->cib != NULL &&
 	    snapshot->cib->data.cib->address_count > 0)
 		network_hosts_add_nodes(all);
 }
@@ -433,7 +385,8 @@ bool network_hosts_is_suspended(const struct network_hosts *all, const struct so
 {
 	if (all == NULL || haproxy->section != SECTION_HAPROXY)
 		return false;
-	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
+		const struct watched_host *host = *each;
 		if (host->shown != NULL &&
 		    host->shown->data.network->haproxy == PROCESS_SUSPENDED &&
 		    text_has_prefix(host->source.name, NETWORK_PREFIX) &&
@@ -443,58 +396,38 @@ bool network_hosts_is_suspended(const struct network_hosts *all, const struct so
 	return false;
 }
 
-static bool network_hosts_tick(void *user, UNUSED const struct cluster *cluster)
+static void network_hosts_tick(void *user, UNUSED const struct cluster *cluster)
 {
 	struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		if (host->poller != NULL)
-			poller_tick(host->poller, clock_wall_ms());
-	}
-	return network_hosts_update(all);
-}
-
-static void network_hosts_clock_set(void *user)
-{
-	const struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		if (host->poller != NULL)
-			poller_clock_set(host->poller);
-	}
+	VEC_FOREACH (struct watched_host *, host, &all->hosts)
+		network_hosts_update(*host);
 }
 
 /* A helper sends its changes, but the demo's files must be read again. */
 static void network_hosts_refresh(void *user)
 {
 	const struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host, host, &all->hosts) {
-		if (host->poller != NULL && host->source.fresh)
-			poller_read(host->poller);
+	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
+		struct watched_host *host = *each;
+		if (host->source.fresh)
+			query_repeat(&host->query, 0);
 	}
-}
-
-static bool network_hosts_is_awaited(const void *user, UNUSED const struct snapshot *snapshot)
-{
-	const struct network_hosts *all = user;
-	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
-		if (host->awaited)
-			return true;
-	}
-	return false;
 }
 
 static void network_hosts_publish(void *user, struct snapshot *snapshot)
 {
 	const struct network_hosts *all = user;
-	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
+		const struct watched_host *host = *each;
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
-		if (host->poller != NULL && snapshot_failed_here(poller_status(host->poller)))
+		if (snapshot_failed_here(&host->query.status))
 			snapshot_set_fault(&snapshot->own_faults[OWN_POLL],
-					   poller_status(host->poller)->reason);
-		if (host->poller == NULL || !poller_status(host->poller)->pushed)
+					   host->query.status.reason);
+		if (host->query.poller == NULL || !poller_status(host->query.poller)->pushed)
 			continue;
 		struct fetch_status *status =
 			&snapshot->network[snapshot->network_count - 1].status;
-		status->confirmed_ms = poller_status(host->poller)->confirmed_ms;
+		status->confirmed_ms = poller_status(host->query.poller)->confirmed_ms;
 		if (network_hosts_lacks_session(host))
 			status->failure = FAILURE_NO_SESSION;
 	}
@@ -503,14 +436,10 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 }
 
 const struct follow_up_kind network_hosts_follow_up = {
-	.start = network_hosts_start,
 	.refresh = network_hosts_refresh,
 	.publish = network_hosts_publish,
 	.follow = network_hosts_follow,
 	.joined = network_hosts_joined,
 	.tick = network_hosts_tick,
-	.clock_set = network_hosts_clock_set,
-	.is_awaited = network_hosts_is_awaited,
-	.give_up = network_hosts_give_up,
 	.free = network_hosts_free,
 };

@@ -17,7 +17,7 @@ struct network_hosts;
 
 /* `helper` is the path of holter-service-ask on this host, or NULL. `here`: this host is a node. All is borrowed. */
 struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
-					bool here, const struct poller_options *options);
+					bool here, struct query_scheduler *scheduler);
 
 /* Adds the host of a source, if that is a HAProxy's UNIX socket. */
 void network_hosts_add(struct network_hosts *hosts, const struct source *source);

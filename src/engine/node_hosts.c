@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -20,11 +21,11 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/identity.h"
+#include "engine/query_kinds.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 
-#define QUERY_TIMEOUT_MS ((int64_t)18000)
-#define ANSWER_MAX       ((size_t)4 << 20)
+#define ANSWER_MAX ((size_t)4 << 20)
 
 /* A request that only reads accepts identities and failures of this age. */
 #define RECENT_MS ((int64_t)3000)
@@ -64,6 +65,7 @@ struct node_wait {
 struct node_hosts {
 	struct io_gate gate; /* first: the gate is the whole */
 	struct io *io;
+	int64_t timeout_ms;
 	struct arena *arena;
 	const struct source *source; /* NULL: none is live */
 	struct vec
@@ -89,7 +91,7 @@ static struct node_host *node_hosts_get(struct node_hosts *all, const char *name
 		.name = arena_strdup(all->arena, name),
 		.asked_ms = -1,
 		.request = { .argv = query_argv,
-			     .timeout_ms = QUERY_TIMEOUT_MS,
+			     .timeout_ms = all->timeout_ms,
 			     .max_bytes = ANSWER_MAX,
 			     .answer = &host->answer },
 	};
@@ -538,11 +540,13 @@ static void node_hosts_configure(struct node_hosts *all, const char *const *name
 		node_hosts_get(all, names[i])->configured = true;
 }
 
-struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *cluster, bool watches)
+struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *cluster, bool watches,
+			       int64_t timeout_ms)
 {
 	struct node_hosts *all = xcalloc(1, sizeof(*all));
 	all->gate = (struct io_gate){ .ask = node_hosts_ask, .withdraw = node_hosts_withdraw };
 	all->io = io;
+	all->timeout_ms = MAX(timeout_ms, query_kinds[QUERY_IDENTITY].timeout_ms);
 	all->arena = arena_new();
 	all->watches = watches;
 	if (cluster->pacemaker.kind == SOURCE_AUTO)

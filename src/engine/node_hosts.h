@@ -22,8 +22,10 @@ struct io;
 struct snapshot;
 
 /* Queries nothing until a request needs it. `watches`: the cluster is read for a long time, so the source's first host is queried in
- * the background, and a host of another cluster cannot take its place. */
-struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *cluster, bool watches);
+ * the background, and a host of another cluster cannot take its place.
+ * `timeout_ms` extends the default for a host's identity. */
+struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *cluster, bool watches,
+			       int64_t timeout_ms);
 
 /* Refuses the requests that still wait. NULL is fine. */
 void node_hosts_free(struct io_gate *gate);

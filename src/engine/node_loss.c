@@ -10,14 +10,13 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
-#include "base/find_text.h"
+#include "base/hash.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "engine/fetch.h"
 #include "model/cluster.h"
 #include "model/loss.h"
-
-/* Each run costs as much as one of the cluster's own scheduler. */
-#define RUNS_MOST 2
 
 /* A round up to this length runs without pauses. The longer it is beyond that, the smaller is its share of a core … */
 #define BRISK_MS ((int64_t)40000)
@@ -39,32 +38,31 @@
 #define ANEW_LEAST_MS ((int64_t)300000)
 
 /* The scheduler fails while a DC is elected, so only this many failures in a row are reported. */
-#define RETRY_MS       ((int64_t)1000)
-#define RETRY_MOST_MS  ((int64_t)60000)
 #define FAILURES_SHOWN 3
 
 /* A node that may be lost. */
 struct turn {
+	struct node_loss *loss;
 	char *node;
 	bool ends_quorum;
-	struct poller *poller; /* the running question, or NULL */
-	uint64_t asked_key; /* of the cluster that the question is about */
-	struct section *section; /* the last answer, or NULL */
-	uint64_t key; /* of the cluster that the answer is about */
+	struct query query;
+	uint64_t asked_key; /* of the cluster that the last run was about */
 	int64_t answered_ms; /* monotonic */
 };
 
 struct node_loss {
 	struct source source;
-	struct asker asker;
+	struct query_scheduler *scheduler;
+	struct timer settle; /* see node_loss_end_round() */
 
 	/* The newest cluster: */
 	uint64_t key; /* 0: none was seen */
 	int64_t read_ms; /* when the reading of it began; monotonic */
 	bool is_polled; /* no helper reports changes between two readings */
 
-	struct turn *turns;
+	struct turn **turns;
 	size_t turn_count;
+	uint64_t round;
 	int64_t begun_ms; /* when the round began; monotonic */
 	int64_t due_ms; /* monotonic: earliest time of the next question */
 	int64_t changed_ms; /* monotonic: when the key last changed */
@@ -79,9 +77,9 @@ struct node_loss {
 };
 
 static void node_loss_continue(void *data);
+static void node_loss_ended(void *owner);
 
-struct node_loss *node_loss_new(const struct source *pacemaker,
-				const struct poller_options *options)
+struct node_loss *node_loss_new(const struct source *pacemaker, struct query_scheduler *scheduler)
 {
 	struct error err;
 	struct node_loss *n = xcalloc(1, sizeof(*n));
@@ -90,21 +88,23 @@ struct node_loss *node_loss_new(const struct source *pacemaker,
 	n->source.name = "loss";
 	n->source.dialect = 0;
 	n->source.subject = "";
-	if (!follow_up_can_ask(&n->source, &err)) {
+	if (!fetch_is_possible(&n->source, &err)) {
 		free(n);
 		return NULL;
 	}
-	follow_up_init(&n->asker, options, node_loss_continue, n);
+	n->scheduler = scheduler;
 	n->losses = (struct losses){ .state = LOSSES_PENDING, .made_ms = -1, .round_ms = -1 };
 	return n;
 }
 
-static void node_loss_turns_free(struct turn *turns, size_t count)
+static void node_loss_turns_free(struct turn **turns, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		poller_free(turns[i].poller);
-		section_unref(turns[i].section);
-		free(turns[i].node);
+		if (turns[i] == NULL)
+			continue;
+		query_remove(&turns[i]->query);
+		free(turns[i]->node);
+		free(turns[i]);
 	}
 	free(turns);
 }
@@ -112,7 +112,7 @@ static void node_loss_turns_free(struct turn *turns, size_t count)
 static void node_loss_free(void *asked)
 {
 	struct node_loss *n = asked;
-	timer_stop(&n->asker.timer);
+	timer_stop(&n->settle);
 	node_loss_turns_free(n->turns, n->turn_count);
 	losses_done(&n->losses);
 	free(n);
@@ -123,7 +123,7 @@ static void node_loss_set_state(struct node_loss *n, enum losses_state state)
 	if (n->losses.state == state)
 		return;
 	n->losses.state = state;
-	n->asker.changed(n->asker.user);
+	query_publish(n->scheduler);
 }
 
 static void node_loss_publish_answers(struct node_loss *n, enum losses_state state)
@@ -139,10 +139,10 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 		.count = n->turn_count,
 	};
 	for (size_t i = 0; i < n->turn_count; i++) {
-		const struct turn *turn = &n->turns[i];
-		const struct lost *lost = turn->section->data.lost;
+		const struct turn *turn = n->turns[i];
+		const struct lost *lost = turn->query.answer->data.lost;
 		n->losses.items[i] = (struct loss){
-			.section = section_ref(turn->section),
+			.section = section_ref(turn->query.answer),
 			.node = lost->node,
 			.stops = lost->stops,
 			.names = lost->names,
@@ -150,23 +150,45 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 		};
 	}
 	n->published_ms = now_ms;
-	n->asker.changed(n->asker.user);
+	query_publish(n->scheduler);
 }
 
-/* Moves the last answer and the running question of a node to its new turn. */
-static struct turn node_loss_renew_turn(struct node_loss *n, const char *node)
+static void node_loss_prepare(void *owner)
 {
-	struct turn *old = FIND_BY(n->turns, n->turn_count, node, node);
-	if (old == NULL)
-		return (struct turn){ .node = xstrdup(node) };
-	const struct turn turn = *old;
-	*old = (struct turn){ 0 };
+	struct turn *turn = owner;
+	struct node_loss *n = turn->loss;
+	struct source source = n->source;
+	source.subject = turn->node;
+	source.ends_quorum = turn->ends_quorum;
+	query_set_source(&turn->query, &source, true);
+	turn->asked_key = n->key;
+	if (n->anew_ms != 0)
+		n->begun_ms = clock_mono_ms();
+	n->anew_ms = 0;
+}
+
+/* Takes a node's turn out of the list, or makes one. */
+static struct turn *node_loss_renew_turn(struct node_loss *n, const char *node)
+{
+	static const struct query_ops ops = { .prepare = node_loss_prepare,
+					      .ended = node_loss_ended };
+	for (size_t i = 0; i < n->turn_count; i++) {
+		struct turn *turn = n->turns[i];
+		if (turn != NULL && same_text(turn->node, node)) {
+			n->turns[i] = NULL;
+			return turn;
+		}
+	}
+	struct turn *turn = xcalloc(1, sizeof(*turn));
+	turn->loss = n;
+	turn->node = xstrdup(node);
+	query_add(n->scheduler, &turn->query, QUERY_LOSS, &ops, turn);
 	return turn;
 }
 
 static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
 {
-	struct turn *turns = xcalloc(cluster->node_count + 1, sizeof(*turns));
+	struct turn **turns = xcalloc(cluster->node_count + 1, sizeof(struct turn *));
 	size_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
@@ -176,7 +198,7 @@ static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
 		    pcmk->unclean == TRI_TRUE || pcmk->pending == TRI_TRUE)
 			continue;
 		turns[count] = node_loss_renew_turn(n, node->name);
-		turns[count++].ends_quorum = loss_turns_quorum(cluster, node);
+		turns[count++]->ends_quorum = loss_turns_quorum(cluster, node);
 	}
 	node_loss_turns_free(n->turns, n->turn_count);
 	n->turns = turns;
@@ -208,7 +230,6 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 		n->begun_ms = n->changed_ms = clock_mono_ms();
 		if (!n->is_awaited)
 			n->restless_ms = n->paid_ms;
-		n->due_ms = n->failures > 0 ? 0 : n->due_ms;
 		n->failures = 0;
 		n->anew_ms = 0;
 		node_loss_plan(n, cluster);
@@ -217,26 +238,13 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 				       : n->losses.count > 0                ? LOSSES_OUTDATED
 									    : LOSSES_PENDING);
 	}
-	follow_up_wait(&n->asker, 0);
-}
-
-/* Returns the node with the oldest answer about an earlier cluster; NULL if none is left to ask about. */
-static struct turn *node_loss_next_turn(const struct node_loss *n)
-{
-	struct turn *next = NULL;
-	for (size_t i = 0; i < n->turn_count; i++) {
-		struct turn *turn = &n->turns[i];
-		if (turn->key != n->key && turn->poller == NULL &&
-		    (next == NULL || turn->answered_ms < next->answered_ms))
-			next = turn;
-	}
-	return next;
+	node_loss_continue(n);
 }
 
 /* Sets the pause after a run of this length. Ends the round if it would take too long. */
 static void node_loss_set_pause(struct node_loss *n, int64_t took_ms)
 {
-	int64_t round_ms = took_ms * (int64_t)n->turn_count / RUNS_MOST;
+	int64_t round_ms = took_ms * (int64_t)n->turn_count / query_kinds[QUERY_LOSS].running_max;
 	int64_t whole_ms = round_ms > BRISK_MS ? round_ms * round_ms / BRISK_MS : round_ms;
 	if (n->is_awaited)
 		return;
@@ -244,6 +252,7 @@ static void node_loss_set_pause(struct node_loss *n, int64_t took_ms)
 	if (whole_ms <= ROUND_MAX_MS)
 		return;
 	n->losses.round_ms = whole_ms;
+	n->round++;
 	n->anew_ms = clock_mono_ms() + ANEW_FACTOR * took_ms;
 	node_loss_set_state(n, LOSSES_TOO_SLOW);
 }
@@ -253,99 +262,78 @@ static void node_loss_set_pause(struct node_loss *n, int64_t took_ms)
 static bool node_loss_has_new_round(const struct node_loss *n)
 {
 	for (size_t i = 0; i < n->turn_count; i++) {
-		if (n->turns[i].section == NULL || n->turns[i].answered_ms <= n->published_ms)
+		if (n->turns[i]->query.answer == NULL ||
+		    n->turns[i]->answered_ms <= n->published_ms)
 			return false;
 	}
 	return true;
 }
 
-/* Takes the answer of a question that has ended. */
-static void node_loss_take_answer(struct node_loss *n, struct turn *turn)
+static void node_loss_ended(void *owner)
 {
-	struct snapshot_source answer = poller_source(turn->poller);
-	poller_free(turn->poller);
-	turn->poller = NULL;
-	if (answer.section == NULL) {
-		n->failures++;
-		n->due_ms =
-			clock_mono_ms() + timer_backoff_ms(RETRY_MS, RETRY_MOST_MS, n->failures);
-		if (n->failures >= FAILURES_SHOWN) {
-			snprintf(n->losses.reason, sizeof(n->losses.reason), "%s",
-				 answer.status.reason);
+	struct turn *turn = owner;
+	struct node_loss *n = turn->loss;
+	const struct fetch_status *status = &turn->query.status;
+	if (status->state == FETCH_FAILED) {
+		if (++n->failures >= FAILURES_SHOWN) {
+			snprintf(n->losses.reason, sizeof(n->losses.reason), "%s", status->reason);
 			node_loss_set_state(n, LOSSES_FAILED);
 		}
 		return;
 	}
 	n->failures = 0;
-	section_unref(turn->section);
-	turn->section = answer.section;
-	turn->key = turn->asked_key;
 	turn->answered_ms = clock_mono_ms();
-	node_loss_set_pause(n, answer.status.took_ms);
-	n->paid_ms = turn->answered_ms + RESTLESS_COST * answer.status.took_ms;
-	if (turn->key != n->key && !n->is_awaited)
+	node_loss_set_pause(n, status->took_ms);
+	n->paid_ms = turn->answered_ms + RESTLESS_COST * status->took_ms;
+	if (turn->asked_key != n->key && !n->is_awaited)
 		n->restless_ms = n->paid_ms;
-	if (turn->key != n->key && node_loss_has_new_round(n))
+	if (turn->asked_key != n->key && node_loss_has_new_round(n))
 		node_loss_publish_answers(n, LOSSES_OUTDATED);
+	node_loss_continue(n);
 }
 
-/* Publishes the answers, which are all about the newest known cluster. They may include a change that no reading has
+static uint64_t node_loss_round_key(const struct node_loss *n)
+{
+	return hash_mix(n->key, n->round) | 1;
+}
+
+/* Publishes the answers once all are about the newest known cluster. They may include a change that no reading has
  * shown yet, so this first waits until a reading would have. */
 static void node_loss_end_round(struct node_loss *n)
 {
 	int64_t now_ms = clock_mono_ms();
 	int64_t answered_ms = 0;
-	for (size_t i = 0; i < n->turn_count; i++)
-		answered_ms = MAX(answered_ms, n->turns[i].answered_ms);
+	for (size_t i = 0; i < n->turn_count; i++) {
+		const struct turn *turn = n->turns[i];
+		if (turn->query.is_running || turn->query.answer_key != node_loss_round_key(n))
+			return;
+		answered_ms = MAX(answered_ms, turn->answered_ms);
+	}
 	if (n->is_polled && n->read_ms <= answered_ms)
 		return; /* wait for the next reading */
 	if (!n->is_polled && now_ms - answered_ms < SETTLE_MS) {
-		follow_up_wait(&n->asker, SETTLE_MS - (now_ms - answered_ms));
+		timer_start(n->scheduler->polling.io, &n->settle,
+			    SETTLE_MS - (now_ms - answered_ms), node_loss_continue, n);
 		return;
 	}
 	int64_t anew_ms = ANEW_FACTOR * (now_ms - n->begun_ms);
 	n->anew_ms = now_ms + MAX(anew_ms, ANEW_LEAST_MS);
 	n->is_awaited = false;
 	node_loss_publish_answers(n, LOSSES_KNOWN);
-	follow_up_wait(&n->asker, n->anew_ms - now_ms);
+	n->round++;
 }
 
 static void node_loss_continue(void *data)
 {
 	struct node_loss *n = data;
-	size_t runs = 0;
-	for (size_t i = 0; i < n->turn_count; i++) {
-		if (n->turns[i].poller != NULL && !poller_is_reading(n->turns[i].poller))
-			node_loss_take_answer(n, &n->turns[i]);
-		runs += n->turns[i].poller != NULL;
-	}
-	int64_t now_ms = clock_mono_ms();
-	if (n->anew_ms > now_ms) {
-		follow_up_wait(&n->asker, n->anew_ms - now_ms);
+	if (n->turn_count == 0)
 		return;
-	}
-	if (n->anew_ms != 0) {
-		n->anew_ms = 0;
-		n->begun_ms = now_ms;
-		for (size_t i = 0; i < n->turn_count; i++)
-			n->turns[i].key = 0;
-	}
-	struct turn *next = node_loss_next_turn(n);
-	int64_t calm_ms = MIN(n->changed_ms + CALM_MS, n->restless_ms);
-	int64_t due_ms = MAX(calm_ms, n->due_ms);
-	if (next != NULL && due_ms > now_ms)
-		follow_up_wait(&n->asker, due_ms - now_ms);
-	else if (next == NULL && runs == 0 && n->turn_count > 0)
-		node_loss_end_round(n);
-	for (; next != NULL && runs < RUNS_MOST && due_ms <= now_ms; runs++) {
-		struct discovered what = { .source = n->source };
-		what.source.subject = next->node;
-		what.source.ends_quorum = next->ends_quorum;
-		next->asked_key = n->key;
-		next->poller = poller_new(&what, &n->asker.polling);
-		poller_read(next->poller);
-		next = node_loss_next_turn(n);
-	}
+	node_loss_end_round(n);
+	const int64_t calm_ms = MIN(n->changed_ms + CALM_MS, n->restless_ms);
+	const int64_t rested_ms = MAX(n->due_ms, n->anew_ms);
+	query_hold(n->scheduler, QUERY_LOSS, MAX(calm_ms, rested_ms));
+	for (size_t i = 0; i < n->turn_count; i++)
+		query_want(&n->turns[i]->query, node_loss_round_key(n));
 }
 
 /* Runs a round that is too slow to run by itself. */
@@ -356,7 +344,7 @@ static void node_loss_refresh(void *asked)
 		return;
 	n->is_awaited = true;
 	n->anew_ms = n->due_ms = 0;
-	follow_up_wait(&n->asker, 0);
+	node_loss_continue(n);
 }
 
 static void node_loss_publish(void *asked, struct snapshot *snapshot)

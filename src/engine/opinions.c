@@ -6,12 +6,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/channel_wire.h"
-#include "base/clock.h"
 #include "base/host.h"
 #include "base/io/io.h"
 #include "base/mem.h"
@@ -22,29 +19,22 @@
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
-/* How long an action waits for tools, and how long a single reading does. */
-#define ACTION_WAIT_MS  3000
-#define ONCE_TIMEOUT_MS 5000
-
 #define SUBJECT_SIZE 2048
 
 struct opinions {
 	enum section_kind section;
 	struct arena *arena;
-	struct poller_options polling;
+	struct query_scheduler *scheduler;
 	bool sudo;
 	char subject[SUBJECT_SIZE]; /* of all pollers: node_tools_list_sockets(), or CHANNEL_PING */
-	struct poller **pollers;
+	struct query **queries;
 	size_t count;
 	const char **hosts; /* each host once */
 	size_t host_count;
 	size_t host_cap;
 	bool wanted; /* false: not asked yet */
-	bool given_up;
 	bool misses_live_node; /* see opinions_misses_live_node() */
 	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
-	int64_t wanted_ms; /* monotonic: since when they are wanted */
-	int64_t late_ms; /* monotonic: when the wait for the last refresh ends; 0: it has */
 };
 
 /* Adds each host once, even if it is listed with several users. */
@@ -63,60 +53,47 @@ static void opinions_add_hosts(struct opinions *opinions, const char *const *hos
 	}
 }
 
-static void opinions_add_poller(struct opinions *opinions, const struct source *source)
+static void opinions_add_query(struct opinions *opinions, struct source source)
 {
-	struct discovered item = { .source = *source };
-	item.source.subject = opinions->subject;
-	opinions->pollers =
-		xreallocarray(opinions->pollers, opinions->count + 1, sizeof(struct poller *));
-	opinions->pollers[opinions->count++] = poller_new(&item, &opinions->polling);
+	struct query *query = arena_alloc(opinions->arena, sizeof(*query));
+	source.section = opinions->section;
+	source.subject = opinions->subject;
+	source.sudo = opinions->sudo;
+	query_add(opinions->scheduler, query,
+		  opinions->section == SECTION_TOOLS ? QUERY_TOOLS : QUERY_OPINION, NULL, NULL);
+	query_set_source(query, &source, true);
+	query_want(query, opinions->wanted);
+	query->target = source.name;
+	opinions->queries =
+		xreallocarray(opinions->queries, opinions->count + 1, sizeof(struct query *));
+	opinions->queries[opinions->count++] = query;
 }
 
 /* `host` is borrowed. `node`: the node that it must be; NULL: any of the cluster. */
 static void opinions_add_remote(struct opinions *opinions, const char *const *host,
 				const char *node)
 {
-	const struct source source = {
-		.kind = SOURCE_SSH,
-		.section = opinions->section,
-		.name = host_name(*host),
-		.spec = *host,
-		.hosts = host,
-		.host_count = 1,
-		.host = *host,
-		.node = node,
-		.gate = opinions->polling.gate,
-		.sudo = opinions->sudo,
-	};
-	opinions_add_poller(opinions, &source);
+	struct source source = { .name = host_name(*host), .spec = *host, .node = node };
+	source_set_host(&source, host, opinions->scheduler->polling.gate);
+	opinions_add_query(opinions, source);
 }
 
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
-			      bool here, const struct poller_options *options)
+			      bool here, struct query_scheduler *scheduler)
 {
 	struct opinions *opinions = xcalloc(1, sizeof(*opinions));
-	opinions->polling = *options;
-	/* The rule about differences relies on the collector's interval. */
-	opinions->polling.interval_ms = -1;
+	opinions->scheduler = scheduler;
 	opinions->sudo = cluster->pacemaker.sudo;
 	opinions->arena = arena_new();
 	opinions->section = section;
 	opinions->wanted = section != SECTION_TOOLS;
-	if (options->once)
-		opinions->polling.timeout_ms = ONCE_TIMEOUT_MS;
 	opinions_add_hosts(opinions, cluster->pacemaker.hosts, cluster->pacemaker.host_count);
 	opinions_add_hosts(opinions, cluster->corosync.hosts, cluster->corosync.host_count);
 	opinions_add_hosts(opinions, cluster->hosts, cluster->host_count);
-	if (here && (opinions->host_count > 0 || section == SECTION_TOOLS)) {
-		const struct source source = {
-			.kind = SOURCE_LOCAL,
-			.section = section,
-			.name = "this node",
-			.spec = "local",
-			.sudo = cluster->pacemaker.sudo,
-		};
-		opinions_add_poller(opinions, &source);
-	}
+	if (here && (opinions->host_count > 0 || section == SECTION_TOOLS))
+		opinions_add_query(opinions, (struct source){ .kind = SOURCE_LOCAL,
+							      .name = "this node",
+							      .spec = "local" });
 	for (size_t i = 0; i < opinions->host_count; i++)
 		opinions_add_remote(opinions, &opinions->hosts[i], NULL);
 	return opinions;
@@ -126,8 +103,8 @@ static void opinions_free(void *asked)
 {
 	struct opinions *opinions = asked;
 	for (size_t i = 0; i < opinions->count; i++)
-		poller_free(opinions->pollers[i]);
-	free(opinions->pollers);
+		query_remove(opinions->queries[i]);
+	free(opinions->queries);
 	arena_free(opinions->arena);
 	free(opinions);
 }
@@ -135,10 +112,8 @@ static void opinions_free(void *asked)
 static void opinions_refresh(void *asked)
 {
 	struct opinions *opinions = asked;
-	if (opinions->wanted && opinions->section == SECTION_TOOLS)
-		opinions->late_ms = clock_mono_ms() + ACTION_WAIT_MS;
-	for (size_t i = 0; opinions->wanted && i < opinions->count; i++)
-		poller_read(opinions->pollers[i]);
+	for (size_t i = 0; i < opinions->count; i++)
+		query_repeat(opinions->queries[i], 0);
 }
 
 /* Only the other end of a broken DRBD link knows whether there is a split brain. */
@@ -156,8 +131,8 @@ static bool opinions_needs_peer(const struct node_tools *tools)
 static bool opinions_has_host(const struct opinions *opinions, const char *node)
 {
 	for (size_t i = 0; i < opinions->count; i++) {
-		const char *host = poller_get_source(opinions->pollers[i])->host;
-		const struct section *section = poller_section(opinions->pollers[i]);
+		const char *host = poller_get_source(opinions->queries[i]->poller)->host;
+		const struct section *section = poller_section(opinions->queries[i]->poller);
 		const char *name = section == NULL ? NULL : section->data.tools->node;
 		if ((name != NULL && host_is_same(name, node)) ||
 		    (host != NULL && host_is_same(host_name(host), node)))
@@ -179,7 +154,6 @@ static void opinions_add_peers(struct opinions *opinions, const struct pacemaker
 		const char **host = arena_alloc(opinions->arena, sizeof(*host));
 		*host = arena_strdup(opinions->arena, node->name);
 		opinions_add_remote(opinions, host, *host);
-		poller_read(opinions->pollers[opinions->count - 1]);
 	}
 }
 
@@ -187,7 +161,7 @@ static void opinions_add_needed_peers(struct opinions *opinions, const struct sn
 {
 	bool needed = false;
 	for (size_t i = 0; !needed && i < opinions->count; i++) {
-		const struct section *section = poller_section(opinions->pollers[i]);
+		const struct section *section = poller_section(opinions->queries[i]->poller);
 		needed = section != NULL && opinions_needs_peer(section->data.tools);
 	}
 	for (size_t i = 0; needed && opinions->adds_peers && i < snapshot->source_count; i++) {
@@ -207,7 +181,7 @@ static bool opinions_is_connected(const struct opinions *opinions, const char *n
 {
 	for (size_t i = 0; node != NULL && i < opinions->host_count; i++) {
 		if (host_is_same(host_name(opinions->hosts[i]), node))
-			return io_host_is_up(opinions->polling.io, opinions->hosts[i]);
+			return io_host_is_up(opinions->scheduler->polling.io, opinions->hosts[i]);
 	}
 	return false;
 }
@@ -239,7 +213,7 @@ static void opinions_follow_sudo(struct opinions *opinions, const struct snapsho
 			opinions->sudo = true;
 	}
 	for (size_t i = 0; opinions->sudo && i < opinions->count; i++)
-		poller_use_sudo(opinions->pollers[i]);
+		poller_use_sudo(opinions->queries[i]->poller);
 }
 
 static bool opinions_expects_daemons(const struct snapshot *snapshot)
@@ -263,12 +237,11 @@ static void opinions_follow(void *asked, const struct snapshot *snapshot)
 	opinions_follow_sudo(opinions, snapshot);
 	node_tools_list_sockets(snapshot, opinions->subject, sizeof(opinions->subject));
 	opinions->misses_live_node = opinions_misses_live_node(opinions, snapshot);
-	if (opinions->wanted || opinions->given_up ||
-	    !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))
+	if (opinions->wanted || !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))
 		return;
 	opinions->wanted = true;
-	opinions->wanted_ms = clock_mono_ms();
-	opinions_refresh(opinions);
+	for (size_t i = 0; i < opinions->count; i++)
+		query_want(opinions->queries[i], 1);
 }
 
 static bool opinions_is_replica_behind(const struct cluster *cluster)
@@ -292,67 +265,21 @@ static void opinions_joined(void *asked, const struct cluster *cluster)
 		return;
 	const bool is_behind = opinions_is_replica_behind(cluster);
 	for (size_t i = 0; i < opinions->count; i++)
-		poller_set_looked_at(opinions->pollers[i], is_behind || opinions->misses_live_node);
-}
-
-static void opinions_clock_set(void *asked)
-{
-	const struct opinions *opinions = asked;
-	for (size_t i = 0; i < opinions->count; i++)
-		poller_clock_set(opinions->pollers[i]);
-}
-
-static bool opinions_tick(void *asked, UNUSED const struct cluster *cluster)
-{
-	struct opinions *opinions = asked;
-	int64_t now_ms = clock_wall_ms();
-	for (size_t i = 0; i < opinions->count; i++)
-		poller_tick(opinions->pollers[i], now_ms);
-	if (opinions->late_ms == 0 || clock_mono_ms() < opinions->late_ms)
-		return false;
-	/* Wakes an action that is still waiting. */
-	opinions->late_ms = 0;
-	return true;
+		poller_set_looked_at(opinions->queries[i]->poller,
+				     is_behind || opinions->misses_live_node);
 }
 
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms)
 {
-	if (opinions == NULL || !opinions->wanted ||
-	    clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >= ACTION_WAIT_MS)
+	if (opinions == NULL)
 		return true;
-	size_t ended = 0;
 	for (size_t i = 0; i < opinions->count; i++) {
-		const struct snapshot_source source = poller_source(opinions->pollers[i]);
-		bool is_read =
-			source.section != NULL && source.section->begun_mono_ms >= since_mono_ms;
-		bool is_enough = is_read && !opinions_needs_peer(source.section->data.tools);
-		section_unref(source.section);
-		if (is_enough)
-			return true;
-		ended += is_read || (source.status.state == FETCH_FAILED &&
-				     source.status.tried_mono_ms >= since_mono_ms);
-	}
-	return ended == opinions->count;
-}
-
-/* A single reading waits for the first answer of tools, but not for opinions. */
-static bool opinions_is_awaited(const void *asked, UNUSED const struct snapshot *snapshot)
-{
-	const struct opinions *opinions = asked;
-	bool awaited = opinions->section == SECTION_TOOLS && opinions->wanted;
-	for (size_t i = 0; awaited && i < opinions->count; i++) {
-		if (!poller_is_answered(opinions->pollers[i]))
+		const struct section *answer = opinions->queries[i]->answer;
+		if (answer != NULL && answer->begun_mono_ms >= since_mono_ms &&
+		    !opinions_needs_peer(answer->data.tools))
 			return true;
 	}
-	return false;
-}
-
-static void opinions_give_up(void *asked, const char *reason)
-{
-	struct opinions *opinions = asked;
-	opinions->given_up = true;
-	for (size_t i = 0; opinions->wanted && i < opinions->count; i++)
-		poller_give_up(opinions->pollers[i], reason);
+	return !query_is_awaited(opinions->scheduler, QUERY_TOOLS);
 }
 
 static void opinions_publish(void *asked, struct snapshot *snapshot)
@@ -372,17 +299,13 @@ static void opinions_publish(void *asked, struct snapshot *snapshot)
 		sources = snapshot->opinions;
 	}
 	for (size_t i = 0; i < opinions->count; i++)
-		sources[i] = poller_source(opinions->pollers[i]);
+		sources[i] = poller_source(opinions->queries[i]->poller);
 }
 
 const struct follow_up_kind opinions_follow_up = {
 	.publish = opinions_publish,
 	.follow = opinions_follow,
 	.joined = opinions_joined,
-	.tick = opinions_tick,
 	.refresh = opinions_refresh,
-	.clock_set = opinions_clock_set,
-	.is_awaited = opinions_is_awaited,
-	.give_up = opinions_give_up,
 	.free = opinions_free,
 };

@@ -806,8 +806,10 @@ void poller_give_up(struct poller *poller, const char *reason)
 	if (poller_is_answered(poller))
 		return;
 	poller_judge_delay(poller, fetch_waited_ms(poller->fetch), poller_timeout_ms(poller));
+	fetch_salvage(poller->fetch);
 	poller_drop_fetch(poller);
-	poller_fail(poller, reason, FAILURE_LATE);
+	if (!poller->answered)
+		poller_fail(poller, reason, FAILURE_LATE);
 }
 
 /* Cancels the reading and asks the next host. */

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/socket.h"
@@ -25,8 +24,7 @@
 #include "model/profile.h"
 #include "model/tri.h"
 
-#define INTERVAL_MS 1000
-#define TIMEOUT_MS  2000
+#define TIMEOUT_MS 2000
 
 /* One lost request is no outage: a failure counts if the next attempt fails as well. That follows after this time, or at once after a
  * timeout. */
@@ -56,7 +54,8 @@ struct running_probe {
 	struct probes *probes;
 	struct request request;
 	struct io_job *job;
-	struct timer timer;
+	struct query query;
+	struct timer timer; /* ends the wait for a greeting */
 	unsigned failures; /* in a row */
 	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
 	bool is_unreached; /* in the last attempt */
@@ -89,23 +88,20 @@ struct running_probe {
 };
 
 struct probes {
-	struct poller_options options;
+	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct running_probe *items;
 	struct network_facts facts;
 	char *text; /* of `section` */
 	struct section *section;
-	bool given_up;
 };
-
-static void probes_begin(void *user);
 
 static void probes_update(struct probes *probes)
 {
 	static const struct source source = { .kind = SOURCE_LOCAL,
 					      .section = SECTION_NETWORK,
 					      .name = NETWORK_PROBES };
-	const struct document_hook *tap = &probes->options.tap;
+	const struct document_hook *tap = &probes->scheduler->polling.tap;
 	struct bytes text = { 0 };
 	struct error err;
 	facts_write(&probes->facts, &text);
@@ -121,7 +117,7 @@ static void probes_update(struct probes *probes)
 	if (tap->document != NULL)
 		tap->document(tap->user, tap->cluster, &source, probes->section, text.data,
 			      text.len);
-	probes->options.changed(probes->options.user);
+	query_publish(probes->scheduler);
 }
 
 static void probes_note_success(struct running_probe *probe)
@@ -137,8 +133,8 @@ static void probes_note_success(struct running_probe *probe)
 		probe->lapsed_ms[1] != 0 && now_ms - probe->lapsed_ms[1] <= INTERMITTENT_MS;
 	const bool is_suspect =
 		probe->lapsed_ms[0] != 0 || (probe->rechecks == 0 && took_ms >= LOST_SYN_MS);
-	probe->is_rechecking = probe->probes->options.once && is_suspect && !is_intermittent &&
-			       probe->rechecks++ < RECHECKS_MAX;
+	probe->is_rechecking = probe->probes->scheduler->polling.once && is_suspect &&
+			       !is_intermittent && probe->rechecks++ < RECHECKS_MAX;
 	probe->failures = 0;
 	probe->is_quick = took_ms <= QUICK_MS;
 	probe->result->works = TRI_TRUE;
@@ -189,38 +185,45 @@ static bool probes_note_failure(struct running_probe *probe, const char *reason)
 	return true;
 }
 
+/* A service that fails is an answer to the scheduler, so that there is no backoff. */
+static void probes_end_attempt(struct running_probe *probe)
+{
+	probe->job = NULL;
+	timer_stop(&probe->timer);
+	query_end(&probe->query, NULL, false);
+}
+
 /* `reason` NULL: the service has responded. */
 static void probes_end(struct running_probe *probe, const char *reason)
 {
-	struct probes *probes = probe->probes;
-	probe->job = NULL;
-	timer_stop(&probe->timer);
-	if (reason == NULL) {
+	if (reason == NULL)
 		probes_note_success(probe);
-	} else if (!probes_note_failure(probe, reason)) {
-		timer_start(probes->options.io, &probe->timer, probe->has_timed_out ? 0 : RETRY_MS,
-			    probes_begin, probe);
-		return;
-	}
-	/* A single reading goes on probing while it waits for other sources, until the probe has found a fault. */
-	if (!probes->options.once || (reason == NULL && !probe->result->is_intermittent))
-		timer_start(probes->options.io, &probe->timer, INTERVAL_MS, probes_begin, probe);
-	probes_update(probes);
-	/* The last recheck may change no result. */
-	if (probe->rechecks > 0)
-		probes->options.changed(probes->options.user);
+	if (reason != NULL && !probes_note_failure(probe, reason))
+		query_repeat(&probe->query, probe->has_timed_out ? 0 : RETRY_MS);
+	else if (probe->probes->scheduler->polling.once) /* it goes on until it has found a fault */
+		query_want(&probe->query, reason == NULL && !probe->result->is_intermittent);
+	probes_end_attempt(probe);
 }
 
-/* Ends an attempt that says nothing about the service. */
-static void probes_end_unknown(struct running_probe *probe, const char *reason)
+static void probes_ended(void *owner)
+{
+	const struct running_probe *probe = owner;
+	probes_update(probe->probes);
+	/* The last attempt that a one-shot command waits for may change no result. */
+	if (probe->probes->scheduler->polling.once)
+		query_publish(probe->probes->scheduler);
+}
+
+/* Ends an attempt that says nothing about the service. `is_final`: no other may follow. */
+static void probes_end_unknown(struct running_probe *probe, const char *reason, bool is_final)
 {
 	snprintf(probe->reason, sizeof(probe->reason), "%.255s", reason);
-	probe->job = NULL;
 	probe->is_rechecking = false;
 	probe->failures = 0;
 	probe->result->works = TRI_UNKNOWN;
 	probe->result->is_intermittent = false;
-	probes_update(probe->probes);
+	query_want(&probe->query, !is_final && !probe->probes->scheduler->polling.once);
+	probes_end_attempt(probe);
 }
 
 /* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
@@ -229,10 +232,7 @@ static void probes_done(void *user, const struct outcome *outcome)
 	struct running_probe *probe = user;
 	char status[32];
 	if (outcome->lacks_ca || outcome->is_own_fault) {
-		if (!probe->probes->options.once)
-			timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS,
-				    probes_begin, probe);
-		probes_end_unknown(probe, outcome->reason);
+		probes_end_unknown(probe, outcome->reason, false);
 		return;
 	}
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
@@ -277,7 +277,7 @@ static bool probes_decrypt(struct running_probe *probe, const char *data, size_t
 		len = 0;
 	}
 	if (probe->tls == NULL) {
-		probes_end_unknown(probe, err.text);
+		probes_end_unknown(probe, err.text, true);
 		return false;
 	}
 	const bool ok = tls_advance(probe->tls, data, len, &reply, &probe->response, &err);
@@ -308,8 +308,8 @@ static bool probes_read_postgresql(struct running_probe *probe, const char *data
 		probe->wants_tls = !probe->wants_tls;
 	if (verdict == POSTGRESQL_REJECTS && probe->wants_tls) {
 		snprintf(probe->failure, sizeof(probe->failure), "%s", reason);
-		probe->job = NULL;
-		timer_start(probe->probes->options.io, &probe->timer, 0, probes_begin, probe);
+		query_repeat(&probe->query, 0);
+		probes_end_attempt(probe);
 	} else {
 		probes_end(probe, verdict == POSTGRESQL_ACCEPTS ? NULL : reason);
 	}
@@ -340,7 +340,7 @@ static void probes_await_greeting(struct running_probe *probe)
 	probe->connected_ms = clock_mono_ms();
 	/* A greeting takes another round trip. */
 	const int64_t trip_ms = probe->connected_ms - probe->attempt_ms;
-	timer_start(probe->probes->options.io, &probe->timer,
+	timer_start(probe->probes->scheduler->polling.io, &probe->timer,
 		    trip_ms + (is_patient ? PATIENT_MS : GREETING_MS), probes_end_ungreeted, probe);
 }
 
@@ -361,8 +361,10 @@ static bool probes_read_greeting(struct running_probe *probe, const char *data, 
 	case MYSQL_BLOCKS: probes_end(probe, "host is blocked (max_connect_errors)"); break;
 	case MYSQL_IS_FULL: probes_end(probe, "too many connections"); break;
 	case MYSQL_UNFINISHED:
-		probes_end_unknown(probe, "stopped, because MySQL may count this probe toward "
-					  "max_connect_errors; see holter.conf(5)");
+		probes_end_unknown(probe,
+				   "stopped, because MySQL may count this probe toward "
+				   "max_connect_errors; see holter.conf(5)",
+				   true);
 		break;
 	}
 	return false;
@@ -401,14 +403,11 @@ static void probes_begin(void *user)
 	probe->attempt_ms = clock_mono_ms();
 	if (probe->failures == 0)
 		probe->begun_ms = probe->attempt_ms;
-	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);
-	if (probe->job != NULL)
-		return;
+	probe->job = io_start(probe->probes->scheduler->polling.io, &probe->request, &callbacks,
+			      probe, &err);
 	/* The request was not sent, as without libcurl. */
-	if (!probe->probes->options.once)
-		timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS, probes_begin,
-			    probe);
-	probes_end_unknown(probe, err.text);
+	if (probe->job == NULL)
+		probes_end_unknown(probe, err.text, false);
 }
 
 static struct request probes_make_request(const struct cluster_settings *cluster, const char *url,
@@ -435,9 +434,9 @@ static struct request probes_make_request(const struct cluster_settings *cluster
 	return request;
 }
 
-struct probes *probes_new(const struct cluster_settings *cluster,
-			  const struct poller_options *options)
+struct probes *probes_new(const struct cluster_settings *cluster, struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .start = probes_begin, .ended = probes_ended };
 	if (cluster->probe_count + cluster->need_count == 0)
 		return NULL;
 	struct probes *probes = xcalloc(1, sizeof(*probes));
@@ -445,7 +444,7 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 	struct network_probe *results =
 		arena_copy(arena, cluster->probes, cluster->probe_count, sizeof(*results));
 	*probes = (struct probes){
-		.options = *options,
+		.scheduler = scheduler,
 		.arena = arena,
 		.items = arena_array(arena, cluster->probe_count, sizeof(*probes->items)),
 		.facts = { .probes = results,
@@ -457,6 +456,8 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 		struct running_probe *probe = &probes->items[i];
 		const char *url = results[i].url;
 		probe->probes = probes;
+		query_add(scheduler, &probe->query, QUERY_PROBE, &ops, probe);
+		query_want(&probe->query, 1);
 		probe->request = probes_make_request(cluster, url, &probe->startup, arena);
 		probe->is_mysql =
 			profile_has(profile_of_port(names_address_port(strrchr(url, ':'))),
@@ -473,10 +474,7 @@ struct probes *probes_new(const struct cluster_settings *cluster,
 
 static void probes_start(void *user)
 {
-	struct probes *probes = user;
-	probes_update(probes);
-	for (size_t i = 0; i < probes->facts.probe_count; i++)
-		probes_begin(&probes->items[i]);
+	probes_update(user);
 }
 
 static void probes_free(void *user)
@@ -484,6 +482,7 @@ static void probes_free(void *user)
 	struct probes *probes = user;
 	for (size_t i = 0; i < probes->facts.probe_count; i++) {
 		probes_hang_up(&probes->items[i]);
+		query_remove(&probes->items[i].query);
 		timer_stop(&probes->items[i].timer);
 		bytes_done(&probes->items[i].response);
 		bytes_done(&probes->items[i].startup);
@@ -495,10 +494,11 @@ static void probes_free(void *user)
 	free(probes);
 }
 
-static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *snapshot)
+bool probes_are_awaited(const struct probes *probes)
 {
-	const struct probes *probes = user;
-	for (size_t i = 0; !probes->given_up && i < probes->facts.probe_count; i++) {
+	if (probes == NULL || probes->scheduler->has_given_up)
+		return false;
+	for (size_t i = 0; i < probes->facts.probe_count; i++) {
 		const struct running_probe *probe = &probes->items[i];
 		if (probe->is_rechecking || probe->failures == 1 ||
 		    (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0'))
@@ -507,17 +507,16 @@ static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *sn
 	return false;
 }
 
-static void probes_give_up(void *user, const char *reason)
+void probes_give_up(struct probes *probes, const char *reason)
 {
-	struct probes *probes = user;
-	probes->given_up = true;
+	if (probes == NULL)
+		return;
 	for (size_t i = 0; i < probes->facts.probe_count; i++) {
 		struct running_probe *probe = &probes->items[i];
 		if (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0')
 			snprintf(probe->reason, sizeof(probe->reason), "%s", reason);
 	}
 	probes_update(probes);
-	probes->options.changed(probes->options.user);
 }
 
 static void probes_publish(void *user, struct snapshot *snapshot)
@@ -529,7 +528,5 @@ static void probes_publish(void *user, struct snapshot *snapshot)
 const struct follow_up_kind probes_follow_up = {
 	.start = probes_start,
 	.publish = probes_publish,
-	.is_awaited = probes_is_awaited,
-	.give_up = probes_give_up,
 	.free = probes_free,
 };

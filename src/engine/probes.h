@@ -14,4 +14,8 @@ struct probes;
 
 /* The settings are borrowed. NULL if they have neither probes nor needs. */
 struct probes *probes_new(const struct cluster_settings *cluster,
-			  const struct poller_options *options);
+			  struct query_scheduler *scheduler);
+
+/* Whether a probe has no result yet, or is confirming one. NULL is fine for both. */
+bool probes_are_awaited(const struct probes *probes);
+void probes_give_up(struct probes *probes, const char *reason);

@@ -15,15 +15,6 @@
 #include "engine/logged_reasons.h"
 #include "model/problem.h"
 
-/* Timeouts for earlier events: in general, for three days, and while a person waits. */
-#define RECALL_MS      ((int64_t)60000)
-#define RECALL_DAYS_MS ((int64_t)180000)
-#define RECALL_ONCE_MS ((int64_t)15000)
-
-/* The same if they are needed only for the last changes, or for the cause of a fencing. */
-#define RECALL_CHANGES_MS ((int64_t)4000)
-#define RECALL_FENCING_MS ((int64_t)6000)
-
 struct recall {
 	struct recall_options options;
 	struct earlier_events *earlier; /* NULL: not read */
@@ -32,7 +23,6 @@ struct recall {
 	struct saved_cibs *saved_cibs; /* NULL: not needed so far */
 	const struct source *cibs_source; /* the latest one that recall_causes() was given */
 	struct events *past; /* earlier events of a single reading, or NULL */
-	bool has_given_up;
 };
 
 struct recall *recall_new(const struct recall_options *options)
@@ -49,13 +39,6 @@ void recall_free(struct recall *recall)
 	saved_cibs_free(recall->saved_cibs);
 	events_free(recall->past);
 	free(recall);
-}
-
-int64_t recall_timeout_ms(const struct recall *recall)
-{
-	if (recall->options.patient)
-		return RECALL_DAYS_MS;
-	return recall->options.once ? RECALL_ONCE_MS : RECALL_MS;
 }
 
 static void recall_judge_again(struct recall *recall)
@@ -88,20 +71,20 @@ static void recall_on_events(void *user, const struct event_list *past, const st
 }
 
 static void recall_start(struct recall *recall, const struct source *pacemaker,
-			 const char *recording, const char *span, int64_t timeout_ms)
+			 const char *recording, const char *span, enum query_id id)
 {
 	if (recall->earlier != NULL || pacemaker == NULL)
 		return;
-	recall->earlier =
-		earlier_events_new(recall->options.io, pacemaker, recall->options.settings,
-				   recording, span, timeout_ms, recall_on_events, recall);
+	recall->earlier = earlier_events_new(recall->options.scheduler, id, pacemaker,
+					     recall->options.settings, recording, span,
+					     recall_on_events, recall);
 }
 
 void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording)
 {
 	if (recall->options.recalls)
 		recall_start(recall, pacemaker, recording, recall->options.patient ? "72h" : "24h",
-			     recall_timeout_ms(recall));
+			     recall->options.patient ? QUERY_EVENTS_OF_DAYS : QUERY_EVENTS);
 }
 
 void recall_after_poll(struct recall *recall, const struct source *pacemaker, bool has_status)
@@ -123,7 +106,7 @@ static void recall_on_saved_cibs(void *user, bool is_denied)
 {
 	struct recall *recall = user;
 	if (is_denied && recall->options.once)
-		recall_start(recall, recall->cibs_source, NULL, "24h", RECALL_CHANGES_MS);
+		recall_start(recall, recall->cibs_source, NULL, "24h", QUERY_CHANGES);
 	recall_judge_again(recall);
 }
 
@@ -145,19 +128,19 @@ void recall_causes(struct recall *recall, const struct source *pacemaker)
 	const struct problems *problems = joiner_problems(recall->options.joiner);
 	struct history *history = joiner_history(recall->options.joiner);
 	recall->cibs_source = pacemaker;
-	if (recall->has_given_up || pacemaker == NULL || cluster == NULL || history == NULL)
+	if (pacemaker == NULL || cluster == NULL || history == NULL)
 		return;
 
 	/* Fencing erases the failure that caused it, so a single reading needs the logs. */
 	if (recall->options.explains_fencing && recall->earlier == NULL &&
 	    recall_has_recent_fencing(cluster->pacemaker))
-		recall_start(recall, pacemaker, NULL, "2h", RECALL_FENCING_MS);
+		recall_start(recall, pacemaker, NULL, "2h", QUERY_FENCING);
 
 	if (recall->saved_cibs != NULL || recall->options.brief || problems == NULL ||
 	    !saved_cibs_may_help(pacemaker, cluster->cib))
 		return;
 	const struct saved_cibs_options options = {
-		.io = recall->options.io,
+		.scheduler = recall->options.scheduler,
 		.old_values = &history->old_values,
 		.done = recall_on_saved_cibs,
 		.user = recall,
@@ -176,21 +159,10 @@ void recall_reasons(struct recall *recall, const struct source *pacemaker)
 	    world.history == NULL)
 		return;
 	if (recall->reasons == NULL)
-		recall->reasons = logged_reasons_new(recall->options.io, recall->options.settings,
-						     recall_on_reasons, recall);
+		recall->reasons =
+			logged_reasons_new(recall->options.scheduler, recall->options.settings,
+					   recall_on_reasons, recall);
 	logged_reasons_tick(recall->reasons, pacemaker, world.problems, world.history);
-}
-
-bool recall_is_done(const struct recall *recall)
-{
-	return earlier_events_is_done(recall->earlier) && saved_cibs_are_read(recall->saved_cibs);
-}
-
-void recall_give_up(struct recall *recall, const char *reason)
-{
-	recall->has_given_up = true;
-	saved_cibs_give_up(recall->saved_cibs);
-	earlier_events_give_up(recall->earlier, reason);
 }
 
 void recall_show(const struct recall *recall, struct world_cluster *world)

@@ -13,7 +13,7 @@
 struct recall;
 
 struct recall_options {
-	struct io *io;
+	struct query_scheduler *scheduler;
 	const struct cluster_settings *settings;
 	struct joiner *joiner; /* gets what is found, and judges again */
 	void (*changed)(void *user);
@@ -30,8 +30,6 @@ struct recall_options {
 struct recall *recall_new(const struct recall_options *options);
 void recall_free(struct recall *recall);
 
-int64_t recall_timeout_ms(const struct recall *recall);
-
 /* Reads the earlier events once: from `recording`, or from the nodes if that is NULL. */
 void recall_events(struct recall *recall, const struct source *pacemaker, const char *recording);
 
@@ -44,9 +42,6 @@ void recall_causes(struct recall *recall, const struct source *pacemaker);
 
 /* Looks in the logs for the reasons of current failures. */
 void recall_reasons(struct recall *recall, const struct source *pacemaker);
-
-bool recall_is_done(const struct recall *recall);
-void recall_give_up(struct recall *recall, const char *reason);
 
 /* Adds the events that the joiner does not keep. */
 void recall_show(const struct recall *recall, struct world_cluster *world);

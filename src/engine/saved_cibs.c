@@ -33,8 +33,6 @@
 /* The CIB has the time of its last change in the node's unknown zone. */
 #define ZONES_MS (14 * CLOCK_HOUR_MS)
 
-#define TIMEOUT_MS 3000
-
 struct version {
 	const char *path;
 	int64_t written_ms;
@@ -46,26 +44,25 @@ struct saved_cibs {
 	struct source source; /* a copy: the parser borrows it */
 	struct arena *arena;
 	struct request request;
-	struct io_job *job; /* NULL: all is done */
+	struct query query;
+	bool is_denied;
 	struct bytes listing;
 	struct vec versions; /* struct version: those that are left, the newest first */
 	void *parser; /* of the last of these, or NULL */
 	struct section *older; /* the version before that, or NULL */
 };
 
-static bool saved_cibs_start(struct saved_cibs *saved, const char *const *argv, size_t count,
-			     const struct io_callbacks *callbacks, struct bytes *answer)
+static void saved_cibs_send(struct saved_cibs *saved, const char *const *argv, size_t count,
+			    const struct io_callbacks *callbacks, struct bytes *answer)
 {
-	struct error err;
 	saved->request = request_in_background(arena_copy(saved->arena, argv, count, sizeof(*argv)),
-					       TIMEOUT_MS, (size_t)BYTES_MOST);
+					       0, (size_t)BYTES_MOST);
 	if (saved->source.host != NULL)
 		saved->request.argv = ask_as_root(saved->request.argv, saved->arena);
 	saved->request.host = saved->source.host;
 	saved->request.gate = saved->source.gate;
 	saved->request.answer = answer;
-	saved->job = io_start(saved->options.io, &saved->request, callbacks, saved, &err);
-	return saved->job != NULL;
+	query_send(&saved->query, &saved->request, callbacks);
 }
 
 static struct section *saved_cibs_end_parser(struct saved_cibs *saved,
@@ -92,14 +89,14 @@ static void saved_cibs_read_next(struct saved_cibs *saved)
 {
 	static const struct io_callbacks callbacks = { .data = saved_cibs_on_data,
 						       .done = saved_cibs_on_version };
-	if (saved->versions.count > 0) {
-		const struct version *next = vec_last(&saved->versions, sizeof(*next));
-		const char *const argv[] = { "cat", "--", next->path, NULL };
-		saved->parser = collector_for(SECTION_CIB)->parse_begin(&saved->source);
-		if (saved_cibs_start(saved, argv, ARRAY_SIZE(argv), &callbacks, NULL))
-			return;
+	if (saved->versions.count == 0) {
+		query_end(&saved->query, NULL, false);
+		return;
 	}
-	saved->options.done(saved->options.user, false);
+	const struct version *next = vec_last(&saved->versions, sizeof(*next));
+	const char *const argv[] = { "cat", "--", next->path, NULL };
+	saved->parser = collector_for(SECTION_CIB)->parse_begin(&saved->source);
+	saved_cibs_send(saved, argv, ARRAY_SIZE(argv), &callbacks, NULL);
 }
 
 static void saved_cibs_on_version(void *user, const struct outcome *outcome)
@@ -107,10 +104,9 @@ static void saved_cibs_on_version(void *user, const struct outcome *outcome)
 	struct saved_cibs *saved = user;
 	const struct version *version = vec_last(&saved->versions, sizeof(*version));
 	struct section *section = saved_cibs_end_parser(saved, outcome);
-	saved->job = NULL;
 	if (section == NULL) {
-		saved->options.done(saved->options.user,
-				    strstr(outcome->stderr_text, "Permission denied") != NULL);
+		saved->is_denied = strstr(outcome->stderr_text, "Permission denied") != NULL;
+		query_end(&saved->query, outcome->reason, outcome->transport == TRANSPORT_TIMEOUT);
 		return;
 	}
 	if (saved->older != NULL)
@@ -163,11 +159,14 @@ static void saved_cibs_choose(struct saved_cibs *saved)
 	saved->versions.count = count < 2 ? 0 : count;
 }
 
-static void saved_cibs_on_listing(void *user, UNUSED const struct outcome *outcome)
+static void saved_cibs_on_listing(void *user, const struct outcome *outcome)
 {
 	struct saved_cibs *saved = user;
 	char *rest = saved->listing.data;
-	saved->job = NULL;
+	if (outcome->transport == TRANSPORT_TIMEOUT) {
+		query_end(&saved->query, outcome->reason, true);
+		return;
+	}
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;)
 		saved_cibs_add_version(saved, line);
 	saved_cibs_choose(saved);
@@ -183,40 +182,42 @@ bool saved_cibs_may_help(const struct source *pacemaker, const struct cib *cib)
 	       clock_wall_ms() - written_ms < RECENT_MS + ZONES_MS;
 }
 
-struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
-				  const struct saved_cibs_options *options)
+static void saved_cibs_start(void *owner)
 {
 	static const struct io_callbacks callbacks = { .done = saved_cibs_on_listing };
 	static const char *const argv[] = {
 		"find", DIRECTORY, "-maxdepth", "1", "(",       "-name",        "cib.xml",
 		"-o",   "-name",   "cib-*.raw", ")", "-printf", "%T@ %s %f\\n", NULL
 	};
+	struct saved_cibs *saved = owner;
+	saved_cibs_send(saved, argv, ARRAY_SIZE(argv), &callbacks, &saved->listing);
+}
+
+static void saved_cibs_ended(void *owner)
+{
+	const struct saved_cibs *saved = owner;
+	saved->options.done(saved->options.user, saved->is_denied);
+}
+
+struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
+				  const struct saved_cibs_options *options)
+{
+	static const struct query_ops ops = { .start = saved_cibs_start,
+					      .ended = saved_cibs_ended };
 	struct saved_cibs *saved = xcalloc(1, sizeof(*saved));
 	*saved = (struct saved_cibs){ .options = *options,
 				      .source = *pacemaker,
 				      .arena = arena_new() };
-	saved_cibs_start(saved, argv, ARRAY_SIZE(argv), &callbacks, &saved->listing);
+	query_add(options->scheduler, &saved->query, QUERY_SAVED_CIBS, &ops, saved);
+	query_want(&saved->query, 1);
 	return saved;
-}
-
-bool saved_cibs_are_read(const struct saved_cibs *saved)
-{
-	return saved == NULL || saved->job == NULL;
-}
-
-void saved_cibs_give_up(struct saved_cibs *saved)
-{
-	if (saved == NULL)
-		return;
-	io_cancel(saved->job);
-	saved->job = NULL;
 }
 
 void saved_cibs_free(struct saved_cibs *saved)
 {
 	if (saved == NULL)
 		return;
-	io_cancel(saved->job);
+	query_remove(&saved->query);
 	saved_cibs_end_parser(saved, NULL);
 	section_unref(saved->older);
 	vec_done(&saved->versions);

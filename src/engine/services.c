@@ -11,18 +11,16 @@
 #include <sys/utsname.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/hash.h"
 #include "base/host.h"
-#include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "collectors/collector.h"
 #include "diagnosis/causes/causes.h"
+#include "engine/joiner.h"
 #include "engine/node_hosts.h"
 #include "engine/stored/service_notes.h"
 #include "model/cluster.h"
@@ -33,18 +31,8 @@
 #include "model/units/services.h"
 #include "model/units/triage.h"
 
-/* Questions that run at a time. */
-#define RUNNING_MAX 4
-
-/* Interval while a server of the node is down, since its service may be on its way back. A node that has not answered
- * is asked again after this time, then after twice the time, and so on. */
-#define AGAIN_MS ((int64_t)30000)
-
-/* A single reading does not wait longer. A busy node needs seconds to read its journal. */
-#define ONCE_TIMEOUT_MS ((int64_t)5000)
-
-/* A single reading asks again when it has learned a check port, or counted failing requests. */
-#define ONCE_QUESTIONS 3
+/* The key for a node with nothing down. All other keys are odd. */
+#define KEY_HEALTHY 2
 
 /* Limit for the servers of a node that are asked for. Those that are down come first. */
 #define SERVERS_MAX 200
@@ -63,27 +51,21 @@ struct suspect {
 };
 
 struct services_node {
+	struct services_asked *asked;
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
-	const char *const *hosts; /* the host for ssh, in the arena; NULL: this host */
+	const char *host; /* for ssh, in the arena; NULL: this host */
 	char *subject; /* of the question under way, or the last one */
-	struct poller *poller; /* of the last question; NULL: there was none */
-	bool running;
-	struct section *section; /* the last good answer: a reference, or NULL */
-	struct fetch_status status; /* of the last question that has ended */
+	struct query query;
 	uint64_t down; /* hash of its servers that are down or suspect; 0: none */
-	uint64_t asked_down; /* `down` at the last question */
-	int64_t asked_ms; /* monotonic; 0: never */
-	unsigned questions;
-	unsigned failures; /* in a row */
 };
 
 struct services_asked {
 	struct services_options options;
 	const char *wanted; /* the server or backend that a command is about; NULL: there is none */
-	struct asker asker;
+	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct service_notes *notes;
-	struct services_node *nodes;
+	struct services_node **nodes;
 	size_t count;
 	uint64_t key; /* hash of the cluster's nodes when `nodes` was made */
 	struct arena *suspects_arena;
@@ -91,20 +73,28 @@ struct services_asked {
 	size_t suspect_count;
 	struct inquiry inquiries[CAUSES_EXAMINED_MOST];
 	size_t inquiry_count;
-	bool once; /* the cluster is read once; `asker` reads each answer once in any case */
-	bool joined; /* a cluster has been joined */
-	bool given_up;
 };
 
-static void services_take_answers(void *user);
+static void services_prepare(void *owner);
+static void services_ended(void *owner);
+
+static struct services_node *services_find_node(const struct services_asked *asked,
+						const char *name)
+{
+	for (size_t i = 0; i < asked->count; i++) {
+		if (same_text(asked->nodes[i]->name, name))
+			return asked->nodes[i];
+	}
+	return NULL;
+}
 
 static void services_drop_nodes(struct services_asked *asked)
 {
 	for (size_t i = 0; i < asked->count; i++) {
-		struct services_node *node = &asked->nodes[i];
-		poller_free(node->poller);
-		section_unref(node->section);
+		struct services_node *node = asked->nodes[i];
+		query_remove(&node->query);
 		free(node->subject);
+		free(node);
 	}
 	free(asked->nodes);
 	asked->nodes = NULL;
@@ -114,7 +104,6 @@ static void services_drop_nodes(struct services_asked *asked)
 static void services_free(void *user)
 {
 	struct services_asked *asked = user;
-	timer_stop(&asked->asker.timer);
 	services_drop_nodes(asked);
 	service_notes_free(asked->notes);
 	arena_free(asked->suspects_arena);
@@ -141,7 +130,7 @@ static bool services_find_host(const struct services_asked *asked, const char *h
 	*host = NULL;
 	if (c->services != NULL)
 		return true;
-	if (node_hosts_find(asked->asker.polling.gate, node, host))
+	if (node_hosts_find(asked->scheduler->polling.gate, node, host))
 		return true;
 	*host = services_find_among(c->pacemaker.hosts, c->pacemaker.host_count, node);
 	if (*host == NULL)
@@ -168,36 +157,39 @@ static bool services_find_login(const struct services_asked *asked, const char *
 	return *host != NULL;
 }
 
-static void services_add_node(struct services_asked *asked, const char *name, const char *host)
+static struct services_node *services_add_node(struct services_asked *asked, const char *name,
+					       const char *host)
 {
-	const char **hosts = arena_array(asked->arena, 1, sizeof(*hosts));
-	hosts[0] = arena_strdup(asked->arena, host);
-	asked->nodes = xreallocarray(asked->nodes, asked->count + 1, sizeof(*asked->nodes));
-	asked->nodes[asked->count++] = (struct services_node){
-		.name = arena_strdup(asked->arena, name),
-		.hosts = host == NULL ? NULL : hosts,
-	};
+	static const struct query_ops ops = { .prepare = services_prepare,
+					      .ended = services_ended };
+	struct services_node *node = xcalloc(1, sizeof(*node));
+	query_add(asked->scheduler, &node->query,
+		  asked->options.all ? QUERY_LISTENERS : QUERY_SERVICES, &ops, node);
+	query_want(&node->query, asked->options.all);
+	node->asked = asked;
+	node->query.target = node->name = arena_strdup(asked->arena, name);
+	node->host = arena_strdup(asked->arena, host);
+	asked->nodes =
+		xreallocarray(asked->nodes, asked->count + 1, sizeof(struct services_node *));
+	asked->nodes[asked->count++] = node;
+	return node;
 }
 
 static void services_add_host_list(struct services_asked *asked, const char *const *hosts,
 				   size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (FIND_BY(asked->nodes, asked->count, name, host_name(hosts[i])) == NULL)
+		if (services_find_node(asked, host_name(hosts[i])) == NULL)
 			services_add_node(asked, host_name(hosts[i]), hosts[i]);
 	}
 }
 
 struct services_asked *services_new(const struct services_options *options,
-				    const struct poller_options *polling)
+				    struct query_scheduler *scheduler)
 {
 	struct services_asked *asked = xcalloc(1, sizeof(*asked));
 	asked->options = *options;
-	follow_up_init(&asked->asker, polling, services_take_answers, asked);
-	asked->asker.polling.tap = (struct document_hook){ .document = NULL };
-	asked->once = polling->once;
-	if (asked->once)
-		asked->asker.polling.timeout_ms = ONCE_TIMEOUT_MS;
+	asked->scheduler = scheduler;
 	asked->arena = arena_new();
 	asked->notes = service_notes_new(cluster_settings_name(options->cluster));
 	if (!options->all)
@@ -417,111 +409,78 @@ static char *services_question(const struct services_asked *asked, const struct 
 	return question.text.data;
 }
 
-static void services_ask(struct services_asked *asked, struct services_node *node, char *question)
+static void services_prepare(void *owner)
 {
-	poller_free(node->poller);
+	struct services_node *node = owner;
+	const struct services_asked *asked = node->asked;
+	const struct services_options *options = &asked->options;
 	free(node->subject);
-	node->subject = question;
-	node->asked_down = node->down;
-	node->questions++;
-	bool here = node->hosts == NULL;
-	const char *folder = asked->options.cluster->services;
-	const struct discovered item = {
-		.source = {
-			.kind = folder != NULL ? SOURCE_FILE : here ? SOURCE_LOCAL : SOURCE_SSH,
-			.target = folder == NULL ? NULL
-						 : arena_printf(asked->arena, "%s/" SERVICES_FILE "%s",
-								folder, node->name),
-			.section = SECTION_SERVICES,
-			.name = node->name,
-			.spec = here ? "local" : node->hosts[0],
-			.hosts = node->hosts,
-			.host_count = here ? 0 : 1,
-			.host = here ? NULL : node->hosts[0],
-			.node = here || asked->options.all ? NULL : node->name,
-			.gate = asked->asker.polling.gate,
-			.helper = here ? asked->options.helper : SERVICES_HELPER,
-			.subject = node->subject,
-		},
+	node->subject = options->all ? xstrdup("all")
+				     : services_question(asked, joiner_cluster(options->joiner),
+							 node->name);
+	struct source source = {
+		.kind = SOURCE_LOCAL,
+		.section = SECTION_SERVICES,
+		.name = node->name,
+		.spec = text_or(node->host, "local"),
+		.helper = options->helper,
+		.subject = text_or(node->subject, ""),
 	};
-	node->poller = poller_new(&item, &asked->asker.polling);
-	node->running = true;
-	poller_read(node->poller);
-}
-
-/* Whether a node is to be asked now: rarely, at once if another server is down there, and again while one is. */
-static bool services_is_due(const struct services_asked *asked, const struct services_node *node)
-{
-	int64_t age_ms = clock_mono_ms() - node->asked_ms;
-	if (node->running || (asked->options.idle && asked->wanted == NULL))
-		return false;
-	if (asked->once)
-		return node->asked_ms == 0
-			       ? node->down != 0 || asked->wanted != NULL
-			       : node->down != 0 && node->down != node->asked_down &&
-					 node->failures == 0 && node->questions < ONCE_QUESTIONS;
-	if (node->asked_ms == 0 || node->down != node->asked_down)
-		return true;
-	int64_t most_ms = collector_for(SECTION_SERVICES)->interval_ms;
-	int64_t first_ms = node->failures > 0 || node->down != 0 ? AGAIN_MS : most_ms;
-	return age_ms >= timer_backoff_ms(first_ms, most_ms, node->failures);
-}
-
-static void services_ask_due(struct services_asked *asked, const struct cluster *cluster)
-{
-	size_t running = 0;
-	for (size_t i = 0; i < asked->count; i++)
-		running += asked->nodes[i].running;
-	for (size_t i = 0; i < asked->count && running < RUNNING_MAX; i++) {
-		struct services_node *node = &asked->nodes[i];
-		if (asked->given_up || !services_is_due(asked, node))
-			continue;
-		char *question = cluster == NULL ? xstrdup("all")
-						 : services_question(asked, cluster, node->name);
-		/* It stays due: at socket level "user", the addresses come after the statistics. */
-		if (question == NULL)
-			continue;
-		node->asked_ms = clock_mono_ms();
-		services_ask(asked, node, question);
-		running++;
+	if (options->cluster->services != NULL) {
+		source.kind = SOURCE_FILE;
+		source.target = arena_printf(asked->arena, "%s/" SERVICES_FILE "%s",
+					     options->cluster->services, node->name);
+	} else if (node->host != NULL) {
+		source_set_host(&source, &node->host, asked->scheduler->polling.gate);
+		source.node = options->all ? NULL : node->name;
+		source.helper = SERVICES_HELPER;
 	}
+	query_set_source(&node->query, &source, false);
 }
 
-/* Replaces the likely host of a node with the one that has answered. */
-static void services_note_host(struct services_asked *asked, struct services_node *node)
+static void services_ended(void *owner)
 {
+	struct services_node *node = owner;
+	const struct services_asked *asked = node->asked;
 	const char *host;
-	if (node->hosts == NULL || !node_hosts_find(asked->asker.polling.gate, node->name, &host) ||
-	    same_text(host, node->hosts[0]))
+	query_publish(asked->scheduler);
+	/* Answers from files are of no live cluster, and are not noted. */
+	if (node->query.status.state == FETCH_FAILED || asked->options.cluster->services != NULL)
 		return;
-	const char **hosts = arena_array(asked->arena, 1, sizeof(*hosts));
-	hosts[0] = arena_strdup(asked->arena, host);
-	node->hosts = host == NULL ? NULL : hosts;
+	/* The host that has responded replaces the likely one. */
+	if (node->host != NULL &&
+	    node_hosts_find(asked->scheduler->polling.gate, node->name, &host) &&
+	    !same_text(host, node->host))
+		node->host = arena_strdup(asked->arena, host);
+	service_notes_take(asked->notes, node->name, node->query.answer->data.services,
+			   clock_wall_ms());
 }
 
-/* Takes the answers of all questions that have ended. Some may have failed at once. */
-static void services_take_answers(void *user)
+/* At socket level "user", the servers' addresses come after the statistics. */
+static bool services_has_question(const struct services_asked *asked, const struct cluster *cluster,
+				  const char *name)
 {
-	struct services_asked *asked = user;
-	for (size_t i = 0; i < asked->count; i++) {
-		struct services_node *node = &asked->nodes[i];
-		if (!node->running || poller_is_reading(node->poller))
-			continue;
-		node->running = false;
-		const struct snapshot_source answer = poller_source(node->poller);
-		node->status = answer.status;
-		node->failures = answer.section == NULL ? node->failures + 1 : 0;
-		if (answer.section == NULL)
-			continue;
-		section_unref(node->section);
-		node->section = answer.section;
-		services_note_host(asked, node);
-		/* Answers from a folder are of no live cluster, and are not noted. */
-		if (asked->options.cluster->services == NULL)
-			service_notes_take(asked->notes, node->name, answer.section->data.services,
-					   clock_wall_ms());
+	const struct cluster_node *node = cluster_node_find(cluster, name);
+	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
+		if (service_can_ask(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR]))
+			return true;
 	}
-	asked->asker.changed(asked->asker.user);
+	return FIND_BY(asked->inquiries, asked->inquiry_count, node, name) != NULL;
+}
+
+/* A service that is down may be on its way back, so its node is queried as after a failure. */
+static void services_want_node(struct services_node *node, const struct cluster *cluster)
+{
+	const struct services_asked *asked = node->asked;
+	const struct query_kind *kind = &query_kinds[QUERY_SERVICES];
+	const bool is_needless =
+		asked->options.idle || (asked->scheduler->polling.once && node->down == 0);
+	uint64_t key = node->down == 0 ? KEY_HEALTHY : node->down;
+	if ((is_needless && asked->wanted == NULL) ||
+	    !services_has_question(asked, cluster, node->name))
+		key = 0;
+	query_set_interval(&node->query, node->down == 0 ? kind->interval_ms : kind->retry_ms);
+	query_want(&node->query, key);
 }
 
 /* Makes a new list of nodes if those that can be asked have changed. */
@@ -573,9 +532,9 @@ static void services_follow_servers(const struct services_asked *asked,
 				    const struct cluster *cluster)
 {
 	for (size_t i = 0; i < asked->count; i++) {
-		asked->nodes[i].down = 0;
+		asked->nodes[i]->down = 0;
 		if (asked->suspect_count > 0)
-			services_follow_suspects(asked, cluster, &asked->nodes[i]);
+			services_follow_suspects(asked, cluster, asked->nodes[i]);
 	}
 	for (size_t i = 0; i < cluster->odd_proxy_count; i++) {
 		const struct cluster_proxy *proxy = &cluster->proxies[cluster->odd_proxies[i]];
@@ -583,7 +542,7 @@ static void services_follow_servers(const struct services_asked *asked,
 		    proxy->node == CLUSTER_NONE)
 			continue;
 		struct services_node *node =
-			FIND_BY(asked->nodes, asked->count, name, cluster->nodes[proxy->node].name);
+			services_find_node(asked, cluster->nodes[proxy->node].name);
 		if (node == NULL)
 			continue;
 		/* A standby is DOWN before and after it dies: only the result of its check changes. */
@@ -608,13 +567,10 @@ static void services_follow_inquiries(struct services_asked *asked)
 	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
 	for (size_t i = 0; i < asked->inquiry_count; i++) {
 		const struct inquiry *inquiry = &asked->inquiries[i];
-		struct services_node *node =
-			FIND_BY(asked->nodes, asked->count, name, inquiry->node);
+		struct services_node *node = services_find_node(asked, inquiry->node);
 		const char *host;
-		if (node == NULL && services_find_host(asked, here, inquiry->node, &host)) {
-			services_add_node(asked, inquiry->node, host);
-			node = &asked->nodes[asked->count - 1];
-		}
+		if (node == NULL && services_find_host(asked, here, inquiry->node, &host))
+			node = services_add_node(asked, inquiry->node, host);
 		if (node != NULL)
 			node->down = hash_text(node->down, inquiry->question) | 1;
 	}
@@ -623,11 +579,11 @@ static void services_follow_inquiries(struct services_asked *asked)
 static void services_joined(void *user, const struct cluster *cluster)
 {
 	struct services_asked *asked = user;
-	asked->joined = true;
 	services_follow_nodes(asked, cluster);
 	services_follow_servers(asked, cluster);
 	services_follow_inquiries(asked);
-	services_ask_due(asked, cluster);
+	for (size_t i = 0; i < asked->count; i++)
+		services_want_node(asked->nodes[i], cluster);
 }
 
 void services_want(struct services_asked *asked, const char *word)
@@ -636,14 +592,11 @@ void services_want(struct services_asked *asked, const char *word)
 	asked->key = 0;
 }
 
-static bool services_tick(void *user, const struct cluster *cluster)
+static void services_tick(void *user, const struct cluster *cluster)
 {
 	struct services_asked *asked = user;
-	if (asked->key == 0 && asked->joined && cluster != NULL)
+	if (asked->key == 0 && cluster != NULL)
 		services_joined(asked, cluster);
-	else if (asked->joined && cluster != NULL)
-		services_ask_due(asked, cluster);
-	return false;
 }
 
 static void services_publish(void *user, struct snapshot *snapshot)
@@ -651,55 +604,29 @@ static void services_publish(void *user, struct snapshot *snapshot)
 	const struct services_asked *asked = user;
 	snapshot_add_services(snapshot, asked->count);
 	for (size_t i = 0; i < asked->count; i++) {
-		const struct services_node *node = &asked->nodes[i];
+		const struct services_node *node = asked->nodes[i];
 		snapshot->services[i] = (struct snapshot_source){
 			.name = node->name,
-			.host = node->hosts == NULL ? NULL : node->hosts[0],
+			.host = node->host,
 			.section_kind = SECTION_SERVICES,
-			.section = node->section == NULL ? NULL : section_ref(node->section),
-			.status = node->status,
+			.section =
+				node->query.answer == NULL ? NULL : section_ref(node->query.answer),
+			.status = node->query.status,
 		};
 	}
 }
 
-bool services_are_asked(const struct services_asked *asked)
-{
-	if (asked == NULL || asked->given_up)
-		return false;
-	for (size_t i = 0; i < asked->count; i++) {
-		if (asked->nodes[i].running)
-			return true;
-	}
-	return timer_runs(&asked->asker.timer);
-}
-
 bool services_are_wanted(const struct services_asked *asked)
 {
-	return asked != NULL && asked->wanted != NULL && !asked->given_up &&
-	       (asked->key == 0 || services_are_asked(asked));
-}
-
-static void services_give_up(void *user, UNUSED const char *reason)
-{
-	struct services_asked *asked = user;
-	asked->given_up = true;
+	return asked != NULL && asked->wanted != NULL &&
+	       (asked->key == 0 || query_is_awaited(asked->scheduler, QUERY_SERVICES));
 }
 
 const struct follow_up_kind services_follow_up = {
 	.publish = services_publish,
 	.joined = services_joined,
 	.tick = services_tick,
-	.give_up = services_give_up,
 	.free = services_free,
 };
 
-static bool services_note_all(void *user, UNUSED const struct cluster *cluster)
-{
-	services_ask_due(user, NULL);
-	return false;
-}
-
-const struct follow_up_kind services_noting_follow_up = {
-	.tick = services_note_all,
-	.free = services_free,
-};
+const struct follow_up_kind services_noting_follow_up = { .free = services_free };

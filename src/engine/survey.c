@@ -7,10 +7,8 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
-#include "base/clock.h"
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -22,12 +20,7 @@
 #include "engine/survey_report.h"
 #include "model/bundle.h"
 
-#define TIMEOUT_MS ((int64_t)20000)
 #define ANSWER_MAX ((size_t)4 << 20)
-
-/* A host is queried again after this time, or sooner if it has failed or has no HAProxy yet. */
-#define AGAIN_MS      ((int64_t)60000)
-#define AGAIN_SOON_MS ((int64_t)10000)
 
 /* Sources are never removed, so sockets whose paths keep changing must not add them forever. */
 #define SOCKETS_MAX 64
@@ -42,9 +35,8 @@ struct survey_host {
 
 	struct request request;
 	struct vec argv; /* const char * */
-	struct io_job *job; /* NULL: no query is under way */
+	struct query query;
 	struct bytes answer;
-	int64_t due_ms; /* monotonic: the next query */
 	bool answered; /* the first query has ended, in whatever way */
 	bool is_current; /* the last query succeeded, so the next one matters only after a change */
 	enum survey_sudo sudo;
@@ -64,7 +56,7 @@ struct survey_host {
 
 struct survey {
 	struct survey_options options;
-	struct poller_options polling;
+	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct vec hosts; /* struct survey_host * */
 	bool finds_haproxy;
@@ -73,12 +65,15 @@ struct survey {
 	size_t placeholder_count;
 	bool is_settled; /* every listed host has reported once */
 	bool is_off[SECTION_KIND_COUNT]; /* `absent` was called */
-	bool given_up;
 	const struct survey_host *node; /* whose dialect counts, or NULL */
 };
 
+static void survey_query(void *owner);
+static void survey_ended(void *owner);
+
 static struct survey_host *survey_get_host(struct survey *survey, const char *name)
 {
+	static const struct query_ops ops = { .start = survey_query, .ended = survey_ended };
 	VEC_FOREACH (struct survey_host *, known, &survey->hosts) {
 		if (same_or_none((*known)->name, name))
 			return *known;
@@ -86,10 +81,12 @@ static struct survey_host *survey_get_host(struct survey *survey, const char *na
 	struct survey_host *host = arena_alloc(survey->arena, sizeof(*host));
 	*host = (struct survey_host){ .survey = survey, .name = arena_strdup(survey->arena, name) };
 	host->request = (struct request){ .host = host->name,
-					  .gate = survey->polling.gate,
-					  .timeout_ms = TIMEOUT_MS,
+					  .gate = survey->scheduler->polling.gate,
 					  .max_bytes = ANSWER_MAX,
 					  .answer = &host->answer };
+	query_add(survey->scheduler, &host->query, QUERY_SURVEY, &ops, host);
+	query_want(&host->query, 1);
+	host->query.target = name == NULL ? NULL : host_name(host->name);
 	VEC_PUSH(&survey->hosts, struct survey_host *, host);
 	return host;
 }
@@ -162,7 +159,7 @@ static void survey_add_socket(struct survey_host *host, const char *socket,
 			.host_count = 1,
 			.host = host->name,
 			.surveyed = true,
-			.gate = survey->polling.gate,
+			.gate = survey->scheduler->polling.gate,
 			.helper = HAPROXY_HELPER,
 			.sudo = host->sudo == SUDO_WORKS,
 			.is_sudoer = host->sudo == SUDO_WORKS,
@@ -281,24 +278,24 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 		survey_take_haproxy(host, report);
 }
 
-/* `failure` is NULL if the host has reported. */
-static void survey_end_query(struct survey_host *host, const char *failure)
+static void survey_ended(void *owner)
 {
-	const struct survey *survey = host->survey;
-	host->job = NULL;
+	struct survey_host *host = owner;
+	const struct query_kind *kind = &query_kinds[QUERY_SURVEY];
+	const bool finds_haproxy = host->is_listed && host->survey->finds_haproxy;
 	host->answered = true;
-	host->is_current = failure == NULL;
-	host->due_ms = clock_mono_ms() + (host->sockets.count > 0 ? AGAIN_MS : AGAIN_SOON_MS);
+	host->is_current = host->query.status.state == FETCH_OK;
+	query_want(&host->query, finds_haproxy || !host->reported);
+	query_set_interval(&host->query,
+			   host->sockets.count > 0 ? kind->interval_ms : kind->retry_ms);
 	/* A host that is known to have no HAProxy does not get one by failing. */
-	if (failure != NULL && host->is_listed && survey->finds_haproxy && !host->reported)
-		survey_note_trouble(host,
-				    (struct discovered){ .reason = failure, .expected = true });
+	if (finds_haproxy && !host->is_current && !host->reported)
+		survey_note_trouble(host, (struct discovered){ .reason = host->query.status.reason,
+							       .expected = true });
 	if (host->is_listed)
 		survey_settle(host->survey);
-	survey->polling.changed(survey->polling.user);
+	query_publish(host->survey->scheduler);
 }
-
-static void survey_query(struct survey_host *host);
 
 static bool survey_needs_root(const struct survey_report *report)
 {
@@ -336,7 +333,7 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 	struct survey_report report;
 	struct error err;
 	if (same_text(host->answer.data, CHANNEL_UNCHANGED)) {
-		survey_end_query(host, NULL);
+		query_end(&host->query, NULL, false);
 		return;
 	}
 	struct arena *arena = arena_new();
@@ -348,11 +345,11 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 	const bool is_repeated = survey_switch_sudo(host, outcome, ok ? &report : NULL);
 	if (ok && !is_repeated)
 		survey_take_report(host, &report);
-	host->job = NULL;
 	if (is_repeated || survey_lacks_volumes(host))
 		survey_query(host);
 	else
-		survey_end_query(host, ok ? NULL : err.text);
+		query_end(&host->query, ok ? NULL : err.text,
+			  outcome->transport == TRANSPORT_TIMEOUT);
 	arena_free(arena);
 }
 
@@ -385,16 +382,12 @@ static void survey_prepare(struct survey_host *host)
 	bytes_reset(&host->answer);
 }
 
-static void survey_query(struct survey_host *host)
+static void survey_query(void *owner)
 {
 	static const struct io_callbacks callbacks = { .done = survey_on_answer };
-	struct error err;
-	if (host->job != NULL || host->survey->given_up)
-		return;
+	struct survey_host *host = owner;
 	survey_prepare(host);
-	host->job = io_start(host->survey->polling.io, &host->request, &callbacks, host, &err);
-	if (host->job == NULL)
-		survey_end_query(host, err.text);
+	query_send(&host->query, &host->request, &callbacks);
 }
 
 static void survey_list_hosts(struct survey *survey, const struct source *source)
@@ -407,12 +400,13 @@ static void survey_list_hosts(struct survey *survey, const struct source *source
 	}
 }
 
-struct survey *survey_new(const struct survey_options *options,
-			  const struct poller_options *polling)
+struct survey *survey_new(const struct survey_options *options, struct query_scheduler *scheduler)
 {
 	const struct cluster_settings *cluster = options->cluster;
 	struct survey *survey = xcalloc(1, sizeof(*survey));
-	*survey = (struct survey){ .options = *options, .polling = *polling, .arena = arena_new() };
+	*survey = (struct survey){ .options = *options,
+				   .scheduler = scheduler,
+				   .arena = arena_new() };
 	survey_list_hosts(survey, &cluster->pacemaker);
 	survey_list_hosts(survey, &cluster->corosync);
 	for (size_t i = 0; i < cluster->haproxy_count; i++)
@@ -443,13 +437,6 @@ enum dialect survey_dialect(const struct survey *survey, enum dialect chosen)
 	return chosen == DIALECT_PCS && node->has_pcs_0_10 ? DIALECT_PCS_0_10 : chosen;
 }
 
-static void survey_start(void *asked)
-{
-	const struct survey *survey = asked;
-	VEC_FOREACH (struct survey_host *, host, &survey->hosts)
-		survey_query(*host);
-}
-
 static void survey_add_volumes(struct survey *survey, const struct cib_storage *storage)
 {
 	struct vec *known = &survey->volumes;
@@ -471,10 +458,8 @@ static void survey_follow_bundles(struct survey *survey, const struct cib *cib)
 			survey_add_volumes(survey, r->storage);
 	}
 	VEC_FOREACH (struct survey_host *, host, &survey->hosts) {
-		if (!survey_lacks_volumes(*host))
-			continue;
-		(*host)->answered = false;
-		survey_query(*host);
+		if (survey_lacks_volumes(*host))
+			query_repeat(&(*host)->query, 0);
 	}
 }
 
@@ -492,45 +477,8 @@ static void survey_follow(void *asked, const struct snapshot *snapshot)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
 			continue;
-		struct survey_host *host = survey_get_host(survey, source->host);
-		survey->node = host;
-		if (!host->answered)
-			survey_query(host);
+		survey->node = survey_get_host(survey, source->host);
 		return;
-	}
-}
-
-static bool survey_tick(void *asked, UNUSED const struct cluster *cluster)
-{
-	const struct survey *survey = asked;
-	if (survey->polling.once)
-		return false;
-	VEC_FOREACH (struct survey_host *, each, &survey->hosts) {
-		struct survey_host *host = *each;
-		bool is_watched = !host->reported || (host->is_listed && survey->finds_haproxy);
-		if (is_watched && host->answered && clock_mono_ms() >= host->due_ms)
-			survey_query(host);
-	}
-	return false;
-}
-
-static bool survey_is_awaited(const void *asked, UNUSED const struct snapshot *snapshot)
-{
-	const struct survey *survey = asked;
-	VEC_FOREACH (struct survey_host *const, host, &survey->hosts) {
-		if (!(*host)->answered && !survey->given_up)
-			return true;
-	}
-	return false;
-}
-
-static void survey_give_up(void *asked, UNUSED const char *reason)
-{
-	struct survey *survey = asked;
-	survey->given_up = true;
-	VEC_FOREACH (struct survey_host *, host, &survey->hosts) {
-		io_cancel((*host)->job);
-		(*host)->job = NULL;
 	}
 }
 
@@ -540,7 +488,7 @@ void survey_free(struct survey *survey)
 		return;
 	VEC_FOREACH (struct survey_host *, each, &survey->hosts) {
 		struct survey_host *host = *each;
-		io_cancel(host->job);
+		query_remove(&host->query);
 		bytes_done(&host->answer);
 		vec_done(&host->argv);
 		vec_done(&host->sockets);
@@ -552,10 +500,4 @@ void survey_free(struct survey *survey)
 	free(survey);
 }
 
-const struct follow_up_kind survey_follow_up = {
-	.start = survey_start,
-	.follow = survey_follow,
-	.tick = survey_tick,
-	.is_awaited = survey_is_awaited,
-	.give_up = survey_give_up,
-};
+const struct follow_up_kind survey_follow_up = { .follow = survey_follow };

@@ -30,8 +30,7 @@ struct survey_options {
 };
 
 /* Asks nothing yet. */
-struct survey *survey_new(const struct survey_options *options,
-			  const struct poller_options *polling);
+struct survey *survey_new(const struct survey_options *options, struct query_scheduler *scheduler);
 
 /* Not part of the follow-up: pollers borrow its strings, so it has to outlive them. NULL is fine. */
 void survey_free(struct survey *survey);

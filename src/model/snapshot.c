@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/mem.h"
 #include "base/text.h"
 
@@ -148,6 +149,26 @@ void snapshot_add_network(struct snapshot *snapshot, const char *name, const cha
 	};
 }
 
+void snapshot_add_unanswered(struct snapshot *snapshot, const char *query, const char *target,
+			     const char *reason)
+{
+	const struct snapshot_source *source =
+		snapshot_source_find(snapshot, text_or(target, ""), 0);
+	struct bytes note = { 0 };
+	if (source != NULL)
+		target = NULL;
+	for (size_t i = 0; source == NULL && i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].status.state == FETCH_OK)
+			source = &snapshot->sources[i];
+	}
+	bytes_printf(&note, "%s%s%s: %s", query, target == NULL ? "" : " of ", text_or(target, ""),
+		     reason);
+	snapshot->unanswered = xreallocarray(snapshot->unanswered, snapshot->unanswered_count + 1,
+					     sizeof(*snapshot->unanswered));
+	snapshot->unanswered[snapshot->unanswered_count++] =
+		(struct unanswered){ source, note.data };
+}
+
 struct snapshot *snapshot_ref(struct snapshot *snapshot)
 {
 	assert(snapshot->refs > 0);
@@ -180,6 +201,9 @@ void snapshot_unref(struct snapshot *snapshot)
 		section_unref(snapshot->addresses[i]);
 	for (size_t i = 0; i < snapshot->network_count; i++)
 		section_unref(snapshot->network[i].section);
+	for (size_t i = 0; i < snapshot->unanswered_count; i++)
+		free(snapshot->unanswered[i].note);
+	free(snapshot->unanswered);
 	free(snapshot->logins.items);
 	free(snapshot->network);
 	free(snapshot->addresses);

@@ -247,6 +247,12 @@ void losses_done(struct losses *losses);
 /* The same once more, with references of its own. */
 struct losses losses_copy(const struct losses *losses);
 
+/* A follow-up query that has no current answer. */
+struct unanswered {
+	const struct snapshot_source *source; /* the one in whose notes it is shown */
+	char *note; /* "file systems of node2: timed out after 8s" */
+};
+
 /* What the operator permits `holter fix --yes` beyond its allow list. */
 struct permits {
 	const char *safe_to_restart; /* backends, resources, units and containers: "a,b"; or NULL */
@@ -299,6 +305,8 @@ struct snapshot {
 	struct section **addresses;
 	size_t address_count;
 	struct own_fault own_faults[OWN_TASK_COUNT];
+	struct unanswered *unanswered;
+	size_t unanswered_count;
 	bool is_job_orphaned; /* the process that ran the cluster's job was on this host, and is gone */
 };
 
@@ -340,6 +348,11 @@ void snapshot_add_services(struct snapshot *snapshot, size_t count);
 /* Appends a network document and takes a reference to it. `section` and `host` may be NULL; the strings are borrowed. */
 void snapshot_add_network(struct snapshot *snapshot, const char *name, const char *host,
 			  struct section *section);
+
+/* Notes a query at the source that `target` names, or else at the first one that is responding.
+ * `target` may also be a node, or NULL. */
+void snapshot_add_unanswered(struct snapshot *snapshot, const char *query, const char *target,
+			     const char *reason);
 
 struct snapshot *snapshot_ref(struct snapshot *snapshot);
 void snapshot_unref(struct snapshot *snapshot); /* NULL is fine */

@@ -16,6 +16,7 @@
 #include "engine/list.h"
 #include "model/names.h"
 #include "support/builder.h"
+#include "support/fake_io.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -187,45 +188,36 @@ static void a_server_that_is_named_as_a_node_needs_no_address(UNUSED void **stat
 	cluster_free(cluster);
 }
 
-/* Names that are looked up, on a real loop. */
+/* Names that are looked up, on the fake clock. */
 struct asking {
-	struct poller_options options;
+	struct fake_io *fake;
+	struct query_scheduler scheduler;
 	struct source source;
 	struct addresses_asked *asked;
 	struct cluster *cluster; /* with a server whose address is nobody's */
 };
 
-static void round_ended(void *user)
-{
-	struct asking *a = user;
-	qb_loop_stop(a->options.loop);
-}
-
 static void asking_begin(struct asking *a, enum source_kind kind)
 {
-	struct builder *b = builder_members("ctl1", NULL);
+	struct builder *b =
+		builder_members("ctl1", "c2", "c3", "c4", "c5", "c6", "c7", "c8", "c9", NULL);
 	builder_haproxy(b, "lb");
 	server(b, "web1", "10.2.0.1:80");
 	*a = (struct asking){
-		.options = { .loop = qb_loop_create(),
-			     .interval_ms = -1,
-			     .timeout_ms = -1,
-			     .once = true,
-			     .changed = round_ended,
-			     .user = a },
+		.fake = fake_io_new(),
 		.source = { .kind = kind, .section = SECTION_PACEMAKER, .name = "pacemaker" },
 		.cluster = builder_join(b, NULL, 0),
 	};
-	a->options.io = io_new(a->options.loop, true);
-	a->asked = addresses_new(&a->source, &a->options);
+	query_start_alone(&a->scheduler, fake_io_get(a->fake));
+	a->scheduler.polling.once = true;
+	a->asked = addresses_new(&a->source, &a->scheduler);
 }
 
 static void asking_end(struct asking *a)
 {
 	addresses_follow_up.free(a->asked);
 	cluster_free(a->cluster);
-	io_free(a->options.io);
-	qb_loop_destroy(a->options.loop);
+	fake_io_free(a->fake);
 }
 
 static void what_is_given_up_begins_no_round(UNUSED void **state)
@@ -233,47 +225,46 @@ static void what_is_given_up_begins_no_round(UNUSED void **state)
 	struct asking a;
 	asking_begin(&a, SOURCE_LOCAL);
 	addresses_follow_up.joined(a.asked, a.cluster);
-	assert_true(addresses_are_asked(a.asked));
+	assert_false(query_is_settled(&a.scheduler));
 	asking_end(&a);
 
 	asking_begin(&a, SOURCE_LOCAL);
-	addresses_follow_up.give_up(a.asked, "no answer");
+	query_give_up(&a.scheduler, "no answer");
 	addresses_follow_up.joined(a.asked, a.cluster);
-	assert_false(addresses_are_asked(a.asked));
+	assert_true(query_is_settled(&a.scheduler));
+	asking_end(&a);
+}
+
+static void a_dead_name_server_costs_one_timeout(UNUSED void **state)
+{
+	struct asking a;
+	asking_begin(&a, SOURCE_LOCAL);
+	fake_io_reply(a.fake, "getent", (struct fake_reply){ .delay_ms = FAKE_IO_NEVER });
+	addresses_follow_up.joined(a.asked, a.cluster);
+	fake_io_advance(a.fake, 2999);
+	assert_false(query_is_settled(&a.scheduler));
+	fake_io_advance(a.fake, 1);
+	assert_true(query_is_settled(&a.scheduler));
+	assert_int_equal(fake_io_count(a.fake, "getent"), 4);
 	asking_end(&a);
 }
 
 /* What is asked may be elsewhere by the time that a round begins. */
 static void names_are_looked_up_where_the_source_is_by_now(UNUSED void **state)
 {
-	char folder[] = "/tmp/holter-addresses-XXXXXX";
-	char tool[64];
 	struct asking a;
-	assert_non_null(mkdtemp(folder));
-	snprintf(tool, sizeof(tool), "%s/getent", folder);
-	FILE *out = fopen(tool, "w");
-	assert_non_null(out);
-	fputs("#!/bin/sh\necho '10.2.0.1 STREAM ctl1'\n", out);
-	assert_int_equal(fclose(out), 0);
-	assert_int_equal(chmod(tool, 0755), 0);
-	char *path = xstrdup(getenv("PATH"));
-	setenv("PATH", folder, 1);
-
 	asking_begin(&a, SOURCE_EXEC);
+	fake_io_reply(a.fake, "getent*ctl1",
+		      (struct fake_reply){ .output = "10.2.0.1 STREAM ctl1\n" });
 	a.source.kind = SOURCE_LOCAL;
 	addresses_follow_up.joined(a.asked, a.cluster);
-	qb_loop_run(a.options.loop);
+	fake_io_advance(a.fake, 0);
 	struct snapshot *snapshot = snapshot_new(0);
 	addresses_follow_up.publish(a.asked, snapshot);
 	assert_int_equal(snapshot->address_count, 1);
 	assert_string_equal(snapshot->addresses[0]->data.addresses->items[0], "10.2.0.1");
 	snapshot_unref(snapshot);
 	asking_end(&a);
-
-	setenv("PATH", path, 1);
-	free(path);
-	unlink(tool);
-	assert_int_equal(rmdir(folder), 0);
 }
 
 int main(void)
@@ -286,6 +277,7 @@ int main(void)
 		cmocka_unit_test(an_address_that_a_resource_brings_along_is_no_nodes_own),
 		cmocka_unit_test(a_server_that_is_named_as_a_node_needs_no_address),
 		cmocka_unit_test(what_is_given_up_begins_no_round),
+		cmocka_unit_test(a_dead_name_server_costs_one_timeout),
 		cmocka_unit_test(names_are_looked_up_where_the_source_is_by_now),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -22,6 +22,7 @@
 #include "engine/logged_reasons.h"
 #include "model/day.h"
 #include "model/problem.h"
+#include "support/fake_io.h"
 #include "support/io_run.h"
 #include "support/test.h"
 
@@ -172,7 +173,7 @@ static bool is_taken(void *user)
 }
 
 /* Reads the earlier events from a script that runs in place of holter. */
-static struct taken taken_from(struct io_run *run, const char *script, int64_t timeout_ms)
+static struct taken taken_from(struct io_run *run, const char *script)
 {
 	const struct source pacemaker = { .kind = SOURCE_LOCAL };
 	const struct cluster_settings cluster = { 0 };
@@ -182,12 +183,30 @@ static struct taken taken_from(struct io_run *run, const char *script, int64_t t
 	write_file(path, script, strlen(script), 0755);
 	setenv("HOLTER_STARTED_BY", path, 1);
 	program_begin();
-	struct earlier_events *events = earlier_events_new(run->io, &pacemaker, &cluster, NULL,
-							   "24h", timeout_ms, take, &taken);
+	struct query_scheduler scheduler;
+	query_start_alone(&scheduler, run->io);
+	struct earlier_events *events = earlier_events_new(&scheduler, QUERY_EVENTS, &pacemaker,
+							   &cluster, NULL, "24h", take, &taken);
 	assert_non_null(events);
 	run_until(run, is_taken, &taken);
 	assert_true(earlier_events_is_done(events));
 	earlier_events_free(events);
+	return taken;
+}
+
+static struct taken taken_from_hung(void)
+{
+	const struct cluster_settings cluster = { 0 };
+	struct taken taken = { 0 };
+	struct query_scheduler scheduler;
+	struct fake_io *fake = fake_io_new();
+	query_start_alone(&scheduler, fake_io_get(fake));
+	fake_io_reply(fake, "events", (struct fake_reply){ .delay_ms = FAKE_IO_NEVER });
+	struct earlier_events *events = earlier_events_new(&scheduler, QUERY_EVENTS, NULL, &cluster,
+							   "recording", "24h", take, &taken);
+	fake_io_advance(fake, CLOCK_MINUTE_MS);
+	earlier_events_free(events);
+	fake_io_free(fake);
 	return taken;
 }
 
@@ -232,9 +251,11 @@ static void test_a_new_failure_has_the_logs_read(void **state)
 	write_file(path, script, strlen(script), 0755);
 	setenv("HOLTER_STARTED_BY", path, 1);
 	program_begin();
+	struct query_scheduler scheduler;
+	query_start_alone(&scheduler, run->io);
 	/* Failures from before the start are in the earlier events. */
 	clock_stand(now_ms - 20000);
-	struct logged_reasons *reasons = logged_reasons_new(run->io, &cluster, note, &told);
+	struct logged_reasons *reasons = logged_reasons_new(&scheduler, &cluster, note, &told);
 	clock_stand(CLOCK_UNKNOWN);
 	history_note(history, &calm, now_ms - 20000);
 	logged_reasons_tick(reasons, &pacemaker, &calm, history);
@@ -261,7 +282,7 @@ static void test_remarks_for_people_are_not_parsed(void **state)
 		 "echo 'known from 1999 on. missing: all. covered since 1999-01-01T00:00:00Z: x' "
 		 ">&2\ncat <<'END'\n%sEND\n",
 		 table);
-	struct taken taken = taken_from(*state, script, AMPLE_MS);
+	struct taken taken = taken_from(*state, script);
 	assert_int_equal(taken.count, 4);
 	assert_int_equal(taken.cover.since_ms, INT64_C(1772442000000));
 	assert_string_equal(taken.cover.text, "Pacemaker's history, mars; 1 source is missing");
@@ -276,24 +297,28 @@ static void assert_not_known(const struct taken *taken, size_t count, const char
 	assert_non_null(strstr(taken->cover.text, reason));
 }
 
-static void test_a_process_that_dies_or_hangs_is_the_reason(void **state)
+static void test_a_process_that_dies_is_the_reason(void **state)
 {
 	static const char begun[] =
 		"#!/bin/sh\ncat <<'END'\n" HEADER
 		"2026-03-02T10:05:00.000Z,start,ok,mars,desk,desk,desk started,log,d,,50,"
 		"d,desk started,,,,\nEND\nkill -9 $$\n";
-	struct taken taken = taken_from(*state, "#!/bin/sh\nkill -9 $$\n", AMPLE_MS);
+	struct taken taken = taken_from(*state, "#!/bin/sh\nkill -9 $$\n");
 	assert_not_known(&taken, 0, "killed by signal 9");
-	taken = taken_from(*state, begun, AMPLE_MS);
+	taken = taken_from(*state, begun);
 	assert_not_known(&taken, 1, "killed by signal 9");
-	taken = taken_from(*state, "#!/bin/sh\necho 'no memory' >&2\nexit 1\n", AMPLE_MS);
+	taken = taken_from(*state, "#!/bin/sh\necho 'no memory' >&2\nexit 1\n");
 	assert_not_known(&taken, 0, "no memory");
-	taken = taken_from(*state, "#!/bin/sh\nexit 1\n", AMPLE_MS);
+	taken = taken_from(*state, "#!/bin/sh\nexit 1\n");
 	assert_not_known(&taken, 0, "exit status 1");
-	taken = taken_from(*state, "#!/bin/sh\nexec sleep 600\n", 200);
-	assert_not_known(&taken, 0, "timed out after");
-	taken = taken_from(*state, "#!/bin/sh\necho hello\n", AMPLE_MS);
+	taken = taken_from(*state, "#!/bin/sh\necho hello\n");
 	assert_not_known(&taken, 0, "unknown format");
+}
+
+static void test_a_process_that_hangs_is_the_reason(UNUSED void **state)
+{
+	const struct taken taken = taken_from_hung();
+	assert_not_known(&taken, 0, "timed out after");
 }
 
 /* The recording began within the last day. */
@@ -363,74 +388,66 @@ static void count_summary(void *user)
 	++*(int *)user;
 }
 
-static bool is_read_again(void *user)
-{
-	struct day_summary *summary = user;
-	day_summary_tick(summary, 1);
-	return day_summary_get(summary)->thing_count == 1;
-}
+#define REPORT(things) \
+	"{\"schema\": \"holter-report/1\", \"to\": \"2026-03-02T10:00:00Z\", \"things\": [" things \
+	"]}"
 
-static void write_report(const char *path, const char *things)
+static void test_summaries_take_turns_and_follow_a_change(UNUSED void **state)
 {
-	char script[256];
-	snprintf(script, sizeof(script),
-		 "#!/bin/sh\necho '{\"schema\": \"holter-report/1\", \"to\": "
-		 "\"2026-03-02T10:00:00Z\", \"things\": [%s]}'\n",
-		 things);
-	write_file(path, script, strlen(script), 0755);
-}
-
-static void test_summaries_take_turns_and_follow_a_change(void **state)
-{
-	struct io_run *run = *state;
-	struct day_summary *summaries[5];
+	struct fake_io *fake = fake_io_new();
+	struct query_scheduler schedulers[5];
+	struct day_summary *summaries[ARRAY_SIZE(schedulers)];
 	int count = 0;
-	char path[128];
-	write_report(in_folder(run, "holter", path, sizeof(path)), "");
-	setenv("HOLTER_STARTED_BY", path, 1);
-	program_begin();
-	const struct day_summary_options options = {
-		.io = run->io,
+	struct day_summary_options options = {
+		.id = QUERY_DAY,
 		.path = "recording",
 		.words = (const char *const[]){ NULL },
 		.length_ms = CLOCK_DAY_MS,
-		.timeout_ms = AMPLE_MS,
-		.takes_turns = true,
 		.changed = count_summary,
 		.user = &count,
 	};
-	size_t pending[ARRAY_SIZE(summaries)];
+	fake_io_reply(fake, "report", (struct fake_reply){ REPORT(""), .delay_ms = 100 });
 	for (size_t i = 0; i < ARRAY_SIZE(summaries); i++) {
+		options.scheduler = &schedulers[i];
+		query_start_alone(options.scheduler, fake_io_get(fake));
 		summaries[i] = day_summary_new(&options);
-		pending[i] = io_pending(run->io);
 	}
-	assert_true(pending[1] > pending[0]);
-	assert_int_equal(pending[4], pending[1]);
+	fake_io_advance(fake, 0);
+	assert_int_equal(fake_io_running(fake, "report"), 2);
 	day_summary_free(summaries[0]);
-	run_until_idle(run);
+	fake_io_advance(fake, 200);
 	assert_int_equal(count, 4);
-	write_report(path, "{\"kind\": \"service\", \"name\": \"web\"}");
-	run_until(run, is_read_again, summaries[1]);
+	fake_io_reply(fake, "report",
+		      (struct fake_reply){
+			      .output = REPORT("{\"kind\": \"service\", \"name\": \"web\"}") });
+	for (int second = 0; second <= 6; second++) {
+		assert_int_equal(count, 4);
+		day_summary_tick(summaries[1], 1);
+		fake_io_advance(fake, 1000);
+	}
 	assert_int_equal(count, 5);
+	assert_int_equal(day_summary_get(summaries[1])->thing_count, 1);
 	for (size_t i = 1; i < ARRAY_SIZE(summaries); i++)
 		day_summary_free(summaries[i]);
+	fake_io_free(fake);
 }
 
 int main(void)
 {
+	program_begin();
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_story_is_listed_above_its_events),
 		cmocka_unit_test(test_an_incident_is_listed_above_its_stories),
 		cmocka_unit_test(test_an_empty_answer_has_a_reason),
+		cmocka_unit_test(test_a_process_that_hangs_is_the_reason),
 		cmocka_unit_test(test_other_texts_are_refused),
 		cmocka_unit_test_setup_teardown(test_remarks_for_people_are_not_parsed,
 						io_run_setup, io_run_teardown),
-		cmocka_unit_test_setup_teardown(test_a_process_that_dies_or_hangs_is_the_reason,
+		cmocka_unit_test_setup_teardown(test_a_process_that_dies_is_the_reason,
 						io_run_setup, io_run_teardown),
 		cmocka_unit_test_setup_teardown(test_a_new_failure_has_the_logs_read, io_run_setup,
 						io_run_teardown),
-		cmocka_unit_test_setup_teardown(test_summaries_take_turns_and_follow_a_change,
-						io_run_setup, io_run_teardown),
+		cmocka_unit_test(test_summaries_take_turns_and_follow_a_change),
 		cmocka_unit_test(test_the_day_summary_has_each_interruption),
 		cmocka_unit_test(test_a_failure_is_red_on_a_screen_and_keeps_its_severity),
 		cmocka_unit_test(test_a_failed_stop_is_marked),

@@ -48,7 +48,7 @@ static void a_hung_host_delays_actions_but_no_reads(void **state)
 	io_allow_ssh(run->io);
 	const char *argv[4];
 	struct request query = shell("true", argv);
-	query.gate = node_hosts_new(run->io, &site, true);
+	query.gate = node_hosts_new(run->io, &site, true, 0);
 	node_hosts_follow(query.gate, &source);
 	assert_read(run, query, "b");
 

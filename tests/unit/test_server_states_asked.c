@@ -14,6 +14,7 @@
 #include "engine/list.h"
 #include "model/cluster.h"
 #include "model/server_state.h"
+#include "support/fake_io.h"
 #include "support/recorded.h"
 #include "support/serve.h"
 #include "support/test.h"
@@ -169,15 +170,6 @@ static void it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker(UNUSED
 	assert_int_equal(rmdir(folder), 0);
 }
 
-static void nothing(UNUSED void *user)
-{
-}
-
-static void hang(int fd, UNUSED unsigned number)
-{
-	serve_hang(fd);
-}
-
 /* The snapshot is of before the second source was added. */
 static void a_source_that_a_snapshot_does_not_have_is_passed_over(UNUSED void **state)
 {
@@ -185,44 +177,36 @@ static void a_source_that_a_snapshot_does_not_have_is_passed_over(UNUSED void **
 		{ .kind = SECTION_HAPROXY, .path = "haproxy/out-of-use.csv" },
 		{ .kind = SECTION_HAPROXY, .path = "haproxy/out-of-use.csv" },
 	};
-	static char path[] = "/tmp/holter-states-socket-XXXXXX";
-	struct server server;
-	close(mkstemp(path));
-	unlink(path);
-	serve_unix(&server, path, hang);
-	struct poller_options options = {
-		.loop = qb_loop_create(), .interval_ms = -1, .timeout_ms = -1, .changed = nothing
-	};
-	options.io = io_new(options.loop, true);
+	struct fake_io *fake = fake_io_new();
+	struct query_scheduler scheduler;
+	query_start_alone(&scheduler, fake_io_get(fake));
 	const struct source socket = { .kind = SOURCE_UNIX,
 				       .section = SECTION_HAPROXY,
 				       .name = "haproxy:lb",
-				       .target = path };
-	struct haproxy_asked *asked = haproxy_asked_new(SECTION_SERVER_STATES, &options);
+				       .target = "/run/lb.sock" };
+	struct haproxy_asked *asked = haproxy_asked_new(SECTION_SERVER_STATES, &scheduler);
 	struct snapshot *snapshot = recorded_snapshot(files, ARRAY_SIZE(files));
 	haproxy_asked_add(asked, 1, &socket);
 	snapshot->source_count = 1;
 	haproxy_follow_up.follow(asked, snapshot);
-	assert_true(haproxy_asked_is_answered(asked));
+	assert_true(query_is_settled(&scheduler));
 	snapshot->source_count = 2;
 	haproxy_follow_up.follow(asked, snapshot);
-	assert_false(haproxy_asked_is_answered(asked));
+	assert_false(query_is_settled(&scheduler));
 
 	haproxy_follow_up.free(asked);
 	/* What is given up before there was anything to ask begins nothing after. */
-	asked = haproxy_asked_new(SECTION_SERVER_STATES, &options);
+	asked = haproxy_asked_new(SECTION_SERVER_STATES, &scheduler);
 	haproxy_asked_add(asked, 1, &socket);
-	haproxy_follow_up.give_up(asked, "no answer");
+	query_give_up(&scheduler, "no answer");
 	haproxy_follow_up.follow(asked, snapshot);
-	assert_true(haproxy_asked_is_answered(asked));
+	assert_true(query_is_settled(&scheduler));
 
 	haproxy_follow_up.free(asked);
 	snapshot_unref(snapshot);
-	io_free(options.io);
-	qb_loop_destroy(options.loop);
-	serve_stop(&server);
-	unlink(path);
+	fake_io_free(fake);
 }
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {

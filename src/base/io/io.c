@@ -106,6 +106,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
 	/* Before the gate, whose approval holds for one connection only. */
 	if (request->host != NULL)
 		ssh_drop_if_unusable(io, request->host);
+	if (io->fake != NULL)
+		return io_job_begin(io, io->fake, request, callbacks, user, err);
 	if (request->node != NULL || (request->gate != NULL && request->host != NULL))
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	if (request->query != NULL)
@@ -126,12 +128,12 @@ int64_t io_waited_ms(const struct io_job *job)
 
 bool io_host_is_up(const struct io *io, const char *host)
 {
-	return ssh_connection(io, host) != 0;
+	return io_host_connection(io, host) != 0;
 }
 
 unsigned io_host_connection(const struct io *io, const char *host)
 {
-	return ssh_connection(io, host);
+	return io->fake != NULL ? 1 : ssh_connection(io, host);
 }
 
 size_t io_pending(const struct io *io)

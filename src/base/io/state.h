@@ -19,6 +19,7 @@ struct child;
 struct folder;
 struct http;
 struct io_job;
+struct job_kind;
 struct link;
 struct work;
 
@@ -58,6 +59,7 @@ struct io {
 	struct channel *channels;
 	int64_t login_wait_ms; /* see io_set_login_wait(); 0: not set */
 	int64_t slowest_login_ms; /* 0: none has succeeded */
+	const struct job_kind *fake; /* in tests: replaces all transports, and all hosts are up */
 	bool ending;
 	char chunk[IO_CHUNK]; /* of the last read; no two reads run at once */
 };

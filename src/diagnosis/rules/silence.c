@@ -101,7 +101,7 @@ void rule_source_silent(struct rule_context *ctx)
 		silence_check_vrrp(ctx, &network->hosts[i]);
 	for (size_t i = 0; s->mounts != NULL && i < s->mounts->data.mounts->count; i++) {
 		const struct mount *mount = &s->mounts->data.mounts->items[i];
-		if (mount->facts.state == MOUNT_SILENT)
+		if (mounts_is_silent(&mount->facts))
 			silence_add(ctx, mount->node, "its file systems", mount->facts.reason);
 	}
 	/* Elsewhere they only explain why a node is offline. */

@@ -36,8 +36,6 @@
 /* Failed requests are recorded within this time. */
 #define RECORDED_MS (2 * CLOCK_MINUTE_MS)
 #define LOGS_SIZE   ((size_t)4194304)
-/* The time limit for `holter events`: reading thousands of scheduler inputs takes a while. */
-#define ASKED_MS ((int64_t)120000)
 
 struct replay {
 	const struct past *past;
@@ -60,6 +58,7 @@ struct replay {
 
 	char gap[128];
 	const char *path; /* the data for `holter events`; NULL: it is not run */
+	struct query_scheduler scheduler;
 	struct earlier_events *earlier; /* runs it */
 	struct event_list listed; /* its events */
 	struct event_cover cover;
@@ -249,11 +248,11 @@ static bool replay_start(void *user, UNUSED qb_loop_t *loop, struct io *io,
 		return false;
 	replay->news = news;
 	replay->news_user = news_user;
-	/* Requests all events until now, before the clock stands still. */
+	query_start_alone(&replay->scheduler, io);
 	if (replay->path != NULL && replay->world.from_ms != CLOCK_UNKNOWN)
-		replay->earlier = earlier_events_new(io, NULL, replay->like, replay->path,
-						     CLOCK_RFC3339(replay->world.from_ms), ASKED_MS,
-						     replay_add_events, replay);
+		replay->earlier = earlier_events_new(
+			&replay->scheduler, QUERY_EVENTS_OF_DAYS, NULL, replay->like, replay->path,
+			CLOCK_RFC3339(replay->world.from_ms), replay_add_events, replay);
 	replay_make_cluster(replay);
 	replay->work = work_begin(io, replay_scan_more, replay);
 	return true;

@@ -41,7 +41,7 @@ struct mount_usage {
 /* What a node reports of a mount point. */
 struct mount_facts {
 	enum mount_state state;
-	const char *reason; /* why it was not measured; "" if it was */
+	const char *reason; /* why it was not measured, or not measured again; else "" */
 	bool read_only; /* false also if that is unknown */
 	struct mount_usage bytes;
 	struct mount_usage inodes;
@@ -71,6 +71,13 @@ static inline bool mounts_is_unknown(const struct mount_facts *facts)
 {
 	return facts->state == MOUNT_UNKNOWN || facts->state == MOUNT_SILENT ||
 	       facts->state == MOUNT_DENIED;
+}
+
+/* Whether its node owes a response. */
+static inline bool mounts_is_silent(const struct mount_facts *facts)
+{
+	return facts->state == MOUNT_SILENT ||
+	       (facts->state == MOUNT_MEASURED && facts->reason[0] != '\0');
 }
 
 bool mounts_is_out_of_space(const struct mount_facts *facts);

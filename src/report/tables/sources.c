@@ -83,6 +83,10 @@ CELL(get_notes)
 		cell_append(scratch, SCRATCH_SIZE, "; ", "configuration: ");
 		cell_append(scratch, SCRATCH_SIZE, "", cib_error);
 	}
+	for (size_t i = 0; i < wc->snapshot->unanswered_count; i++) {
+		if (wc->snapshot->unanswered[i].source == source)
+			cell_append(scratch, SCRATCH_SIZE, "; ", wc->snapshot->unanswered[i].note);
+	}
 	return scratch[0] == '\0' ? cell_none() : cell_text(scratch);
 }
 

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/query_kinds.h"
+
+#include <stddef.h>
+
+#define SECONDS(count) ((count)*INT64_C(1000))
+#define MINUTES(count) SECONDS((count)*INT64_C(60))
+
+/* clang-format off */
+const struct query_kind query_kinds[QUERY_COUNT] = {
+	[QUERY_CIB] = { NULL, QUERY_FACTS, .once_runs = 1,
+		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
+	[QUERY_SURVEY] = { "discovery", QUERY_FACTS, .once_runs = 1, .timeout_ms = SECONDS(20),
+		.interval_ms = MINUTES(1), .retry_ms = SECONDS(10) },
+	/* The gate runs it whenever a request needs a proof. */
+	[QUERY_IDENTITY] = { NULL, QUERY_BACKGROUND, .timeout_ms = SECONDS(18) },
+	/* After the login, the helper may listen for VRRP adverts for 3.5s. */
+	[QUERY_NETWORK] = { "VIPs and daemons", QUERY_FACTS, .is_polled = true,
+		.timeout_ms = SECONDS(9) },
+	[QUERY_TOOLS] = { "storage and fencing", QUERY_FACTS, .is_polled = true,
+		.timeout_ms = SECONDS(30), .once_timeout_ms = SECONDS(5),
+		.patience_ms = SECONDS(3) },
+	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true },
+	/* Each query of a blocked mount takes 4s, and may leave a process behind. */
+	[QUERY_MOUNTS] = { "file systems", QUERY_FACTS, .once_runs = 1, .obeys_interval = true,
+		.timeout_ms = SECONDS(20), .once_timeout_ms = SECONDS(8),
+		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(2) },
+	/* A one-shot command repeats it when it learns a check port, or counts failed requests. */
+	[QUERY_SERVICES] = { "units and containers", QUERY_FACTS, .once_runs = 3, .running_max = 4,
+		.timeout_ms = SECONDS(15), .once_timeout_ms = SECONDS(5),
+		.interval_ms = MINUTES(10), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(10) },
+	[QUERY_LISTENERS] = { NULL, QUERY_BACKGROUND, .running_max = 4,
+		.interval_ms = MINUTES(10), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(10) },
+	[QUERY_ADDRESSES] = { "addresses", QUERY_FACTS, .once_runs = 1, .running_max = 4,
+		.timeout_ms = SECONDS(5), .once_timeout_ms = SECONDS(3),
+		.interval_ms = MINUTES(10), .retry_ms = MINUTES(10) },
+	/* HAProxy takes 19ms to list 20,000 servers. */
+	[QUERY_SERVER_STATES] = { "server states", QUERY_FACTS, .once_runs = 1, .cost = 20,
+		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30) },
+	/* A usual scrape interval. */
+	[QUERY_TABLES] = { "stick tables", QUERY_FACTS, .once_runs = 1,
+		.interval_ms = SECONDS(15), .retry_ms = SECONDS(15) },
+	[QUERY_CERTIFICATES] = { "certificates", QUERY_FACTS, .once_runs = 1,
+		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(10), .retry_ms = SECONDS(5) },
+	/* A probe has its own timeout, which is the measurement. */
+	[QUERY_PROBE] = { NULL, QUERY_BACKGROUND, .interval_ms = SECONDS(1) },
+	/* These two run Pacemaker's scheduler, which fails while a DC is being elected. */
+	[QUERY_LOSS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .shares_backoff = true,
+		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
+	[QUERY_DETAILS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .cost = 2,
+		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1) },
+
+	[QUERY_SAVED_CIBS] = { "earlier configurations", QUERY_HISTORY, .timeout_ms = SECONDS(3) },
+	/* For each host, in `holter events`, which the next five run. */
+	[QUERY_HOST_LOGS] = { NULL, QUERY_HISTORY, .timeout_ms = SECONDS(20) },
+	[QUERY_EVENTS] = { NULL, QUERY_HISTORY,
+		.timeout_ms = MINUTES(1), .once_timeout_ms = SECONDS(15) },
+	[QUERY_EVENTS_OF_DAYS] = { NULL, QUERY_HISTORY, .timeout_ms = MINUTES(3) },
+	[QUERY_CHANGES] = { "recent changes", QUERY_HISTORY, .timeout_ms = SECONDS(4) },
+	[QUERY_FENCING] = { "logs", QUERY_HISTORY, .timeout_ms = SECONDS(6) },
+	[QUERY_REASONS] = { "logs", QUERY_HISTORY, .timeout_ms = MINUTES(1),
+		.spacing_ms = SECONDS(30) },
+	/* A report may have to index the recording first. */
+	[QUERY_DAY] = { NULL, QUERY_HISTORY, .cost = 10, .running_max = 2, .spans_clusters = true,
+		.timeout_ms = MINUTES(3), .once_timeout_ms = SECONDS(15),
+		.interval_ms = MINUTES(5) },
+	[QUERY_MONTH] = { NULL, QUERY_HISTORY, .cost = 10,
+		.timeout_ms = MINUTES(3), .once_timeout_ms = SECONDS(15),
+		.interval_ms = MINUTES(5) },
+	[QUERY_REPLAYED_DAY] = { NULL, QUERY_HISTORY, .timeout_ms = MINUTES(2),
+		.interval_ms = MINUTES(5) },
+};
+/* clang-format on */

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The query scheduler, in a whole engine on the fake clock. */
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "model/node_tools.h"
+#include "model/units/service_wire.h"
+#include "support/fake_engine.h"
+#include "support/test.h"
+
+#define NODE(name, id) \
+	"<node name='" name "' id='" id \
+	"' online='true' standby='false' unclean='false' type='member'/>"
+#define NODES "<nodes>" NODE("n1", "1") NODE("n2", "2") NODE("n3", "3") "</nodes>"
+
+/* A site that needs each kind of query: it has SBD, a file system, TLS, a server that is down, one
+ * in maintenance, and one whose address belongs to no known node. */
+static const char status[] =
+	"<pacemaker-result api-version='2.25'><summary>"
+	"<current_dc present='true' name='n1' with_quorum='true'/></summary>" NODES
+	"<resources><resource id='fs' resource_agent='ocf:heartbeat:Filesystem' role='Started' "
+	"active='true' managed='true' failed='false' nodes_running_on='1'><node name='n1' id='1'/>"
+	"</resource></resources><status code='0' message='OK'/></pacemaker-result>";
+static const char cib[] =
+	"<cib epoch='1' admin_epoch='0' num_updates='0'><configuration><crm_config>"
+	"<cluster_property_set id='o'><nvpair id='w' name='have-watchdog' value='true'/>"
+	"</cluster_property_set></crm_config><nodes/><resources>"
+	"<primitive id='fs' class='ocf' provider='heartbeat' type='Filesystem'>"
+	"<instance_attributes id='p'><nvpair id='d' name='directory' value='/srv'/>"
+	"</instance_attributes></primitive></resources><constraints/></configuration></cib>";
+static const char statistics[] = "Name: HAProxy\n\n# pxname,svname,status,type,addr,ssl_sess,\n"
+				 "web,FRONTEND,OPEN,0,,0,\n"
+				 "web,n1,DOWN,2,192.0.2.1:80,,\n"
+				 "web,n2,MAINT,2,192.0.2.2:80,,\n"
+				 "web,far,UP,2,192.0.2.9:80,,\n"
+				 "web,BACKEND,UP,1,,,\n\n";
+
+#define TOOLS    "sbd-devices"
+#define MOUNTS   "mountinfo"
+#define SERVICES "192.0.2.1:80"
+#define STATES   "show servers state"
+
+static const struct {
+	const char *pattern;
+	const char *output;
+	int64_t once_timeout_ms;
+	const char *note;
+} queries[] = {
+	{ TOOLS, "@holter node n1\n", 5000, "storage and fencing of n1: timed out" },
+	{ MOUNTS, "size 0 4096,1000,0,0,100,50,xfs\n30 1 8:1 / /srv rw - xfs /dev/sda1 rw\nend\n",
+	  8000, "file systems of n1: timed out" },
+	{ SERVICES, SERVICE_WIRE_MAGIC " 1\nend\n", 5000, "units and containers of n1: timed out" },
+	{ STATES, "1\n# be_name srv_name srv_admin_state\nweb n2 1\n\n", 10000,
+	  "server states: timed out" },
+	{ "show table", "\n\n", 10000, "stick tables: timed out" },
+	{ "show ssl cert", "# filename\n\n", 5000, "certificates: timed out" },
+	{ "ahosts*n1", "192.0.2.1 STREAM n1\n", 3000, "addresses of n1: timed out" },
+	{ "socket=/run/lb.sock", "holter-network\t1\nend\n", 9000, "VIPs and daemons: timed out" },
+};
+
+static void delay(struct fake_engine *fake, const char *pattern, int64_t delay_ms)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(queries); i++) {
+		if (pattern == NULL || strcmp(pattern, queries[i].pattern) == 0)
+			fake_io_reply(
+				fake->io, queries[i].pattern,
+				(struct fake_reply){ queries[i].output, .delay_ms = delay_ms });
+	}
+}
+
+/* `timeout_ms` is --timeout, or 0. */
+static struct fake_engine *site(void **state, bool once, int64_t timeout_ms)
+{
+	struct fake_engine *fake = *state;
+	fake->options.once = once;
+	fake->options.exports = true;
+	fake->options.query_timeout_ms = timeout_ms;
+	fake->options.timeout_ms = timeout_ms == 0 ? -1 : timeout_ms;
+	fake->discovery.service_helper = "holter-service-ask";
+	fake_engine_add(fake, SECTION_PACEMAKER, "ssh:n1");
+	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = status });
+	fake_io_reply(fake->io, "cibadmin", (struct fake_reply){ .output = cib });
+	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = statistics });
+	delay(fake, NULL, 0);
+	return fake;
+}
+
+static bool has_note(const struct fake_engine *fake, const char *words)
+{
+	const struct snapshot *snapshot = fake_engine_snapshot(fake);
+	for (size_t i = 0; i < snapshot->unanswered_count; i++) {
+		if (strstr(snapshot->unanswered[i].note, words) != NULL)
+			return snapshot->unanswered[i].source != NULL;
+	}
+	return false;
+}
+
+/* Runs a one-shot command with one slow query, and returns whether that was left unanswered. */
+static bool run_once(size_t query, int64_t timeout_ms, int64_t delay_ms, int64_t expected_ms)
+{
+	void *state;
+	fake_engine_setup(&state);
+	struct fake_engine *fake = site(&state, true, timeout_ms);
+	delay(fake, queries[query].pattern, delay_ms);
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, expected_ms - 1);
+	if (engine_is_settled(fake->engine))
+		fail_msg("did not wait for %s", queries[query].pattern);
+	fake_io_advance(fake->io, 1);
+	if (!engine_is_settled(fake->engine))
+		fail_msg("still waiting for %s", queries[query].pattern);
+	const bool is_unanswered = has_note(fake, queries[query].note);
+	assert_int_equal(fake_engine_snapshot(fake)->unanswered_count, is_unanswered);
+	fake_engine_teardown(&state);
+	return is_unanswered;
+}
+
+static void each_query_has_its_default_timeout_and_says_why(UNUSED void **state)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
+		assert_true(run_once(i, 0, FAKE_IO_NEVER, queries[i].once_timeout_ms));
+}
+
+static void an_explicit_timeout_reaches_each_query(UNUSED void **state)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(queries); i++) {
+		assert_false(run_once(i, 50000, 49000, 49000));
+		assert_true(run_once(i, 50000, FAKE_IO_NEVER, 50000));
+		assert_true(run_once(i, 1000, FAKE_IO_NEVER, 1000));
+	}
+}
+
+static void a_hung_query_leaves_half_of_the_timeout_to_the_next(void **state)
+{
+	struct fake_engine *fake = site(state, true, 30000);
+	delay(fake, TOOLS, FAKE_IO_NEVER);
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 15000);
+	assert_non_null(fake_engine_snapshot(fake)->services[0].section);
+	assert_true(engine_has_tools(fake->engine, 0));
+	assert_false(engine_is_settled(fake->engine));
+}
+
+static void giving_up_keeps_a_partial_answer_and_starts_nothing(void **state)
+{
+	struct fake_engine *fake = site(state, true, 30000);
+	fake_io_reply(fake->io, TOOLS, (struct fake_reply){ "@holter node n1\n", .hangs = true });
+	delay(fake, MOUNTS, FAKE_IO_NEVER);
+	fake_engine_start(fake);
+	const size_t started = fake_io_count(fake->io, "");
+	engine_give_up(fake->engine, "out of time");
+	fake_io_advance(fake->io, 0);
+	assert_true(engine_is_settled(fake->engine));
+	assert_true(has_note(fake, "file systems of n1: out of time"));
+	assert_true(fake_engine_snapshot(fake)->tools[0].section->data.tools->is_late);
+	fake_io_advance(fake->io, CLOCK_HOUR_MS);
+	assert_int_equal(fake_io_count(fake->io, ""), started);
+}
+
+static void an_unanswered_query_keeps_its_last_answer(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	fake_engine_start(fake);
+	assert_true(fake_engine_has_problem(fake, "filesystem-full"));
+	delay(fake, NULL, FAKE_IO_NEVER);
+	fake_io_advance(fake->io, 11 * CLOCK_MINUTE_MS);
+	const struct snapshot *snapshot = fake_engine_snapshot(fake);
+	assert_true(fake_engine_has_problem(fake, "filesystem-full"));
+	assert_true(fake_engine_has_problem(fake, "source-silent"));
+	assert_non_null(snapshot->tools[0].section);
+	assert_non_null(snapshot->services[0].section);
+	assert_non_null(snapshot->sources[1].server_states);
+	assert_non_null(snapshot->sources[1].tables);
+	assert_int_equal(snapshot->address_count, 1);
+	/* The last one is a stream, which is not queried again. */
+	for (size_t i = 0; i < ARRAY_SIZE(queries) - 1; i++)
+		assert_true(has_note(fake, queries[i].note));
+
+	delay(fake, NULL, 0);
+	fake_io_advance(fake->io, 11 * CLOCK_MINUTE_MS);
+	assert_int_equal(fake_engine_snapshot(fake)->unanswered_count, 0);
+}
+
+static void an_hour_has_the_documented_load_despite_clock_steps(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 1000);
+	const size_t services = fake_io_count(fake->io, SERVICES);
+	for (int i = 0; i < 2; i++) {
+		fake_io_step_clock(fake->io, i == 0 ? -CLOCK_DAY_MS : 2 * CLOCK_DAY_MS);
+		engine_clock_set(fake->engine);
+		fake_io_advance(fake->io, CLOCK_HOUR_MS / 2);
+	}
+	assert_int_equal(fake_io_count(fake->io, TOOLS), 1 + 60);
+	assert_int_equal(fake_io_count(fake->io, MOUNTS), 1 + 1800);
+	assert_int_equal(fake_io_count(fake->io, SERVICES), services + 120);
+	assert_int_equal(fake_io_count(fake->io, STATES), 1 + 120);
+	assert_int_equal(fake_io_count(fake->io, "show table"), 1 + 240);
+	assert_int_equal(fake_io_count(fake->io, "show ssl cert"), 1 + 6);
+	assert_int_equal(fake_io_count(fake->io, "ahosts"), 3 * (1 + 6));
+}
+
+static void assert_next_run(struct fake_engine *fake, const char *pattern, int64_t after_ms)
+{
+	const size_t before = fake_io_count(fake->io, pattern);
+	fake_io_advance(fake->io, after_ms - 1);
+	assert_int_equal(fake_io_count(fake->io, pattern), before);
+	fake_io_advance(fake->io, 1);
+	assert_int_equal(fake_io_count(fake->io, pattern), before + 1);
+}
+
+static void failures_and_blocked_mounts_back_off_until_an_answer(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	fake_io_reply(fake->io, MOUNTS, (struct fake_reply){ .failure = "connection reset" });
+	fake_engine_start(fake);
+	fake_io_reply(fake->io, MOUNTS, (struct fake_reply){ .output = "exit 0 124\nend\n" });
+	assert_next_run(fake, MOUNTS, 30000);
+	assert_next_run(fake, MOUNTS, 60000);
+	assert_next_run(fake, MOUNTS, 120000);
+	delay(fake, MOUNTS, 0);
+	assert_next_run(fake, MOUNTS, 120000);
+	assert_next_run(fake, MOUNTS, 2000);
+}
+
+static void simulations_take_turns_and_share_their_backoff(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	fake_io_reply(fake->io, "--node-fail",
+		      (struct fake_reply){ .delay_ms = 100, .exit_status = 1 });
+	fake_engine_start(fake);
+	assert_int_equal(fake_io_running(fake->io, "--node-fail"), 2);
+	fake_io_advance(fake->io, 2099);
+	assert_int_equal(fake_io_count(fake->io, "--node-fail"), 2);
+	fake_io_advance(fake->io, 1);
+	assert_int_equal(fake_io_running(fake->io, "--node-fail=n3"), 1);
+	fake_io_advance(fake->io, 100);
+	assert_int_equal(fake_engine_snapshot(fake)->losses.state, LOSSES_FAILED);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_query_has_its_default_timeout_and_says_why),
+		cmocka_unit_test(an_explicit_timeout_reaches_each_query),
+		FAKE_ENGINE_TEST(a_hung_query_leaves_half_of_the_timeout_to_the_next),
+		FAKE_ENGINE_TEST(giving_up_keeps_a_partial_answer_and_starts_nothing),
+		FAKE_ENGINE_TEST(an_unanswered_query_keeps_its_last_answer),
+		FAKE_ENGINE_TEST(an_hour_has_the_documented_load_despite_clock_steps),
+		FAKE_ENGINE_TEST(failures_and_blocked_mounts_back_off_until_an_answer),
+		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
