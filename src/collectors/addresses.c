@@ -81,7 +81,6 @@ static struct section *addresses_end(void *user, const struct outcome *outcomes,
 	return section;
 }
 
-/* engine/addresses.c decides when to ask: the interval is never used. */
 const struct collector addresses_collector = {
 	.name = "addresses",
 	.section = SECTION_ADDRESSES,

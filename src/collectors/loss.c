@@ -113,7 +113,6 @@ static struct section *loss_end(void *user, const struct outcome *outcomes, size
 	return section;
 }
 
-/* engine/node_loss.c decides when to ask: the interval is never used. */
 const struct collector loss_collector = {
 	.name = "loss",
 	.section = SECTION_LOSS,

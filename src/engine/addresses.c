@@ -22,7 +22,7 @@ struct item {
 struct addresses_asked {
 	const struct source *where; /* live: it may be another host by now */
 	struct query_scheduler *scheduler;
-	uint64_t key; /* of the names in `items`; 0: none was needed so far */
+	uint64_t key; /* of the names in `items`; 0: none is needed */
 	int64_t begun_ms; /* monotonic: when that changed */
 	struct vec items; /* struct item * */
 };
@@ -121,13 +121,16 @@ static uint64_t key_of(const struct cluster *cluster)
 static void joined(void *user, const struct cluster *cluster)
 {
 	struct addresses_asked *asked = user;
-	if ((cluster->unjoined.addresses == 0 && asked->key == 0) || key_of(cluster) == asked->key)
+	const bool is_needed =
+		cluster->unjoined.addresses > 0 || cluster->snapshot->address_count > 0;
+	const uint64_t key = is_needed ? key_of(cluster) : 0;
+	if (key == asked->key)
 		return;
 	struct vec old = asked->items;
 	asked->items = (struct vec){ 0 };
-	asked->key = key_of(cluster);
+	asked->key = key;
 	asked->begun_ms = clock_mono_ms();
-	for (size_t i = 0; i < cluster->node_count; i++) {
+	for (size_t i = 0; is_needed && i < cluster->node_count; i++) {
 		if (!is_name(&cluster->nodes[i]))
 			continue;
 		struct item *item = addresses_get_item(asked, &old, cluster->nodes[i].name);

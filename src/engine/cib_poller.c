@@ -26,7 +26,6 @@ void cib_poller_init(struct cib_poller *cib, const struct source *pacemaker,
 {
 	if (cib->query.poller != NULL || pacemaker->kind == SOURCE_OFF)
 		return;
-	cib->once = scheduler->polling.once;
 	struct source source = source_for_tools(pacemaker);
 	if (!source_is_live(pacemaker) && source_way(pacemaker) == SIZE_MAX &&
 	    source.kind != SOURCE_CIB) {
@@ -96,7 +95,7 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 	char key[CIB_KEY_SIZE];
 	if (cib->query.poller == NULL)
 		return;
-	if (cib->once) {
+	if (cib->query.scheduler->polling.once) {
 		cib_poller_follow_once(cib, snapshot);
 		return;
 	}
@@ -125,7 +124,7 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 static void cib_poller_joined(void *asked, const struct cluster *cluster)
 {
 	struct cib_poller *cib = asked;
-	if (cib->query.poller == NULL || cib->once)
+	if (cib->query.poller == NULL || cib->query.scheduler->polling.once)
 		return;
 	/* Only the status part of the CIB explains these, and they appear without a change of the configuration: agents that cannot work on a
 	 * node, and nodes to be fenced that are still online. */

@@ -25,7 +25,6 @@ struct pacemaker;
 struct cib_poller {
 	struct query query; /* without a poller if this source has no CIB */
 	const char *reason; /* why there is no poller */
-	bool once; /* a single reading: the CIB is read once */
 	const struct poller
 		*bringer; /* reads the status, and the CIB with it; NULL: `query` reads the CIB */
 	char key[CIB_KEY_SIZE]; /* of the status for which the CIB was read; "" for none */

@@ -225,6 +225,12 @@ void day_summary_tick(struct day_summary *summary, uint64_t state)
 		query_want(&summary->query, (uint64_t)summary->changed_ms);
 }
 
+void day_summary_pause(struct day_summary *summary)
+{
+	if (summary != NULL)
+		query_want(&summary->query, 0);
+}
+
 const struct day *day_summary_get(const struct day_summary *summary)
 {
 	return summary == NULL ? NULL : summary->day;

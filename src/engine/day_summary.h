@@ -34,6 +34,9 @@ void day_summary_free(struct day_summary *summary); /* cancels the request; NULL
 /* Call it each second. The summary is renewed early if `state` has changed. NULL is fine. */
 void day_summary_tick(struct day_summary *summary, uint64_t state);
 
+/* Runs no report until the next tick. NULL is fine. */
+void day_summary_pause(struct day_summary *summary);
+
 /* The newest summary, or NULL. Valid until the loop runs again. */
 const struct day *day_summary_get(const struct day_summary *summary);
 

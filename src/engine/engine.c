@@ -649,7 +649,7 @@ void engine_start(struct engine *engine)
 	engine_poller_changed(engine);
 	engine_refresh(engine);
 	notifier_tick(engine->notifier);
-	FOLLOW_UPS_CALL(engine, start, f->asked);
+	probes_start(engine->probes);
 	query_start_all(&engine->scheduler);
 }
 
@@ -803,6 +803,8 @@ void engine_tick(struct engine *engine)
 	day_summary_tick(engine->day, outages);
 	if (engine->is_open)
 		day_summary_tick(engine->month, outages);
+	else
+		day_summary_pause(engine->month);
 	if (engine->follower != NULL)
 		follower_tick(engine->follower);
 	for (size_t i = 0; i < engine->pollers.count; i++)
@@ -834,12 +836,16 @@ void engine_hold(struct engine *engine, bool hold)
 	joiner_hold(engine->joiner, hold ? engine->snapshot : NULL);
 }
 
-bool engine_is_settled(const struct engine *engine)
+bool engine_is_joined(const struct engine *engine)
 {
 	return engine_is_answered(engine) && !timer_runs(&engine->publish_timer) &&
-	       query_is_settled(&engine->scheduler) &&
 	       (engine_is_tapped(engine) ||
 		joiner_seq(engine->joiner) == engine->snapshot->data_seq);
+}
+
+bool engine_is_settled(const struct engine *engine)
+{
+	return engine_is_joined(engine) && query_is_settled(&engine->scheduler);
 }
 
 bool engine_has_server_states(const struct engine *engine)

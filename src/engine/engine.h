@@ -102,6 +102,9 @@ void engine_tick(struct engine *engine);
 /* True where every source had its first answer or failure, and all of that is joined. */
 bool engine_is_settled(const struct engine *engine);
 
+/* The same, but history and overdue queries may still be under way. */
+bool engine_is_joined(const struct engine *engine);
+
 /* True where each HAProxy that was asked why its servers are out of use has answered, or failed to, since the last
  * engine_refresh(), and the newest snapshot has what it said. */
 bool engine_has_server_states(const struct engine *engine);

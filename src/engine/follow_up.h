@@ -14,7 +14,6 @@ struct cluster;
 
 /* One kind of follow-up question. All functions but `free` may be NULL. `asked` is the kind's own data. */
 struct follow_up_kind {
-	void (*start)(void *asked); /* the first reading begins */
 	void (*publish)(void *asked,
 			struct snapshot *snapshot); /* adds the newest answers to the snapshot */
 	void (*follow)(void *asked,

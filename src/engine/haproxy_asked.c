@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/vec.h"
@@ -16,10 +17,13 @@
 /* A HAProxy that did not know the question, or refused it, is asked again after this time, since it may have been reloaded. */
 #define REFUSED_MS ((int64_t)600000)
 
+/* Metrics have no age, so unanswered ones end when Prometheus would consider them stale. */
+#define TABLES_KEPT_MS (5 * CLOCK_MINUTE_MS)
+
 struct item {
 	size_t index; /* of the source in a snapshot */
 	struct query query;
-	uint64_t key; /* of the last poll that succeeded */
+	bool is_outdated; /* its answer */
 	/* References, or NULL: the last statistics with the addresses that they lacked, and the states that had these. */
 	struct section *completed;
 	struct section *completed_by;
@@ -59,18 +63,32 @@ static void haproxy_asked_free(void *user)
 	free(asked);
 }
 
+/* The last answer outlives a failure, unless servers have changed or an action needs a new one. */
+static void haproxy_asked_ended(void *owner)
+{
+	struct item *item = owner;
+	const struct section *answer = item->query.answer;
+	const bool has_expired = answer != NULL && answer->kind == SECTION_HAPROXY_TABLES &&
+				 clock_mono_ms() - answer->begun_mono_ms > TABLES_KEPT_MS;
+	if (item->query.status.state != FETCH_FAILED)
+		item->is_outdated = false;
+	else if (has_expired || !item->query.is_routine)
+		item->is_outdated = true;
+	query_publish(item->query.scheduler);
+}
+
 void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct source *source)
 {
+	static const struct query_ops ops = { .ended = haproxy_asked_ended };
 	if (source->section != SECTION_HAPROXY || !ask_is_socket(source))
 		return;
 	struct source socket = *source;
 	struct item *item = xcalloc(1, sizeof(*item));
 	socket.section = asked->section;
 	item->index = index;
-	item->key = 1;
 	query_add(asked->scheduler, &item->query,
 		  asked->section == SECTION_HAPROXY_TABLES ? QUERY_TABLES : QUERY_SERVER_STATES,
-		  NULL, NULL);
+		  &ops, item);
 	query_set_source(&item->query, &socket, true);
 	item->query.target = source->name;
 	VEC_PUSH(&asked->items, struct item *, item);
@@ -88,17 +106,16 @@ static void haproxy_asked_want_states(const struct haproxy_asked *asked,
 	const bool is_refused = states != NULL && !states->data.server_states->told;
 	int64_t interval_ms =
 		is_refused ? REFUSED_MS : query_kinds[QUERY_SERVER_STATES].interval_ms;
-	item->key = haproxy->idle_key;
-	if (item->key == 0 && !is_unaddressed)
+	uint64_t key = haproxy->idle_key;
+	if (key == 0 && !is_unaddressed)
 		interval_ms = 0;
 	/* A new process may have another configuration. */
-	if (item->key == 0 && (asked->weights || is_unaddressed))
-		item->key =
-			hash_mix(2, haproxy->info == NULL ? 0 : (uint64_t)haproxy->info->pid) | 1;
-	if (item->key != 0 && is_refused)
-		item->key = item->query.answer_key;
+	if (key == 0 && (asked->weights || is_unaddressed))
+		key = hash_mix(2, haproxy->info == NULL ? 0 : (uint64_t)haproxy->info->pid) | 1;
+	if (key != 0 && is_refused)
+		key = item->query.answer_key;
 	query_set_interval(&item->query, interval_ms);
-	query_want(&item->query, item->key);
+	query_want(&item->query, key);
 }
 
 static void haproxy_asked_follow(void *user, const struct snapshot *snapshot)
@@ -113,7 +130,7 @@ static void haproxy_asked_follow(void *user, const struct snapshot *snapshot)
 		if (source->section == NULL || source->status.state != FETCH_OK)
 			query_want(&item->query, 0);
 		else if (asked->section == SECTION_HAPROXY_TABLES)
-			query_want(&item->query, item->key);
+			query_want(&item->query, 1);
 		else
 			haproxy_asked_want_states(asked, source->section, item);
 	}
@@ -126,14 +143,11 @@ static void haproxy_asked_refresh(void *user)
 		query_repeat(&(*item)->query, 0);
 }
 
-/* Returns a new reference, or NULL. After a failure, the last answer holds only as long as the
- * servers stay as they were. */
+/* Returns a new reference, or NULL. */
 static struct section *haproxy_asked_answer(const struct item *item)
 {
-	const struct query *query = &item->query;
-	const bool is_outdated =
-		query->status.state == FETCH_FAILED && query->answer_key != item->key;
-	return query->answer == NULL || is_outdated ? NULL : section_ref(query->answer);
+	return item->query.answer == NULL || item->is_outdated ? NULL
+							       : section_ref(item->query.answer);
 }
 
 /* Gives the servers of a source the addresses that its socket's level hides. */

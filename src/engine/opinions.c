@@ -6,9 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/channel_wire.h"
+#include "base/clock.h"
 #include "base/host.h"
 #include "base/io/io.h"
 #include "base/mem.h"
@@ -35,6 +37,7 @@ struct opinions {
 	bool wanted; /* false: not asked yet */
 	bool misses_live_node; /* see opinions_misses_live_node() */
 	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
+	int64_t wanted_ms; /* monotonic: since when they are wanted */
 };
 
 /* Adds each host once, even if it is listed with several users. */
@@ -240,6 +243,7 @@ static void opinions_follow(void *asked, const struct snapshot *snapshot)
 	if (opinions->wanted || !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))
 		return;
 	opinions->wanted = true;
+	opinions->wanted_ms = clock_mono_ms();
 	for (size_t i = 0; i < opinions->count; i++)
 		query_want(opinions->queries[i], 1);
 }
@@ -271,15 +275,19 @@ static void opinions_joined(void *asked, const struct cluster *cluster)
 
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms)
 {
-	if (opinions == NULL)
+	if (opinions == NULL || clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >=
+					query_patience_ms(opinions->scheduler, QUERY_TOOLS))
 		return true;
+	size_t ended = 0;
 	for (size_t i = 0; i < opinions->count; i++) {
-		const struct section *answer = opinions->queries[i]->answer;
-		if (answer != NULL && answer->begun_mono_ms >= since_mono_ms &&
-		    !opinions_needs_peer(answer->data.tools))
+		const struct query *query = opinions->queries[i];
+		const bool is_read =
+			query->answer != NULL && query->answer->begun_mono_ms >= since_mono_ms;
+		if (is_read && !opinions_needs_peer(query->answer->data.tools))
 			return true;
+		ended += query->status.tried_mono_ms >= since_mono_ms || !query_is_pending(query);
 	}
-	return !query_is_awaited(opinions->scheduler, QUERY_TOOLS);
+	return ended == opinions->count;
 }
 
 static void opinions_publish(void *asked, struct snapshot *snapshot)

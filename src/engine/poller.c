@@ -873,7 +873,7 @@ void poller_tick(struct poller *poller, int64_t now_wall_ms)
 		if (poller->source.host_count > 1)
 			poller_try_next_host(poller, "its helper has not sent anything");
 		else
-			poller_fail(poller, "its helper has not sent anything yet", FAILURE_OTHER);
+			poller_fail(poller, "its helper has not sent anything yet", FAILURE_LATE);
 	}
 	if (poller->hosts.at > 0 && poller->status.state == FETCH_OK)
 		poller_return_to_earlier(poller);

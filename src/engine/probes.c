@@ -472,9 +472,10 @@ struct probes *probes_new(const struct cluster_settings *cluster, struct query_s
 	return probes;
 }
 
-static void probes_start(void *user)
+void probes_start(struct probes *probes)
 {
-	probes_update(user);
+	if (probes != NULL)
+		probes_update(probes);
 }
 
 static void probes_free(void *user)
@@ -526,7 +527,6 @@ static void probes_publish(void *user, struct snapshot *snapshot)
 }
 
 const struct follow_up_kind probes_follow_up = {
-	.start = probes_start,
 	.publish = probes_publish,
 	.free = probes_free,
 };

@@ -16,6 +16,9 @@ struct probes;
 struct probes *probes_new(const struct cluster_settings *cluster,
 			  struct query_scheduler *scheduler);
 
-/* Whether a probe has no result yet, or is confirming one. NULL is fine for both. */
+/* Publishes the declared needs. NULL is fine for these three. */
+void probes_start(struct probes *probes);
+
+/* Whether a probe has no result yet, or is confirming one. */
 bool probes_are_awaited(const struct probes *probes);
 void probes_give_up(struct probes *probes, const char *reason);

@@ -170,8 +170,7 @@ void query_end(struct query *query, const char *reason, bool is_late)
 	struct fetch_status *status = &query->status;
 	status->state = reason == NULL ? FETCH_OK : FETCH_FAILED;
 	status->failure = is_late ? FAILURE_LATE : FAILURE_OTHER;
-	if (reason == NULL)
-		status->took_ms = clock_mono_ms() - query->started_ms;
+	status->took_ms = clock_mono_ms() - query->started_ms;
 	snprintf(status->reason, sizeof(status->reason), "%s", text_or(reason, ""));
 	text_trim_partial(status->reason);
 	query_finish(query);
@@ -218,8 +217,11 @@ static void query_on_overdue(void *user)
 		timer_start(query->scheduler->polling.io, &query->deadline, left_ms,
 			    query_on_silent_stream, query);
 	query->is_overdue = left_ms > 0;
-	if (query->is_overdue)
-		query_publish(query->scheduler);
+	if (!query->is_overdue)
+		return;
+	query_publish(query->scheduler);
+	if (query->ops->overdue != NULL)
+		query->ops->overdue(query->owner);
 }
 
 static void query_run(struct query *query)
@@ -244,6 +246,9 @@ static void query_run(struct query *query)
 		query->ops->start(query->owner);
 		return;
 	}
+	/* A poll that began earlier may miss what this run is for. */
+	if (poller_is_reading(query->poller) && !poller_status(query->poller)->pushed)
+		query->repeat_ms = query->started_ms;
 	poller_read_anew(query->poller);
 	if (!poller_is_reading(query->poller))
 		query_on_poll(query);
@@ -452,12 +457,11 @@ bool query_has_facts(const struct query_scheduler *scheduler)
 
 bool query_is_settled(const struct query_scheduler *scheduler)
 {
+	if (!scheduler->polling.once)
+		return query_has_facts(scheduler);
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		const enum query_role role = query_kinds[id].role;
-		if (role == QUERY_BACKGROUND || (role == QUERY_HISTORY && !scheduler->polling.once))
-			continue;
 		LANE_FOREACH (query, &scheduler->lanes[id]) {
-			if (query_is_pending(query))
+			if (query->kind->role != QUERY_BACKGROUND && query_is_pending(query))
 				return false;
 		}
 	}

@@ -20,6 +20,7 @@ struct query_ops {
 	void (*prepare)(void *owner); /* before each run */
 	void (*start)(void *owner); /* the run lasts until query_end() */
 	void (*cancel)(void *owner); /* stops what `start` began other than by query_send() */
+	void (*overdue)(void *owner); /* see query_patience_ms() */
 	void (*ended)(void *owner); /* may remove the query. The default is query_publish() */
 };
 
@@ -33,6 +34,7 @@ struct query {
 	struct fetch_status status; /* of the last run */
 	int64_t ended_ms;
 	bool is_running;
+	bool is_routine; /* only time has made the current or last run due */
 
 	/* Private: */
 	const struct query_kind *kind;
@@ -48,7 +50,6 @@ struct query {
 	int64_t interval_ms;
 	int64_t repeat_ms; /* see query_repeat() */
 	int64_t started_ms;
-	bool is_routine; /* only time has made this run due */
 	bool is_overdue;
 	struct io_job *job;
 	struct timer deadline;

@@ -25,7 +25,7 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true },
 	/* Each query of a blocked mount takes 4s, and may leave a process behind. */
 	[QUERY_MOUNTS] = { "file systems", QUERY_FACTS, .once_runs = 1, .obeys_interval = true,
-		.timeout_ms = SECONDS(20), .once_timeout_ms = SECONDS(8),
+		.timeout_ms = SECONDS(20), .once_timeout_ms = SECONDS(8), .patience_ms = SECONDS(3),
 		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(2) },
 	/* A one-shot command repeats it when it learns a check port, or counts failed requests. */
 	[QUERY_SERVICES] = { "units and containers", QUERY_FACTS, .once_runs = 3, .running_max = 4,

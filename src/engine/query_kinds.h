@@ -52,7 +52,7 @@ struct query_kind {
 	/* --timeout replaces these. It only extends those of history, which is read in bulk. */
 	int64_t timeout_ms; /* 0: as for polls */
 	int64_t once_timeout_ms; /* in a one-shot command; 0: the same */
-	int64_t patience_ms; /* how long an action waits; 0: until the timeout */
+	int64_t patience_ms; /* how long actions and startup wait; 0: until the timeout */
 
 	int64_t interval_ms; /* after an answer; 0: it runs again only for a new key */
 	int64_t retry_ms; /* after a failure; 0: the interval */

@@ -120,12 +120,17 @@ static bool read_once_wait_for_counts(struct read_once *reading)
 	return lacks;
 }
 
-/* Ends the loop when all answers are there. */
+/* Ends the loop when all answers are there. Counting does not wait for a query that may take the
+ * rest of --timeout. */
 static void read_once_check_settled(void *user)
 {
 	struct read_once *reading = user;
-	if (reading->ready && fleet_is_settled(reading->fleet) &&
-	    !read_once_wait_for_counts(reading))
+	for (size_t i = 0; reading->recounts > 0 && i < fleet_count(reading->fleet); i++) {
+		if (!engine_is_joined(fleet_engine(reading->fleet, i)))
+			return;
+	}
+	if (reading->ready && !read_once_wait_for_counts(reading) &&
+	    fleet_is_settled(reading->fleet))
 		main_loop_stop(&reading->loop);
 }
 

@@ -69,11 +69,14 @@ struct survey {
 };
 
 static void survey_query(void *owner);
+static void survey_overdue(void *owner);
 static void survey_ended(void *owner);
 
 static struct survey_host *survey_get_host(struct survey *survey, const char *name)
 {
-	static const struct query_ops ops = { .start = survey_query, .ended = survey_ended };
+	static const struct query_ops ops = { .start = survey_query,
+					      .overdue = survey_overdue,
+					      .ended = survey_ended };
 	VEC_FOREACH (struct survey_host *, known, &survey->hosts) {
 		if (same_or_none((*known)->name, name))
 			return *known;
@@ -278,23 +281,34 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 		survey_take_haproxy(host, report);
 }
 
+/* `failure` is NULL if the host has reported. */
+static void survey_end_wait(struct survey_host *host, const char *failure)
+{
+	host->answered = true;
+	/* A host that is known to have no HAProxy does not get one by failing. */
+	if (failure != NULL && host->is_listed && host->survey->finds_haproxy && !host->reported)
+		survey_note_trouble(host,
+				    (struct discovered){ .reason = failure, .expected = true });
+	if (host->is_listed)
+		survey_settle(host->survey);
+	query_publish(host->survey->scheduler);
+}
+
+static void survey_overdue(void *owner)
+{
+	survey_end_wait(owner, "its host has not responded yet");
+}
+
 static void survey_ended(void *owner)
 {
 	struct survey_host *host = owner;
 	const struct query_kind *kind = &query_kinds[QUERY_SURVEY];
-	const bool finds_haproxy = host->is_listed && host->survey->finds_haproxy;
-	host->answered = true;
 	host->is_current = host->query.status.state == FETCH_OK;
-	query_want(&host->query, finds_haproxy || !host->reported);
+	query_want(&host->query,
+		   (host->is_listed && host->survey->finds_haproxy) || !host->reported);
 	query_set_interval(&host->query,
 			   host->sockets.count > 0 ? kind->interval_ms : kind->retry_ms);
-	/* A host that is known to have no HAProxy does not get one by failing. */
-	if (finds_haproxy && !host->is_current && !host->reported)
-		survey_note_trouble(host, (struct discovered){ .reason = host->query.status.reason,
-							       .expected = true });
-	if (host->is_listed)
-		survey_settle(host->survey);
-	query_publish(host->survey->scheduler);
+	survey_end_wait(host, host->is_current ? NULL : host->query.status.reason);
 }
 
 static bool survey_needs_root(const struct survey_report *report)

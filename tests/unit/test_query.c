@@ -142,6 +142,7 @@ static void a_hung_query_leaves_half_of_the_timeout_to_the_next(void **state)
 	fake_io_advance(fake->io, 15000);
 	assert_non_null(fake_engine_snapshot(fake)->services[0].section);
 	assert_true(engine_has_tools(fake->engine, 0));
+	assert_true(engine_is_joined(fake->engine));
 	assert_false(engine_is_settled(fake->engine));
 }
 
@@ -167,14 +168,16 @@ static void an_unanswered_query_keeps_its_last_answer(void **state)
 	fake_engine_start(fake);
 	assert_true(fake_engine_has_problem(fake, "filesystem-full"));
 	delay(fake, NULL, FAKE_IO_NEVER);
-	fake_io_advance(fake->io, 11 * CLOCK_MINUTE_MS);
+	fake_io_advance(fake->io, 4 * CLOCK_MINUTE_MS);
+	assert_non_null(fake_engine_snapshot(fake)->sources[1].tables);
+	fake_io_advance(fake->io, 7 * CLOCK_MINUTE_MS);
 	const struct snapshot *snapshot = fake_engine_snapshot(fake);
 	assert_true(fake_engine_has_problem(fake, "filesystem-full"));
 	assert_true(fake_engine_has_problem(fake, "source-silent"));
 	assert_non_null(snapshot->tools[0].section);
 	assert_non_null(snapshot->services[0].section);
 	assert_non_null(snapshot->sources[1].server_states);
-	assert_non_null(snapshot->sources[1].tables);
+	assert_null(snapshot->sources[1].tables);
 	assert_int_equal(snapshot->address_count, 1);
 	/* The last one is a stream, which is not queried again. */
 	for (size_t i = 0; i < ARRAY_SIZE(queries) - 1; i++)
@@ -243,6 +246,24 @@ static void simulations_take_turns_and_share_their_backoff(void **state)
 	assert_int_equal(fake_engine_snapshot(fake)->losses.state, LOSSES_FAILED);
 }
 
+static void an_action_waits_for_answers_that_began_after_it(void **state)
+{
+	struct fake_engine *fake = site(state, false, 60000);
+	fake_engine_start(fake);
+	delay(fake, TOOLS, 4000);
+	fake_io_advance(fake->io, 61000);
+	assert_int_equal(fake_io_running(fake->io, TOOLS), 1);
+	const int64_t since_ms = clock_mono_ms();
+	fake_io_reply(fake->io, STATES, (struct fake_reply){ .failure = "connection reset" });
+	engine_refresh(fake->engine);
+	fake_io_advance(fake->io, 6999);
+	assert_false(engine_has_tools(fake->engine, since_ms));
+	engine_refresh(fake->engine);
+	fake_io_advance(fake->io, 1);
+	assert_true(engine_has_tools(fake->engine, since_ms));
+	assert_null(fake_engine_snapshot(fake)->sources[1].server_states);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -253,6 +274,7 @@ int main(void)
 		FAKE_ENGINE_TEST(an_unanswered_query_keeps_its_last_answer),
 		FAKE_ENGINE_TEST(an_hour_has_the_documented_load_despite_clock_steps),
 		FAKE_ENGINE_TEST(failures_and_blocked_mounts_back_off_until_an_answer),
+		FAKE_ENGINE_TEST(an_action_waits_for_answers_that_began_after_it),
 		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
