@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/files/private_folder.h"
 #include "base/io/io.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
@@ -34,7 +35,6 @@ struct demo_simulation {
 	struct simulation shown;
 	const char *scheduler_error; /* NULL: previews work */
 	const struct settings *settings;
-	qb_loop_t *loop;
 	struct demo *demo;
 	struct io *io;
 	struct folder *past_folder; /* for the recording of the last days, or NULL */
@@ -44,8 +44,8 @@ struct demo_simulation {
 	struct arena *arena;
 	struct cluster_settings cluster;
 	int64_t event_every_ms; /* 0: no events */
-	qb_loop_timer_handle tick_timer;
-	qb_loop_timer_handle event_timer;
+	struct timer tick_timer;
+	struct timer event_timer;
 	struct demo_keeper *keeper; /* continues the recording; NULL: it is not ready */
 	int64_t kept_ms; /* monotonic time of the last save */
 	bool is_new; /* Pacemaker's state has changed since then */
@@ -78,8 +78,7 @@ static void demo_record_state(struct demo_simulation *simulation)
 static void demo_tick_due(void *data)
 {
 	struct demo_simulation *simulation = data;
-	qb_loop_timer_add(simulation->loop, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, simulation,
-			  demo_tick_due, &simulation->tick_timer);
+	timer_start(simulation->io, &simulation->tick_timer, TICK_MS, demo_tick_due, simulation);
 	demo_tick(simulation->demo, clock_wall_ms());
 	demo_record_state(simulation);
 }
@@ -88,8 +87,7 @@ static void demo_event_due(void *data);
 
 static void demo_await_event(struct demo_simulation *simulation, int64_t wait_ms)
 {
-	qb_loop_timer_add(simulation->loop, QB_LOOP_LOW, (uint64_t)wait_ms * 1000000, simulation,
-			  demo_event_due, &simulation->event_timer);
+	timer_start(simulation->io, &simulation->event_timer, wait_ms, demo_event_due, simulation);
 }
 
 static void demo_event_due(void *data)
@@ -203,11 +201,10 @@ static void demo_do_manual_step(void *user, const struct remedy_step *step)
 		demo_repair(simulation->demo, STORY_DATABASE, NULL);
 }
 
-static bool demo_begin(void *user, qb_loop_t *loop, struct io *io, void (*news)(void *news_user),
-		       void *news_user, struct error *err)
+static bool demo_begin(void *user, struct io *io, void (*news)(void *news_user), void *news_user,
+		       struct error *err)
 {
 	struct demo_simulation *simulation = user;
-	simulation->loop = loop;
 	simulation->io = io;
 	simulation->news = news;
 	simulation->news_user = news_user;
@@ -245,6 +242,8 @@ static void demo_stop(void *user)
 	struct demo_simulation *simulation = user;
 	demo_keeper_close(simulation->keeper,
 			  (struct record_time){ clock_wall_ms(), clock_mono_ms() });
+	timer_stop(&simulation->tick_timer);
+	timer_stop(&simulation->event_timer);
 	io_cancel(simulation->past_job);
 	folder_free(simulation->past_folder);
 	demo_free(simulation->demo);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "cli/demo/hana.h"
 #include "config/settings.h"
@@ -19,18 +20,17 @@
 #define TICK_MS 1000
 
 struct hana_simulation {
-	qb_loop_t *loop;
+	struct io *io;
 	struct hana_demo *demo;
 	struct arena *arena;
 	struct cluster_settings cluster;
-	qb_loop_timer_handle timer;
+	struct timer timer;
 };
 
 static void demo_hana_tick_due(void *data)
 {
 	struct hana_simulation *simulation = data;
-	qb_loop_timer_add(simulation->loop, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, simulation,
-			  demo_hana_tick_due, &simulation->timer);
+	timer_start(simulation->io, &simulation->timer, TICK_MS, demo_hana_tick_due, simulation);
 	hana_demo_tick(simulation->demo, clock_wall_ms());
 }
 
@@ -70,11 +70,11 @@ static bool demo_hana_make_cluster(struct hana_simulation *simulation, struct er
 	return true;
 }
 
-static bool demo_hana_start(void *user, qb_loop_t *loop, struct io *io,
-			    void (*news)(void *news_user), void *news_user, struct error *err)
+static bool demo_hana_start(void *user, struct io *io, void (*news)(void *news_user),
+			    void *news_user, struct error *err)
 {
 	struct hana_simulation *simulation = user;
-	simulation->loop = loop;
+	simulation->io = io;
 	const struct demo_options options = {
 		.now_ms = clock_wall_ms(),
 		.say = demo_hana_log,
@@ -85,7 +85,7 @@ static bool demo_hana_start(void *user, qb_loop_t *loop, struct io *io,
 	if (simulation->demo == NULL || !demo_hana_make_cluster(simulation, err))
 		return false;
 	/* The loop makes the first tick, so that no callback runs in here. */
-	qb_loop_timer_add(loop, QB_LOOP_LOW, 0, simulation, demo_hana_tick_due, &simulation->timer);
+	timer_start(simulation->io, &simulation->timer, 0, demo_hana_tick_due, simulation);
 	return true;
 }
 
@@ -98,6 +98,7 @@ static const struct cluster_settings *demo_hana_cluster(void *user)
 static void demo_hana_stop(void *user)
 {
 	struct hana_simulation *simulation = user;
+	timer_stop(&simulation->timer);
 	hana_demo_free(simulation->demo);
 	simulation->demo = NULL;
 }

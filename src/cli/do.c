@@ -507,7 +507,7 @@ static void do_run_loop(struct doing *d, bool read_only)
 	main_loop_init_graceful(&d->loop, read_only, &shutdown);
 	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
 	io_allow_ssh(d->loop.io);
-	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
+	d->fleet = fleet_new(d->loop.io, d->settings, NULL, &options);
 	const struct command *command = d->words.input.command;
 	if (command != NULL && (command->needs_service || command->needs_host))
 		engine_want_service(fleet_engine(d->fleet, 0), d->words.input.values[0]);

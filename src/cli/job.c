@@ -761,7 +761,7 @@ static void job_run_loop(struct leading *l)
 	main_loop_init_graceful(&l->loop, settings_is_read_only(l->settings), &shutdown);
 	l->answer = (struct typed_answer){ .loop = l->loop.qb, .given = job_on_line, .user = l };
 	io_allow_ssh(l->loop.io);
-	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
+	l->fleet = fleet_new(l->loop.io, l->settings, NULL, &options);
 	l->engine = fleet_engine(l->fleet, 0);
 	if (job_is_recover(l->settings))
 		engine_allow_drbd_peers(l->engine);

@@ -17,6 +17,7 @@
 #include "base/clock_watch.h"
 #include "base/files/decode.h"
 #include "base/io/main_loop.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
@@ -83,6 +84,7 @@ struct recorder {
 	int64_t discovered_ms;
 	bool is_indexing;
 	struct arena *arena;
+	struct timer tick_timer;
 };
 
 static struct record_time record_now(void)
@@ -290,10 +292,8 @@ static void record_index_if_due(struct recorder *recorder, struct recorded_clust
 static void record_tick(void *user)
 {
 	struct recorder *recorder = user;
-	qb_loop_timer_handle timer;
 	const struct record_time time = record_now();
-	qb_loop_timer_add(recorder->loop.qb, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, recorder,
-			  record_tick, &timer);
+	timer_start(recorder->loop.io, &recorder->tick_timer, TICK_MS, record_tick, recorder);
 	int64_t step_ms = clock_watch(&recorder->clock, time.wall_ms, time.mono_ms);
 	if (step_ms != 0)
 		fleet_clock_set(recorder->fleet);
@@ -439,7 +439,7 @@ int record_run(const struct settings *settings)
 		.changed = record_on_changed,
 		.user = &recorder,
 	};
-	recorder.fleet = fleet_new(recorder.loop.qb, recorder.loop.io, settings, NULL, &options);
+	recorder.fleet = fleet_new(recorder.loop.io, settings, NULL, &options);
 	recorder.count = fleet_count(recorder.fleet);
 	recorder.arena = arena_new();
 	recorder.clusters = arena_array(recorder.arena, recorder.count, sizeof(*recorder.clusters));

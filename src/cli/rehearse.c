@@ -170,8 +170,8 @@ static const struct zone *zone_of(const struct settings *settings)
 	return live == NULL ? settings_zone(settings) : live->zone;
 }
 
-static bool start(void *user, UNUSED qb_loop_t *loop, struct io *io, void (*news)(void *news_user),
-		  void *news_user, struct error *err)
+static bool start(void *user, struct io *io, void (*news)(void *news_user), void *news_user,
+		  struct error *err)
 {
 	struct rehearsal *r = user;
 	struct source *haproxy = arena_array(r->arena, 1, sizeof(*haproxy));

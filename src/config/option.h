@@ -104,7 +104,8 @@ enum option_type {
 	  "while it is on screen or changing)") \
 	X(OPT_TIMEOUT, "timeout", OPTION_DURATION, "DURATION", \
 	  FOR_READING | FOR_DEMO | FOR_REHEARSE, true, NULL, \
-	  "timeout for each poll; for snapshot, check and ack, also for the whole command (check " \
+	  "timeout for each poll and query; for snapshot, check and ack, also for the whole " \
+	  "command (check " \
 	  "and ack: 10s)") \
 	X(OPT_THEME, "theme", OPTION_TEXT, "NAME", FOR_SCREEN, true, "default", \
 	  "color theme: a theme name or the path to a theme file") \

@@ -519,7 +519,7 @@ static void collect_start_haproxy(struct gathering *run, const struct settings *
 	run->settings = *settings;
 	run->settings.clusters = &run->balancers;
 	run->settings.cluster_count = 1;
-	run->fleet = fleet_new(run->loop.qb, run->loop.io, &run->settings, NULL, &options);
+	run->fleet = fleet_new(run->loop.io, &run->settings, NULL, &options);
 	fleet_start(run->fleet);
 }
 

@@ -513,7 +513,7 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	engine_add_services(engine, discovery);
 }
 
-struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_settings *cluster,
+struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
 			  const struct discovery *discovery, const struct engine_options *options)
 {
 	struct engine *engine = xcalloc(1, sizeof(*engine));
@@ -521,7 +521,6 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 	engine->settings = cluster;
 	engine->io_cluster = io_add_cluster(io, cluster->read_only);
 	const struct poller_options polling = {
-		.loop = loop,
 		.io = io,
 		.gate = node_hosts_new(io, cluster, !options->once, options->query_timeout_ms / 2),
 		.interval_ms = options->interval_ms,

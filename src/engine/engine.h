@@ -10,8 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include <qb/qbloop.h>
-
 #include "base/io/io.h"
 #include "config/dialect.h"
 #include "config/settings.h"
@@ -53,7 +51,7 @@ struct engine_options {
 };
 
 /* An engine for a cluster. Settings and discovery are borrowed for its life. Nothing runs yet. */
-struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_settings *cluster,
+struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
 			  const struct discovery *discovery, const struct engine_options *options);
 
 /* Ends everything that runs, without a callback. NULL is fine. */

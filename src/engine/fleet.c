@@ -48,7 +48,6 @@ struct member {
 };
 
 struct fleet {
-	qb_loop_t *loop;
 	struct io *io;
 	struct engine_options options;
 	const struct settings *settings;
@@ -125,7 +124,7 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 			settings_select_cluster(fleet->settings, member->settings, arena);
 	}
 	member->labels = member->settings->labels;
-	member->engine = engine_new(fleet->loop, fleet->io, member->settings, &found, &own);
+	member->engine = engine_new(fleet->io, member->settings, &found, &own);
 	if (member->settings->follow == NULL && fleet_watches_recorder(fleet, &found)) {
 		const char *name = fleet_name(fleet, index);
 		/* The recorder may start later. */
@@ -200,11 +199,10 @@ static void fleet_limit_logins(const struct settings *settings, struct io *io)
 				  MAX(LOGIN_WAIT_MS, settings_ms(settings, OPT_TIMEOUT, 0) / 2));
 }
 
-struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct fleet *fleet_new(struct io *io, const struct settings *settings,
 			const struct simulation *simulation, const struct engine_options *options)
 {
 	struct fleet *fleet = xcalloc(1, sizeof(*fleet));
-	fleet->loop = loop;
 	fleet->io = io;
 	fleet->options = *options;
 	fleet->options.dialect = dialect_parse(settings_text(settings, OPT_DIALECT));

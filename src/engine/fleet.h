@@ -8,8 +8,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include <qb/qbloop.h>
-
 #include "base/io/io.h"
 #include "config/settings.h"
 #include "engine/engine.h"
@@ -20,7 +18,7 @@ struct fleet;
 
 /* Engines for the settings' clusters, or for the simulation's where there is one. Settings and simulation are
  * borrowed. Nothing runs yet. */
-struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct fleet *fleet_new(struct io *io, const struct settings *settings,
 			const struct simulation *simulation, const struct engine_options *options);
 void fleet_free(struct fleet *fleet); /* NULL is fine */
 

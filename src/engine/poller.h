@@ -11,7 +11,6 @@
 
 #pragma once
 
-#include <qb/qbloop.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -25,7 +24,6 @@ struct notifier;
 struct poller;
 
 struct poller_options {
-	qb_loop_t *loop;
 	struct io *io;
 	struct io_gate *gate; /* for the sources that follow-up questions make for nodes */
 	int64_t interval_ms; /* or -1 for the collector's */

@@ -273,15 +273,13 @@ struct read_once *read_once_run(const struct settings *settings,
 		.changed = read_once_check_settled,
 		.user = reading,
 	};
-	bool ok = simulation == NULL ||
-		  simulation->start(simulation->user, reading->loop.qb, reading->loop.io,
-				    read_once_on_simulation, reading, err);
+	bool ok = simulation == NULL || simulation->start(simulation->user, reading->loop.io,
+							  read_once_on_simulation, reading, err);
 	if (!ok) {
 		read_once_free(reading);
 		return NULL;
 	}
-	reading->fleet = fleet_new(reading->loop.qb, reading->loop.io, settings, simulation,
-				   &engine_options);
+	reading->fleet = fleet_new(reading->loop.io, settings, simulation, &engine_options);
 	read_once_load_histories(reading, options);
 	if (options->timeout_ms >= 0)
 		timer_start(reading->loop.io, &reading->deadline, options->timeout_ms,

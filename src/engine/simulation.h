@@ -7,8 +7,6 @@
 
 #include <stdbool.h>
 
-#include <qb/qbloop.h>
-
 #include "base/error.h"
 #include "base/io/io.h"
 #include "config/settings.h"
@@ -44,11 +42,11 @@ struct simulation_past {
 };
 
 struct simulation {
-	/* Called once with the program's loop and I/O engine, before anything is read. Calls `news` from the loop when
+	/* Called once with the program's I/O engine, before anything is read. Calls `news` from the loop when
 	 * there is something to read: first when the simulation is ready, then after each change; never from inside
 	 * start. False with `err` if it cannot be shown at all. */
-	bool (*start)(void *user, qb_loop_t *loop, struct io *io, void (*news)(void *news_user),
-		      void *news_user, struct error *err);
+	bool (*start)(void *user, struct io *io, void (*news)(void *news_user), void *news_user,
+		      struct error *err);
 	/* The one cluster that is shown; valid after start until stop. */
 	const struct cluster_settings *(*cluster)(void *user);
 	/* Returns a recording of its last days, which is valid until stop, or NULL while there is none yet: called each

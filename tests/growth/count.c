@@ -32,12 +32,12 @@ int64_t count_clock_us(void)
 }
 
 /* The same for fleet_new(): `job` would poll again each second, and so more often on a busy machine. */
-struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct fleet *count_fleet_new(struct io *io, const struct settings *settings,
 			      const struct simulation *simulation,
 			      const struct engine_options *options) __asm__("__wrap_fleet_new");
 __typeof__(fleet_new) count_real_fleet_new __asm__("__real_fleet_new");
 
-struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct fleet *count_fleet_new(struct io *io, const struct settings *settings,
 			      const struct simulation *simulation,
 			      const struct engine_options *options)
 {
@@ -45,7 +45,7 @@ struct fleet *count_fleet_new(qb_loop_t *loop, struct io *io, const struct setti
 	patient = *options;
 	if (!patient.once)
 		patient.interval_ms = (int64_t)3600 * 1000;
-	return count_real_fleet_new(loop, io, settings, simulation, &patient);
+	return count_real_fleet_new(io, settings, simulation, &patient);
 }
 
 /* The same for baseline_is_fresh(): on a busy machine, a preview would copy the CIB again. */

@@ -71,7 +71,7 @@ void engine_run_begin_on(struct engine_run *run, const struct discovered *item, 
 		.renewed = renewed,
 		.user = run,
 	};
-	run->engine = engine_new(run->loop, run->io, &run->settings, &run->discovery, &options);
+	run->engine = engine_new(run->io, &run->settings, &run->discovery, &options);
 }
 
 void engine_run_begin(struct engine_run *run, const char *spec, int64_t interval_ms, bool once)

@@ -67,7 +67,7 @@ static void fake_engine_tick(void *user)
 
 void fake_engine_start(struct fake_engine *fake)
 {
-	fake->engine = engine_new(NULL, fake_io_get(fake->io), &fake->settings, &fake->discovery,
+	fake->engine = engine_new(fake_io_get(fake->io), &fake->settings, &fake->discovery,
 				  &fake->options);
 	engine_start(fake->engine);
 	if (!fake->options.once)

@@ -117,7 +117,7 @@ static void run_begin(struct run *run, const char *spec)
 	unlink(at(run->arena, "go"));
 	tool(run, "crm_mon", CRM_MON);
 	tool(run, "cibadmin", "#!/bin/sh\nexit 1\n");
-	run->engine = engine_new(run->loop, run->io, &run->settings, &run->discovery, &options);
+	run->engine = engine_new(run->io, &run->settings, &run->discovery, &options);
 }
 
 static void run_until(struct run *run, bool (*done)(const struct run *run))

@@ -75,7 +75,7 @@ static void run_once(struct run *run, const char *spec, enum section_kind sectio
 						.once = true,
 						.changed = check_settled,
 						.user = run };
-	run->engine = engine_new(run->loop, run->io, &run->settings, &discovery, &options);
+	run->engine = engine_new(run->io, &run->settings, &discovery, &options);
 	engine_start(run->engine);
 	qb_loop_timer_add(run->loop, QB_LOOP_LOW, (uint64_t)WATCHDOG_MS * 1000000, run, watchdog,
 			  &timer);
@@ -231,8 +231,7 @@ static void a_stream_on_the_next_host_gets_time_to_start(void **state)
 	assert_true(source_parse("ssh:first,second,third", SECTION_COROSYNC, arena, &item.source,
 				 &err));
 	item.source.helper = arena_printf(arena, "%s/one-record", folder);
-	const struct poller_options options = { .loop = run->loop,
-						.io = run->io,
+	const struct poller_options options = { .io = run->io,
 						.interval_ms = -1,
 						.timeout_ms = WATCHDOG_MS,
 						.changed = ignore_change };
@@ -295,7 +294,7 @@ static void a_dead_cluster_keeps_no_other_waiting(void **state)
 		const char *spec = i == 0 ? "ssh:silent" : arena_printf(arena, "ssh:good%zu", i);
 		assert_true(source_parse(spec, SECTION_PACEMAKER, arena, &item.source, &err));
 		const struct discovery discovery = { .items = &item, .count = 1 };
-		crowd.engines[i] = engine_new(crowd.loop, io, &settings, &discovery, &options);
+		crowd.engines[i] = engine_new(io, &settings, &discovery, &options);
 		engine_start(crowd.engines[i]);
 	}
 	qb_loop_timer_add(crowd.loop, QB_LOOP_LOW, (uint64_t)WATCHDOG_MS * 1000000, &crowd,

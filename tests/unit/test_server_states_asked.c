@@ -136,7 +136,7 @@ static void it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker(UNUSED
 	const struct engine_options options = {
 		.interval_ms = 20, .timeout_ms = -1, .changed = changed, .user = &run
 	};
-	run.engine = engine_new(run.loop, io, &settings, &discovery, &options);
+	run.engine = engine_new(io, &settings, &discovery, &options);
 	engine_start(run.engine);
 	wait_for(&run, NULL, NULL);
 	assert_int_equal(access(in_folder("asked"), F_OK), -1);

@@ -97,7 +97,7 @@ static void begin(const char *helper)
 	const struct engine_options options = {
 		.interval_ms = INTERVAL_MS, .timeout_ms = -1, .changed = nothing, .tap = tap
 	};
-	run.engine = engine_new(run.loop, run.io, &run.settings, &discovery, &options);
+	run.engine = engine_new(run.io, &run.settings, &discovery, &options);
 	engine_start(run.engine);
 }
 

@@ -54,7 +54,6 @@ struct counted {
 };
 
 struct counters {
-	qb_loop_t *loop;
 	struct io *io;
 	const struct settings *settings;
 	const struct fleet *fleet; /* all clusters of the service */
@@ -67,12 +66,11 @@ struct counters_reader {
 	size_t at;
 };
 
-struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct counters *counters_new(struct io *io, const struct settings *settings,
 			      const struct fleet *fleet)
 {
 	struct counters *counters = xcalloc(1, sizeof(*counters));
-	*counters =
-		(struct counters){ .loop = loop, .io = io, .settings = settings, .fleet = fleet };
+	*counters = (struct counters){ .io = io, .settings = settings, .fleet = fleet };
 	return counters;
 }
 
@@ -180,8 +178,7 @@ static void counters_start_reading(struct counted *counted, const struct counter
 	counted->settings.clusters = &counted->cluster;
 	counted->settings.cluster_count = 1;
 	counted->settings.choice = NULL;
-	counted->fleet =
-		fleet_new(counters->loop, counters->io, &counted->settings, NULL, &options);
+	counted->fleet = fleet_new(counters->io, &counted->settings, NULL, &options);
 	fleet_want(counted->fleet, 0, &counts, 1);
 	fleet_start(counted->fleet);
 }

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/io/main_loop.h"
+#include "base/io/timer.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "cli/serve/messenger.h"
@@ -41,6 +42,9 @@ struct service {
 	struct messenger **messengers; /* one for each cluster */
 	size_t messenger_count;
 	int64_t look_ms; /* pause between two checks for messages */
+	struct timer tick_timer;
+	struct timer discovery_timer;
+	struct timer messages_timer;
 };
 
 static void service_changed(void *user)
@@ -84,9 +88,8 @@ static const char *const *service_report_options(void *user, size_t cluster)
 static void service_discovery_due(void *data)
 {
 	struct service *service = data;
-	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)DISCOVERY_MS * 1000000, service,
-			  service_discovery_due, &timer);
+	timer_start(service->loop.io, &service->discovery_timer, DISCOVERY_MS,
+		    service_discovery_due, service);
 	fleet_discover(service->fleet);
 	fleet_read_acks(service->fleet);
 }
@@ -94,9 +97,8 @@ static void service_discovery_due(void *data)
 static void service_messages_due(void *data)
 {
 	struct service *service = data;
-	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)service->look_ms * 1000000,
-			  service, service_messages_due, &timer);
+	timer_start(service->loop.io, &service->messages_timer, service->look_ms,
+		    service_messages_due, service);
 	if (!service->settled)
 		return;
 	const struct world world = service_world(service);
@@ -154,9 +156,7 @@ static void service_begin_messages(struct service *service, const struct setting
 static void service_tick(void *data)
 {
 	struct service *service = data;
-	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, service,
-			  service_tick, &timer);
+	timer_start(service->loop.io, &service->tick_timer, TICK_MS, service_tick, service);
 	service_check_clock(service);
 	fleet_tick(service->fleet);
 	source_log_update(&service->source_log, service->fleet);
@@ -218,17 +218,15 @@ bool service_run(const struct settings *settings, const struct service_options *
 	server_options.find = pages_find;
 	server_options.user = service.pages;
 	if (simulation == NULL) {
-		service.streams = streams_new(service.loop.qb, settings);
+		service.streams = streams_new(settings);
 		server_options.streams = streams_offer(service.streams);
 	}
 	service.server = server_new(service.loop.qb, &server_options, err);
 	bool ok = service.server != NULL &&
-		  (simulation == NULL ||
-		   simulation->start(simulation->user, service.loop.qb, service.loop.io,
-				     service_simulation_news, &service, err));
+		  (simulation == NULL || simulation->start(simulation->user, service.loop.io,
+							   service_simulation_news, &service, err));
 	if (ok) {
-		service.fleet = fleet_new(service.loop.qb, service.loop.io, settings, simulation,
-					  &engine_options);
+		service.fleet = fleet_new(service.loop.io, settings, simulation, &engine_options);
 		if (service.streams != NULL)
 			streams_begin(service.streams, service.server, service.loop.io,
 				      service.fleet);

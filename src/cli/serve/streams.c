@@ -37,7 +37,6 @@ struct recording {
 };
 
 struct streams {
-	qb_loop_t *loop;
 	struct io *io;
 	const struct settings *settings;
 	struct server *server;
@@ -58,10 +57,9 @@ struct listener {
 	int64_t sent_ms; /* when it was last sent something; monotonic */
 };
 
-struct streams *streams_new(qb_loop_t *loop, const struct settings *settings)
+struct streams *streams_new(const struct settings *settings)
 {
 	struct streams *streams = xcalloc(1, sizeof(*streams));
-	streams->loop = loop;
 	streams->settings = settings;
 	return streams;
 }
@@ -88,7 +86,7 @@ void streams_begin(struct streams *streams, struct server *server, struct io *io
 	streams->server = server;
 	streams->io = io;
 	streams->fleet = fleet;
-	streams->counters = counters_new(streams->loop, io, streams->settings, fleet);
+	streams->counters = counters_new(io, streams->settings, fleet);
 }
 
 void streams_clusters_changed(struct streams *streams)

@@ -6,7 +6,6 @@
 
 #pragma once
 
-#include <qb/qbloop.h>
 #include <stddef.h>
 
 #include "cli/serve/server.h"
@@ -19,7 +18,7 @@ struct settings;
 struct streams;
 
 /* Borrows all arguments. */
-struct streams *streams_new(qb_loop_t *loop, const struct settings *settings);
+struct streams *streams_new(const struct settings *settings);
 
 /* Call it after server_free(). NULL is fine. */
 void streams_free(struct streams *streams);
@@ -38,7 +37,7 @@ void streams_clusters_changed(struct streams *streams);
  * recording (doc/formats/holter-recording-1.md, "The counters"). They are read only while a client wants them. */
 
 /* Borrows all arguments. `fleet` has all clusters. The caller frees the result with free(), after its readers. */
-struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
+struct counters *counters_new(struct io *io, const struct settings *settings,
 			      const struct fleet *fleet);
 
 /* The reader begins with the last answer of each HAProxy. Returns NULL with `err` if this holter does not read the cluster's HAProxys. */

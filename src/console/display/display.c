@@ -15,6 +15,7 @@
 #include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
 #include "base/io/run_in_terminal.h"
+#include "base/io/timer.h"
 #include "base/log.h"
 #include "config/settings.h"
 #include "console/display/theme_choice.h"
@@ -54,6 +55,8 @@ struct display {
 	int64_t frame_ms; /* when the last one was drawn */
 	/* The terminal takes bytes slower than they are made: waiting for it to be writable. */
 	bool pump_polled;
+	struct timer tick_timer;
+	struct timer discovery_timer;
 };
 
 void display_quit(struct display *display, int status)
@@ -426,11 +429,9 @@ static void look_at_lists(struct display *display)
 static void clock_tick(void *data)
 {
 	struct display *display = data;
-	qb_loop_timer_handle timer;
 	int64_t now = clock_wall_ms();
 	int64_t to_next = clock_stands() ? CLOCK_MS : CLOCK_MS - now % CLOCK_MS;
-	qb_loop_timer_add(display->loop, QB_LOOP_LOW, (uint64_t)to_next * 1000000, display,
-			  clock_tick, &timer);
+	timer_start(display->io, &display->tick_timer, to_next, clock_tick, display);
 	look_at_clock(display);
 	fleet_tick(display->fleet);
 	look_at_lists(display);
@@ -441,9 +442,7 @@ static void clock_tick(void *data)
 static void discovery_due(void *data)
 {
 	struct display *display = data;
-	qb_loop_timer_handle timer;
-	qb_loop_timer_add(display->loop, QB_LOOP_LOW, (uint64_t)DISCOVERY_MS * 1000000, display,
-			  discovery_due, &timer);
+	timer_start(display->io, &display->discovery_timer, DISCOVERY_MS, discovery_due, display);
 	fleet_discover(display->fleet);
 	fleet_read_acks(display->fleet);
 }
@@ -536,14 +535,14 @@ static bool begin(struct display *display, const struct settings *settings)
 	struct error err;
 	fleet_prepare_ssh(settings, display->io);
 	if (!open_screen(display, settings, simulation != NULL, &err) ||
-	    (simulation != NULL && !simulation->start(simulation->user, display->loop, display->io,
-						      simulation_news, display, &err))) {
+	    (simulation != NULL &&
+	     !simulation->start(simulation->user, display->io, simulation_news, display, &err))) {
 		term_close(display->term);
 		display->term = NULL;
 		error_tell(&err, EXIT_FAILURE);
 		return false;
 	}
-	display->fleet = fleet_new(display->loop, display->io, settings, simulation, &options);
+	display->fleet = fleet_new(display->io, settings, simulation, &options);
 	return true;
 }
 

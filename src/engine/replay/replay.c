@@ -239,8 +239,8 @@ static void replay_add_events(void *user, const struct event_list *past,
 	replay->news(replay->news_user);
 }
 
-static bool replay_start(void *user, UNUSED qb_loop_t *loop, struct io *io,
-			 void (*news)(void *news_user), void *news_user, struct error *err)
+static bool replay_start(void *user, struct io *io, void (*news)(void *news_user), void *news_user,
+			 struct error *err)
 {
 	struct replay *replay = user;
 	replay->folder = folder_new(err);
