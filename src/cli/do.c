@@ -432,14 +432,13 @@ static void do_changed(void *user)
 		task_update(d->task);
 }
 
-static bool do_interrupted(void *data, int signal)
+static void do_interrupted(void *data, int signal)
 {
 	struct doing *d = data;
 	if (d->task != NULL && d->task->stage == TASK_RUNNING)
 		fprintf(stderr,
 			"holter: interrupted; the journal shows which steps were completed\n");
 	do_end(d, 128 + signal);
-	return true;
 }
 
 /* Asks for the value that a next step leaves to a person: "holter do set-parameter web-ip nic". NULL: there is no

@@ -731,20 +731,19 @@ static void job_end_timeout(void *data)
 	job_finish(l, 128 + l->signal);
 }
 
-static bool job_interrupted(void *data, int signal)
+static void job_interrupted(void *data, int signal)
 {
 	struct leading *l = data;
 	bool at_once = l->run == NULL || l->signal != 0 || l->over;
 	l->signal = signal;
 	if (at_once) {
 		job_finish(l, 128 + signal);
-		return true;
+		return;
 	}
 	/* The job's state then shows that no process runs it. If the cluster does not save that soon, holter ends
 	 * anyway. */
 	job_run_stop(l->run, "interrupted");
 	timer_start(l->loop.io, &l->timer, END_MS, job_end_timeout, l);
-	return true;
 }
 
 static void job_run_loop(struct leading *l)

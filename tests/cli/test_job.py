@@ -292,6 +292,14 @@ class FromTheConsole(Screen):
         self.press(terminal, b"c", b"2 tests passed, 0 failed", b"Press Enter to return to the console")
         self.press(terminal, b"\r", b"Available jobs")
 
+    def test_ctrl_c_ends_the_job_and_then_the_console(self):
+        terminal = self.open()
+        self.press(terminal, b":job check nosuch\r", b"Press Enter to return to the console")
+        self.press(terminal, b"\x03", b"member")
+        self.press(terminal, b":jobs\r", b"Available jobs")
+        os.write(terminal.master, b"\x03")
+        self.assertEqual(terminal.child.wait(60), 130)
+
     def test_a_complaint_can_be_read(self):
         terminal = self.open()
         self.press(terminal, b":job check nosuch\r", b"holter: ", b"nosuch", b"Press Enter to return to the console")

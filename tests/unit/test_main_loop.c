@@ -74,30 +74,57 @@ static void a_long_computation_is_cut_short(void **state)
 	assert_int_equal(exit_status_of(signal_during_a_computation), 128 + SIGTERM);
 }
 
-static bool ignore_sigint(void *user, int signal)
+static void sigint_of_a_child(void)
 {
-	main_loop_stop(&loop);
-	return signal != SIGINT;
-}
-
-static void two_signals(void)
-{
-	main_loop_init_graceful(&loop, true,
-				&(struct main_loop_shutdown){ .begin = ignore_sigint });
+	main_loop_init_graceful(&loop, true, &(struct main_loop_shutdown){ 0 });
+	main_loop_ignore_sigint(true);
 	raise(SIGINT);
-	main_loop_run(&loop);
-	if (loop.signal != 0 || alarm(0) != 0)
+	if (alarm(0) != 0)
 		abort();
 	raise(SIGTERM);
+	raise(SIGINT);
 	main_loop_run(&loop);
 	if (loop.signal != SIGTERM)
 		abort();
 	main_loop_done(&loop);
 }
 
-static void a_graceful_loop_takes_or_ignores_a_signal(void **state)
+static void an_ignored_sigint_neither_begins_nor_cancels_a_shutdown(void **state)
 {
-	assert_int_equal(exit_status_of(two_signals), EXIT_SURVIVED);
+	assert_int_equal(exit_status_of(sigint_of_a_child), EXIT_SURVIVED);
+}
+
+/* As `holter fix` does if a job finishes while it is being stopped. */
+static void another_loop_after_a_signal(void)
+{
+	main_loop_init_graceful(&loop, true, &(struct main_loop_shutdown){ 0 });
+	raise(SIGINT);
+	main_loop_run(&loop);
+	main_loop_done(&loop);
+	main_loop_init(&loop, true);
+}
+
+static void no_work_begins_after_a_signal(void **state)
+{
+	assert_int_equal(exit_status_of(another_loop_after_a_signal), 128 + SIGINT);
+}
+
+static void hang(void)
+{
+	sleep(60);
+	_exit(EXIT_SURVIVED);
+}
+
+static void signal_with_a_hung_hook(void)
+{
+	main_loop_init_graceful(&loop, true, &(struct main_loop_shutdown){ .abandon = hang });
+	main_loop_done(&loop);
+	raise(SIGTERM);
+}
+
+static void a_blocked_terminal_does_not_keep_the_process(void **state)
+{
+	assert_int_equal(exit_status_of(signal_with_a_hung_hook), 128 + SIGTERM);
 }
 
 int main(void)
@@ -105,7 +132,9 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_signal_is_lost_after_a_loop),
 		cmocka_unit_test(a_long_computation_is_cut_short),
-		cmocka_unit_test(a_graceful_loop_takes_or_ignores_a_signal),
+		cmocka_unit_test(an_ignored_sigint_neither_begins_nor_cancels_a_shutdown),
+		cmocka_unit_test(no_work_begins_after_a_signal),
+		cmocka_unit_test(a_blocked_terminal_does_not_keep_the_process),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -23,6 +23,9 @@
 /* Enough for a job to save its state, and then for its children to exit. */
 #define SHUTDOWN_TIMEOUT_S 10
 
+/* Enough to restore a terminal that is slow to read. */
+#define ABANDON_TIMEOUT_S 2
+
 /* CPU time in which the loop must take a signal. Elapsed time would punish a busy host. */
 #define BUSY_LIMIT_US 250000
 
@@ -38,13 +41,49 @@ static volatile struct {
 	int64_t signaled_cpu_us;
 } graceful;
 
+/* Without SA_RESTART, so that a blocked call returns. */
+static void main_loop_catch(int signal, void (*handler)(int signal))
+{
+	struct sigaction action = { .sa_handler = handler };
+	sigfillset(&action.sa_mask);
+	sigaction(signal, &action, NULL);
+}
+
+static volatile sig_atomic_t exit_status;
+
+static _Noreturn void main_loop_exit_now(UNUSED int alarm_signal)
+{
+	_exit(exit_status);
+}
+
 static _Noreturn void main_loop_exit(int signal)
 {
-	if (graceful.shutdown.abandon != NULL)
-		graceful.shutdown.abandon();
+	sigset_t blocked;
+	sigfillset(&blocked);
+	sigprocmask(SIG_SETMASK, &blocked, NULL);
+	alarm(0);
+	main_loop_catch(SIGALRM, SIG_IGN); /* discards a pending tick of the watchdog */
+	exit_status = graceful.shutdown.is_service ? EXIT_SUCCESS : 128 + signal;
 	child_abandon_all();
 	folder_abandon_all();
-	_exit(graceful.shutdown.is_service ? EXIT_SUCCESS : 128 + signal);
+
+	/* The hook writes to a terminal, which may never take another byte. */
+	main_loop_catch(SIGALRM, main_loop_exit_now);
+	sigdelset(&blocked, SIGALRM);
+	sigprocmask(SIG_SETMASK, &blocked, NULL);
+	alarm(ABANDON_TIMEOUT_S);
+	if (graceful.shutdown.abandon != NULL)
+		graceful.shutdown.abandon();
+	_exit(exit_status);
+}
+
+/* Between two loops, nothing else would act on a signal that came during the first. */
+static void main_loop_exit_if_signaled(void)
+{
+	if (graceful.loop != NULL || graceful.signal == 0)
+		return;
+	fflush(stdout);
+	main_loop_exit(graceful.signal);
 }
 
 /* A terminal is kept, because its modes must be restored. */
@@ -75,14 +114,6 @@ static void main_loop_watchdog(UNUSED int alarm_signal)
 	errno = saved_errno;
 }
 
-/* Without SA_RESTART, so that a blocked call returns. */
-static void main_loop_catch(int signal, void (*handler)(int signal))
-{
-	struct sigaction action = { .sa_handler = handler };
-	sigfillset(&action.sa_mask);
-	sigaction(signal, &action, NULL);
-}
-
 static void main_loop_on_signal(int signal)
 {
 	if (graceful.loop == NULL)
@@ -91,8 +122,6 @@ static void main_loop_on_signal(int signal)
 	const bool is_first = graceful.signal == 0;
 	graceful.signal = signal;
 	if (is_first) {
-		graceful.is_taken = false;
-		graceful.elapsed_s = 0;
 		graceful.signaled_cpu_us = clock_cpu_us();
 		main_loop_catch(SIGALRM, main_loop_watchdog);
 		main_loop_watchdog(SIGALRM);
@@ -103,25 +132,28 @@ static void main_loop_on_signal(int signal)
 
 bool main_loop_owns_signal(int signal)
 {
+	if (signal == SIGALRM)
+		return graceful.signal != 0;
 	return signal == SIGTERM || signal == SIGINT || signal == SIGHUP;
+}
+
+void main_loop_ignore_sigint(bool ignore)
+{
+	main_loop_catch(SIGINT, ignore ? SIG_IGN : main_loop_on_signal);
 }
 
 static int32_t main_loop_on_wake(int32_t fd, UNUSED int32_t revents, void *user)
 {
 	struct main_loop *loop = user;
-	const int signal = graceful.signal;
 	eventfd_t count;
-	if (eventfd_read(fd, &count) == -1 || signal == 0)
+	if (eventfd_read(fd, &count) == -1)
 		return 0;
 	graceful.is_taken = true;
-	if (graceful.shutdown.begin == NULL) {
+	loop->signal = graceful.signal;
+	if (graceful.shutdown.begin == NULL)
 		main_loop_stop(loop);
-	} else if (!graceful.shutdown.begin(graceful.shutdown.user, signal)) {
-		alarm(0);
-		graceful.signal = 0;
-		return 0;
-	}
-	loop->signal = signal;
+	else
+		graceful.shutdown.begin(graceful.shutdown.user, loop->signal);
 	return 0;
 }
 
@@ -140,6 +172,7 @@ static bool main_loop_ends_on_hangup(void)
 
 void main_loop_init(struct main_loop *loop, bool read_only)
 {
+	main_loop_exit_if_signaled();
 	*loop = (struct main_loop){ .qb = qb_loop_create() };
 	loop->io = io_new(loop->qb, read_only);
 	main_loop_catch(SIGTERM, main_loop_on_signal);
@@ -150,6 +183,7 @@ void main_loop_init(struct main_loop *loop, bool read_only)
 void main_loop_init_graceful(struct main_loop *loop, bool read_only,
 			     const struct main_loop_shutdown *shutdown)
 {
+	main_loop_exit_if_signaled();
 	graceful.wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 	if (graceful.wake_fd == -1)
 		die("cannot create a descriptor for signals: %s", strerror(errno));
@@ -167,11 +201,9 @@ void main_loop_done(struct main_loop *loop)
 		return;
 	graceful.loop = NULL;
 	close(graceful.wake_fd);
-	/* It came after the loop had stopped, and the caller may have more to do. */
-	if (graceful.signal != 0 && !graceful.is_taken) {
-		fflush(stdout);
-		main_loop_exit(graceful.signal);
-	}
+	/* The caller's exit status does not reflect one that came after the loop had stopped. */
+	if (!graceful.is_taken)
+		main_loop_exit_if_signaled();
 }
 
 void main_loop_run(struct main_loop *loop)

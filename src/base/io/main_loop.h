@@ -18,11 +18,11 @@
 #include "base/io/io.h"
 
 /* How a graceful loop takes a signal. Output to a full pipe is discarded from then on. The process
- * still ends at once if a long computation keeps it from its loop, or after 10s. */
+ * still ends at once if a long computation keeps it from its loop, after 10s, or if it tries to
+ * create another loop. */
 struct main_loop_shutdown {
-	/* Called from the loop, which it must stop now or soon. False: the signal is ignored.
-	 * NULL: the loop stops. */
-	bool (*begin)(void *user, int signal);
+	/* Called from the loop, which it must stop now or soon. NULL: the loop stops. */
+	void (*begin)(void *user, int signal);
 	void *user;
 	void (*abandon)(void); /* or NULL; runs in a signal handler if the process ends at once */
 	bool is_service; /* a signal ends it with status 0, but SIGHUP only on a terminal */
@@ -45,6 +45,9 @@ void main_loop_done(struct main_loop *loop);
 /* Runs until main_loop_stop(), and can then be run again. */
 void main_loop_run(struct main_loop *loop);
 void main_loop_stop(struct main_loop *loop);
+
+/* For the time in which a child has the terminal, and so Ctrl-C, as in system(3). */
+void main_loop_ignore_sigint(bool ignore);
 
 /* Whether this module handles the signal. */
 bool main_loop_owns_signal(int signal);

@@ -348,6 +348,7 @@ static void lent_ended(void *user, int status, const char *words)
 {
 	struct display *display = user;
 	display->lent = NULL;
+	main_loop_ignore_sigint(false);
 	term_resume(display->term);
 	watch_keys(display);
 	resized(display);
@@ -366,6 +367,7 @@ bool display_lend(struct display *display, const char *const *argv,
 		term_resume(display->term);
 		return false;
 	}
+	main_loop_ignore_sigint(true);
 	qb_loop_poll_del(display->loop, term_fd_in(display->term));
 	return true;
 }
@@ -375,7 +377,7 @@ static bool is_for_other(const struct display *display, int32_t signal)
 {
 	if (display->lent != NULL && signal == SIGTSTP)
 		raise(SIGSTOP);
-	return display->lent != NULL && signal != SIGTERM && signal != SIGHUP;
+	return display->lent != NULL;
 }
 
 static int32_t on_signal(int32_t signal, void *data)
@@ -398,13 +400,9 @@ static int32_t on_signal(int32_t signal, void *data)
 	return 0;
 }
 
-static bool display_shut_down(void *data, int signal)
+static void display_shut_down(void *display, int signal)
 {
-	struct display *display = data;
-	if (is_for_other(display, signal))
-		return false;
 	display_quit(display, 128 + signal);
-	return true;
 }
 
 /* Clusters come and go with what tells of them. */
