@@ -227,6 +227,7 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 	if (words->for_ms > 0)
 		ack_suggest_subject(wc, &words->match, arena);
 	const struct ack_request ack = {
+		.cluster = wc->cluster,
 		.code = words->match.code,
 		.subject = words->match.subject,
 		.until_ms = clock_wall_ms() + words->for_ms,

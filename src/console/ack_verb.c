@@ -33,6 +33,7 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	struct arena *arena = arena_new();
 	char *problem = arena_strdup(arena, arguments[0]);
 	struct ack_request ack = {
+		.cluster = wc->cluster,
 		.until_ms = clock_wall_ms() + for_ms,
 		.by = user_name(),
 		.reason = count > 2 ? arguments[2] : NULL,

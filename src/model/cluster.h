@@ -29,7 +29,7 @@ struct profile;
 
 struct cluster_node {
 	const char *name;
-	/* What its servers call a host that has reported another name. No other node has these. */
+	/* What its servers call a host that has reported another name. None can mean another host. */
 	const char *const *aliases;
 	size_t alias_count;
 	const struct pcmk_node *pcmk; /* NULL: Pacemaker does not know it (or was not read) */

@@ -62,6 +62,31 @@ class Hosts(Do):
         self.balancer.stats = self.balancer.stats.replace("app2", "lb1")
         self.assertEqual(self.nodes(), {"192.0.2.2": [], "lb1": ["app1"]})
 
+    def test_an_alias_is_not_the_short_name_of_another_node(self):
+        self.balancer.stats = self.balancer.stats.replace("app2", "app1.example.com")
+        self.assertEqual(self.nodes(), {"app1.example.com": [], "lb1": []})
+
+    def test_an_alias_takes_no_command_from_another_load_balancer(self):
+        self.put("app1.csv", self.balancer.stats)
+        self.sources.append(f"--haproxy=app1=file:{self.lab}/app1.csv")
+        done = self.holter("do", "haproxy-restart", "app1", "--preview")
+        self.assertIn("app1 is not a load balancer that has reported", done.stderr, done.stdout)
+
+    def test_a_source_can_have_the_alias_of_its_own_host(self):
+        self.sources[-1] = self.sources[-1].replace("lb=ssh:lb1", "app1=ssh:app1")
+        self.assertEqual(self.nodes(), {"app2": [], "lb1": ["app1"]})
+
+    def test_a_job_does_not_take_a_server_for_the_node_of_that_name(self):
+        self.put("site.conf", f'cluster site {{ haproxy = "lb=ssh:lb1:{self.lab}/haproxy.sock" alias = {{"web/app1=app2", "web/app2=lb1"}} }}\n')
+        done = promises.run(self, "job", "restart", "web", "app2", "--preview", f"--config={self.lab}/site.conf")
+        self.assertIn("app2 is both a node and a server on lb1", done.stderr, done.stdout)
+
+    def test_an_acknowledgment_is_removed_by_either_name(self):
+        for added, removed in ("app1", "lb1"), ("lb1", "app1"):
+            self.holter("ack", f"node-servers-down:{added}", "--for=1h").check_returncode()
+            self.holter("ack", f"node-servers-down:{removed}", "--for=0").check_returncode()
+            self.assertEqual(self.holter("check", "--only=node-servers-down", "--honor-acks").returncode, 1)
+
     def test_a_command_takes_either_name(self):
         for name in "lb1", "app1", "APP1":
             self.assertIn("restart HAProxy on lb1", self.holter("do", "haproxy-restart", name, "--preview").stdout)

@@ -80,6 +80,27 @@ static const char *restart_nodes(const struct cluster *cluster, const char *back
 	return nodes;
 }
 
+/* The stages say BACKEND/NODE, which means the server of that name if there is one. */
+static bool restart_check_names(const struct cluster *cluster, const char *backend,
+				const char *nodes, struct error *err)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		const char *name = server->row->name;
+		if (server->row->type != HAP_SERVER || server->node == CLUSTER_NONE ||
+		    strcmp(server->row->proxy, backend) != 0)
+			continue;
+		const char *node = cluster->nodes[server->node].name;
+		if (strcmp(name, node) != 0 && text_has_word(nodes, name))
+			return error_set(
+				err,
+				"%s is both a node and a server on %s; restart each server "
+				"with holter do service-restart %s/SERVER",
+				name, node, backend);
+	}
+	return true;
+}
+
 /* Refuses the job before its first restart if a later one would be refused. A node that has not reported yet is checked in its turn. */
 static bool restart_check(const struct cluster *cluster, const char *backend, const char *nodes,
 			  struct error *err)
@@ -120,7 +141,8 @@ static bool restart_begin(const struct cluster *cluster, const char *const *word
 		if (!text_has_word(nodes, name))
 			nodes = job_words_add(nodes, name, values->arena);
 	}
-	if (!restart_check(cluster, service, nodes, err))
+	if (!restart_check_names(cluster, service, nodes, err) ||
+	    !restart_check(cluster, service, nodes, err))
 		return false;
 	job_value_set(values, "service", service);
 	job_value_set(values, JOB_TODO, nodes);

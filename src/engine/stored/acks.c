@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "engine/stored/state.h"
+#include "model/cluster.h"
 
 /* Keeps a damaged file under another name, and sets `notice`. */
 static bool acks_keep_damaged(const char *path, const struct error *why, struct arena *arena,
@@ -23,6 +24,18 @@ static bool acks_keep_damaged(const char *path, const struct error *why, struct 
 			       "%s; the readable part is used, and the damaged file is kept as %s",
 			       text_clean(why->text, shown, sizeof(shown)), aside);
 	return true;
+}
+
+/* An acknowledgment counts under each name of a node, so the new one must replace them all. */
+static void acks_withdraw_aliases(struct history *known, const struct ack_request *ack)
+{
+	const struct cluster_node *node = cluster_node_find(ack->cluster, ack->subject);
+	if (node == NULL || node->alias_count == 0)
+		return;
+	const int64_t now_ms = clock_wall_ms();
+	history_acknowledge(known, ack->code, node->name, now_ms, ack->by, now_ms);
+	for (size_t i = 0; i < node->alias_count; i++)
+		history_acknowledge(known, ack->code, node->aliases[i], now_ms, ack->by, now_ms);
 }
 
 bool acks_write(const char *cluster, const struct ack_request *ack, struct arena *arena,
@@ -39,6 +52,7 @@ bool acks_write(const char *cluster, const struct ack_request *ack, struct arena
 	/* The file has no field for the reason, and every version shows the name. */
 	const char *by = ack->reason == NULL ? ack->by
 					     : arena_printf(arena, "%s (%s)", ack->by, ack->reason);
+	acks_withdraw_aliases(*known, ack);
 	history_acknowledge(*known, ack->code, ack->subject, ack->until_ms, by, clock_wall_ms());
 	const struct state_part part = { .cluster = cluster, .history = *known };
 	ok = ok && state_write(path, &part, 1, false, err);

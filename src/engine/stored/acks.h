@@ -12,9 +12,11 @@
 #include "base/error.h"
 
 struct arena;
+struct cluster;
 struct history;
 
 struct ack_request {
+	const struct cluster *cluster; /* for the aliases of its nodes */
 	const char *code;
 	const char *subject; /* NULL: all subjects */
 	int64_t until_ms; /* in the past: ends the acknowledgement */

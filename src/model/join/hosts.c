@@ -8,9 +8,11 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/host.h"
 #include "model/join/steps.h"
 #include "model/network/facts.h"
+#include "model/network/network.h"
 
 static void add_host(struct cluster_join *join, const char *key, const char *name,
 		     const char *address)
@@ -168,6 +170,48 @@ static void hosts_add_node(struct cluster_join *join, struct map *nodes, const s
 		hosts_append(join->arena, &node->addresses, &node->address_count, host->address);
 }
 
+/* What the host of a HAProxy calls itself, or NULL. */
+static const char *hosts_reported_name(struct cluster_join *join, const char *instance)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	const char *wanted = arena_printf(join->scratch, NETWORK_PREFIX "%s", instance);
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->network, snapshot->network_count, name, wanted);
+	if (source == NULL || source->section == NULL)
+		return NULL;
+	return source->section->data.network->host;
+}
+
+/* A load balancer need not be a node, nor have responded. */
+static bool hosts_is_other_balancer(struct cluster_join *join, const struct snapshot_source *source,
+				    const struct host *host)
+{
+	if (source->instance == NULL)
+		return false;
+	const char *reported = hosts_reported_name(join, source->instance);
+	if (reported != NULL && host_is_same(reported, host->node))
+		return false;
+	return host_is_same(source->instance, host->alias) ||
+	       (reported != NULL && host_is_same(reported, host->alias)) ||
+	       (source->host != NULL && host_is_same(host_name(source->host), host->alias));
+}
+
+/* An alias that can also mean another host would take the commands that are meant for that one. */
+static bool hosts_is_alias_ambiguous(struct cluster_join *join, const struct host *host)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	for (size_t i = 0; i < join->cluster->node_count; i++) {
+		const char *name = join->nodes[i].name;
+		if (host_is_same(name, host->alias) && strcmp(name, host->node) != 0)
+			return true;
+	}
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (hosts_is_other_balancer(join, &snapshot->sources[i], host))
+			return true;
+	}
+	return false;
+}
+
 static void make_nodes(struct cluster_join *join)
 {
 	struct map nodes = { 0 };
@@ -183,7 +227,7 @@ static void make_nodes(struct cluster_join *join)
 			continue;
 		const size_t at = map_get(&nodes, host->node);
 		struct cluster_node *node = &join->nodes[at];
-		if (map_add(&nodes, host->alias, at))
+		if (map_add(&nodes, host->alias, at) && !hosts_is_alias_ambiguous(join, host))
 			hosts_append(join->arena, &node->aliases, &node->alias_count, host->alias);
 	}
 	map_done(&nodes);
