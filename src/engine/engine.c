@@ -649,13 +649,14 @@ void engine_start(struct engine *engine)
 	engine_refresh(engine);
 	notifier_tick(engine->notifier);
 	probes_start(engine->probes);
-	query_start_all(&engine->scheduler);
 }
 
 void engine_refresh(struct engine *engine)
 {
 	if (engine->follower != NULL)
 		follower_refresh(engine->follower);
+	/* The engine of a simulation begins here. */
+	query_start_all(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, refresh, f->asked);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_read(engine_poller(engine, i));

@@ -375,6 +375,8 @@ void query_init(struct query_scheduler *scheduler, const struct poller_options *
 
 void query_start_all(struct query_scheduler *scheduler)
 {
+	if (scheduler->is_started)
+		return;
 	scheduler->is_started = true;
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
 		query_wake_lane(&scheduler->lanes[id]);
