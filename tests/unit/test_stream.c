@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <utime.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -40,6 +41,7 @@ struct recorder {
 	struct writer *writer;
 	FILE *file;
 	unsigned segment;
+	unsigned restarts;
 	unsigned seed;
 	int64_t now_ms;
 	struct bytes texts[SOURCES];
@@ -60,7 +62,8 @@ static void append(const struct recorder *recorder, struct bytes *bytes)
 
 static void name_segment(const struct recorder *recorder, unsigned segment, char out[static 160])
 {
-	snprintf(out, 160, "%s/%08u-20261220T083517Z.rec", recorder->folder, segment);
+	snprintf(out, 160, "%s/%08u-20261220T0835%02uZ.rec", recorder->folder, segment,
+		 17 + recorder->restarts);
 }
 
 static void begin_segment(struct recorder *recorder)
@@ -234,6 +237,56 @@ static void test_follows_a_recorder(UNUSED void **state)
 		tail_free(tail);
 		recorder_end(&recorder);
 	}
+}
+
+static void assert_follower_is_current(struct tail *tail, struct recorder *recorder)
+{
+	struct stream *stream = stream_new();
+	struct tail_reader *reader = tail_reader_new(tail, 0, 0);
+	read_all(tail, reader, stream, &recorder->seed);
+	check_state(stream, recorder);
+	tail_reader_free(reader);
+	stream_free(stream);
+}
+
+static void test_follows_a_recorder_that_starts_over(UNUSED void **state)
+{
+	struct recorder recorder;
+	char path[160];
+	recorder_begin(&recorder, 1);
+	begin_segment(&recorder);
+	say(&recorder, 0);
+	struct tail *tail = tail_open(recorder.folder, NULL);
+	/* Meanwhile, an older segment is the newest. */
+	for (; recorder.segment > 0; recorder.segment--) {
+		name_segment(&recorder, recorder.segment, path);
+		assert_int_equal(unlink(path), 0);
+		assert_follower_is_current(tail, &recorder);
+	}
+	recorder.restarts++;
+	begin_segment(&recorder);
+	say(&recorder, 1);
+	assert_follower_is_current(tail, &recorder);
+	tail_free(tail);
+	recorder_end(&recorder);
+}
+
+/* Without followers, the old segment grew by more than one scan reads, and was replaced long ago. */
+static void test_finds_the_next_segment_after_a_backlog(UNUSED void **state)
+{
+	struct recorder recorder;
+	struct bytes out = { 0 };
+	recorder_begin(&recorder, 1);
+	struct tail *tail = tail_open(recorder.folder, NULL);
+	while (out.len < (size_t)3 << 19)
+		writer_note(recorder.writer, time_of(&recorder), RECORD_MARK, 0, NULL, 0, &out);
+	append(&recorder, &out);
+	begin_segment(&recorder);
+	say(&recorder, 0);
+	assert_int_equal(utime(recorder.folder, &(struct utimbuf){ 1, 1 }), 0);
+	assert_follower_is_current(tail, &recorder);
+	tail_free(tail);
+	recorder_end(&recorder);
 }
 
 /* A connection can end anywhere, even within a record. */
@@ -529,6 +582,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_follows_a_recorder),
+		cmocka_unit_test(test_follows_a_recorder_that_starts_over),
+		cmocka_unit_test(test_finds_the_next_segment_after_a_backlog),
 		cmocka_unit_test(test_continues_where_a_connection_ended),
 		cmocka_unit_test(test_begins_with_the_state),
 		cmocka_unit_test(test_damage_is_named),

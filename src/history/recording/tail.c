@@ -58,6 +58,7 @@ struct segment {
 	struct vec chains; /* struct chain */
 	struct vec milestones; /* struct milestone */
 	struct vec damaged; /* struct span */
+	struct vec listed; /* struct segment_file: it, and those before it when it was opened */
 	struct segment *next; /* a reference; NULL: the recorder writes here */
 };
 
@@ -97,6 +98,7 @@ static void tail_segment_unref(struct segment *segment)
 		vec_done(&segment->chains);
 		vec_done(&segment->milestones);
 		vec_done(&segment->damaged);
+		vec_done(&segment->listed);
 		close(segment->fd);
 		free(segment);
 		segment = next;
@@ -184,6 +186,19 @@ static bool tail_segment_scan(struct segment *segment)
 	return found != SCANNER_END;
 }
 
+/* Numbers cannot tell: a recorder that starts after segments were removed uses theirs again. */
+static bool tail_is_new(const struct tail *tail, const struct segment_file *file)
+{
+	if (tail->last == NULL)
+		return true;
+	VEC_FOREACH (const struct segment_file, known, &tail->last->listed) {
+		if (strcmp(known->name, file->name) == 0)
+			return false;
+	}
+	/* Segment 0 is added later, but has the time before the first one. */
+	return file->number > 0;
+}
+
 /* Opens the newest segment if it is newer than the last one; else returns NULL. */
 static struct segment *tail_find_newer(struct tail *tail, struct error *err)
 {
@@ -194,9 +209,13 @@ static struct segment *tail_find_newer(struct tail *tail, struct error *err)
 	size_t end = ok ? files.count : 0;
 	while (end > 0 && file[end - 1].size < RECORDING_HEAD_LEN)
 		end--;
-	if (end > 0 && (tail->last == NULL || file[end - 1].number > tail->last->number))
+	if (end > 0 && tail_is_new(tail, &file[end - 1]))
 		found = tail_segment_open(tail->folder, &file[end - 1], err);
-	vec_done(&files);
+	files.count = end;
+	if (found != NULL)
+		found->listed = files;
+	else
+		vec_done(&files);
 	return found;
 }
 
@@ -266,6 +285,8 @@ enum tail_news tail_scan(struct tail *tail)
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
 	if (tail_segment_scan(last)) {
+		if (newer != NULL)
+			tail->changed = (struct timespec){ 0 }; /* to find it again */
 		tail_segment_unref(newer);
 		return TAIL_MORE;
 	}
