@@ -425,7 +425,7 @@ static void test_removed_files_are_replaced(void **state)
 		past_free(past);
 	}
 	keeper_close(keeper, after(9000), "done");
-	assert_only_gap(*state, 2000, 3000);
+	assert_only_gap(*state, 0, 3000);
 }
 
 /* The file cannot grow any more: the record that was begun is cut off, and recording continues in another file. */

@@ -4,6 +4,7 @@
 /* Whatever happens to the recorder's clock, each outage is found afterward, with its length. */
 
 #include <ftw.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -160,13 +161,13 @@ static int drop(const char *path, UNUSED const struct stat *st, UNUSED int kind,
 	return remove(path);
 }
 
-/* Reads the outages as `report` does. Their starts may be off by `within_ms`. */
-static void assert_outages(struct host *h, int64_t within_ms)
+/* Reads the outages as `report` does. Their starts may be off by `within_ms`. Returns how long the
+ * service's state was known. */
+static int64_t assert_outages_so_far(struct host *h, int64_t within_ms)
 {
 	static const struct cluster_settings cluster = { .name = "lab" };
 	struct account account = { 0 };
 	struct error err;
-	stop(h, false);
 	struct past *past = past_open(h->directory, &err);
 	assert_non_null(past);
 	struct recording_index index =
@@ -191,9 +192,17 @@ static void assert_outages(struct host *h, int64_t within_ms)
 	}
 	if (within_ms == 0)
 		assert_in_range(past->from_ms, BEGIN_MS, h->true_ms);
+	const int64_t known_ms = web->known_ms;
 	account_done(&account);
 	index_done(&index);
 	past_free(past);
+	return known_ms;
+}
+
+static void assert_outages(struct host *h, int64_t within_ms)
+{
+	stop(h, false);
+	assert_outages_so_far(h, within_ms);
 	vec_done(&h->outages);
 	assert_int_equal(nftw(h->directory, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
 }
@@ -337,6 +346,39 @@ static void test_a_copy_invents_no_history(void **state)
 	assert_outages(&h, 0);
 }
 
+/* At least one file must match. */
+static void remove_files(const struct host *h, const char *pattern)
+{
+	char path[128];
+	glob_t found;
+	snprintf(path, sizeof(path), "%s/%s", h->directory, pattern);
+	assert_int_equal(glob(path, 0, NULL, &found), 0);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		assert_int_equal(remove(found.gl_pathv[i]), 0);
+	globfree(&found);
+}
+
+/* Neither an index that is left nor an old document's copy speaks for the removed time. */
+static void test_the_index_is_rebuilt_after_a_removal(void **state)
+{
+	static const char *const patterns[] = { "*.rec", "*" };
+	for (unsigned i = 0; i < ARRAY_SIZE(patterns); i++) {
+		struct host h;
+		begin(&h, i, 0);
+		fail_and_step(&h, 0);
+		run(&h, 9 * HOUR);
+		assert_outages_so_far(&h, 0);
+		remove_files(&h, patterns[i]);
+		h.outages.count = 0;
+		run(&h, 9 * HOUR);
+		fail_and_step(&h, 0);
+		assert_in_range(assert_outages_so_far(&h, 0), 9 * HOUR - MINUTE,
+				9 * HOUR + 3 * MINUTE);
+		remove_files(&h, "index-*");
+		assert_outages(&h, 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -349,6 +391,7 @@ int main(void)
 		cmocka_unit_test(test_a_pause_moves_nothing),
 		cmocka_unit_test(test_corrections_of_drift_do_not_add_up),
 		cmocka_unit_test(test_a_copy_invents_no_history),
+		cmocka_unit_test(test_the_index_is_rebuilt_after_a_removal),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -54,6 +54,7 @@ struct keeper {
 	struct vec sources; /* struct kept_source */
 	struct bytes out; /* records to be written */
 	int64_t marked_ms; /* monotonic */
+	int64_t opened_ms; /* monotonic */
 	int64_t begun_ms; /* of the current segment, monotonic */
 	bool unsynced;
 	struct record_time
@@ -181,6 +182,7 @@ struct keeper *keeper_open(const struct keeper_options *options, struct record_t
 	keeper->segments = segments;
 	keeper->writer = writer_new();
 	keeper->about = xstrdup(options->about);
+	keeper->opened_ms = now.mono_ms;
 	keeper->marked_ms = now.mono_ms;
 	keeper->latest = now;
 	keeper_begin_segment(keeper);
@@ -409,6 +411,13 @@ void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms
 		keeper->gap.since_ms = MIN(keeper->gap.since_ms, now.mono_ms - for_ms);
 }
 
+/* The next segment begins with copies that can be days old. If the segments of those days are gone
+ * too, the copies would pass for a time without outages. */
+static int64_t keeper_lost_since_ms(const struct keeper *keeper)
+{
+	return segments_is_empty(keeper->segments) ? keeper->opened_ms : keeper->begun_ms;
+}
+
 /* Writes to a removed file still succeed. What it held becomes a gap, which a new segment ends. */
 static void keeper_check_files(struct keeper *keeper, struct record_time now)
 {
@@ -418,7 +427,7 @@ static void keeper_check_files(struct keeper *keeper, struct record_time now)
 	log_warning("the recording's files were removed; starting a new segment");
 	keeper->gap = (struct keeper_gap){
 		.open = true,
-		.since_ms = is_removed ? keeper->begun_ms : now.mono_ms,
+		.since_ms = is_removed ? keeper_lost_since_ms(keeper) : now.mono_ms,
 		.tried_ms = now.mono_ms - RETRY_MS,
 	};
 }

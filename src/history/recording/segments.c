@@ -209,6 +209,14 @@ bool segments_is_removed(const struct segments *segments)
 	return segments->fd != -1 && segments_is_unlinked(segments, segments->fd, segments->name);
 }
 
+bool segments_is_empty(const struct segments *segments)
+{
+	struct vec files = { 0 };
+	const bool is_empty = !segments_list(segments->folder, &files, NULL) || files.count == 0;
+	vec_done(&files);
+	return is_empty;
+}
+
 bool segments_is_locked(const struct segments *segments)
 {
 	return segments->lock != -1 && !segments_is_unlinked(segments, segments->lock, "lock");

@@ -48,6 +48,9 @@ bool segments_begin(struct segments *segments, struct record_time now, struct er
 /* Whether the current file was removed or renamed, alone or with its directory. */
 bool segments_is_removed(const struct segments *segments);
 
+/* Whether no segment is left. */
+bool segments_is_empty(const struct segments *segments);
+
 /* Whether the lock file is still in place. If not, segments_begin() takes the lock again. */
 bool segments_is_locked(const struct segments *segments);
 
