@@ -10,6 +10,7 @@
  *   socket TEXT INSTANCE LINE
  *   on INSTANCE ADDRESS HOSTS
  *   command measured TEXT 0              for how long services were interrupted
+ *   command clocks STAMP 0               when it began, see base/clock_stamp.h
  *   command parameter SETTING 0          how a parameter was left; also the other words of `settings`
  *   command keep  0                      the command has --keep; also "keep"
  *   command NAME LIFETIME OFF ARGUMENT…
@@ -136,6 +137,7 @@ static void put_input(struct bytes *out, const struct command_input *input)
 static void put_entry(struct bytes *out, const struct journal_entry *entry)
 {
 	char took[24];
+	char clocks[CLOCK_STAMP_SIZE];
 	snprintf(took, sizeof(took), "%lld", (long long)entry->took_ms);
 	bytes_printf(out, "entry\t%lld\t%s\t%zu\t%zu\t", (long long)entry->id,
 		     state_names[entry->state], entry->done, entry->total);
@@ -151,6 +153,9 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 		const struct journal_place *place = &entry->places[i];
 		FIELDS_PUT(out, NULL, "on", place->instance, place->address, place->hosts);
 	}
+	if (entry->clocks.boot != 0)
+		FIELDS_PUT(out, NULL, "command", "clocks",
+			   clock_stamp_format(entry->clocks, clocks), "0");
 	if (entry->measured != NULL)
 		FIELDS_PUT(out, NULL, "command", "measured", entry->measured, "0");
 	for (size_t i = 0; i < entry->left_count; i++)
@@ -307,6 +312,10 @@ static bool read_command(struct journal *journal, struct journal_entry *entry, c
 		return input->keep = true;
 	if (count == 4 && strcmp(fields[1], "measured") == 0) {
 		entry->measured = text_or_null(fields[2]);
+		return true;
+	}
+	if (count == 4 && strcmp(fields[1], "clocks") == 0) {
+		entry->clocks = clock_stamp_parse(fields[2]);
 		return true;
 	}
 	if (!num_i64(fields[3], 0, 1, &off))

@@ -13,6 +13,7 @@
 
 #include "actions/commands/command.h"
 #include "actions/commands/plan.h"
+#include "base/clock_stamp.h"
 #include "base/error.h"
 #include "base/vec.h"
 
@@ -37,6 +38,7 @@ struct journal_place {
 
 struct journal_entry {
 	int64_t id; /* about the milliseconds since 1970 when it began; unlike any other's */
+	struct clock_stamp clocks; /* when it began */
 	enum journal_state state;
 	size_t done; /* steps */
 	size_t total;

@@ -43,6 +43,7 @@ struct action_run {
 	struct action_options options;
 	struct arena *arena;
 	int64_t id;
+	struct clock_stamp clocks;
 	size_t step; /* the current or next one; after the last: the outcome is verified */
 	/* end of the last step that changes something, as older data does not show its effect; wall clock */
 	int64_t acted_ms;
@@ -116,6 +117,7 @@ static struct journal_entry run_make_entry(struct action_run *run)
 	const struct plan *plan = run->options.plan;
 	struct journal_entry entry = {
 		.id = run->id,
+		.clocks = run->clocks,
 		.state = run->state,
 		.done = run->step,
 		.total = plan->steps.count,
@@ -168,6 +170,7 @@ static bool run_withdraw_entry(struct action_run *run, bool *busy, struct error 
 	/* The interrupted action stays interrupted. */
 	struct journal_entry entry = *run->options.continues;
 	entry.id = run->id;
+	entry.clocks = run->clocks;
 	return journal_write(run->options.cluster, &entry, busy, err);
 }
 
@@ -790,6 +793,7 @@ struct action_run *action_run_new(const struct action_options *options)
 	run->options = *options;
 	run->arena = arena_new();
 	run->id = clock_wall_ms();
+	run->clocks = clock_stamp_now();
 	run->begun_wall_ms = run->id;
 	run->begun_ms = clock_mono_ms();
 	run->acted_ms = run->id;

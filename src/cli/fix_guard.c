@@ -7,7 +7,7 @@
 #include "actions/sandbox/preview.h"
 #include "actions/task.h"
 #include "base/bytes.h"
-#include "base/clock.h"
+#include "base/clock_stamp.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "engine/engine.h"
@@ -128,18 +128,19 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 static bool fix_guard_check_journal(const struct journal *journal, const char *command,
 				    struct error *err)
 {
-	const int64_t now_ms = clock_wall_ms();
 	const struct journal_entry *last = NULL;
+	int64_t age_ms = 0;
 	size_t repeats = 0;
 	VEC_FOREACH (const struct journal_entry, entry, &journal->entries) {
 		if (!same_text(entry->command, command))
 			continue;
 		last = entry;
-		repeats += now_ms - entry->id < REPEATS_MS;
+		age_ms = clock_stamp_age_ms(entry->clocks, entry->id);
+		repeats += age_ms < REPEATS_MS;
 	}
-	if (last != NULL && last->state == JOURNAL_STOPPED && now_ms - last->id < FAILED_MS)
+	if (last != NULL && last->state == JOURNAL_STOPPED && age_ms < FAILED_MS)
 		return error_set(err, "it failed within the last hour");
-	if (last != NULL && last->state == JOURNAL_UNDONE && now_ms - last->id < FAILED_MS)
+	if (last != NULL && last->state == JOURNAL_UNDONE && age_ms < FAILED_MS)
 		return error_set(err, "it was undone within the last hour");
 	if (repeats >= REPEATS_MAX)
 		return error_set(err, "it ran %zu times within 10 minutes", repeats);

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/clock.h"
+#include "base/clock_stamp.h"
 #include "base/hash.h"
 #include "base/io/main_loop.h"
 #include "base/io/timer.h"
@@ -172,27 +172,11 @@ static const char *read_once_part_name(const struct read_once *reading, size_t i
 	return key == 0 ? name : arena_printf(reading->arena, "%s#%016" PRIx64, name, key);
 }
 
-static struct history_clocks read_once_read_clocks(void)
-{
-	int64_t booted_ms = 0;
-	clock_was_set(&booted_ms); /* the first call only sets it */
-	const int64_t wall_ms = clock_wall_ms();
-	struct history_clocks now = { .uptime_ms = wall_ms - booted_ms, .wall_ms = wall_ms };
-	struct bytes id = { 0 };
-	if (!clock_stands() && state_read_text("/proc/sys/kernel/random/boot_id", &id, NULL) &&
-	    id.len > 0)
-		now.boot = (int64_t)(hash_bytes(id.data, id.len) & INT32_MAX);
-	bytes_done(&id);
-	return now;
-}
-
 /* If the wall clock was set since the last run, nothing has become older or younger by that. */
 static void read_once_follow_clock(struct history *history)
 {
-	const struct history_clocks then = history->saved;
-	const struct history_clocks now = read_once_read_clocks();
-	const int64_t step_ms = (now.wall_ms - then.wall_ms) - (now.uptime_ms - then.uptime_ms);
-	if (now.boot != 0 && now.boot == then.boot && llabs(step_ms) >= CLOCK_SECOND_MS)
+	const int64_t step_ms = clock_stamp_step_ms(history->saved);
+	if (step_ms != 0)
 		history_clock_set(history, step_ms);
 }
 
@@ -302,7 +286,7 @@ static bool read_once_save_histories(const struct read_once *reading, const char
 	struct state_part *parts = arena_array(reading->arena, count, sizeof(*parts));
 	for (size_t i = 0; i < count; i++) {
 		struct history *history = fleet_history(reading->fleet, i);
-		history->saved = read_once_read_clocks();
+		history->saved = clock_stamp_now();
 		parts[i] = (struct state_part){ .cluster = read_once_part_name(reading, i),
 						.history = history };
 	}

@@ -17,14 +17,18 @@ from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
 YEAR = 365 * 86400
 
 
+def make_clock(directory):
+    """The environment for a wall clock that is off by the seconds in the file `step`."""
+    shim = f"{directory}/step.so"
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, f"{SOURCE}/tests/support/step.c"], check=True)
+    return {"LD_PRELOAD": shim, "STEP_FILE": f"{directory}/step", "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"}
+
+
 class ClockSteps(Case):
     def setUp(self):
         super().setUp()
         self.home = self.folder.name
-        shim = f"{self.home}/step.so"
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, f"{SOURCE}/tests/support/step.c"], check=True)
-        self.env = {"HOME": self.home, "LD_PRELOAD": shim, "STEP_FILE": f"{self.home}/step",
-                    "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"}
+        self.env = {"HOME": self.home, **make_clock(self.home)}
         self.sources = (f"--pacemaker=file:{self.write('status.xml', STATUS)}", "--corosync=off",
                         f"--haproxy=lb=file:{self.write('stats.csv', CSV)}")
 

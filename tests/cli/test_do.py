@@ -18,6 +18,7 @@ import unittest
 
 from cli_case import BUILD, HOLTER, SOURCE, have_scheduler, main, run
 from do_case import CRM_ATTRIBUTE, CRM_MON, CRM_SIMULATE, GRAPH, MOVE, STATUS, TOOL, Do
+from test_clock_steps import make_clock
 
 
 class Words(Do):
@@ -386,6 +387,17 @@ class Haproxy(Do):
         self.balancer.peers = "app,n2,1,UP,40,2,\n"
         self.do("server-weight", "app/n1", "0", "--yes")
         self.assertRegex(self.get("state/holter/stopgaps-local"), r"\nstopgap\tapp/n1\tweight\t\S+\t\d+\t40\t4\t")
+
+    def test_a_stopgap_outlives_the_correction_of_the_clock(self):
+        self.environment.update(make_clock(self.lab))
+        self.balancer.state = "DOWN"
+        self.put("step", "-3600")
+        self.do("server-maint", "app/n1", "--yes")
+        self.put("step", "0")
+        stats = f"{self.lab}/stats.csv"
+        self.put(stats, "# pxname,svname,status,weight,type,lastchg,\napp,n1,MAINT,1,2,60,\napp,n2,UP,1,2,60,\napp,BACKEND,UP,1,1,60,\n")
+        status = [HOLTER, "status", "--format=json", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}"]
+        self.assertIn(b'"stopgap-left"', subprocess.run(status, env=self.environment, stdout=subprocess.PIPE).stdout)
 
     def test_a_server_is_drained_and_looked_at_again(self):
         result = self.do("server-drain", "n1", "--yes")

@@ -8,6 +8,7 @@ import subprocess
 
 from cli_case import HOLTER, main
 from do_case import MOVE, STATUS, TOOL, Do
+from test_clock_steps import YEAR, make_clock
 
 FAILURE = ('<failures><failure op_key="vip_monitor_10000" node="n1" exitstatus="not running" exitcode="7" call="9" exitreason="" '
            'status="complete" last-rc-change="NOW" queued="0" exec="1" interval="10000" task="monitor"/></failures>')
@@ -88,6 +89,15 @@ class Fix(Do):
         self.assertEqual(len(self.cleanups()), 1)
         self.fix(2, "--yes", "--retry")
         self.assertEqual(len(self.cleanups()), 2)
+
+    def test_a_clock_step_does_not_allow_a_repeat(self):
+        self.environment.update(make_clock(self.lab))
+        self.fail_monitor()
+        self.put("fails")
+        self.put("step", str(-YEAR))
+        self.fix(2, "--yes")
+        self.put("step", "0")
+        self.assertIn("it failed within the last hour", self.fix(4, "--yes"))
 
     def test_a_step_that_would_move_a_working_resource_is_left(self):
         self.fail_monitor()

@@ -243,7 +243,7 @@ static void file_save_findings(struct writing *w, const struct history *item)
 	}
 }
 
-static void file_save_clocks(struct writing *w, const struct history_clocks *item)
+static void file_save_clocks(struct writing *w, const struct clock_stamp *item)
 {
 	if (item->boot == 0)
 		return;
@@ -303,7 +303,7 @@ static const int64_t *file_read_numbers(struct reading *r, size_t first, size_t 
 
 static bool file_read_clocks(struct reading *r)
 {
-	struct history_clocks *item = &r->history->saved;
+	struct clock_stamp *item = &r->history->saved;
 	const int64_t *n = file_read_numbers(r, 1, 3);
 	if (n == NULL || MIN(n[1], n[2]) < 0 || MAX(n[1], n[2]) >= CLOCK_END_MS)
 		return false;

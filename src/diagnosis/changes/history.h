@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include "base/bytes.h"
+#include "base/clock_stamp.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -143,13 +144,6 @@ struct history_flap {
 /* This many expired acknowledgments stay stored, since the clock that expired them may be wrong. */
 #define HISTORY_EXPIRED_KEPT 1000
 
-/* The host's clocks when a history was saved: the next run compares them to find a step. */
-struct history_clocks {
-	int64_t boot; /* identifies the boot; 0: unknown */
-	int64_t uptime_ms;
-	int64_t wall_ms;
-};
-
 struct history {
 	/* For a single reading: has only the acknowledgements, and HAProxy's earlier counters. All other rules work as
 	 * without a history. */
@@ -158,7 +152,7 @@ struct history {
 	uint64_t note_turn;
 	int64_t observed_ms; /* the last one, -1: none */
 	int64_t judged_ms; /* when problems were noted or confirmed last, -1: never */
-	struct history_clocks saved;
+	struct clock_stamp saved; /* the next run finds a clock step by it */
 	bool was_alarmed; /* the status was not OK then; not kept in files */
 	struct keyed rows; /* struct history_row */
 	/* By the index in cluster.proxies of the cluster that was observed last. */

@@ -34,7 +34,8 @@ struct stopgap {
 	enum stopgap_reason reason;
 	int64_t weight; /* WEIGHT: the one that it had */
 	int64_t epoch; /* CONSTRAINT: that of the first CIB with it */
-	int64_t at_ms;
+	int64_t at_ms; /* by the current clock */
+	int64_t stored_ms; /* the same before any clock step */
 	const char *by; /* the user */
 	const char *
 		owner; /* the process whose action is still running (base/io/process_tag.h), or NULL */

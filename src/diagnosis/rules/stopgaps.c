@@ -4,6 +4,7 @@
 /* Temporary changes by holter that nothing else would revert: servers out of rotation, and constraints. */
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/find_text.h"
@@ -61,8 +62,10 @@ static bool stopgaps_is_repaired(const struct stopgap *stopgap, const struct nod
 		return true;
 	if (service != NULL && service_is_down(service))
 		return false;
+	/* The node's clock may not have been stepped along with this host's. */
+	const int64_t latest_ms = MAX(stopgap->at_ms, stopgap->stored_ms);
 	return stopgap->reason == STOPGAP_NODE_DOWN ||
-	       (service != NULL && service->since_ms > stopgap->at_ms);
+	       (service != NULL && service->since_ms > latest_ms);
 }
 
 static void stopgaps_add_steps(struct rule_context *ctx, struct problem *p,

@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The file has a line of fields for each stopgap: "stopgap SUBJECT KIND USER TIME WEIGHT REASON REPAIRED EPOCH OWNER". Other lines and
- * further fields are from a later version. */
+/* The file is described in doc/formats/README.md. Its times are read by the current clock. */
 
 #include "engine/stored/stopgaps.h"
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/clock_stamp.h"
 #include "base/fields.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -37,7 +38,7 @@ static void stopgaps_read_line(const struct fields *line, struct arena *arena, s
 		if (strcmp(line->items[2], kind_words[kind]) == 0)
 			VEC_ADD(out, struct stopgap, .subject = arena_strdup(arena, line->items[1]),
 				.kind = kind, .by = arena_strdup(arena, line->items[3]),
-				.at_ms = numbers[0], .weight = numbers[1],
+				.stored_ms = numbers[0], .weight = numbers[1],
 				.reason = (enum stopgap_reason)numbers[2],
 				.is_repaired = numbers[3] > 0, .epoch = epoch,
 				.owner = arena_strdup(arena, owner));
@@ -50,12 +51,20 @@ struct stopgaps stopgaps_read(const char *cluster, struct arena *arena)
 	struct bytes text = { 0 };
 	struct fields line = { 0 };
 	struct vec items = { 0 };
+	struct clock_stamp saved = { 0 };
 	const char *path = state_path(NAME, cluster, arena, &err);
 	char *rest = path != NULL && state_read_text(path, &text, &err) ? text.data : NULL;
 	for (const char *next; (next = strsep(&rest, "\n")) != NULL;) {
-		if (fields_read(&line, next, strlen(next)))
+		if (!fields_read(&line, next, strlen(next)))
+			continue;
+		if (line.count > 1 && strcmp(line.items[0], "clocks") == 0)
+			saved = clock_stamp_parse(line.items[1]);
+		else
 			stopgaps_read_line(&line, arena, &items);
 	}
+	const int64_t step_ms = clock_stamp_step_ms(saved);
+	VEC_FOREACH (struct stopgap, stopgap, &items)
+		stopgap->at_ms = MIN(MAX(stopgap->stored_ms, -step_ms) + step_ms, CLOCK_END_MS);
 	fields_done(&line);
 	bytes_done(&text);
 	const size_t count = items.count;
@@ -66,7 +75,10 @@ bool stopgaps_write(const char *cluster, const struct stopgaps *stopgaps, struct
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
+	char clocks[CLOCK_STAMP_SIZE];
 	FIELDS_PUT(&text, NULL, "holter-stopgaps", "1");
+	if (stopgaps->count > 0)
+		FIELDS_PUT(&text, NULL, "clocks", clock_stamp_format(clock_stamp_now(), clocks));
 	for (size_t i = 0; i < stopgaps->count; i++) {
 		const struct stopgap *s = &stopgaps->items[i];
 		FIELDS_PUT(&text, NULL, "stopgap", s->subject, kind_words[s->kind], s->by,
