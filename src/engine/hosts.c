@@ -23,6 +23,7 @@ void hosts_use(struct hosts *hosts, struct source *source, size_t at, int64_t no
 void hosts_begin_round(struct hosts *hosts)
 {
 	hosts->failed = 0;
+	hosts->stopped = 0;
 	hosts->reasons[0] = '\0';
 }
 
@@ -42,6 +43,7 @@ bool hosts_failed(struct hosts *hosts, struct source *source, enum fetch_failure
 	add_reason(hosts, source->host, *reason,
 		   failure == FAILURE_SSH || failure == FAILURE_NO_SESSION);
 	*reason = hosts->reasons;
+	hosts->stopped += snapshot_may_be_stopped(failure);
 	bool more = ++hosts->failed < source->host_count;
 	if (more)
 		log_warning("%s: %s", source->name, *reason);

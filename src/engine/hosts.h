@@ -15,6 +15,7 @@
 struct hosts {
 	size_t at; /* the one that is asked */
 	size_t failed; /* in this round */
+	size_t stopped; /* of those: their daemon is not running */
 	int64_t since_mono_ms; /* when it was turned to */
 	char reasons[sizeof(
 		((struct fetch_status *)NULL)->reason)]; /* of those that failed in this round */

@@ -269,6 +269,15 @@ static void poller_read_when_due(struct poller *poller)
 		poller_begin_due(poller);
 }
 
+/* A single host and a helper's stream have no round of hosts. */
+static void poller_count_stopped(struct poller *poller, enum fetch_failure failure)
+{
+	const bool is_stopped = snapshot_may_be_stopped(failure);
+	poller->status.stopped_hosts = is_stopped ? MAX(poller->hosts.stopped, 1) : 0;
+	if (poller->status.state != FETCH_FAILED)
+		poller->status.stopped_at_once = is_stopped;
+}
+
 /* Reports that the last attempt failed. Older data stays. */
 static void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
@@ -279,6 +288,7 @@ static void poller_fail(struct poller *poller, const char *reason, enum fetch_fa
 	}
 	log_warning("%s: %s", poller->source.name, reason);
 	poller->answered = true;
+	poller_count_stopped(poller, failure);
 	poller->status.state = FETCH_FAILED;
 	poller->status.failure = failure;
 	poller->status.failures++;

@@ -172,6 +172,8 @@ struct fetch_status {
 	enum fetch_failure failure; /* valid if the state is FETCH_FAILED */
 	/* If it is stale or late: the time was lost in holter or ssh, not in waiting for the source. */
 	bool is_delay_ours;
+	size_t stopped_hosts; /* if it has failed: how many hosts had its daemon not running */
+	bool stopped_at_once; /* one had at the first failure, so it had not crashed */
 	bool by_sudo; /* the last good reading needed it */
 	bool pushed; /* by a helper that says what changes: nothing is to be asked */
 	char reason[512]; /* why the last attempt failed; "" where it did not */

@@ -4,15 +4,17 @@
 """Reports after something was removed from the configuration, and after the whole cluster was stopped."""
 
 import json
+import os
 import re
+import subprocess
 import time
 
 import cli_case
 from test_events import Told, cib as scheduler_input, operation
 from test_recorded_diagnosis import OK
 from test_replay import BEGIN
-from test_service_outages import (BACK, BALANCED, DIAGNOSIS, DOCUMENT, GROUP, HAPROXY, LOST, OTHER_NETWORK, PACEMAKER, Recorded, balanced, cib, edited, group,
-                                  haproxy, network, resource, status, vip)
+from test_service_outages import (BACK, BALANCED, DIAGNOSIS, DOCUMENT, GROUP, HAPROXY, LOST, OTHER_HAPROXY, OTHER_NETWORK, PACEMAKER, Recorded, balanced,
+                                  cib, edited, group, haproxy, network, resource, status, vip)
 
 JOB = '<primitive id="job" class="ocf" provider="heartbeat" type="Dummy"/>'
 # The configuration, and the name in the operation history.
@@ -88,6 +90,20 @@ class Recordings(Recorded):
         self.record(haproxy(0), haproxy(100, "DOWN"), edited(haproxy(150), ("web", "shop")))
         self.assert_over("web", 50)
 
+    def test_the_last_table_of_a_dead_haproxy_keeps_no_backend_alive(self):
+        self.record(haproxy(0), haproxy(0, source=OTHER_HAPROXY), (LOST, 50, OTHER_HAPROXY, "Connection refused"),
+                    haproxy(100, "DOWN"), edited(haproxy(150), ("web", "shop")))
+        self.assert_over("web", 50)
+
+    def test_an_haproxy_that_never_ran_keeps_no_backend_alive(self):
+        self.record(haproxy(0), (LOST, 0, OTHER_HAPROXY, "Connection refused"), haproxy(100, "DOWN"), edited(haproxy(150), ("web", "shop")))
+        self.assert_over("web", 50)
+
+    def test_a_backend_that_only_a_dead_haproxy_had_is_not_deleted(self):
+        self.record(edited(haproxy(0), ("web", "shop")), haproxy(0, source=OTHER_HAPROXY), haproxy(100, "DOWN", source=OTHER_HAPROXY),
+                    (LOST, 150, OTHER_HAPROXY, "Connection refused"))
+        self.assertEqual([incident["over"] for incident in self.json("incident", self.recording)["incidents"]], [False])
+
     def test_a_deleted_server_is_no_longer_down(self):
         self.record(haproxy(0), haproxy(100, "DOWN"), edited(haproxy(150), ("web,a", "web,b")))
         self.assert_over("web", 50)
@@ -144,6 +160,64 @@ class StoppedCluster(Recorded):
                     (BACK, 200, PACEMAKER, ""), status(200, RUNNING, ("n1", "app", "start", 199, 0)))
         for name in "shop", "app", "vip", "n2":
             self.assertEqual(self.figures(name), [200, 100, 0], name)
+
+    def test_the_diagnosis_counts_the_hosts_whatever_they_said(self):
+        self.record(status(0, RUNNING), cib(GROUP), (LOST, 100, PACEMAKER, "n1: exit status 107; n2: Not connected"),
+                    (DOCUMENT, 100, DIAGNOSIS, NOT_RUNNING + "stopped-hosts\t2\nstopped-at-once\t1\n"), seconds=900)
+        self.assertEqual(self.downtime(), [(800, True)])
+
+    def test_a_node_that_stays_stopped_cannot_speak_for_the_others(self):
+        self.record(status(0, RUNNING), cib(GROUP), shutting_down(RUNNING, 1, 2), *stopped(RUNNING)[:2], seconds=900)
+        for name in "app", "n2", "shop":
+            self.assertEqual(self.figures(name), [100, 300, 500], name)
+
+    def test_operations_show_when_the_others_restarted(self):
+        self.record(status(0, RUNNING, ("n1", "app", "start", -50, 0)), cib(GROUP), shutting_down(RUNNING, 1, 2), *stopped(RUNNING)[:2],
+                    (BACK, 800, PACEMAKER, ""), (DOCUMENT, 800, DIAGNOSIS, OK),
+                    status(800, RUNNING.replace('"n1" id="1"', '"n2" id="2"'), ("n2", "vip", "start", 159, 0), ("n2", "app", "start", 160, 0)), seconds=900)
+        for name in "app", "shop":
+            self.assertEqual(self.figures(name)[1], 60, name)
+
+    def test_a_resource_that_restarts_elsewhere_has_left_its_old_node(self):
+        moved = group(vip("n2"), resource("app", "n2"))
+        self.record(status(0, RUNNING, ("n1", "app", "start", -50, 0)), cib(GROUP), status(20, DISABLED, ("n1", "app", "stop", 20, 0), changed=20),
+                    status(30, RUNNING, ("n1", "app", "start", 30, 0), changed=30), shutting_down(RUNNING, 1, 2), *stopped(moved)[:-1],
+                    status(200, moved, ("n2", "app", "start", 199, 0)),
+                    status(400, DISABLED.replace('"n1" id="1"', '"n2" id="2"'), ("n2", "app", "stop", 400, 0), changed=400),
+                    status(450, moved, ("n2", "app", "start", 450, 0), changed=450), seconds=600)
+        self.assertEqual(self.figures("app"), [440, 160, 0])
+
+    def test_a_later_restart_does_not_prolong_a_stop(self):
+        self.record(status(0, RUNNING), cib(GROUP), shutting_down(RUNNING, 1, 2), *stopped(RUNNING),
+                    status(450, RUNNING, ("n1", "app", "start", 450, 0), changed=450), seconds=600)
+        self.assertEqual(self.figures("app"), [500, 100, 0])
+
+    def test_the_last_start_on_an_unpolled_node_may_not_be_the_first(self):
+        self.record(status(0, RUNNING), cib(GROUP), shutting_down(RUNNING, 1, 2), *stopped(RUNNING)[:2], (BACK, 800, PACEMAKER, ""),
+                    (DOCUMENT, 800, DIAGNOSIS, OK), status(800, RUNNING, ("n2", "app", "start", 700, 0)), seconds=900)
+        self.assertEqual(self.figures("app"), [200, 300, 400])
+
+    def test_a_running_recorder_notes_a_stop_with_any_exit_status(self):
+        self.recording = f"{self.folder.name}/rec"
+        xml = self.write("status.xml", re.sub('<node name="n2".*?>|<last_update.*?>', "", status(0, RUNNING)[3]))
+        tool = self.write("crm_mon", f"cat {xml} 2>/dev/null || exit 107")
+
+        def wait_for(command, text):
+            until = time.monotonic() + 60
+            while text not in cli_case.run(command, self.recording, "--format=json").stdout:
+                self.assertLess(time.monotonic(), until, text)
+                time.sleep(0.1)
+
+        with subprocess.Popen([cli_case.HOLTER, "record", f"--recordings={self.recording}", f"--pacemaker=exec:sh {tool}", "--corosync=off", "--haproxy=off"],
+                              env={"HOME": self.folder.name, "PATH": os.defpath}, stderr=subprocess.DEVNULL) as recorder:
+            try:
+                wait_for("report", '"app"')
+                os.remove(xml)
+                wait_for("incident", "stopped")
+            finally:
+                recorder.terminate()
+        incident, = self.json("incident", self.recording)["incidents"]
+        self.assertEqual((incident["what"], incident["planned"]), ("Pacemaker stopped on all nodes", True))
 
     def test_a_stop_is_one_planned_incident_whatever_was_changed_before(self):
         stopping = edited(status(99, group(vip("n1"), resource("app", None)), ("n1", "app", "stop", 96, 0), changed=90),

@@ -96,12 +96,26 @@ static void nobody_goes_back_from_the_first(void **state)
 	assert_int_equal(earlier(&f, 100 * MINUTE_MS), 0);
 }
 
+static void stopped_daemons_are_counted_in_each_round(void **state)
+{
+	static const enum fetch_failure failures[] = { FAILURE_NOT_RUNNING, FAILURE_SSH,
+						       FAILURE_MAYBE_DENIED };
+	struct fixture f = three_hosts();
+	for (int round = 0; round < 2; round++) {
+		for (size_t i = 0; i < f.source.host_count; i++)
+			hosts_failed(&f.hosts, &f.source, failures[i], &(const char *){ "" }, 0);
+		assert_int_equal(f.hosts.stopped, 2);
+		hosts_begin_round(&f.hosts);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_next_one_is_asked_and_then_the_first_again),
 		cmocka_unit_test(an_earlier_one_is_taken_again_after_a_minute),
 		cmocka_unit_test(of_several_that_are_back_it_is_the_first),
+		cmocka_unit_test(stopped_daemons_are_counted_in_each_round),
 		cmocka_unit_test(nobody_goes_back_from_the_first),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -157,6 +157,8 @@ const struct schema_member schema_problem[] = {
 	DETAIL("node", TEXT, problem.node),
 	DETAIL("haproxy", TEXT, problem.haproxy),
 	DETAIL("unit", TEXT, problem.unit),
+	FACT("stopped-hosts", COUNT, problem.stopped_hosts),
+	DETAIL("stopped-at-once", FLAG, problem.stopped_at_once),
 	DETAIL("is-departure-known", FLAG, problem.is_departure_known),
 	DETAIL("lacks-reason", FLAG, problem.lacks_reason),
 	DETAIL("of-clients", FLAG, problem.of_clients),

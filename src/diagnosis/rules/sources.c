@@ -166,6 +166,8 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 					      .state = "running",
 					      .place = sources_host_words(source) };
 		p->node = source->host;
+		p->stopped_hosts = source->status.stopped_hosts;
+		p->stopped_at_once = source->status.stopped_at_once;
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = rules_look(ctx, "systemctl", "status", unit);
 	}

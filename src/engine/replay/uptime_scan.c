@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -20,6 +21,7 @@
 #include "engine/replay/scan.h"
 #include "engine/replay/scene.h"
 #include "history/archives/past.h"
+#include "history/index/index.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/sample_stopped.h"
 #include "history/outages/sample_take.h"
@@ -53,6 +55,7 @@ struct uptime_scan {
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
 	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	struct held_diagnosis diagnosis;
+	enum cluster_stop stop; /* at the last moment */
 	uint64_t seq;
 };
 
@@ -142,35 +145,52 @@ static bool uptime_scan_read_diagnosis(struct uptime_scan *scan)
 	return true;
 }
 
-/* The responses of the hosts while the diagnosis has Pacemaker as not running; else NULL. */
-static const char *uptime_scan_find_responses(const struct diagnosis *diagnosis)
+/* The diagnosis's problem that Pacemaker is not running, or NULL. */
+static const struct problem *uptime_scan_find_stopped(const struct held_diagnosis *held)
 {
-	VEC_FOREACH (const struct diagnosed_problem, found, &diagnosis->problems) {
+	if (!held->is_readable)
+		return NULL;
+	VEC_FOREACH (const struct diagnosed_problem, found, &held->parsed.problems) {
 		if (found->problem.id == PROBLEM_PACEMAKER_NOT_RUNNING_HERE)
-			return text_or(found->problem.evidence, "");
+			return &found->problem;
 	}
 	return NULL;
 }
 
-/* A silence has only the first responses. A later diagnosis has the current ones. */
-static struct stopped_hosts uptime_scan_count_stopped(const struct uptime_scan *scan)
+/* Releases up to b2b93b34 recorded the hosts' responses only as text. A silence has the first
+ * ones, and a later diagnosis the current ones. */
+static struct stopped_hosts uptime_scan_parse_stopped(const struct uptime_scan *scan,
+						      const struct past_silence *silence,
+						      const struct problem *problem)
 {
-	const struct past_silence *silence = scan->scene->sources[0].silence;
 	const struct held_diagnosis *held = &scan->diagnosis;
 	struct stopped_hosts hosts = { 0 };
-	if (silence == NULL || silence->reason == NULL)
-		return hosts;
 	hosts.count = record_count_stopped(silence->reason, &hosts.may_be_more);
 	hosts.at_once = hosts.count > 0;
 	if (!held->is_readable || scan->past->documents[held->document].at_ms < silence->from_ms)
 		return hosts;
-	const char *responses = uptime_scan_find_responses(&held->parsed);
-	if (responses == NULL)
+	if (problem == NULL)
 		return (struct stopped_hosts){ 0 };
-	hosts.count = record_count_stopped(responses, &hosts.may_be_more);
+	hosts.count = record_count_stopped(text_or(problem->evidence, ""), &hosts.may_be_more);
 	/* The problem itself stands for the last host. */
 	hosts.count += hosts.count == 0 || hosts.may_be_more;
 	return hosts;
+}
+
+static enum cluster_stop uptime_scan_judge_stop(const struct uptime_scan *scan, int64_t at_ms)
+{
+	const struct past_silence *silence = scan->scene->sources[0].silence;
+	if (silence == NULL || silence->reason == NULL)
+		return CLUSTER_STOP_NONE;
+	const struct problem *problem = uptime_scan_find_stopped(&scan->diagnosis);
+	struct stopped_hosts hosts;
+	if (problem != NULL && problem->stopped_hosts > 0)
+		hosts = (struct stopped_hosts){ .count = problem->stopped_hosts,
+						.at_once = problem->stopped_at_once };
+	else
+		hosts = uptime_scan_parse_stopped(scan, silence, problem);
+	hosts.is_status_expired = at_ms >= index_find_expiry_ms(scan->past, silence);
+	return sample_stopped_judge(scan->joined, hosts);
 }
 
 static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
@@ -183,11 +203,11 @@ static void uptime_scan_take_sample(struct uptime_scan *scan, int64_t at_ms)
 	const bool is_rediagnosed = uptime_scan_read_diagnosis(scan);
 	const struct diagnosis *diagnosis =
 		scan->diagnosis.is_readable ? &scan->diagnosis.parsed : NULL;
-	const enum cluster_stop stop =
-		sample_stopped_judge(scan->joined, uptime_scan_count_stopped(scan));
-	struct sample sample = is_new || is_rediagnosed
+	const enum cluster_stop stop = uptime_scan_judge_stop(scan, at_ms);
+	struct sample sample = is_new || is_rediagnosed || stop != scan->stop
 				       ? sample_take(scan->joined, diagnosis, stop, true)
 				       : sample_take_nodes(scan->joined, stop);
+	scan->stop = stop;
 	index_transitions_write(scan->writer, &sample, at_ms);
 	sample_done(&sample);
 }
@@ -314,6 +334,18 @@ void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t
 	}
 }
 
+static void uptime_scan_add_expiries(struct uptime_scan *scan)
+{
+	const size_t count = scan->moments.count;
+	for (size_t i = 0; i < scan->past->silence_count; i++) {
+		const int64_t at_ms = index_find_expiry_ms(scan->past, &scan->past->silences[i]);
+		if (at_ms > scan->from_ms && at_ms <= scan->to_ms)
+			VEC_PUSH(&scan->moments, int64_t, at_ms);
+	}
+	if (scan->moments.count > count)
+		vec_sort(&scan->moments, sizeof(int64_t), num_cmp);
+}
+
 /* Sets the end of the span, as far as it is known by now. */
 static void uptime_scan_set_end(struct uptime_scan *scan, int64_t to_ms)
 {
@@ -322,6 +354,7 @@ static void uptime_scan_set_end(struct uptime_scan *scan, int64_t to_ms)
 		scan->from_ms = MIN(scan->past->from_ms, to_ms);
 	vec_done(&scan->moments);
 	scan->moments = scan_moments_find(scan->past, scan->from_ms + 1, to_ms + 1);
+	uptime_scan_add_expiries(scan);
 }
 
 static struct uptime_scan *uptime_scan_new(const struct past *past,

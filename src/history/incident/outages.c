@@ -67,6 +67,8 @@ struct walk {
 	const struct timeline *timeline;
 	const struct account *states;
 	size_t removed; /* how many of their removals have been applied */
+	size_t stopped; /* likewise, of their periods with a stopped cluster */
+	size_t stop; /* the last event of such a stop, or TIMELINE_NO_CAUSE */
 	struct account *account;
 	struct arena *arena; /* for the keys */
 	struct vec things;
@@ -210,6 +212,7 @@ static void outages_begin(struct walk *w, enum account_kind kind, const char *na
 	struct account_outage *outage = account_current_outage(w->account, kind, name);
 	if (outage != NULL && outage->event == event) {
 		outage->is_assumed = (why->traits & TIMELINE_EARLIER) != 0;
+		outage->spans_stop = event == w->stop;
 		outage->sign_ms = outages_sign_ms(w, event);
 	}
 }
@@ -540,7 +543,9 @@ static void outages_apply_return(struct walk *w, size_t at)
 static void outages_apply(struct walk *w, size_t at)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
+	if (timeline_event_stops_cluster(event))
+		w->stop = at;
+	else if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
 		outages_apply_loss(w, at);
 	else if (event->kind == TIMELINE_NODE_JOINED)
 		outages_apply_return(w, at);
@@ -609,6 +614,36 @@ static void outages_apply_removals(struct walk *w, int64_t until_ms)
 	}
 }
 
+/* A cluster stop erases the last operations, so only the states show what went down with it. */
+static void outages_stop_resource(struct walk *w, const struct thing *t, int64_t at_ms)
+{
+	const struct account_thing *known = account_find(w->states, ACCOUNT_RESOURCE, t->name);
+	if (t->backend || known == NULL)
+		return;
+	const struct account_outage *seen = account_begun_by(
+		&known->outages, account_first_until(&known->outages, at_ms + 1), at_ms);
+	if (seen == NULL)
+		return;
+	for (size_t i = t->first_place; i != MAP_NONE; i = outages_place_at(w, i)->sibling)
+		outages_set(w, i, STATE_OFF, w->stop, at_ms);
+	/* Only its next start can end an outage whose end the states have missed. */
+	if (seen->open && seen->from_ms == at_ms)
+		outages_begin(w, t->promotes ? ACCOUNT_PROMOTED : ACCOUNT_RESOURCE, t->name,
+			      w->stop, at_ms);
+}
+
+static void outages_apply_stops(struct walk *w, int64_t until_ms)
+{
+	const struct account_unknown *periods = w->states->stopped.items;
+	if (w->stop == TIMELINE_NO_CAUSE)
+		return;
+	for (; w->stopped < w->states->stopped.count && periods[w->stopped].from_ms < until_ms;
+	     w->stopped++) {
+		VEC_FOREACH (const struct thing, thing, &w->things)
+			outages_stop_resource(w, thing, periods[w->stopped].from_ms);
+	}
+}
+
 static void outages_conclude(struct walk *w, const struct thing *t)
 {
 	/* The cluster did not react to the last failed monitor: nothing was unavailable. */
@@ -628,6 +663,7 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 			  .states = states,
 			  .account = account,
 			  .arena = arena_new(),
+			  .stop = TIMELINE_NO_CAUSE,
 			  .loss = TIMELINE_NO_CAUSE };
 	/* Notes for each node with a log the time from which on its events are complete. */
 	for (size_t i = 0; i < timeline->cover_count && !timeline->partial; i++) {
@@ -645,10 +681,12 @@ void outages_find(const struct timeline *timeline, const struct account *states,
 		outages_each_thing(&w, i, outages_infer_resource);
 	}
 	for (size_t i = 0; i < timeline->count; i++) {
+		outages_apply_stops(&w, timeline->events[i].at_ms);
 		outages_apply_removals(&w, timeline->events[i].at_ms);
 		outages_apply(&w, i);
 		outages_apply_node(&w, i, back[i]);
 	}
+	outages_apply_stops(&w, INT64_MAX);
 	outages_apply_removals(&w, INT64_MAX);
 	VEC_FOREACH (const struct thing, thing, &w.things)
 		outages_conclude(&w, thing);

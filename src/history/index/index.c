@@ -9,8 +9,12 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "history/archives/past.h"
 #include "history/recording/segments.h"
+
+/* Long enough for a restart of the whole cluster. */
+#define STATUS_EXPIRY_MS (5 * CLOCK_MINUTE_MS)
 
 /* Adds something that was recorded. A period may be listed repeatedly, until index_merge(). */
 static void index_add_input(void *user, int64_t at_ms, uint64_t hash)
@@ -125,6 +129,14 @@ static int64_t index_find_horizon(const struct past *past, int64_t to_ms)
 	return heard_ms + CLOCK_DAY_MS;
 }
 
+int64_t index_find_expiry_ms(const struct past *past, const struct past_silence *silence)
+{
+	if (!same_text(silence->source, "pacemaker") ||
+	    MIN(silence->to_ms, past->until_ms) - silence->from_ms <= STATUS_EXPIRY_MS)
+		return INT64_MAX;
+	return silence->from_ms + STATUS_EXPIRY_MS;
+}
+
 struct recording_index index_plan(const struct past *past, int64_t from_ms, int64_t to_ms)
 {
 	struct recording_index index = { .past = past };
@@ -133,6 +145,7 @@ struct recording_index index_plan(const struct past *past, int64_t from_ms, int6
 		const struct past_silence *silence = &past->silences[i];
 		index_add_input(&index.periods, silence->from_ms, index_hash_silence(silence));
 		index_add_input(&index.periods, silence->to_ms, ~index_hash_silence(silence));
+		index_add_input(&index.periods, index_find_expiry_ms(past, silence), 1);
 	}
 	index_merge(&index.periods);
 	index_cut(&index.periods, from_ms, index_find_horizon(past, to_ms));

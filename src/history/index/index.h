@@ -15,6 +15,7 @@
 #include "base/vec.h"
 
 struct past;
+struct past_silence;
 
 enum index_part {
 	INDEX_ZONE, /* the name of the time zone that had to be assumed; mostly empty */
@@ -44,3 +45,7 @@ struct recording_index index_plan(const struct past *past, int64_t from_ms, int6
 
 void index_clear_period(struct index_period *period);
 void index_done(struct recording_index *index);
+
+/* When the last status before a silence of Pacemaker stops counting for hosts that are not polled;
+ * INT64_MAX if the silence is shorter. No record marks that moment, but it needs a sample. */
+int64_t index_find_expiry_ms(const struct past *past, const struct past_silence *silence);

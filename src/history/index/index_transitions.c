@@ -43,6 +43,7 @@ static void index_transitions_code_thing(struct codec *c, struct sample_thing *t
 	t->resource = codec_text(c, t->resource);
 	t->since_ms = codec_ms(c, t->since_ms);
 	t->lasted_ms = codec_ms(c, t->lasted_ms);
+	t->tables = (uint32_t)codec_number(c, t->tables, 0, UINT32_MAX);
 	t->haproxy = (uint32_t)codec_number(c, t->haproxy, 0, UINT32_MAX);
 }
 

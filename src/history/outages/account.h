@@ -97,6 +97,7 @@ struct account_thing {
 	struct sample_thing
 		claim; /* a state that only the diagnosis has, and that is not noted yet */
 	int64_t claim_ms; /* since when; 0: there is none */
+	uint32_t tables; /* as in the last sample in which a responding HAProxy listed it */
 	bool is_direct; /* a service without HAProxy */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };

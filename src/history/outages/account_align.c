@@ -82,9 +82,14 @@ static void account_align_outage(const struct account *account, const struct beh
 	/* A move to a broken HAProxy begins an outage, and only a later one ends it. */
 	const int64_t begun_ms = MAX(outage->from_ms + (outage->haproxy == 0 ? 0 : SLACK_MS),
 				     outage->other_fault_ms);
-	if (outage->ends_with_resource && !outage->open && behind->to_ms > begun_ms &&
-	    (outage->spans_stop || outage->to_ms - behind->to_ms <= LATE_MS))
-		outage->to_ms = MIN(outage->to_ms, behind->to_ms);
+	/* A stopped cluster can restart on nodes that are not polled. */
+	const bool may_end_earlier =
+		outage->spans_stop || (!outage->open && outage->to_ms - behind->to_ms <= LATE_MS);
+	if (outage->ends_with_resource && may_end_earlier && behind->to_ms > begun_ms &&
+	    behind->to_ms < outage->to_ms) {
+		outage->to_ms = behind->to_ms;
+		outage->open = false;
+	}
 	/* After a cleanup, the service worked until the first real stop. */
 	const bool is_after_cleanup = account_align_is_only_missing(outage) && first->planned &&
 				      first->from_ms > outage->from_ms + SLACK_MS &&

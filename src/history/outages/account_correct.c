@@ -284,6 +284,19 @@ static void account_split_erased(const struct account_thing *resource,
 	}
 }
 
+/* Whether an outage that rests on the states of a stopped cluster outlasts them. Pacemaker keeps
+ * only the last start, so the resource may have been up long before. */
+static bool account_outlasts_stop(const struct account_thing *thing,
+				  const struct account_outage *logged)
+{
+	if (thing == NULL || !logged->spans_stop)
+		return false;
+	const struct account_outage *seen = account_begun_by(
+		&thing->outages, account_first_until(&thing->outages, logged->from_ms + 1),
+		logged->from_ms);
+	return seen != NULL && seen->open && (logged->open || logged->to_ms > seen->to_ms);
+}
+
 void account_complete(struct account *events, const struct account *others,
 		      const struct account *services)
 {
@@ -300,7 +313,8 @@ void account_complete(struct account *events, const struct account *others,
 			thing->bundle = like->bundle;
 		VEC_FOREACH (struct account_outage, logged, &thing->outages) {
 			if (account_was_served(states, like, logged, thing->partial) ||
-			    account_is_part(states, like, logged))
+			    account_is_part(states, like, logged) ||
+			    account_outlasts_stop(like, logged))
 				continue;
 			if (is_recorded && thing->kind == ACCOUNT_RESOURCE && !logged->open)
 				account_split_erased(like, logged, &kept);

@@ -246,7 +246,8 @@ static void account_forget(const struct look *look, const struct sample_thing *g
 	const char *cause = NULL;
 	if (gone->kind == ACCOUNT_SERVICE)
 		account_services_end(account, thing);
-	else if (thing->state != ACCOUNT_UNKNOWN || thing->in_unknown)
+	const bool needs_status = gone->kind != ACCOUNT_SERVICE || thing->is_direct;
+	if (needs_status && (thing->state != ACCOUNT_UNKNOWN || thing->in_unknown))
 		cause = look->summary->unheard;
 	account_set(account, gone->kind, gone->name, ACCOUNT_UNKNOWN, cause, NULL);
 	if (!is_removed)
@@ -273,12 +274,31 @@ static bool account_read_gone(const struct look *look, const struct sample_thing
 	return !is_removed;
 }
 
+/* Whether the responding HAProxys have dropped a backend that a failed one still lists. If they
+ * never had it, it is down with that one. */
+static bool account_is_leftover(const struct account *account, const struct sample_thing *service)
+{
+	if ((service->traits & SAMPLE_OUTDATED) == 0)
+		return false;
+	const struct account_thing *known = account_find(account, service->kind, service->name);
+	return known != NULL && service->tables < known->tables;
+}
+
+static void account_read_service(struct account *account, const struct sample_thing *service)
+{
+	account_services_read(account, service);
+	if ((service->traits & SAMPLE_OUTDATED) == 0 &&
+	    account_find(account, service->kind, service->name) != NULL)
+		account_find_or_add(account, service->kind, service->name)->tables =
+			service->tables;
+}
+
 /* Returns whether to read it at the next look, too: the cause of an outage depends on the time, and
  * on other things. */
 static bool account_read_thing(void *user, const struct sample_thing *thing)
 {
 	struct look *look = user;
-	if ((thing->traits & SAMPLE_GONE) != 0)
+	if ((thing->traits & SAMPLE_GONE) != 0 || account_is_leftover(look->account, thing))
 		return account_read_gone(look, thing);
 	removals_end(&look->account->removals, thing->kind, thing->name, look->at_ms);
 	if ((thing->traits & SAMPLE_UNUSED) != 0)
@@ -290,7 +310,7 @@ static bool account_read_thing(void *user, const struct sample_thing *thing)
 	switch (thing->kind) {
 	case ACCOUNT_NODE: account_read_node(look, thing); break;
 	case ACCOUNT_RESOURCE: account_read_resource(look, thing); break;
-	case ACCOUNT_SERVICE: account_services_read(look->account, thing); break;
+	case ACCOUNT_SERVICE: account_read_service(look->account, thing); break;
 	default:
 		account_set(look->account, thing->kind, thing->name, thing->state, thing->cause,
 			    thing->place);

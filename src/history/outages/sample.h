@@ -40,6 +40,7 @@ enum sample_trait {
 	/* Parts of a replica. */
 	SAMPLE_PART = 1 << 19, /* it has no state, and is listed only to show its removal */
 	SAMPLE_CONTAINER = 1 << 20, /* an instance of the bundle in `resource` */
+	SAMPLE_OUTDATED = 1 << 21, /* a backend is only in the last tables of failed HAProxys */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))
@@ -77,6 +78,7 @@ struct sample_thing {
 	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */
 	int64_t lasted_ms; /* how long a service's probe has been failing; else 0 */
 	uint32_t haproxy; /* as in struct account_outage */
+	uint32_t tables; /* how many HAProxys list a backend, responding or not */
 	const struct sample_fact *facts;
 	size_t fact_count;
 };

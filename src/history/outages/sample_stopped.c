@@ -77,11 +77,16 @@ enum cluster_stop sample_stopped_judge(const struct cluster *cluster, struct sto
 	const struct members members = sample_stopped_count(cluster);
 	const enum cluster_stop complete =
 		hosts.at_once || members.leaving > 0 ? CLUSTER_STOP_CLEAN : CLUSTER_STOP_UNSEEN;
+	const bool lacks_vips = members.silent == 0 && sample_stopped_lacks_vips(cluster);
+	const bool is_majority = hosts.count > members.count / 2;
+	/* Only a stopped majority keeps the other nodes from gaining quorum. */
+	if (hosts.is_status_expired && !lacks_vips && !is_majority)
+		return CLUSTER_STOP_NONE;
 	if (members.staying + members.unclean == 0)
 		return CLUSTER_STOP_CLEAN;
-	if (members.silent == 0 && sample_stopped_lacks_vips(cluster))
+	if (lacks_vips)
 		return complete;
-	if (hosts.count >= members.count || (hosts.may_be_more && 2 * hosts.count > members.count))
+	if (hosts.count >= members.count || (hosts.may_be_more && is_majority))
 		return sample_stopped_has_survivor(cluster) ? CLUSTER_STOP_DAEMONS : complete;
 	/* The status came from the only node that was left. */
 	if (members.staying == 1 && members.leaving + members.unclean == 0)

@@ -15,6 +15,7 @@ struct stopped_hosts {
 	size_t count;
 	bool may_be_more; /* the recording has only a part of their responses */
 	bool at_once; /* they were responding when the status was lost, so they have not crashed */
+	bool is_status_expired; /* the other nodes may have started since the last one */
 };
 
 enum cluster_stop sample_stopped_judge(const struct cluster *cluster, struct stopped_hosts hosts);

@@ -90,7 +90,8 @@ static bool sample_table_is_same(const struct sample_thing *a, const struct samp
 {
 	if (a->state != b->state || a->traits != b->traits || a->fact_count != b->fact_count)
 		return false;
-	if (a->since_ms != b->since_ms || a->lasted_ms != b->lasted_ms || a->haproxy != b->haproxy)
+	if (a->since_ms != b->since_ms || a->lasted_ms != b->lasted_ms ||
+	    a->haproxy != b->haproxy || a->tables != b->tables)
 		return false;
 	for (size_t i = 0; i < a->fact_count; i++) {
 		const struct sample_fact *x = &a->facts[i], *y = &b->facts[i];

@@ -321,6 +321,36 @@ struct sample sample_take_nodes(const struct cluster *cluster, enum cluster_stop
 	return sample;
 }
 
+/* Sets `tables` and SAMPLE_OUTDATED. A single HAProxy has none to disagree with. */
+static void sample_count_tables(struct sample *sample, const struct cluster *cluster)
+{
+	if (cluster->instance_count < 2)
+		return;
+	struct sample_thing *things = sample->things.items;
+	struct map backends = { 0 };
+	struct map failed = { 0 };
+	for (size_t i = 0; i < sample->things.count; i++) {
+		if (things[i].kind == ACCOUNT_SERVICE)
+			map_add(&backends, things[i].name, i);
+	}
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->instance != NULL && source->status.state == FETCH_FAILED)
+			map_add(&failed, source->instance, i);
+	}
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const size_t at = map_get(&backends, cluster->services[i].backend);
+		if (at == MAP_NONE)
+			continue;
+		if (things[at].tables++ == 0)
+			things[at].traits |= SAMPLE_OUTDATED;
+		if (map_get(&failed, cluster->services[i].instance) == MAP_NONE)
+			things[at].traits &= ~(unsigned)SAMPLE_OUTDATED;
+	}
+	map_done(&backends);
+	map_done(&failed);
+}
+
 struct sample sample_take(const struct cluster *cluster, const struct diagnosis *diagnosis,
 			  enum cluster_stop stop, bool is_recorded)
 {
@@ -334,6 +364,7 @@ struct sample sample_take(const struct cluster *cluster, const struct diagnosis 
 	}
 	sample_services_add(&sample, cluster, diagnosis, is_recorded);
 	sample_stopped_add_services(cluster, sample.summary.stop, &sample);
+	sample_count_tables(&sample, cluster);
 	return sample;
 }
 
